@@ -40,34 +40,40 @@ AppendVerdict Node::JudgeAppend(const Message& message, const AppendEntries& req
                                                : AppendVerdict::kConflict;
 }
 
-RAFT_FLAT void Node::OnAppendEntries(const Message& message, const AppendEntries& request) {
-    const AppendVerdict verdict = JudgeAppend(message, request);
-    AppendJudged judged{message.from, message.term, verdict, request.prev};
+AppendJudged& Node::NoteAppend(const Message& message, const AppendEntries& request,
+                               AppendVerdict verdict) {
+    auto& judged =
+        std::get<AppendJudged>(ready_.events.emplace_back(std::in_place_type<AppendJudged>));
+    judged.leader = message.from;
+    judged.term = message.term;
+    judged.verdict = verdict;
+    judged.prev = request.prev;
     judged.entries = static_cast<std::uint32_t>(request.entries.size());
     judged.own_last = log_.last_index();
     judged.outdated = message.term < hard_.term;
     if (verdict == AppendVerdict::kConflict || verdict == AppendVerdict::kCommitted) {
         judged.own_term_at_prev = *log_.TermAt(request.prev.index);
     }
+    return judged;
+}
 
-    if (verdict == AppendVerdict::kFromOwnTerm || verdict == AppendVerdict::kContradicts ||
-        verdict == AppendVerdict::kCommitted) {
-        return Note(judged);
-    }
+RAFT_FLAT void Node::OnAppendEntries(const Message& message, const AppendEntries& request) {
+    const AppendVerdict verdict = JudgeAppend(message, request);
+    const bool senseless = verdict == AppendVerdict::kFromOwnTerm ||
+                           verdict == AppendVerdict::kContradicts ||
+                           verdict == AppendVerdict::kCommitted;
+    // From the leader of this term, whatever becomes of its entries (§3.4).
+    if (!senseless && verdict != AppendVerdict::kStaleTerm) HearLeader(message.from);
+    AppendJudged& judged = NoteAppend(message, request, verdict);
+    if (senseless) return;
     if (verdict == AppendVerdict::kStaleTerm) {
-        Note(judged);
         // It learns the newer term from the answer, and steps down (§3.3). The echoed zeros keep it
         // from being taken for a refusal in a later leadership of the same server.
         AppendEntriesReply reply;
         reply.last_index = log_.last_index();
         return Promise(message.from, reply);
     }
-
-    // From the leader of this term, whatever becomes of its entries (§3.4).
-    HearLeader(message.from);
-
     if (verdict == AppendVerdict::kTooShort || verdict == AppendVerdict::kConflict) {
-        Note(judged);
         return Refuse(message, request, verdict);
     }
     TakeEntries(message, request, judged);
@@ -136,7 +142,6 @@ inline void Node::MergeEntries(const AppendEntries& request, Index agreed, Appen
     judged.appended = static_cast<std::uint32_t>(request.entries.size() - present);
     judged.own_last = prev + request.entries.size();
     if (!conflict) judged.own_last = std::max(judged.own_last, log_.last_index());
-    Note(judged);
 
     // What follows a conflicting entry goes with it (Fig. 3.1, step 3): it rests on that entry.
     Entries kept;
@@ -166,30 +171,24 @@ inline void Node::FollowCommit(const Message& message, const AppendEntries& requ
 }
 
 void Node::TakeEntries(const Message& message, const AppendEntries& request, AppendJudged& judged) {
-    AppendEntriesReply reply;
+    // Everything up to commitIndex is settled: nothing there is touched, and the leader learns how
+    // far the logs agree anyway.
+    Index match = commit_index_;
+    if (judged.verdict == AppendVerdict::kUnchecked) match = request.prev.index;
+    if (judged.verdict == AppendVerdict::kAccepted) {
+        match = request.prev.index + request.entries.size();
+        MergeEntries(request, match, judged);
+        FollowCommit(message, request, match);
+    }
+    if (request.lease > 0) TakeLease(request);
+
+    auto& reply = Acknowledge<AppendEntriesReply>(message.from);
     reply.success = true;
+    reply.match = match;
     reply.prev_index = request.prev.index;
+    reply.last_index = log_.last_index();
     reply.round = request.round;
     reply.clock = clock_;
-
-    if (judged.verdict != AppendVerdict::kAccepted) {
-        // Everything up to commitIndex is settled: nothing there is touched, and the leader learns
-        // how far the logs agree anyway.
-        Note(judged);
-        if (request.lease > 0) TakeLease(request);
-        reply.match = commit_index_;
-        if (judged.verdict == AppendVerdict::kUnchecked) reply.match = request.prev.index;
-        reply.last_index = log_.last_index();
-        return Acknowledge(message.from, reply);
-    }
-
-    const Index agreed = request.prev.index + request.entries.size();
-    MergeEntries(request, agreed, judged);
-    FollowCommit(message, request, agreed);
-    if (request.lease > 0) TakeLease(request);
-    reply.match = agreed;
-    reply.last_index = log_.last_index();
-    Acknowledge(message.from, reply);
 }
 
 }  // namespace raft

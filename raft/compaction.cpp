@@ -206,7 +206,7 @@ void Node::OnInstallSnapshot(const Message& message, const InstallSnapshot& requ
     reply.success = judged.verdict != kOutOfPlace && judged.verdict != kOlder;
     reply.done = installed || judged.verdict == kNotNeeded;
     reply.stored = judged.stored;
-    Acknowledge(message.from, reply);
+    Acknowledge<InstallSnapshotReply>(message.from) = reply;
 }
 
 bool Node::IsIncoming(const Message& message, EntryId last_included) const {

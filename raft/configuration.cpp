@@ -21,8 +21,10 @@ bool Configuration::IsLearner(NodeId id) const {
 }
 
 std::vector<NodeId> Configuration::Members() const {
-    std::vector<NodeId> members = voters;
-    if (outgoing.empty() && learners.empty()) return members;
+    if (outgoing.empty() && learners.empty()) return voters;
+    std::vector<NodeId> members;
+    members.reserve(voters.size() + outgoing.size() + learners.size());
+    members = voters;
     members.insert(members.end(), outgoing.begin(), outgoing.end());
     members.insert(members.end(), learners.begin(), learners.end());
     std::sort(members.begin(), members.end());

@@ -8,7 +8,7 @@
 
 namespace raft {
 
-void Node::Campaign(RoleReason reason) {
+RAFT_APART void Node::Campaign(RoleReason reason) {
     // Only who may vote may stand, and a leader already holds what it would stand for.
     if (!election_timer_runs()) return;
     // No term follows the highest; its timer goes round all the same, or it would be due for ever.
@@ -91,8 +91,9 @@ VoteCounted Node::CountOf(NodeId voter, bool granted, const Answers& votes,
     VoteCounted counted{voter, hard_.term, granted};
     counted.verdict = verdict;
     const auto votes_in = [&](const std::vector<NodeId>& voters) {
-        const auto voted = [&](NodeId id) { return votes.Of(id) == Answer::kYes; };
-        return static_cast<std::uint32_t>(std::count_if(voters.begin(), voters.end(), voted));
+        std::uint32_t count = 0;
+        for (const NodeId id : votes.granted) count += Contains(voters, id) ? 1U : 0U;
+        return count;
     };
     const Configuration& who = configuration();
     counted.votes = votes_in(who.voters);

@@ -63,6 +63,7 @@ Node::Node(NodeId id, std::shared_ptr<const Configuration> initial, const NodeOp
       forgot_at_(kLongAgo) {
     RAFT_CHECK(initial_ != nullptr);
     configurations_.push_back({0, initial_});
+    MakeRoom(ready_.events);
     RestartTimer(TimerReason::kStarted);
 }
 
@@ -131,6 +132,10 @@ void Node::Step(const Message& message) {
             return OnAppendEntriesReply(message, *answer);
     }
 
+    StepOther(message);
+}
+
+RAFT_APART void Node::StepOther(const Message& message) {
     // Three things are judged in the term that they are about, not in the own: a pre-vote and its
     // grant, which ask about a term to come (§9.6), and a vote that is refused because a leader is
     // heard, which must not make the term rise (§4.2.3).
@@ -290,7 +295,7 @@ Entries Node::Slice(Index first, std::size_t count) {
     return slice_;
 }
 
-void Node::HandOutWrite(Ready& ready) {
+RAFT_APART void Node::HandOutWrite(Ready& ready) {
     writes_ += 1;
     ready.write_number = writes_;
     if (hard_state_changed_) {
@@ -304,7 +309,7 @@ void Node::HandOutWrite(Ready& ready) {
         ready.entries = Slice(*first_unsaved_, log_.last_index() + 1 - *first_unsaved_);
     }
     const bool own_vote = hard_state_changed_ && hard_.vote == id_;
-    under_way_.push_back({writes_, log_.last(), own_vote ? hard_.term : 0});
+    MakeRoom(under_way_, 4).push_back({writes_, log_.last(), own_vote ? hard_.term : 0});
     hard_state_changed_ = false;
     first_unsaved_.reset();
     snapshot_unsaved_ = false;
@@ -313,6 +318,15 @@ void Node::HandOutWrite(Ready& ready) {
 RAFT_FLAT void Node::TakeReady(Ready& ready) {
     ready.Clear();
     ready.TakeFrom(ready_);  // The world's old buffers serve the next Ready.
+    CompleteReady(ready);
+}
+
+Ready& Node::LendReady() {
+    CompleteReady(ready_);
+    return ready_;
+}
+
+void Node::CompleteReady(Ready& ready) {
     if (MustSave()) HandOutWrite(ready);
     // Only what is committed is sure to stay (§3.5).
     const Index safe = Broken(Rule::kApplyCommittedOnly) ? log_.last_index() : commit_index_;

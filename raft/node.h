@@ -115,6 +115,9 @@ class Node {
 
     // Moves what the last inputs ask of the world into `ready`, which is cleared first.
     void TakeReady(Ready& ready);
+    // The same without the move, for who carries it out at once. REQUIRES: it is cleared before the
+    // next input, and before the node is copied.
+    [[nodiscard]] Ready& LendReady();
     // False: TakeReady would hand out nothing, as after most calls of Saved.
     [[nodiscard]] bool HasReady() const {
         return !ready_.events.empty() || !ready_.messages.empty() || !ready_.promises.empty() ||
@@ -125,6 +128,8 @@ class Node {
     // How long until Tick has something to do, on the own clock: never negative; nullopt when no
     // timer runs.
     [[nodiscard]] std::optional<Micros> UntilTimer() const;
+    // At least this long, which is quicker to know. Can be negative.
+    [[nodiscard]] Micros SoonestTimer() const;
     // Which one that is; nothing when none runs.
     [[nodiscard]] std::optional<TimerState> NextTimer() const;
 
@@ -194,6 +199,7 @@ class Node {
     };
 
     // node.cpp: the rules for all servers.
+    void StepOther(const Message& message);
     void StepInTerm(const Message& message);
     void AdoptTerm(Term term, std::optional<NodeId> source);
     void BecomeFollower(RoleReason reason);
@@ -230,14 +236,24 @@ class Node {
     }
     template <typename Body>
     void Fill(std::vector<Message>& messages, Term term, NodeId to, Body&& body) {
-        EmplaceMade(messages, [&] { return Message{id_, to, term, std::forward<Body>(body)}; });
+        EmplaceMade(MakeRoom(messages), [&] {
+            return Message{id_, to, term, std::forward<Body>(body)};
+        });
     }
-    // For an acknowledgement: waits for the disk, unless rule G4 is broken.
+    // An acknowledgement, to be filled in: it waits for the disk, unless rule G4 is broken.
     template <typename Body>
-    void Acknowledge(NodeId to, const Body& body) {
+    Body& Acknowledge(NodeId to) {
         // An acknowledgement counts as a copy on disk (§3.8).
-        if (Broken(Rule::kAnswerAfterDisk)) return Send(to, body);
-        Promise(to, body);
+        auto& waiting = Broken(Rule::kAnswerAfterDisk) ? ready_.messages : ready_.promises;
+        return Begin<Body>(waiting, to);
+    }
+    // An empty message of the own term, to be filled in where it waits.
+    template <typename Body>
+    Body& Begin(std::vector<Message>& waiting, NodeId to) {
+        Message& message = EmplaceMade(MakeRoom(waiting), [&] {
+            return Message{id_, to, hard_.term, TimeoutNow{}};
+        });
+        return message.body.emplace<Body>();
     }
     void AdvanceCommit(Index index, CommitReason reason);
     void AppendToLog(Entry entry);
@@ -247,6 +263,8 @@ class Node {
         return hard_state_changed_ || first_unsaved_.has_value() || snapshot_unsaved_;
     }
     void HandOutWrite(Ready& ready);
+    // Adds what is to be saved and applied.
+    void CompleteReady(Ready& ready);
     [[nodiscard]] Entries Slice(Index first, std::size_t count);
     void Ignore(const Message& message, IgnoreReason reason);
 
@@ -272,6 +290,9 @@ class Node {
     void OnAppendEntries(const Message& message, const AppendEntries& request);
     [[nodiscard]] AppendVerdict JudgeAppend(const Message& message,
                                             const AppendEntries& request) const;
+    // The event, filled in where it waits. Good until the next one is noted.
+    AppendJudged& NoteAppend(const Message& message, const AppendEntries& request,
+                             AppendVerdict verdict);
     void TakeEntries(const Message& message, const AppendEntries& request, AppendJudged& judged);
     // Fig. 3.1, steps 3 and 4, and step 5. `agreed` is the index of the request's last entry.
     void MergeEntries(const AppendEntries& request, Index agreed, AppendJudged& judged);

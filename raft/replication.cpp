@@ -23,7 +23,7 @@ void Node::StartLeading(Index first_next) {
         progress.id = id;
         progress.next = first_next;
         progress.heard_at = clock_;
-        leader.progress.push_back(std::move(progress));
+        MakeRoom(leader.progress).push_back(std::move(progress));
     }
     leader.round = 1;
     leader.began.at(1) = clock_;
@@ -63,7 +63,7 @@ RAFT_FLAT void Node::AppendAndSend(Entry entry, LogReason reason) {
     for (Progress& progress : std::get<Leader>(state_).progress) SendPending(progress);
 }
 
-void Node::Heartbeat() {
+RAFT_APART void Node::Heartbeat() {
     auto* leader = std::get_if<Leader>(&state_);
     if (leader == nullptr) return;
     leader->since_heartbeat = 0;
@@ -92,18 +92,14 @@ void Node::SendAppend(Progress& progress, std::size_t count) {
     const Index prev = progress.next - 1;
     const auto prev_term = log_.TermAt(prev);
     if (!prev_term.has_value()) return SendSnapshot(progress);  // Compacted away (§5.1).
-    AppendEntries append;
+    const bool blocked = options_.leader_disk == LeaderDisk::kBlocks && !under_way_.empty();
+    auto& append = Begin<AppendEntries>(blocked ? ready_.promises : ready_.messages, progress.id);
     append.prev = {*prev_term, prev};
-    append.entries = Slice(progress.next, count);
     append.commit = commit_index_;
     append.round = std::get<Leader>(state_).round;
+    if (count > 0) append.entries = Slice(progress.next, count);
     if (count == 0 && options_.lease != 0) MaybeGrantLease(progress, append);
     const std::size_t sent = append.entries.size();
-    if (options_.leader_disk == LeaderDisk::kBlocks && !under_way_.empty()) {
-        Promise(progress.id, std::move(append));
-    } else {
-        Send(progress.id, std::move(append));
-    }
     if (sent > 0) progress.OnSent(prev + sent);
 }
 
@@ -238,7 +234,7 @@ Micros Node::HeardMajorityAt() const {
     });
 }
 
-bool Node::CheckQuorum(Leader& leader) {
+RAFT_APART bool Node::CheckQuorum(Leader& leader) {
     // §6.2: a leader that hears no majority for an election timeout may be the only one that still
     // takes it for the leader; its clients had better ask somebody else.
     const Micros too_late = HeardMajorityAt() + options_.QuorumTimeout();
@@ -306,7 +302,12 @@ RAFT_APART void Node::AfterCommit() {
 }
 
 Progress* Node::ProgressOf(NodeId id) {
-    return const_cast<Progress*>(std::get<Leader>(state_).Of(id));
+    Leader& leader = std::get<Leader>(state_);
+    // Mostly they are S1, S2, and so on without a gap, but for this one.
+    const std::size_t guess = Number(id) - std::size_t{id > id_ ? 2U : 1U};
+    if (guess < leader.progress.size() && leader.progress[guess].id == id)
+        return &leader.progress[guess];
+    return const_cast<Progress*>(leader.Of(id));
 }
 
 }  // namespace raft

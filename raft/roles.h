@@ -23,13 +23,19 @@ struct Answers {
     std::vector<NodeId> refused{};
 
     [[nodiscard]] Answer Of(NodeId voter) const {
-        if (std::find(granted.begin(), granted.end(), voter) != granted.end()) return Answer::kYes;
-        const bool no = std::find(refused.begin(), refused.end(), voter) != refused.end();
-        return no ? Answer::kNo : Answer::kNone;
+        Answer answer = Answer::kNone;
+        for (const NodeId id : refused) answer = id == voter ? Answer::kNo : answer;
+        for (const NodeId id : granted) answer = id == voter ? Answer::kYes : answer;
+        return answer;
     }
     // REQUIRES: it has not answered yet.
-    void Add(NodeId voter, bool grants) { (grants ? granted : refused).push_back(voter); }
+    void Add(NodeId voter, bool grants) { MakeRoom(grants ? granted : refused).push_back(voter); }
     [[nodiscard]] Tally TallyIn(const Configuration& configuration) const {
+        // Most answers come before there are enough of either kind.
+        const std::size_t voters = configuration.voters.size();
+        const bool few =
+            TallyOf({granted.size(), std::min(refused.size(), voters)}, voters) == Tally::kPending;
+        if (few && !configuration.joint()) return Tally::kPending;
         return Count(configuration, [this](NodeId voter) { return Of(voter); });
     }
 };

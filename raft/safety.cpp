@@ -24,6 +24,22 @@ Phrase NameOf(EntryId id) {
     return Fill(_("entry {index} (term {term})"), {{"index", id.index}, {"term", id.term}});
 }
 
+// The first index in [first, last] at which both logs have one term, but not one entry, or not one
+// term before it; 0: none. REQUIRES: `log` holds all of them.
+RAFT_FLAT Index FirstMismatch(const Log& log, const Log& theirs, Index first, Index last) {
+    first = std::max(first, theirs.first_index());
+    last = std::min(last, theirs.last_index());
+    if (first > last) return 0;
+    bool same_before = log.TermAt(first - 1) == theirs.TermAt(first - 1);
+    for (Index index = first; index <= last; ++index) {
+        const Entry& mine = log.At(index);
+        const Entry& other = theirs.At(index);
+        if (mine.term == other.term && !(same_before && SameContent(mine, other))) return index;
+        same_before = mine.term == other.term;
+    }
+    return 0;
+}
+
 }  // namespace
 
 const char* NameOf(Property property) {
@@ -124,24 +140,15 @@ void SafetyMonitor::CheckLog(const Moment& moment, const LogChanged& change) {
     const Index first = std::max(change.first_changed, log.first_index());
     const Index last = std::min(change.last_changed, log.last_index());
     for (const Node* const other : moment.nodes) {
-        if (other == nullptr || other->id() == node.id()) continue;
-        const Log& theirs = other->log();
-        for (Index index = std::max(first, theirs.first_index());
-             index <= std::min(last, theirs.last_index()); ++index) {
-            const Entry& mine = log.At(index);
-            if (mine.term != theirs.At(index).term) continue;
-            const auto before = log.TermAt(index - 1);
-            const auto before_theirs = theirs.TermAt(index - 1);
-            const bool same_before = !before || !before_theirs || *before == *before_theirs;
-            if (same_before && SameContent(mine, theirs.At(index))) continue;
-            Report(Property::kLogMatching, node.id(),
-                   Fill(_("{server} and {other} differ at or before {entry}, which both hold"),
-                        {{"server", NameOf(node.id())},
-                         {"other", NameOf(other->id())},
-                         {"entry", NameOf(EntryId{mine.term, index})}}),
-                   0);
-            return;
-        }
+        if (other == nullptr || other == &node || other->log().last_index() < first) continue;
+        const Index index = FirstMismatch(log, other->log(), first, last);
+        if (index == 0) continue;
+        return Report(Property::kLogMatching, node.id(),
+                      Fill(_("{server} and {other} differ at or before {entry}, which both hold"),
+                           {{"server", NameOf(node.id())},
+                            {"other", NameOf(other->id())},
+                            {"entry", NameOf(EntryId{log.At(index).term, index})}}),
+                      0);
     }
 }
 
@@ -238,12 +245,12 @@ void SafetyMonitor::Record(const Moment& moment, Index last) {
         numbers_.erase(numbers_.begin(), numbers_.begin() + kNumbersMax / 2);
         forgot_numbers_ = true;
     }
-    numbers_.push_back({last, moment.number});
+    MakeRoom(numbers_, 32).push_back({last, moment.number});
     const Term term = moment.node.current_term();
     if (!marks_.empty() && marks_.back().term == term) {
         marks_.back().index = last;
     } else {
-        marks_.push_back({last, term});
+        MakeRoom(marks_).push_back({last, term});
     }
     // A leader of a later term may have been elected before this commit: it must hold it as well.
     for (const Node* const other : moment.nodes) {

@@ -38,8 +38,7 @@ struct Escape {
 };
 constexpr Escape kEscapes[] = {{'\\', '\\'}, {'\n', 'n'}, {' ', 's'}, {'=', 'e'}};
 
-std::string Escaped(const std::string& text) {
-    std::string escaped;
+std::string& AppendEscaped(std::string& escaped, const std::string& text) {
     for (const char c : text) {
         const auto* const found = std::find_if(std::begin(kEscapes), std::end(kEscapes),
                                                [&](const Escape& e) { return e.plain == c; });
@@ -163,15 +162,17 @@ void StateMachine::Expire(std::size_t sessions_max) {
 
 std::string StateMachine::Save() const {
     std::string text;
+    text.reserve(16 * values_.size() + 40 * sessions_.size());
     for (const auto& [key, value] : values_) {
-        text.append(Escaped(key)).append("=").append(Escaped(value)).append("\n");
+        AppendEscaped(text, key) += '=';
+        AppendEscaped(text, value) += '\n';
     }
     for (const auto& [client, session] : sessions_) {
         text.append("C").append(std::to_string(Number(client)));
         text.append(" serial=").append(std::to_string(session.last_serial));
         text.append(" used=").append(std::to_string(session.last_used));
         if (session.last_value.has_value()) {
-            text.append(" value=").append(Escaped(*session.last_value));
+            AppendEscaped(text.append(" value="), *session.last_value);
         }
         text.append("\n");
     }

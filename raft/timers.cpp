@@ -51,6 +51,10 @@ std::optional<Micros> Node::UntilTimer() const {
     return next->left;
 }
 
+Micros Node::SoonestTimer() const {
+    return leading() != nullptr ? NextTimer()->left : election_timeout_ - election_elapsed_;
+}
+
 bool Node::election_timer_runs() const {
     if (std::holds_alternative<Leader>(state_)) return false;
     if (IsVoter(id_)) return true;

@@ -39,7 +39,7 @@ RAFT_APART void Node::MaybeTellToGo(Progress& progress) {
     Send(progress.id, TimeoutNow{});
 }
 
-void Node::AbortTransfer() {
+RAFT_APART void Node::AbortTransfer() {
     Leader& leader = std::get<Leader>(state_);
     const NodeId target = leader.transfer->target;
     leader.transfer.reset();

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <compare>
+#include <cstddef>
 #include <cstdint>
 
 namespace raft {
@@ -67,6 +68,15 @@ auto& EmplaceMade(Vector& vector, const Make& make) {
         }  // NOLINT(google-explicit-constructor)
     };
     return vector.emplace_back(Maker{make});
+}
+
+// Gives a vector that has no memory yet room for `usual` things. A short run would otherwise spend
+// a tenth of its time on growing vectors to 1, 2, 4 and 8.
+template <class Vector>
+Vector& MakeRoom(Vector& vector, std::size_t usual = 8) {
+    if (vector.capacity() == 0) [[unlikely]]
+        vector.reserve(usual);
+    return vector;
 }
 
 }  // namespace raft
