@@ -446,7 +446,7 @@ Json RequestJson(const Request& request) {
     Json json = {{"id", request.id},
                  {"client", raft::sim::PrintClient(request.client)},
                  {"server", asked ? NameJson(request.server) : Json(nullptr)},
-                 {"command", request.command}};
+                 {"command", request.command()}};
     if (request.read) {
         json["mode"] = raft::NameOf(*request.read);
         json["key"] = request.key;

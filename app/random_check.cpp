@@ -9,6 +9,7 @@ namespace app {
 RandomCheck::RandomCheck(std::uint32_t servers, const raft::Rules& broken, std::uint32_t runs,
                          bool yours, std::uint8_t like) {
     options_.like = like;
+    options_.scripted = false;
     runs_.all = runs;
     runs_.yours = yours;
     options_.servers = servers;

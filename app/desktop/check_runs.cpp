@@ -102,6 +102,7 @@ void RunSeeds(const CheckOptions& options, std::uint32_t jobs, WallClock::time_p
     swarm.servers = options.servers;
     swarm.broken = options.broken;
     swarm.like = options.like;
+    swarm.scripted = false;
     std::uint64_t runs = 0;
     std::uint64_t events = 0;
     WallClock::time_point told = WallClock::now();

@@ -627,8 +627,9 @@ sim::ClientCommand NextPut(const sim::Cluster& cluster) {
     constexpr std::string_view kPut = "put x ";
     std::uint64_t number = 1;
     for (const sim::Request& request : cluster.requests()) {
-        if (!request.command.starts_with(kPut)) continue;
-        const char* const value = request.command.c_str() + kPut.size();
+        const std::string command = request.command();
+        if (!command.starts_with(kPut)) continue;
+        const char* const value = command.c_str() + kPut.size();
         number = std::max<std::uint64_t>(number, std::strtoull(value, nullptr, 10) + 1);
     }
     return {.operation = {.key = "x", .value = std::to_string(number)}};

@@ -26,12 +26,12 @@ void Runs(benchmark::State& state, const raft::sim::SwarmOptions& options) {
 
 // Clusters of every size, as `check` draws them.
 void CheckMixedRuns(benchmark::State& state) {
-    Runs(state, {});
+    Runs(state, {.scripted = false});
 }
 BENCHMARK(CheckMixedRuns)->Unit(benchmark::kMicrosecond);
 
 void CheckRunsOf(benchmark::State& state) {
-    raft::sim::SwarmOptions options;
+    raft::sim::SwarmOptions options{.scripted = false};
     options.servers = static_cast<std::uint32_t>(state.range(0));
     Runs(state, options);
 }

@@ -31,8 +31,8 @@ TEST_CASE("client: its first command opens a session, and is done in it") {
     Cluster cluster = Led();
     Do(cluster, {"put x 1"});
     REQUIRE(cluster.requests().size() == 2);
-    CHECK(First(cluster).command == "put x 1");
-    CHECK(Last(cluster).command == "register C1");
+    CHECK(First(cluster).command() == "put x 1");
+    CHECK(Last(cluster).command() == "register C1");
     CHECK_FALSE(First(cluster).asked);
 
     Do(cluster, {"deliver all", "expect state S1 x=1"});
@@ -54,7 +54,7 @@ TEST_CASE("client: commands of a session are done one after the other, in order"
     for (const Request& request : cluster.requests()) {
         CHECK(request.status == RequestStatus::kDone);
     }
-    CHECK(cluster.requests()[1].command == "register C1");
+    CHECK(cluster.requests()[1].command() == "register C1");
     CHECK(cluster.requests()[1].entry < cluster.requests()[0].entry);
     CHECK(cluster.requests()[0].entry < cluster.requests()[2].entry);
     CHECK(cluster.requests()[2].entry < cluster.requests()[3].entry);

@@ -260,20 +260,10 @@ constexpr ClientId kCalmClient{9};
 
 class SwarmRun {
   public:
-    SwarmRun(std::uint64_t seed, const SwarmOptions& options) : dice_(seed), options_(options) {
-        cluster_.SetRecording(false);
-        traits_.leases = dice_.Percent(25);
-        if (dice_.Percent(40)) traits_.weights.members = 12;
-        if (dice_.Percent(50)) traits_.weights.read = 0;
-        for (std::size_t i = 0; i < kRules; ++i) {
-            const Rule rule = static_cast<Rule>(i);
-            if (!options_.broken.Broken(rule)) continue;
-            LeanTowards(rule);
-            // Progress is not what such a rule is about, and stands still in its wake.
-            if (!GuardsLiveness(rule)) traits_.liveness = false;
-        }
-        DrawShape();
-        Do(SetSeed{seed});
+    SwarmRun(std::uint64_t seed, const SwarmOptions& options)
+        : dice_(seed), options_(options), cluster_(DrawCluster(seed)) {
+        Keep(MakeCluster{cluster_.shape()});
+        Keep(SetSeed{seed});
         for (std::size_t i = 0; i < kRules; ++i) {
             const Rule rule = static_cast<Rule>(i);
             if (options_.broken.Broken(rule)) Do(BreakRule{rule, true});
@@ -313,10 +303,16 @@ class SwarmRun {
 
   private:
     // Does it and keeps it, unless it was refused: what cannot be done now is no part of the run.
-    bool Do(Command command) {
-        if (cluster_.Do(command).has_value()) return false;
-        result_.script.commands.push_back({cluster_.now(), std::move(command)});
+    template <class One>
+    bool Do(const One& command) {
+        if (cluster_.Do(Command::Lent(command)).has_value()) return false;
+        Keep(command);
         return true;
+    }
+
+    template <class One>
+    void Keep(const One& command) {
+        if (options_.scripted) result_.script.commands.push_back({cluster_.now(), command});
     }
 
     Millionths LastingRate(NodeId id) const {
@@ -326,7 +322,8 @@ class SwarmRun {
     void Pass(Micros length) { cluster_.RunUntil(cluster_.now() + length * pace_); }
 
     bool Failed() {
-        if (!result_.failure.has_value()) result_.failure = JudgeSafety(cluster_);
+        if (!result_.failure.has_value() && !cluster_.violations().empty())
+            result_.failure = JudgeSafety(cluster_);
         return result_.failure.has_value();
     }
 
@@ -453,7 +450,21 @@ class SwarmRun {
         }
     }
 
-    void DrawShape() {
+    void DrawTraits() {
+        traits_.leases = dice_.Percent(25);
+        if (dice_.Percent(40)) traits_.weights.members = 12;
+        if (dice_.Percent(50)) traits_.weights.read = 0;
+        for (std::size_t i = 0; i < kRules; ++i) {
+            const Rule rule = static_cast<Rule>(i);
+            if (!options_.broken.Broken(rule)) continue;
+            LeanTowards(rule);
+            // Progress is not what such a rule is about, and stands still in its wake.
+            if (!GuardsLiveness(rule)) traits_.liveness = false;
+        }
+    }
+
+    Cluster DrawCluster(std::uint64_t seed) {
+        DrawTraits();
         ClusterShape shape;
         shape.voters = static_cast<std::uint32_t>(
             dice_.Of(std::array<std::int64_t, 10>{1, 2, 3, 3, 3, 4, 5, 5, 5, 7}));
@@ -462,7 +473,9 @@ class SwarmRun {
         if (traits_.voters != 0) shape.voters = traits_.voters;
         if (traits_.one_by_one) shape.spare = 2;
         if (options_.servers.has_value()) shape = {*options_.servers, 0, 0};
-        Do(MakeCluster{shape});
+        // Its events have the numbers that they have in its script, where `cluster` takes the place
+        // of servers that have each told of their start.
+        return Cluster(Simulation(shape, seed, {}, ClusterShape{}.servers(), false));
     }
 
     void DrawOptions() {
@@ -630,10 +643,10 @@ class SwarmRun {
         Partition partition;
         partition.sides.resize(2);
         for (std::uint32_t n = 1; n <= Servers(); ++n) {
-            partition.sides[dice_.OneIn(2) ? 0 : 1].push_back(NodeId{n});
+            MakeRoom(partition.sides[dice_.OneIn(2) ? 0 : 1]).push_back(NodeId{n});
         }
         if (partition.sides[0].empty() || partition.sides[1].empty()) return;
-        Do(std::move(partition));
+        Do(partition);
     }
 
     void Mend() {
@@ -666,18 +679,15 @@ class SwarmRun {
         selector.filter = AnyMessages();
         selector.which =
             dice_.OneIn(2) ? MessageSelector::Which::kFirst : MessageSelector::Which::kLast;
-        switch (dice_.In(1, 6)) {
-            case 1:
-                return (void)Do(Duplicate{selector});
-            case 2:
-                return (void)Do(Drop{selector});
-            case 3:
-                return (void)Do(Deliver{selector});
-            case 4:
-                return (void)Do(Hold{selector.filter});
-            default:
-                return (void)Do(Delay{selector, dice_.In(1, 400) * kMillisecond * pace_});
-        }
+        const std::int64_t how = dice_.In(1, 6);
+        if (how == 4) return (void)Do(Hold{selector.filter});
+        const Micros delay = how > 4 ? dice_.In(1, 400) * kMillisecond * pace_ : 0;
+        // Often none is in flight, and the words of a refusal cost as much as ten events.
+        if (!cluster_.network().Oldest(selector.filter, true).has_value()) return;
+        if (how == 1) return (void)Do(Duplicate{selector});
+        if (how == 2) return (void)Do(Drop{selector});
+        if (how == 3) return (void)Do(Deliver{selector});
+        Do(Delay{selector, delay});
     }
 
     void ChangeTheMembers() {
@@ -705,7 +715,7 @@ class SwarmRun {
         }
         // Of two leaders, the one that does not know yet is worth asking, too.
         if (!command.via.has_value() && dice_.OneIn(3)) command.via = AnyServer();
-        Do(std::move(command));
+        Do(command);
     }
 
     void MoveProtocol() {
@@ -770,7 +780,7 @@ class SwarmRun {
                 ask.as = kNoSession;
             }
         }
-        Do(std::move(ask));
+        Do(ask);
     }
 
     // One that still takes itself for the leader, though another leads a later term.
@@ -796,7 +806,7 @@ class SwarmRun {
             get.mode = dice_.Of(std::array<ReadMode, 3>{ReadMode::kValidated, ReadMode::kSnapshot,
                                                         ReadMode::kLocal});
         }
-        Do(std::move(get));
+        Do(get);
     }
 
     void AskForCalmKey() {
@@ -804,7 +814,7 @@ class SwarmRun {
         ask.operation = {Operation::Kind::kPut, kCalmKey, "yes"};
         ask.as = kCalmClient;
         ask.no_session = true;  // Put twice it is the same.
-        Do(std::move(ask));
+        Do(ask);
     }
 
     // ---- The calm ----
@@ -867,14 +877,18 @@ class SwarmRun {
     Micros pace_ = 1;
     std::uint64_t values_ = 0;  // Every put puts a value of its own.
     Micros asked_at_ = 0;       // For the calm key.
-    Cluster cluster_{};
+    Cluster cluster_;           // Drawn by what stands above.
     SwarmResult result_{};
 };
 
 }  // namespace
 
 SwarmResult RunSwarm(std::uint64_t seed, const SwarmOptions& options) {
-    return SwarmRun(seed, options).Run();
+    SwarmResult result = SwarmRun(seed, options).Run();
+    if (options.scripted || !result.failure.has_value()) return result;
+    SwarmOptions again = options;
+    again.scripted = true;
+    return SwarmRun(seed, again).Run();
 }
 
 // ---- From the script ----

@@ -33,6 +33,7 @@ struct SwarmOptions {
     Rules broken{};  // From the beginning on; what is drawn leans towards what shows it.
     // A place in Profiles(): its protocol is not drawn, and all times are stretched to its pace.
     std::uint8_t like = 0;
+    bool scripted = true;  // False, which is quicker: only a run that fails keeps its commands.
 };
 
 // What is done, and when. Times never fall along a script.

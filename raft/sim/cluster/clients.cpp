@@ -18,7 +18,17 @@ namespace raft::sim {
 
 // ---- Looking up ----
 
+std::string Request::command() const {
+    if (read.has_value()) return "get " + PrintName(key);
+    const auto* const asks = std::get_if<raft::Command>(payload.get());
+    return asks != nullptr ? PrintOperation(asks->operation) : "register " + PrintClient(client);
+}
+
 Client& Clients::ClientOf(ClientId id) {
+    // Mostly they are C1, C2, and so on without a gap.
+    const std::size_t guess = Number(id) - std::size_t{1};
+    if (guess < clients_.size() && clients_[guess].id == id) return clients_[guess];
+    MakeRoom(clients_, 5);
     const auto place =
         std::lower_bound(clients_.begin(), clients_.end(), id,
                          [](const Client& client, ClientId wanted) { return client.id < wanted; });
@@ -29,6 +39,12 @@ Client& Clients::ClientOf(ClientId id) {
 }
 
 const Request* Clients::RequestOf(RequestId id) const {
+    // Only among the old ones are some forgotten.
+    const RequestId later = last_request_ - id;
+    if (later < requests_.size()) {
+        const Request& guess = requests_[requests_.size() - 1 - static_cast<std::size_t>(later)];
+        if (guess.id == id) return &guess;
+    }
     const auto place = std::lower_bound(
         requests_.begin(), requests_.end(), id,
         [](const Request& request, RequestId wanted) { return request.id < wanted; });
@@ -39,13 +55,13 @@ Request* Clients::RequestOf(RequestId id) {
     return const_cast<Request*>(std::as_const(*this).RequestOf(id));
 }
 
-RequestId Clients::NewRequest(Simulation& sim, Request request) {
+RequestId Clients::NewRequest(Simulation& sim, Request&& request) {
     sim.Begin();
     last_request_ += 1;
     request.id = last_request_;
     request.asked_at = sim.now;
     request.cause = sim.root;
-    requests_.push_back(std::move(request));
+    MakeRoom(requests_, 32).push_back(std::move(request));
     return last_request_;
 }
 
@@ -53,7 +69,6 @@ RequestId Clients::NewCommand(Simulation& sim, Client& client, Operation operati
     raft::Command command{std::move(operation), client.id, 0};
     Request request;
     request.client = client.id;
-    request.command = PrintOperation(command.operation);
     if (session) {
         client.serial += 1;
         command.serial = client.serial;
@@ -68,7 +83,6 @@ RequestId Clients::NewCommand(Simulation& sim, Client& client, Operation operati
 RequestId Clients::NewOpening(Simulation& sim, const Client& client) {
     Request request;
     request.client = client.id;
-    request.command = "register " + PrintClient(client.id);
     // Whatever it sent before is over (§6.3).
     const std::uint64_t next =
         client.queue.empty() ? client.serial + 1 : RequestOf(client.queue.front())->serial;
@@ -139,13 +153,13 @@ void Clients::Ask(Simulation& sim, RequestId id, NodeId server, RequestStep step
 }
 
 void Clients::Travel(Simulation& sim, NodeId server, RequestId id) {
-    if (sim.options.clock == Drive::kManual) return Reach(sim, server, id);
+    if (sim.options.clock == Drive::kManual) return Reach(sim, server, id, Stepping::kByStages);
     travelling_ += 1;
     sim.agenda.Add(sim.now + client_rng_.In(sim.options.latency), Due::Kind::kAsk, Number(server),
                    id);
 }
 
-void Clients::OnRetry(Simulation& sim, RequestId id) {
+RAFT_APART void Clients::OnRetry(Simulation& sim, RequestId id) {
     Request& request = *RequestOf(id);
     request.hops = 0;
     Client& client = ClientOf(request.client);
@@ -158,11 +172,11 @@ void Clients::OnRetry(Simulation& sim, RequestId id) {
 
 EventId Clients::NoteRequest(Simulation& sim, const Request& request, RequestStep step,
                              EventId cause, std::optional<NodeId> leader, EntryId state) {
-    if (!sim.recording) return sim.Note(request.server, cause, RequestEvent{});
-    return sim.Note(
-        request.server, cause,
-        RequestEvent{request.id, step, request.client, request.status, request.command,
-                     request.entry, leader, request.value, request.read, state, request.inner});
+    return sim.Note(request.server, cause, [&] {
+        return RequestEvent{request.id,        step,          request.client, request.status,
+                            request.command(), request.entry, leader,         request.value,
+                            request.read,      state,         request.inner};
+    });
 }
 
 // ---- Answers ----
@@ -237,7 +251,7 @@ void Clients::End(Simulation& sim, Request& request, const Reply& reply) {
 
 // ---- A steady stream ----
 
-void Clients::OnLoad(Simulation& sim) {
+RAFT_APART void Clients::OnLoad(Simulation& sim) {
     constexpr std::uint32_t kWaitingMax = 1000;
     const bool over = load_.ends_at.has_value() && sim.now >= *load_.ends_at;
     if (over) {
@@ -270,7 +284,7 @@ void Clients::OnLoad(Simulation& sim) {
 
 Outcome Clients::Submit(Simulation& sim, const Operation& operation, std::optional<NodeId> to,
                         ClientId as, bool no_session) {
-    if (const Outcome unknown = sim.servers.Unknown(to)) return unknown;
+    if (Outcome unknown = sim.servers.Unknown(to)) return unknown;
     Client& client = ClientOf(as);
     GiveUpOpen(client);
     const Rules rules = OptionsOfNodes(sim.options).rules;
@@ -294,7 +308,7 @@ Outcome Clients::Submit(Simulation& sim, const Operation& operation, std::option
 }
 
 Outcome Clients::Open(Simulation& sim, ClientId as, std::optional<NodeId> to) {
-    if (const Outcome unknown = sim.servers.Unknown(to)) return unknown;
+    if (Outcome unknown = sim.servers.Unknown(to)) return unknown;
     Client& client = ClientOf(as);
     const RequestId id = NewOpening(sim, client);
     if (to.has_value()) {
@@ -308,7 +322,7 @@ Outcome Clients::Open(Simulation& sim, ClientId as, std::optional<NodeId> to) {
 }
 
 Outcome Clients::Repeat(Simulation& sim, ClientId as, std::optional<NodeId> to) {
-    if (const Outcome unknown = sim.servers.Unknown(to)) return unknown;
+    if (Outcome unknown = sim.servers.Unknown(to)) return unknown;
     Client& client = ClientOf(as);
     const Request* const last = RequestOf(client.last);
     if (last == nullptr) {
@@ -328,7 +342,6 @@ Outcome Clients::Repeat(Simulation& sim, ClientId as, std::optional<NodeId> to) 
     }
     Request again;
     again.client = last->client;
-    again.command = last->command;
     again.payload = last->payload;
     again.serial = last->serial;
     again.once = to.has_value();
@@ -376,27 +389,32 @@ Outcome Clients::SetLoad(Simulation& sim, std::uint32_t per_second, std::optiona
 //
 // Rule: §6.4 (answered once applied), §6.3 (a repetition gets the first answer).
 
-void Clients::Reach(Simulation& sim, NodeId server, RequestId id) {
+void Clients::Reach(Simulation& sim, NodeId server, RequestId id, Stepping stepping) {
     const Request* const request = RequestOf(id);
     if (request == nullptr) return;
     if (sim.servers[server].up()) {
-        sim.servers.Give(sim, sim.servers[server], Input::Kind::kRequest, request->cause, id);
-        return;
+        return sim.servers.GiveLast(sim, sim.servers[server], Input::Kind::kRequest, request->cause,
+                                    id, stepping);
     }
     // Nobody is there to take it.
     FailUnanswered(sim, server, {{id, {}}}, request->cause);
 }
 
-void Clients::OnArrival(Simulation& sim, const Due& due) {
+RAFT_APART void Clients::OnAskDue(Simulation& sim, NodeId server, RequestId id, Stepping stepping) {
     travelling_ -= 1;
-    if (due.kind == Due::Kind::kAsk) return Reach(sim, NodeId{due.target}, due.number);
-    OnReply(sim, replies_.Take(due.target));
+    Reach(sim, server, id, stepping);
+}
+
+RAFT_APART void Clients::OnReplyDue(Simulation& sim, Slab<Reply>::Slot slot) {
+    travelling_ -= 1;
+    OnReply(sim, replies_.Take(slot));
 }
 
 void Clients::Answer(Simulation& sim, const Reply& reply) {
     if (sim.options.clock == Drive::kManual) return OnReply(sim, reply);
     travelling_ += 1;
-    const auto slot = replies_.Put(reply);
+    const auto slot = replies_.Claim();
+    replies_[slot] = reply;
     sim.agenda.Add(sim.now + client_rng_.In(sim.options.latency), Due::Kind::kReply, slot, 0);
 }
 
@@ -410,12 +428,13 @@ ProposeResult Clients::Propose(Server& server, RequestId id) {
     return server.node_.Propose(request->payload);
 }
 
-void Clients::AfterProposal(Simulation& sim, Server& server, RequestId id,
-                            const ProposeResult& result, EventId cause) {
+RAFT_APART void Clients::AfterRequest(Simulation& sim, Server& server, RequestId id,
+                                      const ProposeResult& result, EventId cause) {
     Request* const request = RequestOf(id);
     if (request == nullptr) return;
+    if (request->read.has_value()) return AfterRead(sim, server, *request, cause);
     if (result.accepted) {
-        server.pending_.push_back({id, result.entry});
+        MakeRoom(server.pending_).push_back({id, result.entry});
         request->entry = result.entry;
         request->cause = NoteRequest(sim, *request, RequestStep::kAppended, cause);
         return;
@@ -540,15 +559,13 @@ void Clients::TakeRead(Server& server, RequestId id) {
     server.node_.Read(*request.read, id);
 }
 
-void Clients::AfterRead(Simulation& sim, Server& server, RequestId id, EventId cause) {
-    Request* const found = RequestOf(id);
-    if (found == nullptr || IsConfirmed(*found->read)) return;
-    const Request& request = *found;
+void Clients::AfterRead(Simulation& sim, Server& server, Request& request, EventId cause) {
+    if (IsConfirmed(*request.read)) return;
     const Node& node = server.node();
     if (request.at_leader && node.leading() == nullptr) {
-        return TurnAway(sim, *found, server.id(), node.leader(), cause);
+        return TurnAway(sim, request, server.id(), node.leader(), cause);
     }
-    Reply reply{id, request.attempt, server.id(), RequestStatus::kDone};
+    Reply reply{request.id, request.attempt, server.id(), RequestStatus::kDone};
     reply.cause = cause;
     const Snapshot* const snapshot = server.node().snapshot().get();
     if (request.read == ReadMode::kSnapshot && snapshot != nullptr) {
@@ -565,9 +582,10 @@ void Clients::AfterRead(Simulation& sim, Server& server, RequestId id, EventId c
     Answer(sim, reply);
 }
 
-void Clients::OnReadStates(Simulation& sim, Server& server) {
+RAFT_APART void Clients::OnReadStates(Simulation& sim, Server& server,
+                                      const std::vector<ReadState>& states) {
     std::vector<Reply> failed;
-    for (const ReadState& state : server.ready_.reads) {
+    for (const ReadState& state : states) {
         const auto waiting =
             std::find_if(server.reads_.begin(), server.reads_.end(),
                          [&](const WaitingRead& read) { return read.request == state.read; });
@@ -585,7 +603,7 @@ void Clients::OnReadStates(Simulation& sim, Server& server) {
     for (const Reply& reply : failed) Answer(sim, reply);
 }
 
-void Clients::AnswerReads(Simulation& sim, Server& server, EventId cause) {
+RAFT_APART void Clients::AnswerReads(Simulation& sim, Server& server, EventId cause) {
     const Index applied = server.machine().last_applied();
     std::vector<WaitingRead> ripe;
     std::erase_if(server.reads_, [&](const WaitingRead& read) {
@@ -629,11 +647,10 @@ void Clients::OnRefusedOld(Simulation& sim, Request& request, const Reply& reply
 
 Outcome Clients::Get(Simulation& sim, const std::string& key, std::optional<ReadMode> mode,
                      std::optional<NodeId> from, ClientId as) {
-    if (const Outcome unknown = sim.servers.Unknown(from)) return unknown;
+    if (Outcome unknown = sim.servers.Unknown(from)) return unknown;
     Client& client = ClientOf(as);
     Request request;
     request.client = client.id;
-    request.command = "get " + PrintName(key);
     const DefaultRead usual = sim.options.default_read;
     request.read =
         mode.value_or(usual == DefaultRead::kReadIndex ? ReadMode::kReadIndex : ReadMode::kLocal);

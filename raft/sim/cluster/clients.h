@@ -26,7 +26,6 @@ struct Request {
     RequestId id = 0;
     ClientId client{};
     NodeId server{};                           // Asked last.
-    std::string command{};                     // "put x 1", "register C1".
     std::shared_ptr<const Payload> payload{};  // Null for a read.
     std::optional<ReadMode> read{};            // How it reads; nothing for a command.
     std::string key{};                         // Of a read.
@@ -53,6 +52,8 @@ struct Request {
     EventId cause = 0;          // The last event about it.
 
     [[nodiscard]] bool waiting() const { return status == RequestStatus::kWaiting; }
+    // "put x 1", "get x", "register C1".
+    [[nodiscard]] std::string command() const;
 };
 
 struct Client {
@@ -130,16 +131,18 @@ class Clients {
     Outcome SetLoad(Simulation& sim, std::uint32_t per_second, std::optional<Micros> length);
 
     // ---- What is due ----
-    // A request reaches its server, or an answer its client.
-    void OnArrival(Simulation& sim, const Due& due);
+    // A request reaches its server,
+    void OnAskDue(Simulation& sim, NodeId server, RequestId id, Stepping stepping);
+    // or an answer its client.
+    void OnReplyDue(Simulation& sim, Slab<Reply>::Slot slot);
     void OnRetry(Simulation& sim, RequestId id);
     void OnLoad(Simulation& sim);
 
     // ---- At the servers' end ----
     // The request goes to the server's node; once its events are noted, what came of it is told.
     ProposeResult Propose(Server& server, RequestId id);
-    void AfterProposal(Simulation& sim, Server& server, RequestId id, const ProposeResult& result,
-                       EventId cause);
+    void AfterRequest(Simulation& sim, Server& server, RequestId id, const ProposeResult& result,
+                      EventId cause);
     void AnswerApplied(Simulation& sim, Server& server, EntryId entry, const ApplyResult& result,
                        EventId cause);
     void LosePending(Simulation& sim, Server& server, Index from, Index to, EventId cause);
@@ -147,12 +150,9 @@ class Clients {
     void FailPending(Simulation& sim, Server& server, EventId cause);
     void FailUnanswered(Simulation& sim, NodeId server,
                         const std::vector<UnansweredRequest>& unanswered, EventId cause);
-    // A server takes a read; afterwards, once its node's events are noted, it answers what needs
-    // nobody's confirmation.
     [[nodiscard]] bool IsRead(RequestId id) const;
     void TakeRead(Server& server, RequestId id);
-    void AfterRead(Simulation& sim, Server& server, RequestId id, EventId cause);
-    void OnReadStates(Simulation& sim, Server& server);
+    void OnReadStates(Simulation& sim, Server& server, const std::vector<ReadState>& states);
     // Those whose index is applied.
     void AnswerReads(Simulation& sim, Server& server, EventId cause);
 
@@ -166,7 +166,7 @@ class Clients {
   private:
     // References to clients and requests hold until the next one is made or ends.
     Client& ClientOf(ClientId id);
-    RequestId NewRequest(Simulation& sim, Request request);
+    RequestId NewRequest(Simulation& sim, Request&& request);
     RequestId NewCommand(Simulation& sim, Client& client, Operation operation, bool session);
     RequestId NewOpening(Simulation& sim, const Client& client);
     void ForgetOldRequests();
@@ -184,7 +184,9 @@ class Clients {
     // A server that does not lead forwards the request, or refuses it.
     void TurnAway(Simulation& sim, Request& request, NodeId server, std::optional<NodeId> leader,
                   EventId cause);
-    void Reach(Simulation& sim, NodeId server, RequestId id);
+    void Reach(Simulation& sim, NodeId server, RequestId id, Stepping stepping);
+    // Answers a read that needs nobody's confirmation.
+    void AfterRead(Simulation& sim, Server& server, Request& request, EventId cause);
     void Answer(Simulation& sim, const Reply& reply);
     // A validated read met a state that is older than what its client has seen.
     void OnRefusedOld(Simulation& sim, Request& request, const Reply& reply);

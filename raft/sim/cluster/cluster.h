@@ -16,6 +16,7 @@ namespace raft::sim {
 class Cluster {
   public:
     explicit Cluster(ClusterShape shape = {}, std::uint64_t seed = 1, ClusterOptions options = {});
+    explicit Cluster(Simulation sim) : sim_(std::move(sim)) {}
 
     // ---- Acting ----
 
@@ -94,8 +95,6 @@ class Cluster {
     [[nodiscard]] const Simulation& simulation() const { return sim_; }
 
   private:
-    explicit Cluster(Simulation sim) : sim_(std::move(sim)) {}
-
     Simulation sim_;
 };
 

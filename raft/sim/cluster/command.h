@@ -57,6 +57,12 @@ class Command {
     template <class One>
     requires std::is_same_v<decltype(One::kKind), const CommandKind> Command(One one)
         : Command(kTypeOf<One>, new One(std::move(one))) {}
+    // The same without memory of its own, for who does millions. REQUIRES: `one` outlives it and
+    // all its copies.
+    template <class One>
+    [[nodiscard]] static Command Lent(const One& one) {
+        return Command(kTypeOf<One>, std::shared_ptr<const void>(std::shared_ptr<void>(), &one));
+    }
     // Moving copies, too: no command is ever empty.
     Command(const Command& other) noexcept;
     Command& operator=(const Command& other) noexcept;
@@ -82,6 +88,8 @@ class Command {
 
   private:
     Command(const Type& type, const void* owned);
+    Command(const Type& type, std::shared_ptr<const void> one)
+        : type_(&type), one_(std::move(one)) {}
 
     template <class One>
     struct Calls {

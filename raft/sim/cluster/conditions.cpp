@@ -357,9 +357,9 @@ Outcome UnknownIn(const Simulation& sim, const Condition& condition) {
                          fact.kind == Kind::kTimer || fact.kind == Kind::kLog ||
                          (fact.kind == Kind::kHolds && fact.server != NodeId{});
         if (one) {
-            if (const Outcome unknown = sim.servers.Unknown(fact.server)) return unknown;
+            if (Outcome unknown = sim.servers.Unknown(fact.server)) return unknown;
         }
-        if (const Outcome unknown = sim.servers.Unknown(fact.to)) return unknown;
+        if (Outcome unknown = sim.servers.Unknown(fact.to)) return unknown;
     }
     return std::nullopt;
 }
@@ -418,19 +418,17 @@ Refusal NotWithin(const ConditionWatch& watch, Micros within, const Simulation& 
 
 namespace {
 
-constexpr std::size_t kBits = 64;
-
-std::size_t SightingOf(bool delivered, MessageType type, NodeId from, NodeId to) {
-    return LinkOf(from, to) * 2 * kMessageTypes + (delivered ? kMessageTypes : 0) +
-           static_cast<std::size_t>(type);
+std::uint32_t BitOf(bool delivered, MessageType type) {
+    static_assert(2 * kMessageTypes <= 32);
+    return 1U << ((delivered ? kMessageTypes : 0) + static_cast<std::size_t>(type));
 }
 
 }  // namespace
 
-void Sightings::Mark(bool delivered, const Message& message) {
-    const std::size_t bit = SightingOf(delivered, TypeOf(message), message.from, message.to);
-    if (bit / kBits >= bits_.size()) bits_.resize(bit / kBits + 1);
-    bits_[bit / kBits] |= std::uint64_t{1} << (bit % kBits);
+void Sightings::Mark(bool delivered, MessageType type, std::size_t link) {
+    if (link >= bits_.size()) [[unlikely]]
+        bits_.resize(std::max(link + 1, kFewLinks));
+    bits_[link] |= BitOf(delivered, type);
 }
 
 bool Sightings::Saw(const Fact& fact, std::size_t servers) const {
@@ -439,9 +437,9 @@ bool Sightings::Saw(const Fact& fact, std::size_t servers) const {
         if (fact.from.has_value() && Number(*fact.from) != from) continue;
         for (std::uint32_t to = 1; to <= servers; ++to) {
             if (fact.to.has_value() && Number(*fact.to) != to) continue;
-            const std::size_t bit = SightingOf(delivered, fact.type, NodeId{from}, NodeId{to});
-            if (bit / kBits >= bits_.size()) continue;
-            if ((bits_[bit / kBits] >> (bit % kBits) & 1U) != 0) return true;
+            const std::size_t link = LinkOf(NodeId{from}, NodeId{to});
+            if (link < bits_.size() && (bits_[link] & BitOf(delivered, fact.type)) != 0)
+                return true;
         }
     }
     return false;
@@ -453,7 +451,7 @@ void Sightings::MarkRefusal(NodeId voter, NodeId candidate, VoteVerdict verdict)
         refusal.verdict = verdict;
         return;
     }
-    refusals_.push_back({voter, candidate, verdict});
+    MakeRoom(refusals_).push_back({voter, candidate, verdict});
 }
 
 std::optional<VoteVerdict> Sightings::Refusal(NodeId voter, NodeId candidate) const {

@@ -66,8 +66,8 @@ class ConditionWatch {
 
 class Sightings {
   public:
-    // REQUIRES: sender and receiver are servers of the cluster.
-    void Mark(bool delivered, const Message& message);
+    // `link` is by LinkOf.
+    void Mark(bool delivered, MessageType type, std::size_t link);
     // Between servers S1 to S<servers>. REQUIRES: a fact of what was sent or delivered.
     [[nodiscard]] bool Saw(const Fact& fact, std::size_t servers) const;
 
@@ -82,8 +82,8 @@ class Sightings {
         VoteVerdict verdict = VoteVerdict::kStaleTerm;
     };
 
-    // One for each (link, sent or delivered, type), up to the last link that carried anything.
-    std::vector<std::uint64_t> bits_{};
+    // By LinkOf, as far as links carried anything: one for each type, sent and delivered.
+    std::vector<std::uint32_t> bits_{};
     std::vector<RefusedVote> refusals_{};
 };
 

@@ -40,7 +40,7 @@ GoalWatch::GoalWatch(const Cluster& cluster, const Goal& goal) : goal_(goal) {
     if (meant == nullptr) return;
     for (const Request& one : cluster.requests()) {
         const bool again = meant->once && one.id > meant->id && one.client == goal.client &&
-                           one.command == meant->command;
+                           one.command() == meant->command();
         if (&one == meant || again) requests_.push_back(one.id);
     }
 }

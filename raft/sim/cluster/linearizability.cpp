@@ -99,9 +99,9 @@ void RecentOperations::CountFailed(const Operation& operation) {
     if (total_.has_value()) total_ = SumOf(*total_, -operation.amount);
 }
 
-void RecentOperations::Add(Completed completed) {
+void RecentOperations::Add(Completed&& completed) {
     if (kept_.size() < kKept) {
-        kept_.push_back(std::move(completed));
+        MakeRoom(kept_).push_back(std::move(completed));
         return;
     }
     kept_[oldest_] = std::move(completed);
@@ -502,9 +502,8 @@ class AnswerSearch {
     std::vector<Possibility> kept_{};
 };
 
-void Possibilities::Invoke(Invocation call) {
-    Pending& pending = pending_.emplace_back();
-    pending.call = std::move(call);
+void Possibilities::Invoke(Invocation&& call) {
+    EmplaceMade(MakeRoom(pending_, 4), [&] { return Pending{std::move(call)}; });
 }
 
 const Pending& Possibilities::At(OperationId id) const {
@@ -719,12 +718,13 @@ Completed CompletedFrom(const Invocation& call, const Value& value, Micros at, E
 }  // namespace
 
 std::size_t LinearizabilityMonitor::KeyOf(const std::string& name) {
+    MakeRoom(by_name_);
     const auto place = std::lower_bound(
         by_name_.begin(), by_name_.end(), name,
         [this](std::size_t key, const std::string& n) { return keys_[key].name < n; });
     if (place != by_name_.end() && keys_[*place].name == name) return *place;
     by_name_.insert(place, keys_.size());
-    Key& key = keys_.emplace_back();
+    Key& key = MakeRoom(keys_, 4).emplace_back();
     key.name = name;
     return keys_.size() - 1;
 }
@@ -741,7 +741,7 @@ LinearizabilityMonitor::Key* LinearizabilityMonitor::TakePlace(OperationId id) {
 
 void LinearizabilityMonitor::Invoke(Invocation call) {
     const std::size_t place = KeyOf(call.key);
-    pending_.push_back({call.id, place});
+    MakeRoom(pending_).push_back({call.id, place});
     Key& key = keys_[place];
     if (call.operation.has_value()) key.recent.CountAsked(*call.operation);
     key.possibilities.Invoke(std::move(call));

@@ -62,7 +62,7 @@ class RecentOperations {
     void CountAsked(const Operation& operation);
     // It certainly had no effect.
     void CountFailed(const Operation& operation);
-    void Add(Completed completed);
+    void Add(Completed&& completed);
     // After a clash, what the key's operations add up to is not known any more.
     void LoseCount() { total_ = std::nullopt; }
 
@@ -159,7 +159,7 @@ class Possibilities {
     // A read by which more values passed than this may have seen anything.
     static constexpr std::size_t kPassedMax = 256;
 
-    void Invoke(Invocation call);
+    void Invoke(Invocation&& call);
     // Whether the answer fits at all; if not, the key starts anew. The operation is over.
     // REQUIRES for this and the next two: the operation is under way.
     [[nodiscard]] bool Return(OperationId id, const Value& answer);

@@ -9,7 +9,7 @@ namespace raft::sim {
 RAFT_FLAT void SendMessage(Simulation& sim, Message&& message, EventId cause) {
     const Network::Slot slot = sim.network.Send(std::move(message), sim.now, sim.options);
     Flight& flight = sim.network.at(slot);
-    if (sim.servers.Has(flight.message.to)) sim.sightings.Mark(false, flight.message);
+    if (flight.link != kNoLink) sim.sightings.Mark(false, TypeOf(flight.message), flight.link);
     const MessageId id = flight.id;
     const EventId sent = sim.NoteMessage(MessageFate::kSent, flight, cause);
     flight.cause = sent;
@@ -27,7 +27,7 @@ void ScheduleMessage(Simulation& sim, Network::Slot slot) {
     if (next.has_value()) sim.agenda.Add(*next, Due::Kind::kMessage, slot, flight.id);
 }
 
-void OnMessageDue(Simulation& sim, Network::Slot slot) {
+void OnMessageDue(Simulation& sim, Network::Slot slot, Stepping stepping) {
     const Flight& flight = sim.network.at(slot);
     if (sim.recorded) {
         sim.delivered += 1;
@@ -35,13 +35,13 @@ void OnMessageDue(Simulation& sim, Network::Slot slot) {
         return sim.network.Remove(slot);
     }
     if (flight.doomed) return LoseMessage(sim, slot, LossReason::kChance, flight.cause);
-    DeliverNow(sim, slot);
+    DeliverNow(sim, slot, stepping);
 }
 
-RAFT_FLAT void DeliverNow(Simulation& sim, Network::Slot slot) {
+void DeliverNow(Simulation& sim, Network::Slot slot, Stepping stepping) {
     Flight& flight = sim.network.at(slot);
     const NodeId to = flight.message.to;
-    if (sim.network.IsCut(flight.message.from, to)) {
+    if (sim.network.IsCut(flight.link)) {
         return LoseMessage(sim, slot, LossReason::kCut,
                            sim.network.CutEvent(flight.message.from, to));
     }
@@ -49,18 +49,18 @@ RAFT_FLAT void DeliverNow(Simulation& sim, Network::Slot slot) {
         return LoseMessage(sim, slot, LossReason::kReceiverDown, flight.cause);
     if (!sim.servers[to].up())
         return LoseMessage(sim, slot, LossReason::kReceiverDown, sim.servers[to].causes.stop);
-    if (sim.servers.Has(flight.message.from)) sim.sightings.Mark(true, flight.message);
+    if (flight.link != kNoLink) sim.sightings.Mark(true, TypeOf(flight.message), flight.link);
     sim.delivered += 1;
     const EventId id = sim.NoteMessage(MessageFate::kDelivered, flight, flight.cause);
-    Input& input = sim.servers.Give(sim, sim.servers[to], Input::Kind::kMessage, id, flight.id);
     const NodeId from = flight.message.from;
-    MoveInto(input.message, std::move(flight.message));
-    sim.network.Remove(slot);
     // A connection's end comes behind all that was sent on it.
-    if (sim.options.node.suspect_after != 0 && sim.servers.Has(from) && !sim.servers[from].up()) {
-        sim.servers.Give(sim, sim.servers[to], Input::Kind::kHungUp, sim.servers[from].causes.stop,
-                         Number(from));
-    }
+    const bool ends =
+        sim.options.node.suspect_after != 0 && sim.servers.Has(from) && !sim.servers[from].up();
+    sim.servers.GiveLast(sim, sim.servers[to], Input::Kind::kMessage, id, slot,
+                         ends ? Stepping::kByStages : stepping);
+    if (!ends) return;
+    sim.servers.Give(sim, sim.servers[to], Input::Kind::kHungUp, sim.servers[from].causes.stop,
+                     Number(from));
 }
 
 RAFT_APART void LoseMessage(Simulation& sim, Network::Slot slot, LossReason reason, EventId cause) {

@@ -36,9 +36,17 @@ void Network::Reseed(std::uint64_t seed) {
     rng_ = Rng(seed, Stream::kNetwork);
 }
 
+void Network::Grow() {
+    servers_ += 1;
+    for (const Slot slot : Matching({})) {
+        Flight& flight = flights_[slot];
+        flight.link = LinkBetween(flight.message.from, flight.message.to);
+    }
+}
+
 // ---- Sending ----
 
-Network::Slot Network::Put(Message&& message, Micros now) {
+Network::Slot Network::Put(Message&& message, std::uint32_t link, Micros now) {
     const Slot slot = flights_.Claim();
     Flight& flight = flights_[slot];
     last_id_ += 1;
@@ -49,32 +57,32 @@ Network::Slot Network::Put(Message&& message, Micros now) {
     flight.waits = false;
     flight.injected = false;
     flight.held = Held(message);
-    MoveInto(flight.message, std::move(message));
+    flight.link = link;
+    // What Remove has left there owns nothing.
+    std::construct_at(&flight.message, std::move(message));
     return slot;
 }
 
 Network::Slot Network::Send(Message&& message, Micros now, const ClusterOptions& options) {
-    const NodeId from = message.from;
-    const NodeId to = message.to;
-    const Slot slot = Put(std::move(message), now);
+    const std::uint32_t link = LinkBetween(message.from, message.to);
+    const bool by_hand = options.delivery == Drive::kManual;
+    const Micros due_at = by_hand ? now : DrawDue(link, now, options);
+    const Slot slot = Put(std::move(message), link, now);
     Flight& flight = flights_[slot];
-    if (options.delivery == Drive::kManual) {
-        // Whoever delivers by hand decides what is lost, too.
-        flight.waits = true;
-        return slot;
-    }
-    flight.due_at = DrawDue(from, to, now, options);
-    const LinkSettings* const own = SettingsOf(from, to);
+    flight.due_at = due_at;
+    flight.waits = by_hand;
+    // Whoever delivers by hand decides what is lost, too.
+    if (by_hand) return slot;
+    const LinkSettings* const own = SettingsOf(link);
     const Millionths loss = own == nullptr ? options.loss : own->loss.value_or(options.loss);
-    if (rng_.Chance(loss) && !flight.held) {
-        flight.doomed = true;
-        flight.dies_at = now + (flight.due_at - now) / 2;
-    }
+    flight.doomed = rng_.Chance(loss) && !flight.held;
+    flight.dies_at = now + (due_at - now) / 2;
     return slot;
 }
 
 Network::Slot Network::Inject(Message message, Micros now) {
-    const Slot slot = Put(std::move(message), now);
+    const std::uint32_t link = LinkBetween(message.from, message.to);
+    const Slot slot = Put(std::move(message), link, now);
     flights_[slot].waits = true;
     flights_[slot].injected = true;
     return slot;
@@ -82,13 +90,13 @@ Network::Slot Network::Inject(Message message, Micros now) {
 
 RAFT_APART Network::Slot Network::Duplicate(Slot original, Micros now,
                                             const ClusterOptions& options) {
-    const Slot slot = Put(Message(flights_[original].message), now);
+    const Slot slot = Put(Message(flights_[original].message), flights_[original].link, now);
     const Flight& from = flights_[original];
     Flight& copy = flights_[slot];
     copy.waits = from.waits;
     copy.injected = from.injected;
     copy.due_at = from.due_at;
-    if (!copy.waits) copy.due_at = DrawDue(copy.message.from, copy.message.to, now, options);
+    if (!copy.waits) copy.due_at = DrawDue(copy.link, now, options);
     return slot;
 }
 
@@ -100,31 +108,40 @@ void Network::Remove(Slot slot) {
     Flight& flight = flights_[slot];
     flight.id = 0;
     // Entries are shared and can be large: they go with the message, not with its place.
-    if (auto* append = std::get_if<AppendEntries>(&flight.message.body)) {
-        if (!append->entries.empty()) append->entries = {};
-    }
+    flight.message.body.emplace<TimeoutNow>();
     flights_.Free(slot);
 }
 
-Micros Network::DrawDue(NodeId from, NodeId to, Micros now, const ClusterOptions& options) {
-    const LinkSettings* const own = SettingsOf(from, to);
+Micros Network::DrawDue(std::size_t link, Micros now, const ClusterOptions& options) {
+    const LinkSettings* const own = SettingsOf(link);
     const Range latency = own == nullptr ? options.latency : own->latency.value_or(options.latency);
     Micros due = now + rng_.In(latency);
     if (options.reorder) {
         latest_due_.clear();
         return due;
     }
-    if (!Exists(from) || !Exists(to)) return due;
+    if (link == kNoLink) return due;
     // First in, first out on each link: nothing arrives before what was sent before it.
-    const std::size_t links = std::size_t{servers_} * servers_;
-    if (latest_due_.size() < links) latest_due_.resize(links, 0);
-    Micros& latest = latest_due_[LinkOf(from, to)];
+    if (link >= latest_due_.size()) latest_due_.resize(std::size_t{servers_} * servers_, 0);
+    Micros& latest = latest_due_[link];
     due = std::max(due, latest);
     latest = due;
     return due;
 }
 
 // ---- By hand ----
+
+template <class Test>
+std::vector<Network::Slot> Network::Those(const Test& test) const {
+    std::vector<Slot> slots;
+    const std::vector<Flight>& places = flights_.places();
+    for (Slot slot = 0; slot < places.size(); ++slot) {
+        if (places[slot].id != 0 && test(places[slot])) MakeRoom(slots, size()).push_back(slot);
+    }
+    std::sort(slots.begin(), slots.end(),
+              [&](Slot a, Slot b) { return places[a].id < places[b].id; });
+    return slots;
+}
 
 bool Network::Held(const Message& message) const {
     return !holds_.empty() &&
@@ -150,13 +167,11 @@ std::optional<std::vector<Network::Slot>> Network::Release(const MessageFilter& 
     const std::size_t ended =
         std::erase_if(holds_, [&](const MessageFilter& hold) { return Inside(hold, filter); });
     if (ended == 0) return std::nullopt;
-    std::vector<Slot> changed;
-    for (const Slot slot : Matching({})) {
-        Flight& flight = flights_[slot];
-        if (!flight.held || Held(flight.message)) continue;
-        flight.held = false;
-        flight.due_at = std::max(flight.due_at, now);
-        changed.push_back(slot);
+    std::vector<Slot> changed =
+        Those([&](const Flight& flight) { return flight.held && !Held(flight.message); });
+    for (const Slot slot : changed) {
+        flights_[slot].held = false;
+        flights_[slot].due_at = std::max(flights_[slot].due_at, now);
     }
     return changed;
 }
@@ -171,7 +186,7 @@ std::vector<Network::Slot> Network::SetDelivery(Drive delivery, Micros now,
         flight.waits = waits;
         flight.doomed = false;
         if (!waits) {
-            flight.due_at = DrawDue(flight.message.from, flight.message.to, now, options);
+            flight.due_at = DrawDue(flight.link, now, options);
         }
         changed.push_back(slot);
     }
@@ -180,15 +195,16 @@ std::vector<Network::Slot> Network::SetDelivery(Drive delivery, Micros now,
 
 // ---- Links ----
 
-bool Network::Exists(NodeId id) const {
-    return Number(id) >= 1 && Number(id) <= servers_;
+std::uint32_t Network::LinkBetween(NodeId from, NodeId to) const {
+    const bool there = std::max(Number(from) - 1, Number(to) - 1) < servers_;
+    return there ? static_cast<std::uint32_t>(LinkOf(from, to)) : kNoLink;
 }
 
 bool Network::Cut(NodeId from, NodeId to) {
     const std::size_t link = LinkOf(from, to);
     if (link >= cut_.size()) {
-        cut_.resize(link + 1, 0);
-        cut_events_.resize(link + 1, 0);
+        cut_.resize(std::max(link + 1, kFewLinks), 0);
+        cut_events_.resize(cut_.size(), 0);
     }
     std::uint8_t& cut = cut_[link];
     const bool changed = cut == 0;
@@ -202,15 +218,10 @@ bool Network::Heal(NodeId from, NodeId to) {
     return true;
 }
 
-bool Network::IsCut(NodeId from, NodeId to) const {
-    if (cut_.empty() || !Exists(from) || !Exists(to)) return false;
-    const std::size_t link = LinkOf(from, to);
-    return link < cut_.size() && cut_[link] != 0;
-}
-
 std::vector<Network::Direction> Network::cuts() const {
     std::vector<Direction> cuts;
-    if (cut_.empty()) return cuts;
+    if (std::find(cut_.begin(), cut_.end(), 1) == cut_.end()) return cuts;
+    cuts.reserve(cut_.size());
     for (std::uint32_t from = 1; from <= servers_; ++from) {
         for (std::uint32_t to = 1; to <= servers_; ++to) {
             if (IsCut(NodeId{from}, NodeId{to})) cuts.push_back({NodeId{from}, NodeId{to}});
@@ -219,19 +230,19 @@ std::vector<Network::Direction> Network::cuts() const {
     return cuts;
 }
 
-const LinkSettings* Network::SettingsOf(NodeId from, NodeId to) const {
-    for (const LinkSettings& own : settings_) {
-        if (own.from == from && own.to == to) return &own;
-    }
-    return nullptr;
+const LinkSettings* Network::SettingsOf(std::size_t link) const {
+    return link < setting_of_.size() && setting_of_[link] != 0 ? &settings_[setting_of_[link] - 1]
+                                                               : nullptr;
 }
 
 LinkSettings& Network::SettingsFor(NodeId from, NodeId to) {
-    for (LinkSettings& own : settings_) {
-        if (own.from == from && own.to == to) return own;
+    const std::size_t link = LinkOf(from, to);
+    if (link >= setting_of_.size()) setting_of_.resize(std::max(link + 1, kFewLinks));
+    if (setting_of_[link] == 0) {
+        MakeRoom(settings_).push_back({from, to});
+        setting_of_[link] = static_cast<std::uint16_t>(settings_.size());
     }
-    settings_.push_back({from, to});
-    return settings_.back();
+    return settings_[setting_of_[link] - 1];
 }
 
 void Network::SetLatency(NodeId from, NodeId to, Range latency) {
@@ -245,15 +256,7 @@ void Network::SetLoss(NodeId from, NodeId to, Millionths loss) {
 // ---- Looking ----
 
 std::vector<Network::Slot> Network::Matching(const MessageFilter& filter) const {
-    std::vector<Slot> slots;
-    const std::vector<Flight>& places = flights_.places();
-    for (Slot slot = 0; slot < places.size(); ++slot) {
-        const Flight& flight = places[slot];
-        if (flight.id != 0 && Matches(filter, flight.message)) slots.push_back(slot);
-    }
-    std::sort(slots.begin(), slots.end(),
-              [&](Slot a, Slot b) { return places[a].id < places[b].id; });
-    return slots;
+    return Those([&](const Flight& flight) { return Matches(filter, flight.message); });
 }
 
 std::optional<Network::Slot> Network::Oldest(const MessageFilter& filter, bool held_too) const {

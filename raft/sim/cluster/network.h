@@ -27,12 +27,7 @@ class Slab {
     using Slot = std::uint32_t;
 
     Slot Put(Thing thing) {
-        if (free_.empty()) {
-            things_.push_back(std::move(thing));
-            return static_cast<Slot>(things_.size() - 1);
-        }
-        const Slot slot = free_.back();
-        free_.pop_back();
+        const Slot slot = Claim();
         things_[slot] = std::move(thing);
         return slot;
     }
@@ -40,7 +35,8 @@ class Slab {
     // A place whose thing is whatever was left there: for things worth filling in where they are.
     Slot Claim() {
         if (free_.empty()) {
-            things_.emplace_back();
+            MakeRoom(free_, kUsual);
+            MakeRoom(things_, kUsual).emplace_back();
             return static_cast<Slot>(things_.size() - 1);
         }
         const Slot slot = free_.back();
@@ -53,19 +49,19 @@ class Slab {
     // REQUIRES: the place is taken.
     Thing Take(Slot slot) {
         Thing thing = std::move(things_[slot]);
-        things_[slot] = Thing{};
         free_.push_back(slot);
         return thing;
     }
 
     [[nodiscard]] Thing& operator[](Slot slot) { return things_[slot]; }
     [[nodiscard]] const Thing& operator[](Slot slot) const { return things_[slot]; }
-    // Every place, the free ones included: a Thing{}, or what Free left there.
+    // Every place, the free ones included: what Free or Take left there.
     [[nodiscard]] const std::vector<Thing>& places() const { return things_; }
     [[nodiscard]] std::size_t size() const { return things_.size() - free_.size(); }
     [[nodiscard]] bool empty() const { return size() == 0; }
 
   private:
+    static constexpr std::size_t kUsual = 16;
     std::vector<Thing> things_{};
     std::vector<Slot> free_{};
 };
@@ -75,6 +71,9 @@ class Slab {
 // The network decides what becomes of a message and until when; the cluster does it when its moment
 // has come. A message is on its link from its sending until it arrives, is lost, or is dropped.
 
+// Of a made-up message that names a server which is not there.
+constexpr std::uint32_t kNoLink = ~0U;
+
 // A message on its link.
 struct Flight {
     MessageId id = 0;  // 0: a free place.
@@ -82,11 +81,12 @@ struct Flight {
     Micros sent_at = 0;
     Micros due_at = 0;   // When it would arrive, were it left alone. Says nothing while it `waits`.
     Micros dies_at = 0;  // When it dies half-way, if it is `doomed`.
-    bool doomed = false;    // Lost by chance: decided when it was sent.
-    bool waits = false;     // For "deliver": sent under manual delivery, or injected.
-    bool injected = false;  // Made up by hand: waits under automatic delivery, too.
-    bool held = false;      // Some hold matches it.
-    EventId cause = 0;      // The event that put it on the link.
+    bool doomed = false;           // Lost by chance: decided when it was sent.
+    bool waits = false;            // For "deliver": sent under manual delivery, or injected.
+    bool injected = false;         // Made up by hand: waits under automatic delivery, too.
+    bool held = false;             // Some hold matches it.
+    std::uint32_t link = kNoLink;  // By LinkOf.
+    EventId cause = 0;             // The event that put it on the link.
 
     // When it arrives by itself; nothing while it is held or waits to be told.
     [[nodiscard]] std::optional<Micros> due() const;
@@ -110,6 +110,9 @@ struct LinkSettings {
     return most * most + a + b * std::size_t{a >= b};
 }
 
+// What is kept by link begins with room for those of eight servers.
+constexpr std::size_t kFewLinks = 64;
+
 class Network {
   public:
     using Slot = Slab<Flight>::Slot;
@@ -119,7 +122,7 @@ class Network {
     // Other chances from now on; links keep their settings.
     void Reseed(std::uint64_t seed);
     // One more server, behind all others.
-    void Grow() { servers_ += 1; }
+    void Grow();
 
     // ---- Sending ----
 
@@ -157,7 +160,10 @@ class Network {
     // Both say whether that changed anything.
     bool Cut(NodeId from, NodeId to);
     bool Heal(NodeId from, NodeId to);
-    [[nodiscard]] bool IsCut(NodeId from, NodeId to) const;
+    [[nodiscard]] bool IsCut(NodeId from, NodeId to) const { return IsCut(LinkBetween(from, to)); }
+    [[nodiscard]] bool IsCut(std::size_t link) const {
+        return link < cut_.size() && cut_[link] != 0;
+    }
     // The directions that are cut, in order of sender, then receiver.
     struct Direction {
         NodeId from{};
@@ -192,12 +198,16 @@ class Network {
 
   private:
     // A new message on its link, due at `now`.
-    Slot Put(Message&& message, Micros now);
-    [[nodiscard]] bool Exists(NodeId id) const;
-    [[nodiscard]] const LinkSettings* SettingsOf(NodeId from, NodeId to) const;
+    Slot Put(Message&& message, std::uint32_t link, Micros now);
+    // LinkOf, or kNoLink.
+    [[nodiscard]] std::uint32_t LinkBetween(NodeId from, NodeId to) const;
+    [[nodiscard]] const LinkSettings* SettingsOf(std::size_t link) const;
     LinkSettings& SettingsFor(NodeId from, NodeId to);
     // When a message that leaves now arrives.
-    Micros DrawDue(NodeId from, NodeId to, Micros now, const ClusterOptions& options);
+    Micros DrawDue(std::size_t link, Micros now, const ClusterOptions& options);
+    // The flights that pass the test, oldest first.
+    template <class Test>
+    [[nodiscard]] std::vector<Slot> Those(const Test& test) const;
     [[nodiscard]] bool Held(const Message& message) const;
 
     std::uint32_t servers_ = 0;
@@ -205,10 +215,11 @@ class Network {
     MessageId last_id_ = 0;
     Slab<Flight> flights_{};
     std::vector<MessageFilter> holds_{};
-    std::vector<std::uint8_t> cut_{};       // By LinkOf, up to the last that was ever cut.
-    std::vector<EventId> cut_events_{};     // Likewise.
-    std::vector<LinkSettings> settings_{};  // Few: only links with something of their own.
-    std::vector<Micros> latest_due_{};      // By LinkOf; empty while messages may overtake.
+    std::vector<std::uint8_t> cut_{};          // By LinkOf, up to the last that was ever cut.
+    std::vector<EventId> cut_events_{};        // Likewise.
+    std::vector<LinkSettings> settings_{};     // Few: only links with something of their own.
+    std::vector<std::uint16_t> setting_of_{};  // By LinkOf: which of those, from 1; 0: none.
+    std::vector<Micros> latest_due_{};         // By LinkOf; empty while messages may overtake.
 };
 
 // Whether the message is one of those that the filter means. AppendEntries includes heartbeats.

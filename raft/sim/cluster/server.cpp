@@ -54,10 +54,10 @@ std::optional<Term> Disk::TermAfter(std::size_t writes, Index index) const {
     return durable_.log.TermAt(index);
 }
 
-void Disk::Add(Write write) {
+void Disk::Add(Write&& write) {
     RAFT_CHECK(write.number > last_number_);
     last_number_ = write.number;
-    waiting_.push_back(std::move(write));
+    MakeRoom(waiting_, 4).push_back(std::move(write));
 }
 
 void Disk::Begin(Micros now, Micros length) {
@@ -131,6 +131,7 @@ std::shared_ptr<const Configuration> FirstOf(const ClusterShape& shape, NodeId i
     if (Number(id) > shape.voters + shape.learners) {
         return std::make_shared<const Configuration>();
     }
+    configuration.voters.reserve(shape.voters);
     for (std::uint32_t i = 1; i <= shape.voters; ++i) configuration.voters.push_back(NodeId{i});
     for (std::uint32_t i = 1; i <= shape.learners; ++i) {
         configuration.learners.push_back(NodeId{shape.voters + i});
@@ -235,7 +236,7 @@ Input& Server::Take(bool timer_first) {
     busy_ = true;
     timer_first_ = timer_first;
     if (!timer_first) return queue_[queue_head_];
-    timer_input_ = {Input::Kind::kTimer, queue_[queue_head_].arrived};
+    timer_input_ = {{Input::Kind::kTimer, queue_[queue_head_].arrived}};
     return timer_input_;
 }
 
@@ -304,8 +305,7 @@ void Server::BeSeen(std::optional<SeenAs> as, const GivenState& state) {
     }
     disk_ = Disk(state.disk);
     node_.Become(state);
-    node_.TakeReady(ready_);
-    ready_.Clear();
+    node_.LendReady().Clear();
 }
 
 }  // namespace raft::sim

@@ -53,7 +53,7 @@ class Disk {
     // The number of the last write handed over.
     [[nodiscard]] std::uint64_t last_number() const { return last_number_; }
 
-    void Add(Write write);
+    void Add(Write&& write);
     // The event that the last write handed over began with. REQUIRES: outstanding().
     void SetLastCause(EventId cause) { waiting_.back().cause = cause; }
     // An fsync begins: it covers all that waits now. REQUIRES: outstanding(), none under way.
@@ -136,8 +136,8 @@ class LocalClock {
     bool standing_ = false;
 };
 
-// Something for a server to work off.
-struct Input {
+// Something for a server to work off, but for what is large in it.
+struct InputHead {
     enum class Kind : std::uint8_t {
         kMessage,
         kTimer,      // A timer is due: time passes, that is all.
@@ -156,6 +156,9 @@ struct Input {
     Micros arrived = 0;  // On the server's own clock.
     EventId cause = 0;
     std::uint64_t number = 0;
+};
+
+struct Input : InputHead {
     Message message{};
     std::shared_ptr<const MembershipChange> change{};
 };

@@ -44,7 +44,7 @@ Outcome Servers::Unknown(std::optional<NodeId> id) const {
 }
 
 Outcome Servers::NotUp(NodeId id) const {
-    if (const Outcome unknown = Unknown(id)) return unknown;
+    if (Outcome unknown = Unknown(id)) return unknown;
     if ((*this)[id].up()) return std::nullopt;
     return Refused(
         Fill(_("{server} is not running; restart it first"), {{"server", PrintServer(id)}}));
@@ -54,7 +54,8 @@ Outcome Servers::NotUp(NodeId id) const {
 
 void Servers::Make(Simulation& sim) {
     const auto members = FirstOf(sim.shape, NodeId{1});
-    const auto nothing = FirstOf(sim.shape, NodeId{sim.shape.servers() + 1});
+    const auto nothing =
+        sim.shape.spare > 0 ? FirstOf(sim.shape, NodeId{sim.shape.servers()}) : nullptr;
     const NodeOptions nodes = OptionsOfNodes(sim.options);
     servers_.reserve(sim.shape.servers());
     for (std::uint32_t i = 1; i <= sim.shape.servers(); ++i) {
@@ -91,7 +92,7 @@ void Servers::Redraw(Simulation& sim) {
         const NodeId id = server.id();
         server.node_ = Node(id, members->IsMember(id) ? members : FirstOf(sim.shape, id), options,
                             SeedOf(sim.seed, Stream::kServers, Number(id)));
-        server.node_.TakeReady(side_);  // That it has started was told before.
+        server.node_.LendReady().Clear();  // That it has started was told before.
         if (server.fixed_timer_.has_value()) server.node_.FixElectionTimeout(server.fixed_timer_);
         server.timer_at_.reset();
         server.timer_generation_ += 1;
@@ -234,7 +235,7 @@ void Servers::Stop(Simulation& sim, Server& server) {
     Give(sim, server, Input::Kind::kTransfer, sim.root, Number(heir->id));
 }
 
-void Servers::StopIfHandedOver(Simulation& sim, Server& server) {
+RAFT_APART void Servers::StopIfHandedOver(Simulation& sim, Server& server) {
     const Leader* const leader = server.node().leading();
     // Its heir may need its vote, which waits for the disk.
     const bool busy = leader != nullptr ? leader->transfer.has_value() : !server.promises().empty();
@@ -256,8 +257,7 @@ RAFT_APART void Servers::EndProcess(Simulation& sim, Server& server, const LifeE
     server.LoseVolatile();
     // From here on it shows what its disk holds; what it notes about that is no event.
     server.node_.Restart(server.disk_.durable());
-    server.node_.TakeReady(side_);
-    side_.Clear();
+    server.node_.LendReady().Clear();
     server.timer_at_.reset();
 
     for (const Network::Slot slot : sim.network.Matching({{}, {}, server.id()})) {
@@ -300,8 +300,7 @@ void Servers::WipeDisk(Simulation& sim, Server& server) {
     server.disk_.Wipe();
     server.LoadMachine();
     server.node_.Restart(server.disk_.durable());
-    server.node_.TakeReady(side_);
-    side_.Clear();
+    server.node_.LendReady().Clear();
     sim.Note(server.id(), sim.root, LifeEvent{LifeChange::kWiped, {}});
 }
 
@@ -318,8 +317,7 @@ void Servers::PutOnDisk(Simulation& sim, Server& server, DiskState disk, EventId
         ScheduleTimer(sim, server);
     } else {
         // What it notes before it runs again is no event.
-        server.node_.TakeReady(side_);
-        side_.Clear();
+        server.node_.LendReady().Clear();
     }
     sim.clients.FailUnanswered(sim, server.id(), unanswered, cause);
 }
@@ -346,7 +344,8 @@ void Servers::FixTimeout(Simulation& sim, Server& server, std::optional<Micros> 
 }
 
 void Servers::FinishWrites(Simulation& sim, Server& server) {
-    OnWritten(sim, server, server.disk_.FinishAll());
+    const Write last = server.disk_.FinishAll();
+    Give(sim, server, Input::Kind::kWritten, NoteWritten(sim, server, last), last.number);
 }
 
 // ---- What is due ----
@@ -362,9 +361,11 @@ bool Servers::TimerStands(Simulation& sim, const Due& due) {
     return false;
 }
 
-void Servers::ScheduleTimer(Simulation& sim, Server& server) {
+RAFT_FLAT void Servers::ScheduleTimer(Simulation& sim, Server& server) {
     server.clock_.Settle(sim.now);
     server.timer_moved_ = false;
+    const Micros soonest = server.node_clock_ + server.node_.SoonestTimer();
+    if (server.timer_at_.has_value() && server.clock_.At(*server.timer_at_) < soonest) return;
     const auto due = server.TimerDue(sim.now);
     if (!due.has_value()) return;
     // A timer that moved away is noticed when its old moment comes; only a nearer one is noted.
@@ -374,39 +375,49 @@ void Servers::ScheduleTimer(Simulation& sim, Server& server) {
     sim.agenda.Add(*due, Due::Kind::kTimer, Number(server.id()), server.timer_generation_);
 }
 
-void Servers::OnTimerDue(Simulation& sim, Server& server) {
+void Servers::OnTimerDue(Simulation& sim, Server& server, Stepping stepping) {
     server.timer_at_.reset();
-    Give(sim, server, Input::Kind::kTimer, 0);
+    GiveLast(sim, server, Input::Kind::kTimer, 0, 0, stepping);
 }
 
-void Servers::OnFsyncDone(Simulation& sim, Server& server) {
+RAFT_APART void Servers::OnFsyncDone(Simulation& sim, Server& server, Stepping stepping) {
     const Write last = server.disk_.Finish();
-    OnWritten(sim, server, last);
+    const EventId written = NoteWritten(sim, server, last);
     const bool more = server.disk_.outstanding() && sim.options.persist == Drive::kAuto;
     if (more) StartWriting(sim, server);
+    GiveLast(sim, server, Input::Kind::kWritten, written, last.number, stepping);
 }
 
 // ---- What their nodes note ----
 
+template <class... Kinds>
+static bool IsOneOf(const raft::Event& event) {
+    constexpr std::uint32_t kBits = ((1U << raft::Event(Kinds{}).index()) | ...);
+    return (kBits >> event.index() & 1U) != 0;
+}
+
 void Servers::NoteNodeEvents(Simulation& sim, Server& server,
                              const std::vector<raft::Event>& events, EventId cause) {
     for (const raft::Event& event : events) {
-        sim.last_event += 1;
-        const EventId id = sim.last_event;
-        const bool plain = sim.options.hidden_rule != 0;
-        if (sim.recording) sim.events.push_back({id, cause, sim.now, server.id(), event, plain});
+        const EventId id = sim.NoteInside(server.id(), cause, event);
+        if (const auto* timer = std::get_if<TimerRestarted>(&event)) {
+            server.causes.timer = id;
+            // Another length by hand leaves its start where it was.
+            if (timer->reason != TimerReason::kFixed) server.causes.silence = 0;
+            server.timer_moved_ = true;
+            continue;
+        }
+        if (IsOneOf<AppendJudged, ProgressJudged, VoteCounted, LeaderChanged, MessageIgnored>(
+                event))
+            continue;  // Frequent, and nothing watches them.
         Watch(sim, server, event, id);
         if (SafetyMonitor::Cares(event)) sim.CheckSafety(server, event, id);
     }
 }
 
-void Servers::Watch(Simulation& sim, Server& server, const raft::Event& event, EventId id) {
-    if (const auto* timer = std::get_if<TimerRestarted>(&event)) {
-        server.causes.timer = id;
-        // Another length by hand leaves its start where it was.
-        if (timer->reason != TimerReason::kFixed) server.causes.silence = 0;
-        server.timer_moved_ = true;
-    } else if (const auto* role = std::get_if<RoleChanged>(&event)) {
+RAFT_APART void Servers::Watch(Simulation& sim, Server& server, const raft::Event& event,
+                               EventId id) {
+    if (const auto* role = std::get_if<RoleChanged>(&event)) {
         sim.roles_changed += 1;
         server.timer_moved_ = true;
         if (role->to == Role::kLeader) server.causes.role = id;

@@ -33,7 +33,7 @@ class Servers {
     [[nodiscard]] auto begin() const { return servers_.begin(); }
     [[nodiscard]] auto end() const { return servers_.end(); }
     [[nodiscard]] std::size_t size() const { return servers_.size(); }
-    [[nodiscard]] bool Has(NodeId id) const { return Number(id) >= 1 && Number(id) <= size(); }
+    [[nodiscard]] bool Has(NodeId id) const { return Number(id) - std::size_t{1} < size(); }
     // REQUIRES: Has(id).
     [[nodiscard]] const Server& operator[](NodeId id) const { return servers_[Number(id) - 1]; }
     [[nodiscard]] Server& operator[](NodeId id) { return servers_[Number(id) - 1]; }
@@ -83,13 +83,17 @@ class Servers {
     // ---- What is due ----
     // False: the timer that the item stands for is void, or due later and noted anew.
     bool TimerStands(Simulation& sim, const Due& due);
-    void OnTimerDue(Simulation& sim, Server& server);
-    void OnFsyncDone(Simulation& sim, Server& server);
+    void OnTimerDue(Simulation& sim, Server& server, Stepping stepping);
+    void OnFsyncDone(Simulation& sim, Server& server, Stepping stepping);
 
     // ---- Stages (stages.cpp) ----
     // Something for the server to work off; its time of arrival is now.
     Input& Give(Simulation& sim, Server& server, Input::Kind kind, EventId cause,
                 std::uint64_t number = 0);
+    // The same, as the last thing before a Drain: so the input may skip the queue. A message is the
+    // one in the network's slot `number`, and leaves it.
+    void GiveLast(Simulation& sim, Server& server, Input::Kind kind, EventId cause,
+                  std::uint64_t number, Stepping stepping);
     // Runs all stages of all servers that have something to do at this moment.
     void Drain(Simulation& sim);
     // Whom stage-stepping goes on with; null when all rest.
@@ -108,22 +112,34 @@ class Servers {
     void Watch(Simulation& sim, Server& server, const raft::Event& event, EventId id);
     void Wake(Server& server);
     void RunStages(Simulation& sim, Server& server);
-    // All six stages in one go. REQUIRES: it is about to take an input, and no crash is armed.
-    void RunInput(Simulation& sim, Server& server);
+    // All six stages in one go, past the queue. False, and nothing is done, if a timer comes first.
+    // REQUIRES: all servers rest, and this one runs, with no crash armed.
+    bool RunAtOnce(Simulation& sim, Server& server, Input::Kind kind, EventId cause,
+                   std::uint64_t number);
     void AdvanceStage(Simulation& sim, Server& server);
+    // What follows every input.
+    void ComeToRest(Simulation& sim, Server& server);
     // True: a crash armed for this stage happened instead of it.
     bool CrashesAt(Simulation& sim, Server& server, Stage stage);
     void TakeStage(Simulation& sim, Server& server);
+    // Whether a timer has run out by the time of this input.
+    [[nodiscard]] static bool TimerFires(const Server& server, const InputHead& input);
+    EventId NoteTimer(Simulation& sim, Server& server);
     // What its election timer runs out because of.
     [[nodiscard]] EventId WhySilent(const Server& server) const;
     void StepStageOf(Simulation& sim, Server& server);
+    // Tells the node of the time, and of the input unless that is more than its head.
+    ProposeResult StepNode(Simulation& sim, Server& server, const InputHead& input);
+    ProposeResult TellNode(Simulation& sim, Server& server, Input::Kind kind, std::uint64_t number);
+    void AfterStep(Simulation& sim, Server& server, const InputHead& input, const Ready& ready,
+                   const ProposeResult& proposal);
     [[nodiscard]] Micros FsyncOf(const Simulation& sim, const Server& server) const;
     [[nodiscard]] bool WritesAtOnce(const Simulation& sim, const Server& server) const;
-    void PersistStage(Simulation& sim, Server& server);
+    void PersistStage(Simulation& sim, Server& server, const Ready& ready, EventId cause);
     void StartWriting(Simulation& sim, Server& server);
-    void OnWritten(Simulation& sim, Server& server, const Write& last);
-    void SendStage(Simulation& sim, Server& server);
-    void ApplyStage(Simulation& sim, Server& server);
+    EventId NoteWritten(Simulation& sim, Server& server, const Write& last);
+    void SendStage(Simulation& sim, Server& server, Ready& ready, InputHead input);
+    void ApplyStage(Simulation& sim, Server& server, const Ready& ready);
     void ApplyOne(Simulation& sim, Server& server, Index index);
     // The machine is made anew from the snapshot that the step has installed.
     void RestoreMachine(Simulation& sim, Server& server, const Snapshot& snapshot);
@@ -134,7 +150,6 @@ class Servers {
 
     std::vector<Server> servers_{};
     std::vector<NodeId> awake_{};  // Those that have something to do, in order of waking.
-    Ready side_{};                 // For TakeSideEvents; empty between two uses.
 };
 
 }  // namespace raft::sim

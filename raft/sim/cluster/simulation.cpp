@@ -43,11 +43,7 @@ void Simulation::RunUntil(Micros t) {
         staging = false;
         Settle();
     }
-    while (!agenda.empty() && agenda.next().at <= t) {
-        TakeNext();
-        servers.Drain(*this);
-        Settle();
-    }
+    RunSteps(t, ~std::uint64_t{0});
     if (t > now) {
         if (t >= stalls.look_at()) stalls.LookForStalls(*this, t);
         SetNow(t);
@@ -64,10 +60,16 @@ bool Simulation::StepEvent() {
         if (unfinished) return true;
     }
     if (agenda.empty()) return false;
-    TakeNext();
-    servers.Drain(*this);
-    Settle();
+    RunSteps(agenda.next().at, 1);
     return true;
+}
+
+RAFT_FLAT void Simulation::RunSteps(Micros until, std::uint64_t most) {
+    for (; most > 0 && !agenda.empty() && agenda.next().at <= until; --most) {
+        TakeNext(Stepping::kByEvents);
+        servers.Drain(*this);
+        Settle();
+    }
 }
 
 bool Simulation::StepStage() {
@@ -77,7 +79,7 @@ bool Simulation::StepStage() {
         staging = servers.NextToStage() != nullptr;
     } else {
         if (agenda.empty()) return false;
-        TakeNext();
+        TakeNext(Stepping::kByStages);
         staging = servers.NextToStage() != nullptr;
     }
     // As if nobody had looked on: all who were woken are at rest.
@@ -108,31 +110,36 @@ void Simulation::Begin() {
     givens.clear();
 }
 
-void Simulation::TakeNext() {
-    const Due due = agenda.next();
+void Simulation::TakeNext(Stepping stepping) {
+    const Due& next = agenda.next();
+    const Micros at = next.at;
+    const std::uint64_t number = next.number;
+    const std::uint32_t target = next.target;
+    const Due::Kind kind = next.kind;
     agenda.Pop();
-    RAFT_CHECK(due.at >= now);
-    if (due.at >= stalls.look_at()) stalls.LookForStalls(*this, due.at);
-    SetNow(due.at);
+    RAFT_CHECK(at >= now);
+    if (at >= stalls.look_at()) stalls.LookForStalls(*this, at);
+    SetNow(at);
     place.steps += 1;
     place.here += 1;
     place.part = 0;
-    switch (due.kind) {
+    switch (kind) {
         case Due::Kind::kMessage:
-            return OnMessageDue(*this, due.target);
+            return OnMessageDue(*this, target, stepping);
         case Due::Kind::kTimer:
-            return servers.OnTimerDue(*this, servers[NodeId{due.target}]);
+            return servers.OnTimerDue(*this, servers[NodeId{target}], stepping);
         case Due::Kind::kWritten:
-            return servers.OnFsyncDone(*this, servers[NodeId{due.target}]);
+            return servers.OnFsyncDone(*this, servers[NodeId{target}], stepping);
         case Due::Kind::kAsk:
+            return clients.OnAskDue(*this, NodeId{target}, number, stepping);
         case Due::Kind::kReply:
-            return clients.OnArrival(*this, due);
+            return clients.OnReplyDue(*this, target);
         case Due::Kind::kRetry:
-            return clients.OnRetry(*this, due.number);
+            return clients.OnRetry(*this, number);
         case Due::Kind::kLoad:
             return clients.OnLoad(*this);
         case Due::Kind::kCommand:
-            return DoScheduled(due.number);
+            return DoScheduled(number);
     }
 }
 
@@ -160,12 +167,15 @@ bool Simulation::IsVoid(const Due& due) const {
     }
 }
 
-RAFT_FLAT void Simulation::Settle() {
+void Simulation::Settle() {
     while (!agenda.empty()) {
-        const Due due = agenda.next();
-        if (due.kind == Due::Kind::kTimer ? servers.TimerStands(*this, due) : !IsVoid(due)) return;
-        // TimerStands has taken its own item away.
-        if (due.kind != Due::Kind::kTimer) agenda.Pop();
+        const Due& due = agenda.next();
+        if (due.kind == Due::Kind::kTimer) {
+            if (servers.TimerStands(*this, due)) return;
+        } else {
+            if (!IsVoid(due)) return;
+            agenda.Pop();
+        }
     }
 }
 
@@ -173,6 +183,16 @@ RAFT_FLAT void Simulation::Settle() {
 
 RAFT_APART void Simulation::Record(std::optional<NodeId> server, EventId cause, EventBody body) {
     events.push_back({last_event, cause, now, server, std::move(body)});
+}
+
+EventId Simulation::NoteInside(NodeId server, EventId cause, const raft::Event& event) {
+    last_event += 1;
+    if (recording) RecordInside(server, cause, event);
+    return last_event;
+}
+
+RAFT_APART void Simulation::RecordInside(NodeId server, EventId cause, const raft::Event& event) {
+    events.push_back({last_event, cause, now, server, event, options.hidden_rule != 0});
 }
 
 EventId Simulation::NoteMessage(MessageFate fate, const Flight& flight, EventId cause,
@@ -194,15 +214,15 @@ RAFT_APART void Simulation::RecordMessage(MessageFate fate, const Flight& flight
                       recorded.has_value()});
 }
 
-void Simulation::CheckSafety(Server& server, const raft::Event& event, EventId id) {
+RAFT_APART void Simulation::CheckSafety(Server& server, const raft::Event& event, EventId id) {
     std::array<const Node*, kServersMax> nodes;  // NOLINT(cppcoreguidelines-pro-type-member-init)
     for (std::size_t i = 0; i < servers.size(); ++i) nodes[i] = &servers.all()[i].node();
     const std::size_t before = safety.violations().size();
     safety.Check(server.id(), event, id, {nodes.data(), servers.size()});
-    NoteViolations(before, id);
+    if (safety.violations().size() > before) NoteViolations(before, id);
 }
 
-void Simulation::NoteViolations(std::size_t before, EventId cause) {
+RAFT_APART void Simulation::NoteViolations(std::size_t before, EventId cause) {
     for (std::size_t i = before; i < safety.violations().size(); ++i) {
         const Violation& violation = safety.violations()[i];
         Note(violation.server, cause,
@@ -222,7 +242,7 @@ Outcome Simulation::Do(const Command& command) {
     const bool acts = KindOf(command) == CommandKind::kAct;
     root = 0;
     if (acts) {
-        root = Note(std::nullopt, 0, CommandEvent{recording ? Print(command) : std::string{}});
+        root = Note(std::nullopt, 0, [&] { return CommandEvent{Print(command)}; });
     }
     Outcome outcome = command.DoOn(*this);
     if (acts && outcome.has_value()) {
@@ -241,7 +261,7 @@ Outcome Simulation::Do(const Command& command) {
     return outcome;
 }
 
-void Simulation::DoScheduled(std::uint64_t number) {
+RAFT_APART void Simulation::DoScheduled(std::uint64_t number) {
     const auto found = std::find_if(scheduled.begin(), scheduled.end(),
                                     [&](const Scheduled& s) { return s.number == number; });
     const Scheduled due = *found;

@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <type_traits>
 #include <utility>
 #include <vector>
 
@@ -65,13 +66,20 @@ struct Simulation {
     void SetNow(Micros t);
     // Passes over what has become void, so that what is next really happens.
     void Settle();
-    // Adds an event, and returns its number.
+    // Adds an event, and returns its number. A function that makes the body is called only if it is
+    // recorded.
     template <class Body>
     EventId Note(std::optional<NodeId> server, EventId cause, Body&& body) {
         last_event += 1;
-        if (recording) Record(server, cause, std::forward<Body>(body));
+        if (!recording) return last_event;
+        if constexpr (std::is_invocable_v<Body>) {
+            Record(server, cause, body());
+        } else {
+            Record(server, cause, std::forward<Body>(body));
+        }
         return last_event;
     }
+    EventId NoteInside(NodeId server, EventId cause, const raft::Event& event);
     EventId NoteMessage(MessageFate fate, const Flight& flight, EventId cause,
                         LossReason loss = LossReason::kNone, MessageId original = 0);
     void CheckSafety(Server& server, const raft::Event& event, EventId id);
@@ -118,10 +126,13 @@ struct Simulation {
 
   private:
     void Record(std::optional<NodeId> server, EventId cause, EventBody body);
+    void RecordInside(NodeId server, EventId cause, const raft::Event& event);
     void RecordMessage(MessageFate fate, const Flight& flight, EventId cause, LossReason loss,
                        MessageId original);
-    // Moves on to what is next on the agenda, without the stages that it leads to.
-    void TakeNext();
+    // Moves on to what is next on the agenda; stages that it leads to can be left to do.
+    void TakeNext(Stepping stepping);
+    // The same with all their stages, for the first `most` things that are due by then.
+    void RunSteps(Micros until, std::uint64_t most);
     [[nodiscard]] bool IsVoid(const Due& due) const;
     void DoScheduled(std::uint64_t number);
 };

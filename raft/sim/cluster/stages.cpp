@@ -25,10 +25,14 @@ Index IndexOf(const std::shared_ptr<const Snapshot>& snapshot) {
     return snapshot == nullptr ? 0 : snapshot->last_included.index;
 }
 
+bool TellsTime(const InputHead& input) {
+    return input.kind == Input::Kind::kTimer || input.kind == Input::Kind::kTick;
+}
+
 }  // namespace
 
-Input& Servers::Give(Simulation& sim, Server& server, Input::Kind kind, EventId cause,
-                     std::uint64_t number) {
+RAFT_APART Input& Servers::Give(Simulation& sim, Server& server, Input::Kind kind, EventId cause,
+                                std::uint64_t number) {
     sim.Begin();
     Wake(server);
     Input& input = server.Push();
@@ -37,6 +41,21 @@ Input& Servers::Give(Simulation& sim, Server& server, Input::Kind kind, EventId 
     input.cause = cause;
     input.number = number;
     return input;
+}
+
+void Servers::GiveLast(Simulation& sim, Server& server, Input::Kind kind, EventId cause,
+                       std::uint64_t number, Stepping stepping) {
+    // Under a manual clock an answer reaches its client, and so another server, within a stage.
+    const bool at_once = stepping == Stepping::kByEvents && sim.begun && awake_.empty() &&
+                         server.up_ && !server.paused_ && server.queue_.empty() &&
+                         !server.crash_at_ && !server.clock_.standing();
+    if (at_once && RunAtOnce(sim, server, kind, cause, number)) return;
+    Input& input = Give(sim, server, kind, cause, number);
+    if (kind != Input::Kind::kMessage) return;
+    const auto slot = static_cast<Network::Slot>(number);
+    input.number = sim.network.at(slot).id;
+    MoveInto(input.message, std::move(sim.network.at(slot).message));
+    sim.network.Remove(slot);
 }
 
 void Servers::Wake(Server& server) {
@@ -51,11 +70,8 @@ void Servers::Drain(Simulation& sim) {
     awake_.clear();
 }
 
-void Servers::RunStages(Simulation& sim, Server& server) {
-    while (server.up_ && !server.paused_ && server.stage().has_value()) {
-        server.busy_ || server.crash_at_.has_value() ? RunStage(sim, server)
-                                                     : RunInput(sim, server);
-    }
+RAFT_APART void Servers::RunStages(Simulation& sim, Server& server) {
+    while (server.up_ && !server.paused_ && server.stage().has_value()) RunStage(sim, server);
     server.awake_ = false;
 }
 
@@ -83,13 +99,13 @@ void Servers::RunStage(Simulation& sim, Server& server) {
             StepStageOf(sim, server);
             break;
         case Stage::kPersist:
-            PersistStage(sim, server);
+            PersistStage(sim, server, server.ready_, server.current()->cause);
             break;
         case Stage::kSend:
-            SendStage(sim, server);
+            SendStage(sim, server, server.ready_, *server.current());
             break;
         case Stage::kApply:
-            ApplyStage(sim, server);
+            ApplyStage(sim, server, server.ready_);
             break;
         case Stage::kAdvance:
             return AdvanceStage(sim, server);
@@ -97,21 +113,39 @@ void Servers::RunStage(Simulation& sim, Server& server) {
     if (server.busy_) server.next_stage_ = static_cast<Stage>(static_cast<int>(stage) + 1);
 }
 
-void Servers::RunInput(Simulation& sim, Server& server) {
+RAFT_FLAT bool Servers::RunAtOnce(Simulation& sim, Server& server, Input::Kind kind, EventId cause,
+                                  std::uint64_t number) {
+    InputHead input{kind, server.clock_.At(sim.now), cause, number};
+    if (TimerFires(server, input)) {
+        if (input.kind != Input::Kind::kTimer) return false;
+        input.cause = NoteTimer(sim, server);
+    }
     sim.place.stages += kStages;
     sim.place.part += std::uint32_t{kStages};
-    TakeStage(sim, server);
-    StepStageOf(sim, server);
-    PersistStage(sim, server);
-    SendStage(sim, server);
-    ApplyStage(sim, server);
-    AdvanceStage(sim, server);
+    const ProposeResult proposal = StepNode(sim, server, input);
+    if (input.kind == Input::Kind::kMessage) {
+        const auto slot = static_cast<Network::Slot>(input.number);
+        server.node_.Step(sim.network.at(slot).message);
+        sim.network.Remove(slot);
+    }
+    Ready& ready = server.node_.LendReady();
+    AfterStep(sim, server, input, ready, proposal);
+    if (ready.must_save()) PersistStage(sim, server, ready, input.cause);
+    SendStage(sim, server, ready, input);
+    ApplyStage(sim, server, ready);
+    ready.Clear();
+    ComeToRest(sim, server);
+    return true;
 }
 
-RAFT_FLAT void Servers::AdvanceStage(Simulation& sim, Server& server) {
+void Servers::AdvanceStage(Simulation& sim, Server& server) {
     if (CrashesAt(sim, server, Stage::kAdvance)) return;
     server.ready_.Clear();
     server.Finish();
+    ComeToRest(sim, server);
+}
+
+void Servers::ComeToRest(Simulation& sim, Server& server) {
     if (server.timer_moved_ || !server.timer_at_.has_value()) ScheduleTimer(sim, server);
     if (server.stopping_ != 0) StopIfHandedOver(sim, server);
 }
@@ -124,21 +158,26 @@ bool Servers::CrashesAt(Simulation& sim, Server& server, Stage stage) {
     return true;
 }
 
-RAFT_FLAT void Servers::TakeStage(Simulation& sim, Server& server) {
-    if (CrashesAt(sim, server, Stage::kTake)) return;
-    const Input& next = server.queued(0);
+bool Servers::TimerFires(const Server& server, const InputHead& input) {
+    const Micros elapsed = input.arrived - server.node_clock_;
+    if (elapsed < server.node_.SoonestTimer()) return false;
+    const auto until = server.node_.UntilTimer();
+    return until.has_value() && *until <= elapsed && (TellsTime(input) || elapsed > 0);
+}
 
+void Servers::TakeStage(Simulation& sim, Server& server) {
+    if (CrashesAt(sim, server, Stage::kTake)) return;
     // Before an input counts, time has passed on the server's clock. If a timer ran out on the way,
     // that comes first, as an input of its own.
-    const bool told = next.kind == Input::Kind::kTimer || next.kind == Input::Kind::kTick;
-    const Micros elapsed = next.arrived - server.node_clock_;
-    const auto until = server.node_.UntilTimer();
-    const bool fires = until.has_value() && *until <= elapsed && (told || elapsed > 0);
-    Input& taken = server.Take(fires && !told);
-    if (!fires) return;
+    const bool fires = TimerFires(server, server.queued(0));
+    Input& taken = server.Take(fires && !TellsTime(server.queued(0)));
+    if (fires) taken.cause = NoteTimer(sim, server);
+}
+
+RAFT_APART EventId Servers::NoteTimer(Simulation& sim, Server& server) {
     const Timer timer = server.node_.NextTimer()->timer;
     const EventId why = timer == Timer::kElection ? WhySilent(server) : server.causes.role;
-    taken.cause = sim.Note(server.id(), why, TimerFired{timer});
+    return sim.Note(server.id(), why, TimerFired{timer});
 }
 
 EventId Servers::WhySilent(const Server& server) const {
@@ -156,27 +195,35 @@ EventId Servers::WhySilent(const Server& server) const {
 void Servers::StepStageOf(Simulation& sim, Server& server) {
     if (CrashesAt(sim, server, Stage::kStep)) return;
     const Input& input = *server.current();
-    Node& node = server.node_;
-    const bool told = input.kind == Input::Kind::kTimer || input.kind == Input::Kind::kTick;
+    const ProposeResult proposal = StepNode(sim, server, input);
+    if (input.kind == Input::Kind::kMessage) server.node_.Step(input.message);
+    if (input.kind == Input::Kind::kChange) server.node_.ChangeMembership(*input.change);
+    if (server.node_.HasReady()) server.node_.TakeReady(server.ready_);
+    // From here on answers can make clients ask this server, and its queue move.
+    AfterStep(sim, server, InputHead(input), server.ready_, proposal);
+}
+
+ProposeResult Servers::StepNode(Simulation& sim, Server& server, const InputHead& input) {
     const Micros elapsed = input.arrived - server.node_clock_;
-    if (told || elapsed > 0) node.Tick(elapsed);
+    if (elapsed > 0 || TellsTime(input)) server.node_.Tick(elapsed);
     server.node_clock_ = input.arrived;
-    ProposeResult proposal;
-    const bool asked = input.kind == Input::Kind::kRequest;
-    const bool reads = asked && sim.clients.IsRead(input.number);
-    switch (input.kind) {
+    return input.kind == Input::Kind::kMessage ? ProposeResult{}
+                                               : TellNode(sim, server, input.kind, input.number);
+}
+
+RAFT_APART ProposeResult Servers::TellNode(Simulation& sim, Server& server, Input::Kind kind,
+                                           std::uint64_t number) {
+    Node& node = server.node_;
+    switch (kind) {
         case Input::Kind::kMessage:
-            node.Step(input.message);
+        case Input::Kind::kChange:
             break;
         case Input::Kind::kRequest:
-            if (reads) {
-                sim.clients.TakeRead(server, input.number);
-            } else {
-                proposal = sim.clients.Propose(server, input.number);
-            }
+            if (!sim.clients.IsRead(number)) return sim.clients.Propose(server, number);
+            sim.clients.TakeRead(server, number);
             break;
         case Input::Kind::kWritten:
-            node.Saved(input.number);
+            node.Saved(number);
             break;
         case Input::Kind::kCampaign:
             node.Campaign(RoleReason::kToldToCampaign);
@@ -185,16 +232,13 @@ void Servers::StepStageOf(Simulation& sim, Server& server) {
             node.Heartbeat();
             break;
         case Input::Kind::kTransfer:
-            node.TransferLeadership(NodeId{static_cast<std::uint32_t>(input.number)});
-            break;
-        case Input::Kind::kChange:
-            node.ChangeMembership(*input.change);
+            node.TransferLeadership(NodeId{static_cast<std::uint32_t>(number)});
             break;
         case Input::Kind::kSnapshot:
-            CompactLog(sim, server, input.number);
+            CompactLog(sim, server, number);
             break;
         case Input::Kind::kHungUp:
-            node.LeaderGone(NodeId{static_cast<std::uint32_t>(input.number)});
+            node.LeaderGone(NodeId{static_cast<std::uint32_t>(number)});
             break;
         case Input::Kind::kTimer:
         case Input::Kind::kTick:
@@ -203,16 +247,14 @@ void Servers::StepStageOf(Simulation& sim, Server& server) {
                 node.ChangeMembership(*change);
             break;
     }
-    // From here on answers can make clients ask this server, and its queue move.
-    const EventId cause = input.cause;
-    const std::uint64_t number = input.number;
-    if (node.HasReady()) node.TakeReady(server.ready_);
-    NoteNodeEvents(sim, server, server.ready_.events, cause);
-    if (reads) {
-        sim.clients.AfterRead(sim, server, number, cause);
-    } else if (asked) {
-        sim.clients.AfterProposal(sim, server, number, proposal, cause);
-    }
+    return {};
+}
+
+void Servers::AfterStep(Simulation& sim, Server& server, const InputHead& input, const Ready& ready,
+                        const ProposeResult& proposal) {
+    NoteNodeEvents(sim, server, ready.events, input.cause);
+    if (input.kind == Input::Kind::kRequest)
+        sim.clients.AfterRequest(sim, server, input.number, proposal, input.cause);
 }
 
 // ---- Persist ----
@@ -226,19 +268,18 @@ bool Servers::WritesAtOnce(const Simulation& sim, const Server& server) const {
     return sim.options.clock == Drive::kManual || FsyncOf(sim, server) == 0;
 }
 
-void Servers::PersistStage(Simulation& sim, Server& server) {
-    Ready& ready = server.ready_;
+RAFT_APART void Servers::PersistStage(Simulation& sim, Server& server, const Ready& ready,
+                                      EventId cause) {
     if (!ready.must_save()) return;
     if (CrashesAt(sim, server, Stage::kPersist)) return;
     Disk& disk = server.disk_;
-    const EventId cause = server.current()->cause;
-    const Index snapshot = IndexOf(ready.snapshot);
     disk.Add({ready.write_number, ready.hard_state, ready.snapshot, ready.first_changed,
               ready.entries, cause});
-    if (WritesAtOnce(sim, server)) return OnWritten(sim, server, disk.FinishAll());
-    disk.SetLastCause(sim.Note(server.id(), cause,
-                               PersistEvent{ready.write_number, false, disk.HardAfter(),
-                                            disk.LastIndexAfter(), snapshot}));
+    if (WritesAtOnce(sim, server)) return FinishWrites(sim, server);
+    disk.SetLastCause(sim.Note(server.id(), cause, [&] {
+        return PersistEvent{ready.write_number, false, disk.HardAfter(), disk.LastIndexAfter(),
+                            IndexOf(ready.snapshot)};
+    }));
     if (sim.options.persist == Drive::kAuto && !disk.under_way()) StartWriting(sim, server);
 }
 
@@ -248,20 +289,17 @@ void Servers::StartWriting(Simulation& sim, Server& server) {
                    server.disk_.generation());
 }
 
-void Servers::OnWritten(Simulation& sim, Server& server, const Write& last) {
+EventId Servers::NoteWritten(Simulation& sim, Server& server, const Write& last) {
     const DiskState& durable = server.disk_.durable();
-    const EventId id = sim.Note(server.id(), last.cause,
-                                PersistEvent{last.number, true, durable.hard,
-                                             durable.log.last_index(), IndexOf(last.snapshot)});
-    Give(sim, server, Input::Kind::kWritten, id, last.number);
+    return sim.Note(server.id(), last.cause,
+                    PersistEvent{last.number, true, durable.hard, durable.log.last_index(),
+                                 IndexOf(last.snapshot)});
 }
 
 // ---- Send ----
 
-void Servers::SendStage(Simulation& sim, Server& server) {
-    Ready& ready = server.ready_;
+void Servers::SendStage(Simulation& sim, Server& server, Ready& ready, InputHead input) {
     std::vector<Promise>& promises = server.promises_;
-    const Input& input = *server.current();
     const bool written = input.kind == Input::Kind::kWritten;
     if (!written && ready.messages.empty() && ready.promises.empty()) return;
     std::size_t kept = 0;  // Promises that are now on disk: the first ones.
@@ -281,7 +319,7 @@ void Servers::SendStage(Simulation& sim, Server& server) {
     for (Message& message : ready.messages) SendMessage(sim, std::move(message), cause);
     for (Message& message : ready.promises) {
         if (wait) {
-            promises.push_back({server.disk_.last_number(), std::move(message)});
+            MakeRoom(promises).push_back({server.disk_.last_number(), std::move(message)});
         } else {
             SendMessage(sim, std::move(message), cause);
         }
@@ -290,19 +328,19 @@ void Servers::SendStage(Simulation& sim, Server& server) {
 
 // ---- Apply ----
 
-void Servers::ApplyStage(Simulation& sim, Server& server) {
-    const Ready& ready = server.ready_;
+void Servers::ApplyStage(Simulation& sim, Server& server, const Ready& ready) {
     if (ready.restore) {
         if (CrashesAt(sim, server, Stage::kApply)) return;
         RestoreMachine(sim, server, *ready.snapshot);
     }
     if (ready.apply_last != 0) server.apply_until_ = ready.apply_last;
-    if (!ready.reads.empty()) sim.clients.OnReadStates(sim, server);
-    if (sim.options.apply == Drive::kAuto) ApplyUpTo(sim, server, server.apply_until_);
+    if (!ready.reads.empty()) sim.clients.OnReadStates(sim, server, ready.reads);
+    const bool behind = server.machine_.last_applied() < server.apply_until_;
+    if (behind && sim.options.apply == Drive::kAuto) ApplyUpTo(sim, server, server.apply_until_);
     if (!server.reads_.empty()) sim.clients.AnswerReads(sim, server, 0);
 }
 
-void Servers::ApplyUpTo(Simulation& sim, Server& server, Index last) {
+RAFT_APART void Servers::ApplyUpTo(Simulation& sim, Server& server, Index last) {
     StateMachine& machine = server.machine_;
     const Log& log = server.node_.log();
     // What was appended and handed out too early (rule G13 broken) can be gone again.
@@ -331,7 +369,7 @@ void Servers::ApplyOne(Simulation& sim, Server& server, Index index) {
     if (!server.reads_.empty()) sim.clients.AnswerReads(sim, server, id);
 }
 
-void Servers::RestoreMachine(Simulation& sim, Server& server, const Snapshot& snapshot) {
+RAFT_APART void Servers::RestoreMachine(Simulation& sim, Server& server, const Snapshot& snapshot) {
     server.machine_ = MachineIn(&snapshot);
     const EntryId last = snapshot.last_included;
     server.apply_until_ = last.index;
@@ -371,9 +409,9 @@ void Servers::CompactLog(Simulation& sim, Server& server, Index index) {
 }
 
 void Servers::TakeSideEvents(Simulation& sim, Server& server, EventId cause) {
-    server.node_.TakeReady(side_);
-    NoteNodeEvents(sim, server, side_.events, cause);
-    side_.Clear();
+    Ready& ready = server.node_.LendReady();
+    NoteNodeEvents(sim, server, ready.events, cause);
+    ready.Clear();
 }
 
 }  // namespace raft::sim

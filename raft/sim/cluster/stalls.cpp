@@ -161,13 +161,13 @@ void StallWatch::WatchRole(Simulation& sim, const Server& server, const RoleChan
     // The place of the oldest of the last few is the one for this one.
     Micros& oldest = elected_at_[elected_ % kLeadersInARow];
     const Micros previous = elected_at_[(elected_ + kLeadersInARow - 1) % kLeadersInARow];
-    const Micros patience = Patience(sim);
-    if (elected_ == 0 || sim.now - previous >= patience) said_change_ = false;
+    if (said_change_ && (elected_ == 0 || sim.now - previous >= Patience(sim)))
+        said_change_ = false;
     oldest = sim.now;
     elected_ += 1;
     if (elected_ < kLeadersInARow) return;
     const Micros first = elected_at_[elected_ % kLeadersInARow];
-    if (said_change_ || sim.now - first > 2 * patience) return;
+    if (said_change_ || sim.now - first > 2 * Patience(sim)) return;
     said_change_ = true;
     const bool removed = !server.node().configuration().IsVoter(server.id());
     const StallCause cause = removed ? StallCause::kLeftEarly : StallCause::kDeposed;
@@ -200,7 +200,7 @@ void StallWatch::WatchHeldBack(const Simulation& sim, const Server& server, Inde
 
 // ---- What does not ----
 
-void StallWatch::LookForStalls(Simulation& sim, Micros until) {
+RAFT_APART void StallWatch::LookForStalls(Simulation& sim, Micros until) {
     while (look_at_ <= until) {
         sim.SetNow(look_at_);  // Nothing has happened since, and nothing has changed.
         look_at_ += kStallAfter;

@@ -2,9 +2,11 @@
 #pragma once
 
 #include <algorithm>
+#include <array>
 #include <compare>
 #include <cstddef>
 #include <cstdint>
+#include <limits>
 #include <vector>
 
 #include "raft/types.h"
@@ -65,7 +67,8 @@ struct Place {
 // comes up, and passed over.
 
 struct Due {
-    enum class Kind : std::uint8_t {
+    // As wide as the room that is left: items are moved all the time, and padding slows that.
+    enum class Kind : std::uint32_t {
         kMessage,  // `target` is its place in the network, `number` its id.
         kTimer,    // `target` is a server, `number` the generation of its timer.
         kWritten,  // `target` is a server, `number` the generation of the fsync.
@@ -83,27 +86,36 @@ struct Due {
     Kind kind = Kind::kMessage;
 };
 
+// How what is due is worked off: with all that it leads to, or with a stop before the first stage.
+enum class Stepping : std::uint8_t { kByEvents, kByStages };
+
 class Agenda {
   public:
+    Agenda() {
+        for (std::size_t i = 0; i < kWindow; ++i) soon_[i].at = std::numeric_limits<Micros>::max();
+    }
     void Add(Micros at, Due::Kind kind, std::uint32_t target, std::uint64_t number) {
         last_order_ += 1;
-        const Due due{at, last_order_, number, target, kind};
-        if (!heap_.empty() && at >= heap_.front().at) return AddToHeap(due);
-        soon_.push_back(due);
-        auto place = soon_.end() - 1;
-        for (; place != soon_.begin() && (place - 1)->at <= at; --place) *place = *(place - 1);
-        *place = due;
-        if (soon_.size() <= kSoonMax) return;
-        AddToHeap(soon_.front());
-        soon_.erase(soon_.begin());
+        if (!heap_.empty() && at >= heap_.front().at) {
+            return AddToHeap({at, last_order_, number, target, kind});
+        }
+        Due* const place = MakePlaceFor(at);
+        // Field by field: a whole one would be read from memory before its parts have got there.
+        place->at = at;
+        place->order = last_order_;
+        place->number = number;
+        place->target = target;
+        place->kind = kind;
+        if (++end_ > kWindow + kSoonMax) Spill();
     }
-    [[nodiscard]] bool empty() const { return soon_.empty() && heap_.empty(); }
+    [[nodiscard]] bool empty() const { return end_ == kWindow && heap_.empty(); }
     // REQUIRES: not empty, here and below.
-    [[nodiscard]] const Due& next() const { return soon_.empty() ? heap_.front() : soon_.back(); }
+    [[nodiscard]] const Due& next() const {
+        return end_ == kWindow ? heap_.front() : soon_[end_ - 1];
+    }
     void Pop() {
-        if (!soon_.empty()) return soon_.pop_back();
-        std::pop_heap(heap_.begin(), heap_.end(), Later());
-        heap_.pop_back();
+        if (end_ == kWindow) return PopHeap();
+        end_ -= 1;
     }
 
   private:
@@ -113,14 +125,47 @@ class Agenda {
         }
     };
 
-    void AddToHeap(const Due& due) {
+    // Moves those aside that come no later.
+    Due* MakePlaceFor(Micros at) {
+        Due* place = &soon_[end_];
+        if ((place - kWindow)->at <= at) {
+            for (; (place - 1)->at <= at; --place) *place = *(place - 1);
+            return place;
+        }
+        // Most belong among the next few. No processor can foresee where, so this has no branch:
+        // they are counted, and as many are moved as could be there.
+        std::size_t sooner = 0;
+        for (std::size_t i = 1; i < kWindow; ++i) sooner += (place - i)->at <= at ? 1 : 0;
+        place -= sooner;
+        for (std::size_t i = kWindow - 1; i > 0; --i) place[i] = place[i - 1];
+        return place;
+    }
+    RAFT_APART void AddToHeap(const Due& due) {
         heap_.push_back(due);
         std::push_heap(heap_.begin(), heap_.end(), Later());
     }
+    RAFT_APART void PopHeap() {
+        std::pop_heap(heap_.begin(), heap_.end(), Later());
+        heap_.pop_back();
+        if (heap_.size() > kSoonMax / 2) return;
+        // The crowd is gone.
+        std::sort(heap_.begin(), heap_.end(), Later());
+        for (const Due& due : heap_) soon_[end_++] = due;
+        heap_.clear();
+    }
+    RAFT_APART void Spill() {
+        AddToHeap(soon_[kWindow]);
+        std::copy(&soon_[kWindow + 1], &soon_[end_], &soon_[kWindow]);
+        end_ -= 1;
+    }
 
-    // A few are kept sorted faster than in a heap, whose branches no processor can foresee.
+    // A few are kept sorted faster than in a heap.
     static constexpr std::size_t kSoonMax = 48;
-    std::vector<Due> soon_{};  // The next one last.
+    static constexpr std::size_t kWindow = 8;
+    // From kWindow to before end_, the next one last. Before them stand items that are never due,
+    // and behind them is room for what MakePlaceFor moves in vain.
+    std::array<Due, kWindow + kSoonMax + kWindow> soon_{};
+    std::size_t end_ = kWindow;
     std::vector<Due> heap_{};  // All later than those.
     std::uint64_t last_order_ = 0;
 };

@@ -134,7 +134,7 @@ std::string ExpectCondition::Text() const {
 }
 
 Outcome ExpectCondition::Do(Simulation& sim) const {
-    if (const Outcome unknown = UnknownIn(sim, condition)) return unknown;
+    if (Outcome unknown = UnknownIn(sim, condition)) return unknown;
     for (const Fact& fact : condition.facts) {
         if (FactHolds(sim, fact)) continue;
         if (fact.kind == Fact::Kind::kLog && !fact.negated)
@@ -151,7 +151,7 @@ std::string ExpectState::Text() const {
 }
 
 Outcome ExpectState::Do(Simulation& sim) const {
-    if (const Outcome unknown = sim.servers.Unknown(server)) return unknown;
+    if (Outcome unknown = sim.servers.Unknown(server)) return unknown;
     const auto& values = sim.servers[server].machine().values();
     const auto found = values.find(key);
     const bool absent = found == values.end();
@@ -168,7 +168,7 @@ std::string ExpectMembers::Text() const {
 }
 
 Outcome ExpectMembers::Do(Simulation& sim) const {
-    if (const Outcome unknown = sim.servers.Unknown(server)) return unknown;
+    if (Outcome unknown = sim.servers.Unknown(server)) return unknown;
     const Configuration& found = sim.servers[server].node().configuration();
     if (found == configuration) return std::nullopt;
     return NotExpected(
@@ -181,7 +181,7 @@ std::string ExpectRefused::Text() const {
 }
 
 Outcome ExpectRefused::Do(Simulation& sim) const {
-    if (const Outcome unknown = sim.servers.Unknown(voter)) return unknown;
+    if (Outcome unknown = sim.servers.Unknown(voter)) return unknown;
     const Gap who = {"voter", PrintServer(voter)};
     const Gap whom = {"candidate", PrintServer(candidate)};
     const auto refused = sim.sightings.Refusal(voter, candidate);

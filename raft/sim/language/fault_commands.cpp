@@ -13,8 +13,8 @@ namespace raft::sim {
 namespace {
 
 Outcome NoLink(const Simulation& sim, NodeId from, NodeId to) {
-    if (const Outcome unknown = sim.servers.Unknown(from)) return unknown;
-    if (const Outcome unknown = sim.servers.Unknown(to)) return unknown;
+    if (Outcome unknown = sim.servers.Unknown(from)) return unknown;
+    if (Outcome unknown = sim.servers.Unknown(to)) return unknown;
     if (from == to) {
         return Refused(_("a server has no link to itself"));
     }
@@ -65,7 +65,7 @@ std::string Crash::Text() const {
 }
 
 Outcome Crash::Do(Simulation& sim) const {
-    if (const Outcome refused = sim.servers.NotUp(server)) return refused;
+    if (Outcome refused = sim.servers.NotUp(server)) return refused;
     Server& target = sim.servers[server];
     if (at.has_value()) {
         target.ArmCrash(*at);
@@ -92,7 +92,7 @@ std::string StopServer::Text() const {
 }
 
 Outcome StopServer::Do(Simulation& sim) const {
-    if (const Outcome refused = sim.servers.NotUp(server)) return refused;
+    if (Outcome refused = sim.servers.NotUp(server)) return refused;
     sim.servers.Stop(sim, sim.servers[server]);
     return std::nullopt;
 }
@@ -113,7 +113,7 @@ std::string Restart::Text() const {
 }
 
 Outcome Restart::Do(Simulation& sim) const {
-    if (const Outcome unknown = sim.servers.Unknown(server)) return unknown;
+    if (Outcome unknown = sim.servers.Unknown(server)) return unknown;
     Server& target = sim.servers[server];
     if (target.up()) {
         return Refused(About(server, _("{server} is running; crash it first")));
@@ -139,7 +139,7 @@ std::string Pause::Text() const {
 }
 
 Outcome Pause::Do(Simulation& sim) const {
-    if (const Outcome refused = sim.servers.NotUp(server)) return refused;
+    if (Outcome refused = sim.servers.NotUp(server)) return refused;
     Server& target = sim.servers[server];
     if (target.paused()) {
         return Refused(About(server, _("{server} is paused already")));
@@ -164,7 +164,7 @@ std::string Resume::Text() const {
 }
 
 Outcome Resume::Do(Simulation& sim) const {
-    if (const Outcome refused = sim.servers.NotUp(server)) return refused;
+    if (Outcome refused = sim.servers.NotUp(server)) return refused;
     Server& target = sim.servers[server];
     if (!target.paused()) {
         return Refused(About(server, _("{server} is not paused")));
@@ -195,7 +195,7 @@ std::string Cut::Text() const {
 }
 
 Outcome Cut::Do(Simulation& sim) const {
-    if (const Outcome refused = NoLink(sim, from, to)) return refused;
+    if (Outcome refused = NoLink(sim, from, to)) return refused;
     CutOne(sim, from, to);
     if (!one_way) CutOne(sim, to, from);
     return std::nullopt;
@@ -229,7 +229,7 @@ Outcome Heal::Do(Simulation& sim) const {
         return std::nullopt;
     }
     const Cut& one = *link;
-    if (const Outcome refused = NoLink(sim, one.from, one.to)) return refused;
+    if (Outcome refused = NoLink(sim, one.from, one.to)) return refused;
     HealOne(sim, one.from, one.to);
     if (!one.one_way) HealOne(sim, one.to, one.from);
     return std::nullopt;
@@ -279,7 +279,7 @@ Outcome Partition::Do(Simulation& sim) const {
     for (std::size_t i = 0; i < sim.servers.size(); ++i) side_of[i] = kAlone + i;
     for (std::size_t side = 0; side < sides.size(); ++side) {
         for (const NodeId id : sides[side]) {
-            if (const Outcome unknown = sim.servers.Unknown(id)) return unknown;
+            if (Outcome unknown = sim.servers.Unknown(id)) return unknown;
             std::size_t& known = side_of[Number(id) - 1];
             if (known < kAlone && known != side) {
                 return Refused(About(id, _("{server} cannot be on two sides of a partition")));
@@ -312,7 +312,7 @@ std::string Isolate::Text() const {
 }
 
 Outcome Isolate::Do(Simulation& sim) const {
-    if (const Outcome unknown = sim.servers.Unknown(server)) return unknown;
+    if (Outcome unknown = sim.servers.Unknown(server)) return unknown;
     for (const Server& other : sim.servers) {
         CutOne(sim, server, other.id());
         CutOne(sim, other.id(), server);
@@ -341,7 +341,7 @@ std::string SetLinkLatency::Text() const {
 }
 
 Outcome SetLinkLatency::Do(Simulation& sim) const {
-    if (const Outcome refused = NoLink(sim, from, to)) return refused;
+    if (Outcome refused = NoLink(sim, from, to)) return refused;
     sim.network.SetLatency(from, to, latency);
     sim.network.SetLatency(to, from, latency);
     return std::nullopt;
@@ -368,7 +368,7 @@ std::string SetLinkLoss::Text() const {
 }
 
 Outcome SetLinkLoss::Do(Simulation& sim) const {
-    if (const Outcome refused = NoLink(sim, from, to)) return refused;
+    if (Outcome refused = NoLink(sim, from, to)) return refused;
     sim.network.SetLoss(from, to, loss);
     sim.network.SetLoss(to, from, loss);
     return std::nullopt;
@@ -396,7 +396,7 @@ std::string SetClockRate::Text() const {
 }
 
 Outcome SetClockRate::Do(Simulation& sim) const {
-    if (const Outcome unknown = sim.servers.Unknown(server)) return unknown;
+    if (Outcome unknown = sim.servers.Unknown(server)) return unknown;
     if (rate < 0 || rate > kRateMax) {
         return Refused(_("a clock runs at most 1000 times as fast as time, and not backwards"));
     }
@@ -426,7 +426,7 @@ std::string SetServerFsync::Text() const {
 }
 
 Outcome SetServerFsync::Do(Simulation& sim) const {
-    if (const Outcome unknown = sim.servers.Unknown(server)) return unknown;
+    if (Outcome unknown = sim.servers.Unknown(server)) return unknown;
     sim.servers[server].SetFsync(fsync);
     return std::nullopt;
 }
@@ -452,7 +452,7 @@ std::string Wipe::Text() const {
 }
 
 Outcome Wipe::Do(Simulation& sim) const {
-    if (const Outcome unknown = sim.servers.Unknown(server)) return unknown;
+    if (Outcome unknown = sim.servers.Unknown(server)) return unknown;
     Server& target = sim.servers[server];
     sim.servers.WipeDisk(sim, target);
     return std::nullopt;

@@ -47,7 +47,7 @@ std::string TickServer::Text() const {
 
 Outcome TickServer::Do(Simulation& sim) const {
     constexpr std::uint32_t kTicksMax = 100'000;
-    if (const Outcome refused = sim.servers.NotUp(server)) return refused;
+    if (Outcome refused = sim.servers.NotUp(server)) return refused;
     if (sim.options.clock != Drive::kManual) {
         return Refused(_("the clocks run by themselves; say \"set clock manual\" to tick by hand"));
     }
@@ -86,7 +86,7 @@ std::string FixTimer::Text() const {
 }
 
 Outcome FixTimer::Do(Simulation& sim) const {
-    if (const Outcome unknown = sim.servers.Unknown(server)) return unknown;
+    if (Outcome unknown = sim.servers.Unknown(server)) return unknown;
     if (length.has_value() && (*length < 1 || *length > kLengthMax)) {
         return Refused(_("an election timeout lasts from 1us to an hour"));
     }
@@ -111,7 +111,7 @@ std::string PersistNow::Text() const {
 }
 
 Outcome PersistNow::Do(Simulation& sim) const {
-    if (const Outcome refused = sim.servers.NotUp(server)) return refused;
+    if (Outcome refused = sim.servers.NotUp(server)) return refused;
     Server& target = sim.servers[server];
     if (!target.disk().outstanding()) {
         return Refused(About(server, _("{server} has no write that waits")));
@@ -136,7 +136,7 @@ std::string ApplyNow::Text() const {
 }
 
 Outcome ApplyNow::Do(Simulation& sim) const {
-    if (const Outcome refused = sim.servers.NotUp(server)) return refused;
+    if (Outcome refused = sim.servers.NotUp(server)) return refused;
     Server& target = sim.servers[server];
     if (target.paused()) {
         return Refused(About(server, _("{server} is paused")));
@@ -254,7 +254,7 @@ std::string Edit::Text() const {
 }
 
 Outcome Edit::Do(Simulation& sim) const {
-    if (const Outcome unknown = sim.servers.Unknown(server)) return unknown;
+    if (Outcome unknown = sim.servers.Unknown(server)) return unknown;
     Server& target = sim.servers[server];
     const std::string name = PrintServer(server);
     if (target.up() && !target.paused()) {
@@ -264,7 +264,7 @@ Outcome Edit::Do(Simulation& sim) const {
         return Refused(_("nothing is named: term, vote or log"));
     }
     const std::optional<NodeId> voted = vote.value_or(std::nullopt);
-    if (const Outcome unknown = sim.servers.Unknown(voted)) return unknown;
+    if (Outcome unknown = sim.servers.Unknown(voted)) return unknown;
     DiskState disk = Edited(target.disk().durable(), *this);
     if (const Phrase why = ImpossibleEdit(disk); !why.empty()) {
         return Refused(Fill(_("the disk of {server} cannot hold this: {why}"),
@@ -424,7 +424,7 @@ std::string Inject::Text() const {
 }
 
 Outcome Inject::Do(Simulation& sim) const {
-    if (const Outcome unknown = sim.servers.Unknown(message.to)) return unknown;
+    if (Outcome unknown = sim.servers.Unknown(message.to)) return unknown;
     if (message.from == message.to) {
         return Refused(_("a server sends no message to itself"));
     }

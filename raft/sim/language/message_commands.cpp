@@ -93,7 +93,7 @@ std::string Deliver::Text() const {
 Outcome Deliver::Do(Simulation& sim) const {
     const bool all = which.which == MessageSelector::Which::kAll;
     std::vector<Network::Slot> slots;
-    if (const Outcome refused = SelectMessages(sim, which, slots, false)) return refused;
+    if (Outcome refused = SelectMessages(sim, which, slots, false)) return refused;
     if (all && !which.id.has_value()) return DeliverAll(sim, which.filter);
     for (const Network::Slot slot : slots) DeliverNow(sim, slot);
     return std::nullopt;
@@ -117,7 +117,7 @@ std::string Drop::Text() const {
 
 Outcome Drop::Do(Simulation& sim) const {
     std::vector<Network::Slot> slots;
-    if (const Outcome refused = SelectMessages(sim, which, slots, true)) return refused;
+    if (Outcome refused = SelectMessages(sim, which, slots, true)) return refused;
     for (const Network::Slot slot : slots) {
         NoteSilence(sim, sim.network.at(slot).message,
                     sim.NoteMessage(MessageFate::kDropped, sim.network.at(slot), sim.root));
@@ -144,7 +144,7 @@ std::string Duplicate::Text() const {
 
 Outcome Duplicate::Do(Simulation& sim) const {
     std::vector<Network::Slot> slots;
-    if (const Outcome refused = SelectMessages(sim, which, slots, true)) return refused;
+    if (Outcome refused = SelectMessages(sim, which, slots, true)) return refused;
     for (const Network::Slot slot : slots) {
         const MessageId original = sim.network.at(slot).id;
         const Network::Slot copy = sim.network.Duplicate(slot, sim.now, sim.options);
@@ -178,7 +178,7 @@ std::string Delay::Text() const {
 
 Outcome Delay::Do(Simulation& sim) const {
     std::vector<Network::Slot> slots;
-    if (const Outcome refused = SelectMessages(sim, which, slots, true)) return refused;
+    if (Outcome refused = SelectMessages(sim, which, slots, true)) return refused;
     for (const Network::Slot slot : slots) {
         sim.network.Delay(slot, by);
         sim.NoteMessage(MessageFate::kDelayed, sim.network.at(slot), sim.root);

@@ -54,7 +54,7 @@ std::string FireTimeout::Text() const {
 }
 
 Outcome FireTimeout::Do(Simulation& sim) const {
-    if (const Outcome refused = sim.servers.NotUp(server)) return refused;
+    if (Outcome refused = sim.servers.NotUp(server)) return refused;
     Server& target = sim.servers[server];
     if (target.node().role() == Role::kLeader) {
         return Refused(About(server, _("{server} leads, so it has no election timer")));
@@ -82,7 +82,7 @@ std::string BeatHeart::Text() const {
 }
 
 Outcome BeatHeart::Do(Simulation& sim) const {
-    if (const Outcome refused = sim.servers.NotUp(server)) return refused;
+    if (Outcome refused = sim.servers.NotUp(server)) return refused;
     Server& target = sim.servers[server];
     if (target.node().role() != Role::kLeader) {
         return Refused(About(server, _("{server} does not lead, so it has no heartbeat")));
@@ -140,9 +140,9 @@ std::string HandOver::Text() const {
 }
 
 Outcome HandOver::Do(Simulation& sim) const {
-    if (const Outcome unknown = sim.servers.Unknown(target)) return unknown;
+    if (Outcome unknown = sim.servers.Unknown(target)) return unknown;
     NodeId asked{};
-    if (const Outcome refused = WhoLeads(sim, via, asked)) return refused;
+    if (Outcome refused = WhoLeads(sim, via, asked)) return refused;
     const Node& node = sim.servers[asked].node();
     Phrase why = WhyNot(node.JudgeTransfer(target), node, target);
     if (!why.empty()) return Refused(std::move(why));
@@ -175,7 +175,7 @@ std::string TakeSnapshot::Text() const {
 }
 
 Outcome TakeSnapshot::Do(Simulation& sim) const {
-    if (const Outcome refused = sim.servers.NotUp(server)) return refused;
+    if (Outcome refused = sim.servers.NotUp(server)) return refused;
     const Server& target = sim.servers[server];
     const Node& node = target.node();
     const Gap name = {"server", PrintServer(server)};
@@ -362,19 +362,20 @@ Outcome ChangeMembers::Do(Simulation& sim) const {
         return std::nullopt;
     };
     if (change.kind != ChangeKind::kReplace) {
-        if (const Outcome nobody = unknown(change.server)) return nobody;
+        if (Outcome nobody = unknown(change.server)) return nobody;
     }
     for (const NodeId voter : change.voters) {
-        if (const Outcome nobody = unknown(voter)) return nobody;
+        if (Outcome nobody = unknown(voter)) return nobody;
     }
     NodeId asked{};
-    if (const Outcome refused = WhoLeads(sim, via, asked)) return refused;
+    if (Outcome refused = WhoLeads(sim, via, asked)) return refused;
     const Node& node = sim.servers[asked].node();
     MembershipChange meant = change;
     if (change.kind == ChangeKind::kAdd) meant.kind = KindOfAdding(sim.options);
-    Phrase why = Fill(WhyNoChange(node.JudgeChange(meant)),
-                      {{"asked", PrintServer(asked)}, {"whom", PrintServer(change.server)}});
-    if (!why.empty()) return Refused(std::move(why));
+    if (const Words why = WhyNoChange(node.JudgeChange(meant)); !why.empty()) {
+        return Refused(
+            Fill(why, {{"asked", PrintServer(asked)}, {"whom", PrintServer(change.server)}}));
+    }
     sim.servers.MakeServersUpTo(sim, last);
     sim.servers.Give(sim, sim.servers[asked], Input::Kind::kChange, sim.root).change =
         std::make_shared<const MembershipChange>(meant);

@@ -165,9 +165,9 @@ static void ShowOnLinks(Simulation& sim, const Seen& seen, EventId cause) {
 
 Outcome Seen::Do(Simulation& sim) const {
     if (!sim.recorded) return Refused(_("seen is for recordings; put recorded after cluster"));
-    if (const Outcome unknown = sim.servers.Unknown(server)) return unknown;
+    if (Outcome unknown = sim.servers.Unknown(server)) return unknown;
     for (const Sent& one : sent) {
-        if (const Outcome unknown = sim.servers.Unknown(one.to)) return unknown;
+        if (Outcome unknown = sim.servers.Unknown(one.to)) return unknown;
     }
     Server& one = sim.servers[server];
     if (first > one.node().log().last_index() + 1) {

@@ -318,7 +318,7 @@ std::string SetOption::Text() const {
 
 Outcome SetOption::Do(Simulation& sim) const {
     const OptionRow& row = RowOf(name);
-    if (const Outcome wrong = WrongValue(*this, row)) return wrong;
+    if (Outcome wrong = WrongValue(*this, row)) return wrong;
     PutValue(sim.options, *this);
     if (row.kind == OptionKind::kAutoManual) sim.servers.FollowDrive(sim, name);
     sim.servers.SetNodeOptions(sim);
@@ -450,7 +450,7 @@ std::string Given::Text() const {
 }
 
 Outcome Given::Do(Simulation& sim) const {
-    if (const Outcome unknown = sim.servers.Unknown(server)) return unknown;
+    if (Outcome unknown = sim.servers.Unknown(server)) return unknown;
     if (sim.begun) {
         return Refused(
             _("a state is given before the first event; begin anew with \"cluster\" first"));

@@ -79,7 +79,7 @@ std::string RunUntilHolds::Text() const {
 }
 
 Outcome RunUntilHolds::Do(Simulation& sim) const {
-    if (const Outcome unknown = UnknownIn(sim, condition)) return unknown;
+    if (Outcome unknown = UnknownIn(sim, condition)) return unknown;
     if (within > kLengthMax) return TooLong();
     const Micros deadline = sim.now + within;
     const bool recorded = std::exchange(sim.recording, true);

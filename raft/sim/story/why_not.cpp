@@ -834,7 +834,7 @@ class AbsenceInquiry {
     // ---- Clients and members ----
 
     void AskingAgain(const Request& request) {
-        Needs(_("\"{command}\" must be asked again."), {{"command", request.command}},
+        Needs(_("\"{command}\" must be asked again."), {{"command", request.command()}},
               kNeedsClient);
         const ClientId client = request.client;
         Command again = Register{client};
@@ -862,7 +862,7 @@ class AbsenceInquiry {
                 !earlier.asked || earlier.read)
                 continue;
             Needs(_("A session does one thing at a time."), {});
-            But({kTime}, _("\"{command}\" comes first."), {{"command", earlier.command}});
+            But({kTime}, _("\"{command}\" comes first."), {{"command", earlier.command()}});
             request = &earlier;
         }
         request->read ? Reading(*request) : Writing(*request);
@@ -873,7 +873,7 @@ class AbsenceInquiry {
             return;
         Needs(_("Request and answer must arrive."), {}, kNeedsClient);
         But({kTime}, _("\"{command}\" has been under way for {time}."),
-            {{"command", request->command}, Time("time", cluster_.now() - request->asked_at)});
+            {{"command", request->command()}, Time("time", cluster_.now() - request->asked_at)});
     }
 
     void Writing(const Request& request) {

@@ -614,7 +614,7 @@ void DrawAsked(const View& view, const Rect& area) {
                                              : _("{client}: {command} – “done”");
         const std::string words =
             view.translator.Say(text, {{"client", raft::sim::PrintClient(request.client)},
-                                       {"command", request.command},
+                                       {"command", request.command()},
                                        {"value", request.value.value_or(view.Say(_("none")))}});
         room -= canvas.MeasureText(words, style).x + 3 * theme.space.medium;
         if (room < 0 && !shown.empty()) break;

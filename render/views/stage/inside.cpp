@@ -490,7 +490,7 @@ class InsideServer {
         } else if (input.kind == Input::Kind::kRequest) {
             const Request* const request = RequestAt(view_.cluster, input.number);
             if (request != nullptr) {
-                about = raft::sim::PrintClient(request->client) + ": " + request->command;
+                about = raft::sim::PrintClient(request->client) + ": " + request->command();
             }
         }
         return {Say(kind.name), about};
@@ -841,7 +841,7 @@ class InsideServer {
             if (request == nullptr || card.lines.size() == kInsideLinesMax) return;
             card.lines.push_back({.text = Say(_("{client} waits: {command}"),
                                               {{"client", raft::sim::PrintClient(request->client)},
-                                               {"command", request->command}})});
+                                               {"command", request->command()}})});
         };
         for (const auto& pending : server_.pending()) add(pending.request);
         for (const auto& read : server_.reads()) add(read.request);

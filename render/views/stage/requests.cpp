@@ -636,7 +636,7 @@ void DrawClientsAside(const View& view, Canvas& canvas, const Rect& corner,
         const std::string answer = WhatItWasTold(view, *request);
         const float room =
             line.width() - canvas.MeasureText(answer, told).x - 2 * theme.space.small;
-        const std::string all = sim::PrintClient(request->client) + ": " + request->command;
+        const std::string all = sim::PrintClient(request->client) + ": " + request->command();
         const std::string shown = Shortened(canvas, all, asked, room);
         if (room < canvas.MeasureText("C1: put", asked).x) return;
         const float from = at.x - canvas.MeasureText(answer, told).x;
