@@ -84,9 +84,9 @@ bool SearchToEnd(Inquiry& inquiry, const ExploreOptions& options) {
     const bool shows_progress = isatty(STDERR_FILENO) == 1 && !options.json;
     const auto began = steady_clock::now();
     auto shown = began;
-    const auto for_each = [&](std::size_t count, const auto& task) {
-        OnThreads(jobs, count, task);
-    };
+    raft::sim::ForEachTask for_each;
+    if (jobs > 1)
+        for_each = [&](std::size_t count, const auto& task) { OnThreads(jobs, count, task); };
     while (inquiry.Work(kBlocksAtOnce, for_each) == Inquiry::Answer::kSearching) {
         const auto now = steady_clock::now();
         if (signals.came() ||

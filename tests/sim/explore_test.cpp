@@ -215,6 +215,22 @@ TEST_CASE("explore: each rule of safety has a shortest run, which needs its ever
     }
 }
 
+TEST_CASE("explore: what is found does not depend on the size of the pieces") {
+    const Query query = QueryOfText("break G5", Cluster());
+    const Cluster start = Held(query.set_up, query.bounds);
+    const auto found = [&](std::size_t blocks, const ForEachTask& for_each) {
+        Explorer explorer(start, query.bounds, {}, 1U << 30U);
+        while (explorer.Work(blocks, for_each) == Explorer::Status::kSearching) continue;
+        const Witness run = WitnessOf(start, explorer, {}).value();
+        return std::pair(explorer.states(), run.end.last_event());
+    };
+    const auto backwards = [](std::size_t count, const auto& task) {
+        while (count > 0) task(--count);
+    };
+    CHECK(found(1, nullptr) == found(32, nullptr));
+    CHECK(found(1, nullptr) == found(32, backwards));
+}
+
 TEST_CASE("explore: the step where the broken rule decides is told both ways") {
     const Counterexample told = Asked(QueryOfText("break G21", Cluster())).found().value();
     const auto step = std::ranges::find_if(told.steps, &Counterexample::Step::parts);

@@ -1,6 +1,8 @@
 // Every move that one state allows, and the state that it leads to: where a search spends its time.
 #include <algorithm>
 #include <array>
+#include <span>
+#include <utility>
 
 #include "raft/sim/explore/state_space.h"
 
@@ -91,17 +93,18 @@ class StateSpace::Expansion {
         within(bounds_.crashes, kCrash, 0);
     }
 
-    void Try(Move move, std::uint32_t cost) {
-        const Effect* const effect = EffectOf(row_[kServers + move.server], move);
-        if (effect == nullptr) return;
-        if (!IsMetOtherwise(move, *effect)) {
-            Begin(cost);
-            Take(move.server, *effect);
-            Finish(move);
+    RAFT_FLAT void Try(Move move, std::uint32_t cost) {
+        for (;; move.torn = true, cost += One(kCrash)) {
+            const Effect* const effect = EffectOf(row_[kServers + move.server], move);
+            if (effect == nullptr) return;
+            if (!IsMetOtherwise(move, *effect)) {
+                Begin(cost);
+                Take(move.server, *effect);
+                Finish(move);
+            }
+            if (!effect->tears || move.torn || move.doubled || Spent(kCrash) >= bounds_.crashes)
+                return;
         }
-        if (!effect->tears || move.torn || move.doubled || Spent(kCrash) >= bounds_.crashes) return;
-        move.torn = true;
-        Try(move, cost + One(kCrash));
     }
 
     // Move pruning: the parent tried this move before the one that led here, and the two commute.
@@ -168,17 +171,24 @@ class StateSpace::Expansion {
         next_ = &out_.rows[out_.used];
     }
 
+    // All but its messages.
     void Begin(std::uint32_t cost) {
         MakeRoom(row_[0]);
-        std::copy_n(row_, row_[0], next_);
-        next_[kSpent] += cost;
+        next_[kSpent] = row_[kSpent] + cost;
+        next_[kRecord] = row_[kRecord];
+        for (std::size_t i = 0; i < space_.servers_; ++i) Put(i, row_[kServers + i]);
+        senders_ = 0;
         harms_ = 0;
     }
 
+    void Put(std::size_t server, std::uint32_t state) {
+        next_[kServers + server] = state;
+        ages_[server] = space_.server_facts_[state].age;
+    }
+
     void Take(std::uint8_t server, const Effect& effect) {
-        next_[kServers + server] = effect.next;
-        MakeRoom(next_[0] + effect.sent_to - effect.sent_from);
-        for (std::uint32_t i = effect.sent_from; i < effect.sent_to; ++i) Send(space_.sent_[i]);
+        Put(server, effect.next);
+        effects_[senders_++] = &effect;
         if (effect.deeds == kNone) return;
         if (const Verdict* verdict = Judge({Unknown::Kind::kRecord, next_[kRecord], effect.deeds}))
             next_[kRecord] = verdict->record;
@@ -191,39 +201,54 @@ class StateSpace::Expansion {
         }
     }
 
-    void Send(std::uint32_t message) {
-        std::size_t place = next_[0]++;
-        for (; place > head_ && next_[place - 1] > message; --place)
-            next_[place] = next_[place - 1];
-        next_[place] = message;
+    // Those that are still in flight, and those that were sent.
+    void PutMessages(const Move& move) {
+        // As in the simulation, a crash loses what is on its way to the server.
+        const std::uint32_t crashed = move.torn || move.kind == kCrash ? move.server : kNone;
+        const std::uint32_t taken = move.kind == kDeliver && !move.doubled ? move.number : kNone;
+        const auto stays = [&](std::uint32_t message) {
+            const MessageFacts& facts = space_.message_facts_[message];
+            // Without branches, which nothing could predict.
+            const int dead = int{ages_[facts.to] >= facts.receiver_age} &
+                             int{ages_[facts.from] >= facts.sender_age};
+            return static_cast<std::uint32_t>(
+                1 - (dead | int{message == taken} | int{facts.to == crashed}));
+        };
+        std::uint32_t length = head_;
+        for (const std::uint32_t message : std::span(row_ + head_, row_ + row_[0])) {
+            next_[length] = message;
+            length += stays(message);
+        }
+        for (const Effect* effect : std::span(effects_.data(), senders_)) {
+            for (std::uint32_t i = effect->sent_from; i < effect->sent_to; ++i) {
+                if (stays(space_.sent_[i]) != 0) length = Insert(space_.sent_[i], length);
+            }
+        }
+        next_[0] = length;
+    }
+
+    // In its place among those of a row this long, unless it is there. Returns the new length.
+    std::uint32_t Insert(std::uint32_t message, std::uint32_t length) {
+        MakeRoom(length + 1);
+        std::uint32_t place = length;
+        while (place > head_ && next_[place - 1] > message) --place;
+        if (place > head_ && next_[place - 1] == message) return length;
+        for (; place <= length; ++place) std::swap(next_[place], message);
+        return length + 1;
+    }
+
+    [[nodiscard]] bool IsSought() const {
+        if (harms_ == 0 && space_.sought_.kind == Sought::Kind::kHarm) return false;
+        std::array<std::uint32_t, kExploredServersMax> shares{};
+        for (std::size_t i = 0; i < space_.servers_; ++i) shares[i] = FactsIn(next_, i).share;
+        return space_.sought_.Holds({shares.data(), space_.servers_}, harms_);
     }
 
     void Finish(const Move& move) {
         if (harms_ != 0 && space_.sought_.kind == Sought::Kind::kProgress) return;
-        std::array<std::uint64_t, kExploredServersMax> ages{};
-        std::array<std::uint32_t, kExploredServersMax> shares{};
-        for (std::size_t i = 0; i < space_.servers_; ++i) {
-            ages[i] = FactsIn(next_, i).age;
-            shares[i] = FactsIn(next_, i).share;
-        }
-        // As in the simulation, a crash loses what is on its way to the server.
-        const std::uint32_t crashed = move.torn || move.kind == kCrash ? move.server : kNone;
-        const std::uint32_t taken = move.kind == kDeliver && !move.doubled ? move.number : kNone;
-        std::uint32_t length = head_;
-        for (std::uint32_t i = head_, end = next_[0], before = kNone; i < end; ++i) {
-            const std::uint32_t message = next_[i];
-            const MessageFacts& facts = space_.message_facts_[message];
-            // Without branches, which nothing could predict.
-            const int dead = int{ages[facts.to] >= facts.receiver_age} &
-                             int{ages[facts.from] >= facts.sender_age};
-            const int gone =
-                dead | int{message == taken} | int{message == before} | int{facts.to == crashed};
-            next_[length] = before = message;
-            length += static_cast<std::uint32_t>(1 - gone);
-        }
-        next_[0] = length;
-        const bool sought = (harms_ != 0 || space_.sought_.kind != Sought::Kind::kHarm) &&
-                            space_.sought_.Holds({shares.data(), space_.servers_}, harms_);
+        PutMessages(move);
+        const std::uint32_t length = next_[0];
+        const bool sought = IsSought();
         if (length - head_ <= bounds_.in_flight || bounds_.in_flight == kNoBound)
             return Keep(move, sought);
         crowded_.assign(next_, next_ + length);
@@ -232,7 +257,7 @@ class StateSpace::Expansion {
     }
 
     // More messages than may be in flight: one state for each choice of those that stay.
-    void KeepEachChoice(std::size_t from, const Move& move, bool sought) {
+    RAFT_APART void KeepEachChoice(std::size_t from, const Move& move, bool sought) {
         if (chosen_.size() == head_ + bounds_.in_flight) {
             chosen_[0] = head_ + bounds_.in_flight;
             MakeRoom(chosen_.size());
@@ -262,6 +287,9 @@ class StateSpace::Expansion {
     const Effect* last_effect_ = nullptr;  // Null: nothing is pruned.
     Successors& out_;
     std::uint32_t* next_ = nullptr;
+    std::array<std::uint64_t, kExploredServersMax> ages_{};     // Of its servers.
+    std::array<const Effect*, kExploredServersMax> effects_{};  // That lead there: `senders_`.
+    std::size_t senders_ = 0;
     Harms harms_ = 0;
     Rows crowded_{};
     Rows chosen_{};

@@ -119,32 +119,49 @@ void Explorer::KeepOwnPart() {
     part_ = {};
 }
 
-Explorer::Status Explorer::Work(std::size_t blocks, const ForEachTask& for_each) {
-    if (status_ != Status::kSearching) return status_;
+void Explorer::WorkOff(std::size_t blocks, const ForEachTask& for_each) {
     const auto each = [&](std::size_t count, const std::function<void(std::size_t)>& task) {
         if (for_each) return for_each(count, task);
         for (std::size_t i = 0; i < count; ++i) task(i);
     };
-    std::size_t count = 0;
-    for (; count < std::min(blocks, waiting_.size()) && waiting_[count].depth == depth_; ++count) {
-        if (count == tasks_.size()) tasks_.emplace_back();
-        Begin(tasks_[count], waiting_[count]);
-    }
-    const std::span<Task> tasks(tasks_.data(), count);
-    each(count, [&](std::size_t i) { Expand(tasks[i]); });
-    for (Task& task : tasks) {
+    if (tasks_.size() < blocks) tasks_.resize(blocks);
+    each(blocks, [&](std::size_t i) {
+        Begin(tasks_[i], waiting_[i]);
+        Expand(tasks_[i]);
+    });
+    // As if one block came after the other, so that their number changes nothing.
+    std::size_t done = 0;
+    for (; done < blocks; ++done) {
+        Task& task = tasks_[done];
+        if (!task.successors.unknown.empty()) Expand(task);
         while (!task.successors.unknown.empty()) {
             for (const auto& unknown : task.successors.unknown) space_.Learn(unknown);
             Expand(task);
         }
-        if (!task.found) continue;
-        origins_.push_back(*task.found);
-        return status_ = Status::kFound;
+        if (task.found) break;
     }
-    each(kShards, [&](std::size_t shard) { Sift(shard, count); });
-    for (const Task& task : tasks) {
-        Collect(task);
+    each(kShards, [&](std::size_t shard) { Sift(shard, done); });
+    for (std::size_t i = 0; i < done; ++i) {
+        Collect(tasks_[i]);
         waiting_.pop_front();
+    }
+    if (done == blocks) return;
+    origins_.push_back(*tasks_[done].found);
+    status_ = Status::kFound;
+}
+
+Explorer::Status Explorer::Work(std::size_t blocks, const ForEachTask& for_each) {
+    if (status_ != Status::kSearching) return status_;
+    std::size_t left = 0;
+    while (left < std::min(blocks, waiting_.size()) && waiting_[left].depth == depth_) ++left;
+    most_blocks_ = std::max(most_blocks_, left);
+    // Alone, a few at a time: their successors then stay in the processor's cache.
+    constexpr std::size_t kFew = 4;
+    while (left > 0) {
+        const std::size_t now = for_each ? left : std::min(left, kFew);
+        WorkOff(now, for_each);
+        if (status_ == Status::kFound) return status_;
+        left -= now;
     }
     if (!waiting_.empty() && waiting_.front().depth != depth_) {
         depth_ = waiting_.front().depth;
@@ -162,9 +179,8 @@ std::uint64_t Explorer::bytes() const {
     std::uint64_t bytes =
         (std::uint64_t{states()} * sizeof(Origin) + waiting_bytes_) / 10 * 11 + space_.bytes();
     for (const auto& shard : met_) bytes += shard.bytes();
-    for (const Task& task : tasks_)
-        bytes += 4 * task.successors.rows.size() + 64 * task.successors.all.capacity();
-    return bytes;
+    // What follows the states of a block, counted generously.
+    return bytes + most_blocks_ * kBlockStates * 2000;
 }
 
 std::vector<Move> Explorer::WayTo(std::uint32_t state) const {

@@ -1,7 +1,7 @@
 // Breadth-first search through all runs of a small cluster: the first that is found is a shortest.
 //
 // Of a state that was met only its fingerprint and its parent are kept, as in TLC. The work is done
-// in pieces, whose tasks the caller may give to threads; the result does not depend on that.
+// in pieces, whose tasks the caller may give to threads; what is found depends on neither.
 #pragma once
 
 #include <array>
@@ -93,6 +93,8 @@ class Explorer {
     static std::size_t ShardOf(std::uint64_t print) {
         return static_cast<std::size_t>(print >> 56U) % kShards;
     }
+    // The first that wait. REQUIRES: they are of one depth.
+    void WorkOff(std::size_t blocks, const ForEachTask& for_each);
     static void Begin(Task& task, const Block& block);
     void Expand(Task& task) const;
     void Sift(std::size_t shard, std::size_t tasks);
@@ -112,6 +114,7 @@ class Explorer {
     std::deque<Block> waiting_{};
     std::uint64_t waiting_bytes_ = 0;
     std::vector<Task> tasks_{};
+    std::size_t most_blocks_ = 0;  // Of one piece.
 };
 
 }  // namespace raft::sim

@@ -9,6 +9,7 @@
 #pragma once
 
 #include <array>
+#include <bit>
 #include <cstdint>
 #include <deque>
 #include <vector>
@@ -180,7 +181,8 @@ inline std::uint64_t StateSpace::KeyOf(const Unknown& unknown) const {
             ? move.number << 5U | static_cast<std::uint32_t>(move.kind) << 1U |
                   (move.torn ? 1U : 0U)
             : unknown.second << 2U | static_cast<std::uint32_t>(unknown.kind);
-    return Scrambled(std::uint64_t{unknown.first} << 32U | rest);
+    // One to one, and its low bits depend on all others.
+    return std::rotl((std::uint64_t{unknown.first} << 32U | rest) * 0x9E3779B97F4A7C15U, 24);
 }
 
 }  // namespace raft::sim
