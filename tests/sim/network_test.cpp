@@ -173,4 +173,14 @@ TEST_CASE("network: messages are found oldest first, whatever place they took") 
     CHECK(network.Matching({{}, kS3, {}}).size() == 1);
 }
 
+TEST_CASE("network: a message for a server that comes later is on that link from then on") {
+    Network network(3, 1);
+    const Network::Slot slot = network.Inject(Heartbeat(kS1, NodeId{4}), 0);
+    CHECK(network.at(slot).link == kNoLink);
+    network.Grow();
+    CHECK_FALSE(network.IsCut(network.at(slot).link));
+    network.Cut(kS1, NodeId{4});
+    CHECK(network.IsCut(network.at(slot).link));
+}
+
 }  // namespace raft::sim::network_test

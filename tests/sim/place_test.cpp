@@ -5,6 +5,9 @@
 
 #include <doctest/doctest.h>
 
+#include "raft/sim/check/swarm.h"
+#include "raft/sim/language/profiles.h"
+#include "tests/seeds.h"
 #include "tests/sim/helpers.h"
 #include "tests/sim/state_text.h"
 
@@ -184,6 +187,28 @@ TEST_CASE("place: in the middle of an event a command's stages wait to be gone t
     CHECK(stepped.place().stages == before.stages + stages);
     cluster.StepEvent();
     CHECK(StateText(stepped) == StateText(cluster));
+}
+
+TEST_CASE("place: in random runs, too, inputs that skip the queue do what their stages do") {
+    for (std::uint64_t seed = 1; seed <= std::max<std::uint64_t>(Scaled(60), 10); ++seed) {
+        CAPTURE(seed);
+        // Every other one is like a real system.
+        const auto like =
+            static_cast<std::uint8_t>(seed % 2 == 0 ? seed / 2 % Profiles().size() : 0);
+        Cluster whole;
+        Cluster parts;
+        for (const TimedCommand& one :
+             RunSwarm(seed, {.faults_last = kSecond, .like = like}).script.commands) {
+            whole.RunUntil(one.at);
+            while (parts.NextDue().value_or(one.at + 1) <= one.at) parts.StepStage();
+            parts.RunUntil(one.at);
+            REQUIRE_FALSE(whole.Do(one.command));
+            REQUIRE_FALSE(parts.Do(one.command));
+        }
+        CHECK(whole.place() == parts.place());
+        CHECK(StateText(whole) == StateText(parts));
+        CHECK(StoryText(whole) == StoryText(parts));
+    }
 }
 
 }  // namespace raft::sim::place_test

@@ -65,6 +65,22 @@ TEST_CASE("swarm: the same seed gives the same run, to the last event") {
     }
 }
 
+TEST_CASE("swarm: without its script a run is the same, and one that fails has it") {
+    SwarmOptions options;
+    options.broken.Set(Rule::kVoteForUpToDateLog, true);
+    int failed = 0;
+    for (std::uint64_t seed = 1; seed <= 40; ++seed) {
+        const SwarmResult kept = RunSwarm(seed, options);
+        const SwarmResult quick = RunSwarm(seed, {.broken = options.broken, .scripted = false});
+
+        CHECK(quick.events == kept.events);
+        CHECK((kept.failure ? Text(quick) == Text(kept) : quick.script.commands.empty()));
+        failed += kept.failure ? 1 : 0;
+    }
+    CHECK(failed > 0);
+    CHECK(failed < 40);
+}
+
 TEST_CASE("swarm: the script of a run repeats it on a fresh cluster") {
     for (std::uint64_t seed = 1; seed <= 20; ++seed) {
         const SwarmResult result = RunSwarm(seed);
