@@ -1,7 +1,7 @@
 // §9.3 of the paper: how long a cluster is without a leader, beside what was measured there.
 #include <doctest/doctest.h>
 
-#include "raft/sim/experiment/study.h"
+#include "raft/sim/experiment/study_report.h"
 
 namespace raft::sim::figure_16_test {
 
@@ -12,22 +12,26 @@ TEST_CASE("figure 16: our curves lie on the paper's") {
     for (const Series& series : study.series()) {
         CAPTURE(series.value);
         REQUIRE(series.paper.size() == 100);
-        if (series.value == "150ms..150ms") {
-            // Real timers drift apart within a minute or so; ours are exact.
-            CHECK(series.runs.front().value == kGivenUp);
-        } else {
-            const bool narrow = series.value == "150ms..151ms" || series.value == "150ms..155ms";
-            CHECK(series.DistanceFromPaper() < (narrow ? 0.06 : 0.05));
-        }
+        // Without any chance the paper has a hundred trials, which alone leave 0.13 open.
+        CHECK(series.DistanceFromPaper() < (series.value == "150ms..150ms" ? 0.07 : 0.05));
     }
     // The median that its text names.
     CHECK(study.series()[2].paper[50].time == doctest::Approx(287'000).epsilon(0.01));
+    CHECK(study.series()[2].Quantile(0.5).value == doctest::Approx(287'000).epsilon(0.02));
+    CHECK(study.series()[0].runs.size() == study.plan().runs / 10);
+    CHECK(GroupLabel(study, 1).english() == "election-timeout 12–24ms … 150–300ms");
 }
 
 TEST_CASE("figure 16: with equal logs they would not") {
     Study study(PlanOf("figure-16 logs equal election-timeout 150ms..300ms runs 500"));
     study.Finish();
     CHECK(study.series().front().DistanceFromPaper() > 0.1);
+}
+
+TEST_CASE("figure 16: with clocks that agree, equal timeouts never elect") {
+    Study study(PlanOf("figure-16 clock-drift 0% election-timeout 150ms..150ms"));
+    study.Finish();
+    CHECK(study.series().front().runs.front().value == kGivenUp);
 }
 
 }  // namespace raft::sim::figure_16_test

@@ -28,7 +28,7 @@ ClusterOptions OptionsFor(Range timeout) {
     options.node.election_timeout_max = timeout.high * kMillisecond;
     options.node.heartbeat = options.node.election_timeout_min / 2;
     options.latency = {kMillisecond, 2 * kMillisecond};
-    options.fsync = kMillisecond;
+    options.fsync = {kMillisecond, kMillisecond};
     return options;
 }
 

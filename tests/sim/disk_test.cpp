@@ -4,6 +4,7 @@
 
 #include <doctest/doctest.h>
 
+#include <set>
 #include <string>
 
 #include "tests/sim/helpers.h"
@@ -192,6 +193,29 @@ TEST_CASE("fsync: the leader sends entries while it writes them itself (§10.2.1
     Do(cluster, {"run 100ms"});
     CHECK(cluster.server(kS1).disk().outstanding());
     CHECK(cluster.requests().back().status == RequestStatus::kDone);
+}
+
+TEST_CASE("fsync: each write takes a length of its own from the range, drawn by the seed") {
+    const auto lengths = [](std::uint64_t seed, std::string_view set) {
+        Cluster cluster({3}, seed);
+        Do(cluster, {set, "timeout S1", "run until leader S1", "load 50/s"});
+        std::set<Micros> seen;
+        while (cluster.now() < 2 * kSecond && cluster.StepEvent()) {
+            const Disk& disk = cluster.server(kS2).disk();
+            if (disk.under_way()) seen.insert(disk.done_at() - disk.began_at());
+        }
+        return seen;
+    };
+    for (const char* const set : {"set fsync 2ms..6ms", "fsync S2 2ms..6ms"}) {
+        const std::set<Micros> seen = lengths(1, set);
+        REQUIRE(seen.size() > 50);
+        CHECK(*seen.begin() >= 2000);
+        CHECK(*seen.begin() < 2500);
+        CHECK(*seen.rbegin() > 5500);
+        CHECK(*seen.rbegin() <= 6000);
+        CHECK(lengths(1, set) == seen);
+        CHECK(lengths(2, set) != seen);
+    }
 }
 
 }  // namespace raft::sim::disk_test

@@ -54,7 +54,7 @@ Command AnyFault(Draw& draw) {
         case 11:
             return SetClockRate{draw.Server(), draw.In(1'000, 3'000'000)};
         default:
-            return SetServerFsync{draw.Server(), draw.Length()};
+            return SetServerFsync{draw.Server(), draw.Between()};
     }
 }
 

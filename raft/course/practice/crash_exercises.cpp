@@ -33,7 +33,10 @@ Remembered MemoryOf(const Draft& draft, NodeId id) {
 }
 
 void CrashAndReturn(Draft& draft, NodeId server) {
-    draft.Do(Crash{server}).Run(20).Do(SetServerFsync{server, kMillisecond}).Do(Restart{server});
+    draft.Do(Crash{server})
+        .Run(20)
+        .Do(SetServerFsync{server, {kMillisecond, kMillisecond}})
+        .Do(Restart{server});
 }
 
 // It has forgotten its vote: another one can win the same term. Nothing: no harm comes of it.
@@ -128,7 +131,7 @@ std::optional<Draft> AskWhatACrashLoses(Luck& luck, Wish wish) {
     draft.Run(150);
     const bool slow = wish.outcome % 2 == 0;  // Its disk, just when an entry comes.
     if (slow) {
-        draft.Do(SetServerFsync{server, 60 * kSecond});
+        draft.Do(SetServerFsync{server, {60 * kSecond, 60 * kSecond}});
         LetWrite(draft, leader, 1);
         draft.Run(40);
     }

@@ -110,7 +110,7 @@ bool InStep(const Server& server, const NodeOptions& options) {
 bool IsCalm(const Cluster& cluster) {
     const ClusterOptions& options = cluster.options();
     if (options.loss != 0 || options.duplicate != 0 || !options.node.noop) return false;
-    if (options.latency.high > kCalmLatency || options.fsync > kCalmFsync) return false;
+    if (options.latency.high > kCalmLatency || options.fsync.high > kCalmFsync) return false;
     const Network& network = cluster.network();
     if (!network.cuts().empty() || !network.holds().empty() || CanDisturb(cluster)) return false;
     for (const LinkSettings& link : network.settings()) {
@@ -121,7 +121,7 @@ bool IsCalm(const Cluster& cluster) {
                        [&](const Server& server) {
                            return server.up() && !server.paused() && !server.stopping() &&
                                   !server.crash_at().has_value() && InStep(server, options.node) &&
-                                  server.fsync().value_or(0) <= kCalmFsync;
+                                  server.fsync().value_or(Range{}).high <= kCalmFsync;
                        });
 }
 
@@ -584,8 +584,9 @@ class SwarmRun {
             case 1:
                 return (void)Do(Pause{Victim()});
             case 2: {
-                const std::int64_t ms = dice_.In(0, traits_.slow_disks ? 200 : 40);
-                return (void)Do(SetServerFsync{Victim(), ms * kMillisecond * pace_});
+                const Micros length =
+                    dice_.In(0, traits_.slow_disks ? 200 : 40) * kMillisecond * pace_;
+                return (void)Do(SetServerFsync{Victim(), {length, length}});
             }
             case 3: {
                 // Where leases count on it, no clock runs faster than another by the bound
@@ -839,11 +840,13 @@ class SwarmRun {
         }
         const Micros latency = traits_.even_timeouts ? 5 * kMillisecond : kMillisecond;
         SetLengths(OptionName::kLatency, {latency, 5 * kMillisecond});
-        if (now.fsync > kMillisecond) SetLengths(OptionName::kFsync, {kMillisecond, kMillisecond});
+        if (now.fsync.high > kMillisecond)
+            SetLengths(OptionName::kFsync, {kMillisecond, kMillisecond});
         for (const Server& server : cluster_.servers()) {
             const Millionths rate = LastingRate(server.id());
             if (server.clock().rate() != rate) Do(SetClockRate{server.id(), rate});
-            if (server.fsync().has_value()) Do(SetServerFsync{server.id(), kMillisecond});
+            if (server.fsync().has_value())
+                Do(SetServerFsync{server.id(), {kMillisecond, kMillisecond}});
             // A crash that was asked for at some stage is still to come: better now than later.
             const bool doomed = server.crash_at().has_value() || server.stopping();
             if (server.up() && doomed) Do(Crash{server.id(), std::nullopt});

@@ -26,10 +26,10 @@ struct ClusterOptions {
     Range latency{5 * kMillisecond, 15 * kMillisecond};  // Of a message, one way.
     Millionths loss = 0;
     Millionths duplicate = 0;
-    bool reorder = false;         // Whether a message may overtake an earlier one on its link.
-    Micros fsync = kMillisecond;  // How long one write takes to reach the disk.
-    Micros tick = kMillisecond;   // The length of one tick told by hand, on the server's own clock.
-    std::uint32_t sessions = 0;   // Client sessions kept, the last used ones; 0 keeps all (§6.3).
+    bool reorder = false;  // Whether a message may overtake an earlier one on its link.
+    Range fsync{kMillisecond, kMillisecond};  // How long one write takes to reach the disk.
+    Micros tick = kMillisecond;  // The length of one tick told by hand, on the server's own clock.
+    std::uint32_t sessions = 0;  // Client sessions kept, the last used ones; 0 keeps all (§6.3).
     std::uint32_t snapshot_every = 0;  // A server compacts its log after this many applied entries
                                        // (§5.1); 0: never by itself.
 
@@ -199,7 +199,7 @@ inline constexpr OptionRow kOptions[] = {
      "5%", _("How many messages arrive twice.")},
     {"reorder", OptionName::kReorder, &OfAll<&ClusterOptions::reorder>, OptionKind::kOnOff,
      "on|off", _("Whether a message may overtake an earlier one on its link.")},
-    {"fsync", OptionName::kFsync, &OfAll<&ClusterOptions::fsync>, OptionKind::kDuration, "1ms",
+    {"fsync", OptionName::kFsync, &OfAll<&ClusterOptions::fsync>, OptionKind::kRange, "1ms..5ms",
      _("How long a write takes to reach the disk.")},
     {"prevote", OptionName::kPreVote, &OfNode<&NodeOptions::prevote>, OptionKind::kPreVote,
      "off|on|log-only",

@@ -1,7 +1,7 @@
 // The only randomness of the simulation: a number sequence that is part of the cluster's value.
 //
-// Each part of a cluster (the network, the clients, every server) draws from a stream of its own,
-// so that what one of them draws never shifts what another will draw.
+// Each part of a cluster (the network, the clients, the disks, every server) draws from a stream of
+// its own, so that what one of them draws never shifts what another will draw.
 #pragma once
 
 #include <cstdint>
@@ -12,7 +12,7 @@
 namespace raft::sim {
 
 // Names a stream of a seed. A server's stream is kServers plus its number.
-enum class Stream : std::uint64_t { kNetwork = 1, kClients = 2, kServers = 1000 };
+enum class Stream : std::uint64_t { kNetwork = 1, kClients = 2, kDisks = 3, kServers = 1000 };
 
 // Where a stream begins. Different streams of one seed have nothing visible in common.
 constexpr std::uint64_t SeedOf(std::uint64_t seed, Stream stream, std::uint64_t number = 0) {

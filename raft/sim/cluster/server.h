@@ -231,7 +231,7 @@ class Server {
 
     [[nodiscard]] std::optional<Stage> crash_at() const { return crash_at_; }
     // Its own write time; nothing: the options'.
-    [[nodiscard]] std::optional<Micros> fsync() const { return fsync_; }
+    [[nodiscard]] std::optional<Range> fsync() const { return fsync_; }
     // Committed entries up to here are for the state machine to take.
     [[nodiscard]] Index apply_until() const { return apply_until_; }
 
@@ -276,7 +276,7 @@ class Server {
 
     // It crashes when it next reaches this stage.
     void ArmCrash(Stage stage) { crash_at_ = stage; }
-    void SetFsync(Micros length) { fsync_ = length; }
+    void SetFsync(Range length) { fsync_ = length; }
 
     // The events that later ones will name as their cause.
     struct Causes {
@@ -309,7 +309,7 @@ class Server {
     EventId stopping_ = 0;  // The `stop` that ends it once it has handed over; 0: none.
     Autopilot autopilot_{};
     std::optional<Stage> crash_at_{};
-    std::optional<Micros> fsync_{};
+    std::optional<Range> fsync_{};
     std::optional<Micros> fixed_timer_{};
 
     std::vector<Input> queue_{};  // From queue_head_ on, what it works on included.

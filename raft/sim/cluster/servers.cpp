@@ -53,6 +53,7 @@ Outcome Servers::NotUp(NodeId id) const {
 // ---- Set-up ----
 
 void Servers::Make(Simulation& sim) {
+    disk_rng_ = Rng(sim.seed, Stream::kDisks);
     const auto members = FirstOf(sim.shape, NodeId{1});
     const auto nothing =
         sim.shape.spare > 0 ? FirstOf(sim.shape, NodeId{sim.shape.servers()}) : nullptr;
@@ -86,6 +87,7 @@ void Servers::MakeServersUpTo(Simulation& sim, NodeId last) {
 }
 
 void Servers::Redraw(Simulation& sim) {
+    disk_rng_ = Rng(sim.seed, Stream::kDisks);
     const auto members = FirstOf(sim.shape, NodeId{1});
     const NodeOptions options = OptionsOfNodes(sim.options);
     for (Server& server : servers_) {

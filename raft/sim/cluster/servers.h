@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "raft/sim/cluster/outcome.h"
+#include "raft/sim/cluster/rng.h"
 #include "raft/sim/cluster/server.h"
 #include "raft/sim/cluster/time.h"
 
@@ -133,7 +134,7 @@ class Servers {
     ProposeResult TellNode(Simulation& sim, Server& server, Input::Kind kind, std::uint64_t number);
     void AfterStep(Simulation& sim, Server& server, const InputHead& input, const Ready& ready,
                    const ProposeResult& proposal);
-    [[nodiscard]] Micros FsyncOf(const Simulation& sim, const Server& server) const;
+    [[nodiscard]] Range FsyncOf(const Simulation& sim, const Server& server) const;
     [[nodiscard]] bool WritesAtOnce(const Simulation& sim, const Server& server) const;
     void PersistStage(Simulation& sim, Server& server, const Ready& ready, EventId cause);
     void StartWriting(Simulation& sim, Server& server);
@@ -149,6 +150,7 @@ class Servers {
     void TakeSideEvents(Simulation& sim, Server& server, EventId cause);
 
     std::vector<Server> servers_{};
+    Rng disk_rng_{};
     std::vector<NodeId> awake_{};  // Those that have something to do, in order of waking.
 };
 

@@ -259,13 +259,13 @@ void Servers::AfterStep(Simulation& sim, Server& server, const InputHead& input,
 
 // ---- Persist ----
 
-Micros Servers::FsyncOf(const Simulation& sim, const Server& server) const {
+Range Servers::FsyncOf(const Simulation& sim, const Server& server) const {
     return server.fsync_.value_or(sim.options.fsync);
 }
 
 bool Servers::WritesAtOnce(const Simulation& sim, const Server& server) const {
     if (sim.options.persist == Drive::kManual) return false;
-    return sim.options.clock == Drive::kManual || FsyncOf(sim, server) == 0;
+    return sim.options.clock == Drive::kManual || FsyncOf(sim, server).high == 0;
 }
 
 RAFT_APART void Servers::PersistStage(Simulation& sim, Server& server, const Ready& ready,
@@ -284,7 +284,7 @@ RAFT_APART void Servers::PersistStage(Simulation& sim, Server& server, const Rea
 }
 
 void Servers::StartWriting(Simulation& sim, Server& server) {
-    server.disk_.Begin(sim.now, FsyncOf(sim, server));
+    server.disk_.Begin(sim.now, disk_rng_.In(FsyncOf(sim, server)));
     sim.agenda.Add(server.disk_.done_at(), Due::Kind::kWritten, Number(server.id()),
                    server.disk_.generation());
 }

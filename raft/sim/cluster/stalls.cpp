@@ -60,9 +60,9 @@ Micros Patience(const Simulation& sim) {
     constexpr Micros kTimes = 5;
     const Configuration& members = LatestMembers(sim);
     std::optional<Micros> timeout;  // Of the first one that will win.
-    Micros fsync = sim.options.fsync;
+    Micros fsync = sim.options.fsync.high;
     for (const Server& server : sim.servers) {
-        fsync = std::max(fsync, server.fsync().value_or(0));
+        fsync = std::max(fsync, server.fsync().value_or(Range{}).high);
         if (!CanWin(sim, server, members)) continue;
         const Micros own = server.ElectionTimeoutMax();
         timeout = std::min(timeout.value_or(own), own);

@@ -8,14 +8,13 @@
 
 namespace raft::sim {
 
-// Servers, logs, heartbeats and timeouts are as in §9.3. The paper does not say what its network
-// and its disks took each: those lengths are fitted, once for each half.
+// Servers, logs, heartbeats and timeouts are as in §9.3. The paper does not say what its network,
+// its disks and its clocks did each: those are fitted, once for all curves.
 inline constexpr std::string_view kFigure16Line =
-    "failover paper runs 4000 logs unequal heartbeat 1/2 "
-    "latency 100us..6.9ms leader-latency 4.3ms fsync 300us election-timeout "
+    "failover paper runs 5000 logs unequal heartbeat 1/2 "
+    "latency 100us..1ms leader-latency 3.5ms fsync 0ms..6.3ms clock-drift 0.001% election-timeout "
     "150ms..150ms,150ms..151ms,150ms..155ms,150ms..175ms,150ms..200ms,150ms..300ms "
-    "vs latency 200us..6.5ms leader-latency 2.2ms fsync 600us election-timeout "
-    "12ms..24ms,25ms..50ms,50ms..100ms,100ms..200ms,150ms..300ms";
+    "vs election-timeout 12ms..24ms,25ms..50ms,50ms..100ms,100ms..200ms,150ms..300ms";
 
 struct PaperPoint {
     double time = 0;   // Without a leader, in microseconds.

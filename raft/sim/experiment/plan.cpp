@@ -57,6 +57,7 @@ constexpr TrialKnob kTrialKnobs[] = {
      }},
     {"leader-latency",
      [](Reader& value, TrialSetup& setup) { setup.leader_latency = ReadRange(value); }},
+    {"clock-drift", [](Reader& value, TrialSetup& setup) { setup.clock_drift = ReadShare(value); }},
     {"read", [](Reader& value, TrialSetup& setup) { setup.read = value.TakeNameOf<ReadMode>(); }},
     {"stall", [](Reader& value, TrialSetup& setup) { setup.stall = ReadDuration(value); }},
     {"pause", [](Reader& value, TrialSetup& setup) { setup.pause = ReadDuration(value); }},

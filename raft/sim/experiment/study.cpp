@@ -27,6 +27,14 @@ Knob TimeoutsToTry(const Setting& setting) {
     return knob;
 }
 
+// For how many of the plan's runs one of these counts. Where only the clocks end a tie, it takes
+// hundreds of elections; the paper made a tenth as many of those, too.
+std::uint32_t WeightOf(const Series& series) {
+    const NodeOptions& node = series.setup.options.node;
+    const bool tied = node.election_timeout_min == node.election_timeout_max;
+    return tied && series.setup.clock_drift > 0 ? 10 : 1;
+}
+
 }  // namespace
 
 const TrialResult& Series::Quantile(double share) const {
@@ -98,7 +106,8 @@ std::size_t Study::MissingOf(const Series& series) const {
     constexpr std::size_t kHopeless = 100;
     const auto given_up = [](const TrialResult& run) { return run.value == kGivenUp; };
     if (series.runs.size() == kHopeless && std::ranges::all_of(series.runs, given_up)) return 0;
-    return (plan_.runs - seeds_.first) / seeds_.step + 1 - series.runs.size();
+    const std::uint32_t runs = std::max(plan_.runs / WeightOf(series), seeds_.first);
+    return (runs - seeds_.first) / seeds_.step + 1 - series.runs.size();
 }
 
 std::size_t Study::missing() const {
@@ -112,8 +121,8 @@ void Study::Work(std::uint64_t events) {
     std::vector<std::ptrdiff_t> sorted;
     for (const Series& one : series_) sorted.push_back(std::ssize(one.runs));
     for (std::uint64_t spent = 0; spent < events;) {
-        Series& next = *std::ranges::max_element(series_, {},
-                                                 [&](const Series& one) { return MissingOf(one); });
+        Series& next = *std::ranges::max_element(
+            series_, {}, [&](const Series& one) { return MissingOf(one) * WeightOf(one); });
         if (MissingOf(next) == 0) break;
         next.runs.push_back(
             RunTrial(plan_.measure, next.setup,

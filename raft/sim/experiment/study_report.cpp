@@ -94,13 +94,20 @@ Phrase GroupLabel(const Study& study, std::size_t group) {
     const std::vector<Setting>& settings = study.plan().settings;
     if (settings.size() == 1) return {};
     std::string text;
+    std::string varied;  // Its curves name these values, too: said only for want of anything else.
     for (const Knob& knob : settings[group].knobs) {
         const auto has = [&](const Setting& other) {
             return std::ranges::count(other.knobs, knob) > 0;
         };
-        if (knob.values.size() > 1 || std::ranges::all_of(settings, has)) continue;
-        text += (text.empty() ? "" : ", ") + knob.name + " " + ShortValue(knob.values.front());
+        if (std::ranges::all_of(settings, has)) continue;
+        const std::string first = knob.name + " " + ShortValue(knob.values.front());
+        if (knob.values.size() > 1) {
+            varied = first + " … " + ShortValue(knob.values.back());
+        } else {
+            text += (text.empty() ? "" : ", ") + first;
+        }
     }
+    if (text.empty()) text = varied;
     return text.empty() ? Phrase(_("baseline")) : Phrase(text);
 }
 
@@ -155,8 +162,8 @@ std::vector<Phrase> CaveatsOf(const Study& study) {
     if (study.plan().paper)
         all.emplace_back(
             _("The paper's curves: Diego Ongaro, Consensus: Bridging Theory and Practice (2014), "
-              "CC BY 4.0. For figure-16, our latencies and disk times were fitted to them, once "
-              "for each half."));
+              "CC BY 4.0. For figure-16, our latencies, disks and clocks were fitted to them, once "
+              "for all curves."));
     if (measure == Measure::kAdvice)
         all.emplace_back(
             _("Left out: losses in bursts, partitions, latency beyond its range, busy processors, "
@@ -169,13 +176,14 @@ std::vector<Phrase> CaveatsOf(const Study& study) {
         all.emplace_back(
             _("The client's way there and back is part of it, with the same latency as between "
               "servers."));
-    if (std::ranges::any_of(study.series(),
-                            [](const Series& one) { return ShareGivenUp(one) > 0; })) {
-        all.emplace_back(
-            measure == Measure::kMessages
-                ? _("Runs that committed nothing have no value (–).")
-                : _("Some runs were given up (–), after 64 election timeouts or 300,000 events."));
-    }
+    const auto hopeless = std::ranges::find_if(
+        study.series(), [](const Series& one) { return ShareGivenUp(one) > 0; });
+    if (hopeless == study.series().end()) return all;
+    all.push_back(
+        measure == Measure::kMessages
+            ? _("Runs that committed nothing have no value (–).")
+            : Fill(_("Some runs were given up (–), after {n} election timeouts or 300,000 events."),
+                   {{"n", PatienceOf(hopeless->setup)}}));
     return all;
 }
 

@@ -106,6 +106,8 @@ class MeasuredRun {
             if (n > running) Do(Crash{id});
             if (n > 1 && setup_.leader_latency)
                 Do(SetLinkLatency{kFirst, id, *setup_.leader_latency});
+            if (const Millionths most = setup_.clock_drift; most > 0)
+                Do(SetClockRate{id, kWhole + RandomIn(random_, -most, most)});
             if (setup_.stall > 0)
                 hiccups_.push_back({id, true, RandomIn(random_, 0, setup_.every)});
             if (setup_.pause > 0)
@@ -154,7 +156,8 @@ class MeasuredRun {
     void Toggle(Hiccup& hiccup) {
         hiccup.on = !hiccup.on;
         if (hiccup.of_disk) {
-            Do(SetServerFsync{hiccup.server, hiccup.on ? setup_.stall : setup_.options.fsync});
+            Do(SetServerFsync{hiccup.server, hiccup.on ? Range{setup_.stall, setup_.stall}
+                                                       : setup_.options.fsync});
         } else {
             Do(hiccup.on ? Command(Pause{hiccup.server}) : Resume{hiccup.server});
         }
@@ -166,9 +169,9 @@ class MeasuredRun {
         }
     }
 
-    [[nodiscard]] Micros Patience() const { return 64 * node_.LongestWait(); }
+    [[nodiscard]] Micros Patience() const { return PatienceOf(setup_) * node_.LongestWait(); }
     [[nodiscard]] Micros RoundTrip() const {
-        return 2 * setup_.options.latency.high + setup_.options.fsync;
+        return 2 * setup_.options.latency.high + setup_.options.fsync.high;
     }
     // After this long it no longer shows that all began at one moment.
     [[nodiscard]] Micros WarmUp() const {

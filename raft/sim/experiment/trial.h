@@ -31,7 +31,8 @@ struct TrialSetup {
     std::uint32_t down = 0;           // Followers, from the beginning on.
     bool unequal_logs = false;        // Each follower's is shorter than that of the one before.
     std::optional<Range> leader_latency{};
-    std::uint32_t load = 0;  // Commands a second.
+    Millionths clock_drift = 0;  // Each clock is faster or slower by up to this share.
+    std::uint32_t load = 0;      // Commands a second.
     ReadMode read = ReadMode::kReadIndex;
     // Once in `every`, at a random moment, each disk stalls and each process pauses for this long.
     Micros stall = 0;
@@ -40,7 +41,12 @@ struct TrialSetup {
     std::uint32_t crashes = 2;  // Of leaders in a month; only advice counts on them.
 };
 
-// The value of a run in which what was waited for did not come within 64 election timeouts.
+// How many election timeouts a run waits. Clocks that differ end any tie, but take long to.
+[[nodiscard]] inline Micros PatienceOf(const TrialSetup& setup) {
+    return setup.clock_drift > 0 ? 4096 : 64;
+}
+
+// The value of a run in which what was waited for did not come by then.
 constexpr double kGivenUp = std::numeric_limits<double>::infinity();
 
 struct TrialResult {

@@ -409,20 +409,20 @@ Outcome SetClockRate::Do(Simulation& sim) const {
 
 static Command ParseFsync(Reader& reader) {
     const NodeId server = ReadServer(reader);
-    return SetServerFsync{server, ReadDuration(reader)};
+    return SetServerFsync{server, ReadRange(reader)};
 }
 
 constexpr CommandRow kFsyncCommand{
     .word = "fsync",
     .chapter = Chapter::kFaults,
-    .usage = "fsync SERVER DURATION",
+    .usage = "fsync SERVER DURATION[..DURATION]",
     .sentence = _("Sets how long one server's writes take."),
     .example = "fsync S2 20ms",
     .parse = &ParseFsync,
 };
 
 std::string SetServerFsync::Text() const {
-    return "fsync " + PrintServer(server) + " " + PrintDuration(fsync);
+    return "fsync " + PrintServer(server) + " " + PrintRange(fsync);
 }
 
 Outcome SetServerFsync::Do(Simulation& sim) const {

@@ -134,7 +134,7 @@ struct SetClockRate {
 
 struct SetServerFsync {
     NodeId server{};
-    Micros fsync = 0;
+    Range fsync{};
 
     static constexpr CommandKind kKind = CommandKind::kAct;
     [[nodiscard]] std::string Text() const;

@@ -42,7 +42,8 @@ std::vector<CommandRow> QuestionRows() {
            "a curve each.\n  like etcd, break G7, load 100/s: as those commands\n  servers 5; down "
            "1 (followers); logs equal|unequal; read lease; leader-latency 4ms\n  heartbeat 1/2 (of "
            "the shortest election timeout); crashes 2 (a month, for advice)\n  stall 200ms (each "
-           "disk), pause 200ms (each process): once in every 10s\nvs begins another setting, like "
+           "disk), pause 200ms (each process): once in every 10s\n  clock-drift 0.01% (by how much "
+           "each clock may be fast or slow)\nvs begins another setting, like "
            "the first but for what follows; the value default takes one back.\nAlso: runs 1000; "
            "medians (with their spread); linear (no logarithmic axis); paper (its curves).")},
         {"help", Chapter::kAsking, "help [WORD]",

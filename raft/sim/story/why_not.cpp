@@ -306,7 +306,7 @@ class AbsenceInquiry {
                           : Command(SetOption{.name = OptionName::kLoss})});
         }
         const auto fsync = [&](NodeId id) {
-            return cluster_.server(id).fsync().value_or(options_.fsync);
+            return cluster_.server(id).fsync().value_or(options_.fsync).high;
         };
         const Micros way = 2 * own.latency.value_or(options_.latency).high;
         const Micros disks = fsync(to) + (votes ? fsync(from) : 0);

@@ -22,6 +22,7 @@ namespace sim = raft::sim;
 struct ChartAxis {
     bool log = false;
     std::vector<double> ticks{};  // Rising, at least two; the first and the last are its ends.
+    bool cut_short = false;  // Its first tick is half of the next, whose label it would displace.
 
     // From 0 to 1. On a logarithmic axis that begins with 0, that stands for a tenth of the next.
     [[nodiscard]] float ShareOf(double value) const {
@@ -65,7 +66,8 @@ ChartAxis AxisAround(const std::vector<double>& values, bool log) {
     if (zero) axis.ticks = {0};
     for (; axis.ticks.size() < 2 || axis.ticks.back() < most; step += stride)
         axis.ticks.push_back(RoundNumber(step));
-    if (!zero && stride > 1 && 5 * axis.ticks[0] <= least) axis.ticks[0] *= 5;
+    axis.cut_short = !zero && stride > 1 && 5 * axis.ticks[0] <= least;
+    if (axis.cut_short) axis.ticks[0] *= 5;
     return axis;
 }
 
@@ -202,7 +204,10 @@ class StudyChart {
             AddToLegend(label, StrokeOf(n));
         }
         if (study_.plan().paper) AddToLegend(_("the paper, Figure 16").In(language_), of_paper);
-        if (content_.group) AddToLegend(GroupLabel(study_, *content_.group).In(language_));
+        const std::string group =
+            content_.group ? GroupLabel(study_, *content_.group).In(language_) : "";
+        const std::string& varied = series_.front()->varied;
+        if (varied.empty() || !group.starts_with(varied + " ")) AddToLegend(group);
         AddToLegend(_("↑ share of runs with this or less").In(language_));
         if (!PlacePlot(title, 1)) return;
         const int step = plot_.height() < 5 * line_ ? 50 : 25;
@@ -213,6 +218,7 @@ class StudyChart {
         for (const double tick : axis.ticks) {
             const float right = axis.ShareOf(tick);
             canvas_.Line(At(right, 0), At(right, 1), {theme_.border, theme_.thin});
+            if (tick == axis.ticks[0] && axis.cut_short) continue;
             DrawLabelBelow(right, MeasuredText(measure_, tick), 0, taken);
         }
         for (const sim::Series* series : series_) {

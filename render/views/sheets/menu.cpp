@@ -200,7 +200,7 @@ void AddFaults(const sim::Cluster& cluster, const sim::Server& server, MenuRows&
     const NodeId id = server.id();
     AddIsolation(cluster, id, _("Isolate it"), menu.Line());
     menu.Add(kMendAll, sim::Heal{}, Unless(CutsOf(cluster, id) > 0, _("no link of it is cut")));
-    constexpr raft::Micros kSlow = 50 * sim::kMillisecond;
+    constexpr sim::Range kSlow{50 * sim::kMillisecond, 50 * sim::kMillisecond};
     menu.Line();
     if (server.fsync() == kSlow) {
         menu.Add(_("Disk as it should be"), sim::SetServerFsync{id, cluster.options().fsync});

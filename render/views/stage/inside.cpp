@@ -759,8 +759,9 @@ class InsideServer {
         } else if (disk.outstanding()) {
             card.note = Say(_("{n} wait for persist"), {{"n", Text(disk.waiting().size())}});
         } else {
-            const auto fsync = server_.fsync().value_or(view_.cluster.options().fsync);
-            card.note = Say(_("fsync {length}"), {{"length", LengthText(fsync)}});
+            const auto [low, high] = server_.fsync().value_or(view_.cluster.options().fsync);
+            card.note =
+                Say(_("fsync {length}"), {{"length", (low < high ? "≤ " : "") + LengthText(high)}});
         }
         const auto add = [&](const Words& words, const Gaps& gaps) {
             card.lines.push_back({.text = Say(words, gaps)});
