@@ -26,12 +26,6 @@ class Slab {
   public:
     using Slot = std::uint32_t;
 
-    Slot Put(Thing thing) {
-        const Slot slot = Claim();
-        things_[slot] = std::move(thing);
-        return slot;
-    }
-
     // A place whose thing is whatever was left there: for things worth filling in where they are.
     Slot Claim() {
         if (free_.empty()) {
@@ -215,7 +209,7 @@ class Network {
     MessageId last_id_ = 0;
     Slab<Flight> flights_{};
     std::vector<MessageFilter> holds_{};
-    std::vector<std::uint8_t> cut_{};          // By LinkOf, up to the last that was ever cut.
+    std::vector<std::uint8_t> cut_{};          // By LinkOf, as far as any was ever cut.
     std::vector<EventId> cut_events_{};        // Likewise.
     std::vector<LinkSettings> settings_{};     // Few: only links with something of their own.
     std::vector<std::uint16_t> setting_of_{};  // By LinkOf: which of those, from 1; 0: none.

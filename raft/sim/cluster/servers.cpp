@@ -366,8 +366,10 @@ bool Servers::TimerStands(Simulation& sim, const Due& due) {
 RAFT_FLAT void Servers::ScheduleTimer(Simulation& sim, Server& server) {
     server.clock_.Settle(sim.now);
     server.timer_moved_ = false;
-    const Micros soonest = server.node_clock_ + server.node_.SoonestTimer();
-    if (server.timer_at_.has_value() && server.clock_.At(*server.timer_at_) < soonest) return;
+    // Mostly it has moved away. At another rate, a moment that far off could be too large to tell.
+    if (server.timer_at_.has_value() && server.clock_.rate() == kWhole &&
+        server.clock_.At(*server.timer_at_) < server.node_clock_ + server.node_.SoonestTimer())
+        return;
     const auto due = server.TimerDue(sim.now);
     if (!due.has_value()) return;
     // A timer that moved away is noticed when its old moment comes; only a nearer one is noted.

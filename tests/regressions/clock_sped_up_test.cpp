@@ -1,0 +1,16 @@
+// A clock that was made a million times as fast lost its server's timer: what it would show when
+// the timer was due at the old rate did not fit into a number.
+#include <doctest/doctest.h>
+
+#include "tests/sim/helpers.h"
+
+namespace raft::sim::clock_sped_up_test {
+
+TEST_CASE("regression: a timer fires after its clock went from the slowest to the fastest") {
+    Cluster cluster({1});
+    Do(cluster,
+       {"set election-timeout 10s", "clock S1 0.001", "run 20s", "clock S1 1000", "run 20ms"});
+    CHECK(cluster.leader() == kS1);
+}
+
+}  // namespace raft::sim::clock_sped_up_test
