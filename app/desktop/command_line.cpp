@@ -823,9 +823,9 @@ Result<Options> ExperimentOptionsOf(const Call& call) {
     const auto [rest, shards] = call.shard;
     if (shards > 1 && (call.in_window || !out.empty()))
         return Error{_("a shard prints rows of CSV; leave out --window and --out")};
-    if (shards > plan.runs)
+    if (shards > plan.FewestRuns())
         return Error{raft::Fill(_("{runs} runs are too few for {shards} shards"),
-                                {{"runs", plan.runs}, {"shards", shards}})};
+                                {{"runs", plan.FewestRuns()}, {"shards", shards}})};
     if (call.in_window) {
         if (call.csv || !out.empty())
             return Error{

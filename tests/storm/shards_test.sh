@@ -11,6 +11,10 @@ whole=$("$program" "${call[@]}" | inputs)
 
 "$program" experiment failover runs 20 --csv >"$folder/whole" || fail "no experiment"
 diff <(shards experiment failover runs 20 | sort) <(sort "$folder/whole") || fail "experiment"
+"$program" experiment figure-16 runs 30 --csv >"$folder/whole"
+diff <(shards experiment figure-16 runs 30 | sort) <(sort "$folder/whole") || fail "figure-16"
+"$program" experiment figure-16 runs 30 --shard 4/4 2>/dev/null
+[ $? = 2 ] || fail "a shard without a run of the longest curve"
 "$program" experiment failover runs 20 --shard 21/21 2>/dev/null
 [ $? = 2 ] || fail "a shard without a run"
 

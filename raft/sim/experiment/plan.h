@@ -60,6 +60,8 @@ struct ExperimentPlan {
     bool linear = false;              // Else times have a logarithmic axis.
     bool paper = false;               // The curves of Figure 16 lie underneath.
 
+    // Of a curve that waits for drift (trial.h) the paper has a tenth as many, and so has its like.
+    [[nodiscard]] std::uint32_t FewestRuns() const { return paper ? (runs + 9) / 10 : runs; }
     // What ReadPlan reads to an equal experiment.
     [[nodiscard]] std::string Text() const;
 

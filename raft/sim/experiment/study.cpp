@@ -27,14 +27,6 @@ Knob TimeoutsToTry(const Setting& setting) {
     return knob;
 }
 
-// For how many of the plan's runs one of these counts. Where only the clocks end a tie, it takes
-// hundreds of elections; the paper made a tenth as many of those, too.
-std::uint32_t WeightOf(const Series& series) {
-    const NodeOptions& node = series.setup.options.node;
-    const bool tied = node.election_timeout_min == node.election_timeout_max;
-    return tied && series.setup.clock_drift > 0 ? 10 : 1;
-}
-
 }  // namespace
 
 const TrialResult& Series::Quantile(double share) const {
@@ -87,7 +79,8 @@ Study::Study(ExperimentPlan plan, const Study* before, StudySeeds seeds)
         }
     }
     const bool alike = before != nullptr && before->plan_.measure == plan_.measure &&
-                       before->plan_.runs <= plan_.runs;
+                       before->plan_.runs <= plan_.runs &&
+                       before->plan_.FewestRuns() <= plan_.FewestRuns();
     for (Series& one : series_) {
         one.setup = SetupOf(one.setting);
         const NodeOptions& node = one.setup.options.node;
@@ -101,13 +94,16 @@ Study::Study(ExperimentPlan plan, const Study* before, StudySeeds seeds)
     }
 }
 
+std::uint32_t Study::RunsOf(const Series& series) const {
+    return WaitsForDrift(series.setup) ? plan_.FewestRuns() : plan_.runs;
+}
+
 std::size_t Study::MissingOf(const Series& series) const {
     // Runs that are given up cost most, and more of them would say nothing new.
     constexpr std::size_t kHopeless = 100;
     const auto given_up = [](const TrialResult& run) { return run.value == kGivenUp; };
     if (series.runs.size() == kHopeless && std::ranges::all_of(series.runs, given_up)) return 0;
-    const std::uint32_t runs = std::max(plan_.runs / WeightOf(series), seeds_.first);
-    return (runs - seeds_.first) / seeds_.step + 1 - series.runs.size();
+    return (RunsOf(series) - seeds_.first) / seeds_.step + 1 - series.runs.size();
 }
 
 std::size_t Study::missing() const {
@@ -121,8 +117,9 @@ void Study::Work(std::uint64_t events) {
     std::vector<std::ptrdiff_t> sorted;
     for (const Series& one : series_) sorted.push_back(std::ssize(one.runs));
     for (std::uint64_t spent = 0; spent < events;) {
-        Series& next = *std::ranges::max_element(
-            series_, {}, [&](const Series& one) { return MissingOf(one) * WeightOf(one); });
+        Series& next = *std::ranges::max_element(series_, {}, [&](const Series& one) {
+            return MissingOf(one) * std::uint64_t{plan_.runs} / RunsOf(one);
+        });
         if (MissingOf(next) == 0) break;
         next.runs.push_back(
             RunTrial(plan_.measure, next.setup,

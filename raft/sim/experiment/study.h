@@ -49,7 +49,7 @@ struct StudySeeds {
 class Study {
   public:
     // Takes over the runs of `before` that are the same. Every series has a run at once.
-    // REQUIRES: seeds.first <= plan.runs, and `before` has the same seeds.
+    // REQUIRES: seeds.first <= plan.FewestRuns(), and `before` has the same seeds.
     explicit Study(ExperimentPlan plan, const Study* before = nullptr, StudySeeds seeds = {});
 
     // Adds runs, evenly to all series, for about this many events.
@@ -67,6 +67,7 @@ class Study {
     [[nodiscard]] const Series* Advised(std::size_t group) const;
 
   private:
+    [[nodiscard]] std::uint32_t RunsOf(const Series& series) const;
     [[nodiscard]] std::size_t MissingOf(const Series& series) const;
 
     ExperimentPlan plan_;

@@ -176,14 +176,15 @@ std::vector<Phrase> CaveatsOf(const Study& study) {
         all.emplace_back(
             _("The client's way there and back is part of it, with the same latency as between "
               "servers."));
-    const auto hopeless = std::ranges::find_if(
-        study.series(), [](const Series& one) { return ShareGivenUp(one) > 0; });
-    if (hopeless == study.series().end()) return all;
-    all.push_back(
-        measure == Measure::kMessages
-            ? _("Runs that committed nothing have no value (–).")
-            : Fill(_("Some runs were given up (–), after {n} election timeouts or 300,000 events."),
-                   {{"n", PatienceOf(hopeless->setup)}}));
+    for (const Series& one : study.series()) {
+        if (ShareGivenUp(one) == 0) continue;
+        Phrase why = measure == Measure::kMessages
+                         ? _("Runs that committed nothing have no value (–).")
+                         : Fill(_("Some runs were given up (–), after {n} election timeouts or "
+                                  "300,000 events."),
+                                {{"n", PatienceOf(one.setup)}});
+        if (std::ranges::count(all, why) == 0) all.push_back(std::move(why));
+    }
     return all;
 }
 

@@ -41,9 +41,14 @@ struct TrialSetup {
     std::uint32_t crashes = 2;  // Of leaders in a month; only advice counts on them.
 };
 
-// How many election timeouts a run waits. Clocks that differ end any tie, but take long to.
+// Whether only the drift of the clocks can end a tie of votes. That takes hundreds of elections.
+[[nodiscard]] inline bool WaitsForDrift(const TrialSetup& setup) {
+    const NodeOptions& node = setup.options.node;
+    return setup.clock_drift > 0 && node.election_timeout_min == node.election_timeout_max;
+}
+// How many election timeouts a run waits.
 [[nodiscard]] inline Micros PatienceOf(const TrialSetup& setup) {
-    return setup.clock_drift > 0 ? 4096 : 64;
+    return WaitsForDrift(setup) ? 4096 : 64;
 }
 
 // The value of a run in which what was waited for did not come by then.
