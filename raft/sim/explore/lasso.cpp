@@ -17,6 +17,8 @@ ScriptLines CalmLines(const Cluster& cluster, std::uint32_t down,
     const NodeOptions& options = cluster.options().node;
     const Range latency = cluster.options().latency;
     ScriptLines lines{"drop all", "set latency " + PrintDuration((latency.low + latency.high) / 2)};
+    if (const Range fsync = cluster.options().fsync; fsync.low < fsync.high)
+        lines.push_back("set fsync " + PrintDuration((fsync.low + fsync.high) / 2));
     if (down != 0) lines.push_back("crash " + PrintServer(NodeId{down}));
     const Micros apart =
         (options.election_timeout_max - options.election_timeout_min) / std::ssize(order);
