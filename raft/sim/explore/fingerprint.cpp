@@ -77,7 +77,10 @@ void Fingerprint::Put(const Message& message) {
     }
 }
 
-// Left out: the election timer and its random numbers, since it may fire at any time.
+// Left out, since the election timer may fire at any time: election_timeout_, election_elapsed_,
+// fixed_timeout_, random_. As the same in every state: initial_. As told by the log's base:
+// snapshot_. As empty between two inputs: ready_, hard_state_changed_, first_unsaved_,
+// snapshot_unsaved_. As deciding nothing: writes_, slice_, slice_first_.
 void Fingerprint::Put(const Node& node) {
     Add(node.id_, node.hard_.term, node.hard_.vote, node.log_, node.commit_index_,
         node.last_applied_, node.apply_handed_out_, node.saved_index_, node.under_way_.size(),
@@ -97,6 +100,7 @@ void Fingerprint::Put(const Node& node) {
     if (const Leader* leader = node.leading()) PutLeader(node, *leader);
 }
 
+// Left out, since only events and pictures tell of them: votes, held_back, left_with_lease.
 void Fingerprint::PutLeader(const Node& node, const Leader& leader) {
     std::uint64_t others = 0;
     for (const Progress& progress : leader.progress) {

@@ -1,7 +1,7 @@
 // What tells two states apart, as 64 bits: all that can decide anything later, and nothing else.
 //
 // Whoever gives a Node or the SafetyMonitor more to remember adds it here, or a search takes
-// different states for one.
+// different states for one. tests/house asks for it.
 #pragma once
 
 #include <array>
