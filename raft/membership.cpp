@@ -82,9 +82,11 @@ ChangeVerdict Node::JudgeChange(const MembershipChange& change) const {
 ChangeVerdict Node::ChangeMembership(const MembershipChange& change) {
     const ChangeVerdict verdict = JudgeChange(change);
     ChangeJudged judged{change.kind, verdict, change.server};
+    const bool anybody_new = std::any_of(change.voters.begin(), change.voters.end(),
+                                         [&](NodeId id) { return !IsVoter(id); });
     judged.catch_up = verdict == ChangeVerdict::kAccepted &&
                       (change.kind == ChangeKind::kAdd || change.kind == ChangeKind::kPromote ||
-                       change.kind == ChangeKind::kReplace);
+                       (change.kind == ChangeKind::kReplace && anybody_new));
     judged.early = verdict == ChangeVerdict::kAccepted && !CommittedOwnTerm();
     judged.unasked = change.unasked;
     Note(judged);

@@ -66,8 +66,8 @@ int RankInStep(const Event& event) {
 Phrase PrefaceOf(const Move& move, const Cluster& cluster) {
     const NodeId server{move.server + 1U};
     if (move.torn)
-        return About(server, _("{server} crashed in mid-step: its messages had left, but its write "
-                               "had not reached the disk."));
+        return About(server, _("{server} crashed at the end of this step: what it sent had left, "
+                               "but what it wrote in this step had not reached the disk."));
     if (move.kind == Move::Kind::kHeartbeat)
         return About(server, _("{server} sent a round of heartbeats."));
     if (move.kind != Move::Kind::kWait) return {};

@@ -158,6 +158,11 @@ TEST_CASE("single: a change of one voter is one entry, a replacement is joint al
     Server replacing = LeaderOf(VotersUpTo(3), Membership::kSingle);
     replacing.Change({ChangeKind::kReplace, {}, {S1, S2}});
     CHECK(replacing.node.configuration() == *These({S1, S2}, {S1, S2, S3}));
+    CHECK_FALSE(replacing.Events<ChangeJudged>().at(0).catch_up);  // Nobody is new.
+
+    Server growing = LeaderOf(VotersUpTo(2));
+    growing.Change({ChangeKind::kReplace, {}, {S1, S3}});
+    CHECK(growing.Events<ChangeJudged>().at(0).catch_up);
 }
 
 TEST_CASE("change: a voter becomes a learner, a learner leaves, without more ado") {
