@@ -64,6 +64,8 @@ Node::Node(NodeId id, std::shared_ptr<const Configuration> initial, const NodeOp
     RAFT_CHECK(initial_ != nullptr);
     configurations_.push_back({0, initial_});
     MakeRoom(ready_.events);
+    MakeRoom(ready_.promises);
+    MakeRoom(under_way_, 4);
     RestartTimer(TimerReason::kStarted);
 }
 
@@ -295,7 +297,7 @@ Entries Node::Slice(Index first, std::size_t count) {
     return slice_;
 }
 
-RAFT_APART void Node::HandOutWrite(Ready& ready) {
+void Node::HandOutWrite(Ready& ready) {
     writes_ += 1;
     ready.write_number = writes_;
     if (hard_state_changed_) {
@@ -309,7 +311,7 @@ RAFT_APART void Node::HandOutWrite(Ready& ready) {
         ready.entries = Slice(*first_unsaved_, log_.last_index() + 1 - *first_unsaved_);
     }
     const bool own_vote = hard_state_changed_ && hard_.vote == id_;
-    MakeRoom(under_way_, 4).push_back({writes_, log_.last(), own_vote ? hard_.term : 0});
+    under_way_.push_back({writes_, log_.last(), own_vote ? hard_.term : 0});
     hard_state_changed_ = false;
     first_unsaved_.reset();
     snapshot_unsaved_ = false;

@@ -250,7 +250,7 @@ class Node {
     // An empty message of the own term, to be filled in where it waits.
     template <typename Body>
     Body& Begin(std::vector<Message>& waiting, NodeId to) {
-        Message& message = EmplaceMade(MakeRoom(waiting), [&] {
+        Message& message = EmplaceMade(waiting, [&] {
             return Message{id_, to, hard_.term, TimeoutNow{}};
         });
         return message.body.emplace<Body>();

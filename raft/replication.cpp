@@ -25,6 +25,7 @@ void Node::StartLeading(Index first_next) {
         progress.heard_at = clock_;
         MakeRoom(leader.progress).push_back(std::move(progress));
     }
+    ready_.messages.reserve(leader.progress.size());
     leader.round = 1;
     leader.began.at(1) = clock_;
     leader.quorum_due = clock_ + options_.QuorumTimeout();
@@ -267,7 +268,7 @@ RAFT_FLAT void Node::MaybeCommit() {
     if (further < MajorityOf(configuration().voters.size())) return;
     const Index stored = QuorumValue(configuration(), [&](NodeId id) {
         if (id == id_) return own_match;
-        const Progress* const progress = ProgressOf(id);
+        const Progress* const progress = leader->Of(id);
         return progress == nullptr ? Index{0} : progress->match;
     });
     if (stored <= commit_index_) return;

@@ -74,7 +74,8 @@ auto& EmplaceMade(Vector& vector, const Make& make) {
 // a tenth of its time on growing vectors to 1, 2, 4 and 8.
 template <class Vector>
 Vector& MakeRoom(Vector& vector, std::size_t usual = 8) {
-    if (vector.capacity() == 0) [[unlikely]]
+    // The first question is the one that push_back asks anyway.
+    if (vector.size() == vector.capacity() && vector.empty()) [[unlikely]]
         vector.reserve(usual);
     return vector;
 }
