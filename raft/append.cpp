@@ -64,7 +64,7 @@ RAFT_FLAT void Node::OnAppendEntries(const Message& message, const AppendEntries
                            verdict == AppendVerdict::kCommitted;
     // From the leader of this term, whatever becomes of its entries (§3.4).
     if (!senseless && verdict != AppendVerdict::kStaleTerm) HearLeader(message.from);
-    AppendJudged& judged = NoteAppend(message, request, verdict);
+    if (verdict != AppendVerdict::kAccepted) NoteAppend(message, request, verdict);
     if (senseless) return;
     if (verdict == AppendVerdict::kStaleTerm) {
         // It learns the newer term from the answer, and steps down (§3.3). The echoed zeros keep it
@@ -76,7 +76,7 @@ RAFT_FLAT void Node::OnAppendEntries(const Message& message, const AppendEntries
     if (verdict == AppendVerdict::kTooShort || verdict == AppendVerdict::kConflict) {
         return Refuse(message, request, verdict);
     }
-    TakeEntries(message, request, judged);
+    TakeEntries(message, request, verdict);
 }
 
 RAFT_APART void Node::Refuse(const Message& message, const AppendEntries& request,
@@ -125,7 +125,7 @@ void Node::LeaveUncommitted(const Message& message, Index leaders) {
     Note(held);
 }
 
-inline void Node::MergeEntries(const AppendEntries& request, Index agreed, AppendJudged& judged) {
+inline void Node::MergeEntries(const Message& message, const AppendEntries& request, Index agreed) {
     // Only from the first entry whose term differs is anything removed (Fig. 3.1, steps 3 and 4). A
     // late, shorter message whose entries are all here must not erase those that came after it.
     const Index prev = request.prev.index;
@@ -139,9 +139,11 @@ inline void Node::MergeEntries(const AppendEntries& request, Index agreed, Appen
     const Index last_present = prev + present;
     const bool conflict =
         (always || present < request.entries.size()) && last_present < log_.last_index();
-    judged.appended = static_cast<std::uint32_t>(request.entries.size() - present);
-    judged.own_last = prev + request.entries.size();
-    if (!conflict) judged.own_last = std::max(judged.own_last, log_.last_index());
+    {
+        AppendJudged& judged = NoteAppend(message, request, AppendVerdict::kAccepted);
+        judged.appended = static_cast<std::uint32_t>(request.entries.size() - present);
+        judged.own_last = conflict ? agreed : std::max(agreed, log_.last_index());
+    }
 
     // What follows a conflicting entry goes with it (Fig. 3.1, step 3): it rests on that entry.
     Entries kept;
@@ -154,7 +156,7 @@ inline void Node::MergeEntries(const AppendEntries& request, Index agreed, Appen
         Note(LogChanged{always ? LogReason::kDropped : LogReason::kConflict, last_present + 1,
                         removed_last, log_.first_index(), last_present, log_.last().term});
     }
-    if (judged.appended > 0) AppendReplicated(request, present);
+    if (present < request.entries.size()) AppendReplicated(request, present);
     if (!kept.empty()) KeepEntries(kept);
 }
 
@@ -170,14 +172,15 @@ inline void Node::FollowCommit(const Message& message, const AppendEntries& requ
     }
 }
 
-void Node::TakeEntries(const Message& message, const AppendEntries& request, AppendJudged& judged) {
+void Node::TakeEntries(const Message& message, const AppendEntries& request,
+                       AppendVerdict verdict) {
     // Everything up to commitIndex is settled: nothing there is touched, and the leader learns how
     // far the logs agree anyway.
     Index match = commit_index_;
-    if (judged.verdict == AppendVerdict::kUnchecked) match = request.prev.index;
-    if (judged.verdict == AppendVerdict::kAccepted) {
+    if (verdict == AppendVerdict::kUnchecked) match = request.prev.index;
+    if (verdict == AppendVerdict::kAccepted) {
         match = request.prev.index + request.entries.size();
-        MergeEntries(request, match, judged);
+        MergeEntries(message, request, match);
         FollowCommit(message, request, match);
     }
     if (request.lease > 0) TakeLease(request);

@@ -293,9 +293,9 @@ class Node {
     // The event, filled in where it waits. Good until the next one is noted.
     AppendJudged& NoteAppend(const Message& message, const AppendEntries& request,
                              AppendVerdict verdict);
-    void TakeEntries(const Message& message, const AppendEntries& request, AppendJudged& judged);
+    void TakeEntries(const Message& message, const AppendEntries& request, AppendVerdict verdict);
     // Fig. 3.1, steps 3 and 4, and step 5. `agreed` is the index of the request's last entry.
-    void MergeEntries(const AppendEntries& request, Index agreed, AppendJudged& judged);
+    void MergeEntries(const Message& message, const AppendEntries& request, Index agreed);
     void FollowCommit(const Message& message, const AppendEntries& request, Index agreed);
     // The leader has committed more than this server may take for committed by this message.
     void LeaveUncommitted(const Message& message, Index leaders);
