@@ -8,7 +8,7 @@ for kind in svg pdf csv; do
 done
 grep -q "Diego Ongaro" table && grep -q "Diego Ongaro" a.svg || fail "the data's author is not named"
 [ "$(head -c 4 a.pdf)" = %PDF ] || fail "a.pdf is no PDF"
-[ "$(awk -F, 'NF == 5' a.csv | wc -l)" = 111 ] || fail "a.csv lacks a head and 11 times 10 runs"
+[ "$(awk -F, 'NF == 5' a.csv | wc -l)" = 102 ] || fail "a.csv lacks a head, 10 times 10 runs and a long one"
 
 worst=$("$program" experiment failover runs 50 --csv -o worst.raft | awk -F, 'END {printf "%.0f", $4}')
 "$program" run worst.raft | grep -q "$worst ms without a leader" || fail "worst.raft is not $worst ms"

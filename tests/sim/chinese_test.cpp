@@ -181,7 +181,7 @@ TEST_CASE("chinese: what no line can ask for") {
     CheckOutOfRange(Load{.per_second = 1'000'000});
     CheckOutOfRange(SetOption{.name = OptionName::kLatency, .range = {5, 4}});
     CheckOutOfRange(SetOption{.name = OptionName::kElectionTimeout, .range = {0, 4}});
-    CheckOutOfRange(SetOption{.name = OptionName::kFsync, .range = {3, 4}});
+    CheckOutOfRange(SetOption{.name = OptionName::kLease, .range = {3, 4}});
     CheckOutOfRange(SetOption{.name = OptionName::kHeartbeat, .range = {0, 0}});
     CheckOutOfRange(SetOption{.name = OptionName::kLoss, .share = 2 * kWhole});
     CheckOutOfRange(SetOption{.name = OptionName::kClockDriftBound, .share = 0});

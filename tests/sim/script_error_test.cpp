@@ -122,7 +122,7 @@ constexpr Row kNumbers[] = {
     {"run 99999999999999999999999999s", 5,
      "99999999999999999999999999s is too long; 3600s is the most here"},
     {"set fsync 3601s", 11, "3601s is too long; 3600s is the most here"},
-    {"set fsync 1ms..2ms", 11,
+    {"set heartbeat 1ms..2ms", 15,
      "expected a length of time like 250us, 12.5ms or 2s, found \"1ms..2ms\""},
     {"set heartbeat 0", 15, "0ms is too short; 100us is the least here"},
     {"set latency 300ms..150ms", 13, "300ms..150ms runs backwards; the shorter length comes first"},
