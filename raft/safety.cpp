@@ -24,6 +24,65 @@ Phrase NameOf(EntryId id) {
     return Fill(_("entry {index} (term {term})"), {{"index", id.index}, {"term", id.term}});
 }
 
+std::string ListOf(const std::vector<NodeId>& ids) {
+    std::string text;
+    for (const NodeId id : ids) text.append(text.empty() ? "" : " ").append(NameOf(id));
+    return text.insert(0, "{").append("}");
+}
+
+// "x=1", "noop" or "config{S1 S2}". With `with_client`, a command also names its client and serial
+// number: "x=1@C1/7".
+std::string ContentOf(const Entry& entry, bool with_client) {
+    const auto client = [](ClientId id, std::uint64_t serial) {
+        return std::string("@C") + std::to_string(Number(id)) + "/" + std::to_string(serial);
+    };
+    if (const Configuration* config = entry.configuration()) {
+        return "config" + (config->joint() ? ListOf(config->outgoing) + "->" : "") +
+               ListOf(config->voters) +
+               (config->learners.empty() ? "" : "+" + ListOf(config->learners));
+    }
+    if (const OpenSession* session = entry.session())
+        return "session" + client(session->client, session->after);
+    const Command* command = entry.command();
+    if (command == nullptr) return "noop";
+    const Operation& operation = command->operation;
+    std::string text = operation.key + "=" + operation.value;
+    if (operation.kind == Operation::Kind::kIncrement)
+        text = operation.key + "+=" + std::to_string(operation.amount);
+    if (operation.kind == Operation::Kind::kDelete) text = "-" + operation.key;
+    return with_client ? text + client(command->client, command->serial) : text;
+}
+
+// Describes `entry` with enough detail to tell it from `other`, a different entry at that index.
+Phrase Contrast(Index index, const Entry& entry, const Entry& other) {
+    if (entry.term != other.term) return NameOf(EntryId{entry.term, index});
+    const bool same_operation = ContentOf(entry, false) == ContentOf(other, false);
+    return Fill(_("entry {index} (term {term}, {content})"),
+                {{"index", index},
+                 {"term", entry.term},
+                 {"content", Phrase(ContentOf(entry, same_operation))}});
+}
+
+// Explains how two logs violate Log Matching at an index that FirstMismatch returned.
+Phrase DescribeMismatch(const Node& node, const Node& other, Index index) {
+    const Entry& mine = node.log().At(index);
+    const Entry& theirs = other.log().At(index);
+    if (mine != theirs) {
+        return Fill(_("{server} holds {entry} where {other} holds {theirs}"),
+                    {{"server", NameOf(node.id())},
+                     {"entry", Contrast(index, mine, theirs)},
+                     {"other", NameOf(other.id())},
+                     {"theirs", Contrast(index, theirs, mine)}});
+    }
+    return Fill(_("{server} and {other} both hold {entry}, but the entry before it has term {term} "
+                  "on {server} and term {theirs} on {other}"),
+                {{"server", NameOf(node.id())},
+                 {"other", NameOf(other.id())},
+                 {"entry", NameOf(EntryId{mine.term, index})},
+                 {"term", node.log().TermAt(index - 1).value_or(0)},
+                 {"theirs", other.log().TermAt(index - 1).value_or(0)}});
+}
+
 // The first index in [first, last] at which both logs have one term, but not one entry, or not one
 // term before it; 0: none. REQUIRES: `log` holds all of them.
 RAFT_FLAT Index FirstMismatch(const Log& log, const Log& theirs, Index first, Index last) {
@@ -143,18 +202,14 @@ void SafetyMonitor::CheckLog(const Moment& moment, const LogChanged& change) {
         if (other == nullptr || other == &node || other->log().last_index() < first) continue;
         const Index index = FirstMismatch(log, other->log(), first, last);
         if (index == 0) continue;
-        return Report(Property::kLogMatching, node.id(),
-                      Fill(_("{server} and {other} differ at or before {entry}, which both hold"),
-                           {{"server", NameOf(node.id())},
-                            {"other", NameOf(other->id())},
-                            {"entry", NameOf(EntryId{log.At(index).term, index})}}),
-                      0);
+        return Report(Property::kLogMatching, node.id(), DescribeMismatch(node, *other, index), 0);
     }
 }
 
 void SafetyMonitor::CheckCommit(const Moment& moment, const CommitAdvanced& commit) {
     const Log& log = moment.node.log();
     if (commit.reason == CommitReason::kSnapshot) return CheckInstalled(moment, commit.to);
+    const Index first_new = committed_.last_index() + 1;
     // What is compacted on every server so far was committed before anybody watched.
     if (log.base().index > committed_.last_index()) committed_.ResetTo(log.base());
     const Index before = committed_.last_index();
@@ -162,6 +217,10 @@ void SafetyMonitor::CheckCommit(const Moment& moment, const CommitAdvanced& comm
     for (Index index = first; index <= std::min(commit.to, log.last_index()); ++index) {
         if (!CheckCommitted(moment, index, log.At(index))) break;
     }
+    const bool same_committer =
+        !committers_.empty() && committers_.back().server == moment.node.id();
+    if (committed_.last_index() >= first_new && !same_committer)
+        committers_.push_back({first_new, moment.node.id()});
     if (committed_.last_index() > before) Record(moment, committed_.last_index());
 }
 
@@ -170,10 +229,11 @@ bool SafetyMonitor::CheckCommitted(const Moment& moment, Index index, const Entr
         const Entry& known = committed_.At(index);
         if (known.term == entry.term && SameContent(known, entry)) return true;
         Report(Property::kStateMachineSafety, moment.node.id(),
-               Fill(_("{server} commits {entry} where another server committed {other}"),
+               Fill(_("{server} commits {entry} where {first} committed {other}"),
                     {{"server", NameOf(moment.node.id())},
-                     {"entry", NameOf(EntryId{entry.term, index})},
-                     {"other", NameOf(EntryId{known.term, index})}}),
+                     {"entry", Contrast(index, entry, known)},
+                     {"first", NameOf(FirstToCommit(index))},
+                     {"other", Contrast(index, known, entry)}}),
                NumberOfCommit(index));
         return false;
     }
@@ -186,9 +246,9 @@ bool SafetyMonitor::CheckCommitted(const Moment& moment, Index index, const Entr
                Fill(_("{early} applied {applied} before it was committed, and {server} commits "
                       "{entry} there"),
                     {{"early", NameOf(early.server)},
-                     {"applied", NameOf(EntryId{early.entry.term, index})},
+                     {"applied", Contrast(index, early.entry, entry)},
                      {"server", NameOf(moment.node.id())},
-                     {"entry", NameOf(EntryId{entry.term, index})}}),
+                     {"entry", Contrast(index, entry, early.entry)}}),
                early.number);
     }
     return true;
@@ -199,13 +259,13 @@ void SafetyMonitor::CheckInstalled(const Moment& moment, Index index) {
     if (last.index != index) return;
     const auto known = committed_.TermAt(index);
     if (!known.has_value() || *known == last.term) return;
-    Report(
-        Property::kStateMachineSafety, moment.node.id(),
-        Fill(_("{server} installs a snapshot up to {last} where another server committed {other}"),
-             {{"server", NameOf(moment.node.id())},
-              {"last", NameOf(last)},
-              {"other", NameOf(EntryId{*known, index})}}),
-        NumberOfCommit(index));
+    Report(Property::kStateMachineSafety, moment.node.id(),
+           Fill(_("{server} installs a snapshot up to {last} where {first} committed {other}"),
+                {{"server", NameOf(moment.node.id())},
+                 {"last", NameOf(last)},
+                 {"first", NameOf(FirstToCommit(index))},
+                 {"other", NameOf(EntryId{*known, index})}}),
+           NumberOfCommit(index));
 }
 
 void SafetyMonitor::CheckEarly(NodeId server, Index index, const Entry& entry,
@@ -216,10 +276,11 @@ void SafetyMonitor::CheckEarly(NodeId server, Index index, const Entry& entry,
     const bool known = index >= committed_.first_index() && index <= committed_.last_index();
     if (known && clashes(committed_.At(index))) {
         Report(Property::kStateMachineSafety, server,
-               Fill(_("{server} applies {entry} where another server committed {other}"),
+               Fill(_("{server} applies {entry} where {first} committed {other}"),
                     {{"server", NameOf(server)},
-                     {"entry", NameOf(EntryId{entry.term, index})},
-                     {"other", NameOf(EntryId{committed_.At(index).term, index})}}),
+                     {"entry", Contrast(index, entry, committed_.At(index))},
+                     {"first", NameOf(FirstToCommit(index))},
+                     {"other", Contrast(index, committed_.At(index), entry)}}),
                NumberOfCommit(index));
     }
     for (const Early& early : early_) {
@@ -227,9 +288,9 @@ void SafetyMonitor::CheckEarly(NodeId server, Index index, const Entry& entry,
         Report(Property::kStateMachineSafety, server,
                Fill(_("{server} applies {entry} where {early} applied {other}"),
                     {{"server", NameOf(server)},
-                     {"entry", NameOf(EntryId{entry.term, index})},
+                     {"entry", Contrast(index, entry, early.entry)},
                      {"early", NameOf(early.server)},
-                     {"other", NameOf(EntryId{early.entry.term, index})}}),
+                     {"other", Contrast(index, early.entry, entry)}}),
                early.number);
     }
     if (early_.size() >= kEarlyMax) early_.erase(early_.begin(), early_.begin() + kEarlyMax / 2);
@@ -257,6 +318,12 @@ void SafetyMonitor::Record(const Moment& moment, Index last) {
         if (other == nullptr || other->role() != Role::kLeader) continue;
         if (other->current_term() > term) CheckCompleteness(*other);
     }
+}
+
+NodeId SafetyMonitor::FirstToCommit(Index index) const {
+    const auto next = std::ranges::upper_bound(committers_, index, {}, &Committer::first);
+    RAFT_CHECK(next != committers_.begin());
+    return std::prev(next)->server;
 }
 
 std::uint64_t SafetyMonitor::NumberOfCommit(Index index) const {

@@ -81,6 +81,8 @@ class SafetyMonitor {
     bool CheckCommitted(const Moment& moment, Index index, const Entry& entry);
     void CheckInstalled(const Moment& moment, Index index);
     void Record(const Moment& moment, Index last);
+    // REQUIRES: 0 < index <= committed().last_index().
+    [[nodiscard]] NodeId FirstToCommit(Index index) const;
     [[nodiscard]] std::uint64_t NumberOfCommit(Index index) const;
     void Report(Property property, NodeId server, Phrase detail, std::uint64_t clash);
 
@@ -99,6 +101,11 @@ class SafetyMonitor {
         Index index = 0;
         std::uint64_t number = 0;
     };
+    // `server` was the first to commit the entries from index `first` up to the next Committer's.
+    struct Committer {
+        Index first = 0;
+        NodeId server{};
+    };
     struct Early {
         NodeId server{};
         Index index = 0;
@@ -109,6 +116,7 @@ class SafetyMonitor {
     std::vector<Elected> leaders_{};  // In order of term.
     Log committed_{};
     std::vector<CommitMark> marks_{};
+    std::vector<Committer> committers_{};  // In order of index. Used only in violation messages.
     std::vector<CommitNumber> numbers_{};  // Of the last commits; rising index.
     bool forgot_numbers_ = false;          // Of the earlier ones.
     std::vector<Early> early_{};           // Applied before they were committed; the last ones.

@@ -124,6 +124,8 @@ TEST_CASE("clash: of a commit long ago the number is not known any more, of a la
     servers.Commits(S2, 0, 1, 1);
     REQUIRE(servers.violations().size() == 1);
     CHECK(servers.violations()[0].clash == 0);
+    CHECK(servers.violations()[0].detail.english() ==
+          "S2 commits entry 1 (term 2) where S1 committed entry 1 (term 1)");
     servers.Commits(S3, 198, 199, 1);
     REQUIRE(servers.violations().size() == 2);
     CHECK(servers.violations()[1].clash == 1199);
@@ -142,7 +144,7 @@ TEST_CASE("early: an entry that another server committed otherwise is a violatio
     CHECK(servers.violations()[0].server == S2);
     CHECK(servers.violations()[0].clash == 11);
     CHECK(servers.violations()[0].detail.english() ==
-          "S2 applies entry 2 (term 2) where another server committed entry 2 (term 1)");
+          "S2 applies entry 2 (term 2) where S1 committed entry 2 (term 1)");
 }
 
 TEST_CASE("early: a commit of another entry afterwards is one as well, and names the early one") {

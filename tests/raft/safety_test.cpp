@@ -110,7 +110,10 @@ TEST_CASE("log matching: the same entry after different ones is a violation") {
 
     servers.ShowAppended(S2, 2, 2);
 
-    CHECK(servers.Violated() == Violated{Property::kLogMatching});
+    REQUIRE(servers.Violated() == Violated{Property::kLogMatching});
+    CHECK(servers.monitor.violations()[0].detail.english() ==
+          "S2 and S1 both hold entry 2 (term 3), but the entry before it has term 2 on S2 and term "
+          "1 on S1");
 }
 
 TEST_CASE("log matching: different terms at one index are no violation") {
@@ -172,7 +175,76 @@ TEST_CASE("state machine safety: another entry committed at the same index is a 
     servers.ShowCommit(S2, 1, 2);
     REQUIRE(servers.Violated() == Violated{Property::kStateMachineSafety});
     CHECK(servers.monitor.violations()[0].detail.english() ==
-          "S2 commits entry 2 (term 3) where another server committed entry 2 (term 2)");
+          "S2 commits entry 2 (term 3) where S1 committed entry 2 (term 2)");
+}
+
+TEST_CASE("violation: names the server that first committed the entry") {
+    Watched servers({{.log = {1, 1, 1}, .term = 3},
+                     {.log = {1, 1, 1}, .term = 3},
+                     {.log = {1, 2}, .term = 3},
+                     {.log = {1, 1, 3}, .term = 3}});
+    servers.ShowCommit(S1, 0, 1);
+    servers.ShowCommit(S2, 0, 2);
+    servers.ShowCommit(S1, 1, 3);
+
+    servers.ShowCommit(S3, 0, 2);
+    servers.ShowCommit(S4, 0, 3);
+
+    const auto& violations = servers.monitor.violations();
+    REQUIRE(violations.size() == 2);
+    CHECK(violations[0].detail.english() ==
+          "S3 commits entry 2 (term 2) where S2 committed entry 2 (term 1)");
+    CHECK(violations[1].detail.english() ==
+          "S4 commits entry 3 (term 3) where S1 committed entry 3 (term 1)");
+}
+
+TEST_CASE("violation: shows how two entries with the same index and term differ") {
+    const auto entry = [](Payload payload) {
+        return Entry{2, std::make_shared<const Payload>(std::move(payload))};
+    };
+    const Operation put{.key = "x", .value = "1"};
+    const Operation increment{.kind = Operation::Kind::kIncrement, .key = "x", .amount = 1};
+    const struct {
+        Entry first, second;
+        std::string first_text, second_text;
+    } cases[] = {
+        {entry(Command{put}), entry(Command{{.key = "x", .value = "2"}}), "x=1", "x=2"},
+        {entry(Command{increment}), entry(Noop{}), "x+=1", "noop"},
+        {entry(Command{put, ClientId{1}, 7}), entry(Command{put, ClientId{2}, 7}), "x=1@C1/7",
+         "x=1@C2/7"},
+        {entry(OpenSession{ClientId{1}, 0}), entry(OpenSession{ClientId{1}, 3}), "session@C1/0",
+         "session@C1/3"},
+        {entry(Configuration{{S1, S2}, {}, {S3}}), entry(Configuration{{S1, S2}, {S1}, {}}),
+         "config{S1 S2}+{S3}", "config{S1}->{S1 S2}"}};
+    for (const auto& one : cases) {
+        Watched servers({{.term = 2}, {.term = 2}});
+        for (const NodeId id : {S1, S2}) {
+            GivenState state;
+            state.disk.hard.term = 2;
+            state.disk.log.Append(id == S1 ? one.first : one.second);
+            servers[id].Become(state);
+        }
+        servers.monitor.CheckEarly(S3, 1, one.second, 1);
+        servers.ShowAppended(S2, 1, 1);
+        servers.ShowCommit(S1, 0, 1);
+        servers.ShowCommit(S2, 0, 1);
+        servers.monitor.CheckEarly(S4, 1, one.second, 1);
+        servers.monitor.CheckEarly(S5, 1, one.first, 1);
+
+        const std::string first = "entry 1 (term 2, " + one.first_text + ")";
+        const std::string second = "entry 1 (term 2, " + one.second_text + ")";
+        std::vector<std::string> details;
+        for (const Violation& violation : servers.monitor.violations()) {
+            details.push_back(violation.detail.english());
+        }
+        REQUIRE(details.size() == 6);
+        CHECK(details[0] == "S2 holds " + second + " where S1 holds " + first);
+        CHECK(details[1] == "S3 applied " + second + " before it was committed, and S1 commits " +
+                                first + " there");
+        CHECK(details[2] == "S2 commits " + second + " where S1 committed " + first);
+        CHECK(details[3] == "S4 applies " + second + " where S1 committed " + first);
+        CHECK(details[4] == "S5 applies " + first + " where S3 applied " + second);
+    }
 }
 
 TEST_CASE("monitor: remembers what was committed first, and says a clash once") {
