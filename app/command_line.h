@@ -167,6 +167,10 @@ struct CheckOptions {
 // The n-th seed, from 0, of those that the options ask for; false: there are not this many.
 [[nodiscard]] bool NthSeed(const CheckOptions& options, std::uint64_t n, std::uint64_t& seed);
 
+// Whether --time forbids starting the n-th run, `seconds` after the start. The first run (n = 0) is
+// always made, so that a verdict never rests on zero runs.
+[[nodiscard]] bool IsOutOfTime(const CheckOptions& options, std::uint64_t n, double seconds);
+
 // raftarium experiment WORD...
 struct ExperimentOptions {
     std::string line{};  // One that can be read (raft/sim/experiment/plan.h).

@@ -113,7 +113,7 @@ void RunSeeds(const CheckOptions& options, std::uint32_t jobs, WallClock::time_p
     };
     std::uint64_t seed = 0;
     for (std::uint64_t n = number; NthSeed(options, n, seed); n += jobs) {
-        if (options.time && SecondsSince(begin) * 1e6 >= static_cast<double>(*options.time)) break;
+        if (IsOutOfTime(options, n, SecondsSince(begin))) break;
         reporter.Begin(seed);
         const auto result = raft::sim::RunSwarm(seed, swarm);
         runs += 1;
@@ -160,6 +160,7 @@ class Report {
     [[nodiscard]] bool Enough() const {
         return options_.failures_max != 0 && failures_ >= options_.failures_max;
     }
+    [[nodiscard]] std::uint64_t runs() const { return runs_; }
     [[nodiscard]] std::uint64_t failures() const { return failures_; }
     [[nodiscard]] const raft::Phrase& problem() const { return problem_; }
 
@@ -275,7 +276,9 @@ int RunCheck(const CheckOptions& options) {
     report.HideProgress();
     report.Summary();
     if (!report.problem().empty()) return Complain(report.problem(), options.language);
-    return report.failures() == 0 ? 0 : 1;
+    if (report.failures() > 0) return 1;
+    // An interrupt is the usual end of a long run, but zero runs have shown nothing.
+    return report.runs() == 0 ? kInterrupted : 0;
 }
 
 }  // namespace app

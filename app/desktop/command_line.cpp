@@ -909,8 +909,10 @@ Result<Options> ExploreOptionsOf(const Call& call) {
     return Options(std::move(options));
 }
 
-Result<Options> CheckOptionsOf(const Call& call) {
+// The options that `check` and `storm` share. Without --seeds or --time they run `default_seeds`.
+Result<CheckOptions> SeedOptionsOf(const Call& call, std::uint64_t default_seeds) {
     CheckOptions options = call.check;
+    options.last_seed = default_seeds;
     options.json = call.json;
     options.language = call.spoken();
     options.out = call.out;
@@ -920,6 +922,15 @@ Result<Options> CheckOptionsOf(const Call& call) {
         options.last_seed = call.seeds->last;
     }
     std::tie(options.shard, options.shards) = call.shard;
+    if (options.time == 0)
+        return Error{_("--time must be longer than 0, or no run is made; for example --time 10s")};
+    if (std::uint64_t seed = 0; !NthSeed(options, 0, seed)) {
+        return Error{raft::Fill(_("this shard gets none of the seeds {first}..{last}; use more "
+                                  "--seeds or fewer than {shards} shards"),
+                                {{"first", options.first_seed},
+                                 {"last", options.last_seed},
+                                 {"shards", options.shards}})};
+    }
     const auto like = raft::sim::FindProfile(call.like);
     if (!like.has_value()) {
         return Error{raft::Fill(_("--like knows no system \"{word}\" (raftarium drive: help like)"),
@@ -929,7 +940,13 @@ Result<Options> CheckOptionsOf(const Call& call) {
     const auto broken = RulesBrokenBy(call);
     if (!broken.ok()) return Error{broken.error()};
     options.broken = broken.value();
-    return Options(std::move(options));
+    return options;
+}
+
+Result<Options> CheckOptionsOf(const Call& call) {
+    const auto options = SeedOptionsOf(call, CheckOptions{}.last_seed);
+    if (!options.ok()) return Error{options.error()};
+    return Options(options.value());
 }
 
 Result<Options> StormOptionsOf(const Call& call) {
@@ -937,8 +954,9 @@ Result<Options> StormOptionsOf(const Call& call) {
     if (call.files.empty()) return Error{_("storm needs your server: raftarium storm ./my-raft")};
     StormOptions options = call.storm;
     options.program = call.files;
-    options.runs = std::get<CheckOptions>(CheckOptionsOf(call).value());
-    if (!call.seeds && !options.runs.time) options.runs.last_seed = kStormsOfAStage;
+    const auto runs = SeedOptionsOf(call, kStormsOfAStage);
+    if (!runs.ok()) return Error{runs.error()};
+    options.runs = runs.value();
     return Options(std::move(options));
 }
 
@@ -1085,6 +1103,10 @@ bool NthSeed(const CheckOptions& options, std::uint64_t n, std::uint64_t& seed) 
     if (ahead > room || n > (room - ahead) / options.shards) return false;
     seed = options.first_seed + ahead + n * options.shards;
     return true;
+}
+
+bool IsOutOfTime(const CheckOptions& options, std::uint64_t n, double seconds) {
+    return n > 0 && options.time && seconds * raft::kSecond >= static_cast<double>(*options.time);
 }
 
 raft::Language LanguageOfCall(int argc, const char* const* argv) {

@@ -191,6 +191,8 @@ int RunExplain(const ExplainOptions& options) {
     if (groups.empty())
         return Complain(
             _("no leader was elected in these terms; leave out --terms to see in which"), language);
+    const auto has_violation = [](const Explained& one) { return !one.breaches.empty(); };
+    const int status = std::ranges::any_of(groups, has_violation) ? 1 : 0;
     const Explained& first = groups[0];
     if (options.as_script || !options.out.empty()) {
         const std::string script =
@@ -199,7 +201,7 @@ int RunExplain(const ExplainOptions& options) {
                 : RecordedScript(first.recording, first.account, first.from, first.until);
         if (options.out.empty() || IsStandardOutput(options.out)) {
             Print(script);
-            return 0;
+            return status;
         }
         auto written = ExpectToReplace(options.out, options.files, "night.raft", script);
         if (written.ok()) written = WriteWhole(options.out, script);
@@ -216,9 +218,7 @@ int RunExplain(const ExplainOptions& options) {
                   .In(language) +
               "\n");
     }
-    return std::ranges::all_of(groups, [](const Explained& one) { return one.breaches.empty(); })
-               ? 0
-               : 1;
+    return status;
 }
 
 }  // namespace app

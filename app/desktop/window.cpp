@@ -84,12 +84,11 @@ PictureSize WindowSize(const WindowOptions& options) {
 
 Result<Window> OpenWindow(const WindowOptions& options) {
     glfwSetErrorCallback(OnGlfwError);
-    // Without a Wayland session there is no use in looking for one, and its library would complain.
+#ifdef __linux__
+    // GLFW would otherwise try Wayland first, whose library prints an error if there is no session.
+    // The hint makes glfwInit fail where GLFW has no X11 backend, as on macOS and Windows.
     const char* const wayland = std::getenv("WAYLAND_DISPLAY");
-#ifdef GLFW_PLATFORM
     if (wayland == nullptr || *wayland == '\0') glfwInitHint(GLFW_PLATFORM, GLFW_PLATFORM_X11);
-#else
-    (void)wayland;
 #endif
     if (glfwInit() == GLFW_FALSE) return NoWindow();
     glfwWindowHint(GLFW_CONTEXT_VERSION_MAJOR, 3);

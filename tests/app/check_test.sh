@@ -34,7 +34,7 @@ runs=$(sed -n 's/.*"runs":\([0-9]*\).*/\1/p' "$folder/lines" | paste -sd+)
 
 # Entries applied as soon as they are appended: the script shows it, and is short.
 expect 1 --seeds 1..500 --break G13 --out "$folder/found"
-script=$(ls "$folder"/found/*.raft 2>/dev/null | head -n 1)
+script=$(find "$folder/found" -name '*.raft' | head -n 1)
 [ -n "$script" ] || fail "no script was written"
 lines=$(grep -vc '^#' "$script")
 [ "$lines" -le 25 ] || fail "the script has $lines lines"
@@ -44,6 +44,13 @@ tail -n 1 "$script" | grep -q '^expect violation ' || fail "the script does not 
 expect 1 --seeds 1..500 --break apply-when-appended --json --failures 2
 [ "$(grep -c '"kind":"failure"' "$folder/out")" = 2 ] || fail "not two failures"
 tail -n 1 "$folder/out" | grep -q '"kind":"summary"' || fail "no summary in JSON"
+
+# A verdict never rests on zero runs.
+expect 2 --time 0s
+expect 2 --seeds 1..3 --shard 7/16
+expect 2 --shard 20000/30000
+expect 0 --time 1us --jobs 2
+grep -q '^[1-9]' "$folder/out" || fail "no run was made: $(cat "$folder/out")"
 
 expect 2 --seeds 9..1
 expect 2 --seeds many

@@ -12,10 +12,18 @@ grep -q "Diego Ongaro" table && grep -q "Diego Ongaro" a.svg || fail "the data's
 
 worst=$("$program" experiment failover runs 50 --csv -o worst.raft | awk -F, 'END {printf "%.0f", $4}')
 "$program" run worst.raft | grep -q "$worst ms without a leader" || fail "worst.raft is not $worst ms"
+for runs in 1 2 4 5; do
+    table=$("$program" experiment commit-latency runs $runs | awk -v runs=$runs '$1 == runs { print $2 }')
+    median=$("$program" experiment commit-latency runs $runs --csv | python3 -c '
+import csv, statistics, sys
+print(f"{statistics.median(float(row[3]) for row in list(csv.reader(sys.stdin))[1:]):.3g}")')
+    [ "${table%.0}" = "$median" ] || fail "$runs runs: the table has the median $table, the CSV $median"
+done
 echo "experiment commit-latency latency 1ms runs 2" | "$program" drive |
     grep -qF '"values":[5000.0,5000.0]' || fail "drive does not answer"
 
 for wrong in "nonsense" "failover loss" "failover -o a.gif" "failover -o none/a.csv" "--window --csv"; do
+    # shellcheck disable=SC2086  # Several words.
     "$program" experiment $wrong >table 2>said
     [ $? = 2 ] && [ "$(wc -l <said)" = 1 ] && [ ! -s table ] || fail "$wrong: $(cat said)"
 done

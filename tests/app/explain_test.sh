@@ -3,7 +3,7 @@
 . "$(dirname "$0")/program.sh"
 logs=$PWD/tests/app/logs
 guide=$PWD/guides/explain.md
-cd "$folder"
+cd "$folder" || exit 1
 
 # Term, winner and reason of each change. The winner is named by the file of its own line.
 changes() {
@@ -79,5 +79,14 @@ for word in ">cut off<" ">ended<" ">?<"; do grep -qF "$word" night.svg || fail "
     echo 'for me in 0, 1: tell(S(me=me, term=1, role="leader", voted_for=me, log=[(1, "x")], commit=0))'
 } | python3 | "$program" explain >said
 [ $? = 1 ] && grep -q "Election Safety is violated.*stdin:2" said || fail "two leaders: $(cat said)"
+
+# The exit status reports a violation in every output format.
+printf '%s\n' '{"at":1,"server":"S1","term":1,"role":"leader"}' \
+    '{"at":2,"server":"S2","term":1,"role":"leader"}' >two-leaders.log
+for flags in "" --json "-o a.raft" "-o -" --as-script "--as-script -o b.raft" "--as-script -o -"; do
+    read -ra words <<<"$flags"
+    "$program" explain two-leaders.log "${words[@]}" >/dev/null
+    [ $? = 1 ] || fail "explain $flags does not exit with status 1"
+done
 
 [ $failures = 0 ]

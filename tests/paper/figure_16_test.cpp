@@ -17,7 +17,7 @@ TEST_CASE("figure 16: our curves lie on the paper's") {
     }
     // The median that its text names.
     CHECK(study.series()[2].paper[50].time == doctest::Approx(287'000).epsilon(0.01));
-    CHECK(study.series()[2].Quantile(0.5).value == doctest::Approx(287'000).epsilon(0.02));
+    CHECK(study.series()[2].Median() == doctest::Approx(287'000).epsilon(0.02));
     CHECK(study.series()[0].runs.size() == study.plan().runs / 10);
     CHECK(GroupLabel(study, 1).english() == "election-timeout 12–24ms … 150–300ms");
 }

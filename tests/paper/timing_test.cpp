@@ -8,6 +8,7 @@
 #include <doctest/doctest.h>
 
 #include <algorithm>
+#include <numeric>
 #include <vector>
 
 #include "raft/random.h"
@@ -60,7 +61,7 @@ std::vector<Micros> Distribution(Range timeout, std::size_t runs = kRuns) {
 }
 
 Micros MedianOf(const std::vector<Micros>& times) {
-    return times[times.size() / 2];
+    return std::midpoint(times[(times.size() - 1) / 2], times[times.size() / 2]);
 }
 
 }  // namespace

@@ -19,7 +19,7 @@ Study Finished(const std::string& line) {
 }
 
 double Median(const std::string& line) {
-    return Finished(line).series().front().Quantile(0.5).value;
+    return Finished(line).series().front().Median();
 }
 
 }  // namespace

@@ -2,7 +2,7 @@
 # That whatever a beginner's program does ends in one sentence, and in a file that opens.
 set -uo pipefail
 . "$(dirname "$0")/../app/program.sh"
-cd "$folder"
+cd "$folder" || exit 1
 # ends CODE TEXT ARGUMENT...
 ends() {
     "$program" storm --jobs 1 --seeds 1 "${@:3}" >said 2>&1
@@ -15,6 +15,11 @@ answering() { ends 1 "$1" -- sh -c 'while read -r line; do echo "$0"; done' "$2"
 follower='"role":"follower","term":0'
 
 ends 2 "storm needs your server"
+# A verdict never rests on zero runs.
+ends 2 "gets none of the seeds 1..1" --shard 7/16 false
+ends 2 "longer than 0" --time 0s false
+ends 1 "exit code 1" --time 1us false
+"$program" storm --shard 600/700 false 2>&1 | grep -q passed && fail "a shard beyond the default seeds passed"
 ends 2 "cannot start ./nothing" ./nothing
 ends 2 "elections, log, disk or snapshots" --stage votes cat
 printf '# storm: log 1 3\n# step: 1 wait 4\n' >damaged.raft
@@ -37,6 +42,6 @@ answering 'no state machine held' \
     "{$follower,\"keep\":{\"log\":[],\"snapshot\":{\"lastIncludedIndex\":999999999,\"lastIncludedTerm\":1,\"data\":\"\"}}}"
 answering 'both elected in term 1' '{"role":"leader","term":1}'
 answering 'No winner' '{"role":"candidate","term":1}'
-[ -z "${RAFTARIUM_STORMS:-}" ] || ends 1 "and flush it" sleep 100
+[ -z "${RAFTARIUM_FULL:-}" ] || ends 1 "and flush it" sleep 100
 
 exit $((failures > 0))

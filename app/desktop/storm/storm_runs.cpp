@@ -125,7 +125,7 @@ class StageRun {
         std::uint64_t seed = 0;
         for (std::uint64_t n = number; NthSeed(runs_, n, seed) && !Enough() && getppid() == parent;
              n += jobs) {
-            if (runs_.time && Seconds() * 1e6 >= static_cast<double>(*runs_.time)) break;
+            if (IsOutOfTime(runs_, n, Seconds())) break;
             reporter.Begin(seed);
             report(RandomTrial(pool, stage_, seed, runs_.servers), Shortened);
         }

@@ -34,6 +34,10 @@ const TrialResult& Series::Quantile(double share) const {
     return runs[std::clamp<std::size_t>(rank, 1, runs.size()) - 1];
 }
 
+double Series::Median() const {
+    return (runs[(runs.size() - 1) / 2].value + runs[runs.size() / 2].value) / 2;
+}
+
 double Series::ShareUpTo(double most) const {
     const auto beyond = std::ranges::upper_bound(runs, most, {}, &TrialResult::value);
     return static_cast<double>(beyond - runs.begin()) / static_cast<double>(runs.size());

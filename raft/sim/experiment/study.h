@@ -25,6 +25,9 @@ struct Series {
 
     // The first run that this share of all, 0 to 1, does not exceed.
     [[nodiscard]] const TrialResult& Quantile(double share) const;
+    // The middle value, or the mean of the two middle values for an even number of runs. kGivenUp
+    // if either of them is.
+    [[nodiscard]] double Median() const;
     // The share of runs with this value or less.
     [[nodiscard]] double ShareUpTo(double most) const;
     [[nodiscard]] double ShareWithFailedElection() const;

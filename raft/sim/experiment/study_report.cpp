@@ -115,18 +115,17 @@ std::vector<Statistic> StatisticsOf(const Study& study, const Series& series) {
     const Measure measure = study.plan().measure;
     if (measure == Measure::kAdvice) {
         const Forecast forecast = ForecastOf(series);
-        return {
-            {_("needless elections a day"), RoundedText(forecast.elections_a_day)},
-            {_("seconds leaderless a month"), RoundedText(forecast.seconds_a_month)},
-            {_("median failover"), MeasuredText(Measure::kFailover, series.Quantile(0.5).value)},
-            {_("hours simulated"), RoundedText(24 * forecast.days_watched)}};
+        return {{_("needless elections a day"), RoundedText(forecast.elections_a_day)},
+                {_("seconds leaderless a month"), RoundedText(forecast.seconds_a_month)},
+                {_("median failover"), MeasuredText(Measure::kFailover, series.Median())},
+                {_("hours simulated"), RoundedText(24 * forecast.days_watched)}};
     }
     const auto at = [&](double share) {
         return MeasuredText(measure, series.Quantile(share).value);
     };
     std::vector<Statistic> all{
         {_("trials"), std::to_string(series.runs.size())},
-        {_("median"), at(0.5)},
+        {_("median"), MeasuredText(measure, series.Median())},
         {_("5% to 95%"),
          series.Quantile(0.05).value == kGivenUp ? at(0.05) : at(0.05) + " … " + at(0.95)},
         {_("worst"), MeasuredText(measure, WorstRun(measure, series).value)}};

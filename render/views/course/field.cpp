@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <cstdint>
+#include <numeric>
 #include <string>
 #include <vector>
 
@@ -163,7 +164,8 @@ class FieldWriter {
         Text(raft::Fill(
                  _("Bars: {n} simulated ones, median {median} s; {inside} lie within the band."),
                  {{"n", times.size()},
-                  {"median", FieldSeconds(times[times.size() / 2])},
+                  {"median", FieldSeconds(std::midpoint(times[(times.size() - 1) / 2],
+                                                        times[times.size() / 2]))},
                   {"inside", inside}}),
              theme_.accent);
     }

@@ -265,7 +265,8 @@ class StudyChart {
             const auto at = [&](double share) {
                 return std::pair(series.Quantile(share).value, &series.Quantile(share));
             };
-            return {at(0.5), at(0.05), at(0.95)};
+            // A click on the median opens the lower of the two middle runs.
+            return {{series.Median(), &series.Quantile(0.5)}, at(0.05), at(0.95)};
         }
         const sim::Forecast forecast = ForecastOf(series);
         return {{content_.kind == ChartKind::kElections ? forecast.elections_a_day
