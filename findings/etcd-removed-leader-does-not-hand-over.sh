@@ -21,7 +21,6 @@ start() {
     root/usr/bin/etcd --name "s$1" --initial-cluster "$peers" --listen-peer-urls "$peer" \
         --initial-advertise-peer-urls "$peer" --listen-client-urls "$client" \
         --advertise-client-urls "$client" "${@:2}" >>"s$1.log" 2>&1 &
-    pid[$1]=$!
 }
 ask() { curl -s --noproxy '*' -m 10 -d "$3" "http://127.0.0.1:2440$1/v3/$2" || true; }
 status() { ask "$1" maintenance/status {} | sed -n "s/.*\"$2\":\"\([0-9]*\)\".*/\1/p"; }

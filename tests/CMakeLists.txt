@@ -1,7 +1,7 @@
 # The tests: one program for each folder here, every script *_test.sh, the benchmarks, the fuzzers.
 #
 # A new file or folder is picked up by its name alone. A script gets the path of the program as its
-# first argument, runs in the root of the source, and says "skipped" with exit code 77.
+# first argument, runs in the root of the source, and can skip itself with tests/skip.sh.
 include(${PROJECT_SOURCE_DIR}/third_party/doctest.cmake)
 if(NOT doctest_FOUND)
     # Whoever has only run the program can work on it all the same.
@@ -10,17 +10,12 @@ if(NOT doctest_FOUND)
 endif()
 include(${PROJECT_SOURCE_DIR}/third_party/benchmark.cmake)
 
-set(skip_code 77)
-
-# A test that is spared where it passed before with the same files: INPUTS, files and folders.
+# Adds a test that runs COMMAND in the root of the source tree.
 function(raftarium_test name)
-    cmake_parse_arguments(test "" "TIMEOUT" "COMMAND;INPUTS;LABELS" ${ARGN})
-    string(REPLACE "/" "-" stamp ${name})
-    add_test(NAME ${name} COMMAND ${PROJECT_SOURCE_DIR}/tests/unless_passed
-        ${CMAKE_BINARY_DIR}/passed/${stamp} ${test_INPUTS} -- ${test_COMMAND}
-        WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
+    cmake_parse_arguments(test "" "TIMEOUT" "COMMAND;LABELS" ${ARGN})
+    add_test(NAME ${name} COMMAND ${test_COMMAND} WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
     set_tests_properties(${name} PROPERTIES LABELS "${test_LABELS}" TIMEOUT ${test_TIMEOUT}
-        SKIP_RETURN_CODE ${skip_code} ENVIRONMENT "${test_environment}")
+        SKIP_RETURN_CODE 77 ENVIRONMENT "${test_environment}")
 endfunction()
 
 # Sanitizers stop a test at the first fault, with a stack that has names in it.
@@ -34,9 +29,6 @@ set(libraries_render picture_text render)
 set(libraries_app picture_text app_core)
 set(libraries_screen picture_text app_core)
 set(libraries_house house_rules)
-# What the tests of a folder read beside what is built into them and assets/.
-set(read_by_house raft render app tests third_party README.md ARCHITECTURE.md CONTRIBUTING.md)
-set(read_by_paper tests/paper/field_facts.txt)
 # The tests that need only the core: the ones that sanitizers run too, but for the paper's claims,
 # which lead through the same code as the others.
 add_custom_target(core_tests)
@@ -82,8 +74,7 @@ foreach(folder raft sim render app paper scenarios transcripts regressions swarm
             list(APPEND labels core)
             add_dependencies(core_tests ${name}_tests)
         endif()
-        raftarium_test(${folder} COMMAND $<TARGET_FILE:${name}_tests> LABELS ${labels} TIMEOUT 900
-            INPUTS $<TARGET_FILE:${name}_tests> assets ${read_by_${folder}})
+        raftarium_test(${folder} COMMAND $<TARGET_FILE:${name}_tests> LABELS ${labels} TIMEOUT 900)
     endif()
 endforeach()
 
@@ -106,23 +97,14 @@ if(TARGET raftarium)
         string(REPLACE "/" ";" parts ${script})
         list(GET parts 0 folder)
         string(REPLACE "_test.sh" "" name ${script})
-        set(inputs $<TARGET_FILE:raftarium> assets tests/${folder})
-        if(folder STREQUAL "raft")
-            set(inputs raft tests/raft)  # It builds what it tests by itself.
-        elseif(folder STREQUAL "house")
-            list(APPEND inputs ${read_by_house})
-        elseif(folder STREQUAL "determinism")
-            list(APPEND inputs ${other_runs})
-        elseif(folder STREQUAL "web")
-            file(MAKE_DIRECTORY ${PROJECT_SOURCE_DIR}/build/page)  # Empty until it is built.
-            list(APPEND inputs build/page)
-        elseif(name STREQUAL "app/guides" OR folder STREQUAL "storm")
-            list(APPEND inputs guides)
-        endif()
         raftarium_test(${name} COMMAND bash tests/${script} $<TARGET_FILE:raftarium>
-            INPUTS ${inputs} LABELS ${folder} TIMEOUT 1200)
+            LABELS ${folder} TIMEOUT 1200)
         if(name MATCHES "^(raft|screen)/")
             set_tests_properties(${name} PROPERTIES COST 100)
+        endif()
+        # With `tests/run --full` these take much longer.
+        if(name MATCHES "^(raft/mutations|storm/.*|house/clang_tidy)$")
+            set_tests_properties(${name} PROPERTIES TIMEOUT 7200)
         endif()
         # One browser at a time, from the beginning on: each is many processes.
         if(folder STREQUAL "web")
@@ -143,7 +125,7 @@ if(sources AND benchmark_FOUND)
     raftarium_test_options(raftarium_bench app_core)
     target_compile_options(raftarium_bench PRIVATE $<$<CONFIG:Release>:-O2>)
     raftarium_test(bench COMMAND $<TARGET_FILE:raftarium_bench> --benchmark_min_time=0.001
-        INPUTS $<TARGET_FILE:raftarium_bench> LABELS bench TIMEOUT 300)
+        LABELS bench TIMEOUT 300)
 endif()
 
 if(RAFTARIUM_FUZZ)
@@ -169,7 +151,7 @@ if(RAFTARIUM_FUZZ)
         if(IS_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR}/fuzz/${name})
             set(seeds ${CMAKE_CURRENT_SOURCE_DIR}/fuzz/${name})
         endif()
-        raftarium_test(fuzz/${name} LABELS fuzz TIMEOUT 120 INPUTS $<TARGET_FILE:${name}> ${seeds}
+        raftarium_test(fuzz/${name} LABELS fuzz TIMEOUT 120
             COMMAND $<TARGET_FILE:${name}> -max_total_time=10 -print_final_stats=1
             -artifact_prefix=${CMAKE_BINARY_DIR}/ ${corpus} ${seeds})
     endforeach()
@@ -182,5 +164,5 @@ if(RAFTARIUM_OTHER_BUILDS)
         --label-regex "^(core|fuzz)$" --no-tests=error --output-on-failure)
     # What takes longest begins first.
     set_tests_properties(asan PROPERTIES LABELS asan TIMEOUT 1200 ENVIRONMENT "RAFTARIUM_SEEDS=50"
-        COST 1000)
+        FAIL_REGULAR_EXPRESSION "\\(Skipped\\)" COST 1000)
 endif()

@@ -1,12 +1,83 @@
-// The main function of every test program; doctest finds the cases by itself.
-#define DOCTEST_CONFIG_IMPLEMENT_WITH_MAIN
+// The main function of every test program, and the functions of tests/harness.h.
+#define DOCTEST_CONFIG_IMPLEMENT
 #include <doctest/doctest.h>
 
+#include <cstdio>
 #include <cstdlib>
+#include <filesystem>
+#include <fstream>
+#include <iterator>
+#include <sstream>
+
+#include "tests/harness.h"
 
 namespace {
 
-// Sentences are compared in English, whatever the tester's own language is.
-[[maybe_unused]] const int kSpoken = setenv("LC_ALL", "C", 1);
+bool skipped = false;
+
+// The tolerance applies up to the first quote or color of the line.
+bool LinesMatch(const std::string& expected, const std::string& actual, int tolerance) {
+    const char* a = expected.c_str();
+    const char* b = actual.c_str();
+    while (tolerance > 0 && *a != '\0' && *a != '"' && *a != '#') {
+        char* a_end = nullptr;
+        char* b_end = nullptr;
+        const long difference = std::strtol(a, &a_end, 10) - std::strtol(b, &b_end, 10);
+        if (a_end != a && b_end != b) {
+            if (std::abs(difference) > tolerance) return false;
+            a = a_end;
+            b = b_end;
+        } else if (*a++ != *b++) {
+            return false;
+        }
+    }
+    return std::string(a) == b;
+}
+
+bool TextsMatch(const std::string& expected, const std::string& actual, int tolerance) {
+    std::istringstream expected_lines(expected);
+    std::istringstream actual_lines(actual);
+    std::string a;
+    std::string b;
+    while (std::getline(expected_lines, a)) {
+        if (!std::getline(actual_lines, b) || !LinesMatch(a, b, tolerance)) return false;
+    }
+    return !std::getline(actual_lines, b);
+}
 
 }  // namespace
+
+void Skip(const std::string& reason) {
+    skipped = true;
+    std::printf("SKIPPED: %s\n", reason.c_str());
+}
+
+void CheckGolden(const std::string& name, const std::string& actual, int tolerance) {
+    const std::filesystem::path golden = "tests/golden/" + name;
+    std::ifstream file(golden);
+    const std::string expected(std::istreambuf_iterator<char>(file), {});
+    if (file.is_open() && TextsMatch(expected, actual, tolerance)) {
+        CHECK_MESSAGE(!actual.empty(), (name + " is empty"));
+        return;
+    }
+    const bool update = std::getenv("RAFTARIUM_UPDATE_GOLDEN") != nullptr;
+    const std::filesystem::path written = update ? golden.string() : "build/golden/" + name;
+    std::filesystem::create_directories(written.parent_path());
+    std::ofstream(written) << actual;
+    if (update) {
+        FAIL_CHECK("updated " << golden.string() << "; review it and run the test again");
+        return;
+    }
+    std::fflush(stdout);
+    const std::string diff = "diff -uN " + golden.string() + " " + written.string() + " | head -60";
+    CHECK(std::system(diff.c_str()) == 0);
+    FAIL_CHECK(golden.string() << " differs from " << written.string()
+                               << "; RAFTARIUM_UPDATE_GOLDEN=1 accepts the change");
+}
+
+int main(int argc, char** argv) {
+    constexpr int kSkippedStatus = 77;
+    setenv("LC_ALL", "C", 1);  // Tests compare English output.
+    const int status = doctest::Context(argc, argv).run();
+    return status == 0 && skipped ? kSkippedStatus : status;
+}

@@ -12,7 +12,7 @@ jobs:
     permissions:
       contents: write
     steps:
-      - run: apt-get update && apt-get install -y ca-certificates gh git
+      - run: apt-get update && apt-get install -y bzip2 ca-certificates gh git
       - uses: actions/checkout@v4
       - run: git config --global --add safe.directory "$PWD"
       - uses: mamba-org/setup-micromamba@v2  # By which the page's compiler is installed.

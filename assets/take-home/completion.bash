@@ -27,6 +27,7 @@ _raftarium() {
             fi
             ;;
     esac
+    # shellcheck disable=SC2206,SC2207  # Split on purpose; bash 3.2 on macOS has no mapfile.
     COMPREPLY=($(compgen -W "$words" -- "$word") $files)
 }
 complete -o default -o filenames -F _raftarium raftarium

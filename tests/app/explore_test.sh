@@ -4,7 +4,7 @@
 # Goal:   0 none, 1 found, 2 wrong use, 3 undecided; the script does the harm; threads change nothing.
 set -uo pipefail
 . "$(dirname "$0")/program.sh"
-cd "$folder"
+cd "$folder" || exit 1
 
 # expect CODE TEXT WORDS... : the call ends with the code, and says that.
 expect() {

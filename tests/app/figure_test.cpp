@@ -2,16 +2,11 @@
 //
 // Goal:   a figure shows what its view shows and no control, is the same file each time, and
 //         whatever a run contains, it is a file that other programs can read.
-// Method: SVG files of known runs are read, and compared with figures.txt by their digests, which
-//         RAFTARIUM_RECORD=1 writes anew; RAFTARIUM_FIGURES=FOLDER keeps the files, to be looked
-//         at.
+// Method: SVG files of known runs are read, and compared with those in tests/golden/figures.
 #include "app/figure.h"
 
 #include <doctest/doctest.h>
 
-#include <cstdlib>
-#include <filesystem>
-#include <fstream>
 #include <map>
 
 #include "app/assets.h"
@@ -19,7 +14,8 @@
 #include "raft/random.h"
 #include "render/views/screen.h"
 #include "tests/app/helpers.h"
-#include "tests/recorded.h"
+#include "tests/chinese.h"
+#include "tests/harness.h"
 
 namespace app::figure_test {
 
@@ -89,24 +85,18 @@ constexpr const char* kRun = "seed 3\nrun until leader\nput x 1\nrun 100ms\ncras
 
 }  // namespace
 
-TEST_CASE("figure: every view is the drawing that was recorded") {
-    Recorded recorded("tests/app/figures.txt");
-    const char* const folder = std::getenv("RAFTARIUM_FIGURES");
+TEST_CASE("golden: the figure of each view") {
+    const std::string script = "cluster 3\ntimeout S1\nrun 30ms\nput x 1\nrun 45ms\ncrash S3\n";
+    const auto check = [&](const std::string& id, raft::Language language, const char* suffix) {
+        const FigureOptions options{.views = {*render::ViewNamed(id)}, .width = 120};
+        const std::string svg = DrawnAs(script, options, language);
+        CHECK(svg == DrawnAs(script, options, language));
+        CheckGolden("figures/" + id + suffix, svg);
+    };
     for (const render::ViewRow& row : render::kViewRows) {
-        for (const auto language : {raft::Language::kEnglish, raft::Language{1}}) {
-            const auto view = *render::ViewNamed(row.id);
-            const std::string svg = DrawnAs(kRun, {.views = {view}, .width = 120}, language);
-            CHECK(svg == DrawnAs(kRun, {.views = {view}, .width = 120}, language));
-            Digest digest;
-            digest.Add(svg);
-            recorded.Add(row.id, digest.value());
-            if (folder == nullptr) continue;
-            std::filesystem::create_directories(folder);
-            const std::string ending = language == raft::Language::kEnglish ? ".svg" : "-zh.svg";
-            std::ofstream(std::string(folder) + "/" + row.id + ending) << svg;
-        }
+        check(row.id, raft::Language::kEnglish, ".svg");
     }
-    recorded.Check();
+    check("ring", kChinese, "-zh.svg");
 }
 
 TEST_CASE("figure: it says what the view says, and has no control") {

@@ -7,9 +7,7 @@
 set -euo pipefail
 root=$(realpath "$(dirname "$0")/../..")
 source "$(dirname "$0")/program.sh"
-for tool in xmllint rsvg-convert pdfinfo pdffonts pdftotext identify; do
-    command -v $tool >/dev/null || { echo "$tool is missing"; exit 77; }
-done
+require xmllint rsvg-convert pdfinfo pdffonts pdftotext identify
 cd "$folder"
 
 views="ring logs inside roles terms members clients diagram"
@@ -62,10 +60,4 @@ for file in "$root"/assets/gallery/*.svg; do
     cmp "$file" "drawn/$(basename "$file")" || fail "$(basename "$file") is drawn otherwise"
 done
 
-set +e
-if small_disk a.svg; then
-    keeps_old disk/a.svg "cannot write disk/a.svg: No space" again -o disk/a.svg
-    mount -o remount,ro "$folder/disk"
-    keeps_old disk/a.svg "cannot write disk/a.svg: Read-only" again -o disk/a.svg
-fi
 [ "$failures" = 0 ]

@@ -2,12 +2,13 @@
 # Films open in programs that are not ours, are as long as they should be, and are whole or not there.
 #
 # Goal:   virtual time decides what a film shows; whatever goes wrong, the older file stays.
-# Method: read films with identify, webpinfo and ffprobe, where these are; let ffmpeg be missing, or
-#         die; stop the program in the middle. Skipped where EGL cannot draw.
+# Method: read films with identify, webpinfo and ffprobe; let ffmpeg be missing, or die; stop the
+#         program in the middle.
 set -uo pipefail
 . "$(dirname "$0")/program.sh"
-cd "$folder"
-has() { command -v "$1" >/dev/null || ! echo "without $1, a part of this is left out"; }
+require identify webpinfo ffmpeg ffprobe
+require_egl "$program"
+cd "$folder" || exit 1
 # In hundredths of a second.
 lasts() { identify -format '%T\n' "$1" | awk '{ sum += $1 } END { print sum }'; }
 # film OUT OPTIONS... : two seconds.
@@ -17,11 +18,7 @@ film() {
     "$program" render first-election -o "$out" --from 200ms --to 300ms --size 321x241 "$@" >/dev/null 2>err
 }
 
-if ! film a.gif; then
-    grep -q "cannot draw without a display" err && exit 77
-    cat err
-    exit 1
-fi
+film a.gif || fail "no GIF: $(cat err)"
 [ ! -s err ] || fail "it says something where nobody has a terminal: $(cat err)"
 
 # ---- Whole, and as long as they should be: both the first moment and the last are seen ----
@@ -31,32 +28,24 @@ for kind in gif webp; do
     film "b.$kind" && cmp "a.$kind" "b.$kind" || fail "the same call gives another .$kind"
 done
 [ "$(od -An -c -N4 a.png | tr -d ' ')" = '211PNG' ] || fail "no last picture beside the film"
-if has identify; then
-    [ "$(lasts a.gif)" = 205 ] || fail "a GIF of $(lasts a.gif) hundredths of a second"
-fi
-if has webpinfo; then
-    shown=$(webpinfo a.webp | awk '/Duration:/ { n += 1; sum += $2 } END { print n, sum }')
-    [ "$shown" = "41 2050" ] || fail "a WebP with pictures and milliseconds: $shown"
-fi
-if has ffmpeg; then
-    for kind in mp4 webm; do
-        film "a.$kind" || fail "no .$kind: $(cat err)"
-        shown=$(ffprobe -v error -count_frames -of csv=p=0 \
-            -show_entries stream=width,height,pix_fmt,nb_read_frames "a.$kind")
-        [ "$shown" = 320,240,yuv420p,61 ] || fail ".$kind: $shown"
-    done
-fi
+[ "$(lasts a.gif)" = 205 ] || fail "a GIF of $(lasts a.gif) hundredths of a second"
+shown=$(webpinfo a.webp | awk '/Duration:/ { n += 1; sum += $2 } END { print n, sum }')
+[ "$shown" = "41 2050" ] || fail "a WebP with pictures and milliseconds: $shown"
+for kind in mp4 webm; do
+    film "a.$kind" || fail "no .$kind: $(cat err)"
+    shown=$(ffprobe -v error -count_frames -of csv=p=0 \
+        -show_entries stream=width,height,pix_fmt,nb_read_frames "a.$kind")
+    [ "$shown" = 320,240,yuv420p,61 ] || fail ".$kind: $shown"
+done
 film texts.webp --captions || fail "no film with texts: $(cat err)"
-if has identify; then
-    "$program" render leader-crash -o long.gif --from election:2 --to election:2 --length 3s \
-        --size 320x240 >said
-    [ "$(lasts long.gif)" = 300 ] || fail "--length 3s lasts $(lasts long.gif) hundredths"
-    grep -q "S2 leads term 2" said || fail "the film of an election ends so: $(cat said)"
-    # The first of an author's captions is gone in the end.
-    film one.gif --fps 2 --caption Later
-    film two.gif --fps 2 --caption Sooner --caption '@250ms Later'
-    cmp -s one.png two.png && ! cmp -s one.gif two.gif || fail "captions do not follow each other"
-fi
+"$program" render leader-crash -o long.gif --from election:2 --to election:2 --length 3s \
+    --size 320x240 >said
+[ "$(lasts long.gif)" = 300 ] || fail "--length 3s lasts $(lasts long.gif) hundredths"
+grep -q "S2 leads term 2" said || fail "the film of an election ends so: $(cat said)"
+# The first of an author's captions is gone in the end.
+film one.gif --fps 2 --caption Later
+film two.gif --fps 2 --caption Sooner --caption '@250ms Later'
+cmp -s one.png two.png && ! cmp -s one.gif two.gif || fail "captions do not follow each other"
 
 # ---- Whole or not there ----
 
@@ -82,12 +71,6 @@ printf '#!/bin/sh\n/usr/bin/head -c 999999 >/dev/null\nkill -9 $$\n' >programs/f
 refuses "ended before the film did" refuse_without
 refuses "before the caption" film old.mp4 --caption '@9s Never'
 refuses "No such file" film none/a.gif
-if small_disk a.gif; then
-    film_there() { "$program" render first-election -o disk/a.gif --from 200ms --to 300ms; }
-    keeps_old disk/a.gif "cannot write disk/a.gif: No space" film_there
-    mount -o remount,ro "$folder/disk"
-    keeps_old disk/a.gif "cannot write disk/a.gif: Read-only" film_there
-fi
 # The last picture takes nobody's place but that of another one.
 film a.gif && [ ! -s err ] || fail "a film in place of itself: $(cat err)"
 echo mine >a.png

@@ -16,6 +16,7 @@
 #include "app/assets.h"
 #include "app/frame.h"
 #include "imgui.h"
+#include "tests/harness.h"
 
 namespace app::fonts_test {
 
@@ -93,8 +94,7 @@ unsigned SourceOf(ImFont* font, unsigned point) {
 TEST_CASE("fonts: every character of our texts has a glyph in every font") {
     const auto ours = FindAsset("fonts/characters.txt");
     if (!ours || !FindAsset("fonts/NotoSansSC-Regular.otf")) {
-        MESSAGE(kNoChinese);
-        return;
+        return Skip(kNoChinese);
     }
     std::vector<unsigned> wanted = CodePoints(*ours);
     CHECK(wanted.size() > 100);
@@ -115,8 +115,7 @@ TEST_CASE("fonts: every character of our texts has a glyph in every font") {
 TEST_CASE("fonts: what the build collected includes every embedded text") {
     const auto ours = FindAsset("fonts/characters.txt");
     if (!ours) {
-        MESSAGE("this build has no fonttools (third_party/install)");
-        return;
+        return Skip("this build has no fonttools (third_party/install)");
     }
     const std::vector<unsigned> collected = CodePoints(*ours);
     for (const Asset& asset : Assets()) {
@@ -132,8 +131,7 @@ TEST_CASE("fonts: what the build collected includes every embedded text") {
 
 TEST_CASE("fonts: Chinese can be typed, and all of it is strong where Latin is") {
     if (!FindAsset("fonts/NotoSansSC-Regular.otf")) {
-        MESSAGE(kNoChinese);
-        return;
+        return Skip(kNoChinese);
     }
     const FontsInMemory loaded;
     std::size_t characters = 0;
@@ -154,8 +152,7 @@ TEST_CASE("fonts: Chinese can be typed, and all of it is strong where Latin is")
 
 TEST_CASE("fonts: Chinese is as large as the Latin beside it") {
     if (!FindAsset("fonts/NotoSansSC-Regular.otf")) {
-        MESSAGE(kNoChinese);
-        return;
+        return Skip(kNoChinese);
     }
     const FontsInMemory loaded;
     // In these sizes of line, the letters' own size is 30.

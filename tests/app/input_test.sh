@@ -6,7 +6,7 @@
 # Method: real ones, within a time and a memory that an endless reader would exceed.
 set -uo pipefail
 . "$(dirname "$0")/program.sh"
-cd "$folder"
+cd "$folder" || exit 1
 printf 'run 1ms\nsay "piped"\n' >good.raft
 
 # refuses SENTENCE ARGUMENT... : ends soon, with 2 and one sentence that a person can read.
@@ -44,6 +44,7 @@ for line in "" "help " "compare " "why " "crash " "run " "set " "cancel 9" "seed
 done
 long=$(head -c 100000 word.raft)
 for call in "" run list check "render x" "run x --seed" "check --seeds" "check --break"; do
+    # shellcheck disable=SC2086  # Several words.
     refuses 'aaa' $call "$long"
 done
 

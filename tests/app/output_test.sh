@@ -3,13 +3,10 @@
 #
 # Goal:   a file is written whole or left as it was; a link, a mode, a device stay what they are;
 #         whoever prints into a full disk hears of it.
-# Method: real links, pipes, devices, and a disk of 64 KB that is full. What this machine does not
-#         allow is left out, but never all of it.
+# Method: real links and pipes, and /dev/full. privileged_test.sh covers full disks and device nodes.
 set -uo pipefail
 . "$(dirname "$0")/program.sh"
-disk=$folder/disk
-trap 'umount "$disk" 2>/dev/null; rm -rf "$folder"' EXIT
-cd "$folder"
+cd "$folder" || exit 1
 printf 'run 1ms\n' >script.raft
 is_script() { grep -q '^run 1ms$' "$1"; }
 
@@ -42,47 +39,13 @@ timeout 10 cat pipe >piped &
 wait $!
 is_script piped || fail "nothing came through the pipe"
 
-if mknod null c 1 3 2>/dev/null && : 2>/dev/null >null; then
-    "$program" export script.raft -o null || fail "no export to a device"
-    [ -c null ] || fail "a device became a plain file"
-else
-    echo "no device can be made here"
-fi
 [ -z "$(find . -name '.raftarium*')" ] || fail "left behind: $(find . -name '.raftarium*')"
 
-# ---- A full disk ----
-
-# keeps FILE COMMAND... : ends with 2 and one sentence; the file and its folder are as they were.
-keeps() {
-    local file=$1 before code
-    shift
-    before=$(ls -A "$disk")
-    "$@" 2>err
-    code=$?
-    [ $code = 2 ] && [ "$(wc -l <err)" = 1 ] && grep -q 'cannot write .*No space' err ||
-        fail "$*: ended with $code and said: $(cat err)"
-    cmp -s "$file" <(echo old) || fail "$*: destroyed what was there"
-    [ "$(ls -A "$disk")" = "$before" ] || fail "$*: left something behind: $(ls -A "$disk")"
-}
-mkdir "$disk"
-if mount -t tmpfs -o size=64k tmpfs "$disk" 2>/dev/null; then
-    echo old >"$disk/old.raft"
-    echo old >"$disk/old.png"
-    cat /dev/zero >"$disk/rest" 2>/dev/null
-    keeps "$disk/old.raft" "$program" export script.raft -o "$disk/old.raft"
-    # Where nothing can be drawn, that is what it says.
-    if "$program" render script.raft -o drawn.png --size 320x240 2>/dev/null; then
-        keeps "$disk/old.png" "$program" render script.raft -o "$disk/old.png" --size 320x240
-    fi
-    "$program" check --seeds 1..500 --break G13 --out "$disk" >out 2>err
-    [ $? = 2 ] && grep -q '^expect violation' out ||
-        fail "a failure that cannot be written is lost: $(cat out err)"
-else
-    echo "no disk can be mounted here"
-fi
+# ---- Standard output cannot be written ----
 
 for call in "--help" "--version" "run --help" "list" "list --json" "run script.raft --all" \
     "run script.raft --json" "run leader-crash --all" "drive" "check --seeds 1 --jobs 1"; do
+    # shellcheck disable=SC2086  # Several words.
     echo "run 1ms" | "$program" $call >/dev/full 2>err
     code=$?
     [ $code = 2 ] && [ "$(wc -l <err)" = 1 ] && grep -q 'standard output' err ||

@@ -2,19 +2,13 @@
 # Pictures without a display: the right size, the same twice, and different where they should be.
 #
 # Goal:   `raftarium render` needs no display and is deterministic, pixel by pixel.
-# Method: compare files; the size stands in a PNG's header. Skipped where EGL cannot draw.
+# Method: compare files; the size stands in a PNG's header.
 set -euo pipefail
-export LC_ALL=C  # What it says is compared, in English.
-program=$1
-folder=$(mktemp -d)
-trap 'rm -rf "$folder"' EXIT
+. "$(dirname "$0")/program.sh"
 unset DISPLAY WAYLAND_DISPLAY
 
-if ! "$program" render first-election -o "$folder/a.png" --at 230ms 2>"$folder/err"; then
-    grep -q "cannot draw without a display" "$folder/err" && exit 77
-    cat "$folder/err"
-    exit 1
-fi
+require_egl "$program"
+"$program" render first-election -o "$folder/a.png" --at 230ms
 "$program" render first-election -o "$folder/b.png" --at 230ms
 cmp "$folder/a.png" "$folder/b.png"
 "$program" render first-election -o "$folder/dark.png" --at 230ms --theme dark

@@ -6,16 +6,14 @@
 # Method: pack this program, unpack it again, and ask the programs that will read it.
 set -uo pipefail
 . "$(dirname "$0")/program.sh"
-for tool in help2man dpkg-deb; do
-    command -v $tool >/dev/null || { echo "There is no $tool here."; exit 77; }
-done
+require help2man dpkg-deb desktop-file-validate
 export SOURCE_DATE_EPOCH=1700000000
 
 assets/take-home/pack "$program" "$folder/first" >/dev/null &
 assets/take-home/pack "$program" "$folder/second" >/dev/null || fail "it cannot be packed"
 wait $! || fail "it cannot be packed"
 diff -r "$folder/first" "$folder/second" || fail "the same program makes other packages"
-cd "$folder"
+cd "$folder" || exit 1
 
 # ---- The archive ----
 
@@ -40,12 +38,11 @@ grep -q 'fB\\-\\-figure' page || fail "the manual page lacks options"
 for needed in "Omar Cornut" "Camilla L" "Cairo" "Open Font License"; do
     grep -qi "$needed" deb/usr/share/doc/raftarium/copyright || fail "no licence of $needed"
 done
-if command -v desktop-file-validate >/dev/null; then
-    desktop-file-validate deb/usr/share/applications/raftarium.desktop || fail "no menu takes that"
-fi
+desktop-file-validate deb/usr/share/applications/raftarium.desktop || fail "no menu takes that"
 
 # ---- Completion ----
 
+# shellcheck source=assets/take-home/completion.bash
 . deb/usr/share/bash-completion/completions/raftarium
 # offers WORDS... : what bash would offer for the last of them.
 offers() {

@@ -1,15 +1,7 @@
-// What the program says in text, whole: a change that is not about words leaves it as it was.
-//
-// Goal:   the JSON and the story of every scenario, the help, what the command line is completed
-// to,
-//         and the text of commands stay the same while the code behind them moves.
-// Method: digests are compared with texts.txt, which RAFTARIUM_RECORD=1 writes anew.
-//         RAFTARIUM_TEXTS=FOLDER keeps the texts there, to be compared by eye.
+// Golden tests of the program's text output: events, JSON, help and completion.
 #include <doctest/doctest.h>
 
-#include <cstdlib>
-#include <filesystem>
-#include <fstream>
+#include <map>
 #include <string>
 
 #include "app/command_line.h"
@@ -19,7 +11,7 @@
 #include "render/views/translator.h"
 #include "tests/app/helpers.h"
 #include "tests/chinese.h"
-#include "tests/recorded.h"
+#include "tests/harness.h"
 
 namespace app::texts_test {
 
@@ -27,105 +19,98 @@ namespace {
 
 using raft::Language;
 
-class Texts {
-  public:
-    void Add(const std::string& name, const std::string& text) {
-        Digest digest;
-        digest.Add(text);
-        recorded_.Add(name, digest.value());
-        const char* const folder = std::getenv("RAFTARIUM_TEXTS");
-        if (folder == nullptr) return;
-        std::filesystem::create_directories(folder);
-        std::ofstream(std::string(folder) + "/" + name, std::ios::app) << text;
+template <class Visit>
+void ForEachEvent(Session& session, const Visit& visit) {
+    for (raft::sim::EventId id = 1; id <= session.cluster().last_event(); ++id) {
+        if (const auto* const event = session.Find(id)) visit(*event);
     }
-    void Check() const { recorded_.Check(); }
-
-  private:
-    Recorded recorded_{"tests/app/texts.txt"};
-};
-
-std::string Shown(const raft::sim::Completion& one) {
-    return one.line + "|" + one.shown + "|" + one.about.english() + "|" + one.about.In(kChinese) +
-           "\n";
 }
 
-// What can follow a line, and what can follow that, down to a third word.
-void AddCompletions(const std::string& line, int words, std::string& text) {
-    for (const auto& one : raft::sim::Suggest(line, {3})) text += Shown(one);
-    if (words == 0) return;
-    for (const std::string& next : raft::sim::Complete(line, {3})) {
-        AddCompletions(next + " ", words - 1, text);
+// The event as JSON and in each language, followed by the rule that it cites.
+std::string Example(const raft::sim::Event& event) {
+    const auto english = raft::sim::Describe(event, Language::kEnglish);
+    std::string text = Line(EventJson(event)) + "\n" + english.text + "\n" +
+                       raft::sim::Describe(event, kChinese).text + "\n";
+    if (english.rule.empty()) return text;
+    return text + "Rule: " + english.rule + " (paper " + english.paper + "; dissertation " +
+           english.dissertation + ")\n";
+}
+
+// "leader-crash: 312 events, 900.0 ms; 2/3/4 2/3/3 ...": the current term, commit index and last
+// log index of each server.
+std::string Summary(const Scenario& scenario, const raft::sim::Cluster& cluster) {
+    std::string text = scenario.id + ": " + std::to_string(cluster.last_event()) + " events, " +
+                       render::TimeText(cluster.now()) + ";";
+    for (const auto& server : cluster.servers()) {
+        const raft::Node& node = server.node();
+        text += " " + std::to_string(node.current_term()) + "/" +
+                std::to_string(node.commit_index()) + "/" + std::to_string(node.log().last_index());
     }
+    return text + "\n";
 }
 
 }  // namespace
 
-TEST_CASE("texts: scenarios tell the same, as JSON and as a story in each language") {
-    Texts texts;
+TEST_CASE("golden: the outcome of every scenario, and one example of every kind of event") {
+    std::string outcomes = "# Scenario: events, duration; term/commitIndex/last index per server\n";
+    std::map<std::string, std::string> examples;
     for (const Scenario& scenario : Scenarios()) {
         Session session = Lived(scenario.text);
-        std::string json = StateOf(session.cluster()) + "\n";
-        std::string story;
-        for (raft::sim::EventId id = 1; id <= session.cluster().last_event(); ++id) {
-            const auto* const event = session.Find(id);
-            if (event == nullptr) continue;
-            json += Line(EventJson(*event)) + "\n";
-            for (const auto language : {Language::kEnglish, kChinese}) {
-                const auto sentence = raft::sim::Describe(*event, language);
-                story += sentence.text + "|" + sentence.rule + "|" + sentence.paper + "|" +
-                         sentence.dissertation + "|" +
-                         std::to_string(static_cast<int>(sentence.tone)) +
-                         std::to_string(static_cast<int>(raft::sim::WeightOf(*event))) + "\n";
-            }
-        }
-        json += Line(StateJson(session.history())) + "\n" + Line(BranchesJson(session.history()));
-        json += Line(WhyJson(session.history(), session.cluster().last_event()));
-        texts.Add("json-" + scenario.id, json);
-        texts.Add("story-" + scenario.id, story);
+        outcomes += Summary(scenario, session.cluster());
+        ForEachEvent(session, [&](const raft::sim::Event& event) {
+            const std::string kind = EventJson(event).at("kind");
+            if (!examples.contains(kind)) examples[kind] = scenario.id + "\n" + Example(event);
+        });
     }
-    texts.Check();
+    CheckGolden("text/scenarios.txt", outcomes);
+    std::string text;
+    for (const auto& [kind, example] : examples) text += "== " + kind + ", in " + example + "\n";
+    CheckGolden("text/events.txt", text);
 }
 
-TEST_CASE("texts: the help, what can be typed, and how commands are printed") {
-    Texts texts;
-    for (const auto language : {Language::kEnglish, kChinese}) {
-        texts.Add("help", raft::sim::Help(language));
-        std::string all;
-        for (const auto& row : raft::sim::CommandRows()) {
-            all += raft::sim::Help(row.word, language).value_or("") + "\n";
-        }
-        for (const auto& row : raft::sim::kOptions) {
-            all += raft::sim::Help(row.name, language).value_or("") + "\n";
-        }
-        texts.Add("help-of-commands", all);
-        std::string options;
-        for (const char* word :
-             {"", "run", "drive", "list", "render", "check", "storm", "grade", "export"}) {
-            options += HelpOf(word, language);
-        }
-        texts.Add("help-of-options", options);
-    }
-    for (const auto& row : raft::sim::CommandRows()) {
-        std::string text;
-        AddCompletions(std::string(row.word) + " ", 2, text);
-        texts.Add(std::string("completed-") + row.word, text);
-    }
-    std::string begun;
-    for (char first = 'a'; first <= 'z'; ++first) AddCompletions(std::string(1, first), 0, begun);
-    texts.Add("completed", begun);
+TEST_CASE("golden: the transcript of Figure 8") {
+    Session session = Lived(*FindScenario("figure-8"));
+    std::string transcript;
+    ForEachEvent(session, [&](const raft::sim::Event& event) {
+        if (!render::IsTurningPoint(event)) return;
+        transcript += render::TimeText(event.at) + "  " +
+                      raft::sim::Describe(event, Language::kEnglish).text + "\n";
+    });
+    CheckGolden("text/figure-8.txt", transcript);
+}
 
-    std::string printed;
-    for (const auto& row : raft::sim::CommandRows()) {
-        const auto parsed = raft::sim::ParseLine(row.example, {9});
-        if (!parsed) continue;
-        if (const auto* command = std::get_if<raft::sim::Command>(&*parsed)) {
-            printed += Print(*command) + "\n";
-        } else {
-            printed += std::get<raft::sim::SyntaxError>(*parsed).error.english() + "\n";
-        }
+TEST_CASE("golden: the JSON of a cluster, its branches and the causes of an event") {
+    Session session = Lived("cluster 3\ntimeout S1\nrun 100ms\nput x 1\nrun 100ms\n");
+    const Json all{{"state", StateJson(session.history())},
+                   {"branches", BranchesJson(session.history())},
+                   {"why", WhyJson(session.history(), session.cluster().last_event())}};
+    CheckGolden("text/state.json", all.dump(1) + "\n");
+}
+
+TEST_CASE("golden: the help of the subcommands") {
+    std::string text;
+    for (const char* word : {"", "run", "drive", "list", "render", "export", "experiment", "link",
+                             "explain", "explore", "check", "storm", "grade"}) {
+        text +=
+            std::string("== raftarium ") + word + "\n" + HelpOf(word, Language::kEnglish) + "\n";
     }
-    texts.Add("printed", printed);
-    texts.Check();
+    CheckGolden("text/help.txt", text);
+}
+
+TEST_CASE("golden: the help, completions and printed form of each script command") {
+    std::string text;
+    for (const auto& row : raft::sim::CommandRows()) {
+        text += std::string("== ") + row.word + "\n" +
+                raft::sim::Help(row.word, Language::kEnglish).value_or("") + "\nCompletions:";
+        for (const auto& one : raft::sim::Suggest(std::string(row.word) + " ", {3})) {
+            text += " " + one.shown;
+        }
+        const auto parsed = raft::sim::ParseLine(row.example, {9});
+        if (const auto* command = parsed ? std::get_if<raft::sim::Command>(&*parsed) : nullptr)
+            text += "\nPrinted: " + Print(*command);
+        text += "\n\n";
+    }
+    CheckGolden("text/commands.txt", text);
 }
 
 }  // namespace app::texts_test

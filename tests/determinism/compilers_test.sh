@@ -5,15 +5,13 @@
 # Method: tell_runs of this build and the one that RAFTARIUM_OTHER_RUNS names tell every shipped
 #         scenario and some random runs. The other one's sanitizers change nothing that it says.
 set -euo pipefail
+. tests/skip.sh
 own=$(dirname "$1")/tell_runs
 other=${RAFTARIUM_OTHER_RUNS:-}
 folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT
 
-if [ ! -x "$other" ]; then
-    echo "skipped: no other build to compare with (RAFTARIUM_OTHER_RUNS)"
-    exit 77
-fi
+[ -x "$other" ] || skip "there is no Clang build to compare with; tests/run makes one"
 "$own" assets/scenarios/*.raft >"$folder/own"
 "$other" assets/scenarios/*.raft >"$folder/other"
 if ! cmp "$folder/own" "$folder/other"; then

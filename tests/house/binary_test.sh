@@ -4,16 +4,14 @@
 # Goal:   one file that can be carried to any machine; a driver's libraries are opened at run time.
 # Method: reads the names that the program asks the loader for, and its size.
 set -euo pipefail
+. tests/skip.sh
 program=$1
 
 needed=$(readelf -d "$program" | sed -n 's/.*(NEEDED).*\[\(.*\)\].*/\1/p')
-if grep -q -E 'lib(asan|tsan|ubsan)' <<<"$needed"; then
-    echo "This build has sanitizers in it."
-    exit 77
-fi
+! grep -q -E 'lib(asan|tsan|ubsan)' <<<"$needed" || skip "this build has sanitizers"
 others=$(grep -v -E '^(libc|libm|ld-linux.*)\.so' <<<"$needed" || true)
 if [ -n "$others" ]; then
-    echo "Needed beside libc and libm:" $others
+    echo "Needed beside libc and libm: ${others//$'\n'/ }"
     exit 1
 fi
 bytes_max=$((15 * 1000 * 1000))
@@ -22,4 +20,4 @@ if [ "$bytes" -gt "$bytes_max" ]; then
     echo "The program has $bytes bytes; the limit is $bytes_max."
     exit 1
 fi
-echo "Needs only:" $needed "($bytes bytes)"
+echo "Needs only: ${needed//$'\n'/ } ($bytes bytes)"

@@ -4,11 +4,8 @@
 # Goal:   nobody argues about layout, and a diff shows only what was changed.
 # Method: a dry run over all sources; other versions of clang-format differ, so only 14 is asked.
 set -euo pipefail
+. tests/skip.sh
+require clang-format-14
 
-formatter=$(command -v clang-format-14 || true)
-if [ -z "$formatter" ]; then
-    echo "There is no clang-format-14 here."
-    exit 77
-fi
 find raft render app tests third_party/imgui_config -name '*.h' -o -name '*.cpp' | sort |
-    xargs "$formatter" --dry-run -Werror
+    xargs clang-format-14 --dry-run -Werror

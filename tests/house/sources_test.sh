@@ -4,6 +4,7 @@
 #
 # Method: third_party/fetch.cmake by itself, with an archive that is made here.
 set -euo pipefail
+. tests/skip.sh
 folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT
 fail() {
@@ -46,9 +47,7 @@ fetch ours "$second" && has_version 2 || fail "another pin did not bring another
 grep -q -- "-DOWN_DIR=FOLDER" "$folder/said" || fail "it does not say what to do"
 
 rm "$folder/release.tar.gz"
-if ! ls "$folder"/sources/apt/lists/*Sources* >/dev/null 2>&1; then
-    echo "No mirror of Debian or Ubuntu is within reach, so that way is not tried."
-    exit 77
-fi
+ls "$folder"/sources/apt/lists/*Sources* >/dev/null 2>&1 ||
+    skip "no Debian or Ubuntu mirror can be reached"
 fetch glfw3 "$first" && [ -f "$folder/sources/glfw3/include/GLFW/glfw3.h" ] ||
     fail "without upstream's archive, the distribution's source did not come"

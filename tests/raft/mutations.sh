@@ -3,7 +3,7 @@
 #
 # Usage: tests/raft/mutations.sh            a sample, another one after every change; and all
 #                                           mutations of the sources that changed since the last pass
-#        RAFTARIUM_MUTATIONS=all tests/raft/mutations.sh
+#        RAFTARIUM_FULL=1 tests/raft/mutations.sh     all mutations
 #        tests/raft/mutations.sh TEXT       only the mutations whose name contains TEXT
 #
 # Goal:   a rule is tested when removing it turns a test red.
@@ -16,7 +16,7 @@ set -euo pipefail
 cd "$(dirname "$0")/../.."
 
 work=${MUTATIONS_BUILD:-build/mutations}
-compiler=(${CXX:-g++} -std=c++20 -O0 -fPIC -I.)
+compiler=("${CXX:-g++}" -std=c++20 -O0 -fPIC -I.)
 # A mutation compiles one file of raft/; what those include is made ready once.
 header=(-fpch-preprocess -include "$work/all.h")
 export CCACHE_SLOPPINESS=pch_defines,time_macros
@@ -150,7 +150,7 @@ mkdir -p "$passed"
 turn=$(cat raft/*.cpp raft/*.h tests/raft/*.cpp | cksum | cut -d ' ' -f 1)
 number=0
 all=no
-if [ "${RAFTARIUM_MUTATIONS:-}" = all ] || [ -n "${1:-}" ]; then all=yes; fi
+if [ -n "${RAFTARIUM_FULL:-}" ] || [ -n "${1:-}" ]; then all=yes; fi
 declare -A changed
 while IFS= read -r -d '' source && IFS= read -r -d '' name && IFS= read -r -d '' old &&
     IFS= read -r -d '' new; do
@@ -178,7 +178,7 @@ cat "$work"/row-*
 
 missed=$(cat "$work"/row-* | grep -cE '^(NOT NOTICED|DOES NOT FIT|NO C\+\+) ' || true)
 if [ "$missed" -ne 0 ]; then
-    echo "$missed of $(ls "$work"/row-* | wc -l) mutations were not noticed."
+    echo "$missed of $(cat "$work"/row-* | wc -l) mutations were not noticed."
     exit 1
 fi
 if [ -z "${1:-}" ]; then
@@ -186,4 +186,4 @@ if [ -z "${1:-}" ]; then
         digest_of "$source" >"$passed/$(basename "$source")"
     done
 fi
-echo "All $(ls "$work"/row-* | wc -l) mutations that were tried turned a test red."
+echo "All $(cat "$work"/row-* | wc -l) mutations that were tried turned a test red."

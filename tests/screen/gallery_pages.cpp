@@ -114,6 +114,8 @@ void AddStage(std::vector<Page>& pages) {
     add("main", "figure-8", 0, [](Session&, UiState& ui) {
         ui.selected = {TargetKind::kServer, 0, 0};
     });
+    add("lesson", "lesson-13-the-old-leaders-last-commit", 1,
+        [](Session& session, UiState&) { session.GoToPage(3); });
     add("broken-rule", "g01-count-old-terms", 0, nothing);
     add("unsaved", "g01-count-old-terms", 0, [](Session& session, UiState&) {
         session.SetUnsaved(Written("cannot write /home/me/last.raft: No space left on device",

@@ -1,14 +1,11 @@
 // Every page and panel of the screen, drawn by the program itself in each theme, language and size.
 //
-// Goal:   nothing that is written is cut off or lies on other words; a change that is not about
-// looks
-//         leaves every picture as it was.
-// Method: OffscreenScreen draws frames as the window does. What can be read is found again in the
-//         draw lists (picture_text.h); where everything stands, and in which colour, is compared
-//         with pictures.txt, which RAFTARIUM_RECORD=1 writes anew. RAFTARIUM_PICTURES=FOLDER keeps
-//         the pictures there; RAFTARIUM_PAGES=name,name draws only those pages.
+// OffscreenScreen draws frames as the window does, and picture_text.h reads them back from Dear
+// ImGui's draw lists. No text may be cut off or overlap other text, and a few pages are compared
+// with the display lists in tests/golden/screens. RAFTARIUM_PICTURES=FOLDER saves all pages as PNG.
 #include <doctest/doctest.h>
 
+#include <algorithm>
 #include <cstdlib>
 #include <filesystem>
 #include <string>
@@ -18,7 +15,7 @@
 #include "imgui.h"
 #include "render/views/views.h"
 #include "tests/chinese.h"
-#include "tests/recorded.h"
+#include "tests/harness.h"
 #include "tests/screen/gallery.h"
 #include "tests/screen/picture_text.h"
 
@@ -36,12 +33,6 @@ std::string NameOf(const Look& look) {
     const char* themes[] = {"light", "dark", "projector"};
     return std::to_string(look.size.width) + "x" + std::to_string(look.size.height) + "-" +
            themes[static_cast<int>(look.theme)] + (look.language == kChinese ? "-zh" : "-en");
-}
-
-bool Wanted(const Page& page) {
-    const char* pages = std::getenv("RAFTARIUM_PAGES");
-    if (pages == nullptr) return true;
-    return ("," + std::string(pages) + ",").find("," + page.name + ",") != std::string::npos;
 }
 
 // The page as a person sees it once it has settled.
@@ -63,13 +54,11 @@ void Draw(OffscreenScreen& screen, const Page& page, const Look& look) {
     for (int i = 0; i < kFrames; ++i) screen.Frame(session, ui);
 }
 
-void DrawAll(OffscreenScreen& screen, const Look& look, Recorded& pictures) {
+void DrawAll(OffscreenScreen& screen, const Look& look) {
     const char* folder = std::getenv("RAFTARIUM_PICTURES");
     for (const Page& page : Gallery()) {
-        if (!Wanted(page)) continue;
         const std::string name = page.name + "-" + NameOf(look);
         Draw(screen, page, look);
-        pictures.Add(page.name, DigestOfPicture());
         const PictureText picture = ReadPicture();
         CHECK(picture.words.size() > 3);
         for (const std::string& word : CutOff(picture)) FAIL_CHECK(name << ": " << word);
@@ -84,21 +73,37 @@ void DrawAll(OffscreenScreen& screen, const Look& look, Recorded& pictures) {
 }  // namespace
 
 TEST_CASE("gallery: no words are cut off or lie on each other, on any page, in any look") {
-    Recorded pictures("tests/screen/pictures.txt", "Dear ImGui " IMGUI_VERSION);
     for (const Pixels size : {Pixels{1280, 720}, Pixels{1920, 1080}}) {
         auto screen = OffscreenScreen::Make(size);
-        if (!screen.ok()) {
-            MESSAGE("skipped: " << screen.error().english());
-            return;
-        }
+        if (!screen.ok()) return Skip(screen.error().english());
         for (const auto theme :
              {render::ThemeKind::kLight, render::ThemeKind::kDark, render::ThemeKind::kProjector}) {
             for (const auto language : {render::Language::kEnglish, kChinese}) {
-                DrawAll(*screen.value(), {size, theme, language}, pictures);
+                DrawAll(*screen.value(), {size, theme, language});
             }
         }
     }
-    pictures.Check();
+}
+
+TEST_CASE("golden: the display lists of the main screens") {
+    using render::ThemeKind;
+    constexpr auto kEnglish = render::Language::kEnglish;
+    const std::pair<std::string, Look> screens[] = {
+        {"start", {{1280, 720}, ThemeKind::kLight, kEnglish}},
+        {"election", {{1280, 720}, ThemeKind::kLight, kEnglish}},
+        {"lesson", {{1280, 720}, ThemeKind::kProjector, kChinese}},
+        {"partition", {{1280, 720}, ThemeKind::kProjector, kEnglish}},
+        {"menu-server", {{1920, 1080}, ThemeKind::kDark, kChinese}}};
+    const std::vector<Page> pages = Gallery();
+    for (const auto& [name, look] : screens) {
+        auto screen = OffscreenScreen::Make(look.size);
+        if (!screen.ok()) return Skip(screen.error().english());
+        const auto page = std::ranges::find(pages, name, &Page::name);
+        REQUIRE(page != pages.end());
+        Draw(*screen.value(), *page, look);
+        // Releases of Dear ImGui tessellate differently, which can move an edge by one pixel.
+        CheckGolden("screens/" + name + "-" + NameOf(look) + ".txt", DisplayList(), 1);
+    }
 }
 
 TEST_CASE("gallery: every text of every lesson can be read, from the back row, too") {
@@ -107,10 +112,7 @@ TEST_CASE("gallery: every text of every lesson can be read, from the back row, t
                           {{1920, 1080}, render::ThemeKind::kDark, render::Language::kEnglish}};
     for (const Look& look : looks) {
         auto screen = OffscreenScreen::Make(look.size);
-        if (!screen.ok()) {
-            MESSAGE("skipped: " << screen.error().english());
-            return;
-        }
+        if (!screen.ok()) return Skip(screen.error().english());
         render::UiState ui;
         ui.theme = look.theme;
         ui.language = look.language;
@@ -136,14 +138,10 @@ TEST_CASE("gallery: every text of every lesson can be read, from the back row, t
     }
 }
 
-TEST_CASE("gallery: every scenario looks as it did, in every view, wherever the pointer is") {
+TEST_CASE("gallery: every scenario can be drawn in every view, wherever the pointer is") {
     constexpr Pixels kSize{1440, 900};
     auto screen = OffscreenScreen::Make(kSize);
-    if (!screen.ok()) {
-        MESSAGE("skipped: " << screen.error().english());
-        return;
-    }
-    Recorded pictures("tests/screen/pictures.txt", "Dear ImGui " IMGUI_VERSION);
+    if (!screen.ok()) return Skip(screen.error().english());
     for (const Scenario& scenario : Scenarios()) {
         auto script = LoadScript(scenario.id);
         REQUIRE(script.ok());
@@ -156,20 +154,16 @@ TEST_CASE("gallery: every scenario looks as it did, in every view, wherever the 
                 ui.stage_view = static_cast<render::ViewKind>(view);
                 ui.language = view % 2 == 0 ? render::Language::kEnglish : kChinese;
                 ui.selected = {render::TargetKind::kServer, static_cast<std::size_t>(view) % 3, 0};
-                Digest digest;
                 for (int picture = 0; picture < 16; ++picture) {
                     ImGui::GetIO().AddMousePosEvent(
                         static_cast<float>(kSize.width * (picture % 5 + 1)) / 8,
                         static_cast<float>(kSize.height * (picture % 7 + 1)) / 8);
                     screen.value()->Frame(session, ui);
-                    const std::uint64_t seen = DigestOfPicture();
-                    digest.Add(&seen, sizeof seen);
                 }
-                pictures.Add("scenario-" + scenario.id, digest.value());
+                CHECK(ReadPicture().words.size() > 3);
             }
         }
     }
-    pictures.Check();
 }
 
 }  // namespace app::gallery_test

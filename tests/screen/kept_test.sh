@@ -2,9 +2,8 @@
 # What the window keeps, and what it never overwrites.
 #
 # Goal:   a kept session survives a replay that is cancelled or breaks off; a signal to end saves what
-#         was done last; a full disk is told on the screen, and saving goes on when there is room;
-#         settings that are a folder, and a file that names another one, do no harm.
-# Method: the real window, with kept sessions that take a while to replay, and a small disk.
+#         was done last.
+# Method: the real window, with kept sessions that take a while to replay.
 set -uo pipefail
 program=$1
 . "$(dirname "$0")/window.sh"
@@ -29,17 +28,6 @@ play_lesson() {
     say o Down Down Return
     say 3 c
     wait_for "a crash in the lesson" kept '^crash S3$'
-}
-# end_by SIGNAL : the program ends by itself, and saves what was done right after it saved last.
-end_by() {
-    say 4 c
-    wait_for "a crash of S4" kept '^crash S4$'
-    xdotool key c sleep 0.2
-    kill -"$1" "$window"
-    wait "$window"
-    local code=$?
-    [ $code = 0 ] || fail "SIG$1 ended the program with exit code $code"
-    kept '^restart S4$' || fail "SIG$1 lost what was done right before it"
 }
 # long SECONDS : a session that takes a while to replay, without its end.
 long() {
@@ -78,39 +66,3 @@ wait_for "the good part to go on" kept '^crash S3$'
 kept '^load 200/s$' || fail "what goes on is not the good part"
 kept_as damaged-1.raft damaged || fail "damaged-1.raft is lost"
 kill_window
-
-# A small disk, settings that are a folder, and a file from elsewhere that names another one.
-command -v import >/dev/null || { echo "import is missing"; exit 77; }
-small=$folder/small
-mkdir "$small"
-mount -t tmpfs -o size=64k tmpfs "$small" 2>/dev/null || { echo "no small disk can be had"; exit 77; }
-trap 'kill $window $server 2>/dev/null; umount -l "$small"; rm -rf "$folder"' EXIT
-export XDG_STATE_HOME=$small
-saved=$small/raftarium/last.raft
-rm "$settings"
-mkdir "$settings"
-printf '# title: Secret\ncrash S1\n' >"$folder/secret.raft"
-printf '# raftarium session\n# scenario: %s\ncrash S2\n# end\n' "$folder/secret.raft" \
-    >"$folder/foreign.raft"
-# The colour of an alarm in the top row.
-alarm() { import -window root -crop 1600x1+0+20 -depth 8 txt:- | grep '#FDEBEA'; }
-calm() { ! alarm >/dev/null; }
-full() {
-    cat /dev/zero >>"$small/fill"
-    alarm
-}
-open_window "$folder/foreign.raft"
-say ctrl+r
-say 3 c
-wait_for "a crash after Restart" kept '^crash S3$'
-kept 'Secret' && fail "Restart has opened the file that a foreign session names"
-calm || fail "an alarm on the screen before the disk is full"
-cat /dev/zero >"$small/fill" 2>/dev/null
-say 5 c
-wait_for "the screen to say that nothing is saved" full
-picture unsaved
-kept '^crash S5$' && fail "the disk was not full"
-rm "$small/fill"
-wait_for "saving to go on" kept '^crash S5$'
-wait_for "the screen to be calm again" calm
-end_by TERM

@@ -79,4 +79,4 @@ for kill in $(seq "$kills"); do
 ${times[*]}, killed at $killed, saved at $(stat -c %.6Y "$saved")"
     cp "$folder/now" "$folder/before"
 done
-echo "$kills kills, $(acts) acts in the last session, $(ls -A "${saved%/*}" | wc -l) files left"
+echo "$kills kills, $(acts) acts in the last session, $(find "${saved%/*}" -type f | wc -l) files left"

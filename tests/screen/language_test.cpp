@@ -18,6 +18,7 @@
 #include "raft/sim/language/table.h"
 #include "render/views/views.h"
 #include "tests/chinese.h"
+#include "tests/harness.h"
 #include "tests/screen/picture_text.h"
 
 namespace app::language_test {
@@ -120,10 +121,7 @@ std::string Written(OffscreenScreen& screen, Session& session, UiState ui) {
 
 TEST_CASE("language: in Chinese no English word is left, and in English no Chinese one") {
     auto screen = OffscreenScreen::Make({1440, 900});
-    if (!screen.ok()) {
-        MESSAGE("skipped: " << screen.error().english());
-        return;
-    }
+    if (!screen.ok()) return Skip(screen.error().english());
     std::set<std::string> left;
     for (const Scenario& scenario : Scenarios()) {
         Session session = AtEnd(scenario.id);
@@ -141,10 +139,7 @@ TEST_CASE("language: in Chinese no English word is left, and in English no Chine
 
 TEST_CASE("language: in a class nobody is called S3, and nobody leads") {
     auto screen = OffscreenScreen::Make({1440, 900});
-    if (!screen.ok()) {
-        MESSAGE("skipped: " << screen.error().english());
-        return;
-    }
+    if (!screen.ok()) return Skip(screen.error().english());
     const std::set<std::string> gone = {"S1",       "S3",       "leader",   "Leader",
                                         "follower", "Follower", "followers"};
     for (const char* scenario : {"class-names", "leader-crash", "joint-consensus"}) {

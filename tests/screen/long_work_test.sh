@@ -28,7 +28,7 @@ ends_by() {
 for way in '#&do=cluster+9;load+100000/s;3600s' "$folder/late.raft" "$folder/lesson.raft" \
     "$folder/kept.raft"; do
     open_window "$way"
-    picture "work-$(basename "$way" .raft | tr -dc 'a-z')"
+    picture "work-$(basename "$way" .raft | tr -dc '[:lower:]')"
     ends_by TERM "$way"
 done
 
@@ -55,12 +55,13 @@ echo 'say "x"' >"$folder/small.raft"
 for call in "run $folder/late.raft" "render $folder/late.raft -o $folder/a.png" \
     "render $folder/late.raft -o $folder/a.gif" "export $folder/late.raft -o $folder/b.raft" \
     "export $folder/kept.raft -o $folder/b.raft" "check --seeds 1..99999999"; do
-    before=$(ls -A "$folder")
+    before=$(ls -A -I out "$folder")
     # Its own session, as a shell that waits for it gives it: with signals as they are by default.
+    # shellcheck disable=SC2086  # Several words.
     timeout --foreground -k 30 -s INT 2 "$program" $call >"$folder/out" 2>&1
     code=$?
     [ $code = 137 ] && fail "$call: the first Ctrl+C did not end it"
     rm -f "$folder/out"
-    [ "$(ls -A "$folder" | grep -v '^out$')" = "$(grep -v '^out$' <<<"$before")" ] ||
+    [ "$(ls -A -I out "$folder")" = "$before" ] ||
         fail "$call left something behind: $(ls -A "$folder")"
 done

@@ -41,7 +41,7 @@
 #include "raft/sim/language/script.h"
 #include "raft/sim/language/table.h"
 #include "render/views/actions.h"
-#include "tests/digest.h"
+#include "tests/screen/digest.h"
 #include "tests/screen/hand.h"
 
 namespace app {

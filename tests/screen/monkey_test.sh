@@ -11,7 +11,6 @@ program=$1
 inputs=${RAFTARIUM_MONKEY:-480} seed=${RAFTARIUM_MONKEY_SEED:-1}
 . "$(dirname "$0")/window.sh"
 monkey=$(dirname "$program")/monkey
-[ -x "$monkey" ] || { echo "monkey has not been built"; exit 77; }
 here=$folder/here
 mkdir "$here"
 cd "$here" || exit 1

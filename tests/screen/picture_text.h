@@ -37,6 +37,11 @@ struct PictureText {
 // Of the frame that ImGui::Render has just finished.
 [[nodiscard]] PictureText ReadPicture();
 
+// The same frame as text for a golden file, in drawing order. Each line has the bounding box in
+// pixels (left top right bottom) and the color, of a line of text or of consecutive shapes that
+// have the same color. It does not depend on how shapes are divided into triangles.
+[[nodiscard]] std::string DisplayList();
+
 // Words that a clip cuts off sideways, or in the middle of their height, and are not hidden.
 [[nodiscard]] std::vector<std::string> CutOff(const PictureText& picture);
 // Pairs of words of one window that lie on each other, and are not hidden.

@@ -9,8 +9,7 @@
 set -uo pipefail
 program=$1
 . "$(dirname "$0")/window.sh"
-command -v python3 >/dev/null || { echo "python3 is missing"; exit 77; }
-[ -x "$find_words" ] || { echo "find_words has not been built"; exit 77; }
+require python3
 here=$folder/here
 mkdir "$here"
 echo '{"no-hints": true}' >"$settings"
@@ -125,7 +124,7 @@ say ctrl+s
 settle
 say Return  # Under the name that is offered.
 settle
-exported=$(ls "$here"/*.raft 2>/dev/null | head -1)
+exported=$(find "$here" -name '*.raft' | head -1)
 [ -n "$exported" ] || fail "nothing was exported"
 "$program" run "$exported" >/dev/null || fail "what was exported cannot be played"
 

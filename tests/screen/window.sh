@@ -3,14 +3,15 @@
 # It needs $program (the path of raftarium), starts Xvfb, and gives the program a home of its own
 # below $folder, which goes at the end of the test. Where a tool is missing, the test is skipped.
 # RAFTARIUM_PICTURES names a folder for the pictures that `picture` takes.
-for tool in Xvfb xdotool; do
-    command -v "$tool" >/dev/null || { echo "$tool is missing"; exit 77; }
-done
+. tests/skip.sh
+require Xvfb xdotool
 program=$(realpath "$program")
+require_egl "$program"  # For find_words.
 find_words=$(dirname "$program")/find_words
 folder=$(mktemp -d)
 export XDG_STATE_HOME=$folder/state XDG_CONFIG_HOME=$folder/config LC_ALL=C
 saved=$folder/state/raftarium/last.raft
+# shellcheck disable=SC2034  # Used by the tests.
 settings=$folder/config/raftarium/settings.json
 size=1600x900
 window=
@@ -21,8 +22,9 @@ Xvfb -noreset -displayfd 3 -screen 0 1920x1080x24 3>"$folder/display" 2>/dev/nul
 server=$!
 trap 'kill $window $server 2>/dev/null; rm -rf "$folder"' EXIT
 for _ in $(seq 100); do [ -s "$folder/display" ] && break; sleep 0.1; done
-[ -s "$folder/display" ] || { echo "Xvfb does not start"; exit 77; }
-export DISPLAY=:$(cat "$folder/display")
+[ -s "$folder/display" ] || { echo "Xvfb does not start"; exit 1; }
+DISPLAY=:$(cat "$folder/display")
+export DISPLAY
 unset WAYLAND_DISPLAY
 
 picture() {
@@ -48,6 +50,7 @@ wait_for() {
     fail "waited in vain for $what"
 }
 # open_window ARGUMENT... : starts the program; its process is $window.
+# shellcheck disable=SC2120  # Some tests pass no arguments.
 open_window() {
     "$program" --size $size "$@" 2>>"$folder/err" &
     window=$!
@@ -73,7 +76,7 @@ click() {
     local button=$1 place
     shift
     place=$("$find_words" "$1" $size "${@:2}") || fail "nothing on the screen says: ${*:2}"
-    click_at "$button" $place
+    click_at "$button" "${place% *}" "${place#* }"
 }
 # Reads a demonstration to its end; then time is the reader's.
 read_to_end() {
@@ -83,3 +86,14 @@ read_to_end() {
 kept() { grep -qE "$1" "$saved"; }
 # The session is on the disk a second after it changed.
 settle() { sleep 1.8; }
+# end_by SIGNAL : the program ends by itself, and saves what was done right after it saved last.
+end_by() {
+    say 4 c
+    wait_for "a crash of S4" kept '^crash S4$'
+    xdotool key c sleep 0.2
+    kill -"$1" "$window"
+    wait "$window"
+    local code=$?
+    [ $code = 0 ] || fail "SIG$1 ended the program with exit code $code"
+    kept '^restart S4$' || fail "SIG$1 lost what was done right before it"
+}

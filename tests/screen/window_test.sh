@@ -33,7 +33,7 @@ wait_for "crash S1 by menu" done_is 'crash S1'
 xdotool mousemove 615 225
 sleep 0.3
 xdotool mousedown 1
-for step in 1 2 3 4 5 6; do xdotool mousemove_relative -- 0 25; sleep 0.1; done
+for _ in 1 2 3 4 5 6; do xdotool mousemove_relative -- 0 25; sleep 0.1; done
 sleep 0.2
 xdotool mouseup 1
 wait_for "a cut by dragging" grep -q '^cut S' "$saved"

@@ -5,7 +5,7 @@
 set -uo pipefail
 . "$(dirname "$0")/../app/program.sh"
 raft=("$(python3 -c 'import sys; print(sys.executable)')" -S "$PWD/tests/storm/small_raft.py")
-cd "$folder"
+cd "$folder" || exit 1
 storm() { "$program" storm --jobs 1 "$@" >said 2>&1; }
 says() { grep -q -- "$1" said || fail "it does not say '$1': $(cat said)"; }
 
@@ -34,7 +34,7 @@ finds length log 20 '(§5.4.1): A vote goes only'
 finds old-term log 30 '(§5.4.2): A leader commits by counting'
 finds old-reply elections 15 '(§5.2): A candidate wins'
 finds vote-lost disk 12 'its disk does not say so'
-if [ -n "${RAFTARIUM_STORMS:-}" ]; then
+if [ -n "${RAFTARIUM_FULL:-}" ]; then
     finds match log 20 '(§5.3): A leader commits what a majority'
     finds old-snapshot snapshots 20 'goes back to a snapshot'
     finds same-timeout elections 1 'No winner'

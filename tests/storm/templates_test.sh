@@ -1,10 +1,15 @@
 #!/bin/bash
 # That each template does what its README says: it builds, votes once a term, and fails its storm.
 #
-# Those that need a compiler are tried only with RAFTARIUM_STORMS set, and where it is installed.
+# Only `tests/run --full` tests the templates that need a compiler.
 set -uo pipefail
 . "$(dirname "$0")/../app/program.sh"
+require python3 ${RAFTARIUM_FULL:+go c++ cargo javac}
 cp -r guides/your-raft/. "$folder"
+# Debian's packages of the two crates, so that the test needs no registry.
+mkdir "$folder/.cargo"
+printf '%s\n' '[source.crates-io]' 'replace-with = "debian"' '[source.debian]' \
+    'directory = "/usr/share/cargo/registry"' >"$folder/.cargo/config.toml"
 
 # Stands for the program in a README's commands.
 raftarium() {
@@ -16,11 +21,10 @@ raftarium() {
         printf '{"type":"RequestVote","from":%d,"to":1,"term":%d,"lastLogIndex":0,"lastLogTerm":0}\n' 2 1 3 1 3 2
     } | "$@" | grep -oE 'true|false'
 }
-for pair in python:python3 ${RAFTARIUM_STORMS:+go:go cpp:c++ rust:cargo java:javac}; do
-    command -v "${pair#*:}" >/dev/null || continue
-    cd "$folder/${pair%:*}"
+for template in python ${RAFTARIUM_FULL:+go cpp rust java}; do
+    cd "$folder/$template" || exit 1
     said=$(eval "$(sed -n '/^```sh/,/^```$/{/^```/!p}' README.md)" | xargs)
-    [ "$said" = "1 true false true" ] && echo "${pair%:*} is as told" || fail "${pair%:*}: $said"
+    [ "$said" = "1 true false true" ] && echo "$template is as told" || fail "$template: $said"
 done
 
 exit $((failures > 0))

@@ -7,10 +7,9 @@
 set -euo pipefail
 program=$1
 page=build/web
-if [ ! -f $page/tell_json.js ]; then
-    echo "skipped: no page was built (app/web/build)"
-    exit 77
-fi
+. tests/skip.sh
+[ -f $page/tell_json.js ] ||
+    skip "the web app has not been built; app/web/build needs Emscripten or micromamba"
 . third_party/emscripten
 folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT
@@ -26,5 +25,5 @@ sed -n 's/^== //p' "$folder/other" | while read -r id; do
     "$program" run "$id" --json
 done >"$folder/own"
 cmp "$folder/own" "$folder/other"
-[ "$(grep -c '^== ' "$folder/own")" = "$(ls assets/scenarios/*.raft | wc -l)" ]
+[ "$(grep -c '^== ' "$folder/own")" = "$(find assets/scenarios -name '*.raft' | wc -l)" ]
 echo "$(wc -l <"$folder/own") lines of JSON are the same"

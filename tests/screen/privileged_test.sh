@@ -1,0 +1,41 @@
+#!/bin/bash
+# The window on a full disk. Mounting the disk needs root.
+#
+# The window reports that it cannot save, and resumes saving when there is space again. A settings
+# path that is a directory, and a session file that names another file, are harmless.
+set -uo pipefail
+program=$1
+. "$(dirname "$0")/window.sh"
+require import
+small=$folder/small
+mkdir "$small"
+mount -t tmpfs -o size=64k tmpfs "$small" 2>/dev/null || skip "no permission to mount a tmpfs"
+trap 'kill $window $server 2>/dev/null; umount -l "$small"; rm -rf "$folder"' EXIT
+export XDG_STATE_HOME=$small
+saved=$small/raftarium/last.raft
+mkdir "$settings"
+printf '# title: Secret\ncrash S1\n' >"$folder/secret.raft"
+printf '# raftarium session\n# scenario: %s\ncrash S2\n# end\n' "$folder/secret.raft" \
+    >"$folder/foreign.raft"
+# The colour of an alarm in the top row.
+alarm() { import -window root -crop 1600x1+0+20 -depth 8 txt:- | grep '#FDEBEA'; }
+calm() { ! alarm >/dev/null; }
+full() {
+    cat /dev/zero >>"$small/fill"
+    alarm
+}
+open_window "$folder/foreign.raft"
+say ctrl+r
+say 3 c
+wait_for "a crash after Restart" kept '^crash S3$'
+kept 'Secret' && fail "Restart has opened the file that a foreign session names"
+calm || fail "an alarm on the screen before the disk is full"
+cat /dev/zero >"$small/fill" 2>/dev/null
+say 5 c
+wait_for "the screen to say that nothing is saved" full
+picture unsaved
+kept '^crash S5$' && fail "the disk was not full"
+rm "$small/fill"
+wait_for "saving to go on" kept '^crash S5$'
+wait_for "the screen to be calm again" calm
+end_by TERM
