@@ -207,7 +207,7 @@ TEST_CASE("json events: every reason outside of servers has a word of its own") 
                [](auto mode) { return raft::sim::RequestEvent{.read = mode}; });
     CheckWords("timer", raft::Timer::kLeases,
                [](auto timer) { return raft::sim::TimerFired{timer}; });
-    CheckWords("stall", raft::sim::Stall::kAlone,
+    CheckWords("stall", raft::sim::Stall::kLagging,
                [](auto stall) { return raft::sim::StallEvent{.stall = stall}; });
     CheckWords("because", raft::sim::StallCause::kNotKnown,
                [](auto cause) { return raft::sim::StallEvent{.cause = cause}; });

@@ -128,7 +128,7 @@ TEST_CASE("describe: every fate, loss, change, step and status has words of its 
     CheckAll(ReadMode::kLocal,
              [](ReadMode mode) { return Outside(S1, Reading(mode, RequestStep::kAsked)); });
     CheckAll(Timer::kLeases, [](Timer timer) { return Outside(S1, TimerFired{timer}); });
-    CheckAll(Stall::kNoCommit, [](Stall stall) {
+    CheckAll(Stall::kLagging, [](Stall stall) {
         return Outside({}, StallEvent{stall, StallCause::kNotKnown, 2 * kSecond, 0, 0});
     });
     CheckAll(StallCause::kNotKnown, [](StallCause cause) {

@@ -3,6 +3,7 @@
 
 #include <doctest/doctest.h>
 
+#include <algorithm>
 #include <string>
 #include <string_view>
 #include <variant>
@@ -37,6 +38,15 @@ inline void Do(Cluster& cluster, const std::vector<std::string_view>& lines) {
         const Outcome outcome = Try(cluster, line);
         const std::string error = outcome.has_value() ? outcome->error.english() : "";
         CHECK_MESSAGE(error.empty(), line << ": " << error);
+    }
+}
+
+// The same for commands on one line: "crash S1; run 1s".
+inline void DoAll(Cluster& cluster, std::string_view script) {
+    for (std::size_t from = 0; from < script.size();) {
+        const std::size_t end = std::min(script.find("; ", from), script.size());
+        Do(cluster, {script.substr(from, end - from)});
+        from = end + 2;
     }
 }
 

@@ -3,6 +3,10 @@
 // Method: make each standstill, and let time pass by the moment at which it counts.
 #include <doctest/doctest.h>
 
+#include "raft/sim/check/swarm.h"
+#include "raft/sim/cluster/names.h"
+#include "raft/sim/language/profiles.h"
+#include "tests/seeds.h"
 #include "tests/sim/helpers.h"
 
 namespace raft::sim::stall_test {
@@ -11,6 +15,20 @@ namespace {
 
 Cluster Three() {
     return Cluster({.voters = 3, .learners = 0, .spare = 0});
+}
+
+// The stalls of a script that starts with S1 as leader of three: "no-leader cut-off, ...".
+std::string StallsOf(const std::string& like, std::string_view script) {
+    Cluster cluster(ClusterShape{.voters = 3, .learners = 0, .spare = 1});
+    cluster.SetRecording(false);
+    DoAll(cluster, "like " + like + "; timeout S1; run until leader S1; run until commit 1");
+    DoAll(cluster, script);
+    std::string stalls;
+    for (const StallEvent& stall : cluster.stalls()) {
+        if (!stalls.empty()) stalls += ", ";
+        stalls += std::string(NameOf(stall.stall)) + " " + NameOf(stall.cause);
+    }
+    return stalls;
 }
 
 }  // namespace
@@ -193,7 +211,17 @@ TEST_CASE("stall: what has its reason is none") {
         // A slow network, slow disks, much to do.
         "set election-timeout 20s..30s; set latency 2s..3s; put x 1; run 30s",
         "latency S1 S2 2s; latency S1 S3 2s; set election-timeout 9s..10s; get x; run 20s",
-        "fsync S2 4s; fsync S3 4s; put x 1 no-session; run 20s",
+        "fsync S2 1s; fsync S3 1s; put x 1; run 20s",
+        "fsync S1 1000s; put x 1; run 20s",  // The followers are a majority.
+        "set apply manual; put x 1; run 20s",
+        "clock S1 0.01; clock S2 0.01; clock S3 0.01; run 6s; put x 1; run 60s",
+        // A follower that is slowly catching up, and one that is cut off from all others.
+        "crash S3; load 100/s; run 5s; load 0/s; set inflight 1; set max-entries 1; restart S3; "
+        "run 20s",
+        "set chunk 1; crash S3; load 100/s; run 1s; load 0/s; run 1s; snapshot S1; "
+        "latency S1 S3 50ms; restart S3; run 30s",
+        "set snapshot-every 5; load 100/s; run 30s",
+        "isolate S3; put x 1; run 30s",
         "set inflight 1; set max-entries 1; load 500/s; run 20s",
         // A paused process, and a learner that is gone.
         "pause S1; put x 1; run 30s; resume S1; run 5s",
@@ -203,14 +231,70 @@ TEST_CASE("stall: what has its reason is none") {
     };
     for (const std::string_view script : kNone) {
         CAPTURE(script);
-        Cluster cluster(ClusterShape{.voters = 3, .learners = 0, .spare = 1});
-        Do(cluster, {"timeout S1", "run until leader S1", "run until commit 1"});
-        for (std::size_t from = 0; from < script.size();) {
-            const std::size_t end = std::min(script.find("; ", from), script.size());
-            Do(cluster, {script.substr(from, end - from)});
-            from = end + 2;
+        CHECK(StallsOf("paper", script) == "");
+    }
+}
+
+TEST_CASE("stall: a client or follower that makes no progress is reported once, with the cause") {
+    const std::pair<const char*, const char*> kCases[] = {
+        {"set leader-disk first; fsync S1 1000s; put x 1", "no-progress leader-disk"},
+        {"crash S3; fsync S1 1000s; put x 1", "no-progress slow-disks"},
+        {"fsync S2 1000s; fsync S3 1000s; put x 1", "leader-alone slow-disks"},
+        {"fsync S2 4s; fsync S3 4s; put x 1 no-session", "leader-alone slow-disks"},
+        {"fsync S3 1000s; crash S1", "no-leader slow-disks"},
+        {"hold ReadIndex; get x from S2", "no-progress no-retry"},
+        // A hung disk or link elsewhere hides nothing.
+        {"fsync S4 1000s; latency S3 S4 1000s; crash S1; crash S2", "no-leader too-few-running"},
+        {"fsync S3 1000s; put x 1", "follower-lags own-disk"},
+        {"fsync S3 1000s; load 20/s", "follower-lags own-disk"},
+        {"add S4 learner; run 1s; fsync S4 1000s; put x 1", "follower-lags own-disk"},
+        {"set prevote on; cut S1 -> S3; put x 1", "follower-lags leader-cut"},
+        {"set snapshot-every 10; set chunk 4; crash S3; load 100/s; run 2s; restart S3",
+         "follower-lags snapshots"},
+        {"crash S3; put x 1; run 1s; snapshot S1; hold InstallSnapshot; restart S3",
+         "follower-lags not-known"},
+        {"set inflight 1; set max-entries 1; latency S1 S3 60ms; load 30/s",
+         "follower-lags not-known"},
+    };
+    for (const auto& one : kCases) {
+        const std::string script = std::string(one.first) + "; run 60s";
+        CAPTURE(script);
+        CHECK(StallsOf("paper", script) == one.second);
+    }
+}
+
+TEST_CASE("stall: every profile reports hung disks within a minute, and no ordinary failover") {
+    for (const Profile& profile : Profiles()) {
+        const std::string like = profile.name;
+        CAPTURE(like);
+        CHECK(StallsOf(like, "fsync S1 1000s; crash S3; put x 1; run 60s") != "");
+        CHECK(StallsOf(like, "fsync S2 1000s; fsync S3 1000s; put x 1; run 60s") != "");
+        CHECK(StallsOf(like, "fsync S3 1000s; put x 1; run 60s") == "follower-lags own-disk");
+        CHECK(StallsOf(like, "load 5/s; run 30s; crash S1; run 90s; restart S1; run 90s") == "");
+    }
+}
+
+TEST_CASE("stall: none is reported after a random run has recovered, even under load") {
+    for (std::uint64_t seed = 1; seed <= Scaled(300); ++seed) {
+        CAPTURE(seed);
+        const auto like =
+            static_cast<std::uint8_t>(seed % 2 == 0 ? 0 : seed / 2 % Profiles().size());
+        const SwarmScript script = RunSwarm(seed, {.like = like}).script;
+        if (!script.calm_from) continue;
+        Cluster cluster;
+        for (const TimedCommand& one : script.commands) {
+            cluster.SetRecording(false);
+            cluster.RunUntil(one.at);
+            cluster.Do(one.command);
         }
-        CHECK(cluster.stalls().empty());
+        cluster.RunUntil(script.ends_at);
+        if (!cluster.violations().empty()) continue;  // Diverged logs do not recover.
+        const std::size_t before = cluster.stalls().size();
+        Do(cluster, {"load 5/s"});
+        cluster.RunUntil(cluster.now() + 30 * cluster.options().node.election_timeout_max);
+        // A request that was sent once and lost really waits for ever.
+        for (std::size_t i = before; i < cluster.stalls().size(); ++i)
+            CHECK(NameOf(cluster.stalls()[i].cause) == std::string("no-retry"));
     }
 }
 

@@ -10,8 +10,10 @@
 
 #include "raft/sim/check/remedies.h"
 #include "raft/sim/check/swarm.h"
+#include "raft/sim/language/fault_commands.h"
 #include "raft/sim/language/hand_commands.h"
 #include "raft/sim/language/message_commands.h"
+#include "raft/sim/language/profiles.h"
 #include "raft/sim/language/why_not_command.h"
 #include "tests/seeds.h"
 #include "tests/sim/helpers.h"
@@ -146,7 +148,7 @@ struct Proofs {
                 here[obstacle.kind] += 1;
             }
         }
-        CHECK((goal.kind == Goal::Kind::kStable || !here.empty()));
+        CHECK_FALSE(here.empty());
         if (goal.kind != Goal::Kind::kVote) {
             answers[AnswersUntil(cluster, goal, 6)] += 1;
             return;
@@ -158,6 +160,95 @@ struct Proofs {
             CHECK((verdict == VoteVerdict::kGranted) == (here[kRefuses] == 0));
     }
 };
+
+// Judges goals from the recorded events of a run, independently of GoalWatch.
+struct EventOracle {
+    std::optional<NodeId> winner{};
+    Term won_term = 0;
+    Micros won_at = 0;  // Or when the winner was resumed.
+
+    void Read(const Cluster& cluster) {
+        for (const Event& event : cluster.events()) {
+            const auto* const life = std::get_if<LifeEvent>(&event.body);
+            if (life && life->change == LifeChange::kResumed && event.server == winner)
+                won_at = event.at;
+            const auto* const inside = std::get_if<raft::Event>(&event.body);
+            const auto* const role = inside ? std::get_if<RoleChanged>(inside) : nullptr;
+            if (role == nullptr || role->to != Role::kLeader) continue;
+            winner = event.server;
+            won_term = role->term;
+            won_at = event.at;
+        }
+    }
+
+    [[nodiscard]] bool Leads(const Server& server) const {
+        return server.up() && !server.paused() && server.node().role() == Role::kLeader &&
+               server.node().current_term() >= won_term;
+    }
+
+    // Nothing for the goals that events about elections do not decide.
+    [[nodiscard]] std::optional<bool> Holds(const Cluster& cluster, const Goal& goal) const {
+        const bool led =
+            std::ranges::any_of(cluster.servers(), [&](const Server& one) { return Leads(one); });
+        const Micros timeout = cluster.options().node.election_timeout_max;
+        if (goal.kind == Goal::Kind::kStable) return led && cluster.now() - won_at >= 10 * timeout;
+        if (goal.kind == Goal::Kind::kLeader)
+            return goal.server == NodeId{} ? led : Leads(cluster.server(goal.server));
+        if (goal.kind != Goal::Kind::kVote) return std::nullopt;
+        const Node& candidate = cluster.server(goal.candidate).node();
+        Cluster crashed = cluster;  // A vote counts if it survives a crash.
+        crashed.Do(Crash{goal.server});
+        const auto votes = [&](const Cluster& in) {
+            const Node& voter = in.server(goal.server).node();
+            return voter.voted_for() == goal.candidate &&
+                   voter.current_term() == candidate.current_term();
+        };
+        return votes(cluster) && votes(crashed) && (candidate.candidate() || candidate.leading());
+    }
+};
+
+// Types each suggested fix into a copy, as a user would. Returns how many there were.
+std::size_t FollowFixes(const Cluster& cluster, const Goal& goal, const Absence& absence) {
+    RemedySearch search(cluster, goal, absence);
+    search.Finish();
+    for (const Remedy& remedy : search.found()) {
+        INFO(remedy.Text());
+        Cluster copy = cluster;
+        if (!remedy.acts.empty()) DoAll(copy, remedy.Text());
+        const GoalWatch watch(copy, goal);
+        copy.RunUntil(copy.now() + remedy.after);
+        CHECK(GoalWatch(watch).Reached(copy));
+        if (!remedy.acts.empty()) CHECK(copy.violations().size() == cluster.violations().size());
+    }
+    return search.found().size();
+}
+
+// The answer after a script that starts with S1 as leader of three.
+std::string AnswerAfter(std::string_view script, const std::string& goal) {
+    Cluster cluster(ClusterShape{.voters = 3, .learners = 0, .spare = 1});
+    DoAll(cluster, "timeout S1; run until leader S1; run until commit 1");
+    DoAll(cluster, script);
+    FollowFixes(cluster, GoalOf(goal), ExplainAbsence(cluster, GoalOf(goal)));
+    return Told(cluster, GoalOf(goal));
+}
+
+struct Example {
+    std::string script;
+    const char* goal;
+    std::vector<const char*> says;
+    std::vector<const char*> omits{};
+};
+
+void CheckExamples(const std::vector<Example>& examples) {
+    for (const Example& example : examples) {
+        INFO(example.script << "; why not " << std::string(example.goal));
+        const std::string told = AnswerAfter(example.script, example.goal);
+        for (const std::string part : example.says)
+            CHECK_MESSAGE(told.find(part) != std::string::npos, part << " is not in\n" << told);
+        for (const std::string part : example.omits)
+            CHECK_MESSAGE(told.find(part) == std::string::npos, part << " is in\n" << told);
+    }
+}
 
 }  // namespace
 
@@ -188,6 +279,135 @@ TEST_CASE("why not: on random states it names what is missing, and that is all i
     CHECK(proofs.answers[1] * 100 >= (proofs.states - proofs.votes) * 80);
     for (const auto kind : {kDown, kPaused, kCut, kRefuses, kOutside, kFollows, kNoEntry, kBehind})
         CHECK(proofs.named[kind] > 0);
+}
+
+TEST_CASE("why not: with random faults, nothing is missing iff the goal holds, and fixes work") {
+    const char* const kFaults[] = {"crash S#",       "restart S#",   "isolate S#",    "heal",
+                                   "cut S# -> S#",   "pause S#",     "resume S#",     "timeout S#",
+                                   "fsync S# 1000s", "fsync S# 1ms", "put x 1 as C#", "get x as C#",
+                                   "transfer S#",    "snapshot S#",  "put y 1 to S#"};
+    std::size_t fixes = 0;
+    std::map<Goal::Kind, int> held;
+    for (std::uint64_t seed = 1; seed <= std::max<std::uint64_t>(Scaled(100), 20); ++seed) {
+        INFO("seed " << seed);
+        std::uint64_t random = seed;
+        Cluster cluster({.voters = 3}, seed);
+        DoAll(cluster, std::string("like ") + Profiles()[seed % Profiles().size()].name);
+        EventOracle oracle;
+        for (int step = 0; step < 12; ++step) {
+            std::string fault = kFaults[RandomIn(random, 0, std::ssize(kFaults) - 1)];
+            for (char& c : fault) c = c == '#' ? static_cast<char>(RandomIn(random, '1', '3')) : c;
+            const auto parsed = ParseLine(fault);
+            if (const auto* const command = std::get_if<Command>(&*parsed)) cluster.Do(*command);
+            const Micros most = cluster.options().node.election_timeout_max * (step % 2 ? 12 : 1);
+            cluster.RunUntil(cluster.now() + RandomIn(random, 0, most));
+            oracle.Read(cluster);
+            cluster.ClearEvents();
+            Goal goal = DrawGoal(cluster, random);
+            if (goal.kind == Goal::Kind::kLeader && step % 3 != 0) goal.server = goal.candidate;
+            INFO("step " << step << ": " << Print(AskWhyNot{goal}));
+            const Absence absence = ExplainAbsence(cluster, goal);
+            if (absence.refusal) continue;
+            CHECK(absence.reached == oracle.Holds(cluster, goal).value_or(absence.reached));
+            CHECK(absence.reached == std::ranges::all_of(absence.needs, [](const Need& need) {
+                      return need.obstacles.empty();
+                  }));
+            held[goal.kind] += absence.reached ? 1 : 0;
+            fixes += FollowFixes(cluster, goal, absence);
+        }
+    }
+    CHECK(fixes > 50);
+    for (const auto kind : {Goal::Kind::kLeader, Goal::Kind::kStable, Goal::Kind::kVote})
+        CHECK(held[kind] > 0);
+}
+
+TEST_CASE("why not: a slow disk is named, and crashing or restarting its server is tried") {
+    const std::string first = "set leader-disk first; ";
+    CheckExamples({
+        {"like vault; run 1s; put y 1; run 1s; fsync S1 1000s; put x 1; run 60s",
+         "answered C1",
+         {"S1 has waited 59.999s for a disk write", "only after saving them", "\n  crash S1  #"}},
+        {first + "fsync S1 8s; put x 1 no-session; run 1s",
+         "answered C1",
+         {"Waiting works, but there are faster fixes", "\n  crash S1  #"}},
+        {"set leader-disk blocks; fsync S1 1000s; put x 1; run 50ms",
+         "S2 leader",
+         {"The election timer of S2"},
+         {"keep restarting"}},
+        {"crash S3; fsync S1 1000s; put x 1; run 9s",
+         "answered C1",
+         {"S1 has waited", "restart S3"}},
+        {"fsync S2 1000s; fsync S3 1000s; put x 1; run 9s",
+         "answered C1",
+         {"S2 has waited", "S3 has waited", "fsync S2 1ms; crash S2; restart S2"},
+         {"set election-timeout"}},
+        {"fsync S2 1000s; timeout S2; run 10ms", "S2 leader", {"S2 has waited"}, {"An answer of"}},
+        {"fsync S3 1000s; put x 1; run 1s", "stable", {}, {"disk"}},
+        {"add S4 learner; run 1s; fsync S4 1000s; put x 1; run 1s; promote S4; run 1s",
+         "S4 member",
+         {"S4 has waited", "restart S4"}},
+    });
+}
+
+TEST_CASE("why not: operator actions are tried although no obstacle names them") {
+    CheckExamples({
+        {"cut S2 -> S1; cut S3 -> S1; put x 1; run 3s", "answered C1", {"\n  crash S1  #"}},
+        {"set prevote on; cut S1 S3; put x 1; run 3s", "S3 applied 3", {"\n  transfer S2  #"}},
+        {"crash S3", "S3 leader", {"restart S3; at ", " transfer S3  #"}, {"could elect it"}},
+    });
+}
+
+TEST_CASE("why not: a follower that never catches up") {
+    CheckExamples({
+        {"set snapshot-every 10; set chunk 4; crash S3; load 100/s; run 2s; restart S3; run 5s",
+         "S3 commit 690",
+         {"S1 is sending S3 a snapshot", "will need another snapshot"}},
+        {"set inflight 1; set max-entries 1; latency S1 S3 60ms; load 30/s; run 20s",
+         "S3 commit 550",
+         {"at most 1 per round trip", "set max-entries 0"}},
+        {"put x 1; run 1s; isolate S3; wipe S1; wipe S2; restart S1; restart S2; run 1s; put y 1; "
+         "run 1s; heal; run 1s; put z 1; run 1s",
+         "S3 commit 5",
+         {"S3 has committed a different entry at index 3"}},
+        {"hold InstallSnapshot; hold TimeoutNow; put x 1", "S3 commit 2", {}, {"are held"}},
+    });
+    Cluster cluster = Led({"set prevote on", "cut S1 -> S3", "put x 1", "run 5s"});
+    CHECK(Overdue(cluster) == GoalOf("S3 commit 3"));
+    Do(cluster, {"heal", "run 100ms"});
+    CHECK_FALSE(Overdue(cluster));
+}
+
+TEST_CASE("why not: state from an earlier term, or lost in a crash, does not decide the answer") {
+    const char* const kHolds = "Nothing is missing";
+    CheckExamples({
+        {"set prevote on; set checkquorum on; crash S3; cut S2 -> S1; run until not leader S1; "
+         "heal; timeout S1; run 40ms",
+         "S2 vote S1",
+         {"S2 refuses: it heard a leader", "in term 1, but that election is over"}},
+        {"crash S1", "S2 vote S1", {"S1 is down", "that election is over"}},
+        {"set checkquorum on; crash S2",
+         "S2 vote S3",
+         {"S2 is down"},
+         {"it restarted", "if the req"}},
+        {"fsync S3 1000s; timeout S2; run 20ms",
+         "S3 vote S2",
+         {"not on its disk", "S3 has waited"}},
+        {"isolate S1; run 5s", "S1 leader", {"Another server was elected in term", "heal"}},
+        {"isolate S1; run 5s; crash S2; crash S3", "leader", {"Another server was elected"}},
+        {"isolate S1; run 5s; crash S2; crash S3", "stable", {"Another server was elected"}},
+        {"remove S3; run 1s; crash S1; crash S2; crash S3",
+         "S3 member",
+         {"S3 is not in the configuration", " add S3"}},
+        {"add S4; run 1s; crash S1; crash S2; crash S3; crash S4", "S4 member", {kHolds}},
+    });
+}
+
+TEST_CASE("why not: every goal that holds is answered with that") {
+    std::vector<Example> examples{{"run 1s", "stable", {"S1 has led for 1.0", "run 19"}}};
+    for (const char* goal : {"leader", "S1 leader", "stable", "S2 commit 3", "S3 applied 3",
+                             "S2 vote S1", "answered C1", "S2 member"})
+        examples.push_back({"put x 1; run 20s", goal, {"Nothing is missing"}});
+    CheckExamples(examples);
 }
 
 TEST_CASE("why not: examples of what is said, and of the fewest acts that help") {

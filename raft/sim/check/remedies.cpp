@@ -6,8 +6,47 @@
 
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/language/fault_commands.h"
+#include "raft/sim/language/protocol_commands.h"
+#include "raft/sim/language/time_commands.h"
 
 namespace raft::sim {
+
+namespace {
+
+bool HasObstacle(const Absence& absence, Obstacle::Kind kind) {
+    return std::ranges::any_of(absence.needs, [&](const Need& need) {
+        return std::ranges::count(need.obstacles, kind, &Obstacle::kind) > 0;
+    });
+}
+
+// Crashing or restarting the leader and the servers that the answer names, and transferring
+// leadership to each voter.
+std::vector<std::vector<Command>> OperatorActions(const Cluster& cluster, const Absence& absence) {
+    // A new leader's no-op would fill a missing index, which is not what was asked for.
+    if (HasObstacle(absence, Obstacle::Kind::kNoEntry)) return {};
+    const auto leader = RunningLeader(cluster);
+    std::vector<NodeId> suspects;
+    if (leader) suspects.push_back(*leader);
+    for (const Need& need : absence.needs) {
+        for (const Obstacle& obstacle : need.obstacles) {
+            if (cluster.Has(obstacle.server) && !Contains(suspects, obstacle.server))
+                suspects.push_back(obstacle.server);
+        }
+    }
+    std::vector<std::vector<Command>> actions;
+    if (leader) {
+        for (const NodeId id : cluster.server(*leader).node().configuration().voters) {
+            if (id != *leader) actions.push_back({HandOver{id}});
+        }
+    }
+    for (const NodeId id : suspects) {
+        actions.push_back({Crash{id}});
+        actions.push_back({Crash{id}, Restart{id}});
+    }
+    return actions;
+}
+
+}  // namespace
 
 std::string Remedy::Text() const {
     std::string text;
@@ -18,8 +57,10 @@ std::string Remedy::Text() const {
 RemedySearch::RemedySearch(const Cluster& cluster, const Goal& goal, const Absence& absence)
     : start_(cluster),
       goal_(goal),
-      within_(
-          std::clamp(20 * cluster.options().node.election_timeout_max, 10 * kSecond, kLengthMax)),
+      within_(std::clamp(2 * (StableAfter(cluster) + cluster.options().node.suspect_after),
+                         10 * kSecond, kLengthMax)),
+      operations_(OperatorActions(cluster, absence)),
+      slow_disk_(HasObstacle(absence, Obstacle::Kind::kSlowDisk)),
       trial_({.voters = 1}),
       watch_(cluster, goal) {
     start_.ClearEvents();
@@ -33,7 +74,14 @@ RemedySearch::RemedySearch(const Cluster& cluster, const Goal& goal, const Absen
             }
         }
     }
+    named_ = mends_.size();
     if (!cluster.network().cuts().empty()) mends_.emplace_back(Heal{});
+    const NodeId wanted = goal.kind == Goal::Kind::kLeader ? goal.server
+                          : goal.kind == Goal::Kind::kVote ? goal.candidate
+                                                           : NodeId{};
+    // Leadership can be transferred only once there is a leader and the target is back.
+    const Micros later = cluster.now() + 4 * cluster.options().node.LongestWait();
+    if (wanted != NodeId{}) mends_.emplace_back(At{later - later % kMillisecond, HandOver{wanted}});
     if (absence.needs.empty() || cluster.recorded()) phase_ = Phase::kOver;
     Try({});
 }
@@ -50,10 +98,12 @@ void RemedySearch::Try(const std::vector<Command>& acts) {
 
 void RemedySearch::Work(EventId events) {
     for (const EventId last = spent_ + events; !over() && spent_ < last;) {
-        const bool reached = watch_.Reached(trial_);
         const auto due = trial_.NextDue();
+        // `run` does everything that is due at its last instant, so the goal must outlast that.
+        const bool reached = due != trial_.now() && watch_.Reached(trial_);
         if (reached || !due || *due > start_.now() + within_) {
-            AfterTrial(reached);
+            const bool unsafe = trial_.violations().size() > start_.violations().size();
+            AfterTrial(reached && (tried_.empty() || !unsafe));
         } else {
             const EventId before = trial_.last_event();
             trial_.StepEvent();
@@ -64,32 +114,58 @@ void RemedySearch::Work(EventId events) {
 }
 
 void RemedySearch::AfterTrial(bool reached) {
+    if (reached) Keep({tried_, trial_.now() - start_.now()});
+    if (TryNext(reached)) return;
+    phase_ = Phase::kOver;
+    std::ranges::stable_sort(found_, {}, [](const Remedy& one) { return one.acts.size(); });
+}
+
+void RemedySearch::Keep(Remedy remedy) {
+    if (phase_ == Phase::kFewer) found_.pop_back();
+    // Once waiting works, only what is much faster is of interest.
+    if (phase_ == Phase::kWaiting) within_ = remedy.after / 2;
+    // One transfer stands for all, and what adds to a known fix is no new one.
+    const bool known = std::ranges::any_of(found_, [&](const Remedy& other) {
+        if (other.acts.empty() || remedy.acts.empty()) return other.acts == remedy.acts;
+        if (other.acts.back().Is<HandOver>() && remedy.acts.back().Is<HandOver>()) return true;
+        return std::ranges::all_of(other.acts, [&](const Command& act) {
+            return std::ranges::count(remedy.acts, act) > 0;
+        });
+    });
+    if (!known) found_.push_back(std::move(remedy));
+}
+
+bool RemedySearch::TryNext(bool reached) {
     constexpr std::size_t kEnough = 4;
-    if (reached && phase_ == Phase::kFewer) found_.clear();
-    const bool known = std::ranges::count(found_, tried_, &Remedy::acts) > 0;
-    if (reached && !known) found_.push_back({tried_, trial_.now() - start_.now()});
-    if (phase_ == Phase::kWaiting && !reached) phase_ = Phase::kAlone;
+    const bool helped = !found_.empty() && !found_.back().acts.empty();
+    if (phase_ == Phase::kWaiting) {
+        if (reached && !slow_disk_) return false;
+        phase_ = Phase::kAlone;
+    }
     if (phase_ == Phase::kAlone) {
-        // Mending every link is no small act: it counts where no smaller one does.
-        const bool more = next_ < mends_.size() && found_.size() < kEnough &&
-                          (found_.empty() || mends_[next_] != Command(Heal{}));
-        if (more) return Try({mends_[next_++]});
-        if (found_.empty()) {
-            phase_ = Phase::kTogether;
-            return Try(mends_);
+        const bool more = next_ < (helped ? named_ : mends_.size()) && found_.size() < kEnough;
+        if (more || !helped) {
+            if (!more) phase_ = Phase::kTogether;
+            Try(more ? std::vector{mends_[next_++]} : mends_);
+            return true;
         }
     }
     if (phase_ == Phase::kTogether && reached) {
         phase_ = Phase::kFewer;
         next_ = tried_.size();
     }
-    if (phase_ == Phase::kFewer && next_ > 0) {
-        std::vector<Command> fewer = found_.front().acts;
-        next_ -= 1;
+    if (phase_ == Phase::kFewer && next_ > 0 && found_.back().acts.size() > 1) {
+        std::vector<Command> fewer = found_.back().acts;
+        next_ = std::min(next_, fewer.size()) - 1;
         fewer.erase(fewer.begin() + static_cast<std::ptrdiff_t>(next_));
-        return Try(fewer);
+        Try(fewer);
+        return true;
     }
-    phase_ = Phase::kOver;
+    if (phase_ != Phase::kOperator) next_ = 0;
+    phase_ = Phase::kOperator;
+    if (next_ == operations_.size() || found_.size() >= kEnough) return false;
+    Try(operations_[next_++]);
+    return true;
 }
 
 Phrase RemedySearch::Summary() const {
@@ -99,9 +175,12 @@ Phrase RemedySearch::Summary() const {
     if (found_.empty() && spent_ >= kEventsMax)
         return _("Too much happens in this cluster to try it all.");
     if (found_.empty()) return Fill(_("Nothing that was tried leads there within {time}."), {time});
-    if (found_.front().acts.empty()) return _("Waiting: it comes by itself.");
-    if (found_.front().acts.size() == 1) return _("One act is enough:");
-    return Fill(_("Nothing within {time} by one act, but these together:"), {time});
+    if (found_.back().acts.empty()) return _("Waiting: it comes by itself.");
+    if (found_.front().acts.empty()) return _("Waiting works, but there are faster fixes:");
+    if (found_.back().acts.size() == 1) return _("One act is enough:");
+    if (found_.size() > 1) return _("Each of these worked on a copy of the cluster:");
+    return Fill(_("No single action that was tried worked within {time}, but these did together:"),
+                {time});
 }
 
 std::string AbsenceText(const Absence& absence, const RemedySearch& search, Language language) {

@@ -18,7 +18,9 @@ struct Remedy {
 };
 
 // It tries waiting; then each mend that the answer names, alone; then all of them together, and
-// leaves out one after the other as long as the goal is still reached.
+// leaves out one after the other as long as the goal is still reached. Last it tries what operators
+// do without a diagnosis: crash, restart, transfer leadership. A trial that violates a safety
+// property is never suggested.
 class RemedySearch {
   public:
     // REQUIRES: `absence` is the answer about this goal in this cluster.
@@ -34,16 +36,23 @@ class RemedySearch {
     [[nodiscard]] Phrase Summary() const;
 
   private:
-    enum class Phase : std::uint8_t { kWaiting, kAlone, kTogether, kFewer, kOver };
+    enum class Phase : std::uint8_t { kWaiting, kAlone, kTogether, kFewer, kOperator, kOver };
     static constexpr EventId kEventsMax = 20'000'000;  // Of all trials: a second or two.
 
     void Try(const std::vector<Command>& acts);
     void AfterTrial(bool reached);
+    void Keep(Remedy remedy);
+    // Starts the next trial, in this phase or a later one; false if there is none left.
+    bool TryNext(bool reached);
 
     Cluster start_;
     Goal goal_;
     Micros within_;
     std::vector<Command> mends_{};
+    // How many of them the answer names. The rest are drastic or slow, and tried only if needed.
+    std::size_t named_ = 0;
+    std::vector<std::vector<Command>> operations_{};  // The trials of kOperator.
+    bool slow_disk_ = false;  // Waiting may work, but only once a slow disk has answered.
     Phase phase_ = Phase::kWaiting;
     std::size_t next_ = 0;  // The mend to be tried alone, or the act to be left out.
     EventId spent_ = 0;

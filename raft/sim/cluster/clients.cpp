@@ -229,6 +229,7 @@ void Clients::End(Simulation& sim, Request& request, const Reply& reply) {
     KeepAnswer(sim, request, reply);
 
     Client& client = ClientOf(request.client);
+    client.answered_at = sim.now;
     const bool done = reply.status == RequestStatus::kDone;
     if (done) client.seen = std::max({client.seen, reply.entry, reply.state});
     if (request.read.has_value()) {

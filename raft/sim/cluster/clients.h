@@ -67,6 +67,7 @@ struct Client {
     RequestId open = 0;              // That one's operation, when it ended without anyone knowing
                                      // whether it was done: a repetition can still tell.
     std::uint64_t answered_serial = 0;  // The last one that was answered as done.
+    Micros answered_at = 0;             // When one of its requests last ended.
     EntryId seen{};                     // The newest state that it was shown, for validated reads.
     // The last answer to a read of each key, for `expect read`; nothing: the key was absent.
     std::map<std::string, std::optional<std::string>> reads{};

@@ -141,6 +141,8 @@ enum class Stall : std::uint8_t {
     kLeadersChange,  // One leader after the other, though none failed.
     kNoCommit,       // The leader may not commit what a majority holds, nor answer reads.
     kAlone,          // Something waits, and the leader hears no majority.
+    kNoProgress,     // The leader hears a majority, but an entry or a request keeps waiting.
+    kLagging,        // A running follower that reaches a majority does not catch up.
 };
 
 enum class StallCause : std::uint8_t {
@@ -151,6 +153,12 @@ enum class StallCause : std::uint8_t {
     kLeftEarly,      // Rule G20 broken: `count` leaders gave up, since they had been removed.
     kNoOwnEntry,     // The leader has no entry of its own term to count (§3.6.2).
     kUnheard,        // A majority runs and is connected, but the leader hears only `count`.
+    kSlowDisks,      // Only `count` reachable voters have a disk that is not slow (HasSlowDisk).
+    kOwnDisk,        // The disk of the event's server is slow.
+    kLeaderDisk,     // The leader's disk is slow, and the leader waits for it before it sends.
+    kLeaderCut,      // The link between the event's server and the leader is cut.
+    kSnapshots,      // The event's server has needed `count` snapshots in a row.
+    kNoRetry,        // The client asked one server, once, and still waits for that server.
     kNotKnown,
 };
 

@@ -8,6 +8,31 @@
 
 namespace raft::sim {
 
+namespace {
+
+// A later change that is still open takes nothing from it, nor does an election.
+const Configuration& CommittedMembers(const Cluster& cluster) {
+    const Node* best = &cluster.servers().front().node();
+    for (const Server& one : cluster.servers()) {
+        if (one.node().commit_index() > best->commit_index()) best = &one.node();
+    }
+    // A crash resets commitIndex, so more can be committed than any server knows.
+    const Log& log = cluster.simulation().safety.committed();
+    const Index known = std::max(best->commit_index(), log.base().index);
+    for (Index index = log.last_index(); index > known; --index) {
+        if (const Configuration* const members = log.At(index).configuration()) return *members;
+    }
+    return best->committed_configuration();
+}
+
+bool HasVoted(const Server& voter, const Node& candidate) {
+    const HardState& saved = voter.disk().durable().hard;
+    return candidate.role() >= Role::kCandidate && saved.vote == candidate.id() &&
+           saved.term == candidate.current_term() && saved.term == voter.node().current_term();
+}
+
+}  // namespace
+
 std::optional<NodeId> RunningLeader(const Cluster& cluster) {
     const Node* best = nullptr;
     for (const Server& server : cluster.servers()) {
@@ -16,6 +41,18 @@ std::optional<NodeId> RunningLeader(const Cluster& cluster) {
         if (best == nullptr || node.current_term() > best->current_term()) best = &node;
     }
     return best == nullptr ? std::nullopt : std::optional(best->id());
+}
+
+std::optional<Term> ReplacedIn(const Cluster& cluster, NodeId leader) {
+    Term term = cluster.simulation().stalls.last_won_term();
+    for (const Server& server : cluster.servers()) {
+        if (server.node().leading() != nullptr) term = std::max(term, server.node().current_term());
+    }
+    return term > cluster.server(leader).node().current_term() ? std::optional(term) : std::nullopt;
+}
+
+Micros StableAfter(const Cluster& cluster) {
+    return 10 * cluster.options().node.election_timeout_max;
 }
 
 const Request* RequestMeant(const Cluster& cluster, ClientId client) {
@@ -45,21 +82,19 @@ GoalWatch::GoalWatch(const Cluster& cluster, const Goal& goal) : goal_(goal) {
     }
 }
 
-bool GoalWatch::Reached(const Cluster& cluster) {
-    const auto leader = RunningLeader(cluster);
+bool GoalWatch::Reached(const Cluster& cluster) const {
     const auto node = [&](NodeId id) -> const Node& { return cluster.server(id).node(); };
+    const auto leads = [&](std::optional<NodeId> id) {
+        return id && node(*id).leading() != nullptr && cluster.server(*id).up() &&
+               !cluster.server(*id).paused() && !ReplacedIn(cluster, *id);
+    };
     switch (goal_.kind) {
         case Goal::Kind::kLeader:
-            if (goal_.server == NodeId{}) return leader.has_value();
-            return node(goal_.server).leading() != nullptr &&
-                   !cluster.server(goal_.server).paused();
-        case Goal::Kind::kStable: {
-            const Term term = leader ? node(*leader).current_term() : 0;
-            if (term != led_in_) led_since_ = cluster.now();
-            led_in_ = term;
-            return leader &&
-                   cluster.now() - led_since_ >= 10 * cluster.options().node.election_timeout_max;
-        }
+            return leads(goal_.server == NodeId{} ? RunningLeader(cluster) : goal_.server);
+        case Goal::Kind::kStable:
+            return leads(RunningLeader(cluster)) &&
+                   cluster.now() - cluster.simulation().stalls.leader_since() >=
+                       StableAfter(cluster);
         case Goal::Kind::kCommit:
             return node(goal_.server).commit_index() >= goal_.index;
         case Goal::Kind::kApplied:
@@ -68,21 +103,14 @@ bool GoalWatch::Reached(const Cluster& cluster) {
                 return cluster.server(goal_.server).node().commit_index() >= goal_.index;
             return cluster.server(goal_.server).machine().last_applied() >= goal_.index;
         case Goal::Kind::kVote:
-            return node(goal_.server).voted_for() == goal_.candidate &&
-                   node(goal_.server).current_term() == node(goal_.candidate).current_term();
+            return HasVoted(cluster.server(goal_.server), node(goal_.candidate));
         case Goal::Kind::kAnswered:
             return std::ranges::any_of(requests_, [&](RequestId id) {
                 const Request* const request = cluster.simulation().clients.RequestOf(id);
                 return request != nullptr && request->status == RequestStatus::kDone;
             });
-        case Goal::Kind::kMember: {
-            // A later change that is still open takes nothing from it, nor does an election.
-            const Node* best = &cluster.servers().front().node();
-            for (const Server& one : cluster.servers()) {
-                if (one.node().commit_index() > best->commit_index()) best = &one.node();
-            }
-            return best->committed_configuration().IsVoter(goal_.server);
-        }
+        case Goal::Kind::kMember:
+            return CommittedMembers(cluster).IsVoter(goal_.server);
     }
     RAFT_CHECK(false);
 }
@@ -92,17 +120,23 @@ std::optional<Goal> Overdue(const Cluster& cluster) {
     const auto leader = RunningLeader(cluster);
     if (sim.stalls.LeadersStillChange(sim)) return Goal{.kind = Goal::Kind::kStable};
     if (!leader) return sim.stalls.said_no_leader() ? std::optional(Goal{}) : std::nullopt;
+    const Server& server = cluster.server(*leader);
+    const bool stuck = sim.stalls.StillStuck(server);
     const Request* const request = LongestWaiting(cluster);
-    if (request != nullptr && sim.stalls.IsLongAgo(sim, request->asked_at)) {
+    if (request != nullptr && (stuck || sim.stalls.IsLongAgo(sim, request->asked_at))) {
         return Goal{.kind = Goal::Kind::kAnswered, .client = request->client};
     }
-    const Server& server = cluster.server(*leader);
     const Index last = server.node().log().last_index();
-    if (server.node().commit_index() == last) return std::nullopt;
-    if (!sim.stalls.StillHeldBack(server) &&
-        !sim.stalls.IsLongAgo(sim, server.HeardMajorityAt(sim.now)))
-        return std::nullopt;
-    return Goal{.kind = Goal::Kind::kCommit, .server = *leader, .index = last};
+    const Index committed = server.node().commit_index();
+    if (committed < last && (stuck || sim.stalls.StillHeldBack(server) ||
+                             sim.stalls.IsLongAgo(sim, server.HeardMajorityAt(sim.now))))
+        return Goal{.kind = Goal::Kind::kCommit, .server = *leader, .index = last};
+    for (const Server& follower : cluster.servers()) {
+        const Index target = sim.stalls.LagsBehind(follower.id());
+        if (follower.up() && follower.node().commit_index() < target)
+            return Goal{.kind = Goal::Kind::kCommit, .server = follower.id(), .index = target};
+    }
+    return std::nullopt;
 }
 
 }  // namespace raft::sim

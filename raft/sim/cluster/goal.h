@@ -14,11 +14,12 @@ struct Request;
 
 struct Goal {
     enum class Kind : std::uint8_t {
-        kLeader,    // `server` runs and leads; anybody, if that is nobody.
-        kStable,    // A leader stays.
+        kLeader,    // `server` runs, leads and is not replaced; anybody, if that is nobody.
+        kStable,    // Such a leader has led for StableAfter without a pause.
         kCommit,    // The commitIndex of `server` is at least `index`.
         kApplied,   // Likewise its lastApplied.
-        kVote,      // `server` has voted for `candidate`, in that one's term.
+        kVote,      // `server` has saved its vote for `candidate`, which is still candidate or
+                    // leader in the term of that vote.
         kAnswered,  // `client` is told that its request is done.
         kMember,    // `server` votes, by the latest committed configuration.
     };
@@ -34,6 +35,13 @@ struct Goal {
 // Of the leaders that are neither down nor paused, the one of the highest term.
 [[nodiscard]] std::optional<NodeId> RunningLeader(const Cluster& cluster);
 
+// The term of a leader that was elected in a later term than this server's, whether or not that
+// leader still runs; nothing if none is known.
+[[nodiscard]] std::optional<Term> ReplacedIn(const Cluster& cluster, NodeId leader);
+
+// How long a leader must have led to count as stable: ten election timeouts.
+[[nodiscard]] Micros StableAfter(const Cluster& cluster);
+
 // What this client has waited for longest, else what it asked last; null: it has asked nothing.
 [[nodiscard]] const Request* RequestMeant(const Cluster& cluster, ClientId client);
 // Of all clients; null: nobody waits.
@@ -44,14 +52,12 @@ class GoalWatch {
   public:
     GoalWatch(const Cluster& cluster, const Goal& goal);
 
-    // To be asked after every step. A leader has stayed once it has led for ten election timeouts.
-    [[nodiscard]] bool Reached(const Cluster& cluster);
+    // To be asked after every step.
+    [[nodiscard]] bool Reached(const Cluster& cluster) const;
 
   private:
     Goal goal_;
     std::vector<std::uint64_t> requests_{};  // The one that is meant, and its repetitions.
-    Term led_in_ = 0;
-    Micros led_since_ = 0;
 };
 
 // What the cluster has waited for longer than its own timeouts explain; nothing while it moves.

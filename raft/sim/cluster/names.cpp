@@ -536,6 +536,10 @@ const char* NameOf(Stall stall) {
             return "no-commit";
         case Stall::kAlone:
             return "leader-alone";
+        case Stall::kNoProgress:
+            return "no-progress";
+        case Stall::kLagging:
+            return "follower-lags";
     }
     return nullptr;
 }
@@ -556,6 +560,18 @@ const char* NameOf(StallCause cause) {
             return "no-own-entry";
         case StallCause::kUnheard:
             return "unheard";
+        case StallCause::kSlowDisks:
+            return "slow-disks";
+        case StallCause::kOwnDisk:
+            return "own-disk";
+        case StallCause::kLeaderDisk:
+            return "leader-disk";
+        case StallCause::kLeaderCut:
+            return "leader-cut";
+        case StallCause::kSnapshots:
+            return "snapshots";
+        case StallCause::kNoRetry:
+            return "no-retry";
         case StallCause::kNotKnown:
             return "not-known";
     }

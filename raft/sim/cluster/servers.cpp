@@ -292,6 +292,7 @@ void Servers::PauseNow(Simulation& sim, Server& server) {
 
 void Servers::ResumeNow(Simulation& sim, Server& server) {
     server.paused_ = false;
+    sim.stalls.WatchResume(sim, server);
     sim.Note(server.id(), sim.root, LifeEvent{LifeChange::kResumed, {}});
     Wake(server);
 }

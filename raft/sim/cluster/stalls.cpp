@@ -9,6 +9,7 @@
 #include "raft/sim/cluster/stalls.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "raft/sim/cluster/simulation.h"
 
@@ -17,9 +18,25 @@ namespace raft::sim {
 namespace {
 
 constexpr std::size_t kStallsMax = 100;
+// Votes are split a few times in a row, and messages are lost a few times in a row.
+constexpr Micros kTimeoutsToWait = 5;
 
 bool Runs(const Server& server) {
     return server.up() && !server.paused();
+}
+
+// Whether both servers run and messages pass both ways.
+bool Connected(const Simulation& sim, NodeId a, NodeId b) {
+    const auto runs = [&](NodeId id) { return sim.servers.Has(id) && Runs(sim.servers[id]); };
+    return runs(a) && runs(b) && (a == b || (!sim.network.IsCut(a, b) && !sim.network.IsCut(b, a)));
+}
+
+// Whether this server is connected to the leader, or to a majority of the leader's voters.
+bool ReachesCluster(const Simulation& sim, NodeId id, const Server& leader) {
+    return Connected(sim, id, leader.id()) ||
+           Count(leader.node().configuration(), [&](NodeId voter) {
+               return Connected(sim, id, voter) ? Answer::kYes : Answer::kNo;
+           }) == Tally::kWon;
 }
 
 // How far the voters of one set are from a majority.
@@ -54,40 +71,58 @@ bool CanWin(const Simulation& sim, const Server& candidate, const Configuration&
            }) == Tally::kWon;
 }
 
+// One message and one disk write, without the disks that are slow and the links that take longer
+// than `timeout`: otherwise one hung disk would hide every stall.
+Micros MessageAndWrite(const Simulation& sim, Micros timeout) {
+    Micros fsync = 0;
+    for (const Server& server : sim.servers) {
+        if (!HasSlowDisk(sim, server)) fsync = std::max(fsync, WriteTime(sim, server));
+    }
+    Micros latency = sim.options.latency.high <= timeout ? sim.options.latency.high : 0;
+    for (const LinkSettings& link : sim.network.settings()) {
+        const Micros own = link.latency.value_or(Range{}).high;
+        if (own <= timeout) latency = std::max(latency, own);
+    }
+    return latency + fsync;
+}
+
 // How long the cluster may need to get over what was done to it.
 Micros Patience(const Simulation& sim) {
-    // Votes are split a few times in a row, and disks and messages can be slower than the timers.
-    constexpr Micros kTimes = 5;
     const Configuration& members = LatestMembers(sim);
     std::optional<Micros> timeout;  // Of the first one that will win.
-    Micros fsync = sim.options.fsync.high;
     for (const Server& server : sim.servers) {
-        fsync = std::max(fsync, server.fsync().value_or(Range{}).high);
         if (!CanWin(sim, server, members)) continue;
         const Micros own = server.ElectionTimeoutMax();
         timeout = std::min(timeout.value_or(own), own);
     }
-    Micros latency = sim.options.latency.high;
-    for (const LinkSettings& link : sim.network.settings()) {
-        latency = std::max(latency, link.latency.value_or(Range{}).high);
-    }
-    return std::max(kStallAfter, kTimes * std::max(timeout.value_or(0), latency + fsync));
+    const Micros delay = MessageAndWrite(sim, sim.options.node.election_timeout_max);
+    return std::max(kStallAfter, kTimeoutsToWait * std::max(timeout.value_or(0), delay));
 }
 
-StallEvent WhyNoLeader(const Simulation& sim) {
-    StallEvent stall{Stall::kNoLeader};
+// How long replication may make no progress. It is shorter than Patience: it needs no election.
+Micros ProgressLimit(const Simulation& sim, const Server& leader) {
+    const NodeOptions& options = sim.options.node;
+    const Millionths rate = std::clamp<Millionths>(leader.clock().rate(), 1, kWhole);
+    const Micros timers =
+        std::max({options.election_timeout_min, options.heartbeat, options.lease}) * kWhole / rate;
+    const Micros timeout = std::max(options.election_timeout_max, leader.ElectionTimeoutMax());
+    return std::max(kStallAfter, kTimeoutsToWait * std::max(timers, MessageAndWrite(sim, timeout)));
+}
+
+// With `disks`, a voter whose disk is slow counts as not running.
+Nearness NearnessToMajority(const Simulation& sim, bool disks) {
     const Configuration& members = LatestMembers(sim);
     const auto nearness_in = [&](const std::vector<NodeId>& voters) {
         Nearness near;
         near.needed = static_cast<std::uint32_t>(MajorityOf(voters.size()));
-        const auto runs = [&](NodeId id) { return sim.servers.Has(id) && Runs(sim.servers[id]); };
+        const auto runs = [&](NodeId id) {
+            return Connected(sim, id, id) && !(disks && HasSlowDisk(sim, sim.servers[id]));
+        };
         for (const NodeId id : voters) {
             if (!runs(id)) continue;
             near.running += 1;
             const auto reached = std::count_if(voters.begin(), voters.end(), [&](NodeId other) {
-                if (other == id) return true;
-                return runs(other) && !sim.network.IsCut(id, other) &&
-                       !sim.network.IsCut(other, id);
+                return runs(other) && Connected(sim, id, other);
             });
             near.reached = std::max(near.reached, static_cast<std::uint32_t>(reached));
         }
@@ -99,6 +134,27 @@ StallEvent WhyNoLeader(const Simulation& sim) {
         const Nearness outgoing = nearness_in(members.outgoing);
         if (near.reached >= near.needed && outgoing.reached < outgoing.needed) near = outgoing;
     }
+    return near;
+}
+
+// Whether a majority is connected, but not without servers whose disks are slow.
+bool NeedsSlowDisks(const Simulation& sim) {
+    const auto slow = [&](const Server& server) { return HasSlowDisk(sim, server); };
+    if (std::none_of(sim.servers.begin(), sim.servers.end(), slow)) return false;
+    const Nearness all = NearnessToMajority(sim, false);
+    const Nearness fast = NearnessToMajority(sim, true);
+    return all.reached >= all.needed && fast.reached < fast.needed;
+}
+
+StallEvent SlowDisks(const Simulation& sim, Stall stall) {
+    const Nearness fast = NearnessToMajority(sim, true);
+    return {stall, StallCause::kSlowDisks, 0, fast.reached, fast.needed};
+}
+
+StallEvent WhyNoLeader(const Simulation& sim) {
+    if (NeedsSlowDisks(sim)) return SlowDisks(sim, Stall::kNoLeader);
+    StallEvent stall{Stall::kNoLeader};
+    const Nearness near = NearnessToMajority(sim, false);
     stall.needed = near.needed;
     if (near.running < near.needed) {
         stall.cause = StallCause::kTooFewRunning;
@@ -116,8 +172,9 @@ StallEvent WhyNoLeader(const Simulation& sim) {
 StallEvent WhyAlone(const Simulation& sim, const Server& leader) {
     StallEvent stall = WhyNoLeader(sim);
     stall.stall = Stall::kAlone;
-    const bool none_can_lead =
-        stall.cause == StallCause::kTooFewRunning || stall.cause == StallCause::kCutOff;
+    const bool none_can_lead = stall.cause == StallCause::kTooFewRunning ||
+                               stall.cause == StallCause::kCutOff ||
+                               stall.cause == StallCause::kSlowDisks;
     if (none_can_lead) return stall;
     stall.cause = StallCause::kUnheard;
     const Node& node = leader.node();
@@ -135,7 +192,42 @@ StallEvent WhyAlone(const Simulation& sim, const Server& leader) {
     return stall;
 }
 
+bool WaitsForOwnDisk(const Simulation& sim, const Server& leader) {
+    return sim.options.node.leader_disk != LeaderDisk::kWith && leader.disk().outstanding() &&
+           HasSlowDisk(sim, leader);
+}
+
+StallEvent WhyNoProgress(const Simulation& sim, const Server& leader, Micros lasted) {
+    StallEvent stall{Stall::kNoProgress};
+    const bool uncommitted = leader.node().commit_index() < leader.node().log().last_index();
+    if (uncommitted && NeedsSlowDisks(sim)) stall = SlowDisks(sim, Stall::kNoProgress);
+    if (WaitsForOwnDisk(sim, leader)) stall = {Stall::kNoProgress, StallCause::kLeaderDisk};
+    stall.lasted = lasted;
+    return stall;
+}
+
+// The running leader of the highest term; null if there is none.
+const Server* CurrentLeader(const Simulation& sim) {
+    const Server* leader = nullptr;
+    for (const Server& one : sim.servers) {
+        if (!Runs(one) || one.node().leading() == nullptr) continue;
+        if (leader == nullptr || one.node().current_term() > leader->node().current_term())
+            leader = &one;
+    }
+    return leader;
+}
+
 }  // namespace
+
+Micros WriteTime(const Simulation& sim, const Server& server) {
+    const Disk& disk = server.disk();
+    return std::max(server.fsync().value_or(sim.options.fsync).high,
+                    disk.under_way() ? disk.done_at() - disk.began_at() : 0);
+}
+
+bool HasSlowDisk(const Simulation& sim, const Server& server) {
+    return WriteTime(sim, server) > sim.options.node.election_timeout_max;
+}
 
 // ---- What happens ----
 
@@ -156,7 +248,10 @@ void StallWatch::WatchRole(Simulation& sim, const Server& server, const RoleChan
     }
     if (change.to != Role::kLeader) return;
     elections_ = 0;
+    if (said_no_leader_ || said_change_) stalled_at_ = sim.now;
     said_no_leader_ = false;
+    leader_since_ = sim.now;
+    last_won_term_ = change.term;
 
     // The place of the oldest of the last few is the one for this one.
     Micros& oldest = elected_at_[elected_ % kLeadersInARow];
@@ -188,6 +283,11 @@ void StallWatch::WatchCrash(const Simulation& sim, const Server& server) {
     if (held_back_ == server.id()) held_back_.reset();
 }
 
+void StallWatch::WatchResume(const Simulation& sim, const Server& server) {
+    if (server.node().leading() != nullptr && server.node().current_term() >= last_won_term_)
+        leader_since_ = sim.now;
+}
+
 void StallWatch::WatchHeldBack(const Simulation& sim, const Server& server, Index index) {
     if (server.node().log().last().term == server.node().current_term()) return;
     const bool known = held_back_ == server.id();
@@ -209,10 +309,14 @@ RAFT_APART void StallWatch::LookForStalls(Simulation& sim, Micros until) {
                              sim.options.delivery == Drive::kManual ||
                              sim.options.persist == Drive::kManual;
         if (by_hand) left_alone_at_ = sim.now;
-        const Micros patience = Patience(sim);
+        Micros patience = Patience(sim);
+        // Where disks are in the way, there is no need to wait for the slowest election timer.
+        if (NeedsSlowDisks(sim))
+            patience = std::min(patience, ProgressLimit(sim, *sim.servers.begin()));
         LookForNoLeader(sim, patience);
         LookForHeldBack(sim);
         LookForAlone(sim, patience);
+        LookForNoProgress(sim, patience);
     }
 }
 
@@ -236,12 +340,30 @@ bool StallWatch::StillHeldBack(const Server& leader) const {
     return said_held_ && held_back_ == leader.id() && leader.node().commit_index() < held_index_;
 }
 
+bool StallWatch::StillStuck(const Server& leader) const {
+    return stuck_at_ == EntryId{leader.node().current_term(), leader.node().commit_index()} &&
+           stalled_at_ > stuck_since_;
+}
+
+Index StallWatch::LagsBehind(NodeId follower) const {
+    const std::size_t i = Number(follower) - std::size_t{1};
+    return i < lags_.size() && lags_[i].reported ? lags_[i].target : 0;
+}
+
 void StallWatch::LookForNoLeader(Simulation& sim, Micros patience) {
     const bool led = std::any_of(sim.servers.begin(), sim.servers.end(), [](const Server& server) {
         return Runs(server) && server.node().role() == Role::kLeader;
     });
     if (led) led_until_ = sim.now;
-    if (led || said_no_leader_ || !LastsTooLong(sim, led_until_, patience)) return;
+    if (led || said_no_leader_) return;
+    // Where slow disks have ended the last leadership, the stall began with their writes.
+    Micros since = led_until_;
+    if (NeedsSlowDisks(sim)) {
+        for (const Server& server : sim.servers) {
+            if (server.disk().under_way()) since = std::min(since, server.disk().began_at());
+        }
+    }
+    if (!LastsTooLong(sim, std::max(since, led_until_ + kStallAfter - patience), patience)) return;
     said_no_leader_ = true;
     StallEvent stall = WhyNoLeader(sim);
     stall.lasted = sim.now - led_until_;
@@ -291,9 +413,112 @@ void StallWatch::LookForAlone(Simulation& sim, Micros patience) {
     SayStall(sim, stall, leader->id(), leader->causes.role);
 }
 
+// Progress is sampled rather than tracked, so that replication pays nothing for it. A stall can
+// therefore have begun up to kStallAfter before the time that is reported.
+void StallWatch::LookForNoProgress(Simulation& sim, Micros patience) {
+    const Server* const leader = CurrentLeader(sim);
+    if (leader == nullptr || sim.recorded) return;
+    const Micros limit = ProgressLimit(sim, *leader);
+    // A leader that hears no majority, or has no entry of its own term, is a stall of another kind.
+    const bool hears = sim.now - leader->HeardMajorityAt(sim.now) < limit / 2;
+    if (!hears) return;
+    if (held_back_ != leader->id()) {
+        LookAtCommits(sim, *leader, limit);
+        // A client may have to wait for an election, and then try one server after another.
+        const auto servers = static_cast<Micros>(sim.servers.size());
+        const Micros search = servers * sim.options.node.election_timeout_max;
+        LookAtClients(sim, *leader, std::max(patience, limit) + search);
+    }
+    lags_.resize(sim.servers.size());
+    for (const Server& follower : sim.servers) LookAtFollower(sim, *leader, follower, limit);
+}
+
+void StallWatch::LookAtCommits(Simulation& sim, const Server& leader, Micros limit) {
+    const Node& node = leader.node();
+    const EntryId last = node.log().last();
+    if (last.index == node.commit_index() || last.term != node.current_term())
+        return stuck_at_.reset();
+    const EntryId at{node.current_term(), node.commit_index()};
+    if (stuck_at_ != at) stuck_since_ = sim.now;
+    stuck_at_ = at;
+    if (stalled_at_ >= stuck_since_ || !LastsTooLong(sim, stuck_since_, limit)) return;
+    SayStall(sim, WhyNoProgress(sim, leader, sim.now - stuck_since_), leader.id(),
+             leader.causes.role);
+}
+
+void StallWatch::LookAtClients(Simulation& sim, const Server& leader, Micros limit) {
+    if (sim.options.apply == Drive::kManual || StillStuck(leader)) return;
+    for (const Request& request : sim.clients.requests()) {
+        if (!request.waiting()) continue;
+        if (request.once && !ReachesCluster(sim, request.server, leader)) continue;
+        Micros since = request.asked_at;
+        // A client's commands queue behind each other: any answer to it is progress.
+        for (const Client& client : sim.clients.all()) {
+            if (client.id == request.client && !request.once && !request.read)
+                since = std::max(since, client.answered_at);
+        }
+        if (stalled_at_ >= since || !LastsTooLong(sim, since, limit)) continue;
+        StallEvent stall = WhyNoProgress(sim, leader, sim.now - since);
+        if (stall.cause == StallCause::kNotKnown && request.once && request.server != leader.id())
+            stall.cause = StallCause::kNoRetry;
+        return SayStall(sim, stall, leader.id(), request.cause);
+    }
+}
+
+bool StallWatch::Lag::Advance(const Progress& progress, Index gap) {
+    if (progress.state != ProgressState::kSnapshot) {
+        const bool closer = gap < least_gap;
+        least_gap = std::min(least_gap, gap);
+        return closer;
+    }
+    const Index sending = progress.sending->last_included.index;
+    const bool another = std::exchange(snapshot, sending) != sending;
+    if (another) snapshots += 1;
+    const bool grew = std::exchange(stored, progress.stored) < progress.stored;
+    // The first snapshot can be outdated when it arrives; needing more than two is a loop.
+    return (another || grew) && snapshots <= 2;
+}
+
+void StallWatch::LookAtFollower(Simulation& sim, const Server& leader, const Server& follower,
+                                Micros limit) {
+    Lag& lag = lags_[Number(follower.id()) - 1];
+    const Progress* const progress = leader.node().leading()->Of(follower.id());
+    const Index committed = leader.node().commit_index();
+    const Index has = std::min(follower.node().commit_index(), follower.node().saved_index());
+    if (progress == nullptr || has >= committed || !ReachesCluster(sim, follower.id(), leader)) {
+        lag = {};
+        return;
+    }
+    const bool installing = progress->state == ProgressState::kSnapshot;
+    if (lag.target == 0 || (has >= lag.target && !installing)) {
+        // A follower that stays this far behind is one stall, however many targets it passes.
+        const bool goes_on = lag.reported && sim.now - lag.since >= limit;
+        lag = {committed, sim.now, committed - has};
+        lag.reported = goes_on;
+    }
+    if (lag.Advance(*progress, committed - has)) lag.since = sim.now;
+    if (lag.reported) return;
+    // Frequent samples tell a snapshot loop from snapshots that happen to coincide with samples.
+    if (installing) look_at_ = std::min(look_at_, sim.now + limit / 16);
+    const Micros since = std::max({lag.since, leader_since_, stalled_at_});
+    if (!LastsTooLong(sim, since, limit)) return;
+    lag.reported = true;
+    StallEvent stall{Stall::kLagging, StallCause::kNotKnown, sim.now - since};
+    if (!Connected(sim, follower.id(), leader.id())) {
+        stall.cause = StallCause::kLeaderCut;
+    } else if (follower.disk().outstanding() && HasSlowDisk(sim, follower)) {
+        stall.cause = StallCause::kOwnDisk;
+    } else if (lag.snapshots > 2) {
+        stall.cause = StallCause::kSnapshots;
+        stall.count = lag.snapshots;
+    }
+    SayStall(sim, stall, follower.id(), 0);
+}
+
 void StallWatch::SayStall(Simulation& sim, const StallEvent& stall, std::optional<NodeId> server,
                           EventId cause) {
     sim.Note(server, cause, stall);
+    if (stall.stall != Stall::kLagging) stalled_at_ = sim.now;
     if (stalls_.size() < kStallsMax) stalls_.push_back(stall);
 }
 

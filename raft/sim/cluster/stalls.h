@@ -18,9 +18,10 @@ struct Simulation;
 inline constexpr const char* kLivenessName = "Liveness";
 
 // A cluster stands still when it has been left alone for longer than it may need to help itself
-// (its patience), and nobody leads, or something waits for a leader that hears no majority. A
-// few moments and counts are kept as things happen; they are looked at when time has passed so far
-// that one of them can mean a standstill.
+// (its patience), and nobody leads, or something waits for a leader that hears no majority, or a
+// client or running follower that can reach a majority makes no progress. A few moments and counts
+// are kept as things happen; they are looked at when time has passed so far that one of them can
+// mean a standstill.
 //
 // Rule:   §3.9 (availability needs a leader that stays), §3.4 (elections), §3.6.2 (commitment).
 
@@ -30,6 +31,12 @@ constexpr Micros kStallAfter = 2 * kSecond;
 // This many leaders within twice the patience are a standstill.
 constexpr std::size_t kLeadersInARow = 5;
 
+// The longest that a write to this server's disk takes, including the write in progress.
+[[nodiscard]] Micros WriteTime(const Simulation& sim, const Server& server);
+// Whether that exceeds the longest election timeout. Such a disk is a fault: it can be the cause of
+// a stall, and does not extend the time that the cluster is given to recover.
+[[nodiscard]] bool HasSlowDisk(const Simulation& sim, const Server& server);
+
 class StallWatch {
   public:
     // The first hundred.
@@ -38,10 +45,18 @@ class StallWatch {
     // How many elections in a row nobody has won.
     [[nodiscard]] std::uint32_t elections() const { return elections_; }
 
+    // The term of the most recent election that was won, and since when its winner has led without
+    // a pause; both 0 before the first.
+    [[nodiscard]] Term last_won_term() const { return last_won_term_; }
+    [[nodiscard]] Micros leader_since() const { return leader_since_; }
+
     // Of standstills that were said: whether they go on.
     [[nodiscard]] bool said_no_leader() const { return said_no_leader_; }
     [[nodiscard]] bool LeadersStillChange(const Simulation& sim) const;
     [[nodiscard]] bool StillHeldBack(const Server& leader) const;
+    [[nodiscard]] bool StillStuck(const Server& leader) const;
+    // The committed index that this server has been reported not to reach; 0 if there is none.
+    [[nodiscard]] Index LagsBehind(NodeId follower) const;
     // Whether the cluster has been left alone since then for longer than its patience.
     [[nodiscard]] bool IsLongAgo(const Simulation& sim, Micros since) const;
 
@@ -51,18 +66,38 @@ class StallWatch {
     // A server stops or is cut off on purpose.
     void WatchFault(const Simulation& sim, const Server& server);
     void WatchCrash(const Simulation& sim, const Server& server);
+    void WatchResume(const Simulation& sim, const Server& server);
     // The leader may not commit this index, and needs an entry of its own term for it.
     void WatchHeldBack(const Simulation& sim, const Server& server, Index index);
     // Time is about to move on to `until`: notes what has stood still for too long by then.
     void LookForStalls(Simulation& sim, Micros until);
 
   private:
+    // A follower's attempt to store and commit everything up to `target`.
+    struct Lag {
+        Index target = 0;     // The leader's commitIndex when it was found behind; 0: it is not.
+        Micros since = 0;     // Its last progress.
+        Index least_gap = 0;  // The closest that it has come to the leader's commitIndex.
+        Index snapshot = 0;   // The last index of the snapshot that it was last sent,
+        std::uint64_t stored = 0;     // how many bytes of it had arrived,
+        std::uint32_t snapshots = 0;  // and how many snapshots it has been sent in a row.
+        bool reported = false;
+
+        // Records where the follower is now; true if that is progress.
+        bool Advance(const Progress& progress, Index gap);
+    };
+
     // Whether what has been so since then is a standstill by now; if not, it is looked at again at
     // the moment when it will be one.
     bool LastsTooLong(const Simulation& sim, Micros since, Micros patience);
     void LookForNoLeader(Simulation& sim, Micros patience);
     void LookForHeldBack(Simulation& sim);
     void LookForAlone(Simulation& sim, Micros patience);
+    void LookForNoProgress(Simulation& sim, Micros patience);
+    void LookAtCommits(Simulation& sim, const Server& leader, Micros limit);
+    void LookAtClients(Simulation& sim, const Server& leader, Micros limit);
+    void LookAtFollower(Simulation& sim, const Server& leader, const Server& follower,
+                        Micros limit);
     void SayStall(Simulation& sim, const StallEvent& stall, std::optional<NodeId> server,
                   EventId cause);
 
@@ -93,6 +128,17 @@ class StallWatch {
 
     // When it was said last that a leader hears no majority.
     Micros said_alone_at_ = -1;
+
+    Micros leader_since_ = 0;
+    Term last_won_term_ = 0;
+    // The last time that a stall of the whole cluster was reported, or was ended by an election.
+    // Whatever was already waiting then is not reported a second time.
+    Micros stalled_at_ = -1;
+
+    // The term and commitIndex of a leader with uncommitted entries, and when they were first seen.
+    std::optional<EntryId> stuck_at_{};
+    Micros stuck_since_ = 0;
+    std::vector<Lag> lags_{};  // By server, S1 first.
 };
 
 }  // namespace raft::sim

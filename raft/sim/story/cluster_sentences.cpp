@@ -728,6 +728,20 @@ Wording WordingOf(Stall stall) {
                        "done."),
                      "§5.3", "§3.9"},
                     Tone::kBad};
+        case Stall::kNoProgress:
+            return {_("A request or log entry made no progress for {length}, although {server} is "
+                      "leader and hears a majority: {cause}."),
+                    {_("Heartbeats show that a leader is running, not that it makes progress. Raft "
+                       "does not replace a leader that keeps sending them."),
+                     "§5.2", "§3.4"},
+                    Tone::kBad};
+        case Stall::kLagging:
+            return {_("{server} did not catch up for {length}, although it is running and "
+                      "connected to the cluster: {cause}."),
+                    {_("A leader commits without its slowest followers. Until they catch up, the "
+                       "cluster tolerates fewer failures."),
+                     "§5.3", "§3.5"},
+                    Tone::kBad};
     }
     RAFT_CHECK(false);
 }
@@ -754,6 +768,22 @@ Words WordsOf(StallCause cause) {
                 "too few answers reached it; with itself it had {count} of the voters, and "
                 "{needed} are a "
                 "majority");
+        case StallCause::kSlowDisks:
+            return _(
+                "only {count} of the connected voters could finish a disk write within an election "
+                "timeout, and {needed} are a majority");
+        case StallCause::kOwnDisk:
+            return _("a write to its disk can take longer than an election timeout");
+        case StallCause::kLeaderDisk:
+            return _("the leader was waiting for its own disk before sending entries");
+        case StallCause::kLeaderCut:
+            return _("its link to the leader is cut");
+        case StallCause::kSnapshots:
+            return _(
+                "it needed {count} snapshots in a row, because the leader compacted its log during "
+                "each transfer");
+        case StallCause::kNoRetry:
+            return _("the client sent its request to another server and does not retry");
         case StallCause::kNotKnown:
             return _("the reason is not known");
     }

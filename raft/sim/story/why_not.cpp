@@ -32,6 +32,13 @@ constexpr Source kNeedsSilence{
     "§4.2.3, §9.6"};
 constexpr Source kNeedsTiming{
     _("Messages and disks must be much faster than the election timeout."), "§5.6", "§3.9"};
+constexpr Source kNeedsDiskFirst{
+    _("With leader-disk first, a leader sends entries only after saving them. Its heartbeats "
+      "continue, so no follower starts an election."),
+    "", "§10.2.1"};
+constexpr Source kNeedsDiskIdle{
+    _("With leader-disk blocks, a leader sends nothing more until its write has finished."), "",
+    "§10.2.1"};
 constexpr Source kNeedsCopies{_("A leader commits what a majority has acknowledged."), "§5.3",
                               "§3.5"};
 constexpr Source kNeedsOwnTerm{
@@ -124,11 +131,13 @@ class AbsenceInquiry {
     std::vector<Need> Into(const Goal& goal) {
         switch (goal.kind) {
             case Goal::Kind::kLeader:
+                if (const auto old = RunningLeader(cluster_); old && goal.server == NodeId{})
+                    Replaced(*old);
                 Election(goal.server == NodeId{} ? Favourite() : goal.server,
                          goal.server != NodeId{});
                 break;
             case Goal::Kind::kStable:
-                Leading();
+                if (const auto leader = Leading()) Lasting(*leader);
                 break;
             case Goal::Kind::kCommit:
                 Commit(goal.server, goal.index);
@@ -143,13 +152,14 @@ class AbsenceInquiry {
                 Answering(goal.client);
                 break;
             case Goal::Kind::kMember:
-                if (const auto leader = Leading()) Admitting(*leader, goal.server);
+                Joining(goal.server);
                 break;
         }
         // Where terms keep rising, nothing else gets its time.
         const StallWatch& stalls = cluster_.simulation().stalls;
-        const bool restless =
-            stalls.LeadersStillChange(cluster_.simulation()) || stalls.elections() > 2;
+        // Elections that have not deposed the current leader are no reason.
+        const bool restless = stalls.LeadersStillChange(cluster_.simulation()) ||
+                              (stalls.elections() > 2 && !RunningLeader(cluster_));
         const bool explained = std::ranges::any_of(needs_, [](const Need& need) {
             return std::ranges::any_of(need.obstacles,
                                        [](const Obstacle& one) { return one.kind <= kRefuses; });
@@ -183,6 +193,8 @@ class AbsenceInquiry {
 
   private:
     using enum Obstacle::Kind;
+    // Which messages must get through.
+    enum class Traffic : std::uint8_t { kForVotes, kForEntries, kForReads };
 
     // ---- Wording ----
 
@@ -266,8 +278,65 @@ class AbsenceInquiry {
         DropIfMet();
     }
 
-    // What keeps `from` and `to` from talking about votes, or about entries.
-    void Between(NodeId from, NodeId to, bool votes) {
+    [[nodiscard]] bool SlowDisk(NodeId id) const {
+        return HasSlowDisk(cluster_.simulation(), cluster_.server(id));
+    }
+    [[nodiscard]] bool WaitsForDisk(NodeId id) const {
+        return SlowDisk(id) && cluster_.server(id).disk().under_way();
+    }
+
+    // Names the disk of this server, if it is slow.
+    void DiskOf(NodeId id) {
+        if (!SlowDisk(id)) return;
+        const Server& server = cluster_.server(id);
+        const Range timeout{options_.node.election_timeout_min, options_.node.election_timeout_max};
+        const bool all_slow = options_.fsync.high > timeout.high;
+        const Range fast = all_slow ? ClusterOptions{}.fsync : options_.fsync;
+        std::vector<Command> mends;
+        if (server.fsync().value_or(options_.fsync).high > timeout.high) {
+            mends = {server.fsync() ? Command(SetServerFsync{id, fast})
+                                    : Command(SetOption{OptionName::kFsync, fast})};
+        }
+        const Disk& disk = server.disk();
+        // A write in progress keeps its duration; only a crash abandons it.
+        if (disk.under_way() && disk.done_at() - cluster_.now() > timeout.high)
+            mends.insert(mends.end(), {Crash{id}, Restart{id}});
+        const bool waits = disk.under_way() && disk.done_at() - disk.began_at() > timeout.high;
+        But({kSlowDisk, id},
+            waits ? _("{a} has waited {waited} for a disk write that takes {time}; the election "
+                      "timeout is {timeout}.")
+                  : _("A disk write of {a} takes up to {time}; the election timeout is {timeout}."),
+            {A(id),
+             Time("waited", cluster_.now() - disk.began_at()),
+             Time("time", waits ? disk.done_at() - disk.began_at()
+                                : WriteTime(cluster_.simulation(), server)),
+             {"timeout", PrintRange(timeout)}},
+            std::move(mends));
+    }
+
+    // The requests that `from` needs to send to `to` now. Each type's reply is the next type.
+    [[nodiscard]] std::vector<MessageType> RequestsOf(Traffic traffic, NodeId from,
+                                                      NodeId to) const {
+        using enum MessageType;
+        if (traffic == Traffic::kForReads) return {kReadIndex};
+        if (traffic == Traffic::kForEntries) {
+            if (SnapshotUnderWay(from, to) != nullptr) return {kInstallSnapshot};
+            return {kAppendEntries};
+        }
+        if (options_.node.prevote == PreVote::kOff) return {kRequestVote};
+        return {kRequestVote, kPreVote};
+    }
+
+    // Null unless `leader` is sending `id` a snapshot.
+    [[nodiscard]] const Progress* SnapshotUnderWay(NodeId leader, NodeId id) const {
+        const Leader* const state = NodeOf(leader).leading();
+        const Progress* const progress = state == nullptr ? nullptr : state->Of(id);
+        const bool sends = progress != nullptr && progress->state == ProgressState::kSnapshot;
+        return sends ? progress : nullptr;
+    }
+
+    // What keeps the requests of `from`, or the replies of `to`, from arriving in time.
+    void Between(NodeId from, NodeId to, Traffic traffic = Traffic::kForEntries) {
         if (from == to) return;
         Stopped(to);
         const bool there = network_.IsCut(from, to);
@@ -281,22 +350,26 @@ class AbsenceInquiry {
                 {A(a), B(b), Since(network_.CutEvent(a, b))}, {Heal{Cut{from, to}}});
         }
         for (const MessageFilter& hold : network_.holds()) {
-            const bool of_votes = hold.type && *hold.type <= MessageType::kPreVoteReply;
-            const bool reply = hold.type && IsReply(*hold.type);
-            const bool on_way = (!reply && Inside({hold.type, from, to}, hold)) ||
-                                ((reply || !hold.type) && Inside({hold.type, to, from}, hold));
-            if (!on_way || (hold.type && of_votes != votes)) continue;
+            const auto held = [&](MessageType request) {
+                const auto reply = static_cast<MessageType>(static_cast<int>(request) + 1);
+                return Inside({request, from, to}, hold) || Inside({reply, to, from}, hold);
+            };
+            if (std::ranges::none_of(RequestsOf(traffic, from, to), held)) continue;
             But({kHeld, from, to}, _("Messages between {a} and {b} are held."), {A(from), B(to)},
                 {Release{hold}});
         }
-        Quality(from, to, votes);
+        Quality(from, to, traffic == Traffic::kForVotes);
+    }
+
+    [[nodiscard]] LinkSettings LinkOf(NodeId from, NodeId to) const {
+        for (const LinkSettings& link : network_.settings()) {
+            if (link.from == from && link.to == to) return link;
+        }
+        return {};
     }
 
     void Quality(NodeId from, NodeId to, bool votes) {
-        LinkSettings own;
-        for (const LinkSettings& link : network_.settings()) {
-            if (link.from == from && link.to == to) own = link;
-        }
+        const LinkSettings own = LinkOf(from, to);
         // Asking again makes up for smaller losses, but three heartbeats in a row are soon lost.
         if (const Millionths loss = own.loss.value_or(options_.loss);
             loss >= (staying_ ? kWhole / 50 : kWhole / 4)) {
@@ -306,18 +379,24 @@ class AbsenceInquiry {
                           : Command(SetOption{.name = OptionName::kLoss})});
         }
         const auto fsync = [&](NodeId id) {
-            return cluster_.server(id).fsync().value_or(options_.fsync).high;
+            return WriteTime(cluster_.simulation(), cluster_.server(id));
         };
         const Micros way = 2 * own.latency.value_or(options_.latency).high;
         const Micros disks = fsync(to) + (votes ? fsync(from) : 0);
         const Range timeout{options_.node.election_timeout_min, options_.node.election_timeout_max};
-        if (way + disks < timeout.low) return;
+        // A slow disk is an obstacle of its own (DiskOf), and no fault of the link.
+        const bool slow_disk = SlowDisk(to) || (votes && SlowDisk(from));
+        if (way + (slow_disk ? 0 : disks) < timeout.low) return;
         const Micros enough = std::min(2 * (way + disks), kLengthMax / 2);
+        std::vector<Command> mends{
+            SetOption{.name = OptionName::kElectionTimeout, .range = {enough, 2 * enough}}};
+        if (own.latency && own.latency->high > options_.latency.high)
+            mends.insert(mends.begin(), SetLinkLatency{from, to, options_.latency});
         But({kSlow, from, to},
             _("An answer of {a} takes up to {way} on the way and {disks} for disks; the election "
               "timeout is {timeout}."),
             {A(to), Time("way", way), Time("disks", disks), {"timeout", PrintRange(timeout)}},
-            {SetOption{.name = OptionName::kElectionTimeout, .range = {enough, 2 * enough}}});
+            std::move(mends));
         if (votes) needs_.back().source = kNeedsTiming;
     }
 
@@ -342,10 +421,22 @@ class AbsenceInquiry {
 
     // ---- Elections ----
 
+    // By term, vote and log alone: the timers of a server that is not running mean nothing.
+    [[nodiscard]] VoteJudged ByBallot(NodeId voter, NodeId candidate, Term term) const {
+        const Node& node = NodeOf(voter);
+        Ballot ballot{node.current_term(), node.voted_for(), node.log().last()};
+        if (term > ballot.current_term) ballot = {term, std::nullopt, ballot.last_entry};
+        const Candidacy candidacy{candidate, term, NodeOf(candidate).log().last()};
+        return {candidacy,
+                JudgeVote(ballot, candidacy, options_.node.rules, options_.node.vote_needs_both),
+                ballot};
+    }
+
     // A copy of the voter takes the request, now.
     [[nodiscard]] VoteJudged Asked(NodeId voter, NodeId candidate, Term term, bool pre) const {
+        if (!Works(voter)) return ByBallot(voter, candidate, term);
         Node copy = NodeOf(voter);
-        if (Works(voter)) copy.Tick(cluster_.server(voter).Untold(cluster_.now()));
+        copy.Tick(cluster_.server(voter).Untold(cluster_.now()));
         copy.Step({candidate, voter, std::min(term, kNumberMax),
                    RequestVote{NodeOf(candidate).log().last(), pre}});
         Ready ready;
@@ -395,7 +486,9 @@ class AbsenceInquiry {
         for (const Server& server : cluster_.servers()) {
             const NodeId id = server.id();
             const auto may = [&](NodeId voter) { return LogSuffices(voter, id); };
-            const auto can = [&](NodeId voter) { return Talks(id, voter) && may(voter); };
+            const auto can = [&](NodeId voter) {
+                return Talks(id, voter) && may(voter) && !SlowDisk(id) && !SlowDisk(voter);
+            };
             const bool stands = server.node().election_timer_runs() ||
                                 (server.paused() && server.node().leading() != nullptr);
             const std::tuple rank{stands,
@@ -414,7 +507,14 @@ class AbsenceInquiry {
         const auto leader = NodeOf(id).leader();
         const bool beats = leader && Works(*leader) && NodeOf(*leader).leading() != nullptr &&
                            NodeOf(*leader).leading()->Of(id) != nullptr && Reaches(*leader, id);
-        return beats ? leader : std::nullopt;
+        if (!beats) return std::nullopt;
+        const bool held = std::ranges::any_of(network_.holds(), [&](const MessageFilter& hold) {
+            return Inside({MessageType::kAppendEntries, *leader, id}, hold);
+        });
+        const bool lost = LinkOf(*leader, id).loss.value_or(options_.loss) == kWhole;
+        const bool blocked =
+            options_.node.leader_disk == LeaderDisk::kBlocks && WaitsForDisk(*leader);
+        return held || lost || blocked ? std::nullopt : leader;
     }
 
     void Following(NodeId id, NodeId leader, std::vector<Command> mends) {
@@ -429,11 +529,11 @@ class AbsenceInquiry {
         const MembershipChange change{waits ? ChangeKind::kPromote : ChangeKind::kAdd, id};
         const auto leader = RunningLeader(cluster_);
         Command add = ChangeMembers{change};
-        if (leader && NodeOf(*leader).JudgeChange(change) != ChangeVerdict::kAccepted) {
+        if (!leader || NodeOf(*leader).JudgeChange(change) != ChangeVerdict::kAccepted) {
             // It would be refused now: the other mends get their time first.
-            add = At{
-                (cluster_.now() + options_.node.election_timeout_max) / kMillisecond * kMillisecond,
-                add};
+            const Micros wait =
+                leader ? options_.node.election_timeout_max : 4 * options_.node.LongestWait();
+            add = At{(cluster_.now() + wait) / kMillisecond * kMillisecond, add};
         }
         But({kOutside, id, judge},
             members.IsLearner(id)
@@ -449,6 +549,8 @@ class AbsenceInquiry {
                     : _("Somebody must stand for election; {a} has the best chance."),
               {A(id)}, kNeedsTimeout);
         Stopped(id);
+        // Its requests wait until its own vote is on disk.
+        if (node.leading() == nullptr) DiskOf(id);
         if (node.role() != Role::kFollower) return;
         if (!node.election_timer_runs()) return Outside(id, id);
         if (const auto leader = Heard(id)) return Following(id, *leader, {HandOver{id}});
@@ -458,7 +560,25 @@ class AbsenceInquiry {
             {FireTimeout{id}});
     }
 
+    // False unless this server acts as leader although it has been replaced.
+    bool Replaced(NodeId id) {
+        const auto term = NodeOf(id).leading() != nullptr ? ReplacedIn(cluster_, id) : std::nullopt;
+        if (!term) return false;
+        Needs(_("{a}, the leader of term {term}, must not have been replaced."),
+              {A(id), {"term", NodeOf(id).current_term()}}, kNeedsTerm);
+        But({kReplaced, id}, _("Another server was elected in term {term}; {a} does not know yet."),
+            {A(id), {"term", *term}});
+        return true;
+    }
+
     void Election(NodeId id, bool named) {
+        if (named && Replaced(id)) {
+            Stopped(id);
+            for (const NodeId voter : VotersFor(id)) {
+                if (NodeOf(voter).current_term() > NodeOf(id).current_term()) Between(id, voter);
+            }
+            return;
+        }
         Standing(id, named);
         const Node& node = NodeOf(id);
         if (!node.election_timer_runs()) return;
@@ -467,7 +587,8 @@ class AbsenceInquiry {
         std::vector<NodeId> willing;
         for (const NodeId voter : VotersFor(id)) {
             const std::size_t before = needs_.back().obstacles.size();
-            Between(id, voter, true);
+            Between(id, voter, Traffic::kForVotes);
+            if (voter != id) DiskOf(voter);
             if (Talks(id, voter) || !LogSuffices(voter, id)) Refusing(voter, AskedLater(voter, id));
             if (needs_.back().obstacles.size() == before) willing.push_back(voter);
         }
@@ -475,6 +596,7 @@ class AbsenceInquiry {
         // A fault that a majority can do without is no reason.
         needs_.back().obstacles.clear();
         needs_.back().source = kNeedsVotes;
+        if (!Works(id) || SlowDisk(id)) return DropIfMet();
         const auto* const votes = node.candidate();
         But({kTime, id}, _("It has {n} so far; {willing} could elect it."),
             {{"n", votes == nullptr ? 0 : votes->granted.size()}, {"willing", PrintSet(willing)}});
@@ -494,23 +616,60 @@ class AbsenceInquiry {
     void Vote(NodeId voter, NodeId id) {
         const Node& node = NodeOf(id);
         Standing(id, true);
-        if (node.leading() != nullptr) {
-            return But({kNotAsked, id},
-                       _("{a} has won term {term} already, and asks for no more votes."),
-                       {A(id), {"term", node.current_term()}});
+        if (node.leading() != nullptr && !Granted(voter, id)) {
+            But({kNotAsked, id}, _("{a} has won term {term} already, and asks for no more votes."),
+                {A(id), {"term", node.current_term()}});
+            Replaced(id);
+            return;
         }
         Needs(_("Its request must reach {a}."), {A(voter)});
         if (!node.configuration().IsVoter(voter)) Outside(voter, id);
-        Between(id, voter, true);
+        const bool asks = node.role() >= Role::kCandidate;
+        const bool unsaved = asks && Granted(voter, id);
+        if (!unsaved) Between(id, voter, Traffic::kForVotes);
         Needs(_("{a} must grant it."), {A(voter)}, kNeedsBallot);
-        const bool asks = node.candidate() != nullptr;
         const bool pre = !asks && options_.node.prevote != PreVote::kOff;
-        Refusing(voter, Asked(voter, id, node.current_term() + (asks ? 0 : 1), pre));
-        if (Met())
+        if (unsaved) {
+            But({kTime, voter, id}, _("{a} has granted it, but the vote is not on its disk yet."),
+                {A(voter)});
+        } else {
+            Refusing(voter, Asked(voter, id, node.current_term() + (asks ? 0 : 1), pre));
+        }
+        if (Met()) {
             But({kTime, voter, id},
-                pre ? _("{a} would; but {b} needs a majority of pre-votes first.")
-                    : _("{a} would, if the request of {b} arrived now."),
+                !Works(voter) ? _("The term, vote and log of {a} would allow it.")
+                : pre         ? _("{a} would; but {b} needs a majority of pre-votes first.")
+                              : _("{a} would, if the request of {b} arrived now."),
                 {A(voter), B(id)});
+        }
+        if (!asks && Granted(voter, id)) {
+            But({kTime, voter, id},
+                _("{a} voted for {b} in term {term}, but that election is over."),
+                {A(voter), B(id), {"term", node.current_term()}});
+        }
+        if (voter != id) DiskOf(voter);
+    }
+
+    // Whether the voter's current vote is for this server, in this server's current term.
+    [[nodiscard]] bool Granted(NodeId voter, NodeId id) const {
+        return NodeOf(voter).voted_for() == id &&
+               NodeOf(voter).current_term() == NodeOf(id).current_term();
+    }
+
+    void Lasting(NodeId leader) {
+        if (ReplacedIn(cluster_, leader)) return;
+        Needs(_("{a} must remain leader for ten election timeouts, {time}."),
+              {A(leader), Time("time", StableAfter(cluster_))});
+        But({kTime, leader}, _("{a} has led for {time} so far."),
+            {A(leader),
+             Time("time", cluster_.now() - cluster_.simulation().stalls.leader_since())});
+    }
+
+    // Where leader-disk makes a leader wait for its own slow disk.
+    void OwnDisk(NodeId leader, const Source& source) {
+        if (!SlowDisk(leader) || std::exchange(own_disk_named_, true)) return;
+        Needs(_("{a} must finish writing to its own disk."), {A(leader)}, source);
+        DiskOf(leader);
     }
 
     // Who leads, `rather` if that one does; else what an election needs.
@@ -519,11 +678,17 @@ class AbsenceInquiry {
             Works(rather) && NodeOf(rather).leading() != nullptr ? rather : RunningLeader(cluster_);
         if (leader) {
             const NodeId newest = *RunningLeader(cluster_);
+            if (newest == leader && Replaced(newest)) {
+                Election(Favourite(), false);
+                return leader;
+            }
             Needs(newest == leader
                       ? _("There must be a leader: {a}, in term {term}.")
                       : _("{a}, the leader of term {term}, must not have been replaced."),
                   {A(*leader), {"term", NodeOf(*leader).current_term()}}, kNeedsTerm);
-            if (NewerTerm(newest, *leader)) Between(*leader, newest, false);
+            if (NewerTerm(newest, *leader)) Between(*leader, newest);
+            if (options_.node.leader_disk == LeaderDisk::kBlocks && WaitsForDisk(*leader))
+                OwnDisk(*leader, kNeedsDiskIdle);
         } else {
             Needs(_("There must be a leader."), {});
             But({kTime}, _("No running server leads."), {});
@@ -608,7 +773,8 @@ class AbsenceInquiry {
             const bool member = NodeOf(leader).configuration().IsMember(id);
             if (member && Reaches(leader, id)) {
                 if (leads && Reaches(id, leader)) NewerTerm(id, leader);
-                if (Reaches(id, leader) || Deposes(id, leader)) Between(leader, id, false);
+                if (Deposes(id, leader)) Diverged(id, leader);
+                if (Reaches(id, leader) || Deposes(id, leader)) Between(leader, id);
             } else if (Deposes(id, leader)) {
                 But({kDisturbs, id, leader},
                     _("{a} gets no heartbeats, and calls one election after another."), {A(id)},
@@ -616,23 +782,30 @@ class AbsenceInquiry {
                                .count = static_cast<std::uint32_t>(PreVote::kOn)},
                      SetOption{.name = OptionName::kCheckQuorum, .on = true}});
                 if (!member && stable) needs_.back().obstacles.back().mends.emplace_back(Crash{id});
-                member ? Between(leader, id, false) : Outside(id, leader);
+                member ? Between(leader, id) : Outside(id, leader);
             }
         }
         if (options_.node.check_quorum)
-            Hearing(leader, {_("With CheckQuorum, a leader that hears no majority steps down."), "",
-                             "§6.2"});
+            Hearing(
+                leader,
+                {_("With CheckQuorum, a leader that hears no majority steps down."), "", "§6.2"},
+                false);
     }
 
     // ---- Entries ----
 
     // What is between a leader and the voters that have not `answered`, if too few are left.
     template <class Test>
-    void Unreached(NodeId leader, const Test& answered) {
+    void Unreached(NodeId leader, bool writes, const Test& answered) {
         std::vector<NodeId> free;
         for (const NodeId id : VotersFor(leader)) {
             const std::size_t before = needs_.back().obstacles.size();
-            if (!answered(id)) Between(leader, id, false);
+            if (!answered(id)) Between(leader, id);
+            // A follower's replies, even to heartbeats, wait for its disk.
+            const bool disk = writes || (id != leader && WaitsForDisk(id));
+            const bool named = id == leader && own_disk_named_;
+            if (!answered(id) && disk && !named) DiskOf(id);
+            if (!answered(id)) Diverged(id, leader);
             if (!answered(id) && Talks(leader, id)) NewerTerm(id, leader);
             if (needs_.back().obstacles.size() == before) free.push_back(id);
         }
@@ -640,10 +813,13 @@ class AbsenceInquiry {
             needs_.back().obstacles.clear();
     }
 
-    void Hearing(NodeId leader, const Source& source) {
+    // `writes`: an entry must be saved, too; otherwise heartbeats are enough.
+    void Hearing(NodeId leader, const Source& source, bool writes = true) {
+        if (writes && options_.node.leader_disk == LeaderDisk::kFirst)
+            OwnDisk(leader, kNeedsDiskFirst);
         Needs(_("{a} must be able to hear {majority}."),
               {A(leader), Majority(NodeOf(leader).configuration())}, source);
-        Unreached(leader, [](NodeId) { return false; });
+        Unreached(leader, writes, [](NodeId) { return false; });
     }
 
     [[nodiscard]] Index Stored(NodeId leader, NodeId id) const {
@@ -658,6 +834,55 @@ class AbsenceInquiry {
             id == leader ? _("{a} itself has saved up to index {n}, not yet {index}.")
                          : _("The matchIndex of {a} is {n}, not yet {index}."),
             {A(id), {"n", Stored(leader, id)}, {"index", index}});
+        if (const Progress* const progress = SnapshotUnderWay(leader, id))
+            return Installing(leader, *progress);
+        const NodeOptions& limits = options_.node;
+        const Index window = Index{limits.inflight} * limits.max_entries;
+        if (id == leader || window == 0 || index - Stored(leader, id) <= window) return;
+        But({kSetting, id, leader},
+            _("With inflight {inflight} and max-entries {entries}, {a} gets at most {n} per round "
+              "trip."),
+            {A(id), {"inflight", limits.inflight}, {"entries", limits.max_entries}, {"n", window}},
+            {SetOption{OptionName::kMaxEntries}});
+    }
+
+    // Only after a lost disk or with a broken rule: the leader lacks what this server has
+    // committed.
+    void Diverged(NodeId id, NodeId leader) {
+        const Node& node = NodeOf(id);
+        const Index index = node.commit_index();
+        const auto leaders = NodeOf(leader).log().TermAt(index);
+        // Anybody else's uncommitted entry is simply outdated.
+        const bool binding = index <= NodeOf(leader).commit_index() ||
+                             (NodeOf(leader).leading() != nullptr &&
+                              node.current_term() <= NodeOf(leader).current_term());
+        if (!binding || !leaders || leaders == node.log().TermAt(index)) return;
+        But({kDiverged, id, leader, index},
+            _("{a} has committed a different entry at index {index} than {b} has, and never "
+              "removes a committed entry."),
+            {A(id), B(leader), {"index", index}}, {Wipe{id}, Restart{id}});
+    }
+
+    void Installing(NodeId leader, const Progress& progress) {
+        const NodeId id = progress.id;
+        const Index last = progress.sending->last_included.index;
+        But({kSnapshot, id, leader, last},
+            _("{b} is sending {a} a snapshot up to index {index}; {n} of {total} bytes are "
+              "acknowledged."),
+            {A(id),
+             B(leader),
+             {"index", last},
+             {"n", progress.stored},
+             {"total", progress.sending->data->size()}});
+        const Index compacted = NodeOf(leader).log().base().index;
+        if (compacted <= last) return;
+        std::vector<Command> mends;
+        if (options_.node.chunk != 0) mends.emplace_back(SetOption{OptionName::kChunk});
+        if (options_.snapshot_every != 0) mends.emplace_back(SetOption{OptionName::kSnapshotEvery});
+        But({kSnapshot, id, leader, compacted},
+            _("{b} has since compacted its log up to index {index}, so {a} will need another "
+              "snapshot."),
+            {A(id), B(leader), {"index", compacted}}, std::move(mends));
     }
 
     // It is no key that scenarios use, and no client whose answer somebody waits for.
@@ -708,12 +933,14 @@ class AbsenceInquiry {
         const bool has_own = log.last().term == node.current_term();
         if (old && has_own) index = log.FirstIndexOfTermAt(log.last_index());
         const auto holds = [&](NodeId id) { return Stored(leader, id) >= index; };
+        if (options_.node.leader_disk == LeaderDisk::kFirst && !holds(leader))
+            OwnDisk(leader, kNeedsDiskFirst);
         std::vector<NodeId> holders = VotersFor(leader);
         std::erase_if(holders, [&](NodeId id) { return !holds(id); });
         Needs(_("{majority} must acknowledge index {index}; so far: {holders}."),
               {Majority(node.configuration()), {"index", index}, {"holders", PrintSet(holders)}},
               old && has_own ? kNeedsOwnTerm : kNeedsCopies);
-        Unreached(leader, holds);
+        Unreached(leader, true, holds);
         if (Met() && !Most(leader, holds)) {
             for (const NodeId id : VotersFor(leader)) Behind(id, leader, index);
         }
@@ -747,8 +974,11 @@ class AbsenceInquiry {
         Needs(_("{a} must get the entry and the commitIndex from {b}."), {A(id), B(sender)},
               kNeedsLeader);
         if (!NodeOf(sender).configuration().IsMember(id)) Outside(id, sender);
-        Between(sender, id, false);
-        if (leader && Met() && !NewerTerm(id, sender)) Behind(id, sender, index);
+        Between(sender, id);
+        if (WaitsForDisk(id)) DiskOf(id);
+        Diverged(id, sender);
+        const bool installs = SnapshotUnderWay(sender, id) != nullptr;
+        if (leader && (Met() || installs) && !NewerTerm(id, sender)) Behind(id, sender, index);
         But({kTime, id}, _("The commitIndex of {a} is {n}, that of {b} is {theirs}."),
             {A(id),
              B(sender),
@@ -778,12 +1008,8 @@ class AbsenceInquiry {
     }
 
     void RecordedRefusal(NodeId voter, NodeId id, Term term) {
-        const Node& node = NodeOf(voter);
-        Ballot ballot{node.current_term(), node.voted_for(), node.log().last()};
-        if (term > ballot.current_term) ballot = {term, std::nullopt, ballot.last_entry};
-        const Candidacy candidacy{id, term, NodeOf(id).log().last()};
         Stopped(voter);
-        Refusing(voter, {candidacy, JudgeVote(ballot, candidacy), ballot});
+        Refusing(voter, ByBallot(voter, id, term));
     }
 
     void RecordedVote(NodeId voter, NodeId id) {
@@ -901,12 +1127,21 @@ class AbsenceInquiry {
         const auto leader = Leading(request.once ? request.server : NodeId{});
         if (!leader) return;
         FirstCommit(*leader);
-        Hearing(*leader, kNeedsRound);
+        Hearing(*leader, kNeedsRound, false);
         if (!request.once) return Succession(*leader);
         if (request.server == *leader) return;
         Needs(_("{a} must learn the readIndex from {b}."), {A(request.server), B(*leader)},
               kNeedsRound);
-        Between(request.server, *leader, false);
+        Between(request.server, *leader, Traffic::kForReads);
+    }
+
+    void Joining(NodeId id) {
+        if (const auto leader = Leading()) return Admitting(*leader, id);
+        const NodeId next = Favourite();
+        if (NodeOf(next).configuration().IsVoter(id)) return;
+        Needs(_("{b} must have accepted a change that adds {a}."), {A(id), B(next)}, kNeedsChange);
+        Outside(id, next);
+        Running(id);
     }
 
     void Admitting(NodeId leader, NodeId id) {
@@ -934,7 +1169,9 @@ class AbsenceInquiry {
              change ? change->newcomers : std::vector{CatchUp{id, 1, node.log().last_index()}}) {
             Needs(_("{a} must catch up."), {A(newcomer.server)}, kNeedsCatchUp);
             if (newcomer.caught_up || !cluster_.Has(newcomer.server)) continue;
-            Between(leader, newcomer.server, false);
+            Between(leader, newcomer.server);
+            DiskOf(newcomer.server);
+            Diverged(newcomer.server, leader);
             Behind(newcomer.server, leader, newcomer.target);
         }
     }
@@ -944,6 +1181,7 @@ class AbsenceInquiry {
     const ClusterOptions& options_ = cluster_.options();
     History* history_;
     bool staying_ = false;  // What is asked is whether a leader stays.
+    bool own_disk_named_ = false;
     std::vector<Need> needs_{};
 };
 

@@ -25,14 +25,18 @@ struct Obstacle {
         kHeld,  // and so are these.
         kLossy,
         kSlow,
+        kSlowDisk,   // A write of `server` takes longer than an election timeout.
         kRefuses,    // `server` would not vote for `other` now.
         kOutside,    // `server` is no voter, or not even a member, in the eyes of `other`.
         kFollows,    // `server` hears the leader `other`.
         kDisturbs,   // `server` stands for election against `other`.
         kNewerTerm,  // `server` is in a later term than `other`.
+        kReplaced,   // `server` acts as leader, but a later term has had one.
         kNoEntry,    // The log of `server` ends before `index`.
         kOlderTerm,  // The leader `server` has no entry of its term.
         kBehind,     // `other` does not know that `server` holds `index`.
+        kDiverged,   // `server` has committed another entry at `index` than the leader `other` has.
+        kSnapshot,   // `other` is sending `server` a snapshot.
         kNotAsked,   // No request, or change of members, is under way.
         kSetting,    // An option, or a broken rule.
         kTime,       // It passes by itself.
