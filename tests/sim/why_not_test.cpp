@@ -369,6 +369,9 @@ TEST_CASE("why not: a follower that never catches up") {
          "run 1s; heal; run 1s; put z 1; run 1s",
          "S3 commit 5",
          {"S3 has committed a different entry at index 3"}},
+        {"set prevote on; latency S1 S3 9s; run 100ms; latency S1 S3 5ms; put x 1; run 1s",
+         "S3 commit 3",
+         {"A message from S1 to S3 arrives only in 7."}},
         {"hold InstallSnapshot; hold TimeoutNow; put x 1", "S3 commit 2", {}, {"are held"}},
     });
     Cluster cluster = Led({"set prevote on", "cut S1 -> S3", "put x 1", "run 5s"});

@@ -358,7 +358,23 @@ class AbsenceInquiry {
             But({kHeld, from, to}, _("Messages between {a} and {b} are held."), {A(from), B(to)},
                 {Release{hold}});
         }
+        const std::size_t named = needs_.back().obstacles.size();
         Quality(from, to, traffic == Traffic::kForVotes);
+        if (needs_.back().obstacles.size() > named || options_.reorder) return;
+        Delayed(from, to);
+        Delayed(to, from);
+    }
+
+    // A link keeps its order, so one late message blocks it even after its latency is back to
+    // normal.
+    void Delayed(NodeId from, NodeId to) {
+        Micros last = 0;
+        for (const Network::Slot slot : network_.Matching({{}, from, to}))
+            last = std::max(last, network_.at(slot).due().value_or(0));
+        const Micros left = last - cluster_.now();
+        if (left <= options_.node.election_timeout_max) return;
+        But({kSlow, from, to}, _("A message from {a} to {b} arrives only in {time}."),
+            {A(from), B(to), Time("time", left)});
     }
 
     [[nodiscard]] LinkSettings LinkOf(NodeId from, NodeId to) const {
