@@ -515,7 +515,7 @@ static Result<Figure> DrawKnowledge(const render::UiState& ui) {
     std::vector<render::KnownCard> cards = render::KnownCards(ui.knowledge, Scenarios());
     for (render::KnownCard& card : cards) {
         if (card.rule == nullptr) continue;
-        const auto picture = DrawRule(*card.rule, ui.language);
+        auto picture = DrawRule(*card.rule, ui.language);
         if (!picture.ok()) return picture;
         card.picture = picture.value().drawing;
     }

@@ -295,7 +295,7 @@ Result<std::string> StoryLink(const std::string& source, const std::string& base
     std::error_code problem;
     const auto shipped =
         std::filesystem::exists(source, problem) ? std::nullopt : FindScenario(source);
-    const auto text = shipped ? Result<std::string>(std::string(*shipped)) : ReadScriptFile(source);
+    auto text = shipped ? Result<std::string>(std::string(*shipped)) : ReadScriptFile(source);
     if (!text.ok()) return text;
     if (text.value().size() <= kPackedTextMax) {
         const std::string link =

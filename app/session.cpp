@@ -403,7 +403,7 @@ raft::sim::Outcome Session::HaveDone(const Command& command,
 
 raft::sim::Outcome Session::BeginAnew(const Command& command) {
     Leave();
-    if (const auto refusal = history_.Do(command)) {
+    if (auto refusal = history_.Do(command)) {
         Complain(refusal->error);
         return refusal;
     }

@@ -410,7 +410,7 @@ void Session::SaveAs(const std::string& typed) {
 
 std::string ExportFolder() {
     std::error_code problem;
-    const std::string here = files::current_path(problem).string();
+    std::string here = files::current_path(problem).string();
     if (!problem && access(here.c_str(), W_OK) == 0) return here;
     const std::string home = Environment("HOME");
     return home.empty() ? here : home;

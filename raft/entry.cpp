@@ -15,7 +15,7 @@ bool SameContent(const Entry& a, const Entry& b) {
     return *a.payload == *b.payload;
 }
 
-Entries::Entries(std::vector<Entry> entries) {
+Entries::Entries(const std::vector<Entry>& entries) {
     Builder builder(entries.size());
     for (const Entry& entry : entries) builder.Add(entry);
     *this = builder.Build();

@@ -80,7 +80,7 @@ struct Entry {
 class Entries {
   public:
     Entries() = default;
-    explicit Entries(std::vector<Entry> entries);
+    explicit Entries(const std::vector<Entry>& entries);
 
     [[nodiscard]] bool empty() const { return size_ == 0; }
     [[nodiscard]] std::size_t size() const { return size_; }

@@ -14,6 +14,7 @@ struct RuleNames {
     Words sentence;
 };
 
+// NOLINTNEXTLINE(readability-function-size): a table.
 RuleNames AllNamesOf(Rule rule) {
     switch (rule) {
         case Rule::kCommitOwnTermOnly:

@@ -19,7 +19,7 @@ bool skipped = false;
 bool LinesMatch(const std::string& expected, const std::string& actual, int tolerance) {
     const char* a = expected.c_str();
     const char* b = actual.c_str();
-    while (tolerance > 0 && *a != '\0' && *a != '"' && *a != '#') {
+    while (*a != '\0' && *a != '"' && *a != '#') {
         char* a_end = nullptr;
         char* b_end = nullptr;
         const long difference = std::strtol(a, &a_end, 10) - std::strtol(b, &b_end, 10);
@@ -34,15 +34,18 @@ bool LinesMatch(const std::string& expected, const std::string& actual, int tole
     return std::string(a) == b;
 }
 
-bool TextsMatch(const std::string& expected, const std::string& actual, int tolerance) {
+// Returns `actual` with each line that matches its counterpart in `expected` replaced by that
+// line, so that a diff shows only differences beyond the tolerance.
+std::string Normalize(const std::string& expected, const std::string& actual, int tolerance) {
+    if (tolerance == 0) return actual;
     std::istringstream expected_lines(expected);
     std::istringstream actual_lines(actual);
-    std::string a;
-    std::string b;
-    while (std::getline(expected_lines, a)) {
-        if (!std::getline(actual_lines, b) || !LinesMatch(a, b, tolerance)) return false;
+    std::string text;
+    for (std::string a, b; std::getline(actual_lines, b);) {
+        const bool matches = std::getline(expected_lines, a) && LinesMatch(a, b, tolerance);
+        text += (matches ? a : b) + "\n";
     }
-    return !std::getline(actual_lines, b);
+    return text;
 }
 
 }  // namespace
@@ -56,14 +59,15 @@ void CheckGolden(const std::string& name, const std::string& actual, int toleran
     const std::filesystem::path golden = "tests/golden/" + name;
     std::ifstream file(golden);
     const std::string expected(std::istreambuf_iterator<char>(file), {});
-    if (file.is_open() && TextsMatch(expected, actual, tolerance)) {
+    const std::string normalized = Normalize(expected, actual, tolerance);
+    if (normalized == expected) {
         CHECK_MESSAGE(!actual.empty(), (name + " is empty"));
         return;
     }
     const bool update = std::getenv("RAFTARIUM_UPDATE_GOLDEN") != nullptr;
     const std::filesystem::path written = update ? golden.string() : "build/golden/" + name;
     std::filesystem::create_directories(written.parent_path());
-    std::ofstream(written) << actual;
+    std::ofstream(written) << normalized;
     if (update) {
         FAIL_CHECK("updated " << golden.string() << "; review it and run the test again");
         return;

@@ -200,7 +200,7 @@ std::string Table(const std::vector<Scenario>& scenarios, const render::Translat
 }  // namespace
 
 int RunList(const ListOptions& options) {
-    const std::vector<Scenario> scenarios = Scenarios();
+    const std::vector<Scenario>& scenarios = Scenarios();
     if (options.json) {
         Json array = Json::array();
         for (const Scenario& scenario : scenarios) {

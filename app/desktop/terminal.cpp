@@ -136,6 +136,7 @@ EndSignals::EndSignals(std::function<void()> wake) {
 
 EndSignals::~EndSignals() {
     over_ = true;
+    // NOLINTNEXTLINE(bugprone-bad-signal-to-kill-thread): the thread takes it in sigwait.
     pthread_kill(thread_.native_handle(), SIGTERM);
     thread_.join();
     pthread_sigmask(SIG_SETMASK, &before_, nullptr);

@@ -69,6 +69,8 @@ struct Color {
     bool operator==(const Color&) const = default;
 
     [[nodiscard]] constexpr Color WithAlpha(float share) const {
+        // NOLINTNEXTLINE(bugprone-incorrect-roundings): never negative, and lround is not
+        // constexpr.
         return {r, g, b, static_cast<std::uint8_t>(static_cast<float>(a) * share + 0.5F)};
     }
 };

@@ -40,7 +40,7 @@ void LineBatch::Line(Vec2 from, Vec2 to, float width, Color color) {
     ImVec2 uv_right = white_;
     if (line_textures_ != nullptr) {
         const int widest = IM_DRAWLIST_TEX_LINES_WIDTH_MAX;
-        const ImVec4& uv = line_textures_[std::min(static_cast<int>(width + 0.5F), widest)];
+        const ImVec4& uv = line_textures_[std::min(static_cast<int>(std::lround(width)), widest)];
         uv_left = {uv.x, uv.y};
         uv_right = {uv.z, uv.w};
     }

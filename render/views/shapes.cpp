@@ -52,7 +52,8 @@ constexpr MotionKind kVote{300, 1};
 Color Blend(Color a, Color b, float share) {
     const auto mix = [share](std::uint8_t from, std::uint8_t to) {
         const auto start = static_cast<float>(from);
-        return static_cast<std::uint8_t>(start + (static_cast<float>(to) - start) * share + 0.5F);
+        return static_cast<std::uint8_t>(
+            std::lround(start + (static_cast<float>(to) - start) * share));
     };
     return {mix(a.r, b.r), mix(a.g, b.g), mix(a.b, b.b), mix(a.a, b.a)};
 }
@@ -631,7 +632,7 @@ namespace {
 
 // On paper with its term, which the disc's colour tells elsewhere.
 std::string OuterNameText(const View& view, const Server& server) {
-    const std::string name = view.translator.Server(server.id());
+    std::string name = view.translator.Server(server.id());
     if (view.paper == nullptr || !view.Shows(raft::sim::ScreenPart::kTerms)) return name;
     return name + " t" + TermNumber(view, server.node().current_term());
 }

@@ -237,7 +237,8 @@ raft::sim::Sentence Translator::Tell(const raft::sim::Event& event) const {
 }
 
 std::string Translator::Relabel(std::string text) const {
-    return class_names_ ? RelabelForClass(text, language_) : text;
+    if (class_names_) text = RelabelForClass(text, language_);
+    return text;
 }
 
 std::string Translator::Server(raft::NodeId id) const {

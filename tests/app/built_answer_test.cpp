@@ -220,7 +220,7 @@ TEST_CASE("built answers: the puzzle of each rule can be solved in every dress, 
         if (!Model(asked).broken.empty()) CHECK_FALSE(Asked(card.id, 1, true).Right(solution));
         if (asked.question.build.kind == Build::Kind::kSteps)
             CHECK_FALSE(AnyRight(asked, {}, solution.size() - 1));
-        std::ranges::rotate(solution, solution.end() - 1);
+        std::rotate(solution.begin(), solution.end() - 1, solution.end());
         // The two steps of these happen apart, in either order.
         if (card.id != "one-vote" && card.id != "joint") CHECK_FALSE(asked.Right(solution));
     }

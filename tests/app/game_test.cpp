@@ -86,7 +86,8 @@ TEST_CASE("games: today's has the day for its name, and is the same all day") {
 TEST_CASE("dare: what the demonstration of a broken rule does is stopped by that rule") {
     for (const auto& [rule, id] : Demonstrations()) {
         if (!raft::sim::WhatIf::Matters(rule)) continue;
-        CAPTURE(std::string(raft::RowOf(rule)));
+        const std::string bug = raft::RowOf(rule);
+        CAPTURE(bug);
         Session shown = Opened(id);
         shown.FinishScript();
         // The same acts, with the rule in force.
@@ -224,7 +225,8 @@ TEST_CASE("missing rule: each shows itself by what it does, and is named nowhere
     const std::regex row("\\bG[0-9]");
     for (const auto& [rule, id] : Demonstrations()) {
         if (!raft::sim::CanBeHidden(rule)) continue;
-        CAPTURE(std::string(raft::RowOf(rule)));
+        const std::string bug = raft::RowOf(rule);
+        CAPTURE(bug);
         auto loaded = LoadShipped(id);
         REQUIRE(loaded.ok());
         LoadedScript& script = loaded.value();

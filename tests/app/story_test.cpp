@@ -114,10 +114,10 @@ TEST_CASE("text: moments are cut, not rounded, and long ones are in seconds") {
 
 TEST_CASE("text: Chinese has blanks where it touches Latin, and nowhere else") {
     const render::Translator chinese(kChinese);
-    constexpr raft::Words in_term = raft::_("{server} is in term {term}");
+    const raft::Words in_term = raft::_("{server} is in term {term}");
     CHECK(chinese.Say(in_term, {{"server", "S1"}, {"term", "3"}}) == "S1 在任期 3");
     CHECK(chinese.Say(in_term, {{"server", "查理"}, {"term", "3"}}) == "查理在任期 3");
-    constexpr raft::Words expected = raft::_("expected \"{condition}\", but {found}");
+    const raft::Words expected = raft::_("expected \"{condition}\", but {found}");
     CHECK(chinese.Say(expected, {{"condition", "leader"}, {"found", "S1"}}) ==
           "应为“leader”，但是 S1");
     CHECK(render::Translator().Say(raft::_("{S1 S2} and {n}"), {{"n", "3"}}) == "{S1 S2} and 3");

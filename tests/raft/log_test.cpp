@@ -218,7 +218,7 @@ TEST_CASE("log: copies changed at random stay what plain vectors would be") {
             default:
                 for (std::uint64_t n = NextRandom(random) % 12; n > 0; --n) {
                     // A term of its own for every entry: a mix-up cannot go unseen.
-                    const auto term = static_cast<Term>(step + 1);
+                    const auto term = static_cast<Term>(step) + 1;
                     pair.plain.push_back(term);
                     pair.log.Append(EntryAt({term, pair.plain.size()}));
                 }

@@ -93,7 +93,7 @@ TEST_CASE("entry: two are the same by what they carry, however it is held") {
 
 TEST_CASE("entries: keep their order, and copies share them") {
     const Entries entries({EntryAt({1, 1}), EntryAt({2, 2}), EntryAt({2, 3})});
-    const Entries copy = entries;
+    const Entries copy = entries;  // NOLINT(performance-unnecessary-copy-initialization)
 
     REQUIRE(copy.size() == 3);
     CHECK(copy[0].term == 1);

@@ -230,7 +230,7 @@ TEST_CASE("machine: its text has a line for every value and every session") {
 
 TEST_CASE("machine: what its text restores is the same machine, whatever names and values hold") {
     std::uint64_t random = 8;
-    const std::string letters{"a=\\ \n\0sC1\x80", 11};
+    const std::string letters{"a=\\ \n\0sC1\x80", 10};
     for (int run = 0; run < 300; ++run) {
         Feeder feeder;
         const auto word = [&] {

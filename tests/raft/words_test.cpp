@@ -33,7 +33,7 @@ TEST_CASE("words: languages go by their codes, and English is the first") {
 }
 
 TEST_CASE("words: a text is said in English as it stands, and in Chinese by the file of words") {
-    constexpr Words leads = _("no server leads now");
+    const Words leads = _("no server leads now");
     CHECK(std::string(leads.english()) == "no server leads now");
     CHECK(std::string(leads.In(Language::kEnglish)) == "no server leads now");
     CHECK(std::string(leads.In(kChinese)) == "现在没有领导者");
@@ -41,7 +41,7 @@ TEST_CASE("words: a text is said in English as it stands, and in Chinese by the 
 }
 
 TEST_CASE("words: what a language lacks is said in English") {
-    constexpr Words lacking = _("no file of words has {what}");
+    const Words lacking = _("no file of words has {what}");
     CHECK(std::string(lacking.In(kChinese)) == lacking.english());
     CHECK(Fill(lacking, {{"what", "this"}}).In(kChinese) == "no file of words has this");
     // Before the first text of a file, and behind its last.
@@ -51,8 +51,8 @@ TEST_CASE("words: what a language lacks is said in English") {
 }
 
 TEST_CASE("words: a context tells apart what is one text in English") {
-    constexpr Words messages = _("nothing is held");
-    constexpr Words error = _("nothing is held", "an error");
+    const Words messages = _("nothing is held");
+    const Words error = _("nothing is held", "an error");
     CHECK(std::string(messages.english()) == error.english());
     CHECK(std::string(messages.In(kChinese)) == "没有被扣住的消息");
     CHECK(std::string(error.In(kChinese)) == "没有扣留任何消息");

@@ -126,7 +126,7 @@ Effect ByMenu(const ActionRow& row) {
          --one) {
         desk.Press(ImGuiKey_DownArrow);
     }
-    const Effect effect = desk.After(desk.Press(ImGuiKey_Enter));
+    Effect effect = desk.After(desk.Press(ImGuiKey_Enter));
     CHECK_FALSE(desk.ui.actions_open);
     return effect;
 }

@@ -23,8 +23,8 @@ using raft::sim::GoTo;
 using raft::sim::StepUnit;
 using Intents = std::vector<Intent>;
 
-Intents Does(Command command) {
-    return {Command{std::move(command)}};
+Intents Does(const Command& command) {
+    return {command};
 }
 
 Intents ClickBelow(HeadlessScreen& screen, std::initializer_list<const char*> id) {

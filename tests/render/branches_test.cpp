@@ -24,8 +24,8 @@ constexpr const char* kBranched =
     "goto \"before\"\nbranch what-if\npause S2\nrun 200ms\nbranch \"a \\\"second\\\" try\"\n"
     "run 100ms\nswitch what-if\n";
 
-Intents Does(Command command) {
-    return {Command{std::move(command)}};
+Intents Does(const Command& command) {
+    return {command};
 }
 
 void OpenMenu(HeadlessScreen& screen) {
@@ -112,14 +112,14 @@ TEST_CASE("branches: the whole run, closer, further away, follow, close") {
     screen.Play("run 1s\n");
     screen.Frame();
     ClickItem(screen, Bar(screen), {"###fit"});
-    CHECK(MomentAt(screen, 0.5F) == doctest::Approx(1'050 / 2).epsilon(0.01));
+    CHECK(MomentAt(screen, 0.5F) == doctest::Approx(1'050 / 2.0).epsilon(0.01));
     ClickItem(screen, Bar(screen), {"###zoom-in"});
     // The present stays where it was.
     const double before = 1'000 - 1'000 / 1.6;
     CHECK(MomentAt(screen, 0) == doctest::Approx(before).epsilon(0.01));
     CHECK(MomentAt(screen, 0.5F) == doctest::Approx(before + 1'050 / 3.2).epsilon(0.01));
     ClickItem(screen, Bar(screen), {"###zoom-out"});
-    CHECK(MomentAt(screen, 0.5F) == doctest::Approx(1'050 / 2).epsilon(0.01));
+    CHECK(MomentAt(screen, 0.5F) == doctest::Approx(1'050 / 2.0).epsilon(0.01));
     ClickItem(screen, Bar(screen), {"###follow"});
     screen.Play("run 1s\n");
     screen.Frame();

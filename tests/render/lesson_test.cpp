@@ -86,7 +86,7 @@ TEST_CASE("lesson: an answer is a digit, a click on it, or a click on a server")
 
 TEST_CASE("lesson: a digit chooses the answer that says it") {
     Lesson lesson(State::kAsks);
-    const auto answers = [&](std::vector<const char*> texts) {
+    const auto answers = [&](const std::vector<const char*>& texts) {
         lesson.program.narration.choices.clear();
         for (const char* const text : texts) {
             lesson.program.narration.choices.push_back({.text = raft::Phrase(text)});

@@ -29,7 +29,7 @@ std::vector<Intent> Choose(HeadlessScreen& screen, const Target& target, std::si
     Open(screen, target);
     REQUIRE(screen.ui.menu_shown);
     for (std::size_t i = 0; i < row; ++i) screen.Press(ImGuiKey_DownArrow);
-    const auto intents = screen.Press(ImGuiKey_Enter);
+    auto intents = screen.Press(ImGuiKey_Enter);
     CHECK_FALSE(screen.ui.menu_shown);
     return intents;
 }

@@ -93,7 +93,8 @@ TEST_CASE("start page: a search finds by words and by rows, and all of them coun
     for (const auto& [search, found] :
          {std::pair{"SPLIT vote", true}, {"b2", true}, {"b2 x", false}}) {
         StartScreen start;
-        CAPTURE(std::string(search));
+        const std::string query = search;
+        CAPTURE(query);
         start.ui.opened = {"first-election", "split-vote"};  // None is next.
         start.Type({"###tab-1"}, search);
         CHECK(start.Says("A split vote") == found);

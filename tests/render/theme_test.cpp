@@ -162,8 +162,10 @@ TEST_CASE("theme: the measures of colours are the published ones") {
 TEST_CASE("theme: every text is readable on every surface that it is put on") {
     ForEachTheme([](const Theme& theme) {
         for (const auto& [ink, ground] : TextPairs(theme)) {
-            CAPTURE(PolarOf(ink).hue);
-            CAPTURE(PolarOf(ground).lightness);
+            const auto hue = PolarOf(ink).hue;
+            const auto lightness = PolarOf(ground).lightness;
+            CAPTURE(hue);
+            CAPTURE(lightness);
             CHECK(Contrast(ink, ground) >= kReadable);
         }
     });

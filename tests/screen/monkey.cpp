@@ -170,7 +170,7 @@ Input Any(Draw& draw) {
 
 Inputs AnyRun(std::uint64_t seed) {
     Draw draw(seed);
-    const auto scenarios = Scenarios();
+    const auto& scenarios = Scenarios();
     Inputs inputs{{.kind = Kind::kOpen, .number = draw.In(0, 1), .text = draw.OneOf(scenarios).id}};
     for (int round = 0; round < kRounds; ++round) {
         for (int i = 0; i < kInputsOfRound; ++i) inputs.push_back(Any(draw));

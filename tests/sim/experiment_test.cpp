@@ -44,7 +44,7 @@ TEST_CASE("experiment: a failover is the earliest of four timeouts, less half a 
     const Study study = Finished("failover latency 0ms fsync 0ms runs 400");
     double sum = 0;
     for (const TrialResult& run : study.series().front().runs) sum += run.value;
-    CHECK(sum / 400 == doctest::Approx(150'000 + 150'000 / 5 - 25'000).epsilon(0.025));
+    CHECK(sum / 400 == doctest::Approx(150'000 + 150'000 / 5.0 - 25'000).epsilon(0.025));
     CHECK(study.series().front().ShareWithFailedElection() == 0);
     CHECK(Median("split-votes election-timeout 150ms..152ms latency 5ms runs 9") > 1);
     CHECK(Finished("failover servers 2").series().front().runs.size() == 100);
@@ -92,7 +92,7 @@ TEST_CASE("experiment: advice is the shortest timeout that outlasts the pauses")
     CHECK(ForecastOf(study.series().front()).elections_a_day > 8640 / 2);
     // A leader that stays is paused for a twentieth of the time.
     CHECK(ForecastOf(*study.Advised(0)).seconds_a_month ==
-          doctest::Approx(30 * 86'400 / 20).epsilon(0.1));
+          doctest::Approx(30 * 86'400 / 20.0).epsilon(0.1));
     CHECK(Finished("advice servers 2 runs 1").Advised(0) == nullptr);
 }
 

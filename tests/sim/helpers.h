@@ -27,7 +27,7 @@ inline Outcome Try(Cluster& cluster, std::string_view line) {
     REQUIRE(parsed.has_value());
     const auto* const error = std::get_if<SyntaxError>(&*parsed);
     REQUIRE_MESSAGE(error == nullptr, line);
-    const Outcome outcome = cluster.Do(std::get<Command>(*parsed));
+    Outcome outcome = cluster.Do(std::get<Command>(*parsed));
     if (outcome.has_value()) CheckChinese(outcome->error);
     return outcome;
 }

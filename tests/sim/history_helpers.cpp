@@ -48,7 +48,7 @@ Outcome Try(History& history, std::string_view line) {
     const auto parsed = ParseLine(line, {servers});
     REQUIRE_MESSAGE(parsed.has_value(), line);
     REQUIRE_MESSAGE(std::holds_alternative<Command>(*parsed), line);
-    const Outcome outcome = history.Do(std::get<Command>(*parsed));
+    Outcome outcome = history.Do(std::get<Command>(*parsed));
     if (outcome.has_value()) CheckChinese(outcome->error);
     return outcome;
 }

@@ -468,6 +468,7 @@ TEST_CASE("lesson 12: five messages, and how far each lets one commit") {
     Played lesson(
         kS3, {"cluster 3", "set election-timeout 20s..30s", "set noop off", "set latency 10ms",
               "set heartbeat 200ms", "set max-entries 1",
+              // NOLINTNEXTLINE(bugprone-suspicious-missing-comma)
               "given S1 term 3 vote S1 role leader log [1:a=1 1:b=2 3:c=3 3:d=4 3:e=5] "
               "commit 4",
               "given S2 term 3 vote S1 log [1:a=1 1:b=2 3:c=3 3:d=4] commit 4",
@@ -494,6 +495,7 @@ TEST_CASE("of a long log the end is shown; what the server leaves for later is n
                  "inject AppendEntries S1 -> S2 term=2 prev_index=5 prev_term=1 entries=[2:x=1]",
                  "inject AppendEntries S1 -> S2 term=2 prev_index=3 prev_term=1 entries=[1:d=1]",
                  "inject AppendEntries S1 -> S2 term=2 prev_index=1 prev_term=1 entries=[1:b=1]",
+                 // NOLINTNEXTLINE(bugprone-suspicious-missing-comma)
                  "inject AppendEntries S1 -> S3 term=2 prev_index=1 prev_term=1 commit=3 "
                  "entries=[1:b=1 1:c=1]"});
     const std::vector<const Flight*> flights = cluster.network().InFlight();

@@ -84,7 +84,6 @@ Command AnyOfProtocol(Draw& draw) {
 Command AnyCheck(Draw& draw) {
     switch (draw.In(0, 7)) {
         case 0:
-            return ExpectCondition{draw.Facts()};
         case 1:
             return ExpectCondition{draw.Facts()};
         case 2:

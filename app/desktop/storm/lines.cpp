@@ -233,7 +233,7 @@ std::string FieldsText(const SentMessage& message) {
 
 std::string LogText(const raft::Log& log) {
     const raft::Entries entries = log.Slice(log.first_index(), log.last_index() - log.base().index);
-    const std::string text = raft::sim::PrintEntries({entries.begin(), entries.end()});
+    std::string text = raft::sim::PrintEntries({entries.begin(), entries.end()});
     if (log.base().index == 0) return text;
     return "snapshot(index " + std::to_string(log.base().index) + ", term " +
            std::to_string(log.base().term) + ") + " + text;

@@ -244,7 +244,7 @@ Order LoseTheAnswer(Draft& draft, Luck& luck, NodeId leader) {
         draft.Do("drop AppendEntries {L} -> {S} all", {{"L", leader}, {"S", id}});
     }
     const Index last = draft.LogOf(leader).last_index();
-    const Order order{draft.LogOf(leader).At(last), last};
+    Order order{draft.LogOf(leader).At(last), last};
     draft.Run(14).Do(Crash{leader}).Run(60);
     return order;
 }

@@ -29,7 +29,7 @@ std::vector<std::vector<Command>> OperatorActions(const Cluster& cluster, const 
     if (leader) suspects.push_back(*leader);
     for (const Need& need : absence.needs) {
         for (const Obstacle& obstacle : need.obstacles) {
-            if (cluster.Has(obstacle.server) && !Contains(suspects, obstacle.server))
+            if (cluster.Has(obstacle.server) && std::ranges::count(suspects, obstacle.server) == 0)
                 suspects.push_back(obstacle.server);
         }
     }

@@ -177,10 +177,10 @@ class Shrinker {
         }
     }
 
-    void TryCommand(std::size_t i, Command command) {
+    void TryCommand(std::size_t i, const Command& command) {
         if (i >= commands().size()) return;
         SwarmScript script = best_.script;
-        script.commands[i].command = std::move(command);
+        script.commands[i].command = command;
         (void)Try(std::move(script));
     }
 

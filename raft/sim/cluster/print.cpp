@@ -143,7 +143,7 @@ std::string PrintEntry(const Entry& entry) {
 }
 
 std::string PrintOwnedEntry(const Entry& entry) {
-    const std::string text = PrintEntry(entry);
+    std::string text = PrintEntry(entry);
     // "session@C1" names its client already.
     if (const OpenSession* session = entry.session()) return text + PrintSerial(session->after);
     const raft::Command* command = entry.command();

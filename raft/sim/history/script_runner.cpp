@@ -112,7 +112,7 @@ void ScriptRunner::Begin(History& history, const Script::Line& line) {
         history.Go({history.branch(), history.branches()[history.branch()].end});
         Settle(history);
         state.wait = Leap{*leap};
-    } else if (LeavesHere(line.command)) {
+    } else if (LeavesHere(line.command)) {  // NOLINT(bugprone-branch-clone): precedes StepOnce.
         DoLine(history, line);
     } else if (const auto* step = line.command.As<StepOnce>()) {
         state.wait = Steps{step->unit, step->count, history.place().steps};

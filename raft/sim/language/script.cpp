@@ -192,7 +192,7 @@ std::variant<Script, SyntaxError> ParseScript(std::string_view text) {
         const auto* const choice = command.As<Choice>();
         if (choice != nullptr) asked.emplace(choice->scene, names.servers);
         auto& lines = script.scenes.empty() ? script.lines : script.scenes.back().lines;
-        lines.push_back({number, std::string(Trimmed(line)), std::move(command)});
+        lines.push_back({number, std::string(Trimmed(line)), command});
     }
     if (auto wrong = WrongIn(script, script.lines)) return *wrong;
     for (const Script::NamedScene& scene : script.scenes) {

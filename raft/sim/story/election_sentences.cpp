@@ -23,6 +23,7 @@ constexpr Source kPreVoteRule = {
       "disturbs nobody."),
     "", "§9.6"};
 
+// NOLINTNEXTLINE(readability-function-size): a table.
 Wording WordingOf(RoleReason reason) {
     switch (reason) {
         case RoleReason::kStarted:

@@ -322,6 +322,7 @@ constexpr Source kReadTooEarly = {
       "committed, so its answer can be old."),
     "§8", "§6.4"};
 
+// NOLINTNEXTLINE(readability-function-size): a table.
 Wording WordingOf(ReadReason reason) {
     switch (reason) {
         case ReadReason::kRoundBegun:

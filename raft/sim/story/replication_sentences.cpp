@@ -114,6 +114,7 @@ constexpr Wording kOldLeaderObeyed = {
 
 // ---- Changes of a log ----
 
+// NOLINTNEXTLINE(readability-function-size): a table.
 Wording WordingOf(LogReason reason) {
     switch (reason) {
         case LogReason::kProposed:
@@ -362,6 +363,7 @@ constexpr Source kLostDisk = {
       "when it has caught up."),
     "Fig. 2", "§3.8, §4.2.1"};
 
+// NOLINTNEXTLINE(readability-function-size): a table.
 Wording WordingOf(ProgressReason reason) {
     switch (reason) {
         case ProgressReason::kAccepted:

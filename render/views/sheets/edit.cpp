@@ -241,7 +241,7 @@ std::string AboutEditing(const sim::Server& server, const Translator& translator
     const Words runs = _(
         "It runs, and will be paused first. All but its disk is forgotten: role, commit index, and "
         "what waits to be written or sent.");
-    const std::string about =
+    std::string about =
         translator.Say(HasToPause(server) ? runs
                                           : _("It stands still, and stays so. All but its disk is "
                                               "forgotten: role, commit index, and "

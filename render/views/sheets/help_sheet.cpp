@@ -256,7 +256,8 @@ void DrawHelpSheet(const View& view, Vec2 screen) {
     ImguiCanvas canvas = WindowCanvas(view);
     const Vec2 first = FromImgui(ImGui::GetCursorScreenPos());
     for (std::size_t i = 0; i < lines.size(); ++i) {
-        const Vec2 at = first + Vec2{static_cast<float>(i / tall) * column,
+        const std::size_t column_index = i / tall;
+        const Vec2 at = first + Vec2{static_cast<float>(column_index) * column,
                                      (static_cast<float>(i % tall) + 0.5F) * pitch};
         DrawHelpLine(view, canvas, lines[i], at, column - theme.space.small);
     }

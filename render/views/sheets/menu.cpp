@@ -43,8 +43,8 @@ class MenuRows {
   public:
     explicit MenuRows(const View& view) : view_(view) {}
 
-    void Add(const Words& label, sim::Command command, const Words& why_not = {}) {
-        Add(label, {}, std::move(command), why_not);
+    void Add(const Words& label, const sim::Command& command, const Words& why_not = {}) {
+        Add(label, {}, command, why_not);
     }
     void Add(const Words& label, const Gaps& gaps, sim::Command command,
              const Words& why_not = {}) {
@@ -375,6 +375,14 @@ std::pair<std::string, std::vector<MenuRow>> MenuOf(const View& view, const Targ
 constexpr const char* kMenuId = "###menu";
 constexpr float kMenuRow = 28;
 
+// Replaces ImGui::Separator, whose height differs between releases of Dear ImGui 1.92.
+void DrawMenuSeparator(const View& view) {
+    const Vec2 corner = FromImgui(ImGui::GetCursorScreenPos());
+    const Vec2 size{ImGui::GetContentRegionAvail().x, 1};
+    WindowCanvas(view).FillRect({corner, corner + size}, 0, view.theme.border);
+    ImGui::Dummy({0, 0});
+}
+
 struct MenuState {
     std::size_t chosen = 0;  // The row that the arrow keys have reached, from 1; 0: none.
 };
@@ -406,7 +414,7 @@ bool DrawMenuRow(const View& view, const MenuRow& row, bool chosen, float width)
     const Theme& theme = view.theme;
     ImguiCanvas canvas = WindowCanvas(view);
     const bool enabled = row.why_not.empty();
-    if (row.line_before) ImGui::Separator();
+    if (row.line_before) DrawMenuSeparator(view);
     const Vec2 corner = FromImgui(ImGui::GetCursorScreenPos());
     const Rect box{corner, corner + Vec2{width, kMenuRow * theme.scale}};
     const bool clicked = ImGui::InvisibleButton(row.label.c_str(), {width, box.height()});
@@ -501,7 +509,7 @@ void DrawNetworkSliders(const View& view, float width) {
     };
     auto& state = view.Own<Sliders>();
     const sim::ClusterOptions& options = view.cluster.options();
-    ImGui::Separator();
+    DrawMenuSeparator(view);
     const auto loss = std::lower_bound(kLosses.begin(), kLosses.end() - 1, options.loss);
     if (const auto chosen = DrawSteps(
             view, _("Messages lost"), kLosses, static_cast<std::size_t>(loss - kLosses.begin()),

@@ -34,9 +34,9 @@ constexpr double kSpanLeast = 2'000;
 constexpr double kSpanMost = 600'000'000;
 
 struct ClientsState {
-    double span = sim::kSecond / 2;  // How much time is in view,
-    std::optional<double> to{};      // up to this moment; nothing: it follows the clock.
-    sim::RequestId hovered = 0;      // The operation under the pointer; 0: none.
+    double span = sim::kSecond / 2.0;  // How much time is in view,
+    std::optional<double> to{};        // up to this moment; nothing: it follows the clock.
+    sim::RequestId hovered = 0;        // The operation under the pointer; 0: none.
 };
 
 // ---- Operations, as the story tells them ----

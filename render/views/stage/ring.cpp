@@ -311,12 +311,13 @@ void DrawLegend(const View& view, Canvas& canvas, const Rect& area) {
     }
     const float all = std::accumulate(widths.begin(), widths.end(), 0.0F);
     const float gap = std::max((area.width() - all) / (kColumns + 1), 0.0F);
-    const float row = area.height() / (samples.size() / kColumns);
+    const std::size_t rows = samples.size() / kColumns;
+    const float row = area.height() / static_cast<float>(rows);
     Vec2 at;
     for (std::size_t i = 0; i < samples.size(); ++i) {
         const std::size_t column = i % kColumns;
-        if (column == 0)
-            at = {area.min.x + gap, area.min.y + row * static_cast<float>(i / kColumns)};
+        const std::size_t row_index = i / kColumns;
+        if (column == 0) at = {area.min.x + gap, area.min.y + row * static_cast<float>(row_index)};
         const Sample& sample = samples.at(i);
         const Rect box{at, at + Vec2{widths.at(column), row}};
         const Vec2 middle{at.x + 15 * s, box.center().y};

@@ -90,7 +90,7 @@ bool Fits(Group& group, Detail detail, const Room& room, bool stretched) {
 // stands at six o'clock, and with few none at three.
 Group Circle(Vec2 size, std::size_t servers, const Room& room) {
     const auto count = static_cast<float>(std::max<std::size_t>(servers, 1));
-    const auto bottom_slot = static_cast<float>(servers / 2);
+    const auto bottom_slot = std::floor(static_cast<float>(servers) / 2);
     const float down = servers > 1 ? -std::cos(2 * kPi * bottom_slot / count) : 0;
     const auto side_slot = std::round(count / 4);
     const float across = servers > 2 ? std::sin(2 * kPi * side_slot / count) : 0.1F;
@@ -182,9 +182,10 @@ bool TryLine(Vec2 size, std::size_t servers, Detail detail, Group& group) {
         group.drop =
             detail == Detail::kFull && across < kCaptionWidth + kCaptionGap ? kCaptionRow : 0;
         for (std::size_t i = 0; i < servers; ++i) {
+            const std::size_t row = i / columns;
             group.points.push_back(first +
                                    Vec2{columns > 1 ? across * static_cast<float>(i % columns) : 0,
-                                        rows > 1 ? down * static_cast<float>(i / columns) : 0});
+                                        rows > 1 ? down * static_cast<float>(row) : 0});
             group.outward.push_back({0, rows > 1 ? 1.0F : -1.0F});
         }
     }
