@@ -176,6 +176,29 @@ TEST_CASE("client: a made-up leader that does not exist is nobody to go to") {
     CHECK_FALSE(cluster.clients()[0].leader.has_value());
 }
 
+TEST_CASE("client: under set requests manual a request arrives only when it is delivered") {
+    Cluster cluster({.voters = 3, .learners = 0, .spare = 0});
+    Do(cluster, {"timeout S1", "run 100ms", "put x 1 to S1 no-session", "put y 2 no-session"});
+    CHECK(RefusalOf(cluster, "deliver request 1 to S1").ends_with("requests manual\" first"));
+
+    Do(cluster, {"set requests manual", "run 100ms", "expect log S1 [1]"});
+    CHECK(RefusalOf(cluster, "deliver request 1 to S2") == "request 1 is not on its way to S2");
+    CHECK(RefusalOf(cluster, "deliver request 3 to S1") == "request 3 is not on its way to S1");
+    Do(cluster, {"deliver request 2 to S1", "run 100ms", "expect log S1 [1 1:y=2@C1]"});
+    CHECK(Last(cluster).status == RequestStatus::kDone);
+
+    Do(cluster, {"set requests auto", "run 100ms", "expect state S1 x=1"});
+}
+
+TEST_CASE("client: a late retry outside of a session executes again, and that is no violation") {
+    Cluster cluster = Led();
+    Do(cluster, {"increment n 1 no-session", "deliver all", "set requests manual",
+                 "deliver request 1 to S1", "deliver all", "set requests auto", "set clock auto",
+                 "set delivery auto", "get n", "run 100ms"});
+    CHECK(Last(cluster).value == "2");
+    CHECK(cluster.violations().empty());
+}
+
 TEST_CASE("load: comes at its rate, and ends when it should") {
     Cluster cluster({.voters = 3, .learners = 0, .spare = 0});
     Do(cluster, {"run until leader", "run 200ms", "load 200/s for 2s", "run 4s"});

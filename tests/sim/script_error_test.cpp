@@ -167,7 +167,7 @@ constexpr Row kSentences[] = {
      "expected an option (election-timeout, heartbeat, latency, loss, duplicate, reorder, fsync, "
      "prevote, checkquorum, noop, backoff, membership, snapshot-every, chunk, max-entries, "
      "inflight, lease, clock-drift-bound, sessions, hidden-rule, tick, clock, delivery, persist, "
-     "apply, trust, election-timer, suspect-after, quorum-timeout, quorum-check, vote, "
+     "apply, requests, trust, election-timer, suspect-after, quorum-timeout, quorum-check, vote, "
      "leader-disk, start-entries, evict-after, rejoin-after, admit-after, auto-join, catch-up, "
      "forward, default-read, dirty-reads, error-at-step-down, hand-over or restart-fresh), "
      "found the end of the line"},

@@ -204,6 +204,7 @@ constexpr Row kRows[] = {
     {"deliver # 17", "deliver"},
     {"deliver first", "deliver"},
     {"deliver last", nullptr},
+    {"deliver request 3 to S2", nullptr},
     {"deliver all", nullptr},
     {"deliver AppendEntries S1 -> S3 last", nullptr},
     {"deliver S1 -> S3 all", nullptr},

@@ -50,8 +50,8 @@ RandomFuture::RandomFuture(const Cluster& start, Hazard hazard, std::uint32_t nu
     if (request != nullptr)
         watch_.emplace(start, Goal{.kind = Goal::Kind::kAnswered, .client = request->client});
     // Nobody is there to do it by hand.
-    for (const OptionName name :
-         {OptionName::kClock, OptionName::kDelivery, OptionName::kPersist, OptionName::kApply}) {
+    for (const OptionName name : {OptionName::kClock, OptionName::kDelivery, OptionName::kPersist,
+                                  OptionName::kApply, OptionName::kRequests}) {
         if (!ValueOf(start.options(), name).on) Do(SetOption{.name = name, .on = true});
     }
 }

@@ -153,7 +153,12 @@ void Clients::Ask(Simulation& sim, RequestId id, NodeId server, RequestStep step
 }
 
 void Clients::Travel(Simulation& sim, NodeId server, RequestId id) {
+    if (sim.options.requests == Drive::kManual) return held_.push_back({id, server});
     if (sim.options.clock == Drive::kManual) return Reach(sim, server, id, Stepping::kByStages);
+    ScheduleArrival(sim, server, id);
+}
+
+void Clients::ScheduleArrival(Simulation& sim, NodeId server, RequestId id) {
     travelling_ += 1;
     sim.agenda.Add(sim.now + client_rng_.In(sim.options.latency), Due::Kind::kAsk, Number(server),
                    id);
@@ -385,6 +390,58 @@ Outcome Clients::SetLoad(Simulation& sim, std::uint32_t per_second, std::optiona
     return std::nullopt;
 }
 
+// ---- Manual delivery of requests ----
+
+Outcome Clients::Deliver(Simulation& sim, RequestId id, NodeId to) {
+    if (Outcome unknown = sim.servers.Unknown(to)) return unknown;
+    if (sim.options.requests != Drive::kManual)
+        return Refused(_("requests arrive by themselves; use \"set requests manual\" first"));
+    Request* const request = RequestOf(id);
+    const auto find_held = [&] { return std::ranges::find(held_, HeldRequest{id, to}); };
+    if (request == nullptr || !request->asked || (request->once && find_held() == held_.end())) {
+        return Refusal{Refusal::Code::kUnknown,
+                       Fill(_("request {number} is not on its way to {server}"),
+                            {{"number", id}, {"server", PrintServer(to)}})};
+    }
+    if (find_held() == held_.end() && request->waiting()) {
+        request->cause = sim.root;
+        Ask(sim, id, to, RequestStep::kRetried);
+    }
+    if (const auto held = find_held(); held != held_.end()) {
+        held_.erase(held);
+    } else if (const auto* command = std::get_if<raft::Command>(request->payload.get())) {
+        // Outside of a session the late retry executes again, which the monitor must allow for.
+        if (!request->exact && !LoadWrites(command->operation.key)) KeepMadeUp(sim, to, *command);
+    }
+    Reach(sim, to, id, Stepping::kByStages);
+    return std::nullopt;
+}
+
+void Clients::FollowDrive(Simulation& sim) {
+    if (sim.options.requests == Drive::kAuto) {
+        for (const HeldRequest& held : std::exchange(held_, {}))
+            ScheduleArrival(sim, held.server, held.request);
+        return;
+    }
+    std::vector<Due> all;
+    for (; !sim.agenda.empty(); sim.agenda.Pop()) all.push_back(sim.agenda.next());
+    for (const Due& due : all) {
+        if (due.kind == Due::Kind::kAsk) {
+            travelling_ -= 1;
+            held_.push_back({due.number, NodeId{due.target}});
+        } else if (due.kind == Due::Kind::kReply) {
+            OnReplyDue(sim, due.target);
+        } else if (due.kind == Due::Kind::kRetry && !replies_.empty()) {
+            // The retry is due before an answer in flight, so that answer must not cancel it.
+            const Request* const request = RequestOf(due.number);
+            if (request != nullptr && request->waiting() && request->attempt == due.target)
+                OnRetry(sim, due.number);
+        } else {
+            sim.agenda.Add(due.at, due.kind, due.target, due.number);
+        }
+    }
+}
+
 // ---- Requests at the servers' end ----
 //
 // Rule: §6.4 (answered once applied), §6.3 (a repetition gets the first answer).
@@ -411,7 +468,8 @@ RAFT_APART void Clients::OnReplyDue(Simulation& sim, Slab<Reply>::Slot slot) {
 }
 
 void Clients::Answer(Simulation& sim, const Reply& reply) {
-    if (sim.options.clock == Drive::kManual) return OnReply(sim, reply);
+    if (sim.options.clock == Drive::kManual || sim.options.requests == Drive::kManual)
+        return OnReply(sim, reply);
     travelling_ += 1;
     const auto slot = replies_.Claim();
     replies_[slot] = reply;
@@ -521,13 +579,12 @@ void Clients::FailUnanswered(Simulation& sim, NodeId server,
 // Rule: §6.4 (readIndex: answered once this much is applied), §6.4.1 (leases). A read of the other
 //       modes is answered at once from what the server has; a validated one says how new that is.
 
-namespace {
-
-// Whether the protocol has to confirm the answer.
 bool IsConfirmed(ReadMode mode) {
     return mode == ReadMode::kReadIndex || mode == ReadMode::kLease ||
            mode == ReadMode::kFollowerLease;
 }
+
+namespace {
 
 std::optional<std::string> ValueIn(const StateMachine& machine, const std::string& key) {
     const auto found = machine.values().find(key);

@@ -56,6 +56,9 @@ struct Request {
     [[nodiscard]] std::string command() const;
 };
 
+// Whether the protocol has to confirm the answer to such a read. Only these reads are linearizable.
+[[nodiscard]] bool IsConfirmed(ReadMode mode);
+
 struct Client {
     enum class Session : std::uint8_t { kNone, kOpening, kOpen, kExpired };
 
@@ -72,6 +75,14 @@ struct Client {
     std::map<std::string, std::optional<std::string>> reads{};
     std::vector<RequestId> queue{};  // Commands of its session, one after the other; the first is
                                      // under way or waits for the session to open.
+};
+
+// A request that was sent to `server` and waits for `deliver request`, under `set requests manual`.
+struct HeldRequest {
+    RequestId request = 0;
+    NodeId server{};
+
+    bool operator==(const HeldRequest&) const = default;
 };
 
 // An answer on its way back to a client.
@@ -112,8 +123,10 @@ class Clients {
     [[nodiscard]] const Request* RequestOf(RequestId id) const;
     Request* RequestOf(RequestId id);
     [[nodiscard]] const LoadState& load() const { return load_; }
-    // How many requests and answers are between clients and servers.
-    [[nodiscard]] std::uint32_t travelling() const { return travelling_; }
+    // How many requests and answers are between clients and servers, held ones included.
+    [[nodiscard]] std::size_t travelling() const { return travelling_ + held_.size(); }
+    // Oldest first. A request appears once for each time it was sent, even if it has ended since.
+    [[nodiscard]] const std::vector<HeldRequest>& held() const { return held_; }
     void Reseed(std::uint64_t seed) { client_rng_ = Rng(seed, Stream::kClients); }
 
     // ---- What a person lets them do ----
@@ -129,6 +142,13 @@ class Clients {
     Outcome Repeat(Simulation& sim, ClientId as, std::optional<NodeId> to);
     // A rate of 0 ends the stream; without a length it goes on for ever.
     Outcome SetLoad(Simulation& sim, std::uint32_t per_second, std::optional<Micros> length);
+    // Lets a request reach `to` now. If no copy is held for that server, the client's retry
+    // arrives instead, which may have been sent before the request ended. Refused if the request
+    // is unknown, has not been sent yet, or is never retried.
+    Outcome Deliver(Simulation& sim, RequestId id, NodeId to);
+    // Call after the option `requests` was set. Manual: requests in flight are held, and answers in
+    // flight arrive now. Auto: held requests get a fresh latency.
+    void FollowDrive(Simulation& sim);
 
     // ---- What is due ----
     // A request reaches its server,
@@ -181,6 +201,7 @@ class Clients {
     void OnRefused(Simulation& sim, Request& request, const Reply& reply);
     void End(Simulation& sim, Request& request, const Reply& reply);
     void Travel(Simulation& sim, NodeId server, RequestId id);
+    void ScheduleArrival(Simulation& sim, NodeId server, RequestId id);
     // A server that does not lead forwards the request, or refuses it.
     void TurnAway(Simulation& sim, Request& request, NodeId server, std::optional<NodeId> leader,
                   EventId cause);
@@ -204,6 +225,7 @@ class Clients {
     std::size_t ended_ = 0;  // How many of them no longer wait.
     RequestId last_request_ = 0;
     Slab<Reply> replies_{};
+    std::vector<HeldRequest> held_{};
     std::uint32_t travelling_ = 0;    // Requests and answers between clients and servers.
     std::uint32_t load_waiting_ = 0;  // Unanswered requests of the load.
     LoadState load_{};

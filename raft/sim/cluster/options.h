@@ -40,6 +40,7 @@ struct ClusterOptions {
     Drive delivery = Drive::kAuto;
     Drive persist = Drive::kAuto;
     Drive apply = Drive::kAuto;
+    Drive requests = Drive::kAuto;
 
     // What real systems build around the protocol; their rows below say more.
     Micros evict_after = 0;  // These three: 0 is never.
@@ -107,6 +108,7 @@ enum class OptionName : std::uint8_t {
     kLease,
     kClockDriftBound,
     kHiddenRule,
+    kRequests,
     // From here on: where real systems differ from the paper.
     kTrust,
     kElectionTimer,
@@ -249,6 +251,10 @@ inline constexpr OptionRow kOptions[] = {
     {"apply", OptionName::kApply, &OfAll<&ClusterOptions::apply>, OptionKind::kAutoManual,
      "auto|manual",
      _("Whether committed entries are applied by themselves, or only when told (apply).")},
+    {"requests", OptionName::kRequests, &OfAll<&ClusterOptions::requests>, OptionKind::kAutoManual,
+     "auto|manual",
+     _("Whether client requests reach servers by themselves, or only when told (deliver request); "
+       "then answers reach clients at once.")},
     {"trust", OptionName::kTrust, &OfNode<&NodeOptions::trust>, OptionKind::kTrust,
      "minimum|own-timer|never",
      _("How long checkquorum and prevote refuse votes for a leader's sake: for the minimum "

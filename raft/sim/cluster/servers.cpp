@@ -172,6 +172,7 @@ void Servers::ChangePace(Simulation& sim) {
 
 void Servers::FollowDrive(Simulation& sim, OptionName name) {
     if (name == OptionName::kClock) FollowClock(sim);
+    if (name == OptionName::kRequests) sim.clients.FollowDrive(sim);
     if (name == OptionName::kPersist && sim.options.persist == Drive::kAuto) WriteWhatWaits(sim);
     if (name == OptionName::kDelivery) {
         for (const Network::Slot slot :

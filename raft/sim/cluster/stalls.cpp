@@ -205,9 +205,9 @@ RAFT_APART void StallWatch::LookForStalls(Simulation& sim, Micros until) {
         sim.SetNow(look_at_);  // Nothing has happened since, and nothing has changed.
         look_at_ += kStallAfter;
         // What waits for a person's hand may wait.
-        const bool by_hand = sim.options.clock == Drive::kManual ||
-                             sim.options.delivery == Drive::kManual ||
-                             sim.options.persist == Drive::kManual;
+        const bool by_hand =
+            sim.options.clock == Drive::kManual || sim.options.delivery == Drive::kManual ||
+            sim.options.persist == Drive::kManual || sim.options.requests == Drive::kManual;
         if (by_hand) left_alone_at_ = sim.now;
         const Micros patience = Patience(sim);
         LookForNoLeader(sim, patience);

@@ -76,14 +76,22 @@ static Outcome DeliverAll(Simulation& sim, const MessageFilter& filter) {
              {{"count", kDeliveriesMax}}));
 }
 
+static Command ParseDeliver(Reader& reader) {
+    if (!reader.TakeWord("request")) return ParseOneThing<Deliver>(reader);
+    const std::uint64_t request = ReadNumber(reader, _("the number of a client request"));
+    if (!reader.TakeWord("to")) reader.FailExpected(_("to S2"));
+    return DeliverRequest{request, ReadServer(reader)};
+}
+
 constexpr CommandRow kDeliverCommand{
     .word = "deliver",
     .chapter = Chapter::kMessages,
-    .usage = "deliver [MSG]",
-    .sentence = _("Lets a message arrive now, also a held one."),
+    .usage = "deliver [MSG] | deliver request N to SERVER",
+    .sentence = _("Lets a message arrive now, also a held one; under set requests manual, the N-th "
+                  "client request."),
     .example = "deliver #17",
     .parts = kMessageParts,
-    .parse = &ParseOneThing<Deliver>,
+    .parse = &ParseDeliver,
 };
 
 std::string Deliver::Text() const {
@@ -97,6 +105,14 @@ Outcome Deliver::Do(Simulation& sim) const {
     if (all && !which.id.has_value()) return DeliverAll(sim, which.filter);
     for (const Network::Slot slot : slots) DeliverNow(sim, slot);
     return std::nullopt;
+}
+
+std::string DeliverRequest::Text() const {
+    return "deliver request " + std::to_string(request) + " to " + PrintServer(to);
+}
+
+Outcome DeliverRequest::Do(Simulation& sim) const {
+    return sim.clients.Deliver(sim, request, to);
 }
 
 // ---- drop ----

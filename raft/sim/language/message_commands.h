@@ -1,6 +1,7 @@
 // Commands for messages on their way.
 #pragma once
 
+#include <cstdint>
 #include <string>
 
 #include "raft/sim/cluster/command.h"
@@ -16,6 +17,17 @@ struct Deliver {
     [[nodiscard]] std::string Text() const;
     Outcome Do(Simulation& sim) const;
     bool operator==(const Deliver&) const = default;
+};
+
+// "deliver request 3 to S1": see Clients::Deliver.
+struct DeliverRequest {
+    std::uint64_t request = 0;
+    NodeId to{};
+
+    static constexpr CommandKind kKind = CommandKind::kAct;
+    [[nodiscard]] std::string Text() const;
+    Outcome Do(Simulation& sim) const;
+    bool operator==(const DeliverRequest&) const = default;
 };
 
 struct Drop {

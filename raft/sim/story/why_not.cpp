@@ -325,8 +325,9 @@ class AbsenceInquiry {
         Needs(_("The cluster must be left to work."), {});
         const bool applies =
             goal.kind == Goal::Kind::kApplied || goal.kind == Goal::Kind::kAnswered;
-        for (const OptionName name : {OptionName::kClock, OptionName::kDelivery,
-                                      OptionName::kPersist, OptionName::kApply}) {
+        for (const OptionName name :
+             {OptionName::kClock, OptionName::kDelivery, OptionName::kPersist, OptionName::kApply,
+              OptionName::kRequests}) {
             if (ValueOf(options_, name).on || (name == OptionName::kApply && !applies)) continue;
             But({kSetting}, _("The option {name} is manual: it waits for you."),
                 {{"name", RowOf(name).name}}, {SetOption{.name = name, .on = true}});
