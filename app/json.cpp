@@ -715,7 +715,11 @@ Json InquiryJson(const raft::sim::Inquiry& inquiry) {
                  {"text", inquiry.Headline().english()},
                  {"states", inquiry.states()},
                  {"depth", inquiry.depth()},
-                 {"bounds", bounds}};
+                 {"bounds", bounds},
+                 {"scope", inquiry.SmallPrint(raft::Language::kEnglish)},
+                 {"left_out", Json::array()}};
+    for (const raft::sim::Omission& one : inquiry.omissions())
+        json["left_out"].push_back({{"name", one.name}, {"text", one.text.english()}});
     if (!inquiry.found()) return json;
     json["commands"] = Json::array();
     for (const std::string& line : inquiry.found()->Lines(false)) json["commands"].push_back(line);

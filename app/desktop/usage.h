@@ -170,7 +170,8 @@ or lost. Each answer names its bounds. For a rule that guards progress, harm is 
 {flags}
 
 Ends with 0 when every run was tried in vain, with 1 when one was found, with 2 for a wrong call,
-and with 3 when it is undecided.
+and with 3 when it is undecided: stopped, out of memory, or the cluster has something that the
+search leaves out, which the answer names.
 )");
 
 inline constexpr Words kCheckHelp = _(

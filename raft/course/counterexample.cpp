@@ -70,6 +70,8 @@ Phrase PrefaceOf(const Move& move, const Cluster& cluster) {
                                "but what it wrote in this step had not reached the disk."));
     if (move.kind == Move::Kind::kHeartbeat)
         return About(server, _("{server} sent a round of heartbeats."));
+    if (move.kind == Move::Kind::kRequest)
+        return About(server, _("The request of a waiting client reached {server}."));
     if (move.kind != Move::Kind::kWait) return {};
     std::string leaps;
     for (std::uint32_t i = 0; i < cluster.servers().size(); ++i) {

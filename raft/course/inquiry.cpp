@@ -14,6 +14,15 @@ static std::string WithThousands(std::uint32_t number) {
     return digits;
 }
 
+static Phrase ListOfOmissions(const std::vector<Omission>& omissions) {
+    Phrase list;
+    for (const Omission& one : omissions) {
+        list = list.empty() ? Phrase(one.text)
+                            : Fill(_("{list}; {more}"), {{"list", list}, {"more", one.text}});
+    }
+    return list;
+}
+
 Query QueryOfCase(const SearchCase& one, const Rules& broken) {
     return {.set_up = SetUpLines(one, broken),
             .bounds = one.bounds,
@@ -61,6 +70,7 @@ Inquiry::Inquiry(Query query) : query_(std::move(query)) {
     }
     explorer_.emplace(hand_.cluster, query_.bounds, sought_,
                       query_.memory / (query_.narrows ? 4 : 1), Reductions{}, query_.shard);
+    waiting_requests_ = explorer_->space().workload().waiting().size();
 }
 
 void Inquiry::Conclude(Answer answer, Phrase headline) {
@@ -77,6 +87,7 @@ void Inquiry::Found(Counterexample example, const Phrase& headline) {
 
 void Inquiry::Cancel() {
     if (answer_ != Answer::kSearching) return;
+    omissions_ = OmissionsOf(query_.cluster, hand_.cluster, explorer_->space());
     Conclude(Answer::kUndecided,
              Fill(_("Undecided: stopped. Not within {steps} steps."), {{"steps", depth_}}));
 }
@@ -91,26 +102,45 @@ void Inquiry::TryCycle() {
                {{"steps", steps}}));
 }
 
-void Inquiry::OnEnd() {
-    const bool part = query_.shard.count > 1;
-    if (explorer_->status() == Explorer::Status::kNone)
-        return Conclude(Answer::kNo, part ? _("Not in this shard. It is ruled out within these "
-                                              "bounds only if all shards say so.")
-                                          : _("Not within these bounds: every run was tried."));
-    if (explorer_->status() == Explorer::Status::kFound) {
-        const auto run = WitnessOf(hand_.cluster, *explorer_, sought_);
-        if (!run)
-            return Conclude(Answer::kUndecided,
-                            _("Undecided: the cluster did not follow the run that was found. Ask "
-                              "again when no client waits."));
-        const std::size_t steps = run->steps.size();
-        return Found(
-            CounterexampleOf(hand_, *run),
-            Fill(steps == 1 ? _("Yes, in one step.")
-                 : part     ? _("Yes, in {steps} steps. Another shard may have a shorter run.")
-                            : _("Yes, in {steps} steps. No run within these bounds is shorter."),
-                 {{"steps", steps}}));
+void Inquiry::OnExhausted() {
+    if (!omissions_.empty()) {
+        headline_names_omissions_ = true;
+        return Conclude(Answer::kUndecided,
+                        Fill(_("Undecided: not found within these bounds, but the search leaves "
+                               "out {what}."),
+                             {{"what", ListOfOmissions(omissions_)}}));
     }
+    Conclude(Answer::kNo,
+             query_.shard.count > 1
+                 ? _("Not in this shard. It is ruled out within these bounds only if all shards "
+                     "say so.")
+             : LooksAtClocks(query_.cluster.options().node)
+                 ? _("Not within these bounds, in which time passes only in leaps of a whole "
+                     "election timeout or lease.")
+                 : _("Not within these bounds: every run was tried."));
+}
+
+void Inquiry::OnFound() {
+    const auto run = WitnessOf(hand_.cluster, *explorer_, sought_);
+    if (!run)
+        return Conclude(Answer::kUndecided,
+                        _("Undecided: a replay did not confirm the run that was found."));
+    const std::size_t steps = run->steps.size();
+    Found(CounterexampleOf(hand_, *run),
+          Fill(steps == 0   ? _("Yes, as soon as the work in progress is finished.")
+               : steps == 1 ? _("Yes, in one step.")
+               : query_.shard.count > 1
+                   ? _("Yes, in {steps} steps. Another shard may have a shorter run.")
+               : !omissions_.empty()
+                   ? _("Yes, in {steps} steps.")
+                   : _("Yes, in {steps} steps. No run within these bounds is shorter."),
+               {{"steps", steps}}));
+}
+
+void Inquiry::OnEnd() {
+    omissions_ = OmissionsOf(query_.cluster, hand_.cluster, explorer_->space());
+    if (explorer_->status() == Explorer::Status::kNone) return OnExhausted();
+    if (explorer_->status() == Explorer::Status::kFound) return OnFound();
     if (!query_.narrows || wide_depth_) {
         return Conclude(Answer::kUndecided,
                         Fill(_("Undecided: the memory is used up. Not within {steps} steps."),
@@ -156,6 +186,15 @@ std::vector<std::string> Inquiry::SmallPrint(Language language) const {
         Fill(_("Bounds: {bounds}. Any message may be late or lost."),
              {{"bounds", Phrase(BoundsText(query_.bounds, language))}})
             .In(language)};
+    if (waiting_requests_ > 0)
+        lines.emplace_back(_("Requests that already wait are included. Each may be accepted once "
+                             "more, or once for each copy in flight; any further time counts as a "
+                             "client retry.")
+                               .In(language));
+    if (!omissions_.empty() && !headline_names_omissions_)
+        lines.push_back(
+            Fill(_("The search leaves out {what}."), {{"what", ListOfOmissions(omissions_)}})
+                .In(language));
     if (wide_depth_)
         lines.push_back(Fill(_("With any number of messages in flight: not within {steps} steps."),
                              {{"steps", *wide_depth_}})

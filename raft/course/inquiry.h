@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "raft/course/counterexample.h"
+#include "raft/sim/explore/omissions.h"
 
 namespace raft::sim {
 
@@ -33,8 +34,8 @@ class Inquiry {
     enum class Answer : std::uint8_t {
         kSearching,
         kYes,
-        kNo,  // Within the bounds.
-        kUndecided,
+        kNo,         // Within the bounds, and with no omissions.
+        kUndecided,  // Stopped, out of memory, or not found by a search with omissions.
         kRefused,
     };
 
@@ -51,6 +52,8 @@ class Inquiry {
     // What was searched, and within which bounds.
     [[nodiscard]] std::vector<std::string> SmallPrint(Language language) const;
     [[nodiscard]] const std::optional<Counterexample>& found() const { return found_; }
+    // What the cluster has and the search does not model. Complete once the search has ended.
+    [[nodiscard]] const std::vector<Omission>& omissions() const { return omissions_; }
     [[nodiscard]] std::uint32_t states() const { return states_; }
     [[nodiscard]] std::uint32_t depth() const { return depth_; }
 
@@ -59,6 +62,8 @@ class Inquiry {
     void Found(Counterexample example, const Phrase& headline);
     void TryCycle();
     void OnEnd();
+    void OnExhausted();
+    void OnFound();
 
     Query query_;
     InHand hand_{Cluster()};
@@ -67,6 +72,9 @@ class Inquiry {
     Answer answer_ = Answer::kSearching;
     Phrase headline_{};
     std::optional<Counterexample> found_{};
+    std::vector<Omission> omissions_{};
+    bool headline_names_omissions_ = false;
+    std::size_t waiting_requests_ = 0;  // That the search models.
     std::uint32_t states_ = 0;
     std::uint32_t depth_ = 0;
     std::uint32_t cycles_tried_ = 0;             // From this many states.

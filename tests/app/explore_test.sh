@@ -30,6 +30,17 @@ printf 'cluster 3\ntimeout S1\nrun 100ms\n' >here.raft
 expect 1 'in 3 steps' here.raft --for 'S3 leads' -o there.raft
 echo 'expect S3 leader' >>there.raft
 "$program" run there.raft >out || fail "the way from a file: $(cat out)"
+{ cat here.raft; echo 'put x 1'; } >waiting.raft
+expect 1 'Yes' waiting.raft --for 'S2 holds 1:x=1' -o there.raft
+echo 'expect S2 holds 1:x=1' >>there.raft
+"$program" run there.raft >out || fail "the run with a waiting client: $(cat out)"
+{ cat here.raft; echo 'at 120ms put x 1'; } >scheduled.raft
+expect 3 '^Undecided.*scheduled with at' scheduled.raft --for 'S1 holds 1:x=1' --terms 0
+expect 3 '"left_out":\[{"name":"scheduled"' scheduled.raft --for 'S1 holds 1:x=1' --terms 0 --json
+expect 1 '^The search leaves out.*scheduled' scheduled.raft --for 'S3 leads'
+{ cat scheduled.raft; echo 'explore S1 holds 1:x=1'; } | "$program" drive |
+    grep -q '"answer":"undecided".*"name":"scheduled"' || fail "drive does not name the omission"
+expect 0 'time passes only in leaps' --terms 1 --steps 4 --set checkquorum=on
 expect 3 'memory is used up' --terms 7 --memory 32
 expect 3 'stopped' --terms 7 --time 50ms
 expect 2 'from 0 to 7' --terms any

@@ -161,6 +161,13 @@ TEST_CASE("explore: with every kind of move, pruning loses no state, and the clu
         {{"cluster 3"}, all},
         {{"cluster 3"}, {.crashes = 1}},
         {{"cluster 3", "set prevote on"}, timed},
+        {{"cluster 3", "timeout S1", "run 100ms", "put x 1", "put y 2 to S2 as C2", "get x"},
+         {.terms = 1,
+          .commands = 1,
+          .crashes = 1,
+          .reads = 1,
+          .retries = 1,
+          .steps = all.steps - 1}},
         {{"cluster 2", "set checkquorum on", "set lease 100ms", "run 1s"}, timed},
         {{"cluster 3", "set chunk 4", "crash S3", "put x 1", "run 1s", "snapshot S1",
           "snapshot S2"},
@@ -287,6 +294,91 @@ TEST_CASE("can this happen: from the middle of a run, with a cut, a pause and a 
     CHECK(Asked(QueryOfText("", After({"set hidden-rule 3"}))).answer() == Answer::kRefused);
 }
 
+TEST_CASE(
+    "explore: a waiting request is a step, and the run replays without other client actions") {
+    struct Case {
+        ScriptLines lines;
+        std::string goal;
+        Answer answer;
+        Bounds bounds{.terms = 1};
+    };
+    const std::string twice = "log S1 [1 1:x=1@C1 1:x=1@C1]";
+    const Case cases[] = {
+        {{"put x 1 no-session"}, "S1 holds 1:x=1", Answer::kYes},
+        {{"put x 1 no-session"}, "S1 holds 1:x=2", Answer::kNo},
+        {{"put x 1", "put y 2"}, "S2 holds 1:y=2", Answer::kYes, {.terms = 0}},
+        // A client sends its command only after its session is open.
+        {{"put x 1"}, "S1 holds 1:x=1 and not S1 commit 2", Answer::kNo, {.terms = 0}},
+        {{"put x 1 no-session", "crash S1", "run 50ms"}, "S3 holds 2:x=1", Answer::kYes},
+        // A request that is not retried reaches only its own server, although S2 and S3 are alike.
+        {{"put x 1 to S3 no-session"}, "S1 holds 2:x=1", Answer::kYes},
+        {{"put x 1 to S3 no-session"}, "S1 holds 1:x=1", Answer::kNo},
+        {{"put x 1 no-session"}, twice, Answer::kNo, {.terms = 0}},
+        {{"put x 1 no-session"}, twice, Answer::kYes, {.terms = 0, .retries = 1}},
+        {{"put x 1", "run 100ms", "get x"}, "violation", Answer::kNo},
+        {{"break G10", "isolate S1", "timeout S2", "run 60ms", "put x 1 to S2", "run 60ms",
+          "get x from S1 as C2"},
+         "violation \"Linearizability\"",
+         Answer::kYes,
+         {.terms = 0}}};
+    for (const Case& one : cases) {
+        CAPTURE(one.goal);
+        Cluster here = After({"cluster 3", "timeout S1", "run 100ms"});
+        REQUIRE_FALSE(DoLines(here, one.lines));
+        const Inquiry inquiry = Asked({.cluster = here, .sought = one.goal, .bounds = one.bounds});
+        CHECK_MESSAGE(inquiry.answer() == one.answer, inquiry.Headline().english());
+        if (!inquiry.found()) continue;
+        Cluster later = here;
+        CHECK_FALSE(DoLines(later, inquiry.found()->Lines(false)));
+        CHECK(std::get<Sought>(ReadSought(one.goal, here)).HoldsIn(later));
+        CHECK(later.options() == here.options());
+        later.RunUntil(later.now() + 5 * kSecond);
+        const bool crashed = !later.servers().front().up();
+        CHECK((crashed || std::ranges::none_of(later.requests(), &Request::waiting)));
+    }
+}
+
+TEST_CASE("explore: what the search does not model is named, and the answer is then undecided") {
+    const std::pair<std::string, ScriptLines> cases[] = {
+        {"scheduled", {"at 1s crash S2"}},
+        {"load", {"load 10/s"}},
+        {"requests", {"set latency 1s", "load 1000/s for 9ms", "run 10ms"}},
+        {"forwarding", {"set forward on", "put x 1 to S2"}},
+        {"sessions", {"set sessions 1", "put x 1", "register C2", "put x 2"}},
+        {"duplicates", {"heartbeat S1", "duplicate"}},
+        {"apply", {"set apply manual"}},
+        {"compaction", {"set snapshot-every 1"}},
+        {"autopilot", {"set auto-join on"}},
+        {"stop", {"set hand-over on", "stop S1"}},
+        {"timers", {"set checkquorum on"}},
+        {"timers", {"transfer S2"}}};
+    const auto ask = [](const ScriptLines& lines) {
+        Cluster here = After({"cluster 2", "timeout S1", "run 100ms"});
+        REQUIRE_FALSE(DoLines(here, lines));
+        const std::uint32_t steps = lines.front() == "set sessions 1" ? 9 : 2;
+        return Asked({.cluster = here, .sought = "term 9", .bounds = {.terms = 0, .steps = steps}});
+    };
+    for (const auto& row : cases) {
+        CAPTURE(row.first);
+        const Inquiry inquiry = ask(row.second);
+        CHECK(inquiry.answer() == Answer::kUndecided);
+        REQUIRE_FALSE(inquiry.omissions().empty());
+        const Omission& first = inquiry.omissions().front();
+        CHECK(first.name == row.first);
+        CHECK(inquiry.Headline().english().find(first.text.english()) != std::string::npos);
+    }
+    // These cannot matter within the bounds.
+    for (const std::string line :
+         {"at 1s expect leader", "set snapshot-every 50", "set forward on"})
+        CHECK_MESSAGE(ask({line}).answer() == Answer::kNo, line);
+}
+
+TEST_CASE("explore: a pre-candidate can be found in the last term that the bounds allow") {
+    const Cluster here = After({"cluster 3", "set prevote log-only", "timeout S1", "run 100ms"});
+    CHECK(Asked({.cluster = here, .sought = "S2 precandidate", .bounds = {.terms = 0}}).answer() ==
+          Answer::kYes);
+}
+
 TEST_CASE("can this happen: a server that is named is not taken for its like") {
     for (const std::string server : {"S1", "S3", "S5"}) {
         CHECK(Asked(QueryOfText(server + " leads", Cluster())).found().value().steps.size() == 5);
@@ -311,6 +403,12 @@ TEST_CASE("when was it lost: a search moves both marks to before what chance has
     while (!marks.Work(moments)) continue;
     CHECK(marks.can_be_lost() == 1);
     CHECK(marks.cannot_be_saved() == 3);
+
+    // The search knows nothing of a scheduled command, so it cannot rule out progress.
+    for (auto& [at, moment] : moments) REQUIRE_FALSE(DoLines(moment.cluster, {"at 9s heal"}));
+    LossMarks unsure;
+    while (!unsure.Work(moments)) continue;
+    CHECK(unsure.cannot_be_saved() == std::nullopt);
 }
 
 }  // namespace raft::sim::explore_test

@@ -43,6 +43,8 @@ std::string BoundsText(const Bounds& bounds, Language language) {
         }
     }
     add(none, _("new snapshots or transfers").In(language));
+    if (bounds.crashes > 0)
+        add(none, _("crashes that lose a write of an earlier step").In(language));
     return Fill(_("{some}; no {none}"), {{"some", Phrase(some)}, {"none", Phrase(none)}})
         .In(language);
 }

@@ -77,6 +77,7 @@ class StateSpace::Expansion {
         };
         const ServerFacts& facts = FactsIn(row_, server);
         if (!facts.up) return Try({kRestart, server}, 0);
+        if (!space_.workload_.waiting().empty()) TryRequests(server, facts.leads);
         within(bounds_.reads, kRead, Spent(kRead));
         if (!facts.leads) {
             within(bounds_.timeouts, kTimeout, 0);
@@ -91,6 +92,23 @@ class StateSpace::Expansion {
                 within(bounds_.changes, kChange, voters);
         }
         within(bounds_.crashes, kCrash, 0);
+    }
+
+    RAFT_APART void TryRequests(std::uint8_t server, bool leads) {
+        const Record& record = space_.records_[row_[kRecord]];
+        const std::vector<WaitingRequest>& waiting = space_.workload_.waiting();
+        for (std::uint32_t i = 0; i < waiting.size(); ++i) {
+            const WaitingRequest& one = waiting[i];
+            if (!leads && !one.request.read) continue;  // Rejected, which changes no server.
+            if (one.only_to && Number(*one.only_to) != server + 1U) continue;
+            if (one.after != 0 && (record.answered & one.after) == 0) continue;
+            const Move move{.kind = kRequest, .server = server, .number = i};
+            if (record.arrived[i] < one.arrivals) {
+                Try(move, 0);
+            } else if (!one.only_to && Spent(kRetry) < bounds_.retries) {
+                Try(move, One(kRetry));
+            }
+        }
     }
 
     RAFT_FLAT void Try(Move move, std::uint32_t cost) {

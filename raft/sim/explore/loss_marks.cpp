@@ -1,9 +1,11 @@
-// A search that runs out of memory proves nothing, and moves no mark.
+// A search that runs out of memory or leaves something out proves nothing, and moves no mark.
 #include "raft/sim/explore/loss_marks.h"
 
 #include <algorithm>
 #include <iterator>
+#include <utility>
 
+#include "raft/sim/explore/omissions.h"
 #include "raft/sim/explore/witness.h"
 
 namespace raft::sim {
@@ -31,8 +33,13 @@ std::optional<bool> LossMarks::Bears(const Prospect& moment) {
     }
     const Explorer::Status status = explorer_->Work(2);
     if (status == Explorer::Status::kSearching) return std::nullopt;
-    explorer_.reset();
-    return status == (saving ? Explorer::Status::kNone : Explorer::Status::kFound);
+    const std::shared_ptr<Explorer> done = std::exchange(explorer_, nullptr);
+    const auto hand = TakeInHand(cluster, done->space().bounds());
+    const Cluster& start = std::get<InHand>(hand).cluster;
+    if (saving)
+        return status == Explorer::Status::kNone &&
+               OmissionsOf(cluster, start, done->space()).empty();
+    return status == Explorer::Status::kFound && WitnessOf(start, *done, done->space().sought());
 }
 
 bool LossMarks::Work(const std::map<Micros, Prospect>& moments) {

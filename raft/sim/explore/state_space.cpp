@@ -37,11 +37,16 @@ StateSpace::StateSpace(const Cluster& start, const Bounds& bounds, Sought sought
     FindRenamings(start);
     const SafetyMonitor& monitor = start.simulation().safety;
     first_ = {0, 0, NumberOf(Record{monitor, HarmsIn(monitor)})};
-    for (const Server& server : start.servers()) first_.push_back(NumberOf(Replica(server, start)));
+    for (const Server& server : start.servers())
+        first_.push_back(NumberOf(Replica(server, start, workload_)));
     for (const Flight* flight : start.network().InFlight()) {
         const std::size_t known = messages_.size();
-        if (IsInside(flight->message) && NumberOf(flight->message) == known)
+        if (!IsInside(flight->message)) continue;
+        if (NumberOf(flight->message) == known) {
             first_.push_back(static_cast<std::uint32_t>(known));
+        } else {
+            observed_.equal_messages = true;
+        }
     }
     first_[0] = static_cast<std::uint32_t>(first_.size());
 }
@@ -53,7 +58,10 @@ void StateSpace::FindRenamings(const Cluster& start) {
     const auto print_under = [&](const Fingerprint::Renaming& names) {
         std::uint64_t sum = 0;
         for (const Server& server : start.servers()) {
-            const std::uint32_t own = sought_.Mentions(server.id()) ? Number(server.id()) : 0;
+            const bool named =
+                sought_.Mentions(server.id()) ||
+                std::ranges::count(workload_.waiting(), server.id(), &WaitingRequest::only_to) > 0;
+            const std::uint32_t own = named ? Number(server.id()) : 0;
             sum += Fingerprint(names).Add(server.node(), own).value();
         }
         return sum;
@@ -92,6 +100,8 @@ std::uint32_t StateSpace::NumberOf(const Replica& replica) {
     if (number < replicas_.size()) return number;
     const Node& node = replica.node();
     replicas_.push_back(replica);
+    observed_.uncompacted =
+        std::max(observed_.uncompacted, node.last_applied() - node.log().base().index);
     server_facts_.push_back(
         {AgeOfRole(node.current_term(), node.role()), Fingerprint().Add(node.log()).value(),
          sought_.ShareOf(node, replica.up()), replica.up(), node.leading() != nullptr});
@@ -118,6 +128,7 @@ std::uint32_t StateSpace::NumberOf(const Record& record) {
     const std::uint32_t number = NumberIn(record_numbers_, [&](Fingerprint& print) {
         print.Add(record.monitor, record.harms, record.counted, record.known);
         for (const Index owed : record.owed) print.Add(owed);
+        print.Add(std::bit_cast<std::uint64_t>(record.arrived), record.answered);
     });
     if (number == records_.size()) records_.push_back(record);
     return number;
@@ -155,12 +166,20 @@ StateSpace::MessageFacts StateSpace::FactsOf(const Message& message) const {
 
 StateSpace::Effect StateSpace::EffectOf(std::uint32_t state, const Move& move) {
     Replica replica = replicas_[state];
-    if (move.kind == Move::Kind::kTimeout && replica.node().current_term() >= last_term_) return {};
+    // A pre-vote in the last term leads to no election, but a goal can ask for the pre-candidate.
+    const bool pre_vote_counts =
+        options_.prevote != PreVote::kOff && sought_.kind == Sought::Kind::kFacts;
+    if (move.kind == Move::Kind::kTimeout && replica.node().current_term() >= last_term_ &&
+        !pre_vote_counts)
+        return {};
     Deeds deeds = replica.Take(
         move, move.kind == Move::Kind::kDeliver ? &messages_[move.number] : nullptr, workload_);
     if (replica.node().current_term() > last_term_) return {};
     Effect effect{.seen = NumberOf(replica), .tears = deeds.ahead};
-    const bool idle = effect.seen == state && deeds.sent.empty() && deeds.read.empty();
+    observed_.changed_by_write |= deeds.changed_by_write;
+    observed_.expired |= deeds.expired;
+    const bool idle =
+        effect.seen == state && deeds.sent.empty() && deeds.read.empty() && !deeds.stale;
     if (idle && move.kind != Move::Kind::kWait) return {};
     if (move.torn) replica.Restart();
     effect.next = move.torn ? NumberOf(replica) : effect.seen;
@@ -171,7 +190,8 @@ StateSpace::Effect StateSpace::EffectOf(std::uint32_t state, const Move& move) {
         effect.receivers |= static_cast<std::uint8_t>(1U << (Number(message.to) - 1));
     }
     effect.sent_to = static_cast<std::uint32_t>(sent_.size());
-    if (!deeds.events.empty() || !deeds.early.empty() || deeds.asked || !deeds.read.empty()) {
+    if (!deeds.events.empty() || !deeds.early.empty() || deeds.asked || !deeds.read.empty() ||
+        deeds.arrived || deeds.answered != 0 || deeds.stale) {
         effect.deeds = static_cast<std::uint32_t>(deeds_.size());
         deeds_.emplace_back(effect.seen, std::move(deeds));
     }
@@ -183,6 +203,13 @@ StateSpace::Verdict StateSpace::RecordAfter(Record record, const Node& node, con
     for (const Index index : deeds.early)
         record.monitor.CheckEarly(node.id(), index, node.log().At(index), 0);
     record.harms |= HarmsIn(record.monitor);
+    record.answered |= deeds.answered;
+    if (const auto which = deeds.arrived;
+        which && record.arrived.at(*which) < workload_.waiting()[*which].arrivals)
+        record.arrived.at(*which) += 1;
+    // Only a suspicion, which the replay checks: it must not cut off a search for progress.
+    if (deeds.stale && sought_.kind == Sought::Kind::kHarm)
+        record.harms |= HarmOf(Property::kLinearizability);
 
     // Linearizable in the order of the log: a read sees every put that was known when it began, and
     // what is asked for twice is done once.

@@ -66,6 +66,14 @@ class StateSpace {
         std::vector<Unknown> unknown{};
     };
 
+    // Where the states met so far touch something that is not modelled: see omissions.h.
+    struct Observed {
+        bool equal_messages = false;    // Two were in flight at the beginning, and count as one.
+        bool changed_by_write = false;  // As in Deeds.
+        bool expired = false;           // As in Deeds.
+        Index uncompacted = 0;          // The most applied entries that a server had in its log.
+    };
+
     // REQUIRES: the cluster was taken in hand (raft/sim/explore/witness.h).
     StateSpace(const Cluster& start, const Bounds& bounds, Sought sought, Reductions reductions);
 
@@ -81,6 +89,9 @@ class StateSpace {
     // The message without what no server will look at.
     [[nodiscard]] Message Essence(Message message) const;
     [[nodiscard]] const Workload& workload() const { return workload_; }
+    [[nodiscard]] const Bounds& bounds() const { return bounds_; }
+    [[nodiscard]] const Sought& sought() const { return sought_; }
+    [[nodiscard]] const Observed& observed() const { return observed_; }
     [[nodiscard]] std::uint64_t bytes() const;
 
   private:
@@ -118,6 +129,10 @@ class StateSpace {
         bool counted = false;         // The client that counts has its answer.
         Index known = 0;              // The last put that any client knows to be done,
         std::array<Index, 8> owed{};  // and what that was when each open read began.
+        // For each of Workload::waiting(): how many of its arrivals are used, and a bit if
+        // answered.
+        std::array<std::uint8_t, kWaitingRequestsMax> arrived{};
+        std::uint8_t answered = 0;
     };
     struct Effect {
         std::uint32_t next = kNone;   // The server's state; kNone: the move is none, or too far.
@@ -155,6 +170,7 @@ class StateSpace {
     Term last_term_;
     std::vector<Fingerprint::Renaming> renamings_{};
     Rows first_{};
+    Observed observed_{};
 
     Numbering replica_numbers_{};
     std::deque<Replica> replicas_{};

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "raft/sim/language/message_commands.h"
 #include "raft/sim/language/protocol_commands.h"
 #include "raft/sim/language/script.h"
 #include "raft/sim/story/why_not.h"
@@ -37,9 +38,12 @@ Phrase WhyNoSearch(const Cluster& cluster) {
 // The oldest that is this message of the search; 0: none is.
 MessageId FlightLike(const Cluster& cluster, const StateSpace& space, std::uint32_t number) {
     const auto print = [&](Message message) {
-        // The simulation has its own numbers for reads.
-        if (auto* request = std::get_if<ReadIndex>(&message.body)) request->read = 0;
-        if (auto* reply = std::get_if<ReadIndexReply>(&message.body)) reply->read = 0;
+        // The simulation has its own numbers for the reads that the search adds.
+        const auto unify = [&](std::uint64_t& read) {
+            read = std::min(read, space.workload().last_request() + 1);
+        };
+        if (auto* request = std::get_if<ReadIndex>(&message.body)) unify(request->read);
+        if (auto* reply = std::get_if<ReadIndexReply>(&message.body)) unify(reply->read);
         return Fingerprint().Add(space.Essence(std::move(message))).value();
     };
     const std::uint64_t wanted = print(space.message(number));
@@ -84,6 +88,8 @@ ScriptLines LinesOfInput(const Cluster& cluster, const Workload& workload, const
             return {"get " + workload.key() + " from " + server + " as " +
                     PrintClient(workload.ReaderAt(move.number)) + " mode " +
                     NameOf(ReadModeUnder(cluster.options().node))};
+        case Move::Kind::kRequest:
+            return {DeliverRequest{workload.waiting()[move.number].request.id, id}.Text()};
         case Move::Kind::kChange:
             if (const auto change = ChangeTo(cluster.server(id).node(), move.number))
                 return {ChangeMembers{*change, id}.Text()};
@@ -139,6 +145,11 @@ std::variant<InHand, Phrase> TakeInHand(const Cluster& cluster, const Bounds& bo
         if (!back.empty()) hand.given_back.insert(hand.given_back.begin(), back);
     };
     const ClusterOptions& options = cluster.options();
+    // First, so that no client reacts to what the following lines let the servers finish.
+    const bool clients_active = cluster.simulation().clients.travelling() > 0 ||
+                                std::ranges::any_of(cluster.requests(), &Request::waiting);
+    take(clients_active && options.requests == Drive::kAuto, "set requests manual",
+         "set requests auto");
     take(options.delivery == Drive::kAuto, "set delivery manual", "set delivery auto");
     take(options.clock == Drive::kAuto, "set clock manual", "set clock auto");
     take(options.persist == Drive::kManual, "set persist auto", "set persist manual");
@@ -149,6 +160,8 @@ std::variant<InHand, Phrase> TakeInHand(const Cluster& cluster, const Bounds& bo
     take(cluster.simulation().staging, "run 0ms");
     for (const Server& server : hand.cluster.servers()) {
         const std::string name = PrintServer(server.id());
+        // A write that began before `set persist manual` is still under way.
+        take(server.disk().outstanding(), "persist " + name);
         take(server.paused(), "resume " + name);
         // However far the clocks leap, when an election timer fires stays a choice.
         take(bounds.waits > 0, "timer " + name + " 3600s", "timer " + name + " random");
@@ -171,6 +184,13 @@ std::optional<Witness> Enact(const Cluster& start, const StateSpace& space,
         delivered.push_back(
             move.kind == Move::Kind::kDeliver ? FlightLike(run.end, space, move.number) : 0);
         ScriptLines lines = LinesOfInput(run.end, space.workload(), move, delivered.back());
+        const bool new_request = move.kind == Move::Kind::kCommand ||
+                                 move.kind == Move::Kind::kRetry || move.kind == Move::Kind::kRead;
+        if (new_request && run.end.options().requests == Drive::kManual) {
+            const RequestId next =
+                run.end.requests().empty() ? 1 : run.end.requests().back().id + 1;
+            lines.push_back(DeliverRequest{next, NodeId{move.server + 1U}}.Text());
+        }
         if (move.torn) {
             const std::string server = PrintServer(NodeId{move.server + 1U});
             lines.insert(lines.begin(), "set persist manual");
@@ -186,7 +206,7 @@ std::optional<Witness> Enact(const Cluster& start, const StateSpace& space,
 std::optional<Witness> WitnessOf(const Cluster& start, const Explorer& explorer,
                                  const Sought& sought) {
     const std::vector<Move> moves = explorer.WayTo(explorer.states() - 1);
-    // While time passes, clients ask again, and commands for later are done.
+    // While time passes, scheduled commands are executed, which can spoil the tidy run.
     for (const bool tidy : {true, false}) {
         auto run = Enact(start, explorer.space(), moves, tidy);
         if (run && sought.HoldsIn(run->end)) return run;

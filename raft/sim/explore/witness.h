@@ -35,8 +35,8 @@ struct Witness {
 // once, and a little time passes before each step, for the eye alone: the servers' clocks stand.
 [[nodiscard]] std::optional<Witness> Enact(const Cluster& start, const StateSpace& space,
                                            const std::vector<Move>& moves, bool tidy);
-// What the explorer has found. Nothing if the cluster goes another way: a search does not know what
-// clients that were there before it do by themselves.
+// What the explorer has found. Nothing if the cluster goes another way, because of something in
+// omissions.h, or if a read that the search took for stale is linearizable.
 [[nodiscard]] std::optional<Witness> WitnessOf(const Cluster& start, const Explorer& explorer,
                                                const Sought& sought);
 

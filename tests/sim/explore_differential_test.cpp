@@ -1,0 +1,369 @@
+// Goal:   the model checker never rules out a state that the simulator reaches within its bounds.
+// Method: random clusters are simulated a few steps further. Each state on the way becomes a goal,
+//         with bounds that the simulated run just meets. The search must find it, and its run must
+//         replay; or the answer must name an omission that the cluster really has.
+#include <doctest/doctest.h>
+
+#include <algorithm>
+#include <iterator>
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "raft/course/inquiry.h"
+#include "raft/sim/cluster/print.h"
+#include "tests/seeds.h"
+
+namespace raft::sim::explore_differential_test {
+
+namespace {
+
+using Answer = Inquiry::Answer;
+using Names = std::set<std::string>;
+
+// Lines of a script; "S?" is a random server, and " / " separates lines that belong together.
+const ScriptLines kShapes{"cluster 3", "cluster 3", "cluster 3", "cluster 3",
+                          "cluster 3", "cluster 1", "cluster 2", "cluster 2 spare 1"};
+const ScriptLines kSettings{"set prevote log-only",
+                            "set prevote on",
+                            "set checkquorum on",
+                            "set checkquorum on / set lease 100ms",
+                            "set noop off",
+                            "set max-entries 1",
+                            "set inflight 1",
+                            "set duplicate 20%",
+                            "set loss 20%",
+                            "set reorder on",
+                            "set fsync 5ms..30ms",
+                            "set leader-disk first",
+                            "set leader-disk blocks",
+                            "set forward on",
+                            "set forward on",
+                            "set snapshot-every 2",
+                            "set chunk 8",
+                            "set sessions 1",
+                            "set error-at-step-down on",
+                            "set restart-fresh on",
+                            "set auto-join on",
+                            "set evict-after 200ms",
+                            "set suspect-after 100ms",
+                            "set membership single",
+                            "set default-read leader",
+                            "set latency 5ms..60ms",
+                            "break G10",
+                            "break G13",
+                            "break G14"};
+const ScriptLines kActions{"put x 1",
+                           "put x 2 no-session",
+                           "put y 1 as C2",
+                           "put x 3 / put y 2",
+                           "increment n 1",
+                           "put x 4 to S?",
+                           "put y 3 to S? no-session",
+                           "put x 5 / run 30ms",
+                           "register C2",
+                           "retry C1",
+                           "retry C1 to S?",
+                           "get x",
+                           "get x from S?",
+                           "get x mode lease as C2",
+                           "get x mode local",
+                           "crash S1 / put x 6 no-session / run 290ms",
+                           "isolate S1 / put x 7 / run 290ms",
+                           "load 50/s",
+                           "load 100/s for 15ms",
+                           "at 150ms crash S?",
+                           "at 140ms put z 1",
+                           "crash S? at send",
+                           "crash S?",
+                           "pause S?",
+                           "pause S? / put x 8 / run 60ms",
+                           "isolate S?",
+                           "timeout S?",
+                           "hold AppendEntries",
+                           "delay 20ms",
+                           "heartbeat S1 / duplicate",
+                           "snapshot S?",
+                           "crash S3 / put x 9 / run 80ms / snapshot S1 / restart S3",
+                           "transfer S2",
+                           "remove S?",
+                           "add S3",
+                           "set hand-over on / stop S1",
+                           "set persist manual / put y 4 no-session",
+                           "set apply manual",
+                           "set delivery manual",
+                           "set clock manual",
+                           "set requests manual",
+                           "step stage 3",
+                           "clock S? 2",
+                           "timer S? 20ms",
+                           "wipe S?"};
+// What a person may do during the continuation, all of which a search claims to cover.
+const ScriptLines kInterventions{
+    "heal",    "resume S?",  "restart S?", "release",  "drop",
+    "deliver", "timeout S?", "persist S?", "apply S?", "crash S1 / restart S1"};
+
+// A cluster, and the script that rebuilds it.
+struct Run {
+    Cluster cluster{};
+    std::uint64_t random = 0;
+    std::string script{};
+
+    Micros Below(Micros end) { return RandomIn(random, 0, end - 1); }
+
+    // Lines that the cluster rejects are skipped.
+    void Do(std::string lines) {
+        for (std::size_t at = 0; (at = lines.find("S?")) != std::string::npos;)
+            lines[at + 1] = static_cast<char>('1' + Below(std::ssize(cluster.servers())));
+        for (lines += " / "; !lines.empty(); lines.erase(0, lines.find(" / ") + 3)) {
+            const std::string line = lines.substr(0, lines.find(" / "));
+            if (!DoLines(cluster, {line})) script += line + "\n";
+        }
+    }
+    void DoOneOf(const ScriptLines& choices) {
+        Do(choices[static_cast<std::size_t>(Below(std::ssize(choices)))]);
+    }
+};
+
+Run RandomStart(std::uint64_t seed) {
+    Run run{.random = seed};
+    run.DoOneOf(kShapes);
+    run.Do("seed " + std::to_string(seed));
+    for (Micros left = run.Below(3); left > 0; --left) run.DoOneOf(kSettings);
+    if (run.Below(10) > 0) run.Do("timeout S1 / run 100ms");
+    for (Micros left = 1 + run.Below(4); left > 0; --left) {
+        run.DoOneOf(kActions);
+        if (run.Below(3) > 0) run.Do("run " + std::to_string(run.Below(25)) + "ms");
+    }
+    run.cluster.ClearEvents();
+    return run;
+}
+
+// The kinds of state that the cluster has, judged without the code under test. They include the
+// name of every omission that an answer may give for it.
+Names KindsOf(const Cluster& cluster) {
+    const ClusterOptions& options = cluster.options();
+    Names kinds;
+    const auto add = [&](const char* kind, bool present) {
+        if (present) kinds.insert(kind);
+    };
+    for (const Request& request : cluster.requests()) {
+        if (!request.waiting()) continue;
+        add("answers", true);
+        add("read", request.read.has_value());
+        add("write", !request.read);
+        add("queued in a client", !request.asked);
+        add("sent to one server", request.once);
+        add("waiting to retry", request.asked && cluster.now() - request.asked_at > 250'000);
+        add("forwarding", request.once && options.forward);
+        add("sessions", request.serial != 0 &&
+                            (request.once || options.sessions != 0 || options.restart_fresh));
+    }
+    for (const Server& server : cluster.servers()) {
+        const Node& node = server.node();
+        add("paused", server.paused());
+        add("crashed", !server.up());
+        add("armed crash", server.crash_at().has_value());
+        add("stop", server.stopping());
+        add("unfinished", server.disk().outstanding() || server.stage().has_value() ||
+                              server.machine().last_applied() < server.apply_until() ||
+                              server.UntilTimer(cluster.now()) == 0);
+        add("disk", node.configuration().voters.size() == 1 || node.configuration().joint());
+        add("snapshot", node.snapshot() != nullptr);
+        add("membership change", node.configuration_index() > node.commit_index());
+        add("timers",
+            node.leading() != nullptr && (node.leading()->transfer || node.leading()->change));
+    }
+    std::set<std::uint64_t> messages;
+    for (const Flight* flight : cluster.network().InFlight()) {
+        add("held message", flight->held);
+        add("duplicates", !messages.insert(Fingerprint().Add(flight->message).value()).second);
+    }
+    add("cut link", !cluster.network().cuts().empty());
+    add("requests", std::ranges::count_if(cluster.requests(), &Request::waiting) > 8);
+    add("scheduled", !cluster.simulation().scheduled.empty());
+    add("load", cluster.load().per_second != 0);
+    add("apply", options.apply == Drive::kManual);
+    add("compaction", options.snapshot_every != 0);
+    add("autopilot", options.auto_join || options.evict_after != 0);
+    add("timers", options.node.check_quorum || options.node.prevote == PreVote::kOn);
+    return kinds;
+}
+
+// Everything that a goal can say about the servers.
+std::vector<Fact> FactsOf(const Cluster& cluster) {
+    using enum Fact::Kind;
+    std::vector<Fact> facts;
+    for (const Server& server : cluster.servers()) {
+        const Node& node = server.node();
+        const NodeId id = server.id();
+        if (server.up()) facts.push_back({.kind = kRole, .server = id, .role = RoleWordOf(node)});
+        facts.push_back({.kind = kServerTerm, .server = id, .number = node.current_term()});
+        if (node.voted_for())
+            facts.push_back({.kind = kVoted, .server = id, .to = node.voted_for()});
+        for (const auto& [kind, index] : {std::pair(kServerCommit, node.commit_index()),
+                                          std::pair(kServerApplied, node.last_applied())}) {
+            facts.push_back({.kind = kind, .server = id, .number = index});
+            facts.push_back({.kind = kind, .negated = true, .server = id, .number = index + 1});
+        }
+        Fact& log = facts.emplace_back(Fact{.kind = kLog, .server = id});
+        for (Index i = node.log().first_index(); i <= node.log().last_index(); ++i)
+            log.log.push_back({node.log().At(i).term, node.log().At(i)});
+    }
+    return facts;
+}
+
+// Bounds that the run from `start` to `later` meets, counted from the events of `later`.
+Bounds BoundsOf(const Cluster& start, const Cluster& later) {
+    Bounds used{.terms = 0, .timeouts = 0, .steps = 0};
+    std::set<RequestId> accepted;
+    for (const Event& event : later.events()) {
+        bool step = false;
+        if (const auto* message = std::get_if<MessageEvent>(&event.body)) {
+            step = message->fate == MessageFate::kDelivered;
+            used.duplicates += message->fate == MessageFate::kDuplicated ? 1 : 0;
+        } else if (const auto* timer = std::get_if<TimerFired>(&event.body)) {
+            step = true;
+            (timer->timer == Timer::kElection ? used.timeouts : used.heartbeats) += 1;
+        } else if (const auto* command = std::get_if<CommandEvent>(&event.body)) {
+            step = command->text.starts_with("timeout") || command->text.starts_with("restart");
+            used.timeouts += command->text.starts_with("timeout") ? 1 : 0;
+            used.crashes += command->text.starts_with("crash") ? 1 : 0;
+        } else if (const auto* request = std::get_if<RequestEvent>(&event.body)) {
+            step = request->step == RequestStep::kAppended;
+            used.retries += step && !accepted.insert(request->request).second ? 1 : 0;
+        } else if (const auto* inside = std::get_if<raft::Event>(&event.body)) {
+            const auto* const read = std::get_if<ReadJudged>(inside);
+            step = read != nullptr &&
+                   (read->reason == ReadReason::kForwarded || read->other == NodeId{});
+            step = step && read->reason != ReadReason::kConfirmed;
+            used.retries += step && !accepted.insert(read->read).second ? 1 : 0;
+            if (const auto* term = std::get_if<TermChanged>(inside);
+                term && term->to > start.highest_term())
+                used.terms = std::max(used.terms,
+                                      static_cast<std::uint32_t>(term->to - start.highest_term()));
+        }
+        used.steps += step ? 1 : 0;
+    }
+    used.waits = LooksAtClocks(start.options().node) ? 1 : 0;
+    return used;
+}
+
+// The kinds of state of `start`, less those that provably played no part on the way to `later`.
+Names ExcusesOf(const Cluster& start, const Cluster& later) {
+    const auto changed = [&](const auto& part) {
+        return !std::ranges::equal(start.servers(), later.servers(), {}, part, part);
+    };
+    Names kinds = KindsOf(start);
+    if (later.simulation().scheduled.size() == start.simulation().scheduled.size())
+        kinds.erase("scheduled");
+    if (!changed([](const Server& one) { return one.node().log().last(); })) kinds.erase("load");
+    if (!changed([](const Server& one) { return one.node().log().base(); }))
+        kinds.erase("compaction");
+    if (!changed([](const Server& one) { return one.node().configuration(); }))
+        kinds.erase("autopilot");
+    return kinds;
+}
+
+struct Tally {
+    std::uint64_t found = 0;
+    std::uint64_t omitted = 0;
+    std::uint64_t refused = 0;
+    std::map<std::string, std::uint64_t> found_with{};   // By kind of state.
+    std::map<std::string, std::uint64_t> omitted_for{};  // By name of omission.
+};
+
+// False if the search did not find the goal, which holds in `later`.
+bool Compare(const Cluster& start, const Cluster& later, const std::string& goal, Tally& tally) {
+    const Bounds bounds = BoundsOf(start, later);
+    const Sought sought = std::get<Sought>(ReadSought(goal, start));
+    if (sought.HoldsIn(start)) return true;
+    Inquiry inquiry({.cluster = start, .sought = goal, .bounds = bounds});
+    while (inquiry.Work(8) == Answer::kSearching) continue;
+    INFO(goal, "\n", BoundsText(bounds, Language::kEnglish), "\n", inquiry.Headline().english());
+    const Names kinds = KindsOf(start);
+    if (inquiry.answer() == Answer::kRefused) {
+        CHECK((kinds.contains("armed crash") || start.network().size() > 40));
+        tally.refused += 1;
+        return false;
+    }
+    if (inquiry.answer() == Answer::kYes) {
+        Cluster replay = start;
+        CHECK_FALSE(DoLines(replay, inquiry.found().value().before));
+        for (const auto& step : inquiry.found()->steps) CHECK_FALSE(DoLines(replay, step.lines));
+        CHECK(sought.HoldsIn(replay));
+        CHECK_FALSE(DoLines(replay, inquiry.found()->after));
+        tally.found += 1;
+        for (const std::string& kind : kinds) tally.found_with[kind] += 1;
+        return true;
+    }
+    CHECK(inquiry.answer() == Answer::kUndecided);
+    bool excused = false;
+    for (const Omission& omission : inquiry.omissions()) {
+        if (!ExcusesOf(start, later).contains(omission.name)) continue;
+        excused = true;
+        tally.omitted_for[omission.name] += 1;
+    }
+    CHECK(excused);
+    tally.omitted += 1;
+    return false;
+}
+
+void CompareContinuation(std::uint64_t seed, Tally& tally) {
+    constexpr std::uint32_t kStepsMax = 8;
+    constexpr int kEventsMax = 40;
+    Run run = RandomStart(seed);
+    const Cluster start = run.cluster;
+    run.script += "# The search begins here.\n";
+    Names reached;
+    for (int i = 0; i < kEventsMax; ++i) {
+        const std::size_t writes = run.cluster.servers().front().disk().waiting().size();
+        run.Below(8) == 0 ? run.DoOneOf(kInterventions) : run.Do("step");
+        // Outside of all bounds: a crash that loses the writes of several steps.
+        if (writes > 1 && run.script.ends_with("crash S1\nrestart S1\n")) return;
+        const Bounds bounds = BoundsOf(start, run.cluster);
+        if (bounds.steps > kStepsMax || bounds.timeouts + bounds.heartbeats + bounds.crashes > 3)
+            return;
+        INFO(run.script);
+        // A goal of few facts leaves servers unnamed, and so lets the search use their symmetry.
+        const std::vector<Fact> all = FactsOf(run.cluster);
+        std::vector<Fact> few;
+        std::ranges::copy_if(all, std::back_inserter(few), [&](const Fact& fact) {
+            return run.Below(start.Holds(fact) ? 12 : 2) == 0;
+        });
+        ScriptLines goals{PrintCondition({all})};
+        if (!few.empty() && !reached.contains(goals.front()))
+            goals.insert(goals.begin(), PrintCondition({few}));
+        if (!run.cluster.violations().empty()) goals.emplace_back("violation");
+        for (const std::string& goal : goals) {
+            // All later states follow from one that was not found, and would only repeat it.
+            if (reached.insert(goal).second && !Compare(start, run.cluster, goal, tally)) return;
+        }
+    }
+}
+
+}  // namespace
+
+TEST_CASE("explore: it finds every state that the simulator reaches, or names what it left out") {
+    const std::uint64_t cases = Scaled(1000);
+    Tally tally;
+    for (std::uint64_t seed = 1; seed <= cases; ++seed) CompareContinuation(seed, tally);
+    // Rare states that once failed: a restart under G13, and a write under way under manual
+    // persist.
+    for (const std::uint64_t seed : {1700U, 8157U}) CompareContinuation(seed, tally);
+    MESSAGE("found ", tally.found, ", omission named ", tally.omitted, ", refused ", tally.refused);
+    CHECK(tally.found > cases);
+    CHECK(tally.found > 4 * (tally.omitted + tally.refused));
+    if (cases < 1000) return;
+    for (const std::string kind :
+         {"read", "write", "queued in a client", "sent to one server", "waiting to retry", "paused",
+          "crashed", "unfinished", "snapshot", "membership change", "held message", "duplicates",
+          "cut link", "timers"})
+        CHECK_MESSAGE(tally.found_with[kind] >= 10, kind);
+    for (const std::string name :
+         {"scheduled", "load", "unfinished", "disk", "compaction", "timers"})
+        CHECK_MESSAGE(tally.omitted_for[name] > 0, name);
+}
+
+}  // namespace raft::sim::explore_differential_test
