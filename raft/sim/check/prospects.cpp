@@ -1,4 +1,4 @@
-// Random futures, the curve that they make, and the search for where it turns.
+// Monte Carlo rollouts, the risk curve built from them, and the search for its turning point.
 
 #include "raft/sim/check/prospects.h"
 
@@ -19,7 +19,7 @@ namespace raft::sim {
 
 namespace {
 
-// What the way to a moment of the past counts as, in events.
+// Nominal cost, in events, of reconstructing a past state.
 constexpr std::int64_t kCostOfVisit = 8192;
 
 Prospect ProspectAt(History& history, const Spot& spot) {
@@ -30,10 +30,10 @@ Prospect ProspectAt(History& history, const Spot& spot) {
 
 }  // namespace
 
-// ---- One future ----
+// ---- Rollouts ----
 
 Micros RandomFuture::LengthIn(const Cluster& cluster) {
-    // Scripts make timeouts endless in order to fire them by hand.
+    // Also bound by the heartbeat: scripts that fire timers manually set huge election timeouts.
     const NodeOptions& options = cluster.options().node;
     return std::min({5 * options.election_timeout_max, 100 * options.heartbeat, kLengthMax});
 }
@@ -49,7 +49,7 @@ RandomFuture::RandomFuture(const Cluster& start, Hazard hazard, std::uint32_t nu
     if (hazard == Hazard::kNoLeader) watch_.emplace(start, Goal{});
     if (request != nullptr)
         watch_.emplace(start, Goal{.kind = Goal::Kind::kAnswered, .client = request->client});
-    // Nobody is there to do it by hand.
+    // Nobody drives a rollout, so switch all manual controls to automatic.
     for (const OptionName name :
          {OptionName::kClock, OptionName::kDelivery, OptionName::kPersist, OptionName::kApply}) {
         if (!ValueOf(start.options(), name).on) Do(SetOption{.name = name, .on = true});
@@ -64,7 +64,7 @@ void RandomFuture::Do(const Command& act) {
 }
 
 void RandomFuture::Strike() {
-    // Always three numbers, whatever is done with them: futures of other moments keep in step.
+    // Always draw three numbers, so that rollouts from different points stay synchronized.
     const NodeId id{
         static_cast<std::uint32_t>(RandomIn(random_, 1, std::ssize(cluster_.servers())))};
     const auto what = RandomIn(random_, 0, 7);
@@ -80,7 +80,7 @@ void RandomFuture::Strike() {
         case 2:
             return Do(Isolate{id});
         case 3:
-            // Leases count on timers that nobody forces.
+            // Leases assume that timers never fire early.
             if (!cluster_.options().node.check_quorum) Do(FireTimeout{id});
             return;
         case 4:
@@ -115,7 +115,7 @@ std::vector<Command> RandomFuture::Way() const {
     return way;
 }
 
-// ---- The curve ----
+// ---- Risk curve ----
 
 void Prospect::Live(Hazard hazard, std::uint32_t futures, std::int64_t& events) {
     while (lived < futures && events > 0) {
@@ -133,7 +133,7 @@ void Prospect::Live(Hazard hazard, std::uint32_t futures, std::int64_t& events) 
 }
 
 bool IsLeap(const Prospect& before, const Prospect& after) {
-    // Three standard deviations of the difference, squared to stay with integers.
+    // Two-proportion z-test at three standard deviations, squared to stay in integers.
     const std::int64_t n = before.lived + after.lived;
     const std::int64_t lost = before.lost + after.lost;
     const std::int64_t apart =
@@ -146,14 +146,14 @@ bool Prospects::Work(History& history, Hazard hazard, Range range, std::int64_t 
     const std::vector<std::uint64_t> of{history.beginnings(), history.branch(), branch.cuts,
                                         static_cast<std::uint64_t>(hazard)};
     if (std::exchange(made_of_, of) != of) moments_.clear();
-    // A power of two, so that most moments stay when the range moves or grows.
+    // Space the samples by a power of two, so that most survive when the range moves or grows.
     const auto pitch = static_cast<Micros>(std::bit_ceil(
         static_cast<std::uint64_t>(std::max<Micros>(range.high - range.low, 0) / 56 + 1)));
     const Micros first = range.low - range.low % pitch;
     const Micros last = std::min(range.high, branch.end.at);
     std::erase_if(moments_, [&](const auto& one) {
         const Micros at = one.first;
-        // At the end of a branch more can happen without time passing.
+        // At the end of a branch, events can be added without time passing.
         if (at == branch.end.at && one.second.cluster.last_event() != branch.end_event) return true;
         return at < first || at > last || (at % pitch != 0 && at != last);
     });
@@ -162,10 +162,10 @@ bool Prospects::Work(History& history, Hazard hazard, Range range, std::int64_t 
     for (std::uint32_t futures = kRound; futures <= kFuturesEach; futures += kRound) {
         for (Micros tick = first; first <= last && tick < last + pitch; tick += pitch) {
             const Micros at = std::min(tick, last);
-            // The last one comes late: while the clock runs, it is another in every picture.
+            // Postpone the final off-grid sample: during playback it changes in every frame.
             if (at != tick && futures < 4 * kRound) continue;
             if (!moments_.contains(at)) {
-                if (events < for_visit) return false;  // It cannot be done in part.
+                if (events < for_visit) return false;  // Reconstruction cannot be split.
                 moments_.emplace(at, ProspectAt(history, history.SpotAt(history.branch(), at)));
                 events -= kCostOfVisit;
             }
@@ -176,7 +176,7 @@ bool Prospects::Work(History& history, Hazard hazard, Range range, std::int64_t 
     return true;
 }
 
-// ---- Where it turns ----
+// ---- Turning point ----
 
 TurnSearch::TurnSearch(const Prospect& before, const Prospect& after, Hazard hazard)
     : before_(before), after_(after), hazard_(hazard), top_(after.cluster.last_event()) {}

@@ -1,7 +1,8 @@
-// When was it lost? From moments of a run, many futures under random faults, and how many go wrong.
+// Estimates the risk of failure over the course of a run with Monte Carlo rollouts.
 //
-// The n-th future of every moment draws the same numbers, so that two moments differ by what
-// happened between them more than by chance. All work is done in pieces, counted in events.
+// A rollout continues the run from some point under random faults. The n-th rollout uses the same
+// random numbers at every point (common random numbers), so differences between points mostly
+// reflect what happened between them. All work is incremental, with budgets counted in events.
 #pragma once
 
 #include <cstdint>
@@ -14,24 +15,28 @@
 
 namespace raft::sim {
 
-// What it means that a future goes wrong.
+// What counts as a failed rollout.
 enum class Hazard : std::uint8_t {
-    kViolation,  // A property is violated in it, or was before.
-    kNoLeader,   // Nobody leads, from its beginning to its end.
-    kWaiting,    // The request that has waited longest is not done by its end.
+    kViolation,  // A safety property is violated during or before the rollout.
+    kNoLeader,   // There is no leader at any time in the rollout.
+    kWaiting,    // The longest-waiting client request is still incomplete at the end.
 };
 
+// Number of rollouts per sampled point.
 inline constexpr std::uint32_t kFuturesEach = 100;
 
-// One future: a fault or a repair now and then, only such as Raft promises to survive.
+// One rollout: a copy of a cluster under random faults, repairs and client requests. It injects
+// only faults that Raft tolerates. Deterministic for a given `start` and `number`.
 class RandomFuture {
   public:
     RandomFuture(const Cluster& start, Hazard hazard, std::uint32_t number);
 
-    // Lives on, and takes what that costs from `events`. Whether it went wrong, once that is known.
+    // Continues the rollout and subtracts its cost from `events`. Returns true if it failed, false
+    // if it succeeded, or nullopt if the budget ran out first.
     std::optional<bool> Live(std::int64_t& events);
-    // The commands that lead from the start to here.
+    // Returns the commands that lead from the start to the current state.
     [[nodiscard]] std::vector<Command> Way() const;
+    // Returns the maximum duration of a rollout, which depends on the cluster's timeouts.
     [[nodiscard]] static Micros LengthIn(const Cluster& cluster);
 
   private:
@@ -48,26 +53,29 @@ class RandomFuture {
     std::vector<Command> way_{};
 };
 
-// One moment, and what came of its futures so far.
+// One point of a run and the results of its rollouts so far: the number completed, how many of
+// those failed, and the one in progress.
 struct Prospect {
     Cluster cluster;
     std::uint32_t lived = 0;
     std::uint32_t lost = 0;
-    std::vector<Command> saved{};  // The way of the first future that went well; empty: none did.
+    // Commands of the first successful rollout; empty if there is none.
+    std::vector<Command> saved{};
     std::optional<RandomFuture> living{};
 
-    // Until this many futures have been lived, or the events are spent.
+    // Runs rollouts until `futures` of them are complete or the budget `events` is used up.
     void Live(Hazard hazard, std::uint32_t futures, std::int64_t& events);
 };
 
-// Whether two moments differ by more than chance explains.
+// Returns true if the two failure rates differ by more than three standard deviations.
 [[nodiscard]] bool IsLeap(const Prospect& before, const Prospect& after);
 
-// The curve over one branch.
+// The failure rate over time on one branch of a history.
 class Prospects {
   public:
-    // Some forty moments between these two, on the history's branch, get their futures: all a few,
-    // then all some more. What is out of range or out of date is forgotten. True: nothing is left.
+    // Samples some forty points in `range` on the current branch, adding a few rollouts to each in
+    // turn, for about `events` events. Discards samples that are stale or out of range. Returns
+    // true when all samples are complete.
     bool Work(History& history, Hazard hazard, Range range, std::int64_t events);
 
     [[nodiscard]] const std::map<Micros, Prospect>& moments() const { return moments_; }
@@ -77,25 +85,26 @@ class Prospects {
     std::vector<std::uint64_t> made_of_{};
 };
 
-// Halves the way between two moments until one step is left: the one that changed most.
+// Bisects between two points to find the single step at which the failure rate changes most.
 class TurnSearch {
   public:
     TurnSearch(const Prospect& before, const Prospect& after, Hazard hazard);
 
-    // True: it is over. REQUIRES: both moments lie on the history's branch.
+    // Works for about `events` events. Returns true when the search is finished. REQUIRES: both
+    // points are on the history's current branch.
     bool Work(History& history, std::int64_t events);
 
-    // Right before and after that step.
+    // The current bounds. When finished, the samples just before and just after the step.
     [[nodiscard]] const Prospect& before() const { return before_; }
     [[nodiscard]] const Prospect& after() const { return after_; }
-    // What matters most in it; nothing while it searches, or if only time has passed.
+    // The step's most important event; nullopt while searching, or if only time passed.
     [[nodiscard]] const std::optional<Event>& event() const { return event_; }
 
   private:
     Prospect before_;
     Prospect after_;
     Hazard hazard_;
-    EventId top_;  // The first event that is known to be of the step that led to after_.
+    EventId top_;  // The earliest event known to belong to the step that led to `after_`.
     std::optional<Prospect> middle_{};
     std::optional<Event> event_{};
 };

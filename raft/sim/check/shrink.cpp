@@ -1,4 +1,4 @@
-// Leaving out and simplifying, one attempt after the other, each judged by a replay.
+// The fuzzer's shrinker: minimizes a failing script, verifying each simplification by replay.
 
 #include <algorithm>
 #include <array>
@@ -18,8 +18,8 @@ namespace raft::sim {
 
 namespace {
 
-// What a run must keep, or it would fail for another reason: a bound on clocks that its clocks
-// keep, and the system whose pace it has.
+// Counts the commands that must not be removed, or the run would fail for a different reason: the
+// clock drift bound and the system profile.
 std::size_t Premises(const SwarmScript& script) {
     return static_cast<std::size_t>(std::count_if(
         script.commands.begin(), script.commands.end(), [](const TimedCommand& timed) {
@@ -33,9 +33,9 @@ class Shrinker {
   public:
     Shrinker(SwarmScript script, SwarmFailure failure, const ShrinkOptions& options)
         : options_(options), best_{std::move(script), std::move(failure), {}, 0} {
-        // A violation needs no calm, whenever it happened.
+        // A safety violation needs no recovery phase, even if it happened in one.
         if (Safety()) best_.script.calm_from.reset();
-        (void)Try(best_.script);  // Ends it where it fails.
+        (void)Try(best_.script);  // Truncates the script at the failure.
     }
 
     Shrunk Run() {
@@ -62,7 +62,7 @@ class Shrinker {
     }
     [[nodiscard]] std::vector<TimedCommand>& commands() { return best_.script.commands; }
 
-    // Keeps it if it fails in the same way.
+    // Replays `script` and makes it the best so far if it fails in the same way.
     bool Try(SwarmScript script) {
         if (Spent() || Premises(script) != Premises(best_.script)) return false;
         best_.replays += 1;
@@ -84,7 +84,8 @@ class Shrinker {
         return script;
     }
 
-    // Halves first, single commands last; from the end, since what comes late matters least.
+    // Removes halves first and single commands last. Works backward, because late commands matter
+    // least.
     void LeaveOut() {
         for (std::size_t size = std::max<std::size_t>(commands().size() / 2, 1);; size /= 2) {
             std::size_t end = commands().size();
@@ -97,7 +98,7 @@ class Shrinker {
         }
     }
 
-    // A crash and its restart, say: neither can go alone.
+    // Removes pairs that cannot be removed separately, such as a crash and its restart.
     void LeaveOutPairs() {
         for (std::size_t j = commands().size(); j-- > 1;) {
             for (std::size_t i = 0; i < j && j < commands().size() && !Spent(); ++i) {
@@ -129,7 +130,7 @@ class Shrinker {
         }
     }
 
-    // Everything from command `i` on happens this much earlier.
+    // Returns the script with everything from command `i` on moved earlier by `by`.
     [[nodiscard]] SwarmScript Earlier(std::size_t i, Micros by) const {
         SwarmScript script = best_.script;
         for (; i < script.commands.size(); ++i) script.commands[i].at -= by;
@@ -149,7 +150,7 @@ class Shrinker {
             RoundGap(i, gap);
         }
         if (!Safety()) return;
-        // The wait at the end.
+        // Shorten the final wait.
         const Micros last = commands().empty() ? 0 : commands().back().at;
         constexpr std::array<Micros, 8> kWaits{10, 20, 50, 100, 200, 500, 1000, 2000};
         for (const Micros wait : kWaits) {
@@ -159,7 +160,7 @@ class Shrinker {
         }
     }
 
-    // One wait less.
+    // Tries moving command `i` to time `at`, if that saves a line.
     bool TryAt(std::size_t i, Micros at) {
         SwarmScript script = best_.script;
         script.commands[i].at = at;
@@ -167,7 +168,7 @@ class Shrinker {
         return Try(std::move(script));
     }
 
-    // To a rounder length.
+    // Tries rounding the wait before command `i`.
     void RoundGap(std::size_t i, Micros gap) {
         for (Micros unit = kSecond; unit >= kMillisecond; unit /= 10) {
             const Micros rest = gap % unit;
@@ -205,7 +206,7 @@ class Shrinker {
     }
 
     void SimplerOption(std::size_t i, SetOption set) {
-        // One length instead of a range, and a round one.
+        // Replace a range with a single round duration.
         if (set.range.low == set.range.high && set.range.low % (10 * kMillisecond) == 0) return;
         if (set.name == OptionName::kElectionTimeout) return;
         const Micros middle = (set.range.low + set.range.high) / 2;
@@ -216,12 +217,13 @@ class Shrinker {
         TryCommand(i, set);
     }
 
-    // A first round of seeds is worth it for any longer script, all others only for a long one.
+    // Returns the line count above which to try other seeds. It is higher after the first round.
     [[nodiscard]] std::size_t Wanted() const {
         return seeds_tried_ == 0 ? options_.lines_wanted : options_.lines_max;
     }
 
-    // What was needed with one seed need not be with another.
+    // Retries removals with other seeds: a command needed with one seed may be unnecessary with
+    // another.
     void OtherSeeds() {
         constexpr std::uint64_t kSeeds = 6;
         for (std::size_t size = std::max<std::size_t>(commands().size() / 4, 1);; size /= 2) {
@@ -245,7 +247,7 @@ class Shrinker {
         return Try(std::move(script));
     }
 
-    // `at 250ms crash S1` instead of two lines.
+    // Writes `at 250ms crash S1` instead of a `run` line and a command line.
     [[nodiscard]] std::vector<Command> WithMoments() const {
         std::vector<Command> commands;
         for (const TimedCommand& timed : best_.script.commands) {
@@ -267,7 +269,8 @@ class Shrinker {
     void Write() {
         best_.commands = CommandsOf(best_.script, best_.failure);
         if (best_.commands.size() <= options_.lines_max) return;
-        // At one and the same moment the order can be another one: it has to be seen to fail.
+        // `at` can reorder things that happen at the same time, so verify that the script still
+        // fails.
         std::vector<Command> shorter = WithMoments();
         Cluster cluster;
         cluster.SetRecording(false);

@@ -1,4 +1,4 @@
-// Random runs with faults: drawn, made and judged.
+// The simulation fuzzer: generates random runs, checks safety and liveness, and replays scripts.
 
 #include "raft/sim/check/swarm.h"
 
@@ -22,17 +22,18 @@ namespace raft::sim {
 
 namespace {
 
-// ---- Judging ----
+// ---- Safety and liveness checks ----
 
-// What counts as calm: far below the shortest election timeout.
+// Upper limits during recovery, far below the shortest election timeout.
 constexpr Micros kCalmLatency = 10 * kMillisecond;
 constexpr Micros kCalmFsync = 5 * kMillisecond;
-// The first leader may take a few elections; from then on leaders have no reason to change.
+// Electing the first leader may take a few terms. After that, the leader should not change.
 constexpr Micros kFirstLook = kSecond;
 constexpr Micros kBetweenLooks = 2 * kSecond;
 constexpr Term kTermsTooMany = 4;
 
-// How many times as long things take as in the paper, whose times the numbers here are.
+// Returns the factor by which a system profile is slower than the paper's timing, which the
+// constants in this file assume.
 Micros PaceOfRun(const ClusterOptions& options) {
     if (options.like == 0) return 1;
     const Micros elections = options.node.LongestWait() / NodeOptions{}.election_timeout_max;
@@ -70,15 +71,15 @@ SwarmFailure NoCommit(const Node& leader, Index index) {
                        Not(FactOf(Fact::Kind::kServerCommit, leader.id(), index))});
 }
 
-// The key that a client puts when all is calm: it must reach every member.
+// The key that a client writes during recovery. It must reach every member.
 constexpr const char* kCalmKey = "calm";
 
 bool HasCalmKey(const Server& server) {
     return server.machine().values().contains(kCalmKey);
 }
 
-// Whether servers that were left out can depose leaders for ever: only these options keep those
-// quiet that do not know of it (§4.2.3).
+// Returns true if removed servers might disrupt leaders forever. Only CheckQuorum and pre-vote stop
+// a server that does not know of its removal (dissertation §4.2.3).
 bool CanDisturb(const Cluster& cluster) {
     const NodeOptions& options = cluster.options().node;
     if (options.check_quorum || options.prevote != PreVote::kOff) return false;
@@ -88,7 +89,7 @@ bool CanDisturb(const Cluster& cluster) {
     });
 }
 
-// The first violation, if there is one.
+// Returns the first safety violation, if any.
 std::optional<SwarmFailure> JudgeSafety(const Cluster& cluster) {
     if (cluster.violations().empty()) return std::nullopt;
     const Violation& violation = cluster.violations().front();
@@ -98,7 +99,7 @@ std::optional<SwarmFailure> JudgeSafety(const Cluster& cluster) {
                         Condition{{shown}}};
 }
 
-// A clock that runs fast does no harm as long as heartbeats are in time for it.
+// Returns true if the server's clock is exact, or fast but with heartbeats still arriving in time.
 bool InStep(const Server& server, const NodeOptions& options) {
     const Millionths rate = server.clock().rate();
     const Micros between = options.heartbeat + 2 * kCalmLatency;
@@ -106,7 +107,7 @@ bool InStep(const Server& server, const NodeOptions& options) {
            (rate > kWhole && between * rate < options.election_timeout_min * kWhole);
 }
 
-// Nothing is broken, cut, slow, lost or out of step, and no removed server can disturb.
+// Returns true if the liveness check applies: no fault is active and no removed server can disrupt.
 bool IsCalm(const Cluster& cluster) {
     const ClusterOptions& options = cluster.options();
     if (options.loss != 0 || options.duplicate != 0 || !options.node.noop) return false;
@@ -125,15 +126,15 @@ bool IsCalm(const Cluster& cluster) {
                        });
 }
 
-// Looks on while a cluster is calm. Its calls come in this order.
+// Checks liveness during the recovery phase. Its functions are called in declaration order.
 class CalmJudge {
   public:
-    // REQUIRES: IsCalm(cluster). A client asks for the calm key at `asked_at`; until then, or with
-    // nothing to the end, the leaders are looked at that no client asks anything.
+    // A client writes the probe key at `asked_at`. Until then, or to the end if it is nullopt, the
+    // idle leader is checked periodically. REQUIRES: IsFaultFree(cluster).
     CalmJudge(const Cluster& cluster, std::optional<Micros> asked_at)
         : asked_at_(asked_at), next_(cluster.now() + kFirstLook * PaceOfRun(cluster.options())) {}
 
-    // When the cluster shall be looked at next, before the end; nothing: not any more.
+    // Returns the time of the next periodic check, or nullopt if there are no more.
     std::optional<Micros> NextLook() const {
         if (found_.has_value() || next_ > asked_at_.value_or(next_)) return std::nullopt;
         return next_;
@@ -143,7 +144,7 @@ class CalmJudge {
         next_ = cluster.now() + kBetweenLooks * PaceOfRun(cluster.options());
         const auto leads = cluster.leader();
         if (!leads.has_value() || found_.has_value()) return;
-        // Its term, and nobody else's: a server that was left out may go on standing, unheard.
+        // Use only the leader's term: a removed server may keep campaigning without being heard.
         const Node& leader = cluster.server(*leads).node();
         const Term term = leader.current_term();
         const Index last = leader.log().last_index();
@@ -158,7 +159,7 @@ class CalmJudge {
         term_ = term;
     }
 
-    // What was not reached by now, though the calm lasted.
+    // Returns the liveness failure, if any, at the end of the recovery phase.
     std::optional<SwarmFailure> AtTheEnd(const Cluster& cluster) const {
         if (found_.has_value()) return found_;
         if (!cluster.leader().has_value()) return NoLeader();
@@ -166,7 +167,7 @@ class CalmJudge {
         const Server& leader = cluster.server(*cluster.leader());
         if (!HasCalmKey(leader)) return NoCommit(leader.node(), leader.node().commit_index() + 1);
         for (const NodeId id : leader.node().configuration().Members()) {
-            // A configuration that was made up can name servers that do not exist.
+            // A forged configuration can name servers that do not exist.
             if (!cluster.Has(id) || HasCalmKey(cluster.server(id))) continue;
             const Index applied = leader.machine().last_applied();
             return Standstill("Not Caught Up",
@@ -181,17 +182,16 @@ class CalmJudge {
   private:
     std::optional<Micros> asked_at_;
     Micros next_;
-    Term term_ = 0;  // The leader's at the last look.
+    Term term_ = 0;  // The leader's term at the previous check.
     std::optional<SwarmFailure> found_{};
 };
 
-// Whoever has made no progress by the end gets the same time again: what comes late is no
-// standstill.
+// Extra time for a cluster that has made no progress by the end: slow progress is not a stall.
 constexpr Micros kGrace = 5 * kSecond;
-// How long the calm lasts without any client, and after one has asked, where patience is needed.
+// How long the recovery phase runs without client requests if `FuzzTraits::idle_recovery` is set.
 constexpr Micros kQuiet = 4 * kSecond;
 
-// Lets the rest of a calm phase pass. Nothing: all went well.
+// Runs the recovery phase up to `until` with periodic checks. Returns a safety violation, if any.
 std::optional<SwarmFailure> PassCalm(Cluster& cluster, CalmJudge& judge, Micros until) {
     while (judge.NextLook().has_value() && *judge.NextLook() <= until) {
         cluster.RunUntil(*judge.NextLook());
@@ -201,9 +201,9 @@ std::optional<SwarmFailure> PassCalm(Cluster& cluster, CalmJudge& judge, Micros 
     return JudgeSafety(cluster);
 }
 
-// ---- A run while it is being made ----
+// ---- Generating a run ----
 
-// A sequence of its own: what is drawn here has nothing to do with what the cluster draws.
+// The fuzzer's random number generator, independent of the cluster's.
 class Dice {
   public:
     explicit Dice(std::uint64_t seed) : state_(seed * 2 + 1) {}
@@ -220,7 +220,7 @@ class Dice {
     std::uint64_t state_;
 };
 
-// What is done next, and how often relative to each other.
+// Relative frequencies of the kinds of action.
 struct Weights {
     int harm = 25;
     int mend = 25;
@@ -231,30 +231,30 @@ struct Weights {
     int protocol = 3;
 };
 
-// What is typical of one run.
+// Parameters that are chosen once per run.
 struct Traits {
     Weights weights{};
-    std::int64_t gap_ms_max = 80;  // Between two things that are done.
-    bool leases = false;           // Reads under leases: clocks keep within the drift bound.
-    bool liveness = true;          // Progress is promised at the end.
-    int increments = 40;           // Percent of all commands.
-    int once = 40;                 // Percent of all commands that ask one server, once.
-    int noop_off = 25;             // Percent of all runs.
-    int leader = 33;               // Percent of the harm that is done to a leader.
-    int crash = 30;                // Percent of all harm.
+    std::int64_t gap_ms_max = 80;  // Maximum time between two actions.
+    bool leases = false;           // Use lease reads; clocks stay within the drift bound.
+    bool liveness = true;          // Run the recovery phase and check liveness.
+    int increments = 40;           // Percent of writes that are increments.
+    int once = 40;                 // Percent of writes sent once to one server.
+    int noop_off = 25;             // Percent chance that leaders append no no-op.
+    int leader = 33;               // Percent of faults aimed at the leader.
+    int crash = 30;                // Percent of faults that are crashes.
     bool slow_disks = false;
-    bool even_timeouts = false;  // Election timeouts that hardly differ.
-    bool quick = false;          // A network and disks that are fast.
-    bool drift = false;          // What harms is clocks that differ by nearly the drift bound.
-    bool one_fast = false;       // S1's clock is twice as fast as the others, to the end.
-    bool one_by_one = false;     // Members change one at a time.
-    std::uint32_t voters = 0;    // How many; 0: a random number.
-    Micros timeout = 0;          // The shortest election timeout; 0: drawn.
-    bool patient = false;        // The calm is long, and begins without any client.
+    bool even_timeouts = false;  // Nearly equal election timeouts.
+    bool quick = false;          // Fast network and disks.
+    bool drift = false;          // Faults are clock drift close to the bound.
+    bool one_fast = false;       // S1's clock runs twice as fast, even during recovery.
+    bool one_by_one = false;     // Single-server membership changes.
+    std::uint32_t voters = 0;    // 0: random.
+    Micros timeout = 0;          // Minimum election timeout; 0: random.
+    bool patient = false;        // The recovery phase starts with a long idle period.
 };
 
 constexpr std::int64_t kClients = 3;
-// Asks outside of any session, each question once; and for the key that ends a run.
+// The clients that send one-shot requests outside any session, and the probe write.
 constexpr ClientId kNoSession{4};
 constexpr ClientId kCalmClient{9};
 
@@ -302,7 +302,7 @@ class SwarmRun {
     }
 
   private:
-    // Does it and keeps it, unless it was refused: what cannot be done now is no part of the run.
+    // Executes and records `command`. Returns false, recording nothing, if it is rejected.
     template <class One>
     bool Do(const One& command) {
         if (cluster_.Do(Command::Lent(command)).has_value()) return false;
@@ -327,9 +327,9 @@ class SwarmRun {
         return result_.failure.has_value();
     }
 
-    // ---- The cluster and its options ----
+    // ---- Choosing the cluster and its options ----
 
-    // Two leaders in turn, with few servers and many changes.
+    // Favors alternating leaders, few servers and many membership changes.
     void LeanTowardsSingleChanges() {
         traits_.one_by_one = traits_.quick = true;
         traits_.voters = 4;
@@ -340,7 +340,7 @@ class SwarmRun {
             .harm = 20, .mend = 20, .disturb = 0, .command = 10, .read = 0, .members = 40};
     }
 
-    // Clocks that part, and a leader that goes on reading while another is elected.
+    // Favors clock drift and a leader that keeps serving reads while another is elected.
     void LeanTowardsDrift() {
         traits_.leases = traits_.drift = traits_.quick = traits_.even_timeouts = true;
         traits_.gap_ms_max = 40;
@@ -350,7 +350,7 @@ class SwarmRun {
         traits_.weights = {.harm = 8, .mend = 8, .disturb = 0, .command = 40, .read = 60};
     }
 
-    // Messages that come when another leads already.
+    // Favors messages that arrive after the leader has changed.
     void LeanTowardsLateMessages() {
         traits_.quick = true;
         traits_.timeout = 60 * kMillisecond;
@@ -382,7 +382,7 @@ class SwarmRun {
         traits_.weights = {.harm = 20, .mend = 25, .disturb = 0, .command = 40, .read = 0};
     }
 
-    // What shows the harm of a broken rule sooner; all else stays as it is.
+    // Biases the run toward exposing the bug that breaks `rule`.
     void LeanTowards(Rule rule) {
         Weights& weights = traits_.weights;
         switch (rule) {
@@ -458,7 +458,7 @@ class SwarmRun {
             const Rule rule = static_cast<Rule>(i);
             if (!options_.broken.Broken(rule)) continue;
             LeanTowards(rule);
-            // Progress is not what such a rule is about, and stands still in its wake.
+            // Skip the liveness check: a safety bug can stall the cluster as a side effect.
             if (!GuardsLiveness(rule)) traits_.liveness = false;
         }
     }
@@ -473,8 +473,8 @@ class SwarmRun {
         if (traits_.voters != 0) shape.voters = traits_.voters;
         if (traits_.one_by_one) shape.spare = 2;
         if (options_.servers.has_value()) shape = {*options_.servers, 0, 0};
-        // Its events have the numbers that they have in its script, where `cluster` takes the place
-        // of servers that have each told of their start.
+        // Number the events as a replay does. There, `cluster` replaces a default cluster whose
+        // servers have each emitted a start event.
         return Cluster(Simulation(shape, seed, {}, ClusterShape{}.servers(), false));
     }
 
@@ -507,7 +507,7 @@ class SwarmRun {
         if (range != Range{150 * kMillisecond, 300 * kMillisecond}) {
             SetLengths(OptionName::kElectionTimeout, range);
         }
-        // Leases are short, and live on frequent heartbeats; so does whoever has a fast clock.
+        // Short leases and fast clocks both need frequent heartbeats.
         const bool frequent = traits_.leases || traits_.one_fast;
         const Micros heartbeat = timeout / (frequent ? dice_.In(4, 6) : dice_.In(2, 3));
         if (heartbeat != 50 * kMillisecond) {
@@ -518,8 +518,8 @@ class SwarmRun {
         const bool check_quorum = traits_.leases || dice_.OneIn(2);
         if (check_quorum) SetSwitch(OptionName::kCheckQuorum, true);
         if (traits_.one_by_one || dice_.OneIn(2)) SetSwitch(OptionName::kMembership, false);
-        // A server that does not know of its removal stands again and again; only these keep it
-        // from deposing the leader each time (§4.2.3).
+        // A server that does not know of its removal campaigns repeatedly. Only CheckQuorum or
+        // pre-vote keeps it from deposing the leader each time (dissertation §4.2.3).
         if (traits_.weights.members > 0 && !check_quorum && prevote < 2) traits_.liveness = false;
     }
 
@@ -545,7 +545,7 @@ class SwarmRun {
 
     void SetSwitch(OptionName name, bool on) { Do(SetOption{.name = name, .on = on}); }
 
-    // ---- Faults, repairs, meddling with messages and members ----
+    // ---- Faults, repairs, message tampering and membership changes ----
 
     void Act() {
         const Weights& weights = traits_.weights;
@@ -571,7 +571,7 @@ class SwarmRun {
 
     NodeId AnyServer() { return NodeId{static_cast<std::uint32_t>(dice_.In(1, Servers()))}; }
 
-    // Often a leader: that is where it hurts.
+    // Picks a server, favoring the leader.
     NodeId Victim() {
         const auto leader = cluster_.leader();
         return leader.has_value() && dice_.Percent(traits_.leader) ? *leader : AnyServer();
@@ -589,8 +589,7 @@ class SwarmRun {
                 return (void)Do(SetServerFsync{Victim(), {length, length}});
             }
             case 3: {
-                // Where leases count on it, no clock runs faster than another by the bound
-                // (§6.4.1).
+                // With leases, keep clock rates within the drift bound (dissertation §6.4.1).
                 const Millionths bound = cluster_.options().node.clock_drift_bound;
                 const Millionths rate = traits_.leases ? dice_.In(kWhole, bound - kWhole / 100)
                                                        : dice_.In(kWhole / 2, 2 * kWhole);
@@ -601,7 +600,7 @@ class SwarmRun {
         }
     }
 
-    // The leader's clock is the slowest, by nearly the bound, and then nobody reaches it any more.
+    // Makes the leader's clock slower than the others by nearly the bound, and may isolate it.
     void DriftApart(NodeId leader) {
         const Millionths fast = cluster_.options().node.clock_drift_bound - kWhole / 20;
         for (const Server& server : cluster_.servers()) {
@@ -616,7 +615,7 @@ class SwarmRun {
         if (options_.like != 0 && dice_.OneIn(4)) return (void)Do(StopServer{server});
         if (dice_.OneIn(2))
             return (void)Do(Crash{server, static_cast<Stage>(dice_.In(0, kStages - 1))});
-        // Often it is back before anybody has noticed.
+        // Often restart it before any other server notices.
         if (Do(Crash{server, std::nullopt}) && dice_.OneIn(3)) Do(Restart{server});
     }
 
@@ -654,7 +653,7 @@ class SwarmRun {
         const bool holds = !cluster_.network().holds().empty();
         if (holds && dice_.OneIn(3)) return (void)Do(Release{});
         if (dice_.OneIn(3)) return (void)Do(Heal{});
-        // One that is down or stands still, if there is one.
+        // Restart or resume one server that is down or paused, if there is one.
         const std::int64_t offset = dice_.In(0, Servers() - 1);
         for (std::int64_t i = 0; i < Servers(); ++i) {
             const Server& server =
@@ -683,7 +682,7 @@ class SwarmRun {
         const std::int64_t how = dice_.In(1, 6);
         if (how == 4) return (void)Do(Hold{selector.filter});
         const Micros delay = how > 4 ? dice_.In(1, 400) * kMillisecond * pace_ : 0;
-        // Often none is in flight, and the words of a refusal cost as much as ten events.
+        // Often none is in flight, and formatting the error would cost as much as ten events.
         if (!cluster_.network().Oldest(selector.filter, true).has_value()) return;
         if (how == 1) return (void)Do(Duplicate{selector});
         if (how == 2) return (void)Do(Drop{selector});
@@ -708,13 +707,13 @@ class SwarmRun {
             if (change.voters.empty()) return;
         } else {
             change.server = AnyServer();
-            // Now and then somebody who was not there before.
+            // Occasionally add a new server.
             const bool joins =
                 change.kind == ChangeKind::kAdd || change.kind == ChangeKind::kAddLearner;
             const bool few = Servers() < cluster_.shape().servers() + 2;
             if (joins && few && dice_.OneIn(3)) change.server = NodeId{Servers() + 1};
         }
-        // Of two leaders, the one that does not know yet is worth asking, too.
+        // Sometimes ask a random server, which may be a deposed leader that does not know it yet.
         if (!command.via.has_value() && dice_.OneIn(3)) command.via = AnyServer();
         Do(command);
     }
@@ -730,9 +729,10 @@ class SwarmRun {
         }
     }
 
-    // ---- What clients ask ----
+    // ---- Client requests ----
 
-    // For an answer to a command; or to one that is beside its queue, asked once or again.
+    // Returns true if the client awaits the reply to a write. If `beside`, counts only writes that
+    // bypass its queue: one-shot requests and retries.
     bool Waits(ClientId id, bool beside) const {
         const std::vector<Client>& clients = cluster_.clients();
         const auto client = std::find_if(clients.begin(), clients.end(),
@@ -751,7 +751,8 @@ class SwarmRun {
 
     void AskCommand() {
         const ClientId client{static_cast<std::uint32_t>(dice_.In(1, kClients))};
-        // A session has one command under way (§6.3), and what is asked once does not queue.
+        // A session has one outstanding command (dissertation §6.3), and one-shot requests do not
+        // queue.
         if (Waits(client, true)) return;
         if (dice_.OneIn(10) && !Waits(client, false)) {
             Retry retry{client, std::nullopt};
@@ -773,8 +774,8 @@ class SwarmRun {
         ask.as = client;
         if (dice_.Percent(traits_.once)) {
             ask.to = Victim();
-            // An opening that comes along with a command, and is asked for again after the session
-            // has expired, opens another one: with few sessions that is asking twice.
+            // If a command that implicitly opens a session is resent after the session has expired,
+            // it opens another one and executes twice. So avoid sessions here if they can expire.
             const bool may_expire = cluster_.options().sessions != 0;
             if (dice_.OneIn(4) || may_expire || Waits(client, false)) {
                 ask.no_session = true;
@@ -784,7 +785,7 @@ class SwarmRun {
         Do(ask);
     }
 
-    // One that still takes itself for the leader, though another leads a later term.
+    // Returns a server that still considers itself leader although another leads a later term.
     std::optional<NodeId> OldLeader() const {
         const auto leader = cluster_.leader();
         for (const Server& server : cluster_.servers()) {
@@ -814,11 +815,11 @@ class SwarmRun {
         ClientCommand ask;
         ask.operation = {Operation::Kind::kPut, kCalmKey, "yes"};
         ask.as = kCalmClient;
-        ask.no_session = true;  // Put twice it is the same.
+        ask.no_session = true;  // The put is idempotent.
         Do(ask);
     }
 
-    // ---- The calm ----
+    // ---- Recovery phase ----
 
     void Repair() {
         Do(Heal{});
@@ -826,12 +827,13 @@ class SwarmRun {
         const ClusterOptions& now = cluster_.options();
         if (now.loss != 0) SetShare(OptionName::kLoss, 0);
         if (now.duplicate != 0) SetShare(OptionName::kDuplicate, 0);
-        // Without one, what an earlier leader has appended waits for the next command (§3.6.2).
+        // Without a no-op, entries of earlier terms stay uncommitted until the next command
+        // (dissertation §3.6.2).
         if (!now.node.noop) SetSwitch(OptionName::kNoop, true);
         if (now.reorder) SetSwitch(OptionName::kReorder, false);
         const std::vector<LinkSettings> links = cluster_.network().settings();
         for (const LinkSettings& link : links) {
-            // Both ways at once; the other direction is listed by itself and needs nothing more.
+            // Each command sets both directions, so skip the reverse entry.
             if (link.to < link.from) continue;
             if (link.latency.has_value()) {
                 Do(SetLinkLatency{link.from, link.to, {kMillisecond, 5 * kMillisecond}});
@@ -847,7 +849,7 @@ class SwarmRun {
             if (server.clock().rate() != rate) Do(SetClockRate{server.id(), rate});
             if (server.fsync().has_value())
                 Do(SetServerFsync{server.id(), {kMillisecond, kMillisecond}});
-            // A crash that was asked for at some stage is still to come: better now than later.
+            // Trigger a pending crash or shutdown now, so that it cannot happen during recovery.
             const bool doomed = server.crash_at().has_value() || server.stopping();
             if (server.up() && doomed) Do(Crash{server.id(), std::nullopt});
             if (!server.up()) Do(Restart{server.id()});
@@ -878,9 +880,9 @@ class SwarmRun {
     SwarmOptions options_;
     Traits traits_{};
     Micros pace_ = 1;
-    std::uint64_t values_ = 0;  // Every put puts a value of its own.
-    Micros asked_at_ = 0;       // For the calm key.
-    Cluster cluster_;           // Drawn by what stands above.
+    std::uint64_t values_ = 0;  // Gives every put a unique value.
+    Micros asked_at_ = 0;       // When the probe key is written.
+    Cluster cluster_;           // Its initializer uses the members above.
     SwarmResult result_{};
 };
 
@@ -894,11 +896,12 @@ SwarmResult RunSwarm(std::uint64_t seed, const SwarmOptions& options) {
     return SwarmRun(seed, again).Run();
 }
 
-// ---- From the script ----
+// ---- Replay ----
 
 namespace {
 
-// Does the commands up to the beginning of the calm, or all of them. True: it failed.
+// Replays the script from `next` up to time `until`, removing rejected commands. On a safety
+// violation, truncates the script and returns true.
 bool ReplayCommands(Cluster& cluster, SwarmScript& script, std::size_t& next, Micros until) {
     std::vector<TimedCommand>& commands = script.commands;
     while (next < commands.size() && commands[next].at <= until) {
@@ -990,7 +993,7 @@ std::vector<Command> CommandsOf(const SwarmScript& script,
     if (!failure.has_value() || failure->kind == SwarmFailure::Kind::kLiveness) {
         pass(script.ends_at);
     } else if (script.ends_at > now) {
-        // At the very event that shows it, and a moment longer than it took.
+        // Stop at the event that causes the violation.
         commands.emplace_back(RunUntilHolds{failure->shown, script.ends_at - now});
     }
     if (failure.has_value()) commands.emplace_back(ExpectCondition{failure->shown});

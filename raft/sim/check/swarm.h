@@ -1,4 +1,5 @@
-// Random runs with faults: a cluster, its options and what is done to it, all drawn from one seed.
+// The simulation fuzzer and its shrinker. One seed deterministically generates a cluster, its
+// options, a workload and faults (swarm testing).
 #pragma once
 
 #include <cstddef>
@@ -14,97 +15,106 @@
 
 namespace raft::sim {
 
-// ---- A run and its verdict ----
+// ---- Fuzzing ----
 //
-// A run has two phases. While faults happen nothing may go wrong (safety, after every event); then
-// everything is repaired and calm, and the cluster must elect a leader and commit (liveness).
+// A run has two phases. The fault phase checks safety after every event. The recovery phase repairs
+// all faults and also checks liveness: the cluster must elect a leader and commit.
 //
-// What Raft does not promise is not drawn: no disk is wiped, no timer is forced, clocks differ by
-// less than the drift bound where leases count on it, and nobody repeats a command outside of a
-// session.
+// The fuzzer stays within Raft's fault model: it never wipes a disk or forces a timer, keeps clock
+// drift within the bound when leases depend on it, and never retries a command outside a session.
 //
-// Rule:   Fig. 3.2 for safety; §3.9 for liveness: with timing back in bounds, progress.
+// Dissertation Figure 3.2 (safety) and §3.9 (progress once timing is back within bounds).
 
 struct SwarmOptions {
     std::optional<std::uint32_t>
-        servers{};  // This many voters, and nobody else; without it, a random shape.
-    Micros faults_last = 3 * kSecond;  // Virtual time of the first phase.
-    Micros calm_lasts = 2 * kSecond;   // In which a leader must come up and a command commit.
-    Rules broken{};  // From the beginning on; what is drawn leans towards what shows it.
-    // A place in Profiles(): its protocol is not drawn, and all times are stretched to its pace.
+        servers{};  // Exactly this many voters and no other servers; nullopt: random.
+    Micros faults_last = 3 * kSecond;  // Virtual duration of the fault phase.
+    Micros calm_lasts = 2 * kSecond;   // Time allowed to elect a leader and commit a command.
+    Rules broken{};  // Bugs injected from the start. The run is biased toward exposing them.
+    // Index into `Profiles()`. If nonzero, the profile replaces the random protocol options, and
+    // all durations are scaled to its timeouts.
     std::uint8_t like = 0;
-    bool scripted = true;  // False, which is quicker: only a run that fails keeps its commands.
+    bool scripted = true;  // If false (faster), only a failing run records its script.
 };
 
-// What is done, and when. Times never fall along a script.
+// A command and the virtual time at which it runs.
 struct TimedCommand {
     Micros at = 0;
     Command command{};
 };
 
-// One random run: what is done to the cluster, and when.
+// The commands that reproduce one run, in nondecreasing order of time.
 struct SwarmScript {
     std::vector<TimedCommand> commands{};
-    // From here on everything is calm, and progress is promised; nothing: only safety counts.
+    // Start of the recovery phase; nullopt if only safety is checked.
     std::optional<Micros> calm_from{};
     Micros ends_at = 0;
 };
 
+// A safety violation or liveness failure that a run found.
 struct SwarmFailure {
     enum class Kind : std::uint8_t { kSafety, kLiveness };
 
     Kind kind = Kind::kSafety;
-    std::string name{};    // "Election Safety"; "No Leader". Failures of one name are alike.
+    // "Election Safety", "No Leader". Failures with equal names count as the same.
+    std::string name{};
     std::string detail{};  // One sentence.
-    // How a script shows it, as its last line ("expect violation ...").
+    // A condition that demonstrates the failure, for the script's final `expect`.
     Condition shown{};
 };
 
+// The outcome of one run, with counts of events and delivered messages and the highest term and
+// commit index of any server.
 struct SwarmResult {
-    std::optional<SwarmFailure> failure{};  // Nothing when all went well.
-    SwarmScript script{};                   // Run again, it goes the same way.
+    std::optional<SwarmFailure> failure{};  // nullopt if the run passed.
+    SwarmScript script{};                   // Reproduces the run; see `FuzzOptions::record_script`.
     std::uint64_t events = 0;
     std::uint64_t delivered = 0;
     Term highest_term = 0;
     Index committed = 0;
 };
 
+// Generates, executes and checks the run for `seed`.
 [[nodiscard]] SwarmResult RunSwarm(std::uint64_t seed, const SwarmOptions& options = {});
 
-// Does it again on a fresh cluster. What cannot be done any more is left out of the script, which
-// also ends with the command or the moment that failed.
+// Replays `script` on a new cluster and returns its failure, if any. Modifies `script`: commands of
+// the fault phase that are now rejected are removed, and a violation in that phase truncates it. If
+// recovery is incomplete or one of its commands is rejected, no liveness failure is reported.
 [[nodiscard]] std::optional<SwarmFailure> Replay(SwarmScript& script);
 
-// Where a failing run is `like` a real system that departs from Raft, and goes well without that
-// departure: one sentence that names it. Else empty.
+// If the failing `script` uses the profile of a real system, and passes once that system's known
+// deviation from Raft is disabled, returns a sentence that names the deviation. Otherwise returns
+// "".
 [[nodiscard]] std::string RealFaultBehind(const SwarmScript& script);
 
-// One command a line, with the time between them as `run`; a failing one ends by showing how.
+// Converts `script` to ordinary commands, with `run` for the time between them. If there is a
+// `failure`, the last command is an `expect` that demonstrates it.
 [[nodiscard]] std::vector<Command> CommandsOf(const SwarmScript& script,
                                               const std::optional<SwarmFailure>& failure);
 
-// ---- Making a failing script as short as it gets ----
+// ---- Shrinking ----
 //
-// Delta debugging (Zeller): leave out halves, quarters, ... single commands, as long as the same
-// property fails; then fewer servers, fewer and rounder lengths of time, simpler commands; and all
-// of it again until nothing changes. Commands keep their moments while others are left out, so the
-// rest of a run changes as little as can be.
+// The shrinker minimizes a failing script by delta debugging (Zeller). It removes halves, quarters
+// and finally single commands as long as the same property fails. It then tries fewer servers,
+// fewer and rounder waits, and simpler commands, and repeats until nothing changes. Removing a
+// command does not move the others in time, so the rest of the run changes as little as possible.
 
 struct ShrinkOptions {
-    std::size_t replays_max = 8000;  // A few seconds at most.
-    std::size_t lines_wanted = 15;   // With more than these other seeds are tried, too.
-    std::size_t lines_max = 25;      // With more than these waits and commands share a line.
+    std::size_t replays_max = 8000;  // Budget; takes a few seconds at most.
+    std::size_t lines_wanted = 15;   // Above this many lines, other seeds are tried too.
+    std::size_t lines_max = 25;      // Above this many lines, waits are folded into `at` commands.
 };
 
 struct Shrunk {
     SwarmScript script{};
     SwarmFailure failure{};
-    // The script as it is written. Its last line expects the failure.
+    // `script` in its final written form. The last command expects the failure.
     std::vector<Command> commands{};
     std::size_t replays = 0;
 };
 
-// REQUIRES: the script fails with this failure.
+// Returns the smallest script found that fails in the same way. REQUIRES: `script` fails with
+// `failure`.
 [[nodiscard]] Shrunk Shrink(SwarmScript script, SwarmFailure failure,
                             const ShrinkOptions& options = {});
 

@@ -16,7 +16,7 @@ struct PaperRow {
     std::uint16_t shortest_ms;
     std::uint16_t longest_ms;
     std::uint16_t unit_us;
-    std::uint16_t times[100];  // At 0.5%, 1.5%, and so on.
+    std::uint16_t times[100];  // In units of `unit_us`, at percentiles 0.5, 1.5, ..., 99.5.
 };
 
 constexpr PaperRow kPaperRows[] = {

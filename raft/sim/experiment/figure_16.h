@@ -1,4 +1,4 @@
-// Figure 16 of the paper: what was measured there, and the experiment that repeats it.
+// The measurements in Figure 16 of the Raft paper, and the experiment that reproduces them.
 #pragma once
 
 #include <string_view>
@@ -8,20 +8,22 @@
 
 namespace raft::sim {
 
-// Servers, logs, heartbeats and timeouts are as in §9.3. The paper does not say what its network,
-// its disks and its clocks did each: those are fitted, once for all curves.
+// Servers, logs, heartbeats and timeouts follow §9.3 of the paper. The paper does not give network
+// latency, disk latency or clock drift separately, so these were fitted, once for all curves.
 inline constexpr std::string_view kFigure16Line =
     "failover paper runs 5000 logs unequal heartbeat 1/2 "
     "latency 100us..1ms leader-latency 3.5ms fsync 0ms..6.3ms clock-drift 0.001% election-timeout "
     "150ms..150ms,150ms..151ms,150ms..155ms,150ms..175ms,150ms..200ms,150ms..300ms "
     "vs election-timeout 12ms..24ms,25ms..50ms,50ms..100ms,100ms..200ms,150ms..300ms";
 
+// A point on the cumulative distribution of failover times.
 struct PaperPoint {
-    double time = 0;   // Without a leader, in microseconds.
-    double share = 0;  // Of the trials that took no longer.
+    double time = 0;   // Time without a leader, in microseconds.
+    double share = 0;  // Fraction of trials that took at most `time`.
 };
 
-// A point for each percent, rising; none where the paper has no curve of these election timeouts.
+// Returns the paper's curve for this election timeout range as 100 points in ascending order, or an
+// empty vector if the paper has no such curve.
 [[nodiscard]] std::vector<PaperPoint> PaperCurve(Range timeout);
 
 }  // namespace raft::sim

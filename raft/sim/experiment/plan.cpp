@@ -1,4 +1,4 @@
-// An experiment's line is read, printed, and turned into commands for its clusters.
+// Parses and prints experiment plans, and converts their parameters to cluster commands.
 
 #include "raft/sim/experiment/plan.h"
 
@@ -16,7 +16,7 @@ namespace raft::sim {
 
 namespace {
 
-// In the order of Measure.
+// Indexed by `Measure`.
 constexpr MeasureRow kMeasureRows[] = {
     {"failover", _("Failover"), _("Time without a leader after a crash"), true, 1000, ""},
     {"split-votes", _("Split votes"), _("Elections that nobody won, after a crash"), false, 1000,
@@ -33,7 +33,7 @@ constexpr MeasureRow kMeasureRows[] = {
      "load 2/s"},
 };
 
-// ---- Knobs that are no commands ----
+// ---- Parameters that are not commands ----
 
 struct TrialKnob {
     const char* name;
@@ -67,7 +67,7 @@ constexpr TrialKnob kTrialKnobs[] = {
      [](Reader& value, TrialSetup& setup) { setup.crashes = ReadCount(value, kANumber, 0); }},
 };
 
-// All of them, in the order in which they take effect: options change what `like` has set.
+// Returns all parameter names in the order in which they are applied, so options override `like`.
 std::vector<const char*> KnobNames() {
     std::vector<const char*> names;
     for (const TrialKnob& knob : kTrialKnobs) names.push_back(knob.name);
@@ -79,9 +79,9 @@ std::vector<const char*> KnobNames() {
     return names;
 }
 
-// ---- From a setting to commands ----
+// ---- From a configuration to commands ----
 
-// The command of a knob that is none of kTrialKnobs.
+// Returns the command line for a parameter that is not in `kTrialKnobs`.
 std::string LineOfKnob(const std::string& name, std::string value, const ClusterOptions& so_far) {
     if (name == "heartbeat" && value.starts_with("1/")) {
         const Micros parts = ParseWhole<Micros>(std::string_view(value).substr(2)).value_or(0);
@@ -90,7 +90,7 @@ std::string LineOfKnob(const std::string& name, std::string value, const Cluster
     return (FindOption(name) != nullptr ? "set " : "") + name + " " + value;
 }
 
-// Returns why there can be no such cluster; empty: there can.
+// Fills in `setup`. Returns why the configuration is invalid, or an empty text on success.
 Phrase FillSetup(const Setting& setting, TrialSetup& setup) {
     const auto about = [](const Knob& knob, const Phrase& why) {
         return Fill(_("\"{command}\": {why}"),
@@ -125,7 +125,7 @@ Phrase FillSetup(const Setting& setting, TrialSetup& setup) {
     return {};
 }
 
-// ---- Reading ----
+// ---- Parsing ----
 
 void CheckSetting(Reader& reader, std::size_t at, const Setting& setting) {
     const Knob* const varied = setting.varied();
@@ -159,7 +159,7 @@ Knob ReadKnob(Reader& reader) {
     return knob;
 }
 
-// Up to the next `vs`, for the settings from `first` on.
+// Reads parameters up to the next `vs` and applies them to the configurations from `first` on.
 void ReadKnobs(Reader& reader, ExperimentPlan& plan, std::size_t first) {
     const std::size_t begin = reader.Here();
     bool varies = false;
@@ -179,7 +179,7 @@ void ReadKnobs(Reader& reader, ExperimentPlan& plan, std::size_t first) {
                 reader.Fail(at,
                             _("only one thing can have several values; vs begins another setting"));
             }
-            // How many may be down depends on a knob that can still come.
+            // The limit on `down` depends on `servers`, which may come later.
             if (knob.name != "down")
                 CheckSetting(reader, at,
                              {knob.values.empty() ? std::vector<Knob>{} : std::vector{knob}});
@@ -222,7 +222,7 @@ void Setting::Set(const Knob& knob) {
     std::erase_if(knobs, [&](const Knob& one) {
         return one.name == knob.name || (one.values.size() > 1 && knob.values.size() > 1);
     });
-    // In order of name, so that equal settings are equal values.
+    // Sort by name, so that equivalent configurations compare equal.
     if (!knob.values.empty())
         knobs.insert(std::ranges::lower_bound(knobs, knob.name, {}, &Knob::name), knob);
 }

@@ -1,4 +1,5 @@
-// What an experiment measures, and under which settings: one line, as a value.
+// An experiment plan: the metric to measure and the configurations to compare. It is parsed from,
+// and printed as, one line:
 //
 //     failover servers 3 loss 0%,5%,20% vs prevote on
 #pragma once
@@ -14,63 +15,70 @@
 
 namespace raft::sim {
 
+// A metric's keyword, display name, axis label and defaults.
 struct MeasureRow {
     const char* word;
     Words name;
     Words axis;
-    bool is_time;  // In microseconds; else a plain number.
+    bool is_time;  // Values are in microseconds; otherwise plain numbers.
     std::uint32_t runs;
-    const char* knobs;  // What holds unless the line says otherwise.
+    const char* knobs;  // Default parameters, in the syntax of a plan.
 };
 [[nodiscard]] const MeasureRow& RowOf(Measure measure);
+// Returns the metric's keyword, or null if `measure` is out of range.
 [[nodiscard]] const char* NameOf(Measure measure);
 
-// An option of `set`, or one of the words that `help experiment` lists; values as they are typed.
+// An experiment parameter: an option of `set`, or one of the names that `help experiment` lists.
 struct Knob {
     std::string name{};
-    std::vector<std::string> values{};  // Several: it is varied.
+    std::vector<std::string> values{};  // As typed. With several values, each gets its own series.
 
     bool operator==(const Knob&) const = default;
 };
 
+// One configuration to measure. A plan separates configurations with `vs`.
 struct Setting {
-    std::vector<Knob> knobs{};  // Each name once; one at most is varied.
+    // Sorted by name, without duplicates. At most one has several values.
+    std::vector<Knob> knobs{};
 
-    // Null where there is none, here and below.
+    // These return the parameter called `name` and the one with several values, or null.
     [[nodiscard]] const Knob* Find(std::string_view name) const;
     [[nodiscard]] const Knob* varied() const;
-    // Without values the knob is taken away. If it is varied, one that was so before is.
+    // Adds or replaces a parameter, or removes it if it has no values. A parameter with several
+    // values also removes any other that has several.
     void Set(const Knob& knob);
-    // The words that turn `other` into this one, each behind a blank.
+    // Returns the plan text that turns `other` into this configuration, with a leading space.
     [[nodiscard]] std::string TextAfter(const Setting& other) const;
 
     bool operator==(const Setting&) const = default;
 };
 
-// With the first value of each knob. REQUIRES: ReadPlan has accepted the setting.
+// Builds the trial setup from the first value of each parameter. REQUIRES: `ReadPlan` has accepted
+// `setting`.
 [[nodiscard]] TrialSetup SetupOf(const Setting& setting);
 
 constexpr std::size_t kSettingsMax = 3;
 
 struct ExperimentPlan {
     Measure measure = Measure::kFailover;
-    std::vector<Setting> settings{};  // At least one.
-    std::uint32_t runs = 0;           // Of each curve; their seeds count from 1.
-    bool medians = false;             // With their spread, in place of whole distributions.
-    bool linear = false;              // Else times have a logarithmic axis.
-    bool paper = false;               // The curves of Figure 16 lie underneath.
+    std::vector<Setting> settings{};  // 1 to `kSettingsMax` elements.
+    std::uint32_t runs = 0;           // Trials per series, with seeds 1, 2, ...
+    bool medians = false;             // Plot medians and spread instead of whole distributions.
+    bool linear = false;              // If false, time axes are logarithmic.
+    bool paper = false;               // Also plot the curves of the paper's Figure 16.
 
-    // Of a curve that waits for drift (trial.h) the paper has a tenth as many, and so has its like.
+    // Returns the number of trials for a series for which `WaitsForDrift` is true. The paper has a
+    // tenth as many for that curve, and so does a plan with `paper` set.
     [[nodiscard]] std::uint32_t FewestRuns() const { return paper ? (runs + 9) / 10 : runs; }
-    // What ReadPlan reads to an equal experiment.
+    // Returns text that `ReadPlan` parses to an equal plan.
     [[nodiscard]] std::string Text() const;
 
     bool operator==(const ExperimentPlan&) const = default;
 };
 
-// What stands behind the word `experiment`. It counts only if the reader has not failed.
+// Parses the arguments of `experiment`. The result is valid only if the reader has not failed.
 [[nodiscard]] ExperimentPlan ReadPlan(Reader& reader);
-// REQUIRES: it can be read.
+// Parses a plan that is known to be valid. Aborts on a syntax error.
 [[nodiscard]] ExperimentPlan PlanOf(std::string_view line);
 
 }  // namespace raft::sim

@@ -1,4 +1,4 @@
-// Runs are added piece by piece, and counted.
+// Schedules an experiment's trials and computes statistics over them.
 
 #include "raft/sim/experiment/study.h"
 
@@ -11,14 +11,14 @@ namespace raft::sim {
 
 namespace {
 
-// Election timeouts from a quarter to sixteen times those of the setting.
+// Returns election timeouts from 1/4 to 16 times the configured range, skipping unusable ones.
 Knob TimeoutsToTry(const Setting& setting) {
     const NodeOptions node = SetupOf(setting).options.node;
     Knob knob{"election-timeout"};
     for (Micros quarters = 1; quarters <= 64; quarters *= 2) {
         const Range range{node.election_timeout_min * quarters / 4,
                           node.election_timeout_max * quarters / 4};
-        // A heartbeat that is a part of the timeout shrinks with it.
+        // A heartbeat given as a fraction of the timeout shrinks with it.
         const bool possible =
             range.high <= kLengthMax && node.heartbeat * quarters / 4 >= kTimerMin;
         if (quarters == 4 || (possible && range.low > node.heartbeat))
@@ -103,7 +103,7 @@ std::uint32_t Study::RunsOf(const Series& series) const {
 }
 
 std::size_t Study::MissingOf(const Series& series) const {
-    // Runs that are given up cost most, and more of them would say nothing new.
+    // Stop if the first 100 trials all timed out: these cost the most, and more would add nothing.
     constexpr std::size_t kHopeless = 100;
     const auto given_up = [](const TrialResult& run) { return run.value == kGivenUp; };
     if (series.runs.size() == kHopeless && std::ranges::all_of(series.runs, given_up)) return 0;
@@ -117,7 +117,7 @@ std::size_t Study::missing() const {
 }
 
 void Study::Work(std::uint64_t events) {
-    constexpr std::uint64_t kSetUp = 200;  // What a new cluster costs, in events.
+    constexpr std::uint64_t kSetUp = 200;  // Cost of creating a cluster, in events.
     std::vector<std::ptrdiff_t> sorted;
     for (const Series& one : series_) sorted.push_back(std::ssize(one.runs));
     for (std::uint64_t spent = 0; spent < events;) {

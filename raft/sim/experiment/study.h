@@ -1,4 +1,4 @@
-// An experiment under way: its runs so far, and what they add up to.
+// Runs an experiment incrementally and computes statistics over its trials.
 #pragma once
 
 #include <cstddef>
@@ -12,61 +12,65 @@
 
 namespace raft::sim {
 
-// The runs of one setting with one value of its varied knob. REQUIRES, of all functions: it has
-// one.
+// The trials of one configuration with one value of its varied parameter: one curve in a chart. All
+// member functions require at least one trial.
 struct Series {
-    std::size_t group = 0;  // Which of the plan's settings.
-    std::string varied{};   // The knob's name,
-    std::string value{};    // and its value; both empty where none is varied.
+    std::size_t group = 0;  // Index into `ExperimentPlan::settings`.
+    std::string varied{};   // Name of the varied parameter; empty if there is none.
+    std::string value{};    // Its value in this series; empty if there is none.
     Setting setting{};
     TrialSetup setup{};
     std::vector<PaperPoint> paper{};
-    std::vector<TrialResult> runs{};  // In order of value, then of seed.
+    std::vector<TrialResult> runs{};  // Sorted by value, then by seed.
 
-    // The first run that this share of all, 0 to 1, does not exceed.
+    // Returns the trial at the given quantile, in [0, 1], by the nearest-rank method.
     [[nodiscard]] const TrialResult& Quantile(double share) const;
-    // The middle value, or the mean of the two middle values for an even number of runs. kGivenUp
-    // if either of them is.
+    // Returns the middle value, or the mean of the two middle values for an even number of trials.
+    // Returns `kGivenUp` if either of them is `kGivenUp`.
     [[nodiscard]] double Median() const;
-    // The share of runs with this value or less.
+    // Returns the fraction of trials whose value is at most `most` (the empirical CDF).
     [[nodiscard]] double ShareUpTo(double most) const;
     [[nodiscard]] double ShareWithFailedElection() const;
-    // The greatest difference of shares from the paper's curve (Kolmogorov-Smirnov), at its points.
+    // Returns the Kolmogorov-Smirnov distance from the paper's curve, evaluated at that curve's
+    // points; 0 if `paper` is empty.
     [[nodiscard]] double DistanceFromPaper() const;
 };
 
-// What the runs of Measure::kAdvice come to. A month has thirty days.
+// Availability extrapolated from trials of `Measure::kAdvice`. A month has 30 days.
 struct Forecast {
     double days_watched = 0;
-    double elections_a_day = 0;  // Without a crash.
-    double seconds_a_month = 0;  // Without a leader, crashes included; kGivenUp if a failover was.
+    double elections_a_day = 0;  // Spurious elections: those not caused by a crash.
+    // Time without a leader, including crashes. `kGivenUp` if a failover timed out.
+    double seconds_a_month = 0;
 };
 [[nodiscard]] Forecast ForecastOf(const Series& series);
 
-// The seeds first, first + step, ... up to the plan's number of runs: a shard of them.
+// A shard of the seeds: first, first + step, ... up to the plan's number of runs.
 struct StudySeeds {
     std::uint32_t first = 1;
     std::uint32_t step = 1;
 };
 
+// An experiment in progress: a plan and the trials completed so far.
 class Study {
   public:
-    // Takes over the runs of `before` that are the same. Every series has a run at once.
-    // REQUIRES: seeds.first <= plan.FewestRuns(), and `before` has the same seeds.
+    // Reuses the matching trials of `before`, if given, and runs one trial for each series that has
+    // none. REQUIRES: seeds.first <= plan.FewestRuns(), and `before` has the same seeds.
     explicit Study(ExperimentPlan plan, const Study* before = nullptr, StudySeeds seeds = {});
 
-    // Adds runs, evenly to all series, for about this many events.
+    // Runs trials, spread evenly over all series, for about `events` simulation events.
     void Work(std::uint64_t events);
     void Finish();
-    // How many runs are still to come.
+    // Returns the number of trials still to run.
     [[nodiscard]] std::size_t missing() const;
 
     [[nodiscard]] const ExperimentPlan& plan() const { return plan_; }
-    // That plan as it is typed: "experiment failover".
+    // The plan as a command: "experiment failover".
     [[nodiscard]] const std::string& line() const { return line_; }
-    // In order of group.
+    // Sorted by `Series::group`.
     [[nodiscard]] const std::vector<Series>& series() const { return series_; }
-    // Of the group's series without a needless election, the one that is led longest; else null.
+    // Among the series of `group` without spurious elections, returns the one with the least time
+    // without a leader. Returns null if there is none with a finite time.
     [[nodiscard]] const Series* Advised(std::size_t group) const;
 
   private:

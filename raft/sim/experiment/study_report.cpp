@@ -1,4 +1,4 @@
-// The words and tables of a study.
+// Formats experiment results as text, statistics, CSV and scripts.
 
 #include "raft/sim/experiment/study_report.h"
 
@@ -13,7 +13,7 @@ namespace raft::sim {
 
 namespace {
 
-// Rounded to a multiple of this many millionths. REQUIRES: it is not negative.
+// Formats `number` rounded to a multiple of `step` millionths. REQUIRES: number >= 0.
 std::string DecimalText(double number, Millionths step) {
     return PrintRate(std::llround(number * kWhole / static_cast<double>(step)) * step);
 }
@@ -26,7 +26,7 @@ double ShareGivenUp(const Series& series) {
     return 1 - series.ShareUpTo(std::numeric_limits<double>::max());
 }
 
-// As an author would have written it, so that a script can hold it.
+// Expands `phrase` to a literal text per language, so that it can be written to a script.
 Phrase InEveryLanguage(const Phrase& phrase) {
     Phrase written(phrase.english());
     for (std::size_t i = 1; i < Languages().size(); ++i)
@@ -41,7 +41,7 @@ Phrase AdviceForGroup(const Study& study, std::size_t group) {
             "None of these both keeps its leader and finds a new one. Try longer timeouts, a "
             "faster heartbeat, or prevote on.");
     const Forecast forecast = ForecastOf(*best);
-    // The rule of three: what never happened in a time has, at 95%, a rate below 3 in that time.
+    // Rule of three: an event not seen in time T has a rate below 3/T, at 95% confidence.
     Phrase found =
         Fill(_("Best here: {knob} {value}. No needless election in {hours} simulated hours (so "
                "fewer than {most} a day, at 95%), and {seconds} s without a leader in a month "
@@ -94,7 +94,8 @@ Phrase GroupLabel(const Study& study, std::size_t group) {
     const std::vector<Setting>& settings = study.plan().settings;
     if (settings.size() == 1) return {};
     std::string text;
-    std::string varied;  // Its curves name these values, too: said only for want of anything else.
+    // Used only as a fallback, because the series labels already show these values.
+    std::string varied;
     for (const Knob& knob : settings[group].knobs) {
         const auto has = [&](const Setting& other) {
             return std::ranges::count(other.knobs, knob) > 0;

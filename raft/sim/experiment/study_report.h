@@ -1,4 +1,4 @@
-// What a study has found, in words, as a table, as CSV, and one of its runs as a script.
+// Formats experiment results as text, statistics and CSV, and exports a trial as a script.
 #pragma once
 
 #include <cstddef>
@@ -9,35 +9,38 @@
 
 namespace raft::sim {
 
-// Three digits that count, or all before the point: "0.042", "12.5", "4800". A dash for kGivenUp.
+// Formats a number with up to three decimals, fewer as it grows: "0.042", "12.5", "4800". Returns a
+// dash for `kGivenUp`.
 [[nodiscard]] std::string RoundedText(double number);
-// The same with its unit, if the measure has one: "147 ms".
+// Like `RoundedText`, with the metric's unit if it has one: "147 ms".
 [[nodiscard]] std::string MeasuredText(Measure measure, double value);
-// "150–300ms" of "150ms..300ms"; any other value as it is.
+// Shortens a range for display: "150ms..300ms" becomes "150–300ms". Other values are unchanged.
 [[nodiscard]] std::string ShortValue(std::string value);
 
-// What tells this one of the plan's settings from the others; empty if it is the only one.
+// Returns a label that distinguishes configuration `group` from the plan's others; empty if it is
+// the only one.
 [[nodiscard]] Phrase GroupLabel(const Study& study, std::size_t group);
 
 struct Statistic {
     Words name;
     std::string text;
 };
-// The same names for all series of a study.
+// Returns a series' summary statistics. All series of an experiment get the same names.
 [[nodiscard]] std::vector<Statistic> StatisticsOf(const Study& study, const Series& series);
 
-// The answer to "What should I set?", for each setting; none for other measures.
+// Returns a recommendation for each configuration; empty unless the metric is `Measure::kAdvice`.
 [[nodiscard]] std::vector<Phrase> AdviceOf(const Study& study);
-// What a reader of the numbers has to know: sources, and what is left out.
+// Returns notes on the results: their sources and what the model leaves out.
 [[nodiscard]] std::vector<Phrase> CaveatsOf(const Study& study);
 
-// A head, and a line for each run. The value of one that was given up is empty.
+// Returns a header line and one line per trial. The value of a trial that timed out is empty.
 [[nodiscard]] std::string CsvOf(const Study& study);
 
-// The run with the most needless elections, the least throughput, or else the highest value.
+// Returns the trial with the most spurious elections (`kAdvice`), the lowest throughput
+// (`kThroughput`), or otherwise the highest value.
 [[nodiscard]] const TrialResult& WorstRun(Measure measure, const Series& series);
 [[nodiscard]] Phrase SummaryOfRun(Measure measure, const TrialResult& run);
-// A demonstration of that very run, which ends with a link back to the experiment.
+// Returns a scenario script that replays `run` and ends with a link back to the experiment.
 [[nodiscard]] std::string ScriptOfRun(const Study& study, const Series& series,
                                       const TrialResult& run);
 

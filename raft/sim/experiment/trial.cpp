@@ -1,4 +1,4 @@
-// How each measure is taken.
+// Runs one trial and measures its metric.
 
 #include "raft/sim/experiment/trial.h"
 
@@ -63,18 +63,18 @@ class MeasuredRun {
 
   private:
     static constexpr NodeId kFirst{1};
-    static constexpr ClientId kClient{2};  // The load is C1's.
+    static constexpr ClientId kClient{2};  // C1 generates the background load.
 
-    // The stalls of one disk, or the pauses of one process.
+    // The recurring stalls of one disk or pauses of one process.
     struct Hiccup {
         NodeId server{};
         bool of_disk = false;
-        Micros at = 0;  // When it begins or ends next.
+        Micros at = 0;  // When it next begins or ends.
         bool on = false;
-        Micros period = 0;  // Where the period begins that it falls into.
+        Micros period = 0;  // Start of the period that it falls in.
     };
 
-    // What is refused, like the pause of a crashed server, has left no trace.
+    // Executes and records `command`. A rejected one, such as pausing a crashed server, is ignored.
     void Do(const Command& command) {
         if (!cluster_.Do(command) && script_ != nullptr) script_->push_back(command);
     }
@@ -83,7 +83,7 @@ class MeasuredRun {
         if (script_ != nullptr) script_->push_back(Say{words});
     }
 
-    // ---- The beginning ----
+    // ---- Setup ----
 
     void AllowLeases() {
         if (setup_.read != ReadMode::kLease && setup_.read != ReadMode::kFollowerLease) return;
@@ -119,13 +119,13 @@ class MeasuredRun {
 
     // ---- Time ----
 
-    // Lets `length` pass, or less: until `done`, which is asked after each step, or until it has
-    // cost too much. Returns whether it is done.
+    // Advances time by `length`, stopping early if `done` (checked after each step) returns true or
+    // the event budget runs out. Returns whether `done` returned true.
     template <class Done>
     bool PassUntil(Micros length, Done done) {
         constexpr EventId kEventsMax = 300'000;
         const EventId last_event = cluster_.last_event() + kEventsMax;
-        // A load that nobody answers takes steps without events.
+        // Limit steps too: unanswered load takes steps without producing events.
         const std::uint64_t& steps = cluster_.simulation().place.steps;
         const std::uint64_t last_step = steps + kEventsMax;
         const auto spent = [&] {
@@ -173,26 +173,26 @@ class MeasuredRun {
     [[nodiscard]] Micros RoundTrip() const {
         return 2 * setup_.options.latency.high + setup_.options.fsync.high;
     }
-    // After this long it no longer shows that all began at one moment.
+    // Returns a time after which the servers' simultaneous start no longer matters.
     [[nodiscard]] Micros WarmUp() const {
         return 3 * (node_.heartbeat + RoundTrip() + std::max(setup_.stall, setup_.pause));
     }
 
-    // A part of the heartbeat interval. Multiples of the golden ratio cover it more evenly than
-    // random numbers would, so curves are smooth after fewer runs.
+    // Returns an offset within the heartbeat interval. Multiples of the golden ratio cover it more
+    // evenly than random numbers would, so curves are smooth after fewer trials.
     [[nodiscard]] Micros Phase() const {
         const std::uint32_t share = result_.seed * 0x9E3779B9U;
         return node_.heartbeat * (share >> 12U) >> 20U;
     }
 
-    // ---- Measures ----
+    // ---- Metrics ----
 
-    // As in §9.3 of the paper, the leader is to crash within the interval after a heartbeat.
+    // Prepares for a leader crash within the interval after a heartbeat, as in §9.3 of the paper.
     void Prepare() {
         const bool past_matters =
             node_.timer_runs_on || setup_.options.loss > 0 || setup_.load > 0 || !hiccups_.empty();
         if (setup_.unequal_logs) {
-            // It would repair the logs if it heard of them.
+            // Block the followers' replies, or the leader would repair their logs.
             for (std::uint32_t n = 2; n <= setup_.servers; ++n) Do(Cut{NodeId{n}, kFirst, true});
         } else if (past_matters) {
             Pass(WarmUp() +
@@ -237,7 +237,7 @@ class MeasuredRun {
         const Micros asked_at = cluster_.now();
         RequestStatus status = AwaitAnswer();
         if (status == RequestStatus::kRefused) {
-            // A follower without a lease sends its client to the leader.
+            // A follower without a lease redirects the client to the leader.
             Do(GetValue{.key = "x", .as = kClient, .mode = ReadMode::kLease});
             status = AwaitAnswer();
         }

@@ -1,4 +1,4 @@
-// One run of an experiment. It acts by commands alone, so it can be written down as a script.
+// One trial of an experiment. A trial acts only through commands, so it can be saved as a script.
 #pragma once
 
 #include <cstdint>
@@ -12,6 +12,9 @@
 
 namespace raft::sim {
 
+// The metric that a trial measures. Failover and latencies are in microseconds. `kSplitVotes`
+// counts terms without a winner, `kThroughput` commits per second, `kMessages` delivered messages
+// per commit, and `kTraffic` delivered messages per second.
 enum class Measure : std::uint8_t {
     kFailover,
     kSplitVotes,
@@ -20,53 +23,56 @@ enum class Measure : std::uint8_t {
     kThroughput,
     kMessages,
     kTraffic,
-    kAdvice,  // A long calm, then a failover.
+    kAdvice,  // A long period without crashes, then a failover. Used to recommend a timeout.
 };
 
-// S1 leads when a trial begins.
+// The conditions of a trial. S1 is the leader when a trial begins.
 struct TrialSetup {
     std::uint32_t servers = 5;
-    std::vector<Command> commands{};  // Done first.
-    ClusterOptions options{};         // What these lead to.
-    std::uint32_t down = 0;           // Followers, from the beginning on.
-    bool unequal_logs = false;        // Each follower's is shorter than that of the one before.
+    std::vector<Command> commands{};  // Executed first.
+    ClusterOptions options{};         // The options that result from `commands`.
+    std::uint32_t down = 0;           // Number of followers that are down from the start.
+    bool unequal_logs = false;        // Each follower's log is shorter than the previous server's.
     std::optional<Range> leader_latency{};
-    Millionths clock_drift = 0;  // Each clock is faster or slower by up to this share.
-    std::uint32_t load = 0;      // Commands a second.
+    Millionths clock_drift = 0;  // Each clock is fast or slow by up to this fraction.
+    std::uint32_t load = 0;      // Client commands per second.
     ReadMode read = ReadMode::kReadIndex;
-    // Once in `every`, at a random moment, each disk stalls and each process pauses for this long.
+    // Once per `every`, at random times, each disk stalls for `stall` and each process pauses for
+    // `pause`. Zero disables either.
     Micros stall = 0;
     Micros pause = 0;
     Micros every = 10 * kSecond;
-    std::uint32_t crashes = 2;  // Of leaders in a month; only advice counts on them.
+    std::uint32_t crashes = 2;  // Leader crashes per month; used only by `Measure::kAdvice`.
 };
 
-// Whether only the drift of the clocks can end a tie of votes. That takes hundreds of elections.
+// Returns true if the election timeout is not randomized and clocks drift, so that only drift can
+// resolve a split vote. That takes hundreds of elections.
 [[nodiscard]] inline bool WaitsForDrift(const TrialSetup& setup) {
     const NodeOptions& node = setup.options.node;
     return setup.clock_drift > 0 && node.election_timeout_min == node.election_timeout_max;
 }
-// How many election timeouts a run waits.
+// Returns how many election timeouts a trial waits before it gives up (a count, not a duration).
 [[nodiscard]] inline Micros PatienceOf(const TrialSetup& setup) {
     return WaitsForDrift(setup) ? 4096 : 64;
 }
 
-// The value of a run in which what was waited for did not come by then.
+// The value of a trial that timed out or otherwise has no result.
 constexpr double kGivenUp = std::numeric_limits<double>::infinity();
 
 struct TrialResult {
-    double value = kGivenUp;  // Of kAdvice: the failover.
-    Micros waited = 0;        // For a leader or an answer, whether or not it came.
+    double value = kGivenUp;  // The metric's value; for `kAdvice`, the failover time.
+    Micros waited = 0;        // Time spent waiting for a leader or a reply, even if none came.
     std::uint32_t seed = 0;
-    std::uint32_t split_votes = 0;  // Terms after the crash that nobody won.
-    std::uint32_t events = 0;       // What it has cost; bounded, whatever the setup.
-    // Of the calm of kAdvice: terms that began in it, its length, and how long nobody led.
+    std::uint32_t split_votes = 0;  // Terms after the crash in which no leader was elected.
+    std::uint32_t events = 0;       // Cost in simulation events; bounded for any setup.
+    // For the crash-free period of `kAdvice`: terms started, duration, and time without a leader.
     std::uint32_t elections = 0;
     Micros calm = 0;
     Micros leaderless = 0;
 };
 
-// `script`, unless null, gets the commands that repeat the run, and a text where measuring begins.
+// Runs one deterministic trial. If `script` is not null, it receives the commands that reproduce
+// the trial, including a `say` where the measurement begins.
 [[nodiscard]] TrialResult RunTrial(Measure measure, const TrialSetup& setup, std::uint32_t seed,
                                    std::vector<Command>* script = nullptr);
 

@@ -1,4 +1,4 @@
-// Each command of this chapter: its parser, its row of help, its text and its effect.
+// Parser, help entry, formatting and execution of the expect commands.
 
 #include "raft/sim/language/check_commands.h"
 
@@ -215,7 +215,7 @@ Outcome ExpectRead::Do(Simulation& sim) const {
     return unexpected(_("{client} read last that {key} is {value}"), PrintHeld(found));
 }
 
-// ---- The chapter ----
+// ---- Command table entries ----
 
 std::vector<CommandRow> CheckCommandRows() {
     return {kExpectCommand};

@@ -1,4 +1,5 @@
-// Commands that check what a script expects.
+// The `expect` commands: assertions in a script. Each fails with an error that describes the actual
+// state, and none changes the cluster.
 #pragma once
 
 #include <cstdint>
@@ -11,6 +12,7 @@
 
 namespace raft::sim {
 
+// `expect CONDITION`: asserts that every part of `condition` holds now.
 struct ExpectCondition {
     Condition condition{};
 
@@ -20,7 +22,8 @@ struct ExpectCondition {
     bool operator==(const ExpectCondition&) const = default;
 };
 
-// nullopt: the key is absent ("x=none").
+// `expect state S1 x=1`: asserts the value of `key` in the server's state machine. A `value` of
+// nullopt ("x=none") asserts that the key is absent.
 struct ExpectState {
     NodeId server{};
     std::string key{};
@@ -32,6 +35,7 @@ struct ExpectState {
     bool operator==(const ExpectState&) const = default;
 };
 
+// `expect members S1 {S1 S2 S3}`: asserts the configuration that the server currently uses.
 struct ExpectMembers {
     NodeId server{};
     Configuration configuration{};
@@ -42,11 +46,13 @@ struct ExpectMembers {
     bool operator==(const ExpectMembers&) const = default;
 };
 
-// The last vote that VOTER refused to CANDIDATE was refused because of this.
+// `expect refused S1 S2 because log`: asserts why `voter` last rejected a vote request from
+// `candidate`. Fails if it never rejected one.
 struct ExpectRefused {
     NodeId voter{};
     NodeId candidate{};
-    // Never kGranted. kLeaderHeard ("lease") also holds of a voter that led or had just restarted.
+    // Never `kGranted`. `kLeaderHeard` ("lease") also matches a voter that was itself the leader or
+    // had just restarted.
     VoteVerdict because = VoteVerdict::kStaleTerm;
 
     static constexpr CommandKind kKind = CommandKind::kQuestion;
@@ -55,7 +61,8 @@ struct ExpectRefused {
     bool operator==(const ExpectRefused&) const = default;
 };
 
-// The last answer to a read of the key by the client. nullopt: the key was absent ("x=none").
+// `expect read C1 x=1`: asserts the result of the client's last completed read of `key`. A `value`
+// of nullopt ("x=none") asserts that the key was absent.
 struct ExpectRead {
     ClientId client{};
     std::string key{};

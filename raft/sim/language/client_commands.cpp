@@ -1,4 +1,4 @@
-// Each command of this chapter: its parser, its row of help, its text and its effect.
+// Parser, help entry, formatting and execution of each client command.
 
 #include "raft/sim/language/client_commands.h"
 
@@ -236,7 +236,7 @@ Outcome Load::Do(Simulation& sim) const {
     return sim.clients.SetLoad(sim, per_second, length);
 }
 
-// ---- The chapter ----
+// ---- Command table entries ----
 
 std::vector<CommandRow> ClientCommandRows() {
     return {kPutCommand,      kIncrementCommand, kDeleteCommand, kGetCommand,

@@ -1,4 +1,4 @@
-// Commands that let clients write and read.
+// Script commands that make simulated clients write and read.
 #pragma once
 
 #include <cstdint>
@@ -11,10 +11,12 @@
 
 namespace raft::sim {
 
+// `put`, `increment` or `delete`: submits a write. With `no_session` the write is outside the
+// client's session, so a retry can execute it twice (dissertation §6.3).
 struct ClientCommand {
     Operation operation{};
-    std::optional<NodeId> to{};    // Asked once, without redirect or retry.
-    std::optional<ClientId> as{};  // Else C1.
+    std::optional<NodeId> to{};    // If set, sent once to this server, with no redirect or retry.
+    std::optional<ClientId> as{};  // Default: C1.
     bool no_session = false;
 
     static constexpr CommandKind kKind = CommandKind::kAct;
@@ -24,13 +26,15 @@ struct ClientCommand {
     bool operator==(const ClientCommand&) const = default;
 };
 
-// "get x from S2 mode local". With `from` that server is asked once, without redirect or retry.
+// `get x from S2 mode local`: submits a read. If `from` is set, the request is sent once to that
+// server, with no redirect or retry.
 struct GetValue {
     std::string key{};
     std::optional<NodeId> from{};
-    std::optional<ClientId> as{};  // Else C1.
+    std::optional<ClientId> as{};  // Default: C1.
     ReadMode mode = ReadMode::kReadIndex;
-    bool insists = false;  // On readindex, which otherwise stands for the option default-read.
+    // If false, a `mode` of `kReadIndex` means "use the default-read option".
+    bool insists = false;
 
     static constexpr CommandKind kKind = CommandKind::kAct;
     static constexpr bool kOnlyAsks = true;
@@ -39,6 +43,7 @@ struct GetValue {
     bool operator==(const GetValue&) const = default;
 };
 
+// `register C1 [to S2]`: opens a client session. A client's first write does this implicitly.
 struct Register {
     ClientId client{};
     std::optional<NodeId> to{};
@@ -50,6 +55,7 @@ struct Register {
     bool operator==(const Register&) const = default;
 };
 
+// `retry C1 [to S2]`: makes the client resend its last write.
 struct Retry {
     ClientId client{};
     std::optional<NodeId> to{};
@@ -61,7 +67,8 @@ struct Retry {
     bool operator==(const Retry&) const = default;
 };
 
-// A steady stream of commands; without a length it goes on for ever, a rate of 0 ends it.
+// `load 200/s for 2s`: starts a steady stream of writes. Without `length` it runs indefinitely. A
+// rate of 0 stops it.
 struct Load {
     std::uint32_t per_second = 0;
     std::optional<Micros> length{};

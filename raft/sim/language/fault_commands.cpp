@@ -1,4 +1,4 @@
-// Each command of this chapter: its parser, its row of help, its text and its effect.
+// Parser, help entry, formatting and execution of each fault-injection command.
 
 #include "raft/sim/language/fault_commands.h"
 
@@ -458,7 +458,7 @@ Outcome Wipe::Do(Simulation& sim) const {
     return std::nullopt;
 }
 
-// ---- The chapter ----
+// ---- Command table entries ----
 
 std::vector<CommandRow> FaultCommandRows() {
     return {kCrashCommand, kStopCommand,  kRestartCommand,   kPauseCommand,   kResumeCommand,

@@ -1,4 +1,4 @@
-// Commands that bring faults to servers, links, disks and clocks, and those that mend them.
+// Script commands that inject faults into servers, links, disks and clocks, and that repair them.
 #pragma once
 
 #include <optional>
@@ -11,6 +11,8 @@
 
 namespace raft::sim {
 
+// `crash S3 [at STAGE]`: kills a running server, which loses everything that is not on its disk. If
+// `at` is set, the crash happens when the server next reaches that pipeline stage.
 struct Crash {
     NodeId server{};
     std::optional<Stage> at{};
@@ -21,6 +23,7 @@ struct Crash {
     bool operator==(const Crash&) const = default;
 };
 
+// `restart S3`: starts a crashed server from its disk. Fails if the server is running.
 struct Restart {
     NodeId server{};
 
@@ -30,6 +33,8 @@ struct Restart {
     bool operator==(const Restart&) const = default;
 };
 
+// `stop S1`: shuts a running server down gracefully, like SIGTERM. With the hand-over option, a
+// leader transfers leadership first.
 struct StopServer {
     NodeId server{};
 
@@ -39,6 +44,7 @@ struct StopServer {
     bool operator==(const StopServer&) const = default;
 };
 
+// `pause S2`: suspends a running server without losing state, like a long garbage collection.
 struct Pause {
     NodeId server{};
 
@@ -48,6 +54,7 @@ struct Pause {
     bool operator==(const Pause&) const = default;
 };
 
+// `resume S2`: continues a paused server. Fails if the server is not paused.
 struct Resume {
     NodeId server{};
 
@@ -57,7 +64,8 @@ struct Resume {
     bool operator==(const Resume&) const = default;
 };
 
-// "cut S1 S2" both ways, "cut S1 -> S2" one way.
+// `cut S1 S2` cuts a link in both directions, `cut S1 -> S2` in one. Messages that arrive while the
+// link is cut are lost.
 struct Cut {
     NodeId from{};
     NodeId to{};
@@ -69,7 +77,7 @@ struct Cut {
     bool operator==(const Cut&) const = default;
 };
 
-// Without a link: all of them.
+// `heal [S1 S2]`: restores `link`, or every link if it is nullopt.
 struct Heal {
     std::optional<Cut> link{};
 
@@ -79,8 +87,8 @@ struct Heal {
     bool operator==(const Heal&) const = default;
 };
 
-// The whole picture of who reaches whom: the servers of one side reach each other, whatever was cut
-// before, and nobody else; a server in no side reaches nobody.
+// `partition {S1 S2} {S3 S4 S5}`: sets the connectivity of the whole cluster. Links within a side
+// are healed and all others are cut, so a server on no side is isolated. Sides must be disjoint.
 struct Partition {
     std::vector<std::vector<NodeId>> sides{};
 
@@ -90,6 +98,7 @@ struct Partition {
     bool operator==(const Partition&) const = default;
 };
 
+// `isolate S1`: cuts all links of a server in both directions.
 struct Isolate {
     NodeId server{};
 
@@ -99,7 +108,7 @@ struct Isolate {
     bool operator==(const Isolate&) const = default;
 };
 
-// Both ways; stays until set again.
+// `latency S1 S2 20ms..40ms`: sets one link's latency in both directions, until it is set again.
 struct SetLinkLatency {
     NodeId from{};
     NodeId to{};
@@ -111,6 +120,7 @@ struct SetLinkLatency {
     bool operator==(const SetLinkLatency&) const = default;
 };
 
+// `loss S1 S2 10%`: sets one link's message loss probability in both directions.
 struct SetLinkLoss {
     NodeId from{};
     NodeId to{};
@@ -122,6 +132,7 @@ struct SetLinkLoss {
     bool operator==(const SetLinkLoss&) const = default;
 };
 
+// `clock S2 1.5`: sets the speed of a server's clock relative to virtual time (clock drift).
 struct SetClockRate {
     NodeId server{};
     Millionths rate = kWhole;
@@ -132,6 +143,7 @@ struct SetClockRate {
     bool operator==(const SetClockRate&) const = default;
 };
 
+// `fsync S2 20ms`: sets how long one server's disk writes take.
 struct SetServerFsync {
     NodeId server{};
     Range fsync{};
@@ -142,6 +154,8 @@ struct SetServerFsync {
     bool operator==(const SetServerFsync&) const = default;
 };
 
+// `wipe S2`: erases a server's disk, crashing the server first if it is running. Raft does not
+// tolerate this fault: the server forgets its vote.
 struct Wipe {
     NodeId server{};
 

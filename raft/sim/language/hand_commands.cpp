@@ -1,4 +1,4 @@
-// Each command of this chapter: its parser, its row of help, its text and its effect.
+// Parser, help entry, formatting and execution of each manual-control command.
 
 #include "raft/sim/language/hand_commands.h"
 
@@ -151,10 +151,10 @@ Outcome ApplyNow::Do(Simulation& sim) const {
 
 // ---- edit ----
 //
-// Raft promises nothing to a server that was edited, and less to a cluster that has one. That is
-// what it is there for: the monitor goes on judging, and says which promise broke.
+// Editing a disk voids Raft's guarantees. That is its purpose: the safety monitor keeps checking
+// and reports which property breaks.
 //
-// Rule: §3.8 (what a restart finds), Fig. 3.6 (what a log can look like).
+// Dissertation §3.8 (persistent state) and Figure 3.6 (possible logs).
 
 static Command ParseEdit(Reader& reader) {
     Edit edit{.server = ReadServer(reader)};
@@ -176,7 +176,7 @@ static Command ParseEdit(Reader& reader) {
     return edit;
 }
 
-// A disk with the parts in place that the command names.
+// Returns `disk` with the command's changes applied.
 static DiskState Edited(const DiskState& disk, const Edit& command) {
     DiskState edited = disk;
     if (command.term.has_value()) edited.hard.term = *command.term;
@@ -188,7 +188,7 @@ static DiskState Edited(const DiskState& disk, const Edit& command) {
     return edited;
 }
 
-// Why no disk can hold this; empty if one can.
+// Returns why `disk` is not a valid state, or an empty text if it is.
 static Phrase ImpossibleEdit(const DiskState& disk) {
     const Log& log = disk.log;
     Term before = log.base().term;
@@ -217,6 +217,7 @@ static bool IsIn(const Log& log, Index index, const Entry& entry) {
     return log.At(index) == entry;
 }
 
+// Tells the clients' bookkeeping about commands in `log` that no server holds yet.
 static void KeepNewCommands(Simulation& sim, NodeId id, const Log& log) {
     for (Index index = log.first_index(); index <= log.last_index(); ++index) {
         const Entry& entry = log.At(index);
@@ -279,7 +280,7 @@ Outcome Edit::Do(Simulation& sim) const {
     KeepNewCommands(sim, target.id(), disk.log);
     sim.servers.PutOnDisk(sim, target, std::move(disk), edit);
     if (!has_log || log.empty()) return std::nullopt;
-    // The entries are new here, as if they had been replicated: the others may hold other ones.
+    // Check the edited entries as if they had just been replicated: other logs may conflict.
     const Log& edited = target.node().log();
     sim.CheckSafety(target,
                     LogChanged{LogReason::kGiven, edited.first_index(), edited.last_index(),
@@ -341,7 +342,7 @@ static Command ParseInject(Reader& reader) {
     return inject;
 }
 
-// What stands after "NAME=", or nothing where the field has the value that it has unnamed.
+// Formats a field's value, or returns nullopt if it has its default value.
 static std::optional<std::string> PrintValue(const MessageField& field) {
     if (auto* const* number = std::get_if<std::uint64_t*>(&field.value)) {
         if (**number != 0) return std::to_string(**number);
@@ -362,7 +363,7 @@ static std::optional<std::string> PrintValue(const MessageField& field) {
 }
 
 std::string PrintFields(const Message& message) {
-    Message copy = message;  // The fields of a constant one would need a second list.
+    Message copy = message;  // `FieldsOf` needs a mutable message.
     std::string text;
     for (const MessageField& field : raft::FieldsOf(copy)) {
         const std::optional<std::string> value = PrintValue(field);
@@ -435,7 +436,7 @@ Outcome Inject::Do(Simulation& sim) const {
                 sim.clients.KeepMadeUp(sim, message.to, *entry.command());
         }
     }
-    // With a whole machine made up, nothing can be said about its answers.
+    // A forged snapshot replaces the whole state machine, so replies can no longer be checked.
     if (std::holds_alternative<InstallSnapshot>(message.body)) sim.clients.StopJudging();
     const Network::Slot slot = sim.network.Inject(message, sim.now);
     sim.network.at(slot).cause =
@@ -443,7 +444,7 @@ Outcome Inject::Do(Simulation& sim) const {
     return std::nullopt;
 }
 
-// ---- The chapter ----
+// ---- Command table entries ----
 
 std::vector<CommandRow> HandCommandRows() {
     return {kTickCommand,  kTimerCommand, kPersistCommand,

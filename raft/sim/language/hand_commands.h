@@ -1,4 +1,5 @@
-// Commands that do by hand what otherwise happens by itself, or never.
+// Script commands for manual control: stepping a server's clock, disk and state machine, editing
+// its disk, and injecting messages.
 #pragma once
 
 #include <cstdint>
@@ -12,6 +13,8 @@
 
 namespace raft::sim {
 
+// `tick S1 12`: advances a running server's clock by `count` ticks. Fails unless the clock option
+// is manual.
 struct TickServer {
     NodeId server{};
     std::uint32_t count = 1;
@@ -22,7 +25,7 @@ struct TickServer {
     bool operator==(const TickServer&) const = default;
 };
 
-// nullopt: random again.
+// `timer S1 12ms`: fixes the server's election timeout. nullopt ("random") randomizes it again.
 struct FixTimer {
     NodeId server{};
     std::optional<Micros> length{};
@@ -33,6 +36,7 @@ struct FixTimer {
     bool operator==(const FixTimer&) const = default;
 };
 
+// `persist S1`: completes the server's pending disk writes. Fails if there are none.
 struct PersistNow {
     NodeId server{};
 
@@ -42,6 +46,7 @@ struct PersistNow {
     bool operator==(const PersistNow&) const = default;
 };
 
+// `apply S1 2`: applies up to `count` committed entries. Fails if there are none to apply.
 struct ApplyNow {
     NodeId server{};
     std::uint32_t count = 1;
@@ -52,13 +57,14 @@ struct ApplyNow {
     bool operator==(const ApplyNow&) const = default;
 };
 
-// Changes what is on the disk of a server that stands still; what is not named stays.
+// `edit S3 term 4 vote S1 log [...]`: overwrites the persistent state of a paused or crashed
+// server, which loses its volatile state. Fields that are not set keep their values.
 struct Edit {
     NodeId server{};
     std::optional<Term> term{};
-    std::optional<std::optional<NodeId>> vote{};  // Inside, nothing: the vote is taken back.
+    std::optional<std::optional<NodeId>> vote{};  // Outer nullopt: unchanged. Inner: no vote.
     bool has_log = false;
-    std::vector<Entry> log{};  // With has_log: in the place of all that is behind the snapshot.
+    std::vector<Entry> log{};  // If `has_log`, replaces all entries after the snapshot.
 
     static constexpr CommandKind kKind = CommandKind::kAct;
     [[nodiscard]] std::string Text() const;
@@ -66,8 +72,10 @@ struct Edit {
     bool operator==(const Edit&) const = default;
 };
 
+// `inject AppendEntries S3 -> S1 term=2`: puts a forged message on a link, where it waits for
+// `deliver`.
 struct Inject {
-    Message message{};  // The sender may be no server.
+    Message message{};  // The sender need not exist.
 
     static constexpr CommandKind kKind = CommandKind::kAct;
     [[nodiscard]] std::string Text() const;
@@ -77,9 +85,11 @@ struct Inject {
 
 class Reader;
 
-// "term=4 granted=true", up to the end of the line, or with `in_braces` up to and with a }.
+// Parses fields such as "term=4 granted=true" into `message`, whose body must already have the
+// right type. Reads to the end of the line or, if `in_braces`, through the closing "}".
 void ReadFields(Reader& reader, Message& message, bool in_braces);
-// "transfer=true last_index=3": its term first; a blank before each.
+// Formats the fields that differ from their defaults, term first, each preceded by a space: "
+// transfer=true last_index=3".
 [[nodiscard]] std::string PrintFields(const Message& message);
 
 }  // namespace raft::sim

@@ -1,4 +1,4 @@
-// Help and completion, made from the table that the parser uses.
+// Help text and autocompletion, generated from the command table.
 
 #include <algorithm>
 #include <string>
@@ -79,7 +79,7 @@ std::string OptionsList(Language language) {
     return text;
 }
 
-// Few enough on a line that it can be read in a terminal.
+// Lists the event kinds, wrapped to fit a terminal.
 std::string KindsList() {
     constexpr std::size_t kWidth = 95;
     std::string text;
@@ -94,7 +94,7 @@ std::string KindsList() {
     return text + line + "\n";
 }
 
-// "  ReadIndexReply: read index", a line for each type.
+// Lists the fields of each message type, one type per line: "  ReadIndexReply: read index".
 std::string FieldsList() {
     std::string text;
     for (std::size_t type = 0; type < kMessageTypes; ++type) {
@@ -168,19 +168,19 @@ std::optional<std::string> Help(std::string_view word, Language language) {
     const OptionRow* option = FindOption(word);
     if (row == nullptr && option == nullptr) return std::nullopt;
 
-    // Some words are both: latency, loss, clock, ...
+    // Some words name both a command and an option: latency, loss, clock, ...
     std::string text = row == nullptr ? "" : HelpOn(*row, language);
     if (option != nullptr) text += (text.empty() ? "" : "\n") + HelpOn(*option, language);
     return text;
 }
 
-// ---- What the beginning of a line could become ----
+// ---- Autocompletion ----
 
 namespace {
 
 using List = std::vector<std::string>;
 
-// What can follow a question that the window answers: the line is no command.
+// Returns the words that can follow a query, which has no parser to supply them.
 List AfterQuestion(const List& said, Names names) {
     List words;
     if (SameWord(said.front(), "help") && said.size() == 1) {
@@ -198,7 +198,7 @@ List AfterQuestion(const List& said, Names names) {
     return words;
 }
 
-// What can stand behind the head of a line, whose words are `said`.
+// Returns the words that can follow `head`. `said` is `head` split into words.
 List Followers(const std::string& head, const List& said, Names names) {
     const CommandRow* const row = said.empty() ? nullptr : FindCommand(said.front());
     if (row != nullptr && !WhyNotTyped(*row).empty()) return {};
@@ -215,7 +215,7 @@ bool StartsWith(std::string_view word, std::string_view start) {
     return word.size() >= start.size() && SameWord(word.substr(0, start.size()), start);
 }
 
-// Where the word or the text that is being typed begins; a text can hold blanks.
+// Returns the offset of the token being typed. A quoted string can contain spaces.
 std::size_t BeginOfLast(std::string_view prefix) {
     std::size_t begin = 0;
     bool in_text = false;
@@ -232,12 +232,12 @@ std::size_t BeginOfLast(std::string_view prefix) {
     return begin;
 }
 
-// A line as far as it is typed: whole words, and what is begun of the next one.
+// A partly typed line: the complete words, and the start of the next one.
 struct Begun {
     std::string head{};
     std::string_view word{};
-    List said{};               // The words of the head.
-    bool can_be_known = true;  // False behind sets, entries and texts, which are typed by hand.
+    List said{};               // `head` split into words.
+    bool can_be_known = true;  // False after a set, an entry or a string: no completion is offered.
 };
 
 Begun Split(std::string_view prefix, Names names) {
@@ -257,7 +257,7 @@ Begun Split(std::string_view prefix, Names names) {
     return begun;
 }
 
-// The words that continue it, best first.
+// Returns the words that complete the partial word, best first.
 List Continuing(const Begun& begun, Names names) {
     if (!begun.can_be_known) return {};
     List words;
@@ -272,9 +272,9 @@ List Continuing(const Begun& begun, Names names) {
     return words;
 }
 
-// ---- What a palette shows of them ----
+// ---- Descriptions for the command palette ----
 
-// What stands behind "at TIME".
+// Drops a leading "at TIME".
 List WithoutAt(const List& said) {
     if (said.size() < 2 || !SameWord(said.front(), "at")) return said;
     return {said.begin() + 2, said.end()};
@@ -308,7 +308,7 @@ Completion Described(const Begun& begun, const std::string& word, Names names) {
     return one;
 }
 
-// Whatever the case of its letters.
+// Returns true if `text` contains `part`, ignoring case.
 bool Holds(std::string_view text, std::string_view part) {
     for (std::size_t at = 0; at + part.size() <= text.size(); ++at) {
         if (SameWord(text.substr(at, part.size()), part)) return true;
@@ -316,7 +316,8 @@ bool Holds(std::string_view text, std::string_view part) {
     return false;
 }
 
-// Whether the sentence is about what was typed: whole words of Chinese are short.
+// Returns true if any translation of `sentence` contains `typed`. The minimum length is in bytes,
+// so a single Chinese character is enough.
 bool IsAbout(const Phrase& sentence, std::string_view typed) {
     constexpr std::size_t kLettersMin = 3;
     if (typed.size() < kLettersMin) return false;

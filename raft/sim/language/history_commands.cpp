@@ -1,4 +1,4 @@
-// Each command of this chapter: its parser, its row of help, its text.
+// Parser, help entry and formatting of each history command.
 
 #include "raft/sim/language/history_commands.h"
 
@@ -15,7 +15,7 @@ constexpr Words kABranch = _("the name of a branch");
 
 constexpr Words kTitleParts = _("A name has at most 60 characters.");
 
-// In quotes where they must be, as a person types them.
+// Adds the branch names as completions, quoted where necessary.
 void OfferBranches(Reader& reader) {
     for (const std::string& branch : reader.names().branches) reader.Offer(PrintName(branch));
 }
@@ -261,7 +261,7 @@ std::string Redo::Text() const {
     return "redo";
 }
 
-// ---- The chapter ----
+// ---- Command table entries ----
 
 std::vector<CommandRow> HistoryCommandRows() {
     return {kBackCommand,  kGotoCommand,     kBranchCommand, kSwitchCommand, kRenameCommand,

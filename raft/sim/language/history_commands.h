@@ -1,4 +1,4 @@
-// Commands about the history: moments, branches and bookmarks. History::Do carries them out.
+// Script commands for time travel, branches and bookmarks. `History::Do` executes them.
 #pragma once
 
 #include <cstdint>
@@ -11,7 +11,8 @@
 
 namespace raft::sim {
 
-// "back [N]", "back role [N]": to where it was before the last such event.
+// `back [N]`, `back role [N]`: goes back to just before the `count`-th previous event of kind
+// `unit`.
 struct GoBack {
     StepUnit unit = StepUnit::kEvent;
     std::uint32_t count = 1;
@@ -21,14 +22,15 @@ struct GoBack {
     bool operator==(const GoBack&) const = default;
 };
 
-// "goto 412.6ms", "goto start", "goto end", "goto "the split vote"", "goto event 1234".
+// `goto 412.6ms`, `goto start`, `goto end`, `goto "the split vote"`, `goto event 1234`: seeks in
+// the history without changing it.
 struct GoTo {
     enum class Kind : std::uint8_t {
-        kMoment,    // When everything due up to and including `at` has happened.
-        kStart,     // Before anything happened, set-up included in what has.
-        kEnd,       // The end of this branch.
-        kBookmark,  // Of this branch, else of the one that has it: then to that branch.
-        kEvent,     // Right after the step in which it happened.
+        kMoment,    // After everything due up to and including `at`.
+        kStart,     // Just after the setup commands, before anything else has happened.
+        kEnd,       // The end of the current branch.
+        kBookmark,  // Searches the current branch first; otherwise switches to the one that has it.
+        kEvent,     // Just after the step in which `event` happened.
     };
 
     Kind kind = Kind::kMoment;
@@ -41,7 +43,7 @@ struct GoTo {
     bool operator==(const GoTo&) const = default;
 };
 
-// "branch what-if": another future begins here. Nothing of the one that is there is lost.
+// `branch what-if`: starts a new branch here and switches to it. The existing future is kept.
 struct MakeBranch {
     std::string name{};
 
@@ -50,7 +52,7 @@ struct MakeBranch {
     bool operator==(const MakeBranch&) const = default;
 };
 
-// "switch main": to its end, or to where one was on it last.
+// `switch main`: moves to the last visited position on that branch, or else to its end.
 struct SwitchBranch {
     std::string name{};
 
@@ -59,7 +61,7 @@ struct SwitchBranch {
     bool operator==(const SwitchBranch&) const = default;
 };
 
-// "rename what-if": the branch that one is on.
+// `rename what-if`: renames the current branch.
 struct RenameBranch {
     std::string name{};
 
@@ -68,7 +70,7 @@ struct RenameBranch {
     bool operator==(const RenameBranch&) const = default;
 };
 
-// "prune what-if": a branch without branches of its own goes, with what happened on it alone.
+// `prune what-if`: deletes a branch that has no child branches.
 struct PruneBranch {
     std::string name{};
 
@@ -77,7 +79,7 @@ struct PruneBranch {
     bool operator==(const PruneBranch&) const = default;
 };
 
-// "bookmark "the split vote"": a name for here.
+// `bookmark "the split vote"`: names the current position.
 struct SetBookmark {
     std::string text{};
 
@@ -86,7 +88,7 @@ struct SetBookmark {
     bool operator==(const SetBookmark&) const = default;
 };
 
-// "unmark "the split vote"".
+// `unmark "the split vote"`: deletes a bookmark.
 struct RemoveBookmark {
     std::string text{};
 
@@ -95,7 +97,8 @@ struct RemoveBookmark {
     bool operator==(const RemoveBookmark&) const = default;
 };
 
-// "undo", "redo": what the person did, jumps included; time that passed by itself stays.
+// `undo` and `redo` act on the user's actions, including seeks, but not on time that passed during
+// playback.
 struct Undo {
     static constexpr CommandKind kKind = CommandKind::kHistory;
     [[nodiscard]] std::string Text() const;

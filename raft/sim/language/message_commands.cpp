@@ -1,4 +1,4 @@
-// Each command of this chapter: its parser, its row of help, its text and its effect.
+// Parser, help entry, formatting and execution of each message command.
 
 #include "raft/sim/language/message_commands.h"
 
@@ -21,7 +21,7 @@ constexpr Words kMessageParts = _(
 constexpr Words kFilterParts =
     _("FILTER is TYPE, S1 -> S3, -> S3, S1 ->, TYPE S1 -> S3, or nothing for every message.");
 
-// A word, and what follows it if anything does.
+// Returns `word`, followed by a space and `rest` unless that is empty.
 std::string With(const char* word, const std::string& rest) {
     return rest.empty() ? word : std::string(word) + " " + rest;
 }
@@ -38,12 +38,12 @@ Outcome SelectMessages(const Simulation& sim, const MessageSelector& which,
         slots.push_back(*slot);
         return std::nullopt;
     }
-    // A filter means held messages, too; nothing at all means those that move by themselves.
+    // An empty filter skips held messages, unless `held_too` is set.
     const bool any = which.filter == MessageFilter{};
     for (const Network::Slot slot : sim.network.Matching(which.filter)) {
         if (!any || held_too || !sim.network.at(slot).held) slots.push_back(slot);
     }
-    // "All" of nothing is nothing.
+    // "all" succeeds even if nothing matches.
     if (slots.empty() && which.which != Which::kAll) {
         if (any) return Refused(_("no message is in flight"));
         return Refused(
@@ -60,7 +60,7 @@ Outcome SelectMessages(const Simulation& sim, const MessageSelector& which,
 // ---- deliver ----
 
 static Outcome DeliverAll(Simulation& sim, const MessageFilter& filter) {
-    // Answers bring answers; a network that never comes to rest would be delivered for ever.
+    // Deliveries cause replies, so a network that never goes idle would loop forever.
     constexpr int kDeliveriesMax = 100'000;
     const bool held_too = filter != MessageFilter{};
     Simulation before = sim.Remember();
@@ -240,7 +240,7 @@ Outcome Release::Do(Simulation& sim) const {
     return std::nullopt;
 }
 
-// ---- The chapter ----
+// ---- Command table entries ----
 
 std::vector<CommandRow> MessageCommandRows() {
     return {kDeliverCommand, kDropCommand, kDuplicateCommand,

@@ -1,4 +1,5 @@
-// Commands for messages on their way.
+// Script commands that manipulate messages in flight. A command with a `MessageSelector` fails if
+// nothing matches, unless it selects "all".
 #pragma once
 
 #include <string>
@@ -9,6 +10,8 @@
 
 namespace raft::sim {
 
+// `deliver #17`: delivers the selected messages now. "all" also delivers matching messages that
+// these deliveries cause. An empty filter skips held messages.
 struct Deliver {
     MessageSelector which{};
 
@@ -18,6 +21,7 @@ struct Deliver {
     bool operator==(const Deliver&) const = default;
 };
 
+// `drop #17`: discards the selected messages.
 struct Drop {
     MessageSelector which{};
 
@@ -27,6 +31,7 @@ struct Drop {
     bool operator==(const Drop&) const = default;
 };
 
+// `duplicate #17`: puts a copy of each selected message on its link.
 struct Duplicate {
     MessageSelector which{};
 
@@ -36,6 +41,7 @@ struct Duplicate {
     bool operator==(const Duplicate&) const = default;
 };
 
+// `delay S1 -> S3 50ms`: postpones the arrival of the selected messages.
 struct Delay {
     MessageSelector which{};
     Micros by = 0;
@@ -46,6 +52,7 @@ struct Delay {
     bool operator==(const Delay&) const = default;
 };
 
+// `hold S1 -> S3`: keeps current and future matching messages on their links until released.
 struct Hold {
     MessageFilter filter{};
 
@@ -55,6 +62,7 @@ struct Hold {
     bool operator==(const Hold&) const = default;
 };
 
+// `release S1 -> S3`: ends every hold that `filter` covers. Fails if there is none.
 struct Release {
     MessageFilter filter{};
 

@@ -1,4 +1,4 @@
-// The nine systems that were measured.
+// The profiles of the nine real systems that were measured.
 
 #include "raft/sim/language/profiles.h"
 
@@ -202,7 +202,7 @@ Micros SimulatedFailover(std::uint8_t profile, std::uint64_t seed) {
         return sim.now - began;
     };
     until_led();
-    // At any moment between two heartbeats, once the timers have drifted apart.
+    // Crash at a random point between two heartbeats, after the timers have drifted apart.
     const Micros timeout = sim.options.node.election_timeout_max;
     sim.RunUntil(sim.now + RandomIn(seed, 2 * timeout, 4 * timeout));
     if (const auto leader = sim.servers.leader()) (void)sim.Do(Crash{*leader});

@@ -1,6 +1,6 @@
-// Real systems as sets of options: what `like` sets, and where each value comes from.
+// Profiles of real systems: the options that `like` sets, and the source of each value.
 //
-// The measurements themselves stand in guides/in-the-field.md.
+// The measurements are in guides/in-the-field.md.
 #pragma once
 
 #include <cstdint>
@@ -17,7 +17,7 @@ namespace raft::sim {
 
 inline constexpr const char* kProfilesMeasuredOn = "2026-12-23";
 
-// From the kill of the leader of three servers until another one leads.
+// Measured time from killing the leader of a three-server cluster until another server leads.
 struct MeasuredFailover {
     int least_ms = 0;
     int median_ms = 0;
@@ -26,34 +26,37 @@ struct MeasuredFailover {
     const char* day = kProfilesMeasuredOn;
 };
 
+// Simulator options that approximate one version of a real system.
 struct Profile {
-    const char* name = "";   // As `like` takes it.
-    const char* title = "";  // As its makers write it.
+    const char* name = "";   // The argument of `like`.
+    const char* title = "";  // The product name.
     const char* version = "";
-    // Options as `set` takes them, with ", " between them, by where their values come from.
+    // Comma-separated arguments of `set`, grouped by the source of their values.
     const char* documented = "";
     const char* measured = "";
-    const char* fitted = "";  // Chosen so that measured times come out.
-    Words left_out{};         // What the system was seen to do, and the profile does not.
+    const char* fitted = "";  // Tuned to reproduce the measured times.
+    Words left_out{};         // Observed behavior that the profile does not model.
     MeasuredFailover failover{};
-    std::int64_t speed = 0;  // To watch it at: virtual microseconds per real millisecond.
+    std::int64_t speed = 0;  // Playback speed, in virtual microseconds per real millisecond.
 };
 
-// First "paper", which sets nothing and was not measured; then the real ones.
+// Returns all profiles. Index 0 is "paper", which sets nothing and was not measured.
 [[nodiscard]] std::span<const Profile> Profiles();
-// Its place among them, whatever the case of the letters.
+// Returns the index in `Profiles()` of `name`, ignoring case, or nullopt.
 [[nodiscard]] std::optional<std::uint8_t> FindProfile(std::string_view name);
 
-// These options with the profile's. What only other profiles set goes back to its default; faults,
-// broken rules and what is driven by hand stay. REQUIRES: profile < Profiles().size().
+// Returns `options` with the profile applied. Options that only other profiles set return to their
+// defaults. Faults, injected bugs and manual-control options are kept. REQUIRES: profile <
+// Profiles().size().
 [[nodiscard]] ClusterOptions OptionsLike(std::uint8_t profile, ClusterOptions options = {});
 
-// What was read, measured, fitted, assumed and left out: a paragraph each.
+// Returns one paragraph each on what was documented, measured, fitted, assumed and not modeled. The
+// first three are omitted when empty.
 [[nodiscard]] std::vector<Phrase> GroundsOf(const Profile& profile);
-// "Vault 2.0.1, measured on ...".
+// Returns a line that names the system, its version and the date of measurement.
 [[nodiscard]] Phrase HeadingOf(const Profile& profile);
 
-// The measurement of `failover` on a simulated cluster; a minute at most.
+// Simulates the experiment behind `Profile::failover` once. Gives up after about a virtual minute.
 [[nodiscard]] Micros SimulatedFailover(std::uint8_t profile, std::uint64_t seed);
 
 }  // namespace raft::sim

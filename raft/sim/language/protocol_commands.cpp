@@ -1,4 +1,4 @@
-// Each command of this chapter: its parser, its row of help, its text and its effect.
+// Parser, help entry, formatting and execution of each protocol command.
 
 #include "raft/sim/language/protocol_commands.h"
 
@@ -28,7 +28,8 @@ std::optional<NodeId> ReadVia(Reader& reader) {
     return std::nullopt;
 }
 
-// Whom to ask: `via`, or the leader of the highest term.
+// Sets `asked` to `via`, or else to the leader with the highest term. Fails if there is no such
+// server or it is down.
 Outcome WhoLeads(const Simulation& sim, const std::optional<NodeId>& via, NodeId& asked) {
     const auto leads = via.has_value() ? via : sim.servers.leader();
     if (!leads.has_value()) return Refused(_("no server leads now"));
@@ -93,15 +94,16 @@ Outcome BeatHeart::Do(Simulation& sim) const {
 
 // ---- transfer ----
 //
-// Rule: §3.10 (transfer), §4 (membership), §5.1 (snapshots). Each is judged first, so that a
-//       refusal comes at once and in words; the rest is worked off like any other input.
+// Transfers (dissertation §3.10), membership changes (§4) and snapshots (§5.1) are validated first,
+// so that a rejection is reported immediately with its reason. An accepted request is then queued
+// like any other input.
 
 static Command ParseTransfer(Reader& reader) {
     const NodeId target = ReadServer(reader);
     return HandOver{target, ReadVia(reader)};
 }
 
-// Why the server does not hand over to the target; empty if it does.
+// Returns why `node` rejects the transfer, or an empty text if it accepts.
 static Phrase WhyNot(TransferReason reason, const Node& node, NodeId target) {
     const Gap asked = {"asked", PrintServer(node.id())};
     switch (reason) {
@@ -237,7 +239,7 @@ static Command ParseChange(Reader& reader) {
     return command;
 }
 
-// Why the server `asked` does not begin the change; empty if it does.
+// Returns why the server rejects the change, or an empty message if it accepts.
 static Words WhyNoChange(ChangeVerdict verdict) {
     switch (verdict) {
         case ChangeVerdict::kAccepted:
@@ -351,7 +353,7 @@ std::string ChangeMembers::Text() const {
 }
 
 Outcome ChangeMembers::Do(Simulation& sim) const {
-    // Who joins may be new: the next server that there could be, and so on.
+    // A joining server may be new, provided that it takes the next unused id.
     const bool joins = change.kind == ChangeKind::kAdd || change.kind == ChangeKind::kAddLearner ||
                        change.kind == ChangeKind::kAddNow || change.kind == ChangeKind::kReplace;
     NodeId last{static_cast<std::uint32_t>(sim.servers.size())};
@@ -382,7 +384,7 @@ Outcome ChangeMembers::Do(Simulation& sim) const {
     return std::nullopt;
 }
 
-// ---- break, mend ----
+// ---- `break`, `mend` ----
 
 constexpr Words kRuleParts = _(
     "RULE: G1 count-old-terms, G2 vote-without-log-check, G3 forget-vote, G4 answer-before-disk,\n"
@@ -435,7 +437,7 @@ Outcome BreakRule::Do(Simulation& sim) const {
     return std::nullopt;
 }
 
-// ---- The chapter ----
+// ---- Command table entries ----
 
 std::vector<CommandRow> ProtocolCommandRows() {
     return {kTimeoutCommand, kHeartbeatCommand, kTransferCommand, kSnapshotCommand,

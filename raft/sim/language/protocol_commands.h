@@ -1,4 +1,4 @@
-// Commands that ask something of the protocol, or break one of its rules.
+// Script commands that trigger protocol actions or inject protocol bugs.
 #pragma once
 
 #include <optional>
@@ -10,6 +10,7 @@
 
 namespace raft::sim {
 
+// `timeout S2`: fires the server's election timer now. Fails for a leader or a non-voter.
 struct FireTimeout {
     NodeId server{};
 
@@ -19,6 +20,7 @@ struct FireTimeout {
     bool operator==(const FireTimeout&) const = default;
 };
 
+// `heartbeat S1`: makes a leader send heartbeats now. Fails if the server is not a leader.
 struct BeatHeart {
     NodeId server{};
 
@@ -28,7 +30,8 @@ struct BeatHeart {
     bool operator==(const BeatHeart&) const = default;
 };
 
-// `via` is the server that is asked; else the leader of the highest term.
+// `transfer S3 [via S1]`: transfers leadership to `target` (dissertation §3.10). The request goes
+// to `via`, by default the leader with the highest term.
 struct HandOver {
     NodeId target{};
     std::optional<NodeId> via{};
@@ -39,7 +42,8 @@ struct HandOver {
     bool operator==(const HandOver&) const = default;
 };
 
-// Compacts up to `index`; else up to all that is applied.
+// `snapshot S2 [5]`: compacts the log through `index`, by default through the last entry that is
+// both applied and committed (dissertation §5.1).
 struct TakeSnapshot {
     NodeId server{};
     std::optional<Index> index{};
@@ -50,7 +54,9 @@ struct TakeSnapshot {
     bool operator==(const TakeSnapshot&) const = default;
 };
 
-// add, promote, demote, remove, change.
+// `add`, `promote`, `demote`, `remove` or `change`: starts a membership change (dissertation §4),
+// creating new servers as needed. The request goes to `via`, by default the leader with the highest
+// term. Fails if that server would reject the change.
 struct ChangeMembers {
     MembershipChange change{};
     std::optional<NodeId> via{};
@@ -61,7 +67,8 @@ struct ChangeMembers {
     bool operator==(const ChangeMembers&) const = default;
 };
 
-// "break G1", "mend G1".
+// `break RULE` injects a bug into every server; `mend RULE` (`broken` is false) removes it. Fails
+// if the rule is already in that state.
 struct BreakRule {
     Rule rule = Rule::kCommitOwnTermOnly;
     bool broken = true;

@@ -1,4 +1,4 @@
-// A line of the command language, read word by word, and the things that stand in it.
+// The tokenizer of the command language, and parsers for the values that commands take.
 
 #include "raft/sim/language/reader.h"
 
@@ -17,7 +17,7 @@
 
 namespace raft::sim {
 
-// ---- Words, signs and texts ----
+// ---- Tokenizer ----
 
 namespace {
 
@@ -34,7 +34,8 @@ char Lower(char c) {
     return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
 }
 
-// The fewest letters to add, drop, change, or swap with their neighbour, to make b from a.
+// Returns the case-insensitive edit distance, counting insertions, deletions, substitutions and
+// adjacent transpositions.
 std::size_t EditDistance(std::string_view a, std::string_view b) {
     std::vector<std::vector<std::size_t>> cost(a.size() + 1,
                                                std::vector<std::size_t>(b.size() + 1));
@@ -89,7 +90,7 @@ bool Reader::AtEnd() {
     SkipBlanks();
     if (failed() || at_ == line_.size()) return true;
     if (line_[at_] != '#') return false;
-    // A comment, unless a digit follows at once: then it is a message.
+    // "#" starts a comment unless a digit follows, which makes it a message id.
     return at_ + 1 == line_.size() || !IsDigit(line_[at_ + 1]);
 }
 
@@ -236,7 +237,7 @@ bool SameWord(std::string_view a, std::string_view b) {
 }
 
 std::optional<std::string> NearestOf(std::span<const char* const> words, std::string_view word) {
-    constexpr std::size_t kLongestWord = 32;  // What is longer is no slip, and dear to compare.
+    constexpr std::size_t kLongestWord = 32;  // Longer words are not typos and are slow to compare.
     if (word.empty() || word.size() > kLongestWord) return std::nullopt;
 
     const std::size_t allowed = word.size() <= 3 ? 1 : 2;
@@ -279,7 +280,7 @@ std::optional<std::size_t> FindBadUtf8(std::string_view text) {
         for (std::size_t i = 1; i < length; ++i) {
             if (BeginsCharacter(text[at + i])) return at;
         }
-        // Longer forms than needed, the halves of UTF-16 pairs, and what lies above U+10FFFF.
+        // Reject overlong encodings, surrogates and code points above U+10FFFF.
         const unsigned second = length > 1 ? byte(at + 1) : 0;
         if ((first == 0xE0 && second < 0xA0) || (first == 0xED && second > 0x9F) ||
             (first == 0xF0 && second < 0x90) || (first == 0xF4 && second > 0x8F)) {
@@ -295,7 +296,7 @@ int ColumnAt(std::string_view line, std::size_t at) {
     return 1 + static_cast<int>(std::count_if(before.begin(), before.end(), BeginsCharacter));
 }
 
-// ---- Numbers, lengths of time, shares and names of one's own ----
+// ---- Numbers, durations, percentages and user-chosen names ----
 
 namespace {
 
@@ -306,7 +307,7 @@ bool AllDigits(std::string_view text) {
     return !text.empty() && std::all_of(text.begin(), text.end(), IsDigit);
 }
 
-// The number that the digits say; more than `max` comes back as max + 1. REQUIRES: max < 2^60.
+// Returns the value of `digits`, saturating at max + 1. REQUIRES: max < 2^60.
 std::uint64_t DigitsValue(std::string_view digits, std::uint64_t max) {
     std::uint64_t value = 0;
     for (const char c : digits) {
@@ -316,7 +317,7 @@ std::uint64_t DigitsValue(std::string_view digits, std::uint64_t max) {
     return value;
 }
 
-// A decimal like "12.5", exactly, in units of 1/scale.
+// A decimal such as "12.5" as an exact fixed-point number, in units of 1/scale.
 struct Scaled {
     enum class Fault : std::uint8_t { kNone, kNoNumber, kTooFine, kTooLarge };
     Fault fault = Fault::kNone;
@@ -349,7 +350,7 @@ struct TimeUnit {
 };
 constexpr std::array<TimeUnit, 3> kUnits = {{{"us", 1}, {"ms", kMillisecond}, {"s", kSecond}}};
 
-// One length of time, which stands at byte `at`.
+// Parses `word` as a duration. `at` is its byte offset, for errors.
 Micros DurationFrom(Reader& reader, std::string_view word, std::size_t at, Micros max) {
     if (word == "0") return 0;
     for (const TimeUnit& unit : kUnits) {
@@ -371,7 +372,7 @@ Micros DurationFrom(Reader& reader, std::string_view word, std::size_t at, Micro
     return 0;
 }
 
-// What a decimal stands for, with examples, and its least value.
+// The description and the minimum of a decimal factor.
 struct FactorForm {
     Words what;
     Words with_examples;
@@ -404,7 +405,7 @@ void RequireAtLeast(Reader& reader, Micros value, Micros min, std::size_t at) {
     }
 }
 
-// Fails unless a person could find it in a list. `at` is where it stands.
+// Returns `title`. Fails at offset `at` if it has no visible character or is too long.
 std::string Title(Reader& reader, std::string title, std::size_t at) {
     const auto seen = [](char c) { return static_cast<unsigned char>(c) > 0x20 && c != 0x7f; };
     if (std::none_of(title.begin(), title.end(), seen)) {
@@ -475,7 +476,7 @@ Micros ReadDuration(Reader& reader, Micros min, Micros max) {
         return 0;
     }
     reader.TakeAnyWord();
-    // "412.6 ms", as the window writes it.
+    // Also accept "412.6 ms", which is how the GUI displays times.
     if (word.find_first_not_of("0123456789.") == std::string::npos) {
         for (const TimeUnit& unit : kUnits) {
             if (SameWord(reader.NextWord(), unit.name)) word += reader.TakeAnyWord();
@@ -554,13 +555,13 @@ std::string ReadBookmark(Reader& reader, const Words& what) {
 
 namespace {
 
-// The digits of "S12" or "C3"; empty for anything else.
+// Returns the digits of "S12" or "C3"; empty if `word` is not `letter` followed by digits.
 std::string_view DigitsIn(std::string_view word, char letter) {
     if (word.empty() || Lower(word[0]) != Lower(letter) || !AllDigits(word.substr(1))) return {};
     return word.substr(1);
 }
 
-// 0 for what no id can be.
+// Returns 0 if the digits are not a valid id.
 std::uint32_t IdFrom(std::string_view digits) {
     constexpr std::uint64_t kMost = std::numeric_limits<std::uint32_t>::max();
     const std::uint64_t value = DigitsValue(digits, kMost);
@@ -700,7 +701,7 @@ Configuration ReadConfiguration(Reader& reader, bool may_be_empty) {
         const std::size_t at = reader.Here();
         configuration.learners = ReadSet(reader);
         for (const NodeId id : configuration.learners) {
-            // A voter that is demoted: until then it votes among the old ones.
+            // A learner may still be among the outgoing voters, while it is being demoted.
             if (IsIn(configuration.voters, id)) {
                 reader.Fail(at, About(id, _("{server} cannot be a voter and a learner at once")));
             }
@@ -715,13 +716,13 @@ namespace {
 
 constexpr Words kContentForm = _("what the entry holds, like x=1, n+=5, -x, noop or config{S1 S2}");
 
-// A client, and a serial number in its session; 0 where none is written.
+// A client and a serial number in its session; 0 if omitted.
 struct Owner {
     ClientId client{};
     std::uint64_t serial = 0;
 };
 
-// "C1", or "C1/7", behind the sign @.
+// Reads "C1" or "C1/7" after an "@".
 Owner ReadOwner(Reader& reader) {
     const std::size_t at = reader.Here();
     const std::string_view word = reader.TakeAnyWord();
@@ -740,7 +741,7 @@ Owner ReadOwner(Reader& reader) {
     return owner;
 }
 
-// Whose command it is, where that is written.
+// Reads an optional "@C1/7" into `command`.
 void TakeOwner(Reader& reader, raft::Command& command) {
     if (!reader.TakeGlued('@')) return;
     const Owner owner = ReadOwner(reader);
@@ -812,7 +813,7 @@ std::vector<Entry> ReadEntries(Reader& reader) {
     while (!reader.failed() && !reader.TakeSign("]")) {
         if (reader.AtEnd()) reader.FailExpected(_("]"));
         const Term term = ReadEntryTerm(reader);
-        // A log is printed by its terms, too: what has no content is a no-op.
+        // A bare term is a no-op, so that a log printed as terms can be parsed.
         entries.push_back(reader.TakeGlued(':') ? ReadEntryAfterTerm(reader, term) : Entry{term});
         reader.TakeSign(",");
     }
@@ -838,14 +839,16 @@ std::vector<LogItem> ReadLogItems(Reader& reader) {
 
 namespace {
 
-// "sent AppendEntries S1 S3"; an arrow may stand between the two, or before the second alone.
+// Reads the rest of "sent AppendEntries S1 S3". An arrow may precede the receiver, with or without
+// a sender.
 void ReadMessageFact(Reader& reader, Fact& fact) {
     fact.type = ReadMessageType(reader);
     if (NextIsServer(reader)) fact.from = ReadAnyServer(reader);
     if (reader.TakeSign("->") || NextIsServer(reader)) fact.to = ReadServer(reader);
 }
 
-// By its name in any language, as a failure is told; "Liveness" stands for a standstill.
+// Reads an optional property name in any language and returns its English name. "Liveness" means a
+// stall.
 std::string ReadProperty(Reader& reader) {
     std::array<const char*, kProperties + 1> names{};
     names.back() = kLivenessName;
@@ -903,7 +906,7 @@ void ReadServerFact(Reader& reader, Fact& fact) {
         fact.number = static_cast<std::uint64_t>(ReadDuration(reader));
     } else {
         std::vector<const char*> words = EveryName<Fact::RoleWord>();
-        // For the error, which lists all that can stand here.
+        // These never match; they are only listed in the error message.
         words.insert(words.end(), {"term N", "commit N", "applied N", "holds ENTRY", "voted S",
                                    "next S N", "match S N", "timer TIME"});
         fact.kind = Fact::Kind::kRole;
@@ -989,7 +992,7 @@ MessageType ReadMessageType(Reader& reader) {
     return {};
 }
 
-// The sender can be nobody, as that of a made-up message can.
+// The sender need not exist, because messages can be injected.
 MessageFilter ReadFilter(Reader& reader) {
     MessageFilter filter;
     filter.type = TakeMessageType(reader);

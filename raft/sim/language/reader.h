@@ -1,4 +1,4 @@
-// A line of the command language, read word by word, and the things that stand in it.
+// The tokenizer of the command language, and parsers for the values that commands take.
 #pragma once
 
 #include <cstddef>
@@ -17,13 +17,14 @@
 
 namespace raft::sim {
 
-// ---- Words, signs and texts; the first error stays ----
+// Reads one line token by token. The line must outlive the reader.
 //
-// After an error everything reads as the end of the line, so callers need not look at every step:
-// they read on, get defaults, and the line is refused as a whole.
+// Errors are sticky: after the first one the reader behaves as if at the end of the line. Callers
+// can therefore keep reading, receive defaults, and check `failed()` once at the end.
 //
-// It completes lines, too: where kCursor stands in a line, everything that would have been taken
-// there is offered. So a command is completed by its own parser.
+// The reader also drives autocompletion. If the line contains `kCursor`, every token that would be
+// accepted there is added to the vector given to the constructor, so each command's parser is its
+// own completer.
 class Reader {
   public:
     static constexpr char kCursor = '\x01';
@@ -31,62 +32,63 @@ class Reader {
     Reader(std::string_view line, Names names, std::vector<std::string>* offers = nullptr)
         : line_(line), names_(names), offers_(offers) {}
 
-    // What could stand where the cursor is; nothing happens anywhere else.
+    // Adds `word` as a completion if the reader is at `kCursor`; otherwise does nothing.
     void Offer(std::string word);
 
     [[nodiscard]] Names names() const { return names_; }
+    // Makes the next unused server id valid for the rest of the line.
     void AddServer() { names_.servers += 1; }
     [[nodiscard]] std::string_view line() const { return line_; }
 
     // ---- Errors ----
 
     struct Error {
-        std::size_t at = 0;  // In bytes from the line's start.
+        std::size_t at = 0;  // Byte offset in the line.
         Phrase text{};
         SyntaxError::Code code = SyntaxError::Code::kSyntax;
     };
-    // The first one wins.
+    // Records an error at byte offset `at`, unless there already is one.
     void Fail(std::size_t at, Phrase text, SyntaxError::Code code = SyntaxError::Code::kSyntax);
-    // "expected WHAT, found ...", about whatever comes next; `hint` follows as it is.
+    // Fails with "expected WHAT, found ..." about the next token, followed verbatim by `hint`.
     void FailExpected(const Phrase& what, const Phrase& hint = {});
     void FailSaidTwice(std::size_t at, std::string_view word);
     [[nodiscard]] const std::optional<Error>& error() const { return error_; }
     [[nodiscard]] bool failed() const { return error_.has_value(); }
 
-    // ---- Looking ahead; each skips blanks first ----
+    // ---- Lookahead; each function skips whitespace first ----
 
-    // Nothing more but a comment.
+    // Returns true if only a comment is left, or after an error.
     [[nodiscard]] bool AtEnd();
-    // Where the next thing begins.
+    // Returns the byte offset of the next token.
     [[nodiscard]] std::size_t Here();
-    // The word that comes next; empty when a sign, a text, or nothing comes.
+    // Returns the next word without consuming it; empty if the next token is not a word.
     [[nodiscard]] std::string_view NextWord();
     [[nodiscard]] bool NextIs(char sign);
 
-    // ---- Taking; false or empty when something else comes ----
+    // ---- Consuming; on a mismatch these return false or empty and consume nothing ----
 
-    bool TakeWord(std::string_view word);  // In any case.
-    // A part that can be said once. Twice is an error.
+    bool TakeWord(std::string_view word);  // Ignores case.
+    // Like `TakeWord`, for a keyword that may occur once. Sets `said`; fails if it was set.
     bool TakeOnce(std::string_view word, bool& said);
     std::string_view TakeAnyWord();
-    bool TakeSign(std::string_view sign);  // "->" "{" "=" ...
-    // Without a blank before it.
+    bool TakeSign(std::string_view sign);  // For example "->", "{" or "=".
+    // Consumes `sign` only if it directly follows the previous token, without whitespace.
     bool TakeGlued(char sign);
     [[nodiscard]] bool GluedIs(char sign) const;
-    // #17: the digits after the sign.
+    // Consumes a message id such as "#17" and returns its digits.
     std::string_view TakeHashNumber();
-    // A text in quotes, or a plain word. An error if neither comes.
+    // Returns a quoted string or a bare word. Otherwise fails; `what` describes what was expected.
     std::string TakeName(const Words& what);
-    // A text in quotes. An error if none comes.
+    // Returns a quoted string, unescaped. Otherwise fails.
     std::string TakeText(const Words& what);
-    // Which of the words comes next. An error that lists them if none does.
+    // Returns the index of the next word in `words`. Otherwise fails, listing them, and returns 0.
     std::size_t TakeOneOf(std::span<const char* const> words, const Words& what = {});
-    // The same for the enumerators of a kind, by their NameOf.
+    // Like `TakeOneOf`, for the enumerators of `Kind` as `NameOf` spells them.
     template <class Kind>
     Kind TakeNameOf(const Words& what = {}) {
         return static_cast<Kind>(TakeOneOf(EveryName<Kind>(), what));
     }
-    // Nothing, and no error, where none of them comes.
+    // Like `TakeNameOf`, but returns nullopt instead of failing.
     template <class Kind>
     std::optional<Kind> TakeIfNameOf() {
         for (int i = 0; NameOf(static_cast<Kind>(i)) != nullptr; ++i) {
@@ -94,9 +96,9 @@ class Reader {
         }
         return std::nullopt;
     }
-    // An error unless the line ends here.
+    // Fails unless the line ends here.
     void TakeEnd();
-    // Everything up to the end, whatever it is; a comment is no part of it.
+    // Returns the rest of the line verbatim, without a trailing comment.
     std::string_view TakeRest();
 
   private:
@@ -110,36 +112,37 @@ class Reader {
     std::vector<std::string>* offers_ = nullptr;
 };
 
-// The sentence about the reader's error, as of a line on its own. REQUIRES: it failed.
+// Returns the reader's error as a `SyntaxError` without a line number. REQUIRES: reader.failed().
 [[nodiscard]] SyntaxError ErrorOf(const Reader& reader);
-// Equal but for the case of ASCII letters.
+// Compares two strings, ignoring ASCII case.
 [[nodiscard]] bool SameWord(std::string_view a, std::string_view b);
-// The one that a slip of the keyboard turns into `word`; nothing when none is near.
+// Returns the element of `words` that `word` is most likely a typo of: the closest within edit
+// distance 2 (1 for words of up to three characters), or nullopt.
 [[nodiscard]] std::optional<std::string> NearestOf(std::span<const char* const> words,
                                                    std::string_view word);
-// "; did you mean "crash"?", or nothing.
+// Returns `; did you mean "crash"?`, or an empty text for nullopt.
 [[nodiscard]] Phrase DidYouMean(const std::optional<std::string>& nearest);
-// "a, b or c".
+// Joins `words` as "a, b or c".
 [[nodiscard]] Phrase ListOf(std::span<const char* const> words);
-// Where the first byte lies that is no UTF-8; nothing when there is none.
+// Returns the byte offset of the first invalid UTF-8 sequence, or nullopt.
 [[nodiscard]] std::optional<std::size_t> FindBadUtf8(std::string_view text);
-// Of the character at this byte, from 1.
+// Returns the 1-based column, in code points, of byte offset `at`.
 [[nodiscard]] int ColumnAt(std::string_view line, std::size_t at);
 
-// ---- What commands speak about: servers, lengths of time, entries, ... ----
+// ---- Value parsers ----
 //
-// Each takes one thing; when something else stands there, the reader fails and a default comes
-// back.
+// Each consumes one value. On bad input it makes the reader fail, and its result is meaningless.
+// `what` describes the expected value in the error message.
 
-// What the language can name at most. Beyond, an answer would take hours or more memory than there
-// is; a line that asks for it is refused instead.
+// Limits on values in a script. Larger ones could take hours or exhaust memory, so they are
+// rejected.
 constexpr Micros kDurationMax = 3600 * kSecond;
-constexpr Micros kMomentMax = 1'000'000 * kSecond;  // Of `at`.
+constexpr Micros kMomentMax = 1'000'000 * kSecond;  // Latest time for `at` and `goto`.
 constexpr std::uint32_t kCountMax = 100'000;
 constexpr Millionths kRateMin = kWhole / 1000;
 constexpr Millionths kRateMax = kWhole * 1000;
 
-// ---- What is expected in more than one place ----
+// ---- Shared descriptions for "expected ..." errors ----
 
 inline constexpr Words kANumber = _("a number");
 inline constexpr Words kATerm = _("a term");
@@ -151,72 +154,83 @@ inline constexpr Words kAnArrow = _("-> after the sender");
 // ---- Numbers ----
 
 std::uint64_t ReadNumber(Reader& reader, const Words& what, std::uint64_t max = kNumberMax);
+// Reads an integer in [min, kCountMax].
 std::uint32_t ReadCount(Reader& reader, const Words& what, std::uint32_t min = 1);
-// 1 when no number comes.
+// Like `ReadCount`, but returns 1 at the end of the line.
 std::uint32_t ReadCountOrOne(Reader& reader);
+// Reads an integer that may be negative.
 std::int64_t ReadAmount(Reader& reader);
+// Reads "250us", "12.5ms", "2s" or "0".
 Micros ReadDuration(Reader& reader, Micros min = 0, Micros max = kDurationMax);
+// Reads "150ms..300ms", or a single duration for both ends.
 Range ReadRange(Reader& reader, Micros min = 0);
+// Reads "0.1%", up to 100%.
 Millionths ReadShare(Reader& reader);
+// Reads a decimal factor such as "1.5", in [kRateMin, kRateMax].
 Millionths ReadRate(Reader& reader);
-// At least 1.
+// Like `ReadRate`, but at least 1.
 Millionths ReadRatio(Reader& reader);
 
 // ---- Names of branches and bookmarks ----
 
-// Neither empty nor endless. A branch's can stand without quotes, a bookmark's cannot.
+// A name needs a visible character and is at most `kTitleMax` characters long. Quotes are optional
+// for a branch and required for a bookmark.
 std::string ReadBranchName(Reader& reader, const Words& what);
 std::string ReadBookmark(Reader& reader, const Words& what);
 
 // ---- Servers and clients ----
 
-// Whether the next word looks like a server, of this cluster or not.
+// Returns true if the next word has the form of a server id, whether or not that server exists.
 [[nodiscard]] bool NextIsServer(Reader& reader);
+// Which server ids are accepted.
 enum class MayName : std::uint8_t {
     kWhoIsThere,
-    kTheNextToo,  // Who could be made next, too; the rest of the line may then name it.
+    kTheNextToo,  // Also the next unused id, which is then valid for the rest of the line.
 };
 NodeId ReadServer(Reader& reader, MayName may = MayName::kWhoIsThere);
-// Any: a made-up message's sender may be nobody.
+// Accepts any server id, because the sender of an injected message need not exist.
 NodeId ReadAnyServer(Reader& reader);
-// Two that differ.
+// Two distinct servers: "S1 S2" or "S1 -> S2".
 struct Pair {
     NodeId from{};
     NodeId to{};
-    bool one_way = false;  // An arrow stood between them.
+    bool one_way = false;  // Written with an arrow.
 };
 Pair ReadPair(Reader& reader, bool arrow_allowed);
 ClientId ReadClient(Reader& reader);
-// "{S1 S2}", without repeats, sorted.
+// Reads "{S1 S2}" and returns the ids in ascending order. A duplicate is an error.
 std::vector<NodeId> ReadSet(Reader& reader, bool may_be_empty = false,
                             MayName may = MayName::kWhoIsThere);
-// "{S1 S2}", "{S1 S2}+{S3}", "{S1 S2}->{S2 S3}".
+// Reads "{S1 S2}", with learners "{S1 S2}+{S3}", or joint "{S1 S2}->{S2 S3}" (old, then new).
 Configuration ReadConfiguration(Reader& reader, bool may_be_empty = false);
 
 // ---- Entries ----
 
-// "1:x=1", its term read already.
+// Reads the "x=1" of "1:x=1", after the caller has consumed the term and the colon.
 Entry ReadEntryAfterTerm(Reader& reader, Term term);
 Term ReadEntryTerm(Reader& reader);
-// "[1:x=1 2:noop]".
+// Reads "[1:x=1 2:noop]". A bare term is a no-op entry.
 std::vector<Entry> ReadEntries(Reader& reader);
-// "[1 3]", "[1:x=1 3]".
+// Reads a log pattern such as "[1 3]" or "[1:x=1 3]", in which a bare term matches any content.
 std::vector<LogItem> ReadLogItems(Reader& reader);
 
 // ---- Messages ----
 
-// Nothing, and no error, when no message type comes.
+// Returns nullopt, without failing, if the next word is not a message type.
 std::optional<MessageType> TakeMessageType(Reader& reader);
 MessageType ReadMessageType(Reader& reader);
+// Reads "[TYPE] [S1 -> S3]". Either end of the arrow, or the whole filter, may be omitted.
 MessageFilter ReadFilter(Reader& reader);
+// Reads "#17", or a filter optionally followed by "first", "last" or "all".
 MessageSelector ReadSelector(Reader& reader);
 
-// ---- Conditions, and what lessons say and point at ----
+// ---- Conditions and lesson content ----
 
 Condition ReadCondition(Reader& reader);
-// "S1 S3", "log S1 2 log S2 2", "AppendEntries S1 -> S3". Nothing, and no error, where none comes.
+// Reads references to servers ("S1 S3"), entries ("log S1 2 log S2 2") or messages ("AppendEntries
+// S1 -> S3"). Returns an empty value, without failing, if there are none.
 Things ReadThings(Reader& reader);
-// "a text" zh "the same in Chinese".
+// Reads an English text and its optional translations: "a text" zh "the same in Chinese".
 Phrase ReadPhrase(Reader& reader);
 
 }  // namespace raft::sim

@@ -1,4 +1,4 @@
-// Lines and whole scripts: where an error stands, and what a lesson must not lack.
+// Parses lines and scripts, locates errors, and validates the structure of lessons.
 
 #include "raft/sim/language/script.h"
 
@@ -30,7 +30,7 @@ std::string_view Trimmed(std::string_view text) {
     return text.substr(begin, text.find_last_not_of(kBlanks) + 1 - begin);
 }
 
-// The sentence begins with its place.
+// Prefixes the error message with its line and column.
 SyntaxError ErrorAt(std::string_view line, int number, const Reader::Error& error) {
     const int column = ColumnAt(line, error.at);
     return {.line = number,
@@ -69,7 +69,7 @@ SyntaxError ErrorInLine(const Script::Line& line, const Phrase& error) {
     return ErrorAt(line.text, line.line, {0, error});
 }
 
-// What is built has a question before it, and the pieces that its answer names behind it.
+// Checks that a `build` follows a question and is followed by the pieces that its answer uses.
 std::optional<Phrase> WrongBuild(const std::vector<Script::Line>& lines, std::size_t at) {
     const Command before = at > 0 ? lines[at - 1].command : Command();
     if (lines[at].command.Is<Piece>() && !before.Is<Build, Piece>()) {
@@ -87,7 +87,7 @@ std::optional<Phrase> WrongBuild(const std::vector<Script::Line>& lines, std::si
                 {{"n", pieces}, {"least", least}, {"most", most}});
 }
 
-// A question has one right answer among its choices, and a choice has a question before it.
+// Checks that a choice follows a question, and that a question has exactly one right choice.
 std::optional<Phrase> WrongQuestion(const std::vector<Script::Line>& lines, std::size_t at) {
     if (lines[at].command.Is<Choice>()) {
         const bool follows =
@@ -107,7 +107,7 @@ std::optional<Phrase> WrongQuestion(const std::vector<Script::Line>& lines, std:
                       : _("several choices behind this question are right; it needs one");
 }
 
-// Nobody can read it, or do anything about it.
+// Returns true for a `say`, `ask` or `task` with an empty text.
 bool IsWithoutWords(const Script::Line& line) {
     const auto* const say = line.command.As<Say>();
     const auto* const ask = line.command.As<Question>();
@@ -117,9 +117,9 @@ bool IsWithoutWords(const Script::Line& line) {
            (task != nullptr && task->text.english().empty());
 }
 
-// What is wrong with a lesson whose lines are right one by one.
+// Returns the first structural error in `lines`, each of which is valid by itself.
 std::optional<SyntaxError> WrongIn(const Script& script, const std::vector<Script::Line>& lines) {
-    const Script::Line* open = nullptr;  // The task that is not over.
+    const Script::Line* open = nullptr;  // The task that has not reached its `done`.
     for (std::size_t i = 0; i < lines.size(); ++i) {
         const Script::Line& line = lines[i];
         if (IsWithoutWords(line)) return ErrorInLine(line, _("this text is still empty"));
@@ -150,7 +150,7 @@ std::optional<SyntaxError> WrongIn(const Script& script, const std::vector<Scrip
     return std::nullopt;
 }
 
-// How many there are once it is done: who joins can be new.
+// Returns the number of servers after `command`, which may create some.
 std::uint32_t ServersAfter(const Command& command, std::uint32_t servers) {
     if (const auto* cluster = command.As<MakeCluster>()) return cluster->shape.servers();
     if (const auto* at = command.As<At>()) {
@@ -170,8 +170,9 @@ std::variant<Script, SyntaxError> ParseScript(std::string_view text) {
 
     Script script;
     Names names{.servers = ClusterShape{}.servers()};
-    std::uint32_t servers = 0;  // Of the script itself, once its scenes have begun.
-    std::map<std::string, std::uint32_t> asked;  // Of the question that a scene answers.
+    std::uint32_t servers = 0;  // Server count at the end of the main script.
+    // Server count at the choice that leads to a scene.
+    std::map<std::string, std::uint32_t> asked;
     for (int number = 1; !text.empty(); ++number) {
         const std::size_t end = std::min(text.find('\n'), text.size());
         const std::string_view line = text.substr(0, end);

@@ -1,8 +1,9 @@
-// The text of every command: parsed, printed and explained from one table.
+// The command language's public interface: parsing, help and autocompletion.
 //
-// Words are separated by blanks. `#` begins a comment, except right before a digit: #17 is a
-// message. Names and values that hold more than letters, digits and a few signs stand in double
-// quotes, with \" \\ \n \t \r. Servers, clients and the fixed words may be written in any case.
+// Words are separated by whitespace. `#` starts a comment unless a digit follows: #17 is a message
+// id. Names and values with characters other than letters, digits and a few symbols are written in
+// double quotes, with the escapes \" \\ \n \t \r. Server ids, client ids and keywords are
+// case-insensitive.
 #pragma once
 
 #include <charconv>
@@ -27,42 +28,42 @@ namespace raft::sim {
 
 // Clients are C1 to C99.
 constexpr std::uint32_t kClientsMax = 99;
-// Of the name of a branch or a bookmark, in characters.
+// Maximum length of a branch or bookmark name, in characters.
 constexpr std::size_t kTitleMax = 60;
 
-// ---- Text to command ----
+// ---- Parsing ----
 
-// Which servers exist: S1 up to this one. A command that names another is an error. The branches
-// and bookmarks are for completion alone, and need to last only as long as it takes.
+// The names that a line may use. Only the first `servers` server ids are valid.
+// `branches` and `bookmarks` are used only for completion and must stay valid during the call.
 struct Names {
     std::uint32_t servers = kServersMax;
     std::span<const std::string> branches{};
     std::span<const std::string> bookmarks{};
 };
 
-// Why a line is not understood.
+// Why a line could not be parsed.
 struct SyntaxError {
     enum class Code : std::uint8_t {
-        kSyntax,   // It is not a sentence of the language.
-        kUnknown,  // It names a server that does not exist.
+        kSyntax,   // The line is malformed.
+        kUnknown,  // The line names a server that does not exist.
     };
 
-    int line = 0;    // In a script, from 1; 0 for a line on its own.
-    int column = 0;  // From 1, in characters rather than bytes.
-    Phrase error{};  // One sentence: `line 7, column 12: no server S9; ...`. Without a line it
-                     // begins with the column.
+    int line = 0;    // 1-based; 0 for a line outside a script.
+    int column = 0;  // 1-based, in characters rather than bytes.
+    Phrase error{};  // "line 7, column 12: no server S9; ...". Omits the line if it is 0.
     Code code = Code::kSyntax;
 };
 
 using Parsed = std::variant<Command, SyntaxError>;
 
-// One line without its end. Nothing for a blank line or a comment.
+// Parses one line, given without its newline. Returns nullopt for a blank line or a comment.
 [[nodiscard]] std::optional<Parsed> ParseLine(std::string_view line, Names names = {});
 
+// A parsed script. Blank lines and comments are dropped.
 struct Script {
     struct Line {
         int line = 0;
-        std::string text{};  // As it was written, without blanks around it.
+        std::string text{};  // The source text, trimmed.
         Command command{};
     };
     struct NamedScene {
@@ -70,38 +71,40 @@ struct Script {
         std::vector<Line> lines{};
     };
     std::vector<Line> lines{};
-    std::vector<NamedScene> scenes{};  // Where choices lead: what stands behind `scene` lines.
+    std::vector<NamedScene> scenes{};  // The sections after `scene` lines, which choices lead to.
 };
 
-// A whole script, or its first error. It follows the `cluster` lines for which servers exist;
-// before any there are five. Every scene that a choice names is there; every `done` ends a task.
+// Parses a script, or returns its first error. Tracks which servers exist through `cluster` lines
+// and membership changes, starting with five. Also validates lesson structure: for example, every
+// scene that a choice names exists, and every `done` ends a task.
 [[nodiscard]] std::variant<Script, SyntaxError> ParseScript(std::string_view text);
 
 // ---- Help ----
 
-// All commands by chapter, one line each.
+// Returns a list of all commands by category, one per line.
 [[nodiscard]] std::string Help(Language language = Language::kEnglish);
-// One command, or one option of `set`: how it is written, what it does, an example, and what can
-// stand in it. Nothing for a word that is neither.
+// Returns the help for one command, option of `set` or system profile: usage, description,
+// arguments and an example. Returns nullopt if `word` is none of these.
 [[nodiscard]] std::optional<std::string> Help(std::string_view word,
                                               Language language = Language::kEnglish);
 
 // ---- Completion ----
 
-// What the line could become: whole lines up to their next word, best first.
+// Returns completions of `prefix`, best first. Each is the whole line through the completed word.
 [[nodiscard]] std::vector<std::string> Complete(std::string_view prefix, Names names = {5});
 
-// One of them for a palette.
+// A completion with its description, for the command palette.
 struct Completion {
-    std::string line{};   // Ends with a blank where something can or must follow.
-    std::string shown{};  // How it is written: a command's usage, else the line itself.
-    Phrase about{};       // The sentence of the command, the option or the rule.
+    std::string line{};   // Ends with a space if more can or must follow.
+    std::string shown{};  // Display text: the command's usage, or else the line itself.
+    Phrase about{};       // Description of the command, option or rule.
 };
-// The same ones; and behind them, while a command, an option or a rule is being named, those whose
-// sentence holds what was typed, in either language.
+// Returns the completions of `Complete`, with descriptions. While the name of a command, option or
+// rule is being typed, also appends those whose description contains the typed text in any
+// language.
 [[nodiscard]] std::vector<Completion> Suggest(std::string_view prefix, Names names = {5});
 
-// Nothing unless all of the text is one number.
+// Returns the number that all of `text` spells, or nullopt.
 template <class Number>
 std::optional<Number> ParseWhole(std::string_view text) {
     Number number{};
@@ -110,7 +113,7 @@ std::optional<Number> ParseWhole(std::string_view text) {
     return number;
 }
 
-// What stands between blanks, in order; it points into the text.
+// Splits `text` at whitespace. The results point into `text`.
 [[nodiscard]] std::vector<std::string_view> WordsIn(std::string_view text);
 
 }  // namespace raft::sim

@@ -1,4 +1,4 @@
-// The commands of recordings.
+// Parser, help entry, formatting and execution of the commands that replay an imported trace.
 #include "raft/sim/language/seen_commands.h"
 
 #include <algorithm>
@@ -120,7 +120,8 @@ static GivenState StateAfter(const Seen& seen, const Node& node) {
     return state;
 }
 
-// What a server of ours would have noted on its way from one state to the other, for the monitor.
+// Synthesizes, for the safety monitor, the events that a simulated server would have emitted
+// between the two states.
 static std::vector<raft::Event> StepsBetween(const Seen& seen, const Node& before,
                                              const GivenState& after) {
     std::vector<raft::Event> steps;

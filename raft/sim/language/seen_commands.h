@@ -1,6 +1,7 @@
-// Commands of a recording: servers do nothing by themselves, and are as their logs say.
+// Script commands that replay an imported trace of a real cluster.
 //
-// So a real run is a script like any other, and has history, views, figures and films by that.
+// In a trace the servers do not run the protocol; their state is set from their log files. A real
+// run is thus an ordinary script, and history, views, figures and videos all work on it.
 #pragma once
 
 #include <cstdint>
@@ -14,40 +15,43 @@
 
 namespace raft::sim {
 
+// `recorded [logs] "db1" "db2"`: puts the cluster in trace mode. Must directly follow `cluster`.
 struct BeginRecording {
     static constexpr CommandKind kKind = CommandKind::kQuiet;
-    bool logs = false;                 // Entries and commits are known, too.
-    std::vector<std::string> names{};  // What the real servers are called, S1 first.
+    bool logs = false;                 // The trace includes log entries and commit indexes.
+    std::vector<std::string> names{};  // The real servers' names, S1 first.
 
     [[nodiscard]] std::string Text() const;
     Outcome Do(Simulation& sim) const;
     bool operator==(const BeginRecording&) const = default;
 };
 
-// What is left out stays as it was.
+// `seen S1 leader term 4 "TEXT"`: one observation of a server in a trace. Fields that are not set
+// keep their values. Fails outside trace mode.
 struct Seen {
     static constexpr CommandKind kKind = CommandKind::kQuiet;
     static constexpr bool kOfRecording = true;
     static constexpr std::uint32_t kBecauseMax = 256;
 
+    // A message that the server sent, which arrives after `takes`.
     struct Sent {
         MessageType type = MessageType::kRequestVote;
         NodeId to{};
         Micros takes = 0;
-        std::optional<Inject> whole{};  // Where its fields are known, too.
+        std::optional<Inject> whole{};  // The full message, if its fields are known.
 
         bool operator==(const Sent&) const = default;
     };
 
     NodeId server{};
     std::optional<SeenAs> state{};
-    std::optional<Term> term{};  // 0: not known.
+    std::optional<Term> term{};  // 0 if unknown.
     std::optional<NodeId> vote{};
-    Index first = 0;               // From here on its log is
-    std::vector<Entry> entries{};  // these; 0: as it was.
+    Index first = 0;               // Index of the first of `entries`; 0 leaves the log unchanged.
+    std::vector<Entry> entries{};  // Replaces the log from `first` on.
     std::optional<Index> commit{};
     std::vector<Sent> sent{};
-    std::uint32_t because = 0;  // Its cause was seen this many times before; 0: none is known.
+    std::uint32_t because = 0;  // The cause is this many `seen` lines earlier; 0 if unknown.
     Phrase text{};
 
     [[nodiscard]] std::string Text() const;

@@ -1,4 +1,4 @@
-// Each command of this chapter: its parser, its row of help, its text and its effect.
+// Parser, help entry, formatting and execution of each setup command.
 
 #include "raft/sim/language/setup_commands.h"
 
@@ -69,7 +69,7 @@ Outcome MakeCluster::Do(Simulation& sim) const {
         shape.servers() > kServersMax) {
         return Refused(Fill(_("a cluster has at most {most} servers"), {{"most", kServersMax}}));
     }
-    // Anew, but for what its driver holds: the numbers of events go on rising.
+    // Reset everything except the caller's pending events. Event ids keep increasing.
     Simulation fresh(shape, sim.seed, {}, sim.last_event, sim.recording);
     std::move(fresh.events.begin(), fresh.events.end(), std::back_inserter(sim.events));
     fresh.events = std::move(sim.events);
@@ -99,7 +99,7 @@ std::string SetSeed::Text() const {
 
 Outcome SetSeed::Do(Simulation& sim) const {
     sim.seed = seed;
-    // This cluster has drawn from its own by now.
+    // A run that has begun keeps its random streams.
     if (sim.begun) return std::nullopt;
     sim.network.Reseed(sim.seed);
     sim.clients.Reseed(sim.seed);
@@ -113,7 +113,7 @@ Outcome SetSeed::Do(Simulation& sim) const {
 
 namespace {
 
-// Which of its words a choice has.
+// Returns the index of the option's value in `ValueWords(kind)`.
 std::size_t ChoiceOf(const SetOption& option, OptionKind kind) {
     return ValueWords(kind).size() > 2 ? option.count : std::size_t{option.on};
 }
@@ -140,8 +140,8 @@ void ReadOptionValue(Reader& reader, const OptionRow& row, SetOption& option) {
     }
 }
 
-// Reads a value from its place into a command, or writes it there. Of two words, the one that `on`
-// stands for.
+// Visitor that copies an option's value from `ClusterOptions` to a `SetOption` or, if `kWrite`, the
+// other way. Two-valued enums map to `on`.
 template <bool kWrite>
 struct Copy {
     SetOption& command;
@@ -182,7 +182,7 @@ struct Copy {
     }
 };
 
-// Why the option cannot have this value; nothing where it can.
+// Returns an error if the value is invalid for the option.
 Outcome WrongValue(const SetOption& command, const OptionRow& row) {
     constexpr Millionths kBoundMax = 1000 * kWhole;
     if (row.kind == OptionKind::kShare && (command.share < 0 || command.share > kWhole)) {
@@ -266,7 +266,7 @@ std::string PrintOptionValue(const SetOption& option) {
 }
 
 SetOption ValueOf(const ClusterOptions& options, OptionName name) {
-    ClusterOptions copy = options;  // The places of constant ones would need a second list.
+    ClusterOptions copy = options;  // The option table's accessors need mutable options.
     SetOption value{.name = name};
     const OptionRow& row = RowOf(name);
     std::visit(Copy<false>{value, row.kind}, row.place(copy));
@@ -322,7 +322,7 @@ Outcome SetOption::Do(Simulation& sim) const {
     PutValue(sim.options, *this);
     if (row.kind == OptionKind::kAutoManual) sim.servers.FollowDrive(sim, name);
     sim.servers.SetNodeOptions(sim);
-    // The first timers are of the length that the run begins with.
+    // Before the run begins, redraw the initial election timers from the new range.
     const bool redraw = name == OptionName::kElectionTimeout && !sim.begun;
     return redraw ? SetSeed{sim.seed}.Do(sim) : std::nullopt;
 }
@@ -387,7 +387,7 @@ static Command ParseGiven(Reader& reader) {
     return given;
 }
 
-// Why nothing can be in this state; empty if something can.
+// Returns why `given` is not a valid state, or an empty text if it is.
 static Phrase Impossible(const GivenServer& given) {
     Term last = 1;
     for (const Entry& entry : given.log) {
@@ -466,7 +466,7 @@ Outcome Given::Do(Simulation& sim) const {
     return std::nullopt;
 }
 
-// ---- The chapter ----
+// ---- Command table entries ----
 
 std::vector<CommandRow> SetUpCommandRows() {
     return {kClusterCommand, kSeedCommand, kSetCommand, kLikeCommand, kGivenCommand};

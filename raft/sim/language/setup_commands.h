@@ -1,5 +1,4 @@
-// Commands that set a cluster up: its shape, its seed, its options, and states given before the
-// run.
+// Script commands that set up a cluster: its size, seed, options and initial server states.
 #pragma once
 
 #include <cstdint>
@@ -11,6 +10,8 @@
 
 namespace raft::sim {
 
+// `cluster 5 [learners N] [spare N]`: replaces the cluster with a new one at time 0, with default
+// options and the current seed.
 struct MakeCluster {
     ClusterShape shape{};
 
@@ -20,6 +21,8 @@ struct MakeCluster {
     bool operator==(const MakeCluster&) const = default;
 };
 
+// `seed 42`: sets the seed that determines all randomness. Once the run has begun, it affects only
+// the next `cluster` command.
 struct SetSeed {
     std::uint64_t seed = 0;
 
@@ -29,10 +32,11 @@ struct SetSeed {
     bool operator==(const SetSeed&) const = default;
 };
 
-// The value that the name asks for: a range of lengths (one length is a range of itself), a share,
-// a count, or on/off, where "on" also stands for auto (clock, delivery, ...), fast (backoff) and
-// joint (membership). One of three words is a count, its enumerator; clock-drift-bound's share is a
-// ratio.
+// `set NAME VALUE`: sets one option. The option's kind determines which field holds the value:
+// `range` for durations (a single duration has equal ends), `share` for fractions and for the
+// clock-drift-bound ratio, `count` for numbers and for three-way choices (the enumerator's value),
+// and `on` for two-way choices. `on` also stands for auto (clock, delivery, ...), fast (backoff)
+// and joint (membership).
 struct SetOption {
     OptionName name = OptionName::kLatency;
     Range range{};
@@ -46,17 +50,17 @@ struct SetOption {
     bool operator==(const SetOption&) const = default;
 };
 
-// The option as these options have it.
+// Returns the value of option `name` in `options`, as the command that would set it.
 [[nodiscard]] SetOption ValueOf(const ClusterOptions& options, OptionName name);
-// The other way round. REQUIRES: the option can have this value.
+// Stores `value` in `options`. REQUIRES: the value is valid for the option.
 void PutValue(ClusterOptions& options, SetOption value);
 
-// "150ms..300ms", "on", "fast": what stands after the name.
+// Formats only the value: "150ms..300ms", "on", "fast".
 [[nodiscard]] std::string PrintOptionValue(const SetOption& option);
 
-// "like nomad".
+// `like nomad`: sets the options from the profile of a real system.
 struct Like {
-    std::uint8_t profile = 0;  // A place in Profiles(); see FindProfile.
+    std::uint8_t profile = 0;  // Index into `Profiles()`; see `FindProfile`.
 
     static constexpr CommandKind kKind = CommandKind::kAct;
     [[nodiscard]] std::string Text() const;
@@ -64,6 +68,8 @@ struct Like {
     bool operator==(const Like&) const = default;
 };
 
+// `given S1 term 4 log [...]`: sets a server's initial state. Fails once the run has begun, or if
+// the state is inconsistent (for example, terms decrease along the log).
 struct Given : GivenServer {
     static constexpr CommandKind kKind = CommandKind::kQuiet;
     [[nodiscard]] std::string Text() const;

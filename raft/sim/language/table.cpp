@@ -1,4 +1,4 @@
-// The chapters of the language as one table, and the rows of the questions.
+// Assembles the command table, defines the entries for queries, and dispatches parsing by keyword.
 
 #include "raft/sim/language/table.h"
 
@@ -137,7 +137,7 @@ Command ParseCommand(Reader& reader, bool later) {
     return {};
 }
 
-// ---- What several chapters share ----
+// ---- Shared helpers ----
 
 Rule ReadRule(Reader& reader) {
     std::array<const char*, kRules> beliefs{};

@@ -1,4 +1,4 @@
-// The table behind the command language: every word with its usage, its sentence and its parser.
+// The command table: each command's keyword, help text and parser, and helpers that parsers share.
 #pragma once
 
 #include <cstdint>
@@ -12,6 +12,7 @@
 
 namespace raft::sim {
 
+// The heading under which help lists a command.
 enum class Chapter : std::uint8_t {
     kSetUp,
     kTime,
@@ -24,25 +25,26 @@ enum class Chapter : std::uint8_t {
     kRules,
     kChecks,
     kTeaching,
-    // Questions; no commands of a script.
-    kAsking,         // Answered by `drive` and in the window,
-    kAskingInDrive,  // or by `drive` alone.
+    // Queries, which cannot appear in a script (except `why not`).
+    kAsking,         // Answered by `drive` and by the GUI.
+    kAskingInDrive,  // Answered only by `drive`.
 };
 
-// Reads what follows the word.
+// Parses a command's arguments. The keyword has already been consumed.
 using ParseFunction = Command (*)(Reader& reader);
 
+// One entry of the command table. `word` is the keyword and `sentence` the one-line description.
 struct CommandRow {
     const char* word;
     Chapter chapter;
     const char* usage;
     Words sentence;
     const char* example;
-    Words parts{};                  // More on what can stand in it.
-    ParseFunction parse = nullptr;  // Null: a question.
+    Words parts{};                  // Further help on the arguments; may be empty.
+    ParseFunction parse = nullptr;  // Null for a query.
 };
 
-// The rows of each chapter, in the order of the help.
+// The table entries that each source file defines, in help order.
 [[nodiscard]] std::vector<CommandRow> SetUpCommandRows();
 [[nodiscard]] std::vector<CommandRow> SeenCommandRows();
 [[nodiscard]] std::vector<CommandRow> TimeCommandRows();
@@ -55,41 +57,47 @@ struct CommandRow {
 [[nodiscard]] std::vector<CommandRow> CheckCommandRows();
 [[nodiscard]] std::vector<CommandRow> TeachingCommandRows();
 
-// All of them, and the questions.
+// Returns the whole table, including queries.
 [[nodiscard]] std::span<const CommandRow> CommandRows();
+// Returns the entry for `word`, ignoring case, or null.
 [[nodiscard]] const CommandRow* FindCommand(std::string_view word);
+// Returns the keyword that `word` is most likely a typo of, or nullopt.
 [[nodiscard]] std::optional<std::string> NearestCommand(std::string_view word);
-// Why it does nothing where a person types it while looking at the cluster; empty: it does.
+// Returns why the command cannot be typed in the GUI, or an empty message if it can. The message
+// has a {word} placeholder.
 [[nodiscard]] Words WhyNotTyped(const CommandRow& row);
-// Why it cannot stand behind `at`; empty: it can.
+// Likewise, returns why the command cannot be scheduled with `at`.
 [[nodiscard]] Words WhyNotLater(const CommandRow& row);
 
 // ---- Options ----
 
+// Returns the option called `name`, ignoring case, or null.
 [[nodiscard]] const OptionRow* FindOption(std::string_view name);
-// The words to choose from, in the order of the values; empty where any value can stand.
+// Returns an enumerated option's keywords in value order; empty for a numeric option.
 [[nodiscard]] std::span<const char* const> ValueWords(OptionKind kind);
 
+// Parses "NAME VALUE". Always returns a `SetOption`, even if the reader fails.
 Command ParseSet(Reader& reader);
 
-// The word that `help` is asked about; of "like etcd" the system. Empty: none.
+// Reads the argument of `help`; for "like etcd" that is the system's name. Empty if there is none.
 std::string_view ReadHelpTopic(Reader& reader);
 
-// A whole command; `later` for what stands behind `at`.
+// Parses a keyword and its arguments, without checking for the end of the line. `later` is true for
+// the command after `at`.
 Command ParseCommand(Reader& reader, bool later = false);
 
-// ---- What several chapters share ----
+// ---- Shared helpers ----
 
 Rule ReadRule(Reader& reader);
 [[nodiscard]] bool BeginsWithDigit(std::string_view word);
-// "S1 S2", "S1 -> S2".
+// Returns "S1 S2" or "S1 -> S2".
 [[nodiscard]] std::string PrintLink(NodeId from, NodeId to, bool one_way);
-// " to S2", or nothing.
+// Returns, for example, " to S2" if `word` is "to"; empty if `server` is nullopt.
 [[nodiscard]] std::string PrintWhom(const char* word, const std::optional<NodeId>& server);
-// "step", "back role 2".
+// Returns, for example, "step" or "back role 2". Omits a default unit and count.
 [[nodiscard]] std::string PrintSteps(const char* word, StepUnit unit, std::uint32_t count);
 
-// A command that names one thing and no more: a server, or which messages are meant.
+// Parses a command whose only argument is a server, a message selector or a message filter.
 template <class OneThing>
 Command ParseOneThing(Reader& reader) {
     OneThing command;
@@ -103,7 +111,7 @@ Command ParseOneThing(Reader& reader) {
     return command;
 }
 
-// The unit and the count of `step` and `back`.
+// Parses the optional unit and count of `step` and `back`.
 template <class Steps>
 Steps ReadSteps(Reader& reader) {
     Steps steps;

@@ -1,4 +1,4 @@
-// Each command of this chapter: its parser, its row of help, its text and its effect.
+// Parser, help entry, formatting and execution of each lesson command.
 
 #include "raft/sim/language/teaching_commands.h"
 
@@ -16,7 +16,7 @@ namespace {
 constexpr Words kThingParts =
     _("THING: servers, like S1 S3; entries, like log S1 2; messages, like AppendEntries S1 -> S3.");
 
-// At least one.
+// Like `ReadThings`, but fails if there are none.
 Things ReadSomeThings(Reader& reader) {
     Things things = ReadThings(reader);
     if (things.empty()) {
@@ -526,7 +526,7 @@ std::string Scene::Text() const {
     return "scene " + PrintText(name);
 }
 
-// ---- The chapter ----
+// ---- Command table entries ----
 
 std::vector<CommandRow> TeachingCommandRows() {
     return {kSayCommand,  kPauseHereCommand, kShowCommand,  kFocusCommand, kPageLinkCommand,

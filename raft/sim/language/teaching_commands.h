@@ -1,4 +1,5 @@
-// Commands that speak to a reader. Most mean nothing to the cluster: the Narrator carries them out.
+// Script commands for lessons: text, questions, tasks and figures. Most have no effect on the
+// cluster and are executed by `Narrator`.
 #pragma once
 
 #include <cstdint>
@@ -13,6 +14,7 @@
 
 namespace raft::sim {
 
+// `say "TEXT"`: shows a text and records it as an event.
 struct Say {
     Phrase text{};
 
@@ -23,13 +25,15 @@ struct Say {
     bool operator==(const Say&) const = default;
 };
 
+// `pause-here`: pauses playback.
 struct PauseHere {
     static constexpr CommandKind kKind = CommandKind::kQuestion;
     [[nodiscard]] std::string Text() const;
     bool operator==(const PauseHere&) const = default;
 };
 
-// What a lesson has on its screen from here on; what has not been spoken of is not there.
+// `show ring timers`: selects the parts of the screen that the lesson displays from here on, and
+// hides all others.
 struct Show {
     std::vector<ScreenPart> parts{};
 
@@ -38,7 +42,7 @@ struct Show {
     bool operator==(const Show&) const = default;
 };
 
-// Until the next sentence.
+// `focus S3`: highlights servers, entries or messages until the next text.
 struct Focus {
     Things things{};
 
@@ -47,7 +51,8 @@ struct Focus {
     bool operator==(const Focus&) const = default;
 };
 
-// Stands below the next `say`. A click does what typing `line` would, which can be a question.
+// `link "TEXT" types "LINE"`: adds a link below the next `say`. Clicking it has the same effect as
+// typing `line`, which may be a query.
 struct PageLink {
     Phrase text{};
     std::string line{};
@@ -57,7 +62,7 @@ struct PageLink {
     bool operator==(const PageLink&) const = default;
 };
 
-// A question; its choices follow.
+// `ask "TEXT"`: asks a question. It is followed by its `Choice` commands or by a `Build`.
 struct Question {
     Phrase text{};
 
@@ -67,16 +72,17 @@ struct Question {
     bool operator==(const Question&) const = default;
 };
 
+// `choice ...`: one answer to the preceding question. Exactly one choice must be `kRight`.
 struct Choice {
     enum class Verdict : std::uint8_t { kRight, kHalf, kWrong };
 
-    // A text to choose, or things to click; neither: whatever else is clicked.
+    // Either a text to select or objects to click. If both are empty, matches any other click.
     Phrase text{};
     Things things{};
     Verdict verdict = Verdict::kRight;
-    std::string scene{};  // Played to whoever chooses it; empty: none.
-    Phrase says{};        // Said to them; empty: nothing.
-    // Nobody judges it: it becomes a rule of the reader's own Raft, which breaks this one.
+    std::string scene{};  // Name of the scene played when it is chosen; empty for none.
+    Phrase says{};        // Feedback shown when it is chosen; may be empty.
+    // If set, the choice is not graded. It injects this bug into the student's own version of Raft.
     std::optional<Rule> breaks{};
 
     static constexpr CommandKind kKind = CommandKind::kLesson;
@@ -84,19 +90,20 @@ struct Choice {
     bool operator==(const Choice&) const = default;
 };
 
-// In place of choices: the answer to the question above is built (raft/course/built_answer.h).
+// `build ...`: instead of picking a choice, the student constructs the answer to the preceding
+// question. See raft/course/built_answer.h.
 struct Build {
     enum class Kind : std::uint8_t {
-        kOrder,   // All pieces, each once, so that the condition holds.
-        kSteps,   // Any pieces, no more than the author needs, so that it holds.
-        kLog,     // The terms of a log for a stopped server that breaks Log Matching.
-        kCommit,  // The server's commit index.
+        kOrder,   // Order all pieces, each used once, so that `until` holds.
+        kSteps,   // Pick pieces, no more than in `answer`, so that `until` holds.
+        kLog,     // Give the terms of a log for a stopped server that violates Log Matching.
+        kCommit,  // Give the server's commit index.
     };
 
     Kind kind = Kind::kOrder;
-    NodeId server{};                    // Of kLog and kCommit.
-    std::vector<std::size_t> answer{};  // The author's: numbers of pieces from 1, or terms.
-    Condition until{};                  // Of kOrder and kSteps.
+    NodeId server{};                    // For `kLog` and `kCommit`.
+    std::vector<std::size_t> answer{};  // The author's solution: 1-based piece numbers, or terms.
+    Condition until{};                  // For `kOrder` and `kSteps`.
 
     [[nodiscard]] bool of_pieces() const { return kind == Kind::kOrder || kind == Kind::kSteps; }
 
@@ -104,10 +111,10 @@ struct Build {
     [[nodiscard]] std::string Text() const;
     bool operator==(const Build&) const = default;
 };
-// How many parts a built answer has at most, and from how many pieces it can choose.
+// Maximum length of a constructed answer, and maximum number of pieces to choose from.
 constexpr std::size_t kBuiltMax = 8;
 
-// A button for the answer that is built, and what it does to the cluster.
+// `piece "TEXT" does "COMMAND" ...`: a button for the preceding `Build`, and the commands it runs.
 struct Piece {
     Phrase text{};
     std::vector<Command> does{};
@@ -117,7 +124,8 @@ struct Piece {
     bool operator==(const Piece&) const = default;
 };
 
-// The reader does it; the lines up to `done` are the author's way.
+// `task "TEXT" until CONDITION`: the student controls the cluster until the condition holds. The
+// lines up to `done` are the author's solution.
 struct Task {
     Phrase text{};
     Condition until{};
@@ -128,6 +136,7 @@ struct Task {
     bool operator==(const Task&) const = default;
 };
 
+// `hint "TEXT"`: a hint for the current task, shown on request.
 struct Hint {
     Phrase text{};
 
@@ -136,7 +145,7 @@ struct Hint {
     bool operator==(const Hint&) const = default;
 };
 
-// One setting that the reader can choose during the task above.
+// `offer "TEXT" set NAME VALUE`: a button in the current task that sets one option.
 struct Offer {
     Phrase text{};
     SetOption option{};
@@ -146,7 +155,7 @@ struct Offer {
     bool operator==(const Offer&) const = default;
 };
 
-// The reader answers for the server whenever a message reaches it, in the lines up to `done`.
+// `be S3`: up to `done`, the student decides how the server handles each message that it receives.
 struct BeServer {
     NodeId server{};
 
@@ -155,13 +164,15 @@ struct BeServer {
     bool operator==(const BeServer&) const = default;
 };
 
+// `done`: ends a `task` or `be` block.
 struct EndOfTask {
     static constexpr CommandKind kKind = CommandKind::kLesson;
     [[nodiscard]] std::string Text() const;
     bool operator==(const EndOfTask&) const = default;
 };
 
-// A picture that `raftarium render FILE` makes here, by what a call of it would say.
+// `render "FILE OPTIONS"`: exports an image or video of this point when the script is passed to
+// `raftarium render`. `call` holds the command-line arguments.
 struct Picture {
     std::string call{};
 
@@ -170,19 +181,20 @@ struct Picture {
     bool operator==(const Picture&) const = default;
 };
 
-// An author's own words or arrows on a figure. They belong to the moment of the next bookmark, or
-// of the next picture if that comes first.
+// `note` or `arrow`: annotates the figure of the next bookmark or the next `render`, whichever
+// comes first.
 struct Annotation {
     Things at{};
-    Things to{};    // Where arrows lead from `at`; empty: it is a note.
-    Phrase text{};  // An arrow may have none.
+    Things to{};    // Targets of arrows from `at`; empty for a note.
+    Phrase text{};  // May be empty for an arrow.
 
     static constexpr CommandKind kKind = CommandKind::kLesson;
     [[nodiscard]] std::string Text() const;
     bool operator==(const Annotation&) const = default;
 };
 
-// What follows, up to the next one, is no part of the script itself: a choice leads there.
+// `scene "NAME"`: starts a section that runs only when a choice leads to it. The section extends to
+// the next `scene` or the end of the script.
 struct Scene {
     std::string name{};
 

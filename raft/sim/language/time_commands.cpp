@@ -1,4 +1,4 @@
-// Each command of this chapter: its parser, its row of help, its text and its effect.
+// Parser, help entry, formatting and execution of each command that advances or schedules time.
 
 #include "raft/sim/language/time_commands.h"
 
@@ -15,11 +15,11 @@ namespace raft::sim {
 
 namespace {
 
-// If a command given for later failed: back to where it was, without that command.
+// If a scheduled command failed, rolls back to `before` and returns the failure.
 Outcome OrGoBackTo(Simulation& sim, Simulation before) {
     Outcome failure = sim.TakeFailure();
     if (!failure.has_value()) return failure;
-    // What could not be done stays undone: else time could never pass it.
+    // Discard the failed command; otherwise time could never advance past it.
     std::vector<Scheduled> left = std::move(before.scheduled);
     std::erase_if(left, [&](const Scheduled& s) { return s.number == sim.failed; });
     before.scheduled = std::move(left);
@@ -188,7 +188,7 @@ static Command ParseAt(Reader& reader) {
     return at;
 }
 
-// Whether a command may be given for later: none that moves time or begins anew.
+// Returns true if `at` can schedule `command`. It must not advance time or reset the cluster.
 static bool MayWait(const Command& command) {
     const CommandKind kind = KindOf(command);
     if (kind == CommandKind::kAct) return !command.Is<At>();
@@ -251,7 +251,7 @@ Outcome Cancel::Do(Simulation& sim) const {
                    Fill(_("no command number {number} waits for its time"), {{"number", number}})};
 }
 
-// ---- The chapter ----
+// ---- Command table entries ----
 
 std::vector<CommandRow> TimeCommandRows() {
     return {kRunCommand, kStepCommand, kAtCommand, kCancelCommand};

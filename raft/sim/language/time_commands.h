@@ -1,4 +1,7 @@
-// Commands that let time pass, or wait for their moment.
+// Script commands that advance virtual time or schedule other commands.
+//
+// If a scheduled command fails while time advances, the advancing command fails too: the cluster is
+// rolled back and the scheduled command is discarded.
 #pragma once
 
 #include <cstdint>
@@ -10,6 +13,7 @@
 
 namespace raft::sim {
 
+// `run 300ms`: advances virtual time by `length`.
 struct RunFor {
     Micros length = 0;
 
@@ -19,6 +23,8 @@ struct RunFor {
     bool operator==(const RunFor&) const = default;
 };
 
+// `run until CONDITION [within 5s]`: advances to the first step after which the condition holds.
+// Fails and rolls back if that takes longer than `within`.
 struct RunUntilHolds {
     Condition condition{};
     Micros within = 60 * kSecond;
@@ -29,6 +35,7 @@ struct RunUntilHolds {
     bool operator==(const RunUntilHolds&) const = default;
 };
 
+// `step [N]`, `step role [N]`: advances through the next `count` events of kind `unit`.
 struct StepOnce {
     StepUnit unit = StepUnit::kEvent;
     std::uint32_t count = 1;
@@ -39,7 +46,8 @@ struct StepOnce {
     bool operator==(const StepOnce&) const = default;
 };
 
-// "at 250ms COMMAND": do it at that moment of virtual time. Its command is none that moves time.
+// `at 250ms COMMAND`: schedules `command` for an absolute virtual time. Fails if that time has
+// passed or if the command cannot be scheduled (for example, because it advances time).
 struct At {
     Micros time = 0;
     Command command{};
@@ -51,7 +59,7 @@ struct At {
     bool operator==(const At&) const = default;
 };
 
-// Takes back a command given with "at": the number-th that was given, from 1.
+// `cancel N`: cancels the N-th command scheduled with `at`, counting from 1.
 struct Cancel {
     std::uint64_t number = 0;
 

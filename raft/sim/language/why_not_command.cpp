@@ -1,4 +1,4 @@
-// How `why not` is read and written.
+// Parses and formats the `why not` command.
 
 #include "raft/sim/language/why_not_command.h"
 

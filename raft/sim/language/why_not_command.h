@@ -1,4 +1,4 @@
-// `why not`: the one question that can stand in a script, too.
+// The `why not` command, the only query that may also appear in a script.
 #pragma once
 
 #include <string>
@@ -10,7 +10,8 @@ namespace raft::sim {
 
 class Reader;
 
-// It does nothing to the cluster; whoever reads it answers it (raft/sim/story/why_not.h).
+// Asks why `goal` has not been reached. It has no effect on the cluster; the caller computes the
+// answer with raft/sim/story/why_not.h.
 struct AskWhyNot {
     Goal goal{};
 
@@ -19,7 +20,7 @@ struct AskWhyNot {
     bool operator==(const AskWhyNot&) const = default;
 };
 
-// What stands behind "why not", up to the end of the line.
+// Parses the rest of the line after "why not".
 [[nodiscard]] Goal ReadGoal(Reader& reader);
 
 }  // namespace raft::sim

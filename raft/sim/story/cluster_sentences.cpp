@@ -1,4 +1,4 @@
-// The sentences about what surrounds the protocol: clients, messages, disks, links, violations.
+// Descriptions of simulator events: clients, messages, disks, links, violations and stalls.
 
 #include <string>
 #include <variant>
@@ -9,7 +9,7 @@
 
 namespace raft::sim {
 
-// ---- Clients: commands, reads, and what became of them ----
+// ---- Client requests ----
 
 namespace {
 
@@ -29,7 +29,7 @@ constexpr Source kSessions = {
 constexpr Source kAppends = {
     _("The leader appends a command to its own log and sends it to all others."), "§5.3", "§3.5"};
 
-// kAnswered takes its words from the status.
+// The wording for `kAnswered` depends on the request's status.
 Wording WordingOf(RequestStep step) {
     switch (step) {
         case RequestStep::kAsked:
@@ -94,13 +94,13 @@ Wording WordingOf(RequestStatus status) {
 
 constexpr Words kValueNow = _(", and the value was {value}");
 constexpr Words kLeaderInstead = _(", {leader} did as far as it knew");
-// It need not be that it did not lead: whoever hands over takes no commands either.
+// The server may still be the leader: one that is transferring leadership also rejects commands.
 constexpr Words kRefusedNowhere =
     _("{client} was refused {command}: {server} did not take it, and named no leader.");
 
 // ---- Reads ----
 
-// How a read is answered, and what that promises.
+// Returns the rule that says how a read in `mode` is served and what it guarantees.
 Source SourceOf(ReadMode mode) {
     switch (mode) {
         case ReadMode::kReadIndex:
@@ -134,7 +134,7 @@ Source SourceOf(ReadMode mode) {
     RAFT_CHECK(false);
 }
 
-// A read is never appended.
+// A read is never appended to the log.
 Wording ReadWordingOf(RequestStep step) {
     switch (step) {
         case RequestStep::kAsked:
@@ -239,7 +239,7 @@ Sentence DescribeBody(const Speaker& speaker, const RequestEvent& event) {
          {"found", found}});
 }
 
-// ---- Messages: what they say, and what became of them on their way ----
+// ---- Messages ----
 
 namespace {
 
@@ -248,7 +248,7 @@ constexpr Source kNoDelivery = {
       "arrives twice, late or out of order does no harm."),
     "§5.5", "§3.7"};
 
-// kSent takes its source from the type, kLost its words from the reason.
+// For `kSent` the rule depends on the message type; for `kLost` the text depends on the reason.
 Wording WordingOf(MessageFate fate) {
     switch (fate) {
         case MessageFate::kSent:
@@ -349,7 +349,7 @@ Source SourceOf(MessageType type) {
     RAFT_CHECK(false);
 }
 
-// ---- What a message says ----
+// ---- Message contents ----
 
 constexpr Words kMessageName = _("{type} #{id} of term {term}");
 constexpr Words kHeartbeat = _("Heartbeat");
@@ -377,7 +377,7 @@ constexpr Words kStandNow = _(": stand for election now");
 constexpr Words kAsksIndex = _(": asks which index read {read} must wait for");
 constexpr Words kTellsIndex = _(": read {read} must wait for index {index}");
 
-// The answer to a leader of an earlier term echoes zeros.
+// A reply to a leader of an earlier term has zeros in its echoed fields.
 bool IsToOldLeader(const AppendEntriesReply& reply) {
     return !reply.success && reply.round == 0 && reply.prev_index == 0;
 }
@@ -445,7 +445,7 @@ struct ContentOf {
     }
 };
 
-// The same in the first person, for whoever points at the message.
+// The first-person paraphrases of messages start here.
 std::string Id(EntryId id) {
     return "(" + std::to_string(id.index) + ", t" + std::to_string(id.term) + ")";
 }
@@ -674,7 +674,7 @@ constexpr Wording kCut = {_("The link from {from} to {to} was cut."),
                           Tone::kBad};
 constexpr Wording kHealed = {_("The link from {from} to {to} was mended."), kNoRule, Tone::kGood};
 
-// ---- The rest ----
+// ---- Other events ----
 
 constexpr Wording kCommand = {_("Command: {text}"), kNoRule, Tone::kNotable};
 constexpr Wording kViolation = {
@@ -692,7 +692,7 @@ constexpr Wording kNotLinearizable = {
     Tone::kBad};
 constexpr Words kClash = _(" (It clashes with event {clash}.)");
 
-// ---- Standstills ----
+// ---- Stalls ----
 
 Wording WordingOf(Stall stall) {
     switch (stall) {

@@ -1,4 +1,4 @@
-// From an event to its sentence, its kind and its weight.
+// Describes events and classifies them by kind, importance and icon.
 
 #include "raft/sim/story/describe.h"
 
@@ -9,7 +9,7 @@
 
 namespace raft::sim {
 
-// ---- Sentences ----
+// ---- Descriptions ----
 
 namespace {
 
@@ -90,7 +90,7 @@ std::string Speaker::RoleName(Role role) const {
 
 namespace {
 
-// What happened in a server, without a word of why: a rule is broken in secret.
+// Describes what happened without giving reasons, which would reveal a hidden bug.
 struct Plainly {
     const Speaker& speaker;
 
@@ -135,7 +135,7 @@ struct Plainly {
     Sentence operator()(const ReadJudged& event) const {
         return Say(_("{server} went on with read {read}."), {{"read", event.read}});
     }
-    // Nothing else depends on a rule that can be broken.
+    // No other description depends on an injectable bug.
     Sentence operator()(const auto& event) const { return DescribeBody(speaker, event); }
 };
 
@@ -147,7 +147,7 @@ Sentence Describe(const Event& event, Language language) {
     return VisitBody(event, [&](const auto& body) { return DescribeBody(speaker, body); });
 }
 
-// ---- What sort of event it is ----
+// ---- Classification ----
 
 namespace {
 
@@ -155,7 +155,7 @@ using enum Weight;
 
 void NoSuchKind() {}
 
-// A kind by its name. Where kEventKinds lacks it this is no constant, and does not compile.
+// Returns the entry of `kEventKinds` that equals `name`. An unknown name is a compile error.
 consteval const char* Kind(std::string_view name) {
     for (const char* const kind : kEventKinds) {
         if (kind == name) return kind;
@@ -169,7 +169,7 @@ EventSort SortOf(const RoleChanged& event) {
     return {Kind("role"), quiet ? kNormal : kHeadline,
             event.to == Role::kLeader ? Sign::kLeader : Sign::kRole};
 }
-// Whoever stands for election says so by its new role.
+// A candidate's own term increment is a detail: its role change reports the election.
 EventSort SortOf(const TermChanged& event) {
     return {Kind("term"), event.source ? kNormal : kDetail, Sign::kRole};
 }
@@ -193,13 +193,13 @@ EventSort SortOf(const TimerRestarted& event) {
     const bool wrong = event.reason == TimerReason::kVoteRefused;
     return {Kind("timer"), wrong ? kNormal : kDetail, Sign::kRole};
 }
-// What was new in the log is told by the log.
+// Normal acceptance is a detail: the log change reports the new entries.
 EventSort SortOf(const AppendJudged& event) {
     const bool smooth = event.verdict == AppendVerdict::kAccepted && !event.outdated &&
                         event.appended == event.entries;
     return {Kind("append"), smooth ? kDetail : kNormal, Sign::kLog};
 }
-// A client's command is told with its words by the request.
+// Appending a client's command is a detail: the request event reports it.
 EventSort SortOf(const LogChanged& event) {
     return {Kind("log"), event.reason == LogReason::kProposed ? kDetail : kNormal, Sign::kLog};
 }
@@ -221,14 +221,14 @@ EventSort SortOf(const ConfigurationChanged&) {
 EventSort SortOf(const MessageIgnored&) {
     return {Kind("ignored"), kNormal, Sign::kMessage};
 }
-// An accepted one is told again by the log that it changed.
+// An accepted proposal is a detail: the log change reports it.
 EventSort SortOf(const ProposalJudged& event) {
     return {Kind("proposal"), event.accepted ? kDetail : kNormal, Sign::kClient};
 }
 EventSort SortOf(const SnapshotTaken&) {
     return {Kind("snapshot"), kNormal, Sign::kDisk};
 }
-// Chunks are many; the last one tells of all.
+// Intermediate chunks are details: the last chunk reports the whole snapshot.
 EventSort SortOf(const SnapshotJudged& event) {
     const bool installed = event.verdict == SnapshotVerdict::kInstalled;
     return {installed ? Kind("snapshot-installed") : Kind("snapshot-chunk"),
@@ -247,7 +247,7 @@ EventSort SortOf(const TransferNoted& event) {
         event.reason == TransferReason::kNotAVoter || event.reason == TransferReason::kUnderWay;
     return {refused ? Kind("transfer-refused") : Kind("transfer"), kNormal, Sign::kLeader};
 }
-// What becomes of a read on its way is told when it is decided.
+// The intermediate steps of a read are details.
 EventSort SortOf(const ReadJudged& event) {
     const bool quiet =
         event.reason == ReadReason::kJoinedRound || event.reason == ReadReason::kForwarded;
@@ -298,7 +298,7 @@ const char* EventKindOf(LifeChange change) {
     RAFT_CHECK(false);
 }
 
-// What comes of a message's arrival is told by the server that judges it.
+// A delivery is a detail: the receiver's own event reports the result.
 EventSort SortOf(const MessageEvent& event) {
     const bool fault = event.fate == MessageFate::kLost || event.fate == MessageFate::kDropped;
     const auto* const reply = std::get_if<AppendEntriesReply>(&event.message.body);
@@ -313,7 +313,7 @@ EventSort SortOf(const MessageEvent& event) {
 EventSort SortOf(const PersistEvent& event) {
     return {event.durable ? Kind("persist") : Kind("persist-begun"), kDetail, Sign::kDisk};
 }
-// Whoever commits soon applies.
+// A detail, because it follows from the commit.
 EventSort SortOf(const AppliedEvent&) {
     return {Kind("applied"), kDetail, Sign::kCommit};
 }
@@ -325,7 +325,7 @@ EventSort SortOf(const LifeEvent& event) {
 EventSort SortOf(const RequestEvent&) {
     return {Kind("request"), kNormal, Sign::kClient};
 }
-// A partition cuts many; the command said so.
+// A detail: a partition cuts many links, and its command event reports that.
 EventSort SortOf(const LinkEvent& event) {
     return {event.change == LinkChange::kCut ? Kind("cut") : Kind("heal"), kDetail, Sign::kFault};
 }
@@ -358,7 +358,7 @@ EventSort SortOf(const Event& event) {
     EventSort sort = VisitBody(event, [](const auto& body) { return SortOf(body); });
     const auto* const inside = std::get_if<raft::Event>(&event.body);
     const auto* const leader = inside == nullptr ? nullptr : std::get_if<LeaderChanged>(inside);
-    // Who leads has won: its role said so.
+    // The new leader's own event is a detail: its role change reports the win.
     if (leader != nullptr && leader->leader == event.server) sort.weight = kDetail;
     return sort;
 }

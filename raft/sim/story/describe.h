@@ -1,4 +1,5 @@
-// The sentence of every event, and the rule behind it: the only place that words events.
+// Describes simulation events in words, with the Raft rule behind each, and classifies them for
+// display. All event wording is produced here.
 #pragma once
 
 #include <concepts>
@@ -20,32 +21,34 @@ namespace raft::sim {
 using raft::Language;
 using raft::Words;
 
-// How a sentence should look: good news, worth a second look, or a fault.
+// How a description is styled: neutral, good news, noteworthy, or a fault.
 enum class Tone : std::uint8_t { kPlain, kGood, kNotable, kBad };
 
+// The description of one event in one language.
 struct Sentence {
-    std::string text{};          // What happened, in the past, whole: with its own full stop.
-    std::string rule{};          // Why it had to be so; empty where no rule of Raft decided it.
-    std::string paper{};         // "§5.4.1"; empty where the paper says nothing.
-    std::string dissertation{};  // "§3.6.1"; likewise.
+    std::string text{};          // What happened, as a complete past-tense sentence.
+    std::string rule{};          // The Raft rule that explains it; empty if none applies.
+    std::string paper{};         // Section of the paper, such as "§5.4.1"; may be empty.
+    std::string dissertation{};  // Section of the dissertation, such as "§3.6.1"; may be empty.
     Tone tone = Tone::kPlain;
 };
 
+// Describes `event`. If `event.plain` is set, omits reasons that would reveal a hidden bug.
 [[nodiscard]] Sentence Describe(const Event& event, Language language = Language::kEnglish);
-// Its text alone.
+// Returns the `text` of `Describe` in every language.
 [[nodiscard]] Phrase InAllLanguages(const Event& event);
 
-// What a message says, as its sender would say it: a line or two.
+// Paraphrases a message in the sender's voice, in a line or two.
 [[nodiscard]] std::vector<Phrase> LinesOf(const Message& message);
 
-// How much an event matters to the story, so that heartbeats need not drown an election.
+// How important an event is. Views filter by it so that heartbeats do not bury an election.
 enum class Weight : std::uint8_t {
-    kHeadline,  // Roles, crashes, violations.
+    kHeadline,  // Role changes, crashes, violations.
     kNormal,    // Terms, votes, logs, commits, losses, requests, commands.
-    kDetail,    // Timers, heartbeats, arrivals, writes, what was applied, what changed nothing.
+    kDetail,    // Timers, heartbeats, deliveries, disk writes, applies, and events without effect.
 };
 
-// What an event is about, for the small picture beside its sentence.
+// The icon shown beside an event's description.
 enum class Sign : std::uint8_t {
     kMessage,
     kRole,
@@ -62,8 +65,10 @@ enum class Sign : std::uint8_t {
     kViolation
 };
 
+// The classification of an event.
 struct EventSort {
-    const char* kind = "";  // In JSON and in `events`: "sent", "vote-refused", "commit".
+    // Its name in JSON and in the `events` query: "sent", "vote-refused", "commit".
+    const char* kind = "";
     Weight weight = Weight::kNormal;
     Sign sign = Sign::kMessage;
 };
@@ -75,26 +80,29 @@ struct EventSort {
     return SortOf(event).weight;
 }
 
-// ---- How a sentence is made ----
+// ---- Building descriptions ----
 
-// A rule of Raft, and where it stands.
+// A Raft rule and the sections that state it.
 struct Source {
     Words rule{};
     const char* paper = "";
     const char* dissertation = "";
 };
-constexpr Source kNoRule{};  // Of what no rule of Raft decided.
+constexpr Source kNoRule{};  // For events that no Raft rule explains.
 
+// A description whose text still has {placeholders}.
 struct Wording {
     Words text{};
     Source source{};
     Tone tone = Tone::kPlain;
 };
 
-// Makes the pieces of sentences about one event, in one language.
+// Formats descriptions and their fragments for one event in one language. The event must outlive
+// this object.
 class Speaker {
   public:
-    // In this one language only: the story words thousands of events.
+    // A placeholder's name and value. Holds only one language, for speed: thousands of events are
+    // described.
     struct Gap {
         std::string_view name;
         std::string text;
@@ -110,11 +118,11 @@ class Speaker {
     [[nodiscard]] const char* In(const Words& words) const { return words.In(language_); }
     [[nodiscard]] std::string In(const Phrase& phrase) const { return phrase.In(language_); }
 
-    // {server} is where it happened; `gaps` fill the others.
+    // Substitutes `gaps` for the placeholders in `text`. {server} defaults to the event's server.
     [[nodiscard]] std::string Fill(const Words& text, Gaps gaps) const;
     [[nodiscard]] Sentence Say(const Wording& wording, Gaps gaps) const;
 
-    [[nodiscard]] std::string Server(std::optional<NodeId> id) const;  // Or "nobody".
+    [[nodiscard]] std::string Server(std::optional<NodeId> id) const;  // "S1", or "nobody".
     [[nodiscard]] std::string Entry(EntryId id) const;                 // "(term 2, index 3)"
     // "ended at (term 2, index 3)", or "was empty".
     [[nodiscard]] std::string LogEnd(EntryId last) const;
@@ -124,14 +132,14 @@ class Speaker {
     [[nodiscard]] std::string Indices(Index first, Index last) const;  // "indices 3 to 5"
     [[nodiscard]] std::string RoleName(Role role) const;
     [[nodiscard]] std::string Named(const MessageEvent& message) const;  // "heartbeat #7 of term 2"
-    [[nodiscard]] std::string Content(const Message& message) const;  // ": 2 entries", or nothing.
+    [[nodiscard]] std::string Content(const Message& message) const;     // ": 2 entries", or empty.
 
   private:
     const Event& event_;
     Language language_;
 };
 
-// The sentence of each kind of event, chapter by chapter in the files beside this one.
+// One overload per event type, defined by topic in the *_sentences.cpp files.
 Sentence DescribeBody(const Speaker& speaker, const RoleChanged& event);
 Sentence DescribeBody(const Speaker& speaker, const TermChanged& event);
 Sentence DescribeBody(const Speaker& speaker, const LeaderChanged& event);

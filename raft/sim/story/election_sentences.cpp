@@ -1,4 +1,4 @@
-// The sentences about roles, terms, timers and votes.
+// Descriptions of election events: roles, terms, timers and votes.
 
 #include <string>
 
@@ -118,7 +118,7 @@ Wording WordingOf(RoleReason reason) {
     RAFT_CHECK(false);
 }
 
-// A candidate that stands again, because nobody won.
+// A candidate starts another election after timing out.
 constexpr Wording kStoodAgain = {
     _("{server} had not won in time, so it stood again as a {to}, in term {term}."),
     {_("When votes are split, or lost, no candidate gets a majority; each times out and begins a "
@@ -246,7 +246,7 @@ Sentence DescribeBody(const Speaker& speaker, const TimerRestarted& event) {
     return speaker.Say(WordingOf(event.reason), {{"length", PrintDuration(event.length)}});
 }
 
-// ---- Votes and pre-votes: given, refused and counted ----
+// ---- Votes and pre-votes: granted, rejected and counted ----
 
 namespace {
 
@@ -451,7 +451,7 @@ constexpr Source kMajority = {_("A candidate needs the votes of more than half o
                                 "one term; each voter counts once."),
                               "§5.2", "§3.4"};
 
-// Granted.
+// Wording for a reply that grants a vote.
 Wording VoteCountedAs(CountVerdict verdict) {
     switch (verdict) {
         case CountVerdict::kCounted:
@@ -475,7 +475,7 @@ Wording VoteCountedAs(CountVerdict verdict) {
     RAFT_CHECK(false);
 }
 
-// Refused.
+// Wording for a reply that rejects a vote request.
 Wording RefusalCountedAs(CountVerdict verdict) {
     switch (verdict) {
         case CountVerdict::kCounted:
@@ -511,7 +511,7 @@ constexpr Source kCountPreVotes = {_("A pre-candidate needs a majority that woul
                                      "before it stands; a pre-vote is never counted as a vote."),
                                    "", "§9.6"};
 
-// Granted.
+// Wording for a reply that grants a pre-vote.
 Wording PreVoteCountedAs(CountVerdict verdict) {
     switch (verdict) {
         case CountVerdict::kCounted:
@@ -536,7 +536,7 @@ Wording PreVoteCountedAs(CountVerdict verdict) {
     RAFT_CHECK(false);
 }
 
-// Refused.
+// Wording for a reply that rejects a pre-vote request.
 Wording PreRefusalCountedAs(CountVerdict verdict) {
     switch (verdict) {
         case CountVerdict::kCounted:

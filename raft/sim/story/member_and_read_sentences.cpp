@@ -1,4 +1,4 @@
-// The sentences about who is a member, about reads that leave no entry, and about leases.
+// Descriptions of membership changes, leadership transfers, read-only queries and leases.
 
 #include <string>
 
@@ -7,13 +7,13 @@
 
 namespace raft::sim {
 
-// ---- Members: changes, catching up, leadership transfer ----
+// ---- Membership changes, catch-up and leadership transfer ----
 
 namespace {
 
 // ---- Changes ----
 
-// What was asked for.
+// Describes the requested change.
 Words WordsOf(ChangeKind kind) {
     switch (kind) {
         case ChangeKind::kAdd:
@@ -434,7 +434,7 @@ Wording WordingOf(LeaseReason reason) {
     RAFT_CHECK(false);
 }
 
-// Older than any lease that was ever out: it never had one.
+// A lease that appears to have expired longer ago than this was never held.
 constexpr Micros kNeverHeld = 3600 * kSecond;
 
 }  // namespace

@@ -1,11 +1,11 @@
-// The sentences about logs, what a leader learns of its followers, commits and snapshots.
+// Descriptions of replication events: logs, follower progress, commits and snapshots.
 
 #include "raft/sim/language/script.h"
 #include "raft/sim/story/describe.h"
 
 namespace raft::sim {
 
-// ---- Logs: consistency, changes, proposals; messages that nobody wants ----
+// ---- Logs: consistency checks, changes, proposals and ignored messages ----
 
 namespace {
 
@@ -329,11 +329,11 @@ Sentence DescribeBody(const Speaker& speaker, const ProposalJudged& event) {
         wording, {{"entry", speaker.Entry(event.entry)}, {"leader", speaker.Server(event.leader)}});
 }
 
-// ---- What a leader learns of its followers, and what it commits ----
+// ---- Follower progress and commitment ----
 
 namespace {
 
-// ---- What a leader learns of a follower ----
+// ---- Follower progress ----
 
 constexpr Source kRepair = {_("After a refusal the leader tries an earlier index, until the logs "
                               "meet; from there on it sends its own entries."),
