@@ -1,4 +1,5 @@
-// Commands for messages on their way.
+// Script commands that manipulate messages in flight. A command with a `MessageSelector` fails if
+// nothing matches, unless it selects "all".
 #pragma once
 
 #include <cstdint>
@@ -10,6 +11,8 @@
 
 namespace raft::sim {
 
+// `deliver #17`: delivers the selected messages now. "all" also delivers matching messages that
+// these deliveries cause. An empty filter skips held messages.
 struct Deliver {
     MessageSelector which{};
 
@@ -30,6 +33,7 @@ struct DeliverRequest {
     bool operator==(const DeliverRequest&) const = default;
 };
 
+// `drop #17`: discards the selected messages.
 struct Drop {
     MessageSelector which{};
 
@@ -39,6 +43,7 @@ struct Drop {
     bool operator==(const Drop&) const = default;
 };
 
+// `duplicate #17`: puts a copy of each selected message on its link.
 struct Duplicate {
     MessageSelector which{};
 
@@ -48,6 +53,7 @@ struct Duplicate {
     bool operator==(const Duplicate&) const = default;
 };
 
+// `delay S1 -> S3 50ms`: postpones the arrival of the selected messages.
 struct Delay {
     MessageSelector which{};
     Micros by = 0;
@@ -58,6 +64,7 @@ struct Delay {
     bool operator==(const Delay&) const = default;
 };
 
+// `hold S1 -> S3`: keeps current and future matching messages on their links until released.
 struct Hold {
     MessageFilter filter{};
 
@@ -67,6 +74,7 @@ struct Hold {
     bool operator==(const Hold&) const = default;
 };
 
+// `release S1 -> S3`: ends every hold that `filter` covers. Fails if there is none.
 struct Release {
     MessageFilter filter{};
 
