@@ -1,4 +1,4 @@
-// What each property asks of a change.
+// Incremental checks of the safety properties, and the wording of their violations.
 #include "raft/safety.h"
 
 #include <algorithm>
@@ -10,11 +10,11 @@ namespace raft {
 
 namespace {
 
-constexpr std::size_t kNumbersMax = 128;     // Commits whose event is known.
-constexpr std::size_t kEarlyMax = 4096;      // Entries that were applied too early.
-constexpr std::size_t kViolationsMax = 100;  // Enough to show; a broken rule can go on clashing.
+constexpr std::size_t kNumbersMax = 128;     // Commits whose event id is remembered.
+constexpr std::size_t kEarlyMax = 4096;      // Uncommitted applies that are remembered.
+constexpr std::size_t kViolationsMax = 100;  // An injected bug can cause any number of them.
 
-// Joined by appending: GCC 12 warns in vain about a literal + std::string.
+// Uses append because GCC 12 emits a false warning for a literal + std::string.
 std::string NameOf(NodeId id) {
     std::string name = "S";
     return name.append(std::to_string(Number(id)));
@@ -83,8 +83,9 @@ Phrase DescribeMismatch(const Node& node, const Node& other, Index index) {
                  {"theirs", other.log().TermAt(index - 1).value_or(0)}});
 }
 
-// The first index in [first, last] at which both logs have one term, but not one entry, or not one
-// term before it; 0: none. REQUIRES: `log` holds all of them.
+// Returns the first index in [first, last] at which the two entries have the same term but differ
+// in content or in the term of the preceding entry, or 0 if there is none.
+// REQUIRES: `log` contains all of [first, last].
 RAFT_FLAT Index FirstMismatch(const Log& log, const Log& theirs, Index first, Index last) {
     first = std::max(first, theirs.first_index());
     last = std::min(last, theirs.last_index());
@@ -210,7 +211,7 @@ void SafetyMonitor::CheckCommit(const Moment& moment, const CommitAdvanced& comm
     const Log& log = moment.node.log();
     if (commit.reason == CommitReason::kSnapshot) return CheckInstalled(moment, commit.to);
     const Index first_new = committed_.last_index() + 1;
-    // What is compacted on every server so far was committed before anybody watched.
+    // Entries that were compacted before the monitor saw them are taken to be committed.
     if (log.base().index > committed_.last_index()) committed_.ResetTo(log.base());
     const Index before = committed_.last_index();
     const Index first = std::max({commit.from + 1, log.first_index(), committed_.first_index()});
@@ -237,7 +238,7 @@ bool SafetyMonitor::CheckCommitted(const Moment& moment, Index index, const Entr
                NumberOfCommit(index));
         return false;
     }
-    if (index != committed_.last_index() + 1) return false;  // A gap: nobody knows what is there.
+    if (index != committed_.last_index() + 1) return false;  // A gap: earlier entries are unknown.
     committed_.Append(entry);
     for (const Early& early : early_) {
         if (early.index != index) continue;
@@ -331,7 +332,7 @@ std::uint64_t SafetyMonitor::NumberOfCommit(Index index) const {
     const auto found = std::lower_bound(
         numbers_.begin(), numbers_.end(), index,
         [](const CommitNumber& number, Index wanted) { return number.index < wanted; });
-    // Before the first of them it is not known any more which commit it was.
+    // The index may belong to a commit whose record was dropped.
     if (found == numbers_.begin() && forgot_numbers_) return 0;
     return found->number;
 }

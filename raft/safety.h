@@ -1,9 +1,8 @@
-// The five properties that Raft guarantees, and their sum, as a monitor that returns violations.
+// Runtime checker for Raft's five safety properties (dissertation Figure 3.2, paper Figure 3).
 //
-// They are data, not assertions: a lesson may break a rule on purpose and watch a property fail.
-// The monitor looks only at what changed, so its cost does not grow with the run.
-//
-// Rule:   Fig. 3.2.
+// Violations are returned as data rather than asserted, because a lesson may inject a bug and watch
+// a property fail. The monitor is incremental: it examines only what an event changed, so the cost
+// of a check does not grow with the length of the run.
 #pragma once
 
 #include <cstdint>
@@ -18,56 +17,63 @@
 
 namespace raft {
 
+// The five properties of Figure 3.2, plus linearizability as observed by clients.
 enum class Property : std::uint8_t {
-    kElectionSafety,      // At most one leader in a term.
-    kLeaderAppendOnly,    // A leader never removes or replaces an entry of its log.
-    kLogMatching,         // Same index and term: same entry, and the same log before it.
-    kLeaderCompleteness,  // What was committed is in the log of every leader of a later term.
+    kElectionSafety,      // At most one leader is elected per term.
+    kLeaderAppendOnly,    // A leader never overwrites or deletes its own entries.
+    kLogMatching,         // Logs that share an index and term are identical up to there.
+    kLeaderCompleteness,  // Committed entries are in the logs of all later leaders.
     kStateMachineSafety,  // No two servers apply different entries at one index.
-    kLinearizability,  // Clients see one order of all operations (§6.3, §6.4): the sum of it all.
+    kLinearizability,     // Clients see one total order of operations (§6.3, §6.4).
 };
 
 constexpr std::size_t kProperties = 6;
 
-// "Election Safety".
+// Returns the English name, such as "Election Safety".
 [[nodiscard]] const char* NameOf(Property property);
+// Returns the translatable name.
 [[nodiscard]] Words NamesOf(Property property);
 
+// One detected violation of a property.
 struct Violation {
     Property property = Property::kElectionSafety;
-    NodeId server{};          // Where it showed.
-    Phrase detail{};          // One sentence: who clashes with whom, and about what.
-    std::uint64_t clash = 0;  // The caller's number of the earlier event that it clashes with; 0
-                              // when that is not known any more.
+    NodeId server{};  // The server on which it was detected.
+    Phrase detail{};  // One sentence that says which servers conflict, and about what.
+    // The caller's id of the earlier event that this one conflicts with, or 0 if unknown.
+    std::uint64_t clash = 0;
 
     bool operator==(const Violation&) const = default;
 };
 
+// Checks the safety properties across all servers, one event at a time.
 class SafetyMonitor {
   public:
-    // Whether an event can violate anything; most cannot, and need no Check.
+    // Returns whether `event` can violate a property. Other events need not be passed to `Check`.
     [[nodiscard]] static bool Cares(const Event& event);
 
-    // Looks at what `event`, just noted by `server`, has changed. `number` is the caller's for it:
-    // later clashes name it. `nodes` are all servers in order of id (S1 first), in their state
-    // after the step that noted it.
+    // Checks the change described by `event`, which `server` has just emitted. `number` is the
+    // caller's id for the event; later violations refer to it. `nodes` holds all servers in id
+    // order (S1 first), in their state after the step that emitted the event. Elements other than
+    // `server`'s may be null.
     void Check(NodeId server, const Event& event, std::uint64_t number,
                std::span<const Node* const> nodes);
-    // A machine takes an entry that is not known to be committed (rule G13 broken).
+    // Checks State Machine Safety when `server` applies an entry that is not known to be committed.
+    // This happens only with `Rule::kApplyCommittedOnly` broken.
     void CheckEarly(NodeId server, Index index, const Entry& entry, std::uint64_t number);
-    // An answer to a client that no order of the operations explains.
+    // Records a client response that no linearization explains, as found by the caller.
     void ReportNotLinearizable(NodeId server, Phrase detail, std::uint64_t clash);
 
-    // Oldest first; the same clash is said once.
+    // Oldest first, without duplicates, and at most 100.
     [[nodiscard]] const std::vector<Violation>& violations() const { return violations_; }
-    // Everything that any server has committed so far, as it was first committed.
+    // Every entry that any server has committed so far, as it was first committed.
     [[nodiscard]] const Log& committed() const { return committed_; }
+    // Saves memory by sharing the storage of `committed()` with `other` where they are equal.
     void ShareLogWith(const Log& other) { committed_.ShareWith(other); }
 
   private:
     friend class Fingerprint;
 
-    // What is looked at, and the caller's number for it.
+    // The server being checked, the caller's id of its event, and all servers.
     struct Moment {
         const Node& node;
         std::uint64_t number;
@@ -77,16 +83,20 @@ class SafetyMonitor {
     void CheckCompleteness(const Node& leader);
     void CheckLog(const Moment& moment, const LogChanged& change);
     void CheckCommit(const Moment& moment, const CommitAdvanced& commit);
-    // False: it clashes.
+    // Compares `entry` with the committed log, or appends it if it is the next one. Returns false
+    // on a conflict or a gap.
     bool CheckCommitted(const Moment& moment, Index index, const Entry& entry);
     void CheckInstalled(const Moment& moment, Index index);
+    // Records a new commit up to `last` and rechecks Leader Completeness for later-term leaders.
     void Record(const Moment& moment, Index last);
+    // Returns the server that first committed `index`.
     // REQUIRES: 0 < index <= committed().last_index().
     [[nodiscard]] NodeId FirstToCommit(Index index) const;
+    // Returns the caller's id of the event that first committed `index`, or 0 if unknown.
     [[nodiscard]] std::uint64_t NumberOfCommit(Index index) const;
     void Report(Property property, NodeId server, Phrase detail, std::uint64_t clash);
 
-    // Up to this index of committed_, the entries were committed in this term. Rising index.
+    // The entries after the previous mark, up to `index`, were first committed in `term`.
     struct CommitMark {
         Index index = 0;
         Term term = 0;
@@ -106,6 +116,7 @@ class SafetyMonitor {
         Index first = 0;
         NodeId server{};
     };
+    // An entry that was applied before it was committed.
     struct Early {
         NodeId server{};
         Index index = 0;
@@ -113,13 +124,13 @@ class SafetyMonitor {
         std::uint64_t number = 0;
     };
 
-    std::vector<Elected> leaders_{};  // In order of term.
+    std::vector<Elected> leaders_{};  // Sorted by term.
     Log committed_{};
-    std::vector<CommitMark> marks_{};
-    std::vector<Committer> committers_{};  // In order of index. Used only in violation messages.
-    std::vector<CommitNumber> numbers_{};  // Of the last commits; rising index.
-    bool forgot_numbers_ = false;          // Of the earlier ones.
-    std::vector<Early> early_{};           // Applied before they were committed; the last ones.
+    std::vector<CommitMark> marks_{};      // Sorted by index.
+    std::vector<Committer> committers_{};  // Sorted by index. Used only in violation messages.
+    std::vector<CommitNumber> numbers_{};  // The most recent commits, sorted by index.
+    bool forgot_numbers_ = false;          // Whether older commits were dropped.
+    std::vector<Early> early_{};           // The most recent ones only.
     std::vector<Violation> violations_{};
 };
 

@@ -1,4 +1,4 @@
-// Sentences about what is missing, and experiments for the moment at hand.
+// The wording of unmet facts, and the choice of a suggested action.
 
 #include "raft/course/advice.h"
 
@@ -14,7 +14,7 @@ namespace raft::sim {
 
 namespace {
 
-// Empty where only the words of `expect` can say it.
+// Returns empty if there is no special wording; the caller then uses that of `expect`.
 Words MissingWords(const Fact& fact, const Cluster& cluster) {
     using enum Fact::Kind;
     constexpr Words kNobody = _("Nobody leads yet.");

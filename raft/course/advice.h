@@ -1,19 +1,21 @@
-// What a lesson says by itself about a cluster: what a goal still lacks, and what is worth a try.
+// Automatically generated lesson hints: what a goal still lacks, and what to try next.
 #pragma once
 
 #include "raft/sim/cluster/cluster.h"
 
 namespace raft::sim {
 
-// "Nobody leads yet." It names what is missing, and not how to get there.
-// REQUIRES: the fact does not hold.
+// Describes why `fact` does not hold, such as "Nobody leads yet.", without saying how to achieve
+// it.
+// REQUIRES: `fact` does not hold.
 [[nodiscard]] Phrase Missing(const Fact& fact, const Cluster& cluster);
 
+// An action that a student is invited to try in the sandbox.
 struct Experiment {
-    Phrase text{};  // "Crash S1 before the receipt arrives. What happens?"
+    Phrase text{};  // "Crash S1 before the entry arrives. Is it committed all the same?"
     Command command{};
 };
-// One that fits what is under way at this moment, and can be done.
+// Suggests an action that fits the current state of the cluster and the messages in flight.
 [[nodiscard]] Experiment ExperimentFor(const Cluster& cluster);
 
 }  // namespace raft::sim

@@ -1,4 +1,4 @@
-// Tries what was built, and writes down the trial as a scene.
+// Runs a constructed answer and records the run as a scene.
 
 #include "raft/course/built_answer.h"
 
@@ -19,7 +19,7 @@ namespace raft::sim {
 
 namespace {
 
-// Commands on a copy of the cluster; those that could be done make a scene.
+// Runs commands on a copy of the cluster and records the accepted ones as a scene.
 class Trial {
   public:
     explicit Trial(const Cluster& cluster) : history_(cluster, LimitsOfOne()) {}
@@ -72,7 +72,7 @@ Judgement JudgePieces(const BuiltQuestion& question, const Cluster& cluster,
                                 {{"name", NamesOf(first.property)}, {"detail", first.detail}}));
 }
 
-// One leader wrote it, so it is the same wherever it stands.
+// Returns the entry with this index and term from any log, or invents one if there is none.
 Entry EntryWith(const Cluster& cluster, EntryId id) {
     for (const Server& server : cluster.servers()) {
         const Log& log = server.node().log();
@@ -103,7 +103,7 @@ Judgement JudgeLog(NodeId server, const Cluster& cluster, const BuiltAnswer& ans
         _("It clashes with no other: wherever it shares an entry, it shares all before it."));
 }
 
-// A server without the entry wins the next election, if one can.
+// Crashes the leader and elects a server that lacks `entry`. Returns nullopt if none can win.
 std::optional<Judgement> LoseEntry(NodeId leader, const Cluster& cluster, EntryId entry) {
     for (const Server& heir : cluster.servers()) {
         if (heir.node().log().Matches(entry)) continue;

@@ -1,4 +1,6 @@
-// Answers that a reader builds. The protocol judges them, on a copy of the cluster.
+// Questions whose answer the student constructs: a sequence of steps, a log or a commit index.
+//
+// Answers are judged by running them on a copy of the cluster.
 #pragma once
 
 #include <optional>
@@ -10,31 +12,35 @@
 
 namespace raft::sim {
 
-// What the reader has put together: places in BuiltQuestion::Parts, in order.
+// The student's answer, as a sequence of indexes into `BuiltQuestion::Parts`.
 using BuiltAnswer = std::vector<std::size_t>;
 
+// The verdict on a constructed answer.
 struct Judgement {
     bool right = false;
     Phrase why{};
-    Script
-        scene{};  // Plays what was built, from the question's cluster on; its last text is `why`.
+    // Replays the answer, starting from the question's cluster. Its last text is `why`.
+    Script scene{};
 };
 
-// Each function takes the cluster as it is at the question.
+// A `build` command and its `piece` lines. Each method takes the cluster as it is at the question.
 struct BuiltQuestion {
     Build build{};
     std::vector<Piece> pieces{};
 
-    // What there is to build with: the pieces, the terms from 1, or the indexes from 0.
+    // Returns the parts to choose from: the pieces, the terms from 1, or the log indexes from 0.
     [[nodiscard]] std::vector<Phrase> Parts(const Cluster& cluster) const;
-    // Adds a part to the answer, unless there is no room for it.
+    // Appends `part`, unless the answer is full or an ordering question already uses the part. For
+    // a commit question, `part` replaces the answer.
     void Add(BuiltAnswer& answer, std::size_t part) const;
+    // Returns the correct answer: the author's, or the server's actual commit index.
     [[nodiscard]] BuiltAnswer Solution(const Cluster& cluster) const;
-    // REQUIRES: the answer was made by Add or Solution, and is not empty.
+    // Runs the answer on a copy of `cluster`.
+    // REQUIRES: `answer` is not empty and was made by `Add` or `Solution`.
     [[nodiscard]] Judgement Judge(const Cluster& cluster, const BuiltAnswer& answer) const;
 };
 
-// The one whose `build` is the script's line of this number, from 0; nothing for any other line.
+// Returns the question whose `build` command is at `line` (from 0), or nullopt for any other line.
 [[nodiscard]] std::optional<BuiltQuestion> BuiltQuestionAt(const Script& script, std::size_t line);
 
 }  // namespace raft::sim

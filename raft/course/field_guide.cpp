@@ -1,4 +1,4 @@
-// Reading the guide, and writing the scripts that play its rows.
+// Parses the guide to real systems and generates the scripts that simulate its rows.
 
 #include "raft/course/field_guide.h"
 
@@ -12,7 +12,7 @@ namespace raft::sim {
 
 namespace {
 
-// What stands before the mark, or all; the text goes on behind it.
+// Consumes `text` up to and including `mark` (or all of it) and returns the part before `mark`.
 std::string CutOffUpTo(std::string_view& text, std::string_view mark) {
     const std::string_view head = text.substr(0, text.find(mark));
     text.remove_prefix(std::min(text.size(), head.size() + mark.size()));

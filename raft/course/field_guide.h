@@ -1,13 +1,14 @@
-// What real systems were measured to do: guides/in-the-field.md as values, and its rows as scripts.
+// Parses guides/in-the-field.md, which reports how real systems behave, and simulates its rows.
 //
-// The guide is the one source of the window's pages and of what their links play. Read are:
+// The guide is the only source of the "Real systems" pages and of the scenarios that they link to.
+// These lines are recognized:
 //
-//     ## A heading                    begins a section
-//     `crash S1; run 5s`              a line of its own: what was done, once S1 leads
+//     ## A heading                    starts a section
+//     `crash S1; run 5s`              on its own line: the commands to run once S1 is leader
 //     | Vault | What was seen. | [play](...#like:vault:crash) |
 //     any other line                  a paragraph
 //
-// A translation has the same sections, rows and paragraphs.
+// A translation must have the same sections, rows and paragraphs.
 #pragma once
 
 #include <optional>
@@ -20,26 +21,29 @@
 
 namespace raft::sim {
 
-// "like:vault" is a fresh cluster like Vault, "like:vault:crash" a row of the guide.
+// Scenario ids: "like:vault" is a new cluster configured like Vault; "like:vault:crash" is a row.
 constexpr std::string_view kLikeId = "like:";
 
+// One table row: what one system was observed to do.
 struct FieldRow {
     std::string system{};  // The title of its profile.
     Phrase seen{};
-    std::string plays{};  // The id of a scenario; empty: it is not simulated.
+    std::string plays{};  // The id of the scenario that simulates it; empty if there is none.
 };
 
+// One experiment of the guide, with a row per system.
 struct FieldSection {
     Phrase title{};
     std::vector<Phrase> paragraphs{};
-    std::string acts{};  // Commands, with ";" between them; the first may be `cluster`.
+    std::string acts{};  // Commands separated by "; ". The first may be `cluster`.
     std::vector<FieldRow> rows{};
 };
 
-// Adds one language's text to the guide.
+// Parses the guide's Markdown `text` in one language and merges it into `guide`.
 void ReadFieldGuide(std::string_view text, Language language, std::vector<FieldSection>& guide);
 
-// The script of an id that begins with kLikeId; nothing if there is none.
+// Returns the script for a scenario id, or nullopt if the profile or row is unknown.
+// REQUIRES: `id` starts with `kProfileScenarioPrefix`.
 [[nodiscard]] std::optional<std::string> FieldScript(std::span<const FieldSection> guide,
                                                      std::string_view id);
 

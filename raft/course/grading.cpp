@@ -1,4 +1,4 @@
-// Replays the tasks of a homework, and compares it with the others.
+// Replays the tasks of a submission and compares submissions with each other.
 
 #include "raft/course/grading.h"
 
@@ -15,8 +15,8 @@ namespace raft::sim {
 
 namespace {
 
-// No file keeps the others waiting. Steps are counted, not timed, so that every machine gives up at
-// the same one; the course's own lessons and tasks need a few thousand.
+// Bounds the work per file. Counting steps rather than time keeps the result deterministic. The
+// built-in lessons need a few thousand steps.
 constexpr std::uint64_t kHomeworkStepsMax = 200'000;
 
 struct LivedTask {
@@ -24,7 +24,7 @@ struct LivedTask {
     Micros time = 0;
 };
 
-// Does all that was done again, from the beginning of the cluster.
+// Replays a student's commands from the creation of the cluster and evaluates `until`.
 LivedTask LiveAgain(const std::vector<std::string>& way, const Condition& until,
                     const HistoryLimits& limits) {
     std::string text;
@@ -67,8 +67,8 @@ std::string Handwriting(const Homework& work) {
     std::string all;
     int moments = 0;
     for (const Answered& one : work.answered) {
-        bool own = false;  // What comes before is the lesson's, and the same for all.
-        bool odd = false;  // A hand let time pass until here: a typed length has no microseconds.
+        bool own = false;  // Earlier commands are the lesson's, identical for everyone.
+        bool odd = false;  // The last `run` was timed by hand: typed durations have no fraction.
         for (const std::string& line : one.way) {
             all += line + "\n";
             const bool passes = line.starts_with("run ");
@@ -106,7 +106,7 @@ void JudgeHomework(const Script& lesson, const std::vector<Answered>& asked, con
     if (*limits.steps == 0) graded.remarks.push_back(TooHeavy());
 }
 
-// Whose it was first nobody can know, so each of them is told of the others.
+// The original cannot be identified, so every submission involved is flagged.
 void RemarkOnCopies(std::vector<Graded>& all) {
     for (std::size_t i = 0; i < all.size(); ++i) {
         std::string same_session;

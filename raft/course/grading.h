@@ -1,7 +1,7 @@
-// What a homework is worth.
+// Grades submitted homework and detects copied submissions.
 //
-// A task counts where its condition holds once all that was done is done again. What was answered
-// is known from the file alone, which has a sum of itself.
+// A task counts only if its condition holds when the student's commands are replayed. Answers to
+// questions are taken from the file, which is protected only by a checksum.
 #pragma once
 
 #include <cstdint>
@@ -14,53 +14,57 @@
 
 namespace raft::sim {
 
-// Of a question or a task, as its reader first met it.
+// The result of the student's first attempt at a question or task.
 enum class Mark : std::uint8_t {
-    kOpen,
+    kOpen,  // Not attempted, or the replay did not reach the goal.
     kWrong,
-    kShown,  // By the program, which was asked to.
+    kShown,  // The student asked to be shown the answer.
     kRight,
 };
 
+// One question or task of a graded submission.
 struct GradedItem {
     Phrase wants{};
-    bool task = false;
+    bool task = false;  // False for a question.
     Mark mark = Mark::kOpen;
 };
 
-// One file.
+// The grading result for one submitted file.
 struct Graded {
     std::string file{};
-    std::string shown{};      // The file, below the folder that was named.
-    std::string name{};       // Of who handed it in, else the file's.
-    std::string handed_in{};  // "2026-12-23T08:18:29Z"; empty: nobody knows.
+    std::string shown{};      // The path to display, relative to the folder being graded.
+    std::string name{};       // The student's name, or else the file's.
+    std::string handed_in{};  // "2026-12-23T08:18:29Z"; empty if unknown.
     Phrase lesson{};
     std::vector<GradedItem> items{};
-    Micros time = 0;  // That passed while the tasks were done.
-    std::vector<Phrase> remarks{};
-    // What tells a copy: no two sessions have the same number.
+    Micros time = 0;                // Simulated time spent on the tasks.
+    std::vector<Phrase> remarks{};  // Problems for the teacher's attention.
+    // Data for detecting copies. Session ids are unique per session; 0 means unknown.
     struct Origin {
         std::uint64_t session_id = 0;
-        std::string acts{};
-        bool whole = false;  // Else it says nothing about others.
+        std::string acts{};  // See `ActionFingerprint`.
+        bool whole = false;  // The checksum is valid. If not, no other file is flagged for it.
     };
     Origin origin{};
 
+    // Returns the number of tasks (or questions, if `task` is false) with this mark.
     [[nodiscard]] std::size_t Count(bool task, Mark mark) const;
+    // Returns the total number of tasks (or questions).
     [[nodiscard]] std::size_t All(bool task) const;
 };
 
-// What may be simulated for one homework, and the remark where that is not enough.
+// Returns a new memory and step budget for simulating one submission.
 [[nodiscard]] HistoryLimits LimitsOfOne();
+// Returns the note for a submission that exceeds that budget.
 [[nodiscard]] Phrase TooHeavy();
 
-// Adds to `graded` a mark for each question and task that the lesson has `asked`.
+// Appends to `graded` a mark for each question and task in `asked`, replaying the tasks in `work`.
 void JudgeHomework(const Script& lesson, const std::vector<Answered>& asked, const Homework& work,
                    Graded& graded);
-// What was done at moments that no other hand meets, to the microsecond; empty: too little to tell
-// one session from another by it.
+// Returns the task commands of `work` as a fingerprint, or "" if fewer than two actions were timed
+// by hand. Such times have microsecond precision and do not recur in independent sessions.
 [[nodiscard]] std::string Handwriting(const Homework& work);
-// Adds a remark to all that have the same origin as another one.
+// Adds a note to each submission that shares its session id or fingerprint with another.
 void RemarkOnCopies(std::vector<Graded>& all);
 
 }  // namespace raft::sim

@@ -1,4 +1,4 @@
-// Homework as lines of a file.
+// Writes and parses the homework lines of a session file.
 
 #include "raft/course/homework.h"
 
@@ -30,7 +30,7 @@ std::string Hex(std::uint64_t number) {
     return std::string(digits.size() - text.size(), '0') + text;
 }
 
-// Fowler, Noll and Vo's, of 64 bits. What a mail does to the ends of lines changes nothing.
+// 64-bit FNV-1a. Carriage returns are skipped, so that CRLF conversion does not change it.
 std::uint64_t SumOf(std::string_view text) {
     std::uint64_t sum = 0xCBF29CE484222325U;
     for (const char c : text) {
@@ -39,7 +39,7 @@ std::uint64_t SumOf(std::string_view text) {
     return sum;
 }
 
-// The next word; the text becomes what is behind it.
+// Consumes and returns the next space-separated word.
 std::string_view TakeWord(std::string_view& text) {
     const std::size_t end = std::min(text.find(' '), text.size());
     const std::string_view word = text.substr(0, end);
@@ -100,7 +100,7 @@ void AddHomework(std::string& text, const Homework& work) {
     for (const std::string& line : work.here) add(kHere, line);
     for (std::string_view lesson = work.lesson; !lesson.empty();) {
         const std::size_t end = std::min(lesson.find('\n'), lesson.size() - 1);
-        // No blank stands at a line's end, where some programs would take it away.
+        // Avoid trailing spaces, which some programs strip.
         add(kLessonLine, (end > 0 ? " " : "") + std::string(lesson.substr(0, end)));
         lesson.remove_prefix(end + 1);
     }
@@ -149,8 +149,8 @@ std::string OutOfMail(const std::string& text) {
     std::string whole;
     bool quoted = false;
     for (std::size_t at = begin; at + 1 < mail.size(); ++at) {
-        // A long line is broken at a blank, which can stay there. Of the tree only texts are so
-        // long, and behind it every line begins with '#'.
+        // Mail wraps long lines at a space, which may be kept. Before the homework, only quoted
+        // texts are that long; within it, every line starts with '#'.
         const bool ends = mail[at] == '\n';
         const bool broken = ends && mail[at + 1] != '#' && (at >= work || quoted);
         if (mail[at] == '"') quoted = !quoted;

@@ -1,15 +1,15 @@
-// What a reader has answered and done in a lesson: kept with the session, handed in, and graded.
+// A student's answers and actions in a lesson, and their serialization in a session file.
 //
-// In a session's file it stands behind the tree, as comments:
+// They are stored as comments after the session's branches:
 //
-//     # homework: 5f3a9c0b12de4477 12     its number, and the text where the reader stands
-//     # name: Zhang Wei                   only where it was handed in, and so is
-//     # handed-in: 2026-12-23T08:18:29Z   when that was, by the clock of its machine
-//     # answered: 31 right 1 Who leads?   behind this line of the lesson; which choice, from 0
-//     # answered: 52 right - Crash S1.    a task, and the way there from the cluster's beginning
+//     # homework: 5f3a9c0b12de4477 12     session id, and the student's current page
+//     # name: Zhang Wei                   only in a submitted file
+//     # handed-in: 2026-12-23T08:18:29Z   submission time, by the student's clock
+//     # answered: 31 right 1 Who leads?   script line, result, choice (from 0), prompt
+//     # answered: 52 right - Crash S1.    a task, followed by its commands:
 //     # did: crash S1
 //     # text: say "One."                  the lesson itself, line by line
-//     # sum: 0123456789abcdef             of all that stands before it
+//     # sum: 0123456789abcdef             checksum of everything above
 #pragma once
 
 #include <cstddef>
@@ -23,50 +23,51 @@
 
 namespace raft::sim {
 
-// The first line of a session's file.
+// The first line of a session file.
 inline constexpr std::string_view kSessionHead = "# raftarium session";
 
-// How a reader first met a question or a task.
+// The student's first attempt at a question or task.
 struct Answered {
-    std::size_t line = 0;       // Behind the question with its choices, or the task, in the script.
-    std::uint64_t message = 0;  // That a server was asked about; else 0.
-    Phrase wants{};             // A server is asked several things at one line.
-    // Of the question's choices; nothing for a task, and for an answer that the program gave.
+    std::size_t line = 0;  // Index of the script line after the question's choices, or the task.
+    std::uint64_t message = 0;  // The id of the message that a `be` question is about, or 0.
+    Phrase wants{};             // Distinguishes several questions at the same line.
+    // The index of the choice. nullopt for a task, and if the program showed the answer.
     std::optional<std::size_t> choice{};
-    bool right = false;  // The task was reached by the reader.
-    // To a task's end from the beginning of the cluster, as a script; `pause-here` stands where the
-    // task begins.
+    bool right = false;  // The answer was correct, or the student completed the task.
+    // For a completed task: script lines from the creation of the cluster to the completion, with
+    // `pause-here` marking the start of the task.
     std::vector<std::string> way{};
 
-    // Whether both are about the same question or task.
+    // Returns whether both records are about the same question or task.
     [[nodiscard]] bool Meets(const Answered& other) const {
         return line == other.line && message == other.message &&
                wants.english() == other.wants.english();
     }
 };
 
+// A student's progress in one lesson.
 struct Homework {
-    std::string lesson{};      // Its whole text; empty: this is no lesson.
-    std::uint64_t number = 0;  // Drawn when its reader began; 0: nobody has.
-    std::size_t page = 0;      // The text where the reader stands; one more at the end.
-    bool freely = false;       // From there the reader has left for the laboratory.
+    std::string lesson{};      // The full script; empty if the session is not a lesson.
+    std::uint64_t number = 0;  // Random session id; 0 until the student starts.
+    std::size_t page = 0;      // The current page; one past the last when finished.
+    bool freely = false;       // The student has left that page for the sandbox.
     std::vector<Answered> answered{};
-    std::vector<std::string> here{};  // What was done at a task that is not reached yet.
-    std::string name{};               // Of who handed it in,
-    std::string handed_in{};          // and when; empty: nobody knows.
+    std::vector<std::string> here{};  // Commands given so far in an unfinished task.
+    std::string name{};               // The student's name, if submitted.
+    std::string handed_in{};          // Submission time; empty if unknown.
 };
 
-// However a mail or an editor has ended its lines.
+// Removes carriage returns and ensures a final newline.
 [[nodiscard]] std::string WithPlainLines(std::string_view text);
 
-// Behind `text`, with the sum of all.
+// Appends `work` to the session file `text`, followed by a checksum of the whole file.
 void AddHomework(std::string& text, const Homework& work);
-// Takes one line of a file. False: it is about something else.
+// Parses one line of a session file into `work`. Returns false if it is not a homework line.
 bool TakeHomework(std::string_view line, Homework& work);
-// Nobody has changed the file since it was written.
+// Returns whether the checksum matches. It is not cryptographic and does not prevent forgery.
 [[nodiscard]] bool SumHolds(std::string_view text);
-// What was sent within a mail, as it was before: the mail may have broken long lines, and have
-// words of its own in front. The text itself where that does not make its sum hold.
+// Recovers a session file from an email body by removing leading text and undoing line wrapping.
+// Returns `text` unchanged if its checksum is already valid or the result's is not.
 [[nodiscard]] std::string OutOfMail(const std::string& text);
 
 }  // namespace raft::sim

@@ -1,4 +1,4 @@
-// When a rule comes back, and what refuted a belief.
+// Schedules rule cards for review and reconstructs past mistakes from lesson scripts.
 
 #include "raft/course/knowledge.h"
 
@@ -35,7 +35,7 @@ Phrase ThoughtOf(const Choice& choice) {
     return Fill(_("entry {n}"), {{"n", choice.things.entries.back().index}});
 }
 
-// All that its scene says; without one, the reply and the text that follows in the lesson.
+// Returns the reply to the choice at `line`, followed by its scene's texts or else the next text.
 Phrase RefutationOf(const Script& script, std::size_t line) {
     const Choice& choice = *script.lines[line].command.As<Choice>();
     Phrase said = choice.says;
@@ -111,7 +111,7 @@ void Knowledge::NoteMistake(const std::string& lesson, const Answered& answer) {
 
 std::vector<Refuted> Knowledge::RefutedIn(std::string_view lesson, const Script& script) const {
     std::vector<Refuted> refuted;
-    Phrase above;  // The text that the question stands below.
+    Phrase above;  // The text shown above the question.
     std::size_t asked = 0;
     for (std::size_t line = 0; line < script.lines.size(); ++line) {
         const Command& command = script.lines[line].command;

@@ -1,7 +1,7 @@
-// "What I know": the rules of the course, which of them a student has met, and when each is due.
+// Spaced repetition for the Review page: the rule cards and a student's review schedule.
 //
-// What is kept of a student are lines of text, as settings hold them. Lines that mean nothing here,
-// as after a lesson has changed, are passed over.
+// The student's state is stored as lines of text in the settings. Unrecognized lines, for example
+// from an older version of a lesson, are ignored.
 #pragma once
 
 #include <cstdint>
@@ -20,63 +20,66 @@ namespace practice {
 class Puzzle;
 }
 
+// A flash card for one rule of Raft.
 struct RuleCard {
     std::string_view id;
-    std::string_view lesson;  // The number of the lesson in which it is met,
-    std::string_view at;      // and how the English text of that page begins.
-    const char* view;         // That shows it best there.
-    const char* section;      // Of the paper, unless it says otherwise.
-    Words name;               // In the paper and in exams.
+    std::string_view lesson;  // The number of the lesson that teaches it.
+    std::string_view at;      // The start of the English text of the page that teaches it.
+    const char* view;         // The view that illustrates it best.
+    const char* section;      // In the Raft paper, unless stated otherwise.
+    Words name;               // Its standard name, as used in the paper.
     Words rule;               // One sentence.
     Words why;
-    void (*puzzle)(practice::Puzzle& puzzle);
+    void (*puzzle)(practice::Puzzle& puzzle);  // Generates its puzzle.
 };
-// In the order of the course.
+// Returns all cards in course order.
 [[nodiscard]] std::span<const RuleCard> RuleCards();
-// Null if there is none.
+// Returns the card with this id, or null.
 [[nodiscard]] const RuleCard* FindCard(std::string_view id);
 
-// "practice:rule-majority:7" is the seventh dress of that rule's puzzle.
+// The scenario id "practice:rule-majority:7" is that rule's puzzle with seed 7.
 constexpr std::string_view kRulePractice = "practice:rule-";
-// Null for any other name.
+// Returns the card for such a puzzle id, or null for any other `name`.
 [[nodiscard]] const RuleCard* CardOfPuzzle(std::string_view name);
-// "rule:majority" opens that rule's lesson at its page.
+// The scenario id "rule:majority" opens the lesson page that teaches that rule.
 constexpr std::string_view kRulePage = "rule:";
-// A lesson with one answer to build; the same text for the same seed, everywhere.
+// Returns the script of the card's puzzle: a lesson with one constructed answer. Deterministic in
+// `seed` on all platforms.
 [[nodiscard]] std::string MakePuzzle(const RuleCard& card, std::uint64_t seed);
 
 // Days since 1970 in the student's time zone.
 using Day = std::uint32_t;
 
-// "I thought …, and then …".
+// A wrong answer that the student once gave, for display as "I thought ..., and then ...".
 struct Refuted {
     Phrase question{};
-    Phrase thought{};
-    Phrase then{};
+    Phrase thought{};  // The answer chosen.
+    Phrase then{};     // The lesson's refutation.
 };
 
+// One student's review schedule and past mistakes.
 struct Knowledge {
     struct Standing {
         Day due = 0;
-        std::uint32_t in_a_row = 0;  // How often its puzzle was solved when it was due.
+        std::uint32_t in_a_row = 0;  // Consecutive times its puzzle was solved when due.
     };
 
-    std::vector<std::string> rules{};     // "majority 20812 2": id, due, in a row.
+    std::vector<std::string> rules{};     // "majority 20812 2": card id, due day, streak.
     std::vector<std::string> mistakes{};  // "4 1 Is it done?": lesson, choice, question.
 
-    // Nothing: it has not been met.
+    // Returns nullopt if the student has not reached the card yet.
     [[nodiscard]] std::optional<Standing> StandingOf(const RuleCard& card) const;
-    // Those that are due, the longest overdue first.
+    // Returns the cards that are due, the most overdue first.
     [[nodiscard]] std::vector<const RuleCard*> Due(Day today) const;
-    // Its puzzle is due from now on. Meeting it again changes nothing.
+    // Adds the card to the schedule, due today. Does nothing if it is already scheduled.
     void Meet(const RuleCard& card, Day today);
-    // A wrong answer comes back tomorrow; right ones after 2, 5, 12, 30, then every 75 days.
-    // Solving it before it is due changes nothing.
+    // Reschedules the card: for tomorrow after a wrong answer, and 2, 5, 12, 30, then 75 days ahead
+    // after consecutive right ones. A right answer before the due day changes nothing.
     void NoteBuilt(const RuleCard& card, bool right, Day today);
 
-    // REQUIRES: the answer was a wrong choice.
+    // Records a mistake in the lesson with this number. REQUIRES: `answer` is a wrong choice.
     void NoteMistake(const std::string& lesson, const Answered& answer);
-    // What was believed in the lesson with this number and script, and what came of it.
+    // Returns the recorded mistakes in the lesson with this number and script, in script order.
     [[nodiscard]] std::vector<Refuted> RefutedIn(std::string_view lesson,
                                                  const Script& script) const;
 };

@@ -1,4 +1,4 @@
-// What the course tells whoever draws it, and what its reader can point at: plain values.
+// Plain data that the course passes to the renderer: the current page, click targets, game state.
 #pragma once
 
 #include <cstddef>
@@ -17,13 +17,13 @@
 
 namespace raft::sim {
 
-// A slot is a server's place among all of them: S1 has 0.
+// The kinds of clickable objects. A slot is a server's zero-based index (S1 is 0).
 enum class TargetKind { kNone, kServer, kLink, kMessage, kEntry, kEvent, kRing };
 
-// The meaning of first and second depends on the kind:
+// A clickable object. The meaning of `first` and `second` depends on the kind:
 //   kServer  first = slot               kLink   first < second, both slots
 //   kMessage first = message id         kEntry  first = slot, second = log index
-//   kEvent   first = event id           kRing   neither: the empty part of the ring
+//   kEvent   first = event id           kRing   neither: the background of the ring view
 struct Target {
     TargetKind kind = TargetKind::kNone;
     std::uint64_t first = 0;
@@ -32,106 +32,110 @@ struct Target {
     bool operator==(const Target&) const = default;
 };
 
-// What a lesson, or a demonstration, tells its reader now, and what the reader can do about it.
+// What a lesson or scenario currently displays, and which inputs it accepts. A page is one step at
+// which the script waits for the student.
 struct Narration {
     enum class State : std::uint8_t {
-        kNothing,  // Time is the user's.
-        kMoves,    // What lies between two texts passes.
-        kWaits,    // For the reader to go on.
-        kAsks,     // For an answer.
-        kTask,     // For the reader to do it.
-        kDone,     // The task is done.
-        kEnds,     // Nothing is left to tell.
+        kNothing,  // No narration; the user controls time.
+        kMoves,    // Playing the simulation between two pages.
+        kWaits,    // Waiting for the student to continue.
+        kAsks,     // Waiting for an answer.
+        kTask,     // Waiting for the student to complete a task.
+        kDone,     // The task has been completed.
+        kEnds,     // The script has ended.
     };
+    // One answer button.
     struct Choice {
         Phrase text{};
         Phrase detail{};
-        bool tried = false;
-        bool right = false;  // Only once that may be seen.
-        // During a task: what it changes.
+        bool tried = false;  // The student has chosen it.
+        bool right = false;  // Set only once the correct answer may be revealed.
+        // During a task: the option that the button sets.
         std::optional<Command> sets{};
     };
 
+    // `kHalf` is partly right. `kShown` is neutral, as when the program showed the answer.
     enum class Verdict : std::uint8_t { kNone, kRight, kHalf, kWrong, kShown };
-    // The last answer, for as long as it is being explained.
+    // The last answer, while it is being explained.
     struct Judged {
         Verdict verdict = Verdict::kNone;
         std::vector<Choice> choices{};  // `tried` is the one that was chosen.
     };
-    // A step of the author's way, while "show me" plays it.
+    // The current step of the author's solution, while "show me" plays it.
     struct Shown {
         Command command{};
-        float share = 0;  // How much of its time has passed, 0 to 1.
+        float share = 0;  // Fraction of its display time that has elapsed, 0 to 1.
     };
 
     State state = State::kNothing;
     Judged judged{};
-    // Where the answer is built: the Build, whose parts are the choices, and those taken so far.
+    // For a constructed answer: the `Build` command, and the indexes of the `choices` used so far.
     std::optional<Command> build{};
     std::vector<std::size_t> built{};
     std::optional<Shown> shown{};
-    bool was_shown = false;  // The author's way of this task.
-    Phrase missing{};        // What a task still lacks, once the reader has been at it for a while.
-    std::optional<Command> experiment{};  // While the reader plays freely; `wants` proposes it.
+    bool was_shown = false;  // The author's solution to this task has been shown.
+    Phrase missing{};        // What the task still lacks, after some seconds without an action.
+    std::optional<Command> experiment{};  // In the sandbox: the action that `prompt` suggests.
     Phrase text{};
     Phrase wants{};                 // The question, or the task.
-    std::vector<Choice> choices{};  // Empty where something is to be clicked.
-    bool several = false;           // More than one thing can be clicked; going on answers.
-    std::vector<Target> clicked{};
-    bool closed = false;  // The vote of a class is over; going on shows the answer.
-    bool obeyed = false;  // No answer is right or wrong: it becomes a rule.
-    Phrase reply{};       // To an answer.
-    // Where the reader is a server: which one, and the message that arrives.
+    std::vector<Choice> choices{};  // Empty if the answer is given by clicking objects.
+    bool several = false;           // Several objects can be selected; continuing submits them.
+    std::vector<Target> clicked{};  // The objects selected so far.
+    bool closed = false;            // Class voting is closed; continuing reveals the answer.
+    bool obeyed = false;  // The answer is not judged but becomes a rule of the student's Raft.
+    Phrase reply{};       // Feedback on the answer.
+    // In a "be the server" question: the student's server, and the arriving message.
     std::optional<NodeId> you{};
     MessageId message = 0;
-    std::vector<Phrase> hints{};  // Those that were asked for.
+    std::vector<Phrase> hints{};  // The hints revealed so far.
     bool more_hints = false;
-    // Of a task: the author's way of doing it.
+    // The author's solution to the task.
     std::vector<Command> way{};
-    // The parts that are on the screen; nothing: all.
+    // The visible parts of the screen; nullopt for all.
     std::optional<std::vector<ScreenPart>> parts{};
-    Things focus{};
+    Things focus{};                 // The objects to highlight.
     std::optional<Command> link{};  // The PageLink below the text.
-    std::optional<Goal> why_not{};  // What is answered beside the text.
-    std::size_t page = 0;           // The number of this one, from 1.
+    std::optional<Goal> why_not{};  // The "why not" goal explained beside the text.
+    std::size_t page = 0;           // The current page number, from 1.
     std::size_t pages = 0;
     bool can_go_back = false;
-    // The way to the next text was run ahead: nobody has seen yet what comes after the clock.
+    // The simulation has been run ahead to the next page, so the student has not yet seen the
+    // history after the current time.
     bool ran_ahead = false;
 
-    std::string lesson{};  // Its place in the course; empty: a demonstration.
-    bool scene = false;    // It answers a choice; the question comes back after it.
-    bool freely = false;   // The reader has left the text to try something, and can come back.
-    Phrase learned{};
-    Phrase next{};
-    std::string next_lesson{};  // Its id; empty after the last one.
-    // At the end: the reader's answers were no right or wrong ones, but the rules of this Raft.
+    std::string lesson{};       // The lesson's number; empty if this is not a lesson.
+    bool scene = false;         // This is a scene: a short script that responds to an answer.
+    bool freely = false;        // The student has left for the sandbox and can return to the page.
+    Phrase learned{};           // The lesson's summary.
+    Phrase next{};              // The question that leads to the next lesson.
+    std::string next_lesson{};  // Its id; empty after the last lesson.
+    // At the end of a lesson whose answers choose rules: the rules of the student's Raft.
     std::optional<Rules> yours{};
-    bool given = false;  // Somebody's own file: it is handed in at its end.
+    bool given = false;  // The script is not built in, so it can be submitted at its end.
 };
 
-// A game in the laboratory (raft/course/referee.h).
+// The state of a game in the sandbox, as maintained by `Referee`.
 struct Game {
     enum class Kind : std::uint8_t {
         kNone,
-        kDare,     // To make one "done" a lie. Raft does not let it happen.
-        kMissing,  // To find out which rule is broken.
+        kDare,     // Try to violate safety with all rules in force, which Raft prevents.
+        kMissing,  // Find out which rule has been secretly broken.
     };
-    // A rule that stood in the way, and what the same acts lead to without it.
+    // A rule that prevented a violation, and the violation that the same actions cause without it.
     struct Stopped {
         Rule rule{};
         Phrase harm{};
     };
 
     Kind kind = Kind::kNone;
-    std::vector<Stopped> stopped{};  // In the order of being found.
-    std::size_t rules = 0;           // How many can stand in the way.
-    bool thinks = false;             // What was done last is still being tried without them.
+    std::vector<Stopped> stopped{};  // In order of discovery.
+    std::size_t rules = 0;           // How many rules can be discovered.
+    bool thinks = false;  // The latest actions are still being replayed without each rule.
 
-    std::string name{};           // "2026-12-23" of "missing:2026-12-23".
-    std::size_t faults = 0;       // That the player has needed, wrong names included.
-    std::vector<Rule> kept{};     // Named, but in force.
-    std::optional<Rule> found{};  // The missing one, once it has been named.
+    std::string name{};           // "2026-12-23" for the id "missing:2026-12-23".
+    std::size_t faults = 0;       // Faults injected by the player, plus wrong guesses.
+    std::vector<Rule> kept{};     // Wrong guesses: rules that are in force.
+    std::optional<Rule> found{};  // The broken rule, once it has been guessed.
 };
 
 }  // namespace raft::sim

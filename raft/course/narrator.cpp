@@ -1,4 +1,4 @@
-// Tells a script to a reader: it waits at every text, asks, lets the reader act, and goes back.
+// Lesson playback: look-ahead, animation pacing, answers, tasks and the sandbox.
 
 #include "raft/course/narrator.h"
 
@@ -25,19 +25,18 @@ const Say* SaidBy(const Script::Line& line) {
     return line.command.As<Say>();
 }
 
-// Whether the reader sees no difference between before this line and after it.
+// Returns whether the line only affects the display and does not start a page.
 bool IsStagecraft(const Script::Line& line) {
     return line.command.Is<Show, Focus, PageLink, Annotation>();
 }
 
-// What is asked right behind this text, and so stands below it instead of after it.
+// Returns whether a question or task comes next. It then shares a page with the preceding text.
 bool AskedNext(const Script& script, std::size_t line) {
     while (line < script.lines.size() && IsStagecraft(script.lines[line])) line += 1;
     return line < script.lines.size() && (script.lines[line].command.Is<Question, Task>());
 }
 
-// The text that a question or a task at this line stands below, also where somebody went back to
-// between the two; empty: none.
+// Returns the text that shares a page with the question or task at `line`, or empty.
 Phrase SaidAbove(const Script& script, std::size_t line) {
     while (line > 0 && IsStagecraft(script.lines[line - 1])) line -= 1;
     const auto* const say = line > 0 ? SaidBy(script.lines[line - 1]) : nullptr;
@@ -48,8 +47,8 @@ bool BeginsAnew(const Script& script, std::size_t line) {
     return line < script.lines.size() && script.lines[line].command.Is<MakeCluster>();
 }
 
-// When the last thing that a task's cluster does by itself has had its effect. Whoever comes later
-// would wait for ever.
+// Returns when the last scheduled (`at`) command of a task's cluster has taken effect. The task
+// cannot be completed after that.
 std::optional<Micros> WhenPassed(const Script& script, std::size_t task) {
     std::optional<Micros> passed;
     for (std::size_t line = task; line > 0 && !BeginsAnew(script, line); --line) {
@@ -59,19 +58,19 @@ std::optional<Micros> WhenPassed(const Script& script, std::size_t task) {
     return passed;
 }
 
-// A message is followed by the eye, silence is passed over.
-constexpr Micros kRealOfMessages = 50;  // Real microseconds of a virtual one.
+// Animations are slow while messages are in flight, and faster otherwise.
+constexpr Micros kRealOfMessages = 50;  // Real microseconds per simulated one.
 constexpr Micros kRealOfSilence = 12;
-constexpr Micros kLongest = 3 * kSecond;  // Nobody waits longer for the next text.
+constexpr Micros kLongest = 3 * kSecond;  // Maximum duration of an animation.
 
-// Of the way to the next text this much is run at once: no lesson that we know of needs more.
+// Look-ahead slices run in one call. No built-in lesson needs more.
 constexpr std::size_t kPiecesAtOnce = 25;
-// Of messages that arrive where the reader is a server; nobody answers more.
+// Limits the messages considered for "be the server" questions.
 constexpr std::size_t kArrivalsMax = 10'000;
 
 }  // namespace
 
-// ---- How fast time passes ----
+// ---- Animation pacing ----
 
 class Narrator::PaceMaker {
   public:
@@ -115,7 +114,7 @@ class Narrator::PaceMaker {
     std::size_t flying_ = 0;
 };
 
-// ---- The way through the texts ----
+// ---- Finding pages ----
 
 Narrator::Narrator(Script script, std::vector<Answered> known)
     : script_(std::move(script)), answered_(std::move(known)) {
@@ -169,10 +168,10 @@ std::optional<Narrator::Page> Narrator::PageAt(std::size_t line) {
 struct Narrator::Ahead {
     Spot from{};
     PaceMaker pace;
-    bool leapt = false;      // No time leads there.
-    std::size_t pieces = 0;  // So far.
+    bool leapt = false;      // The page will be reached without animation.
+    std::size_t pieces = 0;  // Slices run so far.
 
-    // Behind a `be`: which server the reader is, what arrived there, and what is asked about it.
+    // After a `be` command: the student's server, the messages delivered to it, and the questions.
     struct Arrival {
         EventId event = 0;
         MessageId message = 0;
@@ -180,9 +179,9 @@ struct Narrator::Ahead {
     };
     std::optional<NodeId> server{};
     std::vector<Arrival> arrived{};
-    std::optional<Spot> behind{};  // All of them have come.
+    std::optional<Spot> behind{};  // Set once all messages have arrived.
     std::size_t looked_at = 0;
-    std::vector<Phrase> known{};  // Reasons that were given.
+    std::vector<Phrase> known{};  // Explanations already given.
     std::vector<Page> asks{};
 
     void Take(const std::vector<Event>& events);
@@ -190,7 +189,7 @@ struct Narrator::Ahead {
 
 void Narrator::Ahead::Take(const std::vector<Event>& events) {
     if (!server) {
-        // Whoever waited for it to be simulated need not see it pass as well.
+        // Skip the animation if the student has already waited for the simulation.
         leapt = leapt || pieces >= kPiecesAtOnce;
         if (!leapt) pace.Take(events);
         return;
@@ -245,7 +244,7 @@ std::optional<std::size_t> Narrator::LookAhead(Run run) {
         clusters_.resize(cluster_ + 2);
         Kept& kept = clusters_[cluster_++];
         kept = {history, runner};
-        // Whoever comes back there meets that line for the first time.
+        // On returning to this cluster, the runner must execute that line afresh.
         kept.runner.Jump(kept.history, runner.next_line(history));
         changed_ = true;
     }
@@ -280,7 +279,7 @@ std::optional<std::size_t> Narrator::AskAsServer(Run run) {
         if (!after) continue;
         history.Go(*after);
         if (history.Do(sim::GoBack{})) continue;
-        // It is about to arrive: nothing else happens until then.
+        // Stop just before the message is delivered.
         if (history.now() + 1 < at) history.RunUntil(at - 1);
         for (const Quiz& quiz : QuizAbout(history.cluster(), message)) {
             const bool again =
@@ -330,7 +329,7 @@ void Narrator::Return(Run run, const Page& page) {
 
 namespace {
 
-// Whether the way to one spot goes through the other.
+// Returns whether the path to `to` passes through the other position.
 bool GoesThrough(const History& history, const Spot& to, const Spot& spot) {
     const auto path = history.PathTo(to.branch);
     const auto owner = history.OwnerOf(spot);
@@ -388,7 +387,7 @@ void Narrator::Advance(Run run, Micros real) {
     }
     read_ += real;
     if (!showing_.empty()) return AdvanceShowing(run);
-    // Whoever has just begun, or just acted, needs no telling.
+    // Delay the hint after the task starts and after each action.
     constexpr Micros kPatience = 5 * kSecond;
     if (watch_ && !here().done && read_ > kPatience) {
         ConditionWatch look = *watch_;
@@ -411,7 +410,7 @@ void Narrator::Advance(Run run, Micros real) {
         back_to_question_ = true;
         return;
     }
-    // Long enough to read it, and a little longer.
+    // Reading time per character, for automatic advance.
     constexpr Micros kEach = 60 * kMillisecond;
     const std::size_t letters = here().text.english().size() + here().wants.english().size();
     const Micros needed = kSecond + static_cast<Micros>(letters) * kEach;
@@ -436,7 +435,7 @@ void Narrator::Finish(Run run) {
     Arrive(run);
 }
 
-// ---- What the reader wants ----
+// ---- Navigation and answers ----
 
 void Narrator::GoOn(Run run) {
     if (!on()) return;
@@ -456,7 +455,7 @@ void Narrator::GoOn(Run run) {
             return;
         } else if (page.kind == Page::Kind::kTask && !page.done) {
             Note(std::nullopt, false);
-            BeginAgain(run);  // The author's way comes next.
+            BeginAgain(run);  // The author's solution comes next.
         }
         if (at_ + 1 < pages_.size()) return MoveTo(run, at_ + 1);
         if (page.kind == Page::Kind::kTask && page.done) {
@@ -473,7 +472,7 @@ void Narrator::ShowAnswer(Run run) {
     if (here().builds) {
         here().built = here().builds->Solution(run.history.cluster());
         JudgeBuilt(run);
-        here().done = true;  // Even if the author's answer is wrong, nobody is stuck here.
+        here().done = true;  // Even if the author's answer is wrong, do not block.
     } else {
         Answer(run, RightChoice().value_or(0));
     }
@@ -572,13 +571,14 @@ void Narrator::Answer(Run run, std::size_t which) {
     if (MakesRules(page)) {
         page.tried.assign(page.choices.size(), false);
         page.tried[which] = page.done = true;
-        // Whoever has come back to change one answer has given the others.
+        // A student who came back to change one answer has already given the others.
         const bool again = pages_.back().kind == Page::Kind::kEnd;
         return again ? MoveTo(run, pages_.size() - 1) : GoOn(run);
     }
     page.tried[which] = true;
     const bool scene = !choice.scene.empty();
-    // Where no scene refutes it, the run itself does; a server has one answer, and gives it.
+    // A wrong answer without a scene is refuted by the rest of the lesson. A "be the server"
+    // question allows only one attempt.
     page.done = choice.verdict == Choice::Verdict::kRight || page.you ||
                 (choice.verdict == Choice::Verdict::kWrong && !scene);
     back_to_question_ = !page.done;
@@ -659,11 +659,11 @@ std::optional<Script> Narrator::TakeScene() {
     return std::exchange(scene_, std::nullopt);
 }
 
-// ---- What the screen is told ----
+// ---- Building the narration ----
 
 namespace {
 
-// What was put on the screen last before this line.
+// Returns the screen parts of the last `show` command before `line`.
 std::optional<std::vector<ScreenPart>> PartsAt(const Script& script, std::size_t line) {
     while (line > 0) {
         const auto* const show = script.lines[--line].command.As<Show>();
@@ -672,7 +672,7 @@ std::optional<std::vector<ScreenPart>> PartsAt(const Script& script, std::size_t
     return std::nullopt;
 }
 
-// What stands below the text that ends before this line.
+// Returns the link below the text that ends before `line`.
 std::optional<Command> PageLinkAt(const Script& script, std::size_t line) {
     if (line == 0 || SaidBy(script.lines[--line]) == nullptr) return std::nullopt;
     while (line > 0 && IsStagecraft(script.lines[--line])) {
@@ -681,7 +681,7 @@ std::optional<Command> PageLinkAt(const Script& script, std::size_t line) {
     return std::nullopt;
 }
 
-// What the text that ends before this line points at.
+// Returns the objects highlighted by the text that ends before `line`.
 Things FocusAt(const Script& script, std::size_t line) {
     while (line > 0) {
         const Script::Line& before = script.lines[--line];
@@ -776,13 +776,13 @@ Narration Narrator::Present() const {
         narration.state = State::kMoves;
         return narration;
     }
-    // The text behind a question explains its answer; a new question keeps only the verdict.
+    // The text after a question explains its answer. A new question keeps only the verdict.
     if (moving_) narration.judged = JudgedAt(page);
     if (!moving_ && at_ > 0 && !page.text.empty() && !pages_[at_ - 1].you &&
         page.verdict == Narration::Verdict::kNone) {
         const Page& asked = pages_[at_ - 1];
         narration.judged = JudgedAt(asked);
-        // A reply has called it wrong already; once more, that would seem to mean this text.
+        // A reply has already marked it wrong. Repeating that would seem to refer to this text.
         if (asked.verdict == Narration::Verdict::kWrong && asked.chosen < asked.choices.size() &&
             !asked.choices[asked.chosen].says.empty())
             narration.judged.verdict = Narration::Verdict::kShown;
@@ -811,11 +811,11 @@ Narration Narrator::Present() const {
     return narration;
 }
 
-// ---- The reader acts ----
+// ---- Tasks and the sandbox ----
 
 namespace {
 
-// "try-1", or the next number that no branch has.
+// Creates a branch named `name` plus the first free number, such as "try-1".
 void BranchOff(History& history, const std::string& name) {
     for (int number = 1; number < 1000; ++number) {
         const MakeBranch branch{name + std::to_string(number)};
@@ -823,7 +823,7 @@ void BranchOff(History& history, const std::string& name) {
     }
 }
 
-// To a branch beside the lesson, with no script.
+// Switches to a new branch on which the script does not run.
 void PlayBeside(History& history, ScriptRunner& runner) {
     BranchOff(history, "try-");
     runner.Follow(history, std::nullopt);
@@ -839,7 +839,7 @@ void Narrator::BeginAgain(Run run) {
     Return(run, page);
     if (!history.at_end()) {
         runner.Follow(history, std::nullopt);
-        // A branch of its own has the script as it stood there.
+        // A new branch keeps the script position of its fork point.
         BranchOff(history, "again-");
         runner.Follow(history, std::nullopt);
         page.spot = history.spot();
@@ -849,7 +849,7 @@ void Narrator::BeginAgain(Run run) {
 }
 
 void Narrator::ShowWay(Run run) {
-    // To see the pointer come, read the menu, and see the click.
+    // Long enough to see the pointer move, the menu open and the click.
     constexpr Micros kRealOfAct = 2400 * kMillisecond;
     if (on() && !moving_ && !pages_.empty() && here().builds && !here().done)
         return ShowAnswer(run);
@@ -874,7 +874,7 @@ void Narrator::ShowWay(Run run) {
         showing_.push_back({command, from, history.spot(),
                             acts ? kRealOfAct : std::clamp(real, kSecond / 2, kLongest)});
     }
-    showing_.push_back({Command(), history.spot(), history.spot(), 2 * kSecond});  // To look at.
+    showing_.push_back({Command(), history.spot(), history.spot(), 2 * kSecond});  // A final pause.
     runner.Follow(history, stood);
     history.ClearEvents();
     history.Go(here().spot);
@@ -941,7 +941,7 @@ bool Narrator::RanAhead() const {
 }
 
 void Narrator::BeforeAct(Run run) {
-    // What nobody has seen yet gives way; what lies before the text that was read last does not.
+    // An action replaces look-ahead that the student has not seen, but not history up to the page.
     const History& history = run.history;
     const bool unseen = on() && RanAhead() && history.branch() == pages_[moving_->to].spot.branch &&
                         GoesThrough(history, history.spot(), here().spot);
@@ -952,10 +952,10 @@ void Narrator::BeforeAct(Run run) {
 void Narrator::AfterAct(Run run) {
     if (free_) {
         auto& [history, runner] = run;
-        // Undo, for one, can lead back to the lesson's own branch, whose script is still needed.
+        // Undo can return to the lesson's own branch, whose script is still needed.
         const bool begun = history.branch() + 1 == history.branches().size();
         if (!begun && !runner.finished(history)) return PlayBeside(history, runner);
-        // A branch that this began would go on with the script, and leave the text behind.
+        // Otherwise a branch created by this action would continue the script without the narrator.
         return runner.Abandon(history.branch());
     }
     if (!on() || pages_.empty()) return;
@@ -963,7 +963,7 @@ void Narrator::AfterAct(Run run) {
     pages_.resize(at_ + 1);
     const auto branch = run.history.branch();
     const Branch& changed = run.history.branches()[branch];
-    // What was undone has given way: texts that stood there stand where it was left.
+    // If the branch was truncated, move the pages beyond its end to the truncation point.
     for (Page& page : pages_) {
         const bool there = page.cluster == cluster_ && page.spot.branch == branch;
         if (there && changed.cuts != cuts_ && page.spot.place > changed.cut) {
@@ -971,7 +971,7 @@ void Narrator::AfterAct(Run run) {
         }
     }
     if (!watch_) return;
-    // A task begins behind its text: nobody goes back farther.
+    // The student cannot rewind to before the start of the task.
     if (!GoesThrough(run.history, run.history.spot(), here().spot)) {
         return Return(run, here());
     }

@@ -1,8 +1,8 @@
-// Tells a script to a reader: it waits at every text, asks, lets the reader act, and goes back.
+// Plays a lesson script interactively, stopping at each text, question and task (a "page").
 //
-// The way to the next text is run at once, to know how long it is; then it is gone back, and passes
-// again as a motion that the eye can follow. So every text stands on its event, and every way has
-// an end. Where the reader acts during a task, that is the run from then on.
+// To reach the next page, the narrator first simulates ahead to it, then rewinds and replays that
+// stretch as an animation of bounded length. Each page is thus tied to a position in the history.
+// Actions that the student takes during a task replace the author's solution.
 #pragma once
 
 #include <cstddef>
@@ -26,133 +26,141 @@
 
 namespace raft::sim {
 
+// The state machine of a lesson. It owns the pages; the caller owns the history and script runner.
 class Narrator {
   public:
-    // Of motions on the screen, while messages fly: virtual microseconds a real millisecond.
+    // Animation speed while messages are in flight, in simulated microseconds per real millisecond.
     static constexpr std::int64_t kSpeed = 20;
 
-    // Tells nothing.
+    // Creates an inactive narrator.
     Narrator() = default;
-    // `known` was answered before.
+    // `known` holds the answers from an earlier visit.
     explicit Narrator(Script script, std::vector<Answered> known = {});
 
-    // Whether the script has texts, and somebody is on the way through them. Else time is the
-    // user's.
+    // Returns whether the script has pages and the student is not in the sandbox. Otherwise the
+    // user controls time.
     [[nodiscard]] bool on() const { return on_ && !free_; }
-    // What the screen is told.
+    // Returns what to display now.
     [[nodiscard]] Narration Present() const;
-    // For a reader who plays freely, until something happens.
+    // Suggests an action in the sandbox. Returns nullopt outside it, or once any event has
+    // occurred.
     [[nodiscard]] std::optional<Experiment> Proposal(const Cluster& cluster) const;
-    // Of the script, counted from 1: where the text that waits ends; 0: none does.
+    // Returns the script line (from 1) at which the current page ends, or 0 if there is no page.
     [[nodiscard]] std::size_t line() const { return pages_.empty() ? 0 : here().line; }
-    // Whether there is a task that the reader has not done yet.
+    // Returns whether an unfinished task is waiting for the student.
     [[nodiscard]] bool waits_for_act() const {
         return on() && watch_.has_value() && !moving_ && ahead_ == nullptr && showing_.empty() &&
                !here().done;
     }
-    // The next text is far away, and the way there takes longer than a picture: GoOn runs a piece
-    // of it each time, and GoBack gives it up.
+    // Returns whether simulating to the next page is taking several frames. Each `GoOn` then runs
+    // another slice, and `GoBack` cancels.
     [[nodiscard]] bool runs_ahead() const { return ahead_ != nullptr; }
-    // Whether time passes.
+    // Returns whether simulated time is advancing.
     [[nodiscard]] bool playing() const {
         return moving_.has_value() || running_ || !showing_.empty();
     }
 
-    // The history and its script's runner belong to whoever calls.
+    // The caller's history and script runner, on which the methods below operate.
     struct Run {
         History& history;
         ScriptRunner& runner;
     };
 
-    // This much real time has passed.
+    // Advances animations and running tasks by `real` microseconds of wall-clock time.
     void Advance(Run run, Micros real);
-    // To the next text. A motion under way comes to its end; at an open question the vote is closed
-    // first, and then answered; at a task the author's way is shown.
+    // Continues to the next page, or finishes the running animation. At an open question, submits
+    // the selection if there is one; otherwise the first call closes voting and the second reveals
+    // the answer. At an unfinished task, continues with the author's solution.
     void GoOn(Run run);
+    // Returns to the previous page. If an animation, reply or partly constructed answer is pending,
+    // undoes that instead.
     void GoBack(Run run);
-    // REQUIRES: Present() asks, and has this many choices.
+    // Answers the current question, or adds a part to a constructed answer.
+    // REQUIRES: the current page is a question with more than `choice` choices.
     void Answer(Run run, std::size_t choice);
-    // A click on a thing of the screen. False: it answers nothing.
+    // Handles a click on an object. Returns false if the page does not expect one.
     bool AnswerBy(Run run, const Target& target);
+    // Reveals the next hint of the current task.
     void ShowHint();
-    // Plays the author's way of the task step by step, and then gives the task back.
+    // Plays the author's solution step by step, then restarts the task for the student.
     void ShowWay(Run run);
-    // The task from its beginning again.
+    // Restarts the current task or sandbox branch, or clears the constructed answer.
     void TryAgain(Run run);
-    // The reader plays freely from here, on a branch of their own, or comes back to the text.
+    // Enters the sandbox on a new branch, or leaves it and returns to the current page.
     void PlayFreely(Run run, bool freely);
-    // The text is about the cluster as it is now, and the script goes on from it.
+    // Attaches the current page to the history's current position and discards the later pages.
     void StandHere(Run run);
-    // Somebody is about to act; somebody has.
+    // Must be called before and after each user command that changes the cluster.
     void BeforeAct(Run run);
     void AfterAct(Run run);
+    // Runs or pauses the simulation during a task.
     void SetRunning(bool running);
-    // One event, during a task.
+    // Simulates one event during a task.
     void Step(Run run);
-    // Texts go on by themselves, once there was time to read them.
+    // If set, pages advance automatically after a reading delay, as needed for videos.
     void SetFilm(bool film) { film_ = film; }
 
-    // Whether another cluster has taken the place of the one before, once.
+    // Returns whether the cluster has been replaced by another since the last call.
     [[nodiscard]] bool TakeChange() { return std::exchange(changed_, false); }
-    // The scene that the last answer leads to, once.
+    // Returns and clears the scene that the last answer triggered, if any.
     [[nodiscard]] std::optional<Script> TakeScene();
-    // What came of the last answer to the question that waits.
+    // Returns the verdict on the last answer to the current question.
     [[nodiscard]] Narration::Judged judged() const { return JudgedAt(here()); }
-    // Each question and task once, in the order of the first answers.
+    // Returns the first attempt at each question and task, in the order of answering.
     [[nodiscard]] const std::vector<Answered>& answered() const { return answered_; }
-    // Instead of what was noted on the way to where a reader had stood.
+    // Replaces the records, such as those made while fast-forwarding to a saved page.
     void SetAnswered(std::vector<Answered> known) { answered_ = std::move(known); }
-    // The rules of the reader's own Raft: those are broken that their answers break. Nothing where
-    // no answer counts so.
+    // Returns the rules of the student's own Raft, with the rules broken that their answers break.
+    // Returns nullopt if no question so far chooses a rule.
     [[nodiscard]] std::optional<Rules> Yours() const;
-    // Back to the question whose answer breaks this rule; nothing happens if none does.
+    // Returns to the question with a choice that breaks `rule`. Does nothing if there is none.
     void AskAgain(Run run, Rule rule);
-    // What the reader did to reach the task that waits, before; empty: nothing is known of that.
+    // Returns the commands with which the student completed the current task earlier, if recorded.
     [[nodiscard]] std::vector<std::string> OwnWay() const;
-    // What has been done at a task that is not reached yet.
+    // Returns the commands given so far in the current unfinished task.
     [[nodiscard]] std::vector<std::string> DoneHere(const History& history) const;
-    // The last text has been read.
+    // Returns whether the student has continued past the last page.
     [[nodiscard]] bool ended() const { return over_; }
 
   private:
-    // Where it waits.
+    // One point at which the script waits for the student.
     struct Page {
         enum class Kind : std::uint8_t { kSays, kAsks, kTask, kEnd };
 
-        std::size_t cluster = 0;  // Into clusters_.
-        bool leapt = false;       // No time leads here from the page before.
+        std::size_t cluster = 0;  // Index into `clusters_`.
+        bool leapt = false;       // Reached from the previous page without animation.
         Spot spot{};
         Kind kind = Kind::kSays;
-        std::size_t line = 0;  // Behind it the script goes on.
+        std::size_t line = 0;  // Index of the script line after the page.
         Phrase text{};
         Phrase wants{};  // The question, or the task.
         std::vector<Choice> choices{};
         std::vector<Phrase> hints{};
         std::size_t shown_hints = 0;
         std::vector<Offer> offers{};
-        std::size_t after = 0;  // Of a task: behind its `done`.
-        std::vector<Command> way{};
+        std::size_t after = 0;       // For a task: index of the line after its `done`.
+        std::vector<Command> way{};  // The author's solution.
         Condition until{};
-        // From then on the task cannot be done any more.
+        // The time after which the task can no longer be completed.
         std::optional<Micros> passed{};
-        std::vector<bool> tried{};  // By choice.
-        bool closed = false;        // No more votes.
-        bool done = false;          // Answered rightly, or reached.
+        std::vector<bool> tried{};  // Indexed by choice.
+        bool closed = false;        // Class voting is closed.
+        bool done = false;          // The question or task is finished.
         bool was_shown = false;
-        Narration::Verdict verdict = Narration::Verdict::kNone;  // Of the last answer,
-        std::size_t chosen = 0;                                  // which was this choice.
+        Narration::Verdict verdict = Narration::Verdict::kNone;  // On the last answer.
+        std::size_t chosen = 0;                                  // Index of the last answer.
         std::optional<BuiltQuestion> builds{};
         BuiltAnswer built{};
-        bool built_anew = false;  // Since it was judged last.
+        bool built_anew = false;  // Since it was last judged.
 
-        // Where the reader is a server: which, what arrives, and what the protocol's own code said.
+        // For a "be the server" question: the server, the message, and the explanations.
         std::optional<NodeId> you{};
         MessageId message = 0;
-        std::vector<Phrase> details{};  // By choice.
+        std::vector<Phrase> details{};  // Indexed by choice.
         Phrase judged{};
     };
 
-    // How time passes between two pages: at this real moment, that virtual one.
+    // A piecewise linear map from real time to simulated time, for the animation between two pages.
     struct Pace {
         struct Point {
             Micros real = 0;
@@ -160,61 +168,63 @@ class Narrator {
         };
         std::vector<Point> points{};
     };
+    // A running animation towards page `to`, with `passed` real time elapsed.
     struct Motion {
         Pace pace{};
         Micros passed = 0;
         std::size_t to = 0;
     };
 
+    // One command of the author's solution, and the stretch of history that it covers.
     struct ShownStep {
         Command command{};
         Spot from{};
         Spot to{};
-        Micros real = 0;  // How long it is on the screen.
+        Micros real = 0;  // Display duration in real time.
     };
 
-    // Takes down when something moves, and when nothing does.
+    // Builds a `Pace` that is slower while messages are in flight.
     class PaceMaker;
-    // The way to the next text, as far as it has been run.
+    // The state of the look-ahead to the next page.
     struct Ahead;
 
     [[nodiscard]] Page& here() { return pages_[at_]; }
     [[nodiscard]] const Page& here() const { return pages_[at_]; }
     void RunAhead(Run run);
-    // A piece of it. The page that this leads to; nothing: it is not reached yet.
+    // Runs one slice of the look-ahead. Returns the index of the page, if one was reached.
     std::optional<std::size_t> LookAhead(Run run);
-    // The page at the line that the runner has just done; nothing where it does not wait.
+    // Returns the page for the line just executed, or nullopt if that line does not wait.
     [[nodiscard]] std::optional<Page> PageAt(std::size_t line);
-    // Behind a `be`: a page before each message that came and is worth a question. The first one's
-    // number; nothing if there is none, or not all have been looked at.
+    // After a `be` command, adds a page for each question about the delivered messages. Returns the
+    // first one's index, or nullopt if there are none or more slices are needed.
     std::optional<std::size_t> AskAsServer(Run run);
     void MoveTo(Run run, std::size_t page);
-    // The motion comes to its end.
+    // Skips to the end of the animation.
     void Finish(Run run);
     void Arrive(Run run);
-    // To the cluster in which the page lies, and back to its moment.
+    // Restores the cluster and the history position of `page`.
     void Return(Run run, const Page& page);
     void AnswerClicked(Run run);
     void JudgeBuilt(Run run);
-    // Whoever goes on at an open question gets its answer.
+    // Reveals the answer to the current question.
     void ShowAnswer(Run run);
     void AdvanceShowing(Run run);
     void EndShowing(Run run);
     [[nodiscard]] static Narration::Judged JudgedAt(const Page& page);
-    // Adds what the present page asks for.
+    // Adds the current question or task, with its choices and hints.
     void PresentWants(Narration& narration) const;
-    // Whether things of the screen are the answer; whether more than one.
+    // Return whether the page is answered by clicking objects, and whether by more than one.
     [[nodiscard]] static bool Clicks(const Page& page);
     [[nodiscard]] static bool Several(const Page& page);
-    // Whether answers become rules, and nobody judges them.
+    // Returns whether the page's answers choose rules instead of being judged.
     [[nodiscard]] static bool MakesRules(const Page& page);
-    // Towards a text where nobody has been yet.
+    // Returns whether the animation leads to the newest page.
     [[nodiscard]] bool RanAhead() const;
     void LookForDone(const History& history);
-    // Of the present page, unless it has been answered before.
+    // Records an answer for the current page, unless it already has one.
     void Note(std::optional<std::size_t> choice, bool right, std::vector<std::string> way = {});
     [[nodiscard]] bool IsAbout(const Answered& one) const;
-    // Where the script can go on as it stood there, whatever has been done since.
+    // Returns to the start of the task, on a new branch if anything has happened since.
     void BeginAgain(Run run);
     [[nodiscard]] std::optional<std::size_t> RightChoice() const;
 
@@ -224,34 +234,34 @@ class Narrator {
     bool free_ = false;
     bool film_ = false;
     bool over_ = false;
-    // A script can begin anew with another cluster: what was before it can still be gone back to.
+    // A script can create several clusters. Earlier ones are saved so that the student can go back.
     struct Kept {
         History history{};
         ScriptRunner runner{};
     };
-    std::vector<Kept> clusters_{};  // That of the present one is out of date.
+    std::vector<Kept> clusters_{};  // The element at `cluster_` is stale.
     std::size_t cluster_ = 0;
     bool changed_ = false;
     std::vector<Page> pages_{};
-    std::size_t at_ = 0;
+    std::size_t at_ = 0;  // Index of the current page.
     std::shared_ptr<Ahead> ahead_{};
     std::optional<Motion> moving_{};
     std::optional<ConditionWatch> watch_{};
     bool running_ = false;    // During a task.
-    Micros rest_ = 0;         // Of real time that was too short for a microsecond.
-    Micros read_ = 0;         // How long the text has stood.
-    std::uint32_t cuts_ = 0;  // Of the branch, before somebody acted there.
+    Micros rest_ = 0;         // Real time left over after rounding to simulated microseconds.
+    Micros read_ = 0;         // Real time spent on the current page or solution step.
+    std::uint32_t cuts_ = 0;  // The branch's `cuts` at the last `BeforeAct`.
     std::vector<Target> clicked_{};
-    Phrase reply_{};                    // To an answer, until the reader goes on.
-    std::vector<ShownStep> showing_{};  // What is left of the author's way.
+    Phrase reply_{};                    // Feedback shown until the student continues.
+    std::vector<ShownStep> showing_{};  // The remaining steps of the author's solution.
     Phrase missing_{};
-    EventId freed_at_ = 0;  // The last event before the reader began to play freely.
+    EventId freed_at_ = 0;  // The last event before the sandbox was entered.
     bool back_to_question_ = false;
     std::optional<Script> scene_{};
     std::vector<Answered> answered_{};
 };
 
-// The `why not` before the texts that end at this line.
+// Returns the goal of the `why not` command before the texts that end at `line`, if there is one.
 [[nodiscard]] std::optional<Goal> GoalAt(const Script& script, std::size_t line);
 
 }  // namespace raft::sim

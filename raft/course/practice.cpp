@@ -1,4 +1,4 @@
-// The kinds of exercises, and how one of them becomes a lesson.
+// The table of exercise kinds, and the loop that generates an exercise.
 
 #include "raft/course/practice.h"
 
@@ -105,7 +105,7 @@ std::string MakeExercise(Exercise exercise, std::uint64_t seed, std::size_t leve
     const ExerciseRow& row = RowOf(exercise);
     const std::string header = HeadLines("title", row.title) + HeadLines("about", row.about) +
                                HeadLines("learned", row.learned);
-    // Not every past is worth a question: others are lived through until one is.
+    // Rejection sampling: not every random history makes a good question.
     practice::Luck luck(seed * kExercises + static_cast<std::uint64_t>(exercise));
     const practice::Wish wish{.outcome = luck.Below(60), .level = level};
     while (true) {

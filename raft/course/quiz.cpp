@@ -1,4 +1,4 @@
-// Questions about a message, each wrong choice a belief that people really have.
+// Builds questions about a message. Each wrong choice reflects a common misconception.
 #include "raft/course/quiz.h"
 
 #include <algorithm>
@@ -17,12 +17,12 @@ namespace {
 
 constexpr std::size_t kWrongChoicesMax = 3;
 
-// A message, and its receiver on both sides of it.
+// A message, and its receiver before and after handling it.
 struct Handled {
     const Message& message;
     Node before;
     Node after;
-    Ready ready{};  // What the protocol's own code noted on the way.
+    Ready ready{};  // The output of handling it, including the events.
 
     template <typename Noted>
     [[nodiscard]] const Noted* Find() const {
@@ -35,7 +35,7 @@ struct Handled {
     [[nodiscard]] std::string sender() const { return PrintServer(message.from); }
 };
 
-// Nothing where the message will not be worked off.
+// Runs the message through a copy of its receiver. Returns nullopt if it will not be handled.
 std::optional<Handled> HandledBy(const Cluster& cluster, const Flight& flight) {
     const Message& message = flight.message;
     const bool dies = flight.doomed && flight.due().has_value();
@@ -44,8 +44,8 @@ std::optional<Handled> HandledBy(const Cluster& cluster, const Flight& flight) {
     const Server& server = cluster.server(message.to);
     if (!server.up() || server.paused()) return std::nullopt;
 
-    // The node last heard of time when something happened to it; until the message comes, it goes
-    // on as its timer does. A leader that was heard long ago is no reason to refuse a vote.
+    // The node's clock is only updated on input, so advance it to the time of arrival. Otherwise a
+    // leader last heard long ago would still be a reason to reject a vote.
     Node node = server.node();
     const Micros arrives = std::max(cluster.now(), flight.due().value_or(0));
     const auto left = server.UntilTimer(arrives);
@@ -89,7 +89,7 @@ void MixChoices(Quiz& quiz, std::uint64_t seed) {
 
 namespace {
 
-// Words the choices about one vote.
+// Builds the choices for a question about one RequestVote.
 class VoteChoices {
   public:
     VoteChoices(const Handled& handled, const VoteJudged& judged)
@@ -108,7 +108,7 @@ class VoteChoices {
     [[nodiscard]] QuizChoice Vote(const Phrase& why) const {
         return {Fill(_("I vote for {candidate}"), {{"candidate", handled_.sender()}}), why};
     }
-    // Says what becomes of the term where the candidate's is higher.
+    // A rejection. If the candidate's term is higher, says whether the voter adopts it.
     [[nodiscard]] QuizChoice Refuse(const Phrase& why, bool adopts = true) const {
         if (!higher_) return {_("No vote"), why};
         if (adopts) {
@@ -120,7 +120,7 @@ class VoteChoices {
     }
     [[nodiscard]] Phrase WhyGranted() const;
     [[nodiscard]] Phrase WhyRefused() const;
-    // REQUIRES: it has voted in the term that it was in.
+    // REQUIRES: the voter had voted in the term that it was in.
     [[nodiscard]] Phrase VotedBefore() const;
     [[nodiscard]] std::vector<QuizChoice> WrongWhenGranted() const;
     [[nodiscard]] std::vector<QuizChoice> WrongWhenRefused() const;
@@ -129,7 +129,7 @@ class VoteChoices {
     const VoteJudged& judged_;
     EntryId theirs_;
     EntryId own_;
-    bool higher_;  // Than the term that the voter was in.
+    bool higher_;  // The candidate's term is higher than the voter's was.
 };
 
 Phrase VoteChoices::VotedBefore() const {
@@ -193,7 +193,7 @@ std::vector<QuizChoice> VoteChoices::WrongWhenGranted() const {
         if (theirs_.index < own_.index) wrong.push_back(Refuse(_("my log is longer")));
         return wrong;
     }
-    // So that the only vote among refusals does not stand out.
+    // A second granting choice, so that the correct one does not stand out.
     wrong.push_back(
         {Fill(_("I vote for {candidate}, but stay in term {term}"),
               {{"candidate", handled_.sender()}, {"term", handled_.before.current_term()}}),
@@ -227,7 +227,7 @@ std::vector<QuizChoice> VoteChoices::WrongWhenRefused() const {
     if (wrong.empty()) wrong.push_back(Vote(_("nobody else is asking")));
     if (wrong.size() == kWrongChoicesMax) wrong.pop_back();
 
-    // Right in what it does, and wrong in why; or wrong about the term.
+    // The right decision with a wrong reason or a wrong term.
     if (for_log && higher_) {
         wrong.push_back(Refuse(_("my log is better"), false));
     } else if (judged_.verdict >= VoteVerdict::kLeaderHeard && higher_) {
@@ -313,7 +313,7 @@ const char* SourceOfVote(const Handled& handled, const VoteJudged& judged) {
     return "";
 }
 
-// A leader, and who may not vote, have no such timer.
+// Leaders and non-voters have no election timer.
 void AskAboutTimer(const Handled& handled, std::vector<Quiz>& asked) {
     if (!handled.before.election_timer_runs()) return;
     QuizChoice afresh{_("It starts afresh"), {}};
@@ -361,7 +361,7 @@ void AskAboutRefusal(const Handled& handled, const AppendJudged& judged, std::ve
     }
     wrong.push_back({accept, LeadsNow(handled.message.from, handled.before.id())});
     if (wrong.size() == kWrongChoicesMax) wrong.pop_back();
-    // A refusal for a reason that does not hold.
+    // A rejection for a reason that does not apply.
     if (judged.verdict == AppendVerdict::kTooShort) {
         wrong.push_back({refuse, _("its term is over")});
     } else if (judged.prev.index <= judged.own_last) {
@@ -401,12 +401,11 @@ QuizChoice ChoiceOfLog(const std::vector<Entry>& log, bool goes_before) {
 }
 
 void AskAboutLog(const Handled& handled, const AppendJudged& judged, std::vector<Quiz>& asked) {
-    // Of a longer log only what follows the entry that both agree on is shown, with that entry; and
-    // nobody compares more than this.
+    // A longer log is shown from prevLogIndex on. If that is still too long, do not ask.
     constexpr std::size_t kEntriesShown = 7;
     const Log& log = handled.before.log();
     const Index prev = judged.prev.index;
-    // Where nothing follows the entry that both agree on, all beliefs come to the same.
+    // If no entry follows prevLogIndex, all misconceptions give the same log.
     if (prev < log.base().index || prev == log.last_index()) return;
     const bool whole = log.last_index() - log.base().index + judged.entries <= kEntriesShown;
     const Index first = whole ? log.first_index() : std::max(log.first_index(), prev);
@@ -436,7 +435,7 @@ void AskAboutCommit(const Handled& handled, const AppendJudged& judged, std::vec
     const Index leaders = std::get<AppendEntries>(handled.message.body).commit;
     const Index before = handled.before.commit_index();
     const Index right = handled.after.commit_index();
-    // Where the leader names nothing new, what has just been appended may tempt all the same.
+    // Even if leaderCommit is not new, newly appended entries make a plausible wrong answer.
     if (leaders <= before && (leaders == 0 || judged.appended == 0)) return;
 
     const auto up_to = [&](Index index) -> QuizChoice {
@@ -444,7 +443,7 @@ void AskAboutCommit(const Handled& handled, const AppendJudged& judged, std::vec
         return {Fill(_("Up to entry {index}"), {{"index", index}}), {}};
     };
     const Index own = handled.after.log().last_index();
-    // A heartbeat that lets all be committed is no riddle.
+    // A heartbeat that commits the whole log is too easy.
     if (leaders == right && own == right && judged.entries == 0) return;
     const bool refused = judged.verdict != AppendVerdict::kAccepted;
     const Words reason =
@@ -468,8 +467,8 @@ void AskAboutAppend(const Handled& handled, const AppendJudged& judged, std::vec
             AskAboutRefusal(handled, judged, asked);
             return AskAboutTimer(handled, asked);
         case AppendVerdict::kBelowCommit: {
-            // This server leaves for the next message what the paper's would take from this one:
-            // right, too, but nothing to ask about.
+            // This implementation defers new entries to the next message, unlike the paper's. That
+            // is also correct, but not a fair question.
             const auto& entries = std::get<AppendEntries>(handled.message.body).entries;
             const Log& log = handled.before.log();
             const bool all_known =
@@ -482,7 +481,7 @@ void AskAboutAppend(const Handled& handled, const AppendJudged& judged, std::vec
         case AppendVerdict::kCommitted:
         case AppendVerdict::kContradicts:
         case AppendVerdict::kFromOwnTerm:
-            return;  // Only made up by hand, or with a rule broken.
+            return;  // Arises only from injected messages or with a rule broken.
     }
 }
 
@@ -504,12 +503,12 @@ std::vector<Quiz> QuizAbout(const Cluster& before, MessageId message) {
     const Flight* const flight = before.network().Find(message);
     if (flight == nullptr) return {};
     const auto handled = HandledBy(before, *flight);
-    // What a server does with a rule broken is no answer to learn.
+    // Do not teach the behavior of a broken rule.
     if (!handled.has_value() || handled->before.options().rules.AnyBroken()) return {};
 
     std::vector<Quiz> asked;
     const auto* const vote = handled->Find<VoteJudged>();
-    // Whoever has no timer has no vote.
+    // A server without a timer is not a voter.
     const bool votes = handled->before.UntilTimer().has_value();
     if (vote != nullptr && !vote->pre && votes) AskAboutVote(*handled, *vote, asked);
     const auto* const append = handled->Find<AppendJudged>();

@@ -1,5 +1,6 @@
-// "Be the server": what to ask about a message that is about to arrive. The protocol's own code
-// knows the answer.
+// Generates "be the server" questions about a message that is about to be delivered.
+//
+// The correct answer comes from running the protocol code on a copy of the receiver.
 #pragma once
 
 #include <cstddef>
@@ -12,35 +13,37 @@
 
 namespace raft::sim {
 
-// An answer, and why one would give it: "No vote, but term 5", "my last term, 3, beats 2".
+// An answer and its justification: "No vote, but term 5", "my last term, 3, beats 2".
 struct QuizChoice {
     Phrase text{};
-    Phrase detail{};  // Empty where the answer says it all.
+    Phrase detail{};  // Empty if the answer needs none.
 
     bool operator==(const QuizChoice&) const = default;
 };
 
+// A multiple-choice question.
 struct Quiz {
     Phrase question{};
-    std::vector<QuizChoice> choices{};  // 2 to 4; the message's id alone decides their order.
-    std::size_t right = 0;
-    Phrase reason{};       // What the server does, and the rule behind it.
-    std::string source{};  // In the paper: "§5.4.1".
-    // Asked about one message after the other, it says nothing new once its reason is known.
+    std::vector<QuizChoice> choices{};  // 2 to 4, in an order determined by the message id.
+    std::size_t right = 0;              // Index of the correct choice.
+    Phrase reason{};                    // What the server does, and the rule behind it.
+    std::string source{};               // Section of the Raft paper: "§5.4.1".
+    // The question is not specific to this message and need not be repeated for the same `reason`.
     bool general = false;
 };
 
-// About what the receiver does with this message, in order: two at most, and only what one could
-// get wrong in this very state. None about replies, pre-votes and snapshots, nor under broken
-// rules. `before` stands right before the message arrives.
+// Returns up to two questions on how the receiver handles `message`, limited to what a student
+// could get wrong in this state. Returns none for replies, pre-votes and snapshots, or if a rule is
+// broken. `before` is the cluster just before the delivery.
 [[nodiscard]] std::vector<Quiz> QuizAbout(const Cluster& before, MessageId message);
 
-// What people believe that a log becomes when entries come behind its first `agreed` ones.
+// The results of an AppendEntries according to three common misconceptions.
 struct BelievedLogs {
-    std::vector<Entry> cut{};       // All behind that place goes first.
-    std::vector<Entry> replaced{};  // Each takes the place of one; what follows them stays.
-    std::vector<Entry> added{};     // They come behind all that is there.
+    std::vector<Entry> cut{};       // The log is always truncated before appending.
+    std::vector<Entry> replaced{};  // Entries are overwritten in place; later ones remain.
+    std::vector<Entry> added{};     // Entries are appended to the end of the log.
 };
+// Returns those results for the log `own` when `sent` follows its first `agreed` entries.
 // REQUIRES: agreed <= own.size().
 [[nodiscard]] BelievedLogs BelieveAppend(const std::vector<Entry>& own, std::size_t agreed,
                                          const Entries& sent);

@@ -1,4 +1,4 @@
-// What is tried without a rule, and what counts as a fault.
+// Game setup and scoring, and the replay of a player's actions with single rules broken.
 
 #include "raft/course/referee.h"
 
@@ -20,18 +20,17 @@
 
 namespace raft::sim {
 
-// ---- What can be opened ----
+// ---- Game setup ----
 
 namespace {
 
-// Clients write all the time. Entries travel one by one, and messages overtake each other: so there
-// is more that can go wrong.
+// Constant write load, one entry per message and reordering give more chances for violations.
 constexpr const char* kPlayground =
     "set max-entries 1\n"
     "set reorder on\n"
     "load 5/s\n";
 
-// The digits of a day, or a number, from 1 on; 0: it is neither.
+// Parses a date or a number, ignoring dashes. Returns 0 if it is invalid.
 std::uint32_t NumberOf(std::string_view name) {
     constexpr std::uint32_t kMost = 99'999'999;
     std::uint64_t number = 0;
@@ -55,12 +54,12 @@ std::optional<std::string> GameNamed(std::string_view id) {
     const std::string name(id.substr(kMissingId.size()));
     const std::uint32_t seed = NumberOf(name);
     if (seed == 0) return std::nullopt;
-    const std::string number = std::to_string(1 + seed % 99'991);  // What `set` takes.
+    const std::string number = std::to_string(1 + seed % 99'991);  // The range that `set` accepts.
     return HeadLines("title", Fill(_("One rule is missing: {name}"), {{"name", name}})) + "seed " +
            std::to_string(seed) + "\ncluster 5\nset hidden-rule " + number + "\n" + kPlayground;
 }
 
-// ---- The rules, as a server keeps them ----
+// ---- Statements of the rules ----
 
 RuleKept KeptOf(Rule rule) {
     switch (rule) {
@@ -127,11 +126,11 @@ RuleKept KeptOf(Rule rule) {
     RAFT_CHECK(false);
 }
 
-// ---- What if one rule did not hold? ----
+// ---- Finding the rules that prevented a violation ----
 
 namespace {
 
-// Whether nobody could tell the two apart by now.
+// Returns whether the two clusters look the same to the player.
 bool Alike(const Cluster& one, const Cluster& other) {
     if (one.network().size() != other.network().size()) return false;
     return std::equal(one.servers().begin(), one.servers().end(), other.servers().begin(),
@@ -148,13 +147,13 @@ bool Violated(const Cluster& cluster) {
     return !cluster.violations().empty();
 }
 
-// Does the acts again without the rule, up to the moment or the first violation.
+// Replays the actions with `rule` broken, up to `until`. Applies no more after a violation.
 void DoWithout(Rule rule, const std::vector<TimedCommand>& acts, Micros until, Cluster& cluster) {
     (void)cluster.Do(BreakRule{rule, true});
     for (const TimedCommand& act : acts) {
         cluster.RunUntil(act.at);
         if (Violated(cluster)) return;
-        // What cannot be done here any more is left out.
+        // Actions that are no longer possible are skipped.
         (void)cluster.Do(act.command);
     }
     cluster.RunUntil(until);
@@ -163,7 +162,7 @@ void DoWithout(Rule rule, const std::vector<TimedCommand>& acts, Micros until, C
 }  // namespace
 
 bool WhatIf::Matters(Rule rule) {
-    // Whoever asks too early for a change of members is refused at once, and told why.
+    // A premature membership change is rejected at once with an explanation.
     return !GuardsLiveness(rule) && rule != Rule::kBoundClockDrift &&
            rule != Rule::kChangeAfterOwnCommit;
 }
@@ -174,7 +173,7 @@ bool WhatIf::Knows(Rule rule) const {
 }
 
 bool WhatIf::GoOn(History& history, const Enough& enough) {
-    // Of a way that was taken before, in part at least, what was done last.
+    // After a branch switch or an edit of the history, replay at most this many recent actions.
     constexpr std::size_t kActsAgain = 60;
     if (Violated(history.cluster())) return false;
     const Spot here = history.spot();
@@ -188,7 +187,7 @@ bool WhatIf::GoOn(History& history, const Enough& enough) {
     while (true) {
         const Act* const next = done_ < acts.size() ? acts[done_] : nullptr;
         const bool there = PassTo(next != nullptr ? next->place.at : here.place.at, enough);
-        // The latest beginning is the shortest way.
+        // The latest fork gives the shortest reproduction.
         const auto violated = std::find_if(trials_.rbegin(), trials_.rend(),
                                            [](const Trial& one) { return Violated(one.cluster); });
         if (violated != trials_.rend()) {
@@ -238,7 +237,7 @@ void WhatIf::Keep(History& history, const Acts& acts, const Trial& trial) {
     Found found{.rule = trial.rule,
                 .violation = trial.cluster.violations().front(),
                 .until = trial.cluster.now()};
-    // From the last act on after which it still happens: what came before need not be seen again.
+    // Find the latest action from which the violation still reproduces.
     const std::size_t least = std::max(trial.first, done_ - std::min(done_, kTriesMost));
     for (std::size_t first = done_; first > trial.first;) {
         first = first > least ? first - 1 : trial.first;
@@ -257,11 +256,11 @@ void WhatIf::Keep(History& history, const Acts& acts, const Trial& trial) {
     found_.push_back(std::move(found));
 }
 
-// ---- The scene that shows it ----
+// ---- The scene that shows a violation ----
 
 namespace {
 
-// Event by event, so that it ends with the very one that violates.
+// Steps one event at a time, so as to stop exactly at the violation.
 void PassBy(History& run, Micros until) {
     while (!Violated(run.cluster()) && run.NextDue().has_value() && *run.NextDue() <= until) {
         run.StepEvent();
@@ -269,7 +268,7 @@ void PassBy(History& run, Micros until) {
     if (!Violated(run.cluster())) run.RunUntil(until);
 }
 
-// An event as a sentence in every language.
+// Builds a scene from texts and stretches of a history.
 class SceneWriter {
   public:
     explicit SceneWriter(const History& run, const Place& begin) : run_(run), here_(begin) {}
@@ -318,12 +317,12 @@ Script SceneOf(const WhatIf::Found& found) {
     return scene.Take();
 }
 
-// ---- What is played ----
+// ---- Running a game ----
 
 namespace {
 
-// Whatever is done to servers, disks, clocks and messages, or set; not what mends them, nor what
-// clients ask, nor what an operator asks of the leader.
+// Faults are changes to servers, disks, clocks, messages and options. Repairs, client requests and
+// operator requests to the leader are not.
 bool IsFault(const Command& command) {
     namespace sim = sim;
     return command.Is<sim::Crash, sim::Pause, sim::Wipe, sim::Cut, sim::Partition, sim::Isolate,
@@ -332,8 +331,8 @@ bool IsFault(const Command& command) {
                       sim::Delay, sim::Hold, sim::FireTimeout, sim::Edit, sim::SetOption>();
 }
 
-// On all branches: what was undone counts until something else takes its place. The settings that
-// the game begins with do not.
+// Counts over all branches, so undone faults count until they are overwritten. The game's initial
+// settings do not count.
 std::size_t FaultsIn(const History& history) {
     std::size_t faults = 0;
     for (const Branch& branch : history.branches()) {
@@ -350,7 +349,7 @@ bool SetsHiddenRule(const Command& command) {
     return set != nullptr && set->name == OptionName::kHiddenRule;
 }
 
-// What Raft makes no promise about.
+// Forbids commands that are outside Raft's fault model.
 Words WhyNotDared(const Command& command) {
     if (command.Is<Wipe, Edit>()) {
         return _("not in the dare: Raft counts on disks that keep what was written");

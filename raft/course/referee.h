@@ -1,4 +1,4 @@
-// Games in the laboratory: the dare that ends the course, and the rule that is missing.
+// The two sandbox games: the challenge to violate safety, and finding a secretly broken rule.
 #pragma once
 
 #include <cstddef>
@@ -20,92 +20,98 @@
 
 namespace raft::sim {
 
-// Asked now and then during long work: true when its caller has something else to do.
+// Polled during incremental work. Returns true when the work should yield to its caller.
 using Enough = std::function<bool()>;
 
-// The script of "dare", "missing:2026-12-23" or "missing:7"; nothing for what is no game.
+// Returns the setup script for "dare", "missing:2026-12-23" or "missing:7"; otherwise nullopt.
 [[nodiscard]] std::optional<std::string> GameNamed(std::string_view id);
 
-// ---- The rules, as a server keeps them ----
+// ---- Statements of the rules ----
 
 enum class RuleGroup : std::uint8_t { kVotes, kLogs, kCommit, kClients, kMembers };
 
+// A rule's topic, and one sentence on what a correct server does.
 struct RuleKept {
     RuleGroup group;
     Words text;
 };
 
 [[nodiscard]] RuleKept KeptOf(Rule rule);
-// What a server does that keeps the rule.
+// Returns only the sentence.
 [[nodiscard]] inline Words RightRule(Rule rule) {
     return KeptOf(rule).text;
 }
 
-// ---- What if one rule did not hold? ----
+// ---- Finding the rules that prevented a violation ----
 //
-// What a person does is done again on copies of the cluster, each without one of the rules. Where
-// that violates a property, it is this rule that stood in the way.
+// Replays the player's actions on copies of the cluster, each with one rule broken. If a copy
+// violates a safety property, that rule is what prevented the violation in the real run.
 //
-// A copy leaves the true run where the lack of its rule may begin to matter: with the first act,
-// and again with each act before which the two have come to differ. So whatever came of an earlier
-// one, what is done now meets a cluster like that on the screen.
+// Copies are forked from the real run at the first action, and again at each action by which the
+// latest copy has diverged from it. Every action is thus tried on a state like the one on screen.
 
 class WhatIf {
   public:
+    // A rule without which the player's actions violate a property.
     struct Found {
         Rule rule{};
         Violation violation{};
-        // The true cluster before the acts that lead there, as few as suffice, and when it shows.
+        // The real cluster before the shortest suffix of the actions found to cause the violation.
         std::shared_ptr<const Cluster> from{};
         std::vector<TimedCommand> acts{};
-        Micros until = 0;
+        Micros until = 0;  // The violation occurs by this time.
     };
 
-    // Whether what is done to a cluster without leases can violate anything without this rule.
+    // Returns whether a player can cause a violation without this rule, given no leases.
     [[nodiscard]] static bool Matters(Rule rule);
 
-    // Follows what led to where the history stands. False: nothing is left to do.
+    // Catches up with the history's current position. Returns true if it yielded with work left.
     bool GoOn(History& history, const Enough& enough);
     [[nodiscard]] const std::vector<Found>& found() const { return found_; }
 
   private:
     using Acts = std::vector<const Act*>;
 
+    // A copy of the cluster with `rule` broken.
     struct Trial {
         Rule rule{};
-        std::size_t first = 0;  // Of the acts.
+        std::size_t first = 0;  // Index of the first action applied to it.
         Cluster cluster{};
     };
 
     [[nodiscard]] bool Knows(Rule rule) const;
-    // Copies of the true cluster, before this act.
+    // Forks copies of the real cluster before the action with this index.
     void Begin(const Cluster& truth, std::size_t act);
-    // False: it was enough first.
+    // Runs all copies up to `at`, or until one has a violation. Returns false if it yielded first.
     bool PassTo(Micros at, const Enough& enough);
+    // Shrinks the trial's actions and adds it to `found_`.
     void Keep(History& history, const Acts& acts, const Trial& trial);
 
-    std::vector<Trial> trials_{};  // In the order of their beginning.
+    std::vector<Trial> trials_{};  // Oldest first.
     std::vector<Found> found_{};
-    std::size_t done_ = 0;  // How many acts on the way to where one stands.
+    std::size_t done_ = 0;  // Number of actions processed.
     BranchId branch_ = 0;
-    std::uint64_t changes_ = 0;  // Of the history, that it knows of.
+    std::uint64_t changes_ = 0;  // The history's change count when last seen.
 };
 
-// ---- What is played ----
+// ---- Running a game ----
 
+// Enforces the restrictions of a game and keeps its score.
 class Referee {
   public:
     Referee() = default;
-    // That of a script with this id; none for any other script.
+    // Starts the game with this scenario id. Any other id gives `Game::Kind::kNone`.
     explicit Referee(std::string_view id);
 
+    // Returns the state to display.
     [[nodiscard]] const Game& told() const { return told_; }
-    // Why this is not allowed in it; empty: it is.
+    // Returns why the game forbids `command`, or empty if it is allowed.
     [[nodiscard]] Phrase WhyNot(const Command& command) const;
+    // Updates the state from the history. Call repeatedly while `told().checking` is true.
     void Follow(History& history, const Enough& enough);
-    // The player says that this rule is the missing one.
+    // Records the player's guess that `rule` is the broken one.
     void Name(Rule rule, const Cluster& cluster);
-    // One of those that stood in the way: where the scene begins that shows it, and its lines.
+    // Returns the details of `told().stopped[which]` for `SceneOf`, or nullopt if out of range.
     [[nodiscard]] std::optional<WhatIf::Found> Stopped(std::size_t which) const;
 
   private:
@@ -113,7 +119,8 @@ class Referee {
     WhatIf what_if_{};
 };
 
-// The same acts as a scene in three texts: what is missing, what was promised, what became of it.
+// Returns a scene that replays the actions without the rule. Its texts name the rule, the earlier
+// conflicting event if there is one, and the violation.
 [[nodiscard]] Script SceneOf(const WhatIf::Found& found);
 
 }  // namespace raft::sim

@@ -1,4 +1,4 @@
-// The rules of the course, as a student takes them home.
+// The text of the rule cards, one for each rule that the course teaches.
 
 #include <span>
 

@@ -1,4 +1,4 @@
-// Reads the first comments of a scenario, and puts scenarios in order.
+// Parses the header comments of scenarios and orders scenarios by topic.
 
 #include "raft/course/scenario.h"
 
@@ -18,20 +18,20 @@ std::string_view Trim(std::string_view text) {
     return text;
 }
 
-// What follows the word at the beginning of a comment.
+// Returns the rest of `comment` if it starts with `word`.
 std::optional<std::string> AfterWord(std::string_view word, std::string_view comment) {
     if (!comment.starts_with(word)) return std::nullopt;
     return std::string(Trim(comment.substr(word.size())));
 }
 
-// Chinese sentences are written without blanks between them.
+// Appends a continuation line. Chinese text is joined without a space.
 void Continue(std::string& summary, std::string_view line) {
     const auto ascii = [](char c) { return static_cast<unsigned char>(c) < 0x80; };
     const bool blank = !summary.empty() && (ascii(summary.back()) || ascii(line.front()));
     summary.append(blank ? " " : "").append(line);
 }
 
-// "B11": chapter B, row 11; a blank and 0 of a scenario that covers nothing.
+// Returns the first topic code: {'B', 11} for "B11", {'T', 0} with a source, {' ', 0} with none.
 std::pair<char, int> FirstRow(const Scenario& scenario) {
     if (!scenario.source.empty()) return {'T', 0};
     if (scenario.covers.empty()) return {' ', 0};
@@ -45,9 +45,9 @@ std::pair<char, int> FirstRow(const Scenario& scenario) {
 
 Scenario ReadScenario(std::string id, std::string_view text) {
     Scenario scenario{.id = std::move(id), .text = text};
-    // Each language has its own words for them: "title:", "title-zh:".
+    // Each language has its own field names: "title:", "title-zh:".
     std::vector<std::string> summaries(Languages().size());
-    std::string* summary = nullptr;  // The one that a line without a word of its own goes on with.
+    std::string* summary = nullptr;  // The summary that a continuation line extends.
     const auto take = [&](std::string_view comment) {
         for (std::size_t i = 0; i < summaries.size(); ++i) {
             const std::string ending = i == 0 ? ":" : "-" + std::string(Languages()[i]) + ":";

@@ -1,18 +1,18 @@
-// Lessons and demonstrations: what each says about itself, and the order in which they are taught.
+// Metadata of the built-in lessons and scenarios, and the order in which they are taught.
 //
-// A scenario is a script whose first comments say what it is:
+// A scenario is a script whose leading comments describe it. A lesson is a scenario with a number.
 //
 //     # title: A leader crashes
 //     # title-zh: 领导者崩溃
-//     # covers: A1 A3            (a lesson also names the wrong beliefs that it refutes: M10)
-//     # names: class             (only where its servers are pupils of a class)
-//     # view: members            (what the dock shows while it is told)
-//     # source: https://...      (the public question that it retells: it is found by symptom)
-//     # lesson: 1                (only a lesson: its place in the course)
-//     # learned: What it leaves behind, in one sentence; learned-zh, and
-//     # next: the question that leads to the next one; next-zh
-//     # about: What happens, in a sentence or two, for the list in the window.
-//     # A comment line below goes on with it.
+//     # covers: A1 A3            (topic codes; a lesson also lists misconceptions, such as M10)
+//     # names: class             (only if the servers are named after pupils of a class)
+//     # view: members            (the view that the dock shows)
+//     # source: https://...      (the public report that it reproduces; listed by symptom)
+//     # lesson: 1                (lessons only: the number in the course)
+//     # learned: A one-sentence summary (also learned-zh).
+//     # next: The question that leads to the next lesson (also next-zh).
+//     # about: A description of one or two sentences, for the scenario list.
+//     # A comment line without a field name continues it.
 //     # about-zh: The same in Chinese.
 #pragma once
 
@@ -24,52 +24,56 @@
 
 namespace raft::sim {
 
-// A script whose first comments say what it is: one of those that come with the program.
+// A script and its parsed header comments.
 struct Scenario {
-    std::string id{};  // "first-election": the name by which it is opened.
+    std::string id{};  // The name by which it is opened: "first-election".
     Phrase title{};
     Phrase summary{};
-    // "A1": the rows of what it shows; the one that it is about comes first.
+    // Topic codes such as "A1", the main one first.
     std::vector<std::string> covers{};
-    bool class_names = false;  // "names: class": its servers are pupils.
-    std::string view{};        // "view: members": the dock has it open; empty: as it is.
-    std::string lesson{};      // "lesson: 1b": its place in the course; empty: it is none.
-    Phrase learned{};          // What a lesson leaves behind, in one sentence,
-    Phrase next{};             // and the question that leads to the next one.
-    std::string source{};      // Where the question was asked that it retells; empty: nowhere.
-    std::string_view text{};
+    bool class_names = false;  // "names: class": the servers are named after pupils.
+    std::string view{};        // The view to open in the dock; empty for no change.
+    std::string lesson{};      // The lesson number, such as "1b"; empty if not a lesson.
+    Phrase learned{};          // A lesson's one-sentence summary.
+    Phrase next{};             // The question that leads to the next lesson.
+    std::string source{};      // URL of the report that it reproduces, or empty.
+    std::string_view text{};   // The whole script. Not owned.
 
-    // Whether one lesson leads to it: that for pupils stands beside the first, not behind it.
+    // Returns whether it is in the main sequence of lessons, unlike an alternative such as "1b".
     [[nodiscard]] bool InCourse() const { return !lesson.empty() && lesson.back() <= '9'; }
 };
 
-// "practice:who-can-win:7:2" is the seventh exercise of that kind on level 2
-// (raft/course/practice.h). To open "practice:who-can-win" is to get one that fits the reader;
-// with "practice:" the program chooses the kind, too.
+// The scenario id "practice:who-can-win:7:2" is that kind of exercise with seed 7 at level 2. With
+// "practice:who-can-win" the program chooses one to suit the student, and with "practice:" also the
+// kind.
 constexpr std::string_view kPractice = "practice:";
 
-// The course's last page; and "missing:2026-12-23", that day's game, or "missing:7", any other.
+// Ids of the games: the challenge that ends the course, and the hidden-bug game, either of a day
+// ("missing:2026-12-23") or numbered ("missing:7").
 constexpr std::string_view kDareId = "dare";
 
 constexpr std::string_view kMissingId = "missing:";
 
-// In place of a lesson's number: the scene of what a search has found.
+// Used in place of a lesson number for the scene of a model checker's counterexample.
 constexpr std::string_view kFoundId = "found";
 
-// What the first comments of a script say; the title is the id when they say none.
+// Parses the header comments. The title defaults to `id`. `text` must outlive the result.
 [[nodiscard]] Scenario ReadScenario(std::string id, std::string_view text);
-// "# title: ...", "# title-zh: ...": a comment line for each language.
+// Returns a header comment for each language: "# title: ...", "# title-zh: ...".
 [[nodiscard]] std::string HeadLines(std::string_view field, const Phrase& text);
 
-// What is taught together, like all of elections.
+// A group of related scenarios, such as all about elections.
 struct Topic {
-    char letter = 'A';  // Of its rows.
+    char letter = 'A';  // The first character of its topic codes.
     Words title{};
-    std::vector<std::size_t> scenarios{};  // Places among all of them.
+    std::vector<std::size_t> scenarios{};  // Indexes into the list passed to `TopicsOf`.
 };
-// The demonstrations in the order of teaching: each once, under the topic of its first row.
+// Groups the scenarios that are not lessons by their first topic code, in teaching order. Those
+// with a source are grouped under 'T'.
 [[nodiscard]] std::vector<Topic> TopicsOf(const std::vector<Scenario>& all);
-// The id of what follows the lesson with this number; empty if the course has no such lesson.
+// Returns the id of the lesson after the one with this number, `kChallengeId` after the last, or ""
+// if there is no such lesson.
+// REQUIRES: the lessons in `all` are in course order.
 [[nodiscard]] std::string LessonAfter(const std::vector<Scenario>& all, const std::string& lesson);
 
 }  // namespace raft::sim

@@ -1,4 +1,4 @@
-// Which exercise helps next: a belief that was refuted comes first, then what has rested enough.
+// Exercise scheduling: failed misconceptions come first, then the most overdue kind.
 
 #include "raft/course/student.h"
 
@@ -19,7 +19,7 @@ namespace raft::sim {
 namespace {
 
 constexpr std::size_t kAnswersMax = 100;
-constexpr int kOthers = 2;  // How many exercises come before a refuted belief returns.
+constexpr int kOthers = 2;  // Exercises before a failed misconception is retested.
 
 bool WasRight(std::string_view answer) {
     return answer.starts_with('+');
@@ -29,7 +29,7 @@ std::string_view AboutWhat(std::string_view answer) {
     return answer.substr(std::min<std::size_t>(answer.size(), 1));
 }
 
-// Nothing: it was given in a lesson.
+// Returns nullopt for an answer given in a lesson.
 std::optional<Exercise> ExerciseOf(std::string_view answer) {
     for (std::size_t i = 0; i < kExercises; ++i) {
         const auto exercise = static_cast<Exercise>(i);
@@ -38,11 +38,11 @@ std::optional<Exercise> ExerciseOf(std::string_view answer) {
     return std::nullopt;
 }
 
-// How a belief, or a kind of exercise, did when it was put to the test last.
+// The latest result for a misconception or a kind of exercise.
 struct Test {
-    int ago = 0;  // How many exercises came since.
+    int ago = 0;  // Number of exercises since then.
     bool right = false;
-    int in_a_row = 0;  // Right ones, at last.
+    int in_a_row = 0;  // Consecutive right answers, up to the latest.
 };
 
 struct Record {
@@ -56,7 +56,7 @@ Record RecordOf(const Answers& answers) {
     for (auto answer = answers.rbegin(); answer != answers.rend(); ++answer) {
         const bool right = WasRight(*answer);
         const auto exercise = ExerciseOf(*answer);
-        // A lesson lies behind: what it refuted can come at once.
+        // A misconception from a lesson may be retested immediately.
         const int since = exercise ? ago : ago + kOthers;
         const auto about = exercise ? RowOf(*exercise).beliefs : AboutWhat(*answer);
         for (const std::string_view belief : WordsIn(about)) {
@@ -64,25 +64,25 @@ Record RecordOf(const Answers& answers) {
         }
         if (!exercise) continue;
         Test& test = record.kinds.try_emplace(*exercise, Test{ago, right}).first->second;
-        test.right = test.right && right;  // From here on: no wrong one yet.
+        test.right = test.right && right;  // No wrong answer seen yet, going backwards.
         test.in_a_row += test.right ? 1 : 0;
         ago += 1;
     }
     return record;
 }
 
-// Why it should come next: the larger, the better.
+// The priority of a kind of exercise; the largest is chosen.
 struct Claim {
-    int refuted = 0;  // How long a belief that it puts to the test stands refuted; 0: none does.
-    int rested = 0;   // How much longer than it should rest.
+    int refuted = 0;  // Age of the oldest failed misconception that it tests, or 0.
+    int rested = 0;   // Number of exercises by which it is overdue.
 
     auto operator<=>(const Claim&) const = default;
 };
 
-// Nothing: a belief that it puts to the test was refuted just now.
+// Returns nullopt if it tests a misconception that was failed too recently.
 std::optional<Claim> ClaimOf(const Record& record, Exercise exercise) {
     constexpr int kNever = 1000;
-    constexpr int kRest = 4;  // Twice that after one right answer, four times after two.
+    constexpr int kRest = 4;  // The base interval; doubles with each right answer.
     constexpr int kDoublings = 5;
     const auto known = record.kinds.find(exercise);
     const Test last = known == record.kinds.end() ? Test{.ago = kNever} : known->second;

@@ -1,11 +1,11 @@
-// What a student answered at first, and which exercise helps next.
+// Chooses a student's next practice exercise and level from their answer history.
 //
-// The answers are all that is kept, the oldest first; the rest follows from them. "+who-can-win"
-// was right, "-who-can-win" was wrong; "-M9 M13" was wrong in a lesson, which is about these
-// beliefs.
+// Only the first answers are stored, oldest first. "+who-can-win" and "-who-can-win" are a right
+// and a wrong answer to an exercise; "-M9 M13" is a wrong answer in a lesson that covers these
+// misconceptions.
 //
-// A belief that was refuted comes back after two others, in another kind of exercise where one puts
-// it to the test, too. What was right rests, each time for longer.
+// A misconception is retested after two other exercises, in a different kind of exercise if
+// possible. The interval before a kind is repeated doubles with each right answer.
 #pragma once
 
 #include <cstddef>
@@ -18,11 +18,13 @@ namespace raft::sim {
 
 using Answers = std::vector<std::string>;
 
-// `about` is an exercise's id, or beliefs. Very old answers are forgotten.
+// Appends an answer. `about` is an exercise id or a list of misconception codes. Only the last 100
+// answers are retained.
 void NoteAnswer(Answers& answers, const std::string& about, bool right);
 
+// Returns the kind of exercise to give next.
 [[nodiscard]] Exercise NextExercise(const Answers& answers);
-// One up after each right answer, and one down after each wrong one.
+// Returns a level in [1, kLevels]: from 1, up with each right answer and down with each wrong one.
 [[nodiscard]] std::size_t LevelOf(const Answers& answers, Exercise exercise);
 
 }  // namespace raft::sim

@@ -1,4 +1,4 @@
-// One run for the prices of waiting.
+// Simulates one run of the election timeout measurement.
 
 #include "raft/course/waiting.h"
 
@@ -23,7 +23,7 @@ std::uint64_t WaitingPrices::AddRun(Micros round_trip, Micros timeout) {
     cluster.Do(Given{{.server = first, .term = 1, .role = Role::kLeader}});
     cluster.Do(BeatHeart{first});
     cluster.RunUntil(kCalmLength);
-    // Of several who believe that they lead, only a later term counts as the next leader.
+    // A deposed server that still believes it is leader does not count as the next leader.
     const NodeId leader = cluster.leader().value_or(first);
     const Term term = cluster.server(leader).node().current_term();
     cluster.Do(Crash{leader});

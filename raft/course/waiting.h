@@ -1,4 +1,6 @@
-// The two prices of an election timeout (§5.6), counted in runs of five servers.
+// Measures the election timeout trade-off (paper §5.6) in simulated runs of five servers.
+//
+// A short timeout causes needless elections; a long one delays recovery from a leader crash.
 #pragma once
 
 #include <cstdint>
@@ -7,19 +9,19 @@
 
 namespace raft::sim {
 
-// Each run has a leader for this long, and then that leader crashes.
+// Each run starts with a leader, and the leader crashes after this time.
 constexpr Micros kCalmLength = 5 * kSecond;
 
-// Sums over runs.
+// Totals over all runs.
 struct WaitingPrices {
     std::uint32_t runs = 0;
-    std::uint64_t needless_elections = 0;  // Terms beyond the one that the crash made necessary.
-    Micros without_leader = 0;             // From the crash to the next leader.
-    std::uint32_t given_up = 0;  // Runs that had no leader after 5 s and four longest timeouts.
+    std::uint64_t needless_elections = 0;  // Terms beyond the one required by the crash.
+    Micros without_leader = 0;             // Time from the crash to the next leader.
+    // Runs still leaderless 5 s plus four maximum timeouts after the crash.
+    std::uint32_t given_up = 0;
 
-    // Adds a run with election timeouts from `timeout` to twice that. A message takes half of
-    // `round_trip`, a quarter more or less, and one in fifty is lost. Returns how many events it
-    // had.
+    // Adds a run with election timeouts in [timeout, 2 * timeout]. One-way latency is half of
+    // `round_trip` ±25%, and 2% of messages are lost. Returns the number of events simulated.
     std::uint64_t AddRun(Micros round_trip, Micros timeout);
 };
 

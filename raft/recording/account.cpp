@@ -1,4 +1,4 @@
-// Who led, who was away, and what came to nothing. The reasons are in reasons.cpp.
+// Finds the leader terms and incidents in a trace. `ExplainChange` diagnoses the causes.
 #include "raft/recording/account.h"
 
 #include <algorithm>
@@ -20,14 +20,14 @@ Lines::Span LinesWithin(Lines::Span all, Micros from, Micros to) {
     return {end - std::min(end - begin, kMost), end};
 }
 
-// ---- Who led ----
+// ---- Leaders ----
 
-// The leader that the logs begin under, where no line names its term.
+// Returns the leader at the start of the logs, for the case that no line names its term.
 std::optional<Reign> ReignBefore(const Recording& recording, const Reign* first) {
     using enum Says;
     for (const Remark& remark : recording.remarks) {
         if (first != nullptr && remark.at > first->at) break;
-        // Who does not say which term it has met says that it was deposed by it.
+        // A higher-term line without a term number is logged only by a leader that steps down.
         const bool leads = remark.Is(kNoQuorum, kHandsOver, kHandsOverToCompact) ||
                            (remark.Is(kHigherTerm) && remark.term == 0);
         const NodeId leader = remark.Is(kLostLeader, kToldToStand) ? remark.peer
@@ -40,11 +40,13 @@ std::optional<Reign> ReignBefore(const Recording& recording, const Reign* first)
     return std::nullopt;
 }
 
-// By term. Hearsay counts where the winner's own line is missing.
+// Returns the leader terms in term order. If the winner's own line is missing, the lines of other
+// servers are used.
 std::vector<Reign> ReignsOf(const Recording& recording) {
     using enum Says;
     std::map<std::pair<Term, NodeId>, Reign> found;
     std::map<Term, Micros> votes;  // The last sign of each term's election.
+    // Time of the last voting activity in each term.
     for (const Remark& one : recording.remarks) {
         if (one.Is(kWins) && one.server != kNobody && one.term != 0) {
             found.insert({{one.term, one.server}, {one.server, one.term, &one, one.at}});
@@ -59,7 +61,7 @@ std::vector<Reign> ReignsOf(const Recording& recording) {
         const bool voted = votes.contains(one.term);
         Reign reign{one.peer, one.term, &one, one.at};
         if (one.Is(kLostLeader) && voted) reign.at = std::min(votes[one.term], one.at);
-        // If its own log is there, that begins after the election.
+        // If the leader's own log is present, it starts after the election.
         const bool silent = !recording.HasLog(one.peer) || recording[one.peer].shares_file;
         reign.election_seen = voted || next != found.begin() || (silent && one.Is(kSeesLeader));
         if (!reign.election_seen) reign.at = recording.remarks[0].at;
@@ -75,8 +77,8 @@ std::vector<Reign> ReignsOf(const Recording& recording) {
     return reigns;
 }
 
-// A line that shows the cluster to be new when this leader comes; else null. Vault elects one to
-// initialize itself, and the same again when it is unsealed.
+// Returns a line showing that the cluster was being bootstrapped when this leader was elected, or
+// null. Vault elects a leader to initialize itself, and the same one again when it is unsealed.
 const Remark* Founding(const Recording& recording, const Reign* old, const Reign& reign) {
     if (old == nullptr && reign.term == 1) return reign.proof;
     if (old != nullptr && (old->leader != reign.leader || reign.term > 3)) return nullptr;
@@ -91,7 +93,7 @@ const Remark* Founding(const Recording& recording, const Reign* old, const Reign
     return founding;
 }
 
-// ---- Who was away ----
+// ---- Incidents ----
 
 bool HearsFromPeer(const Remark& remark) {
     using enum Says;
@@ -99,7 +101,8 @@ bool HearsFromPeer(const Remark& remark) {
                      kHigherTerm, kIsAhead);
 }
 
-// Connections close for other reasons, too: those count that did so last before one was refused.
+// Returns the earliest sign that a peer's process ended, or null. Connections also close for other
+// reasons, so only the last group of closes before a refused connection counts.
 const Remark* SignOfEnd(Lines::Span about) {
     const Remark* closed = nullptr;
     for (const Remark* line : about) {
@@ -110,13 +113,14 @@ const Remark* SignOfEnd(Lines::Span about) {
     return closed;
 }
 
-// From the first sign of its end after its `last` line, up to its `start`; either can be null.
+// Returns the downtime between the server's `last` line and its next `start`, if there was any.
+// `start` is null if the server does not start again.
 std::optional<Incident> DownBetween(const Recording& recording, const Lines& lines, NodeId server,
                                     const Remark* last, const Remark* start) {
     const Micros doubt = std::min(recording[server].clock.doubt, kSecond);
     const Micros end = start != nullptr ? start->at : recording.remarks.back().at;
     auto about = lines.About(server, last->at - doubt, end + doubt);
-    // What others have heard from it since is a sign of life, too.
+    // A message that a peer received from it also shows that it was alive.
     for (std::size_t i = about.size(); i-- > 0;) {
         if (!HearsFromPeer(*about[i]) || (start != nullptr && about[i]->at > end - kSecond))
             continue;
@@ -125,7 +129,7 @@ std::optional<Incident> DownBetween(const Recording& recording, const Lines& lin
     }
     const Remark* const refused = Lines::First(about, Says::kRefused);
     const Remark* const sign = last->Is(Says::kStops) ? last : SignOfEnd(about);
-    // A connection is also closed by whoever has waited too long on it.
+    // A peer also closes a connection after a timeout, which does not show a crash.
     const bool sudden = sign != nullptr && Lines::First(about, Says::kUnheard) == nullptr &&
                         sign->at > last->at + doubt;
     if (start == nullptr && refused == nullptr && sign != last && !sudden) return std::nullopt;
@@ -146,7 +150,7 @@ void FindDowns(const Recording& recording, const Lines& lines, NodeId server,
     };
     for (const Remark* line : lines.Of(server)) {
         if (line->Is(Says::kStarts)) add(line);
-        // What it writes while it stops is no sign of life.
+        // Lines logged during a shutdown do not show that it kept running.
         const bool stops =
             last != nullptr && last->Is(Says::kStops) && line->at - last->at < 30 * kSecond;
         if (!stops || line->Is(Says::kStarts)) last = line;
@@ -154,7 +158,7 @@ void FindDowns(const Recording& recording, const Lines& lines, NodeId server,
     add(nullptr);
 }
 
-// Lines of one kind about one server that follow each other closely are one incident.
+// Merges events about one server into one incident while they are at most `gap` apart.
 class Spells {
   public:
     Spells(Incident::Kind kind, Micros gap, std::vector<Incident>& all)
@@ -171,7 +175,7 @@ class Spells {
         spell.evidence[1] = &line;
         spell.count += 1;
     }
-    // The incident that was open; else null.
+    // Closes the server's open incident and returns it, or null if there is none.
     Incident* End(NodeId server) {
         const auto open = open_.extract(server);
         return open.empty() ? nullptr : &all_[open.mapped()];
@@ -184,8 +188,8 @@ class Spells {
     std::map<NodeId, std::size_t> open_{};
 };
 
-// Of a server without a log, others' refused connections are all that tells. Those at its first
-// start do not count.
+// Infers downtime of servers without a log of their own from their peers' refused connections.
+// Refusals before a server's first start are ignored.
 void FindDownsByHearsay(const Recording& recording, std::vector<Incident>& all) {
     Spells downs(Incident::Kind::kDown, 12 * kSecond, all);
     std::map<NodeId, const Remark*> before;
@@ -218,7 +222,7 @@ void FindVainElections(const Recording& recording, std::vector<Incident>& all) {
         Incident* const ended = tries.End(one.server);
         if (ended != nullptr && one.Is(kWins)) ended->count -= 1;
     }
-    // How the last try went, logs that end with it do not say.
+    // If the logs end during an election, its outcome is unknown.
     for (const NodeId id : recording.ids()) {
         Incident* const open = tries.End(id);
         if (open != nullptr && recording.remarks.back().at - *open->until < timeout)
@@ -229,22 +233,22 @@ void FindVainElections(const Recording& recording, std::vector<Incident>& all) {
     });
 }
 
-// Those that nothing explains yet: neither is the server away already, nor whoever misses it.
+// Adds stalls and unresponsive periods that no known incident of either server explains.
 void FindSilences(const Recording& recording, std::vector<Incident>& all) {
     const Micros timeout = recording.election_timeout;
-    const Micros echo = 11 * kSecond;  // A connection's timeout comes long after its cause.
+    const Micros echo = 11 * kSecond;  // A connection timeout is logged long after its cause.
     std::vector<Incident> found;
     Spells unheard(Incident::Kind::kUnheard, echo, found);
     Spells stalls(Incident::Kind::kStill, 0, found);
     std::ranges::stable_sort(all, {}, &Incident::from);
-    std::map<NodeId, Micros> explained;  // Until when.
+    std::map<NodeId, Micros> explained;  // End of each server's known incidents.
     auto next = all.begin();
     for (const Remark& one : recording.remarks) {
         for (; next != all.end() && next->from <= one.at + 2 * timeout; ++next) {
             const Micros until = next->until.value_or(recording.remarks.back().at) + echo;
             explained[next->server] = std::max(explained[next->server], until);
         }
-        // Whoever has lost its leader may be the one that is cut off.
+        // A server that lost its leader may itself be the partitioned one.
         if (one.Is(Says::kTimesOut))
             explained[one.server] = std::max(explained[one.server], one.at + echo);
         if (one.at <= explained[one.server]) continue;
@@ -272,7 +276,7 @@ void AddFaultOf(const LeaderChange& change, std::vector<Incident>& all) {
     all.push_back({kind, change.from, *reason.since, reason.until, reason.evidence});
 }
 
-// etcd tells all changes again at each start, and every server tells each of them.
+// Removes duplicates: every server logs each change, and etcd logs them all again at each start.
 void FindMembersAndSnapshots(const Recording& recording, Micros since, std::vector<Incident>& all) {
     using Kind = Incident::Kind;
     Spells snapshots(Kind::kSnapshot, 10 * kSecond, all);
@@ -367,7 +371,7 @@ Account AccountOf(const Recording& recording) {
     FindSilences(recording, incidents);
     FindVainElections(recording, incidents);
     FindMembersAndSnapshots(recording, founded + 3 * recording.election_timeout, incidents);
-    // While a cluster is set up, its servers come and go.
+    // Ignore servers starting and stopping while the cluster is bootstrapped.
     std::erase_if(incidents, [&](const Incident& one) {
         return one.from <= founded && one.kind != Incident::Kind::kInVain;
     });

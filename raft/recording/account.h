@@ -1,6 +1,6 @@
-// What follows from a recording: who led when, why each leader changed, and what else matters.
+// Analysis of a cluster trace: who led when, why each leader changed, and other incidents.
 //
-// A reason is given only where lines prove it. Unknown is an answer; a wrong reason is worse.
+// A cause is reported only if log lines prove it. "Unknown" is preferred to a wrong cause.
 #pragma once
 
 #include <cstdint>
@@ -12,108 +12,116 @@
 
 namespace raft::recording {
 
-// Lines of the recording, which must outlive whatever holds them.
+// Log events that support a conclusion. They point into the trace, which must outlive them.
 using Evidence = std::vector<const Remark*>;
 
-// What became of the old leader.
+// Why the old leader lost leadership. Code compares these values, so their order matters.
 enum class Finding : std::uint8_t {
-    kFirstLeader,
-    kHandedOver,
-    kHandedOverToStop,
-    kHandedOverToCompact,
-    kStopped,  // In good order.
-    kEnded,
+    kFirstLeader,          // The cluster was being bootstrapped.
+    kHandedOver,           // It transferred leadership.
+    kHandedOverToStop,     // It transferred leadership before shutting down.
+    kHandedOverToCompact,  // It transferred leadership to write a snapshot.
+    kStopped,              // It shut down gracefully.
+    kEnded,                // Its process ended without a logged shutdown.
     kAllRestarted,
-    kStalled,  // By its own word.
-    kStalledOnDisk,
-    kFellSilent,  // It wrote nothing where it would have, and then went on.
-    kCutOff,
-    kOthersDown,
-    kNoMajority,  // Whether the others ran is not known.
-    kDisturbed,   // By `other`.
-    // The reason is not known.
-    kNothingBefore,  // The logs begin too late.
-    kLogMissing,
-    kLeaderBetween,
-    kLogEnds,
-    kPauseOrCut,
-    kEitherAway,  // It or `other`.
-    kNoTrace,
+    kStalled,        // It logged that it had been paused.
+    kStalledOnDisk,  // It logged a slow disk write.
+    kFellSilent,     // It missed an expected log line, then continued without a restart.
+    kCutOff,         // It was partitioned from a majority that was running.
+    kOthersDown,     // Too many of the other servers were down.
+    kNoMajority,     // It lost its quorum; whether the others were running is unknown.
+    kDisturbed,      // `other` deposed it with a higher term.
+    // The remaining values mean that the cause is unknown, and say why.
+    kNothingBefore,  // The logs do not name the previous leader.
+    kLogMissing,     // The old leader's log was not supplied.
+    kLeaderBetween,  // Another leader may have been elected in between.
+    kLogEnds,        // The old leader's log ends before its leadership does.
+    kPauseOrCut,     // A short pause and a short partition look the same.
+    kEitherAway,     // Either it or `other` was briefly unreachable.
+    kNoTrace,        // No line shows what was wrong.
 };
 
+// The cause of a leader change, with its evidence.
 struct Reason {
     Finding finding = Finding::kNoTrace;
     Evidence evidence{};
-    NodeId other{};
-    // The fault, as near as the lines tell; nothing where they do not.
+    NodeId other{};  // The second server involved, if the cause has one.
+    // Estimated start and end of the fault; nullopt if the logs do not show them.
     std::optional<Micros> since{};
     std::optional<Micros> until{};
-    bool then_ended = false;  // Its process, too, before anybody else led.
+    bool then_ended = false;  // The old leader's process also ended before the next election.
 
     [[nodiscard]] bool known() const { return finding < Finding::kNothingBefore; }
 };
 
+// One server's leadership of one term.
 struct Reign {
     NodeId leader{};
-    Term term = 0;  // 0: not known.
-    // Its own line that it won; else the first that shows it to lead.
+    Term term = 0;  // 0 if unknown.
+    // The leader's own "won" line or, failing that, the first line that shows it leading.
     const Remark* proof = nullptr;
-    Micros at = 0;
-    bool election_seen = true;  // Else it only led at `at`, since who knows when.
+    Micros at = 0;              // Time of the election.
+    bool election_seen = true;  // If false, it was already leader at `at`, since an unknown time.
 };
 
+// One change of leader and its diagnosis.
 struct LeaderChange {
-    NodeId from{};  // Nobody: not known, or there was none.
-    Reign to{};     // Its leader is nobody where the logs end without a new one.
+    NodeId from{};  // `kNobody` if unknown or if there was no leader.
+    Reign to{};     // `to.leader` is `kNobody` if the logs end without a new leader.
     Reason reason{};
-    std::optional<Micros> leaderless{};  // At least this long.
+    std::optional<Micros> leaderless{};  // Lower bound on the time without a leader, if known.
 };
 
+// Something that happened to one server, other than a leader change.
 struct Incident {
     enum class Kind : std::uint8_t {
         kDown,
-        kStill,
-        kCutOff,
-        kUnheard,  // Still or cut off.
-        kInVain,   // It asked for votes `count` times, and did not win.
-        kJoined,
-        kLeft,
-        kSnapshot,
+        kStill,     // Its process was paused.
+        kCutOff,    // It was partitioned from the others.
+        kUnheard,   // Either stalled or partitioned.
+        kInVain,    // It campaigned `count` times without winning.
+        kJoined,    // It was added to the configuration.
+        kLeft,      // It was removed from the configuration.
+        kSnapshot,  // It needed a snapshot.
     };
     Kind kind = Kind::kDown;
     NodeId server{};
     Micros from = 0;
-    std::optional<Micros> until{};  // Nothing: as far as the logs go.
+    std::optional<Micros> until{};  // nullopt if it lasts to the end of the logs.
     Evidence evidence{};
-    std::size_t count = 0;
+    std::size_t count = 0;  // Number of log events merged into this incident, if any.
 };
 
+// The result of analyzing a trace. It points into the trace, which must outlive it.
 struct Account {
-    std::optional<Reign> before{};  // Who led when the logs begin.
-    std::vector<LeaderChange> changes{};
-    std::vector<Incident> incidents{};  // By their beginning.
-    NodeId now{};                       // Who leads when the logs end, if anybody.
+    std::optional<Reign> before{};        // The leader at the start of the logs, if any.
+    std::vector<LeaderChange> changes{};  // In term order.
+    std::vector<Incident> incidents{};    // Sorted by start time.
+    NodeId now{};                         // The leader at the end of the logs, or `kNobody`.
 };
 
+// Finds the leader changes, their causes and the incidents in a trace.
 [[nodiscard]] Account AccountOf(const Recording& recording);
 
-// ---- For the files of this room ----
+// ---- Internal to the log analyzer ----
 
-// The remarks of a recording, by server and time.
+// Indexes the events of a trace by server and by peer, in time order. The trace must outlive it.
 class Lines {
   public:
     using Span = std::span<const Remark* const>;
 
     explicit Lines(const Recording& recording);
 
+    // Returns all events logged by `server`.
     [[nodiscard]] Span Of(NodeId server) const { return by_server_[Number(server)]; }
-    // Within [from, to]; of very many the last, so that no question takes long.
+    // Returns its events in [from, to], limited to the last 300 to bound the cost of a query.
     [[nodiscard]] Span Of(NodeId server, Micros from, Micros to) const;
-    // What others said about it, likewise.
+    // Likewise for the events of other servers that have `server` as their peer.
     [[nodiscard]] Span About(NodeId server, Micros from, Micros to) const;
-    // The same server's line before it; null if there is none.
+    // Returns the previous event of the same server, or null.
     [[nodiscard]] const Remark* Before(const Remark& remark) const;
 
+    // Returns the first of `lines` that has one of `kinds`, or null.
     template <class... Kinds>
     [[nodiscard]] static const Remark* First(Span lines, Kinds... kinds) {
         for (const Remark* line : lines) {
@@ -127,8 +135,8 @@ class Lines {
     std::vector<Evidence> by_peer_;
 };
 
-// Why `old` gave way to `next`; without a leader in `next`, what became of it before `next.at`.
-// `downs`: the incidents of that kind, by their beginning.
+// Diagnoses the change from `old` to `next`. If `next` has no leader, diagnoses what happened to
+// `old` up to `next.at`. `downs` holds the `kDown` incidents, sorted by start time.
 [[nodiscard]] LeaderChange ExplainChange(const Recording& recording, const Lines& lines,
                                          std::span<const Incident> downs, const Reign& old,
                                          const Reign& next);

@@ -1,4 +1,4 @@
-// The difference of each two clocks, and from the surest of these that of all.
+// Estimates pairwise clock offsets and combines the most reliable ones into one clock.
 #include "raft/recording/clocks.h"
 
 #include <algorithm>
@@ -14,18 +14,18 @@ namespace raft::recording {
 namespace {
 
 constexpr Micros kUnbounded = Micros{1} << 58U;
-constexpr Micros kAtOnce = 30 * kMillisecond;    // A message, and a write to the disk.
-constexpr Micros kSkewSearched = 90 * kSecond;   // Where no term says which lines belong together.
-constexpr Micros kSkewOfUnknown = 10 * kSecond;  // What is allowed for where nothing tells.
-constexpr std::size_t kLinesCompared = 400;      // Of each server, the last: clocks drift.
+constexpr Micros kAtOnce = 30 * kMillisecond;    // One message delay plus one disk write.
+constexpr Micros kSkewSearched = 90 * kSecond;   // For lines that cannot be paired by term.
+constexpr Micros kSkewOfUnknown = 10 * kSecond;  // Uncertainty assumed without any evidence.
+constexpr std::size_t kLinesCompared = 400;      // The most recent per server, as clocks drift.
 
-// How one server's line relates to another's.
+// How an event on one server is related in time to an event on another.
 enum class Echo : std::uint8_t {
     kNone,
-    kPerhaps,   // If they are about the same thing, they were written at about the same time.
-    kTogether,  // They are about the same thing.
-    kAfter,     // The second follows from the first, most often at once.
-    kLater,     // It follows at some time.
+    kPerhaps,   // Nearly simultaneous, if they concern the same occurrence.
+    kTogether,  // They certainly concern the same occurrence.
+    kAfter,     // The first causes the second, usually immediately.
+    kLater,     // The second comes after the first, with any delay.
 };
 
 Echo EchoOf(const Remark& one, const Remark& next) {
@@ -54,7 +54,7 @@ Echo EchoOf(const Remark& one, const Remark& next) {
     return answers && std::abs(next.at - one.at) < kSkewSearched ? Echo::kPerhaps : Echo::kNone;
 }
 
-// How far one clock is ahead of another.
+// Estimates how far the clock of `other` is ahead of that of `base`.
 class ClockDifference {
   public:
     ClockDifference(std::span<const Remark* const> base, std::span<const Remark* const> other) {
@@ -64,7 +64,7 @@ class ClockDifference {
                 Add(*theirs, *mine, -1);
             }
         }
-        // One occasion often leaves several lines on both sides, and counts once.
+        // One occurrence often leaves several lines on both sides. Count it once.
         std::ranges::sort(met_);
         for (auto one = met_.begin(); one != met_.end(); ++one) {
             const auto same = [&](const auto& before) {
@@ -76,7 +76,7 @@ class ClockDifference {
         }
     }
 
-    // With how many lines speak for it.
+    // Returns the best estimate and a score for the evidence behind it (higher is better).
     [[nodiscard]] std::pair<Clock, int> Best() const {
         if (least_ <= most_ && most_ - least_ <= 4 * width()) {
             const bool agree = least_ <= 0 && most_ >= 0;
@@ -84,7 +84,7 @@ class ClockDifference {
             return {{Clock::Basis::kProved, ahead, std::max(most_ - ahead, ahead - least_)},
                     1 << 20};
         }
-        // Most clocks are right, so any other difference needs more to speak for it.
+        // Most clocks are correct, so a nonzero offset needs more evidence than zero.
         const int for_none = Support(0) + (agree_ ? 1 : 0);
         std::pair<int, Micros> best{0, 0};
         for (const Micros sample : samples_) best = std::max(best, {Support(sample), sample});
@@ -121,14 +121,14 @@ class ClockDifference {
         if (sign < 0) least_ = std::max(least_, -bound);
     }
 
-    // Whether samples that lay as densely, but at random, would hardly ever meet like these.
+    // Returns whether random samples of the same density would rarely cluster as these do.
     [[nodiscard]] bool IsNoAccident(Micros ahead) const {
         const int meet = Support(ahead);
         const Micros others = Around(ahead, kSkewOfUnknown) - meet + 1;
         const auto first = std::ranges::lower_bound(samples_, ahead - width());
         const Micros spread =
             whole_seconds_ ? width() : std::max(first[meet - 1] - *first, width() / 4);
-        // How many such meetings are to be expected, in millionths: the first of Poisson's terms.
+        // Expected number of chance clusters, in millionths (the leading Poisson term).
         Millionths expected =
             static_cast<Millionths>(std::min<std::size_t>(samples_.size(), 1000)) * kWhole;
         for (int i = 1; i < meet; ++i) {
@@ -138,7 +138,8 @@ class ClockDifference {
         return expected < kWhole / 4;
     }
 
-    // Bounds that contradict each other are those of a clock that was set meanwhile.
+    // Counts the samples near `ahead`. Contradictory bounds mean that a clock was reset, and are
+    // ignored.
     [[nodiscard]] int Support(Micros ahead) const {
         if (least_ <= most_ && (ahead < least_ || ahead > most_)) return 0;
         return Around(ahead, width());
@@ -148,15 +149,15 @@ class ClockDifference {
                                 std::ranges::lower_bound(samples_, ahead - within));
     }
 
-    std::vector<std::pair<Micros, Micros>> met_{};  // A difference, and when it was.
+    std::vector<std::pair<Micros, Micros>> met_{};  // (offset sample, time on the base clock)
     std::vector<Micros> samples_{};
-    bool agree_ = false;  // Lines that are surely about the same thing have the same stamp.
+    bool agree_ = false;  // Some certainly related lines have matching timestamps.
     Micros least_ = -kUnbounded;
     Micros most_ = kUnbounded;
     bool whole_seconds_ = false;
 };
 
-// Of a burst of equal lines only one, or they would outvote the rest.
+// Keeps one line of each burst of equal lines, so that a burst does not outweigh the rest.
 std::vector<const Remark*> LinesToCompare(const std::vector<Remark>& remarks, std::size_t most) {
     std::vector<const Remark*> lines;
     for (auto one = remarks.rbegin(); one != remarks.rend() && lines.size() < most; ++one) {
@@ -171,7 +172,7 @@ std::vector<const Remark*> LinesToCompare(const std::vector<Remark>& remarks, st
     return lines;
 }
 
-// Each in turn is tied to that one of the clocks before it against which it is known best.
+// Greedily aligns each remaining clock to the aligned clock with the best evidence.
 void FindClocks(const std::vector<std::vector<Remark>>& by_server, Recording& recording) {
     std::vector<std::vector<const Remark*>> lines;
     const std::size_t most = kLinesCompared * 8 / std::max<std::size_t>(by_server.size(), 8);
@@ -199,7 +200,7 @@ void FindClocks(const std::vector<std::vector<Remark>>& by_server, Recording& re
     }
 }
 
-// Ten election timeouts for each term that is named; within it, the order that Raft prescribes.
+// Assigns synthetic times: ten election timeouts per term, in protocol order within a term.
 void OrderByTerms(std::vector<std::vector<Remark>>& by_server, Recording& recording) {
     std::map<Term, Micros> begins;
     for (const auto& remarks : by_server) {

@@ -1,4 +1,4 @@
-// One clock for all servers, from the lines that answer each other.
+// Estimates the clock skew between servers and merges their events onto one timeline.
 #pragma once
 
 #include <vector>
@@ -7,12 +7,13 @@
 
 namespace raft::recording {
 
-// Gives the recording its remarks, and its servers their clocks. `by_server`: as FindWriters
-// returns them, each in the order of its own clock.
+// Fills in the trace's events, in time order, and each server's clock offset. `by_server` is the
+// result of `IdentifyServers`, with each list sorted by its server's own clock.
 //
-// A vote is asked for before it is cast, and cast before it is counted: as in NTP, that bounds the
-// difference of two clocks from both sides. Where a system logs no votes, the difference is the one
-// at which most lines are answered at once. Without stamps, terms and the order of lines decide.
+// A vote is requested before it is cast, and cast before it is counted. As in NTP, this bounds the
+// offset between two clocks from both sides. For systems that do not log votes, the offset is the
+// one under which most related lines coincide. Logs without timestamps are ordered by term and line
+// number.
 void PutOnOneClock(std::vector<std::vector<Remark>> by_server, Recording& recording);
 
 }  // namespace raft::recording

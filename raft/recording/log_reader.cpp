@@ -1,4 +1,4 @@
-// From bytes to lines, from lines to remarks, and at the end to recordings.
+// Splits input into lines, parses lines into log events, and groups the events into traces.
 #include "raft/recording/log_reader.h"
 
 #include <algorithm>
@@ -14,8 +14,8 @@ namespace raft::recording {
 
 namespace {
 
-constexpr std::size_t kLineKept = 1U << 20U;  // A log of our own form stands in one line.
-constexpr std::size_t kLineOfSystem = 4096;   // What matters stands at the beginning.
+constexpr std::size_t kLineKept = 1U << 20U;  // A JSONL line can hold a whole Raft log.
+constexpr std::size_t kLineOfSystem = 4096;   // Only this prefix of a system's line is matched.
 constexpr std::uint64_t kLineLongest = 64U << 20U;
 constexpr std::size_t kLoggedNamesMax = 20'000;
 constexpr std::size_t kPassagesMax = 1000;
@@ -25,7 +25,7 @@ bool Mentions(std::string_view line, std::string_view text) {
     return line.find(text) != std::string_view::npos;
 }
 
-// Nothing where the error is the writer's own doing, or unknown.
+// Returns the kind of connection error, or nullopt if it is local or unrecognized.
 std::optional<Says> TroubleIn(std::string_view line) {
     using enum Says;
     constexpr std::pair<std::string_view, Says> kErrors[] = {
@@ -55,7 +55,7 @@ std::string_view Unwrapped(std::string_view line, std::string& room) {
     return room;
 }
 
-// What a server says for as long as another is away.
+// Returns whether a server logs this repeatedly for as long as a peer is unreachable.
 bool IsComplaint(const Remark& remark) {
     return remark.Is(Says::kRefused, Says::kUnheard) && remark.length == 0;
 }
@@ -81,7 +81,7 @@ void DropCopies(std::vector<Remark>& remarks) {
 
 void FindElectionTimeout(std::vector<std::vector<Remark>>& by_server, Recording& recording) {
     Micros set = 0;
-    Micros shortest = 0;  // Of those that ran out.
+    Micros shortest = 0;  // Of the timeouts that expired.
     for (auto& remarks : by_server) {
         for (const Remark& one : remarks) {
             if (one.length < 10 * kMillisecond || one.length > 600 * kSecond) continue;
@@ -146,7 +146,7 @@ bool LogReader::Feed(std::string_view bytes) {
 void LogReader::ReadLine(std::string_view line) {
     file_.line += 1;
     if (line.size() < 12) return;
-    // A test prints other things first, but not for ever: and looking for it is what costs time.
+    // Test output may precede the first JSONL line. Detection is slow, so give up eventually.
     const bool may_be_own = file_.own_form || (!file_.known && file_.line < 100'000);
     if (may_be_own && OwnFormReader::Meant(line)) return ReadOwnLine(line);
     if (!file_.own_form) ReadSystemLine(Unwrapped(line.substr(0, kLineOfSystem), plain_));
@@ -162,7 +162,7 @@ void LogReader::ReadSystemLine(std::string_view line) {
                                  head.stamp ? std::optional(head.stamp->at) : std::nullopt);
     const Stamp stamp = head.stamp.value_or(Stamp{.zone = passage.zone, .whole_seconds = true});
     passage.zone = stamp.zone;
-    // Several hosts have several clocks.
+    // Timestamps of different hosts are not comparable.
     if (head.stamp && passage.host == passages_[file_.first_passage].host) {
         const Micros step = stamp.at - std::exchange(file_.last_at, stamp.at);
         if (step > 0) file_.forwards += 1;
@@ -195,7 +195,7 @@ void LogReader::ReadSystemLine(std::string_view line) {
 }
 
 void LogReader::ReadOwnLine(std::string_view text) {
-    // Its beginning cannot be forgotten: every later line builds on it.
+    // Old JSONL lines cannot be dropped, because later lines are deltas against them.
     OwnLine line = kept_ < kRemarksMax / 4
                        ? own_form_.Read(text)
                        : OwnLine{.problem = _("the logs have become too long; give a shorter run")};
@@ -220,7 +220,7 @@ void LogReader::ReadOwnLine(std::string_view text) {
 NameId LogReader::NameOf(std::string_view text) {
     if (text.empty()) return 0;
     if (const auto known = name_ids_.find(text); known != name_ids_.end()) return known->second;
-    // Names are printed, and a log can hold what would steer a terminal.
+    // Names are printed, so reject control characters and terminal escape sequences.
     const bool plain = std::ranges::all_of(text, [](char c) { return c >= ' ' && c <= '~'; });
     if (!plain || names_.texts.size() == kLoggedNamesMax) return 0;
     const auto id = static_cast<NameId>(names_.texts.size());
@@ -235,7 +235,8 @@ NameId LogReader::GroupOf(const System& system, std::string_view line) {
     return 0;
 }
 
-// Where time jumps back, another server's log has been put behind this one.
+// Returns the segment for the next line. A jump back in time starts a new segment, since it means
+// that another server's log was concatenated.
 Passage& LogReader::PassageOf(const System* system, NameId host, NameId program,
                               std::optional<Micros> at) {
     const bool full = passages_.size() >= kPassagesMax;
@@ -262,7 +263,7 @@ void LogReader::Keep(Passage& passage, NamedRemark named) {
     remark.file = passage.file;
     remark.line = file_.line;
     if (!remarks.empty()) remark.at = std::max(remark.at, remarks.back().remark.at);
-    // Of a complaint that goes on and on, the first and the last are enough.
+    // Keep only the first and the last of a run of repeated connection errors.
     for (std::size_t back = 1;
          IsComplaint(remark) && back <= std::min<std::size_t>(remarks.size(), 8); ++back) {
         const auto before = remarks.end() - static_cast<std::ptrdiff_t>(back);
@@ -307,7 +308,7 @@ Recording LogReader::RecordingOf(const System& system, NameId group) const {
     auto by_server = FindWriters(std::move(passages), names_, recording);
     FindElectionTimeout(by_server, recording);
     for (std::size_t server = 1; server < by_server.size(); ++server) {
-        // In our own form each line builds on the one before, whatever its stamp.
+        // JSONL lines are deltas, so keep their order regardless of their timestamps.
         for (std::size_t i = 1; &system == &kOwnForm && i < by_server[server].size(); ++i) {
             by_server[server][i].at =
                 std::max(by_server[server][i].at, by_server[server][i - 1].at);
@@ -326,7 +327,7 @@ Reading LogReader::Finish() {
     struct Group {
         const System* system = nullptr;
         NameId name = 0;
-        std::size_t lines = 0;  // About its elections.
+        std::size_t lines = 0;  // Number of election events.
     };
     std::map<std::pair<std::string_view, NameId>, Group> found;
     for (const Passage& passage : passages_) {

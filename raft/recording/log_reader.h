@@ -1,4 +1,4 @@
-// Reads logs of any size once, piece by piece, and keeps only what they say about Raft.
+// Streaming reader that extracts the Raft events from log files of any size in one pass.
 #pragma once
 
 #include <cstdint>
@@ -14,28 +14,32 @@
 
 namespace raft::recording {
 
+// The result of reading a set of log files.
 struct Reading {
-    // One for each system and Raft group, the one with most to say first. None: no line is known.
+    // One per system and Raft group, ordered by number of election events, most first. Empty if no
+    // election-related line was recognized.
     std::vector<Recording> recordings{};
-    // What could not be used, and why: a sentence each, which begins with the file.
+    // Warnings about input that was skipped, one sentence each.
     std::vector<Phrase> caveats{};
 };
 
-// Whatever the bytes are, it holds at most kRemarksMax remarks: the latest.
+// Call `BeginFile` and `Feed` for each file, then `Finish`. Memory is bounded for any input: at
+// most `kLogEventsMax` events are retained, and the oldest are dropped.
 class LogReader {
   public:
     static constexpr std::size_t kRemarksMax = 400'000;
 
-    // `now`: since 1970; it decides the year of stamps that have none.
+    // `now` is the Unix time. It determines the year of timestamps that have none.
     explicit LogReader(Micros now) : now_(now) {}
 
-    // `name`: as evidence shall cite it.
+    // Ends the previous file and starts a new one. `name` is used when lines are cited.
     void BeginFile(std::string name);
-    // The next bytes of that file. False: it is no text, and the rest can be spared.
+    // Consumes the next chunk of the current file; chunks may split lines. Returns false if the
+    // file does not look like text (a line exceeds 64 MiB), in which case the rest can be skipped.
     bool Feed(std::string_view bytes);
-    // Whether any line of that file was known so far.
+    // Returns whether any line of the current file has been recognized so far.
     [[nodiscard]] bool file_is_known() const { return file_.known; }
-    // Once, at the end.
+    // Builds the traces. Call once, after the last file.
     [[nodiscard]] Reading Finish();
 
   private:
@@ -43,20 +47,22 @@ class LogReader {
     void ReadLine(std::string_view line);
     void ReadSystemLine(std::string_view line);
     void ReadOwnLine(std::string_view line);
+    // Interns a name. Returns 0 if it is empty or unprintable, or if the table is full.
     NameId NameOf(std::string_view text);
     NameId GroupOf(const System& system, std::string_view line);
     Passage& PassageOf(const System* system, NameId host, NameId program, std::optional<Micros> at);
     void Keep(Passage& passage, NamedRemark named);
     [[nodiscard]] Recording RecordingOf(const System& system, NameId group) const;
 
+    // Parser state of the current file.
     struct File {
         std::uint64_t line = 0;
-        std::string unfinished{};           // The beginning of a line,
-        std::uint64_t unfinished_size = 0;  // and how long it is with what was not kept.
+        std::string unfinished{};           // Start of an incomplete line, possibly truncated.
+        std::uint64_t unfinished_size = 0;  // Its length before truncation.
         std::size_t first_passage = 0;
-        Micros last_at = 0;  // Of its last line that was known, and how often time went
-        std::uint64_t forwards = 0;
-        std::uint64_t backwards = 0;
+        Micros last_at = 0;           // Timestamp of the last recognized line.
+        std::uint64_t forwards = 0;   // How often the timestamps increased.
+        std::uint64_t backwards = 0;  // How often they decreased.
         bool known = false;
         bool own_form = false;
         std::uint64_t problems = 0;
@@ -71,11 +77,11 @@ class LogReader {
     LoggedNames names_{};
     std::map<std::string_view, NameId> name_ids_{};
     std::deque<Passage> passages_{};
-    std::size_t kept_ = 0;
-    bool forgot_ = false;
+    std::size_t kept_ = 0;  // Number of events in all segments.
+    bool forgot_ = false;   // Whether old events were dropped.
     std::vector<Phrase> caveats_{};
-    std::vector<LineMatch> matches_{};  // Of one line, and so is
-    std::string plain_{};
+    std::vector<LineMatch> matches_{};  // Scratch space for one line.
+    std::string plain_{};               // Scratch space for one unescaped line.
 };
 
 }  // namespace raft::recording

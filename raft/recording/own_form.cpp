@@ -1,4 +1,4 @@
-// A line tells how a server is; what differs from its last line has happened.
+// Parses JSONL state reports and derives events from the difference to the previous state.
 #include "raft/recording/own_form.h"
 
 #include <algorithm>
@@ -25,8 +25,8 @@ std::string_view WithoutBlanks(std::string_view text) {
     return text.substr(0, text.find_last_not_of(" \t\r") + 1);
 }
 
-// The values of the array that the text begins with, or the keys and values of the object, as they
-// are written. Nothing: it does not end.
+// Splits the JSON array or object at the start of `text` into raw values (alternating keys and
+// values for an object). Returns nullopt if it is unterminated.
 std::optional<std::vector<std::string_view>> PartsOfJson(std::string_view text) {
     std::vector<std::string_view> parts;
     std::size_t depth = 0;
@@ -54,8 +54,8 @@ std::string_view Unquoted(std::string_view value) {
     return value.size() >= 2 && value[0] == '"' ? value.substr(1, value.size() - 2) : value;
 }
 
-// Fit for a screen and for a script. What had to be changed ends in a sum of what it was, so that
-// different values stay different.
+// Sanitizes a value for display and for scripts. An altered value gets a hash of the original as a
+// suffix, so that different values stay different.
 std::string PlainValue(std::string_view value) {
     value = Unquoted(value);
     std::string plain;
@@ -73,7 +73,7 @@ bool ReadWholeNumber(std::string_view value, std::uint64_t& number) {
     return digits && value.empty();
 }
 
-// Python writes a small one as 1.2e-05.
+// Parses seconds. Accepts negative exponents, since Python prints small values as 1.2e-05.
 std::optional<Micros> SecondsOf(std::string_view value) {
     auto seconds = TakeDecimal(value);
     if (seconds && value.starts_with("e-")) {
@@ -103,16 +103,16 @@ bool ReadOwnLog(std::string_view value, std::vector<Entry>& entries) {
     return true;
 }
 
-// What one line says; what it leaves out is as before.
+// The fields of one line. An absent field is unchanged.
 struct OwnFields {
     std::optional<Term> term{};
     std::optional<Says> role{};
     std::optional<std::vector<Entry>> log{};
-    Index snapshot = 0;  // The log begins behind it.
+    Index snapshot = 0;  // The log starts after this index.
     std::optional<Index> commit{};
 };
 
-// What the value should have been; empty: it is good.
+// Parses one field. Returns a description of the expected value on error, and empty on success.
 Words ReadOwnField(std::string_view key, std::string_view value, OwnLine& line, OwnFields& fields) {
     constexpr std::pair<std::string_view, Says> kRoles[] = {{"follower", Says::kFollows},
                                                             {"precandidate", Says::kAsksPreVote},
@@ -151,7 +151,7 @@ void NoteOwnLog(const OwnFields& fields, OwnFormReader::State& state, OwnLine& l
     state.log.insert(state.log.end(), fresh, fields.log->end());
 }
 
-// A leader steps down before it changes its log, and is elected after.
+// Orders the events so that a server steps down before its log changes, and wins after.
 void NoteOwnChanges(const OwnFields& fields, OwnFormReader::State& state, OwnLine& line) {
     using enum Says;
     const Term term = fields.term.value_or(state.term);

@@ -1,4 +1,6 @@
-// The log of anybody's Raft: one JSON line an event, as guides/explain.md describes it.
+// Parser for the JSON Lines trace format that any Raft implementation can emit.
+//
+// Each line reports the state of one server. guides/explain.md specifies the format.
 #pragma once
 
 #include <map>
@@ -11,25 +13,28 @@
 
 namespace raft::recording {
 
-// What a line has changed. Its remarks lack their file, their line and their servers.
+// The changes that one line reports. The caller fills in each event's file, line, time, server and
+// peer.
 struct OwnLine {
     std::string server{};
-    std::string vote{};  // For whom, if a remark says that it votes.
+    std::string vote{};  // The candidate's name, if there is a `kVotes` event.
     std::optional<Micros> at{};
     std::vector<Remark> remarks{};
-    Phrase problem{};  // If there is one, nothing else counts.
+    Phrase problem{};  // If not empty, the line is invalid and the other fields are unset.
 };
 
+// Turns state reports into events by comparing each line with the server's previous state.
 class OwnFormReader {
   public:
-    // Whether the line means to be of this form.
+    // Returns whether the line appears to be in this format. It may still be invalid.
     [[nodiscard]] static bool Meant(std::string_view line);
+    // Parses the next line and updates the state of its server.
     [[nodiscard]] OwnLine Read(std::string_view line);
 
-    // As a server's lines have said so far.
+    // A server's state according to the lines read so far.
     struct State {
         Term term = 0;
-        Says role = Says::kFounds;  // Before its first line.
+        Says role = Says::kFounds;  // `kBootstraps` before its first line.
         std::string vote{};
         std::vector<Entry> log{};
         Index commit = 0;
@@ -37,8 +42,8 @@ class OwnFormReader {
 
   private:
     std::map<std::string, State> servers_{};
-    std::vector<Entry> committed_{};  // What a snapshot is taken to hold.
-    std::size_t entries_ = 0;         // In all remarks so far.
+    std::vector<Entry> committed_{};  // Supplies the entries that a snapshot covers.
+    std::size_t entries_ = 0;         // Total entries in all events so far.
 };
 
 }  // namespace raft::recording

@@ -1,4 +1,4 @@
-// How a line is found by a few of its letters, and then matched piece by piece.
+// Finds candidate patterns by hashing 8-byte substrings, then matches them piece by piece.
 #include "raft/recording/patterns.h"
 
 #include <algorithm>
@@ -36,7 +36,7 @@ bool IsOfName(char c) {
     return kLettersOfNames[static_cast<std::uint8_t>(c)];
 }
 
-// Brackets belong to it only around an IPv6 address: "[fd00::1]:8201".
+// Consumes an id or address. Brackets are accepted for IPv6 addresses: "[fd00::1]:8201".
 std::string_view TakeLoggedName(std::string_view& text) {
     if (text.starts_with('"') || text.starts_with('\'')) text.remove_prefix(1);
     std::size_t size = 0;
@@ -51,7 +51,7 @@ std::string_view TakeLoggedName(std::string_view& text) {
     return std::exchange(text, text.substr(size)).substr(0, size);
 }
 
-// Go's way: "1m2.5s".
+// Consumes a duration in Go's format, such as "1m2.5s".
 bool TakeLoggedLength(std::string_view& text, Micros& length) {
     constexpr std::pair<std::string_view, Micros> kUnits[] = {
         {"ms", kMillisecond},  {"µs", 1},         {"ns", 0}, {"s", kSecond}, {"m", 60 * kSecond},
@@ -66,7 +66,7 @@ bool TakeLoggedLength(std::string_view& text, Micros& length) {
             kUnits, [&](const auto& one) { return text.starts_with(one.first); });
         text.remove_prefix(name.size());
         const Micros whole = *millionths / kWhole;
-        // A number as large as this is nanoseconds, as Go writes a length in JSON.
+        // A number this large is in nanoseconds, as Go writes durations in JSON.
         length +=
             whole > 10'000'000 ? whole / 1000 : whole * unit + *millionths % kWhole * unit / kWhole;
     }
@@ -102,13 +102,13 @@ bool BeginsWithPiece(std::string_view text, std::string_view piece, LineMatch& m
     }
 }
 
-// The letters that a piece begins with, or that follow the gap that it begins with.
+// Returns the first literal run of a piece, skipping a leading placeholder.
 std::string_view FirstLettersOf(std::string_view piece) {
     if (piece.starts_with('{')) piece.remove_prefix(piece.find('}') + 1);
     return piece.substr(0, piece.find('{'));
 }
 
-// `at`: where its first letters stand.
+// `at` is the position of the piece's first literal run in the line.
 bool PieceStandsAt(std::string_view line, std::size_t at, std::string_view piece,
                    LineMatch& match) {
     const std::size_t letters = at;
@@ -128,7 +128,7 @@ bool HasPiece(std::string_view line, std::string_view piece, LineMatch& match) {
     return false;
 }
 
-// `key`: where in the line the pattern's key begins.
+// `key` is the position of the pattern's key in the line.
 bool HasPattern(std::string_view line, std::size_t key, LineMatch& match) {
     std::string_view rest = match.row->pattern;
     std::string_view piece = rest.substr(0, rest.find('|'));
@@ -174,7 +174,7 @@ Patterns::Patterns() : by_hash_(std::size_t{1} << kHashBits) {
 
 void Patterns::Match(std::string_view line, std::vector<LineMatch>& matches) const {
     matches.clear();
-    int tries = 100;  // A line of nothing but keys must not cost its length squared.
+    int tries = 100;  // Avoids quadratic time on a line that consists of keys.
     const std::uint16_t* const by_hash = by_hash_.data();
     for (std::size_t at = 0; at + kGramSize <= line.size(); at += kGramStride) {
         for (auto next = by_hash[HashOfGram(line.data() + at)]; next != 0;) {

@@ -1,4 +1,4 @@
-// Finds the lines of all systems at once, at the speed of memory.
+// Fast multi-pattern matcher that tests a log line against the patterns of all systems at once.
 #pragma once
 
 #include <cstdint>
@@ -9,7 +9,8 @@
 
 namespace raft::recording {
 
-// What stood in the gaps of a pattern; the names point into the line.
+// A matching pattern and the values of its placeholders. The views point into the line; absent
+// values are empty or 0.
 struct LineMatch {
     const System* system = nullptr;
     const LinePattern* row = nullptr;
@@ -21,25 +22,27 @@ struct LineMatch {
     Micros length = 0;
 };
 
-// The letters by which a pattern is found: the longest run of its first piece without a gap.
+// Returns the search key of a pattern: the longest literal run in its first piece.
 [[nodiscard]] std::string_view KeyOf(const LinePattern& row);
 
+// A hash index over the keys of all patterns in `kLogFormats`.
 class Patterns {
   public:
     Patterns();
 
-    // Replaces `matches`, in the order of the tables.
+    // Replaces `matches` with the patterns that match `line`, in table order. All matches belong to
+    // one system.
     void Match(std::string_view line, std::vector<LineMatch>& matches) const;
 
   private:
-    // Eight letters of a key, `offset` from its beginning. Each key has four neighbouring ones, so
-    // that a look at every fourth place of a line meets one of them.
+    // Eight bytes of a key, starting at `offset`. Each key has four at consecutive offsets, so
+    // probing every fourth position of a line hits one of them.
     struct Gram {
         const System* system = nullptr;
         const LinePattern* row = nullptr;
         std::string_view key{};
         std::size_t offset = 0;
-        std::uint16_t next = 0;  // With the same hash; 0: none.
+        std::uint16_t next = 0;  // Next gram with the same hash, or 0.
     };
 
     std::vector<std::uint16_t> by_hash_;

@@ -1,4 +1,4 @@
-// The faults of a real run as commands. The script is tried while it is written.
+// Converts the faults of a real run into simulator commands, executing them as they are written.
 #include <algorithm>
 #include <utility>
 #include <variant>
@@ -24,10 +24,10 @@ struct Deed {
 struct Rehearsal {
     sim::Cluster cluster{};
     std::string text{};
-    Micros now = 0;  // On the recording's clock.
+    Micros now = 0;  // On the trace's clock.
     Language language{};
 
-    // A line that the cluster refuses stays as a comment.
+    // Runs and appends a command. A rejected command is appended as a comment.
     void Do(const std::string& line, const Phrase& why = {}) {
         if (!why.empty()) text += "# " + why.In(language) + "\n";
         sim::Reader reader(line, {.servers = static_cast<std::uint32_t>(cluster.servers().size())});
@@ -54,7 +54,7 @@ void AddCut(const Recording& recording, const Incident& cut, Phrase why, std::ve
     }
 }
 
-// Since when the old leader was in trouble.
+// Returns the time at which the old leader's fault began.
 Micros BeginningOf(const LeaderChange& change) {
     return std::min(change.reason.since.value_or(change.to.at),
                     change.to.at - change.leaderless.value_or(0));
@@ -91,7 +91,7 @@ std::vector<Deed> DeedsOf(const Recording& recording, const Account& account) {
         if (one.kind == Kind::kCutOff) AddCut(recording, one, why, deeds);
         if (one.kind == Kind::kUnheard && change != nullptr && change->from == one.server)
             AddCut(recording, one, guess, deeds);
-        // It missed a leader that the others still had.
+        // Only this server lost the leader; the others still heard from it.
         const bool alone = change == nullptr
                                ? account.now != kNobody
                                : change->from != kNobody && one.from < BeginningOf(*change);
@@ -112,8 +112,8 @@ std::vector<Deed> DeedsOf(const Recording& recording, const Account& account) {
     return deeds;
 }
 
-// Who wins an election is chance. Timers are set so that the real winner has the best one: they
-// start no election that a fault has not caused. `way` says which of them it gets.
+// Fixes the election timers so that the real winner is likely to win, without triggering elections
+// that no fault caused. `way` selects one assignment of timeouts to servers.
 void FavourWinner(Rehearsal& rehearsal, NodeId winner, Micros way) {
     const NodeOptions& options = rehearsal.cluster.options().node;
     const auto count = static_cast<Micros>(rehearsal.cluster.servers().size());
@@ -130,7 +130,8 @@ void FavourWinner(Rehearsal& rehearsal, NodeId winner, Micros way) {
     }
 }
 
-// Up to `until`, in the first way after which the real winner leads; else without any help.
+// Appends the faults up to `until`, with the first timer assignment under which the real winner
+// leads. If there is none, leaves the timers unchanged and adds a comment.
 void Rehearse(Rehearsal& rehearsal, std::span<const Deed> deeds, NodeId winner, Micros until) {
     std::optional<Rehearsal> plain;
     for (Micros way = -1; way < 6; ++way) {
@@ -180,7 +181,7 @@ void SetUpLike(Rehearsal& rehearsal, const Recording& recording) {
 
 std::string PlayableScript(const Recording& recording, const Account& account, Language language) {
     constexpr std::size_t kChangesMost = 40;
-    constexpr std::size_t kDeedsMost = 100;  // For each of them.
+    constexpr std::size_t kDeedsMost = 100;  // Per leader change.
     const Micros timeout = recording.election_timeout;
     const std::vector<Deed> all = DeedsOf(recording, account);
     std::span<const Deed> deeds = all;

@@ -1,4 +1,4 @@
-// Why a leader changed: one rule for each reason, the surest first.
+// Classifies the cause of a leader change. There is one rule per cause, the most reliable first.
 #include <algorithm>
 #include <cstdlib>
 #include <utility>
@@ -10,6 +10,7 @@ namespace raft::recording {
 
 namespace {
 
+// Diagnoses one leader change. Each rule returns nullopt if it does not apply.
 class Inquest {
     using enum Says;
 
@@ -46,7 +47,7 @@ class Inquest {
         const bool ended =
             reason.finding >= Finding::kStopped && reason.finding <= Finding::kAllRestarted;
         if (!elected() && end_ == nullptr && !ended && Abandoned() == nullptr) return change;
-        // Between a fault and the first line about it, nobody can say that it did not lead.
+        // The old leader may have kept working between the fault and the first line about it.
         Micros over = std::min(fell_, Abandoned() != nullptr ? Abandoned()->at : fell_);
         if (reason.since && reason.finding >= Finding::kStopped &&
             reason.finding <= Finding::kCutOff)
@@ -74,7 +75,8 @@ class Inquest {
         return NotKnown();
     }
 
-    // It had stepped down, and could have won again; but the winner found it gone.
+    // Returns a line showing that the old leader's process ended after it stepped down and before
+    // the next election, or null.
     [[nodiscard]] const Remark* EndedAfterwards(const Reason& reason) const {
         if (reason.finding < Finding::kStalled || !reason.known() || !timed()) return nullptr;
         if (next_.leader == old_.leader || next_.at - fell_ < 2 * timeout_) return nullptr;
@@ -86,7 +88,8 @@ class Inquest {
                             kStarts);
     }
 
-    // Terms were skipped long after the fault, and somebody's wins would not be seen.
+    // Returns whether an unlogged leader may have intervened: terms were skipped, the election came
+    // long after the fault, and some server's wins would not be visible.
     [[nodiscard]] bool MayHideLeader(const Reason& reason) const {
         if (!elected() || old_.term == 0 || next_.term <= old_.term + 1) return false;
         const auto unseen = [](const RecordedServer& one) {
@@ -96,20 +99,20 @@ class Inquest {
                (!timed() || std::ranges::any_of(recording_.servers, unseen));
     }
 
-    // ---- What all rules look at ----
+    // ---- Observations shared by the rules ----
 
     [[nodiscard]] bool elected() const { return next_.leader != kNobody; }
 
-    // How much later than it should a line may be. A clock that is not known excuses nothing.
+    // Tolerance for late timestamps. Capped, so that an unknown clock offset explains nothing away.
     [[nodiscard]] Micros leeway() const { return std::min(doubt_, kSecond); }
 
-    // Whether the moment of the election is known, and not only that there was one.
+    // Returns whether the time of the election is known, and not only that it happened.
     [[nodiscard]] bool timed() const { return elected() && !next_.proof->Is(kLostLeader); }
 
     // The first of the old leader's lines that a leader would not write.
     [[nodiscard]] const Remark* EndOfReign() const {
         const Lines::Span own = lines_.Of(old_.leader);
-        // A log that lacks the win, and all up to the next one, is of another time.
+        // A log without the win that starts after the next election covers a different period.
         const bool covers =
             old_.proof->server == old_.leader || (!own.empty() && own[0]->at < next_.at);
         if (!covers && old_.election_seen) return nullptr;
@@ -127,7 +130,8 @@ class Inquest {
         return nullptr;
     }
 
-    // When this server began to miss the old leader, if it still did at its fall.
+    // Returns the event at which `server` began to time out on the old leader, or null if it was no
+    // longer doing so when leadership was lost.
     [[nodiscard]] const Remark* AlarmOf(NodeId server) const {
         const Remark* first = nullptr;
         Micros last = kLongAgo;
@@ -144,26 +148,27 @@ class Inquest {
         return fell_ - last > 4 * timeout_ + doubt_ ? nullptr : first;
     }
 
-    // The line by which too many had given up the old leader for it to have a majority; or null.
+    // Returns the follower timeout that cost the old leader its majority, or null.
     [[nodiscard]] const Remark* Abandoned() const {
         const std::size_t spare = std::max<std::size_t>(recording_.servers.size(), 3) - majority_;
         return alarms_.size() > spare ? alarms_[spare] : nullptr;
     }
 
-    // By then the old leader had no majority; nothing, if it may have had one to its end.
+    // Returns a time by which the old leader had lost its majority, or nullopt if it may never
+    // have.
     [[nodiscard]] std::optional<Micros> LostAt() const {
         if (Abandoned() != nullptr) return std::max(Abandoned()->at, old_.at);
         return timed() && next_.at <= fell_ ? std::optional(next_.at) : std::nullopt;
     }
 
-    // Nobody had heard the old leader since then, at the latest.
+    // Returns the latest time at which the old leader can have become unreachable.
     [[nodiscard]] Micros UnheardSince() const {
         const bool recent = !alarms_.empty() && fell_ - alarms_[0]->at < 3 * timeout_;
         const Micros noticed = recent ? alarms_[0]->at : LostAt().value_or(fell_ + timeout_ / 2);
         return std::max(noticed - timeout_, old_.at);
     }
 
-    // When the old leader is in touch again; nothing if its log does not say.
+    // Returns when the old leader was in contact again, or nullopt if its log does not say.
     [[nodiscard]] std::optional<Micros> BackAt() const {
         const Lines::Span own = lines_.Of(old_.leader);
         auto line = std::ranges::lower_bound(own, fell_, {}, &Remark::at);
@@ -176,7 +181,7 @@ class Inquest {
         return std::nullopt;
     }
 
-    // A time in which this server was down that touches [from, to]; or null.
+    // Returns a downtime of `server` that overlaps [from, to], or null.
     [[nodiscard]] const Incident* DownWithin(NodeId server, Micros from, Micros to) const {
         auto down = std::ranges::upper_bound(downs_, to, {}, &Incident::from);
         for (int left = 300; down != downs_.begin() && left > 0; --left) {
@@ -192,8 +197,8 @@ class Inquest {
 
     // ---- The rules ----
 
-    // The winner was told to stand; or the old leader gave up by its own word, and nobody missed
-    // it.
+    // Leadership transfer: the winner was told to campaign, or the old leader logged a transfer and
+    // no follower timed out.
     [[nodiscard]] Verdict HandedOver() const {
         const Remark* told = nullptr;
         for (const Remark* line :
@@ -221,7 +226,7 @@ class Inquest {
         return Reason{finding, {stops, gives, told}, {}, (gives != nullptr ? gives : told)->at};
     }
 
-    // It went down while it still thought to lead, and no later than the others noticed.
+    // The old leader went down while still leader, and no later than the followers noticed.
     [[nodiscard]] Verdict Ended() const {
         if (end_ != nullptr && !end_->Is(kStarts, kStops) && !recording_[old_.leader].shares_file)
             return std::nullopt;
@@ -263,8 +268,8 @@ class Inquest {
         return nearest;
     }
 
-    // As a machine that loses its power: its log breaks off, and goes on with a start. Had others
-    // waited for it in vain before its connections closed, it could have been killed for hanging.
+    // As in a power failure, the log breaks off and resumes with a start. If its connections closed
+    // only later, it may have hung and been killed, so the rule does not apply.
     [[nodiscard]] Verdict EndedUnseen() const {
         if (end_ != nullptr && end_->Is(kStops) && end_->at <= next_.at + doubt_)
             return Reason{Finding::kStopped, {end_}, {}, fell_};
@@ -285,8 +290,8 @@ class Inquest {
                       end_->at + timeout_ / 2 + grain);
         const Remark* stall = nullptr;
         for (const Remark* line : own) {
-            // etcd tells by how much two heartbeats were exceeded, and counts from the last one
-            // that it sent, even in an earlier term.
+            // etcd logs the delay beyond two heartbeat intervals, measured from the last heartbeat
+            // that it sent, even if that was in an earlier term.
             const bool began_in_reign = !old_.election_seen || !recording_.stamped ||
                                         line->at - line->length >= old_.at - grain;
             if (!line->Is(kStalled, kSlowDisk) || line->length < timeout_ * 7 / 10 ||
@@ -302,7 +307,7 @@ class Inquest {
                       stall->at};
     }
 
-    // It says that it was late, but not by how much.
+    // The old leader's log shows a stall, but not its duration.
     [[nodiscard]] Verdict StalledForLong() const {
         const Remark* const stall = lines_.Before(*end_);
         if (stall == nullptr || !stall->Is(kStalled) || stall->length != 0) return std::nullopt;
@@ -316,7 +321,8 @@ class Inquest {
                       end_->at};
     }
 
-    // A leader that runs and is cut off complains in time. This one went on without a start.
+    // A running but partitioned leader logs errors promptly. This one did not, and then continued
+    // without a restart, so it was paused.
     [[nodiscard]] Verdict FellSilent() const {
         const auto lost = LostAt();
         const int within = recording_.system->notices_within;
@@ -356,7 +362,7 @@ class Inquest {
         if (!end_->Is(kNoQuorum)) return std::nullopt;
         const Remark* const before = lines_.Before(*end_);
         if (before != nullptr && before->Is(kStalled) && before->length == 0) return std::nullopt;
-        // Whoever wakes up finds, too, that it has heard nobody: so it must have been on time.
+        // A paused leader also loses its quorum on resuming, so require that it noticed on time.
         const Micros due = timeout_ * recording_.system->notices_within / 100;
         const Micros unsure = recording_[old_.leader].shares_file ? doubt_ : 0;
         const bool late =
@@ -370,7 +376,7 @@ class Inquest {
         return Reason{finding, {end_, FirstAlarm()}, {}, UnheardSince(), BackAt()};
     }
 
-    // Who brought the higher term, as either side says.
+    // Returns a line from either side that shows which server brought the higher term, or null.
     [[nodiscard]] const Remark* Messenger() const {
         if (end_ == nullptr || !end_->Is(kHigherTerm)) return nullptr;
         if (end_->peer != kNobody) return end_;
@@ -378,7 +384,8 @@ class Inquest {
         return Lines::First(lines_.About(old_.leader, end_->at - near, end_->at + near), kIsAhead);
     }
 
-    // The old leader's complaint, well before its end, about this server and no other; or null.
+    // Returns an error that the old leader logged about `other` well before stepping down, or null
+    // if there is none or it also logged errors about other servers.
     [[nodiscard]] const Remark* MissedAlone(NodeId other) const {
         const Remark* complaint = nullptr;
         for (const Remark* line : lines_.Of(old_.leader, end_->at - 4 * timeout_, end_->at)) {
@@ -389,8 +396,8 @@ class Inquest {
         return complaint;
     }
 
-    // A higher term ended it while a majority still followed. That the fault was the other's shows
-    // by how long that one had been on its own: longer than the rest would have waited.
+    // A higher term deposed the leader while a majority still followed it. The other server is
+    // blamed if it had been out of contact for longer than the remaining followers would wait.
     [[nodiscard]] Verdict Disturbed() const {
         if (end_ == nullptr || !end_->Is(kHigherTerm) || Abandoned() != nullptr)
             return std::nullopt;
@@ -418,7 +425,7 @@ class Inquest {
             finding, {alarm != nullptr ? alarm : MissedAlone(other), messenger, end_}, other};
     }
 
-    // Where followers vote though they hear a leader: the two missed each other, and nobody else.
+    // For systems without leader stickiness: only the link between the old and new leader failed.
     [[nodiscard]] Verdict DisturbedAcrossOneLink() const {
         if (!elected() || end_->at > next_.at + timeout_ / 4) return std::nullopt;
         const Remark* missed = nullptr;
@@ -430,7 +437,7 @@ class Inquest {
         return Reason{Finding::kDisturbed, {missed, FirstAlarm(), end_}, next_.leader};
     }
 
-    // A line that the old leader wrote while the others missed it, well before it learned of that.
+    // Returns a line showing that the old leader ran while the followers timed out, or null.
     [[nodiscard]] const Remark* SignOfLife() const {
         const auto lost = LostAt();
         if (!lost || end_ == nullptr || !recording_.stamped) return nullptr;
@@ -439,7 +446,8 @@ class Inquest {
                             kKeepsLeader);
     }
 
-    // It ran meanwhile; or it heard at once of an election that came since nobody heard it.
+    // A partition: the old leader was running meanwhile, or it learned of the election immediately
+    // although its own messages were lost (a one-way partition).
     [[nodiscard]] Verdict RanUnheard() const {
         if (end_ == nullptr || alarms_.empty() || !elected() || !recording_.system->keeps_leader)
             return std::nullopt;
@@ -461,7 +469,7 @@ class Inquest {
                                 : missed                        ? Finding::kPauseOrCut
                                                                 : Finding::kNoTrace;
         Reason reason{finding, {FirstAlarm(), end_}};
-        // One that has been asking for long may have been away itself.
+        // A follower that has been campaigning for long may itself have been unreachable.
         if (missed &&
             (alarms_.empty() || Abandoned() != nullptr || fell_ - alarms_[0]->at < timeout_)) {
             reason.since = UnheardSince();
@@ -477,10 +485,10 @@ class Inquest {
     const Reign& next_;
     const Micros timeout_;
     const std::size_t majority_;
-    Micros doubt_ = 0;             // In any comparison of two servers' stamps.
-    const Remark* end_ = nullptr;  // Null: its log is missing, or ends before.
-    Micros fell_ = 0;              // That line, or the next leader, whichever came first.
-    Evidence alarms_{};            // One for each server that missed it; the earliest first.
+    Micros doubt_ = 0;             // When comparing two servers' timestamps.
+    const Remark* end_ = nullptr;  // See `EndOfLeadership`; null if not logged.
+    Micros fell_ = 0;              // Time of `end_` or of the election, if earlier.
+    Evidence alarms_{};            // One per server that timed out, earliest first.
 };
 
 }  // namespace

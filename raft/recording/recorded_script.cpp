@@ -1,4 +1,4 @@
-// Each remark as what is seen of its server, with the faults that follow from them in between.
+// Writes a trace as `seen` commands, interleaved with inferred faults, and checks its safety.
 #include <algorithm>
 #include <map>
 #include <set>
@@ -20,7 +20,7 @@ namespace {
 using sim::Seen;
 using sim::SeenAs;
 
-// Without its text.
+// Converts an event to a `seen` command, leaving the text empty.
 Seen SeenIn(const Remark& remark) {
     using enum Says;
     Seen seen{.server = remark.server};
@@ -39,7 +39,7 @@ Seen SeenIn(const Remark& remark) {
     return seen;
 }
 
-// A script holds its texts written out.
+// Renders a text in every language, since scripts can hold only literals.
 Phrase WrittenOut(const Phrase& phrase) {
     Phrase written(phrase.english());
     for (std::size_t i = 1; i < Languages().size(); ++i) {
@@ -61,7 +61,7 @@ class RecordedWriter {
         auto begin = std::ranges::lower_bound(all.begin(), end - 1,
                                               std::max(from, end[-1].at - sim::kMomentMax / 2), {},
                                               &Remark::at);
-        // Each line about a log builds on those before it.
+        // Changes to Raft logs are deltas, so none can be skipped.
         begin = TellsLogs(recording_) ? all.begin() : end - std::min(end - begin, kRemarksShown);
         now_ = begin->at - (recording_.system == &kOwnForm ? 0 : 2 * recording_.election_timeout);
         until_ = std::min(end[-1].at, now_ + sim::kMomentMax / 2 + sim::kLengthMax);
@@ -84,11 +84,11 @@ class RecordedWriter {
     struct Step {
         Micros at = 0;
         Seen seen{};
-        const Remark* remark = nullptr;      // Null: it is concluded.
-        const LeaderChange* told = nullptr;  // Nothing is seen: this is said.
+        const Remark* remark = nullptr;      // Null if the step is inferred.
+        const LeaderChange* told = nullptr;  // If set, the step is a caption for this change.
     };
 
-    // A text comes this long after its moment, so that the new leader can be seen to lead.
+    // Captions are delayed by this much, so that the new leader is already shown as leader.
     [[nodiscard]] Micros Breath() const { return recording_.election_timeout / 4; }
 
     void Conclude(Micros at, NodeId server, SeenAs state, Phrase text,
@@ -116,7 +116,7 @@ class RecordedWriter {
         for (const Incident& one : account_.incidents) {
             if (one.until.value_or(now_) < now_ || one.from > until_ || one.kind == Kind::kInVain)
                 continue;
-            // A follower that its leader missed; whether it ran, nothing says.
+            // A follower did not answer its leader, and no line shows whether it was running.
             if (one.kind == Kind::kUnheard && one.count > 0 && recording_.HasLog(one.server) &&
                 own_.Of(one.server, one.from, *one.until).empty()) {
                 Conclude(one.from, one.server, SeenAs::kUnknown, reporter_.Tell(one));
@@ -146,7 +146,8 @@ class RecordedWriter {
         }
     }
 
-    // A leader's silence shows its end sooner than a refused connection does.
+    // Returns when the server went down. Follower timeouts show this earlier than refused
+    // connections.
     [[nodiscard]] Micros EndOf(const Incident& down) const {
         const auto next =
             std::ranges::lower_bound(account_.changes, down.from - kSecond, {},
@@ -161,7 +162,7 @@ class RecordedWriter {
                  About(server, _("What {server} did from here on is not known.")), 0);
     }
 
-    // But for what only says again what the line before it said.
+    // Adds a step per event, skipping events that only repeat the previous one.
     void AddRemarks(std::span<const Remark> remarks) {
         using enum Says;
         std::map<std::pair<NodeId, NodeId>, const Remark*> before;
@@ -175,7 +176,7 @@ class RecordedWriter {
             if (again &&
                 remark.Is(kRefused, kClosed, kUnheard, kIsAhead, kHigherTerm, kKeepsLeader))
                 continue;
-            // etcd says of the same step that it met a term, and that it follows in it.
+            // etcd logs both "higher term" and "became follower" for a single step.
             const bool said = remark.Is(kFollows) && !steps_.empty() &&
                               steps_.back().seen.server == remark.server &&
                               steps_.back().seen.state == SeenAs::kFollower &&
@@ -210,7 +211,7 @@ class RecordedWriter {
         }
     }
 
-    // Only those whose sending and arrival both stand in a log.
+    // Adds the messages whose sending and arrival were both logged.
     void AddMessages() {
         using enum Says;
         std::map<std::tuple<Says, NodeId, Term>, Step*> sendings;
@@ -262,7 +263,7 @@ class RecordedWriter {
         }
     }
 
-    // The number of the line that led to this one; 0: none is known.
+    // Returns the number of the `seen` line that caused this event, or 0 if unknown.
     std::size_t CauseOf(const Remark& remark) {
         using enum Says;
         const auto since_win = [&](NodeId server, auto... kinds) {
@@ -290,7 +291,7 @@ class RecordedWriter {
                                            {{"source", time}, {"sentence", what}}));
         }
         Seen& seen = step.seen;
-        // What it writes while it stops does not bring it back.
+        // Lines logged during a shutdown do not mark the server as up again.
         const bool starts = step.remark != nullptr && step.remark->Is(Says::kStarts, Says::kWins);
         if (states_[seen.server] == SeenAs::kDown && step.remark != nullptr && !starts)
             seen.state.reset();
@@ -319,10 +320,10 @@ class RecordedWriter {
     const Reporter reporter_;
     const Lines own_;
     std::vector<Step> steps_{};
-    std::map<const Remark*, std::size_t> places_{};  // In steps_, until these are sorted.
+    std::map<const Remark*, std::size_t> places_{};  // Index into `steps_`, until sorted.
     Micros until_ = 0;
 
-    // As far as the script is written. Its `seen` lines count from 1.
+    // State of the script written so far. Its `seen` lines are numbered from 1.
     std::string text_{};
     Micros now_ = 0;
     std::size_t lines_ = 0;

@@ -1,7 +1,8 @@
-// What the logs of a real cluster say, in words that are the same for every system.
+// System-independent representation of the logs of a real Raft cluster.
 //
-// Bytes become remarks (log_reader.h), remarks find their servers (writers.h) and one clock
-// (clocks.h); the changes of leader and their reasons follow from these alone (account.h).
+// `LogReader` parses lines into log events, `IdentifyServers` attributes them to servers, and
+// `AlignClocks` puts them on one timeline. `AnalyzeTrace` derives the leader changes and their
+// causes from the resulting trace alone.
 #pragma once
 
 #include <cstdint>
@@ -15,49 +16,50 @@
 
 namespace raft::recording {
 
-// What a line says about the server that wrote it. `peer`, `term` and `length` are the remark's.
+// What a log line reports about the server that wrote it. `peer`, `term` and `length` refer to the
+// fields of `LogEvent`. `IsAboutElection` depends on the order.
 enum class Says : std::uint8_t {
-    // Its life.
+    // Process lifecycle.
     kStarts,
-    kStops,
-    kFounds,    // It starts without any state: the cluster is new to it.
-    kStalled,   // It has just stood still for `length`.
-    kSlowDisk,  // A write took `length`.
-    // Its role.
-    kTimesOut,     // It has heard no leader for an election timeout.
-    kToldToStand,  // By `peer`, or by an operator.
-    kAsksPreVote,  // Its term stays what it was.
-    kStands,
-    kWins,
+    kStops,     // It shuts down gracefully.
+    kFounds,    // It starts without any persistent state.
+    kStalled,   // It has just been paused for `length`.
+    kSlowDisk,  // A disk write took `length`.
+    // Role and term.
+    kTimesOut,     // Its election timeout expired.
+    kToldToStand,  // By `peer` (leadership transfer), or by an operator.
+    kAsksPreVote,  // It starts a pre-vote; its term is unchanged.
+    kStands,       // It becomes a candidate in `term`.
+    kWins,         // It becomes the leader of `term`.
     kFollows,
-    kNoQuorum,   // As the leader it hears no majority, and steps down.
-    kHandsOver,  // To `peer`.
-    kHandsOverToCompact,
-    kHigherTerm,  // It has met `term`, at `peer`.
-    kIsAhead,     // It refuses `peer`, whose term is below its own `term`.
-    kSeesLeader,  // `peer` leads `term`.
-    kLostLeader,  // `peer` led; `term` is the one that it led, if the line proves that.
+    kNoQuorum,            // It steps down because it has not heard from a majority.
+    kHandsOver,           // To `peer`.
+    kHandsOverToCompact,  // It transfers leadership in order to write a snapshot.
+    kHigherTerm,          // It saw the higher `term` in a message from `peer`.
+    kIsAhead,             // It rejects `peer`, whose term is below its own `term`.
+    kSeesLeader,          // It learns that `peer` leads `term`.
+    kLostLeader,          // `peer` was its leader, in `term` if the line proves that.
     // Votes.
-    kVotes,
+    kVotes,  // It grants its vote in `term` to `peer`.
     kRefusesVote,
     kKeepsLeader,  // It ignores the candidate `peer`, since it still hears a leader (§4.2.3).
-    kCountsVote,
-    // Other servers.
-    kReaches,
+    kCountsVote,   // It receives the vote of `peer`.
+    // Connectivity and membership.
+    kReaches,  // It has contact with `peer`.
     kRefused,  // Nothing listens at `peer`'s address.
     kClosed,   // `peer` has closed a connection.
-    kUnheard,  // `peer` does not answer, for `length` so far.
-    kTrouble,  // In tables only: one of these three, as the error in the line says.
-    kAdds,
-    kRemoves,
+    kUnheard,  // `peer` has not answered for `length`.
+    kTrouble,  // In pattern tables only: one of the three above, per the error text.
+    kAdds,     // `peer` is added to the configuration.
+    kRemoves,  // `peer` is removed from the configuration.
     kSendsSnapshot,
     kInstallsSnapshot,
-    // Of our own form alone.
+    // Only in the JSONL format.
     kChangesLog,
     kCommits,
-    // No events.
-    kNames,      // The writer; or `peer` is a member, perhaps with another name.
-    kAlias,      // Two names of somebody.
+    // Metadata, which is consumed while the trace is built.
+    kNames,      // Names the writer, or names `peer` as a member, possibly with an alias.
+    kAlias,      // Gives two names of one server.
     kTimeoutIs,  // The election timeout is `length`.
 };
 
@@ -65,19 +67,21 @@ enum class Says : std::uint8_t {
     return says >= Says::kTimesOut && says <= Says::kCountsVote;
 }
 
+// One fact extracted from a log line. A line can yield several. Numeric fields are 0 if the line
+// does not give them.
 struct Remark {
-    Micros at = 0;       // Since 1970 in UTC, or since any beginning in our own form.
-    Micros repeats = 0;  // For this long before `at` the same was said again and again.
-    Micros length = 0;   // 0: not said, here and below.
+    Micros at = 0;       // Unix time (UTC). In the JSONL format the epoch is arbitrary.
+    Micros repeats = 0;  // For how long before `at` the same line was being repeated.
+    Micros length = 0;   // A duration whose meaning depends on the kind.
     Term term = 0;
-    Index index = 0;         // kCommits: so far. kChangesLog: from here on it holds
-    Entries entries{};       // these.
-    std::uint64_t line = 0;  // From 1.
-    std::uint32_t file = 0;  // In Recording::files.
-    NodeId server{};         // Who wrote it; nobody, if a shared file does not tell.
+    Index index = 0;         // `kCommits`: commitIndex. `kChangesLog`: first changed index.
+    Entries entries{};       // `kChangesLog`: the log from `index` on.
+    std::uint64_t line = 0;  // Line number, from 1.
+    std::uint32_t file = 0;  // Index into `ClusterTrace::files`.
+    NodeId server{};         // The writer, or `kNobody` if a shared file does not identify it.
     NodeId peer{};
     Says says = Says::kStarts;
-    bool whole_seconds = false;  // It can have been up to a second later.
+    bool whole_seconds = false;  // The true time may be up to a second after `at`.
 
     template <class... Kinds>
     [[nodiscard]] bool Is(Kinds... kinds) const {
@@ -85,43 +89,44 @@ struct Remark {
     }
 };
 
-// How a server's clock stands to that of Recording::reference.
+// The offset of a server's clock from that of `ClusterTrace::reference`.
 struct Clock {
     enum class Basis : std::uint8_t {
-        kUnknown,    // No lines answer each other: it is taken as it is.
-        kEstimated,  // Lines that usually follow each other at once.
-        kProved,     // Messages went both ways.
+        kUnknown,    // No related lines determine it.
+        kEstimated,  // Estimated from lines that are usually nearly simultaneous.
+        kProved,     // Bounded by messages in both directions.
     };
     Basis basis = Basis::kUnknown;
-    Micros ahead = 0;  // This has been taken off its stamps.
-    Micros doubt = 0;  // Either way.
+    Micros ahead = 0;  // Already subtracted from the server's timestamps.
+    Micros doubt = 0;  // In either direction.
 };
 
+// A server that appears in the logs.
 struct RecordedServer {
     std::string name{};
     std::vector<std::string> other_names{};  // Ids and addresses.
-    std::vector<std::uint32_t> files{};      // None: it is known by what others say.
-    bool shares_file = false;                // Some of its lines could not be told from another's.
+    std::vector<std::uint32_t> files{};      // Empty if only other servers' logs mention it.
+    bool shares_file = false;                // Some of its lines cannot be told from another's.
     Clock clock{};
 };
 
 struct System;
 
-// Of one Raft group.
+// The events of one Raft group, on a common timeline.
 struct Recording {
     const System* system = nullptr;
     std::string product{};  // "Vault"
-    std::string group{};    // Where a server takes part in several: "queue 'q' in vhost '/'".
+    std::string group{};    // If servers run several groups: "queue 'q' in vhost '/'".
     std::vector<std::string> files{};
-    std::vector<RecordedServer> servers{};  // NodeId{1} first.
-    std::vector<Remark> remarks{};          // In the order of time, on the one clock.
-    NodeId reference{};                     // Whose clock that is.
-    Micros zone = 0;                        // What its log adds to UTC.
-    bool stamped = true;  // Else moments only keep the order of lines and of terms.
+    std::vector<RecordedServer> servers{};  // Element 0 is NodeId{1}.
+    std::vector<Remark> remarks{};          // Sorted by time on the reference clock.
+    NodeId reference{};                     // The server whose clock is used, if any.
+    Micros zone = 0;                        // UTC offset of the logs' time zone.
+    bool stamped = true;  // If false, times are synthetic and only reflect line and term order.
     Micros election_timeout = 0;
-    bool timeout_logged = false;  // Else it is the product's default.
+    bool timeout_logged = false;  // If false, `election_timeout` is the product's default.
 
-    // REQUIRES: `id` is somebody.
+    // REQUIRES: `id` is a server of this trace, not `kNobody`.
     [[nodiscard]] const RecordedServer& operator[](NodeId id) const {
         return servers[Number(id) - 1];
     }
@@ -133,6 +138,7 @@ struct Recording {
     }
 };
 
+// Stands for no server or an unknown one.
 inline constexpr NodeId kNobody{};
 
 }  // namespace raft::recording

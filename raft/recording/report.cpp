@@ -1,4 +1,4 @@
-// The sentence of each finding, incident and remark, and the page that they make.
+// The wording of each cause, incident and log event, and the layout of the report.
 #include "raft/recording/report.h"
 
 #include <algorithm>
@@ -17,7 +17,7 @@ namespace {
 struct FindingRow {
     const char* word = nullptr;
     Words clause{};
-    Words advice{};  // What would tell, where the reason is not known.
+    Words advice{};  // For unknown causes: what further evidence would help.
 };
 
 FindingRow KnownFinding(Finding finding) {
@@ -160,7 +160,7 @@ Phrase FollowedBy(Phrase one, Phrase next) {
     return Fill(_("{sentence} {next}"), {{"sentence", std::move(one)}, {"next", std::move(next)}});
 }
 
-// "process-ended 31, cut-off 2": whoever has many wants to know first which is the usual one.
+// Counts the leader changes by cause, most frequent first: "process-ended 31, cut-off 2".
 Phrase TallyOfReasons(const std::vector<LeaderChange>& changes) {
     std::map<std::string, int> counts;
     for (const LeaderChange& change : changes)
@@ -301,7 +301,7 @@ Phrase Reporter::TellServer(NodeId id) const {
                       {"sure", Fill(sure, {{"doubt", Length(clock.doubt + kMillisecond - 1)}})}});
 }
 
-// With the date above it, where that is another than `day`.
+// Formats one line, preceded by its date if that differs from `day`, and updates `day`.
 std::string Reporter::Row(Micros at, const std::string& text, std::string& day) const {
     if (!recording_.stamped) return text + "\n";
     const std::string its = StampText(at + recording_.zone).substr(0, 10);

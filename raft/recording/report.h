@@ -1,4 +1,4 @@
-// An account in sentences, for whoever asks why their leader changed.
+// Formats a log analysis as human-readable text, as printed by `raftarium explain`.
 #pragma once
 
 #include <span>
@@ -12,30 +12,34 @@
 
 namespace raft::recording {
 
+// Describes the events and the analysis of one trace, which must outlive the reporter.
 class Reporter {
   public:
-    // `numbered`: servers are S1, S2 and so on, as in a picture, not what their logs call them.
+    // If `numbered`, servers are called S1, S2, ... as in the visualizer, not by their logged
+    // names.
     explicit Reporter(const Recording& recording, bool numbered = false)
         : recording_(recording), numbered_(numbered) {}
 
-    // Whole sentences, with the lines that prove them; `cite` false: without these.
+    // Returns complete sentences that cite the evidence as file:line. If `cite` is false, the
+    // citations and the advice on missing evidence are omitted.
     [[nodiscard]] Phrase Tell(const LeaderChange& change, bool cite = true) const;
     [[nodiscard]] Phrase Tell(const Incident& incident) const;
-    // Empty for what is no event.
+    // Returns empty text for kinds of event that have no description.
     [[nodiscard]] Phrase Tell(const Remark& remark) const;
-    // "etcd, 2026-12-23"
+    // Returns a title such as "etcd, 2026-12-23".
     [[nodiscard]] Phrase Title() const;
-    // "06:52:06.7", in the zone of the logs; empty without stamps.
+    // Returns "06:52:06.7" in the logs' time zone, "1.203 s" for JSONL, or "" without timestamps.
     [[nodiscard]] std::string Time(Micros at) const;
+    // Returns "?" for `kNobody`.
     [[nodiscard]] std::string Name(NodeId server) const;
 
-    // All of it, for a terminal.
+    // Returns the full multi-line report for a terminal.
     [[nodiscard]] std::string Text(const Account& account, Language language) const;
-    // Which properties held; empty where a real system has done nothing wrong.
+    // Returns the safety section of the report. It is empty for a real system without violations.
     [[nodiscard]] std::string Verdict(std::span<const Breach> breaches, Language language) const;
 
   private:
-    // A sentence about S1, S2 and so on, as one about these servers.
+    // Replaces S1, S2, ... in `text` with the servers' names.
     [[nodiscard]] std::string WithNames(std::string_view text) const;
     [[nodiscard]] std::string Cited(const Evidence& evidence) const;
     [[nodiscard]] Phrase Length(Micros length) const;
@@ -46,8 +50,8 @@ class Reporter {
     bool numbered_;
 };
 
-// "process-ended", "cut-off", as guides/explain.md lists them; null where the reason is not known.
-// Of two faults it names the later one.
+// Returns the stable name of a cause ("process-ended", "cut-off"; see guides/explain.md), or null
+// if the cause is unknown. If the process also ended afterwards, returns "process-ended".
 [[nodiscard]] const char* WordOf(const Reason& reason);
 
 }  // namespace raft::recording

@@ -1,4 +1,4 @@
-// A recording as a script: to be looked at as it was, or to be played with.
+// Converts a trace into simulator scripts, and checks it for safety violations.
 #pragma once
 
 #include <string>
@@ -10,22 +10,28 @@
 
 namespace raft::recording {
 
-// What happened, in `seen` lines, with a text at each change of leader. Of a very
-// long one the end. It shows nothing before `from` and nothing after `until`.
+// Returns a script that replays the events in [from, until] as `seen` commands, with a caption at
+// each leader change. Only the end of a very long trace is included. A trace with log contents
+// always starts at its beginning.
+// REQUIRES: the trace has at least one event.
 [[nodiscard]] std::string RecordedScript(const Recording& recording, const Account& account,
                                          Micros from, Micros until);
 
-// The same faults at the same times, done to a simulated cluster that is like the real one.
+// Returns a script that injects the same faults at the same times into a simulated cluster
+// configured like the real one. It covers the last 40 leader changes; its comments are in
+// `language`.
 [[nodiscard]] std::string PlayableScript(const Recording& recording, const Account& account,
                                          Language language);
 
+// A safety violation in a trace, with the event at which it was detected.
 struct Breach {
-    Violation violation{};  // It calls the servers S1, S2 and so on.
+    Violation violation{};  // Refers to the servers as S1, S2, ...
     const Remark* line = nullptr;
 };
-// The first violation of each of the five properties. Without logs in the recording only Election
-// Safety can fail.
+// Returns the first violation of each of the five safety properties. Only Election Safety can fail
+// in a trace without log contents.
 [[nodiscard]] std::vector<Breach> BreachesOf(const Recording& recording);
+// Returns whether the trace reports the contents of Raft logs, which only JSONL traces can.
 [[nodiscard]] bool TellsLogs(const Recording& recording);
 
 }  // namespace raft::recording

@@ -1,4 +1,4 @@
-// Stamps as ISO 8601, Go's log package and syslog write them.
+// Parses timestamps in the formats of ISO 8601, Go's log package and syslog.
 #include "raft/recording/stamps.h"
 
 #include <algorithm>
@@ -11,7 +11,7 @@ namespace {
 constexpr Micros kOneMinute = 60 * kSecond;
 constexpr Micros kOneDay = 24 * 60 * kOneMinute;
 
-// The beginning of a day; months and days count from 1.
+// Returns the Unix time at the start of a day. Months and days count from 1.
 Micros MidnightOf(std::int64_t year, std::int64_t month, std::int64_t day) {
     constexpr int kDaysBefore[] = {0, 31, 59, 90, 120, 151, 181, 212, 243, 273, 304, 334};
     const auto leap_days = [](std::int64_t until) { return until / 4 - until / 100 + until / 400; };
@@ -38,7 +38,7 @@ std::string_view TakeUpToBlank(std::string_view& text) {
     return word;
 }
 
-// "05:49:51.210+01:00", on the day that begins at 0.
+// Consumes "05:49:51.210+01:00". The result is relative to midnight UTC.
 std::optional<Stamp> TakeTimeOfDay(std::string_view& text) {
     const auto hour = TakeDigits(text, 2);
     const auto minute = TakeOneSign(text, ':') ? TakeDigits(text, 2) : std::nullopt;
@@ -66,7 +66,7 @@ std::optional<Stamp> TakeDateAndTime(std::string_view& text) {
     return stamp;
 }
 
-// The first one; `text` is what follows it.
+// Returns the first timestamp near the start of `text`, and advances `text` past it.
 std::optional<Stamp> SkipToStamp(std::string_view& text) {
     constexpr std::size_t kHeadSize = 240;
     const std::string_view head = text.substr(0, kHeadSize);
@@ -92,7 +92,7 @@ std::optional<Stamp> TakeSyslogStamp(std::string_view& line, Micros now) {
     auto stamp = day && TakeOneSign(text, ' ') ? TakeTimeOfDay(text) : std::nullopt;
     if (!stamp) return std::nullopt;
     const auto month = static_cast<std::int64_t>(place / 4 + 1);
-    const Micros latest = now + 2 * kOneDay;  // In any zone.
+    const Micros latest = now + 2 * kOneDay;  // Allows for any time zone.
     const bool to_come = MidnightOf(YearOf(latest), month, *day) > latest;
     stamp->at += MidnightOf(YearOf(latest) - (to_come ? 1 : 0), month, *day);
     line = text;
@@ -140,7 +140,8 @@ LineHead HeadOf(std::string_view line, Micros now) {
     if (!program.ends_with("]:")) return head;
     head.host = host.substr(0, 100);
     head.program = program.substr(0, program.find('['));
-    // The program's own stamp is finer, but can be of another zone, and other lines can lack it.
+    // The program's own timestamp is more precise, but may be in another zone or absent on other
+    // lines, so only its seconds are used.
     const auto own = SkipToStamp(line);
     if (own && !own->whole_seconds && head.stamp->whole_seconds) {
         const Micros end = head.stamp->at + kSecond;

@@ -1,4 +1,4 @@
-// When a line was written, and by whom according to a log collector.
+// Parses timestamps, and the host prefixes that log collectors add to lines.
 #pragma once
 
 #include <cstdint>
@@ -10,28 +10,31 @@
 
 namespace raft::recording {
 
+// A parsed timestamp.
 struct Stamp {
-    Micros at = 0;    // Since 1970 in UTC. A stamp that names no zone is taken for UTC.
-    Micros zone = 0;  // What it adds to UTC.
-    bool whole_seconds = false;
+    Micros at = 0;               // Unix time. A timestamp without a zone is taken to be UTC.
+    Micros zone = 0;             // Its UTC offset.
+    bool whole_seconds = false;  // It has no fractional seconds.
 };
 
+// The metadata at the start of a log line. The views point into the line.
 struct LineHead {
     std::optional<Stamp> stamp{};
-    // "db1" of syslog's "Dec 23 05:49:51 db1 etcd[7]:", of Docker Compose's "db1 | ", and of
-    // kubectl's "[pod/db1/etcd] "; else empty.
+    // "db1" in syslog's "Dec 23 05:49:51 db1 etcd[7]:", in Docker Compose's "db1 | " and in
+    // kubectl's "[pod/db1/etcd] ". Otherwise empty.
     std::string_view host{};
     std::string_view program{};  // Syslog's "etcd".
 };
 
-// Syslog names no year: it is the latest one in which the line is not later than `now`.
+// Parses the start of `line`. Syslog timestamps have no year and get the latest one that does not
+// put them after the Unix time `now` (with two days of tolerance).
 [[nodiscard]] LineHead HeadOf(std::string_view line, Micros now);
 
-// "2026-12-23T05:49:51.210"; REQUIRES: the year has four digits.
+// Formats a Unix time as "2026-12-23T05:49:51.210". REQUIRES: the year has four digits.
 [[nodiscard]] std::string StampText(Micros at);
 
-// These take a number off the front of a text, if one stands there: up to `most` digits, or a
-// decimal fraction in millionths.
+// Consume a number from the front of `text`, or return nullopt if it does not start with a digit.
+// `TakeDigits` reads up to `most` digits. `TakeDecimal` returns millionths: "1.5" is 1500000.
 std::optional<std::int64_t> TakeDigits(std::string_view& text, std::size_t most);
 std::optional<Millionths> TakeDecimal(std::string_view& text);
 

@@ -1,4 +1,4 @@
-// A system whose logs can be read: a table of its lines. Each has a file in systems/.
+// Describes the log format of a supported system as a table of line patterns.
 #pragma once
 
 #include <span>
@@ -9,39 +9,42 @@
 
 namespace raft::recording {
 
-// A pattern is pieces with | between them, which may stand in a line in any order; one that begins
-// with ? may be missing. Lines are found by the first piece, which needs 11 letters in a row.
+// Maps log lines to a kind of event. A pattern consists of pieces separated by |, which may occur
+// in the line in any order. A piece that starts with ? is optional. The first piece is the search
+// key and needs 11 consecutive literal characters. Placeholders:
 //
-//     {self} {peer} {alias}   an id or an address: the writer's, another's, that one's second
-//     {label}                 what people call {peer}, or else the writer
+//     {self} {peer} {alias}   id or address of the writer, of a peer, and the peer's second one
+//     {label}                 human-readable name of {peer}, or else of the writer
 //     {term}                  a number
-//     {length}                "1.5s", "200ms"; milliseconds if it has no unit
+//     {length}                a duration: "1.5s", "200ms"; milliseconds if it has no unit
 //     {}                      any word
 //
-// A line says everything that matches it, but of each kind only what stands first in the table.
+// A line yields one event per matching kind, from the first matching pattern of that kind.
 struct LinePattern {
     Says says;
     std::string_view pattern;
 };
 
-// Programs that share a library write the same lines, and a mark of their own in them.
+// A program that uses a log format. Programs built on the same Raft library share its format.
 struct Product {
     std::string_view name;
-    Micros election_timeout = 0;  // By default.
-    std::string_view mark{};      // Empty: whatever has no other's.
+    Micros election_timeout = 0;  // The product's default.
+    std::string_view mark{};      // Substring that identifies it; empty for the fallback.
 };
 
+// The patterns and the protocol characteristics of one Raft implementation.
 struct System {
-    std::span<const Product> products{};
+    std::span<const Product> products{};  // The last one is the fallback.
     std::span<const LinePattern> lines{};
-    // A leader that runs writes something at most this many hundredths of an election timeout
-    // after a majority has given it up. 0: it may never notice.
+    // A running leader logs something within this percentage of an election timeout after losing
+    // its majority. 0 if it may never notice.
     int notices_within = 0;
     // Whether servers ignore candidates while they hear a leader (§4.2.3).
     bool keeps_leader = true;
-    // Adds what only the order of one server's lines says; can be null.
+    // Post-processes one server's events, adding or correcting what their order implies. May be
+    // null.
     void (*read_between_lines)(std::vector<Remark>& remarks, Micros election_timeout) = nullptr;
-    // The Raft group that a line is about, empty for all; null where a server has only one.
+    // Returns the Raft group that a line concerns, or "" for all. Null if there is only one group.
     std::string_view (*group_of)(std::string_view line) = nullptr;
 };
 
@@ -52,7 +55,7 @@ extern const System kMongoDb;
 extern const System kRabbitMq;
 inline constexpr const System* kSystems[] = {&kEtcd, &kHashiCorp, &kOvsdb, &kMongoDb, &kRabbitMq};
 
-// One JSON line an event (own_form.h); it has no table.
+// The format read by `JsonlReader`. It has no patterns.
 extern const System kOwnForm;
 
 }  // namespace raft::recording

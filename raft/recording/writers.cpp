@@ -1,4 +1,4 @@
-// Names that lines show to be one server's are joined; a file that names nobody is found out.
+// Merges the names of each server (union-find) and infers the writer of anonymous log segments.
 #include "raft/recording/writers.h"
 
 #include <algorithm>
@@ -28,7 +28,7 @@ std::string WithoutDomain(const std::string& host) {
     return numeric ? host : host.substr(0, host.find('.'));
 }
 
-// Trouble with a connection can be about any client.
+// Returns whether the peer is certainly a member. A connection error may concern any client.
 bool NamesMember(const Remark& remark) {
     return !remark.Is(Says::kRefused, Says::kClosed, Says::kUnheard) || remark.length > 0;
 }
@@ -58,7 +58,7 @@ class Writers {
         return name;
     }
 
-    // An id stands for its addresses. Two ids stay two servers: an address can change hands.
+    // Merges addresses into ids. Two ids are never merged, because an address can be reused.
     void JoinAliases() {
         for (const auto& pair : names_.aliases) {
             NameId one = Root(pair.first);
@@ -84,7 +84,7 @@ class Writers {
         members_[writer].writes = true;
     }
 
-    // In a file of several, a line without a name belongs to the named one right beside it.
+    // In a file shared by several servers, an anonymous line is attributed from its context.
     void SignByOwnLines(Passage& passage) {
         std::set<NameId> selves;
         for (const NamedRemark& named : passage.remarks) selves.insert(named.self);
@@ -119,7 +119,7 @@ class Writers {
         return std::ranges::any_of(passage.remarks, [](const auto& one) { return one.self != 0; });
     }
 
-    // Others have named the leader of a term that it has won.
+    // Attributes a segment that wins a term to the server that others name as that term's leader.
     void SignByWins(Passage& passage) {
         if (IsSigned(passage)) return;
         for (const NamedRemark& named : passage.remarks) {
@@ -134,8 +134,8 @@ class Writers {
         return file.substr(0, file.rfind(".log"));
     }
 
-    // It goes on with another part of the same log, or it speaks of all servers but one. Else it
-    // is somebody whom nobody names, if it takes part in elections at all.
+    // Attributes a segment to the writer of another rotation of the same log, or to the only server
+    // that it does not mention. Failing that, if it takes part in elections, it is a new server.
     void SignByWhatIsLeft(std::size_t place) {
         Passage& passage = passages_[place];
         if (IsSigned(passage)) return;
@@ -163,7 +163,7 @@ class Writers {
     struct Member {
         bool writes = false;
         RecordedServer server{};
-        std::vector<std::string> choices{};  // Of a name, the best first.
+        std::vector<std::string> choices{};  // Candidate display names, best first.
         NodeId id{};
     };
 
@@ -182,7 +182,7 @@ class Writers {
         for (NameId name = 1; name < names_.texts.size(); ++name) {
             const auto member = members_.find(Root(name));
             if (member == members_.end()) continue;
-            // One address: OVSDB names another port for each connection.
+            // Keep only one address: OVSDB logs a different port for each connection.
             auto& known = member->second.server.other_names;
             const std::string& text = names_.texts[name];
             if (!IsAddress(text)) known.insert(known.begin(), text);
@@ -191,7 +191,7 @@ class Writers {
     }
 
     void AddChoices(Member& member) const {
-        constexpr std::size_t kReadable = 24;  // A UUID is not.
+        constexpr std::size_t kReadable = 24;  // Excludes UUIDs.
         for (std::string& name : member.server.other_names) {
             if (!IsAddress(name) && name.size() <= kReadable) member.choices.push_back(name);
             if (!IsAddress(name)) continue;
@@ -261,9 +261,10 @@ class Writers {
     std::vector<Passage> passages_;
     const LoggedNames& names_;
     Recording& recording_;
-    std::vector<NameId> same_as_;  // Behind the names: one for each passage whose writer has none.
+    // Union-find parents: all names, then one placeholder per segment.
+    std::vector<NameId> same_as_;
     std::map<NameId, Member> members_{};
-    std::map<Term, NameId> leaders_{};  // As their followers call them.
+    std::map<Term, NameId> leaders_{};  // As named by their followers.
 };
 
 }  // namespace

@@ -1,4 +1,4 @@
-// Which servers there are, by which names they go, and who wrote which line.
+// Works out which servers appear in the logs, their names, and which server wrote each line.
 #pragma once
 
 #include <cstdint>
@@ -14,37 +14,39 @@
 
 namespace raft::recording {
 
-// A place in LoggedNames::texts; 0 is no name.
+// An index into `LoggedNames::texts`; 0 means no name.
 using NameId = std::uint32_t;
 
+// The ids, addresses and host names found in the logs, interned.
 struct LoggedNames {
     std::deque<std::string> texts{""};
-    std::set<std::pair<NameId, NameId>> aliases{};
-    std::map<NameId, NameId> labels{};  // Of an id, an address or a host.
+    std::set<std::pair<NameId, NameId>> aliases{};  // Pairs that name the same server.
+    std::map<NameId, NameId> labels{};  // Human-readable name of an id, address or host.
 };
 
-// A remark before servers are known.
+// A log event whose servers are still given by name.
 struct NamedRemark {
     Remark remark{};
     NameId self = 0;
     NameId peer = 0;
-    NameId label = 0;  // Of the writer.
-    NameId group = 0;  // 0: it is about every group.
+    NameId label = 0;  // The writer's human-readable name.
+    NameId group = 0;  // The Raft group; 0 if it concerns all groups.
 };
 
-// Lines of one system that follow each other in one file: most often all that one server wrote.
+// A run of events from one system in one file, usually all written by one server.
 struct Passage {
     const System* system = nullptr;
     std::uint32_t file = 0;
-    NameId host = 0;  // As a log collector says, and so is
-    NameId program = 0;
+    NameId host = 0;     // From the log collector's prefix.
+    NameId program = 0;  // From the log collector's prefix.
     bool stamped = false;
-    Micros zone = 0;
+    Micros zone = 0;  // UTC offset.
     std::deque<NamedRemark> remarks{};
 };
 
-// Gives the recording, which has its system and its files, its servers. Returns what they wrote,
-// on their own clocks: by their numbers, and at 0 what nobody can be named for.
+// Fills in the servers of the trace, whose system and files must already be set. Returns the events
+// indexed by server number, each on its writer's clock. Element 0 holds the events whose writer is
+// unknown.
 [[nodiscard]] std::vector<std::vector<Remark>> FindWriters(std::vector<Passage> passages,
                                                            const LoggedNames& names,
                                                            Recording& recording);

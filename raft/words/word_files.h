@@ -1,4 +1,4 @@
-// The languages of assets/words, as the build has put them into the program.
+// Translation catalogs compiled from assets/words and embedded in the program.
 #pragma once
 
 #include <span>
@@ -7,15 +7,18 @@
 
 namespace raft {
 
+// The catalog of one language.
 struct WordFile {
-    std::string_view code{};   // "zh"
-    std::string_view bytes{};  // In gettext's format .mo.
+    std::string_view code{};   // Language code, such as "zh".
+    std::string_view bytes{};  // In gettext's .mo format.
 };
 
-// Sorted by code. One without bytes comes later.
+// Returns all catalogs, sorted by code. Defined in a generated source file. A catalog with empty
+// `bytes` is not embedded and is supplied at run time by `LoadTranslationCatalog`.
 [[nodiscard]] std::span<const WordFile> WordFiles();
 
-// The words of such a language, as a page fetches them. They replace those that came before.
+// Supplies the .mo contents of a catalog that is not embedded, replacing any earlier contents. The
+// web app calls this after downloading the file.
 void BringWords(std::string_view code, std::string file);
 
 }  // namespace raft

@@ -1,4 +1,4 @@
-// Looking up translations, and filling gaps.
+// Translation lookup in gettext catalogs, and placeholder substitution.
 #include "raft/words/words.h"
 
 #include <algorithm>
@@ -12,7 +12,7 @@ namespace raft {
 
 namespace {
 
-// ---- A file of gettext's format .mo: two tables of texts, the first one sorted ----
+// ---- The .mo format: a sorted table of message ids and a parallel table of translations ----
 
 std::uint32_t NumberAt(std::string_view file, std::size_t at) {
     std::uint32_t number = 0;
@@ -22,7 +22,7 @@ std::uint32_t NumberAt(std::string_view file, std::size_t at) {
 
 struct Texts {
     std::string_view file;
-    std::size_t table;  // For each text its length and its place.
+    std::size_t table;  // File offset of the (length, offset) pairs, one per string.
 
     [[nodiscard]] std::string_view At(std::size_t i) const {
         return file.substr(NumberAt(file, table + 8 * i + 4), NumberAt(file, table + 8 * i));
@@ -41,7 +41,7 @@ int Compare(std::string_view text, std::string_view context, std::string_view en
     return text.compare(english);
 }
 
-// Null: the file lacks it.
+// Returns the translation, or null if the catalog has none.
 const char* Find(std::string_view file, std::string_view context, std::string_view english) {
     constexpr std::size_t kCount = 8;
     constexpr std::size_t kTexts = 12;
@@ -58,14 +58,14 @@ const char* Find(std::string_view file, std::string_view context, std::string_vi
     return nullptr;
 }
 
-// ---- Blanks between Chinese characters and Latin ones ----
+// ---- Spacing between Chinese and Latin characters ----
 
 bool IsLatin(char c) {
     const bool letter = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
     return letter || (c >= '0' && c <= '9') || std::string_view("#%{}[]").find(c) < 6;
 }
 
-// Ideographs lie between these first bytes in UTF-8; full stops and brackets before and behind.
+// Classifies by UTF-8 lead byte. CJK punctuation (see `IsWide`) starts with 0xE3 or 0xEF.
 bool IsIdeograph(unsigned char first) {
     return first >= 0xE4 && first <= 0xE9;
 }
@@ -84,9 +84,9 @@ unsigned char LastFirst(std::string_view text) {
     return text.empty() ? 0 : static_cast<unsigned char>(text.back());
 }
 
-// The beginning and the end, in whole characters, of a text that is too long for a sentence.
+// Elides the middle of a long string without splitting a UTF-8 character.
 std::string Excerpt(std::string_view text) {
-    constexpr std::size_t kEachMost = 80;  // Bytes: some words, and with both a usual path.
+    constexpr std::size_t kEachMost = 80;  // Bytes kept at each end; a typical path fits.
     if (text.size() <= 2 * kEachMost) return std::string(text);
     std::size_t begin = kEachMost;
     std::size_t end = text.size() - kEachMost;
@@ -131,9 +131,9 @@ const char* Words::In(Language language) const {
     return found == nullptr ? english_ : found;
 }
 
-// ---- Phrases ----
+// ---- LocalizedText ----
 
-// Here, since a gap holds a phrase and a phrase gaps.
+// Defined out of line because `FormatArg` and `LocalizedText` contain each other.
 Phrase::Phrase() = default;
 
 Phrase::Phrase(const Words& words) : words_(words) {}
@@ -173,14 +173,14 @@ bool Phrase::operator==(const Phrase& other) const {
 
 Gap::Gap(std::string_view gap, std::string_view same) : name(gap), text(Excerpt(same)) {}
 
-// ---- In one language ----
+// ---- Helpers for rendered strings ----
 
 void AddSpaced(std::string& text, std::string_view more) {
     if (more.empty()) return;
     const bool blank_before = text.ends_with(' ');
     const bool blank_behind = more.front() == ' ';
     if (blank_before != blank_behind) {
-        // A blank that stood beside a gap, between two Chinese characters now.
+        // Drop a space that was next to a placeholder and now separates two Chinese characters.
         const std::string_view left =
             std::string_view(text).substr(0, text.size() - (blank_before ? 1 : 0));
         const std::string_view right = more.substr(blank_behind ? 1 : 0);
@@ -219,7 +219,7 @@ std::string FillPattern(
     return filled;
 }
 
-// Here, so that no other source compiles them.
+// Defined out of line to save compile time in other translation units.
 Phrase::Phrase(const Phrase& other) = default;
 Phrase& Phrase::operator=(const Phrase& other) = default;
 Phrase::Phrase(Phrase&& other) noexcept = default;

@@ -1,7 +1,7 @@
-// What the program says to people: in English where it is said, in other languages by assets/words.
+// Internationalization (i18n): message ids, localized text and placeholder formatting.
 //
-// `_("a sentence")` marks an English text, so that xgettext finds it; each other language is one
-// file in gettext's format, compiled in. What a file lacks is said in English.
+// `_("a sentence")` marks an English string for extraction by xgettext. Each other language has one
+// gettext catalog in assets/words. A message without a translation falls back to English.
 #pragma once
 
 #include <concepts>
@@ -17,22 +17,24 @@
 
 namespace raft {
 
-// A place in Languages(). Only English has a name here: no code depends on which others there are.
+// An index into `Languages()`. Only English is named, so no code depends on the set of languages.
 enum class Language : std::uint8_t { kEnglish };
 
-// The codes of all languages: "en", then those of assets/words, such as "zh".
+// Returns all language codes: "en" first, then those in assets/words, such as "zh".
 [[nodiscard]] std::span<const std::string_view> Languages();
+// Returns the language with this code, or nullopt if there is none.
 [[nodiscard]] std::optional<Language> LanguageOf(std::string_view code);
 [[nodiscard]] inline std::string_view CodeOf(Language language) {
     return Languages()[static_cast<std::size_t>(language)];
 }
 
-// A text of the program, with {named} gaps perhaps. Only `_` makes one.
+// A translatable string literal (a gettext msgid with optional context). It may contain named
+// placeholders such as {term}. Only `_` creates a non-empty one.
 class Words {
   public:
     constexpr Words() = default;
 
-    // Lives as long as the program.
+    // Returns the translation, or the English text if there is none. The caller does not own it.
     [[nodiscard]] const char* In(Language language) const;
     [[nodiscard]] constexpr const char* english() const { return english_; }
     [[nodiscard]] constexpr bool empty() const { return *english_ == '\0'; }
@@ -52,7 +54,8 @@ class Words {
     const char* context_ = "";
 };
 
-// `context` tells apart what is one text in English and two in another language.
+// Marks a literal for translation. `context` (gettext's msgctxt) distinguishes messages that are
+// identical in English but not in other languages.
 // NOLINTNEXTLINE(bugprone-reserved-identifier)
 consteval Words _(const char* english, const char* context = "") {
     return {english, context};
@@ -61,13 +64,15 @@ consteval Words _(const char* english, const char* context = "") {
 struct Gap;
 using Gaps = std::initializer_list<Gap>;
 
-// A text that can be said in any language: words with their gaps filled, or what somebody wrote.
+// Text that can be rendered in any language. It holds either a `MsgId` with arguments for its
+// placeholders, or literal strings, one per language. Literals take precedence.
 class Phrase {
   public:
     Phrase();
     Phrase(const Words& words);  // NOLINT(google-explicit-constructor)
     Phrase(const Words& words, Gaps gaps);
-    // The same in every language, until Write says otherwise: a name, a number, an author's text.
+    // Creates a literal, such as a name, a number or a lesson author's text. It is the same in
+    // every language unless overridden by `Write`.
     explicit Phrase(std::string written);
     Phrase(const Phrase& other);
     Phrase& operator=(const Phrase& other);
@@ -75,11 +80,12 @@ class Phrase {
     Phrase& operator=(Phrase&& other) noexcept;
     ~Phrase();
 
-    // What the author wrote in this language.
+    // Sets the literal for `language`. An empty `text` falls back to the English literal.
     void Write(Language language, std::string text);
-    // Nothing where the author wrote nothing in it, or where the text is not an author's.
+    // Returns the literal set for exactly this language, or null if there is none.
     [[nodiscard]] const std::string* WrittenIn(Language language) const;
 
+    // Renders the text in `language`, with its placeholders substituted.
     [[nodiscard]] std::string In(Language language) const;
     [[nodiscard]] std::string english() const { return In(Language::kEnglish); }
     [[nodiscard]] bool empty() const { return written_.empty() && words_.empty(); }
@@ -88,16 +94,16 @@ class Phrase {
 
   private:
     Words words_{};
-    std::vector<Gap> gaps_;               // No initializer: Gap is not known yet.
-    std::vector<std::string> written_{};  // By language; an empty one is as in English.
+    std::vector<Gap> gaps_;               // No initializer: the type is incomplete here.
+    std::vector<std::string> written_{};  // Indexed by language; empty means as in English.
 };
 
-// What stands in a gap.
+// The value of one named placeholder. `name` is not copied and must outlive this object.
 struct Gap {
     std::string_view name;
     Phrase text;
 
-    // A name can be anybody's input. Of a very long one only the beginning and the end are quoted.
+    // An untranslated string. It may be user input, so the middle is elided beyond 160 bytes.
     Gap(std::string_view gap, std::string_view same);
     Gap(std::string_view gap, std::integral auto number) : Gap(gap, std::to_string(number)) {}
     Gap(std::string_view gap, Phrase each) : name(gap), text(std::move(each)) {}
@@ -106,23 +112,25 @@ struct Gap {
     bool operator==(const Gap&) const = default;
 };
 
+// Binds arguments to the placeholders of a message. Translation happens when it is rendered.
 [[nodiscard]] inline Phrase Fill(const Words& words, Gaps gaps) {
     return {words, gaps};
 }
 
-// ---- In one language ----
+// ---- Helpers for rendered strings ----
 
-// Whether a byte of UTF-8 is the first one of a character.
+// Returns whether `byte` starts a UTF-8 character, that is, is not a continuation byte.
 [[nodiscard]] constexpr bool BeginsCharacter(char byte) {
     return (static_cast<unsigned char>(byte) & 0xC0U) != 0x80U;
 }
 
-// Puts `more` behind a text in any language but English: a blank parts Chinese characters from
-// Latin ones that would touch, and none stands between two Chinese ones.
+// Appends `more` to non-English text. At the join, inserts a space between a Chinese and a Latin
+// character, and removes a space between two Chinese characters.
 void AddSpaced(std::string& text, std::string_view more);
 
-// A pattern with its {gaps} filled. `filling` returns what stands in a gap, or nothing for braces
-// that are none, like {S1 S2}; these stay. `between` is told what stands between them.
+// Returns `pattern` with each {name} replaced by the result of `lookup`. Braces for which it
+// returns nullopt, such as {S1 S2}, are kept. If given, `map_literal` transforms the text between
+// placeholders.
 [[nodiscard]] std::string FillPattern(
     std::string_view pattern, Language language,
     const std::function<std::optional<std::string>(std::string_view name)>& filling,

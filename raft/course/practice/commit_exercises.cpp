@@ -1,4 +1,4 @@
-// Exercises about what is committed: how far a leader may go, old ones too, and who has to agree.
+// Exercise generators about commitment, including deposed leaders and joint consensus.
 
 #include <algorithm>
 #include <array>
@@ -20,19 +20,18 @@ namespace raft::sim::practice {
 
 namespace {
 
-constexpr Micros kArrival = 40;  // By then, the receipts have arrived.
+constexpr Micros kArrival = 40;  // Milliseconds until the replies have arrived.
 
-// Followers get what is on its way to them, and their receipts take long: before the screen shows
-// them, the crosses of what was lost on other links have faded. The leader writes on, and nobody
-// gets that for now.
+// Delivers the entries in flight and delays the replies, until the markers of messages lost on
+// other links have faded from the screen. The leader appends `entries` more, which are held back.
 void SendReceipts(Draft& draft, NodeId leader, std::size_t entries) {
     draft.Do("set latency 80ms").Run(12).Do("set latency 10ms");
     LetWrite(draft, leader, entries);
     draft.Do("set latency 10s").Run(45);
 }
 
-// Whether the leader will know from its receipts all that can be seen on the screen: how far each
-// log agrees with its own.
+// Returns whether the replies will bring the leader new matchIndex values that agree with the logs
+// on screen.
 bool ReceiptsTellAll(const Draft& draft, NodeId leader) {
     Draft later = draft.GoOn();
     later.Run(kArrival);
@@ -50,8 +49,8 @@ bool ReceiptsTellAll(const Draft& draft, NodeId leader) {
     return news;
 }
 
-// The scene goes on: the leader crashes, and another one wins that has the entry, or lacks it.
-// Nothing: that cannot happen.
+// Extends the scene: the leader crashes, and a server wins that has `entry` or lacks it, per
+// `has_it`. Returns nullopt if no such server can win.
 std::optional<Draft> Succeed(const Draft& scene, NodeId leader, EntryId entry, bool has_it) {
     for (const NodeId heir : scene.Ids()) {
         if (heir == leader) continue;
@@ -64,16 +63,16 @@ std::optional<Draft> Succeed(const Draft& scene, NodeId leader, EntryId entry, b
     return std::nullopt;
 }
 
-// A leader whose receipts are on their way.
+// The commit state of a leader whose AppendEntries replies are in flight.
 struct Counting {
     enum class Outcome : std::uint8_t { kStays, kGoesOn, kMisleads };
 
     NodeId leader{};
-    Index before = 0;                // Committed so far.
-    Index right = 0;                 // Once the receipts have arrived.
-    Index copied = 0;                // The same, if copies were all that counts.
-    std::size_t copies = 0;          // Of the entry at `right`,
-    std::size_t copies_of_next = 0;  // and of the one behind it.
+    Index before = 0;                // commitIndex now.
+    Index right = 0;                 // commitIndex after the replies arrive.
+    Index copied = 0;                // The same if replicas of earlier terms were counted.
+    std::size_t copies = 0;          // Replicas of the entry at `right`.
+    std::size_t copies_of_next = 0;  // Replicas of the following entry.
 
     Counting(const Draft& asked, NodeId id) : leader(id), before(asked.Of(id).commit_index()) {
         Draft rule = asked.GoOn();
@@ -87,12 +86,12 @@ struct Counting {
     }
 
     [[nodiscard]] Outcome outcome() const {
-        if (copied > right) return Outcome::kMisleads;  // Enough copies, but of an older term.
+        if (copied > right) return Outcome::kMisleads;  // On a majority, but of an older term.
         return right > before ? Outcome::kGoesOn : Outcome::kStays;
     }
 
   private:
-    // That the leader knows of, its own included.
+    // Counts the replicas known to the leader, including its own.
     [[nodiscard]] std::size_t CopiesOf(const Draft& draft, Index index) const {
         const auto& progress = draft.Of(leader).leading()->progress;
         const auto has_it = [&](const Progress& each) { return each.match >= index; };
@@ -101,7 +100,7 @@ struct Counting {
     }
 };
 
-// Who stops too early.
+// The scene for an answer that is too low.
 std::optional<Draft> PlayTooLittle(const Draft& asked, const Counting& counting) {
     const EntryId entry = {*asked.LogOf(counting.leader).TermAt(counting.right), counting.right};
     const Blanks blanks = {{"L", counting.leader},
@@ -125,7 +124,7 @@ std::optional<Draft> PlayTooLittle(const Draft& asked, const Counting& counting)
     return next;
 }
 
-// Who goes too far: because of the copies, or because the leader has it.
+// The scene for an answer that is too high, from counting replicas (`copies`) or the leader's log.
 std::optional<Draft> PlayTooMuch(const Draft& asked, const Counting& counting, bool copies) {
     const Index first = (copies ? counting.right : counting.copied) + 1;
     const Log& log = asked.LogOf(counting.leader);
@@ -149,7 +148,7 @@ std::optional<Draft> PlayTooMuch(const Draft& asked, const Counting& counting, b
     return next;
 }
 
-// Where it stops, and why not one further.
+// Explains the correct commit index, and why the next entry is not committed.
 void SayHowFar(Draft& draft, const Counting& counting) {
     const Log& log = draft.LogOf(counting.leader);
     const Index next = counting.right + 1;
@@ -222,8 +221,8 @@ struct Returned {
     NodeId leader{};
 };
 
-// One leader and then another write what nobody else has. The first one leads again, and brings its
-// old entries to the others, one at a time. Nothing: it cannot win.
+// Two successive leaders append entries that nobody else gets. The first is then re-elected and
+// replicates its old entries one at a time, as in Figure 8. Returns nullopt if it cannot win.
 std::optional<Returned> BringBack(Luck& luck, Wish wish, bool without_other) {
     Draft past = LiveThrough(luck, wish.servers(), wish.level);
     std::vector<NodeId> ids = past.Ids();
@@ -252,7 +251,7 @@ std::optional<Draft> AskWhatMayBeApplied(Luck& luck, Wish wish) {
     using enum Counting::Outcome;
     constexpr std::array kWanted = {kMisleads, kGoesOn, kMisleads, kGoesOn, kStays};
     const Counting::Outcome wanted = kWanted.at(wish.outcome % kWanted.size());
-    // Only the other leader can undo a copy.
+    // Only the other leader can overwrite a replicated entry.
     auto returned = BringBack(luck, wish, wanted == kMisleads);
     if (!returned) return std::nullopt;
     auto& [draft, leader] = *returned;
@@ -278,13 +277,13 @@ std::optional<Draft> AskWhatMayBeApplied(Luck& luck, Wish wish) {
 
 namespace {
 
-// A leader has crashed. What every server has that can win next is safe.
+// After a leader crash, an entry is safe if every server that can win the next election has it.
 struct Survival {
     NodeId leader{};
-    NodeId heir{};           // It can win, and has the least.
-    Index safe = 0;          // The last entry of the old leader that it has.
-    Index copied = 0;        // The last one that a majority has.
-    std::size_t copies = 0;  // Of the first one that can get lost.
+    NodeId heir{};           // The possible winner with the fewest of the old leader's entries.
+    Index safe = 0;          // The last of those entries that it has.
+    Index copied = 0;        // The last one stored on a majority.
+    std::size_t copies = 0;  // Replicas of the first entry that can be lost.
 
     Survival(const Draft& draft, NodeId old) : leader(old), safe(draft.LogOf(old).last_index()) {
         const std::vector<NodeId> ids = draft.Ids();
@@ -306,7 +305,7 @@ struct Survival {
     [[nodiscard]] bool misleads() const { return copied > safe; }
 };
 
-// The least of all possible leaders wins, with or without the entries that this is about.
+// Elects `survival.heir` and describes which entries it has.
 void ElectHeir(Draft& scene, const Survival& survival, const char* expect, const Worded& say) {
     const Log& log = scene.LogOf(survival.leader);
     const Entry safe = log.At(survival.safe);
@@ -437,17 +436,17 @@ std::optional<Draft> AskForOldLeadersCommit(Luck& luck, Wish wish) {
 
 namespace {
 
-// Members change: for a while, both lists count.
+// A joint configuration.
 struct Change {
     NodeId leader{};
     std::vector<NodeId> old{};
     std::vector<NodeId> next{};
-    std::vector<NodeId> holders{};  // Of the last entry; they reach the leader.
+    std::vector<NodeId> holders{};  // Have the last entry and are connected to the leader.
 };
-constexpr Index kAwaited = 4;  // The place of that entry.
+constexpr Index kAwaited = 4;  // The index of that entry.
 
-// All five servers are on one of the lists. A harder one has lists of different lengths, then a
-// leader that leaves.
+// Each of the five servers is in at least one configuration. Level 2 adds configurations of
+// different sizes, and level 3 a leader that is removed.
 Change DrawChange(Luck& luck, std::vector<NodeId> ids, std::size_t level) {
     luck.Shuffle(ids);
     Change change{.leader = ids.front()};
@@ -469,7 +468,7 @@ Change DrawChange(Luck& luck, std::vector<NodeId> ids, std::size_t level) {
     return change;
 }
 
-// Whoever does not hold the last two entries is cut off from the leader.
+// Servers that lack the last two entries are cut off from the leader.
 Draft BeginChange(const Change& change) {
     Draft draft;
     BeginWith(draft, 5);
@@ -498,7 +497,7 @@ std::string Listed(const std::vector<NodeId>& list) {
     return text;
 }
 
-// The leader reaches this server, too. Whether the entry is done then.
+// Connects the leader to `server` too. Returns whether the entry is then committed.
 bool Reach(Draft& scene, const Change& change, NodeId server) {
     const Blanks blanks = {{"L", change.leader}, {"S", server}, {"k", kAwaited}};
     if (Contains(change.holders, server)) {
@@ -540,9 +539,9 @@ std::optional<Draft> AskWhoMustAgree(Luck& luck, Wish wish) {
         parts.push_back(std::move(part));
     }
     const std::vector<NodeId> enough = Belonging(parts);
-    // On the lists of the first level there are always two.
+    // At level 1, there are always two such servers.
     if (wish.level > 1 && (enough.size() > 1) != (wish.outcome % 2 > 0)) return std::nullopt;
-    // Somebody must be tempting.
+    // There must be a plausible wrong answer.
     if (enough.empty() || enough.size() + change.holders.size() == parts.size()) {
         return std::nullopt;
     }

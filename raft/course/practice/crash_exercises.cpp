@@ -1,4 +1,4 @@
-// Exercises about what is forgotten or not yet known: by a server, by a client, by those who read.
+// Exercise generators about state lost in a crash, unanswered requests and stale reads.
 
 #include <algorithm>
 #include <array>
@@ -21,7 +21,7 @@ namespace raft::sim::practice {
 
 namespace {
 
-// What a server remembers, or what people believe so.
+// A server's state after a restart, actual or as a student might expect it.
 struct Remembered {
     std::optional<NodeId> vote{};
     Index commit = 0;
@@ -39,7 +39,7 @@ void CrashAndReturn(Draft& draft, NodeId server) {
         .Do(Restart{server});
 }
 
-// It has forgotten its vote: another one can win the same term. Nothing: no harm comes of it.
+// Scene: the server forgets its vote and a rival wins the same term. nullopt if no rival can.
 std::optional<Draft> PlayVoteForgotten(const Draft& asked, NodeId server, NodeId leader,
                                        const std::vector<NodeId>& far) {
     const Term term = asked.Of(leader).current_term();
@@ -62,7 +62,7 @@ std::optional<Draft> PlayVoteForgotten(const Draft& asked, NodeId server, NodeId
     return std::nullopt;
 }
 
-// The leader tells it again what is committed.
+// Scene: the server loses commitIndex and learns it again from the leader.
 Draft PlayCommitForgotten(const Draft& asked, NodeId server, NodeId leader) {
     Draft scene = asked.GoOn();
     const Blanks blanks = {
@@ -76,7 +76,7 @@ Draft PlayCommitForgotten(const Draft& asked, NodeId server, NodeId leader) {
     return scene;
 }
 
-// It comes back with what was on its disk: less than it had, or more than was committed.
+// Scene: the server restarts with exactly the persisted entries, committed or not.
 Draft PlayLogKept(const Draft& asked, NodeId server) {
     Draft scene = asked.GoOn();
     const Log& log = asked.LogOf(server);
@@ -93,7 +93,7 @@ Draft PlayLogKept(const Draft& asked, NodeId server) {
     return scene;
 }
 
-// Each of the three things is right in two choices, so that nobody can guess by counting.
+// Each of the three fields is right in two choices, so the answer cannot be guessed by counting.
 void WriteMemories(Draft& draft, Luck& luck, const Remembered& back, const Remembered& believed) {
     const auto choice = [](const Remembered& each, std::string_view verdict) {
         const Blanks blanks = {{"V", each.vote ? PrintServer(*each.vote) : ""},
@@ -129,7 +129,7 @@ std::optional<Draft> AskWhatACrashLoses(Luck& luck, Wish wish) {
     PartFrom(draft, near);
     if (!StandsAndWins(draft, leader)) return std::nullopt;
     draft.Run(150);
-    const bool slow = wish.outcome % 2 == 0;  // Its disk, just when an entry comes.
+    const bool slow = wish.outcome % 2 == 0;  // The entry has not reached the disk yet.
     if (slow) {
         draft.Do(SetServerFsync{server, {60 * kSecond, 60 * kSecond}});
         LetWrite(draft, leader, 1);
@@ -140,7 +140,7 @@ std::optional<Draft> AskWhatACrashLoses(Luck& luck, Wish wish) {
     CrashAndReturn(later, server);
     const Remembered back = MemoryOf(later, server);
     Remembered believed = now;
-    if (!slow) believed.log.resize(now.commit);  // As if nothing else were safe.
+    if (!slow) believed.log.resize(now.commit);  // As if only committed entries survived.
     const bool worth = draft.Of(leader).commit_index() > 0 && now.commit > 0 &&
                        now.vote == leader && believed.log.size() != back.log.size();
     const auto vote = PlayVoteForgotten(draft, server, leader, far);
@@ -183,9 +183,9 @@ struct Order {
     Index index = 0;
 };
 
-// Those who can be elected next.
+// The servers that can win the next election, with and without the entry.
 struct Heirs {
-    std::vector<NodeId> with{};  // The entry.
+    std::vector<NodeId> with{};
     std::vector<NodeId> without{};
 };
 
@@ -220,7 +220,7 @@ void Elect(Draft& draft, NodeId heir, const Order& order) {
     }
 }
 
-// Somebody without the entry tries, where only those who have it can win.
+// Scene: a server without the entry campaigns and loses.
 Draft PlayVainAttempt(const Draft& asked, NodeId server, const Order& order) {
     Draft scene = asked.GoOn();
     const Blanks blanks = {{"S", server}, {"e", Spoken(order.entry)}};
@@ -231,7 +231,7 @@ Draft PlayVainAttempt(const Draft& asked, NodeId server, const Order& order) {
     return scene;
 }
 
-// The leader takes a command, some of the others get it, and it crashes before they can say so.
+// The leader replicates a command to some followers and crashes before their replies arrive.
 Order LoseTheAnswer(Draft& draft, Luck& luck, NodeId leader) {
     std::vector<NodeId> others = draft.Ids();
     std::erase(others, leader);
@@ -284,9 +284,9 @@ std::optional<Draft> AskWhetherItIsDone(Luck& luck, Wish wish) {
     Draft draft = BeginAfter(LiveThrough(luck, 5, wish.level));
     const NodeId leader = luck.Pick(draft.Ids());
     if (!StandsAndWins(draft, leader)) return std::nullopt;
-    // So that whoever leads next finishes what it has.
+    // So that the next leader commits the entries it has.
     draft.Run(150).Do("set noop on");
-    // With three left, all of them must vote alike, and only one fate is possible.
+    // With three servers left, the vote must be unanimous, so only one outcome is possible.
     if (wish.level == 3 && wish.outcome % 3 < 2) {
         std::vector<NodeId> others = draft.Ids();
         std::erase(others, leader);
@@ -316,14 +316,14 @@ std::optional<Draft> AskWhetherItIsDone(Luck& luck, Wish wish) {
 
 namespace {
 
-// What is in its state machine: all that is ever written here is x.
+// Returns the value of x, the only key used here, in the server's state machine.
 std::string ValueIn(const Draft& draft, NodeId id) {
     const Index commit = draft.Of(id).commit_index();
     const std::string content = commit == 0 ? "=" : PrintEntryContent(draft.LogOf(id).At(commit));
     return content.substr(content.find('=') + 1);
 }
 
-// Some followers hear how far their leader has committed, and some do not.
+// Sends the leader's commitIndex to a random subset of the followers.
 void TellSome(Draft& draft, Luck& luck, NodeId leader) {
     draft.Do(BeatHeart{leader});
     for (const NodeId id : draft.Ids()) {
@@ -334,7 +334,7 @@ void TellSome(Draft& draft, Luck& luck, NodeId leader) {
     draft.Run(60);
 }
 
-// It is asked, and answers from what it has.
+// Reads x from the server's local state.
 void Ask(Draft& scene, NodeId server, const std::string& done) {
     const std::string value = ValueIn(scene, server);
     const Blanks blanks = {{"S", server}, {"u", value}, {"v", done}};
@@ -347,7 +347,7 @@ void Ask(Draft& scene, NodeId server, const std::string& done) {
             blanks);
 }
 
-// Whom one would trust most, of those who are wrong: a leader, then whoever holds the entry.
+// Returns the most plausible stale server: a leader, or else the one with the most up-to-date log.
 NodeId MostTempting(const Draft& draft, const std::vector<NodeId>& old) {
     return *std::max_element(old.begin(), old.end(), [&](NodeId a, NodeId b) {
         const auto trust = [&](NodeId id) {
@@ -369,8 +369,8 @@ std::optional<Draft> AskWhoAnswersOld(Luck& luck, Wish wish) {
     if (!StandsAndWins(draft, first)) return std::nullopt;
     LetWrite(draft, first, 1);
     draft.Run(200).Do("set heartbeat 10s").Run(100);
-    // Either the new leader writes, or the old one has just written: then the new one does not know
-    // what became of that.
+    // Either the new leader writes, or the old one has just committed a write and the new one does
+    // not know that yet.
     const bool replaced = wish.outcome % 3 > 0;
     if (!replaced) {
         LetWrite(draft, first, 1);
@@ -381,7 +381,7 @@ std::optional<Draft> AskWhoAnswersOld(Luck& luck, Wish wish) {
     PartFrom(draft, order);
     if (!StandsAndWins(draft, second)) return std::nullopt;
     if (replaced) {
-        if (wish.level > 1) LetWrite(draft, first, 1);  // Nobody hears of it.
+        if (wish.level > 1) LetWrite(draft, first, 1);  // Is never replicated.
         LetWrite(draft, second, 1 + luck.Below(2));
         draft.Run(60);
         TellSome(draft, luck, second);

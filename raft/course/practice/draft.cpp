@@ -1,4 +1,4 @@
-// Scripts that are done as they are written, and the pasts that exercises begin with.
+// The script builder of the exercise generators, and the random histories that they start from.
 
 #include "raft/course/practice/draft.h"
 
@@ -15,7 +15,7 @@
 
 namespace raft::sim::practice {
 
-// ---- A script in the making ----
+// ---- Building a script ----
 
 static std::string Listed(const std::vector<NodeId>& servers, Language language) {
     constexpr Words kComma = _(", ", "between servers");
@@ -94,7 +94,7 @@ std::vector<NodeId> Draft::Ids() const {
     return ids;
 }
 
-// ---- Logs, and how they are written ----
+// ---- Inspecting and formatting logs ----
 
 std::vector<Entry> EntriesOf(const Log& log) {
     std::vector<Entry> entries;
@@ -135,7 +135,7 @@ bool AnyLogEmpty(const Draft& draft) {
     return std::any_of(ids.begin(), ids.end(), [&](NodeId id) { return draft.LogOf(id).empty(); });
 }
 
-// ---- A past ----
+// ---- Random histories ----
 
 void BeginWith(Draft& draft, std::size_t servers) {
     draft.Do("cluster {n}", {{"n", servers}})
@@ -231,7 +231,7 @@ Draft BeginAfter(Draft past) {
     return draft;
 }
 
-// ---- A question whose answer is a set of servers ----
+// ---- Questions whose answer is a set of servers ----
 
 std::vector<NodeId> Belonging(const std::vector<Part>& parts) {
     std::vector<NodeId> servers;
@@ -251,7 +251,7 @@ std::string SceneAbout(const Part& part) {
 
 void WriteChoicesOfSets(Draft& draft, Luck& luck, const std::vector<Part>& parts) {
     const std::size_t count = parts.size();
-    std::vector<std::vector<std::string>> sets(count);  // By what they show.
+    std::vector<std::vector<std::string>> sets(count);  // Indexed by the scene that they show.
     std::string right;
     for (std::size_t chosen = 1; chosen < (std::size_t{1} << count); ++chosen) {
         std::string names;
@@ -270,7 +270,7 @@ void WriteChoicesOfSets(Draft& draft, Luck& luck, const std::vector<Part>& parts
             right = names;
         }
     }
-    // What most of them show stands behind `other`.
+    // The most common scene is covered by `choice other`.
     const auto most = std::max_element(
         sets.begin(), sets.end(), [](const auto& a, const auto& b) { return a.size() < b.size(); });
     std::vector<std::string> lines = {Filled("choice {names}right", {{"names", right}})};

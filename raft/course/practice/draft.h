@@ -1,4 +1,4 @@
-// What all kinds of exercises share: chance, a script in the making, and the past of a cluster.
+// Shared tools of the exercise generators: random choices, a script builder and random histories.
 #pragma once
 
 #include <concepts>
@@ -18,14 +18,14 @@
 
 namespace raft::sim::practice {
 
-// ---- Chance ----
+// ---- Randomness ----
 
-// Random choices that are the same for the same seed.
+// A deterministic random number generator.
 class Luck {
   public:
     explicit Luck(std::uint64_t seed) : state_(seed) {}
 
-    // One of 0 to count - 1.
+    // Returns a number in [0, count). REQUIRES: count > 0.
     std::size_t Below(std::size_t count) {
         return static_cast<std::size_t>(RandomIn(state_, 0, static_cast<std::int64_t>(count) - 1));
     }
@@ -42,21 +42,22 @@ class Luck {
     std::uint64_t state_;
 };
 
-// What an exercise is to be like; it stays the same until a past is found that is worth a question.
+// The requirements for an exercise. They stay fixed while the generator is retried.
 struct Wish {
-    std::size_t outcome = 0;  // Which kind of answer is right, so that rare ones come as often.
-    std::size_t level = 1;    // 1 to kLevels: more servers, more terms, longer logs.
+    // Selects the kind of correct answer, so that rare ones are not starved.
+    std::size_t outcome = 0;
+    std::size_t level = 1;  // 1 to kLevels: more servers, more terms, longer logs.
 
     [[nodiscard]] std::size_t servers() const { return level == 1 ? 3 : 5; }
 };
 
-// ---- A script in the making ----
+// ---- Building a script ----
 
-// What stands in a {gap} of a line.
+// The value of a {placeholder} in a script line.
 struct Blank {
     std::string_view name;
     std::string text;
-    std::vector<NodeId> servers{};  // In place of the text: "S1, S2 and S4", in each language.
+    std::vector<NodeId> servers{};  // Instead of `text`; rendered per language: "S1, S2 and S4".
 
     Blank(std::string_view gap, std::string each) : name(gap), text(std::move(each)) {}
     Blank(std::string_view gap, std::vector<NodeId> listed)
@@ -66,13 +67,14 @@ struct Blank {
 };
 using Blanks = std::initializer_list<Blank>;
 
-// A line with words for the reader: they stand at its {text}, once in each language.
+// A script line with a translatable message, which replaces its {text} in all languages.
 struct Worded {
     Worded(std::string_view line, const Words& text) : pattern(line), words(text) {}
 
     std::string_view pattern;
     Words words;
 };
+// Return a `say` or an `ask` line.
 [[nodiscard]] inline Worded Says(const Words& words) {
     return {"say {text}", words};
 }
@@ -80,33 +82,36 @@ struct Worded {
     return {"ask {text}", words};
 }
 
+// Substitutes the placeholders. Braces that match no argument are kept.
 [[nodiscard]] std::string Filled(std::string_view pattern, Blanks blanks,
                                  Language language = Language::kEnglish);
 [[nodiscard]] std::string Filled(const Worded& line, Blanks blanks);
 
-// Every line is done as soon as it is written, so the next one can follow from what it did, and
-// whoever plays the script sees the same.
+// Builds a script while executing each line on its own cluster. Later lines can thus depend on the
+// effects of earlier ones, and playing the script reproduces the same run.
 class Draft {
   public:
-    Draft() { cluster_.SetRecording(false); }  // Nobody reads its events.
-    // Blank paper, but the cluster stands where this one does: for a scene, or to try something.
+    Draft() { cluster_.SetRecording(false); }  // Its events are not needed.
+    // Returns a copy with the same cluster and an empty main script, for a scene or an experiment.
     [[nodiscard]] Draft GoOn() const;
 
+    // Executes a line and appends it. If the cluster rejects it, the draft becomes invalid.
     Draft& Do(std::string_view pattern, Blanks blanks = {});
     Draft& Do(const Worded& line, Blanks blanks = {}) { return Do(Filled(line, blanks)); }
-    // The same for a command that needs no reading.
+    // Likewise for a parsed command.
     Draft& Do(const Command& command);
     Draft& Run(Micros milliseconds) { return Do(RunFor{milliseconds * kMillisecond}); }
-    // Does it, or asks it, without writing it down. False: it is refused.
+    // Executes a line, such as an `expect`, without appending it. Returns false if it is rejected.
     bool Obeys(std::string_view line);
     bool Obeys(std::string_view pattern, Blanks blanks) { return Obeys(Filled(pattern, blanks)); }
+    // Adds the main script of `scene` as a named scene.
     void Scene(std::string_view name, const Draft& scene);
 
-    // False: something was refused, and the script is worth nothing.
+    // Returns false if any appended line was rejected, in which case the script must be discarded.
     [[nodiscard]] bool sound() const { return sound_; }
     [[nodiscard]] std::string text() const { return text_ + scenes_; }
 
-    // ---- Where its cluster stands ----
+    // ---- The current state of its cluster ----
 
     [[nodiscard]] const Cluster& cluster() const { return cluster_; }
     [[nodiscard]] const std::vector<Server>& servers() const { return cluster_.servers(); }
@@ -115,8 +120,9 @@ class Draft {
     [[nodiscard]] bool Up(NodeId id) const { return cluster_.server(id).up(); }
     [[nodiscard]] bool Leads(NodeId id) const { return Up(id) && Of(id).role() == Role::kLeader; }
     [[nodiscard]] std::vector<NodeId> Ids() const;
-    // No two commands are alike, so that entries can be told apart.
+    // Returns a value that has not been written before, so that entries can be told apart.
     std::uint64_t NewValue() { return ++last_value_; }
+    // Continues the value sequence of `other`.
     void TakeValuesOf(const Draft& other) { last_value_ = other.last_value_; }
 
   private:
@@ -127,51 +133,57 @@ class Draft {
     std::uint64_t last_value_ = 0;
 };
 
-// ---- Logs, and how they are written ----
+// ---- Inspecting and formatting logs ----
 
+// REQUIRES: `log` has not been compacted.
 [[nodiscard]] std::vector<Entry> EntriesOf(const Log& log);
-// "[1 1 3]", which the screen draws as a log.
+// Returns the terms as "[1 1 3]", which the renderer draws as a log.
 [[nodiscard]] std::string TermsOf(const std::vector<Entry>& entries);
-// "[1:x=1 1:x=2]": nobody cares here which client asked for it.
+// Returns the entries in script syntax, without client ids: "[1:x=1 1:x=2]".
 [[nodiscard]] std::string Written(const std::vector<Entry>& entries);
-// "x = 4".
+// Returns the entry's content for use in a sentence: "x = 4".
 [[nodiscard]] std::string Spoken(const Entry& entry);
-// How many first entries are the same in both.
+// Returns the last index at which both logs have the same term, or 0.
 [[nodiscard]] Index AgreementOf(const Log& a, const Log& b);
 [[nodiscard]] bool AnyLogEmpty(const Draft& draft);
 
-// ---- A past ----
+// ---- Random histories ----
 
-// Nothing happens by itself, and a message takes as long as any other.
+// Creates a cluster with fixed latency, no no-op entries, and timeouts too long to expire.
 void BeginWith(Draft& draft, std::size_t servers);
-// It stands for election, and once more if it only heard of a later term. False: it cannot win.
+// Starts an election, and a second one if the first fails. Returns whether `candidate` is leader.
 bool StandsAndWins(Draft& draft, NodeId candidate);
-// These reach each other, and so do all the others.
+// Heals the network, then partitions the servers in `near` from the rest.
 void PartFrom(Draft& draft, const std::vector<NodeId>& near);
+// Sends `entries` writes of new values to `leader`.
 void LetWrite(Draft& draft, NodeId leader, std::size_t entries);
-// This server wins an election, if it can, writes, and loses touch. Nobody else has what it writes
-// `alone`; else some do.
+// Simulates one term: `leader` is elected if possible, appends entries, and may be partitioned. If
+// `alone`, no other server receives its entries.
 void LiveThroughTerm(Draft& draft, Luck& luck, NodeId leader, bool alone);
+// Simulates `terms` such terms with random candidates on a new cluster.
 [[nodiscard]] Draft LiveThrough(Luck& luck, std::size_t servers, std::size_t terms);
-// Leaders and candidates know more than can be given: they crash, and start again as followers.
+// Crashes and restarts leaders and candidates, whose volatile state `given` cannot express.
 void Calm(Draft& past);
-// A server as it stands, with this log; or as the leader of the next term.
+// Appends a `given` line with the state of server `id` in `past`, but with this log. If `leads`,
+// the server becomes the leader of a new, highest term.
 void WriteGiven(Draft& draft, const Draft& past, NodeId id, const std::vector<Entry>& log,
                 bool leads = false);
-// Another cluster begins where this one stands. What was in flight is lost.
+// Returns a new draft that starts from the servers' state in `past`. Messages in flight are lost.
 [[nodiscard]] Draft BeginAfter(Draft past);
 
-// ---- A question whose answer is a set of servers ----
+// ---- Questions whose answer is a set of servers ----
 
-// One of the servers, and what is shown to whoever is wrong about it.
+// One selectable server, and the scene shown if the student is wrong about it.
 struct Part {
     NodeId server{};
-    bool belongs = false;  // To the answer.
+    bool belongs = false;  // Whether it is in the correct answer.
     Draft scene{};
 };
+// Returns the servers in the correct answer.
 [[nodiscard]] std::vector<NodeId> Belonging(const std::vector<Part>& parts);
-// Every set of servers is a choice. A wrong one shows a server that does not belong to the answer,
-// or one that is missing. REQUIRES: one part a server, and at least one that belongs.
+// Appends choices covering every non-empty set of servers. A wrong set shows the scene of an extra
+// or a missing server.
+// REQUIRES: `parts` has one element per server, and at least one belongs.
 void WriteChoicesOfSets(Draft& draft, Luck& luck, const std::vector<Part>& parts);
 
 }  // namespace raft::sim::practice

@@ -1,4 +1,4 @@
-// Exercises about elections: who can win one, and whom it makes wait afresh.
+// Exercise generators about elections: who can win, and whose election timer is reset.
 
 #include <algorithm>
 #include <cstddef>
@@ -19,7 +19,7 @@ namespace raft::sim::practice {
 
 namespace {
 
-// Who refused it because of the log.
+// Returns a server that rejected the candidate because its log was not up-to-date.
 std::optional<NodeId> RefuserOf(Draft& scene, NodeId candidate) {
     for (const NodeId voter : scene.Ids()) {
         const Blanks blanks = {{"V", voter}, {"S", candidate}};
@@ -42,8 +42,7 @@ void SayWhyRefused(Draft& scene, NodeId candidate, NodeId voter) {
     }
 }
 
-// It asks for votes, and once more if its first term is over for the others, or their votes in it
-// are given.
+// Starts an election, and a second one if the first term was stale or its votes were taken.
 void AskForVotes(Draft& scene, NodeId server, bool wins) {
     const Blanks blanks = {{"S", server}, {"t", scene.Of(server).current_term() + 1}};
     scene.Do("timeout {S}", blanks).Run(30);
@@ -54,7 +53,7 @@ void AskForVotes(Draft& scene, NodeId server, bool wins) {
         .Run(30);
 }
 
-// One server asks for votes.
+// Lets one server campaign and records the outcome as its scene.
 Part AttemptOf(const Draft& asked, NodeId server) {
     Part attempt{.server = server, .scene = asked.GoOn()};
     Draft& scene = attempt.scene;
@@ -83,7 +82,7 @@ Part AttemptOf(const Draft& asked, NodeId server) {
     return attempt;
 }
 
-// Who wins, who else could, and why the longest log that loses does not.
+// Explains who wins, who else could, and why the longest losing log loses.
 void SayWhoWins(Draft& draft, const std::vector<Part>& attempts, NodeId winner, NodeId loser) {
     const EntryId last = draft.LogOf(winner).last();
     std::vector<NodeId> others;
@@ -140,7 +139,7 @@ std::optional<Draft> AskWhoCanWin(Luck& luck, Wish wish) {
         if (loser == nullptr || length(each) > length(*loser)) loser = &each;
     }
     if (winner == nullptr || loser == nullptr) return std::nullopt;
-    // Mostly the length alone leads astray.
+    // Prefer cases in which the log length is misleading.
     if (length(*loser) <= length(*winner) && wish.outcome % 4 > 0) return std::nullopt;
 
     draft.Do("show ring logs terms").Do(Asks(_("Who can be the next leader? Click all who can.")));
@@ -158,7 +157,7 @@ struct Appeal {
     Term term = 0;
 };
 
-// Its question has arrived: what this server says, and what its timer does.
+// Describes the voter's reply to the RequestVote and the effect on its election timer.
 void SayReaction(Draft& scene, const Appeal& appeal, NodeId voter) {
     const Blanks blanks = {{"V", voter},
                            {"C", appeal.candidate},
@@ -187,13 +186,13 @@ void SayReaction(Draft& scene, const Appeal& appeal, NodeId voter) {
     }
 }
 
-// Some time ago another one asked, and reached few: the votes of its term are given.
+// Lets an earlier candidate collect the votes of a minority.
 void SpendVotes(Draft& draft, const std::vector<NodeId>& near) {
     PartFrom(draft, near);
     draft.Do(FireTimeout{near.front()}).Run(30).Do("heal");
 }
 
-// Who has given its vote of this term, the candidate apart.
+// Returns the servers other than the candidate that have already voted in its term.
 std::vector<NodeId> SpentIn(const Draft& draft, const Appeal& appeal) {
     std::vector<NodeId> spent = draft.Ids();
     std::erase_if(spent, [&](NodeId id) {
@@ -241,7 +240,8 @@ std::optional<Draft> AskWhoseTimer(Luck& luck, Wish wish) {
     }
     const std::vector<NodeId> waiting = Belonging(parts);
     if (waiting.empty() || waiting.size() + 1 == parts.size()) return std::nullopt;
-    // Whoever is told to have voted is easily found; a harder one has another who says no, too.
+    // Servers named as having voted are easy. Higher levels need one that rejects for another
+    // reason.
     const std::vector<NodeId> spent = SpentIn(draft, appeal);
     const auto refuses = [&](const Part& part) {
         return !part.belongs && part.server != candidate && !Contains(spent, part.server);

@@ -1,5 +1,6 @@
-// The kinds of exercises: each writes one, or nothing when the past that it drew asks no question.
-// What each one asks is said at `Exercise` in raft/course/practice.h.
+// The exercise generators, one for each `Exercise` in raft/course/practice.h.
+//
+// Each returns nullopt if its random history does not make a good question; the caller retries.
 #pragma once
 
 #include <optional>
@@ -10,14 +11,14 @@ namespace raft::sim::practice {
 
 // ---- election_exercises.cpp ----
 std::optional<Draft> AskWhoCanWin(Luck& luck, Wish wish);
-// Whose election timer starts afresh when a candidate asks for votes.
+// Whose election timer is reset by a RequestVote.
 std::optional<Draft> AskWhoseTimer(Luck& luck, Wish wish);
 
 // ---- commit_exercises.cpp ----
 std::optional<Draft> AskWhatMayBeApplied(Luck& luck, Wish wish);
 std::optional<Draft> AskWhatSurvives(Luck& luck, Wish wish);
 std::optional<Draft> AskForOldLeadersCommit(Luck& luck, Wish wish);
-// While the members change: whose copy of an entry would complete its commit?
+// During joint consensus, whose replica of an entry would complete its commit.
 std::optional<Draft> AskWhoMustAgree(Luck& luck, Wish wish);
 
 // ---- log_exercises.cpp ----
@@ -28,7 +29,7 @@ std::optional<Draft> AskWhatItAnswers(Luck& luck, Wish wish);
 // ---- crash_exercises.cpp ----
 std::optional<Draft> AskWhatACrashLoses(Luck& luck, Wish wish);
 std::optional<Draft> AskWhetherItIsDone(Luck& luck, Wish wish);
-// Which servers would answer a read with an old value.
+// Which servers would serve a stale read.
 std::optional<Draft> AskWhoAnswersOld(Luck& luck, Wish wish);
 
 }  // namespace raft::sim::practice

@@ -1,4 +1,4 @@
-// Exercises about logs: which ones can exist, and what a follower does with a message.
+// Exercise generators about Log Matching and a follower's handling of AppendEntries.
 
 #include <algorithm>
 #include <cstddef>
@@ -20,7 +20,7 @@ namespace raft::sim::practice {
 
 namespace {
 
-// What some server holds there of this term; else something new.
+// Returns the entry with this index and term from any log, or a new one that writes `value`.
 Entry EntryThere(const Draft& past, Index index, Term term, std::uint64_t value) {
     for (const NodeId id : past.Ids()) {
         if (past.LogOf(id).Matches({term, index})) return past.LogOf(id).At(index);
@@ -29,7 +29,7 @@ Entry EntryThere(const Draft& past, Index index, Term term, std::uint64_t value)
     return {term, std::make_shared<const Payload>(raft::Command{.operation = put})};
 }
 
-// The beginning of a real log, but for one entry that has another term.
+// Returns a prefix of a real log in which one entry may have a different term.
 std::vector<Entry> Forged(Draft& past, Luck& luck) {
     std::vector<Entry> log = EntriesOf(past.LogOf(luck.Pick(past.Ids())));
     if (log.size() < 2) return log;
@@ -41,7 +41,7 @@ std::vector<Entry> Forged(Draft& past, Luck& luck) {
     return log;
 }
 
-// Two logs that hold the same entry, and before it different ones.
+// A Log Matching violation: two logs agree at index `same` but not at `different`, just before it.
 struct Clashing {
     NodeId other{};
     Index same = 0;
@@ -61,7 +61,7 @@ std::optional<Clashing> ClashIn(const Draft& draft, NodeId lost) {
     return std::nullopt;
 }
 
-// All stand where they stood, and this server has this log. If there is a `leader`, it leads.
+// Recreates the servers of `past`, giving `log` to `lost`. `leader`, if any, becomes leader.
 void BeginWithLog(Draft& draft, const Draft& past, NodeId lost, const std::vector<Entry>& log,
                   std::optional<NodeId> leader = {}) {
     BeginWith(draft, past.servers().size());
@@ -70,15 +70,15 @@ void BeginWithLog(Draft& draft, const Draft& past, NodeId lost, const std::vecto
     }
 }
 
-// A log that cannot have been there.
+// An impossible log, offered as a wrong answer.
 struct Forgery {
     std::vector<Entry> log{};
     Clashing clash{};
     Draft scene{};
 };
 
-// Suppose this log were there: the cluster goes on, and never notices the difference. Nothing: no
-// harm comes of it.
+// Scene: with this log, the cluster never repairs the difference. Returns nullopt if no State
+// Machine Safety violation results.
 std::optional<Forgery> PlayForged(const Draft& past, NodeId lost, const std::vector<Entry>& log) {
     Draft beginning;
     BeginWithLog(beginning, past, lost, log);
@@ -114,7 +114,7 @@ std::optional<Forgery> PlayForged(const Draft& past, NodeId lost, const std::vec
     return std::nullopt;
 }
 
-// The log is there again, next to the others. The longest of the wrong ones looks most like them.
+// Shows the real log and refutes the longest, and so most plausible, wrong answer.
 void SayWhyItExists(Draft& draft, const Draft& past, NodeId lost,
                     const std::vector<Forgery>& forgeries) {
     const std::vector<Entry> real = EntriesOf(past.LogOf(lost));
@@ -144,7 +144,7 @@ std::optional<Draft> AskWhichLogCanExist(Luck& luck, Wish wish) {
     const std::vector<Entry> real = EntriesOf(past.LogOf(lost));
     if (AnyLogEmpty(past) || real.size() < 2) return std::nullopt;
     for (const NodeId id : past.Ids()) {
-        // It would be too easy if it were the beginning of another one.
+        // A prefix of another log would be too easy.
         const bool like = AgreementOf(past.LogOf(id), past.LogOf(lost)) == real.size();
         if (id != lost && like) return std::nullopt;
     }
@@ -192,7 +192,7 @@ std::optional<Draft> AskWhichLogCanExist(Luck& luck, Wish wish) {
 
 namespace {
 
-// An AppendEntries on its way.
+// An AppendEntries in flight.
 struct Post {
     NodeId from{};
     NodeId to{};
@@ -200,13 +200,13 @@ struct Post {
     AppendEntries append{};
 };
 
-// What the follower says to it, and its log then.
+// The follower's reply and its resulting log.
 struct Response {
     bool yes = false;
     std::vector<Entry> log{};
 };
 
-// The only message between the two; nothing if there are others, or none.
+// Returns the AppendEntries in flight, or nullopt unless it is the only message between the two.
 std::optional<Post> PostBetween(const Draft& draft, NodeId leader, NodeId follower) {
     std::optional<Post> post;
     for (const Flight* const flight : draft.cluster().network().InFlight()) {
@@ -217,13 +217,13 @@ std::optional<Post> PostBetween(const Draft& draft, NodeId leader, NodeId follow
         if (!there || post || append == nullptr) return std::nullopt;
         post = Post{leader, follower, message.term, *append};
     }
-    // What comes first of all would have nothing before it to look at.
+    // With prevLogIndex 0 there is no consistency check to ask about.
     return post && post->append.prev.index > 0 ? post : std::nullopt;
 }
 
 void LetArrive(Draft& draft, const Post& post) {
     draft.Do("run until delivered AppendEntries {L} {F}", {{"L", post.from}, {"F", post.to}})
-        .Run(3);  // Its disk takes one.
+        .Run(3);  // Its disk write takes 1 ms.
 }
 
 std::optional<Response> ResponseTo(const Draft& draft, const Post& post) {
@@ -237,17 +237,17 @@ std::optional<Response> ResponseTo(const Draft& draft, const Post& post) {
     return std::nullopt;
 }
 
-// What people believe that it does.
+// Returns the responses that common misconceptions predict.
 std::vector<Response> BeliefsAbout(const Draft& draft, const Post& post, bool refused) {
     const std::vector<Entry> own = EntriesOf(draft.LogOf(post.to));
     const std::size_t prev = std::min<std::size_t>(post.append.prev.index, own.size());
     const auto [cut, replaced, added] = BelieveAppend(own, prev, post.append.entries);
     std::vector<Response> beliefs = {
-        {false, own},  // It refuses what it does not expect.
-        {true, own},   // It nods to its leader, and keeps what it has.
+        {false, own},  // It rejects anything unexpected.
+        {true, own},   // It accepts but keeps its log unchanged.
         {true, cut},  {true, added}, {true, replaced},
     };
-    // It removes what its leader does not have.
+    // It rejects and truncates its log.
     if (refused) {
         const auto kept = static_cast<std::ptrdiff_t>(std::max<std::size_t>(prev, 1) - 1);
         beliefs.push_back({false, {own.begin(), own.begin() + kept}});
@@ -255,7 +255,7 @@ std::vector<Response> BeliefsAbout(const Draft& draft, const Post& post, bool re
     return beliefs;
 }
 
-// Played out: it says so, and has this log. Nothing: no harm comes of it.
+// Scene: the follower accepts and has the log of `belief`. Returns nullopt if nothing goes wrong.
 std::optional<Draft> PlayYes(const Draft& asked, const Post& post, const Response& belief) {
     const Blanks blanks = {{"L", post.from},
                            {"F", post.to},
@@ -296,7 +296,7 @@ std::optional<Draft> PlayYes(const Draft& asked, const Post& post, const Respons
     return scene;
 }
 
-// The message arrives, and it does not do so.
+// Scene: the message arrives, and the follower does not reject it in the way that was claimed.
 Draft PlayNo(const Draft& asked, const Post& post, const Response& right) {
     Draft scene = asked.GoOn();
     const Blanks blanks = {
@@ -387,7 +387,7 @@ std::optional<Draft> WriteResponses(Draft draft, Luck& luck, const Post& post) {
     return draft;
 }
 
-// A copy of a message comes late, when the follower has more already.
+// Delays a duplicate AppendEntries until the follower has later entries.
 void LetOneComeLate(Draft& draft, Luck& luck, NodeId leader, NodeId follower) {
     const Blanks blanks = {{"L", leader}, {"F", follower}};
     draft.Run(150);

@@ -1,5 +1,5 @@
-// Each puzzle writes a short lesson. Chance gives it another dress every time: who plays which
-// part, the terms, the values, the logs, and the order of the buttons.
+// Generates the puzzle of each rule card. The seed varies the servers' roles, the terms, values and
+// logs, and the order of the buttons.
 
 #include "raft/course/practice/puzzles.h"
 
@@ -18,13 +18,13 @@ namespace raft::sim {
 
 namespace practice {
 
-// In its lines {A} to {E} are servers, {t} is the term at the beginning, {s} the one before and {u}
-// the one after it, and {v} a value. Commands are parted by "; ".
+// Builds the script of a puzzle. In its lines, {A} to {E} are servers, {t} is the initial term, {s}
+// and {u} are the terms before and after it, and {v} is a value. "; " separates commands.
 class Puzzle {
   public:
     explicit Puzzle(std::uint64_t seed) : luck(seed) {}
 
-    // No election timer runs out, and all messages take the same time.
+    // Creates a cluster with fixed latency and timeouts too long to expire.
     void Begin(std::uint32_t voters, std::uint32_t spare = 0) {
         term = 3 + luck.Below(4);
         value_ = 2 + luck.Below(8);
@@ -36,7 +36,7 @@ class Puzzle {
            "5ms; set heartbeat 30ms",
            {{"n", voters}, {"m", spare}});
     }
-    // The same, and all voters have one committed entry; {A} leads, or nobody.
+    // Likewise, with one committed entry on all voters. {A} is the leader if `led`.
     void BeginAlike(std::uint32_t voters, bool led, std::uint32_t spare = 0) {
         Begin(voters, spare);
         for (std::uint32_t i = 0; i < voters; ++i) {
@@ -54,12 +54,13 @@ class Puzzle {
         Do(Says(suppose));
     }
 
+    // Adds a piece: a step that the student can choose, which runs `commands`.
     void Offer(const Words& text, std::string_view commands, Blanks blanks = {}) {
         std::string line = Cast(Filled(Worded("piece {text} does", text), blanks));
         for (const std::string& command : Lines(commands, blanks)) line += " " + PrintText(command);
         pieces_.push_back(line);
     }
-    // In the pieces below, only those who are named reach each other, and all comes to rest.
+    // The pieces below connect only the named servers and then let the cluster settle.
     void OfferMeeting(const char* one, const char* other) {
         Offer(_("{one} reaches {other}"), "partition {{one} {other}}; run 120ms",
               {{"one", one}, {"other", other}});
@@ -80,8 +81,8 @@ class Puzzle {
         Offer(_("{one} crashes and restarts"), "crash {one}; restart {one}", {{"one", one}});
     }
 
-    // The first `needed` pieces are the answer, in their order. If there are no others, the reader
-    // puts them in order; else the reader looks for the fewest.
+    // Writes the question. The first `needed` pieces, in order, are the solution. If there are no
+    // others, the student orders them; otherwise the student looks for the shortest sequence.
     void Ask(const Words& goal, std::size_t needed, std::string_view until) {
         std::vector<std::size_t> shown(pieces_.size());
         for (std::size_t i = 0; i < shown.size(); ++i) shown[i] = i;
@@ -151,15 +152,15 @@ std::string LogOfTerms(const LogTerms& terms) {
     return "[" + text + "]";
 }
 
-// The first `kept` terms of a log, and `more` entries of another term behind them.
+// Returns the first `kept` terms of a log, followed by `more` entries of `term`.
 LogTerms Continued(LogTerms terms, std::size_t kept, std::size_t more = 0, Term term = 0) {
     terms.resize(kept);
     terms.resize(kept + more, term);
     return terms;
 }
 
-// A leader of five with `old` entries of earlier terms; each follower has a part of its log, and
-// has confirmed all of it unless `late`.
+// Asks for the commit index of a leader of five with `old` entries from earlier terms. Each
+// follower has a prefix of its log and, unless `late`, has acknowledged all of it.
 void AskLeadersLine(Puzzle& p, std::size_t old, bool late) {
     p.Begin(5);
     const LogTerms log = Continued(LogTerms(old, p.term - 2), old,
@@ -416,8 +417,8 @@ void SnapshotPuzzle(Puzzle& p) {
     p.Ask(_("Make {A} send a snapshot to {C}."), 3, "delivered InstallSnapshot {A} {C}");
 }
 
-// A client has to write the old value: one that is merely given could have been written at any
-// time.
+// A client must write the old value, since a value set by `given` has no place in the linearization
+// order.
 constexpr std::string_view kWriteOldValue = "put x 0 to {A} no-session; run 120ms";
 
 void ReadPuzzle(Puzzle& p) {

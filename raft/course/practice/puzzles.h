@@ -1,4 +1,4 @@
-// For each rule of the course, an answer to build.
+// The puzzle generators, one per `RuleCard`. Each writes a lesson with one constructed answer.
 #pragma once
 
 namespace raft::sim::practice {

@@ -1,4 +1,4 @@
-// etcd, as text and as JSON. Seen in runs of 3.4.23; 3.5 and 3.6 have the same lines in their code.
+// Log patterns for etcd, text and JSON. Observed in 3.4.23; 3.5 and 3.6 have the same messages.
 #include "raft/recording/system.h"
 
 namespace raft::recording {
@@ -60,7 +60,7 @@ constexpr LinePattern kEtcdLines[] = {
     {Says::kSendsSnapshot, "start to send database snapshot|, to {peer}"},
 };
 
-// A hand-over's election is announced like a timeout's since 3.5.
+// Since 3.5, an election caused by a leadership transfer is also logged like a timeout.
 static void ReadBetweenEtcdLines(std::vector<Remark>& remarks, Micros /*election_timeout*/) {
     std::vector<Remark> read;
     for (const Remark& remark : remarks) {

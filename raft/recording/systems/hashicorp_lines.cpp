@@ -1,4 +1,4 @@
-// HashiCorp's Raft library, as text and as JSON. Seen in Vault 2.0.1, Nomad 1.11.3, Consul 1.7.3.
+// Log patterns for hashicorp/raft (Vault 2.0.1, Nomad 1.11.3, Consul 1.7.3), text and JSON.
 #include <algorithm>
 #include <utility>
 
@@ -49,9 +49,10 @@ constexpr LinePattern kHashiCorpLines[] = {
     {Says::kInstallsSnapshot, "nstalled remote snapshot"},
 };
 
-// A leader that runs misses a follower as soon as its lease is over, and a lease is a multiple of
-// half a second. If it steps down much later than that, it has not been running; beyond three
-// leases it no longer says by how much, which is 0 here. `before`: its lines so far.
+// Returns for how long a leader that stepped down at `at` had stalled, or nullopt if it had not. A
+// running leader reports a silent follower as soon as its lease expires, and leases are multiples
+// of 500 ms, so a much later report implies a stall. Beyond three leases the delay is not logged,
+// and the result is 0. `before` holds the server's earlier events.
 static std::optional<Micros> LateBy(const std::vector<Remark>& before, Micros at,
                                     Micros election_timeout) {
     constexpr Micros kLeaseStep = kSecond / 2;
@@ -62,7 +63,7 @@ static std::optional<Micros> LateBy(const std::vector<Remark>& before, Micros at
         if (!one->Is(Says::kUnheard) || one->length == 0) continue;
         shortest = shortest == 0 ? one->length : std::min(shortest, one->length);
     }
-    // Lines that somebody has picked out may lack the warnings, but then also its greetings.
+    // A filtered log may lack the warnings, but then it also lacks the `kReaches` lines.
     const auto greets = [](const Remark& one) { return one.Is(Says::kReaches); };
     const auto recent = std::span(before).last(std::min<std::size_t>(before.size(), 200));
     if (shortest == 0 && std::ranges::any_of(recent, greets)) return 0;
@@ -70,14 +71,14 @@ static std::optional<Micros> LateBy(const std::vector<Remark>& before, Micros at
     return on_time || shortest < election_timeout ? std::nullopt : std::optional(shortest);
 }
 
-// "entering candidate state" names the term that it wishes for. It enters that term at once only
-// where there are no pre-votes, and when it was told to stand: which shows by no timeout before.
+// "entering candidate state" names the term that the server wants to enter. It enters that term
+// immediately only without pre-vote, or after a leadership transfer (no timeout precedes it).
 static void ReadBetweenHashiCorpLines(std::vector<Remark>& remarks, Micros election_timeout) {
     const bool no_pre_votes = std::ranges::any_of(
         remarks, [](const Remark& one) { return one.Is(Says::kWins) && one.term == 0; });
     std::vector<Remark> read;
-    std::optional<std::size_t> lost;  // In `read`, while its term is not known.
-    bool timed_out = true;            // Whatever came before the file's beginning.
+    std::optional<std::size_t> lost;  // Index into `read`, while its term is unknown.
+    bool timed_out = true;            // Assumed for the time before the file starts.
     Term wished = 0;
     for (Remark remark : remarks) {
         const auto imply = [&](Says says, Micros length) {

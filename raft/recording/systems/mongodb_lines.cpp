@@ -1,4 +1,4 @@
-// MongoDB's replica sets, whose logs are JSON since 4.4. Seen in 8.3.7.
+// Log patterns for MongoDB replica sets (JSON since 4.4). Observed in 8.3.7.
 #include "raft/recording/system.h"
 
 namespace raft::recording {
@@ -35,7 +35,7 @@ constexpr LinePattern kMongoDbLines[] = {
     {Says::kInstallsSnapshot, "Starting initial sync attempt"},
 };
 
-// "PRIMARY" comes without a term, and can be stale news. Right after a vote it is that vote's.
+// A "PRIMARY" line has no term and can be stale. Right after a vote, it gets that vote's term.
 static void ReadBetweenMongoDbLines(std::vector<Remark>& remarks, Micros /*election_timeout*/) {
     const Remark* vote = nullptr;
     for (Remark& remark : remarks) {

@@ -1,4 +1,4 @@
-// OVSDB, the database of Open vSwitch and OVN. Seen in 3.1.0.
+// Log patterns for OVSDB, the database of Open vSwitch and OVN. Observed in 3.1.0.
 #include "raft/recording/system.h"
 
 namespace raft::recording {
@@ -32,8 +32,8 @@ constexpr LinePattern kOvsdbLines[] = {
     {Says::kSendsSnapshot, "sending snapshot to server {peer}, {term}:"},
 };
 
-// A leader that hears no majority says only that it stands for election. And a timeout is at most a
-// second longer than it was set: what ran much longer has stood still.
+// A leader that loses its majority logs only that it starts an election. A timeout exceeds its
+// setting by at most a second, so a much longer one implies a stall.
 static void ReadBetweenOvsdbLines(std::vector<Remark>& remarks, Micros election_timeout) {
     using enum Says;
     std::vector<Remark> read;

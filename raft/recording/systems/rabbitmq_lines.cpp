@@ -1,4 +1,4 @@
-// RabbitMQ: each quorum queue is a Raft group, and so is the metadata store. Seen in 4.2.5.
+// Log patterns for RabbitMQ 4.2.5. Each quorum queue and the metadata store is a Raft group.
 #include "raft/recording/system.h"
 
 namespace raft::recording {
@@ -30,7 +30,7 @@ static std::string_view RabbitMqGroupOf(std::string_view line) {
     return {};
 }
 
-// Before it joins the others, each server leads a metadata store of its own, which it throws away.
+// Before joining the cluster, each server leads a metadata store of its own and then discards it.
 static void ReadBetweenRabbitMqLines(std::vector<Remark>& remarks, Micros /*election_timeout*/) {
     Term later = kNumberMax;
     for (auto remark = remarks.rbegin(); remark != remarks.rend(); ++remark) {
