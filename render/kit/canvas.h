@@ -1,5 +1,6 @@
-// The few shapes that everything is drawn with: by ImguiCanvas (window and PNG) and, in tests, by a
-// RecordingCanvas that keeps words instead of pixels.
+// The abstract 2D drawing interface that all views use.
+// Implementations draw to the window, a display list, SVG, PDF or a test recording. Coordinates are
+// logical pixels, and y grows downwards.
 #pragma once
 
 #include <cstdint>
@@ -10,7 +11,8 @@
 
 namespace render {
 
-// A line's look. dash = 0: solid; otherwise dash and gap alternate along the line.
+// A line style. With `dash` 0 the line is solid; otherwise dashes and gaps of these lengths
+// alternate.
 struct Stroke {
     Color color{};
     float width = 1;
@@ -18,7 +20,7 @@ struct Stroke {
     float gap = 0;
 };
 
-// A part of a circle, clockwise, in turns from twelve o'clock: {0, 0.25} is the upper right
+// A clockwise arc in fractions of a full turn from twelve o'clock: {0, 0.25} is the upper right
 // quarter, {0, 1} the whole circle.
 struct Turns {
     float from = 0;
@@ -28,7 +30,7 @@ struct Turns {
 enum class FontKind : std::uint8_t { kRegular, kSemiBold, kMono };
 enum class Align : std::uint8_t { kLeft, kCenter, kRight };
 
-// How much of a text's width lies left of its place.
+// Returns the fraction of a text's width that lies left of its anchor point.
 [[nodiscard]] constexpr float ShareBefore(Align align) {
     return align == Align::kLeft ? 0 : align == Align::kCenter ? 0.5F : 1;
 }
@@ -53,19 +55,20 @@ class Canvas {
     virtual void Polyline(std::span<const Vec2> points, const Stroke& stroke) = 0;
     virtual void FillRect(const Rect& rect, float corner_radius, Color fill) = 0;
     virtual void StrokeRect(const Rect& rect, float corner_radius, const Stroke& stroke) = 0;
-    // REQUIRES: the points go clockwise round a convex shape.
+    // Fills a polygon. REQUIRES: it is convex and `points` are in clockwise order.
     virtual void Polygon(std::span<const Vec2> points, Color fill) = 0;
 
-    // One line of text. `at` is its vertical middle; its left end, middle or right end by align.
+    // Draws one line of text. `at` is its vertical center, and its left end, center or right end
+    // according to `style.align`.
     virtual void Text(Vec2 at, std::string_view text, const TextStyle& style) = 0;
     [[nodiscard]] virtual Vec2 MeasureText(std::string_view text, const TextStyle& style) = 0;
 
-    // Shapes outside the innermost clip are not drawn. Every push has its pop.
+    // Restricts drawing to the intersection of `rect` and the current clip. Every push needs a pop.
     virtual void PushClip(const Rect& rect) = 0;
     virtual void PopClip() = 0;
 
-    // What is drawn between these two is turned round a point, clockwise by a share of a circle.
-    // Turns do not nest.
+    // Everything drawn between these two calls is rotated clockwise about `around` by `turns` (1 is
+    // a full circle). Rotations do not nest.
     virtual void BeginTurn(Vec2 around, float turns) = 0;
     virtual void EndTurn() = 0;
 };

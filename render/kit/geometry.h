@@ -1,4 +1,4 @@
-// Points, rectangles and colours: the small values that every shape is made of.
+// Points, rectangles and colors, with basic geometric operations.
 #pragma once
 
 #include <algorithm>
@@ -11,14 +11,13 @@ namespace render {
 
 inline constexpr float kPi = std::numbers::pi_v<float>;
 
-// The value, kept between the two. In a small window the most that there is room for can be less
-// than the least that is wanted: then the room decides.
+// Like `std::clamp`, but defined when `most` < `least`, as happens in small windows: `most` wins.
 template <class Number>
 [[nodiscard]] constexpr Number Clamp(Number value, Number least, Number most) {
     return std::min(std::max(value, least), most);
 }
 
-// Logical pixels; y grows downwards.
+// A point or offset in logical pixels; y grows downwards.
 struct Vec2 {
     float x = 0;
     float y = 0;
@@ -36,7 +35,8 @@ struct Vec2 {
     return {a.x * factor, a.y * factor};
 }
 
-// From min (inside) to max (outside); empty when max is not beyond min.
+// An axis-aligned rectangle from `min` (inclusive) to `max` (exclusive). It is empty unless `max`
+// exceeds `min` on both axes.
 struct Rect {
     Vec2 min{};
     Vec2 max{};
@@ -53,13 +53,14 @@ struct Rect {
         return min.x < other.max.x && other.min.x < max.x && min.y < other.max.y &&
                other.min.y < max.y;
     }
-    // The same rectangle with a margin taken off (or, when negative, added) on every side.
+    // Returns the rectangle shrunk by `by` on every side; a negative value grows it.
     [[nodiscard]] constexpr Rect Inset(float by) const {
         return {min + Vec2{by, by}, max - Vec2{by, by}};
     }
 };
 
-// Not premultiplied; a = 0 is fully transparent.
+// An RGBA color, not premultiplied; alpha 0 is fully transparent. `WithAlpha` multiplies the
+// existing alpha by a factor in [0, 1].
 struct Color {
     std::uint8_t r = 0;
     std::uint8_t g = 0;
@@ -73,13 +74,13 @@ struct Color {
     }
 };
 
-// Distances and where a point falls, for layout and for finding what is under the pointer.
+// Helpers for layout and hit testing. Segments are ab and cd; merely touching is not crossing.
 [[nodiscard]] float Distance(Vec2 a, Vec2 b);
 [[nodiscard]] float DistanceToSegment(Vec2 p, Vec2 a, Vec2 b);
 [[nodiscard]] bool SegmentsCross(Vec2 a, Vec2 b, Vec2 c, Vec2 d);
-// The part of the line from a to b that lies in the rectangle; nothing if none does.
+// Returns the part of the segment ab inside `rect`, or nullopt if there is none.
 [[nodiscard]] std::optional<std::pair<Vec2, Vec2>> SegmentWithin(Vec2 a, Vec2 b, const Rect& rect);
-// The smallest rectangle around both; and what they have in common, which can be empty.
+// The bounding box of two rectangles, and their (possibly empty) intersection.
 [[nodiscard]] Rect Union(const Rect& a, const Rect& b);
 [[nodiscard]] Rect Intersection(const Rect& a, const Rect& b);
 [[nodiscard]] constexpr Vec2 Mix(Vec2 a, Vec2 b, float share) {

@@ -1,4 +1,4 @@
-// The small signs: crown, cross, check, story icons and the pictures on buttons. No font has them.
+// Vector icons for buttons, roles and events, drawn without an icon font.
 #pragma once
 
 #include <cstdint>
@@ -52,7 +52,7 @@ enum class Icon : std::uint8_t {
     kProjector
 };
 
-// Inside the square of that size round the centre.
+// Draws `icon` inside a square of side `size` around `center`.
 void DrawIcon(Canvas& canvas, Icon icon, Vec2 center, float size, Color color);
 
 }  // namespace render

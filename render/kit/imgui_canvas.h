@@ -1,4 +1,4 @@
-// A canvas that draws with Dear ImGui, and a faster way to draw thousands of lines.
+// The Dear ImGui implementation of `Canvas`, and a faster path for drawing thousands of lines.
 #pragma once
 
 #include <vector>
@@ -10,28 +10,28 @@
 
 namespace render {
 
-// Thousands of straight lines at once: four corners each, smooth edges from ImGui's own texture. A
-// Canvas line costs five times as much, for joints and dashes that these do not have.
+// Draws each straight line as one quad, antialiased by ImGui's line texture. `Canvas::Line` costs
+// five times as much because it supports joints and dashes.
 class LineBatch {
   public:
-    // REQUIRES: the list outlives the batch and is one of the running frame.
+    // REQUIRES: `list` belongs to the current frame and outlives the batch.
     explicit LineBatch(ImDrawList& list);
 
-    // Thinner than a pixel: fainter.
+    // A `width` below one pixel is drawn one pixel wide with reduced alpha.
     void Line(Vec2 from, Vec2 to, float width, Color color);
-    // A small square, the cheapest dot.
+    // Draws a small square, which is cheaper than a circle.
     void Dot(Vec2 center, float radius, Color color);
 
   private:
     ImDrawList& list_;
-    const ImVec4* line_textures_ = nullptr;  // By width; null: this atlas has none.
+    const ImVec4* line_textures_ = nullptr;  // Indexed by line width; null if the atlas has none.
     ImVec2 white_{};
 };
 
 class ImguiCanvas final : public Canvas {
   public:
-    // REQUIRES: all outlive the canvas; the list is one of the running frame. What is drawn goes to
-    // `paper` too, unless that is null.
+    // If `paper` is not null, every shape is also drawn to that export canvas.
+    // REQUIRES: `list` belongs to the current frame, and all arguments outlive the canvas.
     ImguiCanvas(ImDrawList& list, const UiFonts& fonts, Canvas* paper = nullptr)
         : list_(list), fonts_(fonts), paper_(paper) {}
 
@@ -50,7 +50,7 @@ class ImguiCanvas final : public Canvas {
     void EndTurn() override;
 
   private:
-    // On the paper, if there is one, clipped as the list is now.
+    // Calls `draw` on the export canvas, if any, under the draw list's current clip rectangle.
     template <class Draw>
     void OnPaper(const Draw& draw) {
         if (paper_ == nullptr) return;
@@ -59,16 +59,16 @@ class ImguiCanvas final : public Canvas {
         paper_->PopClip();
     }
     static Vec2 FromList(ImVec2 p) { return {p.x, p.y}; }
-    // Strokes the points collected in the list's path, dashed if asked, and empties the path.
+    // Strokes the draw list's current path, dashed if requested, and clears the path.
     void StrokePath(const Stroke& stroke, bool closed);
 
     ImDrawList& list_;
     const UiFonts& fonts_;
     Canvas* paper_ = nullptr;
-    std::vector<Vec2> points_{};  // Of the path being dashed; kept for its memory.
+    std::vector<Vec2> points_{};  // Scratch buffer for dashed paths.
     Vec2 turn_around_{};
     float turn_ = 0;
-    int turn_from_ = 0;  // The first corner of what is to be turned.
+    int turn_from_ = 0;  // Index into the draw list's vertex buffer.
 };
 
 [[nodiscard]] inline ImVec2 ToImgui(Vec2 p) {

@@ -1,4 +1,4 @@
-// What panels are made of, in the theme's dress: text in lines, buttons, links, bubbles, sheets.
+// Themed widgets built on Dear ImGui: wrapped text, panels, buttons, dialogs and tooltips.
 #pragma once
 
 #include <cstddef>
@@ -15,32 +15,31 @@
 
 namespace render {
 
-// ---- Text broken into lines ----
+// ---- Line wrapping ----
 //
-// Dear ImGui breaks at blanks alone, which Chinese has where numbers stand and nowhere else. Here
-// it breaks between any two of its characters, but not before a mark that closes, nor behind one
-// that opens.
+// Dear ImGui wraps only at spaces, which Chinese text rarely has. This code also wraps between any
+// two Chinese characters, except before closing or after opening punctuation.
 
-// The lines, as parts of `text`; blanks at their ends are left out. A word that is longer than a
-// line is broken where it has to be.
+// Splits `text` into lines of at most `width` pixels. Returns views into `text` without trailing
+// spaces. A word longer than a line is split.
 [[nodiscard]] std::vector<std::string_view> BrokenLines(ImFont* font, float size,
                                                         std::string_view text, float width);
 
-// Whether any of it is Chinese.
+// Returns whether the UTF-8 `text` contains a CJK character.
 [[nodiscard]] bool HasChinese(std::string_view text);
 
 // ---- Panels, buttons, links ----
 
-// What all of it needs.
+// The theme, fonts and drawing mode that every widget needs.
 struct Kit {
     const Theme& theme;
     const UiFonts& fonts;
-    bool tips = true;         // Whether bubbles may be shown at the pointer.
-    bool controls = true;     // Whether anybody can press them: figures and films have none.
-    Canvas* paper = nullptr;  // For a figure: what panels show is drawn there, too.
+    bool tips = true;         // Whether tooltips may be shown.
+    bool controls = true;     // False in figures and videos: controls are not drawn.
+    Canvas* paper = nullptr;  // Export canvas of a figure, which gets a copy of all shapes.
 };
 
-// A font and size for ImGui's own text, until the end of the scope.
+// Sets the font and size of ImGui's own text until the end of the scope.
 class FontScope {
   public:
     FontScope(const Kit& kit, FontKind kind, float size);
@@ -49,48 +48,50 @@ class FontScope {
     FontScope& operator=(const FontScope&) = delete;
 };
 
-// Of a window that is nothing but its content.
+// Flags for a window without decoration, dragging, saved settings or keyboard navigation.
 inline constexpr ImGuiWindowFlags kBareWindow =
     ImGuiWindowFlags_NoDecoration | ImGuiWindowFlags_NoMove | ImGuiWindowFlags_NoSavedSettings |
     ImGuiWindowFlags_NoNav;
 
-// A child window that fills `rect` with `fill`; the canvas draws in it. Always End what was begun.
+// Begins a child window that covers `rect` with background `fill`; `WindowCanvas` then draws into
+// it. Must be paired with `EndPanel`.
 void BeginPanel(const char* id, const Rect& rect, Color fill, bool scrolls = false);
 void EndPanel();
 
 [[nodiscard]] ImguiCanvas WindowCanvas(const Kit& kit);
 
-// The size of the text when it is broken into lines of this width.
+// Returns the height of `text` when wrapped to `width`.
 [[nodiscard]] float WrappedHeight(const Kit& kit, std::string_view text, FontKind font, float size,
                                   float width);
-// The text so broken, from this corner down.
+// Draws `text` wrapped to `width`, with its top left at `corner`.
 void WrappedText(const Kit& kit, Vec2 corner, std::string_view text, FontKind font, float size,
                  Color color, float width);
-// The text, cut and with dots behind it when it is wider than that.
+// Returns `text`, truncated and followed by "..." if it is wider than `width`.
 [[nodiscard]] std::string Shortened(Canvas& canvas, std::string_view text, const TextStyle& style,
                                     float width);
 void TextWithin(Canvas& canvas, Vec2 at, std::string_view text, const TextStyle& style,
                 float width);
 
-// A bubble with one sentence, for the item that was just drawn.
+// Shows a one-sentence tooltip while the last ImGui item is hovered.
 void TipForLastItem(const Kit& kit, const char* text);
 
-// An item without a face. True when clicked.
+// Adds an invisible button that covers `rect`. Returns true when clicked.
 bool ItemAt(const char* id, const Rect& rect);
 
 struct ButtonLook {
-    bool primary = false;  // In the accent colour.
-    bool on = false;       // A toggle that is on.
-    bool bare = false;     // No face unless hovered.
-    bool enabled = true;   // Not: pale, and never clicked.
+    bool primary = false;  // Filled with the accent color.
+    bool on = false;       // A toggle in its on state.
+    bool bare = false;     // No border, and no background unless hovered or on.
+    bool enabled = true;   // A disabled button is dimmed and ignores clicks.
 };
 
-// Buttons at a place, found by tests and by ImGui through their id. True when clicked.
+// Draw a button in `rect` and return true when it is clicked. ImGui and tests identify it by `id`.
 [[nodiscard]] bool IconButton(const Kit& kit, const char* id, Icon icon, const Rect& rect,
                               ButtonLook look = {});
 [[nodiscard]] bool TextButton(const Kit& kit, const char* id, std::string_view text,
                               const Rect& rect, ButtonLook look = {});
-// Text that can be clicked, its left end and vertical middle at `at`. Returns its width too.
+// The result of `TextLink`, which draws clickable text with its left end and vertical center at
+// `at`.
 struct LinkResult {
     bool clicked = false;
     float width = 0;
@@ -98,57 +99,60 @@ struct LinkResult {
 LinkResult TextLink(const Kit& kit, const char* id, std::string_view text, Vec2 at,
                     const TextStyle& style);
 
-// A slider with its knob at this share of the way. The share that the pointer wants, while it is
-// held. The line is the last item.
+// Draws a slider with its knob at `fraction`, in [0, 1]. Returns the fraction under the pointer
+// while the slider is held, else nullopt. The track becomes ImGui's last item.
 std::optional<float> Slider(const Kit& kit, const char* id, const Rect& rect, float share);
 
-// ---- Keys, and lists that the arrows lead through ----
+// ---- Keyboard navigation ----
 
-// The key that leaves a menu, a sheet or a text field.
+// Returns whether Escape was pressed in this frame, ignoring key repeat.
 [[nodiscard]] bool EscapePressed();
 
-// Before the first row.
+// A row index that means "no row is selected yet".
 inline constexpr std::size_t kNoRow = static_cast<std::size_t>(-1);
-// Up and down lead from row to row, round and round unless they stop at the ends. True: they did.
+// Moves `row` within [0, `rows`) on the up and down keys, wrapping at the ends if `round` is set.
+// Returns whether it changed.
 bool WalkRows(std::size_t& row, std::size_t rows, bool round = true);
-// Left and right, likewise.
+// Like `NavigateRows` for the left and right keys; always wraps.
 bool WalkColumns(std::size_t& column, std::size_t columns);
 
-// ---- Sheets: windows that lie over the panels for a while ----
+// ---- Dialogs ----
 
-// A window over the panels; `at` is the point of it that `pivot` names, as a share of its size.
-// False: the user clicked anywhere else, and whoever keeps it open should not. Always EndSheet.
+// Begins a dialog window above the panels. `pivot` is a point of the dialog, as fractions of
+// `size`, that is placed at `at`. Returns false if the user clicked outside, in which case the
+// caller should close the dialog. Call `EndDialog` in either case.
 bool BeginSheet(const Kit& kit, const char* id, Vec2 at, Vec2 pivot, Vec2 size);
 void EndSheet();
 
-// The heading; returns where the content begins.
+// Draws the heading and returns the top left corner of the content.
 Vec2 DrawSheetTitle(const Kit& kit, std::string_view text);
 
-// The cross in the upper right corner. True when clicked.
+// Draws the close button in the upper right corner. Returns true when clicked.
 [[nodiscard]] bool SheetCross(const Kit& kit);
 
-// Lets ImGui's next text field fill this rectangle, with letters of this size and so far from its
-// left edge. ImGui::PopStyleVar comes behind the field.
+// Makes ImGui's next text field fill `rect`, for font size `size` and left padding `margin`. The
+// caller must call ImGui::PopStyleVar after the field.
 void PlaceField(const Rect& rect, float size, float margin);
-// A field for a text that ends with a zero. True on Enter.
+// Edits the NUL-terminated buffer `text`. Returns true on Enter.
 [[nodiscard]] bool TextField(const Kit& kit, const char* id, const Rect& rect, std::span<char> text,
                              FontKind font, ImGuiInputTextFlags flags = 0);
-// One that takes the keyboard.
+// A `TextField` that takes keyboard focus and selects its content.
 [[nodiscard]] bool NameField(const Kit& kit, const Rect& rect, std::span<char> text);
-// Begins with this text in it.
+// Copies `text` into `field`, NUL-terminated and truncated at a UTF-8 boundary.
 void FillNameField(std::span<char> field, std::string_view text);
 
-// Where a sheet of this size goes that hangs above `anchor`, as far as the screen allows; its lower
-// left corner. {0, 0}: no anchor, so low on the left.
+// Returns the lower left corner for a dialog of `size` above `anchor`, kept on the screen. An
+// anchor of {0, 0} means none; the dialog then goes to the lower left.
 [[nodiscard]] Vec2 AboveAnchor(const Kit& kit, Vec2 anchor, Vec2 size, Vec2 screen);
 
-// ---- Bubbles ----
+// ---- Tooltips ----
 
-// The first line is its title. Never out of the window; nothing without lines.
+// Draws a tooltip at the pointer, kept inside the window. The first line is the title. Does nothing
+// if `lines` is empty.
 void DrawHintBubble(const Kit& kit, std::span<const std::string> lines);
 
-// Whether the text field that was drawn last has missed an Enter: in Dear ImGui 1.92.8 a field
-// hears that key only from the second picture after it got the keyboard.
+// Returns whether Enter was pressed in the last text field. Works around Dear ImGui 1.92.8, where a
+// field reports Enter only from the second frame after it gains focus.
 [[nodiscard]] bool EnterCameEarly();
 
 }  // namespace render

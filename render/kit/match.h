@@ -1,4 +1,4 @@
-// How well a text fits what somebody types in search of it.
+// Fuzzy text matching for the command palette and for search fields.
 #pragma once
 
 #include <string>
@@ -6,15 +6,16 @@
 
 namespace render {
 
-// 0: not at all. Every word of the query must be found, in any order and any case: at the beginning
-// of a word best, then anywhere in it, then letter by letter with others between. What is found in
-// `about` counts less than in `title`. REQUIRES: the query has a word.
+// Scores how well an item matches `query`; higher is better and 0 is no match. Every word of the
+// query must match, in any order, ignoring ASCII case. From best to worst, a word matches at the
+// start of a word of `title`, inside one, anywhere in `about`, or as a subsequence of a word of
+// `title`. REQUIRES: `query` is not blank.
 [[nodiscard]] int Fit(std::string_view query, std::string_view title, std::string_view about);
 
-// The text with its ASCII letters in lower case.
+// Returns `text` with its ASCII letters in lower case.
 [[nodiscard]] std::string Lower(std::string_view text);
 
-// Whether there is any word in it.
+// Returns whether `text` contains only spaces and tabs.
 [[nodiscard]] bool IsBlank(std::string_view text);
 
 }  // namespace render

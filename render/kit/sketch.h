@@ -1,7 +1,7 @@
-// A drawing that is kept: it can be drawn again on any canvas, at any size.
+// A display list: a canvas that records shapes and can replay them on any canvas at any scale.
 //
-// Clips are worked out here and not handed on, since programs that edit drawings lose what is
-// clipped. Lines and filled rectangles are cut; any other shape is there whole if its middle is.
+// Clipping is resolved while recording, because vector editors lose clipped content. Lines and
+// filled rectangles are cut to the clip; any other shape is kept whole if its center is inside.
 #pragma once
 
 #include <functional>
@@ -16,7 +16,7 @@ namespace render {
 
 class Sketch final : public Canvas {
   public:
-    // `metrics` is needed only while somebody draws here.
+    // `metrics` measures text. It must stay alive only while shapes are being recorded.
     explicit Sketch(Canvas& metrics) : metrics_(metrics) {}
 
     void Disc(Vec2 center, float radius, Color fill) override;
@@ -27,28 +27,29 @@ class Sketch final : public Canvas {
     void StrokeRect(const Rect& rect, float corner_radius, const Stroke& stroke) override;
     void Polygon(std::span<const Vec2> points, Color fill) override;
     void Text(Vec2 at, std::string_view text, const TextStyle& style) override;
-    // Of a text that was drawn or measured before, good for as long as the sketch is.
+    // Results are cached, so text drawn or measured earlier can be measured after `metrics` is
+    // gone.
     [[nodiscard]] Vec2 MeasureText(std::string_view text, const TextStyle& style) override;
     void PushClip(const Rect& rect) override;
     void PopClip() override;
     void BeginTurn(Vec2 around, float turns) override;
     void EndTurn() override;
 
-    // Scaled by this factor, and its point {0, 0} at `at`.
+    // Replays all shapes on `canvas`, scaled by `scale`, with the origin at `at`.
     void DrawOn(Canvas& canvas, Vec2 at = {}, float scale = 1) const;
 
-    // What each shape covers, lines piece by piece; and the rectangle around them all.
+    // The bounding box of each shape (several for a slanted line), and the union of them all.
     [[nodiscard]] const std::vector<Rect>& boxes() const { return boxes_; }
     [[nodiscard]] Rect Bounds() const;
-    // Whether a text lay below its clip: what was drawn needs more height.
+    // Whether some text fell below its clip, which means that the drawing needs more height.
     [[nodiscard]] bool overflows() const { return overflows_; }
 
-    // What of it is the picture.
+    // The part of the drawing to export.
     [[nodiscard]] const Rect& area() const { return area_; }
     void CutTo(const Rect& area) { area_ = area; }
 
   private:
-    // Where things come to lie on the other canvas, and how large.
+    // Scaling and translation to the target canvas.
     struct Fit {
         Vec2 at{};
         float scale = 1;
@@ -69,14 +70,14 @@ class Sketch final : public Canvas {
 
     using Shape = std::function<void(Canvas&, const Fit&)>;
 
-    // Unless the clip hides its middle.
+    // Records `shape` unless the center of `box` is outside the clip.
     void Add(const Rect& box, Shape shape);
     void Cover(Rect box);
 
     Canvas& metrics_;
     std::vector<Shape> shapes_{};
     std::vector<Rect> boxes_{};
-    std::vector<Rect> clips_{{{-1e6F, -1e6F}, {1e6F, 1e6F}}};  // The innermost one comes last.
+    std::vector<Rect> clips_{{{-1e6F, -1e6F}, {1e6F, 1e6F}}};  // A stack, innermost last.
     Vec2 turn_around_{};
     float turn_ = 0;
     bool overflows_ = false;

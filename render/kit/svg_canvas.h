@@ -1,4 +1,4 @@
-// A drawing as an SVG file: for papers, slides and web pages.
+// A canvas that produces an SVG document, for papers, slides and web pages.
 #pragma once
 
 #include <string>
@@ -8,20 +8,20 @@
 
 namespace render {
 
-// Where a line of a font stands, as shares of a letter's own size: a TextStyle's size is the whole
-// line, from the highest ascender to the lowest descender. With `serif` text is Times, not Inter.
+// Vertical font metrics in em. `TextStyle::size` is the line height, from the highest ascender to
+// the lowest descender. `FontMetricsOf` describes Times instead of Inter if `serif` is set.
 struct LineOf {
     float height = 1.2102F;
     float ascent = 0.9688F;
 };
 [[nodiscard]] LineOf LineIn(FontKind font, bool serif);
 
-// Numbers have two decimals, so the same drawing is the same file everywhere. What is measured is
-// asked of another canvas, since an SVG file has no fonts. The file has no id and no style
-// sheet, so that any number of them can stand in one web page.
+// Collects SVG elements. Numbers are rounded to two decimals, so the output is the same on every
+// platform. Text is measured by another canvas, since the file embeds no fonts. The output has no
+// ids and no CSS rules, so any number of drawings can be inlined in one web page.
 class SvgCanvas final : public Canvas {
   public:
-    // `metrics` must outlive it.
+    // `metrics` must outlive the canvas.
     explicit SvgCanvas(Canvas& metrics, bool serif = false) : metrics_(metrics), serif_(serif) {}
 
     void Disc(Vec2 center, float radius, Color fill) override;
@@ -33,14 +33,14 @@ class SvgCanvas final : public Canvas {
     void Polygon(std::span<const Vec2> points, Color fill) override;
     void Text(Vec2 at, std::string_view text, const TextStyle& style) override;
     [[nodiscard]] Vec2 MeasureText(std::string_view text, const TextStyle& style) override;
-    // A Sketch draws here, and has cut its shapes already.
+    // No-ops: shapes come from a `DisplayList`, which has already clipped them.
     void PushClip(const Rect& /*rect*/) override {}
     void PopClip() override {}
     void BeginTurn(Vec2 around, float turns) override;
     void EndTurn() override;
 
-    // The file: this part of the drawing, so wide on paper. `title` and `description` are for those
-    // who cannot see it.
+    // Returns the SVG document that shows `area`, `width_mm` millimeters wide. `title` and
+    // `description` are the accessible text.
     [[nodiscard]] std::string File(const Rect& area, double width_mm, std::string_view title,
                                    std::string_view description) const;
 

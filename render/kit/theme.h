@@ -1,5 +1,5 @@
-// Every colour, size and distance of the screen, by what it means. Terms, neutral marks and alarms
-// share no colour: red means a violation or a fault, nothing else.
+// The colors, font sizes and spacing of the UI, named by purpose.
+// Terms, neutral marks and alarms share no color: red always means a violation or a fault.
 #pragma once
 
 #include <algorithm>
@@ -13,24 +13,25 @@
 
 namespace render {
 
-// kProjector: dark on white with strong lines, and all of it half as large again.
+// `kProjector` is dark on white with strong lines, and scales everything by 1.5.
 enum class ThemeKind { kLight, kDark, kProjector };
 inline constexpr std::array kThemeKinds{ThemeKind::kLight, ThemeKind::kDark, ThemeKind::kProjector};
-// What options, settings and links call it.
+// Convert to and from the name used in flags, settings and links: "light", "dark", "projector".
 [[nodiscard]] std::string_view NameOf(ThemeKind kind);
 [[nodiscard]] std::optional<ThemeKind> ThemeNamed(std::string_view name);
 
-// A term_hue for what has no term yet: neither colour of a term nor an alarm.
+// The hue index of something that has no term yet; it selects a neutral color.
 inline constexpr std::size_t kNoTermHue = static_cast<std::size_t>(-1);
 
-// One term's hue: servers are filled with it, entries too; the rim and small marks are stronger.
+// The colors of one Raft term: `fill` for servers and entries, and the stronger `rim` for outlines
+// and small marks.
 struct TermHue {
     Color fill{};
     Color rim{};
 };
 
-// Line heights at scale 1, in logical pixels: from the highest ascender to the lowest descender, so
-// letters are about a fifth smaller than a size of the same number elsewhere.
+// Font sizes as line heights in logical pixels at scale 1, from the highest ascender to the lowest
+// descender. Glyphs are about a fifth smaller than at the same nominal size in other software.
 struct TypeScale {
     float tiny = 12.5F;
     float small = 14;
@@ -51,46 +52,46 @@ struct SpaceScale {
 
 struct Theme {
     bool dark = false;
-    float scale = 1;  // By which every size below has been multiplied.
+    float scale = 1;  // Already applied to every size below.
 
-    // Surfaces, from the back to the front.
+    // Backgrounds, from back to front.
     Color stage{};    // Behind the ring.
     Color panel{};    // Behind panels and bars.
     Color card{};     // Boxes on a panel.
-    Color raised{};   // Buttons, pills, captions.
-    Color hovered{};  // The same under the pointer.
+    Color raised{};   // Buttons, pills and captions.
+    Color hovered{};  // A raised surface under the pointer.
     Color border{};
-    Color track{};  // Empty rows of a log, the unfilled part of a countdown.
+    Color track{};  // Empty log rows and the unfilled part of a timer.
 
-    // Text.
+    // Text colors.
     Color ink{};            // On stage, panel, card and raised.
     Color ink_soft{};       // Labels and secondary text there.
     Color ink_on_term{};    // On any term's fill.
     Color ink_on_accent{};  // On accent.
-    Color hint_fill{};      // The bubble under the pointer.
+    Color hint_fill{};      // Tooltip background; its title and body colors follow.
     Color hint_ink{};
     Color hint_soft{};
 
-    // What can be clicked, what is selected, the play button.
+    // Clickable and selected items, and the play button.
     Color accent{};
-    Color accent_soft{};  // A wide surface in the accent's direction: the "why" card.
+    Color accent_soft{};  // A tinted background, as of the "why" card.
     Color accent_border{};
 
-    // Properties that hold, votes granted, entries committed.
+    // Properties that hold, granted votes and committed entries.
     Color good{};
     Color good_soft{};
 
     // Faults and violations.
     Color alarm{};
     Color alarm_soft{};
-    Color stamp{};  // Laid over the screen, and over every picture, while a rule is broken.
+    Color stamp{};  // The banner shown on screen and in exports while a bug is injected.
 
-    // For the lecture hall: the large caption at the foot of the stage, and the pointer's trail.
+    // For presentations: the large caption below the stage, and the pointer trail.
     Color caption_fill{};
     Color caption_ink{};
     Color trail{};
 
-    // The three kinds of a server's inputs: text and rims, and the fills that they go with.
+    // The three kinds of server input: a text and outline color, and a matching fill.
     Color request{};
     Color request_soft{};
     Color message_in{};
@@ -98,11 +99,11 @@ struct Theme {
     Color tick{};
     Color tick_soft{};
 
-    // The two quorums of joint consensus: of the old configuration and of the new one.
+    // The old and new configurations in joint consensus.
     Color quorum_old{};
     Color quorum_new{};
 
-    // Servers that are down, links, neutral messages.
+    // Crashed servers, links and neutral messages.
     Color down_fill{};
     Color down_rim{};
     Color link{};
@@ -120,24 +121,24 @@ struct Theme {
     float line = 1.5F;
     float thick = 3;
 
-    // Wraps round; kNoTermHue gives no_term.
+    // Returns `terms[hue % terms.size()]`, or `no_term` for `kNoTermHue`.
     [[nodiscard]] const TermHue& Term(std::size_t hue) const;
 };
 
-// The theme with all its sizes multiplied by scale, and by 1.5 for the projector.
+// Returns the theme with all sizes multiplied by `scale`, and by a further 1.5 for `kProjector`.
 [[nodiscard]] Theme MakeTheme(ThemeKind kind, float scale = 1);
 
-// ---- Dear ImGui dressed in the theme ----
+// ---- Dear ImGui styling ----
 
-// Loaded by the app into ImGui's atlas; a null font means ImGui's current one.
+// Fonts that the app has loaded into ImGui's atlas. Null means ImGui's current font.
 struct UiFonts {
     ImFont* regular = nullptr;
     ImFont* semibold = nullptr;
     ImFont* mono = nullptr;
 };
 
-// Sets ImGui::GetStyle() for this theme at its scale. Cheap enough to call every frame; needed
-// whenever the theme or the scale changes.
+// Sets ImGui::GetStyle() from `theme`. Must be called whenever the theme or scale changes, and is
+// cheap enough to call every frame.
 void ApplyStyle(const Theme& theme);
 
 }  // namespace render

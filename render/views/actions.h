@@ -1,5 +1,5 @@
-// Everything that the screen itself can do, in one table: the keys, the palette, the menu and the
-// sheet of keys come from it.
+// The table of UI actions, from which the keyboard shortcuts, the command palette, the main menu
+// and the help dialog are generated.
 #pragma once
 
 #include <cstdint>
@@ -19,26 +19,28 @@ struct ClientCommand;
 
 namespace render {
 
-// A key with exactly these modifiers; or a sign, however the keyboard's layout types it.
+// A keyboard shortcut: either a key with exactly these modifiers, or the character `sign`, however
+// the keyboard layout produces it.
 struct Chord {
     ImGuiKeyChord keys = ImGuiKey_None;
     char sign = 0;
-    bool repeats = false;   // While the key is held.
-    bool anywhere = false;  // While a sheet is open or text is typed, too.
+    bool repeats = false;   // Repeats while the key is held.
+    bool anywhere = false;  // Also works in dialogs and while typing.
 
     Chord(ImGuiKeyChord all) : keys(all) {}  // NOLINT(google-explicit-constructor)
     Chord(char one) : sign(one) {}           // NOLINT(google-explicit-constructor)
 };
 
-// In the order of the table, hence of the menu and of the sheet of keys.
+// The sections of the action table, in the order shown in the menu and the help dialog.
 enum class ActionChapter : std::uint8_t { kClock, kCluster, kHistory, kViews, kLooks, kProgram };
 inline constexpr std::size_t kActionChapters = 6;
 
-// The actions that have a button too; the others are known to the table alone.
+// Identifies the actions that other code refers to, such as those with a button. All others are
+// `kOther`.
 enum class Action : std::uint8_t {
     kOther,
-    kDock,   // One of those that bring a view into the dock,
-    kStage,  // or onto the stage.
+    kDock,   // Any action that shows a view in the dock.
+    kStage,  // Any action that shows a view on the stage.
     kRestart,
     kLegend,
     kNextTheme,
@@ -50,22 +52,22 @@ enum class Action : std::uint8_t {
     kQuit
 };
 
-// Where it can be done. In a lesson the cluster belongs to the text, but for its tasks; and there
-// are no panels.
+// Where an action is available. `kTasks`: outside lessons, and in a lesson while the reader
+// controls the cluster. `kSandbox`: outside lessons only, since a lesson has no panels.
 enum class Reach : std::uint8_t { kEverywhere, kTasks, kLaboratory };
 
 struct ActionRow {
     Words title{};
     Words about{};
-    std::vector<Chord> chords{};  // The first one is shown.
+    std::vector<Chord> chords{};  // The first is the one displayed.
     std::function<void(const View&)> does{};
-    // Why it cannot be done now; empty words: it can.
+    // Returns why the action is disabled, or an empty message if it is enabled.
     std::function<Words(const View&)> why_not{};
-    std::function<bool(const UiState&)> on{};  // Whether what it switches is on.
+    std::function<bool(const UiState&)> on{};  // For toggles: the current state.
     Action name = Action::kOther;
     ActionChapter chapter = ActionChapter::kClock;
-    bool sheet = false;               // It opens a sheet, and closes it again.
-    std::optional<Reach> reach = {};  // Nothing: as its chapter.
+    bool sheet = false;               // Toggles a dialog.
+    std::optional<Reach> reach = {};  // Defaults to the scope of its group.
 };
 
 [[nodiscard]] std::span<const ActionRow> Actions();
@@ -74,13 +76,13 @@ struct ActionRow {
 [[nodiscard]] Words WhyNot(const View& view, const ActionRow& row);
 [[nodiscard]] bool IsOn(const UiState& ui, const ActionRow& row);
 [[nodiscard]] bool IsOn(const UiState& ui, Action action);
-// Does it, or says in UiState::told why it cannot be done now.
+// Runs the action, or sets `UiState::told` to the reason why it is disabled.
 void Perform(const View& view, const ActionRow& row);
 void Perform(const View& view, Action action);
 
-// ---- What is typed ----
+// ---- Typed input ----
 
-// What a line can name, for as long as it is read.
+// Owns the server count and the branch and bookmark names that a typed line may refer to.
 struct Nameable {
     explicit Nameable(const View& view);
     [[nodiscard]] raft::sim::Names names() const { return {servers, branches, bookmarks}; }
@@ -91,34 +93,35 @@ struct Nameable {
 };
 
 struct Typed {
-    // A command is wanted as it was typed, a wrong one too: the program says what is wrong.
+    // Set for a command even if it has a syntax error; the app then reports the error.
     std::optional<Intent> wish{};
     std::optional<raft::sim::SyntaxError> error{};
-    std::string shown{};  // As the program writes it.
+    std::string shown{};  // The line in canonical form.
     Words about{};
 };
-// A command, or a question, which opens what answers it.
+// Parses a command, or a query such as `why` whose intent opens the view that answers it. A blank
+// line gives neither an intent nor an error.
 [[nodiscard]] Typed ReadTyped(const View& view, std::string_view text);
 
-// A client puts the next number under a key.
+// Returns the client command `put x N`, where N exceeds every number in an earlier `put x`.
 [[nodiscard]] raft::sim::ClientCommand NextPut(const raft::sim::Cluster& cluster);
 
-// Its first chord: "Ctrl K"; "空格".
+// Returns the localized label of the action's first shortcut, such as "Ctrl K" or "空格".
 [[nodiscard]] std::string KeyOf(const ActionRow& row, Language language);
 [[nodiscard]] std::string KeyOf(Action action, Language language);
 
-// Whether something lies over the panels that keys must not act through.
+// Returns whether a dialog or the start page covers the panels and blocks their shortcuts.
 [[nodiscard]] bool SheetOpen(const View& view);
-// All that were opened by an action; the start page stays.
+// Closes all dialogs that an action can open. The start page stays open.
 void CloseSheets(UiState& ui);
-// Whether one of those is open.
+// Returns whether `CloseDialogs` would close anything.
 [[nodiscard]] bool HasSheets(const UiState& ui);
 
-// The keyboard: the actions' chords, digits that select servers, and Escape, which closes one thing
-// at a time. While a text field has the keyboard, only what leaves it acts; through a sheet, what
-// acts anywhere.
+// Handles this frame's keys: action shortcuts, digits that select a server, and Escape, which
+// closes one thing at a time. In a dialog, only `anywhere` shortcuts and the dialog's own work. In
+// a text field, only `anywhere` shortcuts with Ctrl or a function key work.
 void HandleKeys(const View& view);
-// Beside those, while two futures are shown: digits, and the keys of the cluster and of the looks.
+// Handles the additional keys of the what-if page: digits, and cluster and appearance actions.
 void HandleWhatIfKeys(const View& view);
 
 }  // namespace render

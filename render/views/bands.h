@@ -1,5 +1,5 @@
-// The bands of all servers on the way to the present, each read once: what role a server had, and
-// in which term. In the past they know nothing of the future.
+// Incremental reading of bands: the intervals in which a server had one role and one term.
+// Reading stops at the current position of the history, even if later events are known.
 #pragma once
 
 #include <cstddef>
@@ -14,10 +14,11 @@ namespace render {
 
 class BandReader {
   public:
-    // False: the present is not ahead of what was read, and a new reader has to begin anew.
+    // Returns whether `Read` can resume. If false, the history has changed, moved back or switched
+    // branch (or nothing was read yet), and the caller must start over with a new reader.
     [[nodiscard]] bool GoesOn(const raft::sim::History& history) const;
-    // Calls `see` for every band that came since the last time: one server after the other (S1 is
-    // 0), and in order for each.
+    // Calls `see` for every band that began since the last call, server by server (S1 is 0) and in
+    // chronological order for each.
     void Read(const raft::sim::History& history,
               const std::function<void(std::size_t server, const raft::sim::Band&)>& see);
 
@@ -30,10 +31,11 @@ class BandReader {
     std::optional<raft::sim::BranchId> branch_{};
     std::uint64_t changes_ = 0;
     raft::sim::EventId until_ = 0;
-    std::vector<Mark> marks_{};  // Each server's next band.
+    std::vector<Mark> marks_{};  // Each server's next unread band.
 };
 
-// The event by which a server came to this band, later than `since`; 0: none of that kind.
+// Returns the event of `kind`, later than `since`, that moved `server` (S1 is 0) into `band`, or 0
+// if there is none among the 2,000 events up to the band's start.
 [[nodiscard]] raft::sim::EventId EventBehind(raft::sim::History& history,
                                              const raft::sim::Band& band, raft::sim::EventId since,
                                              std::size_t server, raft::sim::NoteKind kind);

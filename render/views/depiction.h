@@ -1,4 +1,4 @@
-// How the things of a cluster appear wherever they are shown: roles, hues, entries, properties.
+// Maps cluster state to what views display: roles, term hues, log cells and safety properties.
 #pragma once
 
 #include <cstdint>
@@ -9,7 +9,7 @@
 
 namespace render {
 
-// A server's role as the screen shows it; being paused or down replaces the role it had.
+// A server's role as displayed: "paused" and "down" replace the Raft role.
 using RoleMark = raft::sim::Band::State;
 
 struct CellView {
@@ -17,47 +17,48 @@ struct CellView {
     std::size_t term_hue = 0;
     std::string label{};     // "x=1"
     std::string sublabel{};  // "t1"
-    bool committed = false;  // In the cluster, whether this server knows it or not. If not: dashed.
+    bool committed = false;  // In the cluster, even if this server does not know it yet.
     bool applied = false;
-    bool saved = true;  // On disk; false while the write is under way.
+    bool saved = true;  // False until the entry is durable on this server's disk.
 };
 
-// A term's hue: term 1 has the first one, term 0 none. The theme wraps it.
+// Returns the hue index for `Theme::Term`: `term` - 1, or `kNoTermHue` for term 0.
 [[nodiscard]] std::size_t HueOf(raft::Term term);
-// Where a server stands on the ring; outside for a sender that is no server.
+// Convert between server ids and slots. `SlotOf` returns `kOutside` for an id not in the cluster.
 [[nodiscard]] Slot SlotOf(const raft::sim::Cluster& cluster, raft::NodeId id);
 [[nodiscard]] raft::NodeId NodeAt(std::uint64_t slot);
-// As the screen shows it: paused, down, or its role.
+// Returns `kDown`, `kPaused` or the server's role.
 [[nodiscard]] RoleMark MarkOf(const raft::sim::Server& server);
-// The role itself: who is paused is still what it was.
+// Like `DisplayRoleOf`, but a paused server keeps its role.
 [[nodiscard]] RoleMark RoleOf(const raft::sim::Server& server);
-// "Leader", "Follower", "Crashed".
+// Returns the localized name, such as "Leader", "Follower" or "Crashed".
 [[nodiscard]] std::string RoleTitle(RoleMark mark, const Translator& translator);
-// An entry of a log.  REQUIRES: the node is of the view's cluster, and its log holds the entry.
+// Describes the log entry at `index`. REQUIRES: `node` is in the view's cluster and has that entry.
 [[nodiscard]] CellView CellOf(const View& view, const raft::Node& node, raft::Index index);
-// What a server has said to who counts now: its vote for a candidate, or whether it is known to
-// store a leader's newest entry.
+// Returns how server `id` counts toward `holder`'s majority: its vote if `holder` is a candidate or
+// pre-candidate, or `kYes` if `holder` is leader and knows that `id` stores its last entry.
 [[nodiscard]] raft::Answer AnswerOf(const raft::Node& holder, raft::NodeId id);
-// The server that a target means, if it exists.
+// Returns the server that `target` refers to, or null.
 [[nodiscard]] const raft::sim::Server* ServerAt(const raft::sim::Cluster& cluster,
                                                 const Target& target);
-// The message that a target means, if it is still on its way.
+// Returns the message that `target` refers to, or null if it is not in flight.
 [[nodiscard]] const raft::sim::Flight* FlightAt(const raft::sim::Cluster& cluster,
                                                 const Target& target);
 
-// The rules that are broken on purpose, in the order of their rows.
+// Returns the rules that injected bugs break, in enumeration order.
 [[nodiscard]] std::vector<raft::Rule> BrokenIn(const raft::Rules& rules);
 
-// What a property says that every run is judged by, and where that stands in the paper.
+// The statement of a safety property that is checked in every run, and its place in the Raft paper.
 struct Promise {
     Words text;
     const char* source = "";  // "Fig. 3, §5.2"
 };
 [[nodiscard]] Promise PromiseOf(raft::Property property);
 
-// "4"; "?" where a recording does not say.
+// Formats `term`. Returns "?" for term 0 in an imported trace, where it means unknown.
 [[nodiscard]] std::string TermNumber(const View& view, raft::Term term);
-// For a view of what no log tells: in a recording it says so in the view's place, and is true.
+// For views that imported traces have no data for: if the cluster is such a trace, draws an
+// explanation in `area` and returns true.
 bool DrawNotRecorded(const View& view, const Rect& area);
 
 }  // namespace render

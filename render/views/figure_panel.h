@@ -1,4 +1,4 @@
-// One view at one moment in a figure: what the figure wants of it, and what it tells back.
+// One panel of an exported figure: the options passed to its view, and the results reported back.
 #pragma once
 
 #include <limits>
@@ -17,43 +17,43 @@ struct Annotation;
 
 namespace render {
 
-// What all logs of a figure have in common, so that they can be compared. Each one that is drawn
-// adds what it needs.
+// The column layout shared by all logs of a figure, so that they line up. Drawing a log extends it.
 struct LogColumns {
     raft::Index first = std::numeric_limits<raft::Index>::max();
     raft::Index last = 1;
-    float label_width = 0;     // Of the longest command.
-    bool terms_alone = false;  // The cells have no room for commands.
-    // Which marks the legend has to explain.
+    float label_width = 0;     // Width of the longest command.
+    bool terms_alone = false;  // The cells are too narrow for commands.
+    // Which marks the legend must explain.
     bool commit = false;
     bool progress = false;
     bool dashed = false;
 };
 
-// Where a server, an entry or a message was drawn.
+// Where a server, log entry or message was drawn, so that annotations can point at it.
 struct Anchor {
-    raft::sim::Things thing{};  // Exactly one; of a message its type and both ends.
+    // Exactly one item; a message is given by type, sender and receiver.
+    raft::sim::Things thing{};
     Rect box{};
 };
 
 struct FigurePanel {
-    // ---- Wanted ----
-    raft::sim::Micros from = 0;  // The range of a view that has a time axis.
+    // ---- Input ----
+    raft::sim::Micros from = 0;  // The range shown by a view with a time axis.
     raft::sim::Micros to = 0;
-    bool ranged = false;  // Somebody chose where it begins; else a view may begin later.
+    bool ranged = false;  // `from` was set explicitly; otherwise a view may start later.
     std::span<const raft::sim::ScreenPart> without{};
-    bool legend = true;  // One panel of a figure has it.
+    bool legend = true;  // Set for only one panel of a figure.
     LogColumns logs{};
 
-    // ---- Told ----
+    // ---- Output ----
     std::vector<Anchor> anchors{};
-    raft::Phrase no_room{};      // Why it cannot show all that it should; empty: it does.
-    bool crowded = false;        // It does, but would be read better with more width.
-    std::size_t unlabelled = 0;  // How many arrows have no room for their words.
+    raft::Phrase no_room{};      // Why the content cannot be shown in full; empty if it can.
+    bool crowded = false;        // The content fits, but more width would help.
+    std::size_t unlabelled = 0;  // The number of labels omitted for lack of space.
 };
 
-// Draws an author's note or arrows on a sketch that holds one panel, `width` wide, where they hide
-// least. False: the panel does not show what they point at, and nothing is drawn.
+// Adds the annotation's text and arrows to `sketch`, which holds one panel of `width`, where they
+// hide the least. Returns false and draws nothing if a target is not among `anchors`.
 [[nodiscard]] bool Annotate(const Kit& kit, Sketch& sketch, float width,
                             std::span<const Anchor> anchors,
                             const raft::sim::Annotation& annotation, raft::Language language);

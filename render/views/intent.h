@@ -1,4 +1,4 @@
-// What the person at the screen wants, as a value, and what a pointer can be on.
+// Intents: the user's requests as values, which views return and the app carries out.
 #pragma once
 
 #include <cstddef>
@@ -21,25 +21,25 @@ class Study;
 
 namespace render {
 
-enum class ViewKind : std::uint8_t;  // render/views/views.h lists them.
+enum class ViewKind : std::uint8_t;  // Defined in render/views/views.h.
 
-// ---- What a pointer can be on ----
+// ---- Pointer targets ----
 
-// A server's place among all of them, S1 first.
+// A zero-based server index: S1 is 0.
 using Slot = std::size_t;
 
-// A sender that is no server of this cluster: a client, or an injected message from nobody.
+// The slot of a sender that is not a server of the cluster: a client or an injected message.
 inline constexpr Slot kOutside = static_cast<Slot>(-1);
 
 using raft::sim::Target;
 using raft::sim::TargetKind;
 
-// ---- What is wanted ----
+// ---- Intents ----
 //
-// Whatever changes the cluster is a command, so a click, a key and a script line are the same
-// thing. Play, StepEvents and the others below move the clock or change what is open.
+// Every change to the cluster is a command, so a click, a key and a script line take the same path.
+// The other intents control playback, files and what is open.
 
-// Wishes without details are equal.
+// Intents of the same type without fields are equal.
 template <class Wish>
 requires std::is_empty_v<Wish>
 constexpr bool operator==(const Wish& /*one*/, const Wish& /*other*/) {
@@ -63,15 +63,15 @@ struct StepEvents {
 
 using raft::sim::StepUnit;
 
-// To the next event of this kind; neither kEvent nor kStage.
+// Runs to the next event of this kind. `unit` is neither `kEvent` nor `kStage`.
 struct StepToNext {
     StepUnit unit = StepUnit::kMessage;
 
     bool operator==(const StepToNext&) const = default;
 };
 
-// The playhead is dragged, or an event was clicked; "back", "goto end", branches and bookmarks are
-// command texts.
+// Seeks to a virtual time, as when the playhead is dragged. Stepping back and going to the end, a
+// branch or a bookmark are commands instead.
 struct GoToMoment {
     std::int64_t at_us = 0;
 
@@ -84,47 +84,47 @@ struct GoToEvent {
     bool operator==(const GoToEvent&) const = default;
 };
 
-// Writes the way to here as a script that anyone can run, at this path; the notice says where.
+// Saves the run up to the current position as a script at `path`. A notice reports the location.
 struct SaveScript {
     std::string path{};
 
     bool operator==(const SaveScript&) const = default;
 };
 
-// Writes what was done in this lesson as a file for whoever gave it, under the reader's name.
+// Saves the student's work in this lesson as a file for the teacher, under the student's `name`.
 struct HandIn {
     std::string name{};
 
     bool operator==(const HandIn&) const = default;
 };
 
-// A view alone on paper.
+// Describes a figure to export: normally a single view.
 struct FigureWish {
     ViewKind view{};
     double width = 0;       // In millimetres.
-    std::int64_t from = 0;  // Of a time diagram, in microseconds.
+    std::int64_t from = 0;  // Time range in microseconds, for views with a time axis.
     std::int64_t to = 0;
-    // In place of the view: the picture of the rule with this id, or all of "What I know".
+    // Instead of `view`: the figure of the rule with this id, or the whole review page.
     std::string rule{};
     bool knowledge = false;
-    std::shared_ptr<const raft::sim::Study> study{};  // Or the charts of an experiment.
+    std::shared_ptr<const raft::sim::Study> study{};  // Or an experiment's charts.
 
     bool operator==(const FigureWish&) const = default;
 };
 
-// Writes it as files: PATH with each of these endings.
+// Writes the figure to `path` once for each of the file extensions.
 struct SaveFigure {
     FigureWish figure{};
     std::string path{};
-    std::vector<std::string> endings{};  // ".svg", ".pdf", ".png"; of a study ".csv", too.
+    std::vector<std::string> endings{};  // ".svg", ".pdf", ".png"; ".csv" for experiments.
 
     bool operator==(const SaveFigure&) const = default;
 };
 
-// Shows the folder of UiState::figure_file.
+// Opens the folder that contains `UiState::figure_file`.
 struct ShowFigureFolder {};
 
-// Begins to record what happens on the stage, or ends that; the film looks as the window does.
+// Starts or stops recording the stage as a video, with the window's view, theme and language.
 struct ToggleFilm {
     ViewKind stage{};
     ThemeKind theme{};
@@ -133,10 +133,10 @@ struct ToggleFilm {
     bool operator==(const ToggleFilm&) const = default;
 };
 
-// Puts an address on the clipboard that opens this moment anywhere.
+// Copies a URL that opens the current position to the clipboard.
 struct CopyLink {};
 
-// The answer to the offer for a damaged file: open what is good of it, or leave it.
+// Answers the damaged-file dialog: opens the readable part if `open` is set, else cancels.
 struct OpenGoodPart {
     bool open = true;
 
@@ -144,35 +144,35 @@ struct OpenGoodPart {
 };
 
 struct SetSpeed {
-    double speed = 1;  // Virtual seconds per second, 0.001 to 10.
+    double speed = 1;  // Virtual seconds per real second, 0.001 to 10.
 
     bool operator==(const SetSpeed&) const = default;
 };
 
 struct OpenScenario {
-    std::string path{};    // A file, or the id of a scenario.
-    std::size_t page = 0;  // The text to go on with; 0: the first one.
-    std::string text{};    // The script itself, where `path` only names it.
+    std::string path{};    // A file path or a scenario id.
+    std::size_t page = 0;  // The lesson step to resume at; 0 for the first.
+    std::string text{};    // If not empty, the script itself; `path` is then only its name.
 
     bool operator==(const OpenScenario&) const = default;
 };
 
-// The same scenario again, from its beginning.
+// Restarts the current scenario from the beginning.
 struct Restart {};
 
-// The long work that is under way ends here; what it has done stays.
+// Stops the running job and keeps its results so far.
 struct CancelWork {};
 
-// Random runs of clusters with this one's rules and size, in the background; a failure can be
-// opened as a script.
+// Fuzzes clusters of the current size and rules in the background. A failing run can then be opened
+// as a script.
 struct CheckRuns {
     std::uint32_t runs = 2000;
-    std::optional<raft::Rules> yours{};  // Instead of this cluster's rules: the reader's own.
+    std::optional<raft::Rules> yours{};  // The student's rules, instead of the cluster's.
 
     bool operator==(const CheckRuns&) const = default;
 };
 
-// What a reader wants of what is told.
+// Navigates a lesson: next, back, hint, show the solution, retry, try freely, return, or leave.
 struct AskNarrator {
     enum class Wish : std::uint8_t { kOn, kBack, kHint, kShow, kAgain, kFreely, kReturn, kLeave };
     Wish wish = Wish::kOn;
@@ -180,53 +180,53 @@ struct AskNarrator {
     bool operator==(const AskNarrator&) const = default;
 };
 
-// One of Narration::choices.
+// Answers the current question with an index into `Narration::choices`.
 struct GiveAnswer {
     std::size_t choice = 0;
 
     bool operator==(const GiveAnswer&) const = default;
 };
 
-// One of Game::stopped as a scene: the same acts, without that rule.
+// Replays the player's commands as a scene, without the rule at index `which` of `Game::stopped`.
 struct SeeWithout {
     std::size_t which = 0;
 
     bool operator==(const SeeWithout&) const = default;
 };
 
-// What a search has found, as a scene.
+// Plays a model checker counterexample as a scene.
 struct WatchRun {
     std::vector<raft::sim::Command> commands{};
-    bool from_here = true;  // Else they make their own cluster.
+    bool from_here = true;  // If false, `commands` create their own cluster.
 
     bool operator==(const WatchRun&) const = default;
 };
 
-// Opens "Can this happen?" with what stands behind `explore`; it changes looks only.
+// Opens the model checker dialog; `text` holds the arguments of `explore`. Changes only `UiState`.
 struct AskSearch {
     std::string text{};
 
     bool operator==(const AskSearch&) const = default;
 };
 
-// The player takes this rule for the one that is missing.
+// In the missing-rule game, guesses that `rule` is the missing one.
 struct NameRule {
     raft::Rule rule{};
 
     bool operator==(const NameRule&) const = default;
 };
 
-// What long work has found becomes the script that is open.
+// Opens the failing run that the fuzzer found as the current script.
 struct OpenFound {};
 
-// The question whose answer was to blame for what long work has found.
+// Returns to the question whose answer caused the failure that the fuzzer found.
 struct ChangeAnswer {};
 
 struct Quit {};
 
-// The next ones change looks only: ApplyToLooks (render/views/ui_state.h) carries them out.
+// The remaining intents change only `UiState`; see `ApplyToUiState` in render/views/ui_state.h.
 struct Select {
-    Target target{};  // kNone: nothing is selected any more.
+    Target target{};  // `kNone` clears the selection.
 
     bool operator==(const Select&) const = default;
 };
@@ -237,30 +237,30 @@ struct AskWhy {
     bool operator==(const AskWhy&) const = default;
 };
 
-// The sheets of branches: all of them, or two side by side, by name.
+// Open the list of branches, or two named branches side by side.
 struct ShowBranches {};
 struct CompareBranches {
-    std::string left{};  // Empty: that on which one is.
+    std::string left{};  // Empty means the current branch.
     std::string right{};
 
     bool operator==(const CompareBranches&) const = default;
 };
 
-// Opens the palette with this text, which is explained there: "help crash".
+// Opens the command palette with `text`, such as "help crash".
 struct Explain {
     std::string text{};
 
     bool operator==(const Explain&) const = default;
 };
 
-// Opens the page of experiments.
+// Opens the experiments page.
 struct ShowExperiment {
-    std::string line{};  // "failover loss 5%"
+    std::string line{};  // Arguments of `experiment`, such as "failover loss 5%".
 
     bool operator==(const ShowExperiment&) const = default;
 };
 
-// Opens the sheet in which the disk of a stopped server is edited.
+// Opens the dialog that edits a server's persistent state.
 struct EditDisk {
     Slot server = 0;
 
@@ -269,7 +269,7 @@ struct EditDisk {
 
 struct ToggleTheme {};
 
-// A command is what a person does to the cluster; RunCommandText is one that was typed.
+// `Command` is a parsed command; `RunCommandText` is one that the user typed.
 using AnyIntent =
     std::variant<raft::sim::Command, RunCommandText, Play, Pause, StepEvents, StepToNext, SetSpeed,
                  GoToMoment, GoToEvent, SaveScript, HandIn, SaveFigure, ShowFigureFolder,

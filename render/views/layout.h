@@ -1,4 +1,4 @@
-// Where the panels of a window go. Servers: ring_layout.h.
+// Computes the rectangles of the window's panels. See render/views/stage/ring_layout.h for servers.
 #pragma once
 
 #include <cstddef>
@@ -8,18 +8,19 @@
 
 namespace render {
 
-// The smallest window that the layout is made for.
+// The smallest window that the layout is designed for, in logical pixels.
 inline constexpr Vec2 kSmallestWindow{1024, 768};
 
-// A good UiState::scale for a window: larger letters on a larger window, but more room, too.
+// Returns a `UiState::scale` in [1, 4] for this window size. It grows half as fast as the window,
+// so a larger window gets both larger text and more space.
 [[nodiscard]] float SuggestedScale(Vec2 window);
 
-// The theme at this scale, or at the largest one that leaves the ring its room in such a window.
+// Returns the theme at `scale`, reduced if the window would otherwise be too low for the ring.
 [[nodiscard]] Theme ThemeWithin(Vec2 window, ThemeKind kind, float scale);
 
 struct LayoutWishes {
     float scale = 1;
-    float left_width = 0;  // 0: the layout's own choice.
+    float left_width = 0;  // Panel sizes in unscaled pixels; 0 means automatic.
     float right_width = 0;
     float logs_height = 0;
     float timeline_height = 0;
@@ -29,13 +30,12 @@ struct LayoutWishes {
     bool story = true;
     bool dock = true;
     bool inspector = true;
-    bool alone = false;    // The stage alone.
-    bool caption = false;  // Room for large letters below the stage.
-    float narration =
-        0;              // The height of the strip with a demonstration's text; it needs no caption.
-    bool idle = false;  // The inspector has nothing to show: logs take its room if they need it.
-    bool far = false;   // Somebody looks from the back row: the ring needs more.
-    bool strip = false;  // A strip below the timeline needs its axis: the ring makes do with less.
+    bool alone = false;    // Show only the stage.
+    bool caption = false;  // Reserve space for the large caption below the stage.
+    float narration = 0;   // Height of the narration strip, which replaces the caption.
+    bool idle = false;     // The inspector is empty, so the dock may take its space.
+    bool far = false;      // Projector mode: the ring needs more space.
+    bool strip = false;    // The risk strip needs the timeline, so the ring accepts less space.
 };
 
 //   +------------------------ top ------------------------+
@@ -54,23 +54,23 @@ struct ScreenLayout {
     Rect top{};
     Rect story{};
     Rect stage{};
-    Rect ring{};    // Inside stage, while the ring stands there: what is left for the servers.
-    Rect legend{};  // Likewise; empty without a legend.
+    Rect ring{};    // The part of `stage` left for the servers when it shows the ring.
+    Rect legend{};  // Also inside `stage`; empty without a legend.
     Rect caption{};
     Rect narration{};
     Rect dock{};
     Rect inspector{};
     Rect transport{};
-    Rect timeline{};  // Like every panel: empty while it is closed.
+    Rect timeline{};  // Empty while closed, like every panel.
     bool compact = false;
 };
 
 [[nodiscard]] ScreenLayout LayOutScreen(Vec2 size, const LayoutWishes& wishes);
 
-// What the ring's panel consists of, wherever it stands.
+// The parts of the ring view's panel, on the stage or in the dock.
 struct StageLayout {
     Rect stage{};
-    Rect ring{};    // What is left for the servers.
+    Rect ring{};    // The space left for the servers.
     Rect legend{};  // Empty without a legend.
 };
 

@@ -1,4 +1,4 @@
-// What the program tells its views beside the cluster. All of it is read-only to them.
+// The application state that views receive each frame in addition to the cluster.
 #pragma once
 
 #include <cstdint>
@@ -26,97 +26,98 @@ using raft::sim::Narration;
 using raft::sim::Scenario;
 using raft::sim::Topic;
 
-// A field of something as JSON; the value of a text without its quotes.
+// One field of a JSON object. A string value has no quotes.
 struct JsonField {
     std::string name{};
     std::string value{};
 };
 
-// Random runs of clusters like this one; they end with the first failure.
+// The progress of fuzzing clusters like the current one. Fuzzing stops at the first failure.
 struct RandomRuns {
     std::uint32_t all = 0;
     std::uint32_t done = 0;
     std::uint64_t events = 0;
     bool cancelled = false;
-    std::string failure{};        // What it is called; empty while none was found.
-    raft::sim::Micros lived = 0;  // Of the clusters, all together.
-    // Whether the rules are the reader's own answers, and which of them the failure needs.
+    std::string failure{};        // The failure's name; empty if none was found.
+    raft::sim::Micros lived = 0;  // Total virtual time of all runs.
+    // Whether the rules come from the student's answers, and which of them the failure depends on.
     bool yours = false;
     std::vector<raft::Rule> blamed{};
 
     [[nodiscard]] bool over() const { return cancelled || done == all || !failure.empty(); }
 };
 
-// What is simulated while somebody waits for it: a kept session that is lived again, or this.
+// Describes a job that the user waits for. An empty `what` means replaying a saved session.
 struct Work {
     raft::Phrase what{};
-    // Between these moments, as far as that is known; else both are 0.
+    // The virtual time range to simulate; both are 0 if unknown.
     raft::sim::Micros from = 0;
     raft::sim::Micros until = 0;
-    raft::Phrase detail{};  // How far it is, where it is no cluster that is at work.
+    raft::Phrase detail{};  // Progress text for a job that does not simulate a cluster.
 };
 
-// A figure, or why there is none.
+// A rendered figure, or null and the reason why it cannot be rendered.
 struct FigurePreview {
     std::shared_ptr<const Sketch> sketch{};
     raft::Phrase why_not{};
 };
 
-// What the program tells its views beside the cluster, for one picture (app/frame.cpp).
+// The input of all views for one frame. Built in app/frame.cpp.
 struct Program {
-    // Asking about the past can take the way there once more; nothing that happened changes.
+    // Not const because queries about the past may re-simulate it. Views never change what
+    // happened.
     raft::sim::History& history;
     Story& story;
-    // Any event of this branch, its past and its future; null when there is none. Good until some
-    // twenty others have been asked for.
+    // Returns any past or future event of the current branch, or null. The pointer stays valid for
+    // about twenty further lookups.
     std::function<const raft::sim::Event*(raft::sim::EventId)> find{};
-    // Lets one choose a file to open, where the system has no paths to show; empty elsewhere.
+    // Opens a file picker on platforms without file paths; empty elsewhere.
     std::function<void()> choose_file{};
-    // A server, message, event or entry as programs outside are told about it: as JSON, and its
-    // fields, without those that have fields themselves.
+    // Return a server, message, event or entry in the external JSON format, and its non-nested
+    // fields.
     std::function<std::string(const Target&)> json = [](const Target&) { return std::string(); };
     std::function<std::vector<JsonField>(const Target&)> fields = [](const Target&) {
         return std::vector<JsonField>();
     };
-    // Where this run would be saved, as a file with this ending.
+    // Returns the default path for saving this run with the given file extension.
     std::function<std::string(const std::string&)> save_as = [](const std::string&) {
         return std::string();
     };
-    // A figure of the present moment.
+    // Renders a figure at the current position.
     std::function<FigurePreview(const FigureWish&)> figure = [](const FigureWish&) {
         return FigurePreview();
     };
     bool writes_pdf = true;
-    bool shows_folders = false;  // Whether ShowFigureFolder can be done here.
-    raft::Phrase title{};        // Of the script that is open,
-    std::string source{};        // and its file, or the scenario's id.
-    bool modified = false;       // The user has acted since it began.
-    bool continued = false;      // It was kept, and goes on where it was left.
-    raft::Phrase unsaved{};      // Why nothing can be saved at the moment; empty: all is well.
+    bool shows_folders = false;  // Whether `ShowFigureFolder` is supported.
+    raft::Phrase title{};        // The title of the open script.
+    std::string source{};        // Its file path or scenario id.
+    bool modified = false;       // The user has issued a command since it was opened.
+    bool continued = false;      // The session was restored from disk.
+    raft::Phrase unsaved{};      // Why saving currently fails; empty if it works.
 
-    // The clock.
+    // Playback.
     bool playing = false;
     Speed speed = kSpeedDefault;
-    bool at_end = false;  // Nothing more will happen by itself.
+    bool at_end = false;  // No further event will happen without a command.
     Notice notice{};
     Narration narration{};
-    std::string last_command{};  // "crash S3": what the user did last.
-    // The command that would be taken back, or done again: "crash S3". Empty: none.
+    std::string last_command{};  // The user's last command, such as "crash S3".
+    // The commands that undo and redo would affect; empty if there is none.
     std::string undo{};
     std::string redo{};
-    // What is wrong with a file that was opened, and how much of it is good, until the user has
-    // said what shall become of it; else null.
+    // The error in a damaged file and a description of its readable part. Null unless the user has
+    // yet to decide whether to open it.
     const raft::Phrase* damage = nullptr;
     const raft::Phrase* good_part = nullptr;
-    // Long work, or null: the cluster that it is done on; random runs that are checked.
+    // The cluster that a running job simulates, or null. `fuzz_progress` is null unless fuzzing.
     const raft::sim::Cluster* at_work = nullptr;
     Work work{};
     const RandomRuns* random_runs = nullptr;
     Game game{};
-    // What can be opened: by name, and in the order of teaching.
+    // All scenarios by name, and their topics in teaching order.
     std::span<const Scenario> scenarios{};
     std::span<const Topic> course{};
-    // Read when it is first asked for; null: there is none.
+    // Loads the guide to real systems on first use; null if it is unavailable.
     std::span<const raft::sim::FieldSection> (*field_guide)() = nullptr;
 };
 

@@ -1,4 +1,4 @@
-// The whole screen: one full-size window in which the panels lie.
+// The entry points for drawing the whole screen, or a single view for a figure.
 #pragma once
 
 #include <optional>
@@ -10,20 +10,20 @@
 
 namespace render {
 
-// Draws it over ImGui's whole display, with ApplyStyle done before, and returns what the user asked
-// for, in order. Looks that follow the pointer (hover, scroll, open menus, the command line) change
-// in `ui` at once; everything else, selection included, comes back as an intent for the next frame.
+// Draws one frame over ImGui's whole display and returns the user's intents in order. Hover,
+// scrolling, open menus and the command line change `ui` directly; everything else, including
+// selection, is returned as an intent. REQUIRES: `ApplyStyle` has been called.
 [[nodiscard]] std::vector<Intent> DrawScreen(const Kit& kit, const Program& program, UiState& ui);
 
-// One view for a figure, in a window of its own: `draw` is a ViewRow's, or its like.
-// REQUIRES: kit.paper.
+// Draws one view for a figure, in its own window. `draw` is a `ViewSpec::draw` or a similar
+// function. REQUIRES: `UiContext::paper` is set.
 void DrawAlone(const Kit& kit, const Program& program, UiState& ui, FigurePanel& panel,
                DrawView draw, const Rect& area);
 
-// By ViewRow::id.
+// Returns the view with this `ViewSpec::id`, or nullopt.
 [[nodiscard]] std::optional<ViewKind> ViewNamed(std::string_view id);
 
-// Puts the view on the stage; what stands there goes to the dock.
+// Shows `view` on the stage. If it was in the dock, the previous stage view takes its place there.
 void PutOnStage(UiState& ui, ViewKind view);
 
 }  // namespace render

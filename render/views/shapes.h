@@ -1,4 +1,4 @@
-// How the things of a cluster look wherever they are drawn: a server, a message, a log.
+// Draws servers, messages and logs, so that they look the same in every view.
 #pragma once
 
 #include <cstddef>
@@ -12,161 +12,162 @@
 
 namespace render {
 
-// A filled rectangle with a border.
+// Draws a filled rectangle with a border.
 void FramedRect(Canvas& canvas, const Rect& rect, float corner_radius, Color fill,
                 const Stroke& border);
-// Slanted strokes, so far apart.
+// Fills `rect` with diagonal lines, `apart` pixels from each other horizontally.
 void Hatch(Canvas& canvas, const Rect& rect, float apart, const Stroke& stroke);
-// At the end of a line that comes from there. `spread`: half its width, as a share of its length.
+// Draws the head of an arrow from `from` to `tip`. `spread` is half its width divided by `length`.
 void DrawArrowHead(Canvas& canvas, Vec2 from, Vec2 tip, float length, float spread, Color color);
-// An item without a face. True when clicked.
+// Adds an invisible button that covers `rect`. Returns true when clicked.
 bool InvisibleItem(const std::string& id, const Rect& rect);
-// The same, with a bubble while the pointer is over it.
+// Adds an invisible item that shows `lines` as a tooltip while hovered.
 void HintOver(const View& view, const std::string& id, const Rect& rect,
               const std::vector<std::string>& lines);
 
-// ---- A server as a small pill in the colour of its term ----
+// ---- Tokens: a server as a small pill in the color of its term ----
 
-// As wide as its name, with a crown for a leader.
+// Returns the size needed for the server's name and its leader, paused or crashed icon.
 [[nodiscard]] Vec2 TokenSize(const View& view, Canvas& canvas, const raft::sim::Server& server);
 
-// In a narrower rectangle its name is cut. The rim shows the role: closed for a leader, dashed for
-// a candidate, dotted for a pre-candidate, doubled for a learner.
+// Draws a token, truncating the name to fit and highlighting it if `lit`. The outline shows the
+// role: thick for a leader, dashed for a candidate, dotted for a pre-candidate, double for a
+// learner.
 void DrawToken(const View& view, Canvas& canvas, const raft::sim::Server& server, const Rect& rect,
                bool lit);
 
 enum class TokenClick { kSelects, kOpensMenu };
 
-// The same as an item: a click selects the server as one on the ring does, a right click opens its
-// menu, and with kOpensMenu any click does.
+// Draws an interactive token. A click selects the server. A right click opens its context menu, and
+// so does a left click with `kOpensMenu`.
 void TokenItem(const View& view, Canvas& canvas, const raft::sim::Server& server, const Rect& rect,
                TokenClick click);
 
-// ---- A server as a disc: its role, its timer, its majority ----
+// ---- A server as a disc, with its role, timer and vote or replica count ----
 
-// Labels give way when many servers share the room.
+// How many labels are drawn. The more servers share the space, the fewer.
 enum class Detail {
     kFull,     // Name, term, caption and tally.
     kCompact,  // Name and term inside the disc.
-    kSmall     // A disc with its name outside, where there is room for it.
+    kSmall     // The name is outside the disc, if there is space for it.
 };
 
-// Of the term in a server, by the radius of its disc, in the projector theme.
+// The term label's font size divided by the disc radius, in the projector theme.
 inline constexpr float kTermLetters = 0.5F;
 
 struct ServerPlace {
     Vec2 center{};
     float radius = 0;
     Detail detail = Detail::kFull;
-    Vec2 outward{0, -1};         // Where a small server's name stands,
-    bool named = true;           // if there is room for it.
-    float caption_width = 1e6F;  // A wider caption would touch the next one.
-    float caption_drop = 0;      // How much lower than usual.
+    Vec2 outward{0, -1};         // Unit vector toward the name at `kSmall`.
+    bool named = true;           // Whether that name is drawn.
+    float caption_width = 1e6F;  // Maximum width that avoids the next caption.
+    float caption_drop = 0;      // Extra downward offset of the caption.
 };
 
 void DrawServer(const View& view, Canvas& canvas, const raft::sim::Server& server,
                 const ServerPlace& place);
 
-// The rectangle of a small server's name.
+// Returns the bounds of the name drawn outside the disc at `DetailLevel::kSmall`.
 [[nodiscard]] Rect OuterNameOf(const View& view, Canvas& canvas, const raft::sim::Server& server,
                                const ServerPlace& place);
 
-// Whether the server takes part in a violation of safety.
+// Returns whether a safety violation is attributed to server `id`.
 [[nodiscard]] bool IsViolating(const raft::sim::Cluster& cluster, raft::NodeId id);
 
-// What the disc tells without words.
+// The state that a server's disc shows without text.
 struct ServerFace {
     RoleMark role = RoleMark::kFollower;
     std::size_t hue = 0;
-    std::optional<float> timer{};      // The share left until it stands for election,
-    std::optional<float> heartbeat{};  // or, of a leader, until its next heartbeat.
+    std::optional<float> timer{};      // Remaining fraction of the election timeout.
+    std::optional<float> heartbeat{};  // For a leader, of the heartbeat interval.
     bool violating = false;
-    float drained = 1;  // Of a server that is down: how much colour it has lost.
+    float drained = 1;  // For a crashed server: how far it has faded to gray, in [0, 1].
 };
 
-// For colour-blind readers roles differ in shape, too: a leader wears a closed ring and a crown, a
-// candidate a dashed ring, a pre-candidate a dotted one, a learner a thin inner one.
+// Draws the disc. For color-blind users, roles also differ in shape: a leader has a solid ring and
+// a crown, a candidate a dashed ring, a pre-candidate a dotted one, a learner a thin inner one.
 void DrawServerFace(Canvas& canvas, const Theme& theme, const ServerFace& face, Vec2 center,
                     float radius, Detail detail);
 
-// ---- A message on its way ----
+// ---- Messages in flight ----
 //
-// Its type is its shape. A request is filled, a reply hollow, with a check or a cross:
+// The shape shows the type. A request is filled; a reply is hollow, with a check or a cross.
 //   RequestVote      disc with "?"        InstallSnapshot  large box with bars
 //   AppendEntries    box of its entries   anything else    square
 //   heartbeat        small diamond
 
 struct MessagePlace {
     Vec2 at{};
-    Vec2 along{1, 0};  // The direction of travel, of length 1.
+    Vec2 along{1, 0};  // Unit vector in the direction of travel.
     float size = 9;    // Half of the shape's height.
     Detail detail = Detail::kFull;
     bool selected = false;
     bool hovered = false;
-    bool held = false;            // It waits there.
-    std::optional<float> lost{};  // It died there: how much of the cross has faded.
+    bool held = false;            // Held on its link.
+    std::optional<float> lost{};  // Set if lost: fade-out progress in [0, 1].
 };
 
 void DrawMessage(Canvas& canvas, const Theme& theme, const raft::Message& message,
                  const MessagePlace& place);
 
-// What its line on the timeline is, by how much it stands out: merged lines look like the highest.
+// The style of a message's timeline line, by ascending prominence. Merged lines use the highest.
 enum class LineKind : std::uint8_t { kHeartbeat, kEntries, kOther, kSnapshot, kPreVote, kVote };
-// `empty`: an AppendEntries without entries.
+// `empty` means an AppendEntries without entries.
 [[nodiscard]] LineKind KindOf(raft::MessageType type, bool empty);
 
-// ---- A log: its entries side by side ----
+// ---- Logs ----
 
-// Where a row of entries stands, and what of the log is in it.
+// The position, cell size and visible index range of one log row.
 struct LogPlace {
-    Vec2 corner{};          // Of the first column;
-    raft::Index first = 1;  // the index that stands there.
+    Vec2 corner{};          // Top left of the first column.
+    raft::Index first = 1;  // The log index of that column.
     raft::Index columns = 1;
-    float pitch = 0;                            // From one column to the next.
-    float row = 0;                              // From one log to the next one below it.
-    float height = 0;                           // Of an entry.
-    float letters = 1;                          // How many times as large as usual.
-    bool terms_alone = false;                   // As in the paper: no commands in the cells.
-    raft::Index selected = 0;                   // 0: none.
-    std::function<bool(raft::Index)> points{};  // Whether the text points at it.
-    // While the commit index moves on: from which index, and how much of the motion is over.
+    float pitch = 0;                            // Distance between columns.
+    float row = 0;                              // Distance between rows.
+    float height = 0;                           // Height of a cell.
+    float letters = 1;                          // Font scale factor.
+    bool terms_alone = false;                   // Omit commands, as the Raft paper does.
+    raft::Index selected = 0;                   // The selected index, or 0.
+    std::function<bool(raft::Index)> points{};  // Whether the lesson highlights an index.
+    // While commitIndex is animated: its old value, and the progress in [0, 1].
     raft::Index swept_from = 0;
     std::optional<float> sweep{};
 };
 
-// An entry is dashed until it is committed, on whatever server, and paler until it is on this disk.
-// A green line stands behind the last one that this server knows to be committed: its commitIndex.
-// What a snapshot replaced is a grey block.
+// Draws `node`'s log. An entry is dashed until it is committed in the cluster, and pale until it is
+// on this server's disk. A green line follows this server's commitIndex. Entries replaced by a
+// snapshot are one gray block.
 void DrawLog(const View& view, Canvas& canvas, const raft::Node& node, const LogPlace& place);
 
-// Columns as wide as the room allows, but no wider than they look well, and letters to match.
+// Sets the column pitch and font scale so that the columns fill the width `room`, up to a limit.
 void FitColumns(LogPlace& place, float room, float scale);
-// The left edge of an index's column, which can be outside the row.
+// Returns the x of the left edge of the column for `index`, which may be outside the row.
 [[nodiscard]] float ColumnOf(const LogPlace& place, raft::Index index);
 
-// The event inside one of the cluster's, if a server's own Raft told it.
+// Returns the protocol event of the given type that `event` wraps, or null.
 template <class Told>
 [[nodiscard]] const Told* ToldBy(const raft::sim::Event& event) {
     const auto* inner = std::get_if<raft::Event>(&event.body);
     return inner != nullptr ? std::get_if<Told>(inner) : nullptr;
 }
 
-// ---- Short motions that explain what has just happened ----
+// ---- Short animations of recent events ----
 
-// How long it takes, in milliseconds of the user's time, and how much of it shows at the very
-// moment of the event while the clock stands.
+// `length` is the duration in real milliseconds. `still` is the progress shown when playback is
+// paused at the exact time of the event.
 struct MotionKind {
     Micros length = 0;
     float still = 0;
 };
 
-// How much of the motion is over, in [0, 1], that follows the server's newest event of which
-// `is_it` is true. Nothing when it is over, or when the user wants no motion.
+// Returns the progress, in [0, 1], of the animation for `server`'s latest event that satisfies
+// `is_it`. Returns nullopt if none is running or reduced motion is on.
 [[nodiscard]] std::optional<float> MotionOf(
     const View& view, const raft::sim::Server& server, const MotionKind& kind,
     const std::function<bool(const raft::sim::Event&)>& is_it);
 
-// A stretch of a lane that a recording says nothing about: question marks in place of a line.
+// Draws question marks from x = `from` to `to`, for an interval missing from an imported trace.
 void DrawUnknownStretch(Canvas& canvas, const Theme& theme, float from, float to, float y);
 
 }  // namespace render

@@ -1,4 +1,4 @@
-// How virtual time follows real time: the speed, and whether it flows at all.
+// Playback: converts real time to virtual time at an adjustable speed.
 #pragma once
 
 #include <cstdint>
@@ -10,32 +10,32 @@ namespace render {
 
 using raft::sim::Micros;
 
-// Virtual microseconds per real millisecond: 1 is 1/1000, 1000 is as fast as reality.
+// Virtual microseconds per real millisecond: 1000 is real time, and 1 is 1/1000 of it.
 using Speed = std::int64_t;
 
 constexpr Speed kSpeedMin = 1;
 constexpr Speed kSpeedMax = 10'000;
-constexpr Speed kSpeedDefault = 50;  // 1/20: a message is on its way for a fifth of a second.
+constexpr Speed kSpeedDefault = 50;  // 1/20: a typical message takes 0.2 s of real time.
 
-// Rounded to what can be had, at least kSpeedMin and at most kSpeedMax.
+// Rounds to the nearest `Speed` in [`kSpeedMin`, `kSpeedMax`]. NaN gives `kSpeedDefault`.
 [[nodiscard]] Speed SpeedFrom(double virtual_seconds_per_second);
 [[nodiscard]] double ToDouble(Speed speed);
-// "1/20×", "1×", "2.5×".
+// Formats a speed as "1/20×", "1×" or "2.5×".
 [[nodiscard]] std::string SpeedText(Speed speed);
 
 class Playback {
   public:
     [[nodiscard]] bool playing() const { return playing_; }
     void Play() { playing_ = true; }
-    // What is left of the last real microseconds is forgotten: a pause is a clean cut.
+    // Also discards the accumulated fraction of a virtual microsecond.
     void Pause();
 
     [[nodiscard]] Speed speed() const { return speed_; }
-    // The share of a virtual microsecond that has been gathered so far is kept.
+    // Clamps `speed` to the valid range. Keeps the accumulated fraction of a virtual microsecond.
     void SetSpeed(Speed speed);
 
-    // How much virtual time passes in this much real time; nothing while paused.
-    // REQUIRES: real >= 0.
+    // Returns the virtual time that passes in `real` microseconds, carrying the remainder over to
+    // the next call. Returns 0 while paused. REQUIRES: `real` >= 0.
     [[nodiscard]] Micros Take(Micros real);
 
   private:
@@ -44,16 +44,16 @@ class Playback {
     std::int64_t rest_ = 0;  // Thousandths of a virtual microsecond, in [0, 1000).
 };
 
-// ---- The steps that a person can choose: 1, 2, 5 from 1/1000 to 10 times ----
+// ---- Speed presets: a 1-2-5 series from 0.001 to 10 virtual seconds per real second ----
 
 inline constexpr double kSlowest = 0.001;
 inline constexpr double kFastest = 10;
 
-// The next step above or below this speed; stays at the ends.
+// Return the next preset above or below `speed`, saturating at the ends.
 [[nodiscard]] double Faster(double speed);
 [[nodiscard]] double Slower(double speed);
 
-// A slider's share of its way, in [0, 1], and the step that is nearest to a share.
+// Convert a speed to a logarithmic slider position in [0, 1], and a position to the nearest preset.
 [[nodiscard]] float ShareOfSpeed(double speed);
 [[nodiscard]] double SpeedAtShare(float share);
 

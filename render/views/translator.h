@@ -1,4 +1,4 @@
-// How the program speaks to its user: in which language, with whose names, how it writes moments.
+// Localization of UI text, classroom names for servers, and formatting of times and numbers.
 #pragma once
 
 #include <cstddef>
@@ -22,33 +22,33 @@ using raft::Words;
 inline constexpr Words kLanguageName = _("English", "the name of this language");
 inline constexpr Words kLanguageShort = _("EN", "the name of this language, in short");
 
-// The one that a click on the languages leads to.
+// Returns the language after `language`, wrapping around.
 [[nodiscard]] inline Language NextLanguage(Language language) {
     const std::size_t next = static_cast<std::size_t>(language) + 1;
     return static_cast<Language>(next % raft::Languages().size());
 }
 
-// ---- Moments, lengths of time, large numbers ----
+// ---- Times, durations and numbers ----
 
-// "412.6 ms", from ten seconds on "12.413 s".
+// Formats a timestamp, truncating: "412.6 ms", or from ten seconds on "12.413 s".
 [[nodiscard]] std::string TimeText(raft::sim::Micros at);
 
-// "51 ms", "6.2 ms", "2.5 s": short, for a length beside other words.
+// Formats a duration briefly, truncating: "51 ms", "6.2 ms", "2.5 s".
 [[nodiscard]] std::string LengthText(raft::sim::Micros length);
 
-// "12,345"
+// Formats a number with thousands separators: "12,345".
 [[nodiscard]] std::string Grouped(std::uint64_t number);
 
-// ---- A cluster as a class: servers are pupils, the leader is the monitor, logs are notebooks ----
+// ---- Classroom names: servers are pupils, the leader is the monitor, logs are notebooks ----
 
-// A sentence about servers as one about pupils: whole words, each with its plural and its capital.
-// What a command is made of stays as it is, since it is typed so: field names, properties, and
-// whatever stands in quotes.
+// Replaces server names and Raft terms in `text` by their classroom equivalents. Matches whole
+// words and preserves plurals and capitals. Field names, property names and quoted text are
+// unchanged, because commands are typed that way.
 [[nodiscard]] std::string RelabelForClass(std::string_view text, raft::Language language);
 
-// ---- The translator ----
+// ---- Translator ----
 
-// What fills the {named} gaps of a text.
+// Values for the {named} placeholders of a message.
 using Gaps = std::vector<std::pair<std::string_view, std::string>>;
 
 struct UiState;
@@ -63,20 +63,20 @@ class Translator {
     [[nodiscard]] Language language() const { return language_; }
     [[nodiscard]] bool class_names() const { return class_names_; }
 
-    // The text in this language, relabelled for the class.
+    // Returns the text in this language, with classroom names if they are enabled.
     [[nodiscard]] std::string Say(const raft::Phrase& phrase) const;
     [[nodiscard]] std::string Say(const Words& words) const;
-    // The same with its {named} gaps filled; what fills them is taken as it is.
+    // Also fills the {named} placeholders. Their values are inserted verbatim.
     [[nodiscard]] std::string Say(const Words& words, const Gaps& gaps) const;
-    // The sentence of an event, its rule and its sources.
+    // Describes `event`: its sentence, the rule that it follows and the citations.
     [[nodiscard]] raft::sim::Sentence Tell(const raft::sim::Event& event) const;
-    // A sentence of the core in this language: servers and words of Raft become those of the class.
+    // Applies `RelabelForClass` to already translated text if classroom names are enabled.
     [[nodiscard]] std::string Relabel(std::string text) const;
-    // "S3", or "Charlie": as the screen calls a server. Commands name it by PrintServer.
+    // Returns the display name, "S3" or "Charlie". Commands use `PrintServer` instead.
     [[nodiscard]] std::string Server(raft::NodeId id) const;
-    // "S1 S3".
+    // Returns the display names as a list, such as "S1 S3".
     [[nodiscard]] std::string Servers(const std::vector<raft::NodeId>& ids) const;
-    // "1 message", "3 messages"; `one` and `many` have a gap {n}.
+    // Chooses the singular or plural message and fills its {n}: "1 message", "3 messages".
     [[nodiscard]] std::string Count(std::size_t number, const Words& one, const Words& many) const;
 
     bool operator==(const Translator&) const = default;
@@ -86,8 +86,8 @@ class Translator {
     bool class_names_ = false;
 };
 
-// The first choice: the language of the system's locale (LC_ALL, LC_MESSAGES, LANG) if there is
-// one.
+// Returns the language of the system locale (LC_ALL, LC_MESSAGES, LANG), or English if that is
+// unset or unsupported.
 [[nodiscard]] Language LanguageOfLocale();
 
 }  // namespace render

@@ -1,6 +1,6 @@
-// The looks: theme, panels, selection, open menus, half-typed text. Nothing in here is part of a
-// session: throwing it away loses no work. Views change it (hover, menus, scroll); selection, theme
-// and "why" change through intents and ApplyToLooks.
+// UI state: theme, open panels and dialogs, selection and partly typed text.
+// None of it belongs to a session. Views change hover, menus and scrolling directly; selection,
+// theme and "why" change through intents and `ApplyToUiState`.
 #pragma once
 
 #include <any>
@@ -20,30 +20,31 @@
 
 namespace render {
 
-// ---- What stands on the stage, and where ----
+// ---- The stage (the main view) ----
 
-enum class ViewKind : std::uint8_t;  // render/views/views.h lists them.
+enum class ViewKind : std::uint8_t;  // Defined in render/views/views.h.
 
-// Where servers stand.
+// How the ring view positions the servers.
 enum class Arrangement : std::uint8_t {
     kRing,
     kLine,
     kSites,  // Two groups, left and right.
-    kByHand  // At UiState::places.
+    kByHand  // Dragged by the user; see `UiState::places`.
 };
 
-// ---- The looks ----
+// ---- UI state ----
 
-// A line being dragged across links; they are cut on release.
+// A line that the user is dragging across links, which are cut on release.
 struct CutDrag {
     Vec2 from{};
     Vec2 to{};
 };
 
-// What views remember: one value for each type that a view declares for itself.
+// Holds the private state of views between frames: one value for each C++ type.
 class Memory {
   public:
-    // State{} until somebody has changed it. Good as long as the memory is.
+    // Returns the value of this type, value-initialized on first use. It lives as long as the
+    // store.
     template <class State>
     [[nodiscard]] State& Of() {
         std::any& value = values_[&kTag<State>];
@@ -58,26 +59,26 @@ class Memory {
     std::map<const char*, std::any> values_{};
 };
 
-// A picture or a film for an audience: the stage, large words, and nothing that could be pressed.
+// The presentation layout for screenshots and videos: the stage and large text, without controls.
 struct Slide {
     std::string title{};
-    // Nothing: what the script said last, or else what happened last.
+    // Defaults to the script's latest narration, or else the latest major event.
     std::optional<std::string> caption{};
 };
 
-// In seconds, after the pointer's last move.
+// Seconds for which a tooltip stays after the pointer stops moving.
 constexpr float kTipStays = 8;
 
 struct UiState {
-    // ---- Remembered from one start of the program to the next (app/settings.h) ----
+    // ---- Persisted across launches (app/settings.h) ----
 
     ThemeKind theme = ThemeKind::kLight;
     raft::Language language = raft::Language::kEnglish;
-    bool class_names = false;     // Servers are pupils, the leader is the monitor of their class.
-    bool reduced_motion = false;  // Nothing moves but what time moves.
-    float size_factor = 1;        // Of everything, by the user's wish: 1 to 3.
+    bool class_names = false;     // Use classroom names; see `RelabelForClass`.
+    bool reduced_motion = false;  // Disable animations; only virtual time moves things.
+    float size_factor = 1;        // The user's UI scale, 1 to 3.
 
-    // Which panels are there, and what stands in the two that take any view.
+    // The views on the stage and in the dock, and which panels are open.
     ViewKind stage_view{0};
     ViewKind dock_view{1};
     bool story_open = true;
@@ -85,113 +86,114 @@ struct UiState {
     bool inspector_open = true;
     bool timeline_open = true;
     bool legend_open = true;
-    bool caption_open = false;   // The present event in large letters at the foot of the stage.
-    bool trail_open = false;     // The pointer leaves a trail.
-    bool start_at_start = true;  // The start page greets whoever names no file.
-    bool film = false;           // Texts go on by themselves, once there was time to read them.
+    bool caption_open = false;   // Show the latest event in large text below the stage.
+    bool trail_open = false;     // Draw a pointer trail.
+    bool start_at_start = true;  // Open the start page when launched without a file.
+    bool film = false;           // Advance narration automatically after a reading delay.
     bool hints_off = false;
-    std::vector<std::string> hints_seen{};  // Hints come once.
+    std::vector<std::string> hints_seen{};  // Ids of one-time hints already shown.
 
-    // The lesson that was left in the middle, and its text; empty: none.
+    // The id of the unfinished lesson (empty if none), and the step reached.
     std::string reading{};
     std::size_t reading_page = 0;
-    std::vector<std::string> opened{};  // Scenarios that were opened, for the lessons' ticks.
-    // To exercises, and wrong ones in lessons (raft/course/student.h).
+    std::vector<std::string> opened{};  // Ids of finished lessons and opened scenarios.
+    // Answers to exercises, and wrong answers in lessons (raft/course/student.h).
     std::vector<std::string> answers{};
     raft::sim::Knowledge knowledge{};
 
-    // Where links begin: the address of the program as a web page, as far as one is known.
+    // The web app's URL, which prefixes shared links; empty if unknown.
     std::string link_base{};
 
-    // Widths chosen by dragging a splitter, in logical pixels; 0: the layout's own choice.
+    // Panel sizes set by dragging a splitter, in logical pixels; 0 means automatic.
     float left_width = 0;
     float right_width = 0;
     float logs_height = 0;
     float timeline_height = 0;
 
-    // Where servers stand; by hand, at these shares of the stage, by slot.
+    // For `kCustom`, `places` holds the server positions by slot, as fractions of the stage.
     Arrangement arrangement = Arrangement::kRing;
     std::vector<Vec2> places{};
 
-    // ---- Of this moment ----
+    // ---- Not persisted ----
 
-    Memory own{};             // Of the views: View::Own,
-    Memory own_of_session{};  // and View::OwnOfSession; another session begins with none.
+    Memory own{};             // Backs `View::ViewState`.
+    Memory own_of_session{};  // Backs `View::SessionViewState`; reset for each session.
 
-    // The looks follow what the scenario of this session wishes, once.
+    // The session whose scenario's UI preferences have been applied, so that they apply only once.
     std::size_t session_id = 0;
-    std::size_t answers_noted = 0;  // Of this session.
-    bool class_lent = false;        // class_names is the scenario's wish, not the user's.
+    std::size_t answers_noted = 0;  // How many of this session's answers are processed.
+    bool class_lent = false;        // The scenario, not the user, set `class_names`.
 
-    float scale = 1;     // Of everything: 1 on a usual screen, 2 on a dense one. The app sets it.
-    bool alone = false;  // The stage alone; every panel and bar is hidden meanwhile.
-    bool fullscreen = false;  // Wished for; the app follows it.
-    float zoom = 1;           // The whole screen enlarged around the pointer; the app draws it so.
-    bool start_open = false;  // The start page.
-    bool knowledge_open = false;  // "What I know" stands in its place.
-    // Or "In the field": the page of this place in Profiles(); 0 is the table of all.
+    float scale = 1;              // Overall scale, such as 2 on a HiDPI display. Set by the app.
+    bool alone = false;           // Show only the stage, hiding all panels and bars.
+    bool fullscreen = false;      // The requested state, which the app applies.
+    float zoom = 1;               // Magnification around the pointer, which the app applies.
+    bool start_open = false;      // The start page.
+    bool knowledge_open = false;  // The review page replaces the start page.
+    // If set, the real-systems page replaces the start page: an index into `Profiles()`, or 0 for
+    // the overview.
     std::optional<std::uint8_t> field_page{};
-    bool laboratory = false;   // Whoever tries something in a lesson has asked for all panels.
-    raft::sim::Day today = 0;  // The app sets it.
-    std::array<char, 64> student{};  // The name on what is printed; ends with a zero.
-    bool palette_open = false;       // The command palette,
-    std::string palette_text{};      // and what stands in it when it opens.
-    std::string told{};              // What a key did, or why it did nothing; until the next.
-    bool actions_open = false;       // The menu of everything that the screen can do.
+    bool laboratory = false;         // Show all panels while experimenting within a lesson.
+    raft::sim::Day today = 0;        // Set by the app.
+    std::array<char, 64> student{};  // The name on the exported review page; NUL-terminated.
+    bool palette_open = false;       // The command palette.
+    std::string palette_text{};      // Its initial text.
+    std::string told{};              // A toast, such as why a key did nothing; empty if none.
+    bool actions_open = false;       // The main menu.
     bool settings_open = false;
-    bool game_open = false;      // The sheet of the game that is played.
-    bool wants_frame = false;    // Something fades: DrawScreen asks for the next picture.
-    float tip_left = kTipStays;  // How many seconds a bubble at the pointer may still stand there.
-    bool compact = false;        // Story and inspector are tabs; DrawScreen writes it.
-    bool legend_fits = true;     // Below the ring; likewise.
-    std::string evidence_of{};   // The property whose evidence is open: its English name; or empty.
-    std::optional<Slot> editing{};  // The server whose disk is being edited by hand.
+    bool game_open = false;      // The dialog of the current game.
+    bool wants_frame = false;    // Set by `DrawScreen` to request another frame.
+    float tip_left = kTipStays;  // Tooltips are hidden at 0.
+    bool compact = false;        // Story and inspector are dock tabs. Set by `DrawScreen`.
+    bool legend_fits = true;     // The ring's legend has space. Set by `DrawScreen`.
+    std::string evidence_of{};   // English name of the property whose evidence is open, or empty.
+    std::optional<Slot> editing{};  // The server whose disk is being edited.
 
-    std::optional<Slide> slide{};  // In place of the window.
+    std::optional<Slide> slide{};  // If set, replaces the normal layout.
 
     Target selected{};
-    Target hovered{};      // What is under the pointer.
-    Target menu_target{};  // Whose menu is open, or to be opened.
+    Target hovered{};      // The item under the pointer.
+    Target menu_target{};  // The target of the open or requested context menu.
     Vec2 menu_at{};
-    bool menu_shown = false;  // It has been opened.
+    bool menu_shown = false;  // False until that menu has been opened.
     std::optional<std::uint64_t> asked_event{};
-    std::optional<raft::sim::Goal> why_not{};  // Its card stands in the place of the story.
-    bool lost_open = false;                    // The strip "When was it lost?".
-    bool still = false;  // One picture for a file: what would stream in is waited for.
+    std::optional<raft::sim::Goal> why_not{};  // Its card replaces the story panel.
+    bool lost_open = false;                    // The risk strip.
+    bool still = false;  // Taking a screenshot: finish incremental work within the frame.
     std::optional<CutDrag> cut{};
 
-    bool experiment_open = false;  // The page of experiments covers the screen; the session waits.
-    std::string experiment = "failover";  // What it shows: the line behind the word `experiment`.
+    bool experiment_open = false;         // The experiments page covers the screen and the session.
+    std::string experiment = "failover";  // The arguments of the `experiment` command shown.
 
-    bool inspector_json = false;   // Instead of fields.
-    bool story_shows_all = false;  // Every event instead of the turning points.
-    bool story_to_asked = false;   // Scroll to the asked event; done by DrawScreen.
-    bool search_open = false;      // "Can this happen?",
-    std::string search_text{};     // and what it is to ask next.
+    bool inspector_json = false;   // Show JSON instead of fields.
+    bool story_shows_all = false;  // List minor events too.
+    bool story_to_asked = false;   // Requests a scroll to `asked_event`.
+    bool search_open = false;      // The model checker dialog.
+    std::string search_text{};     // The query that it should run next.
     bool help_open = false;
     bool scenarios_open = false;
 
-    bool command_open = false;                   // The command line has the keyboard; wants hints.
-    bool command_wants_focus = false;            // A key asked for it; DrawScreen gives it next.
-    std::array<char, 512> command_text{};        // Ends with a zero.
+    bool command_open = false;                   // The command line has focus.
+    bool command_wants_focus = false;            // Requests focus for the command line.
+    std::array<char, 512> command_text{};        // NUL-terminated.
     std::vector<std::string> command_history{};  // Oldest first.
 
-    bool branches_open = false;                 // The menu of branches and bookmarks.
-    std::optional<std::string> compare_with{};  // A branch to compare this one with,
-    std::string compare_left{};                 // or with this one, where it is named.
-    bool what_if_open = false;                  // Two futures cover the screen; the session waits.
-    bool save_open = false;                     // The one that asks where to save this run.
-    bool hand_in_open = false;                  // The one that asks who hands a lesson in.
-    raft::Phrase handed_in{};                   // Where that is now; empty: nothing was.
-    bool figure_open = false;                   // The one that makes figures.
-    std::string figure_file{};   // The first file of the figure that it saved last; empty: none.
-    bool bookmark_open = false;  // The little sheet that asks for a bookmark's text.
+    bool branches_open = false;                 // The list of branches and bookmarks.
+    std::optional<std::string> compare_with{};  // The right branch of the comparison dialog.
+    std::string compare_left{};                 // The left one; empty for the current branch.
+    bool what_if_open = false;   // The what-if page covers the screen and the session.
+    bool save_open = false;      // The dialog that saves the run as a script.
+    bool hand_in_open = false;   // The dialog that asks for the student's name.
+    raft::Phrase handed_in{};    // Says where the lesson was saved; empty if it was not.
+    bool figure_open = false;    // The figure export dialog.
+    std::string figure_file{};   // The first file of the last saved figure, or empty.
+    bool bookmark_open = false;  // The dialog that names a bookmark.
 };
 
-// Whether the view is on the screen.
+// Returns whether `view` is visible on the stage, in the dock or in its own panel.
 [[nodiscard]] bool Shows(const UiState& ui, ViewKind view);
 
-// Carries out what is about looks alone. False: the caller has to act on the intent.
+// Applies `intent` if it affects only `ui`. Returns false if the caller must handle it.
 bool ApplyToLooks(UiState& ui, const Intent& intent);
 
 }  // namespace render

@@ -1,5 +1,6 @@
-// What every view is given. A view is one file: a function that draws into a rectangle. It changes
-// nothing but its own state: what a person wants is returned.
+// The context passed to every view.
+// A view is a function that draws into a rectangle. It changes only UI state, and reports all other
+// user requests as intents.
 #pragma once
 
 #include <algorithm>
@@ -24,9 +25,10 @@ struct View : Kit {
     const Translator translator;
     UiState& ui;
     std::vector<Intent>& intents;
-    FigurePanel* panel = nullptr;  // Exactly where there is paper.
+    FigurePanel* panel = nullptr;  // Set exactly when `paper` is: while drawing a figure.
 
-    // Whether this part of the picture is there: a lesson shows what has been spoken of.
+    // Returns whether `part` is drawn. Lessons hide parts not yet introduced, figures can omit
+    // parts, and imported traces have no timers, votes or replication progress.
     [[nodiscard]] bool Shows(raft::sim::ScreenPart part) const {
         if (panel != nullptr && std::ranges::count(panel->without, part) > 0) return false;
         using enum raft::sim::ScreenPart;
@@ -36,33 +38,33 @@ struct View : Kit {
         return !InLesson() || !parts ||
                std::find(parts->begin(), parts->end(), part) != parts->end();
     }
-    // The hue of a term. Before terms are spoken of, all that happens has one.
+    // Like `HueOf`, but all terms from 1 on share one hue until a lesson has introduced terms.
     [[nodiscard]] std::size_t HueFor(raft::Term term) const;
-    // Whether the screen is a lesson's: a picture, a sentence, a next step.
+    // Returns whether the lesson layout is shown instead of the panels.
     [[nodiscard]] bool InLesson() const {
         const Narration& narration = program.narration;
         const bool tries = narration.freely && !narration.scene && !ui.laboratory;
         return !narration.lesson.empty() &&
                (narration.state != Narration::State::kNothing || tries);
     }
-    // Whether a lesson leaves the cluster to its reader now.
+    // Returns whether the lesson currently lets the student control the cluster.
     [[nodiscard]] bool ReaderActs() const {
         return program.narration.state == Narration::State::kTask || program.narration.freely;
     }
-    // Whether the text points at it, or the reader has chosen it as an answer.
+    // Returns whether the narration highlights `target` or the student has picked it as an answer.
     [[nodiscard]] bool PointsAt(const Target& target) const;
-    // Tells a figure where its author's notes on a server, an entry or a message belong.
+    // Record where a server, entry or message was drawn, for annotations. No-ops outside figures.
     void AnchorAt(const Rect& box, raft::NodeId server) const;
     void AnchorAt(const Rect& box, raft::NodeId server, raft::Index index) const;
     void AnchorAt(const Rect& box, raft::MessageType type, raft::NodeId from,
                   raft::NodeId to) const;
     void Want(Intent intent) const;
-    // What a person does to the cluster: Do(sim::Crash{id}).
+    // Posts a command as an intent, as in `Do(sim::Crash{id})`.
     void Do(const raft::sim::Command& command) const;
-    // Words that stay the same when servers are pupils of a class; the translator has the others.
+    // Translates `words` without classroom names. Use `translator` to apply them.
     [[nodiscard]] const char* Say(const Words& words) const { return words.In(ui.language); }
-    // What this view remembers from one picture to the next; State{} at first. OwnOfSession is
-    // forgotten as soon as another session is on the screen.
+    // Return a view's private state, which persists between frames and is value-initialized at
+    // first. `SessionViewState` is reset when another session is shown.
     template <class State>
     [[nodiscard]] State& Own() const {
         return ui.own.Of<State>();

@@ -1,4 +1,4 @@
-// Every view, and who draws it: each is one file below this folder, named after it.
+// Declares the draw functions of all views, bars and dialogs, and the table of dockable views.
 #pragma once
 
 #include <cstddef>
@@ -10,12 +10,12 @@
 
 namespace render {
 
-// ---- The rows above and below all others ----
+// ---- The top bar and the playback bar ----
 
 void DrawTopBar(const View& view, const Rect& rect);
 void DrawTransportBar(const View& view, const Rect& rect);
 
-// ---- Views that stand in a panel, or on the stage ----
+// ---- Views that can be shown in the dock or on the stage (the main view) ----
 
 void DrawRing(const View& view, const Rect& area);
 void DrawLogs(const View& view, const Rect& area);
@@ -28,22 +28,22 @@ void DrawStory(const View& view, const Rect& area);
 void DrawInspector(const View& view, const Rect& area);
 void DrawDiagram(const View& view, const Rect& area);
 
-// What the marks in the logs of a figure mean.
+// Draws the legend for the logs of a figure. REQUIRES: `view.panel` is set.
 void DrawLogsLegend(const View& view, const Rect& area);
 
 using DrawView = void (*)(const View& view, const Rect& area);
 
 struct ViewRow {
-    const char* id = "";  // In settings, and for `render --view`.
+    const char* id = "";  // Used in settings and by `render --view`.
     Words name{};
-    Words dock{};   // What brings it into the dock,
-    Words stage{};  // and onto the stage.
+    Words dock{};   // Title of the action that shows it in the dock.
+    Words stage{};  // Title of the action that shows it on the stage.
     Words about{};
     DrawView draw = nullptr;
 };
 
-// The tabs of the dock on the right, in their order; any of them can change places with the ring.
-// Where the window is too small for panels of their own, story and inspector are tabs too.
+// The dock's tabs, in order; any of them can be swapped onto the stage. Story and inspector are
+// tabs only if the window is too small for their own panels.
 inline constexpr ViewRow kViewRows[] = {
     {"ring", _("Ring"), _("Ring in the dock"), _("Ring on the stage"),
      _("The servers, their links, the messages on their way."), &DrawRing},
@@ -67,9 +67,9 @@ inline constexpr ViewRow kViewRows[] = {
      _("Who sent what to whom and when, as papers draw it."), &DrawDiagram},
 };
 
-// The place of a view among these rows.
+// An index into `kViewSpecs`.
 enum class ViewKind : std::uint8_t {};
-// ViewCalled("logs"). An id that no row has does not compile.
+// Looks up a view at compile time, as in `ViewById("logs")`. An unknown id does not compile.
 consteval ViewKind ViewCalled(std::string_view id) {
     std::uint8_t place = 0;
     while (kViewRows[place].id != id) ++place;
@@ -79,94 +79,97 @@ consteval ViewKind ViewCalled(std::string_view id) {
     return kViewRows[static_cast<std::size_t>(view)];
 }
 
-// The stamp that names the rules broken on purpose, in the head of any other view on the stage: on
-// one line at the right end of this room. Nothing while none is.
+// Draws the banner that names the injected bugs, on one line at the right end of `room`. Draws
+// nothing if there are none. The ring draws its own banner.
 void DrawStamp(const View& view, Canvas& canvas, const Rect& room);
-// Beside the ring what clients asked last and were told, at the right end of this room, without
-// covering what is taken.
+// Lists each client's latest request and result beside the ring, right-aligned in `corner` and
+// avoiding the rectangles in `taken`.
 void DrawClientsAside(const View& view, Canvas& canvas, const Rect& corner,
                       std::span<const Rect> taken);
-// ---- The timeline, and what the bar above it does to its range ----
+// ---- The timeline and its range controls ----
 
 void DrawTimeline(const View& view, const Rect& area);
 void ShowWholeRun(const View& view);
-// The range this many times as long, around the playhead where that is in view.
+// Multiplies the visible duration by `factor`, around the playhead if it is visible.
 void ZoomTimeline(const View& view, double factor);
-// Whether the range follows the clock.
+// Returns the flag that makes the visible range follow the playhead.
 [[nodiscard]] bool& TimelineFollows(const View& view);
-// The card that answers "why?", and how tall it is in that width; 0: nothing is asked.
+// The "why?" card, which shows an event's causal chain. Its height is 0 if no event is asked about.
 [[nodiscard]] float WhyHeight(const View& view, float width);
 void DrawWhy(const View& view, const Rect& box);
-// ---- What is told ----
-// A lesson's whole screen.
+// ---- Narration ----
+// Draws the whole screen of a lesson.
 void DrawLesson(const View& view, Vec2 screen);
-// The text of a demonstration, at the foot of the stage; 0: nothing is told.
+// The narration or game strip below the stage. Its height is 0 if there is nothing to show.
 [[nodiscard]] float NarrationHeight(const View& view);
 void DrawNarration(const View& view, const Rect& area);
-// To the next text; behind a lesson's last one, to the next lesson, or back to the start page.
+// Goes to the next step. After a lesson's last step, goes to the next lesson or the start page.
 void ReadOn(const View& view);
-// One of the choices that the text offers, by its place.
+// Picks the choice at index `which` of `Narration::choices`.
 void Choose(const View& view, std::size_t which);
-// The digit that chooses each: the one that it says, as "3" and "S3" do, else its place in the row,
-// or the first one that nobody has. 0: none is left.
+// Returns the digit key for each choice: the number that it names (as in "3" or "S3"), else its
+// position, else the first unused digit, or 0 if none is left.
 [[nodiscard]] std::vector<int> DigitsFor(const std::vector<Narration::Choice>& choices);
-// ---- Games in the laboratory ----
-// What is played, at the foot of the stage; the sheet with all the rest.
+// ---- Games ----
+// The status strip below the stage, and the dialog with the details.
 void DrawGameStrip(const View& view, const Rect& area);
 void DrawGameSheet(const View& view, Vec2 screen);
-// "Raftarium 2026-12-23: found with 3 faults."; empty until it has been found.
+// Returns a line such as "Raftarium 2026-12-23: found with 3 faults."; empty until the game is won.
 [[nodiscard]] std::string ResultOf(const Game& game, const Translator& translator);
-// ---- What lies over them ----
-// Before the panels, in the frame after a view has set UiState::menu_target.
+// ---- Overlays ----
+// Draws the context menu for `UiState::menu_target`. Call before the panels.
 void DrawMenu(const View& view);
-// After them. `hovered_before` is what was under the pointer in the last picture.
+// Draws the tooltip for `UiState::hovered` if it equals `hovered_before`, its value in the previous
+// frame. Call after the panels.
 void DrawHint(const View& view, const Target& hovered_before);
-// Of the property that UiState::evidence_of names.
+// Draws the dialog for the safety property named by `UiState::evidence_of`.
 void DrawEvidence(const View& view, Vec2 screen);
-// Of the server that UiState::editing names.
+// Draws the dialog for the server in `UiState::editing`.
 void DrawEdit(const View& view, Vec2 screen);
-// While long work is under way, or waits to be closed.
+// Returns whether a job is running, or has finished and its dialog is still open.
 [[nodiscard]] bool Works(const View& view);
 void DrawWork(const View& view, Vec2 screen);
 // ---- Branches and bookmarks ----
-// Here acting begins a branch, since the future is known.
+// Returns whether the position is before the branch's end, so that a command starts a new branch.
 [[nodiscard]] bool InThePast(const View& view);
 void DrawHistoryBar(const View& view, const Rect& rect);
-// The menu of branches, two of them side by side, a bookmark's name, the offer for a damaged file.
+// Draws whichever is open: the branch list, the comparison, a text prompt or the damaged-file
+// dialog.
 void DrawHistorySheets(const View& view, Vec2 screen);
-// Closes the topmost of them. False: none was open.
+// Closes the topmost of those dialogs or the figure dialog. Returns false if none was open.
 bool CloseHistorySheet(const View& view);
-// The one that asks for a bookmark's text, with the moment as its suggestion.
+// Opens the prompt for a bookmark's name, prefilled with the current time.
 void OpenBookmarkSheet(const View& view);
-// The one that asks for a path, with one that is free as its suggestion.
+// Opens the prompt for a script path, prefilled with an unused one.
 void OpenSaveSheet(const View& view);
-// In a lesson: the logs as the first branch left them, beside those of now.
+// In a lesson, draws the logs at the end of the first branch beside the current logs.
 void DrawFutures(const View& view, const Rect& area);
 void DrawComparison(const View& view, Vec2 screen);
-// Two futures of any moment, on the whole screen. False: that is closed, and nothing was drawn.
+// Draws the full-screen what-if page. Returns false, drawing nothing, if it is closed.
 bool DrawWhatIf(const View& view, Vec2 screen);
-// The page of experiments. True: it covers the screen.
+// Draws the full-screen experiments page. Returns false, drawing nothing, if it is closed.
 bool DrawExperimentPage(const View& view, Vec2 screen);
 
-// ---- Pages and sheets that lie over the panels; each draws nothing while it is closed ----
+// ---- Pages and dialogs; each draws nothing while it is closed ----
 
 void DrawStartPage(const View& view, Vec2 screen);
-// In its place: what real systems were measured to do. REQUIRES: view.ui.field_page.
+// Draws measurements of real systems in the start page's window. REQUIRES:
+// `UiState::real_systems_page` is set.
 void DrawFieldPage(const View& view, Vec2 screen);
 void DrawFigureSheet(const View& view, Vec2 screen);
-// With the view that is on the stage.
+// Opens the figure export dialog for the view on the stage, and pauses playback.
 void OpenFigureSheet(const View& view);
 void DrawPalette(const View& view, Vec2 screen);
 void DrawSettingsSheet(const View& view, Vec2 screen);
 void DrawSearchSheet(const View& view, Vec2 screen);
 void DrawHelpSheet(const View& view, Vec2 screen);
-// Below `top`, where the bar ends.
+// `top` is the y of the top bar's lower edge.
 void DrawActionsMenu(const View& view, float top, Vec2 screen);
 void DrawScenarioPicker(const View& view, float top, Vec2 screen);
 
-// ---- For the person at the screen, and whoever watches ----
+// ---- Help and presentation aids ----
 
-// Texts of a sheet, one below the other.
+// Draws wrapped paragraphs from `at` downwards, `between` pixels apart.
 struct TextColumn {
     const View& view;
     Vec2 at{};
@@ -182,17 +185,17 @@ struct TextColumn {
     }
 };
 
-// At most one hint at a time, beside what it speaks of; and UiState::told.
+// Draws the toast and at most one first-use hint, placed next to its subject.
 void DrawHints(const View& view, const ScreenLayout& layout, Vec2 screen);
-// At the foot of the stage, until the next click or key.
+// Draws `UiState::told` at the bottom of `stage` until the next click or action.
 void DrawTold(const View& view, const Rect& stage);
-// The present event in large letters, in the room that the stage leaves to it.
+// Draws the latest major event, or the slide's caption, in large text.
 void DrawCaption(const View& view, const Rect& area);
-// While the stage is alone: how to get back, for a few seconds.
+// For a few seconds after the panels are hidden, shows how to restore them.
 void DrawAloneHint(const View& view, Vec2 screen);
-// The pointer's, over everything else.
+// Draws the pointer trail above everything else.
 void DrawTrail(const View& view);
-// A word of Raft, what it means, and where Ongaro's dissertation defines it.
+// A Raft term, its definition, and its place in Ongaro's dissertation.
 struct GlossaryEntry {
     Words word;
     Words meaning;
@@ -200,13 +203,13 @@ struct GlossaryEntry {
 };
 [[nodiscard]] std::span<const GlossaryEntry> Glossary();
 struct WordPlace {
-    std::size_t begin = 0;  // In bytes.
+    std::size_t begin = 0;  // Offset and length in bytes.
     std::size_t length = 0;
 };
-// Where the words stand in a text that GlossaryTip explains, in any language.
+// Returns the occurrences in `text` of glossary terms of any language.
 [[nodiscard]] std::vector<WordPlace> GlossaryWordsIn(std::string_view text);
-// While the pointer is over `rect` of the current window: what this word of Raft means, and where
-// that is defined. Nothing for a word that needs no explanation.
+// Shows the definition and source of `word` while the pointer is over `rect` of the current window.
+// Does nothing if `word` is not in the glossary.
 void GlossaryTip(const View& view, const Rect& rect, std::string_view word);
 
 }  // namespace render

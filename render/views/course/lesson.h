@@ -1,4 +1,4 @@
-// The parts of a lesson's screen that have files of their own.
+// The parts of the lesson screen that are shared between source files.
 #pragma once
 
 #include <vector>
@@ -7,25 +7,25 @@
 
 namespace render {
 
-// Where things stood in the last picture, for menus and for the pointer of "show me".
+// Screen positions from the last frame, used to place menus and the "show me" pointer.
 struct LessonPlaces {
     Rect picture{};
-    std::vector<Vec2> servers{};  // By slot; empty without a ring.
+    std::vector<Vec2> servers{};  // Centers by slot; empty if no ring is shown.
     std::vector<Vec2> choices{};
 };
 
-// A telephone held upright.
+// Returns whether `across` is as narrow as a phone in portrait orientation.
 [[nodiscard]] inline bool IsNarrow(const Rect& across, const Theme& theme) {
     return across.width() < 640 * theme.scale;
 }
 
-// "Right.", "Wrong."; empty for kNone.
+// Returns the verdict's label, such as "Right." or "Wrong."; empty for `kNone`.
 [[nodiscard]] Words WordsOf(Narration::Verdict verdict);
-// The picture of a question whose answer is built. REQUIRES: Narration::build.
+// Draws the editor for a question whose answer is constructed. REQUIRES: `Narration::build` is set.
 void DrawBuilding(const View& view, const Rect& area);
-// The two prices of an election timeout, with sliders.
+// Draws the trade-off of the election timeout (needless elections against downtime), with sliders.
 void DrawWaiting(const View& view, const Rect& area);
-// The pointer and the menu of "show me". REQUIRES: Narration::shown.
+// Animates the pointer and the menu for "show me". REQUIRES: `Narration::shown` is set.
 void DrawShownStep(const View& view);
 
 }  // namespace render

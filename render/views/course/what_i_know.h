@@ -1,4 +1,4 @@
-// "What I know": the same cards on the screen and on paper.
+// The review page ("What I know"), whose cards are drawn both on screen and in exports.
 #pragma once
 
 #include <memory>
@@ -9,24 +9,25 @@
 
 namespace render {
 
-// A rule with its picture, or a belief that a lesson refuted.
+// A card that shows either a rule with its figure, or a misconception that a lesson refuted.
 struct KnownCard {
-    const raft::sim::RuleCard* rule = nullptr;  // Null: it is a belief.
+    const raft::sim::RuleCard* rule = nullptr;  // Null for a misconception.
     raft::sim::Knowledge::Standing standing{};
     raft::sim::Refuted refuted{};
-    std::shared_ptr<const Sketch> picture{};  // Null until it has been drawn.
+    std::shared_ptr<const Sketch> picture{};  // Null until rendered.
 };
 
-// Of all that the student has met, in the order of the course; without pictures.
+// Returns the cards for everything that the student has met, in course order, without figures.
 [[nodiscard]] std::vector<KnownCard> KnownCards(const raft::sim::Knowledge& knowledge,
                                                 std::span<const Scenario> scenarios);
-// Returns how high it is; without a canvas it only does that.
+// Draws `card` with its top left at `corner` and returns its height. Only measures if `canvas` is
+// null.
 float DrawKnownCard(const Kit& kit, Canvas* canvas, const KnownCard& card, Language language,
                     Vec2 corner, float width);
-// "7 of 25 rules, 2 due".
+// Returns a progress line such as "7 of 25 rules, 2 due for practice".
 [[nodiscard]] raft::Phrase KnowledgeSummary(const UiState& ui);
 
-// It stands in the window of the start page.
+// Draws the review page into the start page's window.
 void DrawWhatIKnow(const View& view, Vec2 screen);
 
 }  // namespace render

@@ -1,5 +1,5 @@
-// What has happened so far, kept so that a frame never has to look through all of it: the last
-// lines and the messages that just died are gathered as events come in.
+// The story: a bounded cache of recent events, their sentences and recently lost messages.
+// It is updated as events arrive, so that no frame has to scan the whole history.
 #pragma once
 
 #include <cstddef>
@@ -15,12 +15,11 @@ namespace render {
 
 using raft::sim::Tone;
 
-// What the user should hear.
+// A status message for the user.
 struct Notice {
-    raft::Phrase text{};  // Empty: nothing.
+    raft::Phrase text{};  // Empty if there is none.
     Tone tone = Tone::kPlain;
-    bool answers =
-        false;  // It says what came of what the user wanted, and is no part of the story.
+    bool answers = false;  // True if it reports the result of a user request rather than an event.
 };
 
 struct StoryLine {
@@ -30,13 +29,13 @@ struct StoryLine {
     Icon icon = Icon::kEnvelope;
     Tone tone = Tone::kPlain;
     std::size_t term_hue = 0;
-    // The same message to others at the same moment, which stand in this line until it opens; and
-    // who they are, in words.
+    // Copies of the same message sent to other servers at the same time, collapsed into this line
+    // until it is expanded, and a sentence that names their receivers.
     std::vector<StoryLine> alike{};
     std::string others{};
 };
 
-// A message that died, as long as it is worth a look.
+// A message that was lost or dropped at time `at`, kept so that the ring can fade it out.
 struct Death {
     raft::sim::MessageEvent message{};
     raft::sim::Micros at = 0;
@@ -44,63 +43,63 @@ struct Death {
 
 class Story {
   public:
-    // How many events are kept: a long run stays within bounds.
+    // Limits on the stored major and minor events, which bound memory in a long run.
     static constexpr std::size_t kToldMax = 20'000;
     static constexpr std::size_t kDetailsMax = 50'000;
-    // How many lines the panel shows at once.
+    // The maximum number of lines that `Lines` returns.
     static constexpr std::size_t kLinesMax = 200;
     static constexpr std::size_t kDeathsMax = 500;
-    // When it goes back, this many told events are to be left.
+    // `GoBack` fails if older events are missing and fewer major events than this would remain.
     static constexpr std::size_t kToldEnough = 50;
 
-    // Takes the next events, oldest first.
+    // Appends `events`, which are ordered oldest first.
     void Add(const std::vector<raft::sim::Event>& events);
     void Clear();
-    // Another story, from these events on; this many came before them.
+    // Replaces the content with `events`; `left_out` is the number of events before them.
     void Load(const std::vector<raft::sim::Event>& events, std::size_t left_out);
-    // Goes back to where this event was the last one, now. False, and nothing is changed, when so
-    // little would be left of it that it has to be loaded.
+    // Rewinds to event `last` at time `now`. Returns false and changes nothing if too little would
+    // remain; the caller must then call `Load`.
     [[nodiscard]] bool GoBack(raft::sim::EventId last, raft::sim::Micros now);
 
     [[nodiscard]] bool empty() const { return last_ == 0; }
-    // The last event that was taken; 0 when there is none.
+    // The id of the last event added, or 0.
     [[nodiscard]] raft::sim::EventId last() const { return last_; }
-    // What it tells, oldest first.
+    // The stored major events (see `IsMajorEvent`), oldest first.
     [[nodiscard]] const std::deque<raft::sim::Event>& told() const { return told_; }
-    // The event with this id, unless it has been forgotten.
+    // Returns the event with this id, or null if it is not stored.
     [[nodiscard]] const raft::sim::Event* Find(raft::sim::EventId id) const;
-    // The last ones, worded; details too if `all`. Words what has come since the last call, or, in
-    // another translator than then, all of them.
+    // Returns the latest major events as sentences, and the minor ones too if `all` is set. Only
+    // new events are formatted, unless `translator` has changed since the last call.
     [[nodiscard]] const std::deque<StoryLine>& Lines(bool all,
                                                      const Translator& translator = Translator());
-    // How many events there have been before those lines, told or not; 0 when all that it tells is
-    // there.
+    // Returns the number of events, major or minor, before the first line of `Lines(all)`, or 0 if
+    // no line is missing.
     [[nodiscard]] std::size_t Earlier(bool all) const;
     // Oldest first.
     [[nodiscard]] const std::deque<Death>& deaths() const { return deaths_; }
-    // The last event that the story tells; null when there is none.
+    // The latest major event, or null.
     [[nodiscard]] const raft::sim::Event* last_told() const;
 
   private:
-    // The lines of one reading of the story.
+    // The formatted lines for one level of detail.
     struct Reading {
         std::deque<StoryLine> lines{};
-        raft::sim::EventId worded = 0;  // Up to this event.
+        raft::sim::EventId worded = 0;  // The last event formatted.
         Translator translator{};
     };
 
-    std::deque<raft::sim::Event> told_{};     // By rising id.
-    std::deque<raft::sim::Event> details_{};  // By rising id.
+    std::deque<raft::sim::Event> told_{};     // By ascending id.
+    std::deque<raft::sim::Event> details_{};  // Minor events, by ascending id.
     std::deque<Death> deaths_{};
     Reading turning_points_{};
     Reading everything_{};
     raft::sim::EventId last_ = 0;
-    std::size_t left_out_ = 0;  // Events before it was loaded,
-    std::size_t happened_ = 0;  // and since.
+    std::size_t left_out_ = 0;  // Events before the last `Load`.
+    std::size_t happened_ = 0;  // Events added since.
 };
 
-// Whether the story tells it even when it does not tell everything. What the sentences weigh
-// decides, but for heartbeats that a cut or a crash swallows: they would drown the rest.
+// Returns whether `event` is listed even when details are hidden. This follows the event's weight,
+// except that heartbeats lost to a cut link or a crashed receiver are minor: there are too many.
 [[nodiscard]] bool IsTurningPoint(const raft::sim::Event& event);
 
 }  // namespace render

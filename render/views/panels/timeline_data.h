@@ -1,6 +1,6 @@
-// What there is to see in a range of time: how the servers were, messages, marks, and what belongs
-// to the event that is pointed at. What would be smaller than a pixel is merged. Moments are
-// microseconds of the cluster's clock, as double so that a share of one can be pointed at.
+// Computes what the timeline shows in a time range: role bands, message lines and event marks.
+// Items closer than a pixel are merged, and the causes and effects of one event are highlighted
+// (`lit`). Times are virtual microseconds, as doubles so that the pointer can fall between two.
 #pragma once
 
 #include <cstddef>
@@ -26,27 +26,28 @@ struct TimelineRange {
     bool operator==(const TimelineRange&) const = default;
 };
 
-// All that has been lived up to `end`, and a little room behind it.
+// Returns the range from 0 to `end` plus a small margin; at least 10 ms.
 [[nodiscard]] TimelineRange WholeRun(double end);
-// The range this many times as long, the given moment where it was; never beyond the whole run,
-// never shorter than what a microsecond's ticks need.
+// Returns `range` with its length multiplied by `factor`, keeping `moment` at the same screen
+// position. The result is at least 10 microseconds long and no longer than `WholeRun(end)`.
 [[nodiscard]] TimelineRange Zoomed(const TimelineRange& range, double end, double moment,
                                    double factor);
-// The range moved by this much, as far as there is something to see.
+// Returns `range` shifted by `by`, limited so that it still shows part of the run up to `end`.
 [[nodiscard]] TimelineRange Panned(const TimelineRange& range, double end, double by);
 
-// What the timeline has in view.
+// Returns the range that the timeline currently shows.
 [[nodiscard]] TimelineRange RangeInView(const View& view);
 
-// ---- The ticks of its axis ----
+// ---- Axis ticks ----
 
-// The length between two ticks, 1, 2 or 5 of its unit: they are at least this many pixels apart.
+// Returns a round tick interval such that ticks are at least `least_apart` pixels apart when a
+// duration of `range` spans `pixels`.
 [[nodiscard]] double TickStep(double range, float pixels, float least_apart);
-// "0", "40 ms", "412.650 ms", "1.2 s", "3:20", "1:02:30": as many digits as ticks this far apart
-// need to differ. A moment's label does not depend on the range, so it stays while ticks move by.
+// Formats a tick as "0", "40 ms", "412.650 ms", "1.2 s", "3:20" or "1:02:30", with enough digits to
+// distinguish ticks `step` apart. The label does not depend on the range, so panning keeps it.
 [[nodiscard]] std::string TickLabel(double moment, double step);
 
-// A server was so from one moment to another.
+// An interval in which a server had one role and one term.
 struct TimelineBand {
     double from = 0;
     double to = 0;
@@ -54,18 +55,18 @@ struct TimelineBand {
     raft::Term term = 0;
 };
 
-// A message on its way, from its sender's lane to its receiver's; or several that fall together.
+// A message from its sender's lane to its receiver's, or several merged messages.
 struct TimelineLine {
-    raft::sim::EventId event = 0;  // Its arrival or loss; while it is under way its sending.
+    raft::sim::EventId event = 0;  // Its delivery or loss; its sending if still in flight.
     raft::sim::Micros sent_at = 0;
-    raft::sim::Micros ends_at = 0;  // Arrival, loss, or the end of the run.
-    raft::Term term = 0;            // Only votes have one.
-    std::uint32_t count = 1;        // How many messages in this line.
-    float share = 1;                // How much of its way it came.
+    raft::sim::Micros ends_at = 0;  // Time of delivery or loss, or the end of the run.
+    raft::Term term = 0;            // Set only for vote and pre-vote messages.
+    std::uint32_t count = 1;        // The number of merged messages.
+    float share = 1;                // How much of the distance it covered.
     raft::MessageType type{};
-    std::uint8_t from = 0;  // The number of a server; 0: none.
+    std::uint8_t from = 0;  // Server numbers (S1 is 1); 0 for a non-server.
     std::uint8_t to = 0;
-    bool empty = false;  // A heartbeat, or a reply that refuses.
+    bool empty = false;  // A heartbeat, or a reply that rejects.
     bool lost = false;
     bool under_way = false;
     bool lit = false;
@@ -79,38 +80,40 @@ struct TimelineMark {
     enum class Of : std::uint8_t { kEvent, kBookmark, kBranch };
 
     Of of = Of::kEvent;
-    // kRole: an election; kOther: any event without a sign of its own, which shows only while lit.
+    // `kRole` is a won election. `kOther` is an event without an icon, shown only while
+    // highlighted.
     raft::sim::NoteKind kind = raft::sim::NoteKind::kOther;
-    std::uint8_t server = 0;  // On whose lane; 0: on none.
+    std::uint8_t server = 0;  // The lane's server number; 0 for no lane.
     double at = 0;
     raft::sim::EventId event = 0;  // 0 for a bookmark or a branch.
-    raft::Term term = 0;           // Of an election.
-    std::string name{};            // Of a bookmark or a branch; the command of an act.
-    std::uint32_t count = 1;       // How many in this mark.
+    raft::Term term = 0;           // Set for an election.
+    std::string name{};            // The bookmark name, branch name or command text.
+    std::uint32_t count = 1;       // The number of merged marks.
     bool lit = false;
 };
 
 struct TimelinePicture {
-    std::vector<std::vector<TimelineBand>> lanes{};  // S1 first; in order, without overlaps.
+    std::vector<std::vector<TimelineBand>> lanes{};  // S1 first; sorted and disjoint.
     std::vector<TimelineLine> lines{};
-    // Messages that single lines would only be a grey cloud: in each stretch of this many
-    // microseconds from the beginning of the range, as a share of the busiest one.
+    // Replaces the lines when there are too many: the message count in each interval of
+    // `density_step` microseconds from the start of the range, relative to the busiest interval.
     std::vector<float> density{};
     double density_step = 0;
     std::vector<TimelineMark> marks{};
-    std::size_t messages = 0;      // In the range, whether drawn or merged.
-    raft::sim::EventId event = 0;  // What comes before and after it is lit; 0: nothing is.
-    std::size_t effects = 0;       // How many events follow from it.
-    bool complete = true;          // False: some of the past is still being looked up.
+    std::size_t messages = 0;      // Messages in the range, merged or not.
+    raft::sim::EventId event = 0;  // The event whose causes and effects are highlighted, or 0.
+    std::size_t effects = 0;       // The number of events that it caused.
+    bool complete = true;          // False while past events are still being loaded.
 };
 
 struct TimelineKept;
 
-// Makes these pictures, and keeps what makes the next one cheap.
+// Builds `TimelineData`, caching intermediate results between frames.
 class TimelineMaker {
   public:
-    // Of the branch on which the history stands. The picture is good until the next call. While
-    // time passes, slow looks at the past wait.
+    // Returns the data for `range` of the current branch at a width of `pixels`, highlighting
+    // `event` unless it is 0. The result is valid until the next call. While `playing`, slow
+    // re-simulation of the past is postponed.
     [[nodiscard]] const TimelinePicture& Look(raft::sim::History& history,
                                               const TimelineRange& range, float pixels,
                                               raft::sim::EventId event, bool playing);

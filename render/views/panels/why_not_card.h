@@ -1,4 +1,4 @@
-// Questions about what does not happen: the card that answers them, and the ways to ask.
+// The "why not?" card, which explains why something has not happened, and the risk strip.
 #pragma once
 
 #include <optional>
@@ -10,30 +10,31 @@
 
 namespace render {
 
-// Opens the card, unless the screen is a lesson's: it would give the answers away.
+// Opens the card for `goal`. Does nothing in a lesson, where it would give away the answers.
 void OpenWhyNot(const View& view, const raft::sim::Goal& goal);
-// Before the layout: a text of a demonstration brings its question along, and takes it away.
+// Opens or closes the card as the current narration step requests. Call before layout.
 void FollowWhyNot(const View& view);
-// REQUIRES: UiState::why_not is set.
+// REQUIRES: `UiState::why_not` is set.
 void DrawWhyNotCard(const View& view, const Rect& area);
 
-// While nobody leads: a grey crown that asks why.
+// While there is no running leader, draws a gray crown that opens the card when clicked.
 void DrawGreyCrown(const View& view, Vec2 corner);
 
-// What is overdue, and why, in one line; nothing while the cluster moves.
+// An overdue goal and a one-line reason. `StallSummaryOf` returns nullopt unless there is a stall.
 struct StandstillLine {
     raft::sim::Goal goal{};
     std::string text{};
 };
 [[nodiscard]] std::optional<StandstillLine> StandstillOf(const View& view);
 
-// Begins a branch here, named like this, and does the commands on it.
+// Creates a branch at the current position and runs the commands `way` on it. A number is appended
+// to `name` if it is taken.
 void DoInBranch(const View& view, const std::string& name, std::span<const raft::sim::Command> way);
 
-// How many events of other futures one picture may simulate.
+// Returns how many events a view may simulate speculatively in one frame.
 [[nodiscard]] std::int64_t EventsOfPicture(const View& view);
 
-// "When was it lost?", below the timeline; its height is 0 while it is not there.
+// The risk strip ("When was it lost?") below the timeline. Its height is 0 while it is hidden.
 [[nodiscard]] float LostStripHeight(const View& view, Vec2 screen);
 void DrawLostStrip(const View& view, const Rect& area);
 

@@ -1,4 +1,4 @@
-// The charts of a study, on any canvas: its page and its figures have the same.
+// Draws the charts of an experiment on any canvas, for both the experiments page and figures.
 #pragma once
 
 #include <vector>
@@ -8,18 +8,18 @@
 
 namespace render {
 
-// Where a run stands in a chart. Good until the study goes on.
+// The position of one run in a chart. The pointers are valid until the study adds runs.
 struct PlottedRun {
     Vec2 at{};
     const raft::sim::Series* series = nullptr;
     const raft::sim::TrialResult* run = nullptr;
 };
 
-// How high all of it would like to be at this width.
+// Returns the preferred height of `DrawStudy` at this width.
 [[nodiscard]] float StudyHeight(const Kit& kit, const raft::sim::Study& study,
                                 raft::Language language, float width);
 
-// The charts, with advice above them and caveats below.
+// Draws the charts, with advice above and caveats below. Returns the plotted runs for hit testing.
 std::vector<PlottedRun> DrawStudy(const Kit& kit, Canvas& canvas, const raft::sim::Study& study,
                                   raft::Language language, Rect area);
 

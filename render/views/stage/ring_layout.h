@@ -1,4 +1,4 @@
-// Where servers stand on the stage, how the ways between them run, and where the network is parted.
+// The geometry of the ring view: server positions, link and message paths, and partition outlines.
 #pragma once
 
 #include <array>
@@ -15,78 +15,79 @@ namespace render {
 struct RingLayout {
     Rect area{};
     Vec2 center{};
-    float radius = 0;  // Of the ring; where it is stretched, the shorter one.
+    float radius = 0;  // The ring's radius; the shorter one if it is an ellipse.
     float node_radius = 0;
     Detail detail = Detail::kFull;
-    std::vector<Vec2> nodes{};  // By slot. On a ring S1 is at twelve o'clock, the others clockwise.
-    std::vector<Vec2> outward{};  // By slot, of length 1: away from the others.
-    float caption_drop = 0;       // Every second caption stands lower by that, to clear the others.
+    std::vector<Vec2> nodes{};    // Centers by slot. On a ring, clockwise from S1 at the top.
+    std::vector<Vec2> outward{};  // By slot: a unit vector pointing away from the others.
+    float caption_drop = 0;       // Downward offset of every second caption, to avoid overlap.
     Arrangement arrangement = Arrangement::kRing;
-    bool bent = false;          // Links go round servers that stand in their way.
-    std::vector<Rect> sites{};  // The grounds of two sites; empty otherwise.
+    bool bent = false;          // Links curve around servers in their way.
+    std::vector<Rect> sites{};  // The backgrounds of the two sites, if so arranged.
 };
 
 struct RingWishes {
     Arrangement arrangement = Arrangement::kRing;
-    std::span<const Vec2> places{};        // kByHand: shares of the area, by slot.
-    std::span<const std::size_t> parts{};  // Of the network, by slot: two of them are the sites.
-    bool large = false;                    // Discs without captions take all the room, on a ring.
-    std::optional<Slot> dragged{};         // This one is under the pointer instead.
+    std::span<const Vec2> places{};        // For `kCustom`: fractions of the area, by slot.
+    std::span<const std::size_t> parts{};  // Partition ids by slot; two become the two sites.
+    bool large = false;                    // Use a ring of the largest discs, without captions.
+    std::optional<Slot> dragged{};         // This server is placed at `dragged_to`.
     Vec2 dragged_to{};
 };
 
 [[nodiscard]] RingLayout LayOutRing(const Rect& area, std::size_t servers, float scale,
                                     const RingWishes& wishes = {});
-// As the servers of this cluster are arranged now, none of them in the hand.
+// Returns the layout of the view's cluster in the current arrangement, ignoring any drag.
 [[nodiscard]] RingLayout RingOf(const View& view, const Rect& area);
 
-// The places that keep all servers where they stand now, but this one where it is dropped.
+// Returns `RingOptions::places` that keep every server where it is, except `moved`, which goes to
+// `to`.
 [[nodiscard]] std::vector<Vec2> PlacesByHand(const RingLayout& ring, Slot moved, Vec2 to);
 
-// ---- ways ----
+// ---- Paths ----
 
-// A way from one point to another, straight or bent.
+// A straight or parabolic path between two points.
 struct Lane {
     Vec2 from{};
     Vec2 to{};
-    float bend = 0;  // So far its middle lies aside, seen along it to the right.
+    float bend = 0;  // Offset of the midpoint, to the right of the direction of travel.
 };
 
 [[nodiscard]] Vec2 PointOn(const Lane& lane, float share);
-// Of length 1.
+// Returns the unit tangent at `fraction`, in [0, 1], of the lane.
 [[nodiscard]] Vec2 DirectionOn(const Lane& lane, float share);
 using LanePoints = std::array<Vec2, 17>;
 [[nodiscard]] LanePoints PointsOf(const Lane& lane);
 
-// The middle of a link, from one server's centre to the other's.
+// Returns the center line of the link between two servers, from center to center.
 [[nodiscard]] Lane LinkOf(const RingLayout& ring, Slot a, Slot b);
 
-// The way of a message, from one disc's rim to the other's, a little to the right of the link's
-// middle, so that messages that meet pass each other. kOutside lies beyond the servers.
+// Returns the path of a message from rim to rim, slightly right of the link so that opposing
+// messages pass each other. `kOutside` is a point beyond the servers.
 [[nodiscard]] Lane LaneOf(const RingLayout& ring, Slot from, Slot to);
 
-// Where a message is after this share of its way. It starts and ends gently, but messages keep
-// their order on a lane.
+// Returns a message's position at `progress`, in [0, 1]. The motion eases in and out but is
+// monotonic, so messages on a lane keep their order.
 [[nodiscard]] Vec2 PositionOn(const Lane& lane, float progress);
 
 [[nodiscard]] float DistanceTo(const Lane& lane, Vec2 p);
 [[nodiscard]] bool Crosses(const Lane& lane, Vec2 from, Vec2 to);
 
-// ---- parts of the network ----
+// ---- Network partitions ----
 
-// A line round some servers of a part. The largest part has none: it is what lies outside.
+// A line that separates servers of one partition from the rest. The largest partition needs none.
 struct PartitionLine {
     std::size_t part = 0;
     bool closed = false;
-    Slot inside = 0;  // One of the servers that it sets apart.
+    Slot inside = 0;  // One of the servers that it encloses.
     std::vector<Vec2> points{};
 };
 
-// `parts` says by slot which part a server is in. Nothing when it is empty or they are all in one.
+// `parts` holds each slot's partition id. Returns no lines if it is empty or all ids are equal.
 [[nodiscard]] std::vector<PartitionLine> PartitionLines(const RingLayout& ring,
                                                         std::span<const std::size_t> parts);
 
-// In which part the point is, as the lines show it. REQUIRES: there is a partition.
+// Returns the id of the partition whose region contains `p`. REQUIRES: the network is partitioned.
 [[nodiscard]] std::size_t PartAt(const RingLayout& ring, std::span<const std::size_t> parts,
                                  Vec2 p);
 
