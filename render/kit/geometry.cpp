@@ -1,4 +1,4 @@
-// Distances between points and segments, and whether two segments cross.
+// Distances, segment intersection and clipping, and rectangle union and intersection.
 
 #include "render/kit/geometry.h"
 
@@ -9,7 +9,7 @@ namespace render {
 
 namespace {
 
-// Positive when c lies to one side of the line from a to b, negative on the other, 0 on it.
+// The cross product: its sign tells on which side of the line ab the point c lies; 0 if on it.
 float Side(Vec2 a, Vec2 b, Vec2 c) {
     return (b.x - a.x) * (c.y - a.y) - (b.y - a.y) * (c.x - a.x);
 }
@@ -34,7 +34,7 @@ bool SegmentsCross(Vec2 a, Vec2 b, Vec2 c, Vec2 d) {
 }
 
 std::optional<std::pair<Vec2, Vec2>> SegmentWithin(Vec2 a, Vec2 b, const Rect& rect) {
-    // As shares of the way from a to b.
+    // Fractions of the way from a to b.
     float enters = 0;
     float leaves = 1;
     for (float Vec2::*const axis : {&Vec2::x, &Vec2::y}) {

@@ -1,4 +1,4 @@
-// Signs made of a few lines and polygons each, on a square from (-1, -1) to (1, 1).
+// Each icon is a few lines and polygons on the square from (-1, -1) to (1, 1).
 
 #include "render/kit/icons.h"
 
@@ -12,7 +12,7 @@ namespace render {
 
 namespace {
 
-// Draws in the units of the sign's square.
+// Draws in the coordinates of the icon's square.
 class Pen {
   public:
     Pen(Canvas& canvas, Vec2 center, float size, Color color)
@@ -57,7 +57,7 @@ class Pen {
 };
 
 void DrawCrown(Pen& pen) {
-    // Convex pieces: a base and three teeth.
+    // Split into convex pieces: a base and three points.
     pen.Shape({{-0.95F, 0.1F}, {0.95F, 0.1F}, {0.85F, 0.7F}, {-0.85F, 0.7F}});
     pen.Shape({{-1, -0.6F}, {-0.35F, 0.15F}, {-0.93F, 0.2F}});
     pen.Shape({{0, -0.75F}, {0.45F, 0.15F}, {-0.45F, 0.15F}});
@@ -176,7 +176,7 @@ void DrawStar(Pen& pen) {
                on_circle(3.5F, kInner), on_circle(4.5F, kInner)});
 }
 
-// An arrow that turns back; `side` is 1 for undo, -1 for redo.
+// A U-turn arrow; `side` is 1 for undo, -1 for redo.
 void DrawTurn(Pen& pen, float side) {
     pen.Path({{-0.35F * side, -0.85F}, {-0.85F * side, -0.35F}, {-0.35F * side, 0.15F}});
     pen.Line({-0.8F * side, -0.35F}, {0.25F * side, -0.35F});

@@ -1,4 +1,4 @@
-// Drawing with Dear ImGui, and lines as quads written straight into its buffers.
+// Implements `Canvas` on a Dear ImGui draw list, and batched lines as raw quads.
 #include "render/kit/imgui_canvas.h"
 
 #include <algorithm>
@@ -32,7 +32,7 @@ void LineBatch::Line(Vec2 from, Vec2 to, float width, Color color) {
         color = color.WithAlpha(width);
         width = 1;
     }
-    // The texture of a line has a clear pixel at either edge, so the quad is wider by those.
+    // The line texture has a transparent pixel at each edge, so the quad is that much wider.
     const float half = width / 2 + (line_textures_ != nullptr ? 1 : 0);
     const float factor = half / std::sqrt(squared);
     const Vec2 aside{-along.y * factor, along.x * factor};
@@ -60,12 +60,13 @@ void LineBatch::Dot(Vec2 center, float radius, Color color) {
 
 namespace {
 
-// Twelve o'clock and clockwise, as an angle of ImGui: its zero is three o'clock.
+// Converts turns from twelve o'clock to an ImGui angle, in radians from three o'clock.
 float ToAngle(float turns) {
     return (turns - 0.25F) * 2 * kPi;
 }
 
-// Draws the dashes of one straight piece. `phase` is the distance already gone into the pattern.
+// Draws the dashes of one segment, starting `phase` pixels into the pattern. Returns the next
+// phase.
 float DashPiece(ImDrawList& list, Vec2 from, Vec2 to, const Stroke& stroke, float phase) {
     const float length = Distance(from, to);
     const float period = stroke.dash + stroke.gap;
@@ -155,7 +156,7 @@ void ImguiCanvas::Text(Vec2 at, std::string_view text, const TextStyle& style) {
 }
 
 Vec2 ImguiCanvas::MeasureText(std::string_view text, const TextStyle& style) {
-    // ImGui takes no text at all for one that ends somewhere.
+    // An empty view may have a null end, which ImGui would take for a NUL-terminated string.
     if (text.empty()) return {0, style.size};
     return FromImgui(
         FontOf(fonts_, style.font)
@@ -200,7 +201,7 @@ void ImguiCanvas::StrokePath(const Stroke& stroke, bool closed) {
 #endif
         return;
     }
-    // AddLine goes through the list's path too, so the points have to leave it first.
+    // AddLine also uses the draw list's path, so copy the points out first.
     points_.clear();
     for (const ImVec2& point : list_._Path) points_.push_back(FromImgui(point));
     list_.PathClear();

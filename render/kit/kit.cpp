@@ -1,4 +1,4 @@
-// What panels are made of, in the theme's dress: text in lines, buttons, links, bubbles, sheets.
+// Themed widgets: line wrapping, panels, buttons, keyboard navigation, dialogs and tooltips.
 
 #include "render/kit/kit.h"
 
@@ -10,7 +10,7 @@
 
 namespace render {
 
-// ---- Text broken into lines ----
+// ---- Line wrapping ----
 
 namespace {
 
@@ -26,7 +26,7 @@ std::size_t LengthAt(std::string_view text, std::size_t at) {
     return length;
 }
 
-// Characters of three bytes that are no mere signs, like arrows: Chinese and its marks.
+// Three-byte UTF-8 characters from U+3000 on: CJK text and punctuation, but not arrows or symbols.
 bool IsChinese(std::string_view character) {
     return character.size() == 3 && static_cast<unsigned char>(character[0]) >= 0xE3;
 }
@@ -58,8 +58,8 @@ std::vector<std::string_view> BrokenLines(ImFont* font, float size, std::string_
                                           float width) {
     std::vector<std::string_view> lines;
     std::size_t begin = 0;
-    std::size_t good = 0;  // The last place where this line may break,
-    float good_width = 0;  // and how wide it is up to there.
+    std::size_t good = 0;  // The last allowed break position in this line.
+    float good_width = 0;  // The line's width up to that position.
     float used = 0;
     std::string_view before{};
     for (std::size_t at = 0; at < text.size();) {
@@ -78,7 +78,7 @@ std::vector<std::string_view> BrokenLines(ImFont* font, float size, std::string_
         }
         const float advance =
             font->CalcTextSizeA(size, FLT_MAX, 0, here.data(), here.data() + here.size()).x;
-        // A blank at the end needs no room.
+        // A trailing space may overflow.
         if (used + advance > width && at > begin && here != " ") {
             const bool found = good > begin;
             const std::size_t cut = found ? good : at;
@@ -143,7 +143,7 @@ ImguiCanvas WindowCanvas(const Kit& kit) {
     return {*ImGui::GetWindowDrawList(), kit.fonts, kit.paper};
 }
 
-// Dear ImGui breaks Chinese anywhere, and "§3.6" or "1.72s" behind the dot.
+// Dear ImGui would wrap Chinese at any character, and "§3.6" or "1.72s" after the dot.
 static bool NeedsOwnBreaks(std::string_view text) {
     const auto decimal = [](char a, char b) { return a == '.' && b >= '0' && b <= '9'; };
     return HasChinese(text) || std::ranges::adjacent_find(text, decimal) != text.end();
@@ -167,7 +167,7 @@ void WrappedText(const Kit& kit, Vec2 corner, std::string_view text, FontKind fo
     }
     ImguiCanvas canvas = WindowCanvas(kit);
     for (const std::string_view line : BrokenLines(face, size, text, width)) {
-        // Dear ImGui puts its own lines on the pixel above.
+        // Round down, as Dear ImGui does for its own lines.
         canvas.Text({at.x, std::floor(at.y) + size / 2}, line, {color, size, font});
         at.y += size;
     }
@@ -179,7 +179,7 @@ std::string Shortened(Canvas& canvas, std::string_view text, const TextStyle& st
     const float room = width - canvas.MeasureText(kDots, style).x;
     std::size_t keep = text.size();
     while (keep > 0 && canvas.MeasureText(text.substr(0, keep), style).x > room) {
-        // Never between the bytes of one character.
+        // Step back by one whole UTF-8 character.
         do --keep;
         while (keep > 0 && (static_cast<unsigned char>(text[keep]) & 0xC0U) == 0x80U);
     }
@@ -262,7 +262,7 @@ LinkResult TextLink(const Kit& kit, const char* id, std::string_view text, Vec2 
     return {clicked, width};
 }
 
-// ---- Keys, and lists that the arrows lead through ----
+// ---- Keyboard navigation ----
 
 bool EscapePressed() {
     return ImGui::IsKeyPressed(ImGuiKey_Escape, false);
@@ -292,7 +292,7 @@ bool WalkColumns(std::size_t& column, std::size_t columns) {
     return WalkList(column, columns, ImGuiKey_LeftArrow, ImGuiKey_RightArrow, true);
 }
 
-// ---- Sheets ----
+// ---- Dialogs ----
 
 bool BeginSheet(const Kit& kit, const char* id, Vec2 at, Vec2 pivot, Vec2 size) {
     const Theme& theme = kit.theme;
@@ -304,8 +304,8 @@ bool BeginSheet(const Kit& kit, const char* id, Vec2 at, Vec2 pivot, Vec2 size) 
     ImGui::PushStyleVar(ImGuiStyleVar_WindowPadding, {theme.space.large, theme.space.large});
     ImGui::SetNextWindowFocus();
     ImGui::Begin(id, nullptr, kBareWindow);
-    // On release, as the buttons that open a sheet do: they have had their say by then. What was
-    // pressed inside and dragged out of it, as a selection of text, is no click outside.
+    // Test on release, like the buttons that open a dialog, which have been handled by now. A press
+    // inside that is dragged out, as when selecting text, is not a click outside.
     const Vec2 corner = FromImgui(ImGui::GetWindowPos());
     const Rect window{corner, corner + FromImgui(ImGui::GetWindowSize())};
     const bool clicked_outside = ImGui::IsMouseReleased(ImGuiMouseButton_Left) &&
@@ -363,7 +363,7 @@ bool TextField(const Kit& kit, const char* id, const Rect& rect, std::span<char>
 }
 
 bool NameField(const Kit& kit, const Rect& rect, std::span<char> text) {
-    // Whoever opened it wants to type; a button beside it may be held meanwhile.
+    // Take focus, unless a button next to the field is being held.
     if (!ImGui::IsAnyItemActive()) ImGui::SetKeyboardFocusHere();
     return TextField(kit, "###name", rect, text, FontKind::kRegular,
                      ImGuiInputTextFlags_AutoSelectAll);
@@ -371,7 +371,7 @@ bool NameField(const Kit& kit, const Rect& rect, std::span<char> text) {
 
 void FillNameField(std::span<char> field, std::string_view text) {
     std::size_t keep = std::min(text.size(), field.size() - 1);
-    // Never half of a character.
+    // Do not split a UTF-8 character.
     while (keep < text.size() && keep > 0 &&
            (static_cast<unsigned char>(text[keep]) & 0xC0U) == 0x80U) {
         --keep;
@@ -387,7 +387,7 @@ Vec2 AboveAnchor(const Kit& kit, Vec2 anchor, Vec2 size, Vec2 screen) {
             std::min(std::max(anchor.y - margin / 2, size.y + margin), screen.y - margin)};
 }
 
-// ---- Bubbles ----
+// ---- Tooltips ----
 
 void DrawHintBubble(const Kit& kit, std::span<const std::string> lines) {
     constexpr float kWidest = 440;

@@ -1,4 +1,4 @@
-// Word by word; what is not ASCII is compared byte by byte, which is right for UTF-8.
+// Fuzzy matching, word by word. Non-ASCII text is compared bytewise, which is correct for UTF-8.
 #include "render/kit/match.h"
 
 #include <algorithm>
@@ -19,7 +19,8 @@ bool IsWordChar(char c) {
     return std::isalnum(static_cast<unsigned char>(c)) != 0;
 }
 
-// At the beginning of the title, of one of its words, or inside one; 0: nowhere.
+// Scores the best occurrence of `word`: at the start of the title, of a word, or inside one. 0 if
+// none.
 int FitPlace(const std::string& word, const std::string& title) {
     int best = 0;
     for (auto at = title.find(word); at != std::string::npos; at = title.find(word, at + 1)) {
@@ -29,7 +30,7 @@ int FitPlace(const std::string& word, const std::string& title) {
     return best;
 }
 
-// Whether the letters come in this order within one word of the title, from its first letter on.
+// Returns whether `word` is a subsequence of one word of `title` that has the same first letter.
 bool Scattered(const std::string& word, const std::string& title) {
     constexpr std::size_t kLeast = 3;
     if (word.size() < kLeast) return false;

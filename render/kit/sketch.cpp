@@ -1,4 +1,4 @@
-// Each shape as a function that draws it again.
+// The display list stores each shape as a closure that draws it.
 #include "render/kit/sketch.h"
 
 #include <algorithm>
@@ -9,7 +9,7 @@ namespace render {
 
 namespace {
 
-// REQUIRES: at least one point.
+// Returns the bounding box. REQUIRES: at least one point.
 Rect AroundPoints(std::span<const Vec2> points) {
     Rect box{points.front(), points.front()};
     for (const Vec2 point : points) box = Union(box, {point, point});
@@ -55,7 +55,7 @@ void Sketch::Line(Vec2 from, Vec2 to, const Stroke& stroke) {
 }
 
 void Sketch::Polyline(std::span<const Vec2> points, const Stroke& stroke) {
-    constexpr float kPiece = 12;  // One box around a slanted line would cover much that is free.
+    constexpr float kPiece = 12;  // One box around a diagonal line would mostly cover free space.
     std::vector<std::vector<Vec2>> runs;
     for (std::size_t i = 1; i < points.size(); ++i) {
         const auto seen = SegmentWithin(points[i - 1], points[i], clips_.back());

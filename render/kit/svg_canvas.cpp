@@ -1,4 +1,4 @@
-// Shapes as SVG's elements.
+// Converts shapes and text to SVG elements.
 #include "render/kit/svg_canvas.h"
 
 #include <algorithm>
@@ -12,8 +12,8 @@ namespace render {
 
 namespace {
 
-// Fonts that most systems have come before the generic name: resvg draws no text without one. The
-// Chinese ones have one name where they are installed and another in web pages.
+// Common fonts precede the generic family, because resvg draws no text without one. Noto's Chinese
+// font has one name when installed and another on the web.
 constexpr std::string_view kSansFonts =
     "Inter,Helvetica,Arial,'Liberation Sans','DejaVu Sans',sans-serif";
 constexpr std::string_view kSerifFonts =
@@ -23,7 +23,7 @@ constexpr std::string_view kMonoFonts =
 constexpr std::string_view kChineseFonts =
     "'Noto Sans CJK SC','Noto Sans SC','PingFang SC','Microsoft YaHei',";
 
-// "12.5": two decimals at most, without zeros at the end.
+// Formats with at most two decimals and no trailing zeros: "12.5".
 std::string Number(float value) {
     std::array<char, 32> text{};
     std::snprintf(text.data(), text.size(), "%.2f", static_cast<double>(value));
@@ -37,7 +37,7 @@ std::string Point(Vec2 p) {
     return Number(p.x) + " " + Number(p.y);
 }
 
-// `name="#1C2530"`, and its opacity where it is not solid.
+// Returns an attribute such as `fill="#1C2530"`, plus its opacity if the color is translucent.
 std::string Paint(std::string_view name, Color color) {
     std::array<char, 16> hex{};
     std::snprintf(hex.data(), hex.size(), "#%02X%02X%02X", color.r, color.g, color.b);
@@ -73,7 +73,7 @@ std::string Escaped(std::string_view text) {
                 escaped += "&quot;";
                 break;
             default:
-                // What XML does not allow was nothing that could be seen.
+                // Drop control characters, which XML forbids.
                 if (static_cast<unsigned char>(c) >= 0x20) escaped += c;
         }
     }
@@ -162,8 +162,8 @@ void SvgCanvas::Text(Vec2 at, std::string_view text, const TextStyle& style) {
     const float base = at.y - style.size / 2 + line.ascent * letters;
     std::string element = "<text x=\"" + Number(at.x) + "\" y=\"" + Number(base) +
                           "\" font-size=\"" + Number(letters) + "\"";
-    // Whoever lacks the font shows another one, which then takes as much room. "S1" has room in any
-    // font, and Typst, which has no digits of equal width, would stretch it.
+    // Fix the width so that a fallback font takes the same space. Short labels such as "S1" fit in
+    // any font, and Typst, which has no tabular digits, would stretch them.
     if (text.size() > 3) {
         element += " textLength=\"" + Number(width) + "\" lengthAdjust=\"spacingAndGlyphs\"";
     }
@@ -171,9 +171,9 @@ void SvgCanvas::Text(Vec2 at, std::string_view text, const TextStyle& style) {
     if (style.align == Align::kRight) element += " text-anchor=\"end\"";
     const std::string_view usual = serif_ ? kSerifFonts : kSansFonts;
     std::string fonts(style.font == FontKind::kMono ? kMonoFonts : usual);
-    // LibreOffice 7.4 reads the first name only. It would take any font for Chinese, also one with
-    // Japanese shapes; and in its PDFs a variable Inter is never bold. It does not read "font",
-    // so it takes Arial where all others take Inter.
+    // LibreOffice 7.4 reads only the first font name. For Chinese it might pick a font with
+    // Japanese glyph forms, and in its PDFs the variable Inter is never bold. It ignores the "font"
+    // shorthand, so it uses Arial where other renderers use Inter.
     if (HasChinese(text)) {
         fonts.insert(0, kChineseFonts);
         element += " xml:lang=\"zh-CN\"";

@@ -1,6 +1,7 @@
-// The three themes. A term's fill is lighter or darker than those of the three terms before it, so
-// that they are told apart on grey paper, too, and a rim differs where colour-blind people would
-// see the same fill: tests/render/theme_test.cpp measures it.
+// The light, dark and projector themes.
+// Each term's fill differs in lightness from the three before it, so they can be told apart in
+// grayscale. Rims differ where fills look alike to color-blind users. tests/render/theme_test.cpp
+// checks both.
 
 #include "render/kit/theme.h"
 
@@ -14,7 +15,7 @@ namespace render {
 
 namespace {
 
-// What is read from the last row is half as large again.
+// Large enough to read from the back of a lecture hall.
 constexpr float kProjectorSize = 1.5F;
 
 constexpr Color Rgb(unsigned value) {
@@ -69,7 +70,7 @@ constexpr auto kColors = std::to_array<ColorRow>({
     {&Theme::message, {0x3C4757, 0xC3CEDC, 0x222B38}},
 });
 
-// The fill and the rim of each term in each theme; the last row is for what has no term.
+// {fill, rim} for each theme. There is one row per term hue; the last is for "no term".
 using HueRow = std::array<std::array<unsigned, 2>, 3>;
 constexpr auto kHues = std::to_array<HueRow>({
     {{{0x7FCFFE, 0x0673A7}, {0x004669, 0x93CDFE}, {0x73C0F7, 0x005D88}}},  // Blue
@@ -126,7 +127,7 @@ Theme MakeTheme(ThemeKind kind, float scale) {
     return theme;
 }
 
-// ---- Dear ImGui dressed in the theme ----
+// ---- Dear ImGui styling ----
 
 void ApplyStyle(const Theme& theme) {
     ImGuiStyle& style = ImGui::GetStyle();
@@ -145,7 +146,7 @@ void ApplyStyle(const Theme& theme) {
     style.GrabRounding = 6;
     style.ScrollbarSize = 10;
     style.ScaleAllSizes(theme.scale);
-    style.PopupBorderSize = theme.thin;  // Which ImGui would leave as it is.
+    style.PopupBorderSize = theme.thin;  // ScaleAllSizes does not scale borders.
     style.FrameBorderSize = theme.thin;
 
     const auto set = [&style](Color color, std::initializer_list<ImGuiCol> roles) {

@@ -1,4 +1,4 @@
-// The table of actions, the keyboard that does them, and the menu that lists them.
+// The table of UI actions, the keyboard handling that triggers them, and the main menu.
 #include "render/views/actions.h"
 
 #include <algorithm>
@@ -25,7 +25,7 @@ constexpr int kCtrl = ImGuiMod_Ctrl;
 constexpr int kShift = ImGuiMod_Shift;
 constexpr int kAlt = ImGuiMod_Alt;
 
-// ---- How a row is written ----
+// ---- Helpers for building the table ----
 
 Chord Held(Chord chord) {
     chord.repeats = true;
@@ -37,7 +37,7 @@ Chord Anywhere(Chord chord) {
     return chord;
 }
 
-// A browser keeps some keys for itself: there a row has others.
+// Browsers reserve some shortcuts, so the web app uses `other` instead.
 ImGuiKeyChord OrInPage([[maybe_unused]] ImGuiKeyChord usual, [[maybe_unused]] ImGuiKeyChord other) {
 #ifdef __EMSCRIPTEN__
     return other;
@@ -67,7 +67,7 @@ bool SelectedIs(const View& view, RoleMark mark) {
     return server != nullptr && MarkOf(*server) == mark;
 }
 
-// The command is to the selected server.
+// Issues `Command` for the selected server.
 template <class Command>
 void ToServer(const View& view) {
     view.Do(Command{SelectedServer(view)->id()});
@@ -92,7 +92,7 @@ ActionRow Switch(Words title, Words about, Chord chord, bool UiState::*what) {
     return row;
 }
 
-// What is hidden while the stage is alone comes back with a panel.
+// Toggles a panel. If only the stage is shown, opens the panel and restores the others.
 ActionRow Panel(Words title, Words about, Chord chord, bool UiState::*what) {
     const auto turn = [=](const View& view) {
         view.ui.*what = view.ui.alone || !(view.ui.*what);
@@ -102,7 +102,7 @@ ActionRow Panel(Words title, Words about, Chord chord, bool UiState::*what) {
                [=](const UiState& ui) { return ui.*what && !ui.alone; });
 }
 
-// One sheet at a time.
+// Toggles a dialog, closing any other.
 ActionRow Sheet(Words title, Words about, std::vector<Chord> chords, bool UiState::*what,
                 Action name = Action::kOther) {
     const auto turn = [=](const View& view) {
@@ -127,9 +127,9 @@ ActionRow Within(Reach reach, ActionRow row) {
     return row;
 }
 
-// ---- The clock ----
+// ---- Playback ----
 
-// On to the next event of a kind, and back to just before the last one.
+// Adds the actions that step to the next event of a kind, and back to just before the last one.
 void AddSteps(std::vector<ActionRow>& rows, sim::StepUnit unit, Words next, Words about, Chord on,
               Words last, Chord back) {
     rows.push_back(Row(next, about, {Held(on)}, Wants(StepToNext{unit})));
@@ -161,7 +161,7 @@ std::vector<ActionRow> ClockActions() {
              OrInPage(kAlt, kCtrl | kShift) | ImGuiKey_LeftArrow);
     AddSteps(rows, StepUnit::kViolation, _("To the next violation"),
              _("Runs until a property is violated."), '}', _("Back to the last violation"), '{');
-    // A lesson has a pace and bookmarks of its own.
+    // The remaining actions are disabled in lessons, which have their own pace and bookmarks.
     const std::size_t first = rows.size();
     AddSteps(rows, StepUnit::kBookmark, _("To the next bookmark"),
              _("Runs until a moment with a name is reached."), '>', _("Back to the last bookmark"),
@@ -202,8 +202,8 @@ Words NoMessage(const View& view) {
                : _("Select a message on its way first.");
 }
 
-// A selected leader is asked itself: on both sides of a partition there can be one. Whoever else is
-// selected would only refuse.
+// Sends the request to the selected server only if it is a leader, since each side of a partition
+// can have one. Any other server would reject it.
 void Propose(const View& view) {
     sim::ClientCommand command = NextPut(view.cluster);
     const sim::Server* server = SelectedServer(view);
@@ -224,7 +224,8 @@ void PauseOrResume(const View& view) {
 }
 
 void EditServer(const View& view) {
-    if (view.ui.what_if_open) return view.Want(EditDisk{});  // Which says why not.
+    // The what-if page rejects this with a message.
+    if (view.ui.what_if_open) return view.Want(EditDisk{});
     CloseSheets(view.ui);
     view.ui.editing = static_cast<Slot>(view.ui.selected.first);
 }
@@ -266,7 +267,7 @@ std::vector<ActionRow> ClusterActions() {
     };
 }
 
-// ---- What was done ----
+// ---- History and export ----
 
 ActionRow WhatIfRow() {
     ActionRow row = Sheet(_("What if…?"), _("Go back, act, and see both futures side by side."),
@@ -352,13 +353,13 @@ void IntoDock(UiState& ui, ViewKind kind) {
     ui.alone = false;
     const bool story = kind == ViewCalled("story");
     if (!ui.compact && (story || kind == ViewCalled("inspector"))) {
-        // They have panels of their own.
+        // These two have their own panels.
         if (ui.stage_view == kind) PutOnStage(ui, ViewCalled("ring"));
         (story ? ui.story_open : ui.inspector_open) = true;
         return;
     }
     ui.dock_open = true;
-    // Something has to take its place on the stage.
+    // Another view must replace it on the stage.
     if (ui.stage_view == kind) {
         PutOnStage(ui, ui.dock_view == kind ? ViewCalled("ring") : ui.dock_view);
     }
@@ -373,12 +374,12 @@ void AddViews(std::vector<ActionRow>& rows) {
             const int digit = ImGuiKey_1 + static_cast<int>(i);
             ActionRow row{.about = words.about, .name = dock ? Action::kDock : Action::kStage};
             row.title = dock ? words.dock : words.stage;
-            // The tenth has the letter of its name.
+            // The tenth view, Diagram, uses the D key.
             const int key = digit <= ImGuiKey_9 ? digit : static_cast<int>(ImGuiKey_D);
             row.chords = {(dock ? kCtrl : kAlt) | key};
             row.does = [=](const View& view) {
                 if (dock) return IntoDock(view.ui, kind);
-                // A second time brings the ring back.
+                // Pressing the key again restores the ring.
                 PutOnStage(view.ui, view.ui.stage_view == kind ? ViewCalled("ring") : kind);
             };
             row.on = [=](const UiState& ui) {
@@ -434,7 +435,7 @@ std::vector<ActionRow> ViewActions() {
     return rows;
 }
 
-// ---- Looks ----
+// ---- Appearance ----
 
 constexpr std::array<float, 8> kActionSizes{1, 1.1F, 1.25F, 1.5F, 1.75F, 2, 2.5F, 3};
 
@@ -498,12 +499,12 @@ std::vector<ActionRow> LooksActions() {
     };
 }
 
-// ---- The program ----
+// ---- Application ----
 
 std::vector<ActionRow> ProgramActions() {
     ActionRow start = Sheet(_("Start page"), _("Continue, lessons, free play, open a file."),
                             {kCtrl | ImGuiKey_O}, &UiState::start_open);
-    start.sheet = false;  // Whoever looks at it goes on with Escape.
+    start.sheet = false;  // Its shortcut does not close it; Escape does.
     return {
         start,
         Row(_("In the field"), _("What Vault, etcd and others do, beside the paper."),
@@ -519,7 +520,7 @@ std::vector<ActionRow> ProgramActions() {
               {Anywhere(kCtrl | ImGuiKey_K)}, &UiState::palette_open, Action::kPalette),
         Row(_("Command line"), _("Type a command at the foot of the screen."), {'/'},
             [](const View& view) {
-                // A lesson has no such line; the palette takes commands, too.
+                // Lessons have no command line, but the palette accepts commands too.
                 if (view.InLesson()) return Perform(view, Action::kPalette);
                 view.ui.alone = false;
                 view.ui.command_text.fill('\0');
@@ -683,7 +684,7 @@ bool IsPressed(const Chord& chord) {
            ImGui::IsKeyPressed(static_cast<ImGuiKey>(chord.keys & ~kModifiers), chord.repeats);
 }
 
-// Text that is being typed takes letters and signs, but no function keys, nor control with others.
+// Returns whether a text field ignores this shortcut: function keys and Ctrl combinations.
 bool LeavesTextAlone(const Chord& chord) {
     const int key = chord.keys & ~ImGuiMod_Mask_;
     return (chord.keys & kCtrl) != 0 || (key >= ImGuiKey_F1 && key <= ImGuiKey_F12);
@@ -703,7 +704,7 @@ void HandleActions(const View& view) {
     }
 }
 
-// The topmost thing that is open. False: nothing is.
+// Closes the topmost open element. Returns false if nothing is open.
 bool CloseTopmost(const View& view) {
     UiState& ui = view.ui;
     const auto close = [](bool& open) { return std::exchange(open, false); };
@@ -734,7 +735,7 @@ void HandleEscape(const View& view) {
     } else if (ui.asked_event) {
         ui.asked_event.reset();
     } else if (ui.fullscreen) {
-        // One Escape too many must not show a class the teacher's desktop.
+        // An extra Escape must not reveal the teacher's desktop to the class.
         ui.told = view.Say(_("F11 leaves the full screen."));
     }
 }
@@ -764,8 +765,8 @@ void CloseSheets(UiState& ui) {
     ui.compare_with.reset();
 }
 
-// While a text waits, the keys of presenters' remotes lead through the texts, and digits answer.
-// True: a key was for the text.
+// During narration, the keys of presentation remotes step through it and digits answer questions.
+// Returns whether a key was consumed.
 static bool HandleNarrationKeys(const View& view) {
     using State = Narration::State;
     const Narration& narration = view.program.narration;
@@ -773,7 +774,7 @@ static bool HandleNarrationKeys(const View& view) {
     const auto any = [](std::initializer_list<ImGuiKey> keys) {
         return std::any_of(keys.begin(), keys.end(), [](ImGuiKey key) { return IsPressed(key); });
     };
-    const bool acts = narration.state == State::kTask;  // The clock is the reader's.
+    const bool acts = narration.state == State::kTask;  // The keys control playback instead.
     const bool page = any({ImGuiKey_PageDown});
     if (page || (!acts && any({ImGuiKey_Space, ImGuiKey_RightArrow, ImGuiKey_DownArrow,
                                ImGuiKey_Enter, ImGuiKey_KeypadEnter}))) {
@@ -786,7 +787,7 @@ static bool HandleNarrationKeys(const View& view) {
         view.Want(AskNarrator{AskNarrator::Wish::kBack});
         return true;
     }
-    // A question that is answered by a click on a server is answered by its digit, too.
+    // A question that is answered by clicking a server also accepts the server's digit.
     for (Slot slot = 0; narration.state == State::kAsks && narration.choices.empty() && slot < 9 &&
                         slot < view.cluster.servers().size();
          ++slot) {
@@ -806,7 +807,7 @@ static bool HandleNarrationKeys(const View& view) {
 
 void HandleKeys(const View& view) {
     if (view.program.damage != nullptr) {
-        // An offer that waits for its answer.
+        // The damaged-file dialog is modal.
         const ActionRow& quit = RowOf(Action::kQuit);
         if (IsPressed(quit.chords.front())) Perform(view, quit);
         if (EscapePressed()) CloseTopmost(view);
@@ -842,7 +843,7 @@ void HandleWhatIfKeys(const View& view) {
     }
 }
 
-// ---- The menu: chapters on the left, the chosen one's actions on the right ----
+// ---- The main menu: groups on the left, the selected group's actions on the right ----
 
 namespace {
 
@@ -859,7 +860,7 @@ std::span<const ActionRow> RowsOf(std::size_t chapter) {
 
 struct ActionsMenu {
     std::size_t chapter = 0;
-    std::size_t row = 0;  // Where the arrow keys are in it.
+    std::size_t row = 0;  // The row selected with the arrow keys.
 };
 
 void DrawActionChapters(const View& view, ActionsMenu& menu, Vec2 corner, float width) {
@@ -957,7 +958,7 @@ void DrawActionsMenu(const View& view, float top, Vec2 screen) {
     EndPanel();
     EndSheet();
     if (!open || wanted != nullptr) ui.actions_open = false;
-    // Its own row has just been seen to.
+    // The menu's own action would reopen it.
     if (wanted != nullptr && wanted->name != Action::kMenu) Perform(view, *wanted);
 }
 

@@ -1,4 +1,4 @@
-// Reading the chronicles of all branches on the way to the present as one.
+// Reads the bands of all branches on the path to the current position as one sequence.
 #include "render/views/bands.h"
 
 #include <algorithm>
@@ -37,7 +37,7 @@ void BandReader::Read(const History& history,
                 if (band.event > last) break;
                 see(server, band);
             }
-            // Its other bands are yet to come, or on another branch.
+            // The server's remaining bands are in the future or on another branch.
             if (until <= stretch.last || mark.stretch + 1 == stretches.size()) break;
             mark = {mark.stretch + 1, 0};
         }
@@ -46,7 +46,7 @@ void BandReader::Read(const History& history,
 
 EventId EventBehind(History& history, const Band& band, EventId since, std::size_t server,
                     raft::sim::NoteKind kind) {
-    // A band names the last event before it, and came with one of the step that ended there.
+    // `band.event` is the last event of the step that started the band, so search backwards.
     constexpr EventId kFarthest = 2'000;
     const EventId end = std::max(since, band.event > kFarthest ? band.event - kFarthest : 0);
     for (EventId id = band.event; id > end; --id) {

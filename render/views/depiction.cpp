@@ -1,4 +1,4 @@
-// How the things of a cluster appear wherever they are shown.
+// Maps cluster state to displayed roles, hues and log cell labels.
 
 #include "render/views/depiction.h"
 
@@ -8,7 +8,7 @@ namespace render {
 
 namespace {
 
-// "123"; "9,10" where they have two digits.
+// Formats server numbers as a set: "{1, 2, 3}".
 std::string DigitsOf(const std::vector<raft::NodeId>& ids) {
     std::string text;
     for (const raft::NodeId id : ids)
@@ -16,7 +16,7 @@ std::string DigitsOf(const std::vector<raft::NodeId>& ids) {
     return "{" + text + "}";
 }
 
-// In the few letters that a log's cell has: "x=1", "{1, 2, 3}", while joint "{1, 2, 3}→{1, 4, 5}".
+// Returns a short label for a log cell: "x=1", "{1, 2, 3}", or if joint "{1, 2, 3}→{1, 4, 5}".
 std::string Label(const raft::Entry& entry, const Translator& translator) {
     if (entry.noop()) return translator.Say(_("no-op"));
     if (const auto* session = entry.session()) {

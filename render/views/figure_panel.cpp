@@ -1,4 +1,4 @@
-// An author's notes and arrows: where they go on a panel.
+// Places the notes and arrows of annotations on a figure panel.
 #include "render/views/figure_panel.h"
 
 #include <algorithm>
@@ -11,7 +11,8 @@ namespace render {
 
 namespace {
 
-// Empty if one of the things is not there. Of several messages that fit, the last one is meant.
+// Returns the boxes of `things`, or none if one is missing. If several messages match, uses the
+// last.
 std::vector<Rect> BoxesOf(const raft::sim::Things& things, std::span<const Anchor> anchors) {
     std::vector<Rect> boxes;
     bool all = true;
@@ -37,7 +38,7 @@ std::vector<Rect> BoxesOf(const raft::sim::Things& things, std::span<const Ancho
     return all ? boxes : std::vector<Rect>();
 }
 
-// Where the way from the middle of the box to this point leaves it.
+// Returns where the line from the center of `box` to `point` leaves the box.
 Vec2 EdgeTowards(const Rect& box, Vec2 point) {
     const auto inside = SegmentWithin(box.center(), point, box);
     return inside ? inside->second : box.center();
@@ -47,17 +48,17 @@ Vec2 NearestIn(const Rect& box, Vec2 point) {
     return {Clamp(point.x, box.min.x, box.max.x), Clamp(point.y, box.min.y, box.max.y)};
 }
 
-// Bent, so that it is not taken for a message or a link. Returns its middle.
+// Draws an arrow, curved so that it differs from messages and links. Returns its midpoint.
 Vec2 DrawBentArrow(Canvas& canvas, const Theme& theme, const Rect& from, const Rect& to,
                    std::span<const Anchor> anchors) {
     constexpr int kSteps = 16;
     const Vec2 way = to.center() - from.center();
     Vec2 begin{from.max.x, from.center().y};
     Vec2 end{to.max.x, to.center().y};
-    // Between things in one column it goes round what lies between them, on the right.
+    // Within one column, curve to the right, around the items in between.
     Vec2 bend{std::max(begin.x, end.x) + 14 + std::abs(way.y) * 0.22F, (begin.y + end.y) / 2};
     if (from.min.x >= to.max.x || to.min.x >= from.max.x) {
-        // Else to the side where less stands.
+        // Otherwise curve toward the emptier side.
         const Vec2 middle = Mix(from.center(), to.center(), 0.5F);
         const Vec2 aside = Vec2{way.y, -way.x} * 0.25F;
         const auto hidden = [&](float side) {
@@ -83,17 +84,17 @@ Vec2 DrawBentArrow(Canvas& canvas, const Theme& theme, const Rect& from, const R
     return points[kSteps / 2];
 }
 
-// The free place of this size from which the way to the things is shortest and crosses least.
-// Below the drawing there always is one.
+// Returns the free rectangle of `size` whose leader lines to `things` are shortest and cross the
+// least. There always is one below the drawing.
 Rect PlaceForNote(const Sketch& sketch, float width, Vec2 size, std::span<const Rect> things) {
     constexpr float kStep = 4;
-    constexpr float kCrossing = 12;  // What it costs, as a length.
-    constexpr float kApart = 12;     // Room for the line that points.
+    constexpr float kCrossing = 12;  // The cost of a crossing, in pixels of length.
+    constexpr float kApart = 12;     // Minimum length of a leader line.
     const Rect drawn = sketch.Bounds();
     const auto& boxes = sketch.boxes();
     Rect best;
     float least = std::numeric_limits<float>::max();
-    // One of the rows that are tried is level with the first thing.
+    // Align the search grid so that one row is level with the first target.
     const float level = things.front().center().y - size.y / 2;
     const float top = level - std::floor(std::max(level - drawn.min.y, 0.0F) / kStep) * kStep;
     for (float y = top; y < drawn.max.y + 3 * kApart; y += kStep) {

@@ -1,4 +1,4 @@
-// How an intent is copied and compared.
+// The special member functions of `Intent`.
 
 #include "render/views/intent.h"
 
@@ -10,7 +10,7 @@ bool Intent::operator==(const Intent& other) const {
     return static_cast<const AnyIntent&>(*this) == static_cast<const AnyIntent&>(other);
 }
 
-// Here, so that no other source compiles them.
+// Defined out of line so that the large variant's copy code is compiled only once.
 Intent::Intent(const Intent& other) = default;
 Intent& Intent::operator=(const Intent& other) = default;
 Intent::Intent(Intent&& other) noexcept = default;

@@ -1,4 +1,4 @@
-// Panels by share of the window, with limits.
+// Sizes the panels as fractions of the window, within limits. Constants are unscaled pixels.
 #include "render/views/layout.h"
 
 #include <algorithm>
@@ -8,33 +8,33 @@ namespace render {
 
 namespace {
 
-constexpr float kLeastHeight = 720;  // Of a window, whatever its width.
-// Below one of these a window has no room for story and inspector beside the rest.
+constexpr float kLeastHeight = 720;  // The timeline grows in windows taller than this.
+// A window below this width or height uses the compact layout.
 constexpr float kLeastWidth = 1000;
 constexpr float kLeastPanels = 600;
-// A telephone held upright: what stands side by side elsewhere stands one below the other.
+// A portrait window narrower than this (a phone) stacks the panels vertically.
 constexpr float kNarrow = 640;
-constexpr float kNarrowStage = 0.6F;  // Of the height between the bars; the dock has the rest.
+constexpr float kNarrowStage = 0.6F;  // Fraction of the height; the dock gets the rest.
 constexpr float kTopHeight = 48;
 constexpr float kTransportHeight = 58;
 constexpr float kLegendHeight = 52;
-constexpr float kStageFoot = 26;  // The echo of the last command.
-// Two lines of the caption, but never more than its share of the stage.
+constexpr float kStageFoot = 26;  // Shows the last command.
+// The caption gets two lines, but at most this fraction of the stage.
 constexpr float kCaptionHeight = 84;
 constexpr float kCaptionShare = 0.24F;
-// A stage that is lower has no room for a legend.
+// The minimum stage height for showing the legend.
 constexpr float kLegendFrom = 250;
-constexpr float kStageHead = 44;  // Notices of two lines, or how many messages fly.
+constexpr float kStageHead = 44;  // Shows a two-line notice or the in-flight count.
 
-// The timeline in the smallest window, and what it gets of every pixel beyond.
+// The timeline's base height, and its fraction of any additional window height.
 constexpr float kTimelineHeight = 152;
 constexpr float kTimelineShare = 0.72F;
-constexpr float kTimelineEnough = 236;  // Beyond it the ring needs the room more.
+constexpr float kTimelineEnough = 236;  // Beyond this, the ring needs the space more.
 constexpr float kTimelineLeast = 100;
 constexpr float kTimelineCompact = 112;
-constexpr float kTimelineLane = 13;  // What a lane fewer than five saves.
+constexpr float kTimelineLane = 13;  // Height saved for each server fewer than five.
 
-// Of the logs panel, around its rows: the tab, the header of indices, the marks' legend.
+// The logs panel above and below its rows: tab and index header, and legend.
 constexpr float kLogsHead = 46;
 constexpr float kLogsFoot = 62;
 constexpr float kRowRoomy = 43;
@@ -49,7 +49,7 @@ float TimelineHeight(float height, const LayoutWishes& wishes) {
     const float missing = wishes.servers < 5 ? static_cast<float>(5 - wishes.servers) : 0;
     const float more = std::max(height - kLeastHeight, 0.0F) * kTimelineShare;
     const float own = std::min(kTimelineHeight + more, kTimelineEnough) - missing * kTimelineLane;
-    // Where everything is short of room the ring needs it most.
+    // In a low window the ring has priority.
     if (height < kLeastPanels) return std::min(kTimelineCompact, room * 0.4F);
     const float wish = wishes.timeline_height > 0 ? wishes.timeline_height : own;
     return std::min(std::max(wish, kTimelineLeast), room * 0.55F);
@@ -59,7 +59,7 @@ float LogsHeight(const LayoutWishes& wishes) {
     return kLogsHead + kLogsFoot + static_cast<float>(wishes.servers) * kRowRoomy;
 }
 
-// The column on the right: the dock above the inspector, or one of them alone.
+// Lays out the right column: the dock above the inspector, or only one of them.
 void PlaceRight(ScreenLayout& out, const Rect& column, const LayoutWishes& wishes, float scale) {
     if (out.compact || !wishes.inspector) {
         out.dock = column;
@@ -132,7 +132,7 @@ ScreenLayout PlacePanels(Vec2 size, const LayoutWishes& wishes) {
     if (with_story) out.story = scaled(0, kTopHeight, left, bottom);
     place_stage(scaled(left, kTopHeight, stage_right, bottom));
     if (with_right) PlaceRight(out, scaled(stage_right, kTopHeight, width, bottom), wishes, s);
-    // Letters for the back row get the whole width, unless logs would lose rows or terms by that.
+    // On a projector the narration gets the full width, unless the logs would lose rows or terms.
     const bool spare = out.stage.height() >= LogsHeight(wishes) * s * 0.95F;
     if (wishes.far && out.compact && wishes.narration > 0 && spare) {
         out.narration.max.x = out.top.max.x;
@@ -151,14 +151,14 @@ float SuggestedScale(Vec2 window) {
 }
 
 Theme ThemeWithin(Vec2 window, ThemeKind kind, float scale) {
-    constexpr float kLowest = 240;  // Two bars, and a ring as high as they are.
+    constexpr float kLowest = 240;  // Two bars and a ring of about their height.
     const Theme theme = MakeTheme(kind, scale);
     const float most = window.y / kLowest;
     return theme.scale <= most ? theme : MakeTheme(kind, scale * most / theme.scale);
 }
 
 ScreenLayout LayOutScreen(Vec2 size, const LayoutWishes& wishes) {
-    // The ring comes first: when it is short of room, other things go, one after the other.
+    // The ring has priority: while it is too small, drop other parts one by one.
     const float least = size.y * (wishes.strip ? 0.25F : wishes.far ? 0.43F : 1.0F / 3);
     ScreenLayout out = PlacePanels(size, wishes);
     LayoutWishes fewer = wishes;
@@ -175,7 +175,7 @@ StageLayout LayOutStage(const Rect& stage, bool legend, float scale) {
     StageLayout out;
     out.stage = stage;
     legend = legend && stage.height() >= kLegendFrom * scale;
-    // What stands above and below the servers gives way before they do.
+    // On a low stage, shrink the margins above and below the servers.
     const float head = std::min(kStageHead * scale, stage.height() * 0.12F);
     const float foot = std::min(kStageFoot * scale, stage.height() * 0.08F);
     const float samples = legend ? kLegendHeight * scale : 0;

@@ -1,5 +1,4 @@
-// What helps the person at the screen, and whoever watches: hints that come once, why a key did
-// nothing, the present event in large letters, the pointer's trail.
+// Help and presentation aids: first-use hints, the toast, the large caption and the pointer trail.
 #include <algorithm>
 #include <cfloat>
 #include <cmath>
@@ -18,9 +17,9 @@ namespace render {
 
 namespace {
 
-// ---- Hints that come once ----
+// ---- First-use hints ----
 
-// What it speaks of is somewhere on the screen while the hint is needed.
+// `due` returns the screen area that the hint is about, or nullopt if the hint does not apply now.
 struct Hint {
     const char* id;
     Words text;
@@ -28,10 +27,10 @@ struct Hint {
 };
 
 struct HintState {
-    std::string shown{};  // The hint that is on the screen now; or empty.
+    std::string shown{};  // The id of the visible hint, or empty.
 };
 
-// A server on the stage, with its name below it.
+// Returns the bounds of a server on the stage, including the name below it.
 std::optional<Rect> OnRing(const View& view, const ScreenLayout& layout, std::size_t slot) {
     if (view.ui.stage_view != ViewCalled("ring")) return std::nullopt;
     const float scale = view.theme.scale;
@@ -43,7 +42,7 @@ std::optional<Rect> OnRing(const View& view, const ScreenLayout& layout, std::si
                 ring.nodes[slot] + Vec2{reach, reach * 1.3F}};
 }
 
-// The left part of the bar above the timeline: the branch, and that it is the past.
+// Returns the left part of the bar above the timeline, which shows the current branch.
 Rect BranchBar(const ScreenLayout& layout) {
     const Rect& timeline = layout.timeline;
     const Rect& bar = timeline.height() > 0 ? timeline : layout.transport;
@@ -58,7 +57,7 @@ std::optional<Rect> Violation(const View& view, const ScreenLayout& layout) {
 
 std::optional<Rect> OtherBranch(const View& view, const ScreenLayout& layout) {
     const raft::sim::History& history = view.program.history;
-    // Who tries something beside a lesson knows the way back.
+    // A student experimenting within a lesson already has a button to return.
     if (view.program.narration.freely) return std::nullopt;
     if (history.branches()[history.branch()].name == "main") return std::nullopt;
     return BranchBar(layout);
@@ -78,7 +77,7 @@ std::optional<Rect> AnyCrashed(const View& view, const ScreenLayout& layout) {
     return OnRing(view, layout, static_cast<std::size_t>(down - servers.begin()));
 }
 
-// Messages move: what is spoken of is the stage's middle, where they are.
+// Messages move, so the hint refers to most of the stage.
 std::optional<Rect> AnyMessage(const View& view, const ScreenLayout& layout) {
     const UiState& ui = view.ui;
     const bool hovered = ui.hovered.kind == TargetKind::kMessage;
@@ -101,7 +100,7 @@ std::optional<Rect> StandingClock(const View& view, const ScreenLayout& layout) 
     return Rect{bar.min, {bar.min.x + bar.width() * 0.2F, bar.max.y}};
 }
 
-// The more pressing ones first. The settings keep their ids.
+// In order of priority. The ids are stored in the settings.
 constexpr auto kHints = std::to_array<Hint>({
     {"violation", _("A property that Raft promises is broken. Click its badge for the evidence."),
      &Violation},
@@ -138,7 +137,7 @@ void MarkSeen(const View& view) {
     shown.clear();
 }
 
-// The hint that is on the screen, or the next one that is needed, and what it speaks of.
+// Returns the visible hint or the next applicable one, or null. Sets `near` to its subject.
 const Hint* ChooseHint(const View& view, const ScreenLayout& layout, Rect& near) {
     std::string& shown = view.Own<HintState>().shown;
     for (const Hint& hint : kHints) {
@@ -147,7 +146,7 @@ const Hint* ChooseHint(const View& view, const ScreenLayout& layout, Rect& near)
             near = *rect;
             return &hint;
         }
-        // Whoever has done it, or gone on, has no need for it any more.
+        // A hint that no longer applies counts as seen.
         MarkSeen(view);
     }
     for (const Hint& hint : kHints) {
@@ -161,7 +160,7 @@ const Hint* ChooseHint(const View& view, const ScreenLayout& layout, Rect& near)
     return nullptr;
 }
 
-// What is looked at while a hint is read: servers and what flies between them, entries, fields.
+// Returns the areas that a hint should not cover.
 std::vector<Rect> MustBeSeen(const View& view, const ScreenLayout& layout) {
     Rect ring = OnRing(view, layout, 0).value_or(layout.ring);
     for (std::size_t slot = 1; slot < view.cluster.servers().size(); ++slot) {
@@ -172,8 +171,8 @@ std::vector<Rect> MustBeSeen(const View& view, const ScreenLayout& layout) {
     return {layout.dock, layout.inspector, layout.story, layout.narration, layout.transport, ring};
 }
 
-// Where a bubble of this size goes: as near to `near` as it can be without covering it, or as
-// little as possible of what must be seen.
+// Returns the top left corner for a hint of `size`. In order of priority, it does not cover `near`,
+// covers the least of `seen`, and is closest to `near`.
 Vec2 BesideOf(const Rect& near, Vec2 size, const std::vector<Rect>& seen, Vec2 screen, float gap) {
     const auto covered = [&](Vec2 corner) {
         const Rect box{corner, corner + size};
@@ -186,7 +185,7 @@ Vec2 BesideOf(const Rect& near, Vec2 size, const std::vector<Rect>& seen, Vec2 s
         return area;
     };
     const Vec2 most{std::max(screen.x - size.x - gap, gap), std::max(screen.y - size.y - gap, gap)};
-    constexpr int kPlaces = 24;  // Along each edge of the screen.
+    constexpr int kPlaces = 24;  // Grid steps along each axis.
     Vec2 best{gap, gap};
     std::pair least{FLT_MAX, FLT_MAX};
     for (int x = 0; x <= kPlaces; ++x) {
@@ -241,7 +240,7 @@ void DrawHintOnce(const View& view, const Hint& hint, const Rect& near,
 void DrawTold(const View& view, const Rect& stage) {
     std::string& told = view.ui.told;
     if (ImGui::IsMouseClicked(ImGuiMouseButton_Left)) told.clear();
-    // Where the ring has no words of its own, this is where an answer is read.
+    // A lesson has no notice area above the ring, so results of requests are shown here.
     const Notice& notice = view.program.notice;
     const std::string answer =
         view.InLesson() && notice.answers ? view.translator.Say(notice.text) : "";
@@ -260,17 +259,17 @@ void DrawTold(const View& view, const Rect& stage) {
 void DrawHints(const View& view, const ScreenLayout& layout, Vec2 screen) {
     const UiState& ui = view.ui;
     if (ui.what_if_open || ui.experiment_open) return;
-    if (!view.InLesson()) DrawTold(view, layout.stage);  // A lesson has a stage of its own.
+    if (!view.InLesson()) DrawTold(view, layout.stage);  // A lesson draws its own toast.
     const bool told = view.program.narration.state != Narration::State::kNothing;
     if (told || ui.hints_off || ui.alone || ui.menu_shown || SheetOpen(view)) return;
-    if (ui.theme == ThemeKind::kProjector) return;  // A class has no use for them.
+    if (ui.theme == ThemeKind::kProjector) return;  // An audience has no use for hints.
     Rect near;
     if (const Hint* hint = ChooseHint(view, layout, near)) {
         DrawHintOnce(view, *hint, near, MustBeSeen(view, layout), screen);
     }
 }
 
-// ---- The present event in large letters ----
+// ---- The large caption ----
 
 namespace {
 
@@ -298,7 +297,7 @@ void DrawCaption(const View& view, const Rect& area) {
     const std::string text = CaptionOf(view);
     const float width = area.width() - 2 * theme.space.large;
     const float room = area.height() - theme.space.small;
-    // As large as it can be on two lines; what is longer still loses its end.
+    // Use the largest font that fits on two lines, and truncate if even the smallest does not.
     TextStyle style{theme.caption_ink, theme.type.title * 1.6F, FontKind::kSemiBold};
     const auto broken = [&] {
         return BrokenLines(FontOf(view.fonts, style.font), style.size, text, width);
@@ -325,7 +324,7 @@ void DrawCaption(const View& view, const Rect& area) {
     EndPanel();
 }
 
-// ---- The stage alone: how to get back, for a few seconds ----
+// ---- The hint for leaving stage-only mode ----
 
 void DrawAloneHint(const View& view, Vec2 screen) {
     struct Alone {
@@ -344,7 +343,7 @@ void DrawAloneHint(const View& view, Vec2 screen) {
     const TextStyle style{theme.hint_ink.WithAlpha(alpha), theme.type.body, FontKind::kSemiBold,
                           Align::kCenter};
     const char* const text = view.Say(_("Esc: everything back"));
-    // In the strip above the servers.
+    // In the margin above the servers.
     const Vec2 at{screen.x / 2, 21 * theme.scale};
     const Vec2 half{canvas.MeasureText(text, style).x / 2 + theme.space.large,
                     theme.type.body * 0.95F};
@@ -359,7 +358,7 @@ namespace {
 struct TrailPoint {
     Vec2 at{};
     bool click = false;
-    float age = 0;  // In seconds of the user's time.
+    float age = 0;  // In real seconds.
 
     [[nodiscard]] float left() const { return 1 - age / (click ? 0.6F : 0.45F); }
 };
@@ -368,7 +367,7 @@ struct Trail {
     std::vector<TrailPoint> points{};  // Oldest first.
 };
 
-// ImGui says where the pointer is not by a place far outside.
+// ImGui reports an absent pointer as a position far off screen.
 bool OnScreen(Vec2 p) {
     const ImVec2 size = ImGui::GetIO().DisplaySize;
     return p.x >= 0 && p.y >= 0 && p.x < size.x && p.y < size.y;
@@ -376,7 +375,7 @@ bool OnScreen(Vec2 p) {
 
 void AgeTrail(std::vector<TrailPoint>& trail, Vec2 pointer) {
     constexpr std::size_t kPointsMax = 64;
-    constexpr float kStep = 2;  // Nearer points than that are one.
+    constexpr float kStep = 2;  // Minimum distance between points, in pixels.
     const ImGuiIO& io = ImGui::GetIO();
     for (TrailPoint& point : trail) point.age += io.DeltaTime;
     std::erase_if(trail, [](const TrailPoint& point) { return point.left() <= 0; });

@@ -1,4 +1,4 @@
-// The screen: which views there are, where they stand, and what is drawn over them.
+// Draws a frame: lays out the panels, draws the dock and the stage, then dialogs and overlays.
 #include "render/views/screen.h"
 
 #include <algorithm>
@@ -25,7 +25,7 @@ void PutOnStage(UiState& ui, ViewKind view) {
     if (ui.dock_view == view) ui.dock_view = before;
 }
 
-// ---- The dock: tabs that give way to a menu when they do not fit; and the stage ----
+// ---- The dock, whose tabs overflow into a menu, and the stage ----
 
 namespace {
 
@@ -37,7 +37,7 @@ const char* DockNameOf(const View& view, ViewKind kind) {
     return view.Say(RowOf(kind).name);
 }
 
-// The views that are tabs now, in order.
+// Returns the views that currently have a tab, in order.
 std::vector<ViewKind> TabsOf(const UiState& ui, bool compact) {
     std::vector<ViewKind> tabs;
     for (std::size_t i = 0; i < std::size(kViewRows); ++i) {
@@ -52,7 +52,7 @@ TextStyle TabStyle(const Theme& theme, bool current) {
     return {current ? theme.ink : theme.ink_soft, theme.type.small, FontKind::kSemiBold};
 }
 
-// One tab at its left end; returns its width.
+// Draws one tab starting at `x` and returns its width.
 float DrawTab(const View& context, Canvas& canvas, ViewKind view, const Rect& head, float x) {
     const Theme& theme = context.theme;
     const bool current = context.ui.dock_view == view;
@@ -117,7 +117,7 @@ void DrawDockTabs(const View& context, Canvas& canvas, const Rect& head, bool co
     float room = button.min.x - x;
     const bool fits = all <= room;
     if (!fits) room -= side;
-    // The one that is shown keeps its tab, whatever else has to go.
+    // The current view always keeps its tab.
     room -= width(context.ui.dock_view);
     std::vector<ViewKind> rest;
     for (const ViewKind view : tabs) {
@@ -139,7 +139,7 @@ void DrawDockPanel(const View& context, const ScreenLayout& layout) {
     const Rect& rect = layout.dock;
     UiState& ui = context.ui;
     const std::vector<ViewKind> tabs = TabsOf(ui, layout.compact);
-    // Its tab may have gone: with the window's size, or to the stage.
+    // The view may have lost its tab, by a window resize or by moving to the stage.
     if (std::find(tabs.begin(), tabs.end(), ui.dock_view) == tabs.end())
         ui.dock_view = tabs.front();
     const float edge = rect.min.y + (kDockHead - 2) * theme.scale;
@@ -174,13 +174,13 @@ void DrawStagePanel(const View& context, const Rect& area) {
                {corner.x - side - theme.space.medium, edge - theme.space.tight}});
     canvas.Line({head.min.x, edge}, {head.max.x, edge}, {theme.border, theme.thin});
     EndPanel();
-    // The story and the inspector can stand in their own panels, too.
+    // Story and inspector may also be in their own panels, so keep the ImGui ids distinct.
     ImGui::PushID("stage");
     RowOf(ui.stage_view).draw(context, {{area.min.x, edge + 2}, area.max});
     ImGui::PopID();
 }
 
-// ---- The frame around them ----
+// ---- The whole screen ----
 
 void BeginScreen(const Theme& theme, Vec2 size) {
     ImGui::SetNextWindowPos({0, 0});
@@ -192,8 +192,7 @@ void BeginScreen(const Theme& theme, Vec2 size) {
     ImGui::PopStyleVar();
 }
 
-// A thin window over the edge between two panels; dragging it moves the edge. True while it is
-// dragged.
+// Draws a draggable splitter between two panels. Returns true while it is dragged.
 bool DrawSplitter(const View& context, const char* id, Vec2 from, Vec2 to) {
     const float half = 3 * context.theme.scale;
     const bool upright = to.y > from.y;
@@ -256,7 +255,7 @@ void DrawPanels(const View& context, const ScreenLayout& layout) {
     DrawTimeline(context, layout.timeline);
 }
 
-// An audience wants to see what happens, and to read in one sentence what it is.
+// Draws the presentation layout: an optional title, the stage and dock, and a one-sentence caption.
 void DrawSlide(const View& view, Vec2 size) {
     const Theme& theme = view.theme;
     const UiState& ui = view.ui;
@@ -280,7 +279,7 @@ void DrawSlide(const View& view, Vec2 size) {
     }
     if (ui.stage_view != ViewCalled("ring") &&
         !BrokenIn(view.cluster.options().node.rules).empty()) {
-        // The ring has a stamp of its own.
+        // The ring draws its own bug banner.
         const Rect head{stage.min, {stage.max.x, stage.min.y + kDockHead * theme.scale}};
         ImguiCanvas canvas = WindowCanvas(view);
         DrawStamp(view, canvas, head.Inset(theme.space.tight));
@@ -306,7 +305,7 @@ void DrawPages(const View& context, const ScreenLayout& layout, Vec2 screen) {
     DrawHints(context, layout, screen);
 }
 
-// A bubble goes when it has had its time, and soon after a click, until the pointer moves on.
+// Counts down until tooltips are hidden. A click shortens the time; pointer movement resets it.
 void CountTip(UiState& ui) {
     constexpr float kAfterClick = 1;
     const ImGuiIO& io = ImGui::GetIO();
@@ -334,7 +333,7 @@ std::vector<Intent> DrawScreen(const Kit& kit, const Program& program, UiState& 
     View context{kit, program.history.cluster(), program, Translator(ui), ui, intents};
     CountTip(ui);
     const bool tips = ui.tip_left > 0;
-    // What lies below a sheet does not speak over it.
+    // Panels below a dialog show no tooltips.
     context.tips = tips && !SheetOpen(context);
     const Vec2 size = FromImgui(ImGui::GetIO().DisplaySize);
     if (ui.slide) {
@@ -345,7 +344,8 @@ std::vector<Intent> DrawScreen(const Kit& kit, const Program& program, UiState& 
         return intents;
     }
     FollowWhyNot(context);
-    if (context.cluster.recorded()) ui.lost_open = false;  // It would let its servers run.
+    // Rollouts would simulate an imported trace.
+    if (context.cluster.recorded()) ui.lost_open = false;
     constexpr float kCardWidth = 320;
     const bool asks = ui.why_not.has_value();
     const Rect strip{{0, size.y - LostStripHeight(context, size)}, size};
@@ -367,7 +367,7 @@ std::vector<Intent> DrawScreen(const Kit& kit, const Program& program, UiState& 
     const Target hovered_before = ui.hovered;
     ui.hovered = {};
     if (ui.start_open || covered) {
-        // It covers the screen; and a page shows it before the code of the panels has come.
+        // The page covers the panels. The web app also shows it before their code has loaded.
     } else if (context.InLesson()) {
         DrawLesson(context, size);
     } else {

@@ -1,4 +1,4 @@
-// Shapes of servers, messages and logs, read from the cluster.
+// Draws servers, messages and logs from the cluster's state.
 #include "render/views/shapes.h"
 
 #include <algorithm>
@@ -78,15 +78,15 @@ ServerFace FaceOf(const View& view, const Server& server) {
     const Micros now = view.cluster.now();
     const bool plain = !view.Shows(raft::sim::ScreenPart::kTerms);
     if (plain) {
-        // Whoever stands or leads has a colour; terms have none yet.
+        // Before terms are introduced, only candidates and leaders are colored.
         const bool stands = face.role == RoleMark::kCandidate || face.role == RoleMark::kLeader;
         face.hue = HueOf(stands ? 1 : 0);
     }
     if (!view.Shows(raft::sim::ScreenPart::kTimers)) return face;
-    // Whoever asks waits anew: that is of no interest before a second election is.
+    // Hide a candidate's restarted timer until the lesson gets to a second election.
     if (plain && face.role == RoleMark::kCandidate) return face;
     if (node.election_timer_runs()) {
-        // In a lesson the same length is the same time on all of them.
+        // In a lesson, equal arc lengths mean equal times on all servers.
         const Micros whole =
             view.InLesson() ? node.options().election_timeout_max : node.election_timeout();
         face.timer = ShareOf(node.election_timeout() - server.ElectionElapsed(now), whole);
@@ -99,12 +99,12 @@ ServerFace FaceOf(const View& view, const Server& server) {
     return face;
 }
 
-// A ring that widens and fades, fast at first: here is the new leader.
+// Draws an expanding, fading ring around a newly elected leader.
 void DrawCrowning(const View& view, Canvas& canvas, const Server& server,
                   const ServerPlace& place) {
     const auto share = MotionOf(view, server, kCrowning, [](const raft::sim::Event& event) {
         const auto* role = ToldBy<raft::RoleChanged>(event);
-        // Whoever led from the start was not elected now.
+        // Skip a server that was leader from the start.
         return role != nullptr && role->to == raft::Role::kLeader && event.at > 0;
     });
     if (!share) return;
@@ -114,22 +114,22 @@ void DrawCrowning(const View& view, Canvas& canvas, const Server& server,
                {rim.WithAlpha(left), std::max(place.radius * 0.14F * left, view.theme.thin)});
 }
 
-// What voters have said to a candidate, or whether they store a leader's newest entry.
+// A candidate's votes, or which servers store a leader's last entry.
 struct Tally {
-    std::vector<raft::Answer> answers{};  // One a voter, itself included: of the old set first.
-    std::size_t old = 0;  // How many of the old set, while the members change jointly.
+    std::vector<raft::Answer> answers{};  // One per voter, including itself; old set first.
+    std::size_t old = 0;                  // The size of the old set in joint consensus, else 0.
     std::string text{};
-    std::size_t newest = 0;          // The answer that came last, while it is
-    std::optional<float> filling{};  // being filled.
+    std::size_t newest = 0;          // The index of the latest answer.
+    std::optional<float> filling{};  // Its animation progress, if running.
 };
 
-// "2 of 3 votes"; while joint there are two counts.
+// Returns a text such as "2 of 3 votes", with two counts in joint consensus.
 std::string TallyText(const View& view, const raft::Node& node) {
     const raft::Configuration& members = node.configuration();
     const auto answer_of = [&](raft::NodeId id) { return AnswerOf(node, id); };
     const Index newest = node.log().last_index();
     const bool counts = node.leading() != nullptr;
-    // Copies of an older term's entry do not count: one of this term has to follow.
+    // Replicas of an older term's entry do not count until one of the current term follows.
     const bool older = counts && node.log().TermAt(newest) != node.current_term();
     const auto digits = [](std::size_t number) { return std::to_string(number); };
     const Gaps gaps{{"index", digits(newest)},
@@ -146,7 +146,7 @@ std::string TallyText(const View& view, const raft::Node& node) {
     return view.translator.Say(members.joint() && !older ? joint : text, gaps);
 }
 
-// Nothing while nothing is counted.
+// Returns nullopt unless the server is collecting votes or has uncommitted entries as leader.
 std::optional<Tally> TallyOf(const View& view, const Server& server) {
     if (!view.Shows(raft::sim::ScreenPart::kVotes)) return std::nullopt;
     const raft::Node& node = server.node();
@@ -158,7 +158,7 @@ std::optional<Tally> TallyOf(const View& view, const Server& server) {
     const std::vector<raft::NodeId>& incoming = node.configuration().voters;
     voters.insert(voters.end(), incoming.begin(), incoming.end());
     for (const raft::NodeId voter : voters) tally.answers.push_back(AnswerOf(node, voter));
-    // On a clock that stands a vote is simply there.
+    // Votes are animated only during playback.
     if (!asks || !view.program.playing) return tally;
     tally.filling = MotionOf(view, server, kVote, [&](const raft::sim::Event& event) {
         const auto* vote = ToldBy<raft::VoteCounted>(event);
@@ -170,8 +170,8 @@ std::optional<Tally> TallyOf(const View& view, const Server& server) {
     return tally;
 }
 
-// Dots in a row: filled when granted, crossed when refused, hollow while unknown. Two majorities
-// stand apart.
+// Draws a row of dots: filled if granted, a cross if rejected, hollow if unknown. A gap separates
+// the old and new configurations.
 void DrawTally(Canvas& canvas, const Tally& tally, Vec2 center, float width, Color color) {
     const auto count = static_cast<float>(tally.answers.size() + (tally.old > 0 ? 1 : 0));
     const float pitch = std::min(width / count, width * 0.2F);
@@ -194,7 +194,7 @@ void DrawTally(Canvas& canvas, const Tally& tally, Vec2 center, float width, Col
 
 constexpr std::size_t kValuesMost = 2;
 
-// What the state machine holds, but no more than this many values.
+// Formats at most `most` of the state machine's values.
 std::string ValuesText(const Server& server, std::size_t most = kValuesMost) {
     constexpr std::size_t kLengthMax = 14;
     std::string text;
@@ -208,13 +208,13 @@ std::string ValuesText(const Server& server, std::size_t most = kValuesMost) {
     return text;
 }
 
-// Of a disc's radius; for the back row they are larger.
+// Returns the term label's font size for a disc of `radius`; larger on a projector.
 float TermLetters(const View& view, float radius) {
     const bool far = view.ui.theme == ThemeKind::kProjector && !view.InLesson();
     return std::max(radius * (far ? kTermLetters : 0.34F), view.theme.type.tiny);
 }
 
-// As large as its disc allows; "term 4" gives way to "4".
+// Draws "term 4" as large as the disc allows, or just "4" if that does not fit.
 void DrawTermLabel(const View& view, Canvas& canvas, const Server& server, Vec2 at, float radius) {
     const Theme& theme = view.theme;
     TextStyle style{server.up() && server.known() ? theme.ink_on_term : theme.ink_soft,
@@ -243,7 +243,7 @@ void DrawInnerLabels(const View& view, Canvas& canvas, const Server& server,
         view.Shows(raft::sim::ScreenPart::kTerms) &&
         (view.InLesson() ||
          r >= theme.type.tiny * (view.ui.theme == ThemeKind::kProjector ? 1.3F : 1.9F));
-    // In a small disc letters are larger for it, and name and term move apart.
+    // In a small disc the text is relatively larger, so move name and term apart.
     const float tall = (name.size + TermLetters(view, r)) * 0.43F;
     const float apart = std::max(tall - r * 0.39F, 0.0F) / 2;
     const float lift = term ? r * 0.11F + apart : 0;
@@ -254,7 +254,7 @@ void DrawInnerLabels(const View& view, Canvas& canvas, const Server& server,
               theme.Term(view.HueFor(server.node().current_term())).rim);
 }
 
-// Below the disc: its role with what the state machine holds, and the tally.
+// Draws the role, the state machine's values and the tally below the disc.
 void DrawServerCaption(const View& view, Canvas& canvas, const Server& server,
                        const ServerPlace& place, const std::optional<Tally>& tally, bool alarming,
                        bool hovered) {
@@ -263,17 +263,17 @@ void DrawServerCaption(const View& view, Canvas& canvas, const Server& server,
     const TextStyle style{alarming ? theme.alarm : theme.ink, size, FontKind::kSemiBold,
                           Align::kCenter};
     Vec2 at = place.center + Vec2{0, place.radius * 1.36F + size * 0.8F + place.caption_drop};
-    // A crown and a cross say in a lesson what its role is.
+    // In a lesson the crown and cross icons already show the role.
     if (view.InLesson() && server.machine().values().empty()) return;
     const auto words = [&](std::size_t most) {
         const std::string values = ValuesText(server, most);
         if (view.InLesson()) return values.substr(1);
-        // It can have been stopped in good order.
+        // In an imported trace the server may have shut down gracefully.
         if (view.cluster.recorded() && !server.up()) return std::string(view.Say(_("Not running")));
         return RoleTitle(MarkOf(server), view.translator) +
                (values.empty() || most == 0 ? "" : " ·" + values);
     };
-    // Values that there is no room for are left out whole, before the role loses a letter.
+    // Drop whole values before truncating the role.
     const float widest = place.caption_width - 2 * theme.space.small;
     std::size_t most = kValuesMost;
     while (most > 0 && canvas.MeasureText(words(most), style).x > widest) --most;
@@ -296,7 +296,7 @@ void DrawServerCaption(const View& view, Canvas& canvas, const Server& server,
     canvas.Text(at, below, soft);
 }
 
-// Draws the body of a message: one function for each type.
+// A visitor that draws the shape for each message type.
 class BodyShape {
   public:
     BodyShape(Canvas& canvas, const Theme& theme, const raft::Message& message,
@@ -327,7 +327,7 @@ class BodyShape {
         append.entries.empty() ? Diamond(fill_) : Entries(append.entries);
     }
     void operator()(const raft::AppendEntriesReply& reply) const {
-        // Nothing was taken behind the request's prev: it answers a heartbeat.
+        // A reply that acknowledges no new entry answers a heartbeat.
         if (reply.success && reply.match == reply.prev_index) return Diamond(surface_);
         Reply(reply.success);
     }
@@ -378,7 +378,7 @@ class BodyShape {
         const Vec2 half{size_ * 0.62F, size_ * 0.62F};
         canvas_.FillRect({at_ - half, at_ + half}, 1, theme_.message.WithAlpha(alpha_));
     }
-    // A cell for each, so that they can be counted and their terms read; three dots for the rest.
+    // Draws a cell with its term for each of the first entries, and three dots for the rest.
     void Entries(const raft::Entries& entries) const {
         constexpr std::size_t kMost = 4;
         const std::size_t shown = std::min(entries.size(), kMost);
@@ -411,16 +411,16 @@ class BodyShape {
     const Theme& theme_;
     const Vec2 at_;
     const float size_;
-    const bool wordless_;  // In a crowd shapes lose their letters but keep their form.
+    const bool wordless_;  // At `kSmall`, shapes have no text or icons.
     const float alpha_;
     const Color fill_;
-    const Color surface_;  // Inside a hollow shape.
+    const Color surface_;  // The fill of a hollow shape.
     const Stroke rim_;
 };
 
-// How far a commit's sweep has come, in entries. It lights what it passes, and the light fades.
+// Returns how many entries the commit animation has passed. Those glow and then fade.
 float SweepFront(const raft::Node& node, const LogPlace& place) {
-    constexpr float kFast = 1.7F;  // It is through before it has faded.
+    constexpr float kFast = 1.7F;  // The sweep ends before the glow has faded.
     const auto entries = static_cast<float>(node.commit_index() - place.swept_from);
     return std::min(place.sweep.value_or(1) * kFast, 1.0F) * entries;
 }
@@ -431,7 +431,7 @@ float LightOn(const raft::Node& node, const LogPlace& place, Index index) {
     return Clamp(SweepFront(node, place) - at, 0.0F, 1.0F) * (1 - *place.sweep);
 }
 
-// A list of voters is longer than a command: it takes both lines of its cell, if it needs them.
+// Draws a configuration entry's label on two lines, since it is longer than a command.
 void DrawVoters(Canvas& canvas, const Theme& theme, const std::string& label, const Rect& box,
                 TextStyle style) {
     const std::size_t arrow = std::min(label.find("→"), label.find('+'));
@@ -590,12 +590,12 @@ void DrawServerFace(Canvas& canvas, const Theme& theme, const ServerFace& face, 
     Color fill = down ? Blend(hue.fill, theme.down_fill, face.drained) : hue.fill;
     if (face.role == RoleMark::kPaused) fill = fill.WithAlpha(0.55F);
     if (face.role == RoleMark::kUnknown) fill = theme.stage;
-    // Links end at the disc's edge, not under a timer that is only a ring.
+    // Paint the background first, so that links end at the disc and not under its timer ring.
     canvas.Disc(center, radius * 1.1F, theme.stage);
     canvas.Disc(center, radius, fill);
     if (face.violating) canvas.Arc(center, radius * 1.08F, {0, 1}, {theme.alarm, theme.thick});
 
-    // Timers shrink back to twelve o'clock as time runs out.
+    // A timer's arc shrinks toward twelve o'clock as it runs out.
     const float gap = std::max(radius * 0.16F, 2.5F);
     const float width = std::max(radius * 0.08F, 1.2F);
     const auto timer = [&](std::optional<float> left, float out, Stroke track, float thick) {
@@ -618,7 +618,7 @@ void DrawServerFace(Canvas& canvas, const Theme& theme, const ServerFace& face, 
     if (face.role == RoleMark::kUnknown) ring(radius, {theme.ink_soft, theme.thin, thick, thick});
     if (face.role == RoleMark::kLearner) ring(radius * 0.84F, {hue.rim, theme.line});
 
-    // The sign stands above the name; alone, and twice as large, where the name is outside.
+    // The icon is above the name, or centered and twice as large if the name is outside.
     const bool alone = detail == Detail::kSmall;
     const Vec2 at = alone ? center : center + Vec2{0, -radius * 0.57F};
     const float size = radius * (alone ? 0.92F : 0.46F);
@@ -629,7 +629,7 @@ void DrawServerFace(Canvas& canvas, const Theme& theme, const ServerFace& face, 
 
 namespace {
 
-// On paper with its term, which the disc's colour tells elsewhere.
+// A figure adds the term to the name, since it may be printed without color.
 std::string OuterNameText(const View& view, const Server& server) {
     const std::string name = view.translator.Server(server.id());
     if (view.paper == nullptr || !view.Shows(raft::sim::ScreenPart::kTerms)) return name;
@@ -642,7 +642,7 @@ Rect OuterNameOf(const View& view, Canvas& canvas, const Server& server, const S
     const TextStyle style{view.theme.ink, view.theme.type.tiny, FontKind::kSemiBold};
     const Vec2 half{canvas.MeasureText(OuterNameText(view, server), style).x / 2,
                     style.size * 0.42F};
-    // From the disc's edge as far as the text reaches in that direction.
+    // Offset from the disc's edge by the text's extent in that direction.
     const float reach = std::abs(place.outward.x) * half.x + std::abs(place.outward.y) * half.y;
     const Vec2 at =
         place.center + place.outward * (place.radius * 1.45F + reach + view.theme.space.hair);
@@ -666,12 +666,12 @@ void DrawServer(const View& view, Canvas& canvas, const Server& server, const Se
     DrawServerFace(canvas, theme, face, place.center, r, place.detail);
     view.AnchorAt(Rect{place.center, place.center}.Inset(-r), server.id());
     if (face.violating && view.paper != nullptr) {
-        // Printed in grey, a red ring is one like the others.
+        // Add an icon, since the red ring does not stand out in grayscale.
         const Vec2 corner = place.center + Vec2{-r, -r} * 0.9F;
         canvas.Disc(corner, theme.type.body * 0.6F, theme.stage);
         DrawIcon(canvas, Icon::kWarning, corner, theme.type.body, theme.alarm);
     }
-    // In a lesson red is a broken promise; a cross says that a server is down.
+    // In a lesson, red text is reserved for violations; the cross marks a crashed server.
     const bool alarming = (!server.up() && !view.InLesson()) || face.violating;
     if (place.detail == Detail::kSmall) {
         if (!place.named) return;
@@ -724,7 +724,7 @@ void DrawMessage(Canvas& canvas, const Theme& theme, const raft::Message& messag
                    {place.selected ? theme.accent : theme.ink_soft, theme.line});
     }
     if (!place.held && !place.lost && place.detail == Detail::kFull) {
-        // A short tail says at a glance which way it goes.
+        // A short tail shows the direction of travel.
         const Vec2 across = Vec2{-place.along.y, place.along.x} * (size * 0.45F);
         const std::array<Vec2, 3> tail{place.at - place.along * (size * 3.2F), place.at - across,
                                        place.at + across};
@@ -734,7 +734,7 @@ void DrawMessage(Canvas& canvas, const Theme& theme, const raft::Message& messag
         std::visit(BodyShape(canvas, theme, message, place, alpha), message.body);
     }
     if (place.lost) {
-        // The cross outlives the message a little.
+        // The cross fades out after the message.
         const float cross = Clamp(1.6F * (1 - *place.lost), 0.0F, 1.0F);
         DrawIcon(canvas, Icon::kCross, place.at, size * 1.9F, theme.alarm.WithAlpha(cross));
     }
@@ -759,7 +759,7 @@ void DrawLog(const View& view, Canvas& canvas, const raft::Node& node, const Log
     const Theme& theme = view.theme;
     const raft::Log& log = node.log();
     const bool commits = view.Shows(raft::sim::ScreenPart::kCommit);
-    // Whoever plays this server sees what it knows: the line, and not what others have found out.
+    // A student who plays this server sees only its commitIndex, not what is committed elsewhere.
     const bool played = view.program.narration.you == node.id();
     const float gap = (place.terms_alone ? 0.8F : 1.5F) * theme.scale;
     const Index end = place.first + place.columns;
@@ -772,7 +772,7 @@ void DrawLog(const View& view, Canvas& canvas, const raft::Node& node, const Log
         const float right = std::min(ColumnOf(place, log.first_index()), track.max.x);
         const Rect box{track.min, {right - gap, track.max.y}};
         FramedRect(canvas, box, theme.radius_small, theme.down_fill, {theme.ink_soft, theme.line});
-        // "≤ 5", as far as there is room for it.
+        // Label the snapshot block, as in "≤ 5", if there is space.
         const TextStyle style{theme.ink, theme.type.small * place.letters, FontKind::kSemiBold,
                               Align::kCenter};
         const std::string last = "≤ " + std::to_string(log.base().index);
@@ -783,7 +783,7 @@ void DrawLog(const View& view, Canvas& canvas, const raft::Node& node, const Log
     const Index last = std::min(end - 1, log.last_index());
     for (Index index = std::max(place.first, log.first_index()); index <= last; ++index) {
         CellView cell = CellOf(view, node, index);
-        // What nobody has spoken of is no difference yet.
+        // Hide distinctions that the lesson has not introduced yet.
         if (!commits) cell.saved = true;
         if (!commits || played) cell.committed = true;
         if (!view.Shows(raft::sim::ScreenPart::kTerms)) {
@@ -813,7 +813,7 @@ void DrawLog(const View& view, Canvas& canvas, const raft::Node& node, const Log
         const float front = SweepFront(node, place) * place.pitch;
         x = std::max(ColumnOf(place, place.swept_from + 1) + front, track.min.x);
     }
-    const float over = (place.row - place.height) / 2;  // Lines of neighbouring rows meet.
+    const float over = (place.row - place.height) / 2;  // Join the lines of adjacent rows.
     canvas.FillRect(
         {{x - theme.thick / 2, track.min.y - over}, {x + theme.thick / 2, track.max.y + over}}, 0,
         theme.good);
@@ -821,7 +821,7 @@ void DrawLog(const View& view, Canvas& canvas, const raft::Node& node, const Log
 
 std::optional<float> MotionOf(const View& view, const Server& server, const MotionKind& kind,
                               const std::function<bool(const raft::sim::Event&)>& is_it) {
-    // In a very busy cluster at a high speed the last ones are enough.
+    // Bounds the search in a busy cluster at high speed.
     constexpr std::size_t kEventsMost = 400;
     if (view.ui.reduced_motion) return std::nullopt;
     const auto& told = view.program.story.told();

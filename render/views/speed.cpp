@@ -1,4 +1,4 @@
-// How virtual time follows real time, and the speeds to choose from.
+// Conversion from real to virtual time, and the speed presets.
 #include "render/views/speed.h"
 
 #include <algorithm>
@@ -15,7 +15,7 @@ namespace {
 
 constexpr std::int64_t kThousand = 1000;
 
-// "2.5" for 2500 thousandths.
+// Formats a count of thousandths as a decimal: 2500 gives "2.5".
 std::string Thousandths(std::int64_t value) {
     std::string text = std::to_string(value / kThousand);
     const std::int64_t rest = value % kThousand;
@@ -28,7 +28,7 @@ std::string Thousandths(std::int64_t value) {
 constexpr std::array<double, 13> kSpeedSteps{0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1,
                                              0.2,   0.5,   1,     2,    5,    10};
 
-// A speed typed by hand need not be a step: a step counts as the same within a thousandth.
+// A typed speed need not be a preset. It counts as one if it is within this factor.
 constexpr double kSame = 1.001;
 
 }  // namespace
@@ -45,7 +45,7 @@ double ToDouble(Speed speed) {
 
 std::string SpeedText(Speed speed) {
     if (speed < kThousand) {
-        // Slower than reality is read as a fraction, exact or to the nearest whole one.
+        // Show speeds below real time as 1/N, with N rounded to the nearest integer.
         const std::int64_t whole = (kThousand + speed / 2) / speed;
         return "1/" + std::to_string(whole) + "×";
     }
@@ -69,7 +69,7 @@ Micros Playback::Take(Micros real) {
     return total / kThousand;
 }
 
-// ---- The steps that a person can choose ----
+// ---- Speed presets ----
 
 double Faster(double speed) {
     for (const double step : kSpeedSteps) {

@@ -1,4 +1,4 @@
-// Moments in words, a cluster as a class, and the translator.
+// Formatting of times and numbers, classroom names, and the translator.
 #include "render/views/translator.h"
 
 #include <array>
@@ -14,7 +14,7 @@
 
 namespace render {
 
-// ---- Moments, lengths of time, large numbers ----
+// ---- Times, durations and numbers ----
 
 namespace {
 
@@ -22,8 +22,8 @@ using raft::sim::kMillisecond;
 using raft::sim::kSecond;
 using raft::sim::Micros;
 
-// The value in units of `unit`, cut (not rounded) after this many decimals: a moment that has not
-// come is not shown. Zeros at the end stay.
+// Formats `value` / `unit` with exactly `decimals` decimals. Truncates rather than rounds, so that
+// a future time is never shown.
 std::string Decimal(Micros value, Micros unit, int decimals) {
     std::string text = std::to_string(value / unit);
     if (decimals == 0) return text;
@@ -55,7 +55,7 @@ std::string Grouped(std::uint64_t number) {
     return text;
 }
 
-// ---- A cluster as a class ----
+// ---- Classroom names ----
 
 namespace {
 
@@ -64,7 +64,7 @@ constexpr std::array<Words, 9> kPupils{
     _("David", "a pupil"), _("Eva", "a pupil"),   _("Frank", "a pupil"),
     _("Grace", "a pupil"), _("Henry", "a pupil"), _("Iris", "a pupil")};
 
-// Where one word begins another, the longer one comes first.
+// If one word is a prefix of another, translations must list the longer one first.
 constexpr Words kOfClass =
     _("leader=class monitor;leaders=class monitors;leadership=class monitorship;"
       "leaderless=without a class monitor;term=school term;terms=school terms;log=notebook;"
@@ -94,21 +94,21 @@ bool IsWordPart(char c) {
     return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_';
 }
 
-// "S3", at the beginning of a text; its length, or 0.
+// Returns the length of a server name such as "S3" at the start of `text`, or 0.
 std::size_t ServerAtFront(std::string_view text) {
     if (text.size() < 2 || text[0] != 'S' || text[1] < '1' || text[1] > '9') return 0;
-    // One digit only: from the tenth on there are no names.
+    // Only S1 to S9 have pupil names.
     return text.size() > 2 && IsWordPart(text[2]) ? 0 : 2;
 }
 
-// "Charlie" for "S3". From the tenth on, and for what is no server, the name as it is.
+// Maps "S3" to "Charlie". Anything other than S1 to S9 is returned unchanged.
 std::string PupilOf(std::string_view server, Language language) {
     if (ServerAtFront(server) != server.size()) return std::string(server);
     const auto number = static_cast<std::size_t>(server[1] - '1');
     return kPupils.at(number).In(language);
 }
 
-// Of what must stay: the name of a property, or a text in quotes. 0: there is none at the front.
+// Returns the length of a property name or quoted text at the start of `text`, or 0.
 std::size_t KeptAtFront(std::string_view text) {
     if (text.front() == '"') {
         const std::size_t end = text.find('"', 1);
@@ -130,8 +130,8 @@ std::string Capitalised(std::string_view word, bool capital) {
     return text;
 }
 
-// What the class calls the word at the front; nothing where it has none of its own. Latin words
-// count whole, in any case; characters of other scripts wherever they stand.
+// Returns the classroom word for the start of `text` and sets `length`, or nullopt if there is
+// none. Latin words must match whole, capitalized or not; other scripts match as a prefix.
 std::optional<std::string> OfClass(std::string_view text, const std::vector<Pair>& pairs,
                                    std::size_t& length) {
     std::size_t whole = 0;
@@ -147,7 +147,7 @@ std::optional<std::string> OfClass(std::string_view text, const std::vector<Pair
     return std::nullopt;
 }
 
-// What the front of the text becomes; `length` of it is used up.
+// Returns the replacement for the first token of `text`, and sets `length` to the bytes consumed.
 std::string Front(std::string_view text, Language language, const std::vector<Pair>& pairs,
                   std::size_t& length) {
     length = KeptAtFront(text);
@@ -159,7 +159,7 @@ std::string Front(std::string_view text, Language language, const std::vector<Pa
     if (IsWordPart(text.front())) {
         while (length < text.size() && IsWordPart(text[length])) length += 1;
     } else {
-        // A whole character, so that a blank can be judged beside it.
+        // Consume a whole UTF-8 character.
         while (length < text.size() &&
                (static_cast<unsigned char>(text[length]) & 0xC0U) == 0x80U) {
             length += 1;
@@ -183,7 +183,7 @@ std::string RelabelForClass(std::string_view text, Language language) {
             relabelled += front;
             continue;
         }
-        // Blanks stood around the server's Latin name; around a Chinese one there are none.
+        // A Latin server name has spaces around it; a Chinese name has none.
         raft::AddSpaced(relabelled, front);
         if (text.starts_with(' ')) {
             std::string_view behind = text.substr(1);
@@ -216,7 +216,7 @@ std::string Translator::Say(const Words& words, const Gaps& gaps) const {
             }
             return std::nullopt;
         },
-        // The names of gaps are nobody's words: only what stands between them is relabelled.
+        // Relabel only the text between the placeholders.
         [&](std::string_view text) { return Relabel(std::string(text)); });
 }
 
@@ -224,7 +224,7 @@ raft::sim::Sentence Translator::Tell(const raft::sim::Event& event) const {
     raft::sim::Sentence sentence = raft::sim::Describe(event, language_);
     if (!class_names_) return sentence;
     sentence.rule = Relabel(std::move(sentence.rule));
-    // A command is typed as it is told, whatever servers are called.
+    // Leave the quoted command unchanged, since it must be typed that way.
     const auto* command = std::get_if<raft::sim::CommandEvent>(&event.body);
     const std::size_t at = command == nullptr ? 0 : sentence.text.find(command->text);
     if (at == std::string::npos || command == nullptr) {
@@ -259,11 +259,11 @@ std::string Translator::Count(std::size_t number, const Words& one, const Words&
 }
 
 Language LanguageOfLocale() {
-    // The first one that is set decides, as everywhere in POSIX.
+    // The first variable that is set wins, as POSIX specifies.
     for (const char* name : {"LC_ALL", "LC_MESSAGES", "LANG"}) {
         const char* value = std::getenv(name);  // NOLINT(concurrency-mt-unsafe): never changed.
         if (value == nullptr || *value == '\0') continue;
-        constexpr std::size_t kCode = 2;  // "zh_CN.UTF-8"
+        constexpr std::size_t kCode = 2;  // The "zh" of "zh_CN.UTF-8".
         return raft::LanguageOf(std::string_view(value).substr(0, kCode))
             .value_or(Language::kEnglish);
     }

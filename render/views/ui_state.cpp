@@ -1,4 +1,4 @@
-// The intents that change nothing but looks.
+// Applies the intents that change only UI state.
 #include "render/views/ui_state.h"
 
 #include <variant>
@@ -19,10 +19,10 @@ bool Shows(const UiState& ui, ViewKind view) {
 
 namespace {
 
-// The answer stands in the inspector, or below the story where only that is there.
+// Shows the "why?" card in the inspector, or below the story if only that is visible.
 void Ask(UiState& ui, std::uint64_t event) {
     ui.asked_event = event;
-    if (ui.compact || !ui.inspector_open) ui.why_not.reset();  // Its card would cover the answer.
+    if (ui.compact || !ui.inspector_open) ui.why_not.reset();  // That card would cover the answer.
     if (Shows(ui, ViewCalled("inspector")) || Shows(ui, ViewCalled("story"))) return;
     ui.inspector_open = true;
     if (!ui.compact) return;
@@ -35,7 +35,7 @@ void Ask(UiState& ui, std::uint64_t event) {
 bool ApplyToLooks(UiState& ui, const Intent& intent) {
     if (const auto* select = std::get_if<Select>(&intent)) {
         ui.selected = select->target;
-        // An event is selected in order to hear about it; what was asked before is over.
+        // Selecting replaces any earlier "why?" question; selecting an event asks about it.
         ui.asked_event.reset();
         if (select->target.kind == TargetKind::kEvent) Ask(ui, select->target.first);
         return true;

@@ -1,4 +1,4 @@
-// What a view asks of the lesson, the figure and the program around it.
+// Implements the `View` helpers for lesson highlights, figure anchors and intents.
 #include "render/views/view.h"
 
 #include <algorithm>

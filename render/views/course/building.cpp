@@ -1,4 +1,4 @@
-// Where an answer is built. The reader wants to see what there is to use, and what stands so far.
+// The answer builder for lesson questions: ordering steps, writing a log, or placing commitIndex.
 
 #include <algorithm>
 #include <string>
@@ -16,7 +16,7 @@ namespace {
 
 using raft::sim::Build;
 
-// On one line or two, as large as the box allows.
+// Draws wrapped text in the largest font that fits `box`.
 void WriteInBox(const View& view, const Rect& box, const std::string& text, Color ink) {
     float size = std::min(view.theme.type.large, box.height() * 0.5F);
     const auto height = [&] {
@@ -27,7 +27,7 @@ void WriteInBox(const View& view, const Rect& box, const std::string& text, Colo
                 ink, box.width());
 }
 
-// A heading, and room for rows below it.
+// Draws a heading and lays out the rows below it.
 class BuildColumn {
   public:
     BuildColumn(const View& view, Canvas& canvas, const Rect& area, const Words& title,
@@ -51,7 +51,7 @@ class BuildColumn {
     float pitch_ = 0;
 };
 
-// With `numbered`, a button says which steps it is; else they stand beside the buttons.
+// Draws the selectable steps. With `numbered`, each button shows its positions in the answer.
 void DrawPieces(const View& view, const Build& build, const Rect& area, bool numbered) {
     const Theme& theme = view.theme;
     const Narration& narration = view.program.narration;
@@ -113,7 +113,7 @@ void DrawStepsSoFar(const View& view, const Rect& area) {
     }
 }
 
-// All logs as the paper draws them, by terms alone, and with nothing that gives a commit away.
+// All logs as in the Raft paper's figures: terms only, with no mark that reveals what is committed.
 class TermGrid {
   public:
     TermGrid(const View& view, const Build& build, const Rect& area)
@@ -137,7 +137,7 @@ class TermGrid {
     }
 
   private:
-    static constexpr float kNames = 1.6F;  // In cells.
+    static constexpr float kNames = 1.6F;  // Width of the name column, in cells.
 
     [[nodiscard]] Rect Cell(Slot slot, raft::Index index) const {
         const Vec2 at =
@@ -215,7 +215,7 @@ class TermGrid {
     ImguiCanvas canvas_;
     raft::Index columns_ = 0;
     float pitch_ = 0;
-    Vec2 corner_{};  // Of the first entry of S1.
+    Vec2 corner_{};  // Top left of S1's first entry.
 };
 
 }  // namespace

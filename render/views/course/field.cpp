@@ -1,5 +1,5 @@
-// "In the field": the table of all real systems, and a page for each with its failovers as a
-// picture.
+// The real-systems page ("In the field"): an overview, and a page per system with a histogram of
+// its failover times.
 #include <algorithm>
 #include <array>
 #include <cstdint>
@@ -20,10 +20,10 @@ constexpr std::size_t kFieldRuns = 200;
 
 struct FieldFailovers {
     std::uint8_t profile = 0;
-    std::vector<int> times_ms{};  // Sorted; they come in over a few pictures.
+    std::vector<int> times_ms{};  // Sorted; filled over several frames.
 };
 
-// "11.5"; below two seconds "1.35".
+// Formats milliseconds as seconds: "11.5", or below two seconds "1.35".
 std::string FieldSeconds(int ms) {
     const int parts = ms < 2000 ? 100 : 10;
     const int rounded = (ms * parts + 500) / 1000;
@@ -31,7 +31,7 @@ std::string FieldSeconds(int ms) {
            std::to_string(parts + rounded % parts).substr(1);
 }
 
-// Fills the present panel from top to bottom.
+// Writes the page into the current panel from top to bottom.
 class FieldWriter {
   public:
     explicit FieldWriter(const View& view)
@@ -94,7 +94,7 @@ class FieldWriter {
         at_.y += size.y + theme_.space.small;
     }
 
-    // Of one system its rows and the paper's, if it has any there.
+    // Draws the rows of the system `place` (0: all) and of the paper. Skips a section without any.
     void Section(const raft::sim::FieldSection& section, std::uint8_t place) {
         const auto profiles = raft::sim::Profiles();
         const auto meant = [&](const raft::sim::FieldRow& row) {
@@ -212,7 +212,7 @@ class FieldWriter {
     float width_;
 };
 
-// A button for each page, in as many lines as they need. Returns where they end.
+// Draws a button for each page, wrapping as needed. Returns the bottom y.
 float DrawFieldChoice(const View& view, Vec2 corner, float width) {
     const Theme& theme = view.theme;
     const auto profiles = raft::sim::Profiles();
@@ -249,7 +249,7 @@ void DrawFieldPage(const View& view, Vec2 screen) {
     const float top =
         DrawFieldChoice(view, head + Vec2{0, theme.space.huge}, width) + theme.space.medium;
     if (top < screen.y && width > 0) {
-        // Each page keeps how far it was scrolled.
+        // A separate id gives each page its own scroll position.
         const std::string id = "###field-" + std::to_string(*view.ui.field_page);
         BeginPanel(id.c_str(), {{head.x, top}, {head.x + width, screen.y}}, theme.panel, true);
         const int pages =

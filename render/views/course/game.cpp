@@ -1,7 +1,7 @@
-// Games in the laboratory: the strip that says what is played, and the sheet with the rules.
+// The status strip and the dialog of the two games.
 //
-// In the dare the player wants to know what stood in the way; in the other game, which rule can be
-// the missing one.
+// In the challenge, the dialog lists the rules that stopped the player's attacks. In the
+// missing-rule game, it lists the rules to choose from.
 #include <algorithm>
 #include <array>
 #include <string>
@@ -36,7 +36,7 @@ Words TitleOf(RuleGroup group) {
     RAFT_CHECK(false);
 }
 
-// ---- What the strip says ----
+// ---- Status strip text ----
 
 std::string DareLine(const View& view) {
     const Game& game = view.program.game;
@@ -75,10 +75,10 @@ std::string ButtonOf(const View& view) {
         {{"n", std::to_string(game.stopped.size())}, {"all", std::to_string(game.rules)}});
 }
 
-// ---- The sheet ----
+// ---- The dialog ----
 
 struct GameSheet {
-    float height = 0;  // Of its content, in logical pixels; 0: not known yet.
+    float height = 0;  // Content height in unscaled pixels; 0 until first drawn.
 };
 
 void DrawStopped(TextColumn& column, std::size_t number) {
@@ -110,7 +110,7 @@ void DrawAllStopped(TextColumn& column) {
     for (std::size_t i = game.stopped.size(); i-- > 0;) DrawStopped(column, i);
 }
 
-// A rule to be clicked, unless it is known to be kept.
+// Draws a rule as a clickable guess, or checked off if the cluster is known to obey it.
 void DrawRuleToName(TextColumn& column, Rule rule) {
     const View& view = column.view;
     const Theme& theme = view.theme;
@@ -152,7 +152,7 @@ void DrawRulesToName(TextColumn& whole) {
         {{view, whole.at, wide}, {view, whole.at + Vec2{wide + gap, 0}, wide}}};
     for (const RuleGroup group : {RuleGroup::kVotes, RuleGroup::kLogs, RuleGroup::kCommit,
                                   RuleGroup::kClients, RuleGroup::kMembers}) {
-        // Where most room is left.
+        // Use the shorter column.
         TextColumn& column = columns[0].at.y <= columns[1].at.y ? columns[0] : columns[1];
         column.at.y += theme.space.small;
         column.Say(view.Say(TitleOf(group)), FontKind::kSemiBold, theme.type.small, theme.accent);
@@ -165,7 +165,7 @@ void DrawRulesToName(TextColumn& whole) {
     whole.at.y = std::max(columns[0].at.y, columns[1].at.y);
 }
 
-// The rule, what becomes of a cluster without it, and what can be done with the result.
+// Draws the rule that was found, the consequence of omitting it, and the follow-up buttons.
 void DrawFoundRule(TextColumn& column) {
     const View& view = column.view;
     const Theme& theme = view.theme;

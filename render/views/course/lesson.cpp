@@ -1,7 +1,6 @@
-// What is told: a lesson's whole screen, and the strip with a demonstration's text.
+// The lesson screen, and the narration strip that scenarios also use.
 //
-// The reader wants to know what is happening, and what to do next: one picture, one sentence, one
-// step.
+// A lesson shows one illustration, one sentence and one next step at a time.
 #include <algorithm>
 #include <array>
 #include <cstdlib>
@@ -26,9 +25,10 @@ using Part = raft::sim::ScreenPart;
 using State = Narration::State;
 using Wish = AskNarrator::Wish;
 
-// ---- The text, and what to do about it ----
+// ---- The narration strip ----
 
-// Whether the strip has buttons to choose from. Pieces and the commit line stand in the picture.
+// Returns whether the strip shows answer buttons. Ordering and commit questions are answered in the
+// illustration instead.
 bool OffersChoices(const Narration& narration) {
     const bool open =
         narration.state == State::kAsks || narration.state == State::kTask || narration.shown;
@@ -37,17 +37,17 @@ bool OffersChoices(const Narration& narration) {
            (build == nullptr || build->kind == raft::sim::Build::Kind::kLog);
 }
 
-// Those that are offered, else those of the answer that is being explained.
+// Returns the offered choices, or else those of the answer being explained.
 const std::vector<Narration::Choice>& ChoicesOf(const Narration& narration) {
     return OffersChoices(narration) ? narration.choices : narration.judged.choices;
 }
 
-// Whether choices stand below each other.
+// Returns whether the choices are stacked vertically.
 bool Stacked(const View& view, const Rect& across) {
     return IsNarrow(across, view.theme) && !view.program.narration.build;
 }
 
-// Of one of them. REQUIRES: there are choices.
+// Returns the height of one choice. REQUIRES: there are choices.
 float ChoiceHeight(const View& view, bool narrow) {
     const Narration& narration = view.program.narration;
     const bool details = !ChoicesOf(narration).front().detail.empty();
@@ -55,7 +55,7 @@ float ChoiceHeight(const View& view, bool narrow) {
     return height * view.theme.scale * (narrow ? 0.8F : 1.0F);
 }
 
-// The lesson is homework, and that is the next step at its end.
+// Returns whether the lesson is homework that has not been handed in yet.
 bool IsToBeHandedIn(const View& view) {
     return view.program.narration.given && view.ui.handed_in.empty();
 }
@@ -78,7 +78,7 @@ class NarrationStrip {
                                               : Asks() || !large_ ? 36
                                                                   : 46) *
                                                  theme_.scale;
-        // Large letters, unless that leaves no room for the answers.
+        // Shrink the font until the answers fit.
         const float tallest = area_.height() - foot - ChoicesHeight() - theme_.space.small;
         while (letters_ > 0.8F && TextHeight(room) > tallest) letters_ -= 0.05F;
         const Rect rest{{area_.center().x - room / 2, area_.min.y},
@@ -95,13 +95,13 @@ class NarrationStrip {
     }
 
   private:
-    static constexpr float kLine = 1.3F;  // From line to line, in letter sizes.
+    static constexpr float kLine = 1.3F;  // Line spacing as a multiple of the font size.
 
     struct Text {
         std::string words{};
         Color color{};
-        float factor = 1;     // Of the sentence's size.
-        std::string types{};  // What a click on it types; empty: it is no link.
+        float factor = 1;     // Font size relative to the main sentence.
+        std::string types{};  // The command that a click runs; empty if it is not a link.
     };
 
     [[nodiscard]] std::vector<Text> Texts() const {
@@ -164,8 +164,8 @@ class NarrationStrip {
         return texts;
     }
 
-    // Some tasks are about who is elected when, and the reader decides that. Whoever does not know
-    // it would wait for ever.
+    // Returns whether to explain that election timers are disabled. In such tasks the student
+    // decides who is elected and when, and would otherwise wait forever.
     [[nodiscard]] bool TimersStand() const {
         constexpr raft::Micros kNobodyWaits = 100 * raft::sim::kSecond;
         if (narration_.state != State::kTask ||
@@ -190,7 +190,7 @@ class NarrationStrip {
         return all;
     }
 
-    // Each line in the middle; returns where they end.
+    // Draws the texts centered and returns the bottom y.
     float DrawTexts(const Rect& room, float top) {
         for (const Text& text : texts_) {
             const float size = SizeOf(text);
@@ -210,7 +210,7 @@ class NarrationStrip {
         return top;
     }
 
-    // Lets a click on these words type the line.
+    // Makes `words` a link that runs `line` as if it were typed.
     void OfferLine(const std::string& line, std::string_view words, Vec2 middle,
                    const TextStyle& style) {
         const Vec2 half{canvas_.MeasureText(words, style).x / 2, style.size * kLine / 2};
@@ -225,7 +225,7 @@ class NarrationStrip {
         canvas_.Line(middle + Vec2{-half.x, half.y}, middle + half, {style.color, theme_.thin});
     }
 
-    // What a word of Raft means, while the pointer is on it; the longest one that stands there.
+    // Adds glossary tooltips to the Raft terms in `line`.
     void Explain(std::string_view line, Vec2 middle, const TextStyle& style) {
         const float left = middle.x - canvas_.MeasureText(line, style).x / 2;
         const Vec2 half{0, style.size * 0.6F};
@@ -282,7 +282,7 @@ class NarrationStrip {
         }
     }
 
-    // A choice of the question that is being explained: the right one, the chosen one, or another.
+    // Draws a choice of an answered question, marked as correct, wrongly chosen, or neither.
     void DrawJudged(const Narration::Choice& choice, Rect box) {
         const bool marked = choice.right || choice.tried;
         const Color rim = choice.right ? theme_.good : choice.tried ? theme_.alarm : theme_.border;
@@ -296,7 +296,7 @@ class NarrationStrip {
         DrawChoice(choice, box, marked ? theme_.ink : theme_.ink_soft);
     }
 
-    // The key that chooses it, as a key.
+    // Draws the choice's digit as a key cap.
     void DrawKey(int digit, const Rect& box) {
         if (digit == 0 || !view_.controls) return;
         const float half = theme_.type.small * 0.6F;
@@ -328,7 +328,7 @@ class NarrationStrip {
 
     [[nodiscard]] bool Practices() const { return narration_.lesson == "practice"; }
 
-    // "No. Log: [1:x=1 2:y=2]": the log as it stands in the picture.
+    // Draws a choice such as "No. Log: [1:x=1 2:y=2]" with the bracketed part as log cells.
     void DrawLogChoice(std::string_view text, const Rect& box, const TextStyle& style) {
         struct Cell {
             std::string label{};
@@ -345,7 +345,7 @@ class NarrationStrip {
         }
         const float all = box.width() - 2 * theme_.space.small;
         const auto count = static_cast<float>(std::max<std::size_t>(cells.size(), 1));
-        // The words give way first: the log is the answer.
+        // Shrink the text first, since the log is the answer.
         TextStyle said = style;
         while (said.size > theme_.type.tiny / 2 &&
                canvas_.MeasureText(before, said).x + count * 18 * theme_.scale > all) {
@@ -381,7 +381,7 @@ class NarrationStrip {
                                                       : _("Back to the question"));
     }
 
-    // What the large button says; empty: there is none.
+    // Returns the label of the main button, or "" if there is none.
     [[nodiscard]] const char* NextWord() const {
         switch (narration_.state) {
             case State::kWaits:
@@ -423,7 +423,7 @@ class NarrationStrip {
         const float y = foot.center().y;
         const TextStyle soft{theme_.ink_soft, large_ ? theme_.type.large : theme_.type.body,
                              FontKind::kSemiBold};
-        Rect free = foot;  // Between what stands at its ends.
+        Rect free = foot;  // The space between the links at both ends.
         if (narration_.can_go_back || narration_.freely) {
             const bool whole = narration_.freely && !IsNarrow(area_, theme_);
             const bool erases = !narration_.built.empty() && !Solved();
@@ -441,7 +441,7 @@ class NarrationStrip {
         if (*NextWord() != '\0') DrawNext(free, soft.size);
     }
 
-    // The large button: in the middle of the strip, as far as `free` lets it be.
+    // Draws the main button, as close to the center of the strip as `free` allows.
     void DrawNext(const Rect& free, float size) {
         const char* const next = NextWord();
         TextStyle style{theme_.ink_on_accent, size, FontKind::kSemiBold, Align::kCenter};
@@ -463,7 +463,7 @@ class NarrationStrip {
                      {theme_.ink_soft, theme_.type.small});
     }
 
-    // Help for a task; else the way out into the laboratory. Returns where it begins.
+    // Draws the links at the right end, such as hint, retry or all panels. Returns their left x.
     float DrawRightEnd(Vec2 end, const TextStyle& style) {
         float left = end.x;
         const auto clicked = [&](const char* id, const Words& words) {
@@ -489,7 +489,7 @@ class NarrationStrip {
             if (!narration_.built.empty())
                 link("###tell-again", _("start again"), AskNarrator{Wish::kAgain});
             if (*NextWord() == '\0') link("###tell-way", _("show me"), AskNarrator{Wish::kShow});
-            // Where the line begins may be the right place for it.
+            // The initial commitIndex of 0 may be the correct answer.
             if (*NextWord() == '\0' && narration_.built.empty() &&
                 narration_.build->As<raft::sim::Build>()->kind == raft::sim::Build::Kind::kCommit)
                 link("###tell-zero", _("leave it at 0"), GiveAnswer{0});
@@ -499,7 +499,7 @@ class NarrationStrip {
                 link("###tell-way", _("show me"), AskNarrator{Wish::kShow});
             link("###tell-again", _("start again"), AskNarrator{Wish::kAgain});
             if (narration_.more_hints) link("###tell-hint", _("hint"), AskNarrator{Wish::kHint});
-            if (IsNarrow(area_, theme_)) return left;  // "Back" stands there.
+            if (IsNarrow(area_, theme_)) return left;  // The "Back" link needs that space.
             if (clicked("###tell-command", _("type a command"))) view_.ui.palette_open = true;
             const bool playing = view_.program.playing;
             link("###tell-clock", playing ? _("Hold the clock (space)") : _("Let time run (space)"),
@@ -529,11 +529,11 @@ class NarrationStrip {
     ImguiCanvas canvas_;
     const Rect area_;
     const bool large_;
-    float letters_ = 1.5F;  // Of the sentence, by the size of titles.
+    float letters_ = 1.5F;  // The sentence's font size relative to the title size.
     const std::vector<Text> texts_;
 };
 
-// ---- The bar above ----
+// ---- The title bar ----
 
 void DrawLessonBar(const View& view, const Rect& bar) {
     const Theme& theme = view.theme;
@@ -553,7 +553,7 @@ void DrawLessonBar(const View& view, const Rect& bar) {
     if (std::atoi(narration.lesson.c_str()) > 0) title.insert(0, narration.lesson + " · ");
     if (view.ui.slide && !view.ui.slide->title.empty()) title = view.ui.slide->title;
     const TextStyle style{theme.ink, theme.type.large, FontKind::kSemiBold};
-    // A narrow window has room for one of them: the title, and how far one is in numbers.
+    // A narrow window shows the progress as numbers instead of dots.
     const bool narrow = IsNarrow(bar, theme);
     const float room = bar.width() * (!view.controls ? 0.85F : narrow ? 0.56F : 0.34F);
     TextWithin(canvas, {at.x + logo + theme.space.medium, y}, title, style, room);
@@ -592,9 +592,9 @@ void DrawLessonBar(const View& view, const Rect& bar) {
     EndPanel();
 }
 
-// ---- The picture ----
+// ---- The illustration ----
 
-// What clients were told: the last few that have room, the newest at the right.
+// Draws the latest client requests and their results, as many as fit, with the newest on the right.
 void DrawAsked(const View& view, const Rect& area) {
     constexpr std::size_t kMost = 4;
     const Theme& theme = view.theme;
@@ -603,7 +603,7 @@ void DrawAsked(const View& view, const Rect& area) {
     const auto& requests = view.cluster.requests();
     const std::size_t first = requests.size() - std::min(requests.size(), kMost);
     TextStyle style{theme.ink, theme.type.body, FontKind::kSemiBold};
-    std::vector<std::pair<std::string, bool>> shown;  // Words, and whether it is done.
+    std::vector<std::pair<std::string, bool>> shown;  // Label, and whether it succeeded.
     float room = area.width() - theme.space.large;
     for (std::size_t i = requests.size(); i-- > first;) {
         const raft::sim::Request& request = requests[i];
@@ -634,7 +634,7 @@ void DrawAsked(const View& view, const Rect& area) {
     EndPanel();
 }
 
-// A card with a title; returns where its content begins.
+// Draws a card with a title and returns the top left of its content.
 Vec2 DrawCard(const View& view, Canvas& canvas, const Rect& card, std::string_view title,
               float line) {
     const Theme& theme = view.theme;
@@ -646,7 +646,7 @@ Vec2 DrawCard(const View& view, Canvas& canvas, const Rect& card, std::string_vi
     return at + Vec2{0, line * 1.2F};
 }
 
-// What arrives, and what its receiver has: all that it can judge by.
+// When the student plays a server: draws the incoming message and that server's state.
 void DrawYou(const View& view, const Rect& area) {
     const Theme& theme = view.theme;
     const Narration& narration = view.program.narration;
@@ -663,7 +663,7 @@ void DrawYou(const View& view, const Rect& area) {
         lines = raft::sim::LinesOf(flight->message);
         lines.insert(lines.begin(), raft::Fill(_("term {term}"), {{"term", flight->message.term}}));
     }
-    // Two titles, what the message says, what the server says of itself, and its log.
+    // Two titles, the message's fields, the server's term and vote, and its log.
     const float rows = 2 * 1.2F + static_cast<float>(lines.size()) + 1 + 2.4F;
     const float line = std::min((cards.height() - 3 * gap) / rows, theme.type.large * 1.7F);
     const TextStyle text{theme.ink, line * 0.62F};
@@ -717,7 +717,7 @@ void DrawPicture(const View& view, Rect area) {
     Rect servers = area;
     Rect beside = area;
     if (ring && logs && area.height() > area.width() * 0.8F) {
-        // A telephone or a tablet held upright: one below the other.
+        // Stack vertically on a phone or tablet in portrait orientation.
         servers.max.y = beside.min.y = area.min.y + area.height() * 0.5F;
     } else if (ring && logs) {
         servers.max.x = beside.min.x = area.min.x + area.width() * 0.44F;
@@ -730,7 +730,7 @@ void DrawPicture(const View& view, Rect area) {
     }
 }
 
-// "3", "S3" and "Three"; 0: it is no such number.
+// Returns 3 for "3", "S3" or "Three", and so on up to 9; otherwise 0.
 int DigitSaid(std::string_view text) {
     constexpr std::array<std::string_view, 9> kNumbers{"One", "Two",   "Three", "Four", "Five",
                                                        "Six", "Seven", "Eight", "Nine"};
@@ -766,14 +766,14 @@ std::vector<int> DigitsFor(const std::vector<Narration::Choice>& choices) {
 void Choose(const View& view, std::size_t which) {
     const Narration::Choice& choice = view.program.narration.choices[which];
     if (!choice.sets) return view.Want(GiveAnswer{which});
-    // Each setting is tried alone, from the same moment.
+    // Restart the task, so that each setting is tried from the same state.
     view.Want(AskNarrator{Wish::kAgain});
     view.Do(*choice.sets);
 }
 
 void ReadOn(const View& view) {
     view.ui.told.clear();
-    if (view.InLesson()) view.ui.selected = {};  // It was for the task.
+    if (view.InLesson()) view.ui.selected = {};  // The selection belonged to the task.
     const Narration& narration = view.program.narration;
     if (narration.freely && view.InLesson()) {
         if (narration.experiment) view.Do(*narration.experiment);
@@ -796,7 +796,7 @@ float NarrationHeight(const View& view) {
     const Narration& narration = view.program.narration;
     const bool plays = view.program.game.kind != Game::Kind::kNone;
     if (narration.state == State::kNothing && !narration.freely && !plays) return 0;
-    // Two lines of a text, in letters as large as a lesson's.
+    // Enough for two lines in a lesson's font size.
     return (narration.state == State::kNothing ? 128.0F : 150.0F) * view.theme.scale;
 }
 
@@ -825,11 +825,11 @@ void DrawNarration(const View& view, const Rect& area) {
 void DrawLesson(const View& view, Vec2 screen) {
     const float s = view.theme.scale;
     const float bar = 48 * s;
-    const float wished = view.controls ? 216 : 164;  // A film has no row of buttons.
+    const float wished = view.controls ? 216 : 164;  // A video has no row of buttons.
     const auto& choices = ChoicesOf(view.program.narration);
     float strip = Clamp(wished * s, screen.y * 0.28F, screen.y * 0.4F);
     if (Stacked(view, {{0, 0}, screen}) && !choices.empty()) {
-        // Below each other, choices are higher than side by side.
+        // Stacked choices need a taller strip.
         constexpr float kTextAndFoot = 150;
         const float each = ChoiceHeight(view, true) + view.theme.space.small;
         const float needed = kTextAndFoot * s + each * static_cast<float>(choices.size());
@@ -837,7 +837,7 @@ void DrawLesson(const View& view, Vec2 screen) {
     } else if (IsNarrow({{0, 0}, screen}, view.theme) &&
                (view.program.narration.state == State::kTask ||
                 view.program.narration.state == State::kDone || view.program.narration.shown)) {
-        strip = std::max(strip, screen.y * 0.36F);  // For hints, and what is missing.
+        strip = std::max(strip, screen.y * 0.36F);  // Space for hints and task feedback.
     }
     DrawLessonBar(view, {{0, 0}, {screen.x, bar}});
     const Rect picture{{0, bar}, {screen.x, screen.y - strip}};

@@ -1,4 +1,4 @@
-// How long should one wait? The reader drags the timeout, and sees what it costs either way.
+// An interactive chart of the election timeout trade-off: needless elections against downtime.
 
 #include <algorithm>
 #include <array>
@@ -16,7 +16,7 @@ namespace {
 
 using raft::sim::WaitingPrices;
 
-// The shortest timeout, in milliseconds; the longest one is twice that.
+// Choices for the minimum election timeout in milliseconds; the maximum is twice that.
 constexpr std::array<raft::Micros, 8> kWaits{60, 100, 150, 300, 500, 1000, 2000, 5000};
 
 struct Route {
@@ -32,7 +32,7 @@ constexpr std::array<Route, 7> kRoutes{{{1, _("one room")},
                                         {600, _("by satellite")}}};
 
 struct PricesState {
-    // The sliders go to the cluster's own values whenever the lesson changes these.
+    // The cluster's {timeout, round trip} in ms. The sliders move to them when they change.
     std::pair<raft::Micros, raft::Micros> followed{};
     std::size_t wait = 0;
     std::size_t route = 0;
@@ -49,7 +49,7 @@ void FollowCluster(PricesState& state, const raft::sim::ClusterOptions& options)
         state.route += 1;
 }
 
-// As many runs as fit between two pictures. False: there are enough.
+// Simulates one frame's share of the runs. Returns false once all are done.
 bool CountOn(PricesState& state) {
     constexpr std::uint32_t kRuns = 100;
     constexpr std::uint64_t kEventsAtOnce = 100'000;
@@ -70,7 +70,7 @@ std::string OneDecimal(float value) {
     return std::to_string(tenths / 10) + "." + std::to_string(tenths % 10);
 }
 
-// A bar for each timeout, with its mean above it.
+// Draws a bar for each timeout, labeled with its mean.
 void DrawPriceBars(const View& view, const Rect& area, const PricesState& state, const Words& title,
                    float (*sum)(const WaitingPrices&), float size) {
     const Theme& theme = view.theme;
@@ -92,7 +92,7 @@ void DrawPriceBars(const View& view, const Rect& area, const PricesState& state,
             floor - theme.line - std::max(area.height() - size * 3, 0.0F) * mean(prices[i]) / most;
         canvas.FillRect({{x - pitch * 0.36F, top}, {x + pitch * 0.36F, floor}}, 0,
                         chosen ? theme.accent : theme.ink_soft.WithAlpha(0.35F));
-        // A run that was given up would have gone on.
+        // If a run was cut off, the mean is only a lower bound.
         canvas.Text({x, top - size * 0.6F},
                     (prices[i].given_up > 0 ? ">" : "") + OneDecimal(mean(prices[i])),
                     {chosen ? theme.accent : theme.ink_soft, chosen ? size : size * 0.8F,
@@ -100,7 +100,7 @@ void DrawPriceBars(const View& view, const Rect& area, const PricesState& state,
     }
 }
 
-// A slider over `steps` that stand below the bars, and its text below it.
+// Draws a slider with `steps` positions, aligned with the bars, and `text` below it.
 void DrawStepSlider(const View& view, const char* id, const Rect& area, std::size_t steps,
                     std::size_t& step, const std::string& text, const TextStyle& style) {
     const float margin = area.width() / static_cast<float>(kWaits.size()) / 2;

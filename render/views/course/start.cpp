@@ -1,5 +1,4 @@
-// What can be opened: the start page with its lessons, scenarios and files, and the small picker of
-// scenarios below the top bar.
+// The start page with its lessons, scenarios and files, and the scenario picker below the top bar.
 #include <algorithm>
 #include <array>
 #include <cstdlib>
@@ -23,20 +22,20 @@ namespace {
 constexpr float kStartLeft = 300;
 constexpr float kStartButton = 58;
 constexpr float kStartTabs = 44;
-constexpr float kStartSideBySide = 560;  // A narrower page has its lists below the rest,
-constexpr float kStartAbove = 380;       // which is so high.
+constexpr float kStartSideBySide = 560;  // A narrower page stacks the lists below the rest.
+constexpr float kStartAbove = 380;       // The height of that upper part.
 constexpr float kStartField = 36;
 
-// ---- Lists whose rows are chosen by a click, or by the arrow keys and Enter ----
+// ---- Lists navigated by mouse, or by arrow keys and Enter ----
 
 struct OpenList {
-    std::size_t row = 0;   // Where the arrow keys are.
-    std::size_t rows = 0;  // Counted while they are drawn.
-    bool moved = false;    // The row has just been reached, and has to be in sight.
+    std::size_t row = 0;   // The row selected with the arrow keys.
+    std::size_t rows = 0;  // Counted while drawing.
+    bool moved = false;    // The selection has just moved and must be scrolled into view.
     bool entered = false;
 };
 
-// The room of the next row. True when it is chosen.
+// Adds a row and sets `rect` to its bounds. Returns true if it was clicked or entered.
 bool NextRow(const View& view, OpenList& list, const char* id, Vec2 size, Rect& rect, bool framed) {
     const Theme& theme = view.theme;
     const Vec2 corner = FromImgui(ImGui::GetCursorScreenPos());
@@ -50,7 +49,7 @@ bool NextRow(const View& view, OpenList& list, const char* id, Vec2 size, Rect& 
     return clicked || (reached && list.entered);
 }
 
-// Of the row that leads to "What I know".
+// Pseudo scenario ids for the rows that open the review and experiments pages.
 constexpr const char* kKnowledgeId = "what-i-know:";
 constexpr const char* kExperimentsId = "experiments:";
 
@@ -70,8 +69,8 @@ void OpenAndClose(const View& view, const std::string& path) {
 
 // A scenario's title with its summary below.
 struct ScenarioText {
-    float line = 0;   // Of the title.
-    float small = 0;  // The summary's letters.
+    float line = 0;   // Line height of the title.
+    float small = 0;  // Font size of the summary.
     float room = 0;
 
     [[nodiscard]] float Height(const View& view, const Scenario& scenario) const {
@@ -98,11 +97,11 @@ struct FileRow {
     bool folder = false;
 };
 
-// What a folder holds for somebody who looks for a script: folders first, then .raft files.
+// A directory listing for the file browser: folders first, then .raft files.
 struct Folder {
-    std::string path{};  // In full.
+    std::string path{};  // Absolute.
     std::vector<FileRow> files{};
-    raft::Phrase problem{};  // Why there are none to see.
+    raft::Phrase problem{};  // Why the listing failed; empty on success.
 };
 
 Folder ReadFolder(const std::string& name) {
@@ -144,10 +143,10 @@ enum class StartTab : std::size_t { kLessons, kDemonstrations, kFiles };
 struct StartPage {
     StartTab tab = StartTab::kLessons;
     OpenList list{};
-    std::array<char, 512> text{};  // Of a search or a path; ends with a zero.
-    std::string wished_folder{};   // Empty: the present one.
+    std::array<char, 512> text{};  // The search text or path; NUL-terminated.
+    std::string wished_folder{};   // Empty for the working directory.
     Folder folder{};
-    int folder_shown = 0;  // In how many pictures.
+    int folder_shown = 0;  // Frames since the folder was opened.
 };
 
 void DrawStartScenario(const View& view, OpenList& list, const Scenario& scenario, bool opened,
@@ -199,7 +198,7 @@ void DrawStartHead(const View& view, const std::string& text) {
     ImGui::Dummy({1, tall});
 }
 
-// The first lesson that has not been finished; null: all have.
+// Returns the first unfinished lesson, or null.
 const Scenario* NextLesson(const View& view) {
     const auto& all = view.program.scenarios;
     const auto next = std::find_if(all.begin(), all.end(), [&](const Scenario& one) {
@@ -208,7 +207,7 @@ const Scenario* NextLesson(const View& view) {
     return next == all.end() ? nullptr : &*next;
 }
 
-// One exercise after the other that the program chooses; below, for who wants just that, each kind.
+// Draws the row for adaptive practice, then a row for each kind of exercise.
 void DrawPractice(const View& view, OpenList& list) {
     const Theme& theme = view.theme;
     DrawStartHead(view, view.Say(_("Practice without end")));
@@ -257,7 +256,7 @@ Scenario TheDare() {
             .summary = _("The last page: correct Raft, and every fault that you like. No hints.")};
 }
 
-// The course, in its parts.
+// Draws the lessons by part, followed by the challenge, practice, experiments and games.
 void DrawCourse(const View& view, OpenList& list) {
     struct CoursePart {
         int from;
@@ -321,7 +320,7 @@ void DrawDemonstrations(const View& view, OpenList& list) {
     }
 }
 
-// Every word of the search stands somewhere in what the scenario says of itself, in any language.
+// Returns whether every word of `search` occurs in the scenario's metadata, in any language.
 bool FitsSearch(const Scenario& scenario, std::string_view search) {
     std::string all = scenario.id;
     for (std::size_t i = 0; i < raft::Languages().size(); ++i) {
@@ -429,7 +428,7 @@ void DrawStartTabs(const View& view, StartPage& page, const Rect& rect) {
     canvas.Line({rect.min.x, rect.max.y}, rect.max, {theme.border, theme.thin});
 }
 
-// The search, or a path. True on Enter.
+// Draws the search or path field. Returns true on Enter.
 bool DrawStartField(const View& view, StartPage& page, const Rect& rect) {
     const Theme& theme = view.theme;
     const FontScope font(view, FontKind::kRegular, theme.type.body);
@@ -447,7 +446,7 @@ bool DrawStartField(const View& view, StartPage& page, const Rect& rect) {
     return entered;
 }
 
-// The tabs, and the list of the one that is open.
+// Draws the tabs and the current tab's list.
 void DrawStartLists(const View& view, StartPage& page, const Rect& area) {
     const Theme& theme = view.theme;
     const Rect tabs{area.min, {area.max.x, area.min.y + kStartTabs * theme.scale}};
@@ -462,7 +461,7 @@ void DrawStartLists(const View& view, StartPage& page, const Rect& area) {
         body.min.y = field.max.y + theme.space.small;
     }
     if (page.tab == StartTab::kFiles) {
-        // Read again now and then: files come and go while one looks.
+        // Reread periodically, since files may change while the list is shown.
         constexpr int kPictures = 60;
         if (page.folder_shown++ % kPictures == 0) page.folder = ReadFolder(page.wished_folder);
         ImguiCanvas canvas = WindowCanvas(view);
@@ -482,13 +481,13 @@ void DrawStartLists(const View& view, StartPage& page, const Rect& area) {
 
 // ---- The left half ----
 
-// A presenter's remote has no other key to begin with.
+// Page Down starts the lesson, because a presentation remote has no other key.
 bool RemoteGoesOn(const View& view) {
     return ImGui::IsKeyPressed(ImGuiKey_PageDown, false) && !HasSheets(view.ui) &&
            !ImGui::GetIO().WantTextInput;
 }
 
-// A large button of two lines. True when clicked.
+// Draws a large two-line button. Returns true when clicked.
 bool BigButton(const View& view, const char* id, std::string_view title, std::string_view about,
                const Rect& rect) {
     const Theme& theme = view.theme;
@@ -508,7 +507,7 @@ bool BigButton(const View& view, const char* id, std::string_view title, std::st
     return clicked;
 }
 
-// What the list has at its end, for who has begun the course.
+// Draws shortcuts to the end of the list, for users who have started the course.
 void DrawShortcuts(const View& view, Vec2 at, float width) {
     const Theme& theme = view.theme;
     const std::array<std::pair<Words, std::string>, 2> shortcuts{
@@ -523,7 +522,7 @@ void DrawShortcuts(const View& view, Vec2 at, float width) {
     }
 }
 
-// Returns where it ends.
+// Draws the buttons that start a sandbox cluster. Returns the bottom y.
 float DrawFreePlay(const View& view, Vec2 at, float width) {
     constexpr std::array<std::uint32_t, 4> kSizes{3, 5, 7, 9};
     const Theme& theme = view.theme;
@@ -571,7 +570,7 @@ Words TitleOf(ThemeKind kind) {
     RAFT_CHECK(false);
 }
 
-// Language, theme, and whether the page comes again.
+// Draws the language and theme buttons and the "show at start" checkbox.
 void DrawStartFoot(const View& view, Vec2 corner, float width) {
     const Theme& theme = view.theme;
     UiState& ui = view.ui;
@@ -602,7 +601,7 @@ void DrawStartFoot(const View& view, Vec2 corner, float width) {
                width - box - theme.space.small);
 }
 
-// Returns where it ends: below the area, if that is too low for it.
+// Returns the bottom y, which is below `area` if the content does not fit.
 float DrawStartLeft(const View& view, const Rect& area) {
     const Theme& theme = view.theme;
     ImguiCanvas canvas = WindowCanvas(view);
@@ -618,7 +617,7 @@ float DrawStartLeft(const View& view, const Rect& area) {
     at.y +=
         WrappedHeight(view, claim, FontKind::kRegular, theme.type.body, width) + theme.space.large;
 
-    // What is behind the page is the last session, or the first scenario.
+    // The session behind the page is the restored one, or else the first scenario.
     const Program& program = view.program;
     const Scenario* const next = NextLesson(view);
     std::string title = view.Say(_("Watch an election"));
@@ -651,7 +650,7 @@ float DrawStartLeft(const View& view, const Rect& area) {
     if (BigButton(view, "###continue", title, about, {at, at + button}) || RemoteGoesOn(view)) {
         view.ui.start_open = false;
         if (program.continued && program.source == view.ui.reading) {
-            // It waits behind the page, with all that was answered.
+            // That session is already open, with all its answers.
         } else if (left != all.end()) {
             view.Want(OpenScenario{left->id, view.ui.reading_page});
         } else if (course) {
@@ -698,11 +697,11 @@ void DrawStartPage(const View& view, Vec2 screen) {
     }
     StartPage& page = view.Own<StartPage>();
     page.list.moved = WalkRows(page.list.row, page.list.rows, false);
-    // Enter in the field of a path opens that path.
+    // In the path field, Enter opens the path rather than the selected row.
     page.list.entered = ImGui::IsKeyPressed(ImGuiKey_Enter, false) &&
                         (page.tab == StartTab::kDemonstrations || page.text[0] == '\0');
     page.list.rows = 0;
-    // In the middle of a wide screen, with the margins that a page has.
+    // Center the page, with margins.
     const Vec2 margins = Vec2{2, 2} * theme.space.huge;
     const Vec2 size{std::min(screen.x - margins.x, 1080 * theme.scale),
                     std::min(screen.y - margins.y, 720 * theme.scale)};

@@ -1,5 +1,5 @@
-// "What I know". The student wants to read again what the course has shown, see it once more, and
-// find out whether it has stayed.
+// The review page ("What I know"): cards of the rules that the course has covered, with links to
+// replay or practice each one.
 
 #include "render/views/course/what_i_know.h"
 
@@ -16,7 +16,7 @@ namespace render {
 
 namespace {
 
-// Paragraphs, one below the other.
+// Writes paragraphs from top to bottom; only measures if `canvas` is null.
 struct CardText {
     const Kit& kit;
     Canvas* canvas;
@@ -34,7 +34,7 @@ struct CardText {
 };
 
 void DrawCardPicture(const Theme& theme, Canvas& canvas, const Sketch* picture, const Rect& box) {
-    // Figures are drawn for white paper.
+    // Figures are drawn for a white background.
     FramedRect(canvas, box, theme.radius, {255, 255, 255, 255}, {theme.border, theme.thin});
     if (picture == nullptr) return;
     const Rect drawn = picture->Bounds();
@@ -44,9 +44,9 @@ void DrawCardPicture(const Theme& theme, Canvas& canvas, const Sketch* picture, 
 }
 
 struct KnowledgePage {
-    std::vector<std::string> made_of{};  // Rules, mistakes and language that the cards show.
+    std::vector<std::string> made_of{};  // Cache key: rules, mistakes and language.
     std::vector<KnownCard> cards{};
-    bool saved = false;  // The notice is about this page.
+    bool saved = false;  // The current notice is about this page's export.
 };
 
 void LeaveFor(const View& view, std::string_view prefix, std::string_view id) {
@@ -83,7 +83,7 @@ void DrawKnownCards(const View& view, KnowledgePage& page, const Rect& area) {
     ImguiCanvas canvas = WindowCanvas(view);
     const float width = area.width() - ImGui::GetStyle().ScrollbarSize - theme.space.small;
     Vec2 at = FromImgui(ImGui::GetCursorScreenPos());
-    bool drew = false;  // A picture takes its lesson's run: one at a time.
+    bool drew = false;  // A figure needs a simulation, so render at most one per frame.
     for (KnownCard& card : page.cards) {
         const float tall = DrawKnownCard(view, nullptr, card, view.ui.language, at, width);
         const float links = card.rule != nullptr ? theme.type.body * 2.2F : 0;
@@ -105,7 +105,7 @@ void DrawKnownCards(const View& view, KnowledgePage& page, const Rect& area) {
     EndPanel();
 }
 
-// What is due, and how to take it along. Returns where it ends.
+// Draws the practice button, the name field and the export buttons. Returns the bottom y.
 float DrawKnowledgeTools(const View& view, KnowledgePage& page, Vec2 at, float width) {
     const Theme& theme = view.theme;
     const float gap = theme.space.small;

@@ -1,5 +1,5 @@
-// The rows above and below the panels: what is open and whether all holds; the clock, and the line
-// for commands.
+// The top bar (scenario title, property badges, switches) and the playback bar with the command
+// line.
 #include <algorithm>
 #include <array>
 #include <string>
@@ -17,7 +17,7 @@ namespace render {
 
 namespace {
 
-// Whoever watches should know that this is not the paper's Raft.
+// Prefixes the title with the imitated system, so viewers know that this is not the paper's Raft.
 std::string TitleWithSystem(const View& view) {
     const std::string title = view.program.title.In(view.ui.language);
     const std::uint8_t like = view.cluster.options().like;
@@ -25,9 +25,9 @@ std::string TitleWithSystem(const View& view) {
     return like == 0 || title.find(system) != title.npos ? title : system + " · " + title;
 }
 
-// ---- The top row ----
+// ---- The top bar ----
 
-// "G1 broken: count-old-terms"; empty: no rule is broken.
+// Returns a label such as "G1 broken: count-old-terms"; empty if no bug is injected.
 std::string BrokenText(const View& view) {
     const std::vector<raft::Rule> broken = BrokenIn(view.cluster.options().node.rules);
     if (broken.empty()) return {};
@@ -42,7 +42,7 @@ std::string BrokenText(const View& view) {
     return view.translator.Say(_("{rows} broken"), {{"rows", rows}});
 }
 
-// The reason is what the sentence ends with: "cannot write last.raft: No space left on device".
+// Keeps only the last part of an error such as "cannot write last.raft: No space left on device".
 std::string UnsavedText(const View& view) {
     if (view.program.unsaved.empty()) return {};
     const std::string text = view.translator.Say(view.program.unsaved);
@@ -53,22 +53,22 @@ std::string UnsavedText(const View& view) {
         {{"why", at == std::string::npos ? text : text.substr(at + colon.size())}});
 }
 
-// A property, or all of them, and the evidence that it opens.
+// A badge for one safety property or all of them. A click opens the evidence dialog.
 struct TopBadge {
     std::string id{};
-    std::string name{};  // Empty: a sign alone.
+    std::string name{};  // Empty for an icon-only badge.
     std::string tip{};
     bool ok = true;
-    std::optional<raft::sim::Goal> overdue{};  // Of a standstill: it opens the answer instead.
+    std::optional<raft::sim::Goal> overdue{};  // For a stall: opens "why not?" instead.
 };
 using TopBadges = std::vector<TopBadge>;
 
-// The ways to show the properties, the fullest first.
+// Returns alternative sets of badges, from the widest to the narrowest.
 std::vector<TopBadges> WaysToShow(const View& view) {
     TopBadges all;
     TopBadges violated;
     std::string names;
-    // A recording has no clients, and most often no entries.
+    // An imported trace has no clients and usually no entries, so fewer properties are checked.
     const auto& recorded = view.cluster.recorded();
     const std::size_t judged = !recorded        ? raft::kProperties
                                : recorded->logs ? raft::kProperties - 1
@@ -119,8 +119,8 @@ Icon IconOf(ThemeKind kind) {
     RAFT_CHECK(false);
 }
 
-// Where there is little room the badges become one, then a mere sign; the program's name and the
-// pill beside the title go; the title is cut.
+// As the window narrows, the badges merge into one and then into an icon, the app name and the pill
+// beside the title disappear, and the title is truncated.
 class TopBar {
   public:
     TopBar(const View& view, const Rect& rect)
@@ -149,7 +149,7 @@ class TopBar {
         return {{left, rect_.center().y - half}, {left + width, rect_.center().y + half}};
     }
 
-    // From the right end on; returns the left end of what they take.
+    // Lays out the switches from the right edge and returns their left x.
     float PlaceSwitches() {
         constexpr float kSide = 32;
         constexpr float kWithLegend = 1150;
@@ -195,8 +195,7 @@ class TopBar {
         x_ += theme_.space.small;
     }
 
-    // The open scenario, what is special about it, and the badges: what must be there, then as much
-    // as fits.
+    // Draws the scenario title, status pills and badges: the mandatory ones, then as many as fit.
     void DrawScenario(float right) {
         constexpr float kLeastTitle = 90;
         constexpr float kGoodTitle = 240;
@@ -246,7 +245,7 @@ class TopBar {
         for (const TopBadge& badge : badges) DrawBadge(badge);
     }
 
-    // The button that opens the picker.
+    // Draws the title as a button that opens the scenario picker.
     void DrawTitle(const std::string& name, float width) {
         const Rect box = At(x_, width, 30);
         x_ += width + theme_.space.small;
@@ -316,7 +315,7 @@ class TopBar {
         button("###menu", Icon::kMenu, menu_, Action::kMenu, _("All that can be done (F10)"));
     }
 
-    // All languages; the one that is spoken stands out.
+    // Lists all languages and highlights the current one.
     void DrawLanguages() {
         if (ItemAt("###language", language_)) Perform(view_, Action::kLanguage);
         if (ImGui::IsItemHovered()) canvas_.FillRect(language_, theme_.radius, theme_.hovered);
@@ -341,7 +340,7 @@ class TopBar {
     const Theme& theme_;
     ImguiCanvas canvas_;
     const Rect rect_;
-    float x_ = 0;  // Where the next item begins.
+    float x_ = 0;  // The x of the next item.
     Rect legend_{};
     Rect help_{};
     Rect language_{};
@@ -349,15 +348,15 @@ class TopBar {
     Rect menu_{};
 };
 
-// ---- The clock's row ----
+// ---- The playback bar ----
 
 struct ClockGoal {
     StepUnit unit;
     const char* id;
     Words name;
-    Words event;  // The same in full.
+    Words event;  // The long form of `name`.
 };
-// In the order in which they give way to a narrow window: the last one first.
+// A narrow window drops these from the end.
 constexpr std::array<ClockGoal, 6> kClockGoals{
     {{StepUnit::kMessage, "message", _("message"), _("message")},
      {StepUnit::kRole, "role", _("role"), _("change of role")},
@@ -366,7 +365,7 @@ constexpr std::array<ClockGoal, 6> kClockGoals{
      {StepUnit::kBookmark, "bookmark", _("bookmark"), _("bookmark")},
      {StepUnit::kViolation, "violation", _("violation"), _("violation")}}};
 
-// Its items follow each other from the left to the right; the command line takes what they leave.
+// Lays out the playback controls from left to right. The command line gets the remaining width.
 class ClockBar {
   public:
     ClockBar(const View& view, const Rect& rect)
@@ -377,14 +376,14 @@ class ClockBar {
           y_(rect.center().y),
           end_(rect.max.x - view.theme.space.large) {}
 
-    // Returns the room for the command line.
+    // Returns the rectangle left for the command line.
     Rect Draw() {
         constexpr float kLeastCommandLine = 160;
         const float most = end_ - kLeastCommandLine * theme_.scale - theme_.space.small;
         DrawButtons();
         TextStyle clock{theme_.ink, theme_.type.clock, FontKind::kMono};
         const std::string time = TimeText(view_.cluster.now());
-        // On a telephone it is the last that has room.
+        // On a phone the clock is the last item that fits, so shrink it if necessary.
         clock.size *= Clamp((end_ - x_) / canvas_.MeasureText(time, clock).x, 0.6F, 1.0F);
         const float width = std::max(100 * theme_.scale, canvas_.MeasureText(time, clock).x);
         canvas_.Text(Take(width, 0, theme_.space.medium).min, time, clock);
@@ -404,7 +403,7 @@ class ClockBar {
     [[nodiscard]] float Measure(const Words& text, FontKind font = FontKind::kRegular) {
         return canvas_.MeasureText(view_.Say(text), {theme_.ink, theme_.type.small, font}).x;
     }
-    // A word before what it is about.
+    // Draws a label for the following control.
     void Word(const Words& text) {
         canvas_.Text(Take(Measure(text), 0, theme_.space.small).min, view_.Say(text),
                      {theme_.ink_soft, theme_.type.small});
@@ -471,9 +470,9 @@ class ClockBar {
         canvas_.Text(Take(for_text, 0, theme_.space.small).min, text, style);
     }
 
-    // All with the word before them, or without it as many as there is room for.
+    // Draws as many "step to" controls as fit, with their label only if all of them do.
     void DrawGoals(float most) {
-        constexpr float kCommandHint = 45;  // More for the command line, rather than for the word.
+        constexpr float kCommandHint = 45;  // Extra command line width, preferred to the label.
         const float arrow = 15 * theme_.scale;
         const auto wide = [&](const ClockGoal& goal) {
             return 2 * arrow + Measure(goal.name, FontKind::kSemiBold);
@@ -487,7 +486,7 @@ class ClockBar {
         }
     }
 
-    // The way back to the last one, its name, and the way on to the next.
+    // Draws one "step to" control: back arrow, name, forward arrow.
     void DrawGoal(const ClockGoal& goal, float arrow) {
         const float height = theme_.type.small * 1.5F;
         const TextStyle style{theme_.accent, theme_.type.small, FontKind::kSemiBold};
@@ -518,7 +517,7 @@ class ClockBar {
     const View& view_;
     const Theme& theme_;
     ImguiCanvas canvas_;
-    float x_ = 0;  // Where the next item begins.
+    float x_ = 0;  // The x of the next item.
     float y_ = 0;
     float end_ = 0;
 };
@@ -526,10 +525,10 @@ class ClockBar {
 // ---- The command line ----
 
 struct CommandLineState {
-    std::size_t back = 0;  // How far the arrow keys have gone back in UiState::command_history.
+    std::size_t back = 0;  // Position in `UiState::command_history` from the end; 0 for a new line.
 };
 
-// Up goes back, down forward; beyond the newest stands an empty line.
+// Up and down browse the command history; below the newest entry is an empty line.
 int OnCommandHistory(ImGuiInputTextCallbackData* data) {
     UiState& ui = *static_cast<UiState*>(data->UserData);
     const std::vector<std::string>& lines = ui.command_history;
@@ -561,7 +560,7 @@ void SendCommand(const View& view) {
     ui.command_history.push_back(text);
 }
 
-// How the line could go on, in a box above it.
+// Draws the completions in a box above the command line.
 void DrawCompletions(const View& view, const Rect& line) {
     constexpr std::size_t kMost = 8;
     const Theme& theme = view.theme;
@@ -595,7 +594,7 @@ void DrawCommandLine(const View& view, const Rect& rect) {
     const FontScope font(view, FontKind::kMono, theme.type.small);
     PlaceField(rect, theme.type.small, theme.space.medium);
     if (ui.command_wants_focus) {
-        // An Escape right after Enter is meant for the line that is about to be focused again.
+        // An Escape right after Enter cancels the refocusing.
         if (!EscapePressed()) ImGui::SetKeyboardFocusHere();
         ui.command_wants_focus = false;
     }
@@ -610,7 +609,7 @@ void DrawCommandLine(const View& view, const Rect& rect) {
     ui.command_open = ImGui::IsItemActive();
     ImGui::PopStyleVar();
     if (entered) SendCommand(view);
-    // Left with Escape: what was begun is not meant.
+    // Escape discards the unfinished text.
     if (was_open && !ui.command_open && EscapePressed()) ui.command_text.fill('\0');
     if (ui.command_open) DrawCompletions(view, rect);
 }

@@ -1,5 +1,5 @@
-// The inspector: what is known of the selected thing, field by field or as JSON, and below it the
-// answer to "why?". And the hint: the few lines beside the pointer, about what is under it.
+// The inspector, which shows the selected item as fields or JSON above the "why?" card, and the
+// tooltip for the hovered item.
 #include <algorithm>
 #include <map>
 #include <string>
@@ -26,7 +26,7 @@ constexpr float kInspectorHead = 38;
 constexpr float kInspectorRow = 22;
 constexpr float kInspectorLeastRows = 3;
 
-// Where a value lives: what a crash leaves, and what it takes.
+// Badges for persistent and volatile state.
 constexpr Words kDisk{_("disk")};
 constexpr Words kMemory{_("memory")};
 constexpr Words kTermNumber{_("term {term}")};
@@ -39,7 +39,7 @@ std::string EntryIdText(raft::EntryId id) {
     return "(" + Digits(id.index) + ", t" + Digits(id.term) + ")";
 }
 
-// The server in whose log the entry of that target stands, if it does.
+// Returns the server whose log contains the entry `target`, or null.
 const Server* HolderOfEntry(const Cluster& cluster, const Target& target) {
     if (target.kind != TargetKind::kEntry) return nullptr;
     const Server* server = ServerAt(cluster, {TargetKind::kServer, target.first, 0});
@@ -60,7 +60,7 @@ std::string MessageName(const Translator& translator, const raft::Message& messa
 
 // ---- Fields ----
 
-// What the fields said when the clock last stood, and what they say now.
+// Field values at the previous and the current pause, for highlighting changes.
 struct FieldsState {
     Target of{};
     std::pair<sim::EventId, sim::Micros> moment{};
@@ -68,7 +68,8 @@ struct FieldsState {
     std::map<std::string, std::string> now{};
 };
 
-// The fields of another moment are those of before; another thing has none.
+// When the position changes, the current values become the previous ones. Playing or selecting
+// another item clears both.
 FieldsState& FieldsAt(const View& view) {
     auto& state = view.OwnOfSession<FieldsState>();
     const std::pair moment{view.cluster.last_event(), view.cluster.now()};
@@ -81,8 +82,7 @@ FieldsState& FieldsAt(const View& view) {
     return state;
 }
 
-// Draws them one after the other: short ones stand two by two, a long one takes a line or more for
-// itself.
+// Lays out fields in order: short ones two per row, long ones on one or more full lines.
 class Fields {
   public:
     explicit Fields(const View& view, const Rect& body)
@@ -97,8 +97,8 @@ class Fields {
           at_(FromImgui(ImGui::GetCursorScreenPos()) + Vec2{view.theme.space.large, pitch_ / 2}),
           left_(at_.x) {}
 
-    // A field of Raft bears its name in every language; `where` is a badge. What a step has changed
-    // is marked, with the old value.
+    // Adds a field whose name is not translated, such as currentTerm. `where` is shown as a badge.
+    // A value changed by the last step is highlighted, next to its old value.
     void Add(const std::string& name, const std::string& value, const Words& where = {}) {
         state_.now[name] = value;
         const auto before = state_.before.find(name);
@@ -109,12 +109,12 @@ class Fields {
     void Add(const Words& name, const std::string& value, const Words& where = {}) {
         Add(view_.translator.Say(name), value, where);
     }
-    // What runs down by itself is not marked.
+    // Adds a countdown, whose changes are not highlighted.
     void AddTime(const Words& name, const std::string& value, const Words& where = {}) {
         Draw(view_.translator.Say(name), value, where, "");
     }
 
-    // Takes the room of all, so that the panel can scroll.
+    // Reserves the total height, so that the panel can scroll.
     void End() {
         if (second_) NextLine();
         ImGui::Dummy({1, std::max(at_.y - pitch_ / 2 - top_ + ImGui::GetScrollY(), 1.0F)});
@@ -151,7 +151,7 @@ class Fields {
         DrawLong(value, FontKind::kSemiBold, ink, named, room);
         if (old > 0) DrawLong(was, FontKind::kRegular, theme.ink_soft, named, room);
     }
-    // On as many lines as it needs.
+    // Draws wrapped text and advances past it.
     void DrawLong(const std::string& text, FontKind font, Color ink, float left, float room) {
         const float size = view_.theme.type.small;
         WrappedText(view_, at_ + Vec2{left, -size / 2}, text, font, size, ink, room);
@@ -182,11 +182,11 @@ class Fields {
     float top_;
     float width_;
     bool pairs_;
-    float half_;   // The width of a short one.
-    float pitch_;  // From line to line.
+    float half_;   // The width of a short field.
+    float pitch_;  // Line spacing.
     Vec2 at_;
     float left_;
-    bool second_ = false;  // The next one stands beside another.
+    bool second_ = false;  // The next field goes into the second column.
 };
 
 // ---- A server ----
@@ -207,7 +207,7 @@ std::string LogText(const raft::Log& log, const Translator& translator) {
     return text + translator.Say(_(", last ({index}, t{term})"), gaps);
 }
 
-// Of a leader, in the order of raft::Timer.
+// Returns the countdown message for a leader's next timer.
 Words WordsOf(raft::Timer timer) {
     switch (timer) {
         case raft::Timer::kElection:
@@ -290,7 +290,7 @@ std::string VotesText(const std::vector<NodeId>& votes, const Translator& transl
     return votes.empty() ? translator.Say(_("none yet")) : translator.Servers(votes);
 }
 
-// RoleOf never says that it is paused.
+// `kPaused` does not occur, since the role comes from `RoleOf`.
 Words WordsOf(RoleMark mark) {
     switch (mark) {
         case RoleMark::kFollower:
@@ -313,7 +313,7 @@ Words WordsOf(RoleMark mark) {
     RAFT_CHECK(false);
 }
 
-// "S3 · paused follower": its role in the words of a sentence.
+// Returns a title such as "S3 · paused follower".
 std::string ServerTitle(const Server& server, const Translator& translator) {
     const std::string word = translator.Say(WordsOf(RoleOf(server)));
     const bool paused = server.up() && server.paused();
@@ -321,7 +321,7 @@ std::string ServerTitle(const Server& server, const Translator& translator) {
            (paused ? translator.Say(_("paused {role}"), {{"role", word}}) : word);
 }
 
-// What only some servers have: a snapshot, a lease, a transfer, a change under way.
+// Adds the optional fields: snapshot, lease, leadership transfer and membership change.
 void AddChapters(const Node& node, const Translator& translator, Fields& fields) {
     if (const auto& snapshot = node.snapshot()) {
         fields.Add(_("snapshot"),
@@ -351,7 +351,7 @@ void AddChapters(const Node& node, const Translator& translator, Fields& fields)
     }
 }
 
-// What is wrong with it, or will be.
+// Adds the fields for queued inputs, clock drift and a scheduled crash.
 void AddTroubles(const Server& server, const Translator& translator, Fields& fields) {
     if (server.queued() > 0) {
         fields.Add(
@@ -413,7 +413,7 @@ void AddServerFields(const View& view, const Server& server, Fields& fields) {
 
 // ---- Messages, events, entries and links ----
 
-// The fields of its JSON, but for those that the title says.
+// Returns the selected item's JSON fields after `last_said`; the earlier ones are in the title.
 std::vector<JsonField> FieldsBehind(const View& view, std::string_view last_said) {
     std::vector<JsonField> fields = view.program.fields(view.ui.selected);
     const auto said = std::find_if(fields.begin(), fields.end(),
@@ -506,9 +506,9 @@ void AddLinkFields(const View& view, NodeId a, NodeId b, Fields& fields) {
     fields.Add(_("loss"), sim::PrintShare(view.cluster.options().loss));
 }
 
-// ---- Whatever is selected ----
+// ---- The selected item ----
 
-// Empty when nothing is selected, or nothing that is there.
+// Returns "" if nothing is selected or the selection no longer exists.
 std::string TitleOfSelected(const View& view) {
     const Translator& translator = view.translator;
     const Target& target = view.ui.selected;
@@ -562,7 +562,7 @@ void DrawInspectorHead(const View& view, Canvas& canvas, const Rect& rect, const
     const bool shows_json = ui.inspector_json;
     const TextStyle style{theme.accent, theme.type.small, FontKind::kSemiBold};
     float x = rect.max.x - theme.space.large;
-    // From the right end on. True when clicked.
+    // Places links from right to left. Returns true when clicked.
     const auto link = [&](const char* id, const Words& words) {
         const char* text = view.Say(words);
         x -= canvas.MeasureText(text, style).x;
@@ -573,7 +573,7 @@ void DrawInspectorHead(const View& view, Canvas& canvas, const Rect& rect, const
     if (link("###inspector-tab", shows_json ? _("Fields") : _("JSON"))) {
         ui.inspector_json = !shows_json;
     }
-    // The disk of a server that stands still can be edited.
+    // Offer to edit the disk of a crashed or paused server.
     const Server* server = ServerAt(view.cluster, ui.selected);
     const bool still = server != nullptr && (!server->up() || server->paused());
     if (still && !view.cluster.recorded() && link("###edit-disk", _("Edit…")))
@@ -584,7 +584,7 @@ void DrawInspectorHead(const View& view, Canvas& canvas, const Rect& rect, const
                x - rect.min.x - theme.space.large);
 }
 
-// At the bottom. In a low panel the answer goes before the fields, of which a line would be left.
+// Places the "why?" card at the bottom. In a low panel it takes priority over the fields.
 Rect WhyPlace(const Theme& theme, const Rect& rect, float wish, bool alone) {
     const float margin = theme.space.medium;
     const float head =
@@ -614,7 +614,7 @@ void DrawInspectorBody(const View& view, const Rect& body, std::string& json) {
                               ImGuiInputTextFlags_ReadOnly);
 }
 
-// ---- The hint ----
+// ---- Hover tooltips ----
 
 std::vector<std::string> HintAbout(const View& view, const Flight& flight) {
     const Translator& translator = view.translator;
@@ -720,8 +720,7 @@ void DrawInspector(const View& view, const Rect& rect) {
 void DrawHint(const View& view, const Target& hovered_before) {
     const UiState& ui = view.ui;
     const Target& target = ui.hovered;
-    // Not for what the pointer only passes by.
-    // What a lesson has to say stands in its sentence.
+    // Skip items that the pointer only passes over, and lessons, which have their own text.
     if (ui.cut || target != hovered_before || view.InLesson()) return;
     if (const Server* server = ServerAt(view.cluster, target)) {
         DrawHintBubble(view, HintAbout(view, *server));

@@ -1,6 +1,7 @@
-// "When was it lost?": below each moment of the timeline, the share of its futures that go wrong.
+// The risk strip ("When was it lost?"): for each point of the timeline, the fraction of random
+// rollouts that fail.
 //
-// It works only while it is drawn, a little in every picture.
+// Rollouts run only while the strip is drawn, a few in each frame.
 
 #include <cmath>
 #include <utility>
@@ -24,9 +25,9 @@ struct LostState {
     Hazard hazard = Hazard::kViolation;
     raft::sim::Prospects curve{};
     raft::sim::LossMarks marks{};
-    std::optional<raft::sim::TurnSearch> turn{};  // Of the jump that was clicked,
-    std::vector<std::uint64_t> turn_on{};         // on this branch.
-    int drawn_in = -2;                            // The number of its last picture.
+    std::optional<raft::sim::TurnSearch> turn{};  // The search for the clicked jump's cause.
+    std::vector<std::uint64_t> turn_on{};         // Identifies the branch that it ran on.
+    int drawn_in = -2;                            // The last frame in which it was drawn.
 };
 
 Words HazardName(Hazard hazard) {
@@ -46,7 +47,7 @@ class LostStrip {
     LostStrip(const View& view, const Rect& area)
         : view_(view),
           area_(area),
-          // As wide as the timeline's lanes. Above it there is room for marks.
+          // Align with the timeline's lanes, and leave space above for markers.
           plot_{area.min + Vec2{60, 30} * theme_.scale, area.max - Vec2{14, 35} * theme_.scale} {}
 
     void Draw() {
@@ -158,14 +159,14 @@ class LostStrip {
     }
 
     void PlaySaved(const Prospect& from) {
-        // It began right behind an event, or at a moment of the curve, with all of that moment
-        // done.
+        // The rollout began either right after an event, or at a sampled time after all events of
+        // that time.
         const raft::Micros at = from.cluster.now();
         const bool whole = history_.At(history_.SpotAt(history_.branch(), at)).last_event() ==
                            from.cluster.last_event();
         const Intent there =
             whole ? Intent(GoToMoment{at}) : Intent(GoToEvent{from.cluster.last_event()});
-        // The texts of a demonstration hold the clock, and tell of the other future.
+        // Leave the narration, which would pause playback and describes the other branch.
         if (view_.program.narration.state != Narration::State::kNothing)
             view_.Want(AskNarrator{AskNarrator::Wish::kFreely});
         view_.Want(there);
@@ -191,7 +192,7 @@ class LostStrip {
                 std::next(one) == moments.end() ? x + 3 * theme_.scale : XAt(std::next(one)->first);
             const float y = plot_.max.y - plot_.height() * static_cast<float>(here.lost) /
                                               static_cast<float>(here.lived);
-            // Pale while few futures are known.
+            // Paler while few rollouts have finished.
             const float sure = static_cast<float>(here.lived) / raft::sim::kFuturesEach;
             canvas_.FillRect({{x, y}, {right, plot_.max.y}}, 0,
                              theme_.alarm.WithAlpha(0.12F + 0.25F * sure));
@@ -235,7 +236,7 @@ class LostStrip {
         }
     }
 
-    // A flag in the upper or the lower half of the plot.
+    // Draws a flag in the upper (`row` 0) or lower half of the plot.
     void DrawMark(raft::Micros at, float row, const Words& name, const raft::Phrase& meaning) {
         const TextStyle style{theme_.panel, theme_.type.tiny, FontKind::kSemiBold, Align::kCenter};
         const Vec2 size{canvas_.MeasureText(view_.Say(name), style).x + theme_.space.medium,
@@ -283,7 +284,7 @@ float LostStripHeight(const View& view, Vec2 screen) {
 
 void DrawLostStrip(const View& view, const Rect& area) {
     auto& state = view.OwnOfSession<LostState>();
-    // It opens on the whole run, and on what has gone wrong in it.
+    // When newly opened, show the whole run and select the kind of failure that it has.
     if (std::exchange(state.drawn_in, ImGui::GetFrameCount()) + 1 < ImGui::GetFrameCount()) {
         if (view.cluster.now() > 0) ShowWholeRun(view);
         const auto overdue = Overdue(view.cluster);

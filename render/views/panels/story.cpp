@@ -1,4 +1,4 @@
-// The story as it is kept and worded, its panel, and the card that answers "why?".
+// The story's event cache, its panel, and the "why?" card.
 #include "render/views/panels/story.h"
 
 #include <algorithm>
@@ -90,7 +90,7 @@ struct StoryIconOf {
     }
 };
 
-// The term that an event is about; 0 when it is about none.
+// Returns the term that `event` concerns, or 0.
 raft::Term TermToldBy(const Event& event) {
     if (const auto* seen = std::get_if<sim::SeenEvent>(&event.body)) return seen->term;
     const auto* inner = std::get_if<raft::Event>(&event.body);
@@ -107,7 +107,7 @@ raft::Term TermToldBy(const Event& event) {
     return 0;
 }
 
-// A heartbeat, or the answer to one: nothing behind the request's prev was taken.
+// Returns whether `message` is a heartbeat, or a successful reply that acknowledges no new entry.
 bool IsPulse(const raft::Message& message) {
     const auto* reply = std::get_if<raft::AppendEntriesReply>(&message.body);
     if (reply != nullptr) return reply->success && reply->match == reply->prev_index;
@@ -124,7 +124,7 @@ StoryLine StoryLineOf(const Event& event, const Translator& translator) {
             .term_hue = HueOf(TermToldBy(event))};
 }
 
-// Whether one send went to both receivers.
+// Returns whether both events are copies of one broadcast.
 bool AreOneSend(const Event& a, const Event& b) {
     const auto* one = std::get_if<sim::MessageEvent>(&a.body);
     const auto* other = std::get_if<sim::MessageEvent>(&b.body);
@@ -210,7 +210,7 @@ const Event* Story::Find(EventId id) const {
 const std::deque<StoryLine>& Story::Lines(bool all, const Translator& translator) {
     Reading& reading = all ? everything_ : turning_points_;
     if (reading.translator != translator) reading = {.translator = translator};
-    // From the newest back to what has been worded, but never more than what is shown.
+    // Collect unformatted events from the newest backwards, at most `kLinesMax`.
     std::vector<const Event*> fresh;
     auto told = told_.rbegin();
     auto detail = all ? details_.rbegin() : details_.rend();
@@ -253,7 +253,7 @@ const std::deque<StoryLine>& Story::Lines(bool all, const Translator& translator
 
 std::size_t Story::Earlier(bool all) const {
     const Reading& reading = all ? everything_ : turning_points_;
-    // All that it tells is there.
+    // No line is missing.
     if (left_out_ == 0 && reading.lines.size() < kLinesMax) return 0;
     const std::size_t happened = left_out_ + happened_;
     if (reading.lines.empty()) return happened;
@@ -265,7 +265,7 @@ const Event* Story::last_told() const {
     return told_.empty() ? nullptr : &told_.back();
 }
 
-// ---- The panel: a list that stays at its newest line until the reader scrolls up ----
+// ---- The panel: a list that follows the newest line until the user scrolls up ----
 
 namespace {
 
@@ -314,7 +314,7 @@ void DrawStoryLine(const View& view, const StoryLine& line, const std::string& t
     if (asked || hovered) {
         canvas.FillRect(face, theme.radius, asked ? theme.accent_soft : theme.hovered);
     }
-    // What happened at the present moment is marked: by its time, since one moment has many events.
+    // Mark lines at the current time. Compare times, since many events can share one.
     if (line.time == TimeText(view.cluster.now())) {
         canvas.FillRect({{box.min.x, face.min.y}, {box.min.x + theme.thick, face.max.y}}, 1,
                         theme.accent);
@@ -334,7 +334,7 @@ void DrawStoryLine(const View& view, const StoryLine& line, const std::string& t
                 box.max.x - theme.space.small - left);
 }
 
-// Wrapping every line for every picture would be a quarter of its time.
+// Caches wrapped line heights. Recomputing them would take a quarter of each frame.
 class StoryHeights {
   public:
     float Of(const View& view, const std::string& text, FontKind font, float width) {
@@ -378,7 +378,7 @@ void DrawStoryLines(const View& view, const std::deque<StoryLine>& lines, const 
             ui.story_to_asked = false;
             moved = true;
         }
-        // Lines out of sight only take their room.
+        // Lines outside the viewport only reserve their height.
         if (!box.Overlaps(body) && view.paper == nullptr) {
             ImGui::Dummy({width, height});
             return;
@@ -395,7 +395,7 @@ void DrawStoryLines(const View& view, const std::deque<StoryLine>& lines, const 
         ImGui::PopID();
     };
     for (const StoryLine& line : lines) {
-        // It is open while one of them is asked about.
+        // A collapsed group is expanded while one of its events is asked about.
         const auto asked = [&](const StoryLine& one) { return ui.asked_event == one.event_id; };
         const bool open = asked(line) || std::any_of(line.alike.begin(), line.alike.end(), asked);
         draw(line, open ? line.sentence : line.sentence + line.others);
@@ -404,13 +404,13 @@ void DrawStoryLines(const View& view, const std::deque<StoryLine>& lines, const 
         }
     }
     ImGui::PopStyleVar();
-    // An event that is no longer in the list cannot be shown.
+    // Give up if the event is no longer in the list.
     ui.story_to_asked = false;
-    // Paper grows instead.
+    // A figure grows instead of scrolling.
     if (at_newest && !moved && view.paper == nullptr) ImGui::SetScrollHereY(1);
 }
 
-// The lines that a figure has: those of its range, or else as many as fit on half a page.
+// Returns the lines for a figure: those in its range, or by default the last ten.
 std::deque<StoryLine> LinesOnPaper(const View& view, std::deque<StoryLine> lines) {
     constexpr std::size_t kUsual = 10;
     std::erase_if(lines, [&](const StoryLine& line) {
@@ -469,7 +469,7 @@ void DrawStory(const View& view, const Rect& rect) {
     EndPanel();
 }
 
-// ---- The card that answers "why?": from the event that was asked about upwards in time ----
+// ---- The "why?" card: the causal chain of an event, backwards in time ----
 
 namespace {
 
@@ -485,7 +485,7 @@ struct WhyLink {
     bool root = false;
 };
 
-// The last answer; looking for causes takes the history's time.
+// The cached answer; finding causes in the history is slow.
 struct WhyAnswer {
     EventId event = 0;
     sim::BranchId branch = 0;
@@ -496,10 +496,10 @@ struct WhyAnswer {
 
     std::string title{};   // "Why? t = 412.6 ms"
     std::string text{};    // What happened, and the rule that it follows.
-    std::string source{};  // Where the rule stands.
-    // From its cause back to the root; where it is long, its middle is left out and counted.
+    std::string source{};  // The rule's citation.
+    // From the direct cause back to the root. The middle of a long chain is omitted.
     std::vector<WhyLink> chain{};
-    std::size_t left_out = 0;  // Before the last link.
+    std::size_t left_out = 0;  // Links omitted before the last one.
 };
 
 std::string WhySource(const sim::Sentence& sentence, const Translator& translator) {
@@ -513,14 +513,14 @@ std::string WhySource(const sim::Sentence& sentence, const Translator& translato
 }
 
 void AddWhyChain(const View& view, WhyAnswer& answer) {
-    // The root stands alone behind the gap, if there is one.
+    // Keep this many links, plus the root.
     constexpr std::size_t kHead = 10;
     sim::History& history = view.program.history;
     const auto told =
         sim::TellChain(sim::ChainOf(history, history.branch(), answer.event), kHead, 1);
     answer.left_out = told.left_out;
     for (const sim::WhyStep& step : told.steps) {
-        // The event itself is what the card is about.
+        // The event itself is already the card's subject.
         if (step.event.id == answer.event) continue;
         const Event* event = view.program.find(step.event.id);
         if (event == nullptr) continue;
@@ -529,7 +529,7 @@ void AddWhyChain(const View& view, WhyAnswer& answer) {
     }
 }
 
-// Null while nothing is asked about, or nothing that happens on this branch.
+// Returns null if no event is asked about, or it is not on this branch.
 const WhyAnswer* AnswerToWhy(const View& view) {
     const auto& asked = view.ui.asked_event;
     const Event* event = asked ? view.program.find(*asked) : nullptr;
@@ -541,7 +541,7 @@ const WhyAnswer* AnswerToWhy(const View& view) {
         return &answer;
     }
     const sim::Sentence sentence = view.translator.Tell(*event);
-    // After another past, the same number may belong to something else: nobody asked about that.
+    // After the history has changed, the same id may name another event; close the card then.
     const bool same = answer.event != event->id || answer.translator != view.translator ||
                       (answer.at == event->at && answer.happened == sentence.text);
     if (!same) {
@@ -603,7 +603,7 @@ void DrawWhyLink(const View& view, const WhyLink& link, const Rect& line) {
     ImGui::PopID();
 }
 
-// Returns where it ends.
+// Returns the bottom y.
 float DrawWhyChain(const View& view, const WhyAnswer& answer, Vec2 at, float width) {
     const Theme& theme = view.theme;
     const Vec2 line{width, kWhyLine * theme.scale};
@@ -640,7 +640,7 @@ void DrawWhyTitle(const View& view, const WhyAnswer& answer, Vec2 at, float widt
     TipForLastItem(view, view.Say(_("Go to this moment")));
 }
 
-// Another event's answer is read from its beginning.
+// Scrolls to the top when the card shows a different event.
 void ScrollToTopForAnother(EventId event) {
     ImGuiStorage* storage = ImGui::GetStateStorage();
     const ImGuiID key = ImGui::GetID("###shown");

@@ -1,5 +1,5 @@
-// The timeline: a lane for each server with its roles, messages as slanted lines between lanes, and
-// marks for what happened. The pointer goes to events and moments, and chooses the range of time.
+// The timeline panel: a lane of roles for each server, messages as slanted lines, and event marks.
+// The pointer seeks, pans and zooms.
 #include <algorithm>
 #include <array>
 #include <cmath>
@@ -22,30 +22,30 @@ using raft::sim::EventId;
 using raft::sim::NoteKind;
 
 struct TimelineState {
-    TimelineRange chosen{0, 0};  // Without length: nobody has chosen one.
-    bool follows = true;         // The range follows the clock,
-    bool rests = false;          // or will do so again as soon as the clock runs.
-    EventId pointed = 0;         // Under the pointer in the last picture; 0: none.
+    TimelineRange chosen{0, 0};  // Zero length until the user chooses a range.
+    bool follows = true;         // The range follows the playhead.
+    bool rests = false;          // Following is suspended until playback resumes.
+    EventId pointed = 0;         // The event hovered in the last frame, or 0.
 
-    // What a pressed button holds, from the press on.
+    // What the current mouse press is doing.
     enum class Hold {
         kNone,
         kPlayhead,
-        kRange,  // Moves the range, once the pointer has moved.
-        kClick   // It was a click; a second one would make it a double click.
+        kRange,  // Pans the range once the pointer moves.
+        kClick   // Released; waiting to see whether it becomes a double click.
     };
     Hold hold = Hold::kNone;
-    double moment = 0;    // Under the pointer when it was pressed, or asked for last.
-    double beside = 0;    // How far beside the playhead its handle was taken.
-    EventId event = 0;    // What was pressed: an event,
-    TimelineMark mark{};  // or a mark that leads elsewhere.
+    double moment = 0;    // The time under the pointer at the press, or last sought.
+    double beside = 0;    // The playhead's time minus the time where its handle was grabbed.
+    EventId event = 0;    // The pressed event, if any.
+    TimelineMark mark{};  // The pressed mark, such as a bookmark or branch.
 };
 
 double PresentOf(const View& view) {
     return static_cast<double>(view.program.history.now());
 }
 
-// Beyond it there is nothing on this branch.
+// Returns the last time to show on this branch.
 double EndOfRun(const View& view) {
     if (view.program.narration.ran_ahead) return PresentOf(view);
     const raft::sim::History& history = view.program.history;
@@ -56,14 +56,15 @@ double EndOfRun(const View& view) {
 }  // namespace
 
 TimelineRange RangeInView(const View& view) {
-    // Without a range of the user's own, as much as this is in view, or all there is.
+    // The default range has this length, or covers the whole run if that is shorter.
     constexpr double kUsualLength = 400'000;
     constexpr double kShortestLength = 10'000;
-    // Where the playhead stays while the range follows it.
+    // The playhead's position, as a fraction of the range, while the range follows it.
     constexpr double kPlayheadAt = 0.8;
     const auto& state = view.Own<TimelineState>();
     const bool is_chosen = state.chosen.length() > 0;
-    constexpr double kRecordedLength = 300'000'000;  // It has no heartbeats to crowd it.
+    // An imported trace has no heartbeats to crowd it.
+    constexpr double kRecordedLength = 300'000'000;
     const Speed pace = raft::sim::Profiles()[view.cluster.options().like].speed / kSpeedDefault;
     const double usual =
         view.cluster.recorded() ? kRecordedLength : kUsualLength * static_cast<double>(pace);
@@ -77,19 +78,19 @@ TimelineRange RangeInView(const View& view) {
 
 namespace {
 
-// A range that was chosen by hand does not follow the clock any more.
+// Sets the range and stops following the playhead.
 void ShowRange(const View& view, const TimelineRange& range) {
     auto& state = view.Own<TimelineState>();
     state.chosen = range;
     state.follows = state.rests = false;
 }
 
-// Of a band: its share of the lane, and how many pixels at most.
+// A band's height as a fraction of the lane, and its maximum in pixels.
 struct BandHeight {
     float share = 0;
     float most = 0;
 };
-// The more a server leads, the more.
+// The closer a role is to leader, the taller its band.
 BandHeight BandHeightOf(RoleMark mark) {
     switch (mark) {
         case RoleMark::kFollower:
@@ -172,7 +173,7 @@ LineInk InkOf(const Theme& theme, const TimelineLine& line, bool strong) {
 //   +---------------------------------------------------------+
 class TimelinePanel {
   public:
-    // REQUIRES: the panel's window has been begun.
+    // REQUIRES: called inside the panel's window.
     TimelinePanel(const View& view, const Rect& area)
         : view_(view),
           range_(RangeInView(view)),
@@ -194,7 +195,7 @@ class TimelinePanel {
         HandlePointer();
         DrawGround();
         DrawNames();
-        // Signs at either end of the range may reach out of it by half of their size.
+        // Icons at either end of the range may stick out by half their size.
         const float half = 6 * theme_.scale;
         canvas_.PushClip({{lanes_.min.x - half, axis_.min.y}, {lanes_.max.x + half, below_.max.y}});
         if (view_.program.narration.ran_ahead) {
@@ -215,8 +216,8 @@ class TimelinePanel {
                      {label_.color, label_.size, FontKind::kRegular, Align::kRight});
     }
 
-    // What is under the pointer, in words. An event has them once what follows from it is known:
-    // one frame after the pointer.
+    // Returns the tooltip for the hovered item. An event's tooltip appears one frame later, once
+    // its effects are known.
     [[nodiscard]] std::vector<std::string> Hint() const {
         const Translator& translator = view_.translator;
         const EventId id = PickedEvent();
@@ -234,7 +235,7 @@ class TimelinePanel {
                 translator.Say(_("click: go there"))};
     }
 
-    // Under the pointer; 0: none, or a mark without one.
+    // Returns the hovered event, or 0.
     [[nodiscard]] EventId PickedEvent() const {
         if (picked_line_ != nullptr) return picked_line_->event;
         return picked_mark_ != nullptr ? picked_mark_->event : 0;
@@ -247,7 +248,7 @@ class TimelinePanel {
     void LayOut(const Rect& area) {
         constexpr float kBelow = 15;
         constexpr float kFoot = 2;
-        constexpr float kRoomyLane = 44;  // More does not help.
+        constexpr float kRoomyLane = 44;  // The maximum lane height.
         const float scale = theme_.scale;
         const float left = std::min(area.min.x + 60 * scale, area.max.x);
         const float right = std::max(area.max.x - 14 * scale, left + 1);
@@ -279,7 +280,7 @@ class TimelinePanel {
                              std::max(static_cast<double>(lanes_.width()), 1.0);
         return range_.from + share * range_.length();
     }
-    // The middle of a lane, by the number of its server; 0, who is no server, is above the first.
+    // Returns the center y of a server's lane (S1 is 1). A non-server, 0, is above the first lane.
     [[nodiscard]] float LaneY(std::size_t server) const {
         return lanes_.min.y + (static_cast<float>(server) - 0.5F) * pitch_;
     }
@@ -308,7 +309,7 @@ class TimelinePanel {
         canvas_.Line(ground.min, {ground.max.x, ground.min.y}, {theme_.border, theme_.thin});
     }
 
-    // As many as have room.
+    // Draws the server names, skipping some if the lanes are too narrow.
     void DrawNames() {
         if (pitch_ <= 0) return;
         const float every = std::max(std::ceil(11 * theme_.scale / pitch_), 1.0F);
@@ -321,7 +322,7 @@ class TimelinePanel {
         }
     }
 
-    // The soft hills behind the lanes that stand for messages too many to be drawn.
+    // Draws the histogram that replaces messages when there are too many.
     void DrawDensity() {
         const Color fill = theme_.message.WithAlpha(theme_.dark ? 0.2F : 0.14F);
         for (std::size_t i = 0; i < picture_->density.size(); ++i) {
@@ -334,13 +335,13 @@ class TimelinePanel {
         }
     }
 
-    // ---- Lanes: height and rim of a band say the role, its colour the term ----
+    // ---- Lanes: a band's height and outline show the role, its color the term ----
 
-    // Bands, and lines that are not lit; these lie behind where they cover too much.
+    // Draws bands and non-highlighted lines. Lines go behind the bands if they would hide them.
     void DrawLanes() {
         constexpr float kCrowded = 0.7F;
-        // How much of the lanes the lines would cover, were they a pixel wide: about 0.05 with a
-        // few elections in view, more than 1 where they lie over each other.
+        // The fraction of the lanes that one-pixel lines would cover: about 0.05 with a few
+        // elections in view, and above 1 when they overlap.
         float cover = 0;
         for (const LinePart& part : parts_) cover += Distance(part.from, part.to);
         cover /= std::max(lanes_.width() * lanes_.height(), 1.0F);
@@ -364,7 +365,7 @@ class TimelinePanel {
         const float half =
             std::max(std::min(pitch_ * height.share, height.most * theme_.scale), 1.0F) / 2;
         const float left = XAt(band.from);
-        // Never less than a pixel: a leadership of a moment was one all the same.
+        // At least one pixel wide, so that even a brief leadership is visible.
         return {{left, y - half}, {std::max(XAt(band.to), left + 1), y + half}};
     }
 
@@ -398,9 +399,9 @@ class TimelinePanel {
         }
     }
 
-    // A leader's or candidate's band; dashed: it only wants to lead.
+    // Draws the band of a leader (`dash` 0) or a candidate (dashed).
     void DrawBox(const TermHue& hue, const Rect& box, float dash) {
-        // A lower one has no room for a rim.
+        // A lower band has no space for an outline.
         const bool outlined = box.height() >= 6 * theme_.scale;
         const float corner = outlined && box.width() > 4 * theme_.scale ? 2 * theme_.scale : 0;
         canvas_.FillRect(box, corner, outlined || dash > 0 ? hue.fill : hue.rim);
@@ -408,14 +409,14 @@ class TimelinePanel {
         canvas_.StrokeRect(box, corner, {hue.rim, theme_.line * 0.8F, dash, dash * 0.7F});
     }
 
-    // Of a leader or candidate, where it fits, on a ground of its own: lines run across.
+    // Labels a leader's or candidate's band if it fits, on a background that hides crossing lines.
     void DrawTerm(const TimelineBand& band, float y) {
         if (band.role != RoleMark::kLeader && band.role != RoleMark::kCandidate) return;
         const Rect box = BoxOf(band, y);
         const TextStyle style{theme_.ink_on_term,
                               std::min(theme_.type.tiny, box.height() + 1.5F * theme_.scale),
                               FontKind::kRegular, Align::kCenter};
-        // Most boxes have no room for it: they are not even measured.
+        // Skip measuring the text for the many bands that are obviously too small.
         if (style.size < 9.5F * theme_.scale || box.width() < style.size * 2) return;
         const std::string text = TermText(band.term);
         const float half = canvas_.MeasureText(text, style).x / 2 + 2 * theme_.scale;
@@ -430,19 +431,19 @@ class TimelinePanel {
         return view_.translator.Say(_("term {term}"), {{"term", std::to_string(term)}});
     }
 
-    // ---- Messages: by the thousand, so clipped early and drawn as bare quads ----
+    // ---- Messages: there can be thousands, so they are clipped early and drawn as quads ----
 
-    // The part of a message's way that is in view.
+    // The visible part of a message's line.
     struct LinePart {
         Vec2 from{};
         Vec2 to{};
-        bool ends = false;   // Its end is in view, too.
-        bool shown = false;  // False: nothing of it is.
+        bool ends = false;   // Its end is visible.
+        bool shown = false;  // False if it is entirely outside the range.
     };
 
     [[nodiscard]] LinePart PartOf(const TimelineLine& line) const {
-        // A lost message ends so far before its receiver, in lanes: nearer it would seem to have
-        // arrived, and farther away another lane's server would seem to have missed it.
+        // A lost message ends this many lanes short of its receiver. Any closer it would seem to
+        // arrive; any farther it would seem meant for the neighboring lane.
         constexpr float kLostNearest = 0.4F;
         constexpr float kLostFarthest = 0.55F;
         const auto start = static_cast<double>(line.sent_at);
@@ -457,7 +458,7 @@ class TimelinePanel {
             down *= line.share;
         }
         const float to_y = from_y + down;
-        // Cut off in doubles what is far outside: zoomed in, a millisecond is many screens wide.
+        // Clip in double precision: when zoomed in, a millisecond is many screens wide.
         const double margin = range_.length() * 0.05;
         const double length = end - start;
         double first = 0;
@@ -473,21 +474,21 @@ class TimelinePanel {
         return {at(first), at(last), end <= range_.to, true};
     }
 
-    // Those that are lit, or the others; heartbeats and answers under the rest. The more they
-    // cover, the fainter they are, unless they are lit.
+    // Draws the highlighted or the other lines, with heartbeats and replies at the back.
+    // Non-highlighted lines get fainter as `cover` grows.
     void DrawLines(bool lit, float cover = 0) {
-        constexpr float kStrongCover = 0.16F;   // Up to it lines keep their full strength.
-        constexpr float kStrongLosses = 0.07F;  // On every pixel of the width.
+        constexpr float kStrongCover = 0.16F;   // Lines are opaque up to this coverage.
+        constexpr float kStrongLosses = 0.07F;  // Likewise for losses per pixel of width.
         constexpr std::size_t kRoundDots = 1500;
         const auto& lines = picture_->lines;
         const float strength =
             lit ? 1 : std::sqrt(std::min(kStrongCover / std::max(cover, 0.001F), 1.0F));
-        // Many losses are a fact about the network; no single one of them stands out.
+        // Fade the loss markers when there are many.
         const auto losses = static_cast<float>(std::count_if(
             lines.begin(), lines.end(), [](const TimelineLine& line) { return line.lost; }));
         const float strong = kStrongLosses * lanes_.width();
         const float loss = lit ? 1 : Clamp(strong / std::max(losses, 1.0F), 0.35F, 1.0F);
-        // On narrower lanes dots could not be told apart.
+        // Omit arrival dots on lanes too narrow to tell them apart.
         const bool dots = lit || pitch_ >= 6 * theme_.scale;
         for (const bool quiet : {true, false}) {
             for (std::size_t i = 0; i < lines.size(); ++i) {
@@ -504,7 +505,7 @@ class TimelinePanel {
         }
     }
 
-    // `loss`: how strong the sign of a loss is. Round dots cost ten times as much as square ones.
+    // `loss` is the opacity of a loss marker. Round dots cost ten times as much as square ones.
     void DrawLineEnd(const TimelineLine& line, Vec2 at, const LineInk& ink, float loss,
                      bool round) {
         if (line.lost) {
@@ -523,7 +524,7 @@ class TimelinePanel {
         }
     }
 
-    // ---- Marks: small signs by their kind, each in one colour with one meaning ----
+    // ---- Marks: an icon and a color for each kind of event ----
 
     enum class Strip { kAbove, kLanes, kBelow };
 
@@ -545,10 +546,10 @@ class TimelinePanel {
         return Clamp(pitch_ * 0.55F, 3.5F * theme_.scale, 9 * theme_.scale);
     }
 
-    // Those that are lit, or the others.
+    // Draws the highlighted or the other marks.
     void DrawSigns(bool lit) {
         const auto& marks = picture_->marks;
-        // Ticks of commits that stand close together are fainter, or they would hide the bands.
+        // Fade dense commit ticks, which would hide the bands.
         const auto ticks = static_cast<float>(
             std::count_if(marks.begin(), marks.end(),
                           [](const TimelineMark& mark) { return mark.kind == NoteKind::kCommit; }));
@@ -605,7 +606,7 @@ class TimelinePanel {
         }
     }
 
-    // A pole with a pennant; its foot is where it belongs.
+    // Draws a flag whose pole marks the time.
     void DrawFlag(Vec2 at, float size, Color color) {
         const float top = at.y - size * 0.55F;
         canvas_.Line({at.x, top}, {at.x, at.y + size * 0.6F}, {color, theme_.line * 0.8F});
@@ -614,7 +615,7 @@ class TimelinePanel {
                         color);
     }
 
-    // From left to right.
+    // Returns the strip's marks from left to right.
     [[nodiscard]] std::vector<const TimelineMark*> MarksOf(Strip strip) const {
         std::vector<const TimelineMark*> out;
         for (const TimelineMark& mark : picture_->marks) {
@@ -631,14 +632,14 @@ class TimelinePanel {
                view_.translator.Say(_(", ")) + TermText(mark.term);
     }
 
-    // Each only as far as the next sign, and none under what is taken already.
+    // Draws each label that fits before the next mark and does not overlap `taken`.
     void DrawLabels(const std::vector<const TimelineMark*>& marks, const Rect& taken) {
         const float beside = 8 * theme_.scale;
         for (std::size_t i = 0; i < marks.size(); ++i) {
             const Vec2 at = PlaceOf(*marks[i]) + Vec2{beside, 0};
             float right = i + 1 < marks.size() ? XAt(marks[i + 1]->at) - beside : lanes_.max.x;
             if (taken.max.x > at.x) right = std::min(right, taken.min.x);
-            // Most labels have no room at all: they are not even measured.
+            // Skip measuring the text for the many labels that obviously do not fit.
             if (right - at.x < label_.size * 1.2F) continue;
             const std::string text = LabelOf(*marks[i]);
             if (text.empty() || at.x + canvas_.MeasureText(text, label_).x > right) continue;
@@ -646,7 +647,7 @@ class TimelinePanel {
         }
     }
 
-    // What was merged, in words; empty when nothing was.
+    // Returns a note about loading or merged messages; empty if there is nothing to say.
     [[nodiscard]] std::string Note() const {
         const Translator& translator = view_.translator;
         if (!picture_->complete) return translator.Say(_("looking up what happened …"));
@@ -660,7 +661,7 @@ class TimelinePanel {
                               {{"n", messages}, {"lines", Grouped(picture_->lines.size())}});
     }
 
-    // The note as far to the right as it hides no sign, then the labels of elections.
+    // Draws the note as far right as it can go without hiding a mark, then the election labels.
     void DrawStripBelow() {
         const std::vector<const TimelineMark*> marks = MarksOf(Strip::kBelow);
         const std::string text = Note();
@@ -673,13 +674,13 @@ class TimelinePanel {
             if (x + beside <= right - width) break;
             right = x - beside;
         }
-        // Signs everywhere: then it lies under them.
+        // If there is no gap between the marks, draw it at the right end anyway.
         if (right - width < below_.min.x) right = below_.max.x;
         canvas_.Text({right - width, below_.center().y}, text, label_);
         DrawLabels(marks, {{right - width, below_.min.y}, {right, below_.max.y}});
     }
 
-    // Make what is not lit step back, or else what is known of the time after the playhead.
+    // Dims everything if an event is highlighted, and otherwise the time after the playhead.
     void DrawVeils() {
         const auto veil = [&](const Rect& rect, float share) {
             if (rect.width() > 0) canvas_.FillRect(rect, 0, theme_.panel.WithAlpha(share));
@@ -691,7 +692,7 @@ class TimelinePanel {
         const float end = std::min(XAt(end_), lanes_.max.x);
         if (end <= now) return;
         veil({{now, lanes_.min.y}, {end, lanes_.max.y}}, 0.5F);
-        // Labels may reach beyond the end.
+        // Labels may extend past the end of the run.
         veil({{now, above_.min.y + 1}, above_.max}, 0.5F);
         veil({{now, below_.min.y + 1}, below_.max}, 0.5F);
     }
@@ -715,7 +716,7 @@ class TimelinePanel {
         canvas_.Arc(PlaceOf(*picked_mark_), radius, {0, 1}, {theme_.accent, theme_.line});
     }
 
-    // With its handle on the axis; beside the lanes an arrow to where it is.
+    // Draws the playhead and its handle, or an arrow toward it if it is out of range.
     void DrawPlayhead() {
         const float half = (state_.hold == Hold::kPlayhead ? 7.5F : 6.5F) * theme_.scale;
         const float base = axis_.max.y;
@@ -733,13 +734,13 @@ class TimelinePanel {
                  11 * theme_.scale, theme_.accent);
     }
 
-    // What is drawn later lies on top: it wins when two are as near.
+    // Finds the mark or line nearest to `p`. In a tie the one drawn later, on top, wins.
     void Pick(Vec2 p) {
         const float reach = 6 * theme_.scale;
         float to_mark = reach;
         for (const TimelineMark& mark : picture_->marks) {
             Vec2 at = PlaceOf(mark);
-            // A violation's line can be pointed at all the way down.
+            // A violation can be picked anywhere along its vertical line.
             if (mark.kind == NoteKind::kViolation) at.y = Clamp(p.y, at.y, lanes_.max.y);
             if (Distance(p, at) > to_mark) continue;
             to_mark = Distance(p, at);
@@ -756,7 +757,7 @@ class TimelinePanel {
             picked_line_ = &picture_->lines[i];
         }
         if (picked_mark_ == nullptr || picked_line_ == nullptr) return;
-        // A mark lies on its lane, where lines begin and end: it only has to be about as near.
+        // Lines begin and end on the lanes, where the marks are, so favor the mark slightly.
         const float to_sign = Distance(p, PlaceOf(*picked_mark_));
         if (to_sign <= to_line + 2 * theme_.scale) {
             picked_line_ = nullptr;
@@ -771,7 +772,7 @@ class TimelinePanel {
                p.y >= axis_.min.y - reach && p.y <= axis_.max.y + 1;
     }
 
-    static constexpr float kDragStart = 4;  // A hand that clicks trembles.
+    static constexpr float kDragStart = 4;  // Smaller movements, in pixels, count as a click.
 
     void HandlePointer() {
         InvisibleItem("###timeline-field", {axis_.min, below_.max});
@@ -794,7 +795,7 @@ class TimelinePanel {
                 ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
             }
         }
-        // A hand that holds something points at nothing else.
+        // Highlight nothing while dragging.
         if (state_.hold == Hold::kPlayhead || (state_.hold == Hold::kRange && WasDragged())) {
             picked_line_ = nullptr;
             picked_mark_ = nullptr;
@@ -829,7 +830,8 @@ class TimelinePanel {
             return;
         }
         state_.hold = Hold::kPlayhead;
-        // A range that moved along under the hand would move the playhead on and on.
+        // If the range kept following, it would shift under the pointer and keep moving the
+        // playhead.
         LetRangeRest();
         if (!OnPlayhead(p)) return GoTo(state_.moment);
         state_.beside = now_ - state_.moment;
@@ -845,12 +847,12 @@ class TimelinePanel {
         }
         if (state_.hold != Hold::kRange) return;
         if (!ImGui::IsMouseDragging(ImGuiMouseButton_Left, kDragStart)) return;
-        // What was under the hand when it pressed stays under it.
+        // Keep the time that was pressed under the pointer.
         ShowRange(view_, Panned(range_, end_, state_.moment - MomentAt(p.x)));
         ImGui::SetMouseCursor(ImGuiMouseCursor_ResizeEW);
     }
 
-    // The press came before this frame's picture: whether it ever was a drag is ImGui's to say.
+    // Returns whether the pointer has moved past the drag threshold at any time since the press.
     static bool WasDragged() {
         const float moved = ImGui::GetIO().MouseDragMaxDistanceSqr[ImGuiMouseButton_Left];
         return moved >= kDragStart * kDragStart;
@@ -872,7 +874,7 @@ class TimelinePanel {
         }
     }
 
-    // A click on the background counts once no second one can make it a double click.
+    // A click on the background seeks only after the double-click interval has passed.
     void FinishClick() {
         if (state_.hold != Hold::kClick) return;
         const ImGuiIO& io = ImGui::GetIO();
@@ -882,14 +884,14 @@ class TimelinePanel {
         GoTo(state_.moment);
     }
 
-    // Whoever goes elsewhere looks around there: a range that follows stays until time runs again.
+    // After a seek, freezes a following range until playback resumes.
     void LetRangeRest() {
         if (!state_.follows) return;
         ShowRange(view_, range_);
         state_.rests = true;
     }
 
-    // Whole microseconds of what has been lived.
+    // Seeks to `moment`, rounded to a microsecond and clamped to the run.
     void GoTo(double moment) {
         const double at = Clamp(std::round(moment), 0.0, end_);
         view_.Want(GoToMoment{static_cast<std::int64_t>(at)});
@@ -910,11 +912,11 @@ class TimelinePanel {
     Rect above_{};
     Rect lanes_{};
     Rect below_{};
-    float pitch_ = 0;  // From one lane to the next.
+    float pitch_ = 0;  // Distance between lanes.
 
     const TimelinePicture* picture_ = nullptr;
-    std::vector<LinePart> parts_{};              // Of the picture's lines.
-    const TimelineLine* picked_line_ = nullptr;  // Under the pointer is one of the two at most.
+    std::vector<LinePart> parts_{};              // One for each of the data's lines.
+    const TimelineLine* picked_line_ = nullptr;  // At most one of the two is set.
     const TimelineMark* picked_mark_ = nullptr;
 };
 

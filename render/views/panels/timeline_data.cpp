@@ -1,4 +1,5 @@
-// Out of the notes of a history: bands, lines and marks, merged where they fall on the same pixels.
+// Builds the timeline's bands, lines and marks from the history's event index, merging items that
+// fall on the same pixels.
 #include "render/views/panels/timeline_data.h"
 
 #include <algorithm>
@@ -15,26 +16,26 @@
 
 namespace render {
 
-// What is kept from one picture to the next.
+// State cached between frames.
 struct TimelineKept {
-    // One of the few events that every range shows: elections, faults, acts.
+    // An event that is shown at every zoom level: an election, a fault or a command.
     struct Rare {
         raft::sim::EventId id = 0;
         raft::sim::Micros at = 0;
         raft::sim::EventNote note{};
     };
-    // A full page of notes in short. It stays even when the notes are let go.
+    // A summary of one full page of the event index. It survives eviction of the page's notes.
     struct Sketch {
         static constexpr std::size_t kBuckets = 32;
 
         raft::sim::Micros from = 0;
         raft::sim::Micros to = 0;
-        std::uint32_t count = 0;                        // 0: not made yet.
-        std::uint32_t ended = 0;                        // Messages that arrived or were lost.
-        std::array<std::uint16_t, kBuckets> buckets{};  // The same by their moment, evenly.
+        std::uint32_t count = 0;                        // 0 if not computed yet.
+        std::uint32_t ended = 0;                        // Messages delivered or lost.
+        std::array<std::uint16_t, kBuckets> buckets{};  // Their histogram over the page's time.
         std::vector<Rare> rare{};
     };
-    // From keys to numbers, emptied at once: keys are places on the screen, new in every picture.
+    // A hash table from screen-position keys to indices, which is cleared in O(1) for each frame.
     class PixelTable {
       public:
         void Clear() {
@@ -46,7 +47,7 @@ struct TimelineKept {
             }
         }
 
-        // The number of this key; `fresh` becomes it when the key is new.
+        // Returns the value for `key`, inserting `fresh` if the key is new.
         [[nodiscard]] std::uint32_t Put(std::uint64_t key, std::uint32_t fresh) {
             if (used_ * 2 >= slots_.size()) Grow();
             const std::size_t mask = slots_.size() - 1;
@@ -64,7 +65,7 @@ struct TimelineKept {
         struct Slot {
             std::uint64_t key = 0;
             std::uint32_t number = 0;
-            std::uint32_t round = 0;  // Filled in this round; otherwise it is free.
+            std::uint32_t round = 0;  // The slot is free unless this equals `round_`.
         };
         void Grow() {
             std::vector<Slot> before = std::move(slots_);
@@ -79,7 +80,7 @@ struct TimelineKept {
         std::size_t used_ = 0;
         std::uint32_t round_ = 0;
     };
-    // What a picture was made of.
+    // The inputs that determine the timeline data.
     struct Question {
         raft::sim::BranchId branch = 0;
         std::uint64_t changes = 0;
@@ -91,16 +92,16 @@ struct TimelineKept {
         bool operator==(const Question&) const = default;
     };
 
-    std::optional<Question> answered{};  // By the picture, to the end.
+    std::optional<Question> answered{};  // Set if `picture` is complete for these inputs.
     TimelinePicture picture{};
-    std::uint32_t looks = 0;  // Counted, so that slow work is not done in every one.
+    std::uint32_t looks = 0;  // Call count, used to throttle slow work.
     std::unordered_map<raft::sim::BranchId, std::vector<Sketch>> sketches{};
 
-    // Messages on their way at the end of a branch.
+    // Messages in flight at the end of a branch.
     std::optional<raft::sim::Spot> under_way_at{};
     std::vector<TimelineLine> under_way{};
 
-    // Scratch, kept for its memory.
+    // Scratch buffers.
     PixelTable table{};
     std::vector<TimelineLine> lines{};
     std::vector<Rare> rare{};
@@ -126,23 +127,23 @@ constexpr double kTimelineMinute = 60 * kTimelineSecond;
 constexpr double kTimelineHour = 60 * kTimelineMinute;
 constexpr double kShortestRange = 10;
 
-// More events than this in a range are shown as density, not one by one.
+// A range with more events is drawn as a density histogram.
 constexpr EventId kTimelineEventsMax = 150'000;
-// More lines than this are more than an eye can tell apart.
+// More lines could not be told apart.
 constexpr std::size_t kTimelineLinesMax = 6'000;
-// How many events behind a range are looked at for messages that left inside of it.
+// How many events after the range are scanned for messages sent within it.
 constexpr EventId kEventsBeyond = 20'000;
-// How many pages are sketched in one picture, and in which pictures a page is replayed for it.
+// Pages summarized per frame, and frames between re-simulations of evicted pages.
 constexpr std::size_t kSketchesAtOnce = 32;
 constexpr std::uint32_t kLooksBetweenLoads = 8;
-// Lines are merged over as many pixels as it takes, up to the last of these.
+// Merge widths in pixels, tried in order until few enough lines remain.
 constexpr std::array<double, 4> kMergeWidths = {1, 2, 4, 8};
 constexpr double kDensityWidth = 4;
-// Marks of one kind on one lane that stand closer than this share one.
+// Marks of one kind on one lane are merged within this many pixels.
 constexpr double kMarkWidth = 6;
 constexpr double kTickWidth = 5;
 
-// How many digits behind the point a step of this many units needs.
+// Returns the number of decimals needed to write `step`, at most `most`.
 int DigitsOf(double step, int most) {
     int digits = 0;
     constexpr double kNearly = 1e-6;
@@ -158,7 +159,7 @@ std::string Padded(std::int64_t number, std::size_t width) {
     return digits.size() < width ? std::string(width - digits.size(), '0') + digits : digits;
 }
 
-// A count of 10^-digits, written with its point.
+// Formats `count` * 10^-`digits` as a decimal number.
 std::string WithPoint(std::int64_t count, int digits) {
     if (digits == 0) return std::to_string(count);
     const auto places = static_cast<std::size_t>(digits);
@@ -177,7 +178,7 @@ std::string ClockLabel(double moment, double step) {
     return std::to_string(minutes / 60) + ":" + Padded(minutes % 60, 2) + ":" + seconds;
 }
 
-// Whether every range shows such an event, however long it is.
+// Returns whether the event is shown at every zoom level.
 bool IsRare(const EventNote& note) {
     using enum NoteKind;
     if (note.kind == kRole) return note.detail == static_cast<std::uint8_t>(raft::Role::kLeader);
@@ -194,7 +195,7 @@ void TakeType(std::uint8_t detail, TimelineLine& line) {
     line.empty = (detail & EventNote::kEmpty) != 0;
 }
 
-// Of two bands that share a pixel, the higher one is seen.
+// If two bands share a pixel, the one with the higher rank is shown.
 int RankOf(RoleMark mark) {
     switch (mark) {
         case RoleMark::kFollower:
@@ -232,7 +233,7 @@ TimelineKept::Sketch SketchOf(const Chronicle::Page& page) {
     return sketch;
 }
 
-// Null if there is none of this page as it is now.
+// Returns null if the page has no up-to-date summary.
 const TimelineKept::Sketch* KeptSketch(const TimelineKept& kept, const NotedPath::Stretch& stretch,
                                        std::size_t number) {
     const auto found = kept.sketches.find(stretch.branch);
@@ -244,7 +245,7 @@ const TimelineKept::Sketch* KeptSketch(const TimelineKept& kept, const NotedPath
     return fits ? &sketch : nullptr;
 }
 
-// While their notes are there, full pages are sketched, a few in every picture.
+// Summarizes a few full pages per frame, while their notes are still in memory.
 void SketchPages(const NotedPath& path, TimelineKept& kept) {
     std::size_t made = 0;
     path.EachPage(1, path.last(), [&](const auto& stretch, std::size_t number, const auto& page) {
@@ -261,7 +262,7 @@ void SketchPages(const NotedPath& path, TimelineKept& kept) {
 }
 
 TimelineLine LineUnderWay(const raft::sim::Flight& flight, Micros end) {
-    // What waits for somebody to deliver it waits near its sender.
+    // A message that waits for manual delivery is drawn near its sender.
     constexpr float kWaitsAt = 0.3F;
     raft::sim::Event sent{.id = flight.cause, .at = flight.sent_at};
     sent.body = raft::sim::MessageEvent{.id = flight.id, .message = flight.message};
@@ -279,7 +280,7 @@ TimelineLine LineUnderWay(const raft::sim::Flight& flight, Micros end) {
     return line;
 }
 
-// The messages that nothing has become of at the end of this branch. False: not known yet.
+// Caches the messages in flight at the end of the branch. Returns false if that was postponed.
 bool LookForUnderWay(History& history, const raft::sim::Spot& end, bool playing,
                      TimelineKept& kept) {
     const auto& known = kept.under_way_at;
@@ -300,8 +301,8 @@ bool LookForUnderWay(History& history, const raft::sim::Spot& end, bool playing,
     return kept.under_way_at.has_value();
 }
 
-// Stretches of this many pixels each, numbered from a screen before the range on. They lie fixed in
-// time, so that what is merged stays merged while the range moves.
+// Divides time into columns of `width` pixels, numbered from one screen before the range. Columns
+// are fixed in time, so merged items stay merged while panning.
 class TimelineColumns {
   public:
     TimelineColumns(const TimelineRange& range, double pixels, double width)
@@ -311,7 +312,7 @@ class TimelineColumns {
         per_micro_ = 1 / unit;
     }
 
-    // Outside of the range no farther than a screen away.
+    // Returns the column of `at`, clamped to within one screen of the range.
     [[nodiscard]] std::uint64_t Of(double at) const {
         return static_cast<std::uint64_t>((Clamp(at, low_, high_) - origin_) * per_micro_);
     }
@@ -352,7 +353,7 @@ class PictureMaker {
     }
 
   private:
-    // Lets one page that the range needs have its notes again; false when more are missing.
+    // Reloads the notes of one evicted page in the range. Returns false if more are missing.
     bool LoadOnePage(bool playing) {
         std::optional<std::pair<BranchId, std::size_t>> missing;
         std::size_t count = 0;
@@ -364,7 +365,7 @@ class PictureMaker {
                            count += 1;
                        });
         if (!missing) return true;
-        // A whole run can miss many: its picture comes little by little, while the clock stands.
+        // A long range can miss many pages, so load them gradually and only while paused.
         const bool now = !dense_ || (!playing && kept_.looks % kLooksBetweenLoads == 0);
         if (now) history_.LoadNotes(missing->first, missing->second);
         return now && count == 1;
@@ -373,7 +374,7 @@ class PictureMaker {
     void LightUp(EventId event) {
         if (path_.Find(event).note == nullptr) return;
         picture_.event = event;
-        // Back to the last cause that still touches the range: a message can have left before it.
+        // Follow the causes to the first one before the range, where a message may have been sent.
         for (EventId id = event; id != 0;) {
             const NotedPath::Found found = path_.Find(id);
             if (found.note == nullptr || found.note->cause == 0) break;
@@ -382,7 +383,7 @@ class PictureMaker {
             causes_.push_back(id);
             if (before) break;
         }
-        // In a view of millions only what comes of it at first.
+        // Limit the search for effects when millions of events are in range.
         const EventId last = std::min(beyond_, event + kTimelineEventsMax);
         if (last < event) return;
         effects_.assign(last - event + 1, false);
@@ -442,7 +443,7 @@ class PictureMaker {
             lane.push_back(added);
             return;
         }
-        // The last one began on the pixel on which this one ends: they share a band.
+        // The previous band began on the pixel where this one ends, so merge them.
         TimelineBand& shared = lane.back();
         shared.to = to;
         if (RankOf(added.role) <= RankOf(shared.role)) return;
@@ -456,8 +457,8 @@ class PictureMaker {
         picture_.messages = kept_.lines.size();
         if (dense_ || !MergeLines()) {
             AddDensity();
-            // Where single lines would drown one another, those that are lit are still to be seen:
-            // of too many, those that come first.
+            // With too many lines, draw only the highlighted ones, and of those only the first if
+            // they are too many as well.
             kept_.lines.clear();
             picture_.lines.clear();
             EachLit([&](EventId id) {
@@ -470,7 +471,7 @@ class PictureMaker {
         }
         for (TimelineLine& line : picture_.lines) {
             if (KindOf(line) < LineKind::kPreVote || line.from == 0) continue;
-            // A message about votes is of its sender's term.
+            // A vote message carries its sender's term.
             const Band* band = path_.BandAt(line.from - std::size_t{1}, line.sent_at);
             if (band != nullptr) line.term = band->term;
         }
@@ -488,9 +489,9 @@ class PictureMaker {
         }
     }
 
-    // The line that ended with this event, if it shows in the range.
+    // Adds the line that ends with this event, if it is visible in the range.
     void GatherLine(EventId id, Micros at, const EventNote& note) {
-        // The notes do not say how far a lost message came: its cross stands short of the receiver.
+        // The notes do not record how far a lost message got, so stop short of the receiver.
         constexpr float kLostAt = 0.72F;
         const auto sent = path_.Find(id - note.origin);
         TimelineLine line{.event = id, .sent_at = at, .ends_at = at};
@@ -505,7 +506,7 @@ class PictureMaker {
         kept_.lines.push_back(line);
     }
 
-    // False: there are too many lines to tell them apart.
+    // Returns false if too many lines remain even at the widest merge.
     bool MergeLines() {
         return std::any_of(kMergeWidths.begin(), kMergeWidths.end(),
                            [&](double width) { return MergeOver(width); });
@@ -538,7 +539,7 @@ class PictureMaker {
         return true;
     }
 
-    // How many messages ended in each stretch of the screen.
+    // Computes the histogram of delivered and lost messages.
     void AddDensity() {
         picture_.density_step = range_.length() / pixels_ * kDensityWidth;
         std::vector<double> counts(static_cast<std::size_t>(pixels_ / kDensityWidth) + 1);
@@ -585,7 +586,7 @@ class PictureMaker {
         }
     }
 
-    // This many messages, evenly from one moment to another.
+    // Adds `count` messages, spread evenly from `from` to `to`.
     void Count(double from, double to, double count, std::vector<double>& counts) const {
         const double length = std::max(to - from, 1.0);
         const double first = (from - range_.from) / picture_.density_step;
@@ -607,7 +608,7 @@ class PictureMaker {
         AddBookmarks();
     }
 
-    // Puts it into the picture. Null: out of the range, or counted in with one that stands there.
+    // Adds `mark` and returns it, or null if it is out of range or was merged into another.
     TimelineMark* Mark(TimelineMark mark) {
         if (!range_.Holds(mark.at)) return nullptr;
         const bool tick = mark.of == TimelineMark::Of::kEvent &&
@@ -622,7 +623,7 @@ class PictureMaker {
         if (number == fresh) return &picture_.marks.emplace_back(std::move(mark));
         TimelineMark& there = picture_.marks[number];
         there.count += 1;
-        // A click goes to what is pointed at.
+        // A click on a merged mark goes to its highlighted event.
         if (mark.lit && !there.lit) there.event = mark.event;
         there.lit = there.lit || mark.lit;
         return nullptr;
@@ -648,9 +649,9 @@ class PictureMaker {
                        });
     }
 
-    // Commits, and what is lit and has no line or mark of its own.
+    // Adds commits, and highlighted events that have no line or mark of their own.
     void AddSmall() {
-        // Where messages are too many to be told apart, so are commits.
+        // When messages are too dense to draw, so are commits.
         const bool all = picture_.density.empty();
         const auto add = [&](EventId id, Micros at, const EventNote& note) {
             const bool commit = note.kind == NoteKind::kCommit;
@@ -681,7 +682,7 @@ class PictureMaker {
         }
     }
 
-    // Where other branches leave the path, and where the path itself left an old future.
+    // Marks where other branches fork from the current path, and where the path leaves a parent.
     void AddBranches() {
         const std::vector<Branch>& branches = history_.branches();
         const auto add = [&](const Branch& branch, Micros at) {
@@ -701,7 +702,7 @@ class PictureMaker {
         }
     }
 
-    // The acts of the path inside the range that are events, too, in order.
+    // Returns the path's commands within the range that also produce an event, in order.
     std::vector<const raft::sim::Act*> Acts() const {
         std::vector<const raft::sim::Act*> acts;
         for (const NotedPath::Stretch& stretch : path_.stretches()) {
@@ -718,7 +719,8 @@ class PictureMaker {
         return acts;
     }
 
-    // Commands given for later leave events, too: at one moment they come before the acts.
+    // Scheduled commands produce events too. At equal times they precede the direct commands, so
+    // match from the end.
     void AddActs() {
         std::vector<std::pair<const TimelineKept::Rare*, const raft::sim::Act*>> pairs;
         const std::vector<const raft::sim::Act*> acts = Acts();
@@ -760,13 +762,13 @@ class PictureMaker {
     const TimelineColumns tick_columns_;
     const TimelineColumns mark_columns_;
     TimelineKept& kept_;
-    EventId first_ = 1;  // The events of the range; none when the last one is less.
+    EventId first_ = 1;  // The events in the range; none if `last_` < `first_`.
     EventId last_ = 0;
-    EventId beyond_ = 0;  // Some events later: what is on its way across its end.
-    bool dense_ = false;  // Too many events to look at one by one.
+    EventId beyond_ = 0;  // End of the scan for messages in flight across the range's end.
+    bool dense_ = false;  // Too many events to process individually.
 
-    std::vector<EventId> causes_{};  // Of the event that is pointed at, the nearest one first,
-    std::vector<bool> effects_{};    // and what follows from it, from itself on.
+    std::vector<EventId> causes_{};  // Causes of the highlighted event, nearest first.
+    std::vector<bool> effects_{};    // Its effects, indexed by id minus its own id.
     TimelinePicture picture_{};
 };
 
@@ -791,7 +793,7 @@ const TimelinePicture& TimelineMaker::Look(History& history, const TimelineRange
 
 TimelineRange WholeRun(double end) {
     constexpr double kMargin = 1.05;
-    constexpr double kShortRun = 10 * kTimelineMillisecond;  // Before anything has happened.
+    constexpr double kShortRun = 10 * kTimelineMillisecond;  // The minimum length.
     return {0, std::max(end * kMargin, kShortRun)};
 }
 
@@ -807,7 +809,7 @@ TimelineRange Zoomed(const TimelineRange& range, double end, double moment, doub
 
 TimelineRange Panned(const TimelineRange& range, double end, double by) {
     const double length = std::max(range.length(), kShortestRange);
-    // A tenth of the range always shows something that was lived.
+    // Keep at least a tenth of the range within the run.
     const double from = Clamp(range.from + by, 0.0, std::max(end - length / 10, 0.0));
     return {from, from + length};
 }
@@ -815,7 +817,7 @@ TimelineRange Panned(const TimelineRange& range, double end, double by) {
 double TickStep(double range, float pixels, float least_apart) {
     const double least =
         range * static_cast<double>(least_apart) / std::max(static_cast<double>(pixels), 1.0);
-    // Clocks count in sixties: from ten seconds on a decimal step would fall beside them.
+    // From ten seconds on, use steps that divide minutes and hours.
     constexpr std::array<double, 12> kClockSteps{
         10 * kTimelineSecond, 20 * kTimelineSecond, 30 * kTimelineSecond, kTimelineMinute,
         2 * kTimelineMinute,  5 * kTimelineMinute,  10 * kTimelineMinute, 20 * kTimelineMinute,
@@ -837,12 +839,12 @@ double TickStep(double range, float pixels, float least_apart) {
 std::string TickLabel(double moment, double step) {
     if (std::abs(moment) < 0.5) return "0";
     if (moment < 0) return "-" + TickLabel(-moment, step);
-    // Not one that would be rounded up to the next unit, either.
+    // The 0.5 catches values that would round up to the next unit.
     if (moment >= kTimelineMinute - 0.5) return ClockLabel(moment, step);
     const bool seconds = moment >= kTimelineSecond - 0.5;
     const double unit = seconds ? kTimelineSecond : kTimelineMillisecond;
     int digits = DigitsOf(step / unit, seconds ? 6 : 3);
-    // Digits come in threes once the usual one is not enough.
+    // If one decimal is not enough, use three or six.
     if (digits > 1) digits = digits > 3 ? 6 : 3;
     const std::int64_t count = std::llround(moment / unit * std::pow(10, digits));
     return WithPoint(count, digits) + (seconds ? " s" : " ms");

@@ -1,4 +1,4 @@
-// The answer to "why not?", with what would help. It stays true while the cluster goes on.
+// The "why not?" card: unmet conditions and suggested fixes, updated as the cluster runs.
 
 #include "render/views/panels/why_not_card.h"
 

@@ -1,5 +1,5 @@
-// Where one stands on the tree of branches: the bar above the timeline, the menu that leads to
-// branches and bookmarks, the sheet that names a moment, and the offer for a damaged file.
+// The history bar above the timeline, the list of branches and bookmarks, the one-line text
+// prompts, and the damaged-file dialog.
 #include <algorithm>
 #include <array>
 #include <optional>
@@ -21,15 +21,15 @@ using raft::sim::Branch;
 using raft::sim::BranchId;
 using raft::sim::History;
 
-constexpr float kBranchSign = 13;  // An icon beside words.
+constexpr float kBranchSign = 13;  // Icon size.
 constexpr float kBranchRow = 28;
 
 struct BranchState {
-    bool renaming = false;         // The menu has a text field in place of the present name.
-    std::array<char, 61> name{};   // Half-typed there or in the bookmark's sheet; ends with a zero.
-    std::array<char, 400> path{};  // In the sheet that saves.
-    std::array<char, 61> reader{};  // In the one that hands in; it stays for the next lesson.
-    Vec2 menu_at{};                 // The buttons of the bar, above which menu and sheet hang.
+    bool renaming = false;          // The list shows a text field for the current branch's name.
+    std::array<char, 61> name{};    // The branch or bookmark name being typed; NUL-terminated.
+    std::array<char, 400> path{};   // The script path being typed.
+    std::array<char, 61> reader{};  // The student's name, remembered for the next lesson.
+    Vec2 menu_at{};                 // The bar's buttons, above which the dialogs open.
     Vec2 bookmark_at{};
 };
 
@@ -38,7 +38,7 @@ const Branch& BranchHere(const View& view) {
     return history.branches()[history.branch()];
 }
 
-// ---- The bar: signs with a word beside them, from the left and from the right ----
+// ---- The history bar: labeled icons, laid out from both ends ----
 
 TextStyle BranchWordStyle(const Theme& theme) {
     return {theme.ink, theme.type.small, FontKind::kSemiBold};
@@ -113,7 +113,7 @@ class HistoryBar {
         return item;
     }
 
-    // In a narrow window words give way, signs stay.
+    // Shortens or drops the labels until the bar fits; icons always stay.
     void ChooseWords() {
         for (const bool labels : {true, false}) {
             for (const Words& past : {_("in the past: acting begins a branch"), _("in the past")}) {
@@ -130,7 +130,7 @@ class HistoryBar {
         }
     }
 
-    // A sign, a word, or both, on a face that shows only under the pointer. True when clicked.
+    // Draws a flat button with an icon, a label or both. Returns true when clicked.
     bool Item(const char* id, std::optional<Icon> icon, std::string_view word, const Rect& rect,
               const Words& tip, bool on = false) {
         const bool clicked = ItemAt(id, rect);
@@ -184,7 +184,7 @@ class HistoryBar {
                      {theme_.accent, theme_.type.small, FontKind::kSemiBold, Align::kCenter});
     }
 
-    // `command` is what would be taken back, or done again; empty: nothing.
+    // Draws the undo or redo button. `command` is the affected command; empty disables it.
     void DrawDone(const char* id, Icon icon, const std::string& command, const Words& tip,
                   const Words& key, const Words& none, const raft::sim::Command& does) {
         const ButtonLook look{.bare = true, .enabled = !command.empty()};
@@ -216,14 +216,14 @@ class HistoryBar {
     const View& view_;
     const Theme& theme_;
     ImguiCanvas canvas_;
-    Rect room_{};  // What is left between the items on the left and on the right.
+    Rect room_{};  // The free space between the left and right items.
     bool labels_ = true;
     const char* past_ = "";
 };
 
-// ---- The menu: rows that go somewhere, with small signs at their right ends ----
+// ---- The list of branches and bookmarks ----
 
-// A row that is being laid out: signs take from its right end, words from its left.
+// Lays out one row: icon buttons from the right, text from the left.
 struct BranchRow {
     static constexpr float kSign = 24;
 
@@ -238,7 +238,7 @@ struct BranchRow {
         left = box.min.x + view.theme.space.small;
         right = box.max.x - view.theme.space.tight;
     }
-    // True when clicked.
+    // Draws an icon button at the right. Returns true when clicked.
     bool Sign(const char* id, Icon icon, const char* tip, bool enabled = true) {
         const float half = kSign * view.theme.scale / 2;
         const Rect rect{{right - 2 * half, box.center().y - half}, {right, box.center().y + half}};
@@ -260,7 +260,7 @@ struct BranchRow {
         canvas.Text({left, box.center().y}, shown, style);
         left += canvas.MeasureText(shown, style).x + view.theme.space.small;
     }
-    // The row itself, but for its signs, which are drawn over it. True when clicked.
+    // Makes the row clickable, except for `signs` icon buttons. Returns true when clicked.
     [[nodiscard]] bool Face(const char* id, int signs) const {
         const float taken =
             static_cast<float>(signs) * (kSign * view.theme.scale + view.theme.space.hair);
@@ -278,10 +278,10 @@ struct BranchRow {
 
 struct BranchPlace {
     BranchId id = 0;
-    std::size_t depth = 0;  // 0 for the first branch.
+    std::size_t depth = 0;  // 0 for the root branch.
 };
 
-// A branch, and below it, in order of their forks, those that leave it.
+// Appends a branch and its descendants depth first, ordered by fork time.
 void AddBranch(const History& history, BranchPlace place, std::vector<BranchPlace>& all) {
     const std::vector<Branch>& branches = history.branches();
     if (!branches[place.id].pruned) all.push_back(place);
@@ -298,10 +298,10 @@ void AddBranch(const History& history, BranchPlace place, std::vector<BranchPlac
 struct BookmarkPlace {
     const Bookmark* bookmark = nullptr;
     const Branch* branch = nullptr;
-    bool on_path = false;  // On the way to the present branch's end.
+    bool on_path = false;  // On the path to the end of the current branch.
 };
 
-// Those on the way to here first.
+// Returns all bookmarks, those on the current path first.
 std::vector<BookmarkPlace> BookmarksOf(const History& history) {
     std::vector<BookmarkPlace> all;
     const std::vector<BranchId> path = history.PathTo(history.branch());
@@ -318,7 +318,7 @@ std::vector<BookmarkPlace> BookmarksOf(const History& history) {
     return all;
 }
 
-// Why it stays; null: it can be deleted.
+// Returns why the branch cannot be deleted, or null if it can.
 const char* WhyNotPruned(const View& view, const BranchPlace& place) {
     const History& history = view.program.history;
     const auto leaves_it = [&](const Branch& one) { return !one.pruned && one.parent == place.id; };
@@ -343,7 +343,7 @@ std::string SummaryOf(const View& view, const Branch& branch) {
                                 {"length", length}});
 }
 
-// The name of the branch that one is on becomes a field.
+// Draws the text field that renames the current branch.
 void DrawRenaming(const View& view, const Branch& branch, const BranchRow& row) {
     const float inset = 2 * view.theme.scale;
     BranchState& own = view.Own<BranchState>();
@@ -468,9 +468,9 @@ void DrawBranchMenu(const View& view, Vec2 screen) {
     EndSheet();
 }
 
-// ---- The sheet that asks for a bookmark's text ----
+// ---- One-line text prompts ----
 
-// A little sheet with one line to type and a button; the line once it was entered.
+// Draws a dialog with a text field and a Save button. Returns the text once it is confirmed.
 std::optional<std::string> AskForLine(const View& view, Vec2 screen, const Words& title, float wide,
                                       std::span<char> line, bool& open) {
     const Theme& theme = view.theme;
@@ -520,7 +520,7 @@ void DrawLineSheets(const View& view, Vec2 screen) {
     }
 }
 
-// ---- The offer for a damaged file: over a veil that keeps the pointer from everything else ----
+// ---- The damaged-file dialog, above a backdrop that blocks the pointer ----
 
 void DrawDamagedVeil(const View& view, Vec2 screen) {
     ImGui::SetNextWindowPos({0, 0});
@@ -528,7 +528,7 @@ void DrawDamagedVeil(const View& view, Vec2 screen) {
     const Theme& theme = view.theme;
     const Color veil = theme.dark ? theme.stage.WithAlpha(0.65F) : theme.hint_fill.WithAlpha(0.4F);
     ImGui::PushStyleColor(ImGuiCol_WindowBg, ToImguiVec4(veil));
-    // Where it appears it lies on top; from then on the sheet does, which keeps the focus.
+    // The backdrop is on top when it first appears; after that the focused dialog is.
     ImGui::Begin("###veil", nullptr, kBareWindow);
     ImGui::End();
     ImGui::PopStyleColor();

@@ -1,4 +1,4 @@
-// Two branches side by side: what every server is on either, and where their logs part.
+// Compares two branches side by side: each server's state, and where the logs diverge.
 #include <algorithm>
 #include <cmath>
 #include <memory>
@@ -22,22 +22,22 @@ using raft::sim::Server;
 using raft::sim::ServerDiff;
 
 constexpr float kCompareHeads = 30;
-constexpr float kCompareBlock = 66;  // A server: a line of words, and its logs below.
+constexpr float kCompareBlock = 66;  // Height per server: a line of text and its logs.
 constexpr float kCompareWords = 24;
 constexpr float kCompareCell = 22;
-constexpr float kEarlier = 34;  // "+12": entries before those that are drawn.
+constexpr float kEarlier = 34;  // Width of the "+12" label that counts omitted entries.
 constexpr Index kEntriesShown = 6;
 
-// The other branch's cluster at this moment, or at its end.
+// A cached copy of another branch's cluster at the current time, or at its end if earlier.
 struct OtherCluster {
     std::shared_ptr<const Cluster> cluster{};
     BranchId branch = 0;
-    std::uint64_t changes = 0;  // Of the history, that it knows of.
+    std::uint64_t changes = 0;  // `History::changes()` when the copy was made.
     raft::sim::Micros at = 0;
-    int pictures = 0;  // That it was shown in.
+    int pictures = 0;  // Frames since then.
 
     void BringUpTo(const View& view, BranchId other) {
-        // While the clock runs, now and then is enough.
+        // During playback, refresh only every few frames.
         constexpr int kPicturesShown = 10;
         History& history = view.program.history;
         const raft::sim::Micros now = std::min(history.now(), history.branches()[other].end.at);
@@ -51,20 +51,20 @@ struct OtherCluster {
     }
 };
 
-// The left one only where one is not on that branch.
+// `left` is used only if the left branch is not the current one.
 struct ComparedClusters {
     OtherCluster left{};
     OtherCluster right{};
 };
 
-// What draws a cluster, for one that is not on the stage.
+// Returns a copy of `view` that draws another cluster.
 View ViewOf(const View& view, const Cluster& cluster) {
     return {view, cluster, view.program, view.translator, view.ui, view.intents};
 }
 
-// ---- In words ----
+// ---- Summary text ----
 
-// "They part at 250 ms: on what-if you did crash S3."
+// Returns a sentence such as "They part at 250 ms: on what-if you did crash S3."
 std::string PartedText(const View& view, const raft::sim::Parting& parting, BranchId left,
                        BranchId right) {
     const History& history = view.program.history;
@@ -86,7 +86,7 @@ std::string PartedText(const View& view, const raft::sim::Parting& parting, Bran
     return text + translator.Say(_("."));
 }
 
-// What was done on the other side later, and not here: "put x 2", "crash S3".
+// Returns the later commands that only the right branch has, such as "put x 2" or "crash S3".
 std::vector<raft::sim::Command> OnlyThere(const raft::sim::Parting& parting) {
     std::vector<std::string> here;
     for (std::size_t i = 1; i < parting.left.size(); ++i) {
@@ -133,7 +133,7 @@ std::string CompareVerdict(const View& view, const std::vector<ServerDiff>& rows
 
 // ---- A server on one side ----
 
-// Where the two sides are, and how many columns of a log fit on each.
+// The x and width of both sides, and how many log columns fit on each.
 struct CompareColumns {
     float left = 0;
     float right = 0;
@@ -174,7 +174,7 @@ void DrawCompareSign(Canvas& canvas, const Theme& theme, const Server* server, V
     }
 }
 
-// Role, term and commit index; what differs lies on a wash of the accent colour.
+// Draws role, term and commit index, highlighting those that differ.
 void DrawCompareWords(const View& view, Canvas& canvas, const ServerDiff& row, const Server* server,
                       Vec2 at, float width) {
     const Theme& theme = view.theme;
@@ -206,16 +206,16 @@ void DrawCompareWords(const View& view, Canvas& canvas, const ServerDiff& row, c
          row.commit_differs);
 }
 
-// Of one log alone, the first index that there is room for.
+// Returns the first of the last `kEntriesShown` indices of `log`.
 Index FirstEntryShown(const raft::Log& log) {
     const Index behind = log.last_index() + 1;
     return std::max(log.first_index(), behind - std::min(behind, kEntriesShown));
 }
 
-// Both logs begin at one index: the newest entries, but from the entry before the first that
-// differs where that is earlier.
+// Returns the first index to show for both logs: enough for the newest entries, or the entry before
+// the first difference if that is earlier.
 Index FirstCompared(const ServerDiff& row, std::size_t columns) {
-    Index known = 0;  // From here on one of them has entries.
+    Index known = 0;  // The first index at which either log has an entry to show.
     Index last = 0;
     for (const Server* server : {row.left, row.right}) {
         if (server == nullptr) continue;
@@ -253,7 +253,7 @@ void DrawCompareLog(const View& view, Canvas& canvas, const ServerDiff& row, con
         }
         DrawLog(view, canvas, server->node(), place);
     }
-    // A line below whatever is from the first difference on.
+    // Underline everything from the first difference on.
     if (row.logs_differ_from >= first && row.logs_differ_from < first + columns.cells) {
         const float x = ColumnOf(place, row.logs_differ_from);
         const float right = ColumnOf(place, first + columns.cells);
@@ -262,7 +262,7 @@ void DrawCompareLog(const View& view, Canvas& canvas, const ServerDiff& row, con
     }
 }
 
-// Each side is drawn as its own branch has it.
+// Draws one server on both sides, using `view` for the left and `there` for the right.
 void DrawCompared(const View& view, const View& there, const ServerDiff& row,
                   const CompareColumns& columns, float width) {
     const Theme& theme = view.theme;
@@ -289,7 +289,7 @@ void DrawCompared(const View& view, const View& there, const ServerDiff& row,
     DrawCompareLog(there, canvas, row, row.right, {columns.right, cells}, columns);
 }
 
-// "at 412.6 ms", now or earlier at the branch's end.
+// Returns a label such as "at 412.6 ms": the current time, or the branch's end if earlier.
 std::string ComparedAt(const View& view, BranchId branch) {
     const History& history = view.program.history;
     const raft::sim::Micros end = history.branches()[branch].end.at;
@@ -298,7 +298,7 @@ std::string ComparedAt(const View& view, BranchId branch) {
            (ended ? view.translator.Say(_(", its end")) : "");
 }
 
-// A branch's name with its moment, above its side.
+// Draws a branch's name and time above its side.
 void DrawCompareHead(const View& view, Canvas& canvas, const std::string& name,
                      const std::string& at, Vec2 where, float width) {
     const Theme& theme = view.theme;
@@ -383,7 +383,7 @@ void DrawComparison(const View& view, Vec2 screen) {
 
 namespace {
 
-// As large as there is room for, in the middle of it.
+// Draws a title and all logs, centered and as large as `area` allows.
 void DrawFuture(const View& view, Canvas& canvas, const char* title, const Rect& area) {
     const Theme& theme = view.theme;
     const Cluster& cluster = view.cluster;
@@ -431,7 +431,7 @@ void DrawFutures(const View& view, const Rect& area) {
     ImguiCanvas canvas = WindowCanvas(view);
     const Theme& theme = view.theme;
     const Rect inner = area.Inset(theme.space.large);
-    // Side by side, or on a telephone one below the other.
+    // Side by side, or stacked on a phone.
     const bool below = inner.width() < inner.height();
     const Vec2 middle = inner.center();
     const float gap = (below ? 1 : 2) * theme.space.large;

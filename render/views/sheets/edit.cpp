@@ -1,4 +1,4 @@
-// The sheet in which the disk of a stopped server is edited by hand: its term, vote and log.
+// The dialog that edits a stopped server's persistent state: its term, vote and log.
 #include <algorithm>
 #include <array>
 #include <cmath>
@@ -26,16 +26,16 @@ constexpr float kEditRow = 30;
 constexpr float kEditLabel = 92;
 constexpr float kEditCell = 52;
 
-// What has been typed and chosen; the texts end with a zero.
+// The dialog's input. The text buffers are NUL-terminated.
 struct EditState {
-    std::optional<Slot> server{};  // Whose disk it began with.
+    std::optional<Slot> server{};  // The server whose disk was loaded into the fields.
     std::array<char, 21> term{};
-    std::size_t vote = 0;  // 0: nobody, else the number of a server.
+    std::size_t vote = 0;  // A server number, or 0 for no vote.
     std::array<char, 4096> log{};
-    bool begun = false;  // The first field takes the keyboard next.
+    bool begun = false;  // The first field should take focus.
 };
 
-// ---- From the disk to the fields, and from the fields to a command ----
+// ---- Conversions: disk to fields, and fields to a command ----
 
 std::string TrimmedField(std::string_view text) {
     const std::size_t first = text.find_first_not_of(' ');
@@ -47,7 +47,7 @@ std::size_t VoteOn(const raft::DiskState& disk) {
     return disk.hard.vote ? raft::Number(*disk.hard.vote) : 0;
 }
 
-// "1:x=1 2:noop", as `edit` writes it; what the field has no room for is left out at its end.
+// Formats the log in `edit` syntax, such as "1:x=1 2:noop", truncated to fit the field.
 std::string LogOn(const raft::DiskState& disk) {
     constexpr std::size_t kLogMax = std::tuple_size_v<decltype(EditState::log)> - 1;
     sim::Edit edit{.server = raft::NodeId{1}, .has_log = true};
@@ -60,7 +60,7 @@ std::string LogOn(const raft::DiskState& disk) {
     return text.size() <= kLogMax ? text : text.substr(0, text.rfind(' ', kLogMax));
 }
 
-// Names what the fields change, and nothing else; empty when that is nothing.
+// Returns an `edit` command with only the changed fields; empty if nothing changed.
 std::string EditText(const sim::Server& server, const EditState& state) {
     const raft::DiskState& disk = server.disk().durable();
     std::string parts;
@@ -74,7 +74,7 @@ std::string EditText(const sim::Server& server, const EditState& state) {
     return parts.empty() ? parts : "edit " + sim::PrintServer(server.id()) + parts;
 }
 
-// What stands in the field of the log, if it can be read.
+// Parses the log field. Returns no entries on a syntax error.
 std::vector<raft::Entry> TypedEntries(const EditState& state) {
     const auto parsed = sim::ParseLine("edit S1 log [" + std::string(state.log.data()) + "]");
     const auto* command = parsed ? std::get_if<sim::Command>(&*parsed) : nullptr;
@@ -82,15 +82,15 @@ std::vector<raft::Entry> TypedEntries(const EditState& state) {
     return edit == nullptr ? std::vector<raft::Entry>{} : edit->log;
 }
 
-// What stands above the buttons: the command, why it cannot be done, or what to do.
+// The line above the buttons: the resulting command, an error, or instructions.
 struct Verdict {
     std::string text{};
     FontKind font = FontKind::kRegular;
     Color ink{};
-    std::optional<sim::Command> command{};  // It can be done.
+    std::optional<sim::Command> command{};  // Set if the edit is valid.
 };
 
-// Whoever is edited stands still; one that runs is paused first.
+// A running server must be paused before it is edited.
 bool HasToPause(const sim::Server& server) {
     return server.up() && !server.paused();
 }
@@ -108,7 +108,7 @@ Verdict Judge(const View& view, const sim::Server& server, const std::string& te
         return {translator.Say(error->error), FontKind::kRegular, theme.alarm};
     }
     const auto& command = std::get<sim::Command>(*parsed);
-    // The one place that knows is the cluster itself.
+    // Validate by trying the command on a copy of the cluster.
     sim::Cluster tried = view.cluster;
     tried.SetRecording(false);
     const sim::Pause pause{server.id()};
@@ -120,7 +120,7 @@ Verdict Judge(const View& view, const sim::Server& server, const std::string& te
     return {before + text, FontKind::kMono, theme.ink, command};
 }
 
-// ---- The sheet ----
+// ---- The dialog ----
 
 void DrawEditLabel(const View& view, const Words& text, Vec2 at) {
     ImguiCanvas canvas = WindowCanvas(view);
@@ -129,7 +129,7 @@ void DrawEditLabel(const View& view, const Words& text, Vec2 at) {
                kEditLabel * view.theme.scale);
 }
 
-// Buttons in rows; returns where they end.
+// Draws a button for each possible vote, wrapping as needed. Returns the bottom y.
 float DrawEditVotes(const View& view, std::size_t& vote, const Rect& room) {
     const Theme& theme = view.theme;
     ImguiCanvas canvas = WindowCanvas(view);
@@ -159,7 +159,7 @@ void DrawEditCells(const View& view, const std::vector<raft::Entry>& entries, co
     ImguiCanvas canvas = WindowCanvas(view);
     const float pitch = kEditCell * theme.scale;
     const auto fit = static_cast<std::size_t>(std::max(room.width() / pitch, 1.0F));
-    // The last ones: that is where one types.
+    // Show the last entries, where the user is typing.
     const std::size_t first = entries.size() > fit ? entries.size() - fit + 1 : 0;
     Vec2 at = room.min;
     if (first > 0) {
@@ -184,7 +184,7 @@ void DrawEditCells(const View& view, const std::vector<raft::Entry>& entries, co
     }
 }
 
-// False: the sheet is to close.
+// Returns false if the dialog should close.
 bool DrawEditButtons(const View& view, const sim::Server& server,
                      const std::optional<sim::Command>& command, const Rect& row, bool entered) {
     const Theme& theme = view.theme;
@@ -208,7 +208,7 @@ bool DrawEditButtons(const View& view, const sim::Server& server,
     return !TextButton(view, "###edit-cancel", cancel, left);
 }
 
-// The three fields, from this corner down; returns where they end. `entered`: Enter was pressed.
+// Draws the three fields from `at` downwards and returns the bottom y. Sets `entered` on Enter.
 float DrawEditFields(const View& view, EditState& state, Vec2 at, float width, bool& entered) {
     const Theme& theme = view.theme;
     const float s = theme.scale;
@@ -296,7 +296,7 @@ void DrawEdit(const View& view, Vec2 screen) {
     const float foot = ImGui::GetWindowPos().y + size.y - theme.space.large;
     const Rect buttons{{at.x, foot - kEditRow * s}, {right, foot}};
     if (!DrawEditButtons(view, *server, verdict.command, buttons, entered)) close();
-    // Out of a field, too, in which the keys are not heard elsewhere.
+    // Handle Escape here, because the global key handler ignores it while a field has focus.
     if (SheetCross(view) || (EscapePressed() && !ImGui::IsWindowAppearing())) close();
     EndSheet();
 }

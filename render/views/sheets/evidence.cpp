@@ -1,4 +1,4 @@
-// The evidence behind a badge of the top bar: whether a safety property holds, or what violates it.
+// The evidence dialog of a top bar badge: whether a safety property holds, or how it was violated.
 #include <algorithm>
 #include <string>
 #include <string_view>
@@ -25,12 +25,12 @@ constexpr float kEvidenceCell = 26;
 constexpr Index kEvidenceColumns = 8;
 
 struct EvidenceState {
-    float height = 0;  // Of the sheet's content, in logical pixels; 0: not known yet.
+    float height = 0;  // Content height in unscaled pixels; 0 until first drawn.
 };
 
 // ---- Violations ----
 
-// Where it was told; null when that is not known any more.
+// Returns the event that reported `violation`, or null if the story no longer has it.
 const Event* EventOf(const Story& story, const raft::Violation& violation) {
     const auto found =
         std::find_if(story.told().begin(), story.told().end(), [&](const Event& event) {
@@ -41,7 +41,7 @@ const Event* EventOf(const Story& story, const raft::Violation& violation) {
     return found == story.told().end() ? nullptr : &*found;
 }
 
-// "go there" and "why?" for an event, on a line of their own.
+// Draws the "go there" and "why?" links for an event on their own line.
 void DrawEventLinks(TextColumn& column, const std::string& id, raft::sim::EventId event) {
     const View& view = column.view;
     const Theme& theme = view.theme;
@@ -76,7 +76,7 @@ void DrawViolation(TextColumn& column, const raft::Violation& violation, std::si
     DrawEventLinks(column, "other" + std::to_string(number), violation.clash);
 }
 
-// Returns how many there are.
+// Draws the first few violations of `property` and returns their total number.
 std::size_t DrawViolations(TextColumn& column, Property property) {
     constexpr std::size_t kDrawnMax = 4;
     std::size_t count = 0;
@@ -94,7 +94,7 @@ std::size_t DrawViolations(TextColumn& column, Property property) {
 
 // ---- The logs side by side ----
 
-// The first index at which the logs of any two servers differ; 0: as far as both reach, nowhere.
+// Returns the first index at which two servers have different entries, or 0 if there is none.
 Index FirstDifference(const Cluster& cluster) {
     Index first = 1;
     Index last = 0;
@@ -190,7 +190,7 @@ void DrawEvidenceVerdict(TextColumn& column, Property property) {
     column.at.y += tall + theme.space.medium;
 }
 
-// Which rules are broken on purpose; a single one can be mended here.
+// Lists the injected bugs. If there is only one, offers a button that removes it.
 void DrawBrokenRules(TextColumn& column, bool violated) {
     const View& view = column.view;
     const Theme& theme = view.theme;
@@ -285,7 +285,7 @@ void DrawEvidence(const View& view, Vec2 screen) {
     const auto property = static_cast<Property>(number);
     float& height = view.Own<EvidenceState>().height;
     const float wide = std::min(kEvidenceWide * theme.scale, screen.x - 2 * theme.space.huge);
-    // As tall as its content was last time; the first frame finds it out.
+    // Size the dialog by the content's height in the previous frame.
     const float most = screen.y - 2 * theme.space.huge;
     const float tall = std::min(height > 0 ? height * theme.scale : most, most);
     if (!BeginSheet(view, "###evidence-sheet", screen * 0.5F, {0.5F, 0.5F}, {wide, tall})) {

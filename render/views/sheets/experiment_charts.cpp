@@ -1,4 +1,4 @@
-// Cumulative distributions, medians with their spread, and the two prices of a timeout.
+// Experiment charts: cumulative distributions, medians with spread, and the timeout trade-off.
 
 #include "render/views/sheets/experiment_charts.h"
 
@@ -17,14 +17,15 @@ namespace {
 
 namespace sim = raft::sim;
 
-// ---- An axis of values ----
+// ---- Axes ----
 
 struct ChartAxis {
     bool log = false;
-    std::vector<double> ticks{};  // Rising, at least two; the first and the last are its ends.
-    bool cut_short = false;  // Its first tick is half of the next, whose label it would displace.
+    // At least two, ascending; the first and last are the axis limits.
+    std::vector<double> ticks{};
+    bool cut_short = false;  // The first tick is half the second; its label is omitted.
 
-    // From 0 to 1. On a logarithmic axis that begins with 0, that stands for a tenth of the next.
+    // Maps `value` to [0, 1]. On a log axis starting at 0, that tick acts as a tenth of the next.
     [[nodiscard]] float ShareOf(double value) const {
         const double low = ticks[0] > 0 ? ticks[0] : ticks[1] / 10;
         const double share =
@@ -34,13 +35,13 @@ struct ChartAxis {
     }
 };
 
-// 1, 2, 5, 10, 20 and so on for 0, 1, 2, 3, 4; also below 0.
+// Maps steps 0, 1, 2, 3, 4, ... to 1, 2, 5, 10, 20, ...; negative steps continue below 1.
 double RoundNumber(int step) {
     const int rest = (step % 3 + 3) % 3;
     return std::pow(10.0, (step - rest) / 3) * (rest * rest + 1);
 }
 
-// One with round ends that holds these values.
+// Returns an axis with round limits that contains `values`.
 ChartAxis AxisAround(const std::vector<double>& values, bool log) {
     double least = sim::kGivenUp;
     double most = 0;
@@ -77,7 +78,7 @@ enum class ChartKind { kDistribution, kMedians, kElections, kDowntime };
 
 struct ChartContent {
     ChartKind kind{};
-    std::optional<std::size_t> group{};  // Nothing: all.
+    std::optional<std::size_t> group{};  // Nullopt for all groups.
 };
 
 std::vector<ChartContent> ChartsOf(const sim::Study& study) {
@@ -130,7 +131,7 @@ class StudyChart {
         return {theme_.Term(n).rim, theme_.line * 1.2F};
     }
 
-    // The next item of the legend: a text, behind a sample of its line unless that has no width.
+    // Appends a legend item: a sample of `stroke`, unless its width is 0, and then `text`.
     void AddToLegend(const std::string& text, const Stroke& stroke = {.width = 0}) {
         if (text.empty()) return;
         const float sample = stroke.width > 0 ? line_ : 0;
@@ -143,7 +144,7 @@ class StudyChart {
         pen_.x += wide + theme_.space.medium;
     }
 
-    // Gives the plot what the legend has left, and names the lower axis. False: that is nothing.
+    // Lays out the plot below the legend and labels the x axis. Returns false if no space is left.
     bool PlacePlot(const std::string& below, float label_lines) {
         plot_ = {{area_.min.x + soft_.size * 3.9F, pen_.y + line_ * 1.2F},
                  area_.max - Vec2{line_, line_ * (1.3F + label_lines)}};
@@ -164,7 +165,7 @@ class StudyChart {
                      {soft_.color, soft_.size, soft_.font, Align::kRight});
     }
 
-    // Below the plot, unless it would run into the one before, which ends at `taken`.
+    // Draws an x axis label unless it would overlap the previous one, which ends at `taken`.
     void DrawLabelBelow(float right, const std::string& label, float row, float& taken) {
         const Vec2 at = At(right, 0) + Vec2{0, line_ * (0.7F + row)};
         const float half = canvas_.MeasureText(label, soft_).x / 2;
@@ -177,7 +178,7 @@ class StudyChart {
 
     [[nodiscard]] ChartAxis DistributionAxis() const {
         std::vector<double> values;
-        // Settings side by side share their axis; the halves of the paper's figure do not.
+        // Compared settings share one axis; the two halves of the paper's figure do not.
         for (const sim::Series& series : study_.series()) {
             if (study_.plan().paper && std::ranges::count(series_, &series) == 0) continue;
             const auto end =
@@ -233,14 +234,14 @@ class StudyChart {
 
     void DrawCurve(const sim::Series& series, const ChartAxis& axis, const Stroke& stroke) {
         const auto all = static_cast<double>(series.runs.size());
-        const float fine = 2 * theme_.scale;  // Runs that are nearer to each other are one point.
+        const float fine = 2 * theme_.scale;  // Runs closer than this share one point.
         std::vector<Vec2> points{At(axis.ShareOf(series.runs.front().value), 0)};
         if (series.runs.front().value == sim::kGivenUp) points = {At(0, 0)};
         for (std::size_t i = 0; i < series.runs.size(); ++i) {
             const sim::TrialResult& run = series.runs[i];
             const bool given_up = run.value == sim::kGivenUp;
             const bool last = given_up || i + 1 == series.runs.size();
-            // Nothing is known beyond the time that was waited.
+            // For a run that was cut off, only the time waited is known.
             const double value =
                 RowOf(measure_).is_time ? static_cast<double>(run.waited) : run.value;
             Vec2 at = At(axis.ShareOf(value), static_cast<double>(given_up ? i : i + 1) / all);
@@ -258,7 +259,7 @@ class StudyChart {
 
     // ---- A column for each value ----
 
-    // The middle one first, then the ends of the spread if there is one.
+    // Returns the central value, followed by the 5% and 95% quantiles in a chart of medians.
     [[nodiscard]] std::vector<std::pair<double, const sim::TrialResult*>> MarksOf(
         const sim::Series& series) const {
         if (content_.kind == ChartKind::kMedians) {
@@ -323,13 +324,14 @@ class StudyChart {
                                  {StrokeOf(group).color.WithAlpha(0.5F), theme_.line});
                 if (at && series == advised)
                     canvas_.Arc(*at, 3 * theme_.thick, {}, {theme_.good, theme_.line * 1.5F});
-                // Between names there is nothing that a line could stand for.
+                // Connect the points only if the x values are numbers.
                 if (series->value.find_first_of("0123456789") == 0) before = at;
             }
         }
     }
 
-    // Returns where the middle one is; nothing if that was given up, and is an arrow at the top.
+    // Returns the position of the central mark, or nullopt if it is a cut-off run, which is drawn
+    // as an arrow at the top.
     std::optional<Vec2> DrawMarks(const sim::Series& series, float right, const ChartAxis& axis) {
         const Stroke stroke = StrokeOf(series.group);
         const auto marks = MarksOf(series);
@@ -360,12 +362,12 @@ class StudyChart {
     std::vector<const sim::Series*> series_{};
     Rect area_{};
     Rect plot_{};
-    Vec2 pen_{};  // Where the legend goes on.
+    Vec2 pen_{};  // The position of the next legend item.
 };
 
-// ---- All of them, and their texts ----
+// ---- All charts, with advice and caveats ----
 
-// From the top of the area down; returns their height. Without a canvas they are only measured.
+// Draws `texts` from the top of `area` and returns their height. Only measures if `canvas` is null.
 float DrawStudyTexts(const Kit& kit, Canvas* canvas, const std::vector<raft::Phrase>& texts,
                      Language language, const Rect& area, const TextStyle& style) {
     float height = 0;

@@ -1,6 +1,6 @@
-// How often? Charts that follow their sliders; a click on a point opens that very run.
+// The experiments page: charts driven by sliders, where clicking a point opens that run.
 //
-// All that the page shows follows from one line, UiState::experiment, which its controls rewrite.
+// The whole page is derived from the line `UiState::experiment`, which its controls rewrite.
 
 #include <algorithm>
 #include <cmath>
@@ -23,7 +23,7 @@ namespace {
 namespace sim = raft::sim;
 using sim::Measure;
 
-// What each tab begins with, in the order of Measure.
+// The initial experiment of each tab, in the order of `Measure`.
 constexpr const char* kFirstExperiments[] = {
     "failover",
     "split-votes election-timeout 150ms..165ms,150ms..200ms,150ms..300ms",
@@ -43,14 +43,14 @@ constexpr unsigned MeasureBit(Measure measure) {
 constexpr unsigned kOfElections = MeasureBit(Measure::kFailover) | MeasureBit(Measure::kSplitVotes);
 
 struct KnobSlider {
-    // A range has two sliders: for its lower end, and for how many percent the upper one is more.
+    // A range has two sliders: its lower end, and the percentage by which the upper end exceeds it.
     enum class Part { kWhole, kLow, kSpread };
 
     const char* knob;
     Words name;
     const char* steps;
     Part part = Part::kWhole;
-    unsigned measures = ~0U;  // Those that it is shown for.
+    unsigned measures = ~0U;  // Bit mask of the measures that show this slider.
 };
 
 constexpr KnobSlider kKnobSliders[] = {
@@ -91,7 +91,7 @@ constexpr KnobSlider kKnobSliders[] = {
 std::vector<std::string> SliderSteps(const KnobSlider& slider) {
     const std::vector<std::string_view> words = sim::WordsIn(slider.steps);
     if (!words.empty()) return {words.begin(), words.end()};
-    // Whatever its command takes.
+    // Without listed steps, use the command's completions.
     const std::string head = std::string(slider.knob) + " ";
     std::vector<std::string> steps{"default"};
     for (const std::string& line : sim::Complete(head))
@@ -99,7 +99,7 @@ std::vector<std::string> SliderSteps(const KnobSlider& slider) {
     return steps;
 }
 
-// The number that a value begins with; of a length of time, in microseconds.
+// Parses the leading number of `value`, converting durations to microseconds.
 double MagnitudeOf(const std::string& value) {
     char* unit = nullptr;
     const double number = std::strtod(value.c_str(), &unit);
@@ -110,7 +110,7 @@ sim::Range RangeOfKnob(const KnobSlider& slider, const sim::TrialSetup& setup) {
     return sim::ValueOf(setup.options, sim::FindOption(slider.knob)->which).range;
 }
 
-// Where the slider stands, written as its steps are.
+// Returns the slider's current value in the notation of its steps.
 std::string SliderValue(const KnobSlider& slider, const sim::Setting& setting,
                         const sim::TrialSetup& setup) {
     if (slider.part == KnobSlider::Part::kSpread) {
@@ -134,7 +134,7 @@ std::size_t NearestStep(const std::vector<std::string>& steps, const std::string
     return static_cast<std::size_t>(std::ranges::min_element(steps, {}, distance) - steps.begin());
 }
 
-// The knob's value with the slider at this step.
+// Returns the parameter value that results from moving the slider to `step`.
 std::string KnobValueAt(const KnobSlider& slider, const std::string& step,
                         const sim::TrialSetup& setup) {
     if (slider.part == KnobSlider::Part::kWhole) return step;
@@ -149,11 +149,11 @@ std::string KnobValueAt(const KnobSlider& slider, const std::string& step,
 
 struct ExperimentState {
     std::shared_ptr<sim::Study> study{};
-    std::string line{};       // That it was made of.
-    sim::TrialSetup setup{};  // Of the setting that the sliders change.
-    std::size_t told = 0;     // The series whose numbers are shown.
-    std::string saving{};     // The ending of a file that waits for the last run.
-    bool saved = false;       // The program's notice is about that.
+    std::string line{};       // The line that `study` was built from.
+    sim::TrialSetup setup{};  // For the setting that the sliders change.
+    std::size_t told = 0;     // The series whose statistics are shown.
+    std::string saving{};     // Extension of a file to save once all runs are done.
+    bool saved = false;       // The current notice is about that file.
 };
 
 class ExperimentPage {
@@ -170,7 +170,7 @@ class ExperimentPage {
         const float gap = theme_.space.large;
         const float side = 290 * theme_.scale;
         const bool narrow = screen.x < 2.5F * side;
-        // A narrow page is one column, which scrolls as a whole.
+        // A narrow page is a single scrolling column.
         BeginPanel("###experiment", {{}, {narrow ? screen.x : screen.x - side, screen.y}},
                    theme_.panel, true);
         BeginColumn();
@@ -199,8 +199,7 @@ class ExperimentPage {
   private:
     [[nodiscard]] const sim::Study& study() const { return *state_.study; }
 
-    // Brings the study in line with what is wanted, and adds the runs that fit between two
-    // pictures.
+    // Rebuilds the study if the experiment line has changed, then simulates one frame's runs.
     void Follow() {
         constexpr std::uint64_t kEventsAtOnce = 120'000;
         UiState& ui = view_.ui;
@@ -225,7 +224,7 @@ class ExperimentPage {
         state_.saved = ui.wants_frame = true;
     }
 
-    // ---- One thing below the other ----
+    // ---- Column layout ----
 
     void BeginColumn() {
         pen_ =
@@ -246,7 +245,7 @@ class ExperimentPage {
         return {{left_, pen_.y - height}, {left_ + width_, pen_.y}};
     }
 
-    // Beside the one before, or in a new row. True when clicked.
+    // Draws a button after the previous one, wrapping if needed. Returns true when clicked.
     bool NextButton(const Words& words, ButtonLook look = {}) {
         const char* const text = view_.Say(words);
         const float wide =
@@ -260,7 +259,7 @@ class ExperimentPage {
         return TextButton(view_, (std::string("###") + words.english()).c_str(), text, box, look);
     }
 
-    // ---- Its parts ----
+    // ---- Sections of the page ----
 
     void DrawHead() {
         const Rect head = NextRow(row_ * 1.3F);
@@ -343,7 +342,7 @@ class ExperimentPage {
             view_.Want(Explain{study().line()});
     }
 
-    // A name at the left, a value at the right.
+    // Draws a row with a name on the left and a value on the right.
     void DrawPair(const Words& name, const std::string& value) {
         ImguiCanvas canvas = WindowCanvas(view_);
         const float y = NextRow(row_ * 0.7F).center().y;
@@ -362,7 +361,7 @@ class ExperimentPage {
         if (title.empty()) title = view_.Say(RowOf(study().plan().measure).name);
         TextWithin(canvas, {left_, NextRow(row_).center().y}, title,
                    {theme_.ink, theme_.type.body, FontKind::kSemiBold}, width_);
-        // Always as high, or a slider would move away under the pointer.
+        // Use a fixed height, or the sliders below would move under the pointer.
         const float end = pen_.y + row_ * 0.7F * (study().plan().paper ? 7 : 6);
         for (const auto& [name, text] : StatisticsOf(study(), series)) DrawPair(name, text);
         pen_.y = end;
@@ -399,7 +398,7 @@ class ExperimentPage {
                       {end + theme_.space.small, row.center().y}, {theme_.accent, theme_.type.tiny})
                  .clicked)
             return;
-        // All of a few names, else five numbers from end to end.
+        // Vary over all names, or over about five evenly spaced numbers.
         const std::size_t stride =
             sim::BeginsWithDigit(steps.front()) ? std::max<std::size_t>(steps.size() / 4, 1) : 1;
         std::vector<std::string> several;
@@ -408,7 +407,7 @@ class ExperimentPage {
         Turn(slider, several);
     }
 
-    // Without steps the knob is as by default.
+    // Sets the slider's parameter to `steps`. No steps restores its default.
     void Turn(const KnobSlider& slider, const std::vector<std::string>& steps) {
         sim::Knob knob{slider.knob};
         for (const std::string& step : steps) {
@@ -424,7 +423,7 @@ class ExperimentPage {
     const Theme& theme_;
     ExperimentState& state_;
     const float row_;
-    sim::ExperimentPlan plan_{};  // As the controls leave it.
+    sim::ExperimentPlan plan_{};  // The plan as modified by this frame's controls.
     Vec2 pen_{};
     float left_ = 0;
     float width_ = 0;

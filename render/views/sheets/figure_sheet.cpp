@@ -1,5 +1,4 @@
-// The sheet that makes figures: which view, how wide, as what; the picture is there before the
-// files are.
+// The figure export dialog: choice of view, width and formats, with a live preview.
 #include <algorithm>
 #include <array>
 #include <optional>
@@ -14,7 +13,7 @@ namespace render {
 
 namespace {
 
-// Of a column of a paper with two of them, and of its page.
+// The width of one column and of the page in a two-column paper, in millimeters.
 constexpr double kColumnWidth = 88.9;
 constexpr double kPageWidth = 180;
 
@@ -26,15 +25,15 @@ struct FigureSheet {
     std::array<char, 400> path{};
     FigureWish wish{.width = kColumnWidth};
     std::array<bool, kFigureFiles.size()> files{true, true, true};
-    bool told = false;  // What the program says last is about this figure.
+    bool told = false;  // The current notice is about this figure.
 
-    // What is shown, and of which moment.
+    // The cached preview, and the request and time that it was rendered for.
     std::optional<FigurePreview> preview{};
     FigureWish drawn{};
     raft::sim::Micros drawn_at = 0;
 };
 
-// The columns of buttons on the right.
+// Lays out the option buttons on the right.
 class FigureChoices {
   public:
     FigureChoices(const View& view, const Rect& area)
@@ -50,7 +49,7 @@ class FigureChoices {
                      {theme_.ink_soft, theme_.type.small, FontKind::kSemiBold});
         at_.y += theme_.type.small + theme_.space.tight;
     }
-    // Beside the one before it, or below. True when clicked.
+    // Draws a button after the previous one, wrapping if needed. Returns true when clicked.
     bool Offer(const char* id, const std::string& text, bool on) {
         const TextStyle style{theme_.ink, theme_.type.small, FontKind::kSemiBold};
         const float wide = canvas_.MeasureText(text, style).x + 2 * theme_.space.small;
@@ -100,7 +99,7 @@ void ChooseFigure(const View& view, FigureSheet& sheet, const Rect& area) {
     }
 }
 
-// As the paper will have it: a column is narrower than a page here, too.
+// Draws the figure as it will be exported, so a column figure is narrower than a page figure.
 void DrawFigurePreview(const View& view, FigureSheet& sheet, const Rect& area) {
     const Theme& theme = view.theme;
     const raft::sim::Micros now = view.cluster.now();
@@ -138,7 +137,7 @@ void DrawFigurePreview(const View& view, FigureSheet& sheet, const Rect& area) {
     canvas.PopClip();
 }
 
-// Where the files go; below it, where they are.
+// Draws the path field and the Save button, and below them the result of the last save.
 void DrawFigureFoot(const View& view, FigureSheet& sheet, const Rect& area) {
     const Theme& theme = view.theme;
     const float tall = 30 * theme.scale;
@@ -194,7 +193,7 @@ void OpenFigureSheet(const View& view) {
     sheet.preview.reset();
     sheet.told = false;
     view.ui.figure_open = true;
-    // It is about this moment.
+    // Pause, so that the figure shows the current time.
     if (view.program.playing) view.Want(Pause{});
 }
 

@@ -1,4 +1,4 @@
-// The words of Raft that the screen shows, and the sheet of keys.
+// The glossary of Raft terms, and the help dialog that lists shortcuts and mouse gestures.
 #include <algorithm>
 #include <array>
 #include <cctype>
@@ -14,7 +14,7 @@ namespace render {
 
 namespace {
 
-// ---- What each word means, and where Ongaro's dissertation defines it ----
+// ---- The glossary; sources refer to Ongaro's dissertation ----
 
 constexpr auto kGlossary = std::to_array<GlossaryEntry>({
     {_("currentTerm"),
@@ -100,7 +100,7 @@ constexpr auto kGlossary = std::to_array<GlossaryEntry>({
     {_("majority"), _("More than half of the voters: 2 of 3, 3 of 4 or of 5."), "§3.3"},
 });
 
-// In any language and any case.
+// Returns whether `word` is the entry's term in any language, ignoring case.
 bool Means(const GlossaryEntry& entry, std::string_view word) {
     for (std::size_t i = 0; i < raft::Languages().size(); ++i) {
         if (Lower(entry.word.In(static_cast<Language>(i))) == Lower(word)) return true;
@@ -125,7 +125,7 @@ std::vector<WordPlace> GlossaryWordsIn(std::string_view text) {
         for (const auto& entry : kGlossary) {
             for (std::size_t i = 0; i < raft::Languages().size(); ++i) {
                 const std::string word = Lower(entry.word.In(static_cast<Language>(i)));
-                // English words stand alone, but for their plural.
+                // English terms must match a whole word or its plural.
                 const std::size_t end = at + word.size();
                 const bool whole =
                     !letter(at) || ((at == 0 || !letter(at - 1)) &&
@@ -156,13 +156,13 @@ void GlossaryTip(const View& view, const Rect& rect, std::string_view word) {
     DrawHintBubble(view, lines);
 }
 
-// ---- The sheet of keys: every action by chapter, and what the pointer does ----
+// ---- The help dialog: all actions by group, then mouse gestures ----
 
 namespace {
 
 struct HelpLine {
     std::string what{};
-    std::string does{};  // Empty: a chapter's heading.
+    std::string does{};  // Empty for a heading.
 };
 
 struct Gesture {
@@ -197,7 +197,7 @@ std::vector<HelpLine> HelpLines(const View& view) {
                 add(_("1 … 9"), _("select a server by its number"));
             }
         }
-        // The rows for the views are nine of a kind: one line stands for all of them.
+        // The dock and stage actions of all views are each summarized in one line.
         const bool first = last == nullptr || last->name != row.name;
         last = &row;
         if (row.name == Action::kDock) {
@@ -229,7 +229,7 @@ void DrawHelpLine(const View& view, Canvas& canvas, const HelpLine& line, Vec2 a
 
 }  // namespace
 
-// In as many columns as the screen has room for.
+// Uses as many columns as fit on the screen.
 void DrawHelpSheet(const View& view, Vec2 screen) {
     if (!view.ui.help_open) return;
     constexpr std::size_t kColumnsMax = 4;

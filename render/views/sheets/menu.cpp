@@ -1,5 +1,4 @@
-// The context menu: all that can be done to a server, a link, a message or the cluster, and what
-// can be asked about an event. A click chooses, or the arrow keys and Enter.
+// The context menu of a server, link, message, event or the cluster, and its variant in lessons.
 #include <algorithm>
 #include <array>
 #include <cfloat>
@@ -28,17 +27,17 @@ namespace {
 namespace sim = raft::sim;
 using raft::NodeId;
 
-// ---- What is in it ----
+// ---- Menu content ----
 
 struct MenuRow {
     std::string label{};
     Intent does{};
-    std::string command{};  // What does the same when it is typed; empty: nothing.
-    std::string why_not{};  // It cannot be chosen now; else empty.
+    std::string command{};  // The equivalent typed command; empty if there is none.
+    std::string why_not{};  // Why the row is disabled; empty if it is enabled.
     bool line_before = false;
 };
 
-// Puts the rows of one menu together.
+// Builds the rows of one menu.
 class MenuRows {
   public:
     explicit MenuRows(const View& view) : view_(view) {}
@@ -52,11 +51,11 @@ class MenuRows {
         Push(label, gaps, std::move(command), std::move(text));
         rows_.back().why_not = view_.translator.Say(why_not);
     }
-    // It opens something, and does nothing to the cluster.
+    // Adds a row that opens something instead of changing the cluster.
     void AddOpening(const Words& label, Intent intent, std::string command = {}) {
         Push(label, {}, std::move(intent), std::move(command));
     }
-    // The next row begins a new group.
+    // Puts a separator before the next row.
     MenuRows& Line() {
         line_ = true;
         return *this;
@@ -90,8 +89,7 @@ Words Unless(bool possible, const Words& why_not) {
     return possible ? Words() : why_not;
 }
 
-// Why a leader refuses a change of the members, in the few words of a menu, in the order of
-// ChangeVerdict; empty: it does not.
+// Short reasons why a leader rejects a membership change; empty if it accepts.
 constexpr Words kNoChange{_("nothing would change")};
 Words WordsOf(raft::ChangeVerdict verdict) {
     switch (verdict) {
@@ -118,12 +116,12 @@ Words WordsOf(raft::ChangeVerdict verdict) {
     RAFT_CHECK(false);
 }
 
-// Why this server does nothing now; empty: it is at work.
+// Returns why the server is not running; empty if it is.
 Words WhyIdle(const sim::Server& server) {
     return !server.up() ? kIsDown : Unless(!server.paused(), kIsPaused);
 }
 
-// Why nobody can be asked to lead to something else; empty: somebody can.
+// Returns why no leader can take a request; empty if one can.
 Words WhyNoLeader(const sim::Cluster& cluster) {
     const auto leads = cluster.leader();
     if (!leads) return kNobodyLeads;
@@ -137,7 +135,7 @@ Words WhyNoChange(const sim::Cluster& cluster, const raft::MembershipChange& cha
     if (verdict != raft::ChangeVerdict::kAccepted) {
         return WordsOf(verdict);
     }
-    // Who shall vote has to catch up first.
+    // A future voter must be running in order to catch up.
     const bool votes =
         change.kind == raft::ChangeKind::kAdd || change.kind == raft::ChangeKind::kPromote;
     return votes && cluster.Has(change.server) ? WhyIdle(cluster.server(change.server)) : Words();
@@ -150,7 +148,7 @@ Words WhyNoHandOver(const sim::Cluster& cluster, const sim::Server& to) {
     return reason == raft::TransferReason::kStarted ? WhyIdle(to) : kHandsOver;
 }
 
-// What the live leader can do with this server: lead it, add it, remove it, hand over to it.
+// Adds the rows for leadership transfer and membership changes of `server`.
 void AddMembership(const sim::Cluster& cluster, const sim::Server& server, MenuRows& menu) {
     using Kind = raft::ChangeKind;
     const NodeId id = server.id();
@@ -183,7 +181,7 @@ void AddEditing(const sim::Server& server, MenuRows& menu) {
                     "edit " + sim::PrintServer(server.id()));
 }
 
-// How many ways to and from this server are cut.
+// Returns the number of cut one-way links to and from server `id`.
 std::ptrdiff_t CutsOf(const sim::Cluster& cluster, NodeId id) {
     const auto cuts = cluster.network().cuts();
     return std::count_if(cuts.begin(), cuts.end(),
@@ -195,7 +193,7 @@ void AddIsolation(const sim::Cluster& cluster, NodeId id, const Words& label, Me
     menu.Add(label, sim::Isolate{id}, Unless(whole, _("it is isolated")));
 }
 
-// Faults and what mends them, and what the user does by hand.
+// Adds the rows that inject and remove faults, and those for manually driven stages.
 void AddFaults(const sim::Cluster& cluster, const sim::Server& server, MenuRows& menu) {
     const NodeId id = server.id();
     AddIsolation(cluster, id, _("Isolate it"), menu.Line());
@@ -338,7 +336,7 @@ void AddCluster(const sim::Cluster& cluster, MenuRows& menu) {
     menu.Line().Add(_("Add a new server"), sim::ChangeMembers{add}, WhyNoChange(cluster, add));
 }
 
-// The title and the rows; no rows when what it is about has gone.
+// Returns the title and rows. There are no rows if `target` no longer exists.
 std::pair<std::string, std::vector<MenuRow>> MenuOf(const View& view, const Target& target) {
     const sim::Cluster& cluster = view.cluster;
     const Translator& translator = view.translator;
@@ -370,23 +368,23 @@ std::pair<std::string, std::vector<MenuRow>> MenuOf(const View& view, const Targ
     return {std::move(title), menu.Take()};
 }
 
-// ---- How it looks and is used ----
+// ---- Drawing and input ----
 
 constexpr const char* kMenuId = "###menu";
 constexpr float kMenuRow = 28;
 
 struct MenuState {
-    std::size_t chosen = 0;  // The row that the arrow keys have reached, from 1; 0: none.
+    std::size_t chosen = 0;  // The row selected with the arrow keys, from 1; 0 for none.
 };
 
-// At the right end: the command, or why it cannot be given.
+// Returns the text at a row's right end: its command, or why it is disabled.
 std::pair<const std::string&, TextStyle> AsideOf(const Theme& theme, const MenuRow& row) {
     const TextStyle style{theme.ink_soft, theme.type.tiny,
                           row.why_not.empty() ? FontKind::kMono : FontKind::kRegular};
     return {row.why_not.empty() ? row.command : row.why_not, style};
 }
 
-// As wide as the rows need, but never wider than the screen.
+// Returns the width that the rows need, limited to the screen.
 float MenuWidthOf(const View& view, const std::vector<MenuRow>& rows) {
     const Theme& theme = view.theme;
     ImguiCanvas canvas = WindowCanvas(view);
@@ -401,7 +399,7 @@ float MenuWidthOf(const View& view, const std::vector<MenuRow>& rows) {
     return std::min(width, ImGui::GetIO().DisplaySize.x - 4 * theme.space.large);
 }
 
-// True when it was chosen.
+// Returns true if the row was activated by a click or Enter.
 bool DrawMenuRow(const View& view, const MenuRow& row, bool chosen, float width) {
     const Theme& theme = view.theme;
     ImguiCanvas canvas = WindowCanvas(view);
@@ -428,7 +426,7 @@ bool DrawMenuRow(const View& view, const MenuRow& row, bool chosen, float width)
     return enabled && (clicked || (chosen && ImGui::IsKeyPressed(ImGuiKey_Enter, false)));
 }
 
-// To the next row that can be chosen.
+// Moves the selection to the next or previous enabled row.
 void HandleMenuArrows(std::size_t& chosen, const std::vector<MenuRow>& rows) {
     const bool down = ImGui::IsKeyPressed(ImGuiKey_DownArrow);
     if (!down && !ImGui::IsKeyPressed(ImGuiKey_UpArrow)) return;
@@ -443,7 +441,7 @@ void HandleMenuArrows(std::size_t& chosen, const std::vector<MenuRow>& rows) {
     }
 }
 
-// From the best network to one that hardly works.
+// Slider steps, from a perfect network to a barely working one.
 constexpr std::array<sim::Millionths, 9> kLosses{0,
                                                  sim::kWhole / 100,
                                                  sim::kWhole / 50,
@@ -463,10 +461,10 @@ constexpr std::array<sim::Range, 8> kLatencies{{{1'000, 2'000},
                                                 {250'000, 750'000}}};
 
 struct SliderState {
-    std::optional<std::size_t> wish{};  // The step under the knob while it is held.
+    std::optional<std::size_t> wish{};  // The step under the knob while dragging.
 };
 
-// A row with a name, a slider over `steps` and what it stands at. What is chosen when it is let go.
+// Draws a labeled slider over `steps`. Returns the chosen index when it is released.
 template <class Steps, class Print>
 std::optional<std::size_t> DrawSteps(const View& view, const Words& name, const Steps& steps,
                                      std::size_t now, float width, const Print& print,
@@ -544,13 +542,13 @@ void DrawMenuRows(const View& view, const std::string& title, const std::vector<
     if (view.ui.menu_target.kind == TargetKind::kRing && !view.InLesson()) {
         DrawNetworkSliders(view, width);
     }
-    // A task can end while its menu is open.
+    // A lesson's task can end while the menu is open.
     if (EscapePressed() || (view.InLesson() && !view.ReaderActs())) ImGui::CloseCurrentPopup();
 }
 
 // ---- In a lesson ----
 
-// Whether both do the same sort of thing; "add" and "remove" do not.
+// Returns whether both commands are of the same kind. Adding and removing a member differ.
 bool IsLike(const sim::Command& one, const sim::Command& other) {
     if (&one.type() != &other.type()) return false;
     const auto* const members = one.As<sim::ChangeMembers>();
@@ -558,7 +556,7 @@ bool IsLike(const sim::Command& one, const sim::Command& other) {
            members->change.kind == other.As<sim::ChangeMembers>()->change.kind;
 }
 
-// What can be done now: the few faults that every lesson knows, and what its task is about.
+// Returns whether a lesson offers `row`: a few basic faults, and the commands that its task needs.
 bool IsForLesson(const MenuRow& row, const Narration& narration) {
     const auto* const command = std::get_if<sim::Command>(&row.does);
     if (!row.why_not.empty() || command == nullptr) return false;
@@ -572,7 +570,7 @@ bool IsForLesson(const MenuRow& row, const Narration& narration) {
                                [&](const sim::Command& one) { return IsLike(one, *command); });
 }
 
-// As lessons say it; empty: as the laboratory does.
+// Returns the label used in lessons; empty to keep the normal label.
 raft::Phrase InLessonsWords(const sim::Command& command) {
     if (command.Is<sim::Crash>()) return _("Crash it: switch it off");
     if (command.Is<sim::FireTimeout>()) return _("Let its time run out");
@@ -596,7 +594,7 @@ std::pair<std::string, std::vector<MenuRow>> LessonMenuOf(const View& view, cons
     return menu;
 }
 
-// As near to `at` as it can be within the picture, so that the task stays in sight.
+// Places the menu as close to `at` as possible within the illustration, so the task stays visible.
 Rect LessonMenuBox(const View& view, const std::vector<MenuRow>& rows, Vec2 at) {
     const Theme& theme = view.theme;
     const Rect& picture = view.Own<LessonPlaces>().picture;
@@ -609,14 +607,14 @@ Rect LessonMenuBox(const View& view, const std::vector<MenuRow>& rows, Vec2 at) 
     return {at, at + size};
 }
 
-// Whom a client asks; nothing for any other command.
+// Returns the server that a client request is addressed to; nullopt for other commands.
 std::optional<NodeId> AskedBy(const sim::Command& command) {
     if (const auto* const put = command.As<sim::ClientCommand>()) return put->to;
     const auto* const get = command.As<sim::GetValue>();
     return get != nullptr ? get->from : std::nullopt;
 }
 
-// The menu in which a reader would find a command.
+// The menu, and the row in it, that a student would use to issue a command.
 struct ShownMenu {
     Vec2 at{};
     std::string title{};
@@ -632,7 +630,7 @@ ShownMenu MenuWith(const View& view, const sim::Command& command) {
                 view, a == b ? Target{TargetKind::kServer, a, 0} : Target{TargetKind::kLink, a, b});
             for (std::size_t row = 0; row < rows.size(); ++row) {
                 const auto& does = std::get<sim::Command>(rows[row].does);
-                // The author may have written another value than the menu would.
+                // The lesson's script may write a different value than the menu would.
                 const bool asks =
                     IsLike(does, command) && AskedBy(does) && AskedBy(does) == AskedBy(command);
                 if (!asks && does != command) continue;
@@ -670,7 +668,7 @@ void DrawMenu(const View& view) {
             ToImgui(view.InLesson() ? LessonMenuBox(view, rows, ui.menu_at).min : ui.menu_at));
         ui.menu_shown = true;
     }
-    // Longer than the screen: it scrolls.
+    // Scroll if the menu is taller than the screen.
     const ImVec2 screen = ImGui::GetIO().DisplaySize;
     ImGui::SetNextWindowSizeConstraints({0, 0}, {FLT_MAX, screen.y - 2 * theme.space.large});
     ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, {0, theme.space.hair});
@@ -679,7 +677,8 @@ void DrawMenu(const View& view) {
         ImGui::EndPopup();
     }
     ImGui::PopStyleVar();
-    // In the frame of the Escape that closed it, it still stands between the keys and the rest.
+    // Keep the menu marked as shown in the frame of its Escape, so that the key closes nothing
+    // else.
     if (!ImGui::IsPopupOpen(kMenuId) && !EscapePressed()) {
         ui.menu_target = {};
         ui.menu_shown = false;
@@ -692,7 +691,8 @@ void DrawShownStep(const View& view) {
     const auto& [command, share] = *narration.shown;
     if (!IsAct(command)) return;
     const LessonPlaces& places = view.Own<LessonPlaces>();
-    // The pointer comes, clicks, goes to the row, and clicks: each takes a share of the time.
+    // The pointer arrives, clicks, moves to the row and clicks again, at these fractions of the
+    // time.
     constexpr float kThere = 0.3F;
     constexpr float kOpen = 0.4F;
     constexpr float kOnRow = 0.7F;
@@ -710,7 +710,7 @@ void DrawShownStep(const View& view) {
         return DrawPointer(view, moved(rest, menu.at, share / kThere), share > kThere);
     ImGui::SetNextWindowPos(ToImgui(LessonMenuBox(view, menu.rows, menu.at).min));
     ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, {0, theme.space.hair});
-    ImGui::BeginTooltip();  // It looks like a menu, and takes no click.
+    ImGui::BeginTooltip();  // Looks like a menu but takes no input.
     const float width = MenuWidthOf(view, menu.rows);
     DrawMenuTitle(view, menu.title, width);
     Vec2 row{};

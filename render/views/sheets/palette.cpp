@@ -1,4 +1,5 @@
-// The command palette: everything that can be done, found by typing; the row that fits best first.
+// The command palette: fuzzy search over actions, commands, servers, branches, scenarios and
+// glossary terms, best match first.
 #include <algorithm>
 #include <array>
 #include <optional>
@@ -21,14 +22,14 @@ namespace {
 constexpr float kPaletteRow = 30;
 
 enum class PaletteKind : std::uint8_t {
-    kRun,      // The text is a whole command.
-    kCommand,  // How the text could go on.
+    kRun,      // The text is a complete command.
+    kCommand,  // A completion of the text.
     kAction,
     kScenario,
     kServer,
     kBookmark,
     kBranch,
-    kWord  // Of the glossary.
+    kWord  // A glossary term.
 };
 Words TitleOf(PaletteKind kind) {
     switch (kind) {
@@ -56,8 +57,8 @@ struct PaletteRow {
     PaletteKind kind = PaletteKind::kCommand;
     std::string title{};
     std::string about{};
-    std::string fill{};  // What completing it makes of the text; empty: nothing.
-    // Either of these is what Enter does; a row with neither is completed by it.
+    std::string fill{};  // The text after completing this row; empty if it has no completion.
+    // Enter runs whichever of these is set. If neither is, Enter completes the row.
     const ActionRow* action = nullptr;
     std::optional<Intent> intent{};
 
@@ -68,12 +69,12 @@ struct PaletteRow {
 
 struct Palette {
     bool open = false;
-    std::array<char, 512> text{};  // Ends with a zero.
+    std::array<char, 512> text{};  // NUL-terminated.
     std::size_t row = 0;
-    std::string fill{};  // What a chosen row makes of the text, next.
+    std::string fill{};  // Replacement text to apply in the field's next callback.
 };
 
-// ---- What there is to find ----
+// ---- Search ----
 
 std::string FirstWord(std::string_view text) {
     const std::size_t begin = std::min(text.find_first_not_of(' '), text.size());
@@ -110,7 +111,7 @@ class PaletteSearch {
     void Add(int fit, PaletteRow row) {
         if (fit > 0) found_.push_back({fit, std::move(row)});
     }
-    // In any language; without a text everything fits alike.
+    // Returns the best score over all languages. A blank query matches everything equally.
     [[nodiscard]] int FitOf(const raft::Phrase& title, const raft::Phrase& about) const {
         if (IsBlank(text_)) return 1;
         int best = 0;
@@ -124,7 +125,7 @@ class PaletteSearch {
         return IsBlank(text_) ? 1 : Fit(text_, title, "");
     }
 
-    // The last commands that were typed.
+    // Adds the most recently typed commands.
     void AddRecent() {
         constexpr std::size_t kRecent = 3;
         if (!IsBlank(text_)) return;
@@ -162,7 +163,7 @@ class PaletteSearch {
                        .intent = std::move(typed.wish)});
         }
         for (const auto& completion : raft::sim::Suggest(text, there_.names())) {
-            // A command that goes on as typed comes before an action of the same beginning.
+            // Rank a completion of the typed prefix above an action with the same prefix.
             const bool goes_on = !IsBlank(text) && Lower(completion.line).starts_with(Lower(text));
             const int fit = FitOf(raft::Phrase(completion.shown), completion.about);
             Add(std::max(fit, goes_on ? 16 : 1), {.kind = PaletteKind::kCommand,
@@ -172,10 +173,11 @@ class PaletteSearch {
         }
     }
 
-    // The help stands at the foot; Enter goes on with what it explains.
+    // For `help X` the footer shows the help, and Enter starts typing X.
     void AddExplained(const std::string& text) {
         const auto words = raft::sim::WordsIn(text);
-        if (words.size() == 1 && text.ends_with(' ')) return;  // All of them are listed.
+        // All topics are already listed as completions.
+        if (words.size() == 1 && text.ends_with(' ')) return;
         Add(1000, {.title = text, .fill = std::string(words.back()).append(" ")});
     }
 
@@ -213,7 +215,7 @@ class PaletteSearch {
         }
     }
 
-    // Whoever types "glossary" sees all of them.
+    // Adds glossary terms. Typing "glossary" lists all of them.
     void AddWords() {
         if (IsBlank(text_)) return;
         const Language language = view_.ui.language;
@@ -234,8 +236,8 @@ class PaletteSearch {
     std::vector<Found> found_{};
 };
 
-// All there is to say about a command. `set loss 5%` is about the option, `break G1` about the
-// rule: the last word that has a help.
+// Returns the help text for a row's command. After `set`, `help` or `like`, returns the help for
+// the topic that follows, such as the option in `set loss 5%`.
 std::string PaletteHelp(const PaletteRow& row, Language language) {
     const std::string& text = row.fill.empty() ? row.title : row.fill;
     const std::string word = FirstWord(text);
@@ -257,7 +259,7 @@ void DoPaletteRow(const View& view, Palette& palette, const PaletteRow& row) {
     UiState& ui = view.ui;
     ui.palette_open = false;
     if (row.action != nullptr) return Perform(view, *row.action);
-    // As the command line remembers it.
+    // Add it to the history shared with the command line.
     std::string text = row.kind == PaletteKind::kRun ? row.title : "";
     if (const auto* typed = std::get_if<RunCommandText>(&*row.intent)) text = typed->text;
     if (const auto* command = std::get_if<raft::sim::Command>(&*row.intent)) {
@@ -271,16 +273,16 @@ void DoPaletteRow(const View& view, Palette& palette, const PaletteRow& row) {
     view.Want(*row.intent);
 }
 
-// ---- The field ----
+// ---- The text field ----
 
-// What its callback is given.
+// The user data of the field's callback.
 struct PaletteTyping {
     const View& view;
     Palette& palette;
-    int steps = 0;  // Rows down.
+    int steps = 0;  // Rows to move down; negative for up.
 };
 
-// Arrows and Tab, which a text field would take for itself.
+// Handles the arrow keys and Tab, which the text field would otherwise consume.
 int OnPaletteKey(ImGuiInputTextCallbackData* data) {
     auto& typing = *static_cast<PaletteTyping*>(data->UserData);
     Palette& palette = typing.palette;
@@ -301,7 +303,7 @@ int OnPaletteKey(ImGuiInputTextCallbackData* data) {
     return 0;
 }
 
-// True on Enter.
+// Returns true on Enter.
 bool DrawPaletteField(const View& view, PaletteTyping& typing, const Rect& rect) {
     const Theme& theme = view.theme;
     const FontScope font(view, FontKind::kMono, theme.type.body);
@@ -320,7 +322,7 @@ bool DrawPaletteField(const View& view, PaletteTyping& typing, const Rect& rect)
     return entered;
 }
 
-// The error under the text, with its column marked. The field's letters are all of one width.
+// Draws the syntax error below the field and underlines its column. The font is monospaced.
 void DrawPaletteError(const View& view, const Palette& palette, const Rect& field) {
     const Theme& theme = view.theme;
     ImguiCanvas canvas = WindowCanvas(view);
@@ -349,7 +351,7 @@ void DrawPaletteError(const View& view, const Palette& palette, const Rect& fiel
 
 // ---- The rows ----
 
-// True when clicked.
+// Returns true when clicked.
 bool DrawPaletteRow(const View& view, const PaletteRow& row, std::size_t place, bool chosen,
                     float width) {
     const Theme& theme = view.theme;
@@ -382,7 +384,7 @@ bool DrawPaletteRow(const View& view, const PaletteRow& row, std::size_t place, 
     return clicked;
 }
 
-// True when a row was clicked, which is the chosen one then.
+// Returns true if a row was clicked, which also selects it.
 bool DrawPaletteRows(const View& view, Palette& palette, const std::vector<PaletteRow>& rows,
                      const Rect& body) {
     const Theme& theme = view.theme;
@@ -394,7 +396,7 @@ bool DrawPaletteRows(const View& view, Palette& palette, const std::vector<Palet
     for (std::size_t i = 0; i < rows.size(); ++i) {
         const float y = ImGui::GetCursorScreenPos().y;
         const bool chosen = i == palette.row;
-        // Rows out of sight only take their room.
+        // Rows outside the viewport only reserve their height.
         if (y + pitch < body.min.y || y > body.max.y) {
             ImGui::Dummy({width, pitch});
         } else if (DrawPaletteRow(view, rows[i], i, chosen, width)) {
@@ -411,7 +413,7 @@ bool DrawPaletteRows(const View& view, Palette& palette, const std::vector<Palet
     return clicked;
 }
 
-// What is said about the chosen row at the foot; returns where it begins.
+// Draws the footer with help for the selected row. Returns its top y.
 float DrawPaletteHelp(const View& view, const PaletteRow* row, const Rect& rect) {
     constexpr float kRowsLeast = 3;
     const Theme& theme = view.theme;

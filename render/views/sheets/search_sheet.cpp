@@ -1,6 +1,7 @@
-// "Can this happen?": a question, and a run that shows it, or the bounds within which none does.
+// The model checker dialog ("Can this happen?"): finds a run that reaches a condition, or reports
+// the bounds within which none does.
 //
-// It searches only while it is drawn, a little in every picture.
+// The search runs only while the dialog is drawn, a slice in each frame.
 #include <algorithm>
 #include <array>
 #include <memory>

@@ -1,4 +1,4 @@
-// The settings: rows of choices, which the pointer clicks or the arrow keys reach.
+// The settings dialog: rows of option buttons, operated by mouse or arrow keys.
 #include <algorithm>
 #include <cmath>
 #include <functional>
@@ -13,7 +13,7 @@ namespace {
 
 constexpr float kSettingsRow = 40;
 
-// One of a row's buttons: what it says, whether it is on, and what a click does.
+// One option button: its label, its state and its click handler.
 struct Choice {
     raft::Phrase name;
     bool on = false;
@@ -25,7 +25,7 @@ struct Setting {
     std::vector<Choice> choices{};
 };
 
-// Where the arrow keys are.
+// The button selected with the arrow keys.
 struct SettingsPlace {
     std::size_t row = 0;
     std::size_t choice = 0;
@@ -83,7 +83,7 @@ std::vector<Setting> SettingsOf(UiState& ui) {
     };
 }
 
-// Its buttons from `at` to the right, as wide as their words need, on as many lines; the height.
+// Draws the setting's buttons from `at`, wrapping at `right`. Returns their height.
 float DrawChoices(const View& view, const Setting& setting, std::size_t row, Vec2 at, float right) {
     const Theme& theme = view.theme;
     auto& place = view.Own<SettingsPlace>();

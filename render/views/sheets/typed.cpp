@@ -1,5 +1,4 @@
-// What is typed into the palette or the command line: a command, or a question that is answered by
-// what opens.
+// Parses input from the palette or the command line: a command, or a query that opens a view.
 #include <string>
 #include <string_view>
 #include <utility>
@@ -26,7 +25,7 @@ Nameable::Nameable(const View& view) {
 
 namespace {
 
-// What stands behind the question's word; what comes back counts only if the reader has not failed.
+// Parses the arguments of the query `word`. The result is valid only if `reader` has not failed.
 Intent ReadQuestion(const View& view, sim::Reader& reader, std::string_view word) {
     sim::History& history = view.program.history;
     if (word == "explore") return AskSearch{std::string(reader.TakeRest())};

@@ -1,6 +1,7 @@
-// "And if S2 had crashed there?": go back, act, and see both futures side by side.
+// The what-if page: go back, issue a command, and watch the original and the new future side by
+// side.
 //
-// It covers the screen and works on copies: the session waits behind it, and notices nothing.
+// It covers the screen and works on copies, so the session is not affected.
 #include <algorithm>
 #include <memory>
 #include <string>
@@ -18,34 +19,34 @@ namespace render {
 
 namespace {
 
-// Some lessons leave it to the reader who is elected when.
+// Returns whether election timers are disabled, as in lessons where the student starts elections.
 bool NobodyTimesOut(const raft::sim::Cluster& cluster) {
     return cluster.options().node.election_timeout_min >= 100 * raft::sim::kSecond;
 }
 
-// Where the arrow keys stop: at the texts that the class has read; without texts, wherever a role
-// changed or something was committed.
+// Returns the events at which the arrow keys stop: narration steps if there is a narration, else
+// role changes and commits.
 std::vector<raft::sim::Event> MomentsToAskAbout(const Program& program) {
     const bool texts = program.narration.state != Narration::State::kNothing;
     std::vector<raft::sim::Event> moments;
     for (const raft::sim::Event& event : program.story.told()) {
         const bool turns = IsStep(event, StepUnit::kRole) || IsStep(event, StepUnit::kCommit);
         if (texts ? !std::holds_alternative<raft::sim::SayEvent>(event.body) : !turns) continue;
-        // A text and the question below it are one page.
+        // A text and the question after it are one step.
         if (!moments.empty() && moments.back().id + 1 == event.id) moments.pop_back();
         moments.push_back(event);
     }
     return moments;
 }
 
-// ---- The moment, and the clock of both ----
+// ---- The fork point, and the clock shared by both futures ----
 
 struct Supposition {
     raft::sim::TwoFutures futures;
-    raft::sim::Spot asked;  // Where the session stands.
+    raft::sim::Spot asked;  // The session's position.
     std::vector<raft::sim::Event> moments;
-    Micros until = 0;   // Time passes up to here,
-    Micros length = 0;  // and this is how far that was when it began to.
+    Micros until = 0;   // Playback runs until this time.
+    Micros length = 0;  // The duration of that playback.
 
     explicit Supposition(const Program& program)
         : futures(program.history),
@@ -67,7 +68,7 @@ struct Supposition {
         }
     }
 
-    // To the next moment; once the futures have parted, it holds the clock or lets it run.
+    // Goes to the next stop or, once the futures have diverged, toggles playback.
     void On() {
         if (plays()) {
             until = now();
@@ -83,7 +84,7 @@ struct Supposition {
         history.Go(asked);
     }
 
-    // Up to where the question was asked, and long enough for an election and a second try.
+    // Plays up to the session's time, and at least long enough for an election and a retry.
     void LetRun() {
         const raft::sim::Cluster& cluster = futures.second();
         const Micros enough = NobodyTimesOut(cluster)
@@ -94,9 +95,9 @@ struct Supposition {
     }
 
     void Pass(float seconds) {
-        constexpr double kSecondsOfAll = 3;  // As between two texts of a lesson.
+        constexpr double kSecondsOfAll = 3;  // Real duration, as between two lesson steps.
         constexpr float kLongestPicture = 0.25F;
-        // Where more happens than a picture can wait for, time passes more slowly.
+        // Limits the work per frame; a busy cluster plays more slowly.
         constexpr raft::sim::EventId kEventsMost = 10'000;
         const auto events = [&] {
             return futures.first().cluster().last_event() + futures.second().last_event();
@@ -114,7 +115,7 @@ struct Supposition {
 
 // ---- One future ----
 
-// In the middle of the room, as large as a lesson's sentence if there is room for that.
+// Draws `text` centered in `room`, in a lesson's font size or smaller if it does not fit.
 void SayLarge(const View& view, const std::string& text, const Rect& room, Color color) {
     constexpr float kLineHeight = 1.15F;
     TextStyle style{color, view.theme.type.title * 1.5F, FontKind::kSemiBold, Align::kCenter};
@@ -131,7 +132,7 @@ void SayLarge(const View& view, const std::string& text, const Rect& room, Color
     }
 }
 
-// What has come of it, for who cannot read the logs from the back row.
+// Returns a one-sentence outcome, for an audience that cannot read the logs.
 std::string UpshotOf(const View& view) {
     const raft::sim::Cluster& cluster = view.cluster;
     if (!cluster.violations().empty())
@@ -146,7 +147,7 @@ std::string UpshotOf(const View& view) {
         {{"server", view.translator.Server(*leader)}, {"index", std::to_string(commit)}});
 }
 
-// The newest entries of every server.
+// Draws the last entries of every server.
 void DrawLogEnds(const View& view, const Rect& area) {
     constexpr raft::Index kNewest = 5;
     const Theme& theme = view.theme;
@@ -199,12 +200,12 @@ void DrawOneFuture(const View& view, const char* id, const std::string& title, C
     EndPanel();
 }
 
-// ---- Both, and what is below them ----
+// ---- Both futures and the controls ----
 
-// `view` is of the second future; `told` is what the session behind it tells.
+// `view` holds the second future; `told` is the narration of the underlying session.
 void DrawBothFutures(const View& view, const Narration& told, Supposition& what, const Rect& area) {
     using enum raft::sim::ScreenPart;
-    // They are drawn as a lesson draws a task: large, calm, and a click opens a server's menu.
+    // Draw them like a lesson's task: large, uncluttered, and a click opens a server's menu.
     Program calm = view.program;
     calm.narration.lesson = "what-if";
     calm.narration.parts = {kRing, kLogs, kTimers, kLinks, kVotes, kTerms, kCommit};
@@ -215,7 +216,7 @@ void DrawBothFutures(const View& view, const Narration& told, Supposition& what,
     };
     Rect first = area;
     Rect second = area;
-    // On a telephone one below the other.
+    // Stack them on a phone.
     float Vec2::*const along = area.width() < area.height() ? &Vec2::y : &Vec2::x;
     first.max.*along = area.center().*along - view.theme.thin;
     second.min.*along = area.center().*along + view.theme.thin;
@@ -243,7 +244,7 @@ std::string SentenceBelowFutures(const View& view, const Supposition& what) {
     return {};
 }
 
-// The clock, with a slider for the moments between those of the arrow keys.
+// Draws the clock, and a slider for choosing times between the arrow keys' stops.
 void DrawMomentChooser(const View& view, Supposition& what, const Rect& room) {
     const Theme& theme = view.theme;
     const float clock = std::min(110 * theme.scale, room.width() / 2);
@@ -258,7 +259,7 @@ void DrawMomentChooser(const View& view, Supposition& what, const Rect& room) {
     if (share) history.GoUntil(start + static_cast<Micros>(*share * whole));
 }
 
-// Buttons, and the keys that do the same: those of a presenter's remote among them.
+// Draws the buttons and handles their keys, including those of a presentation remote.
 void SteerFutures(const View& view, Supposition& what, const Rect& row) {
     const float gap = view.theme.space.small;
     const Vec2 size{std::min(130 * view.theme.scale, row.width() / 4.4F), row.height()};
@@ -282,7 +283,7 @@ void SteerFutures(const View& view, Supposition& what, const Rect& row) {
         view, what, {row.min + Vec2{2 * size.x + 3 * gap, 0}, row.max - Vec2{size.x + 2 * gap, 0}});
 }
 
-// Acts go to the second future, never to the session.
+// Applies commands to the second future, never to the session.
 void Suppose(const View& view, Supposition& what, const Intent& intent) {
     if (std::holds_alternative<ToggleTheme>(intent)) return view.Want(intent);
     const auto* const command = std::get_if<raft::sim::Command>(&intent);
@@ -302,7 +303,7 @@ bool DrawWhatIf(const View& view, Vec2 screen) {
     UiState& ui = view.ui;
     auto& kept = view.OwnOfSession<std::shared_ptr<Supposition>>();
     if (!ui.what_if_open || ui.start_open) {
-        if (kept != nullptr) ui.selected = {};  // It was one of the copies.
+        if (kept != nullptr) ui.selected = {};  // The selection referred to a copy.
         kept.reset();
         return ui.what_if_open = false;
     }

@@ -1,4 +1,4 @@
-// Long work: how far it is, what came of it, and the button that ends it.
+// The job dialog: progress, result and the Cancel button of a long simulation or of fuzzing.
 #include <algorithm>
 #include <cmath>
 #include <optional>
@@ -11,7 +11,7 @@ namespace render {
 
 namespace {
 
-// A bar that fills; where nobody knows how long the work takes, a piece of it goes to and fro.
+// Draws a progress bar, which is indeterminate if `fraction` is nullopt.
 void DrawProgress(const View& view, const Rect& bar, std::optional<float> share, Color ink) {
     ImguiCanvas canvas = WindowCanvas(view);
     canvas.FillRect(bar, bar.height() / 2, view.theme.track);
@@ -28,7 +28,7 @@ void DrawProgress(const View& view, const Rect& bar, std::optional<float> share,
     if (full.width() > bar.height()) canvas.FillRect(full, bar.height() / 2, ink);
 }
 
-// "45 s", "14 min", "3 h".
+// Formats a duration coarsely: "45 s", "14 min", "3 h".
 std::string LivedText(const View& view, raft::sim::Micros lived) {
     const auto seconds = static_cast<std::uint64_t>(lived / raft::sim::kSecond);
     const Words text = seconds < 120 ? _("{n} s") : seconds < 7200 ? _("{n} min") : _("{n} h");
@@ -36,7 +36,7 @@ std::string LivedText(const View& view, raft::sim::Micros lived) {
     return view.translator.Say(text, {{"n", std::to_string(seconds / unit)}});
 }
 
-// What the cluster no longer keeps.
+// Returns the statement of the violated safety property, or else that of liveness.
 Words BrokenPromise(const RandomRuns& check) {
     for (std::size_t i = 0; i < raft::kProperties; ++i) {
         const auto property = static_cast<raft::Property>(i);
@@ -78,7 +78,7 @@ std::string DetailOfStorms(const View& view, const RandomRuns& check) {
            view.Say(raft::BeliefOf(BrokenIn(*yours).front()));
 }
 
-// How much of the time has passed that is to pass; nothing where nobody knows.
+// Returns the fraction of the job's virtual time that has been simulated; nullopt if unknown.
 std::optional<float> ShareOfTime(const View& view) {
     const auto& [what, from, until, detail] = view.program.work;
     if (until <= from) return std::nullopt;
@@ -145,7 +145,7 @@ void DrawWork(const View& view, Vec2 screen) {
     const float line = 34 * theme.scale;
     const float tall = theme.type.title + theme.space.medium + bar + theme.space.medium + words +
                        theme.space.large + line + 2 * theme.space.large;
-    // A click beside it does not end the work.
+    // Ignore the result: a click outside does not cancel the job.
     BeginSheet(view, "###work-sheet", screen * 0.5F, {0.5F, 0.5F}, {wide, tall});
     Vec2 at = DrawSheetTitle(view, TitleOfWork(view));
     std::optional<float> share;

@@ -1,5 +1,6 @@
-// The time diagram that papers draw: a lane for each server, its role and term along it, and an
-// arrow for each message. It shows what the timeline has in view, or a figure's own range.
+// The sequence diagram: a lane for each server with its role and term, and an arrow for each
+// message.
+// It shows the timeline's range, or a figure's own.
 #include <algorithm>
 #include <array>
 #include <cmath>
@@ -24,22 +25,22 @@ using raft::MessageType;
 using sim::EventId;
 using sim::Micros;
 
-constexpr float kLaneNames = 46;          // The room for them.
-constexpr std::size_t kArrowsMost = 400;  // More than that nobody can follow.
+constexpr float kLaneNames = 46;          // Width of the name column.
+constexpr std::size_t kArrowsMost = 400;  // More would be unreadable.
 
 struct Arrow {
     EventId sent = 0;
-    std::size_t from = 0;  // Lanes.
+    std::size_t from = 0;  // Lane indices; S1 is 0.
     std::size_t to = 0;
     Micros begin = 0;
     Micros end = 0;
     MessageType type{};
-    bool empty = false;  // A heartbeat, or a refusal.
+    bool empty = false;  // A heartbeat, or a reply that rejects.
     bool lost = false;
-    bool flies = false;  // Its end is yet to come.
+    bool flies = false;  // Still in flight.
 };
 
-// In the order of their sending.
+// Returns the messages in `range` in the order sent, at most the last `kArrowsMost`.
 std::vector<Arrow> ArrowsWithin(const View& view, const TimelineRange& range) {
     const sim::History& history = view.program.history;
     const sim::NotedPath path(history, history.branch());
@@ -106,7 +107,7 @@ class Diagram {
         for (std::size_t lane = 0; lane < view_.cluster.servers().size(); ++lane) {
             taken_.push_back({{lanes_.min.x, Y(lane) - 1}, {lanes_.max.x, Y(lane) + 1}});
         }
-        // Over the minutes of a recording a vote is an upright stroke that says nothing.
+        // Over the minutes of an imported trace, arrows would be meaningless vertical lines.
         const bool coarse = view_.cluster.recorded() && range_.length() > 2 * sim::kSecond;
         const std::vector<Arrow> arrows =
             coarse ? std::vector<Arrow>() : ArrowsWithin(view_, range_);
@@ -146,7 +147,8 @@ class Diagram {
         }
     }
 
-    // A recording has no lost messages that would show them: a dashed line below the lane.
+    // Draws partitions as dashed lines below the lane, since an imported trace has no lost
+    // messages.
     void DrawCuts() {
         const sim::History& history = view_.program.history;
         std::map<std::size_t, Micros> since;
@@ -223,7 +225,7 @@ class Diagram {
             happenings_.emplace_back(Vec2{from, y}, view_.Say(_("timeout")));
     }
 
-    // As much as there is room for.
+    // Labels a leader's band with the longest text that fits.
     void WriteTerm(const sim::Band& band, const Rect& box) {
         const Gaps term{{"term", TermNumber(view_, band.term)}};
         const TextStyle style{theme_.ink_on_term, theme_.type.tiny, FontKind::kSemiBold};
@@ -238,7 +240,7 @@ class Diagram {
             canvas_.Text(box.center() - Vec2{half, 0}, number, style);
     }
 
-    // Where an arrow meets a lane: at the edge of what stands there.
+    // Returns where an arrow meets `lane`: on its line, or at the edge of a band drawn there.
     [[nodiscard]] Vec2 Foot(Micros at, std::size_t lane, std::size_t other) const {
         const Vec2 foot{X(at), Y(lane)};
         const bool boxed = std::any_of(boxes_.begin(), boxes_.end(), [&](const Rect& box) {
@@ -280,8 +282,8 @@ class Diagram {
         return {theme_.ink, theme_.type.tiny, FontKind::kRegular, Align::kCenter};
     }
 
-    // Around one of these points: the first of those where it hides fewest arrows. False: at each
-    // of them something else stands.
+    // Centers `text` on the first of `middles` that hides the fewest arrows. Returns false if all
+    // of them are occupied.
     bool Write(std::span<const Vec2> middles, const std::string& text) {
         const Vec2 half{canvas_.MeasureText(text, LabelStyle()).x / 2 + 1,
                         theme_.type.tiny * 0.45F};
@@ -307,10 +309,10 @@ class Diagram {
         return true;
     }
 
-    // At a corner of the point on a lane.
+    // Labels a timeout, crash or pause next to its point on the lane.
     void LabelHappening(Vec2 at, const std::string& text) {
         const float aside = canvas_.MeasureText(text, LabelStyle()).x / 2 + theme_.space.small;
-        // No arrows leave a recording's faults, so their names stand over what they name.
+        // No arrows leave the faults of an imported trace, so prefer the right, above the fault.
         const float first = view_.cluster.recorded() ? aside : -aside;
         const float near = HalfBand() + theme_.type.tiny / 2;
         const float far = near + theme_.space.tight + theme_.thin;
@@ -321,7 +323,7 @@ class Diagram {
         if (!Write(middles, text) && view_.panel != nullptr) view_.panel->unlabelled += 1;
     }
 
-    // What a message says, in a word or two; empty for what every diagram is full of.
+    // Returns a short label for a message; empty for heartbeats and plain acknowledgements.
     [[nodiscard]] std::string WordsOf(const Arrow& arrow) const {
         switch (arrow.type) {
             case MessageType::kRequestVoteReply:
@@ -348,8 +350,8 @@ class Diagram {
                    : first + " +" + std::to_string(append->entries.size() - 1);
     }
 
-    // On its own arrow, so that it is no other one's; best where arrows that were sent together, or
-    // their answers, are farthest apart. False: there is no room for it.
+    // Places the label on its arrow, preferably at the end where the arrows of a broadcast or of
+    // its replies are farthest apart. Returns false if there is no space.
     bool Label(const Arrow& arrow) {
         const auto [from, to] = LineOf(arrow);
         auto seen = SegmentWithin(from, to, lanes_);
@@ -357,12 +359,12 @@ class Diagram {
         if (text.empty()) return true;
         if (!raft::IsReply(arrow.type)) std::swap(seen->first, seen->second);
         const float length = Distance(seen->first, seen->second);
-        const float clear = 1.4F * theme_.type.tiny;  // Of the arrow's ends.
+        const float clear = 1.4F * theme_.type.tiny;  // Distance from the arrow's ends.
         std::vector<Vec2> middles;
         for (float way = clear; way <= length - clear / 2; way += theme_.space.tight) {
             middles.push_back(Mix(seen->first, seen->second, way / length));
         }
-        // What only begins at the edge needs no words yet.
+        // An arrow that is barely visible at the edge needs no label.
         return middles.empty() || Write(middles, text);
     }
 
@@ -372,10 +374,10 @@ class Diagram {
     const TimelineRange range_;
     Rect lanes_{};
     float pitch_ = 0;
-    std::vector<Rect> taken_{};                               // No word is written there.
-    std::vector<std::pair<Vec2, Vec2>> lines_{};              // Of the arrows.
+    std::vector<Rect> taken_{};                               // Areas that labels must avoid.
+    std::vector<std::pair<Vec2, Vec2>> lines_{};              // The arrows drawn.
     std::vector<std::pair<Vec2, std::string>> happenings_{};  // Timeouts, crashes and pauses.
-    std::vector<Rect> boxes_{};                               // Of candidates and leaders.
+    std::vector<Rect> boxes_{};                               // Bands of candidates and leaders.
 };
 
 }  // namespace

@@ -1,4 +1,4 @@
-// Inside one server: what it is working off, stage by stage (row C2).
+// The inside view: how one server processes an input, stage by stage.
 #include <algorithm>
 #include <array>
 #include <span>
@@ -26,15 +26,15 @@ using raft::sim::Server;
 using raft::sim::Stage;
 
 constexpr std::size_t kInsideStages = 6;
-constexpr std::size_t kInsideLinesMax = 12;  // A card has no more.
+constexpr std::size_t kInsideLinesMax = 12;  // Maximum lines per card.
 constexpr std::size_t kInsideChipsMax = 24;
 
-// One for each Stage.
+// The texts for one `Stage`.
 struct InsideStage {
     Words does;
-    Words why;  // "Why this order?"
+    Words why;  // Answers "Why this order?"
     Words source;
-    Words crash;  // On the button.
+    Words crash;  // The label of the crash button.
 };
 InsideStage WordsOf(Stage stage) {
     switch (stage) {
@@ -87,7 +87,7 @@ InsideStage WordsOf(Stage stage) {
     RAFT_CHECK(false);
 }
 
-// What can be in a queue.
+// The texts and colors for one kind of queued input.
 struct InsideInput {
     Words chip;
     Words name;
@@ -112,7 +112,7 @@ const InsideInput& KindOf(const Input& input) {
     return input.kind == kWritten ? kInsideWritten : kInsideByHand;
 }
 
-// Whoever is in the middle of an input goes on first.
+// Returns the unpaused server that is in the middle of an input, or null. It runs next.
 const Server* AtWork(const Cluster& cluster) {
     for (const Server& server : cluster.servers()) {
         if (server.current() != nullptr && !server.paused()) return &server;
@@ -120,7 +120,8 @@ const Server* AtWork(const Cluster& cluster) {
     return nullptr;
 }
 
-// The selected one; else the one at work; else, at rest, the one that acted last; else the leader.
+// In order of preference: the selected server, the one processing an input, the one that acted last
+// (while playback is paused), the leader, S1.
 const Server& ServerToShow(const View& view) {
     const Cluster& cluster = view.cluster;
     if (const Server* selected = ServerAt(cluster, view.ui.selected)) return *selected;
@@ -135,14 +136,14 @@ const Server& ServerToShow(const View& view) {
     return leader ? cluster.server(*leader) : cluster.servers().front();
 }
 
-// What the step that is being worked off asks for; nothing before it.
+// Returns the `Ready` of the current input; empty before its step stage has run.
 const raft::Ready& ReadyOf(const Server& server) {
     static const raft::Ready nothing{};
     const bool stepped = server.current() != nullptr && server.stage() > Stage::kStep;
     return stepped ? server.ready() : nothing;
 }
 
-// Null once it is forgotten.
+// Returns null if the cluster no longer stores the request.
 const Request* RequestAt(const Cluster& cluster, raft::sim::RequestId id) {
     const auto& requests = cluster.requests();
     const auto found = std::partition_point(requests.begin(), requests.end(),
@@ -150,11 +151,11 @@ const Request* RequestAt(const Cluster& cluster, raft::sim::RequestId id) {
     return found != requests.end() && found->id == id ? &*found : nullptr;
 }
 
-// ---- Places: as in a drawing where there is room, else one below the other ----
+// ---- Layout: a block diagram if there is space, else a column ----
 
-// An empty rectangle: there is no room for it. The less important ones are left out first.
+// A rectangle is empty if there is no space for it. Less important parts are dropped first.
 struct InsidePlaces {
-    bool drawn = false;  // Large: with arrows, names above the queue and what its colours mean.
+    bool drawn = false;  // The block diagram, with arrows, queue title and color legend.
     Rect title{};
     Rect queue{};
     Rect kinds{};
@@ -172,7 +173,7 @@ struct InsidePlaces {
 };
 
 constexpr float kInsideGap = 8;
-constexpr float kInsideBox = 74;  // The least height of a card with two lines.
+constexpr float kInsideBox = 74;  // The minimum height of a two-line card.
 
 InsidePlaces InsideAsDrawing(const Rect& area, float s) {
     InsidePlaces out;
@@ -189,7 +190,7 @@ InsidePlaces InsideAsDrawing(const Rect& area, float s) {
     out.buttons = {{in.min.x, out.stages.min.y - gap - buttons}, {split, out.stages.min.y - gap}};
     const float upper = std::min(226 * s, (bottom - top) * 0.46F);
     out.why = {{in.min.x, top + upper + gap}, {split, out.buttons.min.y - gap}};
-    // What it says needs no more.
+    // The text needs no more height.
     out.why.max.y = std::min(out.why.max.y, out.why.min.y + 170 * s);
 
     const float arrow = 34 * s;
@@ -215,7 +216,7 @@ InsidePlaces InsideAsDrawing(const Rect& area, float s) {
     return out;
 }
 
-// Rows of cards, as many as fit; returns where they end.
+// Lays out as many cards as fit, in rows. Returns the bottom y.
 float PlaceInRows(std::span<Rect* const> boxes, const Rect& room, float s) {
     const float gap = kInsideGap * s;
     const auto fit = Clamp(static_cast<int>((room.width() + gap) / (99 * s + gap)), 1, 5);
@@ -224,11 +225,11 @@ float PlaceInRows(std::span<Rect* const> boxes, const Rect& room, float s) {
     const int rows = std::min((count + columns - 1) / columns,
                               static_cast<int>((room.height() + gap) / (kInsideBox * s + gap)));
     if (rows < 1) return room.min.y;
-    // Five lines are enough.
+    // Five lines per card are enough.
     const float height = std::min((room.height() + gap) / static_cast<float>(rows) - gap, 112 * s);
     for (int number = 0; number < std::min(count, rows * columns); ++number) {
         const int row = number / columns;
-        // The last row is shared by those that are in it.
+        // The cards of an incomplete last row share its full width.
         const int here = std::min(columns, count - row * columns);
         const float width =
             (room.width() - gap * static_cast<float>(here - 1)) / static_cast<float>(here);
@@ -251,7 +252,7 @@ InsidePlaces InsideAsColumn(const Rect& area, float s) {
         y = rect.max.y + gap;
         return rect;
     };
-    // In a low panel the queue stands beside the title.
+    // In a low panel the queue is beside the title.
     out.title = row(low ? 24 : 18);
     if (low) {
         const float edge = in.min.x + in.width() * 0.66F;
@@ -294,22 +295,21 @@ struct InsideLine {
     std::string label{};  // "1 HardState"; may be empty.
     std::string text{};
     bool lit = false;
-    bool quiet = false;  // It says that there is nothing: the first to go where room is short.
+    bool quiet = false;  // A placeholder such as "none"; dropped first if space is short.
 };
 
 struct InsideCard {
     Words title{};
     Words meaning{};
     Words source{};
-    bool lit = false;  // The current stage works here.
+    bool lit = false;  // The current stage involves this card.
     std::string note{};
     std::vector<InsideLine> lines{};
     std::string foot{};
     bool foot_lit = false;
 };
 
-// The lines that are drawn where there is room for this many: first what is lit, last what is
-// quiet.
+// Selects at most `room` lines, preferring highlighted ones and dropping placeholders first.
 std::vector<const InsideLine*> ChosenOf(const InsideCard& card, std::size_t room) {
     const auto rank = [](const InsideLine& line) { return line.lit ? 0 : line.quiet ? 2 : 1; };
     std::vector<const InsideLine*> chosen;
@@ -318,7 +318,7 @@ std::vector<const InsideLine*> ChosenOf(const InsideCard& card, std::size_t room
             if (rank(line) == wanted && chosen.size() < room) chosen.push_back(&line);
         }
     }
-    // They lie in one vector, so their places are their order.
+    // The pointers are into one vector, so sorting restores the original order.
     std::sort(chosen.begin(), chosen.end());
     return chosen;
 }
@@ -371,9 +371,9 @@ class InsideServer {
         return id ? view_.translator.Server(*id) : Say(_("nobody"));
     }
     static std::string Text(std::uint64_t number) { return std::to_string(number); }
-    // It works on an input, and this stage of it comes next.
+    // Returns whether the server is processing an input and `stage` is next.
     [[nodiscard]] bool Before(Stage stage) const { return works_at_ == stage; }
-    // What the step that is being worked off has done, if it did that.
+    // Returns the current step's first event of this type, or null.
     template <class Event>
     [[nodiscard]] const Event* Done() const {
         for (const raft::Event& event : ready_.events) {
@@ -465,7 +465,7 @@ class InsideServer {
                       "crash."));
         const std::string source = Say(stage ? stage->source : _("§10.2.1; etcd: RawNode's loop"));
         const Rect body{{in.min.x, in.min.y + line + theme_.space.tight}, in.max};
-        // In a low box it is read by scrolling.
+        // The text scrolls in a low box.
         BeginPanel("###why-order", body, theme_.accent_soft, true);
         const Vec2 at = FromImgui(ImGui::GetCursorScreenPos());
         const float width = body.width() - 12 * theme_.scale;
@@ -535,7 +535,7 @@ class InsideServer {
         canvas_.Text({x + theme_.space.tight, middle}, "+" + Text(all - drawn), label);
     }
 
-    // Returns its width; 0: there is no room for it.
+    // Draws one queued input and returns its width, or 0 if it does not fit.
     float DrawChip(const Input& input, bool lit, Vec2 at, float room, std::size_t number) {
         const InsideInput& kind = KindOf(input);
         const Color ink = theme_.*kind.ink;
@@ -553,7 +553,7 @@ class InsideServer {
         return width;
     }
 
-    // What the colours of the chips mean.
+    // Draws the legend for the input colors.
     void DrawKinds() {
         const Rect& rect = places_.kinds;
         const std::array kinds{&kInsideTick, &kInsideMessage, &kInsideRequest};
@@ -617,7 +617,7 @@ class InsideServer {
                    {{"left", LengthText(node_.election_timeout() - server_.ElectionElapsed(now))}});
     }
 
-    // What the step has changed is lit.
+    // Lines changed by the current step are highlighted.
     [[nodiscard]] InsideCard NodeCard() const {
         InsideCard card{
             .title = _("Raft state machine"),
@@ -666,7 +666,7 @@ class InsideServer {
         return card;
     }
 
-    // Parts of a list, as many as one can take in.
+    // Appends `part` to a comma-separated list, or "…" and returns false if the list is too long.
     static bool AddPart(std::string& list, const std::string& part) {
         if (!list.empty()) list += ", ";
         const bool fits = list.size() <= 60;
@@ -676,7 +676,7 @@ class InsideServer {
     static std::string EntryText(Index index, const raft::Entry& entry) {
         return Text(index) + ": " + raft::sim::PrintEntryContent(entry);
     }
-    // The type alone: once it is sent, what was in it is gone from here.
+    // Shows only type and receiver, since the body is gone once the message is sent.
     [[nodiscard]] std::string MessageText(const raft::Message& message) const {
         return raft::NameOf(raft::TypeOf(message)) + (" → " + NameOf(message.to));
     }
@@ -850,7 +850,7 @@ class InsideServer {
         return card;
     }
 
-    // Nothing in an empty rectangle. What was cut off or left out stands in its hint.
+    // Draws nothing if `rect` is empty. Truncated or omitted lines appear in the tooltip.
     void DrawCard(const char* id, const InsideCard& card, const Rect& rect) {
         if (rect.width() <= 0 || rect.height() <= 0) return;
         FramedRect(canvas_, rect, theme_.radius, card.lit ? theme_.accent_soft : theme_.card,
@@ -866,7 +866,7 @@ class InsideServer {
         };
         write(Say(card.title),
               {card.lit ? theme_.accent : theme_.ink, theme_.type.small, FontKind::kSemiBold});
-        // The note goes first where there is no room for all lines.
+        // Drop the note first if not all lines fit.
         const auto rows = static_cast<float>(card.lines.size() + (card.foot.empty() ? 0 : 1));
         const bool note = !card.note.empty() &&
                           (card.lines.size() <= 2 || y + (rows + 1) * pitch <= in.max.y + 1);
@@ -897,7 +897,7 @@ class InsideServer {
         HintOver(view_, id, rect, hint);
     }
 
-    // The column of the labels; 0 without any.
+    // Returns the width of the label column; 0 if there are no labels.
     float LabelWidth(const InsideCard& card, float room) {
         const TextStyle style{theme_.ink, theme_.type.small, FontKind::kSemiBold};
         float width = 0;
@@ -908,7 +908,7 @@ class InsideServer {
         return width == 0 ? 0 : std::min(width + theme_.space.medium, room * 0.62F);
     }
 
-    // True: not all of it fits.
+    // Returns true if the text was truncated.
     bool DrawLine(const InsideLine& line, const Rect& row, float label) {
         const float y = row.center().y;
         const Color ink = line.lit ? theme_.accent : theme_.ink;
@@ -930,13 +930,13 @@ class InsideServer {
     struct Button {
         std::string label{};
         raft::sim::Command command{};
-        std::string tip{};  // Why it cannot be done, or what it is.
+        std::string tip{};  // An explanation, or why it is disabled.
         bool enabled = true;
         bool harm = false;
         bool primary = false;
     };
 
-    // In one row there is room for the first of each pair: to go on, and to do harm.
+    // With only one row, shows the first of each pair: next stage and crash.
     void DrawButtons() {
         if (!view_.controls) return;
         const Rect& rect = places_.buttons;
@@ -985,7 +985,7 @@ class InsideServer {
                                                static_cast<std::uint32_t>(left)}};
     }
 
-    // In mid-input it crashes right where it stands; else at the next write, which is armed.
+    // Crashes the server at its current stage or, if it is idle, arms a crash at its next write.
     [[nodiscard]] Button CrashHere() const {
         const raft::NodeId id = server_.id();
         const Gaps gaps{{"server", NameOf(id)}};
@@ -1005,7 +1005,7 @@ class InsideServer {
                 .harm = true};
     }
 
-    // The wrong belief that fits the stage.
+    // Toggles the injectable bug that belongs to the current stage.
     [[nodiscard]] Button BreakRule() const {
         Rule rule = Rule::kAnswerAfterDisk;
         Words label = _("Break it: answer before the write");
@@ -1064,8 +1064,8 @@ class InsideServer {
     const raft::Node& node_;
     const raft::Ready& ready_;
     InsidePlaces places_{};
-    std::optional<Stage> next_{};      // What comes next; none when nothing can.
-    std::optional<Stage> works_at_{};  // The same of the input that it works on; none at rest.
+    std::optional<Stage> next_{};      // The next stage; nullopt if the server cannot run.
+    std::optional<Stage> works_at_{};  // The current input's next stage; nullopt if idle.
 };
 
 }  // namespace

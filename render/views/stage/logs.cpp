@@ -1,4 +1,4 @@
-// Logs: one row a server, one column an index, with what is committed and what the leader knows.
+// The logs view: a row per server and a column per index, with commit and replication progress.
 #include <algorithm>
 #include <array>
 #include <cmath>
@@ -19,26 +19,26 @@ using raft::Index;
 using raft::sim::Server;
 using Part = raft::sim::ScreenPart;
 
-constexpr float kIndicesHeight = 22;  // The indices.
-constexpr float kMarksHeight = 30;    // What the marks mean.
+constexpr float kIndicesHeight = 22;  // The header row.
+constexpr float kMarksHeight = 30;    // The legend.
 constexpr float kLogsNames = 68;
 constexpr float kLogsNamesInLesson = 84;
-constexpr float kLogsFirstRow = 3;  // Room for the mark of a selected entry.
+constexpr float kLogsFirstRow = 3;  // Top margin for a selected entry's outline.
 constexpr float kRowMost = 43;
 constexpr float kRowOfFilm = 60;
-constexpr float kRowLeast = 27;  // Lower rows could not be read: then they scroll.
+constexpr float kRowLeast = 27;  // Minimum readable height; beyond that, rows scroll.
 constexpr MotionKind kCommitSweep{500, 0.6F};
 
 struct LogsState {
-    std::optional<Index> first{};  // Pinned by the user; else the newest entries show.
+    std::optional<Index> first{};  // Set by scrolling; otherwise the newest entries are shown.
 };
 
-// A dot: the follower's log agrees with the leader's up to there.
+// Draws the matchIndex marker, a dot.
 void DrawMatch(Canvas& canvas, const Theme& theme, Vec2 at, float size = 1) {
     canvas.Disc(at, 3.6F * theme.scale * size, theme.good);
 }
 
-// A triangle: the leader sends that entry next.
+// Draws the nextIndex marker, a triangle.
 void DrawNext(Canvas& canvas, const Theme& theme, Vec2 at, float size = 1) {
     const float h = 4.2F * theme.scale * size;
     const std::array<Vec2, 3> triangle{at + Vec2{0, -h}, at + Vec2{h * 1.2F, h * 0.8F},
@@ -66,7 +66,7 @@ void DrawLogsName(const View& view, Canvas& canvas, const Server& server, Vec2 a
     }
 }
 
-// What the leader that the others follow knows of this one: nextIndex and matchIndex.
+// Draws the leader's nextIndex and matchIndex for server `id`.
 void DrawProgress(const View& view, Canvas& canvas, raft::NodeId id, const LogPlace& row) {
     const auto leader = view.cluster.leader();
     const auto* leading = leader ? view.cluster.server(*leader).node().leading() : nullptr;
@@ -89,14 +89,14 @@ void DrawProgress(const View& view, Canvas& canvas, raft::NodeId id, const LogPl
     }
 }
 
-// The legend of the marks that are used. What has no room before `right` goes on in the next line
-// on paper, and is left out on a screen.
+// Draws the legend for the marks in `used`. Items beyond `right` wrap in a figure and are omitted
+// on screen.
 void DrawMeanings(const View& view, Canvas& canvas, Vec2 start, float right,
                   const LogColumns& used) {
     const Theme& theme = view.theme;
     const TextStyle style{theme.ink_soft, theme.type.tiny};
     Vec2 at = start;
-    // Writes the words so far behind their mark, and says where that belongs.
+    // Writes a label `apart` pixels after its mark and returns the mark's position.
     const auto write = [&](bool wanted, const Words& words, float apart) -> std::optional<Vec2> {
         if (!wanted) return std::nullopt;
         const float wide = canvas.MeasureText(view.Say(words), style).x;
@@ -123,17 +123,17 @@ void DrawMeanings(const View& view, Canvas& canvas, Vec2 start, float right,
     write(used.dashed, _("dashed: not committed"), 0);
 }
 
-// ---- In a figure: every entry, or a sentence that says why not ----
+// ---- In a figure: all entries, or an error if they do not fit ----
 
-// Adds what this cluster's logs need to the columns of the figure.
+// Extends the figure's shared columns to cover this cluster's logs.
 void WidenColumns(const View& view, Canvas& canvas, LogColumns& all) {
-    constexpr Index kMeasuredMax = 1000;  // No paper has room for more.
+    constexpr Index kMeasuredMax = 1000;  // No figure has space for more.
     const TextStyle label{{}, view.theme.type.small, FontKind::kSemiBold};
     const bool commits = view.Shows(Part::kCommit);
     for (const Server& server : view.cluster.servers()) {
         const raft::Node& node = server.node();
         const raft::Log& log = node.log();
-        // What all snapshots hold is one column. The one behind a leader's log is for nextIndex.
+        // Compacted entries share one column. One more after the leader's log is for nextIndex.
         const bool leads = view.Shows(Part::kProgress) && view.cluster.leader() == server.id();
         if (log.last_index() > 0)
             all.first = std::min(all.first, std::max<Index>(log.base().index, 1));
@@ -149,10 +149,10 @@ void WidenColumns(const View& view, Canvas& canvas, LogColumns& all) {
     }
 }
 
-// The first server's row, in this much room. Nothing where not even the terms can be read.
+// Lays out the first server's row in width `room`. Returns nullopt if not even the terms fit.
 std::optional<LogPlace> RowOnPaper(const View& view, Canvas& canvas, float room) {
     constexpr float kCommandLeast = 42;
-    constexpr float kCommandMost = 110;  // A longer one ends in dots.
+    constexpr float kCommandMost = 110;  // Longer commands are truncated.
     constexpr float kTermRoomy = 17;
     constexpr float kTermMost = 20;
     FigurePanel& panel = *view.panel;
@@ -211,9 +211,9 @@ void DrawLogsOnPaper(const View& view, const Rect& area) {
     }
 }
 
-// ---- On a screen ----
+// ---- On screen ----
 
-// The window of indices on all logs, and its drawing.
+// Draws a scrollable range of indices of all logs.
 class LogsWindow {
   public:
     LogsWindow(const View& view, const Rect& area)
@@ -241,7 +241,7 @@ class LogsWindow {
         if (view.InLesson()) Enlarge(servers, room);
         if (!view.controls && last_ >= row_.columns)
             Narrow(row_.pitch * static_cast<float>(row_.columns));
-        // One column stays free behind the newest entry: nextIndex points there.
+        // Leave a free column after the last entry, where nextIndex points.
         const Index newest = last_ + 2 > row_.columns ? last_ + 2 - row_.columns : 1;
         row_.first = std::max<Index>(state_.first.value_or(newest), 1);
     }
@@ -267,7 +267,7 @@ class LogsWindow {
     }
 
   private:
-    // Nobody can scroll a film: as many entries as can be read are there at once.
+    // Fits as many entries as are readable, showing only terms, for videos and phones.
     void Narrow(float room) {
         const float digits = static_cast<float>(std::to_string(last_ + 1).size());
         const float least = std::max(20.0F, 9 * digits) * theme_.scale;
@@ -276,7 +276,7 @@ class LogsWindow {
         row_.terms_alone = true;
     }
 
-    // Few entries, to be read from the back row.
+    // Shows few, large entries, for lessons.
     void Enlarge(float servers, float room) {
         const float s = theme_.scale;
         const auto entries = static_cast<float>(std::max<Index>(last_ + 1, 4));
@@ -287,14 +287,14 @@ class LogsWindow {
         row_.pitch = Clamp(room / entries, 44 * s, wished);
         row_.columns = static_cast<Index>(std::max(room / row_.pitch, 1.0F));
         row_.columns = std::min(row_.columns, static_cast<Index>(entries));
-        // On a telephone, a text may speak of entries that would be scrolled away.
+        // On a phone, the narration may mention entries that would be scrolled out of view.
         if (row_.columns + 1 < last_ && room / entries >= 20 * s) {
             Narrow(room);
             row_.row = std::min(row_.row, 44 * s);
             row_.height = row_.row * 0.7F;
             row_.letters = 1;
         }
-        // In the middle of their room.
+        // Center the logs in the area.
         const float wide = names_ + row_.pitch * static_cast<float>(row_.columns);
         const float tall = row_.row * servers;
         const Vec2 aside{std::max(body_.width() - wide, 0.0F) / 2,
@@ -303,7 +303,7 @@ class LogsWindow {
         body_ = {body_.min + aside, body_.max - Vec2{aside.x, 0}};
     }
 
-    // What the longest list of members needs, which is longer than a command; 0: there is none.
+    // Returns the width of the longest configuration label, or 0 if there is none.
     [[nodiscard]] float MembersWidth() const {
         ImguiCanvas canvas = WindowCanvas(view_);
         const TextStyle style{theme_.ink, theme_.type.small * row_.letters, FontKind::kSemiBold};
@@ -355,14 +355,14 @@ class LogsWindow {
             Sweep(server, row);
             DrawLog(view_, canvas, server.node(), row);
         }
-        // Over the rows, whose gaps they overlap when rows are tight.
+        // Drawn last, because the markers overlap the rows when these are tight.
         if (view_.Shows(Part::kProgress)) {
             for (const auto& [slot, row] : rows) DrawProgress(view_, canvas, NodeAt(slot), row);
         }
         EndPanel();
     }
 
-    // The green line glides to its new place.
+    // Animates the commit line moving to a new commitIndex.
     void Sweep(const Server& server, LogPlace& row) const {
         row.sweep = MotionOf(view_, server, kCommitSweep, [&](const raft::sim::Event& event) {
             const auto* commit = ToldBy<raft::CommitAdvanced>(event);
@@ -373,7 +373,8 @@ class LogsWindow {
     }
 
     void HandlePointer(bool rows_fit) {
-        // Sideways, or with shift, the wheel moves the window; upright, too, when all rows show.
+        // The horizontal or shifted wheel scrolls the indices; so does the plain wheel if all rows
+        // fit.
         const ImGuiIO& io = ImGui::GetIO();
         float turn = io.MouseWheelH;
         if (rows_fit || io.KeyShift) turn += io.MouseWheel;
@@ -386,7 +387,7 @@ class LogsWindow {
         if (ImGui::IsItemClicked()) AskAbout(FromImgui(ImGui::GetMousePos()) - row_.corner);
     }
 
-    // A dashed entry asks why it is not committed, an empty place why nothing has come there.
+    // Opens "why not?" for a click on an uncommitted entry or an empty cell.
     void AskAbout(Vec2 p) const {
         using Kind = raft::sim::Goal::Kind;
         if (p.x < 0 || p.y < 0) return;
@@ -398,7 +399,7 @@ class LogsWindow {
         OpenWhyNot(view_, {index > log.last_index() ? Kind::kApplied : Kind::kCommit, id, index});
     }
 
-    // An entry, or, left of them, the row's server.
+    // Returns the entry at `p`, or the row's server if `p` is left of the entries.
     [[nodiscard]] Target TargetAt(Vec2 p) const {
         const auto& servers = view_.cluster.servers();
         const float row = (p.y - row_.corner.y) / row_.row;
@@ -412,7 +413,7 @@ class LogsWindow {
         return there ? Target{TargetKind::kEntry, slot, index} : Target{};
     }
 
-    // The buttons that move the window, their right end at `right`; returns their left end.
+    // Draws the scroll buttons, ending at `right`. Returns their left x.
     float DrawTools(Canvas& canvas, Vec2 right) {
         if (!MoreLeft() && !MoreRight() && !state_.first) return right.x;
         const float side = 26 * theme_.scale;
@@ -438,9 +439,9 @@ class LogsWindow {
     const Theme& theme_;
     LogsState& state_;
     Rect area_;
-    float names_;  // The room for them.
+    float names_;  // Width of the name column.
     Rect body_{};
-    LogPlace row_{};  // The first server's.
+    LogPlace row_{};  // The first server's row.
     Index last_ = 0;  // The highest index in any log.
 };
 

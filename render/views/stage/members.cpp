@@ -1,4 +1,4 @@
-// Members: whose majority counts, who has agreed, and what changes (rows E1 to E7).
+// The members view: the configuration's quorums, who has voted or replicated, and pending changes.
 #include <algorithm>
 #include <string>
 
@@ -17,12 +17,12 @@ using raft::Node;
 using raft::NodeId;
 using raft::sim::Server;
 
-constexpr float kHead = 24;       // Of a hull: its name and how far it is.
-constexpr float kRow = 27;        // Servers below each other.
-constexpr float kMark = 16;       // Behind a server: what it has said.
-constexpr float kWideFrom = 640;  // From here on the notes stand beside the hulls.
+constexpr float kHead = 24;       // Height of a quorum box's header with name and count.
+constexpr float kRow = 27;        // Height of a row of servers.
+constexpr float kMark = 16;       // Width of the answer icon after a server.
+constexpr float kWideFrom = 640;  // From this width, notes are beside the boxes.
 
-// A rule, and where it stands: the hint of whatever it explains.
+// A rule and its citation, shown in a tooltip.
 struct Fact {
     Words text;
     Words source;
@@ -61,7 +61,7 @@ std::string Text(std::uint64_t number) {
     return std::to_string(number);
 }
 
-// Most of its voters have come to a higher term: there is nothing left that it could decide.
+// Returns whether a majority of the leader's voters have a higher term, so it can commit nothing.
 bool IsPassed(const raft::sim::Cluster& cluster, const Node& leader) {
     const std::vector<NodeId>& voters = leader.configuration().voters;
     const auto gone = std::count_if(voters.begin(), voters.end(), [&](NodeId id) {
@@ -70,7 +70,8 @@ bool IsPassed(const raft::sim::Cluster& cluster, const Node& leader) {
     return static_cast<std::size_t>(gone) >= raft::MajorityOf(voters.size());
 }
 
-// The leader; without one who stands in the highest term, else whoever is in it.
+// Returns the server whose configuration is shown: the leader unless superseded, else the candidate
+// or pre-candidate with the highest term, else the server with the highest term.
 const Node& HolderOf(const raft::sim::Cluster& cluster) {
     const auto leader = cluster.leader();
     if (leader && !IsPassed(cluster, cluster.server(*leader).node())) {
@@ -116,11 +117,11 @@ std::string Title(const View& view, const Node& holder) {
                                gaps);
 }
 
-// Whether a majority of the one need not meet a majority of the other.
+// Returns whether the sorted sets `a` and `b` have disjoint majorities.
 bool CanDecideApart(const std::vector<NodeId>& a, const std::vector<NodeId>& b) {
     std::size_t common = 0;
     for (const NodeId id : a) common += std::binary_search(b.begin(), b.end(), id) ? 1 : 0;
-    // Each takes those first that the other has not; how many of the common ones it needs then.
+    // How many common members a set needs for a majority, after using all of its own.
     const auto needs = [&](const std::vector<NodeId>& set) {
         const std::size_t own = set.size() - common;
         const std::size_t majority = raft::MajorityOf(set.size());
@@ -133,7 +134,7 @@ float WidthOf(const View& view, Canvas& canvas, NodeId id) {
     return TokenSize(view, canvas, view.cluster.server(id)).x + (kMark + 10) * view.theme.scale;
 }
 
-// How many rows they fill in that width.
+// Returns how many rows the servers fill at this width.
 int RowsOf(const View& view, Canvas& canvas, const std::vector<NodeId>& ids, float width) {
     int rows = 1;
     float x = 0;
@@ -157,7 +158,7 @@ void DrawAnswer(Canvas& canvas, const Theme& theme, Answer answer, Vec2 at) {
     }
 }
 
-// In rows from the corner on, in the middle of the width; with a holder, what each said to it.
+// Draws the servers in rows. With a `holder`, centers them and shows each one's answer to it.
 void DrawServers(const View& view, Canvas& canvas, const std::vector<NodeId>& ids, const Rect& room,
                  const Node* holder) {
     const Theme& theme = view.theme;
@@ -190,7 +191,7 @@ void ExplainOver(const View& view, const std::string& id, const Rect& rect,
     HintOver(view, id, rect, lines);
 }
 
-// One of the two overlapping sets, with its name and count at its upper or lower edge.
+// Draws the box of one voter set, with its name and count at the top or bottom edge.
 void DrawHull(const View& view, Canvas& canvas, const Node& holder,
               const std::vector<NodeId>& voters, const Words& phrase, const Rect& hull, Color color,
               bool name_below) {
@@ -222,7 +223,7 @@ void DrawHull(const View& view, Canvas& canvas, const Node& holder,
     const float sign = full ? 16 * theme.scale : 0;
     const float count = canvas.MeasureText(text, counted).x;
     const float y = line.center().y;
-    // Where only one of them fits, it is the count.
+    // If only one of name and count fits, show the count.
     const bool both = canvas.MeasureText(name, named).x + theme.space.medium + sign + count <=
                       line.width() - 2 * pad;
     if (both) canvas.Text({line.min.x + pad, y}, name, named);
@@ -231,7 +232,7 @@ void DrawHull(const View& view, Canvas& canvas, const Node& holder,
     TextWithin(canvas, {x, y}, text, counted, line.max.x - pad / 2 - x);
 }
 
-// The only set, or the two that overlap. Returns where they end.
+// Draws the voter set, or the two overlapping sets of joint consensus. Returns the bottom y.
 float DrawHulls(const View& view, Canvas& canvas, const Node& holder, const Rect& room) {
     const Theme& theme = view.theme;
     const Configuration& shown = holder.configuration();
@@ -256,7 +257,7 @@ float DrawHulls(const View& view, Canvas& canvas, const Node& holder, const Rect
     voters(shown.outgoing, shown.voters, less, sets[0]);
     voters(shown.outgoing, shown.voters, both, sets[1]);
     voters(shown.voters, shown.outgoing, less, sets[2]);
-    // As wide as their members need, but never too narrow for a name.
+    // Widths are proportional to the member counts, with a minimum that fits a name.
     float weights[3];
     for (int i = 0; i < 3; ++i) {
         weights[i] = std::max(static_cast<float>(sets[i].size()), i == 1 ? 0.3F : 1.3F);
@@ -281,7 +282,7 @@ float DrawHulls(const View& view, Canvas& canvas, const Node& holder, const Rect
     return end;
 }
 
-// Those without a vote, behind the group's name. Returns where they end.
+// Draws a labeled group of non-voting servers. Returns the bottom y.
 float DrawGroup(const View& view, Canvas& canvas, const Words& phrase, const Fact& rule,
                 const std::vector<NodeId>& ids, const Rect& room) {
     if (ids.empty()) return room.min.y;
@@ -319,7 +320,7 @@ class Notes {
     }
 
   private:
-    // `share`: how much of it is done; negative: no bar.
+    // `fraction` fills a progress bar; if negative, there is no bar.
     void Note(Tone tone, const Words& phrase, const Gaps& gaps, const Fact& rule, float share = -1,
               const Words* more = nullptr) {
         const Theme& theme = view_.theme;
@@ -368,7 +369,7 @@ class Notes {
                           : std::min(static_cast<float>(part) / static_cast<float>(whole), 1.0F);
     }
 
-    // Two configurations in use whose majorities need not meet: what joint consensus prevents.
+    // Warns if two configurations in use have disjoint majorities, which joint consensus prevents.
     void AboutDeciding() {
         for (const Server& one : view_.cluster.servers()) {
             const Configuration& a = one.node().configuration();
@@ -442,7 +443,7 @@ class Notes {
         }
     }
 
-    // A server that uses another configuration than the one that is shown.
+    // Adds a note if `server` uses a different configuration than the one shown.
     void AboutOwnView(const Server& server) {
         const Node& node = server.node();
         const Configuration& own = node.configuration();
@@ -464,7 +465,7 @@ class Notes {
                         kDisturbs, -1, &more);
         }
         if (!shown.IsMember(server.id()) && !own.IsMember(server.id())) return;
-        if (own.voters.empty()) return;  // A newcomer that has been told of no configuration yet.
+        if (own.voters.empty()) return;  // A new server that has no configuration yet.
         Note(Tone::kPlain,
              node.configuration_index() < holder_.configuration_index()
                  ? _("{server} still uses {members} (entry {i})")
@@ -474,7 +475,7 @@ class Notes {
 
     const View& view_;
     const Node& holder_;
-    float width_ = 0;  // A scrollbar takes its room from the right.
+    float width_ = 0;  // Excludes the scrollbar.
     Vec2 at_{};
     std::size_t number_ = 0;
 };

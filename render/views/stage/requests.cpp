@@ -1,5 +1,5 @@
-// Clients: their operations as intervals of time, like the figures of linearizability: asked at the
-// left end, answered at the right one. Below them, the leases that let leaders answer reads alone.
+// The clients view: each operation as an interval from invocation to response, as in diagrams of
+// linearizability, and below them the read leases.
 #include <algorithm>
 #include <array>
 #include <cmath>
@@ -24,7 +24,7 @@ using sim::Micros;
 using sim::RequestStatus;
 using sim::RequestStep;
 
-constexpr float kLabels = 120;  // The clients' names, at most.
+constexpr float kLabels = 120;  // Maximum width of the name column.
 constexpr float kClientsRow = 34;
 constexpr float kClientsBar = 20;
 constexpr float kClientsAxis = 22;
@@ -34,38 +34,38 @@ constexpr double kSpanLeast = 2'000;
 constexpr double kSpanMost = 600'000'000;
 
 struct ClientsState {
-    double span = sim::kSecond / 2;  // How much time is in view,
-    std::optional<double> to{};      // up to this moment; nothing: it follows the clock.
-    sim::RequestId hovered = 0;      // The operation under the pointer; 0: none.
+    double span = sim::kSecond / 2;  // The visible duration in microseconds.
+    std::optional<double> to{};      // The right end; nullopt follows the clock.
+    sim::RequestId hovered = 0;      // The hovered operation, or 0.
 };
 
-// ---- Operations, as the story tells them ----
+// ---- Operations, reconstructed from the story's events ----
 
 struct Operation {
     sim::RequestId id = 0;
     raft::ClientId client{};
     std::string command{};  // "put x 1", "get x"
-    std::string answer{};   // Empty while it waits.
+    std::string answer{};   // Empty while pending.
     std::optional<raft::ReadMode> read{};
-    std::optional<raft::NodeId> server{};  // Asked first.
+    std::optional<raft::NodeId> server{};  // The first server contacted.
     RequestStatus status = RequestStatus::kWaiting;
     Micros asked_at = 0;
-    Micros ended_at = 0;                // The present while it waits.
-    std::vector<Micros> asked_again{};  // Retried, or sent on to another server.
-    sim::EventId event = 0;             // Its answer, or its last step so far.
-    bool clashes = false;               // No order of the operations explains it.
-    std::string newer{};  // Of a read that promised nothing: the value that it missed.
-    std::size_t row = 0;  // Operations under way at once stand below each other.
+    Micros ended_at = 0;                // The current time while pending.
+    std::vector<Micros> asked_again{};  // Times of retries and redirects.
+    sim::EventId event = 0;             // Its response, or its latest step.
+    bool clashes = false;               // Part of a linearizability violation.
+    std::string newer{};  // For a stale non-linearizable read: the value that it missed.
+    std::size_t row = 0;  // Concurrent operations go in different rows.
 };
 
 struct ClientLane {
     raft::ClientId client{};
     std::vector<Operation> operations{};
     std::size_t rows = 1;
-    std::size_t left_out = 0;  // Older operations in view, which are too many to draw.
+    std::size_t left_out = 0;  // Older operations in range that are not drawn.
 };
 
-// How an operation ended that has no answer to show.
+// Returns the label for an operation that has no value to show.
 Words WordsOf(raft::sim::RequestStatus status) {
     switch (status) {
         case raft::sim::RequestStatus::kWaiting:
@@ -107,11 +107,11 @@ void TakeStep(const sim::Event& event, const sim::RequestEvent& step, const Tran
         done && step.value ? *step.value : translator.Say(done && step.read ? _("none") : end);
 }
 
-// A read by one of the modes that promise nothing may return an old value. That breaks no promise,
-// but it is said: the value was another one before the read was asked, and no later write explains
-// the answer.
+// Marks stale reads in the non-linearizable read modes. They are allowed, but worth pointing out. A
+// read is stale if a different value was written before it began, and no later or concurrent write
+// explains its result.
 void FindOldAnswers(std::map<sim::RequestId, Operation>& all) {
-    // "put x 1", "get x (local)".
+    // Splits a command such as "put x 1" or "get x (local)".
     const auto words_of = [](const Operation& operation) {
         const auto found = sim::WordsIn(operation.command);
         std::array<std::string, 3> words;
@@ -147,7 +147,7 @@ void FindOldAnswers(std::map<sim::RequestId, Operation>& all) {
     }
 }
 
-// In the order of asking.
+// Returns all operations, ordered by invocation.
 std::map<sim::RequestId, Operation> AllOperations(const View& view) {
     std::map<sim::RequestId, Operation> all;
     std::vector<sim::EventId> clashing;
@@ -170,7 +170,7 @@ std::map<sim::RequestId, Operation> AllOperations(const View& view) {
     return all;
 }
 
-// Operations that are under way at once stand in rows of their own, as far as there are rows.
+// Assigns concurrent operations to different rows, up to a limit.
 void StackOperations(ClientLane& lane) {
     constexpr std::size_t kRowsMax = 4;
     std::vector<Micros> free_from;
@@ -185,7 +185,7 @@ void StackOperations(ClientLane& lane) {
     lane.rows = std::max<std::size_t>(free_from.size(), 1);
 }
 
-// The clients with operations that reach into the range.
+// Returns a lane for each client that has an operation overlapping the range.
 std::vector<ClientLane> LanesWithin(const View& view, double from, double to) {
     constexpr std::size_t kDrawnMax = 300;
     std::map<raft::ClientId, ClientLane> lanes;
@@ -206,7 +206,7 @@ std::vector<ClientLane> LanesWithin(const View& view, double from, double to) {
     return all;
 }
 
-// ---- Words ----
+// ---- Texts ----
 
 Words WordsOf(raft::sim::Client::Session session) {
     switch (session) {
@@ -263,14 +263,14 @@ std::vector<std::string> OperationHint(const View& view, const Operation& operat
     return lines;
 }
 
-// ---- The line of time ----
+// ---- The time axis ----
 
 struct ClientsFrame {
     const View& view;
     ClientsState& state;
-    double from = 0;  // The range in view.
+    double from = 0;  // The visible range in microseconds.
     double to = 0;
-    Rect lanes{};  // Of the intervals, right of the names.
+    Rect lanes{};  // The plot area, right of the names.
 
     [[nodiscard]] float X(double at) const {
         const double share = (at - from) / std::max(to - from, 1.0);
@@ -279,7 +279,7 @@ struct ClientsFrame {
     [[nodiscard]] float X(Micros at) const { return X(static_cast<double>(at)); }
 };
 
-// Whole steps of 1, 2 or 5, the smallest that are `least` long.
+// Returns the smallest step of the 1-2-5 series that is at least `least`.
 double AxisStep(double least) {
     double step = 1;
     while (step * 10 <= least) step *= 10;
@@ -301,7 +301,7 @@ std::string AxisMoment(double at, double step) {
 void DrawClientsAxis(const ClientsFrame& frame, Canvas& canvas, float y, float bottom) {
     const Theme& theme = frame.view.theme;
     const TextStyle style{theme.ink_soft, theme.type.tiny, FontKind::kRegular, Align::kCenter};
-    // Moments stand apart by more than they are wide.
+    // Space the ticks so that their labels do not touch.
     const float wide = canvas.MeasureText("100.000 ms", style).x * 1.2F;
     const double step =
         AxisStep((frame.to - frame.from) * wide / std::max(frame.lanes.width(), 1.0F));
@@ -330,7 +330,7 @@ Color OperationInk(const Theme& theme, RequestStatus status) {
     return status == RequestStatus::kDone ? theme.good : theme.ink_soft;
 }
 
-// On paper, where colours may be missing: what a dashed rim or a red one means there.
+// In a figure, which may lack color, adds icons for lost and non-linearizable operations.
 void DrawOperationSign(const View& view, Canvas& canvas, const Rect& box, RequestStatus status,
                        bool clashes) {
     if (view.paper == nullptr) return;
@@ -347,8 +347,8 @@ void DrawOperationSign(const View& view, Canvas& canvas, const Rect& box, Reques
     DrawIcon(canvas, Icon::kWarning, corner, size, theme.alarm);
 }
 
-// A command is a box, a read a box with round ends. The rim of one that waits, or that nobody will
-// answer, is dashed.
+// Draws a command as a box and a read as a rounded box. The outline is dashed unless the operation
+// succeeded or was rejected.
 Rect DrawOperation(const ClientsFrame& frame, Canvas& canvas, const Operation& operation, float y) {
     const Theme& theme = frame.view.theme;
     const float half = kClientsBar * theme.scale / 2;
@@ -379,8 +379,8 @@ Rect DrawOperation(const ClientsFrame& frame, Canvas& canvas, const Operation& o
     return box;
 }
 
-// Inside the interval, or behind it as far as `end`; the mode goes first when there is no room,
-// then the answer.
+// Labels the interval inside, or after it up to `end`. If space is short, drops the read mode first
+// and then the result.
 void DrawOperationLabel(const ClientsFrame& frame, Canvas& canvas, const Operation& operation,
                         const Rect& box, float end) {
     const Theme& theme = frame.view.theme;
@@ -403,7 +403,7 @@ void DrawOperationLabel(const ClientsFrame& frame, Canvas& canvas, const Operati
     if (frame.view.panel != nullptr) frame.view.panel->unlabelled += 1;
 }
 
-// Where the next operation of the row begins, or the lane ends.
+// Returns the x at which the row's next operation begins, or the lane ends.
 float RoomUntil(const ClientsFrame& frame, const ClientLane& lane, std::size_t number) {
     const std::size_t row = lane.operations[number].row;
     for (std::size_t i = number + 1; i < lane.operations.size(); ++i) {
@@ -426,7 +426,7 @@ void DrawClientName(const ClientsFrame& frame, Canvas& canvas, const ClientLane&
                {theme.ink_soft, theme.type.tiny}, frame.lanes.min.x - at.x - theme.space.small);
 }
 
-// The wheel zooms around the pointer, a drag looks back; a click asks why.
+// The wheel zooms around the pointer, a drag pans, and a click opens "why?" or "why not?".
 void HandleClientsPointer(const ClientsFrame& frame, const Operation* under) {
     ClientsState& state = frame.state;
     const ImGuiIO& io = ImGui::GetIO();
@@ -459,7 +459,7 @@ void DrawClientLanes(const ClientsFrame& frame, const std::vector<ClientLane>& l
                      const Rect& body) {
     const Theme& theme = frame.view.theme;
     const float row = kClientsRow * theme.scale;
-    // The axis shows through.
+    // Transparent, so that the axis shows through.
     BeginPanel("###client-lanes", body, Color{0, 0, 0, 0}, true);
     const Vec2 start = FromImgui(ImGui::GetCursorScreenPos());
     float tall = theme.space.small;
@@ -496,7 +496,7 @@ void DrawClientLanes(const ClientsFrame& frame, const std::vector<ClientLane>& l
     if (hovered && !ImGui::IsMouseDown(ImGuiMouseButton_Left)) DrawHintBubble(frame.view, hint);
 }
 
-// What the shapes mean, as far as there is room.
+// Draws as much of the legend as fits.
 void DrawClientsFoot(const View& view, Canvas& canvas, Vec2 at, float right) {
     const Theme& theme = view.theme;
     const TextStyle style{theme.ink_soft, theme.type.tiny};
@@ -570,7 +570,7 @@ void DrawLeases(const ClientsFrame& frame, Canvas& canvas,
 
 // ---- Beside the ring ----
 
-// Of each client what it asked for, or was told, last; the newest comes first.
+// Returns each client's most recently active request, newest first.
 std::vector<const sim::Request*> LastAsked(const sim::Cluster& cluster) {
     std::map<raft::ClientId, const sim::Request*> newest;
     for (const sim::Request& request : cluster.requests()) {
@@ -584,7 +584,7 @@ std::vector<const sim::Request*> LastAsked(const sim::Cluster& cluster) {
     return last;
 }
 
-// "→ done", "waits 35 ms".
+// Returns a status such as "→ done" or "waits 35 ms".
 std::string WhatItWasTold(const View& view, const sim::Request& request) {
     if (request.waiting()) {
         const Micros length = view.cluster.now() - request.asked_at;
@@ -597,8 +597,7 @@ std::string WhatItWasTold(const View& view, const sim::Request& request) {
                                          : view.translator.Say(done && read ? _("none") : end));
 }
 
-// The range in view: as the user has chosen, else the last moments; a little of what is still to
-// come stays free.
+// Returns the visible range: the user's choice, or else the recent past with a small margin ahead.
 ClientsFrame FrameOf(const View& view) {
     constexpr double kAhead = 0.06;
     ClientsState& state = view.Own<ClientsState>();
@@ -606,7 +605,7 @@ ClientsFrame FrameOf(const View& view) {
         const auto& requests = view.cluster.requests();
         const bool whole = !panel->ranged && !requests.empty();
         const auto from = static_cast<double>(whole ? requests.front().asked_at : panel->from);
-        // The words of the last operation stand behind it.
+        // Leave space for the last operation's label.
         return {view, state, from,
                 from + std::max(static_cast<double>(panel->to) - from, 1e3) * 1.25};
     }

@@ -1,4 +1,4 @@
-// The ring: servers, the links between them, messages on their way, and the pointer's work on them.
+// The ring view: servers, links and messages in flight, and their mouse interaction.
 #include <algorithm>
 #include <cmath>
 #include <map>
@@ -24,32 +24,33 @@ using raft::NodeId;
 using raft::sim::Network;
 
 constexpr float kDragStart = 6;
-// How many times its size beside its way a message is off it.
+// A message dragged this many times its size off its path is dropped on release.
 constexpr float kOffTheWay = 3.5F;
 
-// What the pointer drags.
+// The state of a mouse drag.
 struct RingHand {
-    Target pressed{};                               // What the button went down on.
-    std::optional<Slot> server{};                   // What is in the hand: a server,
-    std::optional<raft::sim::MessageId> message{};  // or a message,
-    Vec2 at{};                                      // at this point.
+    Target pressed{};                               // The item under the button press.
+    std::optional<Slot> server{};                   // The dragged server, if any.
+    std::optional<raft::sim::MessageId> message{};  // The dragged message, if any.
+    Vec2 at{};                                      // The pointer position.
 };
 
-// A message on its way, or one that has just died there.
+// A message in flight, or one that was just lost.
 struct ShownMessage {
     const raft::Message* message = nullptr;
     raft::sim::MessageId id = 0;
-    float progress = 0;  // The share of its way, linear in time.
+    float progress = 0;  // Fraction of its path, linear in time.
     bool held = false;
-    std::optional<float> lost{};  // How much of its cross has faded.
+    std::optional<float> lost{};  // If lost: fade-out progress in [0, 1].
 };
 
-// By slot, which part of the network a server is in; empty when every server reaches every other.
+// Returns each slot's partition id (its connected component); empty if there is only one.
 std::vector<std::size_t> PartsOf(const raft::sim::Cluster& cluster) {
     const Network& network = cluster.network();
     if (network.cuts().empty()) return {};
     const std::size_t count = cluster.servers().size();
-    // Every server starts in a part of its own; a whole link joins two parts under the lower one.
+    // Start with singletons, and merge two partitions under the lower id unless their link is cut
+    // in both directions.
     std::vector<std::size_t> part(count);
     std::iota(part.begin(), part.end(), std::size_t{0});
     for (std::size_t a = 0; a < count; ++a) {
@@ -70,20 +71,20 @@ float ProgressOf(Micros from, Micros to, Micros now) {
     return Clamp(static_cast<float>(now - from) / static_cast<float>(to - from), 0.0F, 1.0F);
 }
 
-// Later ones are drawn over earlier ones.
+// Returns the messages to draw, from back to front.
 std::vector<ShownMessage> ShownMessagesOf(const View& view) {
-    // Where a message has to wait for somebody, it waits in view, not on top of a server.
+    // Held messages queue up along the link, so that they do not cover a server.
     constexpr float kWaitsFrom = 0.3F;
     constexpr float kWaitsStep = 0.12F;
     constexpr float kWaitsTo = 0.78F;
-    // How long a lost message stays visible, in real milliseconds of a clock that plays.
+    // How long a lost message stays visible, in real milliseconds of playback.
     constexpr Micros kFadeMs = 900;
-    // More are no picture, and would take longer to draw than one may: of them, some are shown.
+    // More would be unreadable and too slow to draw, so only a sample is shown.
     constexpr std::size_t kShownMost = 400;
 
     const Micros now = view.cluster.now();
     std::vector<ShownMessage> all;
-    std::map<std::pair<NodeId, NodeId>, int> waiting;  // How many on each link so far.
+    std::map<std::pair<NodeId, NodeId>, int> waiting;  // Held messages placed on each link.
     const std::size_t every = view.cluster.network().size() / kShownMost + 1;
     for (const raft::sim::Flight* flight : view.cluster.network().InFlight()) {
         if (flight->id % every != 0) continue;
@@ -103,7 +104,7 @@ std::vector<ShownMessage> ShownMessagesOf(const View& view) {
         const auto& event = death.message;
         const float at =
             event.due_at ? ProgressOf(event.sent_at, *event.due_at, death.at) : kWaitsFrom;
-        // Short of the receiver, where the cross could not be told from the server's own marks.
+        // Stop short of the receiver, where the cross could be mistaken for the server's own.
         all.push_back({.message = &event.message,
                        .id = event.id,
                        .progress = Clamp(at, 0.1F, 0.72F),
@@ -112,7 +113,7 @@ std::vector<ShownMessage> ShownMessagesOf(const View& view) {
     return all;
 }
 
-// The links that a line goes across, a < b, in order.
+// Returns the links (a < b) that `cut` crosses, in order.
 std::vector<std::pair<Slot, Slot>> LinksAcross(const RingLayout& ring, const CutDrag& cut) {
     std::vector<std::pair<Slot, Slot>> links;
     for (Slot a = 0; a < ring.nodes.size(); ++a) {
@@ -129,7 +130,8 @@ bool IsHeld(const Network& network, NodeId from, NodeId to) {
     });
 }
 
-// "loss 10%, 20..40ms" of a link with values of its own, which are usually the same both ways.
+// Returns a label such as "loss 10%, 20..40ms" for a link with its own settings. Shows one
+// direction only, since both are usually the same.
 std::string LinkNote(const View& view, NodeId a, NodeId b) {
     for (const auto& own : view.cluster.network().settings()) {
         if (std::minmax(own.from, own.to) != std::minmax(a, b)) continue;
@@ -147,7 +149,7 @@ std::string LinkNote(const View& view, NodeId a, NodeId b) {
     return {};
 }
 
-// What a server covers, with its rings and its labels.
+// Returns the bounds of a server, including its rings and labels.
 Rect AroundServer(const Theme& theme, const RingLayout& ring, Slot slot) {
     const float name = ring.detail == Detail::kSmall ? theme.type.tiny * 2 : 0;
     const Vec2 at = ring.nodes[slot];
@@ -160,7 +162,7 @@ Rect AroundServer(const Theme& theme, const RingLayout& ring, Slot slot) {
     return around;
 }
 
-// ---- The stamp, while a rule is broken on purpose: it lies over every picture ----
+// ---- The banner for injected bugs, which also appears in exports ----
 
 class Stamp {
   public:
@@ -178,7 +180,7 @@ class Stamp {
                                             {{"n", std::to_string(broken.size() - kNamed)}});
     }
 
-    // In the corner of the ring's area in which it hides no server; else in `strip`.
+    // Draws it in a corner of the ring's area where it hides no server, or else in `strip`.
     void DrawOn(const RingLayout& ring, const Rect& strip) {
         if (title_.empty()) return;
         const Rect room = ring.area.Inset(theme_.space.small);
@@ -190,7 +192,7 @@ class Stamp {
                                         canvas_.MeasureText(rules_, rules).x);
             const Vec2 half{wide / 2 + theme_.space.medium,
                             (title.size + rules.size) / 2 + theme_.space.tight};
-            // What it covers when it stands aslant.
+            // Half the size of its bounding box after rotation.
             const Vec2 turned{half.x * std::cos(kAngle) + half.y * std::sin(kAngle),
                               half.y * std::cos(kAngle) + half.x * std::sin(kAngle)};
             const Rect corners{room.min + turned, room.max - turned};
@@ -205,7 +207,7 @@ class Stamp {
         DrawIn(strip);
     }
 
-    // On one line at the right end of this room, as large as it allows.
+    // Draws it on one line at the right end of `room`, as large as fits.
     void DrawIn(const Rect& room) {
         if (title_.empty() || room.width() <= 0) return;
         const std::string text = title_ + ": " + rules_;
@@ -220,7 +222,7 @@ class Stamp {
         const Vec2 half{canvas_.MeasureText(shown, style).x / 2 + margin,
                         std::min(style.size * 0.65F, room.height() / 2)};
         const Vec2 at{room.max.x - half.x, room.center().y};
-        // As much aslant as the room's height allows.
+        // Tilt it as far as the height allows.
         const float rise = std::max(room.height() / 2 - half.y, 0.0F);
         const float angle = std::min(std::atan2(rise, half.x), kAngle);
         canvas_.BeginTurn(at, -angle / (2 * kPi));
@@ -231,14 +233,14 @@ class Stamp {
     }
 
   private:
-    static constexpr float kTurn = -0.022F;  // It rises to the right, by eight degrees.
+    static constexpr float kTurn = -0.022F;  // Eight degrees counterclockwise.
     static constexpr float kAngle = -kTurn * 2 * kPi;
 
     [[nodiscard]] TextStyle Style(float size) const {
         return {theme_.stamp, size, FontKind::kSemiBold, Align::kCenter};
     }
 
-    // Whether a server, its rings or its labels would lie under it.
+    // Returns whether `box` would cover a server, its rings or its labels.
     [[nodiscard]] bool Hides(const RingLayout& ring, const Rect& box) const {
         for (Slot slot = 0; slot < ring.nodes.size(); ++slot) {
             if (AroundServer(theme_, ring, slot).Overlaps(box)) return true;
@@ -261,11 +263,11 @@ class Stamp {
 
     const Theme& theme_;
     Canvas& canvas_;
-    std::string title_{};  // Empty while no rule is broken.
+    std::string title_{};  // Empty if no bug is injected.
     std::string rules_{};  // "G1 count-old-terms"
 };
 
-// ---- The legend: samples drawn by the shapes' own functions ----
+// ---- The legend, drawn with the same functions as the ring ----
 
 struct Sample {
     Words name{};
@@ -301,7 +303,7 @@ void DrawLegend(const View& view, Canvas& canvas, const Rect& area) {
     const float s = theme.scale;
     const std::array<Sample, 10> samples = LegendSamples();
     canvas.Line(area.min, {area.max.x, area.min.y}, {theme.border, theme.thin});
-    // Each column is as wide as its longer word; what is left goes between the columns.
+    // Each column is as wide as its longest label; spare width goes between the columns.
     const TextStyle style{theme.ink_soft, theme.type.tiny};
     std::array<float, kColumns> widths{};
     for (std::size_t i = 0; i < samples.size(); ++i) {
@@ -353,8 +355,8 @@ class Ring {
 
     [[nodiscard]] const RingLayout& home() const { return home_; }
 
-    // For the item that was just laid over the ring. What a drag means follows from what the button
-    // went down on: a server moves, a message is pulled off its way, anything else cuts links.
+    // Handles the pointer for the last ImGui item, which covers the ring. Dragging a server moves
+    // it, dragging a message pulls it off its path, and any other drag cuts links.
     void HandlePointer() {
         const Vec2 pointer = FromImgui(ImGui::GetIO().MousePos);
         if (view_.InLesson()) return HandleReader(pointer);
@@ -383,7 +385,7 @@ class Ring {
             }
         }
         if (hand_.message && Pulled() == nullptr) {
-            // It has arrived, or died, meanwhile.
+            // It was delivered or lost during the drag.
             hand_.message.reset();
             hand_.pressed = {};
         }
@@ -394,7 +396,7 @@ class Ring {
         hand_.message.reset();
     }
 
-    // From the back to the front.
+    // Draws from back to front.
     void Draw() {
         if (hand_.server) {
             ring_ =
@@ -418,7 +420,7 @@ class Ring {
             MessagePlace place = PlaceOf(one);
             if (!view_.Shows(raft::sim::ScreenPart::kTerms)) {
                 message.term = 1;
-                // Its entries bear nothing but their terms.
+                // Hide the entries' labels, which are terms.
                 const auto* const append = std::get_if<raft::AppendEntries>(&message.body);
                 if (append != nullptr && !append->entries.empty()) place.detail = Detail::kSmall;
             }
@@ -437,7 +439,7 @@ class Ring {
     }
 
   private:
-    // A click answers a question, or opens the menu of what can be done to a thing.
+    // In a lesson, a click answers a question or opens the context menu.
     void HandleReader(Vec2 pointer) {
         const Narration::State state = view_.program.narration.state;
         const bool acts = view_.ReaderActs();
@@ -454,9 +456,9 @@ class Ring {
         ui_.menu_shown = false;
     }
 
-    // A message before a server before a link before the empty ring.
+    // Hit-tests in order of priority: message, server, link, background.
     [[nodiscard]] Target TargetAt(Vec2 p) const {
-        // A moving thing is hard to hit: its target is larger than its shape.
+        // Moving messages are hard to hit, so their target is larger than their shape.
         const float reach = MessageSize() * 1.5F + 3;
         for (auto one = shown_messages_.rbegin(); one != shown_messages_.rend(); ++one) {
             if (!one->lost && Distance(PositionOn(LaneOf(*one), one->progress), p) <= reach) {
@@ -501,14 +503,14 @@ class Ring {
         }
     }
 
-    // To which part letting go of the server in the hand would take it; none: it only moves.
+    // Returns the partition that the dragged server would join on release; nullopt if unchanged.
     [[nodiscard]] std::optional<std::size_t> NewPart() const {
         if (!hand_.server || *hand_.server >= parts_.size()) return {};
         const std::size_t part = PartAt(home_, parts_, hand_.at);
         return part == parts_[*hand_.server] ? std::nullopt : std::optional(part);
     }
 
-    // Its own links alone: what else is cut, inside a part or between others, stays so.
+    // Moves a server to partition `part` by cutting and healing only its own links.
     void ChangeSides(Slot moved, std::size_t part) const {
         for (Slot other = 0; other < servers_.size(); ++other) {
             if (other == moved) continue;
@@ -521,7 +523,7 @@ class Ring {
         }
     }
 
-    // The message in the hand, while it is still on its way.
+    // Returns the dragged message, or null if there is none or it is no longer in flight.
     [[nodiscard]] const ShownMessage* Pulled() const {
         const auto found = std::find_if(
             shown_messages_.begin(), shown_messages_.end(),
@@ -529,21 +531,21 @@ class Ring {
         return found == shown_messages_.end() ? nullptr : &*found;
     }
 
-    // Whether letting go of it drops it.
+    // Returns whether releasing the dragged message would drop it.
     [[nodiscard]] bool PulledOff() const {
         const ShownMessage* one = Pulled();
         return one != nullptr &&
                DistanceTo(LaneOf(*one), hand_.at) > std::max(MessageSize() * kOffTheWay, 24.0F);
     }
 
-    // The grounds of two sites, with their names.
+    // Draws the backgrounds and names of the two sites.
     void DrawSites() {
         const std::array names{_("site A"), _("site B")};
         for (std::size_t i = 0; i < std::min(ring_.sites.size(), names.size()); ++i) {
             const Rect& site = ring_.sites[i];
             FramedRect(canvas_, site, theme_.radius_large, theme_.track.WithAlpha(0.45F),
                        {theme_.border, theme_.thin});
-            // At the outer edges: the line of a partition bears its name between them.
+            // Put the names at the outer edges, since the partition label goes between them.
             const bool left = i == 0;
             const float margin = theme_.space.medium;
             canvas_.Text(
@@ -562,7 +564,7 @@ class Ring {
         return ui_.selected == target || ui_.hovered == target;
     }
 
-    // In a crowd only they have links: a thousand lines would be a carpet.
+    // Returns whether the server's links are drawn even in a large cluster, where most are hidden.
     [[nodiscard]] bool Speaks(Slot slot) const {
         return MarkOf(servers_[slot]) == RoleMark::kLeader ||
                IsLookedAt({TargetKind::kServer, slot, 0});
@@ -586,7 +588,7 @@ class Ring {
                                   IsHeld(network_, NodeAt(b), NodeAt(a));
                 std::string note = LinkNote(view_, NodeAt(a), NodeAt(b));
                 const bool quiet = !cut && !held && note.empty();
-                // Where parts of the network are apart, one line tells so instead of each link.
+                // A link between partitions is already represented by the partition line.
                 const bool told =
                     IsCut(a, b) && IsCut(b, a) && !parts_.empty() && parts_[a] != parts_[b];
                 if (!IsLookedAt({TargetKind::kLink, a, b})) {
@@ -599,7 +601,7 @@ class Ring {
         return links;
     }
 
-    // Links cross: what stands on one comes after all of them, so that none goes through it.
+    // Draws all lines before any icon or label, so that no line crosses one.
     void DrawLinks() {
         if (!view_.Shows(raft::sim::ScreenPart::kLinks)) return;
         const std::vector<ShownLink> links = ShownLinks();
@@ -616,7 +618,7 @@ class Ring {
         for (const ShownLink& link : links) DrawLinkNote(link, taken);
     }
 
-    // Grey when whole, dashed when it holds its messages, red and dotted when cut.
+    // Gray if healthy, dashed if it holds messages, red and dotted if cut.
     void DrawLink(const ShownLink& link) {
         const auto& [a, b, held, note] = link;
         const Lane lane = LinkOf(ring_, a, b);
@@ -637,7 +639,7 @@ class Ring {
         } else if (held) {
             line({selected ? theme_.accent : theme_.ink_soft, width, unit * 4, unit * 3});
         } else {
-            // A crowd has over a thousand: together they must not become a surface.
+            // A large cluster has over a thousand links, which must not merge into a solid area.
             const Color usual = small ? theme_.link.WithAlpha(0.5F) : theme_.link;
             line({selected                ? theme_.accent
                   : ui_.hovered == target ? theme_.ink_soft
@@ -646,7 +648,7 @@ class Ring {
         }
     }
 
-    // In its middle a cross when it is cut, bars when it holds its messages.
+    // Draws a cross at the middle of a cut link, or a pause icon if it holds messages.
     void DrawLinkSign(const ShownLink& link) {
         const Lane lane = LinkOf(ring_, link.a, link.b);
         const float sign = Clamp(ring_.node_radius * 0.36F, 5.0F, 20.0F);
@@ -664,7 +666,7 @@ class Ring {
         }
     }
 
-    // Its delay and loss, where nothing else is to be read.
+    // Draws the link's latency and loss where they hide the least.
     void DrawLinkNote(const ShownLink& link, std::vector<Rect>& taken) {
         if (link.note.empty() || ring_.detail == Detail::kSmall || view_.InLesson()) return;
         const TextStyle style{theme_.ink_soft, theme_.type.tiny, FontKind::kRegular,
@@ -676,7 +678,7 @@ class Ring {
             const Vec2 at = PointOn(lane, share);
             return Rect{at - half, at + half};
         };
-        // How much of the others it would lie on.
+        // The area of other labels that it would cover.
         const auto hides = [&](float share) {
             const Rect box = box_at(share);
             float area = 0;
@@ -689,7 +691,7 @@ class Ring {
             }
             return area;
         };
-        // In the middle there can be a sign.
+        // Avoid the middle if there is an icon.
         const bool sign = link.held || IsCut(link.a, link.b) || IsCut(link.b, link.a);
         constexpr std::array kShares{0.38F, 0.62F, 0.3F, 0.7F, 0.24F, 0.76F, 0.5F, 0.45F, 0.55F};
         const Rect box =
@@ -700,7 +702,7 @@ class Ring {
         canvas_.Text(box.center(), link.note, style);
     }
 
-    // The head of an arrow, which shows in which direction nothing arrives.
+    // Draws an arrowhead in the direction that is cut.
     void DrawOneWay(const Lane& lane, bool there, float size) {
         const Vec2 tip = PointOn(lane, there ? 0.64F : 0.36F);
         const Vec2 from = PointOn(lane, there ? 0.64F - 0.05F : 0.36F + 0.05F);
@@ -711,7 +713,7 @@ class Ring {
     }
 
     void DrawPartition() {
-        if (view_.InLesson()) return;  // Its links say so.
+        if (view_.InLesson()) return;  // Lessons show only the cut links.
         const std::vector<PartitionLine> lines = PartitionLines(home_, parts_);
         if (lines.empty()) return;
         Vec2 top = lines.front().points.front();
@@ -720,13 +722,13 @@ class Ring {
             if (line.closed) points.push_back(points.front());
             canvas_.Polyline(points, {theme_.alarm.WithAlpha(0.75F), theme_.line, 7 * theme_.scale,
                                       5 * theme_.scale});
-            // The name stands at an end of an open line, at the highest point of a closed one.
+            // The label goes at an end of an open line, or at the top of a closed one.
             for (const Vec2 p : line.points) {
                 const bool end = p == line.points.front() || p == line.points.back();
                 if ((line.closed || end) && p.y < top.y) top = p;
             }
         }
-        // Names that stand outside their discs need the room more.
+        // Leave the space to the server names outside the discs.
         if (ring_.detail == Detail::kSmall) return;
         const TextStyle style{theme_.alarm, theme_.type.tiny, FontKind::kSemiBold, Align::kCenter};
         const char* const name = view_.Say(_("partition"));
@@ -757,13 +759,13 @@ class Ring {
         for (Slot slot = 0; slot < places.size(); ++slot) {
             if (hand_.server != slot) DrawServer(view_, canvas_, servers_[slot], places[slot]);
         }
-        // What is in the hand lies on top.
+        // The dragged server is on top.
         if (hand_.server && *hand_.server < places.size()) {
             DrawServer(view_, canvas_, servers_[*hand_.server], places[*hand_.server]);
         }
     }
 
-    // Captions of neighbours at the same height must not touch.
+    // Limits caption widths so that neighbors at the same height do not touch.
     void NarrowCaptions(std::vector<ServerPlace>& places) const {
         const float row = 2.6F * theme_.type.small;
         for (ServerPlace& one : places) {
@@ -774,7 +776,7 @@ class Ring {
                     continue;
                 }
                 const float apart = std::abs(one.center.x - other.center.x) - theme_.space.tight;
-                // On top of each other they cannot be helped.
+                // Narrowing cannot help servers that overlap.
                 if (apart > 2 * one.radius) one.caption_width = std::min(one.caption_width, apart);
             }
             const float side =
@@ -783,7 +785,7 @@ class Ring {
         }
     }
 
-    // Names in a crowd, where there is room for them: first of those that matter most.
+    // In a large cluster, shows the names that fit, starting with the most relevant servers.
     void ChooseNames(std::vector<ServerPlace>& places) const {
         std::vector<Rect> taken;
         for (const Vec2 node : ring_.nodes) {
@@ -805,7 +807,7 @@ class Ring {
         }
     }
 
-    // Half of the edge of a message's shape.
+    // Returns half the height of a message's shape.
     [[nodiscard]] float MessageSize() const {
         return Clamp(ring_.node_radius * 0.25F, ring_.detail == Detail::kSmall ? 3.0F : 6.0F,
                      std::max(ring_.node_radius * 0.5F, 3.0F));
@@ -829,7 +831,7 @@ class Ring {
                 .lost = one.lost};
     }
 
-    // A message that is being pulled off its way, and whether letting go drops it.
+    // Draws the dragged message, marked if releasing it would drop it.
     void DrawPulled(const ShownMessage& one) {
         MessagePlace place = PlaceOf(one);
         canvas_.Line(place.at, hand_.at,
@@ -842,7 +844,7 @@ class Ring {
         DrawPromise(_("let go: drop it"));
     }
 
-    // A pill beside the pointer: what letting go would do.
+    // Draws a label beside the pointer that says what releasing would do.
     void DrawPromise(const Words& words) {
         const char* const text = view_.Say(words);
         const TextStyle style{theme_.hint_ink, theme_.type.small, FontKind::kSemiBold,
@@ -864,11 +866,11 @@ class Ring {
     RingHand& hand_;
     const std::vector<std::size_t> parts_;
     const std::vector<ShownMessage> shown_messages_;
-    const RingLayout home_;  // Every server stands at its place.
-    RingLayout ring_;        // The one in the hand is under the pointer.
+    const RingLayout home_;  // The layout without the drag.
+    RingLayout ring_;        // The layout with the dragged server under the pointer.
 };
 
-// How many messages fly, and whose hand moves clock and messages.
+// Returns the number of messages in flight, and whether clock or delivery are manual.
 std::string RingStatus(const View& view) {
     if (view.cluster.recorded()) return view.Say(_("a recording: only what the logs say"));
     const raft::sim::ClusterOptions& options = view.cluster.options();
@@ -881,7 +883,7 @@ std::string RingStatus(const View& view) {
            by_hand(options.delivery, _(", delivery by hand"));
 }
 
-// Where servers were put by hand: the way back.
+// Draws the link that resets a custom arrangement.
 void DrawWayBack(const View& view, Canvas& canvas, const Rect& stage) {
     const Theme& theme = view.theme;
     const TextStyle style{theme.accent, theme.type.small, FontKind::kSemiBold};
@@ -896,7 +898,7 @@ void DrawWayBack(const View& view, Canvas& canvas, const Rect& stage) {
                    view.Say(_("The servers stand where you put them; put them on a ring again")));
 }
 
-// What the user should hear, over the whole width.
+// Draws the current notice across the top of the stage.
 void DrawNotice(const View& view, Canvas& canvas, const Rect& stage) {
     const Theme& theme = view.theme;
     const Tone tone = view.program.notice.tone;
@@ -917,13 +919,13 @@ void DrawNotice(const View& view, Canvas& canvas, const Rect& stage) {
                 theme.type.small, ink, width);
 }
 
-// The middle of the line of words below the ring; a low stage must not cut it off.
+// Returns the center y of the text line below the ring, kept inside a low stage.
 float BelowRing(const Theme& theme, const StageLayout& layout) {
     return std::min(layout.ring.max.y + 15 * theme.scale,
                     layout.stage.max.y - 0.6F * theme.type.small);
 }
 
-// Below the ring what the user did last, above it the notice or how many messages fly.
+// Draws the last command below the ring, and the notice or the status line above it.
 void DrawRingWords(const View& view, Canvas& canvas, const StageLayout& layout) {
     const Theme& theme = view.theme;
     const Rect& stage = layout.stage;
@@ -944,7 +946,7 @@ void DrawRingWords(const View& view, Canvas& canvas, const StageLayout& layout) 
                soft, stage.width() * (by_hand ? 0.6F : 1) - 2 * margin);
 }
 
-// In the upper right corner the clients, in the lower right one the way to the cluster's menu.
+// Draws the client requests at the upper right, the gray crown, and the link to the cluster menu.
 void DrawAroundRing(const View& view, Canvas& canvas, const RingLayout& ring,
                     const StageLayout& layout) {
     const Theme& theme = view.theme;
@@ -976,7 +978,7 @@ void DrawAroundRing(const View& view, Canvas& canvas, const RingLayout& ring,
 }  // namespace
 
 RingLayout RingOf(const View& view, const Rect& area) {
-    // For the back row, discs take the room of the captions below them.
+    // On a projector, larger discs replace the captions.
     const bool large = view.ui.theme == ThemeKind::kProjector &&
                        view.ui.arrangement == Arrangement::kRing &&
                        view.ui.stage_view == ViewCalled("ring");
@@ -994,14 +996,14 @@ void DrawStamp(const View& view, Canvas& canvas, const Rect& room) {
 
 void DrawRing(const View& view, const Rect& area) {
     const Theme& theme = view.theme;
-    // In the dock there is no room for the legend.
+    // The dock has no space for the legend.
     const bool on_stage = view.ui.stage_view == ViewCalled("ring") && !view.InLesson();
     StageLayout layout = LayOutStage(
         area, view.ui.legend_open && view.ui.legend_fits && on_stage && !view.cluster.recorded(),
         theme.scale);
     if (view.InLesson()) {
         layout.ring = layout.stage.Inset(theme.space.small);
-        // Below the lowest servers stand their values.
+        // Leave space for the values below the lowest servers.
         if (view.Shows(raft::sim::ScreenPart::kValues)) layout.ring.max.y -= 30 * theme.scale;
     }
     BeginPanel("###stage", layout.stage, theme.stage);

@@ -1,4 +1,5 @@
-// Servers as large as the stage and their labels allow, in each of the four arrangements.
+// Positions servers in each of the four arrangements, as large as the area and their labels allow,
+// and computes link paths and partition outlines.
 #include "render/views/stage/ring_layout.h"
 
 #include <algorithm>
@@ -9,21 +10,21 @@ namespace render {
 
 namespace {
 
-// What a server needs around its disc: rings and timer, then labels.
+// The space around a disc for its rings, timer and labels, in unscaled pixels.
 constexpr float kRingsAround = 14;
 constexpr float kNameAround = 26;
 constexpr float kCaptionWidth = 124;
 constexpr float kCaptionBelow = 46;
 constexpr float kCaptionGap = 12;
-constexpr float kCaptionRow = 36;  // A caption and the count below it.
+constexpr float kCaptionRow = 36;  // A caption and the tally below it.
 constexpr float kCompactLeast = 17;
-// From this many servers on a ring that is too small for them is stretched to the area's shape.
+// With at least this many servers, a ring that is too small is stretched into an ellipse.
 constexpr std::size_t kStretchFrom = 3;
 constexpr float kStretchMost = 4;
-// Beyond this many, bent links would be a tangle.
+// With more servers, curved links would be unreadable.
 constexpr std::size_t kBentMost = 16;
 
-// Of one group of servers, in logical pixels round the origin of the area.
+// The layout of one group of servers, in unscaled pixels relative to the area's top left.
 struct Group {
     std::vector<Vec2> points{};
     std::vector<Vec2> outward{};
@@ -33,7 +34,7 @@ struct Group {
     float drop = 0;
 };
 
-// How large a server is at a level of detail, and what it needs on each side.
+// A disc's radius at one detail level, and the space needed on each side of its center.
 struct Room {
     float node = 0;
     float beside = 0;
@@ -66,14 +67,14 @@ float LeastDistance(std::span<const Vec2> points) {
     return least;
 }
 
-// Whether captions fit between these points; and how large discs can be, if that is what gives.
+// Sets the disc radius in `group`, and returns whether the points have enough space for `detail`.
 bool Fits(Group& group, Detail detail, const Room& room, bool stretched) {
     const float least = LeastDistance(group.points);
     group.node = room.node;
     if (detail == Detail::kFull) {
         if (group.points.size() < 2) return true;
         if (!stretched) return least >= kCaptionWidth + kCaptionGap;
-        // Beside each other, or one below the other's caption.
+        // Neighbors must be far enough apart either horizontally or vertically.
         for (std::size_t i = 0; i < group.points.size(); ++i) {
             const Vec2 apart = group.points[(i + 1) % group.points.size()] - group.points[i];
             const bool clear = std::abs(apart.x) >= kCaptionWidth + kCaptionGap ||
@@ -86,8 +87,8 @@ bool Fits(Group& group, Detail detail, const Room& room, bool stretched) {
     return detail == Detail::kSmall || group.node >= kCompactLeast;
 }
 
-// How far a ring reaches downwards and sideways, by its radius: with an odd number no server
-// stands at six o'clock, and with few none at three.
+// Places servers on the largest circle that fits. An odd number leaves six o'clock empty, and a
+// small number three o'clock, which allows a larger radius.
 Group Circle(Vec2 size, std::size_t servers, const Room& room) {
     const auto count = static_cast<float>(std::max<std::size_t>(servers, 1));
     const auto bottom_slot = static_cast<float>(servers / 2);
@@ -109,7 +110,7 @@ Group Circle(Vec2 size, std::size_t servers, const Room& room) {
     return group;
 }
 
-// Evenly round an ellipse that fills the area: neighbours are equally far apart on their way.
+// Places servers at equal arc lengths on an ellipse that fills the area.
 Group Ellipse(Vec2 size, std::size_t servers, const Room& room) {
     Group group;
     Vec2 half{std::max(size.x / 2 - room.beside, 0.0F),
@@ -156,7 +157,7 @@ bool TryRing(Vec2 size, std::size_t servers, Detail detail, Group& group) {
     return Fits(group, detail, room, true);
 }
 
-// From left to right; when there are too many, in several rows as text is.
+// Places servers from left to right, wrapping into rows if there are too many.
 bool TryLine(Vec2 size, std::size_t servers, Detail detail, Group& group) {
     const Room room = RoomFor(detail, std::min(size.x, size.y));
     constexpr std::size_t kRowsMost = 9;
@@ -174,7 +175,7 @@ bool TryLine(Vec2 size, std::size_t servers, Detail detail, Group& group) {
         if (node <= group.node) continue;
         const float wide = columns > 1 ? across * static_cast<float>(columns - 1) : 0;
         const float tall = rows > 1 ? down * static_cast<float>(rows - 1) : 0;
-        // One row leaves the room above it to the arcs.
+        // A single row sits low, leaving space above for the curved links.
         const float share = rows > 1 ? 0.5F : 0.78F;
         const Vec2 first{(size.x - wide) / 2, room.above + (free.y - tall) * share};
         group = {};
@@ -193,10 +194,10 @@ bool TryLine(Vec2 size, std::size_t servers, Detail detail, Group& group) {
     return detail == Detail::kSmall || group.node >= kCompactLeast;
 }
 
-// The largest first.
+// From the most detailed to the least.
 constexpr std::array kDetails{Detail::kFull, Detail::kCompact, Detail::kSmall};
 
-// Which servers stand in the left site: the part that S1 is in, else the first half.
+// Returns which servers are in the left site: S1's partition if there are two, else the first half.
 std::vector<bool> LeftSite(std::size_t servers, std::span<const std::size_t> parts) {
     std::vector<bool> left(servers);
     const bool usable = parts.size() == servers && servers > 0;
@@ -214,7 +215,7 @@ std::vector<bool> LeftSite(std::size_t servers, std::span<const std::size_t> par
 
 void PlaceSites(RingLayout& out, Vec2 size, std::size_t servers, float scale,
                 const RingWishes& wishes) {
-    constexpr float kGap = 20;  // Between the grounds, and around them half of it.
+    constexpr float kGap = 20;  // Between the sites; half of it around them.
     const std::vector<bool> left = LeftSite(servers, wishes.parts);
     const auto in_left = static_cast<std::size_t>(std::count(left.begin(), left.end(), true));
     const Vec2 half{size.x / 2 - kGap, size.y - kGap / 2};
@@ -244,7 +245,7 @@ void PlaceSites(RingLayout& out, Vec2 size, std::size_t servers, float scale,
     }
 }
 
-// How much of the area's edge stays free of centres.
+// Clamps a server's center so that its disc and caption stay inside the area.
 Vec2 Clamped(const RingLayout& ring, Vec2 p) {
     const float side = ring.node_radius * 1.3F;
     const float below = side + (ring.detail == Detail::kFull ? ring.node_radius * 0.9F : 0);
@@ -254,15 +255,15 @@ Vec2 Clamped(const RingLayout& ring, Vec2 p) {
                   std::max(ring.area.max.y - below, ring.area.min.y + side))};
 }
 
-// As large as the area allows; neighbours keep the width of a disc between them.
+// Lays out the largest ring that fits, with at least a radius between neighboring discs.
 RingLayout LargeRing(const Rect& area, std::size_t servers) {
-    constexpr float kRim = 1.45F;  // Of a disc with its timer, by its radius.
+    constexpr float kRim = 1.45F;  // The radius including the timer, relative to the disc.
     const float apart = std::sin(kPi / static_cast<float>(std::max<std::size_t>(servers, 2)));
     const float share = std::min(0.36F, 2 * apart / 3);
     RingLayout out{.area = area, .center = area.center()};
     out.radius = std::min(area.width(), area.height()) / 2 / (1 + kRim * share);
     out.node_radius = out.radius * share;
-    // An odd number reaches less far down than up.
+    // With an odd number, the ring extends less far down than up.
     if (servers % 2 == 1 && servers > 1) {
         const float down = std::cos(kPi / static_cast<float>(servers));
         out.radius *= 2 / (1 + down) * (1 + kRim * share) / (1 + kRim * share * 2 / (1 + down));
@@ -314,7 +315,7 @@ RingLayout LayOutRing(const Rect& area, std::size_t servers, float scale,
     if (wishes.dragged && *wishes.dragged < servers) {
         out.nodes[*wishes.dragged] = Clamped(out, wishes.dragged_to);
     }
-    // On a ring no server stands on the way between two others.
+    // On a ring, no server lies between two others.
     const bool moved = wishes.dragged || wishes.arrangement != Arrangement::kRing;
     out.bent = moved && servers >= 3 && servers <= kBentMost;
     return out;
@@ -330,28 +331,28 @@ std::vector<Vec2> PlacesByHand(const RingLayout& ring, Slot moved, Vec2 to) {
     return places;
 }
 
-// ---- Ways ----
+// ---- Paths ----
 
 namespace {
 
-// The lane's distance from the middle of the link, by the disc's radius.
+// A lane's offset from the link's center line, relative to the disc radius.
 constexpr float kLaneShift = 0.16F;
 
-// Seen from one end to the other.
+// Returns the unit normal to the right of the direction of travel.
 Vec2 RightOf(const Lane& lane) {
     const float length = std::max(Distance(lane.from, lane.to), 1e-3F);
     return {-(lane.to.y - lane.from.y) / length, (lane.to.x - lane.from.x) / length};
 }
 
-// Where somebody stands who is no server: beside the server that he talks to, away from the others.
+// Returns the position of a non-server endpoint: next to server `other`, away from the rest.
 Vec2 OutsideOf(const RingLayout& ring, Slot other) {
     if (other >= ring.nodes.size()) return ring.center;
     const Vec2 outward = ring.outward[other];
-    // Aslant, so that the way from outside does not hide the caption below or the notice above.
+    // Go diagonally, so that the path hides neither the caption below nor the notice above.
     const Vec2 aslant{outward.x - outward.y * 1.7F, outward.y + outward.x * 1.7F};
     Vec2 at = ring.nodes[other] + aslant * (ring.node_radius * 1.5F);
     if (ring.arrangement == Arrangement::kRing) return at;
-    // By hand a server can stand at the edge.
+    // In other arrangements a server can be at the edge; mirror the point then.
     const float margin = ring.node_radius * 0.4F;
     if (at.x > ring.area.max.x - margin || at.x < ring.area.min.x + margin) {
         at.x = 2 * ring.nodes[other].x - at.x;
@@ -366,7 +367,7 @@ Vec2 CenterOf(const RingLayout& ring, Slot slot, Slot other) {
     return slot < ring.nodes.size() ? ring.nodes[slot] : OutsideOf(ring, other);
 }
 
-// A link that would run through other servers goes round them.
+// Returns the `Lane::bend` that takes a link around servers in its way; 0 if there are none.
 float BendOf(const RingLayout& ring, Slot from, Slot to) {
     const std::size_t count = ring.nodes.size();
     if (!ring.bent || from >= count || to >= count || from == to) return 0;
@@ -386,7 +387,7 @@ float BendOf(const RingLayout& ring, Slot from, Slot to) {
     }
     if (hidden == 0) return 0;
     const float height = ring.node_radius * (1.75F + 1.0F * (hidden - 1));
-    // Away from them; where they stand in line, upwards, or to the left.
+    // Bend away from them. If they are exactly in line, bend up, or else left.
     const bool in_line = std::abs(side) < ring.node_radius * 0.1F;
     const bool upwards = right.y < -0.1F || (std::abs(right.y) <= 0.1F && right.x < 0);
     const float sign = (in_line ? upwards : side < 0) ? 1.0F : -1.0F;
@@ -425,17 +426,17 @@ Lane LaneOf(const RingLayout& ring, Slot from, Slot to) {
     const float length = Distance(link.from, link.to);
     if (length <= 0) return link;
     const Vec2 right = RightOf(link) * (ring.node_radius * kLaneShift);
-    // Not more than a third at either end, so that small rings keep their order too.
+    // Trim at most a third at each end, so that the path keeps its direction on a small ring.
     const float margin = std::min(ring.node_radius * 1.18F, length / 3) / length;
     const float start = from < ring.nodes.size() ? margin : 0;
     const float end = to < ring.nodes.size() ? 1 - margin : 1;
-    // A piece of the curve is a flatter one of the same kind.
+    // A section of a parabola is a flatter parabola.
     const float left = end - start;
     return {PointOn(link, start) + right, PointOn(link, end) + right, link.bend * left * left};
 }
 
 Vec2 PositionOn(const Lane& lane, float progress) {
-    // Slow at both ends, rising throughout: x - a sin(2 pi x) has a positive slope for a < 1/(2 pi)
+    // Eases in and out, and is monotonic: x - a sin(2 pi x) has positive slope for a < 1/(2 pi).
     constexpr float kTau = 6.2831853F;
     const float share = Clamp(progress, 0.0F, 1.0F);
     return PointOn(lane, share - 0.08F * std::sin(kTau * share));
@@ -460,25 +461,25 @@ bool Crosses(const Lane& lane, Vec2 from, Vec2 to) {
     return false;
 }
 
-// ---- Parts of the network ----
+// ---- Network partitions ----
 
 namespace {
 
 constexpr std::size_t kCurvePoints = 33;
 
-// The point outside the ring between slot i and the next one.
+// Returns the point just outside the ring between slot `i` and the next.
 Vec2 Gate(const RingLayout& ring, std::size_t i) {
     const std::size_t count = ring.nodes.size();
     const Vec2 a = ring.nodes[i];
     const Vec2 b = ring.nodes[(i + 1) % count];
     const float length = std::max(Distance(a, b), 1.0F);
     const Vec2 outward{(b.y - a.y) / length, -(b.x - a.x) / length};
-    // As far out as an arc through both would go. A ring of two needs a line through its middle.
+    // Go as far out as an arc through both servers. A ring of two needs a line through its center.
     const float arc = length / 2 * std::tan(kPi / (2 * static_cast<float>(count)));
     return Mix(a, b, 0.5F) + outward * (arc + ring.node_radius * 1.05F);
 }
 
-// Bends the line round the part between the two gates, so that it keeps clear of its servers.
+// Returns a curve between two gates, bent inwards to keep clear of the servers between them.
 std::vector<Vec2> BorderCurve(const RingLayout& ring, std::size_t first, std::size_t second) {
     const Vec2 a = Gate(ring, first);
     const Vec2 b = Gate(ring, second);
@@ -502,7 +503,7 @@ std::size_t LargestPart(std::span<const std::size_t> parts) {
     return largest;
 }
 
-// Runs of neighbours in one part, between gates.
+// On a ring: adds a curve around each run of neighbors that are in the same partition.
 void AddCurves(const RingLayout& ring, std::span<const std::size_t> parts,
                std::vector<PartitionLine>& lines) {
     const std::size_t count = ring.nodes.size();
@@ -563,13 +564,13 @@ bool Inside(std::span<const Vec2> polygon, Vec2 p) {
     return inside;
 }
 
-// One outline round a part; where others stand between its servers, one round each of them.
+// Adds an outline around each partition, or around each of its servers if others lie in between.
 void AddOutlines(const RingLayout& ring, std::span<const std::size_t> parts,
                  std::vector<PartitionLine>& lines) {
     const std::size_t largest = LargestPart(parts);
     for (Slot first = 0; first < parts.size(); ++first) {
         const std::size_t part = parts[first];
-        // Each part once, at its first server.
+        // Handle each partition once, at its first server.
         if (part == largest || std::find(parts.begin(), parts.end(), part) !=
                                    parts.begin() + static_cast<std::ptrdiff_t>(first))
             continue;
@@ -595,7 +596,7 @@ void AddOutlines(const RingLayout& ring, std::span<const std::size_t> parts,
     }
 }
 
-// Whether the line between two sites tells it all: one part stands left of it, one right.
+// Returns whether the partitions coincide with the two sites, so that one vertical line suffices.
 bool SitesAreParts(const RingLayout& ring, std::span<const std::size_t> parts) {
     if (ring.sites.size() != 2) return false;
     const float middle = ring.area.center().x;
@@ -636,8 +637,8 @@ std::size_t PartAt(const RingLayout& ring, std::span<const std::size_t> parts, V
             if (Inside(line.points, p)) return line.part;
             continue;
         }
-        // On the same side as one of its servers: the way there crosses the line as often as not at
-        // all. Beyond its ends the line goes on outwards.
+        // `p` is in this partition if the segment to one of its servers crosses the line an even
+        // number of times. Extend the line outwards at both ends for that test.
         std::vector<Vec2> points = line.points;
         const Vec2 ends = points.back() - points.front();
         const bool upright = points.size() == 2;

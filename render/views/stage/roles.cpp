@@ -1,4 +1,5 @@
-// Roles: the machine of Fig. 3.3, where every server stands in it, and each way's count (row A1).
+// The roles view: the state diagram of Figure 4 of the Raft paper (dissertation Fig. 3.3), with
+// each server's current state and the count of each transition.
 #include <algorithm>
 #include <array>
 #include <cmath>
@@ -18,12 +19,12 @@ using raft::sim::EventId;
 using raft::sim::NoteKind;
 using raft::sim::Server;
 
-constexpr float kRolesStrip = 32;       // A state in one line.
-constexpr float kRolesHead = 24;        // A state's name stands here.
-constexpr float kRolesArc = 16;         // How high a way rises above the states.
-constexpr float kRolesRoomyFrom = 190;  // From here on labels have two lines.
-constexpr float kRolesBelowFrom = 290;  // From here on strips stand below each other.
-// A token is all but there after a third of a second.
+constexpr float kRolesStrip = 32;       // Height of a one-line state (down, learner).
+constexpr float kRolesHead = 24;        // Height of a state's name.
+constexpr float kRolesArc = 16;         // Height of a transition arc above the states.
+constexpr float kRolesRoomyFrom = 190;  // From this height, labels have two lines.
+constexpr float kRolesBelowFrom = 290;  // From this height, the strips are stacked.
+// Decay rate per second: a token has almost arrived after a third of a second.
 constexpr float kRolesGlide = 9;
 
 enum class RoleWay : std::uint8_t {
@@ -44,7 +45,7 @@ constexpr std::size_t kRoleWays = 12;
 
 struct RoleWayWords {
     Words text;
-    Words brief;  // Where that is too long.
+    Words brief;  // Used if `text` does not fit.
     Words rule;
     Words source;
 };
@@ -121,22 +122,22 @@ RoleWayWords WordsOf(RoleWay way) {
 
 struct RoleWayCount {
     std::size_t times = 0;
-    std::size_t same_term = 0;  // How many of these began no new term.
-    std::size_t server = 0;     // Who went it last; S1 is 0.
-    Band last{};                // Where that led,
-    EventId since = 0;          // the last event before it could happen,
-    EventId event = 0;          // and its own; 0 until it has been looked up.
+    std::size_t same_term = 0;  // How many of them kept the term.
+    std::size_t server = 0;     // The last server that took it; S1 is 0.
+    Band last{};                // The band that it led to.
+    EventId since = 0;          // The start of the band before that.
+    EventId event = 0;          // The transition's event; 0 until looked up.
 };
 
 struct RoleCounts {
     BandReader reader{};
-    EventId given = 0;  // What happened up to here was put there, not lived through.
-    // What each server was when it last ran, or went down.
+    EventId given = 0;  // Events up to this one are initial setup and are not counted.
+    // Each server's previous band, ignoring pauses.
     std::vector<std::optional<Band>> before{};
     std::array<RoleWayCount, kRoleWays> ways{};
 };
 
-// Two where the state between them was passed at once.
+// Returns the transition between two bands, or two if a state was passed through instantly.
 std::vector<RoleWay> WaysBetween(const Band& from, const Band& to) {
     const RoleMark was = from.state;
     const bool followed = was == RoleMark::kFollower || was == RoleMark::kLearner;
@@ -161,7 +162,7 @@ std::vector<RoleWay> WaysBetween(const Band& from, const Band& to) {
 }
 
 void CountBand(RoleCounts& counts, std::size_t server, const Band& band) {
-    // Who is paused is still what it was.
+    // Pausing is not a role change.
     if (band.state == Band::State::kPaused) return;
     const std::optional<Band> before = std::exchange(counts.before[server], band);
     if (!before || band.event <= counts.given) return;
@@ -171,7 +172,7 @@ void CountBand(RoleCounts& counts, std::size_t server, const Band& band) {
         RoleWayCount& count = counts.ways[static_cast<std::size_t>(way)];
         count.times += 1;
         if (band.term == before->term) count.same_term += 1;
-        // Servers are read one after the other, so the latest one is looked for.
+        // Bands are read server by server, not in time order, so keep the latest explicitly.
         if (count.times > 1 && band.event < count.last.event) continue;
         count.last = band;
         count.since = before->event;
@@ -185,12 +186,12 @@ void CountRoles(RoleCounts& counts, raft::sim::History& history) {
         const raft::sim::BranchId branch = history.branch();
         counts = {.given = history.At({branch, history.StartOf(branch)}).last_event()};
     }
-    counts.before.resize(history.cluster().servers().size());  // A new server can have come.
+    counts.before.resize(history.cluster().servers().size());  // A server may have been added.
     counts.reader.Read(
         history, [&](std::size_t server, const Band& band) { CountBand(counts, server, band); });
 }
 
-// A curve that leaves the one point in this direction, and comes to the other from there.
+// Returns a cubic Bézier curve from `from` to `to`, with both control points offset by `out`.
 std::vector<Vec2> RolesArch(Vec2 from, Vec2 to, Vec2 out) {
     constexpr int kSteps = 18;
     std::vector<Vec2> points;
@@ -204,7 +205,7 @@ std::vector<Vec2> RolesArch(Vec2 from, Vec2 to, Vec2 out) {
     return points;
 }
 
-// States in a row as in the figure, ways above them forwards and below them backwards.
+// Draws the states in a row, with forward transitions above and backward transitions below.
 class RoleMachine {
   public:
     RoleMachine(const View& view, const Rect& area)
@@ -242,14 +243,14 @@ class RoleMachine {
         Rect rect{};
         Rect tokens{};
     };
-    // A way's label is centred at `label` and has `room` to the left and right together, in `lines`
-    // lines of which the last one ends there.
+    // A transition's path and label. The label has `lines` lines of width at most `room`, and its
+    // last line is centered at `label`.
     struct Line {
-        std::vector<Vec2> points{};  // The last one is the arrow's head.
+        std::vector<Vec2> points{};  // The arrowhead is at the last point.
         Vec2 label{};
         float room = 0;
         int lines = 1;
-        bool under_label = false;  // The label stands on the line, which is left out there.
+        bool under_label = false;  // The label covers part of the path.
     };
 
     [[nodiscard]] float Px(float logical) const { return logical * theme_.scale; }
@@ -257,7 +258,7 @@ class RoleMachine {
     [[nodiscard]] RoleWayCount& CountOf(RoleWay way) const {
         return counts_.ways[static_cast<std::size_t>(way)];
     }
-    // The event of the last time; 0 if there was none.
+    // Returns the event of the transition's latest occurrence, or 0.
     [[nodiscard]] EventId EventOf(RoleWay way) const {
         RoleWayCount& count = CountOf(way);
         if (count.times == 0 || count.event != 0) return count.event;
@@ -273,7 +274,7 @@ class RoleMachine {
     }
     [[nodiscard]] std::string Say(const Words& words) const { return view_.translator.Say(words); }
 
-    // Not every cluster has all ways.
+    // Returns whether the transition is shown. Those for pre-vote and learners are optional.
     [[nodiscard]] bool Has(RoleWay way) const {
         if (way == RoleWay::kTimeout) return !asking_ || CountOf(way).times > 0;
         if (way == RoleWay::kPromote || way == RoleWay::kDemote) return learning_;
@@ -293,7 +294,7 @@ class RoleMachine {
             ->rect;
     }
 
-    // As on the ring, the border tells the role: colour alone must not.
+    // As on the ring, the outline shows the role, so that color is not the only cue.
     void DrawBorder(RoleMark role, const Rect& rect) {
         Stroke stroke{theme_.ink_soft, theme_.line};
         if (role == RoleMark::kLeader) stroke.width = theme_.thick;
@@ -310,7 +311,7 @@ class RoleMachine {
         }
     }
 
-    // The strips lie below each other, in a low panel side by side.
+    // Draws the down and learner states as strips: stacked, or side by side in a low panel.
     void DrawStrips() {
         const float tall = Px(kRolesStrip);
         const float gap = theme_.space.tight;
@@ -331,7 +332,7 @@ class RoleMachine {
         area_.max.y = rect.min.y - 2 * gap;
     }
 
-    // One line has the name, the ways in and out with their counts, and the tokens.
+    // Draws one strip: its name, its two transitions with their counts, and space for tokens.
     void DrawStrip(RoleMark role, const std::string& name, std::array<RoleWay, 2> ways,
                    const Rect& rect) {
         DrawBorder(role, rect);
@@ -340,7 +341,7 @@ class RoleMachine {
         Vec2 at{rect.min.x + gap, rect.center().y};
         canvas_.Text(at, name, style);
         at.x += canvas_.MeasureText(name, style).x + gap;
-        // The servers themselves come first.
+        // Reserve space for the tokens before the labels.
         const float left = SlotsOn(role).empty() ? 0 : Px(34);
         for (const RoleWay way : ways) {
             const bool lit = last_ == way;
@@ -372,14 +373,14 @@ class RoleMachine {
                           (leaps ? LineHeight() + Px(kRolesArc) : 0);
         lane_ = std::max(Px(20), area_.height() * 0.09F);
         const float lanes = asking_ ? 3 : 2;
-        // Room that no server needs is left to the ways.
+        // Give spare height to the transitions.
         const float room = area_.height() - top - lane_ * lanes;
         const float tall = Clamp(room, Px(44), Px(170));
         const float spare = std::max(room - tall, 0.0F);
         lane_ += spare * 0.5F / lanes;
         const float y = area_.min.y + top + spare * 0.5F;
 
-        // Most servers are followers, so their state is wider.
+        // Most servers are followers, so that state is wider.
         const auto count = static_cast<float>(row.size());
         const float gap = area_.width() * (asking_ ? 0.07F : 0.14F);
         const float unit = (area_.width() - gap * (count - 1)) / (count + 0.5F);
@@ -416,7 +417,7 @@ class RoleMachine {
         return CountOf(way).times == 0 ? theme_.ink_soft : theme_.ink;
     }
 
-    // For the item that was just drawn: a click asks why, the pointer what it is.
+    // Handles the last ImGui item: a click asks "why?", and hovering explains the transition.
     void Answer(RoleWay way, bool clicked) {
         const RoleWayCount& count = CountOf(way);
         if (clicked && count.times > 0) view_.Want(AskWhy{EventOf(way)});
@@ -438,7 +439,7 @@ class RoleMachine {
         DrawHintBubble(view_, lines);
     }
 
-    // What fits into the room, the fullest first: words, how often, and when for the last time.
+    // Returns the longest label that fits: description, count and time of the latest occurrence.
     std::vector<std::string> LabelOf(RoleWay way, const Line& line, const TextStyle& style) {
         const auto fits = [&](const std::string& text) {
             return canvas_.MeasureText(text, style).x <= line.room;
@@ -462,7 +463,7 @@ class RoleMachine {
         return {};
     }
 
-    // The label is the item; its line lights up with it.
+    // Draws a transition. Only its label is interactive, but hovering highlights the path too.
     void DrawWay(RoleWay way, const Line& line) {
         TextStyle style{theme_.ink, theme_.type.tiny, FontKind::kSemiBold, Align::kCenter};
         const std::vector<std::string> lines = LabelOf(way, line, style);
@@ -474,7 +475,7 @@ class RoleMachine {
         }
         const float pitch = LineHeight();
         const float tall = pitch * static_cast<float>(std::max<std::size_t>(lines.size(), 1));
-        // In the middle of its room the loop's label would stand as near to the leader's way.
+        // Left-align the loop's label, which would otherwise seem to belong to the leader's path.
         const float middle =
             line.label.x - (way == RoleWay::kAgain ? std::max(line.room - wide, 0.0F) / 2 : 0);
         const Rect label{{middle - wide / 2, line.label.y + pitch / 2 - tall},
@@ -513,7 +514,7 @@ class RoleMachine {
             return Vec2{state.min.x + state.width() * share, y};
         };
         if (asking_ && Has(RoleWay::kTimeout)) {
-            // Over the pre-candidate and all labels.
+            // Route it above the pre-candidate and all labels.
             Bend(RoleWay::kTimeout, on(follower, 0.2F, follower.min.y),
                  {candidate.center().x, candidate.min.y}, area_.min.y + LineHeight() * 1.2F,
                  theme_.space.medium);
@@ -527,7 +528,7 @@ class RoleMachine {
         }
         Hop(RoleWay::kWin, RoleMark::kCandidate, RoleMark::kLeader);
 
-        // Back to the follower, each in a lane of its own.
+        // Each transition back to follower gets its own lane.
         const float foot = follower.max.y;
         float lane = 1;
         const auto back = [&](RoleWay way, RoleMark from, float from_share, float to_share) {
@@ -539,7 +540,7 @@ class RoleMachine {
         back(RoleWay::kStepBack, RoleMark::kCandidate, 0.35F, asking_ ? 0.5F : 0.3F);
         back(RoleWay::kDepose, RoleMark::kLeader, 0.75F, 0.15F);
 
-        // A loop on the right of the way back; its label stands beside it, under the leader.
+        // The candidate's self-loop. Its label is beside it, under the leader.
         const Vec2 right = on(candidate, 0.85F, foot);
         const float from = right.x + theme_.space.tight;
         const float to = on(leader, 0.75F, foot).x - theme_.space.tight;
@@ -549,12 +550,12 @@ class RoleMachine {
                  .room = to - from});
     }
 
-    // Over the tops of the states, from one's right part to the next one's left part.
+    // Draws an arc above two adjacent states.
     void Hop(RoleWay way, RoleMark from, RoleMark to) {
         const Rect& a = At(from);
         const Rect& b = At(to);
         const float rise = Px(kRolesArc) - Px(3);
-        // Neighbouring labels share the room over the state between them.
+        // Adjacent labels share the space above the state between them.
         const float reach = std::min(a.width(), b.width()) / 2 + (b.min.x - a.max.x) / 2;
         DrawWay(way,
                 {.points = RolesArch({a.max.x - a.width() * 0.2F, a.min.y},
@@ -564,7 +565,7 @@ class RoleMachine {
                  .lines = lines_});
     }
 
-    // Straight to this height, along it, and back.
+    // Draws a right-angled path: vertically to `y`, horizontally, and back.
     void Bend(RoleWay way, Vec2 from, Vec2 to, float y, float gap) {
         DrawWay(way, {.points = {from, {from.x, y}, {to.x, y}, to},
                       .label = {(from.x + to.x) / 2, y},
@@ -576,7 +577,7 @@ class RoleMachine {
         const std::vector<Server>& servers = view_.cluster.servers();
         std::vector<Rect> places(servers.size());
         for (const Box& box : boxes_) PlaceTokens(box, places);
-        // Where they are on their way, as shares of the panel, by slot.
+        // The animated token positions by slot, as fractions of the panel.
         struct RoleTokens {
             std::vector<Vec2> at{};
         };
@@ -589,7 +590,7 @@ class RoleMachine {
         }
     }
 
-    // In rows, which they share more closely when there are many.
+    // Lays out a state's tokens in rows, overlapping them if there are many.
     void PlaceTokens(const Box& box, std::vector<Rect>& places) {
         const Rect& room = box.tokens;
         const float gap = theme_.space.tight;
@@ -605,7 +606,7 @@ class RoleMachine {
         const float pitch = sizes.front().y + gap;
         const float rows = std::max(1.0F, std::floor((room.height() + gap) / pitch));
         const float fewest = std::max(1.0F, std::ceil(all / (room.width() + gap)));
-        // In more rows than there is room for, they would cover each other: each row takes more.
+        // If more rows are needed than fit, put more tokens into each row.
         const bool crowded = fewest > rows;
         const auto each =
             static_cast<std::size_t>(std::ceil(static_cast<float>(slots.size()) / rows));
@@ -620,8 +621,8 @@ class RoleMachine {
         }
     }
 
-    // How much of each token the next one in its row has to cover, so that every row fits; less
-    // than nothing where there is room between them.
+    // Returns how much adjacent tokens must overlap for every row to fit; negative if space
+    // remains.
     static float CoverInRows(const std::vector<Vec2>& sizes, std::size_t each, float room) {
         if (each < 2) return 0;
         float widest = 0;
@@ -634,7 +635,7 @@ class RoleMachine {
         return (widest - room) / static_cast<float>(each - 1);
     }
 
-    // The way to its place that a token has gone by now.
+    // Advances a token's animation toward `goal` and returns its position.
     Vec2 Glide(std::vector<Vec2>& tokens, Slot slot, Vec2 goal) const {
         const float wide = panel_.width();
         const float tall = panel_.height();
@@ -654,14 +655,14 @@ class RoleMachine {
     const Theme& theme_;
     ImguiCanvas canvas_;
     Rect panel_;
-    Rect area_;  // What of the panel is still free.
+    Rect area_;  // The part of the panel that is still free.
     RoleCounts& counts_;
-    bool asking_ = false;            // Some ask before they stand for election.
-    bool learning_ = false;          // Some learn, or did.
-    std::optional<RoleWay> last_{};  // The latest of all.
+    bool asking_ = false;            // The pre-candidate state is shown.
+    bool learning_ = false;          // The learner state is shown.
+    std::optional<RoleWay> last_{};  // The most recent transition.
     std::vector<Box> boxes_{};
-    int lines_ = 1;   // Each label above the states has this many.
-    float lane_ = 0;  // Ways below the states are this far apart.
+    int lines_ = 1;   // Lines per label above the states.
+    float lane_ = 0;  // Spacing of the transitions below the states.
 };
 
 }  // namespace

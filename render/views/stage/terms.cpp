@@ -1,4 +1,5 @@
-// Terms: each with its election and its leader, and which one each server was in (row A2).
+// The terms view: each term with its election and leader, as in Figure 5 of the Raft paper, and the
+// term that each server was in.
 #include <algorithm>
 #include <cmath>
 #include <string>
@@ -15,24 +16,24 @@ namespace {
 
 using raft::sim::Band;
 
-// There is never room for more terms than this while each is wide enough to read.
+// More terms never fit at a readable width.
 constexpr std::size_t kTermsMax = 48;
-// A server's row leaves out changes that are older than its last ones.
+// A server's row omits bands older than this many.
 constexpr std::ptrdiff_t kTermPiecesMax = 20'000;
-// A drag over this many pixels is one term.
+// Dragging by this many pixels scrolls by one term.
 constexpr float kTermDragStep = 48;
 
 struct TermPast {
-    Band began{};  // As the first server came to it.
+    Band began{};  // The first band of any server in this term.
     std::size_t candidates = 0;
-    std::optional<std::size_t> leader{};  // The first one; S1 is 0.
-    Band elected{};                       // With a leader.
+    std::optional<std::size_t> leader{};  // The term's first leader; S1 is 0.
+    Band elected{};                       // That leader's band, if there is one.
 };
 
 struct TermsPast {
     BandReader reader{};
-    std::vector<TermPast> terms{};         // Rising; the first one is where the servers began.
-    std::vector<raft::Term> stood_last{};  // Each server's last candidacy, by its term.
+    std::vector<TermPast> terms{};         // Ascending; the first is the initial term.
+    std::vector<raft::Term> stood_last{};  // The term of each server's last candidacy.
 };
 
 void NoteTerm(TermsPast& past, std::size_t server, const Band& band) {
@@ -63,7 +64,7 @@ const std::vector<TermPast>& TermsOf(const View& view) {
     return past.terms;
 }
 
-// Those that were the highest when they began, in that order.
+// Returns the terms that were the highest in the cluster when they began, in order.
 std::vector<const TermPast*> HighestOf(const std::vector<TermPast>& terms) {
     std::vector<const TermPast*> highest;
     const auto when = [](const TermPast& term) {
@@ -77,12 +78,12 @@ std::vector<const TermPast*> HighestOf(const std::vector<TermPast>& terms) {
 }
 
 struct TermsLooks {
-    bool whole = false;                 // All terms as long as they lasted, or
-    std::optional<raft::Term> until{};  // those up to this one; none: up to the newest.
+    bool whole = false;                 // Show all terms to scale.
+    std::optional<raft::Term> until{};  // Else the last term shown; nullopt for the newest.
     std::optional<raft::Term> hovered{};
 };
 
-// Slanted lines, as in the paper's figure: an election.
+// Draws an election as a hatched area, as in the paper's figure.
 void DrawElection(Canvas& canvas, const Theme& theme, const Rect& rect, const TermHue& hue) {
     if (rect.width() <= 0) return;
     canvas.FillRect(rect, 0, theme.card);
@@ -111,7 +112,7 @@ class TermStrip {
         if (terms_.empty()) return;
         looks_.whole ? LayOutAll() : LayOutNewest();
         if (shown_ == 0 || view.controls) return;
-        // Nobody could look back at the earlier ones.
+        // Figures and videos cannot scroll to earlier terms, so show all of them.
         blocks_.clear();
         shown_ = 0;
         LayOutAll();
@@ -132,23 +133,23 @@ class TermStrip {
     }
 
   private:
-    // A term, or several that share a few pixels. Moments are in microseconds.
+    // A term, or several merged ones that share a few pixels. Times are in microseconds.
     struct Block {
-        std::size_t first = 0;  // Into terms_.
+        std::size_t first = 0;  // Indices into `terms_`, inclusive.
         std::size_t last = 0;
         double from = 0;
-        double elected = 0;  // From here on it had its leader; `to` without one.
+        double elected = 0;  // When its leader was elected; `to` if it has none.
         double to = 0;
 
         [[nodiscard]] bool merged() const { return first < last; }
     };
-    // A server while it was in one role and one term.
+    // An interval in which a server had one role and one term.
     struct Piece {
         double from = 0;
         double to = 0;
         Band band{};
     };
-    // A part of a term, with what it needs at least and its share of what is left over.
+    // A phase of a term: its end time, its minimum width, and its weight for spare width.
     struct Part {
         double to = 0;
         float least = 0;
@@ -174,7 +175,7 @@ class TermStrip {
                 .elected = static_cast<double>(term.leader ? std::min(term.elected.at, to) : to),
                 .to = static_cast<double>(to)};
     }
-    // The time before the first election.
+    // Returns whether `block` is term 0, the time before the first election.
     [[nodiscard]] bool IsBefore(const Block& block) const {
         return terms_[block.last]->began.term == 0;
     }
@@ -190,7 +191,7 @@ class TermStrip {
         if (IsBefore(block) && !view_.cluster.recorded()) return Say(_("no term yet"));
         return Say(_("term {n}"), {{"n", number}});
     }
-    // Its leader, or why there is none.
+    // Returns the leader's name, or why there is none.
     [[nodiscard]] std::string OutcomeOf(const Block& block) const {
         if (block.merged() || IsBefore(block)) return {};
         const TermPast& term = *terms_[block.last];
@@ -210,7 +211,7 @@ class TermStrip {
         return knots_.back().x;
     }
 
-    // All terms as long as they lasted, those together that share a few pixels.
+    // Lays out all terms to scale, merging those that share a few pixels.
     void LayOutAll() {
         const auto from = static_cast<double>(terms_.front()->began.at);
         const auto to = static_cast<double>(view_.program.history.now());
@@ -231,7 +232,7 @@ class TermStrip {
         knots_ = {{from, strip_.min.x}, {std::max(to, from + 1), strip_.max.x}};
     }
 
-    // The last terms for which there is room, each wide enough to read, the long ones wider.
+    // Lays out the latest terms that fit, each at a readable width and longer ones wider.
     void LayOutNewest() {
         std::size_t last = terms_.size() - 1;
         while (looks_.until && last > 0 && terms_[last]->began.term > *looks_.until) --last;
@@ -263,7 +264,7 @@ class TermStrip {
         }
     }
 
-    // All parts of a kind are as wide as the widest one needs.
+    // Computes the minimum width of each kind of phase from its widest label.
     void MeasureParts() {
         const TextStyle style{theme_.ink, theme_.type.tiny, FontKind::kSemiBold};
         const float pad = 2 * theme_.space.tight + theme_.thin + 1;
@@ -290,7 +291,7 @@ class TermStrip {
         const auto weight = [](double from, double to) {
             return static_cast<float>(std::sqrt(std::max(to - from, 0.0)));
         };
-        // A first election at once would seem to take the room of the time before it, too.
+        // Omit term 0 if it has no duration.
         if (IsBefore(block) && block.to == block.from && terms_.size() > 1) return {};
         if (!HasLeader(block)) {
             const float least = IsBefore(block) ? before_ : no_leader_;
@@ -298,11 +299,11 @@ class TermStrip {
         }
         const Part normal{block.to, normal_, weight(block.elected, block.to)};
         if (block.elected <= block.from) return {normal};
-        // An election is short: all that is left over goes to what lasts.
+        // Elections are short, so all spare width goes to normal operation.
         return {{block.elected, election_, 0}, normal};
     }
 
-    // Left what the fills mean, right the choice between the newest terms and all of them.
+    // Draws the legend on the left, and the switch between newest and all terms on the right.
     void DrawHead() {
         const Rect head{room_.min, {room_.max.x, room_.min.y + Px(30)}};
         const float y = head.center().y;
@@ -343,7 +344,7 @@ class TermStrip {
         }
     }
 
-    // At the left of the strip, while there are terms before it.
+    // Draws the button that scrolls to earlier terms.
     void DrawEarlier() {
         const float side = Px(18);
         const Vec2 corner{strip_.min.x - side - Px(2), strip_.center().y - side / 2};
@@ -354,7 +355,7 @@ class TermStrip {
         TipForLastItem(view_, view_.Say(_("Earlier terms (wheel)")));
     }
 
-    // A negative number looks forth. Whoever comes to the newest term follows the newest again.
+    // Scrolls back by `by` terms, or forward if negative. Reaching the newest resumes following it.
     void LookBack(int by) {
         if (looks_.whole || by == 0) return;
         const int newest = static_cast<int>(terms_.size()) - 1;
@@ -446,11 +447,11 @@ class TermStrip {
         }
     }
 
-    // How the leader's election was counted, from the event itself.
+    // Describes the vote count that elected the term's leader; empty if it is unavailable.
     [[nodiscard]] std::string VotesOf(const TermPast& term) const {
         const raft::sim::EventId won = EventBehind(view_.program.history, term.elected, 0,
                                                    *term.leader, raft::sim::NoteKind::kRole);
-        // The vote that decided it is counted right before.
+        // The deciding vote is the event just before the role change.
         const raft::sim::Event* const event = won == 0 ? nullptr : view_.program.find(won - 1);
         const auto* const counted = event == nullptr ? nullptr : ToldBy<raft::VoteCounted>(*event);
         if (counted == nullptr) return {};
@@ -464,7 +465,7 @@ class TermStrip {
                     {"wanted", std::to_string(counted->needed_outgoing)}});
     }
 
-    // The hatched part, the part with its leader, and its name over both.
+    // Draws a term: the hatched election, the period with a leader, and its name above.
     void DrawBlock(const Block& block) {
         const float name = theme_.type.tiny * 1.35F;
         const float left = XOf(block.from);
@@ -583,7 +584,7 @@ class TermStrip {
         return pieces;
     }
 
-    // What is too short to be seen gives its place to what follows, but a leader stays one.
+    // Merges a piece that is too short to see into the next one, but keeps a brief leader visible.
     void AddPiece(std::vector<Piece>& pieces, Piece piece) const {
         if (piece.to < blocks_.front().from || piece.from > blocks_.back().to) return;
         if (!pieces.empty() && pieces.back().to - pieces.back().from < 2 * pixel_) {
@@ -598,7 +599,7 @@ class TermStrip {
         pieces.push_back(piece);
     }
 
-    // Thick while it leads, dashed while it stands, faint while down.
+    // Thick for a leader, dashed for a candidate, and faint while the server is down.
     void DrawPiece(Canvas& canvas, const Piece& piece, float y, bool new_term) const {
         const float from = std::max(XOf(piece.from), strip_.min.x);
         const float to = XOf(piece.to);
@@ -622,12 +623,12 @@ class TermStrip {
                 canvas.Line({from, y}, {to, y}, {rim, theme_.line * 1.4F});
                 break;
         }
-        // Where a server comes to another term: a tick.
+        // A tick marks a change of term.
         if (!new_term) return;
         canvas.Line({from, y - Px(5)}, {from, y + Px(5)}, {rim, theme_.line});
     }
 
-    // False: the piece has no room for it, as a short candidacy has not.
+    // Returns false if the piece is too short for the term number.
     bool WriteTerm(Canvas& canvas, const Piece& piece, float y) const {
         const float from = std::max(XOf(piece.from), strip_.min.x);
         const TextStyle style{theme_.ink, theme_.type.tiny, FontKind::kSemiBold};
@@ -649,13 +650,13 @@ class TermStrip {
     TermsLooks& looks_;
     Rect room_;
     std::vector<const TermPast*> terms_;
-    Rect strip_{};     // Where the terms are; the servers' rows go on below it,
-    float names_ = 0;  // and this far to the left, for their names.
+    Rect strip_{};     // The row of terms; the servers' rows are below it.
+    float names_ = 0;  // Width of the name column on its left.
     std::vector<Block> blocks_{};
-    std::size_t shown_ = 0;      // The first term for which there is room.
-    std::vector<Knot> knots_{};  // Moments and their places, rising.
-    double pixel_ = 0;           // The length of one; 0 while parts are as wide as they need:
-    float before_ = 0;           // the time before the first election,
+    std::size_t shown_ = 0;      // Index of the first term that fits.
+    std::vector<Knot> knots_{};  // Ascending points of the piecewise linear time axis.
+    double pixel_ = 0;           // Microseconds per pixel; 0 unless drawn to scale.
+    float before_ = 0;           // Minimum widths: term 0 here, and the other phases below.
     float election_ = 0;
     float normal_ = 0;
     float no_leader_ = 0;
