@@ -35,6 +35,7 @@ enum class Align : std::uint8_t { kLeft, kCenter, kRight };
     return align == Align::kLeft ? 0 : align == Align::kCenter ? 0.5F : 1;
 }
 
+// `size` is the line height in logical pixels.
 struct TextStyle {
     Color color{};
     float size = 14;
@@ -42,6 +43,7 @@ struct TextStyle {
     Align align = Align::kLeft;
 };
 
+// A surface for immediate-mode drawing. Later shapes are drawn on top of earlier ones.
 class Canvas {
   public:
     Canvas() = default;
@@ -61,6 +63,7 @@ class Canvas {
     // Draws one line of text. `at` is its vertical center, and its left end, center or right end
     // according to `style.align`.
     virtual void Text(Vec2 at, std::string_view text, const TextStyle& style) = 0;
+    // Returns the width and height that `Text` would draw.
     [[nodiscard]] virtual Vec2 MeasureText(std::string_view text, const TextStyle& style) = 0;
 
     // Restricts drawing to the intersection of `rect` and the current clip. Every push needs a pop.

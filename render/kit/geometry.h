@@ -83,6 +83,7 @@ struct Color {
 // The bounding box of two rectangles, and their (possibly empty) intersection.
 [[nodiscard]] Rect Union(const Rect& a, const Rect& b);
 [[nodiscard]] Rect Intersection(const Rect& a, const Rect& b);
+// Interpolates linearly: `a` at 0, `b` at 1.
 [[nodiscard]] constexpr Vec2 Mix(Vec2 a, Vec2 b, float share) {
     return a + (b - a) * share;
 }

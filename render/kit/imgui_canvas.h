@@ -28,6 +28,7 @@ class LineBatch {
     ImVec2 white_{};
 };
 
+// A canvas that appends to an ImGui draw list. It is valid for one frame.
 class ImguiCanvas final : public Canvas {
   public:
     // If `paper` is not null, every shape is also drawn to that export canvas.
@@ -81,6 +82,7 @@ class ImguiCanvas final : public Canvas {
     return IM_COL32(c.r, c.g, c.b, c.a);
 }
 [[nodiscard]] ImVec4 ToImguiVec4(Color c);
+// Returns the font of this kind, or ImGui's current font if it was not loaded.
 [[nodiscard]] ImFont* FontOf(const UiFonts& fonts, FontKind kind);
 
 }  // namespace render

@@ -58,6 +58,7 @@ inline constexpr ImGuiWindowFlags kBareWindow =
 void BeginPanel(const char* id, const Rect& rect, Color fill, bool scrolls = false);
 void EndPanel();
 
+// Returns a canvas that draws into the current ImGui window.
 [[nodiscard]] ImguiCanvas WindowCanvas(const Kit& kit);
 
 // Returns the height of `text` when wrapped to `width`.
@@ -69,6 +70,7 @@ void WrappedText(const Kit& kit, Vec2 corner, std::string_view text, FontKind fo
 // Returns `text`, truncated and followed by "..." if it is wider than `width`.
 [[nodiscard]] std::string Shortened(Canvas& canvas, std::string_view text, const TextStyle& style,
                                     float width);
+// Draws one line of text, ellipsized to `width`.
 void TextWithin(Canvas& canvas, Vec2 at, std::string_view text, const TextStyle& style,
                 float width);
 

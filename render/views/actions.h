@@ -56,6 +56,7 @@ enum class Action : std::uint8_t {
 // controls the cluster. `kSandbox`: outside lessons only, since a lesson has no panels.
 enum class Reach : std::uint8_t { kEverywhere, kTasks, kLaboratory };
 
+// One UI action: its labels, its shortcuts and its handler `does`.
 struct ActionRow {
     Words title{};
     Words about{};
@@ -70,9 +71,11 @@ struct ActionRow {
     std::optional<Reach> reach = {};  // Defaults to the scope of its group.
 };
 
+// Returns all actions, sorted by group.
 [[nodiscard]] std::span<const ActionRow> Actions();
 [[nodiscard]] Words NameOf(ActionChapter chapter);
 
+// Returns why the action is disabled, including by a lesson; empty if it is enabled.
 [[nodiscard]] Words WhyNot(const View& view, const ActionRow& row);
 [[nodiscard]] bool IsOn(const UiState& ui, const ActionRow& row);
 [[nodiscard]] bool IsOn(const UiState& ui, Action action);
@@ -92,6 +95,7 @@ struct Nameable {
     std::vector<std::string> bookmarks{};
 };
 
+// A parsed line of input: the intent to post, a syntax error, or both.
 struct Typed {
     // Set for a command even if it has a syntax error; the app then reports the error.
     std::optional<Intent> wish{};

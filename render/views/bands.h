@@ -12,6 +12,7 @@
 
 namespace render {
 
+// A cursor over the bands of all servers that visits each band once.
 class BandReader {
   public:
     // Returns whether `Read` can resume. If false, the history has changed, moved back or switched

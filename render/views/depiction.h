@@ -12,6 +12,7 @@ namespace render {
 // A server's role as displayed: "paused" and "down" replace the Raft role.
 using RoleMark = raft::sim::Band::State;
 
+// What a log cell displays for one entry.
 struct CellView {
     std::uint64_t index = 0;
     std::size_t term_hue = 0;

@@ -36,6 +36,7 @@ struct Anchor {
     Rect box{};
 };
 
+// Passed to a view as `View::panel` while it draws a figure.
 struct FigurePanel {
     // ---- Input ----
     raft::sim::Micros from = 0;  // The range shown by a view with a time axis.

@@ -46,6 +46,7 @@ constexpr bool operator==(const Wish& /*one*/, const Wish& /*other*/) {
     return true;
 }
 
+// Parses and runs one line of the command language.
 struct RunCommandText {
     std::string text{};  // "crash S3"
 
@@ -55,6 +56,7 @@ struct RunCommandText {
 struct Play {};
 struct Pause {};
 
+// Advances the simulation by `count` events.
 struct StepEvents {
     int count = 1;
 
@@ -78,6 +80,7 @@ struct GoToMoment {
     bool operator==(const GoToMoment&) const = default;
 };
 
+// Seeks to an event of the current branch.
 struct GoToEvent {
     std::uint64_t event_id = 0;
 
@@ -231,6 +234,7 @@ struct Select {
     bool operator==(const Select&) const = default;
 };
 
+// Opens the "why?" card, which shows the causal chain of an event.
 struct AskWhy {
     std::uint64_t event_id = 0;
 
@@ -278,6 +282,7 @@ using AnyIntent =
                  NameRule, Quit, Select, AskWhy, ShowBranches, CompareBranches, Explain, EditDisk,
                  ToggleTheme, ShowExperiment>;
 
+// Any one intent. A struct, so that the variant's special members are compiled only once.
 struct Intent : AnyIntent {
     using AnyIntent::AnyIntent;
     Intent();

@@ -18,6 +18,7 @@ inline constexpr Vec2 kSmallestWindow{1024, 768};
 // Returns the theme at `scale`, reduced if the window would otherwise be too low for the ring.
 [[nodiscard]] Theme ThemeWithin(Vec2 window, ThemeKind kind, float scale);
 
+// The input of `LayOutScreen`: which panels are open, and their preferred sizes.
 struct LayoutWishes {
     float scale = 1;
     float left_width = 0;  // Panel sizes in unscaled pixels; 0 means automatic.
@@ -48,8 +49,8 @@ struct LayoutWishes {
 //   |                      timeline                       |
 //   +-----------------------------------------------------+
 //
-// A closed panel leaves its room to the stage, or to the other one in its column. A window that is
-// too small for story and inspector (`compact`) has both as tabs of the dock instead.
+// The panels' rectangles. A closed panel's space goes to the stage or to the other panel in its
+// column. In a window too small for story and inspector (`compact`), both become dock tabs.
 struct ScreenLayout {
     Rect top{};
     Rect story{};
@@ -65,6 +66,8 @@ struct ScreenLayout {
     bool compact = false;
 };
 
+// Lays out a window of `size`. If the ring would be too small, omits the legend, then the timeline,
+// then the caption.
 [[nodiscard]] ScreenLayout LayOutScreen(Vec2 size, const LayoutWishes& wishes);
 
 // The parts of the ring view's panel, on the stage or in the dock.
@@ -74,6 +77,7 @@ struct StageLayout {
     Rect legend{};  // Empty without a legend.
 };
 
+// Splits `stage` into ring and legend. The legend is omitted if the stage is too low.
 [[nodiscard]] StageLayout LayOutStage(const Rect& stage, bool legend, float scale);
 
 }  // namespace render

@@ -55,6 +55,7 @@ enum class Detail {
 // The term label's font size divided by the disc radius, in the projector theme.
 inline constexpr float kTermLetters = 0.5F;
 
+// Where a server is drawn, and how its labels are placed.
 struct ServerPlace {
     Vec2 center{};
     float radius = 0;
@@ -65,6 +66,7 @@ struct ServerPlace {
     float caption_drop = 0;      // Extra downward offset of the caption.
 };
 
+// Draws `server`'s disc with its labels, selection ring and animations.
 void DrawServer(const View& view, Canvas& canvas, const raft::sim::Server& server,
                 const ServerPlace& place);
 
@@ -97,6 +99,7 @@ void DrawServerFace(Canvas& canvas, const Theme& theme, const ServerFace& face, 
 //   AppendEntries    box of its entries   anything else    square
 //   heartbeat        small diamond
 
+// Where a message is drawn, and in which state.
 struct MessagePlace {
     Vec2 at{};
     Vec2 along{1, 0};  // Unit vector in the direction of travel.

@@ -19,10 +19,12 @@ constexpr Speed kSpeedDefault = 50;  // 1/20: a typical message takes 0.2 s of r
 
 // Rounds to the nearest `Speed` in [`kSpeedMin`, `kSpeedMax`]. NaN gives `kSpeedDefault`.
 [[nodiscard]] Speed SpeedFrom(double virtual_seconds_per_second);
+// Returns the speed in virtual seconds per real second.
 [[nodiscard]] double ToDouble(Speed speed);
 // Formats a speed as "1/20×", "1×" or "2.5×".
 [[nodiscard]] std::string SpeedText(Speed speed);
 
+// The play/pause state and speed. The speed is always in [`kSpeedMin`, `kSpeedMax`].
 class Playback {
   public:
     [[nodiscard]] bool playing() const { return playing_; }

@@ -53,6 +53,7 @@ using Gaps = std::vector<std::pair<std::string_view, std::string>>;
 
 struct UiState;
 
+// Translates UI text into one language, optionally with classroom names. Cheap to copy.
 class Translator {
   public:
     Translator() = default;

@@ -69,6 +69,7 @@ struct Slide {
 // Seconds for which a tooltip stays after the pointer stops moving.
 constexpr float kTipStays = 8;
 
+// All state of the UI that lasts longer than a frame. The app owns it.
 struct UiState {
     // ---- Persisted across launches (app/settings.h) ----
 
@@ -104,7 +105,7 @@ struct UiState {
     // The web app's URL, which prefixes shared links; empty if unknown.
     std::string link_base{};
 
-    // Panel sizes set by dragging a splitter, in logical pixels; 0 means automatic.
+    // Panel sizes set by dragging a splitter, in unscaled pixels; 0 means automatic.
     float left_width = 0;
     float right_width = 0;
     float logs_height = 0;

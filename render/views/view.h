@@ -19,6 +19,8 @@
 
 namespace render {
 
+// References to everything that a view needs for one frame. `cluster` is normally the history's
+// current cluster, but comparisons substitute a copy.
 struct View : Kit {
     const raft::sim::Cluster& cluster;
     const Program& program;
@@ -58,6 +60,7 @@ struct View : Kit {
     void AnchorAt(const Rect& box, raft::NodeId server, raft::Index index) const;
     void AnchorAt(const Rect& box, raft::MessageType type, raft::NodeId from,
                   raft::NodeId to) const;
+    // Queues `intent` for the app, which handles it after the frame.
     void Want(Intent intent) const;
     // Posts a command as an intent, as in `Do(sim::Crash{id})`.
     void Do(const raft::sim::Command& command) const;

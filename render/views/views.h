@@ -33,6 +33,7 @@ void DrawLogsLegend(const View& view, const Rect& area);
 
 using DrawView = void (*)(const View& view, const Rect& area);
 
+// Describes one dockable view.
 struct ViewRow {
     const char* id = "";  // Used in settings and by `render --view`.
     Words name{};

@@ -22,6 +22,7 @@ struct Notice {
     bool answers = false;  // True if it reports the result of a user request rather than an event.
 };
 
+// One event, formatted for the story panel.
 struct StoryLine {
     std::uint64_t event_id = 0;
     std::string time{};      // "412.6 ms"
@@ -41,6 +42,8 @@ struct Death {
     raft::sim::Micros at = 0;
 };
 
+// The recent events of the current branch, up to the current position. Major and minor events are
+// stored separately, so that a flood of minor ones does not evict the major ones.
 class Story {
   public:
     // Limits on the stored major and minor events, which bound memory in a long run.

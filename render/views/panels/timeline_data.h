@@ -17,6 +17,7 @@
 
 namespace render {
 
+// An interval of virtual time in microseconds.
 struct TimelineRange {
     double from = 0;
     double to = 1;
@@ -76,6 +77,7 @@ struct TimelineLine {
     return KindOf(line.type, line.empty);
 }
 
+// An icon for an event, a bookmark or a fork, or for several merged ones.
 struct TimelineMark {
     enum class Of : std::uint8_t { kEvent, kBookmark, kBranch };
 
@@ -92,6 +94,7 @@ struct TimelineMark {
     bool lit = false;
 };
 
+// Everything that the timeline draws for one range.
 struct TimelinePicture {
     std::vector<std::vector<TimelineBand>> lanes{};  // S1 first; sorted and disjoint.
     std::vector<TimelineLine> lines{};

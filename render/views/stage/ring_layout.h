@@ -12,6 +12,7 @@
 
 namespace render {
 
+// The positions and common size of all servers in the ring view, in screen coordinates.
 struct RingLayout {
     Rect area{};
     Vec2 center{};
@@ -35,6 +36,7 @@ struct RingWishes {
     Vec2 dragged_to{};
 };
 
+// Positions `servers` servers in `area`, at the highest detail level that fits.
 [[nodiscard]] RingLayout LayOutRing(const Rect& area, std::size_t servers, float scale,
                                     const RingWishes& wishes = {});
 // Returns the layout of the view's cluster in the current arrangement, ignoring any drag.
@@ -53,10 +55,12 @@ struct Lane {
     float bend = 0;  // Offset of the midpoint, to the right of the direction of travel.
 };
 
+// Returns the point at `fraction`, in [0, 1], of the lane.
 [[nodiscard]] Vec2 PointOn(const Lane& lane, float share);
 // Returns the unit tangent at `fraction`, in [0, 1], of the lane.
 [[nodiscard]] Vec2 DirectionOn(const Lane& lane, float share);
 using LanePoints = std::array<Vec2, 17>;
+// Approximates the lane by a polyline.
 [[nodiscard]] LanePoints PointsOf(const Lane& lane);
 
 // Returns the center line of the link between two servers, from center to center.
@@ -71,6 +75,7 @@ using LanePoints = std::array<Vec2, 17>;
 [[nodiscard]] Vec2 PositionOn(const Lane& lane, float progress);
 
 [[nodiscard]] float DistanceTo(const Lane& lane, Vec2 p);
+// Returns whether the segment from `from` to `to` crosses the lane.
 [[nodiscard]] bool Crosses(const Lane& lane, Vec2 from, Vec2 to);
 
 // ---- Network partitions ----
