@@ -1,4 +1,4 @@
-// Looks up embedded files; their table is written by the build.
+// Looks up embedded files in the table that the build generates.
 #include "app/assets.h"
 
 #include <algorithm>

@@ -1,8 +1,8 @@
-// The files that are embedded in the program: scenarios, lessons, words, fonts.
+// Access to the files embedded in the executable: scenarios, lessons, translations and fonts.
 //
-// The build puts every file under assets/ in, by its path there ("scenarios/figure-8.raft"), and
-// under "fonts/" the fonts that it cut, with the characters of our texts; a machine without the
-// fonts builds a program without.
+// The build embeds every file under assets/ by its relative path ("scenarios/figure-8.raft"). Under
+// "fonts/" it embeds fonts subset to the characters that the program's texts use. A font that is
+// not installed at build time is left out.
 #pragma once
 
 #include <optional>
@@ -16,10 +16,10 @@ struct Asset {
     std::string_view bytes{};  // Followed by a zero byte that is not counted.
 };
 
-// All of them, sorted by path; they live as long as the program.
+// Returns all embedded files, sorted by path. They have static lifetime.
 [[nodiscard]] std::span<const Asset> Assets();
 
-// The bytes of the one with this path, if there is one.
+// Returns the contents of the embedded file at `path`, or nullopt if there is none.
 [[nodiscard]] std::optional<std::string_view> FindAsset(std::string_view path);
 
 }  // namespace app

@@ -1,4 +1,4 @@
-// What the command line asks for, as one value.
+// The parsed command line: one options struct per subcommand, and the parser that produces them.
 #pragma once
 
 #include <cstdint>
@@ -24,7 +24,7 @@
 
 namespace app {
 
-// In pixels of the picture.
+// The size of an image or a window, in pixels.
 struct PictureSize {
     int width = 0;
     int height = 0;
@@ -32,11 +32,12 @@ struct PictureSize {
     bool operator==(const PictureSize&) const = default;
 };
 
-// raftarium [FILE]
+// Options of `raftarium [FILE]`, which opens the window.
 struct WindowOptions {
-    std::string file{};  // Empty: the last session, if there is one, else the default scenario.
-    std::optional<Link> link{};  // If `file` is one.
-    bool fresh = false;          // Not the last session.
+    std::string file{};  // Empty: the last session if there is one, else the default scenario.
+    std::optional<Link> link{};  // Set if `file` is a link.
+    bool fresh = false;          // Do not resume the last session (--new).
+    // Simulated time to skip to at startup.
     raft::sim::Micros at = 0;
     std::optional<render::ThemeKind> theme{};
     std::optional<raft::Language> language{};
@@ -45,26 +46,26 @@ struct WindowOptions {
     std::optional<std::uint64_t> seed{};
 };
 
-// raftarium run FILE
+// Options of `raftarium run FILE`.
 struct RunOptions {
     std::string file{};
     bool json = false;
-    bool all = false;        // Details, too.
-    bool good_part = false;  // Of a file that is damaged.
+    bool all = false;        // Print every event, not only the notable ones.
+    bool good_part = false;  // If the file is damaged, run the part before the damage.
     raft::Language language = raft::Language::kEnglish;
     std::optional<std::uint64_t> seed{};
 };
 
-// raftarium drive
+// Options of `raftarium drive`.
 struct DriveOptions {};
 
-// raftarium list
+// Options of `raftarium list`.
 struct ListOptions {
     bool json = false;
     raft::Language language = raft::Language::kEnglish;
 };
 
-// A panel to be opened or closed.
+// One --panel flag: opens or closes the panel whose visibility is stored in `panel`.
 struct PanelSwitch {
     bool render::UiState::*panel = nullptr;
     bool open = false;
@@ -72,152 +73,159 @@ struct PanelSwitch {
 
 enum class FilmFormat : std::uint8_t { kGif, kWebp, kMp4, kWebm };
 
-// It stands below a film until the next one comes.
+// A caption that is shown below a video from `from` until the next caption starts.
 struct FilmCaption {
     Moment from{};
     std::string text{};
 };
 
-// Of a cluster in motion, instead of one picture.
+// Options of `raftarium render` that apply only to video and animation output.
 struct FilmOptions {
     FilmFormat format = FilmFormat::kGif;
-    std::optional<Moment> from{};  // Else where the script begins,
-    std::optional<Moment> to{};    // and ends.
-    // Its pace: at most one of these three is given.
+    std::optional<Moment> from{};  // Default: the start of the script.
+    std::optional<Moment> to{};    // Default: the end of the script.
+    // The pace. At most one of the next three is set.
     std::optional<render::Speed> speed{};
-    std::optional<raft::sim::Micros> length{};  // Of the film itself.
-    bool by_texts = false;  // Each text of the script stands there until it has been read.
-    std::optional<NumberRange> pages{};  // By texts: these alone.
+    std::optional<raft::sim::Micros> length{};  // Playing time of the video.
+    bool by_texts = false;               // Hold each text of the script long enough to be read.
+    std::optional<NumberRange> pages{};  // If `narrated`: record only these pages.
     std::uint32_t fps = 30;
     std::string title{};
-    std::vector<FilmCaption> captions{};  // In place of the script's texts.
+    std::vector<FilmCaption> captions{};  // Shown instead of the script's texts.
 };
 
-// raftarium render FILE -o OUT
+// Options of `raftarium render FILE -o OUT`. At most one of `figure` and `video` is set; with
+// neither, the output is a screenshot.
 struct RenderOptions {
     std::string file{};
-    std::string out{};                    // Empty: what the script itself asks for,
-    std::string into{};                   // in this folder.
-    std::optional<Moment> at{};           // Of a picture; else where the script ends.
-    std::optional<std::uint32_t> page{};  // A text of the script, as its reader meets it.
+    std::string out{};           // Empty: produce what the script's `render` lines ask for.
+    std::string into{};          // Output directory for those lines.
+    std::optional<Moment> at{};  // Time of a screenshot. Default: the end of the script.
+    std::optional<std::uint32_t> page{};  // Show this page of the script (from 1).
     PictureSize size{1600, 900};
     render::ThemeKind theme = render::ThemeKind::kLight;
     raft::Language language = raft::Language::kEnglish;
     std::optional<std::uint64_t> seed{};
     render::Target select{};
-    std::optional<render::ViewKind> view{};   // In the dock.
-    std::optional<render::ViewKind> stage{};  // On the stage.
+    std::optional<render::ViewKind> view{};   // The view in the dock.
+    std::optional<render::ViewKind> stage{};  // The main view.
+    // Name the servers like pupils of a class.
     bool class_names = false;
+    // Draw only the main view.
     bool alone = false;
     std::vector<PanelSwitch> panels{};
+    // If the file is damaged, use the part before the damage.
     bool good_part = false;
     std::optional<FigureOptions> figure{};
     bool text_as_paths = false;
     std::optional<FilmOptions> film{};
 };
 
-// raftarium export SESSION -o FILE
+// Options of `raftarium export SESSION -o FILE`.
 struct ExportOptions {
     std::string file{};
     std::string out{};
-    std::string branch{};  // Empty: the one that the session stands on.
-    bool whole = false;    // All branches, as a session.
+    std::string branch{};  // Empty: export up to the session's current position.
+    bool whole = false;    // Export all branches, in the saved-session format.
     raft::Language language = raft::Language::kEnglish;
 };
 
-// raftarium explore [FILE]
+// Options of `raftarium explore [FILE]`, the model checker.
 struct ExploreOptions {
     using Bound = std::pair<std::uint32_t raft::sim::Bounds::*, std::uint32_t>;
 
-    std::string file{};    // The search begins where it ends; empty: with a new cluster.
-    std::string sought{};  // Empty: any harm.
+    std::string file{};    // Search from the end of this script. Empty: from a new cluster.
+    std::string sought{};  // The target predicate. Empty: any violation.
     raft::Rules broken{};
     std::optional<std::uint32_t> servers{};
     std::vector<std::string> settings{};  // "prevote=on"
-    std::vector<Bound> bounds{};          // Those that were given.
+    std::vector<Bound> bounds{};          // Bounds given on the command line.
     std::uint32_t megabytes = 2000;
-    std::uint32_t jobs = 0;                   // Threads; 0: as many as there are cores.
-    std::optional<raft::sim::Micros> time{};  // Real time.
+    std::uint32_t jobs = 0;                   // Number of threads; 0: one per core.
+    std::optional<raft::sim::Micros> time{};  // Wall-clock time limit.
     bool json = false;
     raft::Language language = raft::Language::kEnglish;
     std::string out{};
-    std::uint64_t shard = 0;  // Below `shards`.
+    std::uint64_t shard = 0;  // In [0, `shards`).
     std::uint64_t shards = 1;
 };
 
 inline constexpr std::uint32_t kJobsMax = 1024;
 
-// raftarium check
+// Options of `raftarium fuzz`. `raftarium test` uses them too, to choose its seeds.
 struct CheckOptions {
     std::uint64_t first_seed = 1;
     std::uint64_t last_seed = 10'000;
-    std::uint32_t jobs = 0;   // Processes; 0: as many as there are cores.
-    std::uint64_t shard = 0;  // Of `shards`: only seeds that leave this rest.
+    std::uint32_t jobs = 0;   // Number of worker processes; 0: one per core.
+    std::uint64_t shard = 0;  // Run only the seeds with seed % `shards` == `shard`.
     std::uint64_t shards = 1;
-    std::optional<raft::sim::Micros> time{};  // Real time; else until the seeds are done.
-    std::optional<std::uint32_t> servers{};   // Else drawn.
-    std::uint32_t failures_max = 1;           // Then it stops.
+    std::optional<raft::sim::Micros> time{};  // Wall-clock limit. Default: run all seeds.
+    std::optional<std::uint32_t> servers{};   // Default: chosen at random for each seed.
+    std::uint32_t failures_max = 1;           // Stop after this many failures; 0: no limit.
     raft::Rules broken{};
-    std::uint8_t like = 0;  // A place in Profiles().
+    std::uint8_t like = 0;  // Index into `Profiles()`.
     bool json = false;
     raft::Language language = raft::Language::kEnglish;
-    std::string out{};  // A folder for the scripts of failures; empty: they are printed.
+    std::string out{};  // Directory for the scripts of failures. Empty: print them.
 };
 
-// The n-th seed, from 0, of those that the options ask for; false: there are not this many.
+// Sets `seed` to the `n`-th seed (from 0) of this shard's share of the seed range. Returns false if
+// the shard has no more than `n` seeds.
 [[nodiscard]] bool NthSeed(const CheckOptions& options, std::uint64_t n, std::uint64_t& seed);
 
 // Whether --time forbids starting the n-th run, `seconds` after the start. The first run (n = 0) is
 // always made, so that a verdict never rests on zero runs.
 [[nodiscard]] bool IsOutOfTime(const CheckOptions& options, std::uint64_t n, double seconds);
 
-// raftarium experiment WORD...
+// Options of `raftarium experiment WORD...`.
 struct ExperimentOptions {
-    std::string line{};  // One that can be read (raft/sim/experiment/plan.h).
+    std::string line{};  // A valid plan, as text (raft/sim/experiment/plan.h).
     std::string out{};   // Empty: no file is written.
-    bool csv = false;    // Printed in place of the table.
-    double width = 0;    // Of a figure, in millimetres.
+    bool csv = false;    // Print CSV instead of the table.
+    double width = 0;    // Figure width in millimetres.
     bool serif = false;
     raft::Language language = raft::Language::kEnglish;
     std::uint32_t shard = 1;  // From 1 to `shards`.
     std::uint32_t shards = 1;
 };
 
-// raftarium storm PROGRAM...
+// Options of `raftarium test PROGRAM...`, the black-box tester.
 struct StormOptions {
-    std::vector<std::string> program{};      // With its arguments.
-    std::optional<storm::LabStage> stage{};  // Else one after the other.
-    std::string replay{};                    // A file whose steps take the place of the seeds.
-    CheckOptions runs{};                     // Of each stage.
+    std::vector<std::string> program{};      // The server's executable and its arguments.
+    std::optional<storm::LabStage> stage{};  // Default: all levels, in order.
+    std::string replay{};                    // A file whose steps are run instead of random seeds.
+    CheckOptions runs{};                     // The seeds to run at each level.
 };
 
-// raftarium grade FILE...
+// Options of `raftarium grade FILE...`.
 struct GradeOptions {
-    std::vector<std::string> files{};  // Or folders.
-    std::string out{};                 // A file for a spreadsheet; empty: it is printed.
+    std::vector<std::string> files{};  // Files or directories.
+    std::string out{};                 // A CSV or JSON file to write. Empty: print the grades.
     bool csv = false;
     bool json = false;
     raft::Language language = raft::Language::kEnglish;
 };
 
-// raftarium explain FILE...
+// Options of `raftarium explain FILE...`, the log analyzer.
 struct ExplainOptions {
-    std::vector<std::string> files{};  // Or folders; "-" is standard input.
-    std::string out{};                 // For a script; empty: none, or it is printed.
-    bool as_script = false;            // The faults to play with, in place of the recording.
+    std::vector<std::string> files{};  // Files or directories; "-" is standard input.
+    std::string out{};                 // Where to write the script. Empty: no file is written.
+    // Write a script that simulates the same faults, instead of the imported trace. It is printed
+    // if `out` is empty.
+    bool as_script = false;
     bool json = false;
     std::optional<NumberRange> terms{};
     raft::Language language = raft::Language::kEnglish;
 };
 
-// raftarium link FILE
+// Options of `raftarium link FILE`.
 struct LinkOptions {
     std::string file{};
     std::string base{};
     raft::Language language = raft::Language::kEnglish;
 };
 
-// Asked for help or for the version: the text to print.
+// The result of --help or --version: the text to print.
 struct PrintOptions {
     std::string text{};
 };
@@ -227,13 +235,14 @@ using Options =
                  StormOptions, ExploreOptions, ExportOptions, GradeOptions, ExplainOptions,
                  LinkOptions, ExperimentOptions, PrintOptions>;
 
-// As the call wants it by --lang, even a call that is wrong; else as the system does.
+// Returns the language given by --lang, even if the rest of the command line is invalid; otherwise
+// that of the system locale.
 [[nodiscard]] raft::Language LanguageOfCall(int argc, const char* const* argv);
 
-// REQUIRES: argc >= 1, as main gets it.
+// Parses the arguments of `main`. Returns an error for invalid usage. REQUIRES: argc >= 1.
 [[nodiscard]] Result<Options> ParseOptions(int argc, const char* const* argv);
 
-// The page of --help; for an empty word, that of the program.
+// Returns the --help text of `subcommand`, or of the whole program if it is empty or unknown.
 [[nodiscard]] std::string HelpOf(std::string_view subcommand, raft::Language language);
 
 }  // namespace app

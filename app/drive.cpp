@@ -1,4 +1,4 @@
-// Commands in, answers in JSON out.
+// Implements `raftarium drive`: dispatches queries and commands, and builds their JSON responses.
 #include "app/drive.h"
 
 #include <algorithm>
@@ -121,7 +121,8 @@ EventChoice ReadChoice(Reader& reader) {
     return choice;
 }
 
-// For each curve the values of its runs, rising; times in microseconds, null for those given up.
+// Responds with the sorted values of each series. Times are in microseconds; null marks a run that
+// was abandoned.
 Json ExperimentAnswer(Reader& reader) {
     const raft::sim::ExperimentPlan plan = raft::sim::ReadPlan(reader);
     if (reader.failed()) return nullptr;
@@ -163,7 +164,7 @@ Drive::Drive() : own_(std::make_shared<raft::sim::History>()), history_(own_.get
 
 Drive::Drive(raft::sim::History& history, Act act) : history_(&history), act_(std::move(act)) {}
 
-// ---- Its own words ----
+// ---- Queries ----
 
 std::optional<Json> Drive::AnswerOwnWord(Reader& reader) {
     const auto* row = raft::sim::FindCommand(reader.TakeAnyWord());
@@ -191,7 +192,7 @@ Json Drive::Why(Reader& reader) {
     return reader.failed() ? Json() : WhyJson(*history_, event);
 }
 
-// With servers named, these alone.
+// If servers are named, reports only those.
 Json Drive::State(Reader& reader) const {
     std::vector<raft::NodeId> named;
     LogPart part;
@@ -290,14 +291,14 @@ Json Drive::Do(const Command& command) {
     if (const auto refusal = act_(command)) {
         return Failure(CodeName(refusal->code), refusal->error.english(), std::nullopt);
     }
-    // What lies between here and there happened before: a jump brings only what is new.
+    // A seek reports only newly simulated events, not the recorded ones that it skips.
     const bool jumped = history_->jumps() - history_->beginnings() != jumps;
     if (jumped) last = history_->branch() == before ? end : cluster().last_event();
     if (cluster().events().empty() && cluster().last_event() > last) {
         again_ = history_->Events(history_->branch(), last + 1, cluster().last_event());
     }
     const bool of_history = KindOf(command) == raft::sim::CommandKind::kHistory;
-    // An act in the past begins a branch, which nobody asked for by name.
+    // Acting in the past starts a branch implicitly, so the response names it.
     return Success(of_history || history_->branch() != before);
 }
 

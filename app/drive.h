@@ -1,4 +1,4 @@
-// One command a line in, one JSON object a line out: for programs that drive a cluster.
+// The protocol of `raftarium drive`: one command per input line, one JSON object per output line.
 #pragma once
 
 #include <cstddef>
@@ -16,28 +16,31 @@
 
 namespace app {
 
-// Which events come with the answers, as `events` sets it.
+// Selects the events that responses include. Set by the `events` command.
 struct EventChoice {
-    std::vector<std::string_view> kinds{};                       // Empty: of every kind.
-    std::vector<raft::NodeId> servers{};                         // Empty: wherever it happened.
-    std::size_t last = std::numeric_limits<std::size_t>::max();  // Only the last ones.
+    std::vector<std::string_view> kinds{};                       // Empty: all kinds.
+    std::vector<raft::NodeId> servers{};                         // Empty: all servers.
+    std::size_t last = std::numeric_limits<std::size_t>::max();  // Keep only the last N matches.
 
+    // Whether `event` matches `kinds` and `servers`. The caller applies `last`.
     [[nodiscard]] bool Takes(const raft::sim::Event& event) const;
 };
 
+// Executes commands and queries on a cluster on behalf of another program, and responds in JSON.
 class Drive {
   public:
     using Act = std::function<raft::sim::Outcome(const raft::sim::Command&)>;
-    // On a cluster of its own: five servers, seed 1.
+    // Drives a cluster of its own: five servers, seed 1.
     Drive();
-    // On one that is acted on by others, too; every command goes through `act`.
+    // Drives a shared `history`, which must outlive this object. Commands are executed through
+    // `act`.
     Drive(raft::sim::History& history, Act act);
 
-    // What one line of input is answered with, whatever bytes it holds. Refused, it leaves the
-    // cluster as it was.
+    // Executes one input line, which may hold arbitrary bytes, and returns the response. A rejected
+    // line leaves the cluster unchanged.
     [[nodiscard]] Json Answer(std::string_view line);
-    // The same, printed event by event: as JSON, all of a long run's would take ten times the
-    // memory that they take in the cluster.
+    // Like `Answer`, but streams the response to `print` event by event. As one JSON value, the
+    // events of a long run would need ten times the memory that they take in the cluster.
     void PrintAnswer(std::string_view line, const std::function<void(std::string_view)>& print);
 
     [[nodiscard]] const raft::sim::Cluster& cluster() const { return history_->cluster(); }
@@ -45,10 +48,11 @@ class Drive {
   private:
     using Reader = raft::sim::Reader;
 
-    // An answer whose "events", the last field, are still to come: those of told_.
+    // Executes `line` and returns the response with its last field, "events", still empty. The
+    // events that belong there are left in `reported_`.
     [[nodiscard]] Json Begin(std::string_view line);
-    // `state`, `help` and the like, which are no commands of scripts. Nothing for other lines.
-    // Where the reader fails, that is the answer.
+    // Answers a query that is not a script command, such as `state` or `help`. Returns nullopt for
+    // other lines. If `reader` has failed afterwards, its error is the response.
     [[nodiscard]] std::optional<Json> AnswerOwnWord(Reader& reader);
     [[nodiscard]] Json Compare(Reader& reader);
     [[nodiscard]] Json Why(Reader& reader);
@@ -60,8 +64,9 @@ class Drive {
     std::shared_ptr<raft::sim::History> own_{};
     raft::sim::History* history_;
     Act act_;
-    std::optional<EventChoice> choice_{};    // Nothing: all of them.
-    std::vector<raft::sim::Event> again_{};  // Where somebody else has taken them.
+    std::optional<EventChoice> choice_{};  // nullopt: report all events.
+    // Events simulated again because `act_` had already consumed them.
+    std::vector<raft::sim::Event> again_{};
     std::vector<const raft::sim::Event*> told_{};
 };
 

@@ -1,4 +1,4 @@
-// Frames of Dear ImGui that nobody sees, whose shapes go to paper.
+// Lays out figures: runs views in a headless ImGui context and records them in a display list.
 
 #include "app/figure.h"
 
@@ -28,11 +28,11 @@ namespace {
 using render::Rect;
 using render::Vec2;
 
-// How many points of print are one unit: the smallest letters are eight points high then.
+// Points per drawing unit, chosen so that the smallest text is 8 points high.
 constexpr double kUnit = 0.775;
 constexpr double kPointsInMillimetre = 72 / 25.4;
 
-// ImGui without a screen: letters are measured, and nothing else is done with them.
+// A temporary ImGui context without a renderer. Its fonts serve only to measure text.
 class Press {
   public:
     Press(Vec2 size, bool serif) : window_(ImGui::GetCurrentContext()) {
@@ -75,22 +75,23 @@ class Press {
     }
 
   private:
-    ImGuiContext* window_;  // Which may be in the middle of a frame; null: there is none.
+    ImGuiContext* window_;  // The previous context, possibly mid-frame; may be null.
     render::UiFonts fonts_{};
 };
 
-// ---- The moments of a figure ----
+// ---- The times shown in a figure ----
 
 using AnnotationLines = std::vector<const raft::sim::Script::Line*>;
 
+// One point in time that the figure shows.
 struct Shot {
-    Session* session = nullptr;  // It stands there.
-    std::string heading{};       // "(b) 245 ms"; empty for the only one.
+    Session* session = nullptr;  // Positioned at that time.
+    std::string heading{};       // "(b) 245 ms"; empty if the figure has only one.
     AnnotationLines annotations{};
 };
 
-// Those that stand before this bookmark; without a name, those at the end of the script, where only
-// pictures may follow them.
+// Returns the annotations between `bookmark` and the previous bookmark. For an empty name, returns
+// those at the end of the script, which only `render` lines may follow.
 AnnotationLines AnnotationsBefore(const raft::sim::Script& script, const std::string& bookmark) {
     AnnotationLines found;
     bool drawn = false;
@@ -105,7 +106,7 @@ AnnotationLines AnnotationsBefore(const raft::sim::Script& script, const std::st
     return bookmark.empty() ? found : AnnotationLines();
 }
 
-// With each bookmark of the script in place of "bookmarks".
+// Expands "bookmarks" to one entry per bookmark of the script.
 Result<std::vector<Moment>> EachMoment(const raft::sim::Script& script,
                                        const std::vector<Moment>& wanted) {
     constexpr std::size_t kLetters = 26;
@@ -128,8 +129,8 @@ Result<std::vector<Moment>> EachMoment(const raft::sim::Script& script,
                             {{"most", kLetters}, {"n", moments.size()}})};
 }
 
-// Each moment has a session of its own, in `sessions`: a script can begin another cluster between
-// two of them, and then there is no way back.
+// Creates one session per time, stored in `sessions`. One would not do: a script may replace its
+// cluster between two times, and then cannot seek back.
 Result<std::vector<Shot>> ShotsOf(Session& session, const FigureOptions& options,
                                   std::deque<Session>& sessions) {
     const raft::sim::Script& script = session.script().script;
@@ -159,7 +160,7 @@ Result<std::vector<Shot>> ShotsOf(Session& session, const FigureOptions& options
     return shots;
 }
 
-// ---- The figure in words ----
+// ---- Alt text ----
 
 // "S1: 1 1 4; S2: 1"
 std::string TermsInLogs(const raft::sim::Cluster& cluster, raft::Language language) {
@@ -210,9 +211,9 @@ std::string DescriptionOfShots(const std::vector<Shot>& shots, bool logs,
     return text;
 }
 
-// ---- The figure on paper ----
+// ---- Layout ----
 
-// Panel after panel, as many side by side as can be read.
+// Arranges the panels in a grid with as many columns as stay legible.
 class Sheet {
   public:
     Sheet(const std::vector<Shot>& shots, render::UiState& ui, const FigureOptions& options,
@@ -236,7 +237,7 @@ class Sheet {
         for (const Shot& shot : shots_) {
             const auto panels = PanelsOf(shot, wide);
             if (!panels.ok()) return Error{panels.error()};
-            // The views of one moment stand under one heading.
+            // The views of one time start a new row and share a heading.
             if (panels.value().size() > 1) placed += (columns - placed % columns) % columns;
             float head = 0;
             for (const auto& panel : panels.value()) {
@@ -257,7 +258,7 @@ class Sheet {
                 ->DrawOn(*sketch, {0, sketch->Bounds().max.y + theme_.space.hair});
         };
         if (HasLogs()) below(&render::DrawLogsLegend);
-        // Nobody shall take a run with a broken rule for Raft. The ring says so itself.
+        // A run with an injected bug must be marked as such. The ring view does that itself.
         if (std::ranges::count(options_.views, render::ViewCalled("ring")) == 0) {
             below([](const render::View& view, const Rect& area) {
                 render::DrawStamp(view, *view.paper, area);
@@ -270,7 +271,7 @@ class Sheet {
     using Drawing = std::unique_ptr<render::Sketch>;
 
     static constexpr float kBetween = 14;
-    static constexpr float kTallest = 8000;  // Of a panel: some two metres.
+    static constexpr float kTallest = 8000;  // Maximum panel height, about two metres.
 
     [[nodiscard]] bool HasLogs() const {
         return std::ranges::count(options_.views, render::ViewCalled("logs")) > 0;
@@ -279,8 +280,8 @@ class Sheet {
         return (width_ + kBetween) / static_cast<float>(columns) - kBetween;
     }
 
-    // Logs can be narrow, and say themselves when it is too much; other views want half a page.
-    // Afterwards logs_ has what all logs need.
+    // Log panels can be narrow and report when they are too crowded; other views need half a page.
+    // Also sets `logs_` to column sizes that fit all logs.
     std::size_t ChooseColumns() {
         const std::size_t panels = shots_.size() * options_.views.size();
         const bool logs_alone = HasLogs() && options_.views.size() == 1;
@@ -295,7 +296,7 @@ class Sheet {
             logs_ = panel.logs;
             if (columns == 1 || (!panel.crowded && panel.no_room.empty())) break;
         }
-        // Rows are as even as they can be.
+        // Balance the rows.
         const std::size_t rows = (panels + columns - 1) / columns;
         return (panels + rows - 1) / rows;
     }
@@ -308,7 +309,7 @@ class Sheet {
         if (view == render::ViewCalled("roles")) return 240 + servers * 4;
         if (view == render::ViewCalled("clients")) return 210;
         if (view == render::ViewCalled("inside")) return std::max(wide, 700.0F);
-        // The others begin at the top, and what they leave over is cut off.
+        // Other views draw from the top, and the unused space is cropped.
         return view == render::ViewCalled("ring") ? wide * 0.8F : kTallest;
     }
 
@@ -316,7 +317,7 @@ class Sheet {
         ui_.own_of_session = {};
         const render::FigurePanel wanted = panel;
         Drawing paper;
-        // What depends on the layout settles in the second frame; only the last one is kept.
+        // The layout settles in the second frame; only the last frame is used.
         for (int frame = 0; frame < 3; ++frame) {
             paper = std::make_unique<render::Sketch>(metrics_);
             panel = wanted;
@@ -334,7 +335,7 @@ class Sheet {
                 .paper = &paper};
     }
 
-    // As high as it needs to be.
+    // Draws one panel, increasing its height until the view fits.
     Result<Drawing> PanelOf(const Shot& shot, render::ViewKind view, float wide,
                             render::FigurePanel& panel) {
         constexpr raft::sim::Micros kLast = 60 * raft::sim::kMillisecond;
@@ -364,7 +365,7 @@ class Sheet {
                        {{"view", render::RowOf(view).id}})};
     }
 
-    // One for each view. A note goes to the first one that shows what it points at.
+    // Draws one panel per view. Each note goes on the first panel that shows its target.
     Result<std::vector<Drawing>> PanelsOf(const Shot& shot, float wide) {
         std::vector<Drawing> panels;
         AnnotationLines left = shot.annotations;
@@ -409,14 +410,14 @@ class Sheet {
 
     [[nodiscard]] Figure Finish(const render::Sketch& panels) {
         const Rect drawn = panels.Bounds();
-        // What is narrower than the paper stands in its middle.
+        // Centre a drawing that is narrower than the figure.
         const float left = std::round((drawn.min.x + drawn.max.x - width_) / 2);
         const Rect area{{left, std::floor(drawn.min.y)},
                         {left + width_, std::ceil(drawn.max.y + 1)}};
         const auto sketch = std::make_shared<render::Sketch>(metrics_);
         sketch->CutTo(drawn.width() > width_ ? render::Union(area, drawn) : area);
         if (theme_.dark) {
-            // Its letters could not be read on white paper.
+            // Light text needs a dark background on a white page.
             sketch->CutTo(sketch->area().Inset(-theme_.space.small));
             sketch->FillRect(sketch->area(), 0, theme_.panel);
         }
@@ -440,7 +441,7 @@ class Sheet {
     render::UiState& ui_;
     const FigureOptions& options_;
     const ClockRange range_;
-    const float width_;  // In units, as everything here.
+    const float width_;  // In drawing units, like all lengths here.
     const render::Theme theme_;
     Press press_;
     ImDrawList list_;
@@ -455,7 +456,7 @@ Result<Figure> DrawShots(const std::vector<Shot>& shots, render::UiState& ui,
                          const FigureOptions& options) {
     const auto range = RangeOf(shots.front().session->script(), options.from, options.to);
     if (!range.ok()) return Error{range.error()};
-    ui.reduced_motion = true;  // Else a commit that still spreads would be a colour of its own.
+    ui.reduced_motion = true;  // Otherwise a commit could be caught mid-animation.
     ui.legend_open = false;
     return Sheet(shots, ui, options, range.value()).Draw();
 }
@@ -489,15 +490,15 @@ Result<Figure> DrawFigure(Session& session, render::UiState& ui, const FigureOpt
     return DrawShots(shots.value(), ui, options);
 }
 
-// The cluster at the moment when the rule was met.
+// Draws the cluster on the lesson page that introduces the rule.
 static Result<Figure> DrawRule(const raft::sim::RuleCard& card, raft::Language language) {
     Session session = SessionAt(card);
     const auto parts = session.narration().parts.value_or(std::vector<raft::sim::ScreenPart>());
-    // Paper has the laboratory's smaller cells, with the lesson's few marks.
+    // Use the sandbox's smaller cells, but only the marks that the lesson shows.
     session.Apply(render::AskNarrator{render::AskNarrator::Wish::kFreely});
     render::UiState ui{.language = language, .laboratory = true};
     FigureOptions options{.views = {*render::ViewNamed(card.view)}, .width = 84};
-    // Five logs are so tall that the picture is made smaller anyway; lists of voters need the room.
+    // Five logs are so tall that the figure is scaled down anyway; voter lists need the width.
     if (std::string_view(card.view) == "logs" && session.cluster().servers().size() > 4)
         options.width = 130;
     using Part = raft::sim::ScreenPart;
@@ -507,7 +508,7 @@ static Result<Figure> DrawRule(const raft::sim::RuleCard& card, raft::Language l
     return DrawShots({{&session}}, ui, options);
 }
 
-// "What I know" on sheets of A4, one below the other.
+// Draws the student's review cards on A4 pages, stacked vertically.
 static Result<Figure> DrawKnowledge(const render::UiState& ui) {
     constexpr float kWide = 820;
     constexpr float kHigh = kWide * 297 / 210;

@@ -1,5 +1,5 @@
-// Figures for papers and slides: views alone, without the window's controls. What draws them knows
-// no files: a page can offer them as well.
+// Figures for papers and slides: views drawn without the window's controls. This code does no file
+// I/O, so the web build uses it too.
 #pragma once
 
 #include <memory>
@@ -15,47 +15,50 @@
 
 namespace app {
 
+// What a figure shows, and how large it is.
 struct FigureOptions {
     std::vector<render::ViewKind> views{render::ViewCalled("ring")};
-    // Each view at each of them, in this order; none: where the session stands.
+    // Each view is drawn at each of these times, in order. Empty: at the session's current time.
     std::vector<Moment> moments{};
-    // Of views with a time axis. Nothing: up to the moment, from the beginning; a time diagram has
-    // the last sixty milliseconds.
+    // The range of views that have a time axis. Default: from the start of the run to the time
+    // drawn; for the time diagram, the last 60 ms.
     std::optional<Moment> from{};
     std::optional<Moment> to{};
+    // Marks to leave out.
     std::vector<raft::sim::ScreenPart> without{};
     double width = 180;  // In millimetres.
     bool serif = false;
 };
 
+// A finished figure: a display list plus metadata, not yet encoded in a file format.
 struct Figure {
     std::shared_ptr<render::Sketch> drawing{};
     double width = 0;  // In millimetres.
     bool serif = false;
     std::string title{};
-    std::string description{};            // Of what is drawn, for those who cannot see it.
-    std::vector<raft::Phrase> remarks{};  // For its author: labels and notes that are not in it.
-    int sheets = 1;     // Of equal height, one below the other; a PDF has a page for each.
-    std::string csv{};  // The numbers behind a chart.
+    std::string description{};            // Alt text.
+    std::vector<raft::Phrase> remarks{};  // For the author: labels and notes that were left out.
+    int sheets = 1;                       // Pages of equal height, stacked vertically in `drawing`.
+    std::string csv{};                    // The numbers behind a chart.
 };
 
-// For those who cannot see it; the first sentence says most of it.
+// Returns one sentence of alt text: the cluster's size, time, leader and commit progress.
 [[nodiscard]] std::string DescriptionOf(const raft::sim::Cluster& cluster, raft::Language language);
 
-// Letters are eight to ten points high at that width. Several moments are called (a), (b), (c), and
-// have the script's notes and arrows. An error where a moment does not come, or
-// something of the cluster would have to be left out.
+// Draws the figure described by `options`. Text is 8 to 10 points high at the given width. Several
+// times are labelled (a), (b), (c) and carry the script's notes and arrows. Returns an error if a
+// time never occurs in the run, or if part of the cluster would not fit.
 [[nodiscard]] Result<Figure> DrawFigure(Session& session, render::UiState& ui,
                                         const FigureOptions& options);
-// What the window's sheet of figures asks for, in the looks of the window.
+// Draws the figure requested in the export dialog, with the window's language and layout.
 [[nodiscard]] Result<Figure> DrawFigure(Session& session, const render::UiState& window,
                                         const render::FigureWish& wish);
 
-// The charts of an experiment, `width` millimetres wide.
+// Draws the charts of an experiment, `width` millimetres wide.
 [[nodiscard]] Figure DrawFigure(const raft::sim::Study& study, raft::Language language,
                                 double width, bool serif);
 
-// As an SVG file whose letters are text.
+// Returns the contents of an SVG file in which text remains text, not outlines.
 [[nodiscard]] std::string SvgOf(const Figure& figure);
 
 }  // namespace app

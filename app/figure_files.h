@@ -1,4 +1,4 @@
-// Figures as files, where there is a disk to write on.
+// Encodes figures and saves them as files. The desktop and web builds each implement this header.
 #pragma once
 
 #include <optional>
@@ -9,13 +9,14 @@
 
 namespace app {
 
-// kSvgOfPaths has letters that look the same everywhere, and can't be searched.
+// `kSvgOfPaths` draws text as outlines, which look the same everywhere but cannot be searched.
 enum class FigureFormat { kSvg, kSvgOfPaths, kPdf, kPng, kCsv };
 
+// Returns the contents of a file in `format`. Desktop only.
 [[nodiscard]] std::string FileOf(const Figure& figure, FigureFormat format);
 
-// What the window's sheet of figures asks for; the session's notice tells what came of it, and
-// UiState::figure_file where it is.
+// Saves the figure requested in the export dialog. Reports the result as the session's notice; on
+// the desktop, also stores the path in `UiState::figure_file`.
 void SaveFigure(Session& session, render::UiState& window, const render::SaveFigure& wish);
 
 #ifdef __EMSCRIPTEN__
@@ -24,10 +25,11 @@ inline constexpr bool kWritesPdf = false;
 inline constexpr bool kWritesPdf = true;
 #endif
 
-// ---- The folder, in the program that the desktop has for it ----
+// ---- Opening the system's file manager ----
 
+// Whether a file manager can be opened (xdg-open is on the PATH). False in the web build.
 [[nodiscard]] bool CanShowFolders();
-// The one in which this file is.
+// Opens the directory that contains `file`.
 void ShowFolderOf(const std::string& file);
 
 }  // namespace app

@@ -1,4 +1,5 @@
-// Links, modes, devices and full disks, in one place.
+// POSIX implementation of the file utilities. Handles symbolic links, modes, devices and full
+// disks.
 
 #include "app/files.h"
 
@@ -37,7 +38,8 @@ namespace {
 
 namespace files = std::filesystem;
 
-// Up to the end, or a little beyond the limit. False: errno says why it ended early.
+// Reads to the end of the file, or until `text` exceeds the limit. On failure returns false with
+// errno set.
 bool ReadToEnd(int file, std::string& text) {
     constexpr int kMomentMs = 1000;
     std::array<char, 65536> buffer;  // NOLINT(cppcoreguidelines-pro-type-member-init)
@@ -50,8 +52,8 @@ bool ReadToEnd(int file, std::string& text) {
         }
         if (count == 0 && (waited || !text.empty())) return true;
         if (count < 0 && errno != EAGAIN && errno != EINTR) return false;
-        // A pipe gives nothing while somebody could still write, and ends at once where nobody has
-        // opened it yet: whoever was started together with this program gets a moment to do so.
+        // A FIFO that no writer has opened yet reports end of file at once. Give a writer that was
+        // started together with this program one second to open it.
         waited = count == 0;
         pollfd more{file, POLLIN, 0};
         (void)poll(&more, 1, waited ? kMomentMs : -1);
@@ -59,19 +61,18 @@ bool ReadToEnd(int file, std::string& text) {
     return true;
 }
 
-// True as well where a file system knows no such thing.
+// Also succeeds on file systems that do not support fsync.
 bool SyncToDisk(int file) {
     return fsync(file) == 0 || errno == EINVAL;
 }
 
-// A device, a pipe, or what standard output goes to anyway, under whatever name: there, what was
-// written before stays.
+// Writes in place, without truncating: for devices, pipes, and any path to standard output.
 bool WriteThrough(const std::string& path, bool is_output, std::string_view bytes) {
     OpenFile file(is_output ? dup(STDOUT_FILENO) : open(path.c_str(), O_WRONLY | O_CLOEXEC));
     return file.ok() && WriteAll(file.number(), bytes) && file.Close();
 }
 
-// What a link names, there or not, also by way of other links. REQUIRES: they lead somewhere.
+// Follows a chain of symbolic links; the target need not exist. REQUIRES: there is no cycle.
 files::path BehindLinks(files::path path) {
     std::error_code problem;
     while (files::is_symlink(path, problem)) {
@@ -80,7 +81,7 @@ files::path BehindLinks(files::path path) {
     return path;
 }
 
-// Creates a file that was not there before; its name goes into `path`.
+// Creates a new file in `folder`, stores its name in `path`, and returns its descriptor or -1.
 int CreateFresh(const files::path& folder, std::string& path) {
     int file = -1;
     for (int number = 1; file < 0 && (number == 1 || errno == EEXIST); ++number) {
@@ -90,14 +91,14 @@ int CreateFresh(const files::path& folder, std::string& path) {
     return file;
 }
 
-// A file of the owner and the mode of another; not every user may give files away.
+// Copies the mode of `other` and, if permitted, its owner.
 bool TakeAfter(int file, const struct stat& other) {
     [[maybe_unused]] const bool given = fchown(file, other.st_uid, other.st_gid) == 0;
     return fchmod(file, other.st_mode & 07777U) == 0;
 }
 
-#ifndef __EMSCRIPTEN__  // A page gets no signals.
-// While it is there, those that would end the program wait: half a file would stay behind.
+#ifndef __EMSCRIPTEN__  // The web build has no signals.
+// Blocks termination signals while it exists, so that no temporary file is left behind.
 class SignalsWait {
   public:
     SignalsWait() {
@@ -115,7 +116,7 @@ class SignalsWait {
 };
 #endif
 
-// Beside it, then in its place. `old` is null where there is none.
+// Writes a temporary file and renames it to `path`. `old` is null if `path` does not exist.
 bool ReplaceFile(const files::path& path, const struct stat* old, std::string_view bytes) {
 #ifndef __EMSCRIPTEN__
     const SignalsWait signals;
@@ -134,7 +135,7 @@ bool ReplaceFile(const files::path& path, const struct stat* old, std::string_vi
         errno = why;
         return false;
     }
-    // Without that a power cut could bring the old one back.
+    // Sync the directory; otherwise a power failure could undo the rename.
     const OpenFile listed(open(folder.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
     if (listed.ok()) (void)SyncToDisk(listed.number());
     return true;
@@ -227,7 +228,7 @@ Result<Done> ExpectToWrite(const std::string& path) {
     return writable ? Result<Done>(Done{}) : CannotWrite(path);
 }
 
-// ---- A file that somebody else is writing ----
+// ---- Watching a file ----
 
 FileWatch::Stamp FileWatch::StampOf(const std::string& path) {
     struct stat found {};
@@ -258,7 +259,7 @@ bool FileWatch::Changed(const std::string& path, raft::sim::Micros real) {
     return true;
 }
 
-// ---- A file of one's own ----
+// ---- Locking a file ----
 
 OwnFile::OwnFile(const std::string& path) : path_(path) {
     if (path.empty()) return;
@@ -275,7 +276,7 @@ OwnFile::OwnFile(const std::string& path) : path_(path) {
     }
 }
 
-// ---- Saving beside the window ----
+// ---- Saving in the background ----
 
 bool BackgroundSave::Due(raft::sim::Micros real) {
     since_ = std::min(since_ + real, kEvery);
@@ -295,7 +296,7 @@ void BackgroundSave::Begin(Save save) {
 }
 
 void BackgroundSave::Repeat() {
-    // Where there is no thread for it, Finish does it.
+    // Without a thread, the save runs inside `Finish`.
 #ifdef __EMSCRIPTEN__
     constexpr auto kHow = std::launch::deferred;
 #else

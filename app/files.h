@@ -1,4 +1,4 @@
-// Files written whole or not at all, read up to a limit, taken by one window, saved beside it.
+// File utilities: atomic writes, size-limited reads, change detection, locks and background saving.
 #pragma once
 
 #include <unistd.h>
@@ -15,12 +15,12 @@
 #include "raft/sim/cluster/time.h"
 
 #ifdef __APPLE__
-extern "C" char** environ;  // No header there declares it.
+extern "C" char** environ;  // No macOS header declares it.
 #endif
 
 namespace app {
 
-// A file's number, closed at the latest when it goes; -1: there is none.
+// Owns a file descriptor and closes it on destruction. -1 means none.
 class OpenFile {
   public:
     explicit OpenFile(int number) : number_(number) {}
@@ -33,54 +33,59 @@ class OpenFile {
 
     [[nodiscard]] int number() const { return number_; }
     [[nodiscard]] bool ok() const { return number_ >= 0; }
-    // False where a disk says only now that it is full.
+    // Returns false if close(2) fails, for example because the disk turns out to be full.
     bool Close() { return !ok() || close(std::exchange(number_, -1)) == 0; }
 
   private:
     int number_;
 };
 
-// Whatever interrupts it. False: errno says why not.
+// Writes all of `bytes`, retrying after partial writes and EINTR. On failure returns false with
+// errno set.
 [[nodiscard]] bool WriteAll(int file, std::string_view bytes);
 
 // ---- Whole files ----
 
-// More than any session, and little enough for any machine. What is larger is a file of another
-// kind, or a device without an end.
+// The input size limit (64 MiB): larger than any session, small enough to hold in memory. Anything
+// larger is another kind of file or an endless device.
 constexpr std::size_t kInputMax = std::size_t{64} << 20U;
 
-// A pipe is read to its end, as long as somebody can still write into it.
+// Reads a file, or a pipe until all writers have closed it. Returns an error if it is unreadable, a
+// directory, an empty pipe, or larger than `kInputBytesMax`.
 [[nodiscard]] Result<std::string> ReadWhole(const std::string& path);
 
-// Of a file that lies on a disk, a thousand bytes at most; nothing where it cannot be read.
+// Returns the first 1,000 bytes of a regular file, or "" if it is not one or is unreadable.
 [[nodiscard]] std::string BeginningOf(const std::string& path);
 
-// The .raft files of a folder, by name; none where it cannot be read.
+// Returns the sorted paths of the .raft files in `folder`; empty if it is unreadable.
 [[nodiscard]] std::vector<std::string> ScriptsIn(const std::string& folder);
 
 // Whether the path leads to the same file as standard output, as /dev/stdout does.
 [[nodiscard]] bool IsStandardOutput(const std::string& path);
-// On failure the file is as it was, and nothing else is left behind. It keeps its mode, and a link
-// goes on naming it. A device or a pipe gets the bytes as they come.
+// Replaces the file atomically: on failure it is unchanged and no temporary file remains. The mode
+// is preserved and symbolic links are followed. Devices, pipes and standard output are written
+// directly.
 [[nodiscard]] Result<Done> WriteWhole(const std::string& path, std::string_view bytes);
-// What WriteWhole would say of a folder or a file that refuses: for whoever has long work before
-// it.
+// Checks, without writing, that permissions allow `WriteFileAtomically` to write `path`. Call it
+// before long work in order to fail early.
 [[nodiscard]] Result<Done> ExpectToWrite(const std::string& path);
 
-// ---- A file that somebody else is writing ----
+// ---- Watching a file ----
 
+// Detects changes to a file by polling stat(2).
 class FileWatch {
   public:
-    // `real` time has passed since the last call. True once after each change, when nobody has
-    // written to it for a moment. Another path than before begins anew; an empty one is no file.
+    // Returns true once per change, after the file has been stable for `kEvery`. `real` is the
+    // wall-clock time since the last call. A different `path` restarts the watch; "" watches
+    // nothing.
     bool Changed(const std::string& path, raft::sim::Micros real);
-    // How often it is worth asking.
+    // The polling interval.
     static constexpr raft::sim::Micros kEvery = 120 * raft::sim::kMillisecond;
 
   private:
-    // Changes with whatever is done to it; editors also put another file in its place.
+    // Identifies one version of a file. Includes the inode, because editors often replace files.
     struct Stamp {
-        std::uint64_t file = 0;  // 0: there is none.
+        std::uint64_t file = 0;  // The inode; 0: no regular file exists.
         std::int64_t size = 0;
         std::int64_t seconds = 0;
         std::int64_t nanoseconds = 0;
@@ -95,18 +100,18 @@ class FileWatch {
     Stamp last_{};
 };
 
-// ---- A file that this window alone writes ----
-//
-// What is taken is the lock beside it, which the system gives back however the program ends.
+// ---- Locking a file ----
 
+// Claims a path for this process by locking PATH.lock. The operating system releases the lock
+// however the process ends.
 class OwnFile {
   public:
-    // `path`, or path-2, path-3 and so on before its ending; with an empty path there is none.
-    // Where no lock can be had at all, it is `path` as for a single window.
+    // Claims `path` or, if that is taken, the first free one of NAME-2.EXT, NAME-3.EXT and so on.
+    // If locking is impossible, uses `path` unlocked. An empty `path` claims nothing.
     explicit OwnFile(const std::string& path);
 
     [[nodiscard]] const std::string& path() const { return path_; }
-    // No other window was there before.
+    // Whether `path` itself was free, that is, no other window holds it.
     [[nodiscard]] bool first() const { return first_; }
 
   private:
@@ -115,36 +120,36 @@ class OwnFile {
     OpenFile lock_{-1};
 };
 
-// ---- Saving beside the window ----
-//
-// What cannot be saved is tried again, a moment later each time, for as long as it takes.
+// ---- Saving in the background ----
 
+// Runs one save at a time on another thread (in the web build, inside `Finish`). A failed save is
+// retained, so that the owner can retry it until it succeeds.
 class BackgroundSave {
   public:
     using Save = std::function<Result<Done>()>;
-    // From one beginning to the next. What a disk then needs fits into the rest of a second.
+    // The interval between the starts of two saves. It leaves the disk the rest of a second.
     static constexpr raft::sim::Micros kEvery = 500 * raft::sim::kMillisecond;
 
-    // `real` time has passed since the last call. True once every kEvery, while no save is under
-    // way: now is the time for the next one.
+    // Returns true when the next save may start: `kEvery` has passed and none is in progress.
+    // `real` is the wall-clock time since the last call.
     [[nodiscard]] bool Due(raft::sim::Micros real);
-    // REQUIRES: Due said so, or Finish was called.
+    // Starts `save`. REQUIRES: `Due` returned true, or `Finish` was called.
     void Begin(Save save);
-    // The last one once more. REQUIRES: as for Begin, and it failed.
+    // Retries the last save. REQUIRES: as for `Begin`, and that save failed.
     void Repeat();
-    // Waits for the end of a save that is under way.
+    // Waits for the save in progress, if any.
     void Finish();
 
-    // Whether the last save that began is known to have succeeded.
+    // Whether the most recently started save is known to have succeeded.
     [[nodiscard]] bool done() const { return !under_way_.valid() && why_not_.empty(); }
-    // Why the last one failed; empty: it did not.
+    // The error of the last finished save; empty if it succeeded.
     [[nodiscard]] const raft::Phrase& why_not() const { return why_not_; }
 
   private:
     Save save_{};
     raft::Phrase why_not_{};
     raft::sim::Micros since_ = kEvery;
-    std::future<Result<Done>> under_way_{};  // The last member: it is waited for at the end.
+    std::future<Result<Done>> under_way_{};  // Declared last, so that it is joined first.
 };
 
 }  // namespace app

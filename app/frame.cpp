@@ -1,4 +1,5 @@
-// Fonts and renderer of Dear ImGui, and what the program tells its views.
+// Sets up ImGui's fonts and renderer, passes the session to the views, and dispatches their
+// intents.
 
 #include "app/frame.h"
 
@@ -34,17 +35,17 @@ constexpr const char* kShaders = "#version 300 es";
 constexpr const char* kShaders = "#version 330 core";
 #endif
 
-// At scale 1, where nothing else is asked for.
+// The default font size at scale 1.
 constexpr float kFontSize = 15;
 
-// ImGui's sizes are heights of lines, from the highest ascender to the lowest descender, and so are
-// these, in units of the letters' own size. Their ratio makes Chinese as large as Latin beside it.
+// Line heights in ems. ImGui sizes fonts by line height (ascender to descender), so these ratios
+// are needed to give Chinese and Latin text the same em size.
 constexpr float kInterLine = 1.2102F;
 constexpr float kSerifLine = 1.1074F;
 constexpr float kMonoLine = 1.32F;
 
-// Null when the program was built without the font. What is merged lends its characters to the font
-// that was added last, where that one has none of its own.
+// Returns null if the font is not embedded. A `merged` font supplies the glyphs that the previously
+// added font lacks.
 ImFont* AddFont(std::string_view path, float size, bool merged = false) {
     const auto bytes = FindAsset(path);
     if (!bytes || bytes->size() > std::numeric_limits<int>::max()) {
@@ -52,15 +53,15 @@ ImFont* AddFont(std::string_view path, float size, bool merged = false) {
         return nullptr;
     }
     ImFontConfig config;
-    config.FontDataOwnedByAtlas = false;  // It is part of the program.
+    config.FontDataOwnedByAtlas = false;  // The data is embedded in the executable.
     config.MergeMode = merged;
-    // ImGui takes a pointer that it could write to, and does not.
+    // ImGui takes a non-const pointer but does not write through it.
     void* data = const_cast<char*>(bytes->data());
     return ImGui::GetIO().Fonts->AddFontFromMemoryTTF(data, static_cast<int>(bytes->size()), size,
                                                       &config);
 }
 
-// Behind a font of this size, whose lines are so high.
+// Adds a Chinese fallback to the last font, which has `size` and the line height `line` (in ems).
 void MergeChinese([[maybe_unused]] float size, float line, bool strong) {
 #ifdef __EMSCRIPTEN__
     MergeBrowsersLetters(1 / line, strong);
@@ -71,9 +72,8 @@ void MergeChinese([[maybe_unused]] float size, float line, bool strong) {
 #endif
 }
 
-// With another session, views forget what they remembered of the last one. A demonstration that
-// was opened, and a lesson that was finished, has its tick. A scenario about a class wants its
-// servers to be pupils while it is open.
+// Syncs `ui` with the session. When the session changes, resets per-session view state. Marks
+// opened scenarios and finished lessons as done. Applies a scenario's pupil names while it is open.
 void FollowSession(const Session& session, render::UiState& ui) {
     if (ui.session_id == session.id()) {
         NoteLearning(session, ui);
@@ -89,7 +89,7 @@ void FollowSession(const Session& session, render::UiState& ui) {
         }
         return;
     }
-    // The first one was there before anybody chose.
+    // The first session was opened by default, not by the user.
     const bool chosen = ui.session_id != 0;
     ui.session_id = session.id();
     ui.answers_noted = session.answered().size();
@@ -104,14 +104,14 @@ void FollowSession(const Session& session, render::UiState& ui) {
     const bool lesson = !session.script().lesson.empty();
     const bool known = FindScenario(source) || source == kDareId;
     if (chosen && !seen && !lesson && known) ui.opened.push_back(source);
-    // Whoever leaves a lesson for the laboratory finds the ring and the logs there, as in it.
+    // A lesson docks the logs by default, so that the sandbox looks the same afterwards.
     const std::string& wish = session.script().view;
     if (const auto view = render::ViewNamed(lesson && wish.empty() ? "logs" : wish);
         view && *view != ui.stage_view && !ui.slide) {
         ui.dock_view = *view;
         ui.dock_open = true;
     }
-    // The first page says so itself.
+    // The start page has its own message for this.
     if (lesson && session.continued() && !ui.start_open) {
         ui.told = raft::Fill(_("You go on where you left this lesson. {key} begins it anew."),
                              {{"key", render::KeyOf(render::Action::kRestart, ui.language)}})
@@ -161,7 +161,7 @@ std::vector<render::JsonField> FieldsOf(const Json& json) {
     return fields;
 }
 
-// What the views are told of the session.
+// Builds the views' interface to the session.
 render::Program ProgramOf(Session& session, const render::UiState& ui) {
     const auto& damage = session.damaged();
     return {
@@ -215,7 +215,7 @@ render::UiFonts LoadFonts(float scale, bool serif) {
     const float size = kFontSize * scale;
     render::UiFonts fonts;
     const float line = serif ? kSerifLine : kInterLine;
-    // Signs that the serif lacks are Inter's.
+    // Glyphs that the serif font lacks come from Inter.
     const auto add = [&](const char* name, const char* with_serifs) {
         ImFont* const font = serif ? AddFont(with_serifs, size) : nullptr;
         if (font == nullptr) return AddFont(name, size);
@@ -236,7 +236,7 @@ Gui::Gui(float scale) {
     IMGUI_CHECKVERSION();
     ImGui::CreateContext();
     ImGuiIO& io = ImGui::GetIO();
-    io.IniFilename = nullptr;  // Nothing is written beside the user's files.
+    io.IniFilename = nullptr;  // Do not write imgui.ini into the user's directory.
     io.LogFilename = nullptr;
     fonts_ = LoadFonts(scale);
     ok_ = ImGui_ImplOpenGL3_Init(kShaders);
@@ -268,14 +268,14 @@ void Gui::SkipDrawing() {
 void RunFrame(Session& session, render::UiState& ui, const render::UiFonts& fonts,
               raft::sim::Micros real) {
     session.front().SetFilm(ui.film);
-    // Behind the start page, two futures and experiments, time stands.
+    // Time is paused while the start page, the what-if comparison or the experiments page is open.
     session.Advance(ui.start_open || ui.what_if_open || ui.experiment_open ? 0 : real);
     FollowSession(session, ui);
     const render::Theme theme =
         render::ThemeWithin(render::FromImgui(ImGui::GetIO().DisplaySize), ui.theme, ui.scale);
     render::ApplyStyle(theme);
     const auto intents = render::DrawScreen({theme, fonts}, ProgramOf(session.front(), ui), ui);
-    // They take effect in the next picture, never in the middle of one.
+    // Intents are applied after drawing, so that each frame shows a consistent state.
     for (const render::Intent& intent : intents) {
         const auto* const select = std::get_if<render::Select>(&intent);
         if (select != nullptr && session.front().AnswerBy(select->target)) continue;

@@ -1,4 +1,4 @@
-// One picture of a session by Dear ImGui, on any OpenGL context.
+// Renders one frame of a session with Dear ImGui, on any OpenGL context.
 #pragma once
 
 #include "app/session.h"
@@ -9,11 +9,12 @@
 
 namespace app {
 
-// Adds our fonts to ImGui's atlas, each with Chinese behind it. One that the program was built
-// without stays null, or, for the regular one, ImGui's own takes its place.
-// `serif`: as a figure may want it. REQUIRES: an ImGui context.
+// Adds the program's fonts to ImGui's atlas, each with a Chinese fallback. A font that is not
+// embedded stays null; ImGui's default font then stands in for the regular one. `serif` selects
+// serif fonts, for figures. REQUIRES: a current ImGui context.
 [[nodiscard]] render::UiFonts LoadFonts(float scale, bool serif = false);
 
+// Owns an ImGui context, its fonts and its OpenGL renderer.
 class Gui {
   public:
     // REQUIRES: an OpenGL 3.3 core context is current, and its functions are loaded.
@@ -22,16 +23,16 @@ class Gui {
     Gui(const Gui&) = delete;
     Gui& operator=(const Gui&) = delete;
 
-    // Whether the renderer started; nothing else may be called when it did not.
+    // Whether the renderer was initialized. If not, no other method may be called.
     [[nodiscard]] bool ok() const { return ok_; }
     [[nodiscard]] const render::UiFonts& fonts() const { return fonts_; }
 
     void NewFrame();
-    // Draws what has been said since NewFrame into the current framebuffer, which it clears.
-    // REQUIRES: ImGui::Render has been called.
+    // Clears the current framebuffer and draws the frame into it. `width` and `height` are in
+    // pixels. REQUIRES: `ImGui::Render` has been called.
     void Draw(int width, int height);
-    // Instead of Draw, for a frame that nobody looks at: the next ones find their letters all the
-    // same.
+    // Replaces `Draw` for a frame that is not shown. It still uploads the font textures that later
+    // frames need.
     void SkipDrawing();
 
   private:
@@ -39,11 +40,12 @@ class Gui {
     bool ok_ = false;
 };
 
-// Between ImGui's NewFrame and its Render. `real` is the time since the last picture.
+// Advances the session by `real`, the wall-clock time since the last frame, builds the whole UI and
+// applies the user's intents. Call it between ImGui's `NewFrame` and `Render`.
 void RunFrame(Session& session, render::UiState& ui, const render::UiFonts& fonts,
               raft::sim::Micros real);
 
-// One view for a figure, likewise; no time passes.
+// Like `RunFrame`, but builds a single view for a figure, and no time passes.
 void RunAlone(Session& session, render::UiState& ui, const render::Kit& kit,
               render::FigurePanel& panel, render::DrawView draw, const render::Rect& area);
 

@@ -1,4 +1,4 @@
-// What the program tells programs outside: each thing once, field by field.
+// Encodes servers, messages, events and histories as JSON, field by field.
 
 #include "app/json.h"
 
@@ -25,9 +25,9 @@ using raft::sim::Micros;
 using raft::sim::Request;
 using raft::sim::Server;
 
-// ---- Words ----
+// ---- Names ----
 
-// As configured: a follower that its own configuration has as a learner is a learner.
+// A follower that is a learner in its own configuration is reported as "learner".
 const char* RoleName(const raft::Node& node) {
     const bool learner = node.role() == raft::Role::kFollower &&
                          node.configuration().IsLearner(node.id()) &&
@@ -35,12 +35,12 @@ const char* RoleName(const raft::Node& node) {
     return learner ? "learner" : NameOf(node.role());
 }
 
-// "S3"; null for nobody.
+// "S3", or null for nullopt.
 Json NameJson(std::optional<raft::NodeId> id) {
     return id ? Json(raft::sim::PrintServer(*id)) : Json(nullptr);
 }
 
-// Null where the event concerns nobody.
+// Null for id 0, which means no server.
 Json SomebodyJson(raft::NodeId id) {
     return raft::Number(id) == 0 ? Json(nullptr) : NameJson(id);
 }
@@ -89,7 +89,7 @@ Json ValueJson(const raft::Message& message, const raft::MessageField& field) {
     return *std::get<std::uint64_t*>(field.value);
 }
 
-// `due` is null while it waits for somebody to deliver or release it.
+// `due` is nullopt while the message is held for manual delivery or release.
 Json MessageJson(raft::sim::MessageId id, const raft::Message& message, raft::sim::Micros sent_at,
                  std::optional<raft::sim::Micros> due) {
     Json json = {{"id", id},
@@ -99,16 +99,16 @@ Json MessageJson(raft::sim::MessageId id, const raft::Message& message, raft::si
                  {"term", message.term},
                  {"sent_us", sent_at},
                  {"due_us", due ? Json(*due) : Json(nullptr)}};
-    raft::Message copy = message;  // The fields of a constant one would need a second list.
+    raft::Message copy = message;  // `FieldsOf` has no const overload.
     for (const auto& field : raft::FieldsOf(copy)) {
         if (!json.contains(field.name)) json[field.name] = ValueJson(message, field);
     }
     return json;
 }
 
-// ---- What a server decided ----
+// ---- Protocol events ----
 
-// Adds the fields of what happened inside a server.
+// A visitor that adds the fields of a protocol event.
 struct AddDecision {
     Json& json;
 
@@ -288,7 +288,7 @@ struct AddDecision {
     }
 };
 
-// ---- What happened in the cluster ----
+// ---- Cluster events ----
 
 void AddStall(Json& json, const raft::sim::StallEvent& stall) {
     json["stall"] = NameOf(stall.stall);
@@ -298,7 +298,7 @@ void AddStall(Json& json, const raft::sim::StallEvent& stall) {
     json["needed"] = stall.needed;
 }
 
-// Adds the fields of what happened in the cluster.
+// A visitor that adds the fields of a cluster event.
 struct AddBody {
     Json& json;
 
@@ -398,7 +398,7 @@ Json DiskJson(const raft::DiskState& durable) {
             {"snapshot_index", durable.log.base().index}};
 }
 
-// What is left of the election timer on the server's own clock; null when none runs.
+// The time left on the election timer, by the server's own clock; null if it is not running.
 Json ElectionTimerJson(const Cluster& cluster, const Server& server) {
     if (!server.up() || !server.node().election_timer_runs()) return nullptr;
     const raft::Micros left =
@@ -406,12 +406,11 @@ Json ElectionTimerJson(const Cluster& cluster, const Server& server) {
     return std::max<raft::Micros>(left, 0);
 }
 
-// What is left, on the server's own clock, of the lease that lets it answer reads; null when it has
-// none.
+// The time left on the read lease, by the server's own clock; null if there is no lease.
 Json LeaseJson(const Cluster& cluster, const Server& server) {
     const auto left = server.up() ? server.node().LeaseLeft() : std::nullopt;
     if (!left) return nullptr;
-    // The node hears of time only when something happens; how much has passed since?
+    // The node's clock advances only on input, so subtract the time since its last input.
     const auto until = server.node().UntilTimer();
     const auto until_now = server.UntilTimer(cluster.now());
     const raft::Micros since = until && until_now ? *until - *until_now : 0;
@@ -458,9 +457,9 @@ Json RequestJson(const Request& request) {
     return json;
 }
 
-// ---- Why chains and comparisons ----
+// ---- Causal chains and branch comparisons ----
 
-// Null if it is not on this branch.
+// The event with its "text"; null if it is not on the current branch.
 Json ToldJson(History& history, EventId id) {
     const auto events = history.Events(history.branch(), id, id);
     if (events.empty()) return nullptr;
@@ -477,7 +476,7 @@ Json SideJson(const Server* server) {
             {"commit", node.commit_index()}, {"last_index", node.log().last_index()}};
 }
 
-// The first of them.
+// The first of `acts` as a command, or null if there is none.
 Json ActJson(const std::vector<raft::sim::Act>& acts) {
     return acts.empty() ? Json(nullptr) : Json(raft::sim::Print(acts[0].command));
 }
@@ -532,7 +531,7 @@ Json FlightJson(const raft::sim::Flight& flight) {
 Json ServerJson(const Cluster& cluster, const Server& server, const LogPart& part) {
     const raft::Node& node = server.node();
     if (const auto& recorded = cluster.recorded()) {
-        // What no log says is null, or left out.
+        // An imported trace: whatever the logs do not reveal is null or omitted.
         return {{"id", raft::sim::PrintServer(server.id())},
                 {"up", server.known() ? Json(server.up()) : Json()},
                 {"role", server.known() ? Json(RoleName(node)) : Json()},

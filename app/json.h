@@ -1,6 +1,6 @@
-// The cluster in JSON: state, messages and events, field by field as programs outside rely on it.
+// JSON encoding of cluster state, messages and events. External programs depend on these fields.
 //
-// Names are written as people see them ("S3"), nobody is null, and the order of the fields is kept.
+// Servers are written by display name ("S3"), "no server" is null, and field order is preserved.
 #pragma once
 
 #include <limits>
@@ -19,41 +19,44 @@ namespace app {
 
 using Json = nlohmann::ordered_json;
 
-// One line, without its end. Bytes that are no UTF-8 are replaced, so that it is always valid.
+// Serializes `json` as one line without a newline. Invalid UTF-8 is replaced, so this never fails.
 [[nodiscard]] std::string Line(const Json& json);
 
+// Encodes the log entry at `index`.
 [[nodiscard]] Json EntryJson(raft::Index index, const raft::Entry& entry);
-// A message on its link.
+// Encodes a message in flight.
 [[nodiscard]] Json FlightJson(const raft::sim::Flight& flight);
-// Of the entries of logs, those that are listed.
+// The inclusive range of log indices to list. The default is the whole log.
 struct LogPart {
     raft::Index first = 1;
     raft::Index last = std::numeric_limits<raft::Index>::max();
 };
+// Encodes one server. For an imported trace, what the logs do not reveal is null or omitted.
 [[nodiscard]] Json ServerJson(const raft::sim::Cluster& cluster, const raft::sim::Server& server,
                               const LogPart& part = {});
-// {"id":...,"cause":...,"at_us":...,"kind":...} and the fields of its kind.
+// Returns {"id":...,"cause":...,"at_us":...,"kind":...} plus the fields of the event's kind.
 [[nodiscard]] Json EventJson(const raft::sim::Event& event);
 
-// {"ok":true,"now_us":...,"servers":[...],...}: what equal runs agree on. So it names no event,
-// since a cluster's are numbered on from those of the one before it.
+// Returns {"ok":true,"now_us":...,"servers":[...],...}. Equal runs give equal values. Event ids are
+// therefore omitted: their numbering continues from the previous cluster.
 [[nodiscard]] Json StateJson(const raft::sim::Cluster& cluster, const LogPart& part = {});
-// The same, and the events that violations clash with, and where in its history it stands:
-// "branch", and the fields of BranchesJson.
+// As above, plus the event that each violation conflicts with ("clash") and the fields "branch",
+// "branches" and "bookmarks" of `BranchesJson`.
 [[nodiscard]] Json StateJson(const raft::sim::History& history, const LogPart& part = {});
-// {"ok":true,"now_us":...,"branch":"main","branches":[...],"bookmarks":[...]}
+// Returns {"ok":true,"now_us":...,"branch":"main","branches":[...],"bookmarks":[...]}.
 [[nodiscard]] Json BranchesJson(const raft::sim::History& history);
 
-// {"ok":true,"now_us":...,"branch":...,"event":{...},"chain":[...],"left_out":0}: from the cause of
-// the event back to its root, each as an event with its "text"; a message that arrived or was lost
-// says in "sent_us" when it was sent.
+// Returns {"ok":true,"now_us":...,"branch":...,"event":{...},"chain":[...],"left_out":0}. The chain
+// runs from the event's direct cause to its root cause; each element is an event with its "text". A
+// message that was delivered or lost also has "sent_us".
 [[nodiscard]] Json WhyJson(raft::sim::History& history, raft::sim::EventId event);
-// {"ok":true,"now_us":...,"left":{...},"right":{...},"parted":{...},"servers":[...]}: each branch
-// as it is at this moment, or at its end if it does not reach that.
+// Returns {"ok":true,"now_us":...,"left":{...},"right":{...},"parted":{...},"servers":[...]}. Each
+// branch is taken at the current time, or at its end if it ends earlier.
 [[nodiscard]] Json CompareJson(raft::sim::History& history, raft::sim::BranchId left,
                                raft::sim::BranchId right);
 
-// The answer of a search, its bounds (null: none), and the commands of the run that it found.
+// Encodes a model checker result: its verdict, bounds (null: unbounded) and, if a run was found,
+// the commands of that run.
 [[nodiscard]] Json InquiryJson(const raft::sim::Inquiry& inquiry);
 
 }  // namespace app

@@ -1,4 +1,4 @@
-// Feeds raft/course/knowledge.h and raft/course/student.h with what happens in a session.
+// Updates the student model (raft/course/knowledge.h, raft/course/student.h) from a session.
 
 #include "app/learning.h"
 
@@ -13,7 +13,7 @@ namespace app {
 
 namespace {
 
-// The kind of "practice:who-can-win:7:2": what stands between the colons.
+// Returns "who-can-win" for "practice:who-can-win:7:2".
 std::string KindIn(const std::string& exercise) {
     return exercise.substr(kPractice.size(),
                            exercise.find(':', kPractice.size()) - kPractice.size());
@@ -21,8 +21,8 @@ std::string KindIn(const std::string& exercise) {
 
 }  // namespace
 
-// Of a lesson only wrong answers count, once: they tell what to practise. Whoever goes on without
-// an answer may be a teacher.
+// In a lesson only wrong answers are recorded, once each, since they show what to practise. A
+// skipped question does not count: the user may be a teacher.
 static void NoteAnswers(const Session& session, render::UiState& ui) {
     const std::string& source = session.script().source;
     for (; ui.answers_noted < session.answered().size(); ++ui.answers_noted) {
@@ -49,12 +49,12 @@ static void NoteAnswers(const Session& session, render::UiState& ui) {
     }
 }
 
-// An exercise that fits what is known of its reader. Nobody gets the same one twice, or not for
-// long.
+// Chooses an exercise and a level for the student. The seed comes from the clock, so repeats are
+// rare.
 static std::string FittingExercise(const std::string& wished, const render::UiState& ui) {
     using raft::sim::Exercise;
     const std::string kind = KindIn(wished);
-    if (wished.size() > kPractice.size() + kind.size()) return wished;  // It names a single one.
+    if (wished.size() > kPractice.size() + kind.size()) return wished;  // It already names a seed.
     const auto now = std::chrono::system_clock::now().time_since_epoch();
     const std::string seed = std::to_string(now / std::chrono::milliseconds(1) % 99991);
     if (raft::sim::CardOfPuzzle(wished) != nullptr) return wished + ":" + seed;
@@ -90,7 +90,7 @@ void NoteLearning(const Session& session, render::UiState& ui) {
     for (const raft::sim::RuleCard& card : raft::sim::RuleCards()) {
         const std::string& lesson = LessonOf(card).id;
         const bool here = session.script().source == lesson && text.starts_with(card.at);
-        // A lesson can have been finished before there was such a page.
+        // A finished lesson counts too: it may have been read before this page was added.
         if (here || std::ranges::count(ui.opened, lesson) > 0) ui.knowledge.Meet(card, ui.today);
     }
 }
@@ -101,7 +101,7 @@ render::OpenScenario ForStudent(const render::OpenScenario& wish, const render::
     if (!wish.path.starts_with(kRulePage)) return wish;
     const auto* const card = raft::sim::FindCard(wish.path.substr(kRulePage.size()));
     if (card == nullptr) return wish;
-    // As a link, since a lesson by its name would go on where it was left.
+    // Use a link, because opening the lesson by id would resume at the saved page.
     return {"#" + LessonOf(*card).id +
             "&page=" + std::to_string(SessionAt(*card).narration().page)};
 }

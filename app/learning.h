@@ -1,4 +1,4 @@
-// What a student takes along from one session to the next, and where it leads back to.
+// Tracks a student's progress across sessions, and chooses exercises and lesson pages from it.
 #pragma once
 
 #include "app/session.h"
@@ -6,14 +6,16 @@
 
 namespace app {
 
+// Returns the local date, as days since 1970-01-01.
 [[nodiscard]] raft::sim::Day Today();
 
-// Notes the rules that the reader has met and the answers given, since the last call.
+// Records in `ui` the rules that the student has seen and the answers given since the last call.
 void NoteLearning(const Session& session, render::UiState& ui);
-// "practice:" and "rule:" name something that depends on the student; anything else stays as it is.
+// Resolves a "practice:" path to an exercise that suits the student, and a "rule:" path to the
+// lesson page that introduces the rule. Returns other requests unchanged.
 [[nodiscard]] render::OpenScenario ForStudent(const render::OpenScenario& wish,
                                               const render::UiState& ui);
-// The rule's lesson, read up to the page on which it is met; at its end if there is no such page.
+// Returns the rule's lesson, advanced to the page that introduces it, or else to its end.
 [[nodiscard]] Session SessionAt(const raft::sim::RuleCard& card);
 
 }  // namespace app

@@ -1,4 +1,4 @@
-// Links: read, written, followed, and found for where one stands.
+// Parses, formats and follows links, and builds the link for a session's current state.
 
 #include "app/link.h"
 
@@ -31,13 +31,13 @@ using raft::sim::Act;
 using raft::sim::Micros;
 using raft::sim::Place;
 
-// ---- Letters that go through any program ----
+// ---- Percent-encoding ----
 
 bool IsDigit(char c) {
     return c >= '0' && c <= '9';
 }
 
-// Neither the end of a link in somebody's text nor a sign of its own there.
+// Whether `c` needs no escaping: it neither ends a URL in running text nor acts as markup.
 bool IsPlain(char c) {
     const bool letter = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
     return letter || IsDigit(c) || std::string_view("-.:,/=").find(c) != std::string_view::npos;
@@ -59,7 +59,7 @@ std::string Escaped(std::string_view text) {
     return escaped;
 }
 
-// Nothing where it is no text.
+// Returns nullopt for an invalid escape, or unless the result is one line of valid UTF-8.
 std::optional<std::string> Unescaped(std::string_view escaped) {
     std::string text;
     for (std::size_t i = 0; i < escaped.size(); ++i) {
@@ -95,7 +95,7 @@ bool IsAddress(std::string_view text) {
     return text.starts_with("https://") || text.starts_with("http://");
 }
 
-// ---- Its parts ----
+// ---- Parameters ----
 
 std::optional<std::size_t> CountIn(std::string_view text) {
     constexpr std::size_t kMost = 99'999;
@@ -103,7 +103,7 @@ std::optional<std::size_t> CountIn(std::string_view text) {
     return count && *count <= kMost ? count : std::nullopt;
 }
 
-// What can stand behind a word of a link; false: it makes no sense there.
+// One link parameter. `take` stores the value in the link and returns false if it is invalid.
 struct LinkPart {
     std::string_view key;
     const char* example;
@@ -160,7 +160,7 @@ Error NoTextIn(std::string_view part) {
                             {{"part", part}})};
 }
 
-// "at=3.2s".
+// Parses one parameter, such as "at=3.2s", into `link`.
 std::optional<Error> TakePart(std::string_view part, Link& link) {
     const std::size_t equals = std::min(part.find('='), part.size());
     const std::string_view key = part.substr(0, equals);
@@ -246,9 +246,9 @@ std::string WriteLink(const Link& link) {
     return text;
 }
 
-// ---- Following one ----
+// ---- Following a link ----
 
-// What nobody wrote a script for.
+// The empty script of the sandbox.
 static LoadedScript FreePlay() {
     return {.title = _("Free play"), .view = "logs"};
 }
@@ -262,7 +262,7 @@ Result<LoadedScript> ScriptOf(const Link& link) {
     if (!link.story.empty()) {
         auto script = UnderstandScript("link", link.story);
         if (script.ok()) script.value().source = WriteLink({.story = link.story});
-        // A kept session names the file that it began with, and a link leads to no file.
+        // A saved session names its original file, but a link must not lead to any file.
         if (script.ok() && script.value().kept)
             script.value().kept->scenario = script.value().source;
         return script;
@@ -355,14 +355,14 @@ Result<Done> LinkGuide::Open(Session& self, const Link& link, LoadedScript scrip
         self.work_.next.reset();
         return lost;
     }
-    // What is opened after it is told as always.
+    // Scripts opened later are narrated as usual.
     self.host_.narrates = true;
     if (!next.works()) self.TakePrepared();
     return Done{};
 }
 
 void LinkGuide::Follow(Session& self, const Link& link) {
-    // Beyond that nobody would wait for it.
+    // Give up on links that would take unreasonably long.
     constexpr raft::sim::EventId kEventsMax = 10'000'000;
     self.work_.events_max = kEventsMax;
     const auto then = [&self](Session::Errand errand) {
@@ -389,7 +389,7 @@ void LinkGuide::Follow(Session& self, const Link& link) {
     if (link.after) {
         then_at_once([after = *link.after](Session& session) { GoBehind(session, after); });
     } else if (link.at) {
-        // Where no text waits, the script goes on meanwhile.
+        // Unless the link stops at a page, the script keeps running meanwhile.
         then([at = *link.at, with_script = link.page == 0](Session& session) {
             if (at < session.history_.now()) {
                 session.history_.GoUntil(at);
@@ -420,7 +420,7 @@ void LinkGuide::GoBehind(Session& self, std::size_t count) {
     }
     const Place place = count == 0 ? Place{} : acts[count - 1]->after;
     self.history_.Go({self.history_.branch(), place});
-    // What was done there later must not come in between.
+    // Branch, so that the scenario's later actions are not replayed.
     if (!self.history_.at_end()) self.history_.Do(raft::sim::MakeBranch{"link"});
 }
 
@@ -451,7 +451,7 @@ void LinkGuide::DoAgain(Session& self, const std::string& act,
         commands.push_back(std::get<raft::sim::Command>(std::move(*parsed)));
     }
     for (auto command = commands.rbegin(); command != commands.rend(); ++command) {
-        // The scenario may have set a bookmark there itself.
+        // History commands may fail: the scenario may already have set the same bookmark.
         const bool may_fail = KindOf(*command) == raft::sim::CommandKind::kHistory;
         self.work_.errands.push_front(
             [command = *command, refused = may_fail ? Session::Refused() : fail](Session& s) {
@@ -473,23 +473,24 @@ void LinkGuide::StandThere(Session& self, bool behind_acts) {
     self.Gather();
 }
 
-// ---- Finding one ----
+// ---- Building a link ----
 
 namespace {
 
-// Lines of a way as a link says them: short, and texts of the scenario by their numbers.
+// Shortens script lines to "do=" items: "run 5ms" becomes "5ms", and long lines that occur in the
+// scenario become line numbers.
 std::vector<std::string> ActsFrom(const std::vector<std::string>& way,
                                   const raft::sim::Script& script) {
     constexpr std::size_t kShort = 16;
     constexpr std::string_view kRun = "run ";
     std::vector<std::string> acts;
-    std::size_t first = 0;  // Of the lines of the scenario that the last act names; 0: none.
+    std::size_t first = 0;  // The scenario lines of the last item; 0: it is no range.
     std::size_t last = 0;
     for (const std::string& line : way) {
         std::size_t number = 0;
         for (const auto& one : script.lines) {
             const auto here = static_cast<std::size_t>(one.line);
-            // Where the same is said twice, the one that follows the last.
+            // Among duplicate lines, prefer the one that continues the range.
             if (line.size() <= kShort || (number > 0 && here != last + 1)) continue;
             if (one.line > 0 && raft::sim::Print(one.command) == line) number = here;
         }
@@ -511,10 +512,10 @@ std::vector<std::string> ActsFrom(const std::vector<std::string>& way,
 
 Result<Link> LinkGuide::LinkHere(Session& self) {
     using State = render::Narration::State;
-    // On the way to a text: that one.
+    // Between two pages, link to the next one.
     if (self.narrator_.Present().state == State::kMoves)
         self.WithNarrator([&] { self.narrator_.GoOn(self.run()); });
-    // Each link that may lead here is tried, which takes as long as it took to get here.
+    // Each candidate link is verified by replaying it, which costs as much as the run so far.
     constexpr raft::sim::EventId kEventsMax = 300'000;
     const raft::Words too_much =
         _("no link leads here: too much has happened; save it as a script instead");
@@ -552,7 +553,7 @@ std::size_t LinkGuide::PageIn(const Session& self, const LoadedScript& script) {
         return there.ok() && there.value().narrator_.line() == self.narrator_.line();
     };
     if (told.page == 0 || waits_at(told.page)) return told.page;
-    // Whoever went back and did something else can have met a text twice, or passed one over.
+    // A user who went back and acted differently may have seen a page twice or skipped one.
     std::size_t page = told.pages;
     while (page > 0 && !waits_at(page)) page -= 1;
     return page;
@@ -568,7 +569,7 @@ std::optional<Link> LinkGuide::LinkFrom(const Session& self, Link link,
     at.at = self.history_.now();
     if (LeadsHere(self, At(at, script))) return at;
     if (script.script.lines.empty()) return std::nullopt;
-    // What the scenario does by itself, up to where somebody did something else.
+    // Find the common prefix of the scenario's own actions and the user's.
     Session own(script);
     if (link.page > 0) own.GoToPage(link.page);
     if (link.page == 0) own.FinishScript();

@@ -1,22 +1,22 @@
-// A moment as an address: what opens it anywhere, and how it looks there.
+// Shareable links: URLs that encode a scenario, a point in its run, and display settings.
 //
 //     BASE#figure-8&at=3.2s&lang=zh&stage=logs&theme=projector
 //
-// BASE is where the program stands as a web page; the program itself needs none. Behind the # comes
-// a scenario, or nothing for free play, and then, each only if it is there, in this order:
+// BASE is the URL of the web app; the desktop program needs none. After the # comes a scenario id
+// (none for the sandbox), followed by these optional parameters, in this order:
 //
-//     src=URL     a script at that address, in place of a scenario
-//     story=...   or the script itself, with its title and texts (app/packed_text.h)
-//     page=5      its text of this number waits; page=end: all have been read
-//     freely      "Try it yourself", from that text
-//     at=3.2s     this moment
-//     after=12    instead: behind the scenario's first 12 commands another future begins
+//     src=URL     load the script from this URL instead of a scenario
+//     story=...   or embed the script, with its title and texts (app/packed_text.h)
+//     page=5      stop at this page; page=end: after the last page
+//     freely      enter "Try it yourself" from that page
+//     at=3.2s     go to this time
+//     after=12    or branch off after the scenario's first 12 actions
 //     do=20ms;crash+S3;14-16;5ms
-//                 then this: time passes, commands, lines 14 to 16 of the scenario
+//                 then run these: durations, commands, and line ranges of the scenario
 //     experiment=failover+servers+3
-//                 the page of experiments lies over it
+//                 open the experiments page on top
 //
-// A link does what a script can, and nothing else: no file is read or written.
+// A link can do only what a script can do. It reads and writes no files.
 #pragma once
 
 #include <cstddef>
@@ -34,74 +34,84 @@
 
 namespace app {
 
-// Behind the last text.
+// The value of `Link::page` for "page=end": a page number after the last page.
 inline constexpr std::size_t kLinkEnd = 1'000'000;
 
+// A parsed link. The fields correspond to the parameters above.
 struct Link {
     std::string base{};
     std::string scenario{};
     std::string src{};
-    std::string story{};   // Unpacked.
-    std::size_t page = 0;  // 0: no text waits.
+    std::string story{};   // The decompressed script.
+    std::size_t page = 0;  // From 1; 0: do not stop at a page.
     bool freely = false;
     std::optional<raft::sim::Micros> at{};
     std::optional<std::size_t> after{};
+    // The items of "do=".
     std::vector<std::string> acts{};
     std::optional<raft::Language> language{};
     std::optional<render::ViewKind> stage{};
     std::optional<render::ThemeKind> theme{};
     std::string experiment{};
 
+    // Whether the link names a point in the run, other than by a page.
     [[nodiscard]] bool NamesMoment() const { return at || after || !acts.empty(); }
     bool operator==(const Link&) const = default;
 };
 
-// Longer ones are cut off by some programs that pass them on.
+// The longest link that is generated. Some programs truncate longer URLs.
 inline constexpr std::size_t kLinkMax = 2000;
 
-// Whether somebody means a link by it: it begins with # or is an address.
+// Whether `text` is meant as a link: it starts with "#", "http://", "https://" or "file://".
 [[nodiscard]] bool IsLink(std::string_view text);
-// REQUIRES: `text` may be anything.
+// Parses a link. `text` is untrusted; the error quotes the part that is invalid.
 [[nodiscard]] Result<Link> ReadLink(std::string_view text);
+// The inverse of `ParseLink`.
 [[nodiscard]] std::string WriteLink(const Link& link);
 
-// Leads a session to where a link points, and finds the link to where a session stands.
+// Moves a session to the state that a link names, and builds the link for a session's state.
 class LinkGuide {
   public:
-    // A session that stands where the link leads in the script that it names. Nothing plays.
+    // Returns a paused session of `script` at the link's target, or an error if that is
+    // unreachable.
     static Result<Session> At(const Link& link, LoadedScript script);
-    // The same takes the place of `self`. An error if it is known at once that the link leads
-    // nowhere; else that is told later.
+    // Like `At`, but works incrementally, and the new session then replaces `self`. Returns an
+    // error if the link fails at once; a later failure becomes the session's notice.
     static Result<Done> Open(Session& self, const Link& link, LoadedScript script);
-    // What leads to exactly this cluster, without looks. An error where no link can.
+    // Returns a link, without display settings, that reproduces the current cluster state exactly.
+    // Returns an error if there is none.
     static Result<Link> LinkHere(Session& self);
 
   private:
-    // Does what the link says, one errand after the other.
+    // Queues the jobs that carry out the link.
     static void Follow(Session& self, const Link& link);
     static void GoBehind(Session& self, std::size_t count);
     static void DoAgain(Session& self, const std::string& act,
                         const std::vector<raft::sim::Script::Line>& lines);
     static void StandThere(Session& self, bool behind_acts);
     static bool LeadsHere(const Session& self, const Result<Session>& there);
-    // The page that waits, for whoever does nothing on the way there; 0: none waits.
+    // The number that the current page has for a reader who takes no actions; 0: no page is shown.
     static std::size_t PageIn(const Session& self, const LoadedScript& script);
-    // Nothing if no link into this script leads there.
+    // Completes `link` so that it reaches the state of `self` through `script`; nullopt if it
+    // cannot.
     static std::optional<Link> LinkFrom(const Session& self, Link link, const LoadedScript& script);
 };
 
-// What LinkGuide::At needs. An error for `src`: whoever can fetch that reads it by
-// UnderstandScript.
+// Loads the script that `link` names, for `LinkNavigator::At`. Returns an error for `src` links: a
+// caller that can fetch the URL uses `LoadScriptText` instead.
 [[nodiscard]] Result<LoadedScript> ScriptOf(const Link& link);
-// For whoever has no window: its script; or, where it names a moment, the way there as one.
+// For the CLI: returns the link's script or, if the link names a point in the run, a script that
+// replays the run up to that point.
 [[nodiscard]] Result<LoadedScript> ScriptBehind(std::string_view link);
-// The link that carries this file or scenario whole; an error where that is too long for one.
+// Returns a link that embeds the whole file or scenario `source`, or an error if it is too long.
 [[nodiscard]] Result<std::string> StoryLink(const std::string& source, const std::string& base);
+// Applies the link's language, theme, main view, base URL and experiment to `ui`.
 void TakeLooks(const Link& link, render::UiState& ui);
 
-// It takes the session's place; where it cannot, UiState::told says why.
+// Replaces `session` with the link's target. On failure, puts the error in `UiState::told`.
 void OpenLink(Session& session, render::UiState& ui, const std::string& text);
-// To here, with these looks, on the clipboard; UiState::told says what it opens.
+// Copies a link to the current state and display settings to the clipboard, and puts a confirmation
+// or an error in `UiState::told`.
 void CopyLink(Session& session, render::UiState& ui);
 
 }  // namespace app

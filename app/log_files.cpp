@@ -1,4 +1,4 @@
-// Which files are meant, and the loop that reads them.
+// Expands paths to a list of log files and reads them chunk by chunk.
 #include "app/log_files.h"
 
 #include <fcntl.h>
@@ -21,7 +21,7 @@ constexpr std::size_t kLogFilesMax = 1000;
 LogFiles::LogFiles(const std::vector<std::string>& paths)
     : reader_(raft::Micros{std::time(nullptr)} * raft::kSecond), room_(std::size_t{1} << 17U) {
     for (const std::string& path : paths) {
-        std::error_code problem;  // Opening it will say it.
+        std::error_code problem;  // Reported when the file is opened.
         if (std::filesystem::is_directory(path, problem)) {
             AddFolder(path);
         } else if (std::ranges::count(paths_, path) == 0) {
@@ -56,7 +56,7 @@ void LogFiles::AddFolder(const std::string& folder) {
 
 void LogFiles::OpenNext() {
     const std::string& path = paths_[next_++];
-    // A named pipe that nobody writes into must not keep us waiting.
+    // O_NONBLOCK: opening a FIFO without a writer must not block.
     const int file = path == "-" ? dup(STDIN_FILENO) : open(path.c_str(), O_RDONLY | O_NONBLOCK);
     if (file < 0) {
         error_ = raft::Fill(_("cannot read the log {file}: {why}"),
@@ -69,7 +69,7 @@ void LogFiles::OpenNext() {
     bytes_ = 0;
     read_ = BytesOf(file);
     std::string name = path == "-" ? "stdin" : path.substr(shared_);
-    // It will stand in sentences, and in the lines of a script.
+    // Sanitize the name, since it appears in messages and script lines.
     const bool text = !raft::sim::FindBadUtf8(name);
     std::ranges::replace_if(
         name, [&](unsigned char c) { return c < ' ' || (c > '~' && !text); }, '?');

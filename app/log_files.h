@@ -1,4 +1,4 @@
-// The log files of a real cluster, read piece by piece: plain or gzipped, in folders, or from a
+// Reads the log files of a real cluster incrementally: plain or gzipped, from directories or a
 // pipe.
 #pragma once
 
@@ -13,21 +13,25 @@
 
 namespace app {
 
-// Fills the room with the next bytes of a file; 0 at its end, less than 0 where it is damaged.
+// Reads the next bytes of a file into `buffer`. Returns their number, 0 at the end, or a negative
+// value on a read error or corrupt data.
 using ReadBytes = std::function<int(std::span<char> room)>;
-// Takes the open file over. On the desktop what is gzipped is unpacked; a browser has done that.
+// Takes ownership of the descriptor `file`. The desktop build decompresses gzip here; in the web
+// build the browser has already done so.
 [[nodiscard]] ReadBytes BytesOf(int file);
 
+// Feeds a set of log files to the log parser, one chunk per call.
 class LogFiles {
   public:
-    // `paths`: files, folders with all below them, "-" for standard input.
+    // `paths` holds files, directories (searched recursively) or "-" for standard input.
     explicit LogFiles(const std::vector<std::string>& paths);
 
-    // Reads a little more. False: there is no more.
+    // Reads and parses one chunk. Returns false when nothing is left, or after an error.
     bool ReadOn();
-    // "Reading n2.log: 310 MB. Nothing leaves this machine."
+    // Returns a progress message with the number of the current file and the megabytes read.
     [[nodiscard]] raft::Phrase Progress() const;
-    // With what has been read; an error if that holds nothing about Raft. Once.
+    // Returns the traces parsed so far. Returns an error if a file could not be opened or the logs
+    // contain no Raft events. Call it at most once.
     [[nodiscard]] Result<raft::recording::Reading> Finish();
 
   private:
@@ -36,17 +40,17 @@ class LogFiles {
 
     raft::recording::LogReader reader_;
     std::vector<std::string> paths_{};
-    std::size_t shared_ = 0;  // How many letters of folders all paths begin with.
+    std::size_t shared_ = 0;  // Length of the directory prefix that all paths share.
     std::size_t next_ = 0;
-    ReadBytes read_{};  // Empty between two files.
+    ReadBytes read_{};  // Null between two files.
     bool may_be_endless_ = false;
-    std::uint64_t bytes_ = 0;  // Of this file.
+    std::uint64_t bytes_ = 0;  // Bytes read from the current file.
     std::vector<char> room_;
     raft::Phrase error_{};
     std::vector<raft::Phrase> caveats_{};
 };
 
-// Whether somebody who opens this means a log, and not a script.
+// Guesses from its name and first bytes whether `path` is a log file rather than a script.
 [[nodiscard]] bool LooksLikeLog(const std::string& path);
 
 }  // namespace app

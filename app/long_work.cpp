@@ -1,7 +1,8 @@
-// What takes longer than a picture: done in pieces, so that the window shows it and can end it.
+// The incremental jobs of a `Session`: work that outlasts a frame runs in slices, so that the UI
+// can show progress and cancel it.
 //
-// A session has errands, each of which does a piece of something whenever it is called. What is
-// opened is a session of its own, beside the one on the screen, until its errands are done.
+// Each call of a job does one slice. A script being opened lives in a second session, next to the
+// one on screen, until its jobs have finished.
 
 #include <algorithm>
 #include <filesystem>
@@ -26,7 +27,7 @@ static raft::Phrase TooFarForLink() {
     return _("more happens on the way there than a link can lead over");
 }
 
-// ---- Whatever there is to do ----
+// ---- Running and cancelling jobs ----
 
 const Session* Session::at_work() const {
     if (work_.next) return work_.next.get();
@@ -43,7 +44,7 @@ void Session::WorkOn() {
         OnStop(runner_.GoOn(history_, history_.now()));
         return Gather();
     }
-    // It can put others before itself.
+    // The job may push others in front of itself.
     const auto errand = work_.errands.begin();
     if ((*errand)(*this)) work_.errands.erase(errand);
     if (work_.lost) work_.errands.clear();
@@ -64,9 +65,9 @@ void Session::WorkUntil(const std::function<bool()>& enough) {
 }
 
 void Session::WorkAtOnce() {
-    // The narrator has had as much already.
+    // The narrator has already used its own budget.
     if ((work_.next ? *work_.next : *this).narrator_.runs_ahead()) return;
-    // Counted, not timed, so that it is the same on every machine.
+    // A count rather than a time, to be deterministic.
     constexpr int kPiecesAtOnce = 25;
     WorkUntil([pieces = 0]() mutable { return ++pieces == kPiecesAtOnce; });
 }
@@ -103,7 +104,7 @@ void Session::StopWork() {
     if (narrator_.runs_ahead() && narration().page > 0) {
         WithNarrator([&] { narrator_.GoBack(run()); });
     } else if (narrator_.runs_ahead()) {
-        // There is no text to go back to: time is the user's.
+        // There is no page to return to, so end the narration.
         narrator_ = raft::sim::Narrator();
     }
     if (runner_.leaps(history_)) runner_.Jump(history_, runner_.next_line(history_));
@@ -124,7 +125,7 @@ void Session::DoInPieces(const Command& command, const Refused& refused) {
         return;
     }
     narrator_.BeforeAct(run());
-    // Else it is a part of something.
+    // If jobs are pending, this command is part of a larger task that has its own label.
     if (work_.errands.empty()) work_.shown.what = raft::Phrase(raft::sim::Print(command));
     work_.shown.from = history_.now();
     work_.shown.until = 0;
@@ -173,7 +174,7 @@ bool Session::PassOn(Micros at) {
     const EventId last = cluster().last_event() + raft::sim::kEventsOfPiece;
     const bool pauses = std::exchange(pauses_, false);
     do {
-        // However much happens, it is not much in so little time.
+        // Step at least 100 µs, which is too short to hold many events.
         const Micros soon = history_.now() + 100;
         GoOn(std::min(at, std::max(soon, history_.NextDue().value_or(at))) - history_.now());
     } while (history_.now() < at && cluster().last_event() < last && !history_.full());
@@ -205,13 +206,13 @@ void Session::FinishScript() {
 bool Session::ReplayOn() {
     if (runner_.finished(history_)) return true;
     const auto stop = runner_.GoOnAWhile(history_);
-    // Nobody reads along.
+    // Replayed events are not shown.
     history_.ClearEvents();
     OnStop(stop);
     return runner_.finished(history_);
 }
 
-// ---- Another session ----
+// ---- Loading another session ----
 
 void Session::BeginBeside(LoadedScript script, std::size_t page) {
     work_.next.reset(new Session);

@@ -1,4 +1,4 @@
-// Frames between one key and the next, and what each picture is made of.
+// Implements input ordering, zoom and frame scheduling for the main loop.
 
 #include "app/loop.h"
 
@@ -17,9 +17,9 @@ namespace app {
 
 namespace {
 
-// One frame sees the key and opens the field, one asks for the keyboard, one gives it.
+// One frame sees the key and opens the field, one requests the focus, and one grants it.
 constexpr int kOpening = 3;
-// What takes long when it is repeated shall not keep the next picture waiting.
+// Limits key repeats per frame, so that a slow repeated action does not delay drawing.
 constexpr int kRepeatsMost = 4;
 
 }  // namespace
@@ -39,7 +39,7 @@ void InputOrder::BeforeRelease() {
 
 void InputOrder::Repeated() {
     repeats_ += 1;
-    // ImGui repeats a key as time passes, but only once a frame. The picture's own has the first.
+    // ImGui repeats a key at most once per frame. The visible frame handles the first repeat.
     if (repeats_ > 1 && repeats_ <= kRepeatsMost) frame_(ImGui::GetIO().KeyRepeatRate);
 }
 
@@ -52,12 +52,12 @@ void InputOrder::Drawn() {
     repeats_ = 0;
 }
 
-// ---- The enlarged part ----
+// ---- Screen zoom ----
 
 namespace {
 
 constexpr float kZoomMax = 8;
-constexpr float kPerSecond = 12;  // Of what is missing.
+constexpr float kPerSecond = 12;  // Rate of the exponential approach to the target.
 constexpr float kEnough = 0.004F;
 
 }  // namespace
@@ -82,7 +82,7 @@ float Zoom::density() const {
 }
 
 void Enlarge(ImDrawData& data, const render::Rect& part, render::Vec2 pixels) {
-    // Renderers cut what comes out to whole pixels: a little more keeps the last one.
+    // Renderers truncate the size to whole pixels; this margin keeps the last one.
     constexpr float kLastPixel = 0.01F;
     data.DisplayPos = {part.min.x, part.min.y};
     data.DisplaySize = {part.width(), part.height()};
@@ -90,14 +90,14 @@ void Enlarge(ImDrawData& data, const render::Rect& part, render::Vec2 pixels) {
                              (pixels.y + kLastPixel) / part.height()};
 }
 
-// ---- Pictures, one after the other ----
+// ---- The main loop ----
 
 namespace {
 
 using raft::sim::Micros;
 
-// How many pictures follow an input until ImGui has come to rest: it takes a press and a release in
-// pictures of their own, a menu needs one to open and one to be measured, animations some more.
+// Frames drawn after an input until ImGui is idle. A press and a release take a frame each, a menu
+// takes one to open and one to be measured, and animations take a few more.
 constexpr int kSettling = 12;
 
 }  // namespace
@@ -142,7 +142,7 @@ void Loop::Drop(std::string path) {
 }
 
 bool Loop::moves() const {
-    // Behind the start page time stands.
+    // Time is paused while a full-screen page is open.
     const Session& front = session_.front();
     const bool film = ui_.film && front.narration().state != render::Narration::State::kNothing;
     const bool plays =
@@ -174,7 +174,7 @@ void Loop::Save() {
     file_.Follow(session_, real);
     settings_.Follow(ui_, real);
     const raft::Phrase why_not = file_.why_not().empty() ? settings_.why_not() : file_.why_not();
-    // The next picture says so.
+    // Redraw to show the message.
     if (aside || why_not != session_.unsaved()) Wake();
     session_.SetUnsaved(why_not);
 }
@@ -184,10 +184,9 @@ void Loop::Flush() {
     settings_.Flush(ui_);
 }
 
-// All of a picture but the drawing: what has come in has its effect. `seconds`: how long it is for
-// ImGui; 0: by its own clock.
+// Runs a frame without drawing it. `seconds` is ImGui's delta time; 0: use the real clock.
 void Loop::Frame(Micros real, float seconds) {
-    // What is typed behind the key that ends the program is meant for another one.
+    // Keys typed after the quit key are meant for another program.
     if (session_.quit()) return;
     if (!dropped_.empty()) {
         ui_.start_open = false;
@@ -199,7 +198,7 @@ void Loop::Frame(Micros real, float seconds) {
     if (seconds > 0) io.DeltaTime = seconds;
     io.DisplayFramebufferScale.x *= zoom_.density();
     io.DisplayFramebufferScale.y *= zoom_.density();
-    // ImGui tells this only to fonts that are pushed; a canvas draws with the others, too.
+    // ImGui sets this only on pushed fonts, but the canvas draws with the others too.
     for (ImFont* font : io.Fonts->Fonts) {
         font->CurrentRasterizerDensity = io.DisplayFramebufferScale.x;
     }
@@ -210,7 +209,7 @@ void Loop::Frame(Micros real, float seconds) {
 }
 
 void Loop::Draw() {
-    // Beyond that the machine was asleep, or too slow: time waits for it.
+    // Cap the step, so that a suspended or slow computer does not skip simulated time.
     constexpr Micros kMostAtOnce = raft::sim::kSecond / 2;
     const Micros real = std::min(stopwatch_.Lap(), kMostAtOnce);
     settling_ = std::max(settling_ - 1, 0);
@@ -218,7 +217,7 @@ void Loop::Draw() {
     Frame(real, 0);
     order_.Drawn();
     if (zoom_.now() > 1) {
-        // Where the pointer was last, when it has left the window.
+        // If the pointer has left the window, use its last position.
         const ImGuiIO& io = ImGui::GetIO();
         if (ImGui::IsMousePosValid()) pointer_ = {io.MousePos.x, io.MousePos.y};
         Enlarge(*ImGui::GetDrawData(),

@@ -1,5 +1,4 @@
-// The program from one picture to the next, in a window or in a page: input in order, time, an
-// enlarged part, saving.
+// The main loop shared by the desktop and web builds: input ordering, frame timing, zoom, autosave.
 #pragma once
 
 #include <functional>
@@ -16,54 +15,52 @@ struct ImDrawData;
 
 namespace app {
 
-// ---- Keys and clicks, one after the other ----
-//
-// What a key opens has the keyboard only some frames later, and what is typed behind it is meant
-// for it. So before the next key or button goes down, frames pass that nobody draws, until all that
-// came before has had its effect. Where pictures are as fast as the hand, no such frame is needed.
+// ---- Input ordering ----
 
+// Keeps fast input in order. A widget that a key opens gets the keyboard focus only some frames
+// later, yet the following keys are meant for it. So before the next press, this class runs hidden
+// frames until all earlier input has taken effect. None are needed if rendering keeps up.
 class InputOrder {
   public:
-    // Lets a frame pass that is not drawn; for ImGui it lasts this many seconds, 0: by its own
-    // clock.
+    // Runs one hidden frame. `seconds` is ImGui's delta time for it; 0: use the real clock.
     using Frame = std::function<void(float seconds)>;
     explicit InputOrder(Frame frame);
 
-    // A key or a button goes down next, or a button goes up.
+    // Call before passing on a key press, or a mouse button press or release.
     void BeforePress();
-    // A key goes up next, which may be what makes another key one of control.
+    // Call before passing on a key release; the key may be a modifier of the previous press.
     void BeforeRelease();
-    // A key that is held has been repeated.
+    // Call when a held key auto-repeats.
     void Repeated();
-    // The pointer has moved, or its wheel.
+    // Call when the pointer or the wheel moves.
     void Moved();
-    // A frame has passed with the next picture.
+    // Call after each visible frame.
     void Drawn();
 
   private:
     Frame frame_;
-    int unseen_ = 0;   // How many frames until all has had its effect.
-    int repeats_ = 0;  // Since the last picture.
+    int unseen_ = 0;   // Frames until all input has taken effect.
+    int repeats_ = 0;  // Key repeats since the last visible frame.
 };
 
-// ---- The whole screen enlarged ----
+// ---- Screen zoom ----
 //
-// What is under the pointer stays under it, so clicks need no translation: the point of the screen
-// that is drawn at the pointer is the one that is there without any zoom.
+// The point under the pointer is the fixed point of the zoom, so mouse coordinates need no
+// translation.
 
-// The part of a screen of this size that fills it when it is enlarged so around the pointer.
+// Returns the region of a screen of `size` that is visible at `zoom` (clamped to [1, 8]).
 [[nodiscard]] render::Rect ZoomedPart(render::Vec2 size, render::Vec2 pointer, float zoom);
 
-// Follows UiState::zoom, smoothly or at once.
+// Animates the zoom factor towards `UiState::zoom`.
 class Zoom {
   public:
-    // This much time has passed. REQUIRES: seconds >= 0.
+    // Advances the animation by `seconds`, or finishes it if `at_once`. REQUIRES: seconds >= 0.
     void Follow(float wished, float seconds, bool at_once);
     [[nodiscard]] float now() const { return now_; }
-    // The picture is still on its way there.
+    // Whether the animation is still running.
     [[nodiscard]] bool moving() const { return moving_; }
-    // Letters are drawn anew at this factor, a whole one or a half, so that they stay sharp without
-    // being drawn anew in every picture on the way.
+    // The factor at which to rasterize fonts: the zoom rounded up to a multiple of 0.5, so that
+    // text stays sharp without being rasterized again in every frame of the animation.
     [[nodiscard]] float density() const;
 
   private:
@@ -71,26 +68,26 @@ class Zoom {
     bool moving_ = false;
 };
 
-// Lets a frame that was drawn at its usual size fill a framebuffer of this many pixels with that
-// part of it only.
+// Adjusts `data`, which was built without zoom, so that `part` fills a framebuffer of `pixels`.
 void Enlarge(ImDrawData& data, const render::Rect& part, render::Vec2 pixels);
 
-// ---- Pictures, one after the other ----
+// ---- The main loop ----
 
-// What is drawn on, as it is now.
+// The current size and density of the window or canvas.
 struct Surface {
-    render::Vec2 size{};    // In the pointer's coordinates.
-    render::Vec2 pixels{};  // Of its framebuffer.
-    float density = 1;      // Pixels of the pointer's coordinates that are one on a usual screen.
+    render::Vec2 size{};    // In pointer coordinates.
+    render::Vec2 pixels{};  // Framebuffer size.
+    float density = 1;      // Pointer units per logical pixel.
 };
 
-// How much larger than usual everything has to be, in the pointer's coordinates. A larger window
-// has larger letters, too: it stands in front of a class more often than not.
+// Returns the UI scale factor, in pointer coordinates. It grows with the window, because a large
+// window is often projected in a classroom.
 [[nodiscard]] float ScaleOf(const Surface& surface);
 
-// Real time in whole microseconds, so that no fraction is lost between pictures.
+// Measures wall-clock time in whole microseconds, so that no fractions are lost between frames.
 class Stopwatch {
   public:
+    // Returns the time since the last lap, or since construction, and starts a new lap.
     raft::sim::Micros Lap();
     [[nodiscard]] raft::sim::Micros SinceLap() const;
 
@@ -100,34 +97,35 @@ class Stopwatch {
     raft::sim::Micros last_ = Now();
 };
 
+// The platform-independent part of the main loop. It decides when a frame is needed, draws it, and
+// autosaves the session and the settings. The platform waits for input and calls it.
 class Loop {
   public:
-    // Tells ImGui of what has come in, and of the surface.
+    // Passes pending input to ImGui and returns the current surface.
     using BeginFrame = std::function<Surface()>;
-    // REQUIRES: all of them outlive it.
+    // REQUIRES: all references outlive this object.
     Loop(BeginFrame begin_frame, Gui& gui, Session& session, render::UiState& ui, SessionFile& file,
          SettingsFile& settings);
 
-    // The next picture is due as soon as the screen can show it.
+    // Whether something is animating, so that the next frame is due at the next screen refresh.
     [[nodiscard]] bool moves() const;
-    // Else it is due after this many seconds, if nothing comes in before; nothing: it takes an
-    // input.
+    // If not `moves()`: the seconds until the next frame is due; nullopt: only after input.
     [[nodiscard]] std::optional<double> pause() const;
-    // One of the two.
+    // Whether a frame is due now, by `moves()` or `pause()`.
     [[nodiscard]] bool due() const;
     [[nodiscard]] raft::sim::Micros since_drawn() const { return stopwatch_.SinceLap(); }
 
-    // Into the current framebuffer.
+    // Runs one frame and draws it into the current framebuffer.
     void Draw();
-    // What is new, every now and then.
+    // Autosaves changes if the save interval has passed.
     void Save();
-    // At once, and waits for it.
+    // Saves all changes now and waits for the writes.
     void Flush();
 
-    // Something has come in: pictures follow until all of it has had its effect.
+    // Call on any input. Frames are then drawn until it has taken effect.
     void Wake();
     [[nodiscard]] InputOrder& order() { return order_; }
-    // A file was let go over the program.
+    // Queues a file that was dropped on the window.
     void Drop(std::string path);
 
   private:
@@ -142,8 +140,8 @@ class Loop {
     Stopwatch stopwatch_{};
     Stopwatch unsaved_{};
     InputOrder order_;
-    int settling_;                        // How many pictures are still to come.
-    std::vector<std::string> dropped_{};  // Together.
+    int settling_;                        // Frames still to draw after the last input.
+    std::vector<std::string> dropped_{};  // Opened together in the next frame.
     Surface surface_{};
     Zoom zoom_{};
     render::Vec2 pointer_{};

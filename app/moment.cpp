@@ -1,4 +1,4 @@
-// Named moments are looked up in the history of the whole script.
+// Parses time specifications and resolves them against the history of the whole script.
 
 #include "app/moment.h"
 
@@ -16,7 +16,8 @@ namespace app {
 
 namespace {
 
-// The events that moments are named after, on the way to where a history stands.
+// The events that a `TimeSpec` can name, up to the history's current position. The maps hold the
+// first event of each term in which a server entered it, campaigned, or won.
 struct Landmarks {
     using ByTerm = std::map<raft::Term, raft::sim::EventId>;
     ByTerm reached{};
@@ -71,7 +72,7 @@ bool BeginsCluster(const raft::sim::Script::Line& line) {
     return line.command.Is<raft::sim::MakeCluster>();
 }
 
-// A later cluster would take the place of the one that has this bookmark.
+// Truncates the script before any later `cluster` command, which would discard this bookmark.
 void EndWithClusterOf(Session& session, const std::string& bookmark) {
     LoadedScript script = session.script();
     auto& lines = script.script.lines;

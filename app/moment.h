@@ -1,4 +1,4 @@
-// Moments of a run as an author names them: by the clock, or by what happens.
+// Time specifications of `raftarium render`: points in a run, named by a time or by an event.
 #pragma once
 
 #include <cstdint>
@@ -14,16 +14,17 @@ namespace app {
 class Session;
 struct LoadedScript;
 
+// A point in a run: an event, identified by `kind` and `number` (from 1) or `name`, plus `offset`.
 struct Moment {
     enum class Kind : std::uint8_t {
         kTime,      // "300ms"
-        kElection,  // "election:2": the second term in which somebody stands.
-        kTerm,      // "term:3": the first server comes to it.
-        kCrash,     // "crash:1": the first one.
-        kBookmark,  // "bookmark:split", on whatever branch. "bookmarks", without a name: each one.
+        kElection,  // "election:2": the second term that has a candidate.
+        kTerm,      // "term:3": when the first server reaches term 3.
+        kCrash,     // "crash:1": the first crash.
+        kBookmark,  // "bookmark:split", on any branch. "bookmarks" (empty `name`): all of them.
     };
 
-    raft::sim::Micros offset = 0;  // From what happens ("election:2-10ms"), or from the beginning.
+    raft::sim::Micros offset = 0;  // From the event ("election:2-10ms"); for `kTime`, from time 0.
     Kind kind = Kind::kTime;
     std::uint64_t number = 0;
     std::string name{};
@@ -32,28 +33,32 @@ struct Moment {
     bool operator==(const Moment&) const = default;
 };
 
-// Nothing when the text is none of the above.
+// Parses one of the forms above. Returns nullopt for anything else.
 [[nodiscard]] std::optional<Moment> ParseMoment(const std::string& text);
 
-// The name of the bookmark that a line sets; null if it sets none.
+// Returns the name of the bookmark that `line` sets, or null if it sets none.
 [[nodiscard]] const std::string* BookmarkIn(const raft::sim::Script::Line& line);
 
-// An election takes time: from the first candidacy until somebody leads, or the next one begins.
+// Which end of an election is meant. It lasts from the first candidacy until a server wins or the
+// next election starts.
 enum class Edge : std::uint8_t { kBeginning, kEnd };
 
-// Takes a session that was just opened there. The error says what the run has instead.
+// Moves a newly opened session to `moment`. If the run has no such event, the error says what it
+// does have.
 [[nodiscard]] Result<Done> GoToMoment(Session& session, const Moment& moment,
                                       Edge edge = Edge::kEnd);
 
-// What the clock shows there.
+// Returns the simulated time of `moment`. Runs `script` unless `moment` is an absolute time.
 [[nodiscard]] Result<raft::sim::Micros> TimeOf(const LoadedScript& script, const Moment& moment,
                                                Edge edge);
 
+// A range of simulated time. An end that was not specified is nullopt.
 struct ClockRange {
     std::optional<raft::sim::Micros> from{};
     std::optional<raft::sim::Micros> to{};
 };
-// From the beginning of the one to the end of the other. An error, too, if it runs backwards.
+// Resolves the range from the beginning of `from` to the end of `to`. Returns an error if either
+// never occurs, or if `to` is not later than `from`.
 [[nodiscard]] Result<ClockRange> RangeOf(const LoadedScript& script,
                                          const std::optional<Moment>& from,
                                          const std::optional<Moment>& to);

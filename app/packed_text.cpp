@@ -1,6 +1,6 @@
-// Arithmetic coding, bit by bit, with chances learned from the bytes before.
+// A binary arithmetic coder with an adaptive context model of the preceding bytes.
 //
-// The page has no zlib, and would have to fetch more for it than this file is long.
+// The web build has no zlib, which would add more to the download than this file does.
 
 #include "app/packed_text.h"
 
@@ -18,7 +18,7 @@ namespace {
 constexpr std::string_view kPackLetters =
     "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 
-// Both ends have read this before the text.
+// Encoder and decoder both train the model on this text first.
 constexpr std::string_view kPackPrimer =
     "# title: \n# title-zh: \n# covers: \n# source: https://github.com/issues/\n# about: \n# "
     "about-zh: \nseed 1\ncluster 3\nset prevote on\nset checkquorum on\ntimeout S1\nrun until "
@@ -28,7 +28,7 @@ constexpr std::string_view kPackPrimer =
     "the client waits.\" zh \"\"\nsay \"A majority of the servers must vote for a candidate, but "
     "there is no election while they follow another one.\"\npause-here\n";
 
-// The interval that all bits so far have left, and how likely the next one is. Five letters long.
+// The coder's interval (30 bits, or five output characters) and its probability model.
 class BitCoder {
   public:
     static constexpr std::uint32_t kMask = (1U << 30U) - 1;
@@ -42,7 +42,8 @@ class BitCoder {
         }
     }
 
-    // Numbers up to this one mean a 1. Each longer context corrects what the shorter ones guess.
+    // Returns the split point: values up to it encode a 1. Each longer context refines the estimate
+    // of the shorter ones.
     std::uint32_t Split() {
         std::uint64_t chance = 1U << 15U;
         for (std::size_t order = 0; order < seen_.size(); ++order) {
@@ -55,7 +56,7 @@ class BitCoder {
         return low_ + static_cast<std::uint32_t>((high_ - low_) * chance >> 16U);
     }
 
-    // `settled` is given each letter that no later bit can change.
+    // Narrows the interval. Calls `settled` with each output character that is now final.
     template <class Settled>
     void Take(bool bit, std::uint32_t split, Settled settled) {
         (bit ? high_ : low_) = bit ? split : split + 1;
@@ -67,7 +68,7 @@ class BitCoder {
         }
     }
 
-    // With zeros behind it, it lies in the interval.
+    // The final character: padded with zeros, it lies inside the interval.
     [[nodiscard]] char LastLetter() const { return kPackLetters[high_ >> 24U]; }
 
   private:
@@ -83,8 +84,8 @@ class BitCoder {
 
     std::map<std::uint64_t, Counts> counts_{};
     std::array<Counts*, 6> seen_{};
-    std::uint64_t bytes_ = 0;  // The last ones,
-    std::uint64_t bits_ = 1;   // and those of this byte, behind a 1.
+    std::uint64_t bytes_ = 0;  // The most recent bytes.
+    std::uint64_t bits_ = 1;   // The bits of the current byte, after a leading 1.
     std::uint32_t low_ = 0;
     std::uint32_t high_ = kMask;
 };

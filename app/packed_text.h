@@ -1,8 +1,8 @@
-// A script in few letters that go through any program: what a link carries behind story=.
+// Compresses a script into URL-safe characters, for the story= parameter of a link.
 //
-//     1.LENGTH.LETTERS.SUM      the format's number, bytes of the text, the text, its checksum
+//     1.LENGTH.DATA.SUM      format version, text length in bytes, compressed text, checksum
 //
-// Links stay under issues for years: format 1 must never change.
+// Published links must keep working for years, so format 1 must never change.
 #pragma once
 
 #include <cstddef>
@@ -14,9 +14,9 @@ namespace app {
 
 inline constexpr std::size_t kPackedTextMax = 20'000;
 
-// REQUIRES: text.size() <= kPackedTextMax.
+// Compresses `text`. REQUIRES: text.size() <= kPackedTextMax.
 [[nodiscard]] std::string PackText(std::string_view text);
-// Nothing if it was cut off or changed. REQUIRES: `packed` may be anything.
+// Decompresses `packed`, which is untrusted. Returns nullopt if it is truncated or corrupt.
 [[nodiscard]] std::optional<std::string> UnpackText(std::string_view packed);
 
 }  // namespace app

@@ -1,4 +1,4 @@
-// Runs seed after seed, and shrinks the first failure.
+// Runs fuzzer seeds one after another and shrinks the first failure.
 
 #include "app/random_check.h"
 
@@ -29,7 +29,7 @@ bool RandomCheck::GoOn(const Slice& slice) {
 }
 
 void RandomCheck::Keep(std::uint64_t seed, const raft::sim::SwarmResult& result) {
-    // Shorter scripts are easier to follow, but nobody wants to wait for the last line to go.
+    // Bound the shrinking, because the UI waits for it.
     constexpr std::size_t kReplaysMax = 400;
     runs_.failure = result.failure->name;
     const auto shrunk =

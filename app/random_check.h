@@ -1,4 +1,4 @@
-// Random runs that are checked between two pictures.
+// Runs the simulation fuzzer inside the UI, in slices between frames.
 #pragma once
 
 #include <chrono>
@@ -10,7 +10,7 @@
 
 namespace app {
 
-// A length of real time; called, it says whether that is over.
+// A wall-clock budget that starts at construction. Calling it returns whether it is used up.
 class Slice {
   public:
     explicit Slice(std::chrono::milliseconds length)
@@ -21,21 +21,21 @@ class Slice {
     std::chrono::steady_clock::time_point ends_at_;
 };
 
-// Random runs of clusters of one size with the same rules broken (raft/sim/check/swarm.h), from the
-// first seed on; it ends with the first failure.
+// Fuzzes clusters of one size with one set of injected bugs (raft/sim/check/swarm.h). Tries the
+// seeds 1 to `runs`, stops at the first failure and shrinks it.
 class RandomCheck {
   public:
-    // `yours`: the rules are the reader's own answers.
+    // `yours`: the bugs stem from the student's own answers. `like`: an index into `Profiles()`.
     RandomCheck(std::uint32_t servers, const raft::Rules& broken, std::uint32_t runs,
                 bool yours = false, std::uint8_t like = 0);
 
-    // Some runs, at least one. False when nothing is left to do.
+    // Runs seeds until `slice` expires, at least one if any is left. Returns false when finished.
     bool GoOn(const Slice& slice);
-    // Nothing more is done; what has been found out stays.
+    // Stops the job and keeps the results so far.
     void Cancel() { runs_.cancelled = true; }
 
     [[nodiscard]] const render::RandomRuns& runs() const { return runs_; }
-    // That shows the failure; empty while none was found.
+    // The script that reproduces the failure; empty until one is found.
     [[nodiscard]] const std::string& script() const { return script_; }
 
   private:

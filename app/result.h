@@ -1,5 +1,4 @@
-// A value, or one sentence for the user on why there is none: how app/ reports what the world
-// denies.
+// `Result<T>`: a value or a user-facing error message. It is how app/ reports expected failures.
 #pragma once
 
 #include <string>
@@ -14,16 +13,18 @@ using raft::_;  // NOLINT(bugprone-reserved-identifier)
 using raft::Language;
 using raft::Words;
 
-// A file that is not there, a flag that nobody knows, a machine without graphics.
+// A failure caused by input or the environment: a missing file, an unknown flag, no graphics
+// driver.
 struct Error {
     raft::Phrase sentence{};
 
     Error() = default;
-    // What only machines complain about, in English everywhere.
+    // For low-level errors that are not translated.
     explicit Error(std::string english) : sentence(std::move(english)) {}
     explicit Error(raft::Phrase phrase) : sentence(std::move(phrase)) {}
 };
 
+// Holds either a `T` or an `Error`, and converts implicitly from both.
 template <class T>
 class [[nodiscard]] Result {
   public:
@@ -41,7 +42,7 @@ class [[nodiscard]] Result {
     std::variant<T, Error> state_;
 };
 
-// What can only succeed or fail.
+// The value of a `Result` that carries only success or failure.
 struct Done {};
 
 }  // namespace app

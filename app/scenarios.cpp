@@ -1,4 +1,4 @@
-// Reading what can be opened.
+// Loads scripts from assets, files and links, and reads and writes the saved-session format.
 
 #include "app/scenarios.h"
 
@@ -23,19 +23,19 @@
 
 namespace app {
 
-// ---- A kept session as text ----
+// ---- The saved-session format ----
 
 namespace {
 
 constexpr std::string_view kNames = "# names: class";
 constexpr std::string_view kScenario = "# scenario: ";
 constexpr std::string_view kActed = "# acted: yes";
-constexpr std::string_view kPage = "# page: ";  // Of a demonstration that is being read.
+constexpr std::string_view kPage = "# page: ";  // The current page of a scenario.
 constexpr std::string_view kBranch = "# branch: ";
 constexpr std::string_view kThen = "# then: ";
 constexpr std::string_view kEnd = "# end";
 
-// The next line without its end; the text becomes what is behind it.
+// Removes the first line from `text` and returns it without its line ending.
 std::string_view TakeLine(std::string_view& text) {
     const std::size_t end = text.find('\n');
     std::string_view line = text.substr(0, end);
@@ -50,7 +50,7 @@ bool Takes(std::string_view line, std::string_view mark, std::string_view& rest)
     return true;
 }
 
-// A title is one line, whatever it was made of.
+// Replaces line breaks with spaces.
 std::string OneLine(std::string text) {
     for (char& c : text) {
         if (c == '\n' || c == '\r') c = ' ';
@@ -58,12 +58,12 @@ std::string OneLine(std::string text) {
     return text;
 }
 
-// What opens again what a session began with, from wherever the program is started then.
+// Returns a source that reopens the session's original script from any working directory.
 std::string ScenarioOf(const LoadedScript& script) {
     if (script.kept) return script.kept->scenario;
     std::error_code problem;
     if (!std::filesystem::exists(script.source, problem)) return script.source;
-    // A lesson is kept whole, and where it lay is nobody's business when it is handed in.
+    // A lesson is saved in full, and a submission should not reveal the student's paths.
     if (!script.lesson.empty()) return std::filesystem::path(script.source).filename().string();
     return std::filesystem::absolute(script.source, problem).string();
 }
@@ -90,7 +90,7 @@ struct Reading {
         } else if (raft::sim::TakeHomework(line, kept.homework)) {
             return;
         } else if (!line.empty() && line.front() != '#') {
-            ended = false;  // It is the last line, or it is no end.
+            ended = false;  // "# end" counts only if no command follows it.
         }
     }
 
@@ -121,7 +121,7 @@ std::optional<Reading> Read(std::string_view text) {
     return reading;
 }
 
-// Nothing if the text is no session; an error ("line 12: ...") if it is one, but not whole.
+// Returns nullopt if `text` is not a saved session, and an error if it is a damaged one.
 Result<std::optional<KeptSession>> ReadKeptSession(std::string_view text) {
     auto reading = Read(text);
     if (!reading) return std::optional<KeptSession>();
@@ -137,7 +137,7 @@ Result<std::optional<KeptSession>> ReadKeptSession(std::string_view text) {
 std::optional<KeptSession> ReadPartOfSession(std::string_view text) {
     auto reading = Read(text);
     if (!reading) return std::nullopt;
-    // What was still to come is known only where all of it is.
+    // Pending script lines are usable only if they are complete.
     if (!reading->ended || !reading->error.empty()) reading->kept.rests.clear();
     return std::move(reading->kept);
 }
@@ -183,7 +183,8 @@ namespace {
 constexpr std::string_view kFolder = "scenarios/";
 constexpr std::string_view kEnding = ".raft";
 
-// How many bytes the character at `at` has in UTF-8; 0: it is none, or none that is written.
+// Returns the byte length of the UTF-8 character at `at`; 0 if it is invalid or a control
+// character.
 std::size_t CharacterAt(std::string_view text, std::size_t at) {
     const auto byte = [&](std::size_t i) { return static_cast<unsigned char>(text[i]); };
     const unsigned first = byte(at);
@@ -208,7 +209,7 @@ std::vector<Scenario> ReadScenarios() {
         id.remove_suffix(kEnding.size());
         scenarios.push_back(ReadScenario(std::string(id), asset.bytes));
     }
-    // The assets are sorted by path, where "figure-8-committed.raft" stands before "figure-8.raft".
+    // Sort by id: by path, "figure-8-committed.raft" would come before "figure-8.raft".
     std::sort(scenarios.begin(), scenarios.end(), [](const Scenario& a, const Scenario& b) {
         const bool first = a.id == kDefaultScenario;
         return first != (b.id == kDefaultScenario) ? first : a.id < b.id;
@@ -251,14 +252,14 @@ void AddCharacter(std::string& text, std::uint32_t character) {
         return;
     }
     const unsigned following = character < 0x800 ? 1 : character < 0x10000 ? 2 : 3;
-    // It begins with a one for each byte.
+    // The lead byte starts with one 1 bit per byte of the sequence.
     text += static_cast<char>((0xFF00U >> (following + 1) & 0xFFU) | character >> 6 * following);
     for (unsigned i = following; i-- > 0;) {
         text += static_cast<char>(0x80U | (character >> 6 * i & 0x3FU));
     }
 }
 
-// Editors of Windows put a mark before a text, and can write two bytes for each character.
+// Strips a byte order mark and converts UTF-16 to UTF-8. Windows editors write both.
 std::string WithoutMark(std::string bytes) {
     if (bytes.starts_with("\xEF\xBB\xBF")) return bytes.substr(3);
     const bool little = bytes.starts_with("\xFF\xFE");
@@ -305,7 +306,7 @@ void OverrideSeed(raft::sim::Script& script, std::uint64_t seed) {
         replaced = true;
     }
     if (replaced) return;
-    // A new cluster begins with the default seed, so the line has to follow the one that makes it.
+    // `cluster` resets the seed, so the `seed` line must follow each one.
     const raft::sim::Script::Line line{
         .line = 0, .text = raft::sim::Print(command), .command = command};
     bool made = false;
@@ -321,20 +322,19 @@ void OverrideSeed(raft::sim::Script& script, std::uint64_t seed) {
 
 namespace {
 
-// Whether it is the last line that is wrong, and that line has no end: it was being written.
+// Whether the error is in an unterminated last line, which suggests a truncated file.
 bool IsCutOff(std::string_view text, const raft::sim::SyntaxError& error) {
     return std::count(text.begin(), text.end(), '\n') < error.line;
 }
 
-// The first lines of a text, each with its end.
+// Returns the first `count` lines, with their newlines.
 std::string_view FirstLines(std::string_view text, int count) {
     std::size_t end = 0;
     for (; count > 0; --count) end = text.find('\n', end) + 1;
     return text.substr(0, end);
 }
 
-// What was being written when the writing stopped may be half a command that is a whole one by
-// chance: "step 1" of "step 12".
+// Drops an unterminated last line. It may be truncated and still parse: "step 1" of "step 12".
 std::string_view WholeLines(std::string_view text) {
     return text.substr(0, text.rfind('\n') + 1);
 }
@@ -400,7 +400,7 @@ OpenedScript OpenScriptText(const std::string& source, std::string_view text) {
 
 namespace {
 
-// The text of "practice:who-can-win:7:2", exercise 7 of level 2; both can be left out.
+// Generates the script for an id like "practice:who-can-win:7:2" (seed 7, level 2; both optional).
 std::optional<std::string> ExerciseNamed(std::string_view source) {
     if (!source.starts_with(kPractice)) return std::nullopt;
     const raft::sim::RuleCard* const card = raft::sim::CardOfPuzzle(source);

@@ -1,4 +1,5 @@
-// Scripts that can be opened: the scenarios that come with the program, files, and kept sessions.
+// Loads scripts (built-in scenarios, files and saved sessions) and defines the saved-session
+// format.
 #pragma once
 
 #include <cstddef>
@@ -21,7 +22,7 @@ namespace app {
 using raft::sim::Answered;
 using raft::sim::Homework;
 
-// ---- A kept session as text ----
+// ---- The saved-session format ----
 //
 //     # raftarium session
 //     # title: A leader crashes
@@ -30,26 +31,28 @@ using raft::sim::Homework;
 //     # scenario: leader-crash
 //     # acted: yes
 //     seed 7
-//     ...                      the whole tree, and at last the way to where one stood
+//     ...                      all branches, then the commands that restore the position
 //
 //     # branch: main
-//     # then: run 2s           what was still to come there
+//     # then: run 2s           a script line not yet executed on that branch
 //     # end
 
-// What a branch's script still wants to do.
+// The script lines that have not been executed yet on one branch.
 struct RestOfScript {
     std::string branch{};
     raft::sim::Script script{};
 };
 
+// The metadata of a saved session, which is stored in its comment lines.
 struct KeptSession {
-    std::string scenario{};  // What it began with: opens that again; empty: nobody knows.
-    bool acted = false;      // Somebody did something that was not in the scenario.
+    std::string scenario{};  // The scenario or file that it started from; empty: unknown.
+    bool acted = false;      // The user did something that was not in the scenario.
     std::vector<RestOfScript> rests{};
-    Homework homework{};  // Of a lesson; of a demonstration only the text where its reader stands.
+    Homework homework{};  // Progress in a lesson. For other scenarios, only the current page.
 };
 
-// What can be known of a session, even if its end is missing; nothing if the text is none.
+// Parses the metadata of a saved session, even a truncated one (`rests` is then empty). Returns
+// nullopt if `text` is not a saved session.
 [[nodiscard]] std::optional<KeptSession> ReadPartOfSession(std::string_view text);
 
 // ---- Scenarios and files ----
@@ -60,85 +63,90 @@ using raft::sim::ReadScenario;
 using raft::sim::Scenario;
 using raft::sim::Topic;
 
-// The one that the window opens with.
+// The scenario that the window opens by default.
 constexpr const char* kDefaultScenario = "first-election";
 
-// All that are embedded; the default one first, then by name.
+// Returns all built-in scenarios: the default one first, the rest sorted by id.
 [[nodiscard]] const std::vector<Scenario>& Scenarios();
 
-// The text of the one with this id, if there is one.
+// Returns the text of the built-in scenario `id`, or nullopt if there is none.
 [[nodiscard]] std::optional<std::string_view> FindScenario(std::string_view id);
 
-// The scenarios in the order of teaching: each once, in the chapter of its first row, by the rows.
+// Returns the scenarios grouped by topic, in teaching order. Each appears once, under the first
+// topic that it covers.
 [[nodiscard]] const std::vector<Topic>& Course();
 
-// A script that has been read and understood.
+// A parsed script with its metadata.
 struct LoadedScript {
-    std::string source{};  // The file, or the scenario's id: opens it again.
+    std::string source{};  // The path, scenario id or link from which it can be loaded again.
     raft::Phrase title{};
     bool class_names = false;
     std::string view{};
-    std::string lesson{};  // As in Scenario, and so are these.
+    std::string lesson{};  // This and the next two are as in `Scenario`.
     raft::Phrase learned{};
     raft::Phrase next{};
     raft::sim::Script script{};
-    std::optional<KeptSession> kept{};  // It is a session that was kept: it goes on at its end.
-    // Of a lesson: its text, and what its reader has done before.
+    std::optional<KeptSession> kept{};  // Set if this is a saved session, which resumes at its end.
+    // For a lesson: its text and the student's earlier progress.
     Homework homework{};
 };
 
-// What a branch's script still wants to do, line by line.
+// Like `PendingScript`, but as lines of text.
 struct RestLines {
     std::string branch{};
     std::vector<std::string> lines{};
 };
-// The text of a session to be kept: `lines` are its whole tree.
+// Returns the text of a saved session. `lines` are the commands that rebuild all its branches.
 [[nodiscard]] std::string WriteSession(const LoadedScript& script, bool acted,
                                        const std::vector<std::string>& lines,
                                        const std::vector<RestLines>& rests,
                                        const Homework& homework = {});
 
-// REQUIRES: `text` may be anything; the error names `source`, line and column.
+// Parses `text`, which is untrusted. A syntax error names `source`, the line and the column.
 [[nodiscard]] Result<LoadedScript> UnderstandScript(const std::string& source,
                                                     std::string_view text);
 
-// "missing:today" and "missing:new" name another one each day, or each time; anything else itself.
+// Resolves "missing:today" to the game of the day and "missing:new" to a random game. Returns any
+// other id unchanged.
 [[nodiscard]] std::string GameMeant(const std::string& id);
 
-// What comes with the program, by its name: a scenario, or an exercise. No file is read.
+// Loads a built-in scenario, exercise, game or real-system script by id. Reads no file.
 [[nodiscard]] Result<LoadedScript> LoadShipped(const std::string& id);
 
-// A file of that name if there is one, else the scenario of that name, or what a link leads to.
+// Loads `source` as a file if one exists, otherwise as a link or a built-in id.
 [[nodiscard]] Result<LoadedScript> LoadScript(const std::string& source);
 
-// The first line that holds something else than text; 0: there is none.
+// Returns the first line (from 1) with invalid UTF-8 or an ASCII control character other than tab,
+// CR and LF; 0 if there is none.
 [[nodiscard]] std::size_t LineWithoutText(std::string_view text);
 
-// The text of a script file; an error for what cannot be one.
+// Reads a script file as UTF-8, converting UTF-16 that has a byte order mark. Returns an error if
+// the file is unreadable, empty or binary.
 [[nodiscard]] Result<std::string> ReadScriptFile(const std::string& path);
 
-// The same script under another seed: its own seed lines are replaced, or one is put in front.
+// Makes `script` use `seed`: replaces its `seed` commands, or inserts one if it has none.
 void OverrideSeed(raft::sim::Script& script, std::uint64_t seed);
 
-// ---- Files that are damaged ----
+// ---- Damaged files ----
 
+// A script with an error in it, and the valid part before that error.
 struct DamagedScript {
     raft::Phrase sentence{};  // "demo.raft: line 38, column 7: ..."
-    LoadedScript good{};      // What stands before it; never empty.
-    raft::Phrase how_much{};  // "The 37 lines before it are good."
+    LoadedScript good{};      // The lines before the error.
+    raft::Phrase how_much{};  // "The 37 commands before that are good."
 };
 
-// Whole, or in part, or not at all.
+// The outcome of opening a script: fully loaded, partly loaded, or failed.
 using OpenedScript = std::variant<LoadedScript, DamagedScript, Error>;
 
-// As LoadScript.
+// Like `LoadScript` and `LoadScriptText`, but these recover the valid prefix of a damaged script.
 [[nodiscard]] OpenedScript OpenScript(const std::string& source);
 [[nodiscard]] OpenedScript OpenScriptText(const std::string& source, std::string_view text);
 
-// The script up to the line before `line`, for one whose line could not be done.
+// Cuts `script` off before `line`, which failed at run time with the error `sentence`.
 [[nodiscard]] DamagedScript CutBefore(LoadedScript script, int line, const raft::Phrase& sentence);
 
-// guides/in-the-field.md, in all languages; it lives as long as the program.
+// Returns the parsed guides/in-the-field.md, in all languages. It has static lifetime.
 [[nodiscard]] std::span<const raft::sim::FieldSection> FieldGuide();
 
 }  // namespace app

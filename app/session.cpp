@@ -1,4 +1,4 @@
-// The clock of a session, and what the user does; how one is opened stands in session_file.cpp.
+// Playback, intents and commands of a `Session`. Opening and saving are in app/session_file.cpp.
 
 #include "app/session.h"
 
@@ -27,7 +27,7 @@ using raft::sim::StepUnit;
 
 namespace {
 
-// What to say when no such event came.
+// The message for when stepping finds no further event of this kind.
 raft::Words NoFurther(StepUnit unit) {
     switch (unit) {
         case StepUnit::kMessage:
@@ -44,7 +44,7 @@ raft::Words NoFurther(StepUnit unit) {
             return _("no further bookmark came");
         case StepUnit::kEvent:
         case StepUnit::kStage:
-            break;  // StepToNext is about none of them.
+            break;  // `StepToNext` never uses these.
     }
     return {};
 }
@@ -62,7 +62,7 @@ Session::Session(LoadedScript script, raft::sim::HistoryLimits limits)
 // ---- The clock ----
 
 void Session::Advance(Micros real) {
-    // How much of a picture's time is left for what is done beside it.
+    // The time per frame that background work may use.
     constexpr std::chrono::milliseconds kBeside{12};
     host_.film.Follow(*this);
     if (scene_) return scene_->Advance(real);
@@ -81,9 +81,9 @@ void Session::Advance(Micros real) {
 }
 
 void Session::PlayOn(Micros length) {
-    // Where more would happen than the next picture can wait for, time passes more slowly.
+    // Limit the events per frame; a busy cluster then plays more slowly.
     constexpr EventId kEventsMax = 10'000;
-    // Nobody waits for the pictures of a film.
+    // Video frames are not drawn in real time, so they need no limit.
     if (!pauses_) {
         GoOn(length);
         return FinishWork();
@@ -100,7 +100,7 @@ bool Session::playing() const {
     return narrator_.on() ? narrator_.playing() : playback_.playing();
 }
 
-// Real systems, simulated or recorded, take seconds for what the paper does in milliseconds.
+// The default playback speed. Real systems take seconds for what the paper does in milliseconds.
 static render::Speed NaturalSpeedOf(const raft::sim::Cluster& cluster) {
     if (cluster.recorded() && !cluster.recorded()->logs) return render::SpeedFrom(2);
     return raft::sim::Profiles()[cluster.options().like].speed;
@@ -119,7 +119,8 @@ void Session::SetSpeed(render::Speed speed) {
 
 void Session::GoOn(Micros length) {
     using Stop = raft::sim::ScriptRunner::Stop;
-    // Where nobody pauses, it stops behind texts as well: only so another cluster begins by itself.
+    // Without pauses, the runner also stops after each text; only then can the script go on to a
+    // new cluster unattended.
     const auto goes_on = [&](Stop stop) {
         return stop == Stop::kLeavesHere || stop == Stop::kArrives ||
                (!pauses_ && (stop == Stop::kPauseHere || stop == Stop::kTells));
@@ -133,7 +134,7 @@ void Session::GoOn(Micros length) {
             playback_.Pause();
             Complain(failure->error);
         }
-        // Where the script leads elsewhere, what is left of the time passes there.
+        // After the script seeks, the remaining time passes at the new position.
         if (stop != Stop::kArrives) length -= history_.now() - before;
         OnStop(stop);
         Gather();
@@ -146,7 +147,7 @@ void Session::PlayThrough() {
 }
 
 void Session::SkipTo(Micros at) {
-    // Second by second, so that what happened meanwhile is not all held at once.
+    // One second at a time, to bound the number of buffered events.
     while (history_.now() < at && !history_.full())
         GoOn(std::min(at - history_.now(), raft::sim::kSecond));
 }
@@ -154,7 +155,7 @@ void Session::SkipTo(Micros at) {
 void Session::OnStop(raft::sim::ScriptRunner::Stop stop) {
     if (stop == raft::sim::ScriptRunner::Stop::kPauseHere && pauses_) playback_.Pause();
     if (stop != raft::sim::ScriptRunner::Stop::kProblem || !runner_.problem()) return;
-    // Once the problem has been told, the rest of the script is over and time is the user's.
+    // After a failure, the rest of the script is dropped and the user takes over.
     playback_.Pause();
     problem_ = runner_.TakeProblem();
     Complain(problem_->sentence);
@@ -172,19 +173,19 @@ void Session::Complain(raft::Phrase sentence) {
     notice_ = {std::move(sentence), render::Tone::kBad, true};
 }
 
-// ---- What the user wants ----
+// ---- Intents ----
 
 void Session::Apply(const render::Intent& intent) {
     if (const auto* tell = std::get_if<render::AskNarrator>(&intent)) return Follow(*tell);
     const bool elsewhere = std::holds_alternative<render::OpenScenario>(intent) ||
                            std::holds_alternative<render::Restart>(intent) ||
                            std::holds_alternative<render::Quit>(intent);
-    // A lesson's film goes on over its scenes.
+    // The recording of a lesson continues across its scenes.
     const bool films = std::holds_alternative<render::ToggleFilm>(intent) && InLesson();
     if (scene_ && !elsewhere && !films) return scene_->Apply(intent);
     if (ApplyBeside(intent)) return;
     if (elsewhere || !works()) return ApplyNow(intent);
-    // What was wanted first comes to its end first.
+    // Earlier work finishes first.
     work_.wanted.push_back(intent);
 }
 
@@ -193,7 +194,7 @@ void Session::ApplyNow(const render::Intent& intent) {
         return WithNarrator([&] { narrator_.Answer(run(), answer->choice); });
     }
     if (narrator_.on() && std::holds_alternative<render::StepEvents>(intent)) {
-        // The script's next lines are for the way to the next text.
+        // Step without running script lines, which belong to the transition to the next page.
         return WithNarrator([&] { narrator_.Step(run()); });
     }
     const auto* const next = std::get_if<render::StepToNext>(&intent);
@@ -257,7 +258,7 @@ bool Session::StepOne() {
 }
 
 bool Session::Passed(EventId before, StepUnit unit) const {
-    // What was just passed is the last that the story has.
+    // The events just simulated are the last ones in the event list.
     for (EventId id = before + 1; id <= cluster().last_event(); ++id) {
         const Event* event = story().Find(id);
         if (event != nullptr && raft::sim::IsStep(*event, unit)) return true;
@@ -273,19 +274,19 @@ bool Session::PreparesBookmark() const {
 
 void Session::StepTo(StepUnit unit) {
     const raft::sim::StepOnce command{unit, 1};
-    // Where the script still has lines, they come in their turn.
+    // Remaining script lines are executed at their proper times.
     if (unit == StepUnit::kBookmark) {
         const raft::sim::Place before = history_.place();
         Do(command);
         if (history_.place() != before || !PreparesBookmark()) return;
-        // The script has another one where nobody has been yet.
+        // The script sets another bookmark in time that has not been simulated yet.
         notice_ = {};
         if (!history_.at_end()) Do(GoTo{.kind = GoTo::Kind::kEnd});
     } else if (runner_.finished(history_)) {
         if (at_end()) return Complain(NoFurther(unit));
         return DoInPieces(command);
     }
-    // Far beyond any election.
+    // Far more than any election takes.
     constexpr int kStepsMax = 100'000;
     constexpr Micros kLengthMax = 60 * raft::sim::kSecond;
     work_.errands.push_front([command, unit, marked = Marks(), end = history_.now() + kLengthMax,
@@ -311,7 +312,7 @@ std::size_t Session::Marks() const {
     return history_.branches()[history_.branch()].bookmarks.size();
 }
 
-// ---- What a person wants of it ----
+// ---- Helpers for commands ----
 
 namespace {
 
@@ -320,7 +321,7 @@ bool IsJump(const Command& command) {
         .Is<raft::sim::GoBack, GoTo, raft::sim::SwitchBranch, raft::sim::Undo, raft::sim::Redo>();
 }
 
-// What "restart" begins again with, for a cluster that nobody wrote a script for.
+// The script that a restart uses for a cluster created by a command.
 LoadedScript FreePlay(std::uint64_t seed, const Command& cluster) {
     LoadedScript script;
     script.title = _("Free play");
@@ -430,7 +431,7 @@ void Session::Scrub(Micros at) {
     Gather();
 }
 
-// Here, so that no other source compiles them.
+// Defined here so that they are compiled only once.
 Session::Session() = default;
 Session::Session(Session&& other) noexcept = default;
 Session& Session::operator=(Session&& other) noexcept = default;

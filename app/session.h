@@ -1,4 +1,4 @@
-// One cluster on its way: its script, its clock, its story, and what the user does to it.
+// `Session`: one open script with its cluster history, playback clock, event list and undo stack.
 #pragma once
 
 #include <cstddef>
@@ -35,105 +35,111 @@ namespace app {
 
 // ---- The session ----
 //
-// Holds nothing that is only looks (render::UiState does), and knows no window: the same calls give
-// the same run, whatever the frame rate.
+// A session holds no display state (see `render::UiState`) and does not depend on a window. It is
+// deterministic: the same calls produce the same run at any frame rate.
 //
-// In the past, playing lives the known future again, and then new time. Whatever a person does goes
-// through one trail, so that it can be taken back.
+// Playing from a past position replays the recorded future and then simulates new time. All user
+// actions go through one undo stack.
 
 using render::Notice;
 
-// A file that could not be read to its end.
+// Describes a file that could be loaded only in part.
 struct Damage {
     raft::Phrase sentence{};
-    raft::Phrase good{};  // How much of it is good.
-    std::size_t session_id =
-        0;  // Of the session that was replayed from it; 0: it was not understood.
+    raft::Phrase good{};  // Says how much of the file is valid.
+    // The session whose replay failed; 0: the file did not parse.
+    std::size_t session_id = 0;
 };
 
 class Session {
   public:
-    // Does the script's first lines, up to where it wants time. A session that was kept stands
-    // where it was left.
+    // Executes the script up to the first line that needs time to pass. A saved session is replayed
+    // completely and is paused where it was left.
     explicit Session(LoadedScript script, raft::sim::HistoryLimits limits = {});
     Session(Session&& other) noexcept;
     Session& operator=(Session&& other) noexcept;
     ~Session();
 
-    // ---- Acting ----
+    // ---- Commands and playback ----
 
-    // This much real time has passed. REQUIRES: real >= 0.
+    // Advances playback and pending jobs by `real`, the wall-clock time since the last call.
+    // REQUIRES: real >= 0.
     void Advance(raft::sim::Micros real);
-    // Carries out what the user wants; intents about looks alone are none of its business.
+    // Carries out a user intent, or queues it behind pending jobs. Ignores display-only intents.
     void Apply(const render::Intent& intent);
-    // A script; or the logs of a real cluster, also as a folder. REQUIRES: there is a path.
+    // Opens dropped files: a script, or the log files or directories of a real cluster. REQUIRES:
+    // `paths` is not empty.
     void OpenDropped(const std::vector<std::string>& paths);
-    // The same for one command, which may be refused.
+    // Executes one command immediately. If it is rejected, returns the reason and shows it as the
+    // notice.
     raft::sim::Outcome Do(const raft::sim::Command& command);
-    // Goes on to this moment at once, playing or not, over the script's pauses.
+    // Simulates up to time `at` immediately, whether playing or not, through the script's pauses.
     void SkipTo(raft::sim::Micros at);
-    // The same in pieces, if it is far away.
+    // Like `SkipTo`, but continues as a job if `at` is far away.
     void GoOnTo(raft::sim::Micros at);
-    // Goes on to the script's end, over its pauses.
+    // Runs the script to its end, through its pauses.
     void FinishScript();
-    // It holds until the cluster becomes `like` another system, which brings its own.
+    // Sets the playback speed. It lasts until `like` selects a system with another default speed.
     void SetSpeed(render::Speed speed);
     void Play() { playback_.Play(); }
-    // The same, over the script's pauses: nobody is there to end them.
+    // Plays without stopping at the script's pauses; for video recording.
     void PlayThrough();
-    // From now on scripts are told to a reader: their texts wait.
+    // Turns narration on: this script is restarted, and it and later ones stop at each page. A
+    // saved session is not restarted.
     void Narrate();
     void SetFilm(bool film) { narrator_.SetFilm(film); }
-    // Up to its text of this number, or to the last one; at once. Returns how many there are.
+    // Narrates up to `page` (from 1), or to the end, immediately. Returns the number of pages.
     std::size_t GoToPage(std::size_t page);
-    // A scene that answers a choice, for as long as it lasts; else this session itself.
+    // The session on screen: the innermost scene that is playing, or else this one. A scene is a
+    // nested session, such as the one that shows what follows from a wrong answer.
     [[nodiscard]] Session& front() { return scene_ ? scene_->front() : *this; }
-    // What the screen is told of the text.
+    // The current page, for display.
     [[nodiscard]] render::Narration narration() const;
-    // The number of its script's lines up to the end of the text that waits; 0: none waits.
+    // The number of script lines up to the end of the current page; 0: no page is shown.
     [[nodiscard]] std::size_t line() const { return narrator_.line(); }
-    // Whether time passes, by itself or on the way to the next text, and how fast.
+    // Whether simulated time is running, by playback or between two pages, and at what speed.
     [[nodiscard]] bool playing() const;
     [[nodiscard]] render::Speed speed() const;
-    // A click on something that a question asks for. False: it is no answer.
+    // Submits a clicked object as the answer to the current question. Returns false if it is none.
     bool AnswerBy(const render::Target& target);
 
     // ---- Opening (app/session_file.cpp) ----
 
-    // It takes this one's place.
+    // Saves this session and replaces it with `other`. The callbacks and the speed carry over.
     void GiveWayTo(Session other);
-    // Another script in place of this one, at the text of this number, if that is above 1. What is
-    // damaged is offered; what cannot be opened at all is told.
+    // Replaces this session with `script`, at `page` if that is above 1. For a damaged script it
+    // offers the valid prefix; an error becomes the notice.
     void Open(OpenedScript script, std::size_t page = 0);
-    // Its file holds this now. It is shown at once, at the same text; what somebody has done here
-    // is never given up for that: then Restart shows it. Returns whether it is shown.
+    // Call when the script's file has changed. Loads `script` at the same page and returns true. If
+    // that would discard the user's work, returns false and defers the reload to the next restart.
     bool Renew(LoadedScript script);
-    // Behind what is told about a file that is damaged.
+    // Appends to the message about a damaged file, or else to the notice.
     void AddToComplaint(const raft::Phrase& more);
-    // Why nothing can be saved at the moment; empty: all is well.
+    // Records why autosave currently fails; empty: it works.
     void SetUnsaved(raft::Phrase why_not) { unsaved_ = std::move(why_not); }
-    // `save` is called with this session whenever another one is about to take its place.
+    // `save` is called with this session whenever another one is about to replace it.
     void BeforeLeaving(std::function<void(const Session&)> save) { host_.save = std::move(save); }
 
-    // Where files are not chosen by their paths, `choose` asks for one.
+    // For the web build, where paths cannot be typed: `choose` opens a file picker.
     void ChooseFilesBy(std::function<void()> choose) { host_.choose_file = std::move(choose); }
     [[nodiscard]] const std::function<void()>& file_chooser() const { return host_.choose_file; }
 
-    // ---- Long work (app/long_work.cpp): it goes on with each Advance ----
+    // ---- Incremental jobs (app/long_work.cpp), continued by each `Advance` ----
     //
-    // What is opened is prepared beside this session, and takes its place at the end. What lets
-    // time pass here does so piece by piece. render::CancelWork ends either, and all is as it was.
+    // A script being opened is loaded into a second session, which replaces this one when ready. A
+    // command that takes simulated time runs in slices. `render::CancelWork` aborts either and
+    // restores the previous state.
 
-    // The session that is at work: one that will take this one's place, or this one; null: none.
+    // The session with pending work: the one being loaded, or this one. Null if there is none.
     [[nodiscard]] const Session* at_work() const;
-    // What it does, and until which moment, if that is known.
+    // Describes that work for the progress display, with its target time if known.
     [[nodiscard]] render::Work work() const;
-    // All of it at once, for whoever has no window.
+    // Completes all pending work synchronously; for callers without a window.
     void FinishWork();
-    // The random check that was asked for last, until it is closed; null: none.
+    // The most recent fuzz job until it is closed; otherwise null.
     [[nodiscard]] const RandomCheck* check() const { return check_ ? &*check_ : nullptr; }
 
-    // ---- Looking ----
+    // ---- Accessors ----
 
     [[nodiscard]] const raft::sim::Cluster& cluster() const { return history_.cluster(); }
     [[nodiscard]] raft::sim::History& history() { return history_; }
@@ -141,106 +147,107 @@ class Session {
     [[nodiscard]] const render::Playback& playback() const { return playback_; }
     [[nodiscard]] const render::Story& story() const { return feed_.story(); }
     [[nodiscard]] render::Story& story() { return feed_.story(); }
-    // Any event of this branch, its past and its future; null when there is none. Good until some
-    // twenty others have been asked for.
+    // Returns any past or future event of the current branch, or null. The pointer stays valid for
+    // about twenty further lookups.
     [[nodiscard]] const raft::sim::Event* Find(raft::sim::EventId id) {
         return feed_.Find(history_, id);
     }
     [[nodiscard]] const LoadedScript& script() const { return script_; }
     [[nodiscard]] const raft::sim::ScriptRunner& runner() const { return runner_; }
-    // What the user did, to be taken back.
+    // The undo stack.
     [[nodiscard]] const UndoTrail& trail() const { return trail_; }
-    // Of its texts: each question and task, as the reader first met it.
+    // The student's first result for each question and task so far.
     [[nodiscard]] const std::vector<Answered>& answered() const { return narrator_.answered(); }
-    // All that a reader has done in this lesson; without a number where there is none.
+    // The student's progress in this lesson. Its `number` is 0 if this is not a lesson.
     [[nodiscard]] Homework homework() const;
     [[nodiscard]] const render::Game& game() const { return game_.told(); }
     // Whether the user has acted on the cluster since the script began.
     [[nodiscard]] bool modified() const { return modified_; }
-    // Whether it goes on where one that was kept had stood.
+    // Whether this session was resumed from a saved one.
     [[nodiscard]] bool continued() const { return continued_; }
-    // Nothing more happens by itself, and no line of the script is left.
+    // Whether the script has finished and no simulation event is scheduled.
     [[nodiscard]] bool at_end() const;
-    // What the user should hear now; empty: nothing.
+    // The status message to show; its text is empty if there is none.
     [[nodiscard]] const Notice& notice() const { return notice_; }
-    // What the user did last, as a command: "crash S3".
+    // The user's last action, as a command: "crash S3".
     [[nodiscard]] const std::string& last_command() const { return last_command_; }
-    // The script's line that could not be done or that expected in vain.
+    // The script line that was rejected or whose expectation failed, if any.
     [[nodiscard]] const std::optional<raft::sim::ScriptProblem>& problem() const {
         return problem_;
     }
-    // A file that could not be read to its end, until the user has said what shall become of it.
+    // A partly loaded file, until the user decides whether to open its valid prefix.
     [[nodiscard]] const std::optional<Damage>& damaged() const { return files_.damaged; }
     [[nodiscard]] const raft::Phrase& unsaved() const { return unsaved_; }
-    // Where this run would be saved: as a script, or as something else with that ending.
+    // The default path for saving this run, with the file extension `ending`.
     [[nodiscard]] std::string SuggestedPath(const std::string& ending = ".raft") const;
     [[nodiscard]] const WindowFilm& film() const { return host_.film; }
-    // Whether the file may be written. One that is there already may be replaced only when the same
-    // is asked for twice; the notice says so.
+    // Whether `path` may be written. An existing file may be replaced only if the same path is
+    // requested twice in a row. On false, the notice says why.
     bool MayWrite(const std::string& path);
-    // What came of what the user wanted.
+    // Shows the result of a user action as the notice.
     void Notify(const render::Notice& notice) {
         front().notice_ = {notice.text, notice.tone, true};
     }
-    // Which session this is: opening a scenario, or beginning anew, begins another. No two of one
-    // run of the program have the same number, whatever became of them; none has 0.
+    // A nonzero id, unique within the process. Opening a script or restarting assigns a new one.
     [[nodiscard]] std::size_t id() const { return id_; }
-    // Whether anything is there that would be missed: somebody acted, or time passed.
+    // Whether there is anything to save: the user has acted, or time has passed.
     [[nodiscard]] bool worth_keeping() const;
-    // Whether Quit was asked for.
+    // Whether the user has asked to quit.
     [[nodiscard]] bool quit() const { return quit_; }
 
   private:
-    friend class LinkGuide;  // app/link.cpp: leads a session to where a link points.
+    friend class LinkGuide;  // Moves a session to a link's target (app/link.cpp).
 
     Session();
 
-    // Lets this much time pass, and the script go on, up to a pause.
+    // Runs the cluster and the script for `length` of simulated time, or up to a pause.
     void GoOn(raft::sim::Micros length);
-    // The same from one picture to the next.
+    // Like `GoOn`, but limits the number of events so that the frame is not delayed.
     void PlayOn(raft::sim::Micros length);
     void OnStop(raft::sim::ScriptRunner::Stop stop);
-    // REQUIRES: nothing else is under way.
+    // Applies `intent` without queueing. REQUIRES: no job is pending, or it ends the session.
     void ApplyNow(const render::Intent& intent);
-    // What is wanted of a game, or of work beside the clock. False: it is about neither.
+    // Handles intents about games, fuzzing, search results and cancelling. Returns false for
+    // others.
     bool ApplyBeside(const render::Intent& intent);
     bool StepOne();
     void StepTo(raft::sim::StepUnit unit);
-    // How many bookmarks the branch has.
+    // The number of bookmarks on the current branch.
     [[nodiscard]] std::size_t Marks() const;
-    // Whether the script will set a bookmark on this branch.
+    // Whether the rest of the script sets a bookmark on this branch.
     [[nodiscard]] bool PreparesBookmark() const;
+    // Whether an event after `before` is of the kind `unit`.
     [[nodiscard]] bool Passed(raft::sim::EventId before, raft::sim::StepUnit unit) const;
     void Complain(raft::Phrase sentence);
 
     // ---- The course (app/session_course.cpp) ----
     [[nodiscard]] raft::sim::Narrator::Run run() { return {history_, runner_}; }
-    // Carries out what a reader wants of the text.
+    // Handles a page-navigation intent: next, back, hint and so on.
     void Follow(const render::AskNarrator& tell);
-    // Does something with the narrator, whose running ahead nobody shall see.
+    // Runs `doing`, which uses the narrator, and keeps the narrator's look-ahead off the screen.
     void WithNarrator(const std::function<void()>& doing);
     void PlayScene(raft::sim::Script scene);
-    // What the random check has found: where it was the reader's own Raft, as a scene in the
-    // laboratory.
+    // Opens the fuzz job's failure: as a scene if the student's own rules were fuzzed, else as a
+    // script.
     void OpenFound();
-    // As somebody would who leaves it all to the program, but for tasks that were reached before.
-    // One text further; true: it is there.
+    // Queues one step towards `page`. A task is solved as the student solved it before, if they
+    // did, and otherwise by the program. Returns true once the page or the end is reached.
     bool ReadOn(std::size_t page);
-    // Lines as errands, before all others.
+    // Queues command lines as jobs, ahead of all others.
     void TypeFirst(const std::vector<std::string>& lines);
-    // A lesson, or a demonstration, goes on where it was left.
+    // Resumes a lesson or scenario at the saved page.
     void TakeUpLesson();
-    // Its script begins on this cluster.
+    // Starts a scene that runs `script` on the cluster `from`, or on a new one if that is null.
     void BeginScene(LoadedScript script, std::shared_ptr<const raft::sim::Cluster> from);
 
-    // Nothing where it is none; what is wrong with it has been told.
+    // Returns nullopt for a blank or invalid line. A syntax error becomes the notice.
     std::optional<raft::sim::Command> Understand(const std::string& text);
     void RunText(const std::string& text);
-    // What a person wants done; in a lesson, only what its text leaves to them.
+    // Executes a user's command. During a lesson, allows only what the current page permits.
     void Act(const raft::sim::Command& command);
-    // Whether a lesson is told: the cluster is its own, but for tasks.
+    // Whether a lesson is being narrated. The user may then change the cluster only in tasks.
     [[nodiscard]] bool InLesson() const;
-    // What follows from a command that was done, or was refused.
+    // Updates the script runner, narrator and notice after a command was executed or rejected.
     raft::sim::Outcome HaveDone(const raft::sim::Command& command,
                                 std::optional<raft::sim::BranchId> stood,
                                 raft::sim::Outcome outcome);
@@ -248,39 +255,41 @@ class Session {
     void Scrub(raft::sim::Micros at);
     void Gather() { feed_.Gather(history_, notice_); }
 
-    // Another session is about to take this one's place.
+    // Calls the save callback, because this session is about to be replaced.
     void Leave();
     [[nodiscard]] static std::size_t NextId();
     void Begin(LoadedScript script);
     void BeginPlaying(LoadedScript script);
-    // A kept session has been replayed; false if a line could not be done: problem().
+    // Finishes replaying a saved session. Returns false if a line failed; see `problem()`.
     bool StandWhereItWasLeft();
-    // A lesson by its id, whatever files there are; else a file. From page 2 on it goes on where it
-    // was left.
+    // Opens a built-in scenario by id, in preference to a file of that name; otherwise a file. If
+    // `page` is above 1, restores the saved progress.
     void OpenChosen(const std::string& chosen, std::size_t page = 0);
 
-    // Long work. Each errand does a piece of something, and says whether it is over.
+    // A job does one slice of work per call and returns true when it has finished.
     using Errand = std::function<bool(Session&)>;
     using Refused = std::function<void(Session&, const raft::Phrase& why)>;
-    // Errands of this session itself, or of its narrator or script, are left.
+    // Whether jobs are queued, or the narrator or the script is in the middle of a long step.
     [[nodiscard]] bool works() const;
-    // A piece of them. REQUIRES: works().
+    // Does one slice. REQUIRES: has_pending_work().
     void WorkOn();
-    // The long work, of this session or of `work_.next`, which then takes its place.
+    // Does slices of this session or of `work_.next` until they are done or `enough` returns true.
+    // When done, `work_.next` replaces this session.
     void WorkUntil(const std::function<bool()>& enough);
-    // As much of it as is done before anybody notices.
+    // Does a fixed number of slices, so that short work ends without a progress display.
     void WorkAtOnce();
-    // What takes time becomes an errand, the next one.
+    // Executes `command` now, or as the first job if it takes simulated time.
     void DoInPieces(const raft::sim::Command& command, const Refused& refused = {});
-    // Time passes without the script, as an errand.
+    // Queues a job that simulates up to `to` without running the script.
     void PassTime(raft::sim::Micros to, const Refused& refused);
-    // Pieces of errands; true: it is over.
+    // One slice each of skipping to `at`, finishing the script, and replaying a saved session. They
+    // return true when finished.
     bool PassOn(raft::sim::Micros at);
     bool FinishOn();
     bool ReplayOn();
-    // What is kept, or a script, is begun beside this session.
+    // Starts loading `script` into `work_.next`.
     void BeginBeside(LoadedScript script, std::size_t page = 0);
-    // The session in `work_.next` takes this one's place as soon as it is through.
+    // Replaces this session with the finished `work_.next`, or reports why loading failed.
     void TakePrepared();
     void CancelWork();
     void StopWork();
@@ -288,26 +297,26 @@ class Session {
     void Restart();
     void SaveAs(const std::string& typed);
 
-    // What is simulated in pieces, between two pictures.
+    // Work that runs in slices between frames.
     struct LongWork {
         std::list<Errand> errands{};
-        std::deque<render::Intent> wanted{};    // While errands were under way.
-        raft::sim::History::Passage passage{};  // Of a command that an errand does.
+        std::deque<render::Intent> wanted{};    // Intents deferred until the jobs finish.
+        raft::sim::History::Passage passage{};  // State of the command being executed.
         render::Work shown{};
-        raft::sim::EventId events_max = 0;   // On the way of a link; 0: no link is followed.
-        std::optional<raft::Phrase> lost{};  // Why that link leads nowhere.
-        std::optional<LoadedScript> read{};  // What logs have said: it is opened next.
-        std::unique_ptr<Session> next{};     // Is prepared to take this one's place.
+        raft::sim::EventId events_max = 0;   // Event limit while following a link; 0: none.
+        std::optional<raft::Phrase> lost{};  // Why following a link or reading logs failed.
+        std::optional<LoadedScript> read{};  // The trace imported from logs, to be opened next.
+        std::unique_ptr<Session> next{};     // Being loaded; will replace this session.
     };
-    // What is known about files; another script begins with none of it.
+    // File-related state. It is reset when another script is opened.
     struct Files {
-        std::string saved_as{};     // The script.
-        std::string may_replace{};  // The file that was named last.
+        std::string saved_as{};     // Where the script was last saved.
+        std::string may_replace{};  // The path last passed to `MayWrite`.
         std::optional<Damage> damaged{};
         std::optional<LoadedScript> good_part{};
-        std::optional<LoadedScript> renewed{};  // What the script's file holds by now.
+        std::optional<LoadedScript> renewed{};  // New file contents whose reload was deferred.
     };
-    // What the window or the page has set; it passes from one session to the next.
+    // State set by the desktop or web front end. It carries over from one session to the next.
     struct Host {
         std::function<void(const Session&)> save{};
         std::function<void()> choose_file{};
@@ -323,7 +332,7 @@ class Session {
     std::optional<raft::sim::ScriptProblem> problem_{};
 
     render::Playback playback_{};
-    render::Speed speed_of_ = render::kSpeedDefault;  // The cluster's own, when that was chosen.
+    render::Speed speed_of_ = render::kSpeedDefault;  // The default when the speed was set.
     UndoTrail trail_{};
     StoryFeed feed_{};
     raft::sim::Narrator narrator_{};
@@ -335,14 +344,14 @@ class Session {
 
     std::unique_ptr<Session> scene_{};
     bool is_scene_ = false;
-    render::Narration::Judged answers_{};               // The answer that this scene is about.
-    bool judges_last_ = false;                          // Only its last text has that verdict.
-    std::shared_ptr<const raft::sim::Cluster> from_{};  // Where this scene begins.
+    render::Narration::Judged answers_{};               // The answer that this scene responds to.
+    bool judges_last_ = false;                          // Show that verdict only on the last page.
+    std::shared_ptr<const raft::sim::Cluster> from_{};  // The scene's initial cluster.
 
     bool modified_ = false;
     bool continued_ = false;
     bool quit_ = false;
-    bool pauses_ = true;  // Where the script says so.
+    bool pauses_ = true;  // Whether playback stops at the script's pauses.
     Notice notice_{};
     std::string last_command_{};
     raft::Phrase unsaved_{};

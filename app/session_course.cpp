@@ -1,4 +1,4 @@
-// The part of a session that feeds the course: narrator, scenes, homework and games.
+// The teaching part of a `Session`: narration, scenes, homework and games.
 
 #include <sys/random.h>
 #include <unistd.h>
@@ -20,10 +20,10 @@ using raft::sim::Command;
 
 namespace {
 
-// Of a homework; no two are the same.
+// Returns a random nonzero id for a piece of homework.
 std::uint64_t DrawNumber() {
     std::uint64_t number = 0;
-    // Where the system has no randomness, which does not happen, it cannot be told from others.
+    // If `getentropy` fails, the id is 1 and no longer unique.
     while (number == 0 && getentropy(&number, sizeof(number)) == 0) continue;
     return number == 0 ? 1 : number;
 }
@@ -32,7 +32,7 @@ std::uint64_t DrawNumber() {
 
 void Session::Narrate() {
     host_.narrates = true;
-    // What is being replayed, or offered, goes before.
+    // Do not restart while a saved session, a pending load or a damaged file is involved.
     if (!script_.kept && !work_.next && !files_.damaged) {
         const std::size_t same = id_;
         Begin(LoadedScript(script_));
@@ -45,10 +45,10 @@ void Session::Narrate() {
 void Session::WithNarrator(const std::function<void()>& doing) {
     const bool moved = narrator_.playing();
     doing();
-    // What was run ahead and gone back is no jump for those who look on.
+    // The narrator's look-ahead and rewind must not count as a seek.
     if (!moved && narrator_.playing()) feed_.IgnoreJumps(history_);
     if (narrator_.TakeChange()) {
-        trail_.Clear();  // It was about the other cluster.
+        trail_.Clear();  // Its steps refer to the previous cluster.
         feed_.Clear();
         feed_.Retell(history_, notice_);
     }
@@ -63,7 +63,7 @@ void Session::PlayScene(raft::sim::Script scene) {
     LoadedScript script = script_;
     script.homework = {};
     script.script = std::move(scene);
-    // What is on the screen stays until the scene says otherwise.
+    // Keep the visible screen parts until the scene changes them.
     if (const auto parts = narrator_.Present().parts) {
         const Command show = raft::sim::Show{*parts};
         script.script.lines.insert(script.script.lines.begin(), {0, raft::sim::Print(show), show});
@@ -90,7 +90,7 @@ void Session::OpenFound() {
     auto found = UnderstandScript("found.raft", check_->script());
     RAFT_CHECK(found.ok());
     BeginScene(std::move(found.value()), nullptr);
-    // Where it went wrong; the way there can be gone back.
+    // Show the failure; the user can rewind from there.
     scene_->FinishScript();
 }
 
@@ -104,7 +104,7 @@ void Session::Follow(const render::AskNarrator& tell) {
         const bool over =
             scene.narrator_.ended() || !scene.narrator_.on() || tell.wish == Wish::kLeave;
         if (!over || scene.scene_) scene.Follow(tell);
-        // Its last text has been read.
+        // Close the scene after its last page.
         if (over || (tell.wish == Wish::kOn && scene.narrator_.ended())) scene_.reset();
         return;
     }
@@ -133,7 +133,7 @@ void Session::Follow(const render::AskNarrator& tell) {
 
 std::size_t Session::GoToPage(std::size_t page) {
     Narrate();
-    std::size_t texts = 0;  // A demonstration forgets them when it has been read.
+    std::size_t texts = 0;  // A scenario forgets its page count when it ends.
     work_.errands.push_back([page, &texts](Session& session) {
         texts = std::max(texts, session.narration().pages);
         return session.ReadOn(page);
@@ -190,7 +190,7 @@ void Session::TakeUpLesson() {
 Homework Session::homework() const {
     if (script_.kept) return script_.kept->homework;
     Homework work = script_.homework;
-    // Whoever has only read a demonstration goes on reading it.
+    // A user who has only read a scenario resumes at the same page.
     const bool reads = script_.lesson.empty() && narrator_.on() && !modified_;
     if (reads && trail_.undo_text().empty()) work.page = narrator_.Present().page;
     if (work.number == 0 || !host_.narrates) return work;
@@ -229,7 +229,7 @@ render::Narration Session::narration() const {
     narration.learned = script_.learned;
     narration.next = script_.next;
     narration.scene = is_scene_;
-    // Above one step of a built answer, "Wrong." would seem to mean that step.
+    // Above an early step of a multi-step answer, "Wrong." would seem to refer to that step.
     const bool early = judges_last_ && narration.page < narration.pages;
     if (is_scene_ && !early && narration.judged.verdict == render::Narration::Verdict::kNone)
         narration.judged = answers_;
@@ -244,7 +244,7 @@ render::Narration Session::narration() const {
         narration.next_lesson = kPractice;
         return narration;
     }
-    // By its number, since it can have been opened as a file of any name.
+    // Look it up by lesson number, since the file may have any name.
     narration.next_lesson = LessonAfter(Scenarios(), script_.lesson);
     return narration;
 }
@@ -299,7 +299,7 @@ bool Session::ApplyBeside(const render::Intent& intent) {
         Complain(_("random runs would give away which rule is missing"));
         return true;
     }
-    // With three servers a wrong rule does harm soonest, and what happened is easy to follow.
+    // With three servers, a wrong rule causes a violation soonest and the run is easy to follow.
     const auto servers = static_cast<std::uint32_t>(cluster().servers().size());
     check_.emplace(wish->yours ? 3 : servers, wish->yours.value_or(cluster().options().node.rules),
                    wish->runs, wish->yours.has_value(), cluster().options().like);

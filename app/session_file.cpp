@@ -1,4 +1,4 @@
-// The session, kept on disk as it goes.
+// Autosave and rotation of session files, and the parts of `Session` that open, save and export.
 
 #include "app/session_file.h"
 
@@ -26,7 +26,7 @@ namespace files = std::filesystem;
 
 constexpr int kPreviousMax = 5;
 
-// Set by the system before the program starts; empty when it is not.
+// Returns the environment variable, or "" if it is unset.
 std::string Environment(const char* name) {
     const char* value = std::getenv(name);  // NOLINT(concurrency-mt-unsafe): nothing changes it.
     return value == nullptr ? "" : value;
@@ -36,20 +36,20 @@ std::string NumberedSession(const std::string& path, const char* name, int numbe
     return (files::path(path).parent_path() / (name + std::to_string(number) + ".raft")).string();
 }
 
-// What is kept in this file; nothing if that cannot be read, or is no session.
+// Returns the metadata of the saved session at `path`; nullopt if it is unreadable or none.
 std::optional<KeptSession> KeptIn(const std::string& path) {
     const auto text = ReadScriptFile(path);
     return text.ok() ? ReadPartOfSession(text.value()) : std::nullopt;
 }
 
-// Else what it began with shows the same again.
+// A session without user actions or answers can be recreated from its scenario.
 bool SomebodyActed(const std::string& path) {
     const auto kept = KeptIn(path);
     return kept && (kept->acted || !kept->homework.answered.empty());
 }
 
-// The previous session whose place is taken: none if there is room, else the oldest in which nobody
-// acted, else the oldest.
+// Returns the N of the previous-N.raft to give up: a free one, else the oldest without user
+// actions, else the oldest.
 int PlaceToTake(const std::string& path) {
     int place = 0;
     for (int number = 1; number <= kPreviousMax; ++number) {
@@ -61,17 +61,17 @@ int PlaceToTake(const std::string& path) {
     return place > 0 ? place : kPreviousMax;
 }
 
-// What the file holds becomes previous-1.raft, and those before it move up. The file itself stays
-// until another takes its place, so that there is one at any moment.
+// Makes `path` previous-1.raft and shifts the older files. Uses a hard link, so that `path` exists
+// at all times.
 std::error_code MakeRoom(const std::string& path) {
     std::error_code problem;
     if (!files::exists(path, problem)) return problem;
-    // All windows share the sessions before: one at a time changes them.
+    // All windows share these files, so lock the directory.
     const OpenFile folder(
         open(files::path(path).parent_path().c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
     if (folder.ok()) (void)flock(folder.number(), LOCK_EX);
     const std::string newest = NumberedSession(path, "previous-", 1);
-    // Done before, when the file could not be written then.
+    // Already rotated by an earlier save that then failed.
     if (files::equivalent(path, newest, problem)) return {};
     const int place = PlaceToTake(path);
     problem.clear();
@@ -82,7 +82,7 @@ std::error_code MakeRoom(const std::string& path) {
     }
     if (problem) return problem;
     files::create_hard_link(path, newest, problem);
-    // Some file systems have no links.
+    // Some file systems have no hard links.
     if (problem) files::rename(path, newest, problem);
     return problem;
 }
@@ -134,7 +134,7 @@ void SessionFile::Save(const Session& session) {
 
 void SessionFile::Flush(const Session& session) {
     Save(session);
-    // Another one came first, if that had been left unsaved.
+    // The first call may only have retried the previous session's save.
     if (saved_.session_id != session.id()) Save(session);
     saving_.Finish();
 }
@@ -145,7 +145,7 @@ raft::Phrase SessionFile::why_not() const {
 }
 
 void SessionFile::Begin(const Session& session) {
-    // What was left unsaved when another session took its place comes first.
+    // First retry the failed save of the previous session.
     if (!saving_.done() && saved_.session_id != session.id()) return saving_.Repeat();
     saved_ = StateOf(session);
     saving_.Begin([this, session_id = session.id(), text = SessionText(session)] {
@@ -182,14 +182,14 @@ std::string SessionFile::MoveAside() {
 
 namespace {
 
-// Whether this file is one of those that the program keeps: in the same folder.
+// Whether `path` is in the autosave directory.
 bool IsKeptFile(const std::string& path) {
     std::error_code problem;
     const files::path folder = files::absolute(path, problem).parent_path();
     return files::equivalent(folder, files::path(SessionFilePath()).parent_path(), problem);
 }
 
-// From elsewhere, a kept session could name any file as what it began with.
+// A saved session from elsewhere is untrusted: it could name any file as its scenario.
 void ForgetForeignPath(LoadedScript& script) {
     std::string& scenario = script.kept->scenario;
     if (!FindScenario(scenario) && !IsKeptFile(script.source)) scenario.clear();
@@ -199,8 +199,8 @@ void ForgetForeignPath(LoadedScript& script) {
 
 namespace {
 
-// What was kept of a lesson becomes that lesson, as far as its reader had come. Whoever had left it
-// for the laboratory finds that.
+// Turns a saved session of a lesson back into that lesson, with the student's progress. If the
+// student had switched to the sandbox, leaves it as it is.
 void LeadBackToLesson(LoadedScript& script) {
     Homework& work = script.kept->homework;
     const std::string& scenario = script.kept->scenario;
@@ -220,10 +220,10 @@ void LeadBackToLesson(LoadedScript& script) {
     script = std::move(lesson.value());
 }
 
-// What was done in this lesson before, if that is still kept: the newest of it.
+// Restores the newest autosaved progress in this lesson, if there is any.
 void RememberHomework(LoadedScript& script) {
     if (script.homework.lesson.empty() || script.homework.number != 0) return;
-    constexpr std::uintmax_t kBytesMax = std::uintmax_t{4} << 20U;  // Of a lesson.
+    constexpr std::uintmax_t kBytesMax = std::uintmax_t{4} << 20U;  // Larger files are not lessons.
     std::error_code problem;
     files::file_time_type newest = files::file_time_type::min();
     for (const std::string& path : ScriptsIn(files::path(SessionFilePath()).parent_path())) {
@@ -293,7 +293,7 @@ void Session::Begin(LoadedScript script) {
 }
 
 void Session::BeginPlaying(LoadedScript script) {
-    // The script itself can say that the clock is to stand.
+    // The script may pause playback again.
     playback_.Play();
     Begin(std::move(script));
 }
@@ -327,9 +327,9 @@ void Session::Open(OpenedScript opened, std::size_t page) {
         LeadBackToLesson(script);
         if (script.kept) ForgetForeignPath(script);
     } else if (!FindScenario(script.source) && !script.source.starts_with(kPractice)) {
-        RememberHomework(script);  // Who opens a teacher's file again comes back to it.
+        RememberHomework(script);  // Reopening a teacher's lesson resumes it.
     }
-    // Whether all of its lines can be done turns out only when they are.
+    // A line may still fail when it is executed.
     BeginBeside(std::move(script), page);
 }
 
@@ -362,7 +362,7 @@ void Session::Restart() {
         again.homework.number = 0;
         return BeginBeside(std::move(again));
     }
-    // What it began with, if that is known; else there is only its own beginning.
+    // Reopen the original scenario if it is known; otherwise rewind.
     if (!script_.kept->scenario.empty()) return OpenChosen(script_.kept->scenario);
     RunText("goto start");
 }
@@ -387,12 +387,12 @@ bool Session::MayWrite(const std::string& path) {
 }
 
 void Session::SaveAs(const std::string& typed) {
-    // Its script would lack all that came before.
+    // A scene's script would lack the history before the scene.
     if (from_) return Complain(_("a scene begins in the middle of a run; go back, and save that"));
     const std::string path = FullPath(typed, ".raft");
     if (!MayWrite(path)) return;
     std::string text = WayText(history_, history_.spot(), script_.title.english(), runner_);
-    // What was prepared goes on behind it, as long as nobody has changed its course.
+    // Append the rest of the script, unless the user has changed the run.
     if (!modified_ && script_.lesson.empty() && runner_.Standing(history_)) {
         for (const std::string& line : runner_.Rest(history_, history_.branch())) {
             text += line + "\n";
@@ -426,7 +426,7 @@ std::string FullPath(const std::string& typed, const std::string& ending) {
 
 namespace {
 
-// "leader-crash" of "A leader: crash!": what can stand in a file's name everywhere.
+// Makes a portable file name: "A leader: crash!" becomes "a-leader-crash".
 std::string FileNameOf(const std::string& title) {
     constexpr std::size_t kLengthMax = 40;
     std::string name;
@@ -461,7 +461,7 @@ std::string SessionText(const Session& session, const std::string& name,
 
 namespace {
 
-// Without what some system does not allow in a file's name.
+// Replaces characters that some file systems forbid, and limits the length.
 std::string AllowedInFileName(const std::string& name) {
     constexpr std::size_t kBytesMax = 80;
     std::string allowed;
@@ -476,7 +476,7 @@ std::string AllowedInFileName(const std::string& name) {
     return allowed.substr(first, allowed.find_last_not_of(" .") + 1 - first);
 }
 
-// Of the file that is handed in: "lesson-10", or what the teacher's file is called.
+// The start of a submission's file name: "lesson-10", or the stem of the teacher's file.
 std::string NameOfLesson(const LoadedScript& script) {
     if (FindScenario(script.source)) return "lesson-" + script.lesson;
     if (script.source.starts_with(kPractice)) return "practice";
@@ -484,7 +484,7 @@ std::string NameOfLesson(const LoadedScript& script) {
     return stem.empty() ? "lesson" : stem;
 }
 
-// "2026-12-23T08:18:29Z".
+// The current UTC timestamp: "2026-12-23T08:18:29Z".
 std::string TimeOfDay() {
     const std::time_t now = std::time(nullptr);
     std::tm parts{};
@@ -503,7 +503,7 @@ bool HoldsHomework(const std::string& path, std::uint64_t number) {
 
 Result<Done> ExpectToReplace(const std::string& path, const std::vector<std::string>& read,
                              const std::string& example, std::string_view bytes) {
-    constexpr std::size_t kNarration = 8;  // How many bytes tell kinds apart.
+    constexpr std::size_t kNarration = 8;  // Leading bytes compared to tell file types apart.
     std::error_code problem;
     const std::string old = IsStandardOutput(path) ? "" : BeginningOf(path);
     if (old.empty()) return Done{};
@@ -538,7 +538,7 @@ Result<std::string> HandIn(const Session& session, const std::string& name) {
     const std::string stem = NameOfLesson(session.script()) + "-" + AllowedInFileName(name);
     std::string path = FullPath(stem, ".raft");
     std::error_code problem;
-    // Another one of the same name stays; what was handed in before it was finished does not.
+    // Overwrite an earlier submission of the same homework, but never another file.
     for (int again = 2; files::exists(path, problem) && !HoldsHomework(path, number); ++again) {
         path = FullPath(stem + "-" + std::to_string(again), ".raft");
     }
@@ -549,7 +549,7 @@ Result<std::string> HandIn(const Session& session, const std::string& name) {
 std::string WayText(const raft::sim::History& history, const raft::sim::Spot& spot,
                     const std::string& title, const raft::sim::ScriptRunner& runner) {
     using raft::sim::Place;
-    // Whoever opens it finds the clock standing at its beginning, behind what was set up there.
+    // Pause at time 0, after the setup commands.
     Place beginning{};
     for (const auto& act : history.branches()[history.PathTo(spot.branch).front()].acts) {
         if (act.after.at > 0 || act.after.steps > 0 || act.after > spot.place) break;
@@ -575,7 +575,7 @@ std::string FreePath(const std::string& title, const std::string& folder,
     }
 }
 
-// ---- What the window opens with ----
+// ---- The initial session ----
 
 namespace {
 
@@ -607,7 +607,7 @@ Result<Session> StartNamed(const WindowOptions& options) {
     return session;
 }
 
-// It must not be overwritten by what comes now.
+// Moves the damaged autosave aside, so that the next save does not overwrite it.
 void SetAside(Session& session, SessionFile& file) {
     const std::string aside = file.MoveAside();
     if (aside.empty()) return;
@@ -615,7 +615,7 @@ void SetAside(Session& session, SessionFile& file) {
         raft::Fill(_("; it is kept as {aside}"), {{"aside", raft::Phrase(aside)}}));
 }
 
-// The session that was kept; nothing happens when there is none.
+// Opens the autosaved session, if there is one.
 void GoOnWithLast(Session& session, SessionFile& file) {
     std::error_code problem;
     const std::string& path = file.path();
@@ -623,7 +623,7 @@ void GoOnWithLast(Session& session, SessionFile& file) {
     const std::size_t before = session.id();
     session.Open(OpenScript(path));
     if (session.id() != before) return file.Continue(session.id());
-    // A long one is still being replayed; it takes its place in the window.
+    // A long session is still being replayed and will replace this one later.
     if (session.at_work() != nullptr) return file.Continue(session.at_work()->id());
     SetAside(session, file);
 }
@@ -648,7 +648,7 @@ Result<Session> StartSession(const WindowOptions& options, SessionFile& file) {
     Session& begun = session.value();
     begun.BeforeLeaving([&file](const Session& left) { file.Save(left); });
     if (goes_on) GoOnWithLast(begun, file);
-    // What takes long is still being prepared; it takes its place in the window.
+    // A long script may still be loading.
     const Session& next = begun.at_work() != nullptr ? *begun.at_work() : begun;
     if (named && HoldsHomework(file.path(), next.homework().number)) {
         file.Continue(next.id());

@@ -1,11 +1,11 @@
-// The session, kept on disk as it goes, so that nothing is lost whatever happens to the program.
+// Autosave, session export, and the choice of the session that the window starts with.
 //
-// It stands in the user's state folder (XDG_STATE_HOME, else ~/.local/state) as
-// raftarium/last.raft: whole at any moment, and at most a second behind. Sessions before it are
-// previous-1.raft (the last one) to previous-5.raft beside it.
+// The current session is saved as raftarium/last.raft in the user's state directory
+// (XDG_STATE_HOME, default ~/.local/state). The file is replaced atomically and is at most a second
+// out of date. Earlier sessions are previous-1.raft (the newest) to previous-5.raft next to it.
 //
-// The file is only ever overwritten by the session that is in it: the one that wrote it or was read
-// from it. Before any other is written, what is there becomes previous-1.raft.
+// Only the session that wrote the file, or was loaded from it, overwrites it. Before any other
+// session is written, the file is rotated to previous-1.raft.
 #pragma once
 
 #include <cstddef>
@@ -20,12 +20,14 @@
 
 namespace app {
 
-// A file of the program in the folder that `variable` names, else in that one of the user's home;
-// empty when the system has no place for it.
+// Returns $`variable`/raftarium/`name` or, if that variable is unset, the same under
+// $HOME`in_home`. Returns "" if HOME is unset too.
 [[nodiscard]] std::string UserPath(const char* variable, const std::string& in_home,
                                    const std::string& name);
+// Returns the path of last.raft, or "" if there is no state directory.
 [[nodiscard]] std::string SessionFilePath();
 
+// Autosaves a session to one file in the background. With an empty path, nothing is saved.
 class SessionFile {
   public:
     explicit SessionFile(std::string path);
@@ -33,35 +35,36 @@ class SessionFile {
     SessionFile& operator=(const SessionFile&) = delete;
 
     [[nodiscard]] const std::string& path() const { return path_; }
-    // The session with this number is the one that is in the file.
+    // Declares that the file belongs to this session, which may then overwrite it.
     void Continue(std::size_t session_id) { holds_ = session_id; }
+    // Whether the file belongs to this session. Waits for a save in progress.
     [[nodiscard]] bool Holds(std::size_t session_id);
 
-    // `real` time has passed since the last call: what is new is saved, more than once a second.
+    // Call once per frame; saves changes twice a second. `real` is the time since the last call.
     void Follow(const Session& session, raft::sim::Micros real);
-    // Begins to save what is new, at once.
+    // Starts saving changes now.
     void Save(const Session& session);
-    // Waits for what has been begun.
+    // Waits for the save in progress.
     void Finish() { saving_.Finish(); }
-    // Saves what is new and waits for it.
+    // Saves changes and waits for the write.
     void Flush(const Session& session);
-    // Something is new that is not known to be on the disk.
+    // Whether some change is not yet known to be on disk.
     [[nodiscard]] bool behind(const Session& session) const;
-    // Why nothing can be saved at the moment; empty: all is well.
+    // Why saving currently fails; empty if it works.
     [[nodiscard]] raft::Phrase why_not() const;
 
-    // Takes a file that cannot be read out of the way; where it is now, empty if it is still there.
+    // Renames an unreadable file to damaged-N.raft. Returns the new path, or "" on failure.
     [[nodiscard]] std::string MoveAside();
 
   private:
-    // What can change: which session, where one stands, how far it has been lived, the tree.
+    // A summary of a session that changes whenever the session needs to be saved.
     struct State {
         std::size_t session_id = 0;
         raft::sim::BranchId branch = 0;
         raft::sim::Place place{};
         raft::sim::Place end{};
         std::uint64_t changes = 0;
-        std::size_t text = 0;  // That waits, and how many questions and tasks are known.
+        std::size_t text = 0;  // The current page.
         std::size_t answered = 0;
 
         bool operator==(const State&) const = default;
@@ -71,56 +74,56 @@ class SessionFile {
     [[nodiscard]] Result<Done> Write(std::size_t session_id, const std::string& text);
 
     std::string path_{};
-    // Session::session() of the session in the file; 0: one of an earlier run of the program. While
-    // a save is under way it belongs to that.
+    // The id of the session in the file; 0: one from an earlier process. While a save is in
+    // progress, only the saving thread may access it.
     std::size_t holds_ = 0;
-    State saved_{};  // What was saved last, or was to be.
+    State saved_{};  // The state of the last save that was started.
     BackgroundSave saving_{};
 };
 
-// ---- Handed on: as a file that the program keeps, and as a script that anyone can run ----
+// ---- Export: as a saved session, or as a plain script ----
 
-// The whole tree, and what is still to come of the script on each branch; of a lesson what its
-// reader has done in it, and where it is handed in, by whom and when.
+// Serializes all branches, the unexecuted script lines of each, and the progress in a lesson. For a
+// submission, `name` is the student and `handed_in` the timestamp.
 [[nodiscard]] std::string SessionText(const Session& session, const std::string& name = {},
                                       const std::string& handed_in = {});
 
-// For whoever is about to write `bytes` where a person said: an error where what is there has to
-// stay. That is a file that is `read` for it, what was kept or handed in, and any of another kind:
-// neither does its name end like the example's, nor does it begin like these bytes.
+// Checks that `bytes` may overwrite the user-supplied `path`. Returns an error if the existing file
+// is one of the inputs in `read`; is a saved session (only another one may replace it, and never
+// one with lesson progress); or is of another type, that is, it neither has the extension of
+// `example` nor starts like `bytes`.
 [[nodiscard]] Result<Done> ExpectToReplace(const std::string& path,
                                            const std::vector<std::string>& read,
                                            const std::string& example, std::string_view bytes);
 
-// Writes what was done in a lesson as one file for whoever gave it: raftarium grade reads it.
-// Returns its path.
+// Writes the student's work on a lesson as a submission for `raftarium grade`. Returns its path.
 [[nodiscard]] Result<std::string> HandIn(const Session& session, const std::string& name);
 
-// A plain script that leads to this spot. It has a `pause-here` wherever the script of `runner` had
-// one.
+// Returns a plain script that replays `history` up to `cursor`. It has a `pause-here` after the
+// setup and wherever the script of `runner` had one.
 [[nodiscard]] std::string WayText(const raft::sim::History& history, const raft::sim::Spot& spot,
                                   const std::string& title, const raft::sim::ScriptRunner& runner);
 
-// Where a person would look for it: the current folder if one may write there, else the home.
+// The default directory for exports: the current one if it is writable, else the home directory.
 [[nodiscard]] std::string ExportFolder();
 
-// "~/a" and "a" as a person means them, with this ending.
+// Expands "~/", resolves a relative path against `ExportFolder()`, and appends `ending` if missing.
 [[nodiscard]] std::string FullPath(const std::string& typed, const std::string& ending);
 
-// raftarium-TITLE-N.raft in that folder, with the first N that is free; also of a script, which can
-// lie beside what has another ending.
+// Returns `folder`/raftarium-TITLE-N with the extension `ending`. N is the first number for which
+// neither that file nor its .raft companion exists.
 [[nodiscard]] std::string FreePath(const std::string& title, const std::string& folder,
                                    const std::string& ending = ".raft");
 
-// ---- What the window opens with ----
+// ---- The initial session ----
 
-// `file` is where sessions are kept. An error only when nothing of what the call names can be
-// opened; a kept session that is damaged is moved out of the way and what is good of it offered.
-// It must outlive the session, which saves itself there before another one takes its place.
+// Creates the session that the window starts with. Returns an error only if the script named in
+// `options` cannot be opened at all. A damaged autosave is moved aside and its valid prefix
+// offered. `file` must outlive the session, which saves itself there before it is replaced.
 [[nodiscard]] Result<Session> StartSession(const WindowOptions& options, SessionFile& file);
 
-// The same for a long session, which turns out to be damaged only while it is replayed. True: it
-// has just done so.
+// Moves the autosave aside if its replay in the background has failed. Returns true if it has just
+// done so.
 bool SetDamagedAside(Session& session, SessionFile& file);
 
 }  // namespace app

@@ -1,4 +1,4 @@
-// The remembered part of UiState as JSON, value by value, each with what it may be.
+// Converts the persistent part of `UiState` to and from JSON, validating each value.
 #include "app/settings.h"
 
 #include <algorithm>
@@ -44,7 +44,7 @@ const char* NameIn(const Table& table, Value value) {
     return table.front().name;
 }
 
-// What each kind of value may be; nothing: it makes no sense.
+// This and the following are parsers for one kind of value. They return nullopt if it is invalid.
 template <class Table>
 auto NamedIn(const Table& table) {
     return [&table](const Json& value) {
@@ -56,7 +56,7 @@ auto NamedIn(const Table& table) {
     };
 }
 
-// `parse` knows the words for it.
+// A string that `parse` accepts.
 template <class Parse>
 auto ParsedBy(Parse parse) {
     return [parse](const Json& value) {
@@ -99,7 +99,7 @@ std::optional<std::vector<render::Vec2>> Places(const Json& value) {
     return places;
 }
 
-// The flags by their names, for both ways.
+// Visits the Boolean settings by key, for both loading and saving.
 template <class Ui, class Visit>
 void ForFlags(Ui& ui, Visit visit) {
     visit("class-names", ui.class_names);
@@ -116,7 +116,7 @@ void ForFlags(Ui& ui, Visit visit) {
     visit("no-hints", ui.hints_off);
 }
 
-// Lengths in logical pixels; 0 is the layout's own choice.
+// Visits the lengths, in logical pixels; 0 means automatic.
 template <class Ui, class Visit>
 void ForLengths(Ui& ui, Visit visit) {
     visit("story-width", ui.left_width);
@@ -143,7 +143,7 @@ std::string SettingsText(const UiState& ui) {
     for (const render::Vec2 at : ui.places) places.push_back({at.x, at.y});
     settings["places"] = std::move(places);
     ForFlags(ui, [&](const char* key, bool value) { settings[key] = value; });
-    // Names that a scenario has lent go with it.
+    // Do not persist pupil names that a scenario has switched on temporarily.
     settings["class-names"] = ui.class_names && !ui.class_lent;
     ForLengths(ui, [&](const char* key, float value) { settings[key] = value; });
     settings["hints-seen"] = ui.hints_seen;

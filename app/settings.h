@@ -1,8 +1,8 @@
-// What the program remembers of its looks from one start to the next: the first part of UiState.
+// Loads and saves the user's settings: the persistent part of `UiState`.
 //
-// A JSON object in the user's configuration folder (XDG_CONFIG_HOME, else ~/.config) as
-// raftarium/settings.json, whole at any moment. A value that is missing or makes no sense is left
-// as it is by default; a file that is no JSON at all is kept aside, so that nothing is lost.
+// They are a JSON object in raftarium/settings.json in the user's configuration directory
+// (XDG_CONFIG_HOME, default ~/.config), which is replaced atomically. A missing or invalid value
+// keeps its default. A file that is not JSON is renamed rather than overwritten.
 #pragma once
 
 #include <string>
@@ -14,34 +14,36 @@
 
 namespace app {
 
-// Empty when the system has no place for it.
+// Returns the path of settings.json, or "" if there is no configuration directory.
 [[nodiscard]] std::string SettingsPath();
 
-// The remembered part of `ui` as text, and back. Nothing else of `ui` changes. What could not be
-// understood is named, one sentence each.
+// Serializes the persistent part of `ui`.
 [[nodiscard]] std::string SettingsText(const render::UiState& ui);
+// Parses `text` into the persistent part of `ui`. Returns one message per invalid value.
 [[nodiscard]] std::vector<std::string> TakeSettings(const std::string& text, render::UiState& ui);
 
+// Autosaves the settings to one file in the background. With an empty path, nothing is saved.
 class SettingsFile {
   public:
     explicit SettingsFile(std::string path);
 
-    // Fills `ui` with what is kept. False: nothing was, so that the first choices are the system's.
+    // Loads the settings into `ui`. Returns false if there were none, so system defaults should
+    // apply.
     bool Load(render::UiState& ui);
-    // `real` time has passed since the last call: what is new is saved, more than once a second.
+    // Call once per frame; saves changes twice a second. `real` is the time since the last call.
     void Follow(const render::UiState& ui, raft::sim::Micros real);
-    // At once, and waits for it.
+    // Saves changes now and waits for the write.
     void Flush(const render::UiState& ui);
-    // Something is new that is not known to be on the disk.
+    // Whether some change is not yet known to be on disk.
     [[nodiscard]] bool behind(const render::UiState& ui) const;
-    // Why they cannot be saved at the moment; empty: all is well.
+    // Why saving currently fails; empty if it works.
     [[nodiscard]] const raft::Phrase& why_not() const { return saving_.why_not(); }
 
   private:
     void Begin(const render::UiState& ui);
 
     std::string path_{};
-    std::string saved_{};  // What was saved last, or was to be.
+    std::string saved_{};  // The text of the last save that was started.
     BackgroundSave saving_{};
 };
 

@@ -1,4 +1,4 @@
-// Adds new events to the story, and reads old ones again after a jump.
+// Appends new events to the event list, and reloads past ones after a seek.
 
 #include "app/story_feed.h"
 
@@ -17,13 +17,13 @@ using raft::sim::History;
 
 namespace {
 
-// How much of the past is read at once when the story is told anew, and how often at most, until it
-// has some lines.
+// A rebuild reads past events in batches of this size, up to `kPagesOfPast` times, until the list
+// has enough notable ones.
 constexpr EventId kPageOfPast = 8000;
 
 constexpr int kPagesOfPast = 3;
 
-// A property by its English name; what is none bears it in each language.
+// Returns the localized name of the property with this English name, or else `name` itself.
 raft::Phrase PropertyNamed(const std::string& name) {
     for (std::size_t i = 0; i < raft::kProperties; ++i) {
         const raft::Words names = raft::NamesOf(static_cast<raft::Property>(i));
@@ -52,7 +52,7 @@ void Hear(const Event& event, render::Notice& notice) {
 }  // namespace
 
 const Event* EventPages::Find(raft::sim::History& history, EventId id) {
-    // What a branch ended with can have given way to something else.
+    // The end of a branch may have been replaced.
     if (std::exchange(changes_, history.changes()) != history.changes()) pages_.clear();
     const raft::sim::BranchId branch = history.branch();
     const EventId last = history.branches()[branch].end_event;
@@ -61,7 +61,7 @@ const Event* EventPages::Find(raft::sim::History& history, EventId id) {
     auto page = std::find_if(pages_.begin(), pages_.end(), [&](const Page& one) {
         return one.branch == branch && one.first == first;
     });
-    // It ended before what is asked for then.
+    // The page was loaded before the branch reached `id`.
     if (page != pages_.end() && page->until < id) {
         pages_.erase(page);
         page = pages_.end();
@@ -94,14 +94,14 @@ void StoryFeed::Gather(History& history, render::Notice& notice) {
 void StoryFeed::Retell(History& history, render::Notice& notice) {
     const EventId last = history.cluster().last_event();
     const auto branch = history.branch();
-    // Nearby on the same branch most of it is the same story.
+    // After a short seek on the same branch, most of the list can be reused.
     const bool same = branch_ == branch && !story_.empty();
     if (same && last > story_.last() && last - story_.last() < kPageOfPast) {
         story_.Add(history.Events(branch, story_.last() + 1, last));
     } else if (!same || last > story_.last() || !story_.GoBack(last, history.now())) {
         Load(history);
     }
-    // What was said last before here.
+    // Restore the last notice before this position.
     notice = {};
     const auto& told = story_.told();
     for (auto event = told.rbegin(); event != told.rend() && notice.text.empty(); ++event) {

@@ -1,4 +1,4 @@
-// Keeps the story of a session in step with its history, wherever that goes.
+// Keeps a session's event list in sync with its history, across seeks and branch switches.
 #pragma once
 
 #include <cstdint>
@@ -10,11 +10,12 @@
 
 namespace app {
 
-// Looked up in history by the page, so that the next one asked for is likely there.
+// A FIFO cache of events, fetched from the history in pages because lookups tend to be close
+// together.
 class EventPages {
   public:
-    // On the path to the branch that one is on, its past and its future; null when it is not there.
-    // Good until kPagesMax other pages have been asked for.
+    // Returns a past or future event on the path to the current branch, or null. The pointer stays
+    // valid until `kPagesMax` other pages have been loaded or the history changes.
     const raft::sim::Event* Find(raft::sim::History& history, raft::sim::EventId id);
     void Clear() { pages_.clear(); }
 
@@ -25,33 +26,34 @@ class EventPages {
     struct Page {
         raft::sim::BranchId branch = 0;
         raft::sim::EventId first = 0;
-        raft::sim::EventId until = 0;  // The branch had come so far when it was made.
+        raft::sim::EventId until = 0;  // The last event id that the page covers.
         std::vector<raft::sim::Event> events{};
     };
 
-    std::deque<Page> pages_{};   // The oldest first.
-    std::uint64_t changes_ = 0;  // Of the history, that they know of.
+    std::deque<Page> pages_{};   // Oldest first.
+    std::uint64_t changes_ = 0;  // `History::changes()` when the pages were loaded.
 };
 
+// Owns the event list that the UI shows, and fills it from a history.
 class StoryFeed {
   public:
     [[nodiscard]] const render::Story& story() const { return story_; }
     [[nodiscard]] render::Story& story() { return story_; }
-    // Any event of this branch, its past and its future; null when there is none. Valid until some
-    // twenty others have been asked for.
+    // Returns any past or future event of the current branch, or null. The pointer stays valid for
+    // about twenty further lookups.
     [[nodiscard]] const raft::sim::Event* Find(raft::sim::History& history, raft::sim::EventId id);
 
-    // Moves the cluster's new events into the story, or retells it after a jump. The last of them
-    // that the user should hear becomes the notice.
+    // Moves the cluster's new events into the list, or rebuilds it after a seek. The last `say`
+    // text or violation among them becomes `notice`.
     void Gather(raft::sim::History& history, render::Notice& notice);
-    // Makes it the story up to where the history stands.
+    // Makes the list end at the history's current position, and sets `notice` likewise.
     void Retell(raft::sim::History& history, render::Notice& notice);
-    // Forgets all events: the cluster is another one.
+    // Drops all events. Call it when the cluster is replaced.
     void Clear() {
         story_.Clear();
         pages_.Clear();
     }
-    // The story fits where the history stands, however that has jumped.
+    // Declares the list up to date, so that past seeks do not trigger a rebuild.
     void IgnoreJumps(const raft::sim::History& history) {
         jumps_ = history.jumps();
         branch_ = history.branch();
@@ -62,8 +64,8 @@ class StoryFeed {
 
     render::Story story_{};
     EventPages pages_{};
-    std::uint64_t jumps_ = 0;         // Of the history, that the story knows of.
-    raft::sim::BranchId branch_ = 0;  // Whose story it is.
+    std::uint64_t jumps_ = 0;         // `History::jumps()` at the last sync.
+    raft::sim::BranchId branch_ = 0;  // The branch that the list shows.
 };
 
 }  // namespace app

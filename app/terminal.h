@@ -1,4 +1,4 @@
-// The terminal that the program was started from: what it reads there, and how it ends the program.
+// Terminal I/O: standard output and error, diagnostic logging, and termination signals.
 #pragma once
 
 #include <atomic>
@@ -11,34 +11,33 @@
 
 namespace app {
 
-// On standard output, together with what else is printed soon.
+// Writes to standard output, buffered. Control characters other than tab and newline are escaped.
 void Print(std::string_view text);
-// Everything so far has been taken. False: printing more is in vain.
+// Flushes standard output. Returns false if any write has failed.
 [[nodiscard]] bool Printed();
-// Rows as lines, their parts below each other; a row of one part takes no column.
+// Formats rows as lines with aligned columns. A row with a single cell does not affect the widths.
 [[nodiscard]] std::string InColumns(const std::vector<std::vector<std::string>>& rows);
-// On standard error, at once.
+// Like `Print`, but to standard error and unbuffered.
 void PrintError(std::string_view text);
 
-// ---- Notes on standard error ----
+// ---- Diagnostic logging to standard error ----
 //
-// RAFTARIUM_LOG (debug, info, warn, error, off) says how much; without it, warnings and worse.
+// RAFTARIUM_LOG sets the level: debug, info, warn (the default), error or off.
 
-// Reads RAFTARIUM_LOG. Before it, and without it, only warnings are written.
+// Reads RAFTARIUM_LOG. Until then the level is warn.
 void StartLog();
 
 void LogDebug(std::string_view text);
 void LogWarning(std::string_view text);
 
-// ---- The system's wish that the program ends ----
-//
-// The first one is only noted, so that the program can save and end by itself; a second one ends it
-// at once.
+// ---- Termination signals ----
 
+// Catches SIGINT, SIGTERM and SIGHUP while it exists. The first signal only sets a flag, so that
+// the program can save and exit. A second one exits immediately.
 class EndSignals {
   public:
-    // `wake` is called on another thread when the first one has come.
-    // REQUIRES: no other thread runs yet; those that are started later leave the signals alone.
+    // `wake` is called on another thread when the first signal arrives. REQUIRES: no other thread
+    // is running yet. Threads started later inherit the blocked signal mask.
     explicit EndSignals(std::function<void()> wake);
     ~EndSignals();
     EndSignals(const EndSignals&) = delete;
@@ -50,7 +49,7 @@ class EndSignals {
     void Listen(const std::function<void()>& wake);
 
     sigset_t signals_{};
-    sigset_t before_{};  // What was held back before.
+    sigset_t before_{};  // The previous signal mask.
     std::atomic<bool> came_ = false;
     std::atomic<bool> over_ = false;
     std::thread thread_{};

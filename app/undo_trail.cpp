@@ -1,4 +1,4 @@
-// What a person did, to be taken back and done again.
+// Implements undo and redo as seeks and inverse commands on the history.
 #include "app/undo_trail.h"
 
 #include <algorithm>
@@ -34,7 +34,7 @@ bool SameSpot(const Spot& a, const Spot& b) {
     return a.branch == b.branch && a.place == b.place;
 }
 
-// Of the branches on the way to here.
+// Searches the branches on the path to the current one.
 std::optional<Spot> FindMark(const History& history, const std::string& text) {
     for (const BranchId on : history.PathTo(history.branch())) {
         for (const Bookmark& bookmark : history.branches()[on].bookmarks) {
@@ -44,7 +44,7 @@ std::optional<Spot> FindMark(const History& history, const std::string& text) {
     return std::nullopt;
 }
 
-// All that was done on it has been taken back, but for these.
+// Whether the branch has bookmarks or child branches, which prevent pruning it.
 bool SomethingHangsOn(const History& history, BranchId id) {
     const auto& all = history.branches();
     return !all[id].bookmarks.empty() ||
@@ -55,7 +55,7 @@ bool SomethingHangsOn(const History& history, BranchId id) {
 }  // namespace
 
 Outcome UndoTrail::Do(History& history, const Command& command) {
-    // A script can begin with another cluster in its midst.
+    // A script may have replaced the cluster meanwhile.
     if (beginnings_ != history.beginnings()) Clear();
     beginnings_ = history.beginnings();
     if (command.As<raft::sim::Undo>() != nullptr) return Undo(history);
@@ -69,7 +69,7 @@ Outcome UndoTrail::Do(History& history, const Command& command) {
         return std::nullopt;
     }
     if (!prepared) return std::nullopt;
-    // Where something gave way to this, nobody can go back to.
+    // Drop steps whose positions were cut off by this command.
     if (const Branch& changed = history.branches()[branch]; changed.cuts != cuts) {
         std::erase_if(done_, [&](const UndoStep& one) {
             return one.before.branch == branch && one.before.place > changed.cut;
@@ -120,7 +120,7 @@ std::optional<UndoTrail::UndoStep> UndoTrail::Prepare(const History& history,
 Outcome UndoTrail::Undo(History& history) {
     if (done_.empty()) return Refused(_("there is nothing to undo"));
     UndoStep& step = done_.back();
-    // What followed from it is gone back to as well.
+    // Let redo also restore the time that has passed since the command.
     const Spot here = history.spot();
     if (here.branch == step.after.branch && here.place > step.after.place) step.after = here;
     Outcome refusal;
@@ -196,7 +196,7 @@ Outcome UndoTrail::PutMark(History& history, const std::string& text, const std:
     Outcome refusal;
     if (is) refusal = history.Do(raft::sim::RemoveBookmark{text});
     if (!refusal && to) {
-        // A bookmark is set where one stands.
+        // A bookmark can be set only at the current position.
         history.Go(*to);
         refusal = history.Do(raft::sim::SetBookmark{text});
         history.Go(here);

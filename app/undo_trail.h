@@ -1,9 +1,9 @@
-// What a person did, to be taken back and done again: acts, names, bookmarks and branches.
+// Undo and redo for user actions, branch names, bookmarks and branches.
 //
-// An act is taken back by going to right before it; what followed from it stays for as long as it
-// can be done again, which goes back there. Then the next act takes its place, and the branch that
-// an act in the past had begun is gone. What somebody hung on it, a bookmark or another branch,
-// keeps it. To let time pass, or to go elsewhere in it, is nothing that was done.
+// Undoing an action seeks to just before it. Its consequences stay in the history while redo is
+// possible, and redo seeks back to them. The next action replaces them. A branch that an undone
+// action had started is pruned, unless it has a bookmark or a child branch. Running the clock and
+// seeking are not undoable steps.
 #pragma once
 
 #include <cstdint>
@@ -16,14 +16,15 @@
 
 namespace app {
 
+// Executes commands on a history and records the last 1,000 undoable ones.
 class UndoTrail {
   public:
-    // Any command, undo and redo among them. Refused, it leaves everything as it was.
+    // Executes any command, including `undo` and `redo`. A rejected command changes nothing.
     raft::sim::Outcome Do(raft::sim::History& history, const raft::sim::Command& command);
 
     [[nodiscard]] bool can_undo() const { return !done_.empty(); }
     [[nodiscard]] bool can_redo() const { return !undone_.empty(); }
-    // The command that undo takes back, that redo does again: "crash S3". Empty: none.
+    // The command that would be undone or redone, such as "crash S3"; empty if there is none.
     [[nodiscard]] std::string undo_text() const { return can_undo() ? done_.back().text : ""; }
     [[nodiscard]] std::string redo_text() const { return can_redo() ? undone_.back().text : ""; }
     void Clear() { *this = UndoTrail(); }
@@ -32,35 +33,36 @@ class UndoTrail {
     using History = raft::sim::History;
 
     struct UndoStep {
-        // kAct is an act at the end of its branch; kBranch began one, by an act or not.
+        // `kAct` is an action at the end of its branch. `kBranch` created a branch, explicitly or
+        // by acting in the past.
         enum class Kind { kAct, kBranch, kName, kBookmark, kPrune };
 
         std::string text{};
         Kind kind = Kind::kAct;
-        raft::sim::Spot before{};      // Where one stood,
-        raft::sim::Spot after{};       // and how far one went from there before it was taken back.
-        raft::sim::BranchId branch{};  // That it was about.
+        raft::sim::Spot before{};      // The position before the command.
+        raft::sim::Spot after{};       // The position that redo returns to.
+        raft::sim::BranchId branch{};  // The branch affected.
         std::string old_name{};
-        std::string new_name{};  // Or the bookmark's text.
+        std::string new_name{};  // For `kBookmark`, the bookmark's text.
         std::optional<raft::sim::Spot> old_mark{};
         std::optional<raft::sim::Spot> new_mark{};
     };
 
-    // Before it is done: what would have to be known to take it back. Nothing: it is no deed.
+    // Captures what is needed to undo `command`, before it runs; nullopt if it is not undoable.
     [[nodiscard]] static std::optional<UndoStep> Prepare(const History& history,
                                                          const raft::sim::Command& command);
     raft::sim::Outcome Undo(History& history);
     raft::sim::Outcome Redo(History& history);
-    // If the act that would be done again next was done here.
+    // If the next redo is an action at the current position, tells the history that it is undone.
     void MarkUndone(History& history) const;
-    // The bookmark stands there and nowhere else; nothing: it is gone.
+    // Moves the bookmark `text` from `is` to `to`; nullopt means that it does not exist.
     static raft::sim::Outcome PutMark(History& history, const std::string& text,
                                       const std::optional<raft::sim::Spot>& is,
                                       const std::optional<raft::sim::Spot>& to);
 
     std::vector<UndoStep> done_{};
     std::vector<UndoStep> undone_{};
-    std::uint64_t beginnings_ = 0;  // Of the history that it is about.
+    std::uint64_t beginnings_ = 0;  // `History::beginnings()` for the recorded steps.
 };
 
 }  // namespace app

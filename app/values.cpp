@@ -1,4 +1,4 @@
-// Lengths of time by the script's own parser, ranges of numbers.
+// Parses durations, using the script parser, and number ranges.
 
 #include "app/values.h"
 

@@ -1,4 +1,4 @@
-// Values as people type them, in options, links and commands.
+// Parsers for the durations and number ranges used in flags, links and commands.
 #pragma once
 
 #include <cstdint>
@@ -13,14 +13,15 @@ namespace app {
 
 using raft::sim::ParseWhole;
 
-// "300ms", as in a script. Nothing when it is no length of time.
+// Parses a duration in script syntax, such as "300ms". Returns nullopt if it is invalid.
 [[nodiscard]] std::optional<raft::sim::Micros> ParseDuration(const std::string& text);
 
+// An inclusive range.
 struct NumberRange {
     std::uint64_t first = 0;
     std::uint64_t last = 0;
 };
-// "1..10000", or one number. Nothing when it is neither, or runs backwards.
+// Parses "1..10000" or a single number. Returns nullopt if it is invalid or descending.
 [[nodiscard]] std::optional<NumberRange> ParseNumberRange(std::string_view text);
 
 }  // namespace app

@@ -1,5 +1,5 @@
-// What happens in the window as a film. The window only notes from where to where; another process
-// of the program draws that, in virtual time, while the window goes on.
+// Records the window as a video. On the desktop, only the time range is noted; a child process then
+// renders it in simulated time. In the web build, the browser records the canvas.
 #pragma once
 
 #include <sys/types.h>
@@ -15,19 +15,20 @@ class Session;
 
 class WindowFilm {
   public:
-    // Begins, or ends and has the film written; the session's notice says which.
+    // Starts recording, or stops it and has the video written. The session's notice says which.
     void Press(Session& session, const render::ToggleFilm& looks);
-    // Tells once that the film is there, or that it could not be made.
+    // Call once per frame. When the child process exits, reports its result as the notice.
     void Follow(Session& session);
-    // Whether one is being written.
+    // Whether a child process is writing a video.
     [[nodiscard]] bool writes() const { return program_ > 0; }
 
   private:
+    // The start time; nullopt: not recording.
     std::optional<raft::sim::Micros> from_{};
-    [[maybe_unused]] std::size_t page_ = 0;        // The lesson's text there; 0: it is no lesson.
-    [[maybe_unused]] std::size_t session_id_ = 0;  // A page needs neither: it films its canvas.
+    [[maybe_unused]] std::size_t page_ = 0;        // The first lesson page; 0: not a lesson.
+    [[maybe_unused]] std::size_t session_id_ = 0;  // Like `page_`, unused in the web build.
     std::string path_{};
-    pid_t program_ = 0;  // It goes on when the window is closed.
+    pid_t program_ = 0;  // The child process, which may outlive the window; 0: none.
 };
 
 }  // namespace app

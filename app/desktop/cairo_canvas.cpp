@@ -1,4 +1,4 @@
-// Shapes as Cairo's paths, letters from the fonts in the program.
+// A `render::Canvas` that draws Cairo paths, with text from the embedded fonts.
 
 #include "app/desktop/cairo_canvas.h"
 
@@ -28,7 +28,7 @@ using render::Vec2;
 
 constexpr double kTurn = 2 * 3.14159265358979323846;
 
-// The faces for one kind of letters: each has what those before it lack.
+// A font fallback chain: each character uses the first face that has it.
 class Faces {
   public:
     Faces(FT_Library library, std::initializer_list<const char*> names) {
@@ -146,8 +146,8 @@ class CairoCanvas final : public render::Canvas {
         const Faces& faces = style.font == FontKind::kMono       ? mono_
                              : style.font == FontKind::kSemiBold ? semibold_
                                                                  : regular_;
-        // Cairo's own letters in an SVG have the same ids in every file: two files in one web page
-        // would swap theirs.
+        // Draw SVG text as paths. Cairo gives glyphs the same ids in every file, so two SVGs
+        // inlined in one web page would mix them up.
         const bool outlines =
             cairo_surface_get_type(cairo_get_target(cairo_)) == CAIRO_SURFACE_TYPE_SVG;
         faces.EachRun(text, [&](cairo_font_face_t* face, std::string_view part) {
@@ -161,7 +161,7 @@ class CairoCanvas final : public render::Canvas {
     [[nodiscard]] Vec2 MeasureText(std::string_view text, const render::TextStyle& style) override {
         return metrics_.MeasureText(text, style);
     }
-    // A Sketch draws here, and has cut its shapes already.
+    // The display list has already clipped its shapes.
     void PushClip(const Rect& /*rect*/) override {}
     void PopClip() override {}
     void BeginTurn(Vec2 around, float turns) override {
@@ -241,7 +241,7 @@ cairo_status_t Append(void* file, const unsigned char* bytes, unsigned size) {
     return CAIRO_STATUS_SUCCESS;
 }
 
-// "2026-12-18T12:00:00Z"
+// Returns SOURCE_DATE_EPOCH (default: 0) as a timestamp like "2026-12-18T12:00:00Z".
 std::string DateOfSource() {
     const char* const epoch = std::getenv("SOURCE_DATE_EPOCH");
     const std::time_t seconds = epoch == nullptr ? 0 : std::strtoll(epoch, nullptr, 10);
@@ -252,10 +252,10 @@ std::string DateOfSource() {
     return text.data();
 }
 
-// Cairo writes none, and programs then take 72 dots an inch.
+// Adds the resolution to a PNG. Cairo omits it, and readers then assume 72 dpi.
 void AddDensity(std::string& png) {
     constexpr std::size_t kHeader = 33;  // The signature and the chunk IHDR.
-    // The chunk pHYs for 300 dots an inch: 11,811 a metre both ways, and its checksum.
+    // A pHYs chunk for 300 dpi: 11,811 pixels per metre in x and y, then its CRC.
     constexpr std::string_view kChunk{"\0\0\0\x09pHYs\0\0\x2E\x23\0\0\x2E\x23\x01\x78\xA5\x3F\x76",
                                       21};
     if (png.size() > kHeader) png.insert(kHeader, kChunk);

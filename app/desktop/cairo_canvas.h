@@ -1,4 +1,4 @@
-// Drawings by Cairo: PDF with its fonts, SVG whose letters are shapes, and pixels.
+// Renders drawings with Cairo: PDF with embedded fonts, SVG with outlined text, and PNG.
 #pragma once
 
 #include <functional>
@@ -10,18 +10,19 @@ namespace app {
 
 enum class PaperKind { kPdf, kSvgOfPaths, kPng };
 
+// The format, size and metadata of the file to produce.
 struct Paper {
     PaperKind kind = PaperKind::kPdf;
-    render::Rect area{};  // Of what is drawn, in units.
-    double unit = 1;      // How many points one of them is.
+    render::Rect area{};  // The region to output, in drawing units.
+    double unit = 1;      // Points (1/72 inch) per drawing unit.
     bool serif = false;
     std::string title{};
     std::string description{};
-    int pages = 1;  // Of a PDF; each further one has what lies below the last.
+    int pages = 1;  // PDF only. Each further page shows the region below the previous one.
 };
 
-// The file on which `draw` has drawn. What it measures is asked of `metrics`. The same drawing is
-// the same file: its date is SOURCE_DATE_EPOCH, or else always the same.
+// Calls `draw` with a Cairo canvas and returns the file's contents. Text is measured by `metrics`.
+// The output is reproducible: a PDF's date is SOURCE_DATE_EPOCH, or else 1970-01-01.
 [[nodiscard]] std::string DrawByCairo(const Paper& paper, render::Canvas& metrics,
                                       const std::function<void(render::Canvas&)>& draw);
 

@@ -1,4 +1,4 @@
-// `raftarium check`: random runs on all cores, and what they find.
+// `raftarium fuzz`: runs the simulation fuzzer on all cores and reports its failures.
 
 #include <unistd.h>
 #include <algorithm>
@@ -52,7 +52,7 @@ std::vector<std::string> BrokenRows(const CheckOptions& options) {
     return rows;
 }
 
-// How to find it again.
+// Returns the command line that reproduces this seed.
 std::string CallFor(const CheckOptions& options, std::uint64_t seed) {
     std::string call = "raftarium check --seeds " + std::to_string(seed);
     if (options.servers.has_value()) call += " --servers " + std::to_string(*options.servers);
@@ -61,7 +61,7 @@ std::string CallFor(const CheckOptions& options, std::uint64_t seed) {
     return call;
 }
 
-// One failing seed, shrunk: what went wrong, and the script that shows it.
+// Shrinks a failing seed and returns the failure with its script.
 Json FailureJson(const CheckOptions& options, std::uint64_t seed,
                  const raft::sim::SwarmResult& result) {
     const auto shrunk = raft::sim::Shrink(result.script, *result.failure);
@@ -93,9 +93,10 @@ std::string FileNameOf(const CheckOptions& options, std::uint64_t seed) {
     return name + "seed-" + std::to_string(seed) + ".raft";
 }
 
-// ---- One process ----
+// ---- Worker process ----
 
-// Says a line "P runs events" now and then, of what it did since the last one, and each failure.
+// Runs this worker's seeds. Sends each failure as JSON, and about every 0.1 s a line "P RUNS
+// EVENTS" with the counts since the last one.
 void RunSeeds(const CheckOptions& options, std::uint32_t jobs, WallClock::time_point begin,
               std::uint32_t number, const Reporter& reporter) {
     raft::sim::SwarmOptions swarm;
@@ -127,7 +128,7 @@ void RunSeeds(const CheckOptions& options, std::uint32_t jobs, WallClock::time_p
     tell();
 }
 
-// ---- The one that started them ----
+// ---- Parent process ----
 
 class Report {
   public:
@@ -148,7 +149,7 @@ class Report {
         Found(Json::parse(line));
     }
 
-    // A process that stopped by itself at this seed: a precondition broken by our own code.
+    // Records that a worker crashed at `seed`, such as by a failed assertion in the simulator.
     void TakeDeath(std::uint64_t seed) {
         Found({{"kind", "failure"},
                {"seed", seed},
@@ -228,7 +229,7 @@ class Report {
             Print("seed " + std::to_string(seed) + ": " + failure.at("detail").get<std::string>() +
                   "\n");
         }
-        // Whoever looks on sees it now; what cannot be printed is told at the end.
+        // Show the failure now. A write error is reported at exit.
         (void)Printed();
     }
 

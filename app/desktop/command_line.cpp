@@ -1,4 +1,5 @@
-// The command line: a row for each flag and for each subcommand. Parsing and help follow from them.
+// The command-line parser. Parsing and --help are driven by a table of flags and one of
+// subcommands.
 
 #include <getopt.h>
 #include <unistd.h>
@@ -22,14 +23,15 @@
 
 namespace app {
 
-// ---- What flags take ----
+// ---- Flag values ----
 
 namespace {
 
+// A type of flag value: its parser, and the description and example used in error messages.
 template <class Parse>
 struct FlagValue {
-    Parse parse;    // Returns nothing for what is not allowed.
-    Words allowed;  // With lists of names in its gaps.
+    Parse parse;    // Returns nullopt for invalid text.
+    Words allowed;  // May use the placeholders {themes}, {languages} and {views}.
     const char* example;
 };
 
@@ -44,7 +46,6 @@ constexpr FlagValue kThemeValue{render::ThemeNamed, _("one of {themes}"), "dark"
 
 constexpr FlagValue kViewValue{render::ViewNamed, _("one of {views}"), "logs"};
 
-// What stands between the commas.
 std::vector<std::string> Parts(const std::string& text) {
     std::vector<std::string> parts;
     std::size_t from = 0;
@@ -102,7 +103,7 @@ std::optional<raft::Language> ParseLanguage(const std::string& text) {
 
 constexpr FlagValue kLanguageValue{ParseLanguage, _("one of {languages}"), "zh"};
 
-// "class": servers are pupils.
+// Returns true for "class", which names the servers like pupils.
 std::optional<bool> ParseNames(const std::string& text) {
     if (text == "class") return true;
     if (text == "servers") return false;
@@ -138,7 +139,7 @@ constexpr FlagValue kPanelValue{
     _("story, dock, inspector, timeline, lost, legend, caption or everything, with =on or =off"),
     "story=off"};
 
-// "en, zh".
+// Joins the names of `rows`, as in "en, zh".
 template <class Rows, class Name>
 std::string NamesOf(const Rows& rows, const char* between, Name name) {
     std::string names;
@@ -163,10 +164,10 @@ std::optional<std::uint32_t> ParseCount(std::string_view text) {
     return static_cast<std::uint32_t>(*number);
 }
 
-// How many there are is known only where the script has been read.
+// The upper bound is checked once the script has been loaded.
 constexpr FlagValue kPageValue{ParseCount<0>, _("the number of a text"), "5"};
 
-// "ring,logs": nothing unless `parse` understands each.
+// Parses a list like "ring,logs". Returns nullopt unless `parse` accepts every item.
 template <class One, auto parse>
 std::optional<std::vector<One>> ParseList(const std::string& text) {
     std::vector<One> all;
@@ -181,7 +182,7 @@ std::optional<std::vector<One>> ParseList(const std::string& text) {
 constexpr FlagValue kFigureValue{&ParseList<render::ViewKind, render::ViewNamed>,
                                  _("some of {views}"), "ring,logs"};
 
-// Not "bookmarks", which are several.
+// Rejects "bookmarks", which stands for several times.
 std::optional<Moment> ParseOneMoment(const std::string& text) {
     return text == "bookmarks" ? std::nullopt : ParseMoment(text);
 }
@@ -193,7 +194,7 @@ constexpr FlagValue kMomentValue{ParseOneMoment, kMoments, "300ms"};
 
 constexpr FlagValue kMomentsValue{&ParseList<Moment, ParseMoment>, kMoments, "300ms,1s"};
 
-// Of the parts that a lesson can show, those that are marks within a view.
+// Accepts only those screen parts that are marks inside a view.
 std::optional<raft::sim::ScreenPart> ParseMark(const std::string& text) {
     using Part = raft::sim::ScreenPart;
     for (const Part part : {Part::kTimers, Part::kLinks, Part::kVotes, Part::kCommit,
@@ -224,7 +225,7 @@ std::optional<bool> ParseLetters(const std::string& text) {
 
 constexpr FlagValue kLettersValue{ParseLetters, _("paths or text"), "paths"};
 
-// Whether it has serifs.
+// Returns true for "serif".
 std::optional<bool> ParseFont(const std::string& text) {
     if (text != "serif" && text != "sans") return std::nullopt;
     return text == "serif";
@@ -246,7 +247,7 @@ constexpr FlagValue kLengthValue{ParseLength, _("how long the film lasts, a seco
 constexpr FlagValue kPagesValue{ParseNumberRange, _("the numbers of the first and the last text"),
                                 "3..7"};
 
-// "@300ms S1 crashes"; without a moment, from the beginning.
+// Parses "@300ms S1 crashes". Without the @ part, the caption starts at time 0.
 std::optional<FilmCaption> ParseCaption(const std::string& text) {
     if (!text.starts_with('@')) return FilmCaption{.text = text};
     const std::size_t blank = std::min(text.find(' '), text.size());
@@ -258,7 +259,7 @@ std::optional<FilmCaption> ParseCaption(const std::string& text) {
 constexpr FlagValue kCaptionValue{ParseCaption, _("a text, and before it @ with its moment"),
                                   "'@crash:1 S1 is gone'"};
 
-// "3/16": 1 to 16 are shards, and 0 is another name for the last.
+// Parses "3/16" into (shard % shards, shards), so 0/16 and 16/16 are the same.
 std::optional<std::pair<std::uint64_t, std::uint64_t>> ParseShard(std::string_view text) {
     const std::size_t slash = text.find('/');
     if (slash == std::string_view::npos) return std::nullopt;
@@ -290,11 +291,11 @@ constexpr FlagValue kMemoryValue{ParseCount<32, 1'000'000>, _("megabytes, 32 at 
 constexpr FlagValue kLabStageValue{storm::LabStageNamed, _("elections, log, disk or snapshots"),
                                    "log"};
 
-// ---- A call ----
+// ---- Parsed arguments ----
 
-// All that the flags of a call have said.
+// The values of all flags, before they are turned into one subcommand's options.
 struct Call {
-    unsigned use = 0;  // A FlagUse.
+    unsigned use = 0;  // A `FlagScope`.
     std::vector<std::string> files{};
     std::string out{};
     std::optional<raft::Language> language{};
@@ -316,7 +317,7 @@ struct Call {
     bool in_window = false;
     bool good_part = false;
     bool version = false;
-    // What one subcommand alone takes goes straight into its options.
+    // Flags specific to one subcommand are stored directly in its options.
     WindowOptions window{};
     RenderOptions render{};
     FigureOptions figure{};
@@ -330,13 +331,13 @@ struct Call {
     [[nodiscard]] std::string file() const { return files.empty() ? "" : files.front(); }
     // "-" is standard output, as in other programs.
     [[nodiscard]] std::string out_file() const { return out == "-" ? "/dev/stdout" : out; }
-    // What programs read is English everywhere, unless somebody asks for another language.
+    // JSON output is in English unless --lang is given.
     [[nodiscard]] raft::Language spoken() const {
         return language.value_or(json ? raft::Language::kEnglish : render::LanguageOfLocale());
     }
 };
 
-// A flag as it stands in a call. Reading it returns why that failed; empty: it did not.
+// One flag on the command line. `Read` and `Store` return an error message, empty on success.
 struct GivenFlag {
     std::string flag{};
     std::string text{};
@@ -369,9 +370,9 @@ struct GivenFlag {
     }
 };
 
-// ---- The flags, one row each ----
+// ---- The flag table ----
 
-// Where a flag can stand; each is a list in the help.
+// Where a flag is valid. Each scope has its own list in --help.
 enum FlagUse : unsigned {
     kForWindow = 1U << 0U,
     kForRun = 1U << 1U,
@@ -393,13 +394,13 @@ enum FlagUse : unsigned {
 
 struct FlagRow {
     const char* name;
-    const char* example;  // Of its value; empty: it takes none.
+    const char* example;  // An example value; empty: the flag takes no value.
     unsigned uses;
-    Words sentence;  // Empty: the head of the help shows it.
+    Words sentence;  // Help text; empty: the usage line covers the flag.
     raft::Phrase (*read)(Call& call, const GivenFlag& given);
 };
 
-// The flag of a bound has the name of its row.
+// Reads a model checker bound. The flag has the same name as its entry in `BoundRows()`.
 raft::Phrase ReadBound(Call& call, const GivenFlag& flag) {
     using raft::sim::kNoBound;
     const auto& row =
@@ -447,7 +448,7 @@ constexpr FlagRow kFlags[] = {
     {"--csv", "", kForExperiment, _("print a line for each run, in place of the table"),
      [](Call& call, const GivenFlag& flag) { return flag.Keep(call.csv); }},
 
-    // render: what pictures take, figures and films take too, unless they have a row of their own.
+    // render. Figures and videos accept the screenshot flags too, unless they have their own entry.
     {"--out",
      "FILE",
      kForPicture | kForExport,
@@ -593,7 +594,7 @@ constexpr FlagRow kFlags[] = {
     {"--out", "found.raft", kForExplore, _("write the run there, with its sentences"),
      [](Call& call, const GivenFlag& flag) { return flag.Keep(call.out); }},
 
-    // storm
+    // test
     {"--stage", "log", kForStorm, _("this stage alone"),
      [](Call& call, const GivenFlag& flag) { return flag.Read(kLabStageValue, call.storm.stage); }},
     {"--replay", "FILE", kForStorm, _("the steps of a storm that has failed, once more"),
@@ -605,7 +606,7 @@ constexpr FlagRow kFlags[] = {
     {"--out", "FOLDER", kForStorm, _("where the file of a failure goes; without it, here"),
      [](Call& call, const GivenFlag& flag) { return flag.Keep(call.out); }},
 
-    // check
+    // fuzz
     {"--seeds", "1..10000", kForCheck | kForStorm, _("which seeds; one number is one seed"),
      [](Call& call, const GivenFlag& flag) { return flag.Read(kSeedsValue, call.seeds); }},
     {"--time", "60s", kForCheck | kForStorm,
@@ -656,7 +657,7 @@ constexpr FlagRow kFlags[] = {
     {"--json", "", kForExplain, _("as one object, for programs"),
      [](Call& call, const GivenFlag& flag) { return flag.Keep(call.json); }},
 
-    // Several of them.
+    // Shared by several subcommands.
     {"--json", "", kForGrade | kForList, _("as an array, for programs"),
      [](Call& call, const GivenFlag& flag) { return flag.Keep(call.json); }},
     {"--seed", "42", kForRun | kForPicture, _("instead of the script's own seed"),
@@ -680,7 +681,7 @@ const FlagRow* FindFlag(std::string_view name, unsigned uses) {
     return nullptr;
 }
 
-// ---- What each subcommand makes of its flags ----
+// ---- Validating the flags of each subcommand ----
 
 Result<Options> WindowOptionsOf(const Call& call) {
     if (call.version) return Options(PrintOptions{"Raftarium " RAFTARIUM_VERSION "\n"});
@@ -712,7 +713,7 @@ Result<Options> ListOptionsOf(const Call& call) {
     return Options(ListOptions{call.json, call.spoken()});
 }
 
-// By the file's ending; nothing: no film.
+// Returns the video format for the file extension; nullopt if it is not a video.
 std::optional<FilmFormat> FormatOf(std::string_view path) {
     if (path.ends_with(".gif")) return FilmFormat::kGif;
     if (path.ends_with(".webp")) return FilmFormat::kWebp;
@@ -766,7 +767,7 @@ Result<Options> RenderOptionsOf(const Call& call) {
     options.good_part = call.good_part;
     options.language = call.spoken();
     if (call.out.empty()) return Options(options);
-    // What the call leaves open, a link says. One that is wrong is refused when it is opened.
+    // A link supplies defaults for flags that were not given. An invalid link is rejected later.
     const auto read = ReadLink(options.file);
     const Link link = IsLink(options.file) && read.ok() ? read.value() : Link();
     options.language = call.language.value_or(link.language.value_or(raft::Language::kEnglish));
@@ -777,7 +778,7 @@ Result<Options> RenderOptionsOf(const Call& call) {
         options.page = static_cast<std::uint32_t>(link.page);
     }
     options.seed = call.seed;
-    // When other moments come is known only after the run.
+    // Times named by events can be compared only after the run.
     const bool by_clock = call.from && call.to && call.from->by_clock() && call.to->by_clock();
     if (by_clock && call.to->offset <= call.from->offset) {
         return Error{_("--to has to be later than --from")};
@@ -790,7 +791,7 @@ Result<Options> RenderOptionsOf(const Call& call) {
         FigureOptions& figure = options.figure.emplace(call.figure);
         figure.from = call.from;
         figure.to = call.to;
-        // All its views, and its description, are of the moment at which the range ends.
+        // By default, the views and the alt text show the end of the range.
         if (figure.moments.empty() && figure.to) figure.moments = {*figure.to};
     }
     return Options(options);
@@ -909,7 +910,7 @@ Result<Options> ExploreOptionsOf(const Call& call) {
     return Options(std::move(options));
 }
 
-// The options that `check` and `storm` share. Without --seeds or --time they run `default_seeds`.
+// The options that `fuzz` and `test` share. Without --seeds or --time they run `default_seeds`.
 Result<CheckOptions> SeedOptionsOf(const Call& call, std::uint64_t default_seeds) {
     CheckOptions options = call.check;
     options.last_seed = default_seeds;
@@ -960,7 +961,7 @@ Result<Options> StormOptionsOf(const Call& call) {
     return Options(std::move(options));
 }
 
-// ---- The subcommands, one row each ----
+// ---- The subcommand table ----
 
 struct SubcommandRow {
     std::string_view word;  // Empty: the window.
@@ -986,7 +987,7 @@ constexpr SubcommandRow kSubcommands[] = {
     {"grade", kForGrade, kAnyCount, kGradeHelp, &GradeOptionsOf},
 };
 
-// The window's for any other word.
+// Returns the window's entry if `word` is not a subcommand.
 const SubcommandRow& FindSubcommand(std::string_view word) {
     for (const SubcommandRow& row : kSubcommands) {
         if (row.word == word) return row;
@@ -994,7 +995,7 @@ const SubcommandRow& FindSubcommand(std::string_view word) {
     return kSubcommands[0];
 }
 
-// ---- Reading a call ----
+// ---- Tokenizing ----
 
 struct Arguments {
     std::vector<std::string> words{};  // The subcommand, if there is one, and files.
@@ -1008,9 +1009,9 @@ struct Arguments {
     }
 };
 
-// Tells flags and their values from other words, by the C library's getopt_long.
+// Separates flags and their values from positional arguments, using `getopt_long`.
 Arguments Split(int argc, const char* const* argv) {
-    constexpr int kFirstRow = 256;  // Beyond all letters.
+    constexpr int kFirstRow = 256;  // Above all short option characters.
     std::vector<option> known{{"help", no_argument, nullptr, 'h'}};
     for (const FlagRow& row : kFlags) {
         const int value = *row.example == '\0' ? no_argument : required_argument;
@@ -1019,9 +1020,9 @@ Arguments Split(int argc, const char* const* argv) {
     }
     known.emplace_back();
     Arguments all;
-    optind = 0;  // Scripts name pictures by calls, too: it begins anew for each.
+    optind = 0;  // Reset getopt; it is also used for the `render` lines of scripts.
     for (int at = 1;; at = optind) {
-        // With "-" in front it keeps the order, and so changes nothing.
+        // The leading "-" stops getopt from permuting `argv`, so the cast is safe.
         const int found =
             getopt_long(argc, const_cast<char**>(argv), "-:ho:", known.data(), nullptr);
         if (found < 0) break;
@@ -1042,7 +1043,7 @@ Arguments Split(int argc, const char* const* argv) {
     return all;
 }
 
-// Whether `render` makes a picture, a figure or a film; an error for a flag of another of them.
+// Decides whether `render` makes a screenshot, a figure or a video, and rejects the others' flags.
 Result<unsigned> UseOfRender(const Arguments& all) {
     const std::string out = all.ValueOf("--out");
     if (out.empty()) return kForPicture | kForFigure | kForFilm;
@@ -1075,7 +1076,7 @@ Result<unsigned> UseOfRender(const Arguments& all) {
     return use;
 }
 
-// "  --at 300ms   the moment", a line for each flag.
+// Returns the help lines for the flags of one scope.
 raft::Phrase FlagLines(unsigned use, Language language) {
     constexpr std::size_t kColumn = 21;
     constexpr std::size_t kViewsInFirstLine = 40;
@@ -1116,7 +1117,7 @@ raft::Language LanguageOfCall(int argc, const char* const* argv) {
 Result<Options> ParseOptions(int argc, const char* const* argv) {
     const Arguments all = Split(argc, argv);
     const SubcommandRow& command = FindSubcommand(all.words.empty() ? "" : all.words.front());
-    // Help is help even when a flag beside it is wrong.
+    // --help wins even if another flag is invalid.
     if (all.help) return Options(PrintOptions{HelpOf(command.word, LanguageOfCall(argc, argv))});
     const std::string name = command.word.empty() ? "raftarium" : "raftarium " + all.words.front();
     const auto wrong = [&](const raft::Phrase& what) {

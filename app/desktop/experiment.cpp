@@ -1,4 +1,4 @@
-// raftarium experiment: a table on standard output, and a figure, CSV or the worst run as a file.
+// `raftarium experiment`: prints a table, and optionally writes a figure, CSV or the worst run.
 
 #include <filesystem>
 #include <string>
@@ -67,7 +67,7 @@ int RunExperiment(const ExperimentOptions& options) {
                            {options.shard, options.shards});
     study.Finish();
     const std::string text = options.csv ? CsvOf(study) : StudyTable(study, options.language);
-    // One after the other, shards are one table with one head.
+    // Only the first shard prints the header, so that the outputs can be concatenated.
     Print(options.shard == 1 ? text : text.substr(text.find('\n') + 1));
     if (options.out.empty()) return 0;
     const auto written = WriteWhole(options.out, StudyFile(study, options));

@@ -1,4 +1,4 @@
-// raftarium explain: why the leader of a real cluster changed, from its logs.
+// `raftarium explain`: analyzes the logs of a real cluster and reports why its leader changed.
 #include <unistd.h>
 #include <zlib.h>
 #include <algorithm>
@@ -38,7 +38,7 @@ using recording::kNobody;
 
 volatile std::sig_atomic_t has_read_enough = 0;
 
-// Ctrl+C ends what feeds a pipe, like `journalctl -f`; what came so far is explained.
+// Ctrl+C stops reading an endless pipe such as `journalctl -f`; the input so far is analyzed.
 Result<recording::Reading> ReadLogs(const ExplainOptions& options) {
     using std::chrono::steady_clock;
     LogFiles files(options.files);
@@ -66,7 +66,7 @@ Result<recording::Reading> ReadLogs(const ExplainOptions& options) {
     return files.Finish();
 }
 
-// One Raft group, as far as it was asked about.
+// The analysis of one Raft group, limited to the requested range.
 struct Explained {
     const recording::Recording& recording;
     recording::Account account{};
@@ -75,7 +75,8 @@ struct Explained {
     raft::Micros until = std::numeric_limits<raft::Micros>::max();
 };
 
-// Leaves the elections of these terms, and what happened around them. False: there is none.
+// Keeps only the elections of `terms` and the incidents around them. Returns false if there are
+// none.
 bool NarrowToTerms(Explained& one, NumberRange terms) {
     recording::Account& account = one.account;
     for (const auto& change : account.changes) {

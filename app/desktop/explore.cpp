@@ -1,4 +1,4 @@
-// `raftarium explore`: every run of a small cluster, on all cores, and what is found.
+// `raftarium explore`: runs the model checker on all cores and reports the result.
 #include <unistd.h>
 #include <algorithm>
 #include <atomic>

@@ -1,4 +1,4 @@
-// By Cairo, all but SVG with text.
+// Saves figures on the desktop. Cairo renders PDF, PNG and SVG with outlined text.
 
 #include "app/figure_files.h"
 
@@ -70,7 +70,7 @@ void SaveFigure(Session& session, render::UiState& window, const render::SaveFig
         {raft::Fill(_("saved as {path}"), {{"path", raft::Phrase(files)}}), render::Tone::kGood});
 }
 
-// ---- The folder ----
+// ---- Opening the system's file manager ----
 
 bool CanShowFolders() {
     static const bool can = [] {
@@ -85,7 +85,7 @@ bool CanShowFolders() {
 }
 
 void ShowFolderOf(const std::string& file) {
-    // The shell ends at once, and nobody has to wait for what it has started.
+    // The shell starts xdg-open in the background and exits at once, so waiting is brief.
     std::vector<std::string> words{"sh", "-c", "xdg-open \"$1\" >/dev/null 2>&1 &", "sh",
                                    std::filesystem::path(file).parent_path().string()};
     std::vector<char*> arguments;

@@ -1,4 +1,4 @@
-// The clock of a film, its pictures in their order, and where they go.
+// Plans a video's timing, renders its frames offscreen, and passes them to an encoder.
 
 #include "app/desktop/film.h"
 
@@ -32,9 +32,9 @@ using raft::sim::kMillisecond;
 using raft::sim::kSecond;
 using raft::sim::Micros;
 
-// ---- The pictures of a film ----
+// ---- Frames ----
 
-// How much time the script still takes, wherever it leads.
+// Returns the simulated time that the rest of the script takes, not counting seeks.
 Micros TimeLeftInScript(const Session& session) {
     using Stop = raft::sim::ScriptRunner::Stop;
     raft::sim::History history = session.history();
@@ -43,7 +43,7 @@ Micros TimeLeftInScript(const Session& session) {
     for (Stop stop = Stop::kWaits; stop != Stop::kFinished && stop != Stop::kProblem;) {
         if (history.full()) break;
         const Micros before = history.now();
-        // Over texts, as a session that is played through.
+        // Run through texts, as `Session::PlayThrough` does.
         stop = runner.GoOn(history, before + kSecond, true);
         if (stop != Stop::kArrives) rest += history.now() - before;
         history.ClearEvents();
@@ -51,7 +51,7 @@ Micros TimeLeftInScript(const Session& session) {
     return rest;
 }
 
-// Of what the reader has not seen yet.
+// Estimates how long it takes to read the new text on this page.
 Micros ReadingTime(const render::Narration& narration, raft::Language language) {
     constexpr Micros kLeast = 1500 * kMillisecond;
     constexpr Micros kLetter = 60 * kMillisecond;
@@ -77,19 +77,19 @@ bool TextsLeft(const Session& session) {
     return state != render::Narration::State::kNothing && state != render::Narration::State::kEnds;
 }
 
-// What a call wants, by the clock and by the frame.
+// `VideoOptions` resolved to simulated times and frame counts.
 struct FilmPlan {
     std::uint32_t fps = 0;
     ClockRange range{};
     std::map<Micros, std::string> captions{};
     bool by_texts = false;
     std::size_t last_text = std::numeric_limits<std::size_t>::max();
-    // Else: how many frames follow the first one, and how much real time the session is given in
-    // `per` of them.
+    // Unless `narrated`: `frames` frames follow the first one, and the session advances by `real`
+    // every `per` frames.
     std::size_t frames = 0;
     Micros real = kSecond;
     Micros per = 1;
-    Micros held = 0;  // How many more frames show the last picture.
+    Micros held = 0;  // Extra frames for which the last image is held.
 };
 
 Result<FilmPlan> GoToFirstText(Session& session, const FilmOptions& film, FilmPlan plan) {
@@ -113,14 +113,14 @@ Result<FilmPlan> GoToFirstText(Session& session, const FilmOptions& film, FilmPl
                             {{"from", render::TimeText(from)}})};
 }
 
-// Returns how much virtual time the film shows.
+// Seeks to the start of the video and returns how much simulated time it covers.
 Micros GoToFirstMoment(Session& session, const FilmOptions& film, const ClockRange& range) {
     const Micros from = range.from.value_or(0);
     const auto& named = film.to && !film.to->by_clock() ? film.to : film.from;
-    // One that was kept stands where it was left, and its past is played again.
+    // A saved session is already at its end, so its past is replayed.
     Micros end = session.cluster().now();
     if (named && !named->by_clock()) {
-        // So is the branch on which such a moment lies. That it comes is known.
+        // So is the branch that contains a named event. `RangeOf` has checked that it occurs.
         (void)GoToMoment(session, *named);
         end = session.history().branches()[session.history().branch()].end.at;
     } else if (!session.script().kept) {
@@ -131,7 +131,7 @@ Micros GoToFirstMoment(Session& session, const FilmOptions& film, const ClockRan
     return range.to.value_or(end) - from;
 }
 
-// To where the film begins.
+// Plans the video and moves the session to its start.
 Result<FilmPlan> GoToBeginning(Session& session, const FilmOptions& film) {
     constexpr std::size_t kFramesMax = 20'000;
     const LoadedScript& script = session.script();
@@ -148,7 +148,8 @@ Result<FilmPlan> GoToBeginning(Session& session, const FilmOptions& film) {
     const bool speaks = std::ranges::any_of(
         script.script.lines,
         [](const raft::sim::Script::Line& line) { return line.command.Is<raft::sim::Say>(); });
-    // Texts leave out what comes before the first of them, which only these scripts are made for.
+    // Narration skips what precedes the first text; only lessons and scenarios are written for
+    // that.
     const bool told = !script.lesson.empty() || FindScenario(script.source);
     plan.by_texts = film.by_texts || (whole && speaks && told && !script.kept);
     if (plan.by_texts) return GoToFirstText(session, film, plan);
@@ -168,10 +169,10 @@ Result<FilmPlan> GoToBeginning(Session& session, const FilmOptions& film) {
     const auto rounded_up = [](Micros a, Micros b) { return (a + b - 1) / b; };
     render::Speed speed = film.speed.value_or(render::kSpeedDefault);
     if (film.length) {
-        // Speeds come in steps; the time between two frames makes up for that.
+        // Speeds are discrete, so the time per frame is adjusted to reach the exact length.
         speed = render::SpeedFrom(static_cast<double>(shown) / static_cast<double>(*film.length));
         plan.real = rounded_up(shown * kMillisecond, speed);
-        // Its end stays long enough to be read before the film begins again.
+        // Hold the last frame, so that it can be read before the video loops.
         plan.held = std::min(*film.length / 5, 2 * kSecond) * film.fps / kSecond;
         plan.per = std::max<Micros>(*film.length * film.fps / kSecond - plan.held - 1, 1);
     }
@@ -185,21 +186,21 @@ Result<FilmPlan> GoToBeginning(Session& session, const FilmOptions& film) {
                             {{"frames", plan.frames + 1}, {"most", kFramesMax}})};
 }
 
-// Plays the film, and says of each picture how long it stands there.
+// Plays the session and yields each image with the number of frames for which it is shown.
 class FilmRoll {
   public:
-    // REQUIRES: the session stands where the film begins.
+    // REQUIRES: `session` is at the start of the video.
     FilmRoll(OffscreenScreen& screen, Session& session, render::UiState ui, const FilmPlan& film)
         : screen_(screen), session_(session), ui_(std::move(ui)), film_(film) {
-        // What depends on the layout settles in the second picture.
+        // The layout settles in the second frame.
         for (int i = 0; i < 2; ++i) screen_.Frame(session_, ui_);
     }
 
-    // On to the next picture, which the screen then holds. False: the film is over.
+    // Runs the next frame on the offscreen renderer. Returns false at the end of the video.
     [[nodiscard]] bool Next();
-    // For how many frames it stands there.
+    // The number of frames for which the current image is shown.
     [[nodiscard]] std::size_t frames() const { return frames_; }
-    // How much of the film is over, in [0, 1].
+    // The fraction of the video that is done, in [0, 1].
     [[nodiscard]] double share() const;
 
   private:
@@ -211,13 +212,13 @@ class FilmRoll {
     render::UiState ui_;
     const FilmPlan& film_;
     std::size_t begun_ = 0;   // Frames so far.
-    std::size_t frames_ = 1;  // Of the present picture.
-    std::size_t read_ = 0;    // How many of them show the present text.
-    bool over_ = false;       // With texts: this was the last picture.
+    std::size_t frames_ = 1;  // For the current image.
+    std::size_t read_ = 0;    // Frames that have shown the current page.
+    bool over_ = false;       // If narrated: this was the last image.
 };
 
 void FilmRoll::Draw() {
-    // Rounded so that no error adds up.
+    // Use differences of absolute times, so that rounding errors do not accumulate.
     const auto moment = [&](std::size_t frame) {
         return static_cast<Micros>(frame) * film_.real / film_.per;
     };
@@ -234,9 +235,9 @@ void FilmRoll::Draw() {
 
 bool FilmRoll::Next() {
     if (film_.by_texts) return NextWithTexts();
-    // It stands still where the script cannot go on, or the cluster has become too large.
+    // Playback stops if the script fails or the history is full.
     if (begun_ > film_.frames || !session_.playing()) return false;
-    // The last picture stays, and must not show a commit half on its way.
+    // The last image stays on screen, so it must not show a commit mid-animation.
     if (begun_ == film_.frames) ui_.reduced_motion = true;
     Draw();
     if (begun_ > film_.frames) frames_ += static_cast<std::size_t>(film_.held);
@@ -249,14 +250,14 @@ bool FilmRoll::NextWithTexts() {
     using State = render::Narration::State;
     const render::Narration told = session_.narration();
     const bool leaves = told.state == State::kMoves || told.state == State::kEnds;
-    // A demonstration has no page for its end: its last text was the last picture.
+    // A scenario has no closing page, so its last text was the last image.
     if (told.page + (leaves ? 1 : 0) > film_.last_text || told.state == State::kNothing)
         return false;
     const auto& to = film_.range.to;
     over_ = !TextsLeft(session_) || (to && session_.cluster().now() > *to);
     Draw();
     if (!over_ && narration.state == State::kMoves) return true;
-    // Half a second for what still moves; then the picture stands. So does the last one.
+    // Allow half a second for animations, then hold the image. The last one is held at once.
     read_ += 1;
     if (!over_ && read_ <= film_.fps / 2) return true;
     const auto needed =
@@ -275,9 +276,9 @@ double FilmRoll::share() const {
     return static_cast<double>(done) / static_cast<double>(all);
 }
 
-// ---- On the terminal ----
+// ---- Progress on the terminal ----
 
-// One line that tells how far it is, and goes at the end.
+// A progress line on standard error that is erased at the end.
 class Progress {
   public:
     explicit Progress(raft::Language language) : translator_(language) {}
@@ -306,13 +307,13 @@ class Progress {
     render::Translator translator_;
     bool terminal_ = isatty(STDERR_FILENO) == 1;
     std::chrono::steady_clock::time_point begun_ = std::chrono::steady_clock::now();
-    double next_ = 0.5;  // In seconds; what is done at once needs no line.
+    double next_ = 0.5;  // Seconds until the next update; short jobs show nothing.
     bool shown_ = false;
 };
 
 // ---- Recording ----
 
-// From a few pictures of the whole film, on its way once before.
+// Builds the colour histogram in a first pass at two frames per second.
 Result<ColourCounts> ColoursOf(const LoadedScript& script, const render::UiState& ui,
                                FilmOptions film, Pixels size) {
     film.fps = 2;
@@ -334,7 +335,7 @@ Result<FilmEncoder> MakeEncoder(const FilmOptions& film, PictureSize size,
     return MakeVideo(size, film.fps, film.format);
 }
 
-// Each picture is encoded while the next one is drawn. The last one comes back.
+// Encodes each image while the next one is drawn. Returns the last image.
 Result<Image> Encode(FilmRoll& roll, const OffscreenScreen& screen, const FilmEncoder& encoder,
                      const EndSignals& signals, raft::Language language) {
     Progress progress(language);
@@ -359,7 +360,7 @@ Result<Image> Encode(FilmRoll& roll, const OffscreenScreen& screen, const FilmEn
     return image;
 }
 
-// The last picture, as FILM.png; never in place of somebody's own picture of that name.
+// Writes the last frame as NAME.png, unless that would overwrite a file that is not a poster.
 Result<Done> WritePoster(const Image& image, const RenderOptions& options) {
     constexpr const char* kMark = "The last picture of a film by Raftarium";
     const std::string path = std::filesystem::path(options.out).replace_extension(".png").string();
@@ -377,7 +378,7 @@ Result<Done> WritePoster(const Image& image, const RenderOptions& options) {
 
 Result<bool> RecordFilm(Session& session, const render::UiState& ui, const RenderOptions& options) {
     const FilmOptions& film = *options.film;
-    // The way to its beginning can be long, and nothing is lost on it: a signal ends that at once.
+    // Preparation can be slow and writes nothing, so a signal during it exits immediately.
     std::atomic<bool> prepares = true;
     const EndSignals signals([&prepares] {
         if (prepares) std::_Exit(kInterrupted);
@@ -385,7 +386,7 @@ Result<bool> RecordFilm(Session& session, const render::UiState& ui, const Rende
     PictureSize size = options.size;
     const bool video = film.format == FilmFormat::kMp4 || film.format == FilmFormat::kWebm;
     if (video) {
-        // Their colours are kept by squares of four pixels.
+        // 4:2:0 chroma subsampling needs even dimensions.
         size = {size.width & ~1, size.height & ~1};
     }
     const Pixels pixels{size.width, size.height};

@@ -1,4 +1,4 @@
-// Recordings: what a script shows from one moment to another, as a film.
+// Video export: renders a time range of a script as a video or an animation.
 #pragma once
 
 #include "app/command_line.h"
@@ -8,11 +8,11 @@
 
 namespace app {
 
-// Writes the film, and its last picture beside it as a PNG. Virtual time alone decides what is on
-// each picture: the same call gives the same film. False: somebody wanted the program to end;
-// nothing was written then.
+// Writes the video, and its last frame next to it as a PNG poster. The output is deterministic,
+// because only simulated time decides what each frame shows. Returns false, having written nothing,
+// if a signal interrupted it.
 //
-// The session has just been opened. REQUIRES: options.film.
+// REQUIRES: `session` has just been opened, and `options.video` is set.
 [[nodiscard]] Result<bool> RecordFilm(Session& session, const render::UiState& ui,
                                       const RenderOptions& options);
 

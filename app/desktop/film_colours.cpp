@@ -1,4 +1,4 @@
-// Which colours a film keeps, and what the others become.
+// Chooses a 255-colour palette for a video and maps pixels to it.
 
 #include <algorithm>
 #include <functional>
@@ -17,7 +17,7 @@ Colour ColourAt(const Image& image, std::size_t pixel) {
     return Colour{at[0]} << 16U | Colour{at[1]} << 8U | at[2];
 }
 
-// Ten times the square of how far apart they are, weighed as by an eye.
+// Returns ten times the squared distance, with the channels weighted perceptually.
 int DistanceOf(Colour a, Colour b) {
     const auto part = [](Colour colour, unsigned shift) {
         return static_cast<int>(colour >> shift & 0xFFU);
@@ -48,10 +48,9 @@ FilmColours::FilmColours(const ColourCounts& counts) : nearest_(std::size_t{1} <
         pixels += count;
     }
     std::sort(seen.begin(), seen.end(), std::greater<>());
-    // First come the grounds, each as it is. Then the many shades at the edges of letters are kept
-    // apart, so that a small thing of a colour of its own has a place, too; at last they take what
-    // room is left.
-    constexpr std::uint64_t kLeastOfGround = 1000;  // One pixel of this many.
+    // First take the background colours exactly. Then add colours at decreasing minimum distances,
+    // so that anti-aliasing shades cannot crowd out a small object with a colour of its own.
+    constexpr std::uint64_t kLeastOfGround = 1000;  // A background covers 1 pixel in this many.
     for (const int apart : {0, 3000, 600, 100, 1}) {
         for (const auto& [count, colour] : seen) {
             if (palette_.size() == kColoursMax) return;

@@ -1,4 +1,4 @@
-// A film in the making: pictures go in, one file comes out. One maker for each kind of film.
+// Video encoders for GIF, WebP, MP4 and WebM: frames go in, the bytes of one file come out.
 #pragma once
 
 #include <cstddef>
@@ -14,47 +14,52 @@
 
 namespace app {
 
-// After an error it is good for nothing. Whatever happens, nothing is left on any disk.
+// An encoder. It must not be used after an error. It never leaves files on disk.
 struct FilmEncoder {
-    // The next picture, and how many frames of the film it stands there for.
+    // Appends `image`, to be shown for `frames` frames.
     std::function<Result<Done>(const Image& image, std::size_t frames)> add{};
-    // The whole file.
+    // Finishes encoding and returns the file's contents.
     std::function<Result<std::string>()> finish{};
 };
 
-// ---- Few colours ----
+// ---- Palette quantization ----
 //
-// Our pictures are flat drawings: 255 colours are enough for a whole film, and make it small.
+// The frames are flat drawings, so one palette of 255 colours serves a whole video and keeps it
+// small.
 
 using Colour = std::uint32_t;  // 0xRRGGBB.
 
-// How often which colour was seen in a film.
+// A histogram: the number of pixels of each colour.
 using ColourCounts = std::map<Colour, std::uint64_t>;
+// Adds the pixels of `image` to `counts`.
 void CountColours(const Image& image, ColourCounts& counts);
 
+// A palette chosen from a histogram, and the mapping of any colour to it.
 class FilmColours {
   public:
     explicit FilmColours(const ColourCounts& counts);
 
-    // At most 255.
+    // At most 255 colours.
     [[nodiscard]] const std::vector<Colour>& palette() const { return palette_; }
-    // For each pixel of a picture the place of its colour, or of the nearest one, in the palette.
+    // Returns, for each pixel in row order, the palette index of the nearest colour.
     [[nodiscard]] std::vector<std::uint8_t> Flatten(const Image& image);
 
   private:
     [[nodiscard]] std::uint8_t Nearest(Colour colour);
 
     std::vector<Colour> palette_{};
-    std::vector<std::uint16_t> nearest_;  // By colour: one more than its place; 0: not asked yet.
+    // Cache by colour: palette index + 1; 0: not computed yet.
+    std::vector<std::uint16_t> nearest_;
 };
 
-// ---- The makers ----
+// ---- Encoder factories ----
 
 [[nodiscard]] Result<FilmEncoder> MakeGif(PictureSize size, std::uint32_t fps,
                                           const ColourCounts& counts);
 [[nodiscard]] Result<FilmEncoder> MakeWebp(PictureSize size, std::uint32_t fps,
                                            const ColourCounts& counts);
-// By the program ffmpeg. REQUIRES: format is kMp4 or kWebm; the size is even.
+// Encodes with an ffmpeg subprocess. REQUIRES: `format` is `kMp4` or `kWebm`; width and height are
+// even.
 [[nodiscard]] Result<FilmEncoder> MakeVideo(PictureSize size, std::uint32_t fps, FilmFormat format);
 
 }  // namespace app

@@ -1,4 +1,5 @@
-// GIF for flat drawings: one palette for the whole film, and of each picture only what is new.
+// An animated GIF encoder, using giflib: one global palette, and only the changed pixels of a
+// frame.
 
 #include <gif_lib.h>
 #include <algorithm>
@@ -14,12 +15,12 @@ namespace app {
 
 namespace {
 
-constexpr std::uint8_t kUnchanged = 255;  // The transparent one: what stood there stays.
+constexpr std::uint8_t kUnchanged = 255;  // The transparent palette index.
 
 struct GifArea {
     std::size_t left = 0;
     std::size_t top = 0;
-    std::size_t right = 0;  // The first column that is outside, and the first row.
+    std::size_t right = 0;  // `right` and `bottom` are exclusive.
     std::size_t bottom = 0;
 
     [[nodiscard]] bool empty() const { return right <= left; }
@@ -49,7 +50,7 @@ class GifFilm {
     }
 
     [[nodiscard]] GifArea Changed(const std::vector<std::uint8_t>& next) const;
-    // What was added last, now that it is known until when it stands there.
+    // Writes the pending image, whose duration is now known.
     [[nodiscard]] bool Write();
 
     PictureSize size_;
@@ -57,11 +58,11 @@ class GifFilm {
     FilmColours colours_;
     std::string bytes_{};
     GifFileType* file_ = nullptr;
-    std::vector<std::uint8_t> shown_{};    // By pixel, its place in the palette.
-    std::vector<std::uint8_t> waiting_{};  // Of `area_`, row by row.
+    std::vector<std::uint8_t> shown_{};    // The palette index of each pixel.
+    std::vector<std::uint8_t> waiting_{};  // The pending pixels of `area_`, row by row.
     GifArea area_{};
-    std::size_t begun_ = 0;  // The frame at which it begins,
-    std::size_t ended_ = 0;  // and at which the film so far ends.
+    std::size_t begun_ = 0;  // The frame at which the pending image starts.
+    std::size_t ended_ = 0;  // The number of frames so far.
 };
 
 bool GifFilm::Begin() {
@@ -80,7 +81,7 @@ bool GifFilm::Begin() {
     const bool begun =
         map != nullptr && EGifPutScreenDesc(file_, size_.width, size_.height, 8, 0, map) == GIF_OK;
     GifFreeMapObject(map);
-    // Again and again, as every browser understands it.
+    // The Netscape extension: loop forever.
     const std::array<GifByteType, 3> forever{1, 0, 0};
     return begun && EGifPutExtensionLeader(file_, APPLICATION_EXT_FUNC_CODE) == GIF_OK &&
            EGifPutExtensionBlock(file_, 11, "NETSCAPE2.0") == GIF_OK &&
@@ -130,7 +131,7 @@ bool GifFilm::Add(const Image& image, std::size_t frames) {
 
 bool GifFilm::Write() {
     if (waiting_.empty()) return true;
-    // In hundredths of a second, rounded so that no error adds up.
+    // In hundredths of a second, from absolute times so that rounding errors do not accumulate.
     const auto hundredths = [&](std::size_t frame) { return (frame * 100 + fps_ / 2) / fps_; };
     const std::size_t stands = hundredths(ended_) - hundredths(begun_);
     const GraphicsControlBlock control{

@@ -1,4 +1,4 @@
-// MP4 and WebM, by the program ffmpeg: it gets the pictures through a pipe.
+// An MP4 and WebM encoder that pipes raw frames to an ffmpeg subprocess.
 
 #include <fcntl.h>
 #include <spawn.h>
@@ -21,12 +21,12 @@ namespace app {
 
 namespace {
 
-// A file without a name: it goes with the program, however that ends.
+// An unlinked temporary file, which disappears however the process ends.
 class NamelessFile {
   public:
     [[nodiscard]] bool ok() const { return file_ != nullptr; }
     [[nodiscard]] int number() const { return fileno(file_.get()); }
-    // All that anybody has written into it.
+    // Returns the whole contents.
     [[nodiscard]] std::string Read() const {
         std::string bytes;
         std::array<char, 65536> buffer;  // NOLINT(cppcoreguidelines-pro-type-member-init)
@@ -52,11 +52,11 @@ std::string LastLine(std::string text) {
 std::vector<std::string> ArgumentsFor(PictureSize size, std::uint32_t fps, FilmFormat format) {
     std::vector<std::string> words{
         "ffmpeg", "-hide_banner", "-loglevel", "error", "-y",
-        // What comes in.
+        // The input format.
         "-f", "rawvideo", "-pixel_format", "rgb0", "-video_size",
         std::to_string(size.width) + "x" + std::to_string(size.height), "-framerate",
         std::to_string(fps), "-i", "pipe:0",
-        // Colours as they are on the screen, in every player.
+        // Tag the colour space, so that all players show the on-screen colours.
         "-vf", "scale=out_color_matrix=bt709:out_range=tv,format=yuv420p", "-colorspace", "bt709",
         "-color_primaries", "bt709", "-color_trc", "bt709", "-color_range", "tv"};
     const std::vector<std::string> mp4{"-c:v",      "libx264",    "-preset", "veryfast",
@@ -67,7 +67,7 @@ std::vector<std::string> ArgumentsFor(PictureSize size, std::uint32_t fps, FilmF
                                         "-row-mt", "1",          "-f",       "webm"};
     const auto& rest = format == FilmFormat::kMp4 ? mp4 : webm;
     words.insert(words.end(), rest.begin(), rest.end());
-    // It goes back in there at the end, which a pipe would not allow.
+    // ffmpeg seeks in its output at the end, so this must be a file, not a pipe.
     words.emplace_back("file:/dev/stdout");
     return words;
 }
@@ -88,7 +88,7 @@ class VideoFilm {
     [[nodiscard]] Result<std::string> Finish();
 
   private:
-    // Whether it has ended well.
+    // Waits for ffmpeg and returns whether it succeeded.
     bool Wait() {
         int status = 0;
         if (program_ <= 0) return false;
@@ -98,7 +98,7 @@ class VideoFilm {
     }
     [[nodiscard]] Error Failed();
 
-    void (*before_)(int) = std::signal(SIGPIPE, SIG_IGN);  // It may end before we do.
+    void (*before_)(int) = std::signal(SIGPIPE, SIG_IGN);  // ffmpeg may exit early.
     pid_t program_ = 0;
     OpenFile pictures_{-1};
     NamelessFile film_{};
@@ -120,7 +120,8 @@ Result<Done> VideoFilm::Begin(const std::vector<std::string>& words) {
     posix_spawn_file_actions_adddup2(&files, its_end.number(), STDIN_FILENO);
     posix_spawn_file_actions_adddup2(&files, film_.number(), STDOUT_FILENO);
     posix_spawn_file_actions_adddup2(&files, said_.number(), STDERR_FILENO);
-    // Ctrl+C is for us, who then end it; and it meets signals as if a shell had started it.
+    // Give ffmpeg default signal handling and its own process group, so that Ctrl+C reaches only
+    // this process, which then kills it.
     posix_spawnattr_t rules;
     posix_spawnattr_init(&rules);
     sigset_t none;

@@ -1,4 +1,4 @@
-// Animated WebP, through libwebp.
+// An animated WebP encoder, using libwebp.
 
 #include <webp/encode.h>
 #include <webp/mux.h>
@@ -17,11 +17,11 @@ class WebpFilm {
         : fps_(fps), colours_(counts) {
         WebPAnimEncoderOptions options;
         if (WebPAnimEncoderOptionsInit(&options) == 0) return;
-        // No picture is there twice, for the sake of those who begin in the middle.
+        // Disable key frames, which only help seeking and cost space.
         options.kmin = 0;
         options.kmax = 0;
         encoder_.reset(WebPAnimEncoderNew(size.width, size.height, &options));
-        // More would make it slower than the film plays, and hardly smaller.
+        // A higher effort encodes slower than real time and barely reduces the size.
         constexpr int kEffort = 2;
         const bool known =
             WebPConfigInit(&config_) != 0 && WebPConfigLosslessPreset(&config_, kEffort) != 0;
@@ -66,7 +66,7 @@ class WebpFilm {
         void operator()(WebPAnimEncoder* encoder) const { WebPAnimEncoderDelete(encoder); }
     };
 
-    // Where the film ends so far.
+    // The duration of the frames so far.
     [[nodiscard]] int Milliseconds() const { return static_cast<int>(frames_ * 1000 / fps_); }
 
     std::uint32_t fps_;

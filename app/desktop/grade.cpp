@@ -1,4 +1,4 @@
-// Finds the files that were handed in, and writes their marks as a table.
+// `raftarium grade`: finds submitted lessons, grades them, and writes a table, CSV or JSON.
 
 #include "app/desktop/grade.h"
 
@@ -35,7 +35,7 @@ namespace files = std::filesystem;
 
 using raft::sim::Micros;
 
-// Without what ends a line, turns its direction or cannot be seen at all.
+// Replaces line breaks, control, bidirectional and zero-width characters with spaces, and trims.
 std::string OnOneLine(std::string_view text) {
     const auto hidden = [&](std::size_t at) -> std::size_t {
         const auto byte = [&](std::size_t i) -> unsigned {
@@ -62,13 +62,13 @@ std::string OnOneLine(std::string_view text) {
 
 constexpr std::uintmax_t kHomeworkBytesMax = std::uintmax_t{4} << 20U;
 
-// ---- Which files ----
+// ---- Finding submissions ----
 
 struct Found {
     std::string path{};
-    std::string shown{};      // Below the folder that was named.
-    bool own_folder = false;  // It lies in a folder of that one: no teacher puts a lesson there.
-    raft::Phrase problem{};   // Why it holds nothing to read.
+    std::string shown{};      // Relative to the directory given.
+    bool own_folder = false;  // In a subdirectory, so it cannot be the teacher's lesson.
+    raft::Phrase problem{};   // Why it cannot be graded.
 };
 
 bool IsPacked(const files::path& path) {
@@ -79,15 +79,16 @@ bool IsPacked(const files::path& path) {
     });
 }
 
-// By its name, or by what is in it: browsers and course systems give files names of their own.
+// Checks the name and the contents, since browsers and course systems rename files.
 bool MayBeHandedIn(const files::path& path) {
     if (raft::sim::SameWord(path.extension().string(), ".raft") || IsPacked(path)) return true;
     std::string beginning = BeginningOf(path.string());
-    std::erase(beginning, '\0');  // Two bytes for each character are as good as one.
+    std::erase(beginning, '\0');  // Makes UTF-16 match too.
     return beginning.find(raft::sim::kSessionHead) != std::string::npos;
 }
 
-// Course systems pack a folder for each student. `left` is how many more files may be looked at.
+// Recurses, since course systems export a directory per student. `left` is the remaining budget of
+// entries.
 void FindIn(const std::string& folder, std::size_t& left, std::vector<Found>& all) {
     std::error_code problem;
     std::vector<files::directory_entry> entries;
@@ -100,11 +101,11 @@ void FindIn(const std::string& folder, std::size_t& left, std::vector<Found>& al
     std::sort(entries.begin(), entries.end());
     for (const files::directory_entry& entry : entries) {
         const std::string name = entry.path().filename().string();
-        // What systems leave there for themselves.
+        // Skip hidden files and archive metadata.
         if (name.starts_with('.') || name == "__MACOSX") continue;
         if (!entry.is_directory(problem)) {
             if (MayBeHandedIn(entry.path())) all.push_back({.path = entry.path().string()});
-        } else if (!entry.is_symlink(problem)) {  // It could lead back here.
+        } else if (!entry.is_symlink(problem)) {  // A link could form a cycle.
             const std::size_t known = all.size();
             FindIn(entry.path().string(), left, all);
             if (known < all.size()) continue;
@@ -114,7 +115,7 @@ void FindIn(const std::string& folder, std::size_t& left, std::vector<Found>& al
     }
 }
 
-// Folders give way to what lies in them.
+// Expands directories to the files in them.
 std::vector<Found> FilesIn(const std::vector<std::string>& named) {
     constexpr std::size_t kFilesMax = 100'000;
     std::vector<Found> all;
@@ -143,7 +144,7 @@ std::vector<Found> FilesIn(const std::vector<std::string>& named) {
         const files::path path(one.path);
         one.shown = below ? path.lexically_relative(named[0]).string() : one.path;
     }
-    // Who names a folder and a file in it means it once.
+    // Remove duplicates, as when a directory and a file in it are both given.
     std::set<std::string> known;
     std::erase_if(all, [&](const Found& one) {
         std::error_code problem;
@@ -153,20 +154,20 @@ std::vector<Found> FilesIn(const std::vector<std::string>& named) {
     return all;
 }
 
-// ---- One file ----
+// ---- Grading one file ----
 
-// What a lesson asks whoever leaves it all to the program.
+// The questions and tasks of a lesson, found by playing it through.
 struct Asked {
     std::vector<Answered> items{};
-    raft::Phrase problem{};  // Why there is no more of it.
+    raft::Phrase problem{};  // Why the lesson could not be played through.
 };
 
 class Grader {
   public:
-    // False: it is none.
+    // Registers `file` as a reference lesson. Returns false if it is not a lesson.
     bool TakeLesson(const std::string& file);
     void Take(const Found& file);
-    // After the last one.
+    // Flags copied submissions and returns all grades. Call it after the last `Take`.
     std::vector<Graded> Compared() {
         RemarkOnCopies(all_);
         return std::move(all_);
@@ -176,7 +177,7 @@ class Grader {
     void Read(const std::string& file, Graded& graded);
     const Asked& AskedBy(const LoadedScript& lesson);
 
-    std::map<std::string, std::string> given_{};  // Texts of lessons, by their titles.
+    std::map<std::string, std::string> given_{};  // Reference lesson texts, by title.
     std::map<std::string, Asked> asked_{};        // By the lesson's text.
     std::vector<Graded> all_{};
 };
@@ -266,7 +267,7 @@ std::vector<Graded> GradeFiles(const std::vector<std::string>& files) {
     return grader.Compared();
 }
 
-// ---- As tables ----
+// ---- Output formats ----
 
 namespace {
 
@@ -298,8 +299,8 @@ std::string RemarksOf(const Graded& one, const render::Translator& translator) {
     return text;
 }
 
-// What a spreadsheet would take for a formula is text to it behind an apostrophe; also behind signs
-// at which others than this table part their lines.
+// Quotes a field and prevents formula injection: an apostrophe goes before a formula character at
+// the start, and after anything that a spreadsheet might take for a separator.
 std::string CsvField(const std::string& text) {
     constexpr std::array<std::string_view, 8> kFormulas{"=", "+", "-", "@", "＝", "＋", "－", "＠"};
     const std::string line = OnOneLine(text);
@@ -325,10 +326,10 @@ std::string CsvLine(const std::vector<std::string>& fields) {
     return line + "\n";
 }
 
-// A question of a lesson; the same one can be asked again.
+// A question, and its occurrence number (from 1), since a lesson may repeat it.
 using Column = std::pair<std::string, int>;
 
-// In English, whatever is printed.
+// The keys are in English, whatever the output language.
 std::vector<Column> ColumnsOf(const Graded& one) {
     std::vector<Column> columns;
     for (const GradedItem& item : one.items) {
@@ -345,7 +346,7 @@ std::string OfAll(std::size_t count, std::size_t all, const render::Translator& 
                           {{"n", std::to_string(count)}, {"all", std::to_string(all)}});
 }
 
-// "2026-12-23 16:18", by the clock of whoever asks; empty where nobody knows.
+// Converts a UTC timestamp to local time, as in "2026-12-23 16:18"; "" if it is invalid.
 std::string LocalTime(const std::string& utc) {
     std::tm parts{};
     const char* const end = strptime(utc.c_str(), "%Y-%m-%dT%H:%M:%SZ", &parts);
@@ -356,7 +357,7 @@ std::string LocalTime(const std::string& utc) {
     return {text.data(), std::strftime(text.data(), text.size(), "%Y-%m-%d %H:%M", &parts)};
 }
 
-// With the file where another one has the same name.
+// Returns the student's name, with the file name added if that is ambiguous.
 std::string NameAmong(const Graded& one, const std::vector<Graded>& all) {
     const auto same = std::count_if(all.begin(), all.end(), [&](const Graded& other) {
         return other.name == one.name && other.lesson == one.lesson;
@@ -364,14 +365,14 @@ std::string NameAmong(const Graded& one, const std::vector<Graded>& all) {
     return same > 1 ? one.name + " (" + one.shown + ")" : one.name;
 }
 
-// A table for each lesson, and what is wrong with files that hold none.
+// Returns one table per lesson, after the errors for files that could not be graded.
 std::string GradesAsText(const std::vector<Graded>& all, const render::Translator& translator) {
     std::vector<std::string> lessons;
     std::vector<std::vector<std::string>> rows;
     for (const Graded& one : all) {
         const std::string lesson = translator.Say(one.lesson);
         if (one.items.empty()) {
-            // What the system says of a file names it.
+            // I/O errors already name the file.
             const std::string remarks = RemarksOf(one, translator);
             const bool named = remarks.find(one.file) != std::string::npos;
             rows.push_back({named ? remarks : one.shown + ": " + remarks});
@@ -444,7 +445,7 @@ std::string GradesAsCsv(const std::vector<Graded>& all, raft::Language language)
             head.push_back(translator.Say(one.items[i].wants));
         }
     }
-    // By this mark at the beginning spreadsheets know that it is UTF-8.
+    // The byte order mark tells spreadsheets that the file is UTF-8.
     std::string text = "\xEF\xBB\xBF" + CsvLine(head);
     for (const Graded& one : all) {
         std::vector<std::string> row{one.name,

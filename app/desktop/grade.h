@@ -1,4 +1,4 @@
-// Homework that was handed in: who answered and reached what.
+// Grades submitted lessons: which student answered which questions and completed which tasks.
 #pragma once
 
 #include <cstddef>
@@ -17,11 +17,11 @@ using raft::sim::Graded;
 using raft::sim::GradedItem;
 using raft::sim::Mark;
 
-// In the order of the files; a folder stands for all that lies in it, and in its own folders. A
-// lesson among them is no homework, but what this was given as.
+// Grades the submissions in `files`, in order; directories are searched recursively. A lesson file
+// among them is not graded, but is the reference that submissions of that lesson are compared with.
 [[nodiscard]] std::vector<Graded> GradeFiles(const std::vector<std::string>& files);
 
-// A line a reader, and a column for each question and task.
+// Returns CSV with one row per submission and one column per question and task.
 [[nodiscard]] std::string GradesAsCsv(const std::vector<Graded>& all, raft::Language language);
 
 }  // namespace app

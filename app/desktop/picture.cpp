@@ -1,4 +1,4 @@
-// An OpenGL context without a display, and PNG.
+// Offscreen rendering with a headless EGL context, and PNG output with libpng.
 
 #include "app/desktop/picture.h"
 
@@ -27,10 +27,10 @@ void AppendBytes(png_structp png, png_bytep bytes, std::size_t size) {
         ->append(reinterpret_cast<const char*>(bytes), size);
 }
 
-// Else libpng would take the string for a FILE.
+// libpng's default flush callback would treat the string as a FILE.
 void FlushNothing(png_structp /*png*/) {}
 
-// libpng reports failure by jumping back to here, so nothing in here may own anything.
+// libpng reports errors by longjmp to this function, so its locals must not need destructors.
 bool WriteRows(png_structp png, png_infop info, std::string* file, const Image& image,
                png_byte* row, const char* mark) {
     // NOLINTNEXTLINE(cert-err52-cpp): libpng knows no other way.
@@ -61,14 +61,14 @@ bool WriteRows(png_structp png, png_infop info, std::string* file, const Image& 
     return true;
 }
 
-// ---- The screen ----
+// ---- Offscreen rendering ----
 
 Error CannotDraw(const std::string& why) {
     return Error{raft::Fill(_("cannot draw without a display here: {why}"), {{"why", why}})};
 }
 
 EGLDisplay FindDisplay() {
-    // The EXT function, not EGL 1.5's: that one is only known once a display has been opened.
+    // Use the EXT function: EGL 1.5's is loaded only after a display has been opened.
     if (GLAD_EGL_EXT_platform_base != 0 && eglGetPlatformDisplayEXT != nullptr) {
         EGLDisplay display =
             eglGetPlatformDisplayEXT(EGL_PLATFORM_SURFACELESS_MESA, EGL_DEFAULT_DISPLAY, nullptr);
@@ -104,7 +104,7 @@ EGLContext MakeContext(EGLDisplay display) {
     return eglCreateContext(display, config, EGL_NO_CONTEXT, wants);
 }
 
-// OpenGL's rows run from the bottom up, a picture's from the top down.
+// Reads the framebuffer and flips it, since OpenGL's rows run from bottom to top.
 Image ReadPixels(Pixels size) {
     Image image;
     image.width = static_cast<std::size_t>(size.width);
@@ -127,7 +127,7 @@ float SuggestedScaleOf(Pixels size) {
 
 }  // namespace
 
-// A picture of this size to draw into, on the graphics card or what stands in for it.
+// An OpenGL framebuffer backed by an RGBA texture.
 class Framebuffer {
   public:
     explicit Framebuffer(Pixels size) {
@@ -156,7 +156,7 @@ class Framebuffer {
     GLuint texture_ = 0;
 };
 
-// An OpenGL context that no window belongs to.
+// An OpenGL 3.3 context without a window.
 class OffscreenContext {
   public:
     static Result<std::unique_ptr<OffscreenContext>> Make() {
@@ -218,7 +218,7 @@ struct OffscreenScreen::Parts {
     std::unique_ptr<Framebuffer> framebuffer{};
     std::unique_ptr<Gui> gui{};
 
-    // In the order in which they stand on each other.
+    // Destroy in dependency order, the context last.
     ~Parts() {
         gui.reset();
         framebuffer.reset();
@@ -261,7 +261,7 @@ Image OffscreenScreen::Picture() const {
 Result<Image> DrawOffscreen(Session& session, render::UiState& ui, Pixels size) {
     auto screen = OffscreenScreen::Make(size);
     if (!screen.ok()) return Error{screen.error()};
-    // What depends on the layout (how many columns the logs have) settles in the second picture.
+    // The layout, such as the number of log columns, settles in the second frame.
     constexpr int kPictures = 3;
     for (int i = 0; i < kPictures; ++i) screen.value()->Frame(session, ui);
     return screen.value()->Picture();

@@ -1,4 +1,4 @@
-// Pictures without a window: drawn offscreen, written as PNG.
+// Headless rendering: draws the UI offscreen with EGL, and writes PNG files.
 #pragma once
 
 #include <cstddef>
@@ -15,37 +15,39 @@ namespace app {
 
 // ---- PNG files ----
 
-// Rows from top to bottom, four bytes a pixel: red, green, blue, alpha.
+// An RGBA image: rows from top to bottom, four bytes per pixel.
 struct Image {
     std::size_t width = 0;
     std::size_t height = 0;
     std::vector<std::uint8_t> pixels{};
 };
 
-// Opaque: alpha is left out. Level 3 without a filter is six times faster than the usual setting
-// and hardly larger for a drawing. `mark`: a comment in the file, of 63 letters at most.
+// Writes `image` as an RGB PNG, dropping alpha. It uses compression level 3 without filtering,
+// which is six times faster than the default and barely larger for drawings. `mark`, if not null,
+// is stored as a comment of at most 63 bytes.
 [[nodiscard]] Result<Done> WritePng(const Image& image, const std::string& path,
                                     const char* mark = nullptr);
 
-// ---- The screen ----
+// ---- Offscreen rendering ----
 
 struct Pixels {
     int width = 0;
     int height = 0;
 };
 
-// The screen in memory, for as many pictures as one likes: the program without its window.
+// Runs the whole UI in an offscreen framebuffer, for any number of frames.
 class OffscreenScreen {
   public:
-    // One sentence when this machine cannot draw without a display.
+    // Returns an error if OpenGL 3.3 is not available without a display.
     static Result<std::unique_ptr<OffscreenScreen>> Make(Pixels size);
     ~OffscreenScreen();
     OffscreenScreen(const OffscreenScreen&) = delete;
     OffscreenScreen& operator=(const OffscreenScreen&) = delete;
 
-    // One frame, this much real time after the one before; what the user wants is carried out.
+    // Runs one frame, `real` after the previous one, and applies its intents. Nothing is
+    // rasterized.
     void Frame(Session& session, render::UiState& ui, raft::sim::Micros real = 0);
-    // What the last frame drew.
+    // Rasterizes the last frame and returns its pixels.
     [[nodiscard]] Image Picture() const;
 
   private:
@@ -55,7 +57,7 @@ class OffscreenScreen {
     std::unique_ptr<Parts> parts_;
 };
 
-// The session's screen as it stands; no time passes.
+// Returns a screenshot of the session in its current state. No time passes.
 Result<Image> DrawOffscreen(Session& session, render::UiState& ui, Pixels size);
 
 }  // namespace app

@@ -1,4 +1,4 @@
-// The calls that need no file of their own: run, list, render, export.
+// Subcommand dispatch, and the subcommands `run`, `drive`, `list`, `render`, `export` and `link`.
 
 #include "app/desktop/subcommands.h"
 
@@ -48,7 +48,8 @@ namespace {
 
 using raft::sim::Event;
 
-// As a call wants it: of a damaged file the good part, if it says so; then the damage is told.
+// Loads the script, applying --seed. With --good-part, a damaged file is reported and its valid
+// prefix is used.
 template <class SomeOptions>
 Result<LoadedScript> LoadFor(const SomeOptions& options) {
     OpenedScript opened = OpenScript(options.file);
@@ -101,7 +102,7 @@ bool AsksWhyNot(const raft::sim::Script::Line& line) {
     return line.command.Is<raft::sim::AskWhyNot>();
 }
 
-// Where the script has gone, between the lines of the story.
+// Prints a separator after the script has jumped to another time or branch.
 void PrintArrival(const raft::sim::History& history, const RunOptions& options) {
     if (options.json) return;
     Print(render::Translator(options.language)
@@ -122,7 +123,7 @@ int RunScript(const RunOptions& options) {
     auto stop = Stop::kWaits;
     const bool asks = !options.json && std::ranges::any_of(script.lines, AsksWhyNot);
     while (Printed() && stop != Stop::kFinished && stop != Stop::kProblem) {
-        // So that a long run prints as it goes and keeps no events.
+        // Run in slices, so that a long run streams its output and buffers few events.
         stop = runner.GoOnAWhile(history, asks);
         PrintEvents(history, options);
         if (stop == Stop::kArrives) PrintArrival(history, options);
@@ -143,7 +144,7 @@ int RunScript(const RunOptions& options) {
 
 namespace {
 
-// Up to its end, or just beyond the limit. False: there is none any more.
+// Reads one line, stopping just past the size limit. Returns false at the end of input.
 bool ReadLine(std::string& line) {
     line.clear();
     int c = std::getchar();
@@ -224,7 +225,7 @@ int RunList(const ListOptions& options) {
 
 namespace {
 
-// Whether it is for an audience, and no picture of the window.
+// Whether to use the slide layout rather than that of the full window.
 bool IsSlide(const RenderOptions& options) {
     using render::UiState;
     const auto of_window = [](const PanelSwitch& one) {
@@ -235,7 +236,7 @@ bool IsSlide(const RenderOptions& options) {
     return options.alone || (options.film && std::ranges::none_of(options.panels, of_window));
 }
 
-// Our demonstrations end with an invitation to whoever sits at the window.
+// Built-in scenarios end with a prompt to try something, which makes no sense in an export.
 void LeaveOutInvitation(LoadedScript& script) {
     if (!script.lesson.empty() || !FindScenario(script.source)) return;
     auto& lines = script.script.lines;
@@ -250,7 +251,7 @@ void LeaveOutInvitation(LoadedScript& script) {
 
 render::UiState LooksFor(const RenderOptions& options, const LoadedScript& script) {
     render::UiState ui;
-    ui.hints_off = true;  // They are for whoever acts.
+    ui.hints_off = true;  // Hints are for interactive use.
     ui.still = !options.film;
     ui.theme = options.theme;
     ui.language = options.language;
@@ -262,7 +263,7 @@ render::UiState LooksFor(const RenderOptions& options, const LoadedScript& scrip
         ui.legend_open = !options.film;
         ui.caption_open = options.film || options.page;
         if (options.film) {
-            // The same picture at any size, that of a small window: a slide is read from far away.
+            // Use the layout of a small window at any size, since slides are read from far away.
             const render::Vec2 size{static_cast<float>(options.size.width),
                                     static_cast<float>(options.size.height)};
             const float high = script.lesson.empty() ? 540 : 630;
@@ -273,14 +274,14 @@ render::UiState LooksFor(const RenderOptions& options, const LoadedScript& scrip
         }
     }
     if (options.view) ui.dock_view = *options.view;
-    // What stands there goes to the dock, unless that has been given another view.
+    // If the dock shows the requested view, swap the two.
     if (options.stage) {
         const render::ViewKind before = ui.stage_view;
         ui.stage_view = *options.stage;
         if (ui.dock_view == ui.stage_view) ui.dock_view = before;
     }
     ui.alone = options.alone;
-    // It runs along with the time, and would be most of what changes in a film.
+    // A moving timeline would account for most of the changed pixels in a video.
     ui.timeline_open = !options.film;
     for (const PanelSwitch& one : options.panels) ui.*one.panel = one.open;
     return ui;
@@ -288,11 +289,13 @@ render::UiState LooksFor(const RenderOptions& options, const LoadedScript& scrip
 
 namespace {
 
-// To be pasted into notes, and for those who cannot see it. `width`: in millimetres; 0: of a film.
+// Prints the alt text, and LaTeX and Markdown that embed the file. `width` is in millimetres; 0 for
+// a video.
 void PrintForNotes(const std::string& file, const std::string& description, double width) {
     const bool video = file.ends_with(".mp4") || file.ends_with(".webm");
     std::string text = description + "\n";
-    // Else pdflatex warns of two figures on a page. Without the group, poppler draws dashes darker.
+    // Silence pdflatex's warning about two page groups on a page. The group is needed: without it,
+    // poppler draws dashes darker.
     if (file.ends_with(".pdf")) {
         text +=
             "\\ifdefined\\pdfsuppresswarningpagegroup\\global\\pdfsuppresswarningpagegroup=1\\fi\n";
@@ -333,8 +336,8 @@ Result<bool> WritePicture(Session& session, render::UiState& ui, const RenderOpt
     return written.ok() ? Result<bool>(true) : Error{written.error()};
 }
 
-// Which texts there are, where the page that is asked for is none of them; else nothing. Behind the
-// last text of a lesson stands what it leaves behind.
+// Returns an error message if --page is out of range, else an empty one. A lesson has one extra
+// page, its summary, after the last text.
 raft::Phrase NoPage(const Session& session, std::size_t texts, const RenderOptions& options) {
     const bool ends = !session.script().lesson.empty();
     if (*options.page > 0 && *options.page <= texts + (ends ? 1 : 0)) return {};
@@ -351,7 +354,7 @@ int RenderOne(LoadedScript script, const RenderOptions& options) {
     if ((IsSlide(options) || options.figure) && !options.page) LeaveOutInvitation(script);
     Session session(std::move(script));
     if (options.film || (options.figure && !options.figure->moments.empty())) {
-        // It goes by itself.
+        // These seek by themselves.
     } else if (options.page) {
         const raft::Phrase none = NoPage(session, session.GoToPage(*options.page), options);
         if (!none.empty()) return Complain(none, options.language);
@@ -383,15 +386,15 @@ int RenderOne(LoadedScript script, const RenderOptions& options) {
         PrintForNotes(options.out, DescriptionOf(session.cluster(), options.language), 0);
     }
     if (!session.problem()) return 0;
-    // The picture shows how far it came.
+    // The output shows the run up to the failure.
     Complain(raft::Fill(_("{file}: {sentence}"),
                         {{"file", options.file}, {"sentence", session.problem()->sentence}}),
              options.language);
     return 1;
 }
 
-// What a script's own line asks for: the file's name, then options as in a call. The script may be
-// a stranger's, so the name has no folder.
+// Parses a script's `render` line: a file name, then flags. The script is untrusted, so the name
+// must not contain a directory.
 Result<RenderOptions> PictureOf(const std::string& call, const RenderOptions& options) {
     std::vector<std::string> words{"raftarium", "render", options.file, "-o"};
     std::istringstream text(call);
@@ -408,10 +411,10 @@ Result<RenderOptions> PictureOf(const std::string& call, const RenderOptions& op
     return one == nullptr ? Result<RenderOptions>(Error{_("this is no picture")}) : *one;
 }
 
-// All that the script asks for, each as of its own line.
+// Executes all `render` lines of the script, each with the script up to that line.
 int RenderAll(const LoadedScript& script, const RenderOptions& options) {
     std::size_t made = 0;
-    std::error_code problem;  // Whoever writes there will say it.
+    std::error_code problem;  // Reported when a file is written.
     if (!options.into.empty()) std::filesystem::create_directories(options.into, problem);
     const auto& lines = script.script.lines;
     for (std::size_t i = 0; i < lines.size(); ++i) {
@@ -453,7 +456,7 @@ int RunExport(const ExportOptions& options) {
     auto loaded = LoadScript(options.file);
     if (!loaded.ok()) return Complain(loaded.error(), options.language);
     Session session(std::move(loaded.value()));
-    // A kept session is as it was left; what its script still had to do is nobody's command yet.
+    // Export a saved session as it was left, without running its pending script lines.
     if (!session.script().kept) session.FinishScript();
     if (session.problem()) {
         return Complain(
@@ -519,8 +522,8 @@ int RunProgram(int argc, char** argv) {
     const auto options = ParseOptions(argc, argv);
     const raft::Language language = LanguageOfCall(argc, argv);
     if (!options.ok()) return Complain(options.error(), language);
-    // A reader that has had enough, like `head`, ends the program without a word, even where it was
-    // started with this signal ignored.
+    // Exit silently when a reader such as `head` closes the pipe, even if the parent process
+    // ignored SIGPIPE.
     std::signal(SIGPIPE, SIG_DFL);
     const int code = std::visit(Dispatch{}, options.value());
     if (Printed()) return code;

@@ -1,7 +1,7 @@
-// What the program does for each kind of call; the result is its exit code.
+// The entry point of each subcommand. Each returns the process's exit status.
 //
-// 0: done. 1: a script's expectation failed, or a check found something. 2: wrong flags, files or a
-// machine without what is needed; one sentence on standard error says which.
+// 0: success. 1: an expectation failed, or a failure was found. 2: a usage, file or environment
+// error, described on standard error. `explore` returns 3 if it is undecided.
 #pragma once
 
 #include <string>
@@ -12,13 +12,13 @@
 
 namespace app {
 
-// The exit code of what somebody ended by a signal, as shells say it.
+// The exit status after an interrupt, by shell convention (128 + SIGINT).
 constexpr int kInterrupted = 130;
 
-// Reads the command line, and hands over to one of the others.
+// Parses the command line, runs the subcommand and flushes standard output.
 int RunProgram(int argc, char** argv);
 
-// What they print may still be on its way then (app/terminal.h).
+// These may leave output in the buffer; see `FlushStdout`.
 int RunWindow(const WindowOptions& options);
 int RunScript(const RunOptions& options);
 int RunDrive(const DriveOptions& options);
@@ -32,11 +32,11 @@ int RunExplain(const ExplainOptions& options);
 int RunStorm(const StormOptions& options);
 int RunGrade(const GradeOptions& options);
 
-// Says it on standard error. Returns 2.
+// Prints "raftarium: " and the message on standard error. Returns the exit status 2.
 int Complain(const raft::Phrase& sentence, raft::Language language);
 int Complain(const std::string& sentence);
 
-// How the screen looks in what this call of `render` makes.
+// Returns the UI state for the screenshot, figure or video that `options` describes.
 [[nodiscard]] render::UiState LooksFor(const RenderOptions& options, const LoadedScript& script);
 
 }  // namespace app

@@ -1,4 +1,4 @@
-// Standard output and error, and signals.
+// Desktop implementation of terminal output, logging and signal handling.
 
 #include "app/terminal.h"
 
@@ -17,7 +17,7 @@ namespace app {
 
 namespace {
 
-// How many bytes the control character has that begins here; 0: none does.
+// Returns the byte length of the control character at `at`; 0 for anything else, tab and newline.
 std::size_t ControlAt(std::string_view text, std::size_t at) {
     const auto byte = static_cast<unsigned char>(text[at]);
     if (byte == 0xC2 && at + 1 < text.size()) {
@@ -28,7 +28,7 @@ std::size_t ControlAt(std::string_view text, std::size_t at) {
     return plain ? 0 : 1;
 }
 
-// Lines and tabs stay.
+// Escapes control characters as \uXXXX, so that untrusted text cannot drive the terminal.
 std::string WithoutControls(std::string_view text) {
     std::string safe;
     safe.reserve(text.size());
@@ -40,7 +40,7 @@ std::string WithoutControls(std::string_view text) {
         safe.append(text.substr(copied, at - copied));
         at += length - 1;
         copied = at + 1;
-        // The last byte is its number.
+        // The last byte equals the code point.
         std::array<char, 8> escaped{};
         std::snprintf(escaped.data(), escaped.size(), "\\u%04x",
                       static_cast<unsigned char>(text[at]));
@@ -77,7 +77,7 @@ bool Printed() {
 
 namespace {
 
-// In columns of a terminal, where a Chinese character takes two.
+// Returns the width in terminal columns; a Chinese character takes two.
 std::size_t WidthOf(std::string_view text) {
     std::size_t width = 0;
     for (const char c : text) {
@@ -146,7 +146,7 @@ void EndSignals::Listen(const std::function<void()>& wake) {
         int number = 0;
         sigwait(&signals_, &number);
         if (over_) return;
-        // Whoever started the program can have it ignore one, as nohup does.
+        // Respect signals that the parent set to be ignored, as nohup does.
         struct sigaction action {};
         sigaction(number, nullptr, &action);
         if (action.sa_handler == SIG_IGN) continue;

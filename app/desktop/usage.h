@@ -1,4 +1,4 @@
-// The pages of --help, written by hand. {flags} stands for the lines that the rows of flags give.
+// The --help texts. {flags}, {figure} and {film} are replaced with lists built from the flag table.
 #pragma once
 
 #include "app/result.h"

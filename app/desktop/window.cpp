@@ -1,8 +1,8 @@
-// The program in a window of the desktop.
+// The desktop front end: the GLFW window, its input callbacks and its event loop.
 
 #include "app/desktop/window.h"
 
-// GLFW would bring its own OpenGL header.
+// Stop GLFW from including its own OpenGL header.
 #define GLFW_INCLUDE_NONE
 #include <GLFW/glfw3.h>
 #include <glad/gl.h>
@@ -40,7 +40,7 @@ namespace {
 
 using raft::sim::Micros;
 
-// GLFW says why something failed only to a callback.
+// GLFW reports error messages only through a callback.
 std::string& LastComplaint() {
     static std::string text;
     return text;
@@ -65,7 +65,7 @@ struct EndGlfw {
 };
 using Window = std::unique_ptr<GLFWwindow, EndGlfw>;
 
-// As asked for, or as large as suits the screen.
+// Returns --size, or else 1600x900 limited to 95% of the screen.
 PictureSize WindowSize(const WindowOptions& options) {
     if (options.size) return *options.size;
     PictureSize size{1600, 900};
@@ -96,7 +96,7 @@ Result<Window> OpenWindow(const WindowOptions& options) {
     glfwWindowHint(GLFW_OPENGL_PROFILE, GLFW_OPENGL_CORE_PROFILE);
     glfwWindowHint(GLFW_OPENGL_FORWARD_COMPAT, GLFW_TRUE);
 #ifdef GLFW_WAYLAND_APP_ID
-    // By this name a desktop finds the window's icon.
+    // The desktop finds the window's icon by this id.
     glfwWindowHintString(GLFW_WAYLAND_APP_ID, "raftarium");
 #endif
     const PictureSize size = WindowSize(options);
@@ -111,8 +111,8 @@ Result<Window> OpenWindow(const WindowOptions& options) {
     return window;
 }
 
-// What is drawn on. The window's own coordinates are pixels on some systems, whose density is ours
-// to follow; others scale for us.
+// On some systems window coordinates are pixels, and the program must apply the content scale.
+// Other systems apply it themselves.
 Surface SurfaceOf(GLFWwindow* window) {
     float content = 1;
     glfwGetWindowContentScale(window, &content, nullptr);
@@ -146,12 +146,12 @@ GLFWmonitor* MonitorOf(const Area& window) {
     return best;
 }
 
-// The window's user pointer leads to the loop.
+// The window's user pointer is the `MainLoop`.
 void Wake(GLFWwindow* window) {
     if (auto* loop = static_cast<Loop*>(glfwGetWindowUserPointer(window))) loop->Wake();
 }
 
-// Every input asks for pictures, and keeps its place among the others.
+// Wakes the loop and reports the input to its `InputSequencer`.
 void Note(GLFWwindow* window, void (InputOrder::*what)()) {
     auto* loop = static_cast<Loop*>(glfwGetWindowUserPointer(window));
     if (loop == nullptr) return;
@@ -164,7 +164,7 @@ void TakeDropped(GLFWwindow* window, int count, const char** paths) {
     for (int i = 0; loop != nullptr && i < count; ++i) loop->Drop(paths[i]);
 }
 
-// REQUIRES: before ImGui installs its own, which call these in turn.
+// REQUIRES: called before ImGui installs its callbacks, which chain to these.
 void ListenForInput(GLFWwindow* window) {
     glfwSetCursorPosCallback(window,
                              [](GLFWwindow* w, double, double) { Note(w, &InputOrder::Moved); });
@@ -188,7 +188,7 @@ void ListenForInput(GLFWwindow* window) {
 
 class FullScreen {
   public:
-    // Does what is wished for, if it is not so already.
+    // Enters or leaves full-screen mode to match `wished`.
     void Follow(GLFWwindow* window, bool wished) {
         if (wished == on_) return;
         if (!wished) {
@@ -211,11 +211,11 @@ class FullScreen {
     Area before_{};
 };
 
-// Until there is a reason for the next picture.
+// Blocks until input arrives or the next frame is due.
 void Wait(GLFWwindow* window, const Loop& loop, bool follows) {
     constexpr Micros kFrame = raft::sim::kSecond / 60;
     if (loop.moves() && glfwGetWindowAttrib(window, GLFW_ICONIFIED) == GLFW_FALSE) {
-        // Where the screen does not hold us back, we do.
+        // Limit the rate to 60 frames per second, in case vsync does not.
         const Micros left = kFrame - loop.since_drawn();
         if (left <= 0) return glfwPollEvents();
         return glfwWaitEventsTimeout(static_cast<double>(left) / 1e6);
@@ -226,19 +226,19 @@ void Wait(GLFWwindow* window, const Loop& loop, bool follows) {
     pause ? glfwWaitEventsTimeout(*pause) : glfwWaitEvents();
 }
 
-// Shows what the open script's file holds by now, as soon as that is whole. What is wrong with it
-// is said, and the picture stays.
+// Reloads the open script when its file changes. If the new version does not load, shows the error
+// and keeps the old one.
 class ScriptFollower {
   public:
     ScriptFollower(Session& session, render::UiState& ui) : session_(session), ui_(ui) {}
 
-    // Whether there is a file to be looked at every FileWatch::kEvery.
+    // Whether there is a file to poll every `FileWatcher::kEvery`.
     [[nodiscard]] bool follows() const {
         std::error_code problem;
         return !session_.script().kept &&
                std::filesystem::is_regular_file(session_.script().source, problem);
     }
-    // True: something new is to be seen.
+    // Polls the file. Returns true if a redraw is needed.
     bool Follow() {
         const std::string path = session_.script().kept ? "" : session_.script().source;
         if (!watch_.Changed(path, clock_.Lap())) return false;
@@ -280,7 +280,7 @@ void RunLoop(GLFWwindow* window, Loop& loop, Session& session, render::UiState& 
         const bool follows = follower.follows();
         Wait(window, loop, follows);
         if (follower.Follow()) loop.Wake();
-        // Where only the file was looked at, the picture stays as it is.
+        // Do not redraw after waking only to poll the file.
         if (follows && !loop.due()) continue;
         full_screen.Follow(window, ui.fullscreen);
         loop.Draw();
@@ -297,13 +297,13 @@ int RunWindow(const WindowOptions& options) {
     const EndSignals signals(glfwPostEmptyEvent);
     const OwnFile own(SessionFilePath());
     SessionFile file(own.path());
-    // A second window begins a session of its own.
+    // A second window starts a new session.
     WindowOptions wishes = options;
     wishes.fresh = wishes.fresh || !own.first();
     auto session = StartSession(wishes, file);
     const raft::Language spoken = options.language.value_or(render::LanguageOfLocale());
     if (!session.ok()) return Complain(session.error(), spoken);
-    // With --new a lesson does not go on where its reader left it either.
+    // With --new, a lesson also restarts from its first page.
     if (options.fresh && session.value().homework().page > 0) {
         session.value().Apply(render::Restart{});
     }
@@ -313,7 +313,7 @@ int RunWindow(const WindowOptions& options) {
     render::UiState ui;
     SettingsFile settings(SettingsPath());
     if (!settings.Load(ui)) ui.language = render::LanguageOfLocale();
-    // Whoever names nothing to open is greeted.
+    // Show the start page unless a file was given.
     ui.start_open = ui.start_at_start && options.file.empty();
     if (options.link) TakeLooks(*options.link, ui);
     if (options.theme) ui.theme = *options.theme;

@@ -1,9 +1,9 @@
-// The desktop's screens, as far as a window has to know them.
+// Desktop geometry, used to find the monitor that a window is on.
 #pragma once
 
 namespace app {
 
-// Where a window or a screen is, in the desktop's units.
+// The rectangle of a window or monitor, in screen coordinates.
 struct Area {
     int x = 0;
     int y = 0;
@@ -11,7 +11,7 @@ struct Area {
     int height = 0;
 };
 
-// How much of one lies in the other.
+// Returns the area of the intersection of `a` and `b`; 0 if they are disjoint.
 [[nodiscard]] long Overlap(const Area& a, const Area& b);
 
 }  // namespace app

@@ -1,4 +1,4 @@
-// The script of what was done, and `raftarium render` on it.
+// Desktop video recording: saves the run as a script and spawns `raftarium render` on it.
 
 #include "app/window_film.h"
 
@@ -20,7 +20,7 @@ void WindowFilm::Press(Session& session, const render::ToggleFilm& looks) {
     using render::Tone;
     const raft::sim::Micros now = session.history().now();
     if (writes()) return session.Notify({_("the last film is still being written"), Tone::kPlain});
-    // A lesson is filmed by its texts, whose clock stands, or begins anew.
+    // A lesson is recorded by page range, because its clock may pause or restart.
     const render::Narration narration = session.narration();
     const std::string& lesson = session.script().homework.lesson;
     const bool told = !lesson.empty() && narration.state != render::Narration::State::kNothing;
@@ -28,7 +28,7 @@ void WindowFilm::Press(Session& session, const render::ToggleFilm& looks) {
     const std::size_t page = told ? narration.page + (ends ? 1 : 0) : 0;
     const bool same = from_ && session_id_ == session.id() && told == (page_ > 0);
     if (!same || (told ? page < page_ : now <= *from_)) {
-        // Whoever went back, or elsewhere, begins anew.
+        // Start recording; also after a rewind or a change of session.
         from_ = now;
         page_ = std::min(page, narration.pages);
         session_id_ = session.id();
@@ -40,7 +40,7 @@ void WindowFilm::Press(Session& session, const render::ToggleFilm& looks) {
     }
     const std::string title = session.script().title.english();
     path_ = FreePath(title, ExportFolder(), ".gif");
-    // It stays beside the film: with it, the film can be made again otherwise.
+    // The script stays next to the video, so that it can be rendered again with other options.
     const std::string script = FreePath(title, ExportFolder(), ".raft");
     const auto written = WriteWhole(
         script,
@@ -67,7 +67,7 @@ void WindowFilm::Press(Session& session, const render::ToggleFilm& looks) {
     std::vector<char*> arguments;
     for (std::string& word : words) arguments.push_back(word.data());
     arguments.push_back(nullptr);
-    // What it says there is for whoever called it from a shell.
+    // Its standard output is meant for command-line users.
     posix_spawn_file_actions_t quiet;
     posix_spawn_file_actions_init(&quiet);
     posix_spawn_file_actions_addopen(&quiet, STDOUT_FILENO, "/dev/null", O_WRONLY, 0);

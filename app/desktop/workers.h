@@ -1,7 +1,7 @@
-// Processes that share out the seeds.
+// A pool of forked worker processes that divide a range of seeds among themselves.
 //
-// Each runs every n-th seed on its own and writes lines into a pipe: nothing is shared, so a seed
-// gives the same result whichever process runs it, and one that dies takes only itself along.
+// Each worker runs every n-th seed and reports lines through a pipe. Workers share no simulation
+// state, so a seed gives the same result in any of them, and a crash affects only one worker.
 #pragma once
 
 #include <fcntl.h>
@@ -26,13 +26,14 @@ namespace app {
 
 constexpr std::size_t kSeedsBytes = kJobsMax * sizeof(std::uint64_t);
 
-// What one process calls, seed by seed.
+// A worker's connection to the parent process.
 class Reporter {
   public:
     Reporter(int pipe, volatile std::uint64_t* seed) : pipe_(pipe), seed_(seed) {}
 
+    // Publishes the seed about to be run, so that the parent can name it if the worker crashes.
     void Begin(std::uint64_t seed) const { *seed_ = seed; }
-    // A line of text, without its end. Perhaps nobody listens any more.
+    // Sends `line` and a newline. Errors are ignored, since the parent may have stopped reading.
     void Say(const std::string& line) const { (void)WriteAll(pipe_, line + "\n"); }
 
   private:
@@ -40,6 +41,7 @@ class Reporter {
     volatile std::uint64_t* seed_;
 };
 
+// The parent's side of the pool. The destructor stops and reaps all workers.
 class Workers {
   public:
     Workers() = default;
@@ -54,8 +56,8 @@ class Workers {
         if (seeds_ != nullptr) munmap(const_cast<std::uint64_t*>(seeds_), kSeedsBytes);
     }
 
-    // Starts this many processes that each call `work(number, reporter)` and end. False: the system
-    // has no room for them.
+    // Forks `jobs` workers, each of which calls `work(number, reporter)` and exits. Returns false
+    // if the system is out of resources. REQUIRES: jobs <= kJobsMax.
     bool Start(std::uint32_t jobs,
                const std::function<void(std::uint32_t, const Reporter&)>& work) {
         void* const shared =
@@ -72,12 +74,12 @@ class Workers {
                 return false;
             }
             if (pid == 0) {
-                // Whoever interrupts the program is heard by the one that started this process.
+                // The parent handles Ctrl+C and stops the workers.
                 std::signal(SIGINT, SIG_IGN);
                 std::signal(SIGTERM, SIG_DFL);
                 close(ends[0]);
                 for (const Worker& other : workers_) close(other.pipe);
-                fcntl(ends[1], F_SETFD, FD_CLOEXEC);  // Not for the programs that it starts.
+                fcntl(ends[1], F_SETFD, FD_CLOEXEC);  // Not inherited by the worker's children.
                 work(number, Reporter(ends[1], seeds_ + number));
                 _exit(0);
             }
@@ -87,7 +89,8 @@ class Workers {
         return true;
     }
 
-    // Waits a moment for lines, and hands each to `take`. False: all processes have ended.
+    // Waits up to 200 ms for output and passes each complete line to `take`. Returns false once all
+    // workers have closed their pipes.
     bool Listen(const std::function<void(const std::string&)>& take) {
         constexpr int kWaitMs = 200;
         std::vector<pollfd> pipes;
@@ -105,7 +108,7 @@ class Workers {
         return true;
     }
 
-    // Ends them all at once.
+    // Sends SIGTERM to all workers.
     void Stop() {
         if (stopped_) return;
         stopped_ = true;
@@ -114,7 +117,8 @@ class Workers {
         }
     }
 
-    // The seeds at which processes died by themselves. REQUIRES: Listen returned false.
+    // Reaps the workers and returns the seeds at which any crashed. REQUIRES: `Listen` returned
+    // false.
     std::vector<std::uint64_t> Died() {
         std::vector<std::uint64_t> seeds;
         for (std::size_t i = 0; i < workers_.size(); ++i) {
@@ -134,7 +138,7 @@ class Workers {
     struct Worker {
         pid_t pid = 0;
         int pipe = -1;
-        std::string unfinished{};  // The beginning of a line.
+        std::string unfinished{};  // A partial line.
     };
 
     static void TakeLines(Worker& worker, const std::function<void(const std::string&)>& take) {
@@ -158,7 +162,7 @@ class Workers {
     }
 
     std::vector<Worker> workers_{};
-    volatile std::uint64_t* seeds_ = nullptr;  // What each is at; shared with them.
+    volatile std::uint64_t* seeds_ = nullptr;  // Shared memory: each worker's current seed.
     bool stopped_ = false;
 };
 

@@ -1,4 +1,4 @@
-// A film in a page is what the browser records of its canvas, as WebM.
+// Video recording in the web build: the browser records the canvas as WebM.
 
 #include <emscripten.h>
 
@@ -12,7 +12,7 @@ namespace app {
 
 namespace {
 
-// False: this browser cannot.
+// `BeginFilm` returns false if the browser cannot record.
 EM_JS(bool, BeginFilm, (), { return Module.page.beginFilm(); });
 EM_JS(void, EndFilm, (const char* name), { Module.page.endFilm(UTF8ToString(name)); });
 

@@ -1,4 +1,4 @@
-// Notes for whoever opens the browser's console.
+// Diagnostic logging in the web build, to the browser's console.
 
 #include <emscripten/console.h>
 

@@ -1,4 +1,4 @@
-// Figures from a page: SVG by ourselves, PNG by the browser, which draws that SVG.
+// Saves figures in the web build. The browser rasterizes the SVG to produce a PNG.
 
 #include <emscripten.h>
 
@@ -15,7 +15,7 @@ namespace app {
 
 namespace {
 
-// An SVG as a picture sees no fonts but its own: they are written into it.
+// An SVG loaded as an image cannot use the page's fonts, so they are embedded in it.
 EM_JS(void, SavePng, (const char* path, const char* svg, double pixels),
       { Module.page.png(UTF8ToString(path), UTF8ToString(svg), pixels); });
 EM_JS(void, LendFont, (const char* family, int weight, const char* bytes, int length),
@@ -60,7 +60,7 @@ void SaveFigure(Session& session, render::UiState& window, const render::SaveFig
         {raft::Fill(_("saved as {path}"), {{"path", raft::Phrase(files)}}), render::Tone::kGood});
 }
 
-// ---- A browser shows its own ----
+// ---- No file manager in a browser ----
 
 bool CanShowFolders() {
     return false;

@@ -1,4 +1,4 @@
-// A source of glyphs for Dear ImGui that asks the page for each.
+// An ImGui font loader that has the browser measure and rasterize each glyph.
 
 #include "app/web/letters.h"
 
@@ -14,7 +14,7 @@ namespace app {
 
 namespace {
 
-// In pixels, from where the letter begins on its line.
+// Glyph metrics in pixels, relative to the pen position on the baseline.
 struct LetterBox {
     float advance = 0;
     float left = 0;
@@ -26,11 +26,11 @@ struct LetterBox {
 // clang-format off
 EM_JS(void, MeasureLetter, (int code, unsigned weight, float size, LetterBox* box),
       { HEAPF32.set(Module.page.measureLetter(code, weight, size), box / 4); });
-// The one that was measured last, a byte a pixel.
+// Rasterizes the glyph measured last, one byte per pixel.
 EM_JS(void, PaintLetter, (unsigned char* ink), { HEAPU8.set(Module.page.paintLetter(), ink); });
 // clang-format on
 
-// Line ends and their like have no shape.
+// Excludes ASCII and control characters.
 bool HasLetter(ImFontAtlas*, ImFontConfig*, ImWchar code) {
     return code >= 0xA0 && code != IM_UNICODE_CODEPOINT_INVALID;
 }
@@ -73,7 +73,7 @@ void MergeBrowsersLetters(float share, bool strong) {
     ImFontConfig config;
     config.MergeMode = true;
     config.FontLoader = &loader;
-    // What these two mean is the loader's matter.
+    // This loader uses these two fields for the font weight and the relative size.
     config.FontLoaderFlags = strong ? 700 : 400;
     config.SizePixels = share;
     ImGui::GetIO().Fonts->AddFont(&config);

@@ -1,9 +1,11 @@
-// Letters that our fonts lack, Chinese above all, drawn by the browser: nobody waits for a font.
+// Has the browser rasterize glyphs that the embedded fonts lack, mainly Chinese, so that no large
+// font needs to be downloaded.
 #pragma once
 
 namespace app {
 
-// Lends them to the font that was added last. `share`: their own size by the height of its lines.
+// Merges the browser's glyphs into the most recently added ImGui font. `share` is the em size
+// divided by that font's line height; `strong` selects bold.
 void MergeBrowsersLetters(float share, bool strong);
 
 }  // namespace app

@@ -1,5 +1,5 @@
-// The program as a page: page.js brings what the browser says, and asks for a picture when one is
-// due.
+// The web front end. app/web/page.js forwards browser events to the functions exported here, and
+// requests a frame when one is due.
 #include <GLES3/gl3.h>
 #include <emscripten.h>
 #include <emscripten/html5.h>
@@ -23,12 +23,12 @@
 
 namespace {
 
-// What the page's address asks for.
+// The startup parameters from the page's URL and the browser.
 struct Wish {
-    std::string base{};     // The address without it.
-    std::string link{};     // Empty: what was left, or the first page.
-    std::string fetched{};  // The file with the script that the link has the address of.
-    std::string looks{};    // What the browser's user prefers everywhere: "dark", "still", or both.
+    std::string base{};     // The URL without its fragment.
+    std::string link{};     // Empty: the last session, or the start page.
+    std::string fetched{};  // Path of the script downloaded for a `src` link.
+    std::string looks{};    // The user's browser preferences: "dark", "still" (reduced motion).
 };
 
 app::Result<app::Session> Linked(const app::Link& link, const Wish& wish, app::SessionFile& file) {
@@ -52,7 +52,7 @@ app::Result<app::Session> Linked(const app::Link& link, const Wish& wish, app::S
     return session;
 }
 
-// Whoever loads the page again at the address of a lesson goes on where they were.
+// Whether the URL names the autosaved lesson, so that reloading the page resumes it.
 bool IsLeft(const std::string& address, const app::SessionFile& file) {
     const auto link = app::ReadLink(address);
     const auto text = app::ReadWhole(file.path());
@@ -63,7 +63,7 @@ bool IsLeft(const std::string& address, const app::SessionFile& file) {
     return begins && kept && kept->homework.number != 0 && kept->scenario == there.scenario;
 }
 
-// Where that cannot be opened, the page says why and opens something else.
+// Opens the requested link. If that fails, shows the error and opens the last or default session.
 app::Session Opened(const Wish& wish, app::SessionFile& file, render::UiState& ui) {
     raft::Phrase why_not;
     if (!wish.link.empty() && !IsLeft(wish.link, file)) {
@@ -82,14 +82,14 @@ app::Session Opened(const Wish& wish, app::SessionFile& file, render::UiState& u
     return std::move(session.value());
 }
 
-// Everything lives as long as the page does.
+// The whole application state. It lives as long as the page.
 struct Page {
     explicit Page(const Wish& wish) : ui(Remembered(wish.looks)), session(Opened(wish, file, ui)) {
         ui.link_base = wish.base;
         ui.start_open = ui.start_at_start && wish.link.empty();
     }
     void Begin();
-    // Or, at the first visit, what suits the browser.
+    // Returns the saved settings or, on the first visit, defaults that match the browser.
     [[nodiscard]] render::UiState Remembered(const std::string& looks);
 
     app::SessionFile file{app::SessionFilePath()};
@@ -101,7 +101,7 @@ struct Page {
     app::Surface surface{{1280, 720}, {1280, 720}, 1};
     app::Stopwatch clock{};
     std::string clipboard{};
-    std::string answer{};  // And other texts that the page reads.
+    std::string answer{};  // Backs the strings returned to JavaScript.
     app::Spoken spoken{};
 };
 
@@ -117,7 +117,7 @@ app::Surface BeginFrame() {
     return surface;
 }
 
-// The sign that a browser's KeyboardEvent.key or .code stands for.
+// Maps a browser's KeyboardEvent.key and .code to an ImGui key.
 ImGuiKey KeyOf(const std::string& key, const std::string& code) {
     struct Row {
         const char* name;
@@ -145,7 +145,7 @@ ImGuiKey KeyOf(const std::string& key, const std::string& code) {
         if (c >= 'A' && c <= 'Z') return static_cast<ImGuiKey>(ImGuiKey_A + (c - 'A'));
         if (c >= '0' && c <= '9') return static_cast<ImGuiKey>(ImGuiKey_0 + (c - '0'));
     }
-    // Where another alphabet or Alt changes what is typed, the key's place speaks.
+    // With another alphabet or with Alt, fall back to the physical key.
     if (code.size() == 4 && code.starts_with("Key")) {
         return static_cast<ImGuiKey>(ImGuiKey_A + (code[3] - 'A'));
     }
@@ -162,13 +162,13 @@ ImGuiKey KeyOf(const std::string& key, const std::string& code) {
     return ImGuiKey_None;
 }
 
-// As page.js counts them.
+// Decodes the modifier bit mask of app/web/page.js.
 ImGuiKeyChord ModifiersOf(int held) {
     return ((held & 1) != 0 ? ImGuiMod_Ctrl : 0) | ((held & 2) != 0 ? ImGuiMod_Shift : 0) |
            ((held & 4) != 0 ? ImGuiMod_Alt : 0);
 }
 
-// ---- What the page is told ----
+// ---- Calls into JavaScript ----
 
 EM_JS(void, TellCursor, (const char* name), { Module.page.cursor(UTF8ToString(name)); });
 EM_JS(void, AskForFile, (), { Module.page.chooseFile(); });
@@ -214,7 +214,7 @@ void Page::Begin() {
     loop = std::make_unique<app::Loop>(BeginFrame, *gui, session, ui, file, settings);
 }
 
-// WebGL 2, which load.js has asked for already.
+// Uses the WebGL 2 context that app/web/load.js has already requested.
 void UseCanvas() {
     EmscriptenWebGLContextAttributes wishes;
     emscripten_webgl_init_context_attributes(&wishes);
@@ -224,7 +224,7 @@ void UseCanvas() {
 
 }  // namespace
 
-// ---- What the page says ----
+// ---- Functions called from JavaScript ----
 
 extern "C" {
 
@@ -233,12 +233,12 @@ EMSCRIPTEN_KEEPALIVE void surface(float width, float height, float pixels_wide, 
     page->loop->Wake();
 }
 
-// Draws, and no more: most of the program may still be on its way.
+// Only draws, because most of the program may still be downloading.
 EMSCRIPTEN_KEEPALIVE void first_picture() {
     page->loop->Draw();
 }
 
-// Draws, if it is time. How many seconds later the next picture is due; below zero: after an input.
+// Draws a frame. Returns the seconds until the next one is due; negative: only after input.
 EMSCRIPTEN_KEEPALIVE double picture() {
     page->loop->Draw();
     ShowCursor();
@@ -273,30 +273,30 @@ EMSCRIPTEN_KEEPALIVE void wheel(float x, float y) {
     ImGui::GetIO().AddMouseWheelEvent(x, y);
 }
 
-// A finger pushes what is under it, if that can be scrolled.
+// Touch scrolling: whether the hovered window can scroll, and scrolling it by `y` pixels.
 EMSCRIPTEN_KEEPALIVE int scrolls() {
     const ImGuiWindow* const window = ImGui::GetCurrentContext()->HoveredWindow;
     return window != nullptr && window->ScrollMax.y > 0 ? 1 : 0;
 }
 EMSCRIPTEN_KEEPALIVE void push(float y) {
-    constexpr float kLines = 5;  // That a step of the wheel is, for ImGui.
+    constexpr float kLines = 5;  // Text lines per wheel step in ImGui.
     const ImGuiWindow* const window = ImGui::GetCurrentContext()->HoveredWindow;
     if (window != nullptr) wheel(0, y / (kLines * window->FontRefSize));
 }
 
-// The browser has taken the full screen away, or given it.
+// The browser has entered or left full-screen mode.
 EMSCRIPTEN_KEEPALIVE void fills_screen(int does) {
     page->ui.fullscreen = does != 0;
     page->loop->Wake();
 }
 
-// Two fingers have moved apart, this many times as far as before.
+// Pinch zoom by the factor `times`.
 EMSCRIPTEN_KEEPALIVE void enlarge(float times) {
     page->ui.zoom = std::clamp(page->ui.zoom * times, 1.0F, 8.0F);
     page->loop->Wake();
 }
 
-// Returns whether text is being typed, which a text field of the page has to bring.
+// Returns whether ImGui wants text input, which must come from an HTML text field.
 EMSCRIPTEN_KEEPALIVE int key(const char* key, const char* code, int down, int repeat, int held) {
     app::InputOrder& order = page->loop->order();
     page->loop->Wake();
@@ -310,7 +310,7 @@ EMSCRIPTEN_KEEPALIVE int key(const char* key, const char* code, int down, int re
     return io.WantTextInput ? 1 : 0;
 }
 
-// Whether one of our actions has these keys.
+// Whether this key combination is one of the program's shortcuts.
 EMSCRIPTEN_KEEPALIVE bool has_keys(const char* key, const char* code, int held) {
     const ImGuiKey which = KeyOf(key, code);
     for (const render::ActionRow& row : render::Actions()) {
@@ -321,13 +321,13 @@ EMSCRIPTEN_KEEPALIVE bool has_keys(const char* key, const char* code, int held) 
     return false;
 }
 
-// Of the text cursor. 0: its x, 1: its y, 2: its height.
+// Returns the text cursor's x (`which` = 0), y (1) or height (2).
 EMSCRIPTEN_KEEPALIVE float caret(int which) {
     const ImGuiPlatformImeData& at = ImGui::GetCurrentContext()->PlatformImeData;
     return which == 0 ? at.InputPos.x : which == 1 ? at.InputPos.y : at.InputLineHeight;
 }
 
-// Whether the browser's Back has something to close here.
+// Whether the browser's Back button has something to close in the app.
 EMSCRIPTEN_KEEPALIVE bool can_go_back() {
     return !page->ui.start_open || render::HasSheets(page->ui);
 }
@@ -342,7 +342,7 @@ EMSCRIPTEN_KEEPALIVE void go_back() {
     page->loop->Wake();
 }
 
-// The browser has refused, so the screen must not say "copied".
+// The browser denied clipboard access, so remove the "copied" message.
 EMSCRIPTEN_KEEPALIVE void not_copied() {
     page->ui.told.clear();
     page->loop->Wake();
@@ -362,44 +362,46 @@ EMSCRIPTEN_KEEPALIVE void focus(int has) {
     ImGui::GetIO().AddFocusEvent(has != 0);
 }
 
-// Whoever looks elsewhere may not come back.
+// Saves now. Called when the page is hidden, since it may never be shown again.
 EMSCRIPTEN_KEEPALIVE void keep() {
     page->loop->Flush();
 }
 
-// Before the picture in which ImGui sees the keys that paste.
+// Sets the clipboard text. Called before the frame in which ImGui sees the paste keys.
 EMSCRIPTEN_KEEPALIVE void pasted(const char* typed) {
     page->clipboard = typed;
 }
 
-// "zh". Good until the next text.
+// Returns the language code, such as "zh". Valid until another string is returned.
 EMSCRIPTEN_KEEPALIVE const char* language() {
     page->answer = raft::Languages()[static_cast<std::size_t>(page->ui.language)];
     return page->answer.c_str();
 }
 
-// Those of a language, which were left out so that the program comes sooner. Also before `main`.
+// Installs a translation, which is downloaded separately for a faster start. May be called before
+// `main`.
 EMSCRIPTEN_KEEPALIVE void words(const char* code, const char* bytes, std::size_t length) {
     raft::BringWords(code, std::string(bytes, length));
     if (page != nullptr) page->loop->Wake();
 }
 
-// What is new, in sentences, a line each. Good until the next text.
+// Returns new screen reader announcements, one per line. Valid until another string is returned.
 EMSCRIPTEN_KEEPALIVE const char* news() {
     page->answer = page->spoken.News(page->session.front(), page->ui);
     return page->answer.c_str();
 }
 
-// What was done last: "crash S3". Good until the next text.
+// Returns the last command, such as "crash S3". Valid until another string is returned.
 EMSCRIPTEN_KEEPALIVE const char* last_command() {
     page->answer = page->session.front().last_command();
     return page->answer.c_str();
 }
 
-// A command of another page, answered as `raftarium drive` does. Good until the next one.
+// Executes a command from an embedding page and returns the response as `raftarium drive` would.
+// Valid until another string is returned.
 EMSCRIPTEN_KEEPALIVE const char* answer(const char* line) {
     page->loop->Wake();
-    // What was asked for before comes first.
+    // Finish earlier work first.
     page->session.FinishWork();
     app::Session& session = page->session.front();
     app::Drive drive(session.history(),
@@ -408,13 +410,13 @@ EMSCRIPTEN_KEEPALIVE const char* answer(const char* line) {
     return page->answer.c_str();
 }
 
-// The page's address has changed.
+// The page's URL has changed.
 EMSCRIPTEN_KEEPALIVE void follow(const char* link) {
     app::OpenLink(page->session, page->ui, link);
     page->loop->Wake();
 }
 
-// A file that the page has put there.
+// Opens a file that JavaScript has written to the virtual file system.
 EMSCRIPTEN_KEEPALIVE void dropped(const char* path) {
     page->loop->Drop(path);
 }

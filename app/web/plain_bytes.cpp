@@ -1,4 +1,4 @@
-// The bytes of a file as they are: page.js lets the browser unpack what is gzipped.
+// Reads log files in the web build. app/web/page.js has already decompressed gzipped ones.
 #include <unistd.h>
 #include <memory>
 

@@ -1,4 +1,4 @@
-// The lesson's text with its question and choices, notices, and what happens in the cluster.
+// Builds screen reader announcements from lesson pages, notices and cluster events.
 
 #include "app/web/spoken.h"
 
@@ -51,26 +51,26 @@ std::string Spoken::News(Session& session, const render::UiState& ui) {
     const render::Translator translator(ui);
     std::string news;
     const auto add = [&](std::string& before, std::string now) {
-        // Of a text that has grown, by a hint for one, only what has come.
+        // If the text has only grown, as by a hint, announce only the new part.
         const std::size_t known = now.starts_with(before + "\n") ? before.size() + 1 : 0;
         if (now != before && !now.empty()) news += now.substr(known) + "\n";
         before = std::move(now);
     };
     const render::Narration narration = session.narration();
-    // While a text stands there, the notice is the same.
+    // While a page is shown, the notice would repeat its text.
     if (narration.state == render::Narration::State::kNothing) {
         add(notice_, translator.Say(session.notice().text));
     }
-    // What happens is told only up to the clock, and not once more after a jump.
+    // Announce events only up to the current time, and not again after a seek.
     render::Story& story = session.story();
     const bool on = session.id() == session_id_ && story.last() > told_ && !ui.start_open;
-    // A lesson tells in its own words, but for what comes of its reader's acts.
+    // In a lesson, announce events only while the student controls the cluster.
     const bool acts = narration.state == render::Narration::State::kTask || narration.freely;
     const std::string text = TextOf(narration, translator);
     if (on && (narration.lesson.empty() || acts)) {
         for (const render::StoryLine& line : story.Lines(false, translator)) {
             if (line.event_id <= told_) continue;
-            // Texts are lines of the story, too.
+            // Page texts also appear in the event list; skip those.
             if (!HasLine(text, line.sentence) && line.sentence != notice_)
                 news += line.sentence + "\n";
         }

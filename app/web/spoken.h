@@ -1,4 +1,4 @@
-// What the screen says, in sentences for those who can't see it.
+// Screen reader support for the web build: turns what is on screen into text announcements.
 #pragma once
 
 #include <string>
@@ -8,9 +8,10 @@
 
 namespace app {
 
+// Remembers what has been announced, so that nothing is announced twice.
 class Spoken {
   public:
-    // What is new since the last call, a sentence a line; empty: nothing.
+    // Returns what has changed since the last call, one sentence per line; "" if nothing has.
     [[nodiscard]] std::string News(Session& session, const render::UiState& ui);
 
   private:

@@ -1,7 +1,8 @@
-// "Here yours decided otherwise": our server is put into the same state, and gets the same message.
+// Finds deviations from Raft by differential testing: the reference node is put in the same state
+// as the server under test and given the same message.
 //
-// What the paper leaves open is no departure: when to send, how much, how late to apply. Sections
-// are the paper's here, since that is what labs hand out.
+// Choices that the paper leaves open are not deviations: when to send, how much, and when to apply.
+// Section numbers here refer to the Raft paper, which is what course labs use.
 #include <algorithm>
 #include <bit>
 #include <functional>
@@ -64,7 +65,7 @@ class TurnJudge {
         return nullptr;
     }
 
-    // Knowing of no commit, ours takes no shortcut, and judges as Figure 2 does.
+    // With commit index 0, the reference node takes no shortcuts and decides as Figure 2 does.
     [[nodiscard]] raft::Node Ours() const {
         return NodeLike(turn_.server, trial_.plan().servers, before_, 0);
     }
@@ -91,7 +92,7 @@ class TurnJudge {
         }
         if (message_ == nullptr || message_->term <= before_.term) return {};
         if (after_.term >= message_->term && after_.role == Role::kFollower) return {};
-        // To ignore a message altogether is as safe as to lose it.
+        // Ignoring a message entirely is as safe as losing it.
         const auto* const vote = Replied<raft::RequestVoteReply>();
         const auto* const append = Replied<raft::AppendEntriesReply>();
         const bool acts = after_.term != before_.term || (vote != nullptr && vote->granted) ||
@@ -132,7 +133,7 @@ class TurnJudge {
         const bool wins = after_.role == Role::kLeader;
         if (led || wins == (votes >= majority_) || (!wins && after_.role != Role::kCandidate))
             return {};
-        if (turn_.message && message_ == nullptr) return {};  // Its votes have a form of their own.
+        if (turn_.message && message_ == nullptr) return {};  // It may use its own vote messages.
         const Words yours =
             wins
                 ? _("Yours leads term {term} with {votes} of the {needed} votes that it needs in "
@@ -172,7 +173,7 @@ class TurnJudge {
                              {},
                              false};
         }
-        // Like etcd, it may answer what begins below its commitIndex with that index alone.
+        // Like etcd, it may reply with just its commitIndex to a request that starts below it.
         if (unchanged && judged.prev.index < before_.applied && reply->match <= before_.applied)
             return {};
         return Accepted(ours, judged, success ? reply->match : 0);
@@ -225,7 +226,7 @@ class TurnJudge {
             _("Yours changed its log.")};
     }
 
-    // By what the disks hold, which is all that the leader can rightly believe.
+    // Checks commits against the persisted logs, which is all that a leader may rely on.
     [[nodiscard]] Verdict Commit() const {
         const Index known = std::max(trial_.committed().last_index(), after_.log.base().index);
         if (after_.role != Role::kLeader || after_.applied <= known) return {};
@@ -315,7 +316,7 @@ class TurnJudge {
     const ToldState& before_ = turn_.before;
     const ToldState& after_ = turn_.after;
     std::size_t majority_ = raft::MajorityOf(trial_.ids().size());
-    const raft::Message* message_ = nullptr;  // Null unless the input is a message of the paper.
+    const raft::Message* message_ = nullptr;  // Null unless the input is one of the paper's RPCs.
 };
 
 }  // namespace

@@ -1,4 +1,5 @@
-// Reading an answer: every field is checked, since a beginner's program wrote it.
+// Parses and formats the tester's line protocol. Responses are untrusted, so every field is
+// checked.
 #include "app/desktop/storm/lines.h"
 
 #include <algorithm>
@@ -13,7 +14,8 @@ namespace app::storm {
 
 namespace {
 
-// Null for what is no JSON, or nested so deeply that writing it again would exhaust the stack.
+// Returns null for invalid JSON, and for nesting so deep that serializing it would overflow the
+// stack.
 Json ParseShallow(std::string_view line) {
     constexpr int kDeepest = 200;
     bool too_deep = false;
@@ -28,14 +30,14 @@ Json ParseShallow(std::string_view line) {
     return json;
 }
 
-// Null where there is none.
+// Returns `object[key]`, or null if it is absent.
 const Json& Under(const Json& object, const char* key) {
     static const Json kAbsent;
     const auto found = object.find(key);
     return found == object.end() ? kAbsent : *found;
 }
 
-// Goes on after a problem, with zeros, and remembers the first.
+// Decodes one response. After an error it continues with zero values, and reports the first error.
 class OutputReader {
   public:
     OutputReader(NodeId from, std::uint32_t servers) : from_(from), servers_(servers) {}
@@ -78,7 +80,7 @@ class OutputReader {
     std::uint64_t Whole(const Json& object, const char* key) {
         constexpr double kMost = 1e9;
         const Json& value = Under(object, key);
-        // Some libraries write 3.0 for a 3 that they have read.
+        // Some JSON libraries write integers as 3.0.
         const double number = value.is_number() ? value.get<double>() : -1;
         if (number >= 0 && number <= kMost && number == static_cast<int>(number))
             return static_cast<std::uint64_t>(number);
@@ -98,7 +100,7 @@ class OutputReader {
         return {};
     }
 
-    // Null is an empty list, as Go writes it.
+    // Accepts null as an empty list, which is how Go encodes a nil slice.
     const Json& List(const Json& object, const char* key) {
         const Json& list = Under(object, key);
         if (!list.is_null() && !list.is_array()) Want(object, key, _("a list"));

@@ -1,4 +1,4 @@
-// The lines that somebody else's server reads and writes, as guides/your-raft tells them.
+// The JSON line protocol between the black-box tester and a user's server (see guides/your-raft).
 #pragma once
 
 #include <cstdint>
@@ -22,57 +22,61 @@ using raft::Phrase;
 using raft::Role;
 using raft::Term;
 
-// By key, as JSON. A server may keep whatever it likes.
+// A server's simulated disk: JSON text by key. A server may persist any keys.
 using KeptValues = std::map<std::string, std::string>;
 
+// A message from one server under test to another.
 struct SentMessage {
     NodeId from{};
     NodeId to{};
     std::string type{};
-    std::string line{};                    // As its receiver reads it.
-    std::optional<raft::Message> known{};  // Nothing: the paper has no such type.
+    std::string line{};                    // The input line for the receiver.
+    std::optional<raft::Message> known{};  // Decoded; nullopt if the paper has no such RPC.
 };
 
+// One element of "apply": a log entry or a snapshot applied to the state machine.
 struct AppliedItem {
     Index index = 0;
-    bool restores = false;  // From a snapshot.
-    std::string text{};     // The command, empty for a no-op; or the snapshot's data.
+    bool restores = false;  // Whether it restores a snapshot.
+    std::string text{};     // The command ("" for a no-op), or the snapshot's data.
 };
 
-// What a server answers to one input.
+// A server's parsed response to one input.
 struct ServerOutput {
     Role role = Role::kFollower;
     Term term = 0;
     KeptValues keep{};
     std::vector<SentMessage> send{};
     std::vector<AppliedItem> apply{};
-    // What the paper names of `keep`; nothing where this answer leaves it as it was.
+    // The decoded Raft fields of `keep`; nullopt if this response does not write the field.
     std::optional<Term> kept_term{};
-    std::optional<NodeId> kept_vote{};  // NodeId{0}: for nobody.
+    std::optional<NodeId> kept_vote{};  // `NodeId{0}`: no vote.
     std::optional<raft::Entries> kept_log{};
     std::optional<raft::EntryId> kept_snapshot{};
-    std::string kept_data{};  // Of that snapshot.
+    std::string kept_data{};  // The data of `persisted_snapshot`.
 };
 
-// What `from`, one of `servers`, has written. The error names the field that is wrong.
+// Parses a response of server `from` in a cluster of size `servers`. The error names the invalid
+// field.
 [[nodiscard]] Result<ServerOutput> ReadOutput(std::string_view line, NodeId from,
                                               std::uint32_t servers);
 
-// Whether two lines mean the same, in whatever order their keys stand.
+// Whether two lines are the same JSON value, ignoring the order of keys.
 [[nodiscard]] bool SameOutput(std::string_view one, std::string_view other);
 
-// "term 2, prevLogIndex 0, entries [2:x=1]".
+// Formats a message's fields: "term 2, prevLogIndex 0, entries [2:x=1]".
 [[nodiscard]] std::string FieldsText(const SentMessage& message);
 
-// "[1:x=1 2:noop]", or "snapshot(index 4, term 1) + [2:noop]".
+// Formats a log: "[1:x=1 2:noop]" or "snapshot(index 4, term 1) + [2:noop]".
 [[nodiscard]] std::string LogText(const raft::Log& log);
 
-// "x=7"; empty for a no-op.
+// Returns the entry's command, such as "x=7", or "" for a no-op.
 [[nodiscard]] std::string CommandIn(const raft::Entry& entry);
 
+// The simulated time that one tick input represents.
 constexpr int kTickMs = 20;
 
-// The inputs, without the end of the line.
+// These build the input lines, without the newline.
 [[nodiscard]] std::string StartInput(NodeId id, std::uint32_t servers, std::uint32_t seed,
                                      const KeptValues& disk);
 [[nodiscard]] std::string TickInput();

@@ -1,4 +1,4 @@
-// Pipes to programs that may hang, die or chatter at any moment.
+// Talks over pipes to server processes that may hang, die or flood their output at any time.
 #include "app/desktop/storm/processes.h"
 
 #include <fcntl.h>
@@ -25,8 +25,8 @@ constexpr std::chrono::seconds kAnswerPatience{10};
 constexpr std::size_t kAnswerBytesMax = 100'000;
 constexpr std::size_t kSaidBytesMax = 4000;
 
-// By the server's number; 0: none. Each leads a process group, so what a wrapper has started ends
-// with it. The signal handler reads them.
+// Indexed by server id; 0: not running. Each server leads a process group, so that a wrapper's
+// children are killed with it. Read by the signal handler.
 std::array<volatile pid_t, kStormServersMax + 1> server_pids{};
 
 void EndWithServers(int signal) {
@@ -37,7 +37,7 @@ void EndWithServers(int signal) {
     std::raise(signal);
 }
 
-// Appends what is there. At the pipe's end it is closed.
+// Appends the available bytes to `text`, and closes the pipe at end of file.
 void ReadSome(OpenFile& pipe, std::string& text) {
     std::array<char, 65536> buffer;  // NOLINT(cppcoreguidelines-pro-type-member-init)
     const ssize_t count = read(pipe.number(), buffer.data(), buffer.size());
@@ -54,7 +54,7 @@ class ServerProcesses {
         for (std::uint32_t id = 1; id <= kStormServersMax; ++id) End(id);
     }
 
-    // Why it could not; empty: it runs.
+    // Starts the server unless it is running. Returns an error message, empty on success.
     Phrase Start(std::uint32_t id) {
         if (server_pids[id] != 0) return {};
         std::vector<OpenFile> theirs;
@@ -88,7 +88,7 @@ class ServerProcesses {
         return {};
     }
 
-    // Returns the status, as waitpid tells it.
+    // Kills the server and returns its wait status.
     int End(std::uint32_t id) {
         const pid_t pid = server_pids[id];
         if (pid == 0) return 0;
@@ -154,7 +154,7 @@ class ServerProcesses {
     }
 
     std::vector<std::string> program_;
-    std::array<std::vector<OpenFile>, kStormServersMax + 1> pipes_{};  // Our ends, by stream.
+    std::array<std::vector<OpenFile>, kStormServersMax + 1> pipes_{};  // Indexed by stream.
 };
 
 }  // namespace

@@ -1,4 +1,4 @@
-// Servers as processes: one line in, one line out, and a crash is SIGKILL.
+// Runs the servers under test as subprocesses: one line in, one line out; a crash is SIGKILL.
 #pragma once
 
 #include <cstdint>
@@ -12,21 +12,24 @@ namespace app::storm {
 
 constexpr std::uint32_t kStormServersMax = 9;
 
+// A server's unparsed response to one input.
 struct RawAnswer {
     std::string line{};
-    std::string said{};  // On standard error meanwhile; of much, the end.
-    Phrase problem{};    // Why there is no line.
-    bool hung = false;   // It was waited for in vain.
+    std::string said{};  // The last 4,000 bytes that it wrote to standard error meanwhile.
+    Phrase problem{};    // Why there is no usable line; empty on success.
+    bool hung = false;   // The response timed out.
 };
 
-// Whatever answers for the servers. One that has ended begins anew when it is asked.
+// The interface to the servers under test. `ask` sends one input and returns the response, starting
+// the server first if it is not running. `end` kills the server.
 struct ServerPool {
     std::function<RawAnswer(NodeId, const std::string& input)> ask{};
     std::function<void(NodeId)> end{};
 };
 
-// Each server is a process of this program with its arguments. They end with the last copy of the
-// pool, or when SIGTERM or SIGHUP ends the caller. REQUIRES: there is no other such pool.
+// Returns a pool that runs each server as `program` (executable and arguments), or an error if that
+// cannot be started. The processes are killed when the last copy of the pool is destroyed, or on
+// SIGTERM or SIGHUP. REQUIRES: no other process pool exists.
 [[nodiscard]] Result<ServerPool> ProcessPool(const std::vector<std::string>& program);
 
 }  // namespace app::storm

@@ -1,4 +1,5 @@
-// Faults strike right after something has changed; shrinking is delta debugging over the steps.
+// The black-box tester's fault generator, which injects faults right after state changes, and its
+// shrinker, which applies delta debugging to the steps.
 #include "app/desktop/storm/search.h"
 
 #include <algorithm>
@@ -14,8 +15,8 @@ namespace app::storm {
 
 namespace {
 
-// Draws the next steps of a trial by what its servers do. Shares are in percent, and differ from
-// storm to storm: some bugs need a fault often, others need it to be absent.
+// Chooses a run's next steps from what its servers do. Probabilities are percentages and vary
+// between runs (swarm testing): some bugs need a fault to be frequent, others need it absent.
 class StormWeather {
   public:
     StormWeather(Trial& trial, std::uint64_t seed) : trial_(trial), random_(seed) {
@@ -49,7 +50,7 @@ class StormWeather {
     [[nodiscard]] bool Apart(NodeId id) const { return std::ranges::count(apart_, id) > 0; }
     [[nodiscard]] bool Has(LabStage stage) const { return trial_.plan().stage >= stage; }
 
-    // On the majority's side.
+    // Returns a leader on the majority side of the partition, if there is one.
     [[nodiscard]] std::optional<NodeId> Leader() const {
         for (const NodeId id : trial_.ids()) {
             if (!Apart(id) && trial_.state(id).role == Role::kLeader) return id;
@@ -67,7 +68,8 @@ class StormWeather {
         if (Has(LabStage::kLog) && commands_left_-- > 0) trial_.Do({kCommand, id});
     }
 
-    // An old message for this server. A type that is rare has as good a chance as any.
+    // Delivers an old message to `id`. Chooses the type first, so that rare types are equally
+    // likely.
     void Echo(NodeId id) {
         std::map<std::string, std::vector<std::size_t>> by_type;
         for (std::size_t i = 0; i < seen_; ++i) {
@@ -80,7 +82,7 @@ class StormWeather {
         trial_.Do(trial_.DeliveryOf(some[Below(some.size())]));
     }
 
-    // At the server of the last turn, while the others do not know yet what it has done.
+    // Targets the server of the last turn, before the others learn what it has done.
     void Strike() {
         const ServerTurn& turn = trial_.turns().back();
         const NodeId id = turn.server;
@@ -103,7 +105,7 @@ class StormWeather {
     void Advance() {
         const auto& posted = trial_.posted();
         for (; seen_ < posted.size(); ++seen_) flying_.push_back(seen_);
-        if (!posted.empty() && Chance(late_)) {  // What seemed lost, or has arrived before.
+        if (!posted.empty() && Chance(late_)) {  // A late or duplicated message.
             const std::size_t ago = Below(std::min(posted.size(), OneOf({6, 15, 60})));
             return trial_.Do(trial_.DeliveryOf(posted.size() - 1 - ago));
         }
@@ -131,18 +133,18 @@ class StormWeather {
     std::size_t loss_ = OneOf({0, 0, 5, 20});
     std::size_t late_ = OneOf({0, 3, 10, 25});
     std::size_t overtaking_ = OneOf({0, 20, 100});
-    std::size_t hasty_ = OneOf({0, 2, 5, 15});  // A clock runs ahead of the messages.
+    std::size_t hasty_ = OneOf({0, 2, 5, 15});  // A timer fires ahead of pending messages.
     std::size_t cuts_ = OneOf({0, 15, 35, 60});
     std::size_t crashes_ = OneOf({2, 6, 20});
     std::size_t snapshots_ = OneOf({25, 60, 100});
     int crashes_left_ = 3;
     int commands_left_ = 20;
     std::vector<NodeId> apart_{};        // The minority of a partition.
-    std::vector<std::size_t> flying_{};  // Places in Trial::posted(),
-    std::size_t seen_ = 0;               // of those before this one.
+    std::vector<std::size_t> flying_{};  // Messages in flight: indices into `TestRun::posted()`.
+    std::size_t seen_ = 0;               // How many of `posted()` have been processed.
 };
 
-// Without this server; those above it move down.
+// Removes server `gone` and its steps, and renumbers the servers above it.
 StormPlan WithoutServer(StormPlan plan, NodeId gone) {
     plan.servers -= 1;
     for (StormStep& step : plan.steps) {
@@ -175,7 +177,7 @@ class StormShrinker {
 
   private:
     bool Try(const StormPlan& plan) {
-        // Counted, not timed, so that the result is the same on every machine.
+        // A count rather than a time, to be deterministic.
         constexpr std::size_t kInputsMax = 200'000;
         constexpr std::size_t kInputsOfAStart = 500;
         if (inputs_ > kInputsMax) return false;
@@ -185,7 +187,8 @@ class StormShrinker {
             inputs_ += kInputsOfAStart;
         if (trial.turns().back().answer.hung) inputs_ += kInputsMax;
         if (!trial.failure() || trial.failure()->name != name_) return false;
-        // Steps tell more than a calm does, unless the calm is what fails.
+        // Prefer explicit steps: accept a failure in the recovery phase only if it was there
+        // before.
         const bool was_calm =
             !best_.steps.empty() && best_.steps.back().kind == StormStep::Kind::kCalm;
         if (trial.turns().back().calm_ms && !was_calm) return false;
@@ -208,7 +211,7 @@ class StormShrinker {
         return best_.steps.size() < before;
     }
 
-    // Two timeouts that only keep two terms level, say.
+    // Removes two steps at once, such as two timeouts that only keep two terms equal.
     bool DropPairs() {
         for (std::size_t second = 1; second < best_.steps.size(); ++second) {
             for (std::size_t first = 0; first < second; ++first) {
@@ -243,7 +246,7 @@ Trial InNewProcesses(const ServerPool& pool, const StormPlan& plan) {
     return {pool, plan, Crashes::kKill};
 }
 
-// The same run, with what happened in its calm as steps of their own, which can be left out.
+// Returns the same run with its recovery phase turned into explicit steps, which can be shrunk.
 StormPlan WithCalmAsSteps(const ServerPool& pool, const Trial& failed) {
     StormPlan storm = failed.plan();
     storm.steps.pop_back();
@@ -265,13 +268,13 @@ Trial RandomTrial(const ServerPool& pool, LabStage stage, std::uint64_t seed,
     const std::uint32_t drawn = raft::RandomIn(random, 0, 3) == 0 ? 5 : 3;
     Trial trial(pool, {stage, seed, servers.value_or(drawn)}, Crashes::kKill);
     StormWeather weather(trial, raft::NextRandom(random));
-    // Some have no steps: only servers that start together show timeouts that are not random.
+    // Some runs have no steps: only servers that start together expose non-random timeouts.
     weather.Blow(
         static_cast<int>(raft::RandomIn(random, -10, stage == LabStage::kElections ? 80 : 200)));
     weather.Calm();
     if (trial.failure() || trial.FirstDeparture() == nullptr) return trial;
 
-    // A rule was broken and nothing came of it: other weather from there on may have more luck.
+    // A deviation caused no failure. Try other random continuations from that point.
     constexpr int kOtherFutures = 12;
     StormPlan so_far = trial.plan();
     so_far.steps.resize(trial.FirstDeparture()->step);

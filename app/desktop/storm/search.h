@@ -1,4 +1,4 @@
-// Finding a storm that breaks the servers, making it short, and making sure that it does so again.
+// Generates random fault-injection runs, shrinks failing ones and checks that they reproduce.
 #pragma once
 
 #include <cstddef>
@@ -9,21 +9,25 @@
 
 namespace app::storm {
 
-// The storm of this seed, and the calm after it. Without `servers` there are three or five.
+// Runs the random faults of `seed`, followed by a recovery phase. If that finds a deviation but no
+// failure, also tries other continuations from the deviation. `servers` defaults to 3 or 5.
 [[nodiscard]] Trial RandomTrial(const ServerPool& pool, LabStage stage, std::uint64_t seed,
                                 std::optional<std::uint32_t> servers);
 
+// A failing run, ready to be reported.
 struct StormFinding {
     Trial trial;
+    // The number of steps before shrinking.
     std::size_t steps_at_first = 0;
-    // Where new processes answered otherwise; then the trial is as it happened, not shrunk.
+    // Not empty if the servers were nondeterministic: the first response that differed on a rerun.
+    // The run is then reported as it happened.
     Phrase unrepeatable{};
 };
 
-// Runs a failed trial again in new processes, and compares every answer.
+// Reruns a failed run in fresh processes and compares every response.
 [[nodiscard]] StormFinding Repeated(const ServerPool& pool, Trial failed);
 
-// The same, and leaves out steps and servers as long as the same thing fails.
+// Like `CheckRepeatable`, and also removes steps and servers while the same failure occurs.
 [[nodiscard]] StormFinding Shortened(const ServerPool& pool, Trial failed);
 
 }  // namespace app::storm

@@ -1,4 +1,5 @@
-// A storm in lines: "# storm: log 17 3", then "# step: 4 deliver 2 1 RequestVote 3 0".
+// The text format of a test plan: "# storm: LEVEL SEED SERVERS", then one line per step, such as "#
+// step: 4 deliver 2 1 RequestVote 3 0".
 #include "app/desktop/storm/storm_plan.h"
 
 #include <algorithm>

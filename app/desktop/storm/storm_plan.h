@@ -1,7 +1,7 @@
-// A storm as a value: the steps that are done to the servers, in order.
+// A black-box test plan: the sequence of steps applied to the servers under test.
 //
-// No step names a moment. Safety must not depend on timing (§3.9), so each clock and each message
-// takes as long as the storm likes; and a step can be left out without moving any other.
+// Steps carry no timestamps. Safety must not depend on timing (dissertation §3.9), so clocks and
+// messages may be arbitrarily slow, and the shrinker can remove a step without moving any other.
 #pragma once
 
 #include <array>
@@ -16,45 +16,51 @@
 
 namespace app::storm {
 
-// Each adds one kind of step to those before it: commands, crashes, snapshots.
+// How much of Raft is tested. Each level after the first adds one kind of step: client commands,
+// crashes, snapshots.
 enum class LabStage : std::uint8_t { kElections, kLog, kDisk, kSnapshots };
 constexpr std::array<const char*, 4> kLabStageNames = {"elections", "log", "disk", "snapshots"};
 
+// Returns the level called `name` in `kTestLevelNames`, or nullopt.
 [[nodiscard]] std::optional<LabStage> LabStageNamed(std::string_view name);
 [[nodiscard]] inline const char* NameOf(LabStage stage) {
     return kLabStageNames[static_cast<std::size_t>(stage)];
 }
 
+// One step of a plan, applied to `server`.
 struct StormStep {
     enum class Kind : std::uint8_t {
-        kWait,      // Time passes for the server until it does something.
-        kDeliver,   // A message arrives. One that no step delivers is lost.
-        kCommand,   // Of a client.
-        kCrash,     // And a start from its disk.
-        kSnapshot,  // Of all that it has applied.
-        kCalm,      // All is well from here on, but that the server, unless it is 0, is cut off.
+        kWait,      // Tick the server until it does something, for at most one second.
+        kDeliver,   // Deliver a message. A message that no step delivers is lost.
+        kCommand,   // Submit a client command.
+        kCrash,     // Crash the server and restart it from its disk.
+        kSnapshot,  // Snapshot everything that the server has applied.
+        kCalm,      // Run without faults to the end, with `server` cut off unless it is 0.
     };
 
     Kind kind = Kind::kWait;
     raft::NodeId server{};
-    // kDeliver: the `nth` message, from 0, of this sender and type that step `sent_in` has sent it.
-    // If there is none, their latest message.
+    // `kDeliver` only: the `nth` message (from 0) of this `type` that `from` sent to `server`
+    // during step `sent_in`. If there is none, the latest message of that sender, receiver and
+    // type.
     raft::NodeId from{};
     std::string type{};
     std::uint32_t sent_in = 0;
     std::uint32_t nth = 0;
-    std::uint32_t number = 0;  // From 1 on; it stays when other steps are left out.
+    std::uint32_t number = 0;  // From 1. Identifies the step even after others are removed.
 };
 
+// Everything needed to repeat a run.
 struct StormPlan {
     LabStage stage = LabStage::kElections;
-    std::uint64_t seed = 0;  // Of the seeds that servers start with.
+    std::uint64_t seed = 0;  // Determines the random seeds given to the servers.
     std::uint32_t servers = 3;
     std::vector<StormStep> steps{};
 };
 
-// As comments of a script, so that one file both shows a run and plays it again.
+// Serializes `plan` as script comments, so that one file can both show a run and replay it.
 [[nodiscard]] std::string PlanText(const StormPlan& plan);
+// Parses the plan in such a file. Returns an error if it is missing or malformed.
 [[nodiscard]] Result<StormPlan> ReadPlan(const std::string& script);
 
 }  // namespace app::storm

@@ -1,4 +1,4 @@
-// `raftarium storm`: stage after stage on all cores, up to the first storm that fails.
+// `raftarium test`: runs each level on all cores, and stops after the first level that fails.
 #include <unistd.h>
 #include <algorithm>
 #include <chrono>
@@ -38,7 +38,7 @@ Json FindingJson(const StormFinding& finding, Language language) {
             {"script", TrialScript(trial, language)}};
 }
 
-// What a worker says after each storm.
+// The statistics that a worker reports after each run.
 Json TrialJson(const Trial& trial, Language language) {
     const auto count = [&](auto what) { return std::ranges::count_if(trial.turns(), what); };
     Json json{{"kind", "run"},
@@ -57,7 +57,7 @@ Json TrialJson(const Trial& trial, Language language) {
     return json;
 }
 
-// As a shell takes it, behind the flags.
+// Formats the program and its arguments for a shell command line, after the flags.
 std::string ProgramWords(const std::vector<std::string>& program) {
     std::string text =
         std::ranges::any_of(program, [](const std::string& word) { return word.starts_with('-'); })
@@ -68,13 +68,13 @@ std::string ProgramWords(const std::vector<std::string>& program) {
     return text;
 }
 
-// The storms of one stage, or the one that is played again.
+// Runs all seeds of one level, or replays one plan.
 class StageRun {
   public:
     StageRun(const StormOptions& options, LabStage stage, const StormPlan* replay)
         : options_(options), stage_(stage), replay_(replay) {}
 
-    // Returns the exit code.
+    // Returns the exit status.
     int Run() {
         const std::uint32_t cores = std::max(1U, std::thread::hardware_concurrency());
         const std::uint32_t jobs = replay_ != nullptr ? 1 : runs_.jobs == 0 ? cores : runs_.jobs;
@@ -107,7 +107,7 @@ class StageRun {
         return !problem_.empty() || (runs_.failures_max != 0 && failures_ >= runs_.failures_max);
     }
 
-    // In a process of its own.
+    // Runs in a worker process.
     void Work(std::uint32_t number, std::uint32_t jobs, const Reporter& reporter) {
         const auto started = ProcessPool(options_.program);
         if (!started.ok())
@@ -212,8 +212,8 @@ class StageRun {
     std::map<std::string, std::uint64_t> sums_{
         {"runs", 0}, {"inputs", 0}, {"leaders", 0}, {"commits", 0}, {"crashes", 0}};
     std::uint64_t failures_ = 0;
-    std::uint64_t departures_ = 0;  // Storms that passed in spite of one,
-    Json departed_{};               // and the first of them.
+    std::uint64_t departures_ = 0;  // Runs that passed despite a deviation.
+    Json departed_{};               // The first of those runs.
     Phrase problem_{};
 };
 

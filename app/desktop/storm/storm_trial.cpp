@@ -1,4 +1,4 @@
-// Steps become inputs, answers become states, and the monitor of our own servers judges those.
+// Turns steps into inputs and responses into states, which the simulator's safety monitor checks.
 #include "app/desktop/storm/storm_trial.h"
 
 #include <algorithm>
@@ -122,7 +122,7 @@ std::size_t Trial::MessageFor(const StormStep& step) const {
 
 void Trial::Start(NodeId id) {
     Tried& server = servers_[Number(id) - 1];
-    // It fits the int of any language.
+    // The seed fits a signed 32-bit integer, which every language can parse.
     const auto seed = static_cast<std::uint32_t>(raft::RandomIn(server.random, 1, 2'000'000'000));
     Ask({.server = id, .input = StartInput(id, plan_.servers, seed, server.disk)});
 }
@@ -158,12 +158,13 @@ void Trial::Snapshot(NodeId id) {
               {{"server", PrintServer(id)}, {"index", index}}));
 }
 
-// All clocks tick together, and between two ticks messages arrive in the order of their sending.
+// The recovery phase: all clocks tick together and messages arrive in order. Fails unless a stable
+// leader emerges within five seconds and, above the elections level, its command is applied.
 void Trial::Calm(NodeId absent) {
     const std::size_t first_turn = turns_.size();
     std::size_t next = posted_.size();
-    std::optional<Term> led;  // The term in which all follow one leader,
-    int since = 0;            // and since when.
+    std::optional<Term> led;  // The term in which all follow one leader.
+    int since = 0;            // When that began, in milliseconds.
     std::string command;
     const auto lags = [&](NodeId id) {
         return id != absent && MachineAt(state(id).applied) != command;
@@ -173,7 +174,7 @@ void Trial::Calm(NodeId absent) {
         for (const NodeId id : ids_) {
             if (id != absent) Tick(id);
         }
-        // Servers that answer each other for ever must not stop the clock.
+        // Bound the deliveries per tick, in case servers reply to each other forever.
         for (const std::size_t end = next + 12 * ids_.size(); next < std::min(end, posted_.size());
              ++next) {
             if (posted_[next].message.to != absent) Deliver(next);
@@ -235,7 +236,7 @@ void Trial::FailWithoutLeader(std::size_t first_turn) {
     }
 }
 
-// ---- Answers ----
+// ---- Responses ----
 
 void Trial::Ask(ServerTurn begun) {
     if (failure_) return;
@@ -245,7 +246,7 @@ void Trial::Ask(ServerTurn begun) {
     turn.calm_ms = calm_ms_;
     turn.before = turn.after = server.state;
     if (const Phrase problem = Read(turn); !problem.empty()) {
-        pool_->end(turn.server);  // More of this answer may be on its way.
+        pool_->end(turn.server);  // The rest of the response may still be in the pipe.
         return Fail(StormFailure::Kind::kProgram, _("No valid answer"),
                     Fill(_("at {server}, {problem}"),
                          {{"server", PrintServer(turn.server)}, {"problem", problem}}));
@@ -320,7 +321,7 @@ void Trial::TakeState(ServerTurn& turn) const {
 void Trial::TakeApplied(ServerTurn& turn) {
     ToldState& state = turn.after;
     for (const AppliedItem& item : turn.output->apply) {
-        // It may have taken a snapshot of what it applies in the same answer.
+        // The same response may both apply an entry and compact it into a snapshot.
         const raft::Log& log = item.index < state.log.first_index() ? committed() : state.log;
         Words wrong;
         if (item.restores) {

@@ -1,4 +1,5 @@
-// One run of somebody else's servers: their network, disks, clients and clocks, and what they did.
+// One black-box test run: simulates the network, disks, clients and clocks of a user's servers,
+// records their responses, and checks safety and liveness.
 #pragma once
 
 #include <cstddef>
@@ -17,56 +18,60 @@
 
 namespace app::storm {
 
-// What the answers of a server have told of it.
+// A server's state, as inferred from its responses.
 struct ToldState {
     Role role = Role::kFollower;
     Term term = 0;
-    std::optional<NodeId> vote{};  // As given in this term, whether it remembers or not.
-    std::uint32_t votes = 0;       // That reached it for this term: a bit for each other server.
+    std::optional<NodeId> vote{};  // The vote cast in this term, even if it has forgotten it.
+    std::uint32_t votes = 0;       // Votes received in this term: bit i for server i.
     raft::Log log{};
     Index applied = 0;
     Term kept_term = 0;
     NodeId kept_vote{};
 };
 
-// Our own server in that state, with everything up to `commit` committed.
+// Returns a node of the built-in Raft implementation in `state`, with commit index `commit`.
 [[nodiscard]] raft::Node NodeLike(NodeId id, std::uint32_t servers, const ToldState& state,
                                   Index commit);
 
-// Where a server decided otherwise than a rule of the paper. That alone fails no storm.
+// A decision of a server that differs from a rule of the paper. By itself it does not fail a run.
 struct Departure {
-    const char* section = "";  // Of the paper.
+    const char* section = "";  // Section of the Raft paper, such as "§5.2".
     Words rule{};
+    // What the server under test did.
     Phrase yours{};
-    std::optional<raft::Event> ours{};  // What our server decided, in the same state.
-    bool unsafe = true;                 // Else it can only hold things up.
+    std::optional<raft::Event> ours{};  // What the reference node did in the same state.
+    bool unsafe = true;                 // False if it can only affect liveness.
 };
 
+// A message that a server has sent, whether or not it was delivered.
 struct PostedMessage {
     SentMessage message{};
-    std::uint32_t step = 0;  // That sent it,
-    std::size_t turn = 0;    // and its place in Trial::turns().
+    std::uint32_t step = 0;  // The step during which it was sent.
+    std::size_t turn = 0;    // Index of the sending turn in `TestRun::turns()`.
 };
 
-// One input and its answer.
+// One input to a server, with its response and the state before and after.
 struct ServerTurn {
-    std::uint32_t step = 0;                          // 0: the first start.
-    StormStep::Kind kind = StormStep::Kind::kCrash;  // Of a first start, too. Never kCalm.
+    std::uint32_t step = 0;  // 0: the initial start.
+    // Also `kCrash` for the initial start. Never `kRecovery`.
+    StormStep::Kind kind = StormStep::Kind::kCrash;
     NodeId server{};
     std::string input{};
-    std::optional<std::size_t> message{};  // Its place in Trial::posted().
+    std::optional<std::size_t> message{};  // Index into `TestRun::posted()`.
     std::string command{};
-    std::optional<int> calm_ms{};  // Since the calm began.
+    std::optional<int> calm_ms{};  // Time into the recovery phase; nullopt before it.
     RawAnswer answer{};
-    std::shared_ptr<const ServerOutput> output{};  // Null where none could be read.
+    std::shared_ptr<const ServerOutput> output{};  // Null if the response was missing or invalid.
     ToldState before{};
     ToldState after{};
     std::optional<Departure> departure{};
 
-    // It neither sent nor applied anything, and has the role and the term that it had.
+    // Whether the server sent and applied nothing, and kept its role and term.
     [[nodiscard]] bool idle() const;
 };
 
+// Why a run failed. `kProgram` means that a server died, hung or broke the line protocol.
 struct StormFailure {
     enum class Kind : std::uint8_t { kSafety, kLiveness, kProgram };
 
@@ -75,42 +80,46 @@ struct StormFailure {
     Phrase detail{};
 };
 
-// What a crash does to a process. Starting one can take as long as a whole storm.
+// How a crash is simulated: by killing the process, or only by sending it a new "start" line. The
+// latter is faster, since starting a process can take as long as a whole run.
 enum class Crashes : std::uint8_t { kKill, kOnlyStartLine };
 
+// Executes steps against a pool of servers, which must outlive it. Stops at the first failure.
 class Trial {
   public:
-    // Starts the servers with empty disks, and does the plan's steps.
+    // Starts the servers with empty disks and executes the steps of `plan`.
     Trial(const ServerPool& pool, const StormPlan& plan, Crashes crashes);
 
-    // Does nothing after a failure, nor where the step has no meaning any more.
+    // Executes one step. Does nothing after a failure or the recovery phase, or if the step does
+    // not apply (no such message, nothing to snapshot).
     void Do(StormStep step);
-    // The step that delivers posted()[message].
+    // Returns the step that delivers `posted()[message]`.
     [[nodiscard]] StormStep DeliveryOf(std::size_t message) const;
 
-    // The steps that were done, numbered without gaps.
+    // The steps executed so far, numbered consecutively.
     [[nodiscard]] const StormPlan& plan() const { return plan_; }
     [[nodiscard]] const std::vector<ServerTurn>& turns() const { return turns_; }
     [[nodiscard]] const std::vector<PostedMessage>& posted() const { return posted_; }
     [[nodiscard]] const std::optional<StormFailure>& failure() const { return failure_; }
     [[nodiscard]] const ToldState& state(NodeId id) const { return servers_[Number(id) - 1].state; }
     [[nodiscard]] const std::vector<NodeId>& ids() const { return ids_; }
-    // All that anybody has applied.
+    // The entries that any server has applied.
     [[nodiscard]] const raft::Log& committed() const { return monitor_.committed(); }
-    // The first turn with a departure that can explain the failure, or could lead to one; or null.
+    // Returns the first turn with an unsafe deviation. If there is none and liveness has failed,
+    // returns the first with any deviation. Otherwise null.
     [[nodiscard]] const ServerTurn* FirstDeparture() const;
 
   private:
     struct Tried {
-        raft::Node node;  // As `state`, for the monitor.
+        raft::Node node;  // Mirrors `state`, for the safety monitor.
         ToldState state{};
         KeptValues disk{};
         std::uint64_t random = 0;
-        std::string last_line{};  // Most ticks are answered as the one before.
+        std::string last_line{};  // Avoids parsing again; most ticks get the same response.
         std::shared_ptr<const ServerOutput> last_output{};
     };
 
-    // Its place in posted_; the end of that, if there is none.
+    // Returns the index in `posted_` of the step's message, or `posted_.size()` if there is none.
     [[nodiscard]] std::size_t MessageFor(const StormStep& step) const;
     void Start(NodeId id);
     void Tick(NodeId id);
@@ -127,14 +136,15 @@ class Trial {
     void TakeApplied(ServerTurn& turn);
     void CheckSnapshot(NodeId id, Index index, const std::string& data);
     void Monitor(const ServerTurn& turn);
-    // The machine after this committed entry: the last command, since each overwrites x.
+    // The state machine's value after applying `index`: the last command, since each overwrites x.
     [[nodiscard]] std::string MachineAt(Index index) const;
     void Fail(StormFailure::Kind kind, const Words& name, Phrase detail);
 
     const ServerPool* pool_;
     Crashes crashes_;
     StormPlan plan_;
-    std::map<std::uint32_t, std::uint32_t> renumbered_{{0, 0}};  // From given steps to plan_'s.
+    // Given step number to number in `plan_`.
+    std::map<std::uint32_t, std::uint32_t> renumbered_{{0, 0}};
     std::vector<NodeId> ids_{};
     std::vector<Tried> servers_{};
     std::vector<ServerTurn> turns_{};
@@ -146,7 +156,8 @@ class Trial {
     std::size_t answer_bytes_ = 0;
 };
 
-// Compares the trial's last turn with the rules, before the monitor has seen it (departures.cpp).
+// Checks the run's last turn against the paper's rules. Call it before the safety monitor has seen
+// that turn.
 [[nodiscard]] std::optional<Departure> JudgeTurn(const Trial& trial);
 
 }  // namespace app::storm

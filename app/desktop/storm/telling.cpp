@@ -1,4 +1,4 @@
-// Each turn is told as what came in, and what the server made of it.
+// Describes each turn of a test run as its input and the server's reaction, in text or as a script.
 #include "app/desktop/storm/telling.h"
 
 #include <algorithm>
@@ -18,7 +18,7 @@ using raft::sim::PrintServer;
 
 namespace {
 
-// Each line of the text behind `lead`.
+// Prefixes each line of `text` with `lead`.
 std::string LinesBehind(const std::string& lead, const std::string& text) {
     std::istringstream lines(text);
     std::string all;
@@ -26,7 +26,7 @@ std::string LinesBehind(const std::string& lead, const std::string& text) {
     return all;
 }
 
-// The places of the turns that are worth telling: not ticks and first starts that do nothing.
+// Returns the indices of all turns except ticks and initial starts that had no effect.
 std::vector<std::size_t> TurnsToTell(const Trial& trial) {
     std::vector<std::size_t> told;
     for (std::size_t i = 0; i < trial.turns().size(); ++i) {
@@ -84,7 +84,7 @@ Phrase InputSentence(const Trial& trial, const ServerTurn& turn) {
          {"ms", kTickMs * std::ranges::count(trial.turns(), turn.step, &ServerTurn::step)}});
 }
 
-// A reply with its fields; requests of one type together, since their fields show on arrival.
+// Shows a reply with its fields. Groups requests by type; their fields are shown on delivery.
 void AddSendSentences(const std::vector<SentMessage>& send, std::vector<Phrase>& sentences) {
     std::set<std::string> told;
     for (const SentMessage& sent : send) {
@@ -104,7 +104,7 @@ void AddSendSentences(const std::vector<SentMessage>& send, std::vector<Phrase>&
     }
 }
 
-// Empty where it did nothing.
+// Returns "" if the server did nothing.
 std::string OutputSentences(const ServerTurn& turn, Language language) {
     if (turn.output == nullptr)
         return Fill(_("The input was {line}"), {{"line", Phrase(turn.input)}}).In(language);
@@ -153,7 +153,7 @@ Phrase CalmSentence(NodeId absent) {
                 {{"server", PrintServer(absent)}});
 }
 
-// Of a long calm, the beginning and the end.
+// Describes all turns. Of a long recovery phase, shows only the beginning and the end.
 std::string TurnsText(const Trial& trial, Language language) {
     constexpr std::size_t kFirstOfCalm = 18;
     constexpr std::size_t kLastOfCalm = 6;
@@ -181,12 +181,12 @@ Phrase FailureSentence(const StormFailure& failure) {
                 {{"name", failure.name}, {"detail", failure.detail}});
 }
 
-// A line `seen` for each turn. They are evenly spaced, since a storm has no common clock.
+// Writes one `seen` line per turn. Turns are evenly spaced, since a run has no global clock.
 class TrialRecorder {
   public:
     TrialRecorder(const Trial& trial, Language language)
         : trial_(trial), language_(language), told_(TurnsToTell(trial)) {
-        // A calm without end repeats itself.
+        // A stalled recovery phase only repeats itself, so truncate it.
         constexpr std::size_t kTurnsOfStuckCalm = 60;
         if (trial.failure()->kind != StormFailure::Kind::kLiveness) return;
         told_.resize(std::min(told_.size(), trial.plan().steps.size() + kTurnsOfStuckCalm));
@@ -213,7 +213,7 @@ class TrialRecorder {
     using SeenAs = raft::sim::SeenAs;
     static constexpr raft::Micros kApart = 10 * raft::kMillisecond;
 
-    // A server can print anything; a script's text is one line of UTF-8, of bounded length.
+    // Sanitizes server output: a script text must be one line of UTF-8 of bounded length.
     static std::string OneLine(std::string text) {
         constexpr std::size_t kLongest = 900;
         std::ranges::replace_if(
@@ -231,7 +231,7 @@ class TrialRecorder {
         lines_ += 1;
     }
 
-    // With what a snapshot stands for: a recording knows none.
+    // Includes the entries compacted into a snapshot, because traces have no snapshots.
     [[nodiscard]] std::vector<raft::Entry> WholeLog(const raft::Log& log) const {
         std::vector<raft::Entry> all;
         for (Index index = 1; index <= log.last_index(); ++index) {
@@ -302,7 +302,7 @@ class TrialRecorder {
     Language language_;
     std::vector<std::size_t> told_;
     std::string text_{};
-    std::uint32_t lines_ = 0;  // That begin with `seen`.
+    std::uint32_t lines_ = 0;  // The number of `seen` lines so far.
     std::map<std::size_t, std::uint32_t> line_of_turn_{};
 };
 

@@ -1,4 +1,4 @@
-// A trial for people: in sentences, and as a recording for the window.
+// Reports a black-box test run: as text, and as a trace that the window can play.
 #pragma once
 
 #include <string>
@@ -7,13 +7,15 @@
 
 namespace app::storm {
 
-// Step by step, then what failed and where it began. REQUIRES: its trial has failed.
+// Describes the run step by step, then the failure and the first deviation. REQUIRES: the run has
+// failed.
 [[nodiscard]] std::string FindingText(const StormFinding& finding, Language language);
 
-// The rule, what yours did and what ours does: a line each. REQUIRES: the turn has a departure.
+// Returns a line each for what the server did, what the reference did (if known), and the rule.
+// REQUIRES: `turn` has a deviation.
 [[nodiscard]] std::string DepartureText(const ServerTurn& turn, Language language);
 
-// A script that shows the trial, with its plan in comments. REQUIRES: it has failed.
+// Returns a script that shows the run, with its plan in comments. REQUIRES: the run has failed.
 [[nodiscard]] std::string TrialScript(const Trial& trial, Language language);
 
 }  // namespace app::storm
