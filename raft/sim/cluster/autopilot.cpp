@@ -1,4 +1,4 @@
-// Whom a leader removes, takes in and promotes without being asked.
+// Decides which servers a leader evicts, adds and promotes automatically.
 
 #include "raft/sim/cluster/autopilot.h"
 
@@ -10,7 +10,8 @@ namespace raft::sim {
 
 namespace {
 
-// Real servers watch each other by gossip or routes of their own, whose messages are not simulated.
+// Real servers detect failures by gossip or side channels. Those messages are not simulated; only
+// reachability is.
 bool GossipPasses(const Simulation& sim, NodeId from, NodeId to) {
     const Server& server = sim.servers[to];
     return server.up() && !server.paused() && !sim.network.IsCut(from, to) &&
@@ -72,7 +73,7 @@ std::optional<ChangeKind> Autopilot::WantedFor(const Simulation& sim, const Node
     if (has_been(answers && leader.configuration().IsLearner(id), options.admit_after)) {
         return ChangeKind::kPromote;
     }
-    // Who hears no majority may be the one that is cut off.
+    // A leader that has not heard from a majority may itself be the partitioned server.
     const Micros long_ago = now - options.evict_after;
     const bool silent =
         member->heard_at <= long_ago && leader.HeardMajorityAt() > std::max(lately, long_ago);

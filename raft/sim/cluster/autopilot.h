@@ -1,6 +1,7 @@
-// What a leader does about members by itself: evict-after, rejoin-after, admit-after, auto-join.
+// Automatic membership changes by the leader: evict-after, rejoin-after, admit-after, auto-join.
 //
-// As in real systems it stands beside the protocol, and asks for changes like a person (§4.4).
+// As in real systems, this is not part of the protocol: it requests changes as an administrator
+// would (dissertation §4.4).
 #pragma once
 
 #include <optional>
@@ -13,21 +14,21 @@ namespace raft::sim {
 
 struct Simulation;
 
-// What a plain `add` means under these options.
+// Returns the kind of membership change that a plain `add` command requests under `options`.
 [[nodiscard]] ChangeKind KindOfAdding(const ClusterOptions& options);
 
-// Of one leadership: a new leader counts all times anew.
+// Tracks server health for one leader term. A new leader starts with a new `Autopilot`.
 class Autopilot {
   public:
-    // Looks at all servers, as is due with every heartbeat. Returns a change that the leader would
-    // accept now, if one is wanted. REQUIRES: leader.leading().
+    // Examines all other servers; called on the leader's timer and tick inputs. Returns the first
+    // wanted change that the leader would accept now, if any. REQUIRES: `leader.leading()`.
     std::optional<MembershipChange> Look(const Simulation& sim, const Node& leader);
 
   private:
     std::optional<ChangeKind> WantedFor(const Simulation& sim, const Node& leader, NodeId id);
 
-    // For S1 and on: since when, on the leader's clock, it has been fit for its next step towards a
-    // vote.
+    // Per server, S1 first: since when (leader's clock) it has been eligible to rejoin or be
+    // promoted.
     std::vector<std::optional<Micros>> fit_since_{};
 };
 

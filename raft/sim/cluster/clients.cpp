@@ -1,4 +1,4 @@
-// Clients: whom they ask, what servers make of it, and what comes back.
+// Client behavior (leader discovery, retries, sessions) and server-side request handling.
 
 #include "raft/sim/cluster/clients.h"
 
@@ -12,11 +12,11 @@
 
 namespace raft::sim {
 
-// ---- Clients at their end ----
+// ---- Client side ----
 //
-// Rule: §6.2 (finding the leader), §6.3 (serial numbers make a repetition harmless).
+// Dissertation §6.2 (finding the leader), §6.3 (serial numbers make retries idempotent).
 
-// ---- Looking up ----
+// ---- Lookup ----
 
 std::string Request::command() const {
     if (read.has_value()) return "get " + PrintName(key);
@@ -25,7 +25,7 @@ std::string Request::command() const {
 }
 
 Client& Clients::ClientOf(ClientId id) {
-    // Mostly they are C1, C2, and so on without a gap.
+    // Fast path: clients are usually C1, C2, ... without gaps.
     const std::size_t guess = Number(id) - std::size_t{1};
     if (guess < clients_.size() && clients_[guess].id == id) return clients_[guess];
     MakeRoom(clients_, 5);
@@ -39,7 +39,7 @@ Client& Clients::ClientOf(ClientId id) {
 }
 
 const Request* Clients::RequestOf(RequestId id) const {
-    // Only among the old ones are some forgotten.
+    // Fast path: only old requests are discarded, so recent ids are contiguous.
     const RequestId later = last_request_ - id;
     if (later < requests_.size()) {
         const Request& guess = requests_[requests_.size() - 1 - static_cast<std::size_t>(later)];
@@ -83,7 +83,7 @@ RequestId Clients::NewCommand(Simulation& sim, Client& client, Operation operati
 RequestId Clients::NewOpening(Simulation& sim, const Client& client) {
     Request request;
     request.client = client.id;
-    // Whatever it sent before is over (§6.3).
+    // The new session treats all earlier serial numbers as used (§6.3).
     const std::uint64_t next =
         client.queue.empty() ? client.serial + 1 : RequestOf(client.queue.front())->serial;
     request.payload = std::make_shared<const Payload>(OpenSession{client.id, next - 1});
@@ -91,14 +91,14 @@ RequestId Clients::NewOpening(Simulation& sim, const Client& client) {
 }
 
 void Clients::ForgetOldRequests() {
-    // This many ended requests are kept, and somewhat more before the oldest are forgotten.
+    // Once more than `kEndedMax` requests have finished, discard the oldest down to `kEndedKept`.
     constexpr std::size_t kEndedKept = 1000;
     constexpr std::size_t kEndedMax = 1250;
     if (ended_ <= kEndedMax) return;
     std::size_t surplus = ended_ - kEndedKept;
     std::erase_if(requests_, [&](const Request& request) {
         if (surplus == 0 || request.waiting()) return false;
-        // `retry` still needs what a client asked last.
+        // `retry` still needs each client's last request.
         if (ClientOf(request.client).last == request.id) return false;
         surplus -= 1;
         ended_ -= 1;
@@ -106,7 +106,7 @@ void Clients::ForgetOldRequests() {
     });
 }
 
-// ---- Asking ----
+// ---- Sending requests ----
 
 NodeId Clients::WhomToAsk(const Simulation& sim, const Client& client) const {
     if (client.leader.has_value()) return *client.leader;
@@ -164,8 +164,8 @@ RAFT_APART void Clients::OnRetry(Simulation& sim, RequestId id) {
     request.hops = 0;
     Client& client = ClientOf(request.client);
     if (client.leader == request.server) client.leader.reset();
-    // Everybody in turn, wherever it was sent on to meanwhile: servers that were left out of the
-    // cluster can point at each other for ever.
+    // Try all servers round-robin, ignoring redirects: servers that were removed from the cluster
+    // can redirect to each other forever.
     request.turn = NextInTurn(sim, sim.servers.Has(request.turn) ? request.turn : request.server);
     Ask(sim, id, request.turn, RequestStep::kRetried);
 }
@@ -179,11 +179,11 @@ EventId Clients::NoteRequest(Simulation& sim, const Request& request, RequestSte
     });
 }
 
-// ---- Answers ----
+// ---- Replies ----
 
 void Clients::OnReply(Simulation& sim, const Reply& reply) {
     Request* const request = RequestOf(reply.request);
-    if (request == nullptr || !request->waiting()) return;  // Another answer was faster.
+    if (request == nullptr || !request->waiting()) return;  // Another reply came first.
     switch (reply.status) {
         case RequestStatus::kRefused:
             if (request->attempt != reply.attempt) return;
@@ -191,7 +191,7 @@ void Clients::OnReply(Simulation& sim, const Reply& reply) {
             return OnRefused(sim, *request, reply);
         case RequestStatus::kLost:
         case RequestStatus::kFailed:
-            // Else the client goes on asking; only its patience tells it that something is wrong.
+            // Otherwise the request stays pending, and the retry timer resends it.
             if (request->once) End(sim, *request, reply);
             return;
         default:
@@ -206,10 +206,10 @@ void Clients::OnReply(Simulation& sim, const Reply& reply) {
 
 void Clients::OnRefused(Simulation& sim, Request& request, const Reply& reply) {
     Client& client = ClientOf(request.client);
-    // A made-up leader can be no server at all.
+    // An injected message can name a leader that does not exist.
     const bool known = reply.leader.has_value() && sim.servers.Has(*reply.leader);
     client.leader = known ? reply.leader : std::nullopt;
-    // Servers can point at each other in a ring; after a round of it the client waits.
+    // Redirects can form a cycle; after one round the client waits for its retry timer.
     if (!known || request.hops >= sim.servers.size()) return;
     request.hops += 1;
     request.cause = NoteRequest(sim, request, RequestStep::kRedirected, reply.cause, reply.leader);
@@ -249,7 +249,7 @@ void Clients::End(Simulation& sim, Request& request, const Reply& reply) {
     ForgetOldRequests();
 }
 
-// ---- A steady stream ----
+// ---- Load generator ----
 
 RAFT_APART void Clients::OnLoad(Simulation& sim) {
     constexpr std::uint32_t kWaitingMax = 1000;
@@ -258,7 +258,7 @@ RAFT_APART void Clients::OnLoad(Simulation& sim) {
         load_.per_second = 0;
         return;
     }
-    // As patient as a person with this many windows open: it waits until some are answered.
+    // Back-pressure: skip ticks while too many requests are unanswered.
     if (load_waiting_ < kWaitingMax) {
         Operation operation;
         const auto key = static_cast<char>(load_.sent % kLoadKeys);
@@ -269,7 +269,7 @@ RAFT_APART void Clients::OnLoad(Simulation& sim) {
         Client& client = ClientOf(ClientId{1});
         const RequestId last = client.last;
         const RequestId id = NewCommand(sim, client, std::move(operation), false);
-        client.last = last;  // `retry` means what a person asked for.
+        client.last = last;  // `retry` refers to the user's last command.
         RequestOf(id)->load = true;
         RequestOf(id)->cause = load_.cause;
         Ask(sim, id, WhomToAsk(sim, client), RequestStep::kAsked);
@@ -294,8 +294,7 @@ Outcome Clients::Submit(Simulation& sim, const Operation& operation, std::option
     request.exact = !no_session;
     if (to.has_value()) {
         request.once = true;
-        // One question only, so it carries the opening of the session along, if that is still to
-        // do.
+        // It is sent only once, so it must open the session itself if necessary.
         request.opens = session && client.session != Client::Session::kOpen;
         Ask(sim, id, *to, RequestStep::kAsked);
     } else if (!session) {
@@ -329,7 +328,7 @@ Outcome Clients::Repeat(Simulation& sim, ClientId as, std::optional<NodeId> to) 
         return Refused(Fill(_("{client} has sent no command yet, so there is none to send again"),
                             {{"client", PrintClient(as)}}));
     }
-    // Under way already, and still asked by itself: it is asked again now.
+    // The request is still pending and retries automatically: just retry it now.
     if (last->waiting() && !last->once && last->asked && !to.has_value()) {
         RequestOf(client.last)->cause = sim.root;
         OnRetry(sim, client.last);
@@ -346,9 +345,9 @@ Outcome Clients::Repeat(Simulation& sim, ClientId as, std::optional<NodeId> to) 
     again.serial = last->serial;
     again.once = to.has_value();
     KeepRepetition(client, again);
-    // Never again after an answer has shown the session open: a session that has expired since must
-    // not be opened again under an old serial (§6.3). Nor one that can have expired unseen, unless
-    // nothing at all came of the first asking; and then once, not with every further asking.
+    // Never reopen a session that a reply has shown to be open: if it has expired since, it must
+    // not be reopened under an old serial number (§6.3). If it may have expired unnoticed, open it
+    // only when the first attempt certainly had no effect, and only once, not with every retry.
     const bool for_ever = sim.options.sessions == 0;
     const bool untouched = last->status == RequestStatus::kRefused && !last->shared;
     const bool may_open =
@@ -358,8 +357,7 @@ Outcome Clients::Repeat(Simulation& sim, ClientId as, std::optional<NodeId> to) 
     const bool in_turn = !again.once && again.serial != 0;
     const RequestId id = NewRequest(sim, std::move(again));
     client.last = id;
-    // What the client asks for next waits until this is answered: a session has one command at a
-    // time.
+    // Later commands wait for this one: a session has one outstanding command at a time.
     if (in_turn) client.queue.insert(client.queue.begin(), id);
     if (opens_first) {
         StartNext(sim, client);
@@ -385,9 +383,9 @@ Outcome Clients::SetLoad(Simulation& sim, std::uint32_t per_second, std::optiona
     return std::nullopt;
 }
 
-// ---- Requests at the servers' end ----
+// ---- Server side ----
 //
-// Rule: §6.4 (answered once applied), §6.3 (a repetition gets the first answer).
+// Dissertation §6.4 (reply once applied), §6.3 (a duplicate gets the original result).
 
 void Clients::Reach(Simulation& sim, NodeId server, RequestId id, Stepping stepping) {
     const Request* const request = RequestOf(id);
@@ -396,7 +394,7 @@ void Clients::Reach(Simulation& sim, NodeId server, RequestId id, Stepping stepp
         return sim.servers.GiveLast(sim, sim.servers[server], Input::Kind::kRequest, request->cause,
                                     id, stepping);
     }
-    // Nobody is there to take it.
+    // The server is down.
     FailUnanswered(sim, server, {{id, {}}}, request->cause);
 }
 
@@ -472,7 +470,7 @@ void Clients::AnswerApplied(Simulation& sim, Server& server, EntryId entry,
         reply.entry = answered.entry;
         reply.cause = cause;
         if (answered.entry.term != entry.term) {
-            reply.status = RequestStatus::kLost;  // Another leader's entry took the place.
+            reply.status = RequestStatus::kLost;  // Another leader's entry replaced it.
         } else if (result.verdict == ApplyVerdict::kExpired) {
             reply.status = RequestStatus::kExpired;
         } else {
@@ -518,12 +516,13 @@ void Clients::FailUnanswered(Simulation& sim, NodeId server,
 
 // ---- Reads ----
 //
-// Rule: §6.4 (readIndex: answered once this much is applied), §6.4.1 (leases). A read of the other
-//       modes is answered at once from what the server has; a validated one says how new that is.
+// Dissertation §6.4 (ReadIndex: reply once the read index is applied), §6.4.1 (leases). Reads in
+// other modes are answered immediately from local state; a validated read also reports how recent
+// that state is.
 
 namespace {
 
-// Whether the protocol has to confirm the answer.
+// Whether the protocol must confirm a read in this mode.
 bool IsConfirmed(ReadMode mode) {
     return mode == ReadMode::kReadIndex || mode == ReadMode::kLease ||
            mode == ReadMode::kFollowerLease;
@@ -535,7 +534,7 @@ std::optional<std::string> ValueIn(const StateMachine& machine, const std::strin
     return found->second;
 }
 
-// The last entry that the machine has taken.
+// The last entry applied to the server's state machine.
 EntryId StateOf(const Server& server) {
     const Index index = server.machine().last_applied();
     return {server.node().log().TermAt(index).value_or(0), index};
@@ -543,7 +542,7 @@ EntryId StateOf(const Server& server) {
 
 }  // namespace
 
-// ---- The server's end ----
+// ---- Reads: server side ----
 
 bool Clients::IsRead(RequestId id) const {
     const Request* const request = RequestOf(id);
@@ -553,7 +552,7 @@ bool Clients::IsRead(RequestId id) const {
 void Clients::TakeRead(Server& server, RequestId id) {
     const Request& request = *RequestOf(id);
     if (!IsConfirmed(*request.read)) return;
-    // Asked again, it waits for the newer answer.
+    // A retry replaces the earlier attempt.
     std::erase_if(server.reads_, [&](const WaitingRead& read) { return read.request == id; });
     server.reads_.push_back({id, request.attempt, std::nullopt, request.cause});
     server.node_.Read(*request.read, id);
@@ -617,13 +616,13 @@ RAFT_APART void Clients::AnswerReads(Simulation& sim, Server& server, EventId ca
         Reply reply{read.request, read.attempt, server.id(), RequestStatus::kDone};
         reply.value = ValueIn(server.machine(), request->key);
         reply.state = StateOf(server);
-        // The last thing that it waited for: to be confirmed, or to be applied.
+        // The cause is whichever came last: confirmation or application.
         reply.cause = std::max(cause, read.cause);
         Answer(sim, reply);
     }
 }
 
-// ---- The client's end ----
+// ---- Reads: client side ----
 
 void Clients::OnRefusedOld(Simulation& sim, Request& request, const Reply& reply) {
     request.server = reply.server;
@@ -636,7 +635,7 @@ void Clients::OnRefusedOld(Simulation& sim, Request& request, const Reply& reply
         refused.cause = request.cause;
         return End(sim, request, refused);
     }
-    // One after the other, then whom it takes for the leader; after that only time can help.
+    // Try each server in turn, then the presumed leader; after that, wait for the retry timer.
     if (request.hops >= sim.servers.size()) return;
     request.hops += 1;
     const bool last = request.hops == sim.servers.size();
@@ -662,18 +661,18 @@ Outcome Clients::Get(Simulation& sim, const std::string& key, std::optional<Read
     return std::nullopt;
 }
 
-// ---- Their operations, for the monitor of linearizability ----
+// ---- The operation history for the linearizability checker ----
 //
-// A command in a session is one operation, however often it is asked for (§6.3). Outside of a
-// session every asking is an operation of its own. Reads of the modes that promise nothing are not
-// part of it, nor is the opening of sessions. A steady load is left out for the sake of speed, and
-// with it, from its beginning, the keys that it writes.
+// A command in a session is one operation, however often it is retried (§6.3). Outside a session,
+// every attempt is a separate operation. Reads in modes that do not guarantee linearizability are
+// excluded, as are session openings. Generated load is excluded for speed, and once it has started,
+// so are the keys that it writes.
 //
-// Rule: §6.3, §6.4 (linearizability is what clients are promised).
+// Dissertation §6.3, §6.4.
 
 namespace {
 
-// Operations that are no first asking of a request have numbers that no request reaches.
+// Retries and injected commands get operation ids beyond the range of request ids.
 constexpr OperationId kLaterAsking = OperationId{1} << 40U;
 
 constexpr OperationId kMadeUp = OperationId{1} << 63U;
@@ -719,7 +718,7 @@ void Clients::KeepAsking(const Simulation& sim, Request& request) {
         request.operation = request.id;
         return history_.Invoke(InvocationOf(request, request.id, sim.now));
     }
-    // Which asking an answer is about cannot be told any more, so none of them is held to it.
+    // A reply can no longer be attributed to one attempt, so all attempts are abandoned.
     if (request.attempt == 2) history_.Abandon(request.id);
     const OperationId id =
         request.attempt == 1 ? request.id : request.id + request.attempt * kLaterAsking;
@@ -736,7 +735,7 @@ void Clients::KeepAnswer(Simulation& sim, Request& request, const Reply& reply) 
         return history_.Abandon(operation);
     }
     if (reply.status != RequestStatus::kDone) {
-        // Nothing can have come of what was refused, nor of what came after its session.
+        // A request that was rejected, or whose session had expired, had no effect.
         const bool certain =
             reply.status == RequestStatus::kRefused || reply.status == RequestStatus::kExpired;
         return KeepFailure(request, certain && request.attempt == 1 && !request.shared);
@@ -755,7 +754,7 @@ void Clients::KeepAnswer(Simulation& sim, Request& request, const Reply& reply) 
         request.read.has_value() ? nullptr : &std::get<raft::Command>(*request.payload);
     const bool told = reply.value.has_value() || command == nullptr ||
                       command->operation.kind == Operation::Kind::kDelete;
-    // A late copy, whose answer the machine does not keep any more.
+    // A late duplicate, whose result the state machine no longer stores.
     if (!told) return history_.Abandon(operation);
     const auto clash =
         history_.Return(operation, reply.value, sim.now, request.cause, reply.server);
@@ -791,7 +790,8 @@ void Clients::KeepRepetition(Client& client, Request& again) {
         last.shared = true;
         client.open = 0;
     } else {
-        // What was refused for certain is asked for anew; what was answered is not.
+        // Retrying a definitely rejected command is a new operation; retrying an answered one is
+        // not.
         const bool answered = again.serial != 0 && again.serial <= client.answered_serial;
         again.repeats = last.repeats || last.status == RequestStatus::kDone || answered;
     }

@@ -1,4 +1,4 @@
-// What a cluster tells about itself beyond what it holds.
+// The `Cluster` methods that do more than forward to `Simulation`.
 
 #include "raft/sim/cluster/cluster.h"
 
@@ -23,7 +23,7 @@ std::optional<std::uint64_t> Cluster::next_command() const {
 }
 
 void Cluster::ClearEvents() {
-    // What one long command needed is not kept for ever.
+    // Release the memory that one long command may have needed.
     constexpr std::size_t kKept = 100'000;
     if (sim_.events.capacity() > kKept) sim_.events = std::vector<Event>();
     sim_.events.clear();
@@ -32,7 +32,7 @@ void Cluster::ClearEvents() {
 bool Cluster::IsCommitted(const Log& log, Index index) const {
     const Log& committed = sim_.safety.committed();
     const std::optional<Term> term = log.TermAt(index);
-    // Nothing else is compacted; and what the monitor never saw came before its first entry.
+    // Only committed entries are compacted, and entries before the monitor's base are committed.
     if (index <= log.base().index) return true;
     if (index < committed.base().index && log.Matches(committed.base())) return true;
     if (!term.has_value() || term == committed.TermAt(index)) return term.has_value();

@@ -1,7 +1,7 @@
-// A whole cluster in one process, stepping one event at a time on a clock that moves when told.
+// A deterministic discrete-event simulation of a whole Raft cluster, on a virtual clock.
 //
-// It is a value: copied, it goes on from the same moment to the same future. Nothing outside of it
-// decides anything: shape, seed, options and the commands given, at their moments, rebuild it.
+// `Cluster` is a value: a copy continues from the same time and behaves identically. A run is fully
+// determined by the shape, seed, options, and the commands given with their times.
 #pragma once
 
 #include <cstdint>
@@ -18,79 +18,89 @@ class Cluster {
     explicit Cluster(ClusterShape shape = {}, std::uint64_t seed = 1, ClusterOptions options = {});
     explicit Cluster(Simulation sim) : sim_(std::move(sim)) {}
 
-    // ---- Acting ----
+    // ---- Commands ----
 
-    // Does one command, those that move time (run, step) included.
+    // Executes one command, including those that advance time (`run`, `step`). Returns the error if
+    // the command is refused.
     Outcome Do(const Command& command) { return sim_.Do(command); }
 
     // ---- Time ----
 
-    // Lets all happen that is due up to and including `t`, and makes it `t`, if it is to come.
+    // Processes everything due up to and including `t`, then sets the clock to `t`. Does nothing if
+    // `t` is in the past.
     void RunUntil(Micros t) { sim_.RunUntil(t); }
-    // The next event, with all stages of whom it touches. False when nothing is due ever.
+    // Processes the next queued item, with all server stages it triggers. Returns false if the
+    // event queue is empty.
     bool StepEvent() { return sim_.StepEvent(); }
-    // One stage inside one server, or, when all servers rest, the next event up to its first stage.
+    // Runs one stage of one server or, if all servers are idle, takes the next queued item and
+    // stops before its first stage. Returns false if there is neither.
     bool StepStage() { return sim_.StepStage(); }
-    // When the next event is due; nothing when there is none.
+    // Time of the next queued item (now, while a server has stages left); nullopt if there is none.
     [[nodiscard]] std::optional<Micros> NextDue() const { return sim_.NextDue(); }
     [[nodiscard]] Micros now() const { return sim_.now; }
-    // How much has happened so far; acts are the caller's to count.
+    // The current position in the run. `Position::actions` is left for the caller to count.
     [[nodiscard]] Place place() const;
-    // Why a command given with `at` could not be done, said once. Do() of run and step returns it.
+    // Returns and clears the error of a command scheduled with `at`. `Do` returns that error itself
+    // for `run` and `step`.
     Outcome TakeFailure() { return sim_.TakeFailure(); }
-    [[nodiscard]] std::optional<std::uint64_t> next_command() const;  // If that is due next.
+    // The number of the scheduled command that is due next; nullopt if something else is next.
+    [[nodiscard]] std::optional<std::uint64_t> next_command() const;
+    // Returns an error if `condition` names a server that does not exist.
     [[nodiscard]] Outcome UnknownIn(const Condition& condition) const {
         return sim::UnknownIn(sim_, condition);
     }
 
-    // ---- What happened ----
+    // ---- Events ----
 
-    // Events since ClearEvents, oldest first. Their owner is whoever drives the cluster: it reads
-    // them and clears them, so that the cluster stays small and its copies cheap.
+    // Events since the last `ClearEvents`, oldest first. The caller should read and clear them
+    // regularly, to keep the cluster small and cheap to copy.
     [[nodiscard]] const std::vector<Event>& events() const { return sim_.events; }
     void ClearEvents();
-    // A copy that has none of them.
+    // Returns a copy of the cluster without its events.
     [[nodiscard]] Cluster Remember() { return Cluster(sim_.Remember()); }
-    // Back to such a copy: a command that was refused on its way leaves no trace.
+    // Restores a copy made by `SaveState` and discards later events, so that a command that failed
+    // midway leaves no trace.
     void GoBackTo(Cluster before) { sim_.GoBackTo(std::move(before.sim_)); }
     [[nodiscard]] EventId last_event() const { return sim_.last_event; }
-    // All its logs take the memory of one, which is the other cluster's.
+    // Saves memory by sharing log storage with `other` where the entries are equal.
     void ShareLogsWith(const Cluster& other) { sim_.ShareLogsWith(other.sim_); }
-    // Without recording only ids are counted: for measurements and mass runs. Safety is still kept.
+    // With recording off, events get ids but are not stored; for experiments and the fuzzer. Safety
+    // is still checked.
     void SetRecording(bool recording) { sim_.recording = recording; }
 
     // ---- State ----
 
     [[nodiscard]] const ClusterShape& shape() const { return sim_.shape; }
     [[nodiscard]] const ClusterOptions& options() const { return sim_.options; }
-    // Something, if its servers do not run, but are as the logs of real ones say.
+    // Set if the servers do not run but show a trace imported from the logs of a real cluster.
     [[nodiscard]] const std::optional<Recorded>& recorded() const { return sim_.recorded; }
     [[nodiscard]] std::uint64_t seed() const { return sim_.seed; }
     [[nodiscard]] const std::vector<Server>& servers() const { return sim_.servers.all(); }
     [[nodiscard]] bool Has(NodeId id) const { return sim_.servers.Has(id); }
-    // REQUIRES: Has(id).
+    // REQUIRES: `Has(id)`.
     [[nodiscard]] const Server& server(NodeId id) const { return sim_.servers[id]; }
     [[nodiscard]] const Network& network() const { return sim_.network; }
-    // In order of id; only those that have asked something.
+    // Clients that have issued a request, sorted by id.
     [[nodiscard]] const std::vector<Client>& clients() const { return sim_.clients.all(); }
-    // In order of id: all that wait, and the last of those that have ended.
+    // All pending requests and the most recently finished ones, sorted by id.
     [[nodiscard]] const std::vector<Request>& requests() const { return sim_.clients.requests(); }
     [[nodiscard]] const LoadState& load() const { return sim_.clients.load(); }
     [[nodiscard]] const std::vector<Violation>& violations() const {
         return sim_.safety.violations();
     }
-    // Whether the entry that this log holds there is committed: some server has found it so, now or
-    // before it crashed. What a server knows of that is its commit index.
+    // Whether the entry of `log` at `index` is committed according to any server, now or before a
+    // crash. This is global knowledge; a single server knows only its commit index.
     [[nodiscard]] bool IsCommitted(const Log& log, Index index) const;
-    // Times in which nothing wrong was done, but nothing got done either; the first hundred.
+    // The first 100 stalls (losses of liveness).
     [[nodiscard]] const std::vector<StallEvent>& stalls() const { return sim_.stalls.all(); }
-    // How many messages have arrived so far.
+    // Number of messages delivered so far.
     [[nodiscard]] std::uint64_t delivered() const { return sim_.delivered; }
-    // The live leader of the highest term.
+    // The leader with the highest term among the servers that are up, including paused ones.
     [[nodiscard]] std::optional<NodeId> leader() const { return sim_.servers.leader(); }
     // The highest term of any server.
     [[nodiscard]] Term highest_term() const { return sim_.servers.highest_term(); }
-    // Whether it holds now; of what was sent, delivered or violated, whether it ever was.
+    // Whether `fact` holds now or, for a fact about events (`IsEventFact`), whether one ever
+    // occurred.
     [[nodiscard]] bool Holds(const Fact& fact) const { return FactHolds(sim_, fact); }
     [[nodiscard]] const Simulation& simulation() const { return sim_; }
 

@@ -1,4 +1,4 @@
-// How an event of the cluster is copied.
+// Out-of-line special member functions of `EventBody`.
 
 #include "raft/sim/cluster/cluster_event.h"
 

@@ -1,4 +1,4 @@
-// Everything that happens in a cluster, each with its moment and its cause.
+// The events that a simulated cluster emits, each with a timestamp and a cause.
 #pragma once
 
 #include <cstdint>
@@ -17,18 +17,19 @@
 
 namespace raft::sim {
 
-// Rises by one with every event of a cluster, from 1. 0 is nobody's: "no cause".
+// Consecutive within a cluster, starting at 1. 0 means no event ("no cause").
 using EventId = std::uint64_t;
-// Rises by one with every request of a client, from 1.
+// Consecutive across all client requests, starting at 1.
 using RequestId = std::uint64_t;
 
+// What happened to a message.
 enum class MessageFate : std::uint8_t {
     kSent,        // Left its sender.
-    kInjected,    // Made up by hand.
-    kDuplicated,  // A second copy was put on the link, under an id of its own.
-    kDelivered,   // Handed to its receiver's queue.
-    kLost,        // Died on its way; `loss` says why.
-    kDropped,     // Taken off its link by hand.
+    kInjected,    // Injected by hand.
+    kDuplicated,  // A copy was put on the link, with its own id.
+    kDelivered,   // Handed to its receiver's input queue.
+    kLost,        // Lost in transit; `MessageEvent::loss` gives the reason.
+    kDropped,     // Removed from its link by hand.
     kHeld,        // Waits on its link until released.
     kReleased,
     kDelayed,
@@ -41,25 +42,27 @@ struct MessageEvent {
     MessageId id = 0;
     Message message{};
     Micros sent_at = 0;
-    std::optional<Micros> due_at{};  // When it is to arrive; nothing while it waits to be told.
+    // Arrival time; nullopt while held or awaiting manual delivery.
+    std::optional<Micros> due_at{};
     LossReason loss = LossReason::kNone;
-    MessageId original = 0;  // kDuplicated: whose copy it is.
+    MessageId original = 0;  // For `kDuplicated`: the message that was copied.
 };
 
-// The stages of a server, in order (§10.2; RawNode's loop).
+// The stages in which a server processes one input, in order (dissertation §10.2; compare etcd's
+// RawNode loop).
 enum class Stage : std::uint8_t { kTake, kStep, kPersist, kSend, kApply, kAdvance };
 constexpr std::size_t kStages = 6;
 
-// A write began or reached the disk. What it makes durable.
+// A disk write was issued or became durable. The fields describe the disk after the write.
 struct PersistEvent {
     std::uint64_t write_number = 0;
-    bool durable = false;  // false: under way.
-    HardState hard{};      // As it is on the disk after this write.
+    bool durable = false;  // False: only issued.
+    HardState hard{};
     Index last_index = 0;
-    Index snapshot_index = 0;  // The last index of a snapshot that is part of it; 0: none.
+    Index snapshot_index = 0;  // Last index of the snapshot in the write; 0 if none.
 };
 
-// The state machine took an entry; or, with `restored`, the whole state of a snapshot up to there.
+// The state machine applied an entry or, if `restored`, loaded a snapshot up to that entry.
 struct AppliedEvent {
     Index index = 0;
     Term term = 0;
@@ -70,11 +73,11 @@ enum class LifeChange : std::uint8_t { kCrashed, kRestarted, kPaused, kResumed, 
 
 struct LifeEvent {
     LifeChange change = LifeChange::kCrashed;
-    std::optional<Stage> stage{};  // kCrashed: at which stage, when it was asked for.
-    bool orderly = false;          // kCrashed: by `stop`.
+    std::optional<Stage> stage{};  // For `kCrashed`: the stage, if the crash was armed for one.
+    bool orderly = false;          // For `kCrashed`: a graceful shutdown by `stop`.
 };
 
-// What is on a server's disk was changed by hand: what it is now, and which parts were named.
+// A server's disk was edited by hand. Holds the new state, and which parts the command named.
 struct EditEvent {
     HardState hard{};
     EntryId last{};
@@ -83,16 +86,19 @@ struct EditEvent {
     bool log = false;
 };
 
+// The state of a client request. `kLost`: its entry was removed from the log. `kFailed`: the server
+// could not answer (for example, it crashed), so the result is unknown. `kExpired`: the client's
+// session had expired.
 enum class RequestStatus : std::uint8_t { kWaiting, kDone, kRefused, kLost, kFailed, kExpired };
 
 enum class RequestStep : std::uint8_t {
-    kAsked,       // The client sent it to `server`.
+    kAsked,       // The client sent it to `Event::server`.
     kAppended,    // A leader appended it at `entry`.
-    kRedirected,  // `server` does not lead; the client goes to another.
-    kForwarded,   // `server` does not lead, and passes it on to `leader`.
-    kRetried,     // The client asks again.
-    kAnswered,    // It ended: `status`, and the machine's answer if it was done.
-    kRefusedOld,  // A validated read: the client has seen a newer state, and asks another server.
+    kRedirected,  // The server is not the leader; the client tries `leader`.
+    kForwarded,   // The server is not the leader and forwards it to `leader`.
+    kRetried,     // The client sent it again.
+    kAnswered,    // It finished with `status`, and with `value` if it succeeded.
+    kRefusedOld,  // A validated read returned older state than the client has seen.
 };
 
 struct RequestEvent {
@@ -102,25 +108,25 @@ struct RequestEvent {
     RequestStatus status = RequestStatus::kWaiting;
     std::string command{};  // "put x 1".
     EntryId entry{};
-    // kRedirected, kForwarded, kRefused: whom the server named. kFailed: who stepped down, and said
-    // so.
+    // For `kRedirected`, `kForwarded` and `kRefused`: the leader hint. For `kFailed`: the leader
+    // that stepped down and reported it.
     std::optional<NodeId> leader{};
     std::optional<std::string> value{};
-    std::optional<ReadMode> read{};  // How it reads; nothing for a command.
-    EntryId state{};                 // kAnswered, kRefusedOld of a read: the state's last entry.
-    bool inner = false;              // As in Request.
+    std::optional<ReadMode> read{};  // The read mode; nullopt if not a read.
+    EntryId state{};     // For replies to reads: the last entry in the state that was read.
+    bool inner = false;  // See `Request::inner`.
 };
 
 enum class LinkChange : std::uint8_t { kCut, kHealed };
 
-// One direction of a link.
+// One direction of a link was cut or healed.
 struct LinkEvent {
     LinkChange change = LinkChange::kCut;
     NodeId from{};
     NodeId to{};
 };
 
-// Something that a person (or a script) did, in its text form; the root of what follows from it.
+// A user or script command, in text form. It is the root cause of the events that follow from it.
 struct CommandEvent {
     std::string text{};
 };
@@ -129,28 +135,31 @@ struct TimerFired {
     Timer timer = Timer::kElection;
 };
 
+// A safety property was violated.
 struct ViolationEvent {
     std::string name{};  // "Election Safety", "Linearizability".
     Phrase detail{};
-    EventId clash = 0;  // The earlier event that it clashes with; 0: not known any more.
+    EventId clash = 0;  // The earlier event that it conflicts with; 0 if no longer known.
 };
 
-// Nothing wrong was done, but nothing gets done either (§3.9): said once for every standstill.
+// Kinds of stall: a loss of liveness without a safety violation (dissertation §3.9). Each stall is
+// reported once.
 enum class Stall : std::uint8_t {
-    kNoLeader,       // No leader for longer than electing one takes.
-    kLeadersChange,  // One leader after the other, though none failed.
-    kNoCommit,       // The leader may not commit what a majority holds, nor answer reads.
-    kAlone,          // Something waits, and the leader hears no majority.
+    kNoLeader,       // No leader for longer than an election should take.
+    kLeadersChange,  // Leaders keep changing, although none has failed.
+    kNoCommit,       // The leader can neither commit majority-replicated entries nor serve reads.
+    kAlone,          // Work is pending, and the leader does not hear from a majority.
 };
 
+// Why a stall happened. `count` and `needed` are fields of `StallEvent`.
 enum class StallCause : std::uint8_t {
-    kTooFewRunning,  // `count` of the voters run, `needed` are a majority.
+    kTooFewRunning,  // Only `count` voters are running; a majority is `needed`.
     kCutOff,         // No server reaches a majority of the voters.
-    kSplitVotes,     // `count` elections in a row that nobody won.
-    kDeposed,        // Leaders that run and are reached were deposed by timeouts, `count` times.
-    kLeftEarly,      // Rule G20 broken: `count` leaders gave up, since they had been removed.
-    kNoOwnEntry,     // The leader has no entry of its own term to count (§3.6.2).
-    kUnheard,        // A majority runs and is connected, but the leader hears only `count`.
+    kSplitVotes,     // `count` consecutive elections had no winner.
+    kDeposed,        // Healthy, reachable leaders were deposed by timeouts `count` times.
+    kLeftEarly,      // Bug leave-at-once: `count` leaders stepped down on being removed.
+    kNoOwnEntry,     // The leader has no entry of its own term to commit (§3.6.2).
+    kUnheard,        // A majority is running and connected, but the leader hears only `count`.
     kNotKnown,
 };
 
@@ -162,11 +171,12 @@ struct StallEvent {
     std::uint32_t needed = 0;
 };
 
+// Text that a script shows to the reader.
 struct SayEvent {
     Phrase text{};
 };
 
-// How a server of a recording is from now on. The first four are the roles.
+// A server's new state according to an imported trace. The first four match `raft::Role`.
 enum class SeenAs : std::uint8_t {
     kFollower,
     kPreCandidate,
@@ -180,17 +190,18 @@ enum class SeenAs : std::uint8_t {
     kHealed
 };
 
-// What the log of a real server says, or what follows from several.
+// An event of an imported trace: stated by one real server's log, or inferred from several.
 struct SeenEvent {
     Phrase text{};
     std::optional<SeenAs> state{};
-    Term term = 0;  // The server's, afterwards; 0: not known.
+    Term term = 0;  // The server's term afterwards; 0 if unknown.
     bool votes = false;
     bool commits = false;
     bool was_down = false;
 };
 
-// Any of them. How they are copied is compiled once, in event.cpp, not in every unit.
+// The payload of an event. `EventBody` wraps the variant so that its copy and move operations are
+// compiled once, not in every translation unit.
 using AnyEventBody = std::variant<raft::Event, MessageEvent, PersistEvent, AppliedEvent, LifeEvent,
                                   RequestEvent, LinkEvent, CommandEvent, TimerFired, ViolationEvent,
                                   StallEvent, SayEvent, EditEvent, SeenEvent>;
@@ -208,15 +219,18 @@ struct Event {
     EventId id = 0;
     EventId cause = 0;  // An earlier event; 0 for none.
     Micros at = 0;
-    std::optional<NodeId> server{};  // Where it happened: a message's sender, or its receiver once
-                                     // it arrived; nobody for what concerns no single server.
+    // Where it happened; for a message the sender, or the receiver on delivery. nullopt if it
+    // concerns no single server.
+    std::optional<NodeId> server{};
     EventBody body{};
-    // What happened is told, and no more: a rule is broken in secret, or a log tells of a message.
+    // Describe the event without giving reasons: set when a hidden bug is active, and for messages
+    // of an imported trace.
     bool plain = false;
 };
 
-// Calls `visit` with what happened, inside a server or around it. It must take every kind: no rest,
-// and no conversion back to a variant, which would call it for ever.
+// Calls `visit` with the event's payload, unwrapping a nested `raft::Event`. `visit` must have an
+// overload for every kind: no catch-all, and no conversion back to a variant, which would recurse
+// forever.
 template <class Visit>
 auto VisitBody(const Event& event, Visit&& visit) {
     using Result = decltype(visit(SayEvent{}));

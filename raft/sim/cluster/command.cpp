@@ -1,4 +1,4 @@
-// What all commands have in common.
+// The non-template members of `Command`.
 
 #include "raft/sim/cluster/command.h"
 

@@ -1,8 +1,7 @@
-// What a person does to a cluster, as a value. The commands themselves stand in raft/sim/language,
-// a file for each chapter of the help.
+// `Command`: a type-erased script command. The concrete commands are in raft/sim/language/.
 //
-// A menu entry, a key, a drag and a script line all make the same value, and Cluster::Do takes it;
-// there is no second way to act on a cluster.
+// Menu entries, keys, drags and script lines all produce a `Command` and pass it to `Cluster::Do`,
+// which is the only way to act on a cluster.
 #pragma once
 
 #include <cstdint>
@@ -18,30 +17,31 @@ namespace raft::sim {
 
 struct Simulation;
 
-// What a command does. Whoever treats commands differently asks for this.
+// Classifies commands. The order matters: kinds up to `kNewCluster` are actions (see `IsAction`).
 enum class CommandKind : std::uint8_t {
-    kAct,        // Changes what is to happen, and is an event itself: the root of what it leads to.
-    kQuiet,      // Changes it, too, without an event that says so.
-    kLesson,     // Speaks to the reader of a lesson; the history keeps it.
-    kBeginning,  // Everything begins anew.
-    kTime,       // Lets time pass.
-    kHistory,    // Goes elsewhere in history, or changes its tree.
-    kQuestion,   // Changes nothing.
+    kAct,        // Changes the run and emits a `CommandEvent`, the root cause of its effects.
+    kQuiet,      // Changes the run without emitting a `CommandEvent`.
+    kLesson,     // Addresses the reader of a lesson; stored in the history.
+    kBeginning,  // Replaces the cluster with a new one.
+    kTime,       // Advances time.
+    kHistory,    // Moves within the history, or edits its branches or bookmarks.
+    kQuestion,   // A query; changes nothing.
 };
 
-// Holds any one command: a struct with these members.
+// Holds any one command, which is a struct with these members:
 //
 //     static constexpr CommandKind kKind;
-//     std::string Text() const;             one line that parses to the same command again
-//     Outcome Do(Simulation& sim) const;    its effect; left out if it has none on the cluster
-//     static constexpr bool kOnlyAsks;      left out, unless the cluster need not recover from it
-//     static constexpr bool kOfRecording;   left out, unless it may change a recording
+//     std::string Text() const;               one line that parses to an equal command
+//     Outcome Do(Simulation& sim) const;      optional: its effect on the cluster
+//     static constexpr bool kNotAFault;       optional: does not restart the stall grace period
+//     static constexpr bool kAllowedOnTrace;  optional: may modify an imported trace
 //     bool operator==(...) const;
 //
-// It is no std::variant, so that a source compiles only the commands that it names. Copies share
-// the struct, which never changes.
+// It is not a `std::variant`, so that a source file compiles only the commands it uses. Copies
+// share the struct, which is immutable.
 class Command {
   public:
+    // The dispatch table of one command struct.
     struct Type {
         CommandKind kind;
         bool disturbs;
@@ -52,35 +52,36 @@ class Command {
         void (*destroy)(const void* one);
     };
 
-    // Does nothing, and its text is empty.
+    // A no-op command with empty text.
     Command();
     template <class One>
     requires std::is_same_v<decltype(One::kKind), const CommandKind> Command(One one)
         : Command(kTypeOf<One>, new One(std::move(one))) {}
-    // The same without memory of its own, for who does millions. REQUIRES: `one` outlives it and
-    // all its copies.
+    // Wraps `one` without allocating, for callers that execute millions of commands. REQUIRES:
+    // `one` outlives the result and all its copies.
     template <class One>
     [[nodiscard]] static Command Lent(const One& one) {
         return Command(kTypeOf<One>, std::shared_ptr<const void>(std::shared_ptr<void>(), &one));
     }
-    // Moving copies, too: no command is ever empty.
+    // There are no move operations, so a `Command` is never empty.
     Command(const Command& other) noexcept;
     Command& operator=(const Command& other) noexcept;
     ~Command();
 
-    // Whether it is one of these.
+    // Whether it holds one of the types `Ones`.
     template <class... Ones>
     [[nodiscard]] bool Is() const {
         return ((type_ == &kTypeOf<Ones>) || ...);
     }
-    // Null if it is another one.
+    // Returns null if it holds another type.
     template <class One>
     [[nodiscard]] const One* As() const {
         return Is<One>() ? static_cast<const One*>(one_.get()) : nullptr;
     }
-    // The same object for all commands of one struct.
+    // The same object for all commands of one type.
     [[nodiscard]] const Type& type() const { return *type_; }
-    // Its effect alone: Simulation::Do adds what all commands have in common.
+    // Applies only the command's own effect; `Simulation::Do` adds the steps common to all
+    // commands.
     Outcome DoOn(Simulation& sim) const;
 
     bool operator==(const Command& other) const;
@@ -113,13 +114,13 @@ class Command {
     std::shared_ptr<const void> one_;
 };
 
-// One line that parses to an equal command again.
+// Returns one script line that parses to an equal command.
 [[nodiscard]] std::string Print(const Command& command);
 
 [[nodiscard]] inline CommandKind KindOf(const Command& command) {
     return command.type().kind;
 }
-// Whether it changes what is to happen.
+// Whether `command` is an action: a command that changes the course of the run.
 [[nodiscard]] inline bool IsAct(const Command& command) {
     return KindOf(command) <= CommandKind::kBeginning;
 }

@@ -1,4 +1,4 @@
-// Asking about a cluster: whether a condition holds, and what is there instead.
+// Evaluates conditions, and describes the actual state when one does not hold.
 
 #include "raft/sim/cluster/conditions.h"
 
@@ -12,7 +12,7 @@
 
 namespace raft::sim {
 
-// ---- Conditions, and what is there instead ----
+// ---- Evaluating facts ----
 
 Fact::RoleWord RoleWordOf(const Node& node) {
     switch (node.role()) {
@@ -35,7 +35,7 @@ Fact::RoleWord RoleOf(const Server& server) {
     return server.up() ? RoleWordOf(server.node()) : Fact::RoleWord::kCrashed;
 }
 
-// Null unless it leads, and sends to the other.
+// Null unless `leader` is a leader that replicates to `follower`.
 const Progress* KnownBy(const Server& leader, NodeId follower) {
     const Leader* const leading = leader.up() ? leader.node().leading() : nullptr;
     return leading == nullptr ? nullptr : leading->Of(follower);
@@ -144,7 +144,7 @@ bool HasLog(const Simulation& sim, NodeId id, const std::vector<LogItem>& items)
     for (std::size_t i = 0; i < items.size(); ++i) {
         const Entry& entry = log.At(log.first_index() + i);
         if (entry.term != items[i].term) return false;
-        // Who asked for it is not written in a script: the content is what counts.
+        // Scripts do not specify the client, so only the content is compared.
         if (items[i].entry && PrintEntry(entry) != PrintEntry(*items[i].entry)) return false;
     }
     return true;
@@ -228,7 +228,7 @@ bool FactHolds(const Simulation& sim, const Fact& fact) {
     return holds() != fact.negated;
 }
 
-// ---- What is there instead ----
+// ---- Describing the actual state ----
 
 namespace {
 
@@ -254,7 +254,7 @@ Phrase FoundServers(const Simulation& sim, const Fact& fact) {
                          : Fill(_("there are {servers}"), {{"servers", found}});
 }
 
-// Votes, a leader's progress of a follower, timers.
+// Handles facts about votes, follower progress and timers.
 Phrase FoundIn(const Server& server, const Fact& fact, Micros now) {
     const Gap name = {"server", PrintServer(server.id())};
     if (fact.kind == Fact::Kind::kVoted) {
@@ -364,7 +364,7 @@ Outcome UnknownIn(const Simulation& sim, const Condition& condition) {
     return std::nullopt;
 }
 
-// ---- Conditions that somebody waits for ----
+// ---- ConditionWatch ----
 
 bool IsHappening(const Fact& fact) {
     return fact.kind == Fact::Kind::kSent || fact.kind == Fact::Kind::kDelivered ||
@@ -414,7 +414,7 @@ Refusal NotWithin(const ConditionWatch& watch, Micros within, const Simulation& 
                                         {"found", FoundInstead(sim, *watch.missing())}})};
 }
 
-// ---- Messages and violations that were ever seen ----
+// ---- MessageSightings ----
 
 namespace {
 

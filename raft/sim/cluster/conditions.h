@@ -1,4 +1,4 @@
-// Whether a condition holds in a cluster, and what is kept of a run to tell that.
+// Evaluates script conditions (`expect`, `run until`) against a cluster.
 #pragma once
 
 #include <cstdint>
@@ -16,63 +16,63 @@ namespace raft::sim {
 
 struct Simulation;
 
-// Of a server that runs.
+// The role of a running server as scripts name it, which distinguishes learners from followers.
 [[nodiscard]] Fact::RoleWord RoleWordOf(const Node& node);
 
-// Whether it holds now; of what was sent, delivered or violated, whether it ever was.
+// Whether `fact` holds now or, for a fact about events (`IsEventFact`), whether one ever occurred.
 [[nodiscard]] bool FactHolds(const Simulation& sim, const Fact& fact);
-// What is there instead of what the fact says: "S1 is a follower in term 3".
+// Describes the actual state for an error message about `fact`: "S1 is a follower".
 [[nodiscard]] Phrase FoundInstead(const Simulation& sim, const Fact& fact);
-// A refusal if it names a server that the cluster does not have.
+// Returns an error if `condition` names a server that does not exist.
 [[nodiscard]] Outcome UnknownIn(const Simulation& sim, const Condition& condition);
-// Whether the event is such a happening. REQUIRES: a fact of what was sent, delivered or violated.
+// Whether `event` is an occurrence of `fact`, ignoring negation. REQUIRES: `IsEventFact(fact)`.
 [[nodiscard]] bool IsAbout(const Fact& fact, const Event& event);
 
-// ---- Conditions that somebody waits for ----
-//
-// What happened since it began counts ("sent AppendEntries"), even when the cluster's own record of
-// it has been cleared since.
+// Waits for a condition. A fact about events ("sent AppendEntries") is satisfied by any matching
+// event since the watch began, even if the cluster's events have been cleared since.
 
 class ConditionWatch {
   public:
-    // What happened up to the event `since` does not count.
+    // Ignores events up to and including `since`.
     ConditionWatch(Condition condition, EventId since);
 
-    // Whether it holds now. REQUIRES: called before what was recorded since the last call, or since
-    // the beginning, is cleared.
+    // Whether the condition holds now. REQUIRES: no event was cleared before a call could see it.
     [[nodiscard]] bool Holds(const Simulation& sim);
-    // The first fact that is missing; null when it held at the last call.
+    // The first fact that did not hold at the last call of `Holds`; null if all held.
     [[nodiscard]] const Fact* missing() const {
         return missing_ == condition_.facts.size() ? nullptr : &condition_.facts[missing_];
     }
     [[nodiscard]] const Condition& condition() const { return condition_; }
-    // What is left to come true for a watch that begins now.
+    // The condition without the event facts already satisfied, for a new watch that starts now.
     [[nodiscard]] Condition Left() const;
 
   private:
     Condition condition_{};
-    EventId looked_at_ = 0;     // Up to here.
-    std::vector<bool> seen_{};  // Of facts about something that happens: it has.
+    EventId looked_at_ = 0;     // The last event examined.
+    std::vector<bool> seen_{};  // Per fact: a matching event has occurred.
     std::size_t missing_ = 0;
 };
 
-// Why a wait for it was in vain: what is there instead. REQUIRES: it does not hold.
+// Returns the error for a wait that timed out after `within`, with the actual state. REQUIRES: the
+// last call of `watch.Holds` returned false.
 [[nodiscard]] Refusal NotWithin(const ConditionWatch& watch, Micros within, const Simulation& sim);
 
-// Whether the fact is about something happening, not about a state.
+// Whether `fact` is about an event (sent, delivered, violation, answered) rather than a state.
 [[nodiscard]] bool IsHappening(const Fact& fact);
 
-// ---- Messages and violations that were ever seen ----
+// Remembers which message types were ever sent or delivered on each link, and which votes were
+// rejected.
 
 class Sightings {
   public:
-    // `link` is by LinkOf.
+    // `link` is a `LinkIndex`.
     void Mark(bool delivered, MessageType type, std::size_t link);
-    // Between servers S1 to S<servers>. REQUIRES: a fact of what was sent or delivered.
+    // Whether a matching message passed among S1 to S<servers>. REQUIRES: `fact.kind` is `kSent` or
+    // `kDelivered`.
     [[nodiscard]] bool Saw(const Fact& fact, std::size_t servers) const;
 
     void MarkRefusal(NodeId voter, NodeId candidate, VoteVerdict verdict);
-    // Why the last one was refused; nothing if none ever was.
+    // Why `voter` last rejected `candidate`; nullopt if it never did.
     [[nodiscard]] std::optional<VoteVerdict> Refusal(NodeId voter, NodeId candidate) const;
 
   private:
@@ -82,7 +82,8 @@ class Sightings {
         VoteVerdict verdict = VoteVerdict::kStaleTerm;
     };
 
-    // By LinkOf, as far as links carried anything: one for each type, sent and delivered.
+    // Indexed by `LinkIndex`, grown on demand: one bit per message type for sent, one for
+    // delivered.
     std::vector<std::uint32_t> bits_{};
     std::vector<RefusedVote> refusals_{};
 };

@@ -1,4 +1,4 @@
-// Whether what clients were answered can be the work of one machine, one operation at a time.
+// The linearizability checker: the search over possible states, and explanations of violations.
 
 #include "raft/sim/cluster/linearizability.h"
 
@@ -12,11 +12,11 @@
 
 namespace raft::sim {
 
-// ---- Operations on a value, and sentences about two that clash ----
+// ---- Applying operations and explaining violations ----
 
 namespace {
 
-// Wraps instead of overflowing, as in the machine.
+// Wraps on overflow, as the state machine does.
 std::int64_t SumOf(std::int64_t a, std::int64_t b) {
     return static_cast<std::int64_t>(static_cast<std::uint64_t>(a) + static_cast<std::uint64_t>(b));
 }
@@ -66,7 +66,7 @@ Phrase ClaimOf(const std::string& key, const Completed& answer) {
                                    {"asked", PrintDuration(answer.asked_at)}});
 }
 
-// The number that a value stands for; a value that is none counts as 0, as does an absent one.
+// Parses a value as an integer. A non-numeric or absent value counts as 0.
 std::int64_t NumberIn(const Value& value) {
     if (!value.has_value()) return 0;
     std::int64_t number = 0;
@@ -108,8 +108,8 @@ void RecentOperations::Add(Completed&& completed) {
     oldest_ = (oldest_ + 1) % kKept;
 }
 
-// The last one that was over before `answer` was asked for, and left another value behind: a change
-// of the key rather than a read, if there is one.
+// Returns the latest operation that completed before `answer` was invoked and, if `answer` is a
+// read, left a different value. Prefers writes to reads; null if there is none.
 const Completed* RecentOperations::Contradicting(const Completed& answer) const {
     const Completed* best = nullptr;
     for (std::size_t i = 0; i < kept_.size(); ++i) {
@@ -134,7 +134,7 @@ Clash RecentOperations::Explain(const std::string& key, const Completed& answer)
     if (command && *answer.kind != Operation::Kind::kIncrement) {
         return clash_with(_("it is not what the command leaves behind."), 0);
     }
-    // A sum that is too high is best told by what was added: something was executed twice.
+    // A value above the sum of all increments is best explained as a duplicate execution.
     if (total_.has_value() && NumberIn(answer.value) > *total_) {
         const Completed* const last =
             kept_.empty() ? nullptr : &kept_[(oldest_ + kept_.size() - 1) % kept_.size()];
@@ -155,7 +155,7 @@ Clash RecentOperations::Explain(const std::string& key, const Completed& answer)
                       0);
 }
 
-// ---- What can be true of a key: asking, answering, failing, giving up ----
+// ---- The possible states of one key ----
 
 namespace {
 
@@ -171,10 +171,10 @@ class Comparison {
     Comparison(const Possibility& a, const Possibility& b, const std::vector<Abandoned>& abandoned)
         : a_(a), b_(b), abandoned_(abandoned) {}
 
-    // A note that is missing says that nothing happened.
+    // Whether `a` allows everything that `b` allows. A default state means that nothing happened.
     [[nodiscard]] bool NoteSurpasses(const Note& a, const Note& b) const {
         if (a.taken) return b.taken && a.values == b.values;
-        // A hidden put can still be said to have happened, or to happen later.
+        // A hidden put can still be treated as having happened, or as happening later.
         if (b.taken) return a.hidden && b.values.empty();
         if (b.hidden && !a.hidden) return false;
         return std::all_of(b.values.begin(), b.values.end(), [&](const Content& value) {
@@ -183,7 +183,8 @@ class Comparison {
     }
 
   private:
-    // Whether it was left by an abandoned put that `a` can still say to have happened unseen.
+    // Whether `content` is the result of an abandoned put that `a_` can still treat as having
+    // happened unobserved.
     [[nodiscard]] bool CanUse(const Content& content) const {
         for (std::size_t kind = 0; kind < abandoned_.size(); ++kind) {
             const Abandoned& abandoned = abandoned_[kind];
@@ -205,7 +206,7 @@ const Note* FindNote(const Possibility& possibility, OperationId id) {
     return nullptr;
 }
 
-// The one of this operation, made if there is none.
+// Returns the state of operation `id`, creating it if necessary.
 Note& NoteOf(Possibility& possibility, OperationId id) {
     auto& notes = possibility.notes;
     const auto place =
@@ -224,7 +225,7 @@ void EraseNote(Possibility& possibility, OperationId id) {
     if (place != notes.end()) notes.erase(place);
 }
 
-// Whether `content`, or one of these, can be `value`.
+// Whether `content` can be `value`.
 bool Fits(const Content& content, const Value& value) {
     return !content.known || content.value == value;
 }
@@ -234,7 +235,7 @@ bool AnyFits(const std::vector<Content>& contents, const Value& value) {
                        [&value](const Content& content) { return Fits(content, value); });
 }
 
-// Whether `a` leaves open all that `b` does. `abandoned` are the kinds that both count.
+// Whether `a` allows every future that `b` allows. `abandoned` lists the kinds that `used` counts.
 bool Surpasses(const Possibility& a, const Possibility& b,
                const std::vector<Abandoned>& abandoned) {
     if (a.now != b.now) return false;
@@ -260,7 +261,7 @@ bool Surpasses(const Possibility& a, const Possibility& b,
     return true;
 }
 
-// Adds `next` unless one that is there surpasses it.
+// Adds `next` unless an existing possibility subsumes it.
 void AddUnlessSurpassed(std::vector<Possibility>& possible, Possibility next,
                         const std::vector<Abandoned>& abandoned) {
     const bool surpassed = std::any_of(possible.begin(), possible.end(), [&](const Possibility& p) {
@@ -282,11 +283,11 @@ bool Grows(const Operation& operation) {
 
 }  // namespace
 
-// ---- The search behind an answer ----
+// Finds the possibilities that are consistent with the response to one operation, the goal.
 
 class AnswerSearch {
   public:
-    // REQUIRES: `goal` is in `before`, which stays as it is while this lives.
+    // REQUIRES: `goal` is pending in `before`, which does not change during the search.
     AnswerSearch(const Possibilities& before, const Pending& goal, const Value& answer)
         : before_(before), goal_(goal), answer_(answer), open_(before.possible_) {
         const bool exact = !goal.doubtful && (goal.read() || goal.adds());
@@ -307,7 +308,7 @@ class AnswerSearch {
         }
     }
 
-    // Breadth first. False if there are more branches than kBranchesMax.
+    // Searches breadth-first. Returns false if there are more than `kBranchesMax` branches.
     bool Run() {
         for (std::size_t i = 0; i < open_.size(); ++i) {
             const Possibility from = std::move(open_[i]);
@@ -319,7 +320,7 @@ class AnswerSearch {
         return true;
     }
 
-    // Those that the answer fits, without a note about the operation.
+    // The possibilities consistent with the response, without any state for the goal.
     std::vector<Possibility>& kept() { return kept_; }
 
   private:
@@ -328,7 +329,8 @@ class AnswerSearch {
         AddUnlessSurpassed(kept_, std::move(possibility), before_.abandoned_);
     }
 
-    // Whether nothing more needs to happen before the answer, from here.
+    // Keeps the variants of `from` that explain the read. Returns true if `from` need not be
+    // extended.
     bool KeepRead(const Possibility& from) {
         const Note* const note = FindNote(from, goal_.call.id);
         if (goal_.doubtful || Fits(from.now, answer_) || AnyFits(goal_.values, answer_) ||
@@ -342,7 +344,7 @@ class AnswerSearch {
         return false;
     }
 
-    // The value that was read can be one that was there only just before the last put or delete.
+    // The read may have observed a value that existed only just before the last put or delete.
     void KeepHidden(const Possibility& from) {
         for (const Pending& other : before_.pending_) {
             if (!other.overwrites() || After({}, *other.call.operation) != answer_) continue;
@@ -365,8 +367,8 @@ class AnswerSearch {
         }
     }
 
-    // A put, now said to have happened just before the last one, can have been seen by every read
-    // that was under way at that moment.
+    // A put that is now linearized just before the last one may have been observed by every read
+    // that was pending at that time.
     void ShowHidden(Possibility& next, const Value& value) const {
         for (const Pending& read : before_.pending_) {
             if (!read.read() || read.doubtful || read.call.id == goal_.call.id) continue;
@@ -408,7 +410,7 @@ class AnswerSearch {
         return false;
     }
 
-    // What else can have taken effect before it.
+    // Queues the successors of `from` in which one more operation takes effect before the goal.
     void Extend(const Possibility& from) {
         for (const Pending& other : before_.pending_) {
             if (other.read() || other.call.id == goal_.call.id) continue;
@@ -424,7 +426,7 @@ class AnswerSearch {
             AddUnlessSurpassed(open_, std::move(next), before_.abandoned_);
             if (open_.size() > Possibilities::kBranchesMax) return;
         }
-        // Of an unknown value it makes no difference whether they did.
+        // Abandoned operations make no difference to an unknown value.
         if (!from.now.known) return;
         for (std::size_t kind = 0; kind < before_.abandoned_.size(); ++kind) {
             const Abandoned& abandoned = before_.abandoned_[kind];
@@ -454,7 +456,7 @@ class AnswerSearch {
         return next;
     }
 
-    // `old` was there while `read` was under way.
+    // Records that the key had the value `old` while `read` was pending.
     void MarkPassed(Possibility& next, const Pending& read, const Content& old,
                     bool overwrites) const {
         const Note* const note = FindNote(next, read.call.id);
@@ -466,7 +468,7 @@ class AnswerSearch {
         if (overwrites) NoteOf(next, read.call.id).hidden = true;
     }
 
-    // Whether the answer is what comes of this put or delete, followed by the goal at once.
+    // Whether this put or delete, immediately followed by the goal, produces the response.
     bool Leads(const Operation& operation) const {
         if (goal_.overwrites()) return false;
         if (goal_.doubtful) return true;
@@ -480,7 +482,7 @@ class AnswerSearch {
         return FitsSearch(number) && number > most_;
     }
 
-    // Whether what the goal has read must be what is there now.
+    // Whether the goal must have read the current value.
     bool Unambiguous(const Possibility& possibility) const {
         if (goal_.doubtful || !goal_.values.empty()) return false;
         if (FindNote(possibility, goal_.call.id) != nullptr) return false;
@@ -495,8 +497,8 @@ class AnswerSearch {
     const Possibilities& before_;
     const Pending& goal_;
     const Value& answer_;
-    bool sums_ = false;     // There are increments to tell values apart, besides the goal.
-    bool growing_ = false;  // Nothing can make the value smaller; then this is where to stop:
+    bool sums_ = false;     // There are increments other than the goal.
+    bool growing_ = false;  // The value can only grow, so branches beyond `most_` are pruned.
     std::int64_t most_ = 0;
     std::vector<Possibility> open_{};
     std::vector<Possibility> kept_{};
@@ -548,7 +550,7 @@ bool Possibilities::Return(OperationId id, const Value& answer) {
     return true;
 }
 
-// Nothing else is under way, and the value is known: most answers.
+// Fast path for the common case: nothing else is pending and the value is known.
 bool Possibilities::ReturnAlone(const Pending& goal, const Value& answer) {
     Content& now = possible_[0].now;
     if (!goal.read()) now.value = After(now.value, *goal.call.operation);
@@ -570,7 +572,7 @@ void Possibilities::Fail(OperationId id) {
     Drop();
 }
 
-// Its place among the abandoned, made if there is none.
+// Returns the index of `operation` in `abandoned_`, adding it if necessary.
 std::size_t Possibilities::KindOf(const Operation& operation) {
     std::size_t kind = 0;
     while (kind < abandoned_.size() && abandoned_[kind].operation != operation) kind += 1;
@@ -601,7 +603,7 @@ void Possibilities::Abandon(OperationId id) {
 }
 
 void Possibilities::StartAnew() {
-    // One of the answers was wrong: what was concluded from them falls with it.
+    // An earlier response may have been wrong, so discard what was concluded from the responses.
     for (const Abandoned& spent : spent_) {
         Abandoned& again = abandoned_[KindOf(spent.operation)];
         const int count = again.count + spent.count;
@@ -624,7 +626,7 @@ void Possibilities::Drop() {
     for (std::size_t i = 0; i < possible_.size(); ++i) {
         bool surpassed = false;
         for (std::size_t j = 0; j < possible_.size() && !surpassed; ++j) {
-            // Of two that are worth the same, the first stays.
+            // Of two equivalent possibilities, keep the first.
             surpassed = i != j && Surpasses(possible_[j], possible_[i], abandoned_) &&
                         (j < i || !Surpasses(possible_[i], possible_[j], abandoned_));
         }
@@ -633,7 +635,7 @@ void Possibilities::Drop() {
     possible_ = std::move(kept);
 }
 
-// What passed by a read in every possibility is told once.
+// Moves the values that `read` may have observed in every possibility into `read.values`.
 void Possibilities::TidyRead(Pending& read) {
     const OperationId id = read.call.id;
     const Note* const first = FindNote(possible_[0], id);
@@ -665,7 +667,7 @@ void Possibilities::Spend(const Operation& operation, std::uint16_t count) {
     spent_.push_back({operation, count});
 }
 
-// What every possibility has used up is no longer to come.
+// Moves abandoned operations that took effect in every possibility to `spent_`.
 void Possibilities::TidyAbandoned() {
     for (std::size_t kind = abandoned_.size(); kind-- > 0;) {
         Abandoned& abandoned = abandoned_[kind];
@@ -691,11 +693,11 @@ void Possibilities::TidyAbandoned() {
     possible_.assign(1, Possibility{});
 }
 
-// ---- The monitor of all keys ----
+// ---- LinearizabilityMonitor ----
 
 namespace {
 
-// What is to be remembered of an operation that was answered.
+// Builds the record of a completed operation.
 Completed CompletedFrom(const Invocation& call, const Value& value, Micros at, EventId event,
                         NodeId answered_by) {
     Completed completed{.client = call.client,

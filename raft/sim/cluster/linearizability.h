@@ -1,4 +1,4 @@
-// Whether what clients were answered can be the work of one machine, one operation at a time.
+// An online linearizability checker for the operations that clients perform on the key-value store.
 #pragma once
 
 #include <cstddef>
@@ -13,92 +13,95 @@
 
 namespace raft::sim {
 
-// ---- What clients ask of one key and are answered ----
+// ---- Operations on one key ----
 //
-// Rule:   §2.1 (what a command does to the machine is fixed: state_machine.h).
+// Commands are deterministic (dissertation §2.1); their semantics match `StateMachine`.
 
-using OperationId = RequestId;             // A request of a client is one operation.
-using Value = std::optional<std::string>;  // Of a key; nothing: the key is absent.
+using OperationId = RequestId;
+using Value = std::optional<std::string>;  // A key's value; nullopt if absent.
 
-// A client asks for the first time.
+// The start of an operation.
 struct Invocation {
     OperationId id = 0;
     ClientId client{};
     std::string key{};
-    std::optional<Operation> operation{};  // Nothing for a read.
+    std::optional<Operation> operation{};  // nullopt for a read.
     Micros at = 0;
     EventId event = 0;
-    NodeId server{};  // Asked first.
+    NodeId server{};  // The server contacted first.
 };
 
-// An answer that no order of the operations explains.
+// A response that no ordering of the operations can explain.
 struct Clash {
-    Phrase detail{};    // One sentence: who clashes with whom, and about what.
-    EventId event = 0;  // The answer.
-    EventId other = 0;  // The answer of the operation that it clashes with, or 0.
+    Phrase detail{};    // One sentence that names the conflicting operations.
+    EventId event = 0;  // The offending response.
+    EventId other = 0;  // The response that it conflicts with, or 0.
 };
 
-// The key's value after the operation, which does to it what the machine does.
+// Returns the key's value after `operation`, as the state machine would compute it.
 [[nodiscard]] Value After(const Value& value, const Operation& operation);
 
-// An operation that was answered.
+// An operation that has received its response.
 struct Completed {
     ClientId client{};
-    std::optional<Operation::Kind> kind{};  // Nothing for a read.
+    std::optional<Operation::Kind> kind{};  // nullopt for a read.
     std::string argument{};                 // "2" of `put x 2`, "5" of `increment n 5`.
-    Value value{};                          // The answer.
+    Value value{};                          // The result.
     NodeId answered_by{};
     Micros asked_at = 0;
     Micros answered_at = 0;
-    EventId event = 0;  // Of the answer.
+    EventId event = 0;  // The response event.
 };
 
-// The last operations on a key that were answered: enough to name the one that a clash is with.
+// The most recent completed operations on a key; used only to explain violations.
 class RecentOperations {
   public:
     static constexpr std::size_t kKept = 32;
 
-    // A command is asked for; it counts even if nobody hears of it again.
+    // Adds an invoked command to the running total, even if it never completes.
     void CountAsked(const Operation& operation);
-    // It certainly had no effect.
+    // Removes a command that certainly had no effect from the running total.
     void CountFailed(const Operation& operation);
     void Add(Completed&& completed);
-    // After a clash, what the key's operations add up to is not known any more.
+    // Invalidates the running total; called after a violation.
     void LoseCount() { total_ = std::nullopt; }
 
-    // Why `answer`, of an operation on `key`, cannot be.
+    // Explains why `answer`, an operation on `key`, is not linearizable.
     [[nodiscard]] Clash Explain(const std::string& key, const Completed& answer) const;
 
   private:
     [[nodiscard]] const Completed* Contradicting(const Completed& answer) const;
 
-    std::vector<Completed> kept_{};  // A ring once it is full.
+    std::vector<Completed> kept_{};  // A ring buffer once it is full.
     std::size_t oldest_ = 0;
-    // Everything that was ever asked to be added; nothing once the key was put or deleted.
+    // Sum of all increments invoked; nullopt after a put, a delete or a negative increment.
     std::optional<std::int64_t> total_ = 0;
 };
 
-// ---- All that can be true of one key ----
+// ---- The possible states of one key ----
 //
-// A possibility is a value that the key can have, with what must have happened for it. An answer
-// keeps those that it fits; before that, each lets operations that are under way take effect, as
-// far as the answer asks for it: no sooner than needed ("just in time": Lowe, Testing for
-// linearizability; the search is Wing and Gong's, with equal and needless branches cut).
+// A possibility is a value that the key may have, together with the pending operations that must
+// have taken effect to produce it. A response keeps the possibilities that are consistent with it.
+// Pending operations are linearized lazily, only as far as the response requires ("just in time":
+// Lowe, Testing for linearizability). The search is Wing and Gong's, with equal and redundant
+// branches pruned.
 //
-//   put 1 |-------|        after the read that said 2, put 2 has taken effect, and put 1
-//   put 2    |-----------  before it or, its answer not being there yet, still will
-//   read         |--| 2
+//     put 1 |-------|        after the read that returned 2, put 2 has taken effect; put 1
+//     put 2    |-----------  either took effect before it or, if it has not returned yet,
+//     read         |--| 2    still may
 //
-// Three things keep the possibilities few.
-// - A put (or delete) of which nobody saw anything can have been hidden by a later one, so whether
-//   it was need not be decided: it is marked `hidden` and stays free.
-// - A read is bound to no place: a possibility lists the values that passed while it was under way.
-// - A possibility that another one surpasses is dropped: the same value, no more of the abandoned
-//   operations used up, no less left to happen or to have been read.
+// Three techniques keep the number of possibilities small:
+// - A put or delete that nobody observed may have been overwritten by a later one. That need not be
+//   decided: it is marked `hidden` and stays available.
+// - A read is not given a linearization point: a possibility lists the values that the key had
+//   while the read was pending.
+// - A possibility is dropped if another subsumes it: same value, no more abandoned operations used,
+//   and at least as much left to take effect or to have been read.
 //
-// Rule:   §6.3, §6.4 (every operation appears to take effect at once, between asking and answer).
+// Dissertation §6.3, §6.4: every operation appears to take effect atomically between its invocation
+// and its response.
 
-// The value of a key, or that anything can be its value.
+// A key's value or, if `known` is false, any value.
 struct Content {
     bool known = true;
     Value value{};
@@ -106,12 +109,12 @@ struct Content {
     bool operator==(const Content&) const = default;
 };
 
-// What a possibility holds about an operation that is under way. None is an empty one.
+// The state of one pending operation in one possibility. A missing state equals the default one.
 struct Note {
     OperationId id = 0;
     bool taken = false;   // It has taken effect.
-    bool hidden = false;  // A put or delete came after its asking: it had room before that.
-    // Of an increment that was taken: its answer. Of a read: the values that passed by.
+    bool hidden = false;  // A put or delete took effect after its invocation and may mask it.
+    // For an increment that took effect: its result. For a read: the values it may have observed.
     std::vector<Content> values{};
 
     bool operator==(const Note&) const = default;
@@ -119,28 +122,29 @@ struct Note {
 
 struct Possibility {
     Content now{};
-    std::vector<Note> notes{};          // By rising id.
-    std::vector<std::uint16_t> used{};  // How many of each kind of abandoned ones took effect.
+    std::vector<Note> notes{};          // Sorted by id.
+    std::vector<std::uint16_t> used{};  // Per kind of abandoned operation: how many took effect.
 
     bool operator==(const Possibility&) const = default;
 };
 
-// An operation that is under way.
+// An operation that has been invoked and has not returned.
 struct Pending {
     Invocation call{};
-    // Asked before the key started anew: any answer will do, and it can have had its effect then.
+    // Any response is accepted. Set if it was invoked before the key was reset, so it may already
+    // have taken effect, and for reads that exceed `kPassedMax`.
     bool doubtful = false;
-    std::vector<Content> values{};  // Of a read: those that passed by in every possibility.
+    std::vector<Content> values{};  // For a read: values observable in all possibilities.
 
     [[nodiscard]] bool read() const { return !call.operation.has_value(); }
-    // A put or delete: leaves the same value, whatever was there.
+    // Whether it is a put or delete, whose result does not depend on the old value.
     [[nodiscard]] bool overwrites() const {
         return !read() && call.operation->kind != Operation::Kind::kIncrement;
     }
     [[nodiscard]] bool adds() const { return !read() && !overwrites(); }
 };
 
-// Operations that may take effect at any time or never; equal ones are one kind.
+// `count` equal operations (one "kind") that may take effect at any time or never.
 struct Abandoned {
     Operation operation{};
     std::uint16_t count = 0;
@@ -148,22 +152,24 @@ struct Abandoned {
     [[nodiscard]] bool adds() const { return operation.kind == Operation::Kind::kIncrement; }
 };
 
+// Checks the linearizability of one key by tracking all its possible states.
 class Possibilities {
   public:
-    // With more branches than this the key is given up: it starts anew.
+    // A search with more branches accepts the response and resets the key to an unknown value.
     static constexpr std::size_t kBranchesMax = 1024;
-    // With more kinds of abandoned operations than this the key is never judged again.
+    // With more kinds of abandoned operations, checking of the key is disabled for good.
     static constexpr std::size_t kAbandonedMax = 128;
-    // Of those whose effect was seen, this many kinds are kept for a doubt about what was seen.
+    // Maximum number of kinds in `spent_`.
     static constexpr std::size_t kSpentMax = 32;
-    // A read by which more values passed than this may have seen anything.
+    // A read that may have observed more values than this becomes unconstrained.
     static constexpr std::size_t kPassedMax = 256;
 
     void Invoke(Invocation&& call);
-    // Whether the answer fits at all; if not, the key starts anew. The operation is over.
-    // REQUIRES for this and the next two: the operation is under way.
+    // Completes the operation. Returns false, and resets the key to an unknown value, if `answer`
+    // is impossible. REQUIRES (here and in the next two): the operation is pending.
     [[nodiscard]] bool Return(OperationId id, const Value& answer);
-    // It had no effect. If what was answered so far needs its effect, it is taken as abandoned.
+    // The operation had no effect. If earlier responses require its effect, it is abandoned
+    // instead.
     void Fail(OperationId id);
     void Abandon(OperationId id);
 
@@ -175,7 +181,7 @@ class Possibilities {
 
     void Remove(OperationId id);
     void StartAnew();
-    void Drop();  // Those that others surpass.
+    void Drop();
     void TidyRead(Pending& read);
     void TidyAbandoned();
     void Spend(const Operation& operation, std::uint16_t count);
@@ -185,40 +191,41 @@ class Possibilities {
     std::vector<Possibility> possible_{Possibility{}};
     std::vector<Pending> pending_{};
     std::vector<Abandoned> abandoned_{};
-    std::vector<Abandoned> spent_{};  // Abandoned, and in effect if all answers were right.
-    bool hopeless_ = false;           // Never judged again.
+    // Abandoned operations that earlier responses showed to have taken effect. A reset makes them
+    // available again.
+    std::vector<Abandoned> spent_{};
+    bool hopeless_ = false;  // Checking of this key has been given up.
 };
 
-// ---- The monitor of all keys ----
+// Checks that every operation appears to take effect at one instant between its invocation and its
+// response (dissertation §6.3, §6.4).
 //
-// Every operation must appear to take effect at one moment between its asking and its answer. The
-// monitor judges each answer when it comes, key by key, since an operation touches one key only
-// (a history is linearizable if it is so for each key). It is a value, and looks only at what is
-// under way, so neither its size nor its cost grows with the run.
+// Each response is checked when it arrives. Keys are checked separately: an operation touches one
+// key, and a history is linearizable if it is so for each key. The monitor is a value and tracks
+// only pending operations, so its size and cost do not grow with the length of the run.
 //
-// It never cries wolf: where too much is open (1,024 branches, 128 different operations of
-// unknown fate) it lets an answer pass.
-//
-// Rule:   §6.3, §6.4.
+// It reports no false positives: when the search is too large (1,024 branches, or 128 kinds of
+// abandoned operations), it accepts the response.
 
 class LinearizabilityMonitor {
   public:
-    // REQUIRES: the id is new.
+    // Starts an operation. REQUIRES: its id is new.
     void Invoke(Invocation call);
 
-    // The answer came. `value` is the key's value after a command (nothing after a delete), or what
-    // a read returned (nothing: no such key). After a clash the key starts anew, with any value, so
-    // that one fault is said once. An operation that is not under way is passed over, here and
-    // below.
+    // Completes an operation and returns the violation, if any. `value` is the key's value after a
+    // command, or the result of a read (nullopt: absent). After a violation the key is reset to an
+    // unknown value, so that one fault is reported once. Here and below, an `id` that is not
+    // pending is ignored.
     [[nodiscard]] std::optional<Clash> Return(OperationId id, const Value& value, Micros at,
                                               EventId event, NodeId answered_by);
-    // It certainly had no effect (refused).
+    // Ends an operation that certainly had no effect, such as a rejected one.
     void Fail(OperationId id);
-    // Nobody will ever say whether it took effect: it may at any time from its asking on, or never.
+    // Ends an operation with an unknown result: it may take effect at any time after its
+    // invocation, or never.
     void Abandon(OperationId id);
 
     [[nodiscard]] std::size_t pending() const { return pending_.size(); }
-    // Of a key; 0 if nothing was ever asked of it.
+    // Number of possible states of `key`; 0 if it was never used.
     [[nodiscard]] std::size_t possibilities(const std::string& key) const;
 
   private:
@@ -229,15 +236,15 @@ class LinearizabilityMonitor {
     };
     struct Place {
         OperationId id = 0;
-        std::size_t key = 0;  // Into keys_.
+        std::size_t key = 0;  // Index into `keys_`.
     };
 
     [[nodiscard]] std::size_t KeyOf(const std::string& name);
-    // Where the operation is under way, which it is no longer; null if it was not.
+    // Removes the operation from `pending_` and returns its key; null if it was not pending.
     [[nodiscard]] Key* TakePlace(OperationId id);
 
     std::vector<Key> keys_{};             // In order of first use.
-    std::vector<std::size_t> by_name_{};  // Into keys_, in order of name.
+    std::vector<std::size_t> by_name_{};  // Indices into `keys_`, sorted by name.
     std::vector<Place> pending_{};
 };
 

@@ -1,4 +1,4 @@
-// Messages leave, arrive, or are lost.
+// Message sending, delivery and loss.
 
 #include "raft/sim/cluster/links.h"
 
@@ -53,7 +53,7 @@ void DeliverNow(Simulation& sim, Network::Slot slot, Stepping stepping) {
     sim.delivered += 1;
     const EventId id = sim.NoteMessage(MessageFate::kDelivered, flight, flight.cause);
     const NodeId from = flight.message.from;
-    // A connection's end comes behind all that was sent on it.
+    // The receiver notices a closed connection after the messages that were sent on it.
     const bool ends =
         sim.options.node.suspect_after != 0 && sim.servers.Has(from) && !sim.servers[from].up();
     sim.servers.GiveLast(sim, sim.servers[to], Input::Kind::kMessage, id, slot,

@@ -1,20 +1,21 @@
-// What happens to a message between its sender and its receiver, with its events.
+// Sends, delivers and loses messages between servers, and emits the corresponding events.
 #pragma once
 
 #include "raft/sim/cluster/simulation.h"
 
 namespace raft::sim {
 
-// Puts it on its link.
+// Puts `message` on its link and schedules its arrival. It may be duplicated at random.
 void SendMessage(Simulation& sim, Message&& message, EventId cause);
-// Puts its arrival on the agenda, if it has one.
+// Queues the message's arrival or loss, unless it is held or awaits manual delivery.
 void ScheduleMessage(Simulation& sim, Network::Slot slot);
-// Its time has come: it reaches its receiver, or dies.
+// Handles a message's queue item: delivers the message or loses it.
 void OnMessageDue(Simulation& sim, Network::Slot slot, Stepping stepping);
-// It reaches its receiver, unless the link is cut or the receiver is down.
+// Delivers the message, or loses it if the link is cut or the receiver is down.
 void DeliverNow(Simulation& sim, Network::Slot slot, Stepping stepping = Stepping::kByStages);
 void LoseMessage(Simulation& sim, Network::Slot slot, LossReason reason, EventId cause);
-// Its receiver will miss it, if it was its leader's.
+// If `lost` is the first message that its receiver has missed from its leader since the election
+// timer was reset, remembers `event` as the cause of a later election timeout.
 void NoteSilence(Simulation& sim, const Message& lost, EventId event);
 
 }  // namespace raft::sim

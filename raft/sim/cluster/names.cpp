@@ -1,4 +1,4 @@
-// The words of enumerators. Programs outside rely on them.
+// Enumerator names. External programs depend on them, so they must not change.
 
 #include "raft/sim/cluster/names.h"
 

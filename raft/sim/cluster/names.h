@@ -1,7 +1,7 @@
-// The one word for each enumerator, as scripts and JSON write it in every language.
+// The names of enumerators as they appear in scripts and JSON. They are never translated.
 //
-// Each is a switch, so the compiler asks for the word of a new enumerator. Behind the last
-// enumerator comes null: that is how EveryName finds the end.
+// Each function is a switch, so the compiler reports a missing enumerator. Each returns null for a
+// value past the last enumerator, which is how `AllEnumNames` finds the end.
 #pragma once
 
 #include <vector>
@@ -34,7 +34,7 @@ namespace raft {
 [[nodiscard]] const char* NameOf(LeaseReason reason);
 [[nodiscard]] const char* NameOf(Timer timer);
 
-// The words of one kind, in the order of its enumerators.
+// Returns the names of all enumerators of `Kind`, in order.
 template <class Kind>
 [[nodiscard]] std::vector<const char*> EveryName() {
     std::vector<const char*> names;

@@ -1,4 +1,4 @@
-// What becomes of a message, and when.
+// Decides the latency, loss and duplication of messages, and tracks holds and cut links.
 
 #include "raft/sim/cluster/network.h"
 
@@ -58,7 +58,7 @@ Network::Slot Network::Put(Message&& message, std::uint32_t link, Micros now) {
     flight.injected = false;
     flight.held = Held(message);
     flight.link = link;
-    // What Remove has left there owns nothing.
+    // `Remove` left a message that owns nothing, so it needs no destruction.
     std::construct_at(&flight.message, std::move(message));
     return slot;
 }
@@ -71,7 +71,7 @@ Network::Slot Network::Send(Message&& message, Micros now, const ClusterOptions&
     Flight& flight = flights_[slot];
     flight.due_at = due_at;
     flight.waits = by_hand;
-    // Whoever delivers by hand decides what is lost, too.
+    // There is no random loss under manual delivery.
     if (by_hand) return slot;
     const LinkSettings* const own = SettingsOf(link);
     const Millionths loss = own == nullptr ? options.loss : own->loss.value_or(options.loss);
@@ -107,7 +107,7 @@ bool Network::ChanceDuplicates(const ClusterOptions& options) {
 void Network::Remove(Slot slot) {
     Flight& flight = flights_[slot];
     flight.id = 0;
-    // Entries are shared and can be large: they go with the message, not with its place.
+    // Release the message's entries now, not when the slot is reused: they can be large.
     flight.message.body.emplace<TimeoutNow>();
     flights_.Free(slot);
 }
@@ -121,7 +121,7 @@ Micros Network::DrawDue(std::size_t link, Micros now, const ClusterOptions& opti
         return due;
     }
     if (link == kNoLink) return due;
-    // First in, first out on each link: nothing arrives before what was sent before it.
+    // Each link is FIFO: a message never arrives before an earlier one.
     if (link >= latest_due_.size()) latest_due_.resize(std::size_t{servers_} * servers_, 0);
     Micros& latest = latest_due_[link];
     due = std::max(due, latest);
@@ -129,7 +129,7 @@ Micros Network::DrawDue(std::size_t link, Micros now, const ClusterOptions& opti
     return due;
 }
 
-// ---- By hand ----
+// ---- Manual control ----
 
 template <class Test>
 std::vector<Network::Slot> Network::Those(const Test& test) const {
@@ -156,7 +156,7 @@ std::vector<Network::Slot> Network::Hold(const MessageFilter& filter) {
         Flight& flight = flights_[slot];
         if (flight.held) continue;
         flight.held = true;
-        flight.doomed = false;  // Now in safe hands.
+        flight.doomed = false;  // A held message is not lost at random.
         changed.push_back(slot);
     }
     return changed;
@@ -253,7 +253,7 @@ void Network::SetLoss(NodeId from, NodeId to, Millionths loss) {
     SettingsFor(from, to).loss = loss;
 }
 
-// ---- Looking ----
+// ---- Queries ----
 
 std::vector<Network::Slot> Network::Matching(const MessageFilter& filter) const {
     return Those([&](const Flight& flight) { return Matches(filter, flight.message); });

@@ -1,4 +1,4 @@
-// What is on its way between servers, and what each link does to it.
+// The simulated network: messages in flight, latency, loss, duplication and partitions.
 #pragma once
 
 #include <algorithm>
@@ -17,16 +17,15 @@
 
 namespace raft::sim {
 
-// ---- Things that come and go, each in a numbered place that the next one takes over ----
-//
-// Once it has grown to the most things alive at a time, putting and taking use no fresh memory.
+// An object pool addressed by slot number. Freed slots are reused, so it stops allocating once it
+// has reached its peak size.
 
 template <class Thing>
 class Slab {
   public:
     using Slot = std::uint32_t;
 
-    // A place whose thing is whatever was left there: for things worth filling in where they are.
+    // Takes a slot. Its object keeps whatever value was left there; the caller fills it in.
     Slot Claim() {
         if (free_.empty()) {
             MakeRoom(free_, kUsual);
@@ -37,10 +36,10 @@ class Slab {
         free_.pop_back();
         return slot;
     }
-    // Gives a place back as it is. REQUIRES: the place is taken.
+    // Releases a slot without touching its object. REQUIRES: the slot is taken.
     void Free(Slot slot) { free_.push_back(slot); }
 
-    // REQUIRES: the place is taken.
+    // Moves the object out and releases the slot. REQUIRES: the slot is taken.
     Thing Take(Slot slot) {
         Thing thing = std::move(things_[slot]);
         free_.push_back(slot);
@@ -49,7 +48,7 @@ class Slab {
 
     [[nodiscard]] Thing& operator[](Slot slot) { return things_[slot]; }
     [[nodiscard]] const Thing& operator[](Slot slot) const { return things_[slot]; }
-    // Every place, the free ones included: what Free or Take left there.
+    // All slots, including free ones with whatever `Free` or `Take` left there.
     [[nodiscard]] const std::vector<Thing>& places() const { return things_; }
     [[nodiscard]] std::size_t size() const { return things_.size() - free_.size(); }
     [[nodiscard]] bool empty() const { return size() == 0; }
@@ -60,35 +59,34 @@ class Slab {
     std::vector<Slot> free_{};
 };
 
-// ---- Messages on their way ----
+// ---- Messages in flight ----
 //
-// The network decides what becomes of a message and until when; the cluster does it when its moment
-// has come. A message is on its link from its sending until it arrives, is lost, or is dropped.
+// The network decides each message's fate and time; the simulation carries that out when it is due.
+// A message is in flight from when it is sent until it is delivered, lost or dropped.
 
-// Of a made-up message that names a server which is not there.
+// The link index of an injected message that names a nonexistent server.
 constexpr std::uint32_t kNoLink = ~0U;
 
-// A message on its link.
 struct Flight {
-    MessageId id = 0;  // 0: a free place.
+    MessageId id = 0;  // 0 marks a free slot.
     Message message{};
     Micros sent_at = 0;
-    Micros due_at = 0;   // When it would arrive, were it left alone. Says nothing while it `waits`.
-    Micros dies_at = 0;  // When it dies half-way, if it is `doomed`.
-    bool doomed = false;           // Lost by chance: decided when it was sent.
-    bool waits = false;            // For "deliver": sent under manual delivery, or injected.
-    bool injected = false;         // Made up by hand: waits under automatic delivery, too.
-    bool held = false;             // Some hold matches it.
-    std::uint32_t link = kNoLink;  // By LinkOf.
+    Micros due_at = 0;             // Planned arrival time; meaningless while `waits` is set.
+    Micros dies_at = 0;            // If `will_be_lost`: the time of the loss, halfway to `due_at`.
+    bool doomed = false;           // Random loss, decided when it is sent.
+    bool waits = false;            // Awaits a `deliver` command (manual delivery, or injected).
+    bool injected = false;         // Injected by hand; waits even under automatic delivery.
+    bool held = false;             // Matches a hold filter.
+    std::uint32_t link = kNoLink;  // Its `LinkIndex`.
     EventId cause = 0;             // The event that put it on the link.
 
-    // When it arrives by itself; nothing while it is held or waits to be told.
+    // The arrival time; nullopt while it is held or awaits manual delivery.
     [[nodiscard]] std::optional<Micros> due() const;
-    // When something becomes of it by itself: it arrives, or dies.
+    // The time of its arrival or loss; nullopt in the same cases as `due`.
     [[nodiscard]] std::optional<Micros> next() const;
 };
 
-// What a link has of its own; what it lacks is the options' value.
+// Overrides for one direction of a link. Unset fields fall back to `ClusterOptions`.
 struct LinkSettings {
     NodeId from{};
     NodeId to{};
@@ -96,7 +94,7 @@ struct LinkSettings {
     std::optional<Millionths> loss{};
 };
 
-// Numbers the links from 0 on, those of a new server after all others.
+// Returns a dense, 0-based index for the directed link. Adding a server changes no existing index.
 [[nodiscard]] constexpr std::size_t LinkOf(NodeId from, NodeId to) {
     const std::size_t a = Number(from) - 1;
     const std::size_t b = Number(to) - 1;
@@ -104,61 +102,63 @@ struct LinkSettings {
     return most * most + a + b * std::size_t{a >= b};
 }
 
-// What is kept by link begins with room for those of eight servers.
+// Per-link tables start with capacity for eight servers.
 constexpr std::size_t kFewLinks = 64;
 
+// Holds the messages in flight and the state of every directed link. Emits no events.
 class Network {
   public:
     using Slot = Slab<Flight>::Slot;
 
     Network() = default;
     Network(std::uint32_t servers, std::uint64_t seed);
-    // Other chances from now on; links keep their settings.
+    // Restarts the random stream from `seed`. Link settings are kept.
     void Reseed(std::uint64_t seed);
-    // One more server, behind all others.
+    // Adds one server, with the next id.
     void Grow();
 
     // ---- Sending ----
 
-    // Puts a message on its link. Under manual delivery it waits there to be told.
+    // Puts a message on its link and draws its latency and loss. Under manual delivery it waits for
+    // a `deliver` command instead.
     Slot Send(Message&& message, Micros now, const ClusterOptions& options);
     Slot Inject(Message message, Micros now);
-    // A second copy, under its own id and with its own latency.
+    // Adds a copy of a message, with its own id and latency.
     Slot Duplicate(Slot original, Micros now, const ClusterOptions& options);
-    // Whether chance copies the message just sent.
+    // Draws whether the message just sent is duplicated. Always false under manual delivery.
     [[nodiscard]] bool ChanceDuplicates(const ClusterOptions& options);
-    // Takes it off its link; what is still wanted of it has been moved away before.
+    // Removes a message from the network. Move out anything still needed first.
     void Remove(Slot slot);
 
-    // ---- By hand ----
+    // ---- Manual control ----
 
     void Delay(Slot slot, Micros by) { flights_[slot].due_at += by; }
-    // Messages in flight that match are held from now on, and later ones when they are sent.
-    // Returns those that were not held before, oldest first.
+    // Holds all current and future messages that match `filter`. Returns the newly held ones,
+    // oldest first.
     std::vector<Slot> Hold(const MessageFilter& filter);
-    // Ends every hold inside the filter. Returns the messages that no hold matches any more, oldest
-    // first; they arrive when they would have, or now if that has passed. Nothing when there was no
-    // such hold.
+    // Removes every hold that is a subset of `filter`. Returns the messages that are no longer
+    // held, oldest first; each arrives at its original time, or now if that has passed. Returns
+    // nullopt if there was no such hold.
     std::optional<std::vector<Slot>> Release(const MessageFilter& filter, Micros now);
-    // Manual: everything in flight waits to be told. Automatic: what waited gets a fresh latency
-    // from now, but for what was made up. Returns what changed, oldest first.
+    // Switches the delivery mode. Manual: all messages in flight wait. Automatic: waiting messages,
+    // except injected ones, get a new latency from `now`. Returns those that changed, oldest first.
     std::vector<Slot> SetDelivery(Drive delivery, Micros now, const ClusterOptions& options);
 
     // ---- Links ----
 
-    // The event that cut it last. REQUIRES: it is cut.
+    // Set and get the event that last cut the link. REQUIRES: the link is cut.
     void NoteCut(NodeId from, NodeId to, EventId event) { cut_events_[LinkOf(from, to)] = event; }
     [[nodiscard]] EventId CutEvent(NodeId from, NodeId to) const {
         return cut_events_[LinkOf(from, to)];
     }
-    // Both say whether that changed anything.
+    // Cut or heal one direction. Both return whether that changed anything.
     bool Cut(NodeId from, NodeId to);
     bool Heal(NodeId from, NodeId to);
     [[nodiscard]] bool IsCut(NodeId from, NodeId to) const { return IsCut(LinkBetween(from, to)); }
     [[nodiscard]] bool IsCut(std::size_t link) const {
         return link < cut_.size() && cut_[link] != 0;
     }
-    // The directions that are cut, in order of sender, then receiver.
+    // A directed link. `cuts` returns those that are cut, sorted by sender, then receiver.
     struct Direction {
         NodeId from{};
         NodeId to{};
@@ -166,40 +166,40 @@ class Network {
         bool operator==(const Direction&) const = default;
     };
     [[nodiscard]] std::vector<Direction> cuts() const;
-    // One direction; stays until set again.
+    // Override the options for one direction, until set again.
     void SetLatency(NodeId from, NodeId to, Range latency);
     void SetLoss(NodeId from, NodeId to, Millionths loss);
     [[nodiscard]] const std::vector<LinkSettings>& settings() const { return settings_; }
 
-    // ---- Looking ----
+    // ---- Queries ----
 
-    // Everything on its way, oldest first.
+    // All messages in flight, oldest first.
     [[nodiscard]] std::vector<const Flight*> InFlight() const;
     [[nodiscard]] const Flight* Find(MessageId id) const;
     [[nodiscard]] std::size_t size() const { return flights_.size(); }
     [[nodiscard]] bool empty() const { return flights_.empty(); }
-    // How many messages have room: the most that were ever in flight at a time.
+    // The number of slots, which is the peak number of messages in flight.
     [[nodiscard]] std::size_t room() const { return flights_.places().size(); }
     [[nodiscard]] const std::vector<MessageFilter>& holds() const { return holds_; }
 
     [[nodiscard]] Flight& at(Slot slot) { return flights_[slot]; }
     [[nodiscard]] const Flight& at(Slot slot) const { return flights_[slot]; }
     [[nodiscard]] std::optional<Slot> SlotOf(MessageId id) const;
-    // What matches, oldest first.
+    // The messages that match `filter`, oldest first.
     [[nodiscard]] std::vector<Slot> Matching(const MessageFilter& filter) const;
-    // The oldest match; held ones only with `held_too`.
+    // The oldest message that matches `filter`. Held messages count only if `held_too`.
     [[nodiscard]] std::optional<Slot> Oldest(const MessageFilter& filter, bool held_too) const;
 
   private:
-    // A new message on its link, due at `now`.
+    // Adds a message that is due at `now`.
     Slot Put(Message&& message, std::uint32_t link, Micros now);
-    // LinkOf, or kNoLink.
+    // Returns the `LinkIndex`, or `kNoLink` if either server does not exist.
     [[nodiscard]] std::uint32_t LinkBetween(NodeId from, NodeId to) const;
     [[nodiscard]] const LinkSettings* SettingsOf(std::size_t link) const;
     LinkSettings& SettingsFor(NodeId from, NodeId to);
-    // When a message that leaves now arrives.
+    // Draws the arrival time of a message sent at `now`.
     Micros DrawDue(std::size_t link, Micros now, const ClusterOptions& options);
-    // The flights that pass the test, oldest first.
+    // The messages that satisfy `test`, oldest first.
     template <class Test>
     [[nodiscard]] std::vector<Slot> Those(const Test& test) const;
     [[nodiscard]] bool Held(const Message& message) const;
@@ -209,16 +209,18 @@ class Network {
     MessageId last_id_ = 0;
     Slab<Flight> flights_{};
     std::vector<MessageFilter> holds_{};
-    std::vector<std::uint8_t> cut_{};          // By LinkOf, as far as any was ever cut.
-    std::vector<EventId> cut_events_{};        // Likewise.
-    std::vector<LinkSettings> settings_{};     // Few: only links with something of their own.
-    std::vector<std::uint16_t> setting_of_{};  // By LinkOf: which of those, from 1; 0: none.
-    std::vector<Micros> latest_due_{};         // By LinkOf; empty while messages may overtake.
+    std::vector<std::uint8_t> cut_{};       // By `LinkIndex`, grown on demand.
+    std::vector<EventId> cut_events_{};     // Likewise.
+    std::vector<LinkSettings> settings_{};  // Only links that have overrides.
+    // By `LinkIndex`: 1-based index into `settings_`, or 0.
+    std::vector<std::uint16_t> setting_of_{};
+    // By `LinkIndex`, for FIFO order; empty if reordering is on.
+    std::vector<Micros> latest_due_{};
 };
 
-// Whether the message is one of those that the filter means. AppendEntries includes heartbeats.
+// Whether `message` matches `filter`. The type AppendEntries includes heartbeats.
 [[nodiscard]] bool Matches(const MessageFilter& filter, const Message& message);
-// Whether everything that `inner` means is meant by `outer` too.
+// Whether every message that matches `inner` also matches `outer`.
 [[nodiscard]] bool Inside(const MessageFilter& inner, const MessageFilter& outer);
 
 }  // namespace raft::sim

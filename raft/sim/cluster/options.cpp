@@ -1,4 +1,4 @@
-// What follows from the options of a cluster.
+// Option lookup, and selection of the hidden bug.
 
 #include "raft/sim/cluster/options.h"
 
@@ -21,7 +21,7 @@ NodeOptions OptionsOfNodes(const ClusterOptions& options) {
 }
 
 bool CanBeHidden(Rule rule) {
-    return rule != Rule::kBoundClockDrift;  // It is about leases alone.
+    return rule != Rule::kBoundClockDrift;  // It affects only leases.
 }
 
 Rule HiddenRule(std::uint32_t number) {

@@ -1,4 +1,4 @@
-// What can be set about a cluster as a whole, at any time ("set NAME VALUE"): one row an option.
+// Cluster-wide options, which `set NAME VALUE` can change at any time, and their table.
 #pragma once
 
 #include <cstdint>
@@ -10,30 +10,32 @@
 
 namespace raft::sim {
 
-// Whether something happens by itself as time passes, or only when told.
+// Whether something happens automatically as time passes, or only on command.
 enum class Drive : std::uint8_t { kAuto, kManual };
 
-// How a `get` reads that names no mode.
+// How a `get` without an explicit mode reads.
 enum class DefaultRead : std::uint8_t {
     kReadIndex,
-    kLeader,  // The own state of whoever believes that it leads.
-    kLocal,   // The own state of any server.
+    kLeader,  // The local state of any server that believes it is the leader.
+    kLocal,   // The local state of any server.
 };
 
+// Each option is described for users in `kOptions` below.
 struct ClusterOptions {
-    NodeOptions node{};  // The same for every server; lengths are on each server's own clock.
+    NodeOptions node{};  // The same for all servers; durations are on each server's own clock.
 
-    Range latency{5 * kMillisecond, 15 * kMillisecond};  // Of a message, one way.
+    Range latency{5 * kMillisecond, 15 * kMillisecond};  // One-way message latency.
     Millionths loss = 0;
     Millionths duplicate = 0;
     bool reorder = false;  // Whether a message may overtake an earlier one on its link.
-    Range fsync{kMillisecond, kMillisecond};  // How long one write takes to reach the disk.
-    Micros tick = kMillisecond;  // The length of one tick told by hand, on the server's own clock.
-    std::uint32_t sessions = 0;  // Client sessions kept, the last used ones; 0 keeps all (§6.3).
-    std::uint32_t snapshot_every = 0;  // A server compacts its log after this many applied entries
-                                       // (§5.1); 0: never by itself.
+    Range fsync{kMillisecond, kMillisecond};  // Duration of one disk write.
+    Micros tick = kMillisecond;               // Duration of one manual tick, on the server's clock.
+    std::uint32_t sessions = 0;  // Most client sessions kept (LRU); 0 keeps all (§6.3).
+    // A server compacts its log after this many applied entries (§5.1); 0: never automatically.
+    std::uint32_t snapshot_every = 0;
 
-    // One rule, drawn by this number, is broken in secret: whoever plays finds out which. 0: none.
+    // If nonzero, selects a bug that is injected secretly for the player to find (see
+    // `HiddenRule`).
     std::uint32_t hidden_rule = 0;
 
     Drive clock = Drive::kAuto;
@@ -41,8 +43,8 @@ struct ClusterOptions {
     Drive persist = Drive::kAuto;
     Drive apply = Drive::kAuto;
 
-    // What real systems build around the protocol; their rows below say more.
-    Micros evict_after = 0;  // These three: 0 is never.
+    // Features that real systems add around the protocol.
+    Micros evict_after = 0;  // In these three, 0 means never.
     Micros rejoin_after = 0;
     Micros admit_after = 0;
     bool auto_join = false;
@@ -53,21 +55,21 @@ struct ClusterOptions {
     bool error_at_step_down = false;
     bool hand_over = false;
     bool restart_fresh = false;
-    // The place in Profiles() of the last `like`. It is shown, and decides nothing.
+    // Index into `Profiles()` of the last `like` command. For display only.
     std::uint8_t like = 0;
 
     bool operator==(const ClusterOptions&) const = default;
 };
 
-// What each server is given: the options, with the rule broken that is broken in secret. Whatever
-// is shown of them is ClusterOptions::node, which knows nothing of it.
+// Returns the options that each node runs with: `options.node` plus the hidden bug, if any. The
+// user interface shows `options.node`, which does not reveal that bug.
 [[nodiscard]] NodeOptions OptionsOfNodes(const ClusterOptions& options);
-// The rule that a number draws, the same one everywhere, of those that can be hidden.
+// Deterministically maps `number` to one of the rules that can be broken secretly.
 [[nodiscard]] Rule HiddenRule(std::uint32_t number);
-// Whether what is done to servers, disks and messages can show that it is broken.
+// Whether faults of servers, disks and messages suffice to reveal that `rule` is broken.
 [[nodiscard]] bool CanBeHidden(Rule rule);
 
-// How a cluster begins: S1.. vote, then come learners, then servers in no configuration.
+// The initial servers, numbered from S1: voters, then learners, then spares in no configuration.
 struct ClusterShape {
     std::uint32_t voters = 5;
     std::uint32_t learners = 0;
@@ -79,7 +81,7 @@ struct ClusterShape {
 
 constexpr std::uint32_t kServersMax = 99;
 
-// ---- The options of `set`: where each stands, how it is written, what it does ----
+// ---- The options of `set`: storage, syntax and description ----
 
 enum class OptionName : std::uint8_t {
     kElectionTimeout,
@@ -107,7 +109,7 @@ enum class OptionName : std::uint8_t {
     kLease,
     kClockDriftBound,
     kHiddenRule,
-    // From here on: where real systems differ from the paper.
+    // The rest model how real systems differ from the paper.
     kTrust,
     kElectionTimer,
     kSuspectAfter,
@@ -129,10 +131,11 @@ enum class OptionName : std::uint8_t {
     kRestartFresh,
 };
 
+// The syntax of an option's value.
 enum class OptionKind : std::uint8_t {
     kRange,
     kDuration,
-    kShare,  // Up to 100%.
+    kShare,  // A percentage, at most 100%.
     kRatio,  // At least 1.
     kCount,
     kOnOff,
@@ -148,16 +151,19 @@ enum class OptionKind : std::uint8_t {
     kDefaultRead,    // readindex|leader|local
 };
 
-// An election timeout has two ends.
+// A range stored in two separate fields, as the election timeout is.
 struct Ends {
     Micros* low;
     Micros* high;
 };
-// Lengths, shares and ratios are the same numbers; OptionKind tells them apart.
+// Points to an option's value. Durations, fractions and ratios all use `std::int64_t`; `OptionKind`
+// tells them apart.
 using OptionPlace =
     std::variant<Range*, Ends, std::int64_t*, std::uint32_t*, bool*, Drive*, Backoff*, PreVote*,
                  Membership*, Trust*, LeaderDisk*, DefaultRead*>;
 
+// Describes one option: its script name, an accessor for its value, its syntax, an example value
+// (`form`) and its help text (`sentence`).
 struct OptionRow {
     const char* name;
     OptionName which;
@@ -165,8 +171,8 @@ struct OptionRow {
     OptionKind kind;
     const char* form;
     Words sentence;
-    Micros least = 0;         // Of lengths of time.
-    const char* source = "";  // Where to read on: the dissertation, or a real system.
+    Micros least = 0;         // Minimum value, for durations.
+    const char* source = "";  // A dissertation section or a real system.
 };
 
 template <auto kMember>
@@ -181,10 +187,10 @@ inline OptionPlace ElectionTimeout(ClusterOptions& options) {
     return Ends{&options.node.election_timeout_min, &options.node.election_timeout_max};
 }
 
-// Of timeouts and heartbeats: with a shorter one nothing else would ever happen.
+// The minimum timeout and heartbeat interval. Shorter timers would flood the simulation.
 constexpr Micros kTimerMin = 100;
 
-// Every enumerator of OptionName once.
+// One entry for each `OptionName`.
 inline constexpr OptionRow kOptions[] = {
     {"election-timeout", OptionName::kElectionTimeout, &ElectionTimeout, OptionKind::kRange,
      "150ms..300ms", _("How long a follower waits for a leader before it stands for election."),

@@ -1,4 +1,4 @@
-// The refusals that more than one command gives.
+// Error messages shared by several commands.
 
 #include "raft/sim/cluster/outcome.h"
 

@@ -1,4 +1,4 @@
-// Whether a command was done, and if not, why.
+// The result of executing a command, and errors shared by several commands.
 #pragma once
 
 #include <cstdint>
@@ -12,36 +12,39 @@
 
 namespace raft::sim {
 
-// Why a command was not done. The cluster is then as it was before.
+// Why a command was not executed. A refused command leaves the cluster unchanged.
 struct Refusal {
+    // `kUnknown`: it names something that does not exist. `kRefused`: the current state forbids it.
+    // `kExpect`: an expectation did not hold.
     enum class Code : std::uint8_t { kUnknown, kRefused, kExpect };
 
     Code code = Code::kRefused;
     Phrase error{};  // One sentence.
 };
 
-// Something in how the cluster is now forbids it.
+// Returns an error with code `kRefused`.
 [[nodiscard]] inline Refusal Refused(Phrase why) {
     return {Refusal::Code::kRefused, std::move(why)};
 }
 
-// Words about {server}.
+// Formats `words`, replacing {server} with the server's name.
 [[nodiscard]] Phrase About(NodeId server, const Words& words);
-// A gap for what can be typed back: it stands whole there, up to a page.
+// Returns a format argument for text that the user can type back in. The text appears in full, up
+// to 2,000 bytes.
 [[nodiscard]] Gap Typed(std::string_view gap, std::string text);
 
-// ---- Of commands that move time ----
+// ---- Errors of commands that advance time ----
 
 [[nodiscard]] Refusal TooLong();
 [[nodiscard]] Refusal TooManySteps(std::uint32_t most);
-// What is stepped to cannot come any more, or not so soon.
+// The target of a `step` was not reached: the event queue is empty, or a limit was hit.
 [[nodiscard]] Refusal NothingDue(bool moved);
 [[nodiscard]] Refusal NotReached(std::uint32_t events);
 
-// Of goto and unmark.
+// For `goto` and `unmark`.
 [[nodiscard]] Refusal NoBookmark(const std::string& text);
 
-// Nothing: it was done.
+// nullopt on success. Note that an `Outcome` converts to true on failure.
 using Outcome = std::optional<Refusal>;
 
 }  // namespace raft::sim

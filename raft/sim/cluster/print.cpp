@@ -1,4 +1,4 @@
-// How what commands speak about is written: servers, lengths of time, entries, conditions.
+// Formats servers, durations, entries and conditions in script syntax.
 
 #include "raft/sim/cluster/print.h"
 
@@ -11,11 +11,11 @@
 
 namespace raft::sim {
 
-// ---- What commands speak about ----
+// ---- Values ----
 
 namespace {
 
-// value / scale as a decimal, exactly, without zeros at its end. REQUIRES: value >= 0.
+// Formats value / scale as an exact decimal without trailing zeros. REQUIRES: value >= 0.
 std::string PrintDecimal(std::int64_t value, std::int64_t scale) {
     std::string text = std::to_string(value / scale);
     std::int64_t rest = value % scale;
@@ -28,7 +28,7 @@ std::string PrintDecimal(std::int64_t value, std::int64_t scale) {
     return text;
 }
 
-// A key where an entry is written: "-x" would read as the deletion of x.
+// Formats a key within an entry. "-x" is quoted because it would parse as the deletion of x.
 std::string PrintKey(const std::string& key) {
     return key.starts_with('-') ? PrintText(key) : PrintName(key);
 }
@@ -131,7 +131,7 @@ std::string PrintEntryContent(const Entry& entry) {
         case Operation::Kind::kIncrement:
             return PrintKey(operation.key) + "+=" + std::to_string(operation.amount);
         case Operation::Kind::kDelete:
-            // A key ">" would make an arrow with the sign before it.
+            // A key that starts with ">" would form "->" with the preceding sign.
             return "-" + (operation.key.starts_with('>') ? PrintText(operation.key)
                                                          : PrintName(operation.key));
     }
@@ -277,7 +277,7 @@ std::string PrintSelector(const MessageSelector& selector) {
     return filter.empty() ? which : filter + " " + which;
 }
 
-// ---- What a word is ----
+// ---- Tokens ----
 
 bool IsBlank(char c) {
     return c == ' ' || c == '\t' || c == '\r' || c == '\v' || c == '\f';

@@ -1,4 +1,4 @@
-// How the things of a cluster are written, so that the command language reads them again.
+// Formats simulation values in script syntax, so that the command parser can read them back.
 #pragma once
 
 #include <array>
@@ -22,7 +22,7 @@ namespace raft::sim {
 [[nodiscard]] std::string PrintRate(Millionths rate);        // "1.5"
 [[nodiscard]] std::string PrintText(std::string_view text);  // In quotes.
 [[nodiscard]] std::string PrintName(std::string_view text);  // In quotes only if it must be.
-// What is under a key: "1", "none" where nothing is.
+// Formats a key's value: "1", or "none" if the key is absent.
 [[nodiscard]] std::string PrintHeld(const std::optional<std::string>& value);
 [[nodiscard]] std::string PrintOperation(const Operation& operation);              // "put x 1"
 [[nodiscard]] std::string PrintConfiguration(const Configuration& configuration);  // "{S1 S2}+{S3}"
@@ -38,20 +38,20 @@ namespace raft::sim {
 [[nodiscard]] std::string PrintFilter(const MessageFilter& filter);  // "AppendEntries S1 -> S3"
 [[nodiscard]] std::string PrintSelector(const MessageSelector& selector);  // "#17", or a filter.
 
-// ---- What a word is ----
+// ---- Tokens ----
 
 [[nodiscard]] bool IsBlank(char c);
-// How many bytes of `text` from `at` on make one word.
+// Returns the length in bytes of the word that starts at `text[at]`; 0 if none starts there.
 [[nodiscard]] std::size_t WordLength(std::string_view text, std::size_t at);
-// Whether it can stand as it is where a name or a value is read.
+// Whether `text` can be used as a name or value without quotes.
 [[nodiscard]] bool IsPlain(std::string_view text);
 
-// ---- Fixed words ----
+// ---- Keywords ----
 
-// Of goto, beside moments and bookmarks.
+// The keywords that `goto` accepts besides times and bookmarks.
 inline constexpr std::array<const char*, 3> kPlaceWords = {"start", "end", "event"};
 
-// The kinds of events, as JSON and the question `events` name them.
+// The event kinds, as named in JSON and by the `events` query.
 // clang-format off
 inline constexpr const char* kEventKinds[] = {
     "role", "term", "timer", "timeout", "leader", "vote", "vote-refused", "vote-counted", "prevote",

@@ -1,7 +1,7 @@
-// The only randomness of the simulation: a number sequence that is part of the cluster's value.
+// The simulation's only source of randomness: deterministic generators stored in the cluster.
 //
-// Each part of a cluster (the network, the clients, the disks, every server) draws from a stream of
-// its own, so that what one of them draws never shifts what another will draw.
+// The network, the clients, the disks and each server use separate streams, so that a draw by one
+// never changes the numbers that another gets.
 #pragma once
 
 #include <cstdint>
@@ -11,10 +11,10 @@
 
 namespace raft::sim {
 
-// Names a stream of a seed. A server's stream is kServers plus its number.
+// Identifies a random stream. Server n uses `kServers` + n.
 enum class Stream : std::uint64_t { kNetwork = 1, kClients = 2, kDisks = 3, kServers = 1000 };
 
-// Where a stream begins. Different streams of one seed have nothing visible in common.
+// Derives a stream's initial state from the seed. The streams of one seed appear independent.
 constexpr std::uint64_t SeedOf(std::uint64_t seed, Stream stream, std::uint64_t number = 0) {
     std::uint64_t state = seed;
     state = NextRandom(state) + static_cast<std::uint64_t>(stream) + number;
@@ -26,11 +26,11 @@ class Rng {
     Rng() = default;
     Rng(std::uint64_t seed, Stream stream) : state_(SeedOf(seed, stream)) {}
 
-    // REQUIRES: 0 <= range.low <= range.high.
+    // Draws a duration uniformly from `range`, inclusive. REQUIRES: 0 <= range.low <= range.high.
     Micros In(Range range) {
         return range.low == range.high ? range.low : RandomIn(state_, range.low, range.high);
     }
-    // True with this share. Shares of nothing and of all draw no number.
+    // Returns true with probability `share`. Probabilities of 0 and 1 consume no random number.
     bool Chance(Millionths share) {
         if (share <= 0) return false;
         return share >= kWhole || RandomIn(state_, 0, kWhole - 1) < share;

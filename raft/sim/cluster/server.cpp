@@ -1,4 +1,4 @@
-// One machine of the cluster: its disk, its clock and its queue. Its stages are in stages.cpp.
+// A server's disk, clock and input queue.
 
 #include "raft/sim/cluster/server.h"
 
@@ -9,7 +9,7 @@
 
 namespace raft::sim {
 
-// ---- Writes: handed over, under way, durable, or lost ----
+// ---- Disk ----
 
 HardState Disk::HardAfter() const {
     for (auto write = waiting_.rbegin(); write != waiting_.rend(); ++write) {
@@ -34,8 +34,8 @@ Index Disk::LastIndexAfter(std::size_t writes) const {
 }
 
 std::optional<Term> Disk::TermAfter(std::size_t writes, Index index) const {
-    // Asking about one snapshot asks about all older ones on the way. Asked again for each, the
-    // work would double with every snapshot that waits.
+    // Checking one snapshot recursively checks all older ones. Repeating that for each would double
+    // the work with every waiting snapshot.
     bool log_kept = false;
     for (; writes > 0; --writes) {
         const Write& write = waiting_[writes - 1];
@@ -94,7 +94,7 @@ Write Disk::Finish(std::size_t count) {
 void Disk::Store(const Write& write) {
     if (write.hard.has_value()) durable_.hard = *write.hard;
     if (write.snapshot != nullptr) {
-        // What follows its last entry stays if the log holds that very entry (§5.1).
+        // Entries after the snapshot are kept only if the log contains its last entry (§5.1).
         const EntryId last = write.snapshot->last_included;
         if (durable_.log.Matches(last)) {
             durable_.log.CompactTo(last.index);
@@ -123,9 +123,9 @@ void Disk::Replace(DiskState durable) {
     durable_ = std::move(durable);
 }
 
-// ---- Clock and queue ----
+// ---- Initial state ----
 
-// S1 to S<voters> vote, the learners come next; spare servers know of nobody.
+// S1 to S<voters> are voters and the learners follow. Spares have an empty configuration.
 std::shared_ptr<const Configuration> FirstOf(const ClusterShape& shape, NodeId id) {
     Configuration configuration;
     if (Number(id) > shape.voters + shape.learners) {
@@ -141,7 +141,7 @@ std::shared_ptr<const Configuration> FirstOf(const ClusterShape& shape, NodeId i
 
 StateMachine MachineIn(const Snapshot* snapshot) {
     if (snapshot == nullptr) return {};
-    // Whoever took it in has read it before.
+    // The snapshot was validated when it was accepted.
     auto machine = StateMachine::Restored(*snapshot->data, snapshot->last_included.index);
     RAFT_CHECK(machine.has_value());
     return *std::move(machine);
@@ -225,7 +225,7 @@ Micros Server::ElectionTimeoutMax() const {
 
 Micros Server::HeardMajorityAt(Micros now) const {
     const Micros heard = node_.HeardMajorityAt();
-    // It hears nothing of time while nothing happens to it.
+    // The node's clock advances only with inputs, so add the time since the last one.
     if (heard == node_.clock() || clock_.rate() == 0) return now;
     const Micros silent = node_.clock() - heard + clock_.At(now) - node_clock_;
     return now - silent * kWhole / clock_.rate();

@@ -1,4 +1,4 @@
-// How servers are made, stopped and started, and when their timers are due.
+// Creates, crashes, stops and restarts servers, and schedules their timers.
 
 #include "raft/sim/cluster/servers.h"
 
@@ -50,7 +50,7 @@ Outcome Servers::NotUp(NodeId id) const {
         Fill(_("{server} is not running; restart it first"), {{"server", PrintServer(id)}}));
 }
 
-// ---- Set-up ----
+// ---- Setup ----
 
 void Servers::Make(Simulation& sim) {
     disk_rng_ = Rng(sim.seed, Stream::kDisks);
@@ -94,7 +94,7 @@ void Servers::Redraw(Simulation& sim) {
         const NodeId id = server.id();
         server.node_ = Node(id, members->IsMember(id) ? members : FirstOf(sim.shape, id), options,
                             SeedOf(sim.seed, Stream::kServers, Number(id)));
-        server.node_.LendReady().Clear();  // That it has started was told before.
+        server.node_.LendReady().Clear();  // Its start event was already emitted.
         if (server.fixed_timer_.has_value()) server.node_.FixElectionTimeout(server.fixed_timer_);
         server.timer_at_.reset();
         server.timer_generation_ += 1;
@@ -105,8 +105,8 @@ void Servers::Redraw(Simulation& sim) {
 
 namespace {
 
-// Its first entries as a snapshot, in the state that they lead to; `first` is the configuration
-// before any entry.
+// Builds a snapshot of the first `given.snapshot` entries, which `machine` has applied. `first` is
+// the configuration before any entry.
 std::shared_ptr<const Snapshot> SnapshotOf(const GivenServer& given, const StateMachine& machine,
                                            std::shared_ptr<const Configuration> first) {
     auto snapshot = std::make_shared<Snapshot>();
@@ -128,7 +128,7 @@ void Servers::PutInto(Simulation& sim, const GivenServer& given) {
     Server& server = (*this)[given.server];
     GivenState state;
     state.disk.hard = {given.term, given.vote};
-    // Whoever stands or leads has voted for itself (§3.4).
+    // A candidate or leader has voted for itself (§3.4).
     if (given.role != Role::kFollower && !given.vote.has_value())
         state.disk.hard.vote = server.id();
     for (const Entry& entry : given.log) state.disk.log.Append(entry);
@@ -189,7 +189,7 @@ void Servers::FollowDrive(Simulation& sim, OptionName name) {
 void Servers::FollowClock(Simulation& sim) {
     for (Server& server : servers_) {
         server.clock_.SetStanding(sim.now, sim.options.clock == Drive::kManual);
-        // Under a manual clock writes take no time: what was under way is done.
+        // Under a manual clock writes take no time, so outstanding ones complete now.
         if (WritesAtOnce(sim, server) && server.disk().outstanding()) {
             FinishWrites(sim, server);
         }
@@ -215,7 +215,7 @@ void Servers::ShareLogs(const Log& log) {
     }
 }
 
-// ---- Faults, and what is done by hand ----
+// ---- Faults and manual control ----
 
 void Servers::CrashNow(Simulation& sim, Server& server, std::optional<Stage> stage, EventId cause) {
     EndProcess(sim, server, {LifeChange::kCrashed, stage}, cause);
@@ -239,7 +239,7 @@ void Servers::Stop(Simulation& sim, Server& server) {
 
 RAFT_APART void Servers::StopIfHandedOver(Simulation& sim, Server& server) {
     const Leader* const leader = server.node().leading();
-    // Its heir may need its vote, which waits for the disk.
+    // The successor may need this server's vote, which may still be waiting for the disk.
     const bool busy = leader != nullptr ? leader->transfer.has_value() : !server.promises().empty();
     if (!busy && server.queued() == 0) EndProcess(sim, server, {.orderly = true}, server.stopping_);
 }
@@ -250,14 +250,14 @@ RAFT_APART void Servers::EndProcess(Simulation& sim, Server& server, const LifeE
     const EventId crash = sim.Note(server.id(), cause, how);
     server.stopping_ = 0;
     server.causes.stop = crash;
-    // What clients were waiting for at this server it never answers.
+    // The requests that are pending at this server will fail.
     const std::vector<UnansweredRequest> unanswered = server.TakeUnanswered();
     sim.stalls.WatchCrash(sim, server);
     server.up_ = false;
     server.paused_ = false;
     server.crash_at_.reset();
     server.LoseVolatile();
-    // From here on it shows what its disk holds; what it notes about that is no event.
+    // While down, the node shows what its disk holds. Discard the events of this internal restart.
     server.node_.Restart(server.disk_.durable());
     server.node_.LendReady().Clear();
     server.timer_at_.reset();
@@ -297,7 +297,7 @@ void Servers::ResumeNow(Simulation& sim, Server& server) {
 }
 
 void Servers::WipeDisk(Simulation& sim, Server& server) {
-    // A running server cannot lose its disk and go on as if nothing had happened.
+    // A running server cannot lose its disk and continue, so it crashes first.
     if (server.up()) CrashNow(sim, server, std::nullopt, sim.root);
     server.disk_.Wipe();
     server.LoadMachine();
@@ -306,8 +306,8 @@ void Servers::WipeDisk(Simulation& sim, Server& server) {
     sim.Note(server.id(), sim.root, LifeEvent{LifeChange::kWiped, {}});
 }
 
-// As a crash and a restart in one, but that it is as still afterwards as it was before, and that
-// messages on their way to it go on.
+// Like a crash followed by a restart, except that the server stays up, paused or down as it was,
+// and messages in flight to it are not lost.
 void Servers::PutOnDisk(Simulation& sim, Server& server, DiskState disk, EventId cause) {
     const std::vector<UnansweredRequest> unanswered = server.TakeUnanswered();
     server.disk_.Replace(std::move(disk));
@@ -318,7 +318,7 @@ void Servers::PutOnDisk(Simulation& sim, Server& server, DiskState disk, EventId
         TakeSideEvents(sim, server, cause);
         ScheduleTimer(sim, server);
     } else {
-        // What it notes before it runs again is no event.
+        // A server that is down emits no events.
         server.node_.LendReady().Clear();
     }
     sim.clients.FailUnanswered(sim, server.id(), unanswered, cause);
@@ -333,7 +333,7 @@ void Servers::TickByHand(Simulation& sim, Server& server, std::uint32_t count) {
     for (std::uint32_t i = 0; i < count; ++i) {
         server.clock_.Advance(sim.options.tick);
         Give(sim, server, Input::Kind::kTick, sim.root);
-        if (!sim.staging) Drain(sim);  // What the tick led to comes before the next one.
+        if (!sim.staging) Drain(sim);  // Finish this tick's effects before the next.
         if (!server.up()) break;
     }
 }
@@ -350,7 +350,7 @@ void Servers::FinishWrites(Simulation& sim, Server& server) {
     Give(sim, server, Input::Kind::kWritten, NoteWritten(sim, server, last), last.number);
 }
 
-// ---- What is due ----
+// ---- Event queue handlers ----
 
 bool Servers::TimerStands(Simulation& sim, const Due& due) {
     Server& server = (*this)[NodeId{due.target}];
@@ -366,13 +366,14 @@ bool Servers::TimerStands(Simulation& sim, const Due& due) {
 RAFT_FLAT void Servers::ScheduleTimer(Simulation& sim, Server& server) {
     server.clock_.Settle(sim.now);
     server.timer_moved_ = false;
-    // Mostly it has moved away. At another rate, a moment that far off could be too large to tell.
+    // Fast path: the timer has usually moved later. Only at normal rate, because at other rates
+    // computing a distant time could overflow.
     if (server.timer_at_.has_value() && server.clock_.rate() == kWhole &&
         server.clock_.At(*server.timer_at_) < server.node_clock_ + server.node_.SoonestTimer())
         return;
     const auto due = server.TimerDue(sim.now);
     if (!due.has_value()) return;
-    // A timer that moved away is noticed when its old moment comes; only a nearer one is noted.
+    // Queue only an earlier timer. A later one is rescheduled when the old item comes up.
     if (server.timer_at_.has_value() && *server.timer_at_ <= *due) return;
     server.timer_at_ = due;
     server.timer_generation_ += 1;
@@ -392,7 +393,7 @@ RAFT_APART void Servers::OnFsyncDone(Simulation& sim, Server& server, Stepping s
     GiveLast(sim, server, Input::Kind::kWritten, written, last.number, stepping);
 }
 
-// ---- What their nodes note ----
+// ---- Node events ----
 
 template <class... Kinds>
 static bool IsOneOf(const raft::Event& event) {
@@ -406,14 +407,14 @@ void Servers::NoteNodeEvents(Simulation& sim, Server& server,
         const EventId id = sim.NoteInside(server.id(), cause, event);
         if (const auto* timer = std::get_if<TimerRestarted>(&event)) {
             server.causes.timer = id;
-            // Another length by hand leaves its start where it was.
+            // Fixing the timeout by hand does not move the timer's start.
             if (timer->reason != TimerReason::kFixed) server.causes.silence = 0;
             server.timer_moved_ = true;
             continue;
         }
         if (IsOneOf<AppendJudged, ProgressJudged, VoteCounted, LeaderChanged, MessageIgnored>(
                 event))
-            continue;  // Frequent, and nothing watches them.
+            continue;  // Frequent, and nothing tracks them.
         Watch(sim, server, event, id);
         if (SafetyMonitor::Cares(event)) sim.CheckSafety(server, event, id);
     }
@@ -438,7 +439,7 @@ RAFT_APART void Servers::Watch(Simulation& sim, Server& server, const raft::Even
     } else if (std::holds_alternative<ProposalJudged>(event)) {
         server.causes.proposal = id;
     } else if (const auto* log = std::get_if<LogChanged>(&event)) {
-        // A snapshot in the place of entries loses none of them.
+        // Compaction removes entries without losing them.
         if (log->reason == LogReason::kConflict || log->reason == LogReason::kDropped) {
             sim.clients.LosePending(sim, server, log->first_changed, log->last_changed, id);
         }
@@ -450,7 +451,7 @@ RAFT_APART void Servers::Watch(Simulation& sim, Server& server, const raft::Even
             sim.stalls.WatchHeldBack(sim, server, server.node().log().last_index() + 1);
         }
     } else if (const auto* held = std::get_if<CommitHeldBack>(&event)) {
-        server.timer_moved_ = true;  // It can wait for leases to be over.
+        server.timer_moved_ = true;  // It may be waiting for leases to expire.
         if (held->reason == HoldBackReason::kOlderTerm)
             sim.stalls.WatchHeldBack(sim, server, held->index);
     } else if (std::holds_alternative<ConfigurationChanged>(event) ||

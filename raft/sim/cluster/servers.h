@@ -1,4 +1,4 @@
-// The servers of a cluster: their lives, their timers, and the stages that they go through.
+// All servers of a cluster: their lifecycle, timers and input-processing stages.
 #pragma once
 
 #include <cstdint>
@@ -14,19 +14,20 @@ namespace raft::sim {
 
 struct Simulation;
 
-// The state that a server is given before the first event.
+// A server's initial state, set by a `given` command before the run starts.
 struct GivenServer {
     NodeId server{};
     Term term = 0;
     std::optional<NodeId> vote{};
     std::vector<Entry> log{};  // From index 1.
     Index commit = 0;
-    Index snapshot = 0;  // Its first entries up to here are a snapshot, and committed.
+    Index snapshot = 0;  // Entries up to this index are committed and compacted; 0 for none.
     Role role = Role::kFollower;
 
     bool operator==(const GivenServer&) const = default;
 };
 
+// Owns the servers and drives each node: feeds it inputs and carries out its `Ready`.
 class Servers {
   public:
     // S1 first.
@@ -35,37 +36,40 @@ class Servers {
     [[nodiscard]] auto end() const { return servers_.end(); }
     [[nodiscard]] std::size_t size() const { return servers_.size(); }
     [[nodiscard]] bool Has(NodeId id) const { return Number(id) - std::size_t{1} < size(); }
-    // REQUIRES: Has(id).
+    // REQUIRES: `Has(id)`.
     [[nodiscard]] const Server& operator[](NodeId id) const { return servers_[Number(id) - 1]; }
     [[nodiscard]] Server& operator[](NodeId id) { return servers_[Number(id) - 1]; }
-    // The live leader of the highest term.
+    // The leader with the highest term among the servers that are up, including paused ones.
     [[nodiscard]] std::optional<NodeId> leader() const;
     // The highest term of any server.
     [[nodiscard]] Term highest_term() const;
-    // "no server S9; this cluster has S1 to S5", or nothing.
+    // Returns an error if `id` is set and there is no such server.
     [[nodiscard]] Outcome Unknown(std::optional<NodeId> id) const;
-    // Unknown, or not running.
+    // Returns an error if the server does not exist or is down.
     [[nodiscard]] Outcome NotUp(NodeId id) const;
 
-    // ---- Set-up ----
-    // Those of the shape, at the beginning.
+    // ---- Setup ----
+    // Creates the servers of `sim.shape`.
     void Make(Simulation& sim);
-    // Adds servers up to this one, which know of nobody.
+    // Adds servers with an empty configuration until `last` exists.
     void MakeServersUpTo(Simulation& sim, NodeId last);
-    // Their nodes begin again with the seed as it is now. REQUIRES: nothing has happened.
+    // Recreates the nodes from the current seed. REQUIRES: the run has not begun.
     void Redraw(Simulation& sim);
     void PutInto(Simulation& sim, const GivenServer& given);
-    // After the options have changed.
+    // Passes changed options on to all nodes.
     void SetNodeOptions(Simulation& sim);
-    // After timeouts and heartbeat have changed together: no timer of the old pace runs on.
+    // Call after timeouts and heartbeat changed together, so that no timer keeps its old duration.
     void ChangePace(Simulation& sim);
-    // After one of them has become auto or manual.
+    // Call after the option `name` changed. Reacts to clock, delivery, persist and apply.
     void FollowDrive(Simulation& sim, OptionName name);
     void ShareLogs(const Log& log);
 
-    // ---- Faults, and what is done by hand ----
+    // ---- Faults and manual control ----
+    // Crashes the server, which loses all that is not durable. `stage` is only reported in the
+    // event.
     void CrashNow(Simulation& sim, Server& server, std::optional<Stage> stage, EventId cause);
-    // In good order: a leader may hand over first.
+    // Shuts the server down gracefully. With the hand-over option, a leader transfers leadership
+    // first.
     void Stop(Simulation& sim, Server& server);
     void RestartNow(Simulation& sim, Server& server);
     void PauseNow(Simulation& sim, Server& server);
@@ -73,31 +77,32 @@ class Servers {
     void WipeDisk(Simulation& sim, Server& server);
     void PutOnDisk(Simulation& sim, Server& server, DiskState disk, EventId cause);
     void SetRate(Simulation& sim, Server& server, Millionths rate);
-    // Ticks of a manual clock.
+    // Advances a manual clock by `count` ticks.
     void TickByHand(Simulation& sim, Server& server, std::uint32_t count);
-    // Nothing: random again.
+    // Fixes the election timeout at `length`; nullopt makes it random again.
     void FixTimeout(Simulation& sim, Server& server, std::optional<Micros> length);
-    // All writes that wait are on its disk now.
+    // Makes all waiting writes durable now.
     void FinishWrites(Simulation& sim, Server& server);
     void ApplyUpTo(Simulation& sim, Server& server, Index last);
 
-    // ---- What is due ----
-    // False: the timer that the item stands for is void, or due later and noted anew.
+    // ---- Event queue handlers ----
+    // Checks the timer item at the head of the queue. If it is stale or the timer has moved later,
+    // pops it, reschedules the timer if necessary, and returns false.
     bool TimerStands(Simulation& sim, const Due& due);
     void OnTimerDue(Simulation& sim, Server& server, Stepping stepping);
     void OnFsyncDone(Simulation& sim, Server& server, Stepping stepping);
 
-    // ---- Stages (stages.cpp) ----
-    // Something for the server to work off; its time of arrival is now.
+    // ---- Stages ----
+    // Appends an input, timestamped now, to the server's queue.
     Input& Give(Simulation& sim, Server& server, Input::Kind kind, EventId cause,
                 std::uint64_t number = 0);
-    // The same, as the last thing before a Drain: so the input may skip the queue. A message is the
-    // one in the network's slot `number`, and leaves it.
+    // Like `Enqueue`, but may process the input immediately, so it must be the last call before
+    // `Drain`. For a message, `number` is its network slot, which is freed.
     void GiveLast(Simulation& sim, Server& server, Input::Kind kind, EventId cause,
                   std::uint64_t number, Stepping stepping);
-    // Runs all stages of all servers that have something to do at this moment.
+    // Runs all stages of all servers that have work at the current time.
     void Drain(Simulation& sim);
-    // Whom stage-stepping goes on with; null when all rest.
+    // The server that stage-by-stage stepping continues with; null if all are idle.
     Server* NextToStage();
     void RunStage(Simulation& sim, Server& server);
 
@@ -109,27 +114,29 @@ class Servers {
     void ScheduleTimer(Simulation& sim, Server& server);
     void NoteNodeEvents(Simulation& sim, Server& server, const std::vector<raft::Event>& events,
                         EventId cause);
-    // Keeps what later events and checks will want to know of this one.
+    // Updates causes, counters, clients and the stall detector for one node event.
     void Watch(Simulation& sim, Server& server, const raft::Event& event, EventId id);
     void Wake(Server& server);
     void RunStages(Simulation& sim, Server& server);
-    // All six stages in one go, past the queue. False, and nothing is done, if a timer comes first.
-    // REQUIRES: all servers rest, and this one runs, with no crash armed.
+    // Fast path: runs all six stages, bypassing the input queue. Returns false and does nothing if
+    // a timer must fire first. REQUIRES: all servers are idle, and this one is running with no
+    // crash armed.
     bool RunAtOnce(Simulation& sim, Server& server, Input::Kind kind, EventId cause,
                    std::uint64_t number);
     void AdvanceStage(Simulation& sim, Server& server);
-    // What follows every input.
+    // Reschedules the timer and completes a pending graceful shutdown.
     void ComeToRest(Simulation& sim, Server& server);
-    // True: a crash armed for this stage happened instead of it.
+    // Crashes the server, and returns true, if a crash is armed for `stage`.
     bool CrashesAt(Simulation& sim, Server& server, Stage stage);
     void TakeStage(Simulation& sim, Server& server);
-    // Whether a timer has run out by the time of this input.
+    // Whether a timer has expired by the time `input` arrives.
     [[nodiscard]] static bool TimerFires(const Server& server, const InputHead& input);
     EventId NoteTimer(Simulation& sim, Server& server);
-    // What its election timer runs out because of.
+    // The event that best explains why the server's election timer expired.
     [[nodiscard]] EventId WhySilent(const Server& server) const;
     void StepStageOf(Simulation& sim, Server& server);
-    // Tells the node of the time, and of the input unless that is more than its head.
+    // Advances the node's time and passes it `input`, except for messages and membership changes,
+    // which the caller passes.
     ProposeResult StepNode(Simulation& sim, Server& server, const InputHead& input);
     ProposeResult TellNode(Simulation& sim, Server& server, Input::Kind kind, std::uint64_t number);
     void AfterStep(Simulation& sim, Server& server, const InputHead& input, const Ready& ready,
@@ -142,16 +149,16 @@ class Servers {
     void SendStage(Simulation& sim, Server& server, Ready& ready, InputHead input);
     void ApplyStage(Simulation& sim, Server& server, const Ready& ready);
     void ApplyOne(Simulation& sim, Server& server, Index index);
-    // The machine is made anew from the snapshot that the step has installed.
+    // Replaces the state machine with the snapshot that the step installed.
     void RestoreMachine(Simulation& sim, Server& server, const Snapshot& snapshot);
     void CompactIfLong(Simulation& sim, Server& server, EventId cause);
     void CompactLog(Simulation& sim, Server& server, Index index);
-    // What its node noted outside of any input.
+    // Emits the events that the node produced outside any input.
     void TakeSideEvents(Simulation& sim, Server& server, EventId cause);
 
     std::vector<Server> servers_{};
     Rng disk_rng_{};
-    std::vector<NodeId> awake_{};  // Those that have something to do, in order of waking.
+    std::vector<NodeId> awake_{};  // Servers that have work, in the order in which they got it.
 };
 
 }  // namespace raft::sim

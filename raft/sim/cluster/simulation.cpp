@@ -1,4 +1,4 @@
-// The cluster's clock: what is due next, what all commands go through, and how events are noted.
+// The simulation's main loop, event emission, and the steps common to all commands.
 
 #include "raft/sim/cluster/simulation.h"
 
@@ -31,10 +31,10 @@ Simulation& Simulation::operator=(const Simulation& other) = default;
 Simulation& Simulation::operator=(Simulation&& other) noexcept = default;
 Simulation::~Simulation() = default;
 
-// ---- What is due, and what happens then ----
+// ---- Main loop ----
 //
-// One agenda holds everything to come. After every event it is settled: its first item is then one
-// that really happens, so that "when is the next event" has a ready answer.
+// One queue holds all future work. After every step, stale items are removed from its head, so the
+// time of the next real event is always known.
 
 void Simulation::RunUntil(Micros t) {
     if (t < now) return;
@@ -82,7 +82,7 @@ bool Simulation::StepStage() {
         TakeNext(Stepping::kByStages);
         staging = servers.NextToStage() != nullptr;
     }
-    // As if nobody had looked on: all who were woken are at rest.
+    // Clear the list of awake servers, leaving the same state as stepping by events would.
     if (!staging) servers.Drain(*this);
     Settle();
     return true;
@@ -179,7 +179,7 @@ void Simulation::Settle() {
     }
 }
 
-// ---- Events, each with its cause ----
+// ---- Emitting events ----
 
 RAFT_APART void Simulation::Record(std::optional<NodeId> server, EventId cause, EventBody body) {
     events.push_back({last_event, cause, now, server, std::move(body)});
@@ -204,7 +204,7 @@ EventId Simulation::NoteMessage(MessageFate fate, const Flight& flight, EventId 
 
 RAFT_APART void Simulation::RecordMessage(MessageFate fate, const Flight& flight, EventId cause,
                                           LossReason loss, MessageId original) {
-    // It happens to a message where it leaves, until it reaches its receiver.
+    // A message event belongs to the sender, except for the delivery.
     const bool arrived = fate == MessageFate::kDelivered;
     const NodeId where = arrived ? flight.message.to : flight.message.from;
     const std::optional<NodeId> server = servers.Has(where) ? std::optional(where) : std::nullopt;
@@ -230,7 +230,7 @@ RAFT_APART void Simulation::NoteViolations(std::size_t before, EventId cause) {
     }
 }
 
-// ---- Doing a command ----
+// ---- Executing commands ----
 
 Outcome Simulation::Do(const Command& command) {
     if (recorded && KindOf(command) <= CommandKind::kQuiet && !command.type().of_recording) {
@@ -246,15 +246,15 @@ Outcome Simulation::Do(const Command& command) {
     }
     Outcome outcome = command.DoOn(*this);
     if (acts && outcome.has_value()) {
-        // Refused before anything was done: not even the asking stays.
+        // A refused command has done nothing, so retract its `CommandEvent` too.
         RAFT_CHECK(last_event == root);
         last_event -= 1;
         if (recording) events.pop_back();
     }
     if (acts && !outcome && command.type().disturbs) stalls.LeaveAloneFrom(now);
     root = outer;
-    // A command runs every stage of the servers that it touches, unless a person goes by stages;
-    // and it can end what stood in mid-input, as a crash does.
+    // Run all stages that the command triggered, unless the user is stepping by stages. A command
+    // such as a crash can also end an input that was in progress.
     staging = staging && servers.NextToStage() != nullptr;
     if (!staging) servers.Drain(*this);
     Settle();

@@ -1,7 +1,8 @@
-// What is inside a cluster: its clock, its events, and the owners of everything else.
+// The internals of a `Cluster`: virtual clock, event queue, components and emitted events.
 //
-// Only a command that Cluster::Do has let in gets to change it. The owners hold no pointer to it,
-// so that a cluster stays a plain value: whatever reaches beyond an owner takes `sim` first.
+// Only commands executed through `Cluster::Do` modify it from outside. The components hold no
+// pointer back to it, so that it stays copyable; a method that needs other components takes `sim`
+// as its first argument.
 #pragma once
 
 #include <cstdint>
@@ -25,22 +26,22 @@
 
 namespace raft::sim {
 
-// A command that waits for its moment.
+// A command scheduled with `at`.
 struct Scheduled {
     std::uint64_t number = 0;
     Command given{};    // "at 250ms crash S3"
     Command command{};  // "crash S3"
 };
 
-// Of a cluster that only shows what a real one did.
+// Metadata of a cluster that shows an imported trace instead of running the protocol.
 struct Recorded {
-    std::vector<std::string> names{};  // Of the real servers, S1 first; can be empty.
-    bool logs = false;                 // Entries and commits are known.
-    std::vector<EventId> last_seen{};  // What later events can name as their cause.
+    std::vector<std::string> names{};  // The real servers' names, S1 first; may be empty.
+    bool logs = false;                 // Whether the trace includes entries and commits.
+    std::vector<EventId> last_seen{};  // Recent events that later ones can cite as their cause.
 };
 
 struct Simulation {
-    // Its events are numbered from `events_before` + 1 on.
+    // Event ids start at `events_before` + 1. `records` initializes `record_events`.
     Simulation(ClusterShape first_shape, std::uint64_t first_seed, ClusterOptions first_options,
                EventId events_before, bool records);
     Simulation(const Simulation& other);
@@ -49,7 +50,7 @@ struct Simulation {
     Simulation& operator=(Simulation&& other) noexcept;
     ~Simulation();
 
-    // ---- As in Cluster ----
+    // ---- Documented in `Cluster` ----
     Outcome Do(const Command& command);
     void RunUntil(Micros t);
     bool StepEvent();
@@ -60,14 +61,14 @@ struct Simulation {
     void GoBackTo(Simulation before);
     void ShareLogsWith(const Simulation& other);
 
-    // ---- For owners and commands ----
-    // Something happens: set-up is over.
+    // ---- For components and commands ----
+    // Ends the setup phase. Idempotent.
     void Begin();
     void SetNow(Micros t);
-    // Passes over what has become void, so that what is next really happens.
+    // Discards stale items at the head of the event queue.
     void Settle();
-    // Adds an event, and returns its number. A function that makes the body is called only if it is
-    // recorded.
+    // Emits an event and returns its id. `body` may be a function that builds the payload; it is
+    // called only if events are recorded.
     template <class Body>
     EventId Note(std::optional<NodeId> server, EventId cause, Body&& body) {
         last_event += 1;
@@ -83,42 +84,42 @@ struct Simulation {
     EventId NoteMessage(MessageFate fate, const Flight& flight, EventId cause,
                         LossReason loss = LossReason::kNone, MessageId original = 0);
     void CheckSafety(Server& server, const raft::Event& event, EventId id);
-    // Those that the monitor has found since it had `before`.
+    // Emits an event for each safety violation from index `before` on.
     void NoteViolations(std::size_t before, EventId cause);
 
-    // Decided at the beginning.
+    // Configuration.
     ClusterShape shape{};
-    std::uint64_t seed = 1;  // If it was set after the first event: of the next cluster.
+    std::uint64_t seed = 1;  // If set after the run has begun, it applies to the next cluster.
     ClusterOptions options{};
     std::optional<Recorded> recorded{};
 
-    // Time. The agenda's next item is never void.
+    // Time. Invariant between steps: the head of the event queue is not stale.
     Micros now = 0;
-    Place place{};  // Its counts; Cluster::place adds the rest.
+    Place place{};  // Only the counters; `Cluster::position` fills in the rest.
     Agenda agenda{};
-    bool begun = false;    // Something happened: set-up is over.
-    bool staging = false;  // A person steps by stages: servers may stand in mid-input.
-    EventId root = 0;      // The command being done: the cause of what it does at once.
+    bool begun = false;    // The setup phase is over.
+    bool staging = false;  // Stepping by stages: a server may be in mid-input.
+    EventId root = 0;      // Event of the current command, the cause of its direct effects.
 
     Servers servers{};
-    Network network{};  // What happens on it is in links.h.
+    Network network{};
     Clients clients{};
     SafetyMonitor safety{};
     StallWatch stalls{};
-    // How often each happened, for stepping to the next one.
+    // Occurrence counts, for stepping to the next occurrence.
     std::uint64_t delivered = 0;
     std::uint64_t roles_changed = 0;
     std::uint64_t commits_advanced = 0;
     std::uint64_t terms_changed = 0;
-    std::vector<GivenServer> givens{};  // Until begun.
+    std::vector<GivenServer> givens{};  // Cleared when the run begins.
 
-    // Commands for later.
+    // Commands scheduled with `at`.
     std::vector<Scheduled> scheduled{};
     std::uint64_t last_scheduled = 0;
-    Outcome failure{};         // Of a command whose time came, and
-    std::uint64_t failed = 0;  // its number.
+    Outcome failure{};         // The first unreported error of a scheduled command,
+    std::uint64_t failed = 0;  // and that command's number.
 
-    // What happened.
+    // Emitted events.
     std::vector<Event> events{};
     EventId last_event = 0;
     bool recording = true;
@@ -129,9 +130,9 @@ struct Simulation {
     void RecordInside(NodeId server, EventId cause, const raft::Event& event);
     void RecordMessage(MessageFate fate, const Flight& flight, EventId cause, LossReason loss,
                        MessageId original);
-    // Moves on to what is next on the agenda; stages that it leads to can be left to do.
+    // Pops and handles the next queue item. The stages that it triggers may be left to run.
     void TakeNext(Stepping stepping);
-    // The same with all their stages, for the first `most` things that are due by then.
+    // Handles up to `most` queue items that are due by `until`, including all their stages.
     void RunSteps(Micros until, std::uint64_t most);
     [[nodiscard]] bool IsVoid(const Due& due) const;
     void DoScheduled(std::uint64_t number);

@@ -1,4 +1,4 @@
-// What a server does with one input after the other.
+// The six stages in which a server processes each input.
 
 #include <algorithm>
 #include <cstdint>
@@ -16,11 +16,12 @@ namespace raft::sim {
 
 // ---- The six stages ----
 //
-// Rule: §3.8 (save before promising), §10.2.1 (writing in parallel), §2.1 (apply in log order).
+// Dissertation §3.8 (persist before replying), §10.2.1 (writing in parallel), §2.1 (apply in log
+// order).
 
 namespace {
 
-// Its last included index; 0 for none.
+// The snapshot's last included index; 0 for null.
 Index IndexOf(const std::shared_ptr<const Snapshot>& snapshot) {
     return snapshot == nullptr ? 0 : snapshot->last_included.index;
 }
@@ -45,7 +46,8 @@ RAFT_APART Input& Servers::Give(Simulation& sim, Server& server, Input::Kind kin
 
 void Servers::GiveLast(Simulation& sim, Server& server, Input::Kind kind, EventId cause,
                        std::uint64_t number, Stepping stepping) {
-    // Under a manual clock an answer reaches its client, and so another server, within a stage.
+    // No fast path under a manual clock: there a reply reaches its client, and the client's next
+    // request another server, within one stage.
     const bool at_once = stepping == Stepping::kByEvents && sim.begun && awake_.empty() &&
                          server.up_ && !server.paused_ && server.queue_.empty() &&
                          !server.crash_at_ && !server.clock_.standing();
@@ -65,7 +67,7 @@ void Servers::Wake(Server& server) {
 }
 
 void Servers::Drain(Simulation& sim) {
-    // Servers wake others, and themselves, on the way.
+    // `awake_` can grow during the loop.
     for (std::size_t i = 0; i < awake_.size(); ++i) RunStages(sim, (*this)[awake_[i]]);
     awake_.clear();
 }
@@ -76,7 +78,7 @@ RAFT_APART void Servers::RunStages(Simulation& sim, Server& server) {
 }
 
 Server* Servers::NextToStage() {
-    // Whoever is in the middle of something goes on first.
+    // A server in mid-input goes first.
     Server* next = nullptr;
     for (const NodeId id : awake_) {
         Server& server = (*this)[id];
@@ -153,7 +155,7 @@ void Servers::ComeToRest(Simulation& sim, Server& server) {
 bool Servers::CrashesAt(Simulation& sim, Server& server, Stage stage) {
     if (server.crash_at_ != stage) return false;
     const Input* const input = stage == Stage::kTake ? &server.queued(0) : server.current();
-    // Applying by hand belongs to no input.
+    // A manual apply has no current input.
     CrashNow(sim, server, stage, input == nullptr ? sim.root : input->cause);
     return true;
 }
@@ -167,8 +169,7 @@ bool Servers::TimerFires(const Server& server, const InputHead& input) {
 
 void Servers::TakeStage(Simulation& sim, Server& server) {
     if (CrashesAt(sim, server, Stage::kTake)) return;
-    // Before an input counts, time has passed on the server's clock. If a timer ran out on the way,
-    // that comes first, as an input of its own.
+    // If a timer expired before the input arrived, process the timer first, as a separate input.
     const bool fires = TimerFires(server, server.queued(0));
     Input& taken = server.Take(fires && !TellsTime(server.queued(0)));
     if (fires) taken.cause = NoteTimer(sim, server);
@@ -181,8 +182,8 @@ RAFT_APART EventId Servers::NoteTimer(Simulation& sim, Server& server) {
 }
 
 EventId Servers::WhySilent(const Server& server) const {
-    // A leader that stands still, or whose messages are lost, is why nothing came (§3.4); that it
-    // is back since then has not helped.
+    // Blame a leader that is down or paused, or was so since the timer was reset, and otherwise a
+    // lost message from the leader (§3.4).
     const auto leader = server.node().leader();
     if (leader.has_value() && Has(*leader)) {
         const Server& other = (*this)[*leader];
@@ -199,7 +200,7 @@ void Servers::StepStageOf(Simulation& sim, Server& server) {
     if (input.kind == Input::Kind::kMessage) server.node_.Step(input.message);
     if (input.kind == Input::Kind::kChange) server.node_.ChangeMembership(*input.change);
     if (server.node_.HasReady()) server.node_.TakeReady(server.ready_);
-    // From here on answers can make clients ask this server, and its queue move.
+    // Copy the input: from here on, replies can trigger client requests that reallocate the queue.
     AfterStep(sim, server, InputHead(input), server.ready_, proposal);
 }
 
@@ -302,13 +303,13 @@ void Servers::SendStage(Simulation& sim, Server& server, Ready& ready, InputHead
     std::vector<Promise>& promises = server.promises_;
     const bool written = input.kind == Input::Kind::kWritten;
     if (!written && ready.messages.empty() && ready.promises.empty()) return;
-    std::size_t kept = 0;  // Promises that are now on disk: the first ones.
+    std::size_t kept = 0;  // Number of leading deferred messages whose writes are now durable.
     if (written) {
         while (kept < promises.size() && promises[kept].write_number <= input.number) {
             kept += 1;
         }
     }
-    // A promise waits for the writes before it, and for its turn behind earlier promises.
+    // A message in `ready.promises` waits for all earlier writes and earlier deferred messages.
     const bool wait = server.disk_.outstanding() || kept < promises.size();
     const bool leaves = kept > 0 || !ready.messages.empty() || (!wait && !ready.promises.empty());
     if (leaves && CrashesAt(sim, server, Stage::kSend)) return;
@@ -343,10 +344,10 @@ void Servers::ApplyStage(Simulation& sim, Server& server, const Ready& ready) {
 RAFT_APART void Servers::ApplyUpTo(Simulation& sim, Server& server, Index last) {
     StateMachine& machine = server.machine_;
     const Log& log = server.node_.log();
-    // What was appended and handed out too early (rule G13 broken) can be gone again.
+    // With the bug apply-when-appended, entries released for applying may have been truncated.
     last = std::min(last, log.last_index());
     if (machine.last_applied() >= last) return;
-    // A snapshot is installed in the log, and the machine is still to be made from it.
+    // A snapshot was installed in the log, but the state machine has not been restored from it yet.
     if (machine.last_applied() < log.base().index) return;
     if (CrashesAt(sim, server, Stage::kApply)) return;
     while (machine.last_applied() < last) ApplyOne(sim, server, machine.last_applied() + 1);
@@ -376,8 +377,8 @@ RAFT_APART void Servers::RestoreMachine(Simulation& sim, Server& server, const S
     const EventId id =
         sim.Note(server.id(), server.causes.commit, AppliedEvent{last.index, last.term, true});
     server.causes.applied = id;
-    // Whether what clients wait for is in the snapshot cannot be seen in it; what the log lost
-    // with its end is not there any more.
+    // The snapshot does not reveal whether it includes a pending request's entry, and entries after
+    // it may have been discarded. Those requests fail with an unknown result.
     const Log& log = server.node_.log();
     std::vector<UnansweredRequest> unanswered;
     std::erase_if(server.pending_, [&](const UnansweredRequest& pending) {
@@ -399,7 +400,7 @@ void Servers::CompactIfLong(Simulation& sim, Server& server, EventId cause) {
 void Servers::CompactLog(Simulation& sim, Server& server, Index index) {
     server.compacts_ = false;
     Node& node = server.node_;
-    // What came before it in the queue can have installed a newer snapshot.
+    // An earlier input in the queue may have installed a newer snapshot.
     if (index <= node.log().base().index || index > node.commit_index()) return;
     if (index > std::min(node.last_applied(), server.machine().last_applied())) return;
     const bool now = index == server.machine().last_applied();

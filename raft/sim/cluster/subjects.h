@@ -1,4 +1,4 @@
-// What commands speak about: conditions, which messages are meant, steps, things on the screen.
+// Argument types of script commands: conditions, message filters, step units and screen targets.
 #pragma once
 
 #include <cstdint>
@@ -12,10 +12,10 @@
 
 namespace raft::sim {
 
-// Rises by one with every message put on a link, from 1.
+// Consecutive across all messages put on a link, starting at 1.
 using MessageId = std::uint64_t;
 
-// An entry by its term, and by what it holds where that is written, too.
+// A log entry as written in a script: its term and, optionally, its content.
 struct LogItem {
     Term term = 0;
     std::optional<Entry> entry{};
@@ -23,31 +23,32 @@ struct LogItem {
     bool operator==(const LogItem&) const = default;
 };
 
-// One fact about a cluster; which fields count depends on the kind.
+// One predicate about a cluster. `kind` determines which other fields are used.
 struct Fact {
     enum class Kind : std::uint8_t {
-        kLeader,        // "leader": some live server leads.
+        kLeader,        // "leader": some server that is up is a leader.
         kLeaderIs,      // "leader S1".
         kRole,          // "S1 follower|candidate|leader|learner|crashed|precandidate".
         kTerm,          // "term 4": some server has reached it.
         kServerTerm,    // "S1 term 4": exactly.
         kServerCommit,  // "S1 commit 3": at least.
         kServerApplied,
-        kVoted,   // "S2 voted S1": in the term where S2 is.
+        kVoted,   // "S2 voted S1": in S2's current term.
         kNext,    // "S1 next S2 4": the nextIndex that S1, a leader, has for S2.
         kMatch,   // "S1 match S2 3": its matchIndex.
-        kTimer,   // "S2 timer 50ms": S2's timer has at least that long to run.
-        kCommit,  // "commit 3": at least, on every live member.
-        kIdle,    // Nothing in flight.
+        kTimer,   // "S2 timer 50ms": S2's timer has at least that long left.
+        kCommit,  // "commit 3": at least, on every member that is up.
+        kIdle,    // No messages, client traffic, disk writes or inputs are outstanding.
         kSent,    // "sent TYPE [S1 [S2]]": since the condition began to be watched.
         kDelivered,
         kViolation,  // "violation ["NAME"]".
-        kAnswered,   // "answered": a client was told that its command is done.
+        kAnswered,   // "answered": a client's command was acknowledged as done.
         kLog,        // "log S3 [1 3]".
-        kHolds,      // "S3 holds 2:x=2"; without a server: the leader's log does.
-        kLeaders,    // "leaders 2": this many live servers lead, each in its own term.
-        kRunning,    // "running 3": this many servers run.
-        kWaiting,    // "waiting 300ms": a client has waited that long for an answer.
+        kHolds,      // "S3 holds 2:x=2": its log has that entry; without a server, the leader's.
+        // "leaders 2": exactly this many servers are up and consider themselves leader.
+        kLeaders,
+        kRunning,  // "running 3": exactly this many servers are up and not paused.
+        kWaiting,  // "waiting 300ms": some request has been pending at least that long.
     };
     enum class RoleWord : std::uint8_t {
         kFollower,
@@ -67,19 +68,19 @@ struct Fact {
     std::optional<NodeId> from{};
     std::optional<NodeId> to{};
     std::string name{};
-    std::vector<LogItem> log{};  // Of kHolds the one entry.
+    std::vector<LogItem> log{};  // For `kLog`; for `kHolds`, a single entry.
 
     bool operator==(const Fact&) const = default;
 };
 
-// All of them at once ("A and B"). Never empty.
+// A conjunction of facts ("A and B"). Invariant: not empty.
 struct Condition {
     std::vector<Fact> facts{};
 
     bool operator==(const Condition&) const = default;
 };
 
-// Which messages: "AppendEntries S1 -> S3", "S1 -> S3", "-> S3", "AppendEntries", or any.
+// Matches messages: "AppendEntries S1 -> S3", "S1 -> S3", "-> S3". Unset fields match anything.
 struct MessageFilter {
     std::optional<MessageType> type{};
     std::optional<NodeId> from{};
@@ -88,31 +89,32 @@ struct MessageFilter {
     bool operator==(const MessageFilter&) const = default;
 };
 
+// Selects messages in flight by id, or the first, the last or all that match a filter.
 struct MessageSelector {
     enum class Which : std::uint8_t { kFirst, kLast, kAll };
 
-    std::optional<MessageId> id{};  // "#17"; else the filter.
+    std::optional<MessageId> id{};  // "#17"; if unset, `filter` and `which` apply.
     MessageFilter filter{};
     Which which = Which::kFirst;
 
     bool operator==(const MessageSelector&) const = default;
 };
 
-// What is counted when time moves by steps, forwards or backwards.
+// The unit for stepping forwards or backwards.
 enum class StepUnit : std::uint8_t {
-    kEvent,    // One thing that was due; in the past also one command that was done there.
+    kEvent,    // One event queue item; in the past, also one action.
     kStage,    // One stage inside one server.
-    kMessage,  // A message that arrives.
-    kRole,     // A change of role.
-    kCommit,   // A commit index that advances.
-    kTerm,     // A server's new term.
+    kMessage,  // A message delivery.
+    kRole,     // A role change.
+    kCommit,   // An advance of a commit index.
+    kTerm,     // A term change of a server.
     kViolation,
     kBookmark,
 };
 
 constexpr std::size_t kStepUnits = 8;
 
-// Things on the screen, to be pointed at or clicked: servers, or entries, or messages.
+// Objects on the screen that a lesson points at or asks to click: servers, entries or messages.
 struct Things {
     struct EntryOf {
         NodeId server{};
@@ -130,20 +132,20 @@ struct Things {
     bool operator==(const Things&) const = default;
 };
 
-// What a lesson can put on its screen.
+// The parts of the screen that a lesson can show.
 enum class ScreenPart : std::uint8_t {
     kRing,     // The servers.
     kLogs,     // Their logs.
-    kClients,  // What clients asked, and what they were told.
-    kTimers,   // Around each server what is left of its election timer.
+    kClients,  // Client requests and their replies.
+    kTimers,   // The remaining election timeout, drawn around each server.
     kLinks,
-    kVotes,     // Beside a candidate the votes that it has.
-    kTerms,     // In each server its term; in each entry, too.
-    kCommit,    // How far each server has committed.
-    kProgress,  // What the leader knows of each log.
-    kValues,    // What the state machines hold.
-    kFutures,   // All logs twice: as they were at the end of the first branch, and as they are.
-    kWaiting,   // What an election timeout costs, with sliders for it and for the network.
+    kVotes,     // The votes that each candidate has received.
+    kTerms,     // The term of each server and entry.
+    kCommit,    // Each server's commit index.
+    kProgress,  // The leader's replication progress for each follower.
+    kValues,    // The contents of the state machines.
+    kFutures,   // All logs twice: at the end of the first branch, and now.
+    kWaiting,   // The cost of an election timeout, with sliders for it and for the network.
 };
 
 }  // namespace raft::sim

@@ -1,4 +1,4 @@
-// Virtual time: moments, what is still to come, and where in its run a cluster stands.
+// Virtual time: duration ranges, positions within a run, and the event queue.
 #pragma once
 
 #include <algorithm>
@@ -16,15 +16,15 @@ namespace raft::sim {
 using raft::kMillisecond;
 using raft::kSecond;
 using raft::kWhole;
-using raft::Micros;      // Here also a moment of virtual time, counted from 0.
-using raft::Millionths;  // Shares, and rates of clocks: 5 % is 50'000.
+using raft::Micros;      // Also used for virtual timestamps, counted from 0.
+using raft::Millionths;  // Fractions and clock rates, in parts per million: 5% is 50'000.
 
-// The longest length and the most steps that one command may name: more than any lesson needs, and
-// far from where sums of lengths would wrap.
+// The longest duration and the most steps that one command may specify. Both are more than any
+// lesson needs, and small enough that sums cannot overflow.
 constexpr Micros kLengthMax = 3600 * kSecond;
 constexpr std::uint32_t kStepsMax = 100'000;
 
-// A length drawn evenly from [low, high]. Invariant: 0 <= low <= high.
+// A range [low, high] from which durations are drawn uniformly. Invariant: 0 <= low <= high.
 struct Range {
     Micros low = 0;
     Micros high = 0;
@@ -32,24 +32,24 @@ struct Range {
     bool operator==(const Range&) const = default;
 };
 
-// ---- Where on a branch of history a cluster stands ----
+// How far a run has progressed along one branch of the history.
 //
-// Two places on one way from the beginning are the same if acts, steps, stages and moment are. The
-// other fields follow from these; with them the way from one place to a later one can be written
-// down as `run`, `step` and `step stage`, without going it.
+// Two positions on the same path are equal if `actions`, `steps`, `stages` and `at` are. The other
+// fields follow from these. They allow the way from one position to a later one to be written as
+// `run`, `step` and `step stage` commands without simulating it.
 
 struct Place {
-    std::uint64_t acts = 0;    // Commands done. The cluster leaves that to History.
-    std::uint64_t steps = 0;   // Things due that have happened.
-    std::uint64_t stages = 0;  // Stages that servers went through.
+    std::uint64_t acts = 0;    // Actions executed; counted by `History`, not by the cluster.
+    std::uint64_t steps = 0;   // Event queue items processed.
+    std::uint64_t stages = 0;  // Server stages run.
     Micros at = 0;
 
-    std::uint64_t here = 0;  // Of the steps, those at this very moment.
-    std::uint32_t part = 0;  // Stages since the last step.
-    bool resting = true;     // No server stands in mid-input.
+    std::uint64_t here = 0;  // How many of `steps` happened exactly at time `at`.
+    std::uint32_t part = 0;  // Stages run since the last step.
+    bool resting = true;     // No server is in the middle of an input.
 
     bool operator==(const Place& other) const { return (*this <=> other) == 0; }
-    // REQUIRES: both lie on one way.
+    // REQUIRES: both positions are on the same path.
     std::strong_ordering operator<=>(const Place& other) const {
         if (const auto order = acts <=> other.acts; order != 0) return order;
         if (const auto order = steps <=> other.steps; order != 0) return order;
@@ -57,26 +57,24 @@ struct Place {
         return at <=> other.at;
     }
 
-    // What a person counts as one thing after the other: acts and steps.
+    // The number of moves, as the user steps through them. A move is an action or a step.
     [[nodiscard]] std::uint64_t moves() const { return acts + steps; }
 };
 
-// ---- What is still to come, soonest first ----
-//
-// Nothing is taken out before its time: what has become void is recognized by its number when it
-// comes up, and passed over.
+// An item of the event queue. Items are never cancelled: a stale one is recognized by its `number`
+// and skipped when it reaches the head.
 
 struct Due {
-    // As wide as the room that is left: items are moved all the time, and padding slows that.
+    // 32 bits wide to avoid padding, which would slow down the frequent copying of items.
     enum class Kind : std::uint32_t {
-        kMessage,  // `target` is its place in the network, `number` its id.
+        kMessage,  // `target` is its network slot, `number` its id.
         kTimer,    // `target` is a server, `number` the generation of its timer.
         kWritten,  // `target` is a server, `number` the generation of the fsync.
-        kAsk,      // A request reaches `target`, a server; `number` is the request.
-        kReply,    // An answer reaches its client; `target` is its place among the answers.
-        kRetry,    // `number` is a request, `target` the attempt that got no answer.
-        kLoad,     // The next command of a steady stream; `number` is the stream's generation.
-        kCommand,  // "at": `number` is the command's.
+        kAsk,      // The request `number` arrives at the server `target`.
+        kReply,    // A reply arrives at its client; `target` is the reply's slot.
+        kRetry,    // `number` is a request, `target` the attempt that timed out.
+        kLoad,     // A tick of the load generator; `number` is its generation.
+        kCommand,  // A command scheduled with `at`; `number` identifies it.
     };
 
     Micros at = 0;
@@ -86,9 +84,11 @@ struct Due {
     Kind kind = Kind::kMessage;
 };
 
-// How what is due is worked off: with all that it leads to, or with a stop before the first stage.
+// Whether a queue item is handled with all the stages it triggers, or stops before the first stage.
 enum class Stepping : std::uint8_t { kByEvents, kByStages };
 
+// The simulation's priority queue. Items are ordered by time, then by insertion, which makes runs
+// deterministic. The earliest are kept in a small sorted array, the rest in a heap.
 class Agenda {
   public:
     Agenda() {
@@ -100,7 +100,7 @@ class Agenda {
             return AddToHeap({at, last_order_, number, target, kind});
         }
         Due* const place = MakePlaceFor(at);
-        // Field by field: a whole one would be read from memory before its parts have got there.
+        // Assign field by field: copying a freshly built struct would stall on store forwarding.
         place->at = at;
         place->order = last_order_;
         place->number = number;
@@ -109,7 +109,7 @@ class Agenda {
         if (++end_ > kWindow + kSoonMax) Spill();
     }
     [[nodiscard]] bool empty() const { return end_ == kWindow && heap_.empty(); }
-    // REQUIRES: not empty, here and below.
+    // REQUIRES (here and in `Pop`): not `empty()`.
     [[nodiscard]] const Due& next() const {
         return end_ == kWindow ? heap_.front() : soon_[end_ - 1];
     }
@@ -125,15 +125,15 @@ class Agenda {
         }
     };
 
-    // Moves those aside that come no later.
+    // Shifts the items due at or before `at` up by one, and returns the gap.
     Due* MakePlaceFor(Micros at) {
         Due* place = &soon_[end_];
         if ((place - kWindow)->at <= at) {
             for (; (place - 1)->at <= at; --place) *place = *(place - 1);
             return place;
         }
-        // Most belong among the next few. No processor can foresee where, so this has no branch:
-        // they are counted, and as many are moved as could be there.
+        // Most items belong among the next few, at an unpredictable index. To avoid branch
+        // mispredictions, count the earlier items and always shift a whole window.
         std::size_t sooner = 0;
         for (std::size_t i = 1; i < kWindow; ++i) sooner += (place - i)->at <= at ? 1 : 0;
         place -= sooner;
@@ -148,7 +148,7 @@ class Agenda {
         std::pop_heap(heap_.begin(), heap_.end(), Later());
         heap_.pop_back();
         if (heap_.size() > kSoonMax / 2) return;
-        // The crowd is gone.
+        // Few items are left: move them back to the sorted array.
         std::sort(heap_.begin(), heap_.end(), Later());
         for (const Due& due : heap_) soon_[end_++] = due;
         heap_.clear();
@@ -159,14 +159,14 @@ class Agenda {
         end_ -= 1;
     }
 
-    // A few are kept sorted faster than in a heap.
+    // For few items, a sorted array is faster than a heap.
     static constexpr std::size_t kSoonMax = 48;
     static constexpr std::size_t kWindow = 8;
-    // From kWindow to before end_, the next one last. Before them stand items that are never due,
-    // and behind them is room for what MakePlaceFor moves in vain.
+    // Items occupy [kWindow, end_), the earliest last. Sentinels that are never due precede them;
+    // the space after them absorbs the extra items that `OpenGapFor` shifts.
     std::array<Due, kWindow + kSoonMax + kWindow> soon_{};
     std::size_t end_ = kWindow;
-    std::vector<Due> heap_{};  // All later than those.
+    std::vector<Due> heap_{};  // All come after the items in `sorted_`.
     std::uint64_t last_order_ = 0;
 };
 

@@ -1,4 +1,4 @@
-// What a history keeps: branches, new time as it is noted, copies, and the memory that they take.
+// The storage side of `History`: branches, bookmarks, checkpoints and memory limits.
 
 #include <algorithm>
 #include <cmath>
@@ -13,7 +13,7 @@
 
 namespace raft::sim {
 
-// ---- The tree of branches; bookmarks ----
+// ---- Branches ----
 
 namespace {
 
@@ -42,7 +42,7 @@ Outcome BadName(const std::string& name) {
 
 }  // namespace
 
-// ---- Looking ----
+// ---- Queries ----
 
 std::optional<BranchId> History::Find(const std::string& name) const {
     for (BranchId id = 0; id < branches_.size(); ++id) {
@@ -80,7 +80,7 @@ EventId History::LastEventOn(BranchId on, BranchId branch) const {
     return branches_[branch].fork_event;
 }
 
-// ---- Growing ----
+// ---- Creating and editing branches ----
 
 std::string History::FreshName() const {
     const auto there = std::count_if(branches_.begin(), branches_.end(),
@@ -150,7 +150,7 @@ Outcome History::DoOne(const PruneBranch& command) {
     }
     Branch& pruned = branches_[*branch];
     pruned.pruned = true;
-    // Should it come back, it is replayed from its fork.
+    // If it is unpruned, it will be replayed from its fork.
     pruned.checkpoints.clear();
     changes_ += 1;
     return std::nullopt;
@@ -220,7 +220,7 @@ Outcome History::DoOne(const Redo& /*command*/) {
     return Refused(_("only whoever keeps what was undone last can redo it: the window, or drive"));
 }
 
-// ---- New time at the end of a branch ----
+// ---- Extending a branch ----
 
 namespace {
 
@@ -232,7 +232,7 @@ bool ChangesBands(NoteKind kind) {
         case NoteKind::kRestart:
         case NoteKind::kPause:
         case NoteKind::kResume:
-        case NoteKind::kLog:  // It can hold a configuration that makes a learner a voter.
+        case NoteKind::kLog:  // A configuration entry can promote a learner.
             return true;
         default:
             return false;
@@ -254,7 +254,8 @@ void History::GiveWayTo(History other) {
     *this = std::move(other);
 }
 
-// The cluster is a new one. What it noted behind the event `last` belongs to its making.
+// Starts the history over with the current cluster. Its events after `last` were emitted during its
+// construction.
 void History::Restart(EventId last) {
     const Cluster& cluster = here_.cluster;
     begun_with_.clear();
@@ -269,7 +270,7 @@ void History::Restart(EventId last) {
     first.chronicle.Begin(cluster.servers(), before, 0, {});
     here_.acts = 0;
     here_.branch = 0;
-    first.fork = place();  // Not the beginning of time, where it goes on from a copy.
+    first.fork = place();  // Not time 0 if the history starts from a copy of a cluster.
     loaded_.clear();
     undone_from_.reset();
     gathered_ = counted_ = 0;
@@ -346,7 +347,7 @@ bool History::LiveStep(StepUnit unit) {
     return stepped;
 }
 
-// ---- Acts ----
+// ---- Actions ----
 
 Outcome History::Perform(const Command& command) {
     if (!at_end()) {
@@ -372,11 +373,11 @@ Outcome History::Perform(const Command& command) {
     return std::nullopt;
 }
 
-// ---- As if it had never been ----
+// ---- Truncation and rollback ----
 
 bool History::AheadIsUndone() const {
     if (!undone_from_.has_value() || *undone_from_ != place()) return false;
-    // What lies before the fork is the parent's.
+    // The part before the fork belongs to the parent.
     if (place() < branches_[here_.branch].fork) return false;
     const auto lies_ahead = [this](const Place& other) { return other > place(); };
     const auto& marks = branches_[here_.branch].bookmarks;
@@ -390,7 +391,7 @@ bool History::AheadIsUndone() const {
 void History::CutBack(const Replay& end, EventId last) {
     Branch& branch = branches_[end.branch];
     Chronicle& chronicle = branch.chronicle;
-    // Its last page is cut in two.
+    // Truncating within a page requires its summaries.
     if (last >= chronicle.first()) LoadNotes(end.branch, chronicle.PageOf(last));
     branch.end = end.place();
     branch.end_event = last;
@@ -408,13 +409,13 @@ History::Mark History::Remember() {
 }
 
 void History::GoBackTo(Mark mark) {
-    // Whoever has read and cleared some of what came since knows too much now.
+    // An observer that has already consumed some of the discarded events must resynchronize.
     const EventId last = mark.here.cluster.last_event();
     const std::vector<Event>& events = here_.cluster.events();
     const EventId read = events.empty() ? here_.cluster.last_event() : events.front().id - 1;
     if (read > last) jumps_ += 1;
     if (branches_[mark.here.branch].end != mark.end) {
-        // From where it was left, along what is still known.
+        // Replay from the mark to the branch's former end, and truncate there.
         Replay end{mark.here.cluster, mark.here.acts, mark.here.branch};
         end.cluster.SetRecording(false);
         Travel(end, mark.end);
@@ -433,8 +434,8 @@ Outcome History::OrGoBackTo(const Mark& mark) {
     const Spot spot{mark.here.branch, mark.here.place()};
     GoBackTo(mark);
     if (number == 0) return failure;
-    // What could not be done stays undone: else time could never pass it. It is the end that lacks
-    // it; what lies before was lived with it waiting.
+    // Cancel the failed command, or time could never pass it. The cancellation goes at the end of
+    // the branch, because the earlier part was simulated with the command still scheduled.
     if (!at_end()) Go({spot.branch, branches_[spot.branch].end});
     (void)Perform(Cancel{number});
     if (spot.place != branches_[spot.branch].acts.back().place) Go(spot);
@@ -445,9 +446,9 @@ Outcome History::OrGoBackTo(const Mark& mark) {
 
 namespace {
 
-// Memory is counted, not measured, so that it is the same on every machine.
+// Memory use is estimated, not measured, so that the limits apply deterministically.
 
-// An entry with its payload, in the one log that all share.
+// An entry with its payload, in the log storage that all copies share.
 constexpr std::size_t kBytesOfEntry = 200;
 
 std::size_t BytesOf(const Event& event) {
@@ -457,9 +458,9 @@ std::size_t BytesOf(const Event& event) {
     return sizeof(Event) + (append == nullptr ? 0 : append->entries.size() * sizeof(Entry));
 }
 
-// What a copy takes for itself.
+// The memory that a copy does not share with others.
 std::size_t BytesOf(const Cluster& cluster) {
-    // What hangs on a server of a calm cluster; and a key, or a session, of its machine.
+    // Heap memory of a typical idle server, and of one key or session in its state machine.
     constexpr std::size_t kAround = 4096;
     constexpr std::size_t kInMachine = 128;
     std::size_t bytes = sizeof(Cluster) + cluster.requests().size() * sizeof(Request) +
@@ -490,10 +491,10 @@ Refusal TooMuchToHold() {
 
 }  // namespace
 
-// ---- Copies along the way ----
+// ---- Checkpoints ----
 
 void History::AddCheckpoint() {
-    // Where the entries are the same, one log is enough for all servers and all copies.
+    // Equal entries are stored once for all servers and all checkpoints.
     here_.cluster.ShareLogsWith(here_.cluster);
     Replay copy{here_.cluster.Remember(), here_.acts, here_.branch};
     (void)copy.cluster.TakeFailure();
@@ -520,8 +521,8 @@ const Checkpoint& History::BeforeFork(const Branch& branch) const {
     }
 }
 
-// The one that is missed least goes: of two gaps it makes one, and far back a gap may be longer.
-// The very first stays, since all begins there, and so does the one just made.
+// Evicts the checkpoint whose removal leaves the smallest gap, tolerating longer gaps further in
+// the past. The very first checkpoint and the one just added are never evicted.
 bool History::ThinOut() {
     Branch* thinned = nullptr;
     std::size_t least = 0;
@@ -555,7 +556,7 @@ std::size_t History::checkpoints() const {
     return count;
 }
 
-// ---- Notes ----
+// ---- Event summaries ----
 
 std::optional<std::size_t> History::PageToForget(BranchId branch) const {
     const auto& pages = branches_[branch].chronicle.pages();
@@ -569,7 +570,7 @@ std::optional<std::size_t> History::PageToForget(BranchId branch) const {
 }
 
 void History::TrimNotes() {
-    // Of the pages that were asked for, the last ones stay.
+    // The most recently loaded pages are protected from eviction.
     while (loaded_.size() > limits_.fresh_pages) loaded_.pop_front();
     while (noted() > limits_.notes) {
         std::optional<std::pair<BranchId, std::size_t>> oldest;
@@ -590,7 +591,7 @@ std::size_t History::noted() const {
     return count;
 }
 
-// ---- Counting ----
+// ---- Memory accounting ----
 
 void History::CountKept() {
     kept_ = noted() * sizeof(EventNote);
@@ -610,12 +611,12 @@ void History::CountSteps(std::uint64_t steps) const {
 
 bool History::Gather(bool living) {
     const std::vector<Event>& events = here_.cluster.events();
-    // A list moves when it grows, and is there twice then.
+    // Count twice: a growing vector temporarily holds two copies.
     for (; counted_ < events.size(); ++counted_) gathered_ += 2 * BytesOf(events[counted_]);
     const std::size_t left = limits_.bytes - std::min(kept_, limits_.bytes);
-    // In the past one can always look around.
+    // Replaying the past always gets at least a quarter of the budget.
     const bool fits = gathered_ < (living ? left : std::max(left, limits_.bytes / 4));
-    // Where steps are counted, what does not fit takes all that are left.
+    // If there is a step budget, exceeding the memory limit exhausts it.
     if (living || !fits) CountSteps(fits ? 1 : std::numeric_limits<std::uint64_t>::max());
     if (fits && !(living && full())) return true;
     failure_ = TooMuchToHold();

@@ -1,4 +1,4 @@
-// What happened on one branch, in sixteen bytes an event.
+// Builds and queries the compact event index of a branch.
 
 #include "raft/sim/history/chronicle.h"
 
@@ -22,13 +22,13 @@ std::uint8_t Small(std::optional<NodeId> id) {
     return id.has_value() ? Small(*id) : std::uint8_t{0};
 }
 
-// How many events before `id`; 0 for none, or when it is out of reach.
+// Returns `id - earlier`, or 0 if `earlier` is 0 or the distance does not fit.
 std::uint32_t Back(EventId id, EventId earlier) {
     if (earlier == 0 || id - earlier > std::numeric_limits<std::uint32_t>::max()) return 0;
     return static_cast<std::uint32_t>(id - earlier);
 }
 
-// Nothing is in it, or it says no.
+// Whether the message is a heartbeat or a rejection.
 bool IsEmpty(const Message& message) {
     if (IsHeartbeat(message)) return true;
     if (const auto* reply = std::get_if<AppendEntriesReply>(&message.body)) return !reply->success;
@@ -126,14 +126,15 @@ struct Noter {
     void operator()(const SeenEvent& event) const {
         note.kind = NoteKindOf(event);
         if (note.kind == NoteKind::kRole) note.detail = static_cast<std::uint8_t>(*event.state);
-        // Logs seldom tell when a term begins: a jump to the next one goes to its leader.
+        // Real logs rarely show when a term begins, so a new leader is marked as the term change.
         if (event.state == SeenAs::kLeader) note.peer = note.server;
     }
     template <class Other>
     void operator()(const Other& /*event*/) const {}
 };
 
-// The event that put a message on its link, while it is there; `flights` is kept up to date.
+// Returns the send event of a message that is delivered, lost or dropped, else 0. Updates
+// `flights`.
 EventId OriginOf(const Event& event, InFlight& flights) {
     const auto* message = std::get_if<MessageEvent>(&event.body);
     if (message == nullptr) return 0;
@@ -230,7 +231,7 @@ void Chronicle::Add(const Event& event) {
 void Chronicle::MarkBands(const std::vector<Server>& servers, EventId last, Micros now) {
     for (std::size_t i = 0; i < servers.size(); ++i) {
         const Band band = BandOf(servers[i], last, now);
-        if (i == bands_.size()) bands_.push_back({band});  // It has just been made.
+        if (i == bands_.size()) bands_.push_back({band});  // A newly added server.
         const Band& before = bands_[i].back();
         if (band.state != before.state || band.term != before.term) bands_[i].push_back(band);
     }
@@ -258,7 +259,7 @@ void Chronicle::Truncate(EventId last, InFlight in_flight) {
     for (std::vector<Band>& bands : bands_) {
         while (!bands.empty() && bands.back().event > last) bands.pop_back();
     }
-    // Servers that are made behind it.
+    // Remove the servers that were added after `last`.
     while (!bands_.empty() && bands_.back().empty()) bands_.pop_back();
 }
 

@@ -1,5 +1,7 @@
-// What happened on one branch, in sixteen bytes an event: enough to draw it, to find the next or
-// the previous event of a kind, and to follow causes; never the words (History::Events has those).
+// A compact index of the events of one branch, at 16 bytes per event.
+//
+// It suffices to draw timelines, to find the next or previous event of a kind, and to follow
+// causes. `History::Events` reconstructs the full events.
 #pragma once
 
 #include <cstddef>
@@ -17,13 +19,14 @@
 
 namespace raft::sim {
 
+// The kind of an `EventSummary`, which determines the meaning of its `detail` and `peer`.
 enum class NoteKind : std::uint8_t {
-    kSent,       // Put on a link: sent, injected or duplicated. `detail` is its MessageType.
-    kDelivered,  // Arrived; likewise.
-    kLost,       // Lost or dropped; likewise.
-    kRole,       // `detail` is the new raft::Role.
+    kSent,       // Sent, injected or duplicated. `detail` is the `MessageType`.
+    kDelivered,  // `detail` as for `kSent`.
+    kLost,       // Lost or dropped. `detail` as for `kSent`.
+    kRole,       // `detail` is the new `raft::Role`.
     kTerm,
-    kVote,  // Granted or refused: `detail` is 1 or 0. `peer` is the candidate.
+    kVote,  // `detail` is 1 if granted, 0 if rejected. `peer` is the candidate.
     kLog,
     kCommit,
     kApplied,
@@ -33,32 +36,33 @@ enum class NoteKind : std::uint8_t {
     kResume,
     kCut,  // One direction of a link.
     kHeal,
-    kRequest,  // `detail` is its RequestStep.
-    kCommand,  // What a person did.
+    kRequest,  // `detail` is the `RequestStep`.
+    kCommand,  // A user or script command.
     kTimer,
     kSay,
     kViolation,
     kStall,
-    kEdit,  // A disk was changed by hand.
+    kEdit,  // A disk was edited by hand.
     kOther,
 };
 
+// One event in 16 bytes. Its id is implied by its index in the page.
 struct EventNote {
-    std::uint32_t after = 0;  // Microseconds since the beginning of its page.
-    std::uint32_t cause = 0;  // How many events before; 0: none, or out of reach.
-    std::uint32_t origin =
-        0;  // Of kDelivered, kLost: this many events before it was put on its link.
+    std::uint32_t after = 0;  // Microseconds since the start of its page.
+    std::uint32_t cause = 0;  // Distance back to the cause, in events; 0 if none or too far.
+    // For `kDelivered` and `kLost`: distance back to the event that sent the message.
+    std::uint32_t origin = 0;
     NoteKind kind = NoteKind::kOther;
-    std::uint8_t detail = 0;  // For messages the type, plus kEmpty for a heartbeat or a refusal.
-    std::uint8_t server = 0;  // Its number; 0: none. Of a message the sender, when delivered the
-                              // receiver.
-    std::uint8_t peer = 0;    // Of a message the other end; 0: no server.
+    std::uint8_t detail = 0;  // See `SummaryKind`.
+    // Server number, or 0. For a message the sender, or the receiver on delivery.
+    std::uint8_t server = 0;
+    std::uint8_t peer = 0;  // For a message or link, the other end; 0 if none.
 
-    // Added to the detail of a message: an AppendEntries without entries, a reply that refuses.
+    // Flag in a message's `detail`: a heartbeat, or a rejecting AppendEntries or RequestVote reply.
     static constexpr std::uint8_t kEmpty = 0x80;
 };
 
-// A note with what it leaves out.
+// An `EventSummary` with its id, timestamp and references resolved to absolute values.
 struct NotedEvent {
     EventId id = 0;
     Micros at = 0;
@@ -67,7 +71,7 @@ struct NotedEvent {
     EventNote note{};
 };
 
-// From this moment on a server was so.
+// A server's state and term from time `at` until its next band begins.
 struct Band {
     enum class State : std::uint8_t {
         kFollower,
@@ -77,22 +81,21 @@ struct Band {
         kLearner,
         kPaused,
         kDown,
-        kUnknown,  // A recording does not say.
+        kUnknown,  // The imported trace does not say.
     };
 
     Micros at = 0;
-    EventId event = 0;  // The last one before it.
+    EventId event = 0;  // The last event before the band begins.
     Term term = 0;
     State state = State::kFollower;
 };
 
-// By message, the event that put it on its link.
+// Maps each message in flight to the event that put it on its link.
 using InFlight = std::map<MessageId, EventId>;
 [[nodiscard]] InFlight FlightsOf(const Network& network);
 
-// Notes stand in pages. The oldest pages of a very long run can be without their notes, which
-// History makes again when they are wanted; what a page adds up to, and the bands, are always
-// there.
+// Stores event summaries in pages. In a very long run, old pages may drop their summaries, which
+// `History` regenerates on demand. Page totals and state bands are always available.
 class Chronicle {
   public:
     static constexpr std::size_t kPageSize = 8192;
@@ -100,43 +103,43 @@ class Chronicle {
     struct Page {
         EventId first = 0;
         Micros from = 0;
-        Micros to = 0;  // Of its last event.
+        Micros to = 0;  // Time of its last event.
         std::uint32_t count = 0;
         std::uint32_t delivered = 0;
         std::uint32_t lost = 0;
         std::uint32_t commits = 0;
-        std::vector<EventNote> notes{};  // Empty when they have been let go.
+        std::vector<EventNote> notes{};  // Empty if the summaries were dropped.
     };
 
-    // Begins behind the event `last`, in this state of the servers.
+    // Resets the index to start after event `last`, with the servers in their current state.
     void Begin(const std::vector<Server>& servers, EventId last, Micros now, InFlight in_flight);
-    // The next event, in order.
+    // Appends an event. REQUIRES: `event.id == last() + 1`.
     void Add(const Event& event);
-    // Takes down how the servers are now, if that changed. After events about roles, terms and
-    // lives, and after every act.
+    // Starts a new band for each server whose state or term has changed. Call after role, term and
+    // lifecycle events, and after every action.
     void MarkBands(const std::vector<Server>& servers, EventId last, Micros now);
-    // Forgets what came behind this event: it is to be lived otherwise.
+    // Discards everything after event `last`. REQUIRES: the page that is cut has its summaries.
     void Truncate(EventId last, InFlight in_flight);
 
-    [[nodiscard]] EventId first() const { return first_; }  // Of the first event, if there is one.
-    [[nodiscard]] EventId last() const { return last_; }  // first() - 1 when nothing happened yet.
+    [[nodiscard]] EventId first() const { return first_; }  // Id of the first event.
+    [[nodiscard]] EventId last() const { return last_; }    // `first() - 1` if empty.
     [[nodiscard]] const std::vector<Page>& pages() const { return pages_; }
-    // By server (S1 first), rising in time.
+    // Per server (S1 first), in time order.
     [[nodiscard]] const std::vector<std::vector<Band>>& bands() const { return bands_; }
-    // The page that holds the event. REQUIRES: first() <= id <= last().
+    // The index of the page that holds event `id`. REQUIRES: first() <= id <= last().
     [[nodiscard]] std::size_t PageOf(EventId id) const;
-    // Nothing if its page is without notes, or the event is not of this branch.
+    // Returns nullopt if the event is not in this index or its page has dropped its summaries.
     [[nodiscard]] std::optional<NotedEvent> Find(EventId id) const;
-    // The last event at or before this moment; first() - 1 if there is none.
-    // A page without notes answers with its last event.
+    // The last event at or before `at`; `first() - 1` if there is none. If `at` falls within a page
+    // without summaries, returns that page's last event.
     [[nodiscard]] EventId LastUntil(Micros at) const;
 
     // ---- Memory ----
 
-    [[nodiscard]] std::size_t noted() const { return noted_; }  // Events with notes.
+    [[nodiscard]] std::size_t noted() const { return noted_; }  // Summaries in memory.
     void DropNotes(std::size_t page);
-    // REQUIRES: `events` hold all of the page's, without a gap, and can begin before these;
-    // `in_flight` is right before the first of them.
+    // Rebuilds a page's summaries. REQUIRES: `events` is contiguous and covers the page (it may
+    // start earlier), and `in_flight` is the state just before its first element.
     void RestoreNotes(std::size_t page, std::span<const Event> events, InFlight in_flight);
 
   private:
@@ -148,7 +151,8 @@ class Chronicle {
     InFlight in_flight_{};
 };
 
-// One event in short. `origin` is the event that put its message on the link, 0 if there is none.
+// Summarizes `event` for a page that starts at `page_from`. `origin` is the event that put its
+// message on the link, or 0.
 [[nodiscard]] EventNote NoteOf(const Event& event, Micros page_from, EventId origin);
 [[nodiscard]] Band BandOf(const Server& server, EventId last, Micros now);
 

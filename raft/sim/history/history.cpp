@@ -1,4 +1,4 @@
-// Going to any moment of a history: along what is known, then on into new time.
+// The navigation side of `History`: executing commands, seeking, and deterministic replay.
 
 #include "raft/sim/history/history.h"
 
@@ -17,7 +17,7 @@
 
 namespace raft::sim {
 
-// ---- Doing a command ----
+// ---- Executing a command ----
 
 template <class One, class... Others>
 Outcome History::DoOneOf(const Command& command) {
@@ -49,11 +49,11 @@ Outcome History::Do(const Command& command) {
     return std::nullopt;
 }
 
-// ---- Commands that move ----
+// ---- Commands that move the cursor ----
 
 namespace {
 
-// As IsStep says of whole events.
+// The equivalent of `IsStep` for an event summary.
 bool Counts(const EventNote& note, StepUnit unit) {
     const NoteKind kind = note.kind;
     switch (unit) {
@@ -76,7 +76,7 @@ bool SetsUp(const Command& command) {
     return command.Is<SetSeed, SetOption, Given>();
 }
 
-// No event has a higher number.
+// Greater than every event id.
 constexpr EventId kWithoutEnd = std::numeric_limits<EventId>::max();
 
 Words NoneBefore(StepUnit unit) {
@@ -102,16 +102,16 @@ Words NoneBefore(StepUnit unit) {
 
 }  // namespace
 
-// ---- Letting time pass ----
+// ---- Advancing time ----
 
 void History::RunUntil(Micros t) {
-    // By pieces, so that too many events are noticed in time.
+    // Replay in slices, so that the memory limit is checked in time.
     constexpr Micros kPiece = 100 * kMillisecond;
     if (t < now()) return;
     while (!at_end()) {
         if (!Gather(false)) return;
         TravelUntil(here_, std::min(t, now() + kPiece));
-        // What comes again takes no memory of its own.
+        // Replayed entries share storage with the checkpoints.
         const auto& copies = branches_[OwnerOf(spot())].checkpoints;
         if (!copies.empty()) here_.cluster.ShareLogsWith(*copies.back().cluster);
         if (now() == t) break;
@@ -139,7 +139,7 @@ std::optional<Micros> History::NextDue() const {
 }
 
 bool History::RunTowards(Micros t, EventId last) {
-    // So short that not much happens in it, even under the heaviest load.
+    // Short enough that little happens in one slice, even under the heaviest load.
     constexpr Micros kPiece = 100;
     for (;;) {
         const Micros next = std::max(NextDue().value_or(t), now() + kPiece);
@@ -150,7 +150,7 @@ bool History::RunTowards(Micros t, EventId last) {
     }
 }
 
-// ---- Commands that let time pass ----
+// ---- Commands that advance time ----
 
 bool TakesTime(const Command& command) {
     const auto* const go = command.As<GoTo>();
@@ -284,7 +284,7 @@ Outcome History::StepToBookmark() {
     return Refused(_("no bookmark lies ahead on this branch"));
 }
 
-// ---- Back ----
+// ---- Stepping backwards ----
 
 Place History::StartOf(BranchId branch) const {
     const Place begun = branches_.front().fork;
@@ -295,7 +295,7 @@ Place History::StartOf(BranchId branch) const {
         start.acts = act.place.acts + 1;
         start.stages = act.place.stages;
     }
-    // A branch that leaves in the middle of the set-up has only what came before.
+    // A branch that forks during setup shares only the setup before its fork.
     const std::vector<BranchId> path = PathTo(branch);
     return path.size() > 1 ? std::min(start, branches_[path[1]].fork) : start;
 }
@@ -331,7 +331,7 @@ std::optional<Spot> History::BeforeMoves(std::uint32_t count, bool stage) {
         here_.branch, [&](const Place& place, const Cluster&) { return place.moves() < wanted; });
     if (replay.place() < first) Travel(replay, first);
     while (replay.place().moves() < wanted && TravelMove(replay)) continue;
-    // A stage back leads into the last step, unless it was an act that came last.
+    // Going back one stage lands inside the last step, unless the last move was an action.
     if (stage && here.part > 0 && replay.place().steps < here.steps) {
         do {
             replay.cluster.StepStage();
@@ -378,7 +378,7 @@ Outcome History::DoOne(const GoBack& command) {
     return std::nullopt;
 }
 
-// ---- To somewhere ----
+// ---- goto ----
 
 Outcome History::DoOne(const GoTo& command) {
     switch (command.kind) {
@@ -411,11 +411,11 @@ Outcome History::DoOne(const GoTo& command) {
     return std::nullopt;
 }
 
-// ---- From the nearest copy, the rest of the way once more ----
+// ---- Replay from the nearest checkpoint ----
 
 namespace {
 
-// Lets things happen that are due, up to this place; no act lies in between.
+// Simulates up to `to`. REQUIRES: no action lies in between.
 void Pass(Cluster& cluster, const Place& to) {
     if (cluster.place().steps < to.steps) cluster.RunUntil(to.at - 1);
     while (cluster.place().steps < to.steps) {
@@ -428,10 +428,10 @@ void Pass(Cluster& cluster, const Place& to) {
 
 }  // namespace
 
-// ---- Where to begin ----
+// ---- Choosing the starting point ----
 
 History::Replay History::From(BranchId branch, const IsBefore& is_before) {
-    // The farthest checkpoint of the path that is not too far; else its very beginning.
+    // Find the latest checkpoint on the path that is not past the target, or else the very first.
     const Checkpoint* nearest = nullptr;
     for (BranchId on = branch; nearest == nullptr;) {
         const Branch& own = branches_[on];
@@ -445,7 +445,7 @@ History::Replay History::From(BranchId branch, const IsBefore& is_before) {
     }
     if (nearest == nullptr) nearest = &branches_.front().checkpoints.front();
     CountSteps(std::min(limits_.checkpoint_every, branches_[branch].end_event));
-    // Where one stands may be nearer.
+    // The cursor may be nearer.
     const BranchId owner = OwnerOf(spot());
     const std::vector<BranchId> path = PathTo(branch);
     const bool on_path =
@@ -463,7 +463,7 @@ History::Replay History::FromBeforeEvent(BranchId branch, EventId event) {
                 [&](const Place&, const Cluster& cluster) { return cluster.last_event() < event; });
 }
 
-// ---- The way ----
+// ---- Replaying ----
 
 const Act* History::NextAct(const Replay& replay) const {
     BranchId on = replay.branch;
@@ -510,7 +510,7 @@ bool History::TravelMove(Replay& replay) const {
         Pass(replay.cluster, bound);
         return false;
     }
-    // What comes next can lie in the middle of a step.
+    // The next action, or the end of the branch, can lie in the middle of a step.
     const bool in_this = bound.steps == here.steps;
     const bool in_next = here.resting && bound.steps == here.steps + 1;
     if (!bound.resting && (in_this || in_next)) {
@@ -562,7 +562,7 @@ void History::GoUntil(Micros at) {
     Arrive(At(here_.branch, at));
 }
 
-// ---- Looking without going ----
+// ---- Inspecting the past ----
 
 Cluster History::At(const Spot& spot) {
     Replay replay =
@@ -632,7 +632,7 @@ void History::LoadNotes(BranchId own, std::size_t number) {
     InFlight in_flight = FlightsOf(replay.cluster.network());
     const EventId last = page.first + page.count - 1;
     while (replay.cluster.last_event() < last && TravelMove(replay)) {
-        // On a long way to the page, what came before it is not gathered.
+        // If the page is far from the checkpoint, discard earlier events along the way.
         const bool before = replay.cluster.last_event() < page.first;
         if (!before || replay.cluster.events().size() < Chronicle::kPageSize) continue;
         replay.cluster.ClearEvents();
@@ -647,7 +647,7 @@ void History::LoadNotes(BranchId own, std::size_t number) {
     TrimNotes();
 }
 
-// Here, so that no other source compiles them.
+// Defined out of line so that they are compiled only once.
 History::History(const History& other) = default;
 History& History::operator=(const History& other) = default;
 History::History(History&& other) noexcept = default;

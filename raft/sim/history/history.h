@@ -1,7 +1,8 @@
-// A cluster with its past and its other futures: any moment can be gone to, and changed.
+// Time travel for a cluster: a tree of branches in which any past state can be restored.
 //
-// What happened is a tree of branches. Going, and letting time pass, never change it; acting
-// anywhere but at an end begins a new branch, and the old future stays.
+// A branch stores its actions and some checkpoints; all other states are recomputed by
+// deterministic replay. Seeking and replaying never change what happened. An action anywhere but at
+// the end of a branch forks a new branch and keeps the old future.
 #pragma once
 
 #include <cstddef>
@@ -22,7 +23,7 @@
 
 namespace raft::sim {
 
-// The commands that a history carries out itself; whoever only looks at one needs none of them.
+// The commands that `History` executes itself, forward-declared to keep this header light.
 struct GoBack;
 struct GoTo;
 struct MakeBranch;
@@ -36,69 +37,74 @@ struct StepOnce;
 struct SwitchBranch;
 struct Undo;
 
-// Into History::branches(); never used again for another.
+// Index into `History::branches()`. Ids are not reused after pruning.
 using BranchId = std::size_t;
 
+// A command that changed the run, and where it was executed.
 struct Act {
-    Place place{};  // Where it was done; its `acts` says how many were done before it.
+    Place place{};  // Where it was executed; `position.actions` counts the earlier actions.
     Command command{};
-    Place after{};  // Where it led to at once.
+    Place after{};  // The position immediately afterwards.
 };
 
 struct Bookmark {
     std::string text{};
     Place place{};
-    EventId event = 0;  // The last one before it.
+    EventId event = 0;  // The last event before it.
 };
 
-// A copy of the cluster as it was at that place: going anywhere is a copy and a short run.
+// A copy of the cluster at `position`. Seeking copies a checkpoint and replays from there.
 struct Checkpoint {
     Place place{};
     std::shared_ptr<const Cluster> cluster{};
-    std::size_t bytes = 0;  // That it takes for itself.
+    std::size_t bytes = 0;  // Estimated memory that it does not share.
 };
 
+// One branch of the tree. Its "own part" runs from `fork` to `end`; the path to it also includes
+// its ancestors' parts up to their respective forks.
 struct Branch {
     std::string name{};
-    std::optional<BranchId> parent{};  // Nothing for the first one.
+    std::optional<BranchId> parent{};  // nullopt for the root branch.
     Place fork{};                      // Where it leaves its parent, on the parent's own part.
-    EventId fork_event = 0;            // The last event before it.
-    std::vector<Act> acts{};           // Its own, from the fork on, in order.
-    Place end{};                       // How far it has been lived.
+    EventId fork_event = 0;            // The last event before the fork.
+    std::vector<Act> acts{};           // Own part only, in order.
+    Place end{};                       // How far it has been simulated.
     EventId end_event = 0;
-    std::vector<Bookmark> bookmarks{};      // Its own, in order of place.
-    std::vector<Checkpoint> checkpoints{};  // Its own, in order of place; there can be none.
-    Chronicle chronicle{};                  // Its own.
-    Place visited{};                        // Where one was on it last, before another was gone to.
+    std::vector<Bookmark> bookmarks{};      // Own part only, sorted by position.
+    std::vector<Checkpoint> checkpoints{};  // Own part only, sorted; may be empty.
+    Chronicle chronicle{};                  // Own part only.
+    Place visited{};                        // The cursor's position when it last left this branch.
     bool pruned = false;
-    // What was undone on it has given way to something else this many times, last from here on.
+    // How often an undone future was overwritten, and the position where that last happened.
     std::uint32_t cuts = 0;
     Place cut{};
 };
 
-// A place on the tree. The branch can be one whose path goes through it.
+// A point in the tree: a position on the path to `branch`, possibly on an ancestor's part.
 struct Spot {
     BranchId branch = 0;
     Place place{};
 };
 
-// What a history may hold, however long it is.
+// Bounds on the memory and work of a history, independent of the length of the run.
 struct HistoryLimits {
-    EventId checkpoint_every = 8192;  // Events.
+    EventId checkpoint_every = 8192;  // In events.
     std::size_t checkpoints = 256;
-    std::size_t checkpoint_bytes = std::size_t{1} << 26;  // That they take for themselves.
-    std::size_t notes = std::size_t{1} << 22;             // Events with notes, in all chronicles.
-    std::size_t fresh_pages = 64;  // The last ones where one stands keep theirs in any case.
-    // All of it, with logs, and events that nobody has cleared yet: then no more time passes.
-    std::size_t bytes = std::size_t{3} << 29;  // In the program: less than 2 GB.
-    // Steps of new time that are left to all histories that share them; a way to another moment
-    // counts as what lies between two copies. Null: there is no end of them.
+    std::size_t checkpoint_bytes = std::size_t{1} << 26;  // Unshared memory of all checkpoints.
+    std::size_t notes = std::size_t{1} << 22;             // Event summaries in all branches.
+    // The current branch's last pages always keep their summaries.
+    std::size_t fresh_pages = 64;
+    // Total memory, including logs and uncleared events. Beyond it, time does not advance.
+    std::size_t bytes = std::size_t{3} << 29;  // Keeps the process below 2 GB.
+    // Remaining simulation steps, shared by all histories that hold this pointer. A seek costs up
+    // to `checkpoint_every` steps. Null means unlimited.
     std::shared_ptr<std::uint64_t> steps{};
 };
 
-// `run`, `step`, and `goto` a moment: what can take long.
+// Whether `command` can be long-running: `run`, `step`, or `goto` with a time.
 [[nodiscard]] bool TakesTime(const Command& command);
 
+// Holds the tree of branches, a cursor into it, and the cluster at that cursor.
 class History {
     struct Mark;
 
@@ -110,116 +116,122 @@ class History {
     History& operator=(History&& other) noexcept;
     ~History();
 
-    // Another one takes this one's place. To whoever remembers numbers of changes, all has changed.
+    // Replaces this history with `other`, and raises all change counters so that observers refresh.
     void GiveWayTo(History other);
 
-    // ---- Where one stands ----
+    // ---- The cursor ----
 
     [[nodiscard]] const Cluster& cluster() const { return here_.cluster; }
     [[nodiscard]] Micros now() const { return here_.cluster.now(); }
     [[nodiscard]] Place place() const { return here_.place(); }
     [[nodiscard]] Spot spot() const { return {here_.branch, place()}; }
     [[nodiscard]] BranchId branch() const { return here_.branch; }
-    // What lies ahead on this branch was undone, and nothing else needs it: the next act takes its
-    // place instead of beginning a branch.
+    // Whether the rest of this branch was undone and no bookmark or child branch depends on it. The
+    // next action then overwrites it instead of forking.
     [[nodiscard]] bool AheadIsUndone() const;
-    // Nothing has been lived beyond here: time that passes is new.
+    // Whether the cursor is at the end of its branch, so that advancing simulates new events.
     [[nodiscard]] bool at_end() const { return place() == branches_[here_.branch].end; }
-    // cluster().events() are what the last moves forward went past. Their owner is whoever drives.
+    // Clears `cluster().events()`, which accumulate as the cursor moves forward. The caller should
+    // do so regularly.
     void ClearEvents();
-    // Rises when one is suddenly elsewhere: what an onlooker gathered from events is out of date.
+    // Increases when the cursor jumps, which invalidates state that observers derived from events.
     [[nodiscard]] std::uint64_t jumps() const { return jumps_; }
-    // Rises with every cluster that took the place of the one before: then no place is left.
+    // Increases when the history starts over with a new cluster, which invalidates all positions.
     [[nodiscard]] std::uint64_t beginnings() const { return beginnings_; }
-    // Rises with every change of the tree but its growing at an end: branches, names, bookmarks.
+    // Increases when branches, names or bookmarks change, but not when a branch merely grows.
     [[nodiscard]] std::uint64_t changes() const { return changes_; }
 
-    // ---- Doing ----
+    // ---- Commands ----
 
-    // Any command: acts, commands that move time, and those about history. Refused, it
-    // leaves everything as it was. `cluster N` begins a history anew.
+    // Executes any command, including those that advance time or navigate the history. A refused
+    // command changes nothing. `cluster N` starts the history over.
     Outcome Do(const Command& command);
 
-    // A command that lets time pass, on its way.
+    // A long-running command that is executed in slices.
     struct Passage {
         std::shared_ptr<const Mark> before{};
-        // Goes on, up to the event `last` or a little beyond; true: it is over.
+        // Runs up to event `last` or slightly beyond. Returns true when the command has finished.
         std::function<bool(History& history, EventId last)> go_on{};
     };
-    // Begins what Do would do at once, for whoever looks on meanwhile, and clears events. When it
-    // is over, TakeFailure says why it was refused, if it was.
-    // REQUIRES: TakesTime(command), and nothing else is done until it is over.
+    // Starts `command` incrementally, so that the caller can draw and clear events between slices.
+    // When it has finished, `TakeFailure` returns its error, if any. REQUIRES:
+    // `TakesTime(command)`, and nothing else is executed until it has finished.
     [[nodiscard]] Passage Begin(const Command& command);
-    // All is as it was before it began.
+    // Rolls back an incremental run.
     void GiveUp(const Passage& passage);
 
-    // ---- Letting time pass: along what happened, then anew ----
+    // ---- Advancing time: replays up to the end of the branch, then simulates ----
 
     void RunUntil(Micros t);
-    // The same in pieces: up to the event `last` or a little beyond. True: it is over.
+    // One slice of `RunUntil`: stops at event `last` or slightly beyond. Returns true when it has
+    // reached `t` or hit a limit.
     bool RunTowards(Micros t, EventId last);
-    // The next event; in the past also the next act. False when nothing is due ever.
+    // Advances by one step or, in the past, by one action if that comes first. Returns false if
+    // nothing is due or a limit was hit.
     bool StepEvent();
     bool StepStage();
     [[nodiscard]] std::optional<Micros> NextDue() const;
-    // As in Cluster.
+    // Returns and clears the error of a scheduled command, an incremental run or a memory limit.
     Outcome TakeFailure() { return std::exchange(failure_, std::nullopt); }
 
-    // ---- Going: changes nothing that happened ----
+    // ---- Seeking: never changes what happened ----
 
-    // REQUIRES: the spot is on the tree.
+    // Moves the cursor. REQUIRES: `cursor` is in the tree.
     void Go(const Spot& spot);
-    // What lies ahead on this branch was undone: an act that is done here, before one goes
-    // elsewhere, takes its place.
+    // Marks the rest of this branch as undone: an action executed here, before any seek, overwrites
+    // it.
     void MarkUndone() { undone_from_ = place(); }
-    // To when everything on this branch up to and including `at` is done; at most to its end.
+    // Seeks past everything on this branch up to and including time `at`, at most to its end.
     void GoUntil(Micros at);
 
     // ---- The tree ----
 
     [[nodiscard]] const std::vector<Branch>& branches() const { return branches_; }
-    // Not pruned; nothing if there is no such branch.
+    // Returns the unpruned branch with this name, if any.
     [[nodiscard]] std::optional<BranchId> Find(const std::string& name) const;
-    // From the first branch to this one.
+    // The branches from the root to `branch`, inclusive.
     [[nodiscard]] std::vector<BranchId> PathTo(BranchId branch) const;
-    // The branch on whose own part the place of this branch's path lies.
+    // The branch whose own part contains `cursor`.
     [[nodiscard]] BranchId OwnerOf(const Spot& spot) const;
-    // How far the path to `branch` goes along its member `on`: to the fork, or the end.
+    // Where the path to `branch` leaves `on`: at a fork, or at the end if `on == branch`. REQUIRES:
+    // `on` is in `PathTo(branch)`.
     [[nodiscard]] Place EndOn(BranchId on, BranchId branch) const;
-    // The last event of the path to `branch` on its member `on`.
+    // The last event before that position.
     [[nodiscard]] EventId LastEventOn(BranchId on, BranchId branch) const;
-    // Behind the commands that set the cluster up, on the path to `branch`: the farthest that one
-    // can go back.
+    // The position after the setup commands on the path to `branch`: the earliest the user can go
+    // to.
     [[nodiscard]] Place StartOf(BranchId branch) const;
-    // Takes the pruning of a branch back; false when another has its name by now.
+    // Restores a pruned branch. Returns false if another branch has taken its name.
     bool Unprune(BranchId branch);
 
-    // ---- Looking without going ----
+    // ---- Inspecting the past without moving the cursor ----
 
-    // The cluster as it was there, without events.
+    // Returns the cluster as it was at `cursor`, without events.
     [[nodiscard]] Cluster At(const Spot& spot);
-    // On the path to `branch`: the place behind everything up to and including `at`.
+    // The point on the path to `branch` after everything up to and including time `at`.
     [[nodiscard]] Spot SpotAt(BranchId branch, Micros at);
-    // Right after the step, or the act, in which it happened; nothing if it did not on that path.
+    // The point just after the step or action that emitted `event`; nullopt if it is not on that
+    // path.
     [[nodiscard]] std::optional<Spot> SpotOf(BranchId branch, EventId event);
-    // The events first to last of the path to `branch`, made to happen again; those that are not
-    // there are left out.
+    // Replays and returns the events [first, last] on the path to `branch`, omitting any that do
+    // not exist.
     [[nodiscard]] std::vector<Event> Events(BranchId branch, EventId first, EventId last);
-    // In short; nothing if it never happened there.
+    // Returns the summary of `event`; nullopt if it is not on the path to `branch`.
     [[nodiscard]] std::optional<NotedEvent> Noted(BranchId branch, EventId event);
-    // Makes sure that the notes of a page are there, for onlookers that read whole pages.
+    // Regenerates the summaries of a page of the branch `own` if they were dropped.
     void LoadNotes(BranchId own, std::size_t page);
 
-    // How many checkpoints are kept, and how many events have notes.
+    // The number of checkpoints, and of event summaries, in memory.
     [[nodiscard]] std::size_t checkpoints() const;
     [[nodiscard]] std::size_t noted() const;
-    // It holds as much as it may: new time is refused, see TakeFailure.
+    // Whether the memory or step budget is exhausted. Simulating further then fails; see
+    // `TakeFailure`.
     [[nodiscard]] bool full() const {
         return kept_ >= limits_.bytes || (limits_.steps != nullptr && *limits_.steps == 0);
     }
 
   private:
-    // A cluster on its way along the path to a branch.
+    // A cluster that is being replayed along the path to `branch`.
     struct Replay {
         Cluster cluster{};
         std::uint64_t acts = 0;
@@ -232,40 +244,40 @@ class History {
         }
     };
 
-    // ---- history.cpp: on the way, changes nothing ----
-    // From the nearest checkpoint, or from here, whose place is at most as far as wanted. It
-    // records no events: few ask for those that come on the way.
+    // ---- Replay ----
+    // `StartReplay` starts from the latest checkpoint that satisfies `is_before`, or from the
+    // cursor if that is nearer. Event recording is off, because few callers need the events.
     using IsBefore = std::function<bool(const Place&, const Cluster&)>;
     [[nodiscard]] Replay From(BranchId branch, const IsBefore& is_before);
     [[nodiscard]] Replay FromBeforeEvent(BranchId branch, EventId event);
     [[nodiscard]] Replay At(BranchId branch, Micros at);
-    // The next act on its path; null behind the last one.
+    // The next action on the replay's path; null after the last one.
     [[nodiscard]] const Act* NextAct(const Replay& replay) const;
     void DoAgain(Replay& replay, const Act& act) const;
-    // To a place of its path that lies ahead.
+    // REQUIRES: `to` lies ahead on the replay's path.
     void Travel(Replay& replay, const Place& to) const;
     void TravelUntil(Replay& replay, Micros at) const;
-    // One event or act, or stage; false at the end of the branch.
+    // Replay one step or action, or one stage. Both return false at the end of the branch.
     bool TravelMove(Replay& replay) const;
     bool TravelStage(Replay& replay) const;
-    // To right behind an event that lies ahead; returns the place before the move that brought it.
+    // Replays until `event` has been emitted. Returns the position before the move that emitted it.
     Place TravelPast(Replay& replay, EventId event) const;
     void Arrive(Replay replay);
 
-    // ---- branches.cpp: new time at the end of a branch ----
+    // ---- Extending a branch ----
     void Restart(EventId last);
     void LiveUntil(Micros t);
     bool LiveStep(StepUnit unit);
-    // What is due next is a command for later that cannot be done: it is taken off its list by an
-    // act, so that this time can be replayed.
+    // If the next queue item is a scheduled command that would fail, cancels it with an action, so
+    // that the branch stays replayable, and returns true.
     bool TakesBackNext();
-    // Takes down what has just happened.
+    // Adds the latest events to the branch's event index, and takes a checkpoint if one is due.
     void TakeDown();
     void MarkEnd();
     Outcome Perform(const Command& command);
-    // The branch ends there.
+    // Makes the position of `end` the end of its branch, with `last` as its last event.
     void CutBack(const Replay& end, EventId last);
-    // What has been lived since is forgotten, as if it had never been.
+    // A saved state. `RollBackTo` restores it and discards everything simulated since.
     struct Mark {
         Replay here;
         Place end{};
@@ -273,34 +285,35 @@ class History {
     };
     [[nodiscard]] Mark Remember();
     void GoBackTo(Mark mark);
-    // A command given for later that could not be done: back, and it is taken off its list.
+    // If a failure is pending, rolls back to `mark`, cancels the scheduled command that failed (if
+    // any) and returns the error.
     Outcome OrGoBackTo(const Mark& mark);
 
-    // ---- branches.cpp: what is kept, and what it takes ----
+    // ---- Checkpoints and memory ----
     void AddCheckpoint();
-    // False: none can go.
+    // Returns false if no checkpoint can be evicted.
     bool ThinOut();
-    // The last one on the way to the fork of this branch. REQUIRES: it is not the first branch.
+    // The last checkpoint on the path to the branch's fork. REQUIRES: `branch` is not the root.
     [[nodiscard]] const Checkpoint& BeforeFork(const Branch& branch) const;
     void TrimNotes();
-    // The first page of the branch whose notes can go.
+    // The branch's first page whose summaries may be dropped.
     [[nodiscard]] std::optional<std::size_t> PageToForget(BranchId branch) const;
     void CountKept();
     void CountSteps(std::uint64_t steps) const;
-    // Counts the events that came since the last time. False: there are too many, or, if new time
-    // is to pass, the history is full; failure_ says so.
+    // Accounts for the events since the last call. Returns false and sets `failure_` if they exceed
+    // the budget or if `living` (about to simulate new events) and the history is full.
     bool Gather(bool living);
 
-    // ---- history.cpp: commands that move ----
+    // ---- Commands that move the cursor ----
     [[nodiscard]] std::optional<Spot> Before(StepUnit unit, std::uint32_t count);
     [[nodiscard]] std::optional<Spot> BeforeMoves(std::uint32_t count, bool stage);
     [[nodiscard]] std::optional<EventId> LastOf(StepUnit unit, EventId until);
-    // What is left of `step 5 commit`.
+    // The remainder of a command such as `step 5 commit`.
     struct Steps {
         StepUnit unit{};
         std::uint32_t left = 0;
-        std::uint32_t passed = 0;  // Events on the way to the next one,
-        Micros deadline = 0;       // which has to come by then.
+        std::uint32_t passed = 0;  // Steps taken in search of the next occurrence.
+        Micros deadline = 0;       // The time by which it must occur.
     };
     Outcome StepTowards(Steps& steps);
     Outcome StepToBookmark();
@@ -308,14 +321,14 @@ class History {
     [[nodiscard]] Passage PassUntil(const RunUntilHolds& command);
     [[nodiscard]] Passage PassSteps(const StepOnce& command);
     Outcome DoAtOnce(const Passage& passage);
-    // It leaves that for TakeFailure.
+    // Stores `outcome` for `TakeFailure` and returns true.
     bool IsOver(Outcome outcome);
     template <class One, class... Others>
     Outcome DoOneOf(const Command& command);
     Outcome DoOne(const GoBack& command);
     Outcome DoOne(const GoTo& command);
 
-    // ---- branches.cpp: the tree ----
+    // ---- Branches and bookmarks ----
     BranchId Fork(std::string name);
     [[nodiscard]] std::string FreshName() const;
     [[nodiscard]] std::optional<Spot> FindBookmark(const std::string& text) const;
@@ -331,13 +344,14 @@ class History {
     HistoryLimits limits_{};
     std::vector<Branch> branches_{};
     Replay here_{};
-    std::vector<Event> begun_with_{};  // Noted when the cluster was made: no replay finds them.
-    std::deque<std::pair<BranchId, std::size_t>> loaded_{};  // Pages whose notes were asked for.
-    Outcome failure_{};                                      // Of a command for later, and
-    std::uint64_t failed_ = 0;            // its number; 0: no more time could pass.
-    std::optional<Place> undone_from_{};  // See MarkUndone.
-    std::size_t kept_ = 0;                // Bytes of all but the events of the present cluster,
-    std::size_t gathered_ = 0;            // and of this many of these.
+    // Emitted by the cluster's construction, so no replay reproduces them.
+    std::vector<Event> begun_with_{};
+    std::deque<std::pair<BranchId, std::size_t>> loaded_{};  // Recently regenerated pages.
+    Outcome failure_{};                                      // See `TakeFailure`.
+    std::uint64_t failed_ = 0;  // The scheduled command that failed; 0 if a limit was hit.
+    std::optional<Place> undone_from_{};  // See `MarkUndone`.
+    std::size_t kept_ = 0;      // Estimated memory, excluding the current cluster's events.
+    std::size_t gathered_ = 0;  // Estimated memory of the first `counted_` of those events.
     std::size_t counted_ = 0;
     std::uint64_t jumps_ = 0;
     std::uint64_t changes_ = 0;

@@ -1,4 +1,4 @@
-// Which line leads from one place to the next, and in which order a tree grows again.
+// Generates the script lines that lead between positions and rebuild a tree of branches.
 
 #include "raft/sim/history/journal.h"
 
@@ -21,8 +21,8 @@ namespace raft::sim {
 
 namespace {
 
-// What a lesson's words do to a cluster; they make no sense without the rest of their lesson.
-// Empty: nothing.
+// Returns the script line for `command`. Lesson commands are meaningless outside their lesson, so
+// they are reduced to their effect on the cluster; empty if they have none.
 std::string LineOf(const Command& command) {
     if (KindOf(command) != CommandKind::kLesson) return Print(command);
     if (const auto* ask = command.As<Question>()) return Print(Say{ask->text});
@@ -30,7 +30,7 @@ std::string LineOf(const Command& command) {
     return "";
 }
 
-// Something that is said at a place: an act, or a bookmark, which comes before an act there.
+// A script line at a position: an action or a bookmark. At equal positions, bookmarks come first.
 struct Point {
     Place place{};
     bool acts = false;
@@ -42,18 +42,18 @@ bool Earlier(const Point& a, const Point& b) {
     return a.place != b.place ? a.place < b.place : a.acts < b.acts;
 }
 
-// Lines, and the place that they lead to.
+// Accumulates script lines and tracks the position that they lead to.
 class Writer {
   public:
-    // Goes on with a cluster that is there.
+    // Continues from an existing cluster.
     Writer() = default;
-    // A new cluster like the one that this history began with.
+    // Starts with the lines that create a cluster like `first`.
     explicit Writer(const Cluster& first);
 
     void Say(std::string line) { lines_.push_back(std::move(line)); }
     void Move(const Place& to);
     void Do(const Point& point);
-    // Somewhere else by another command.
+    // Sets the position without writing a line, after another command has moved the cursor.
     void Stand(const Place& place) { here_ = place; }
     [[nodiscard]] std::vector<std::string> Take() { return std::move(lines_); }
 
@@ -61,7 +61,7 @@ class Writer {
     void SayOptions(const ClusterOptions& options);
     void Run(Micros length);
     void Step(StepUnit unit, std::uint64_t count);
-    // This many events, of which the last may end in mid-input.
+    // Writes `count` steps, the last of which may stop in mid-input.
     void StepInto(std::uint64_t count, const Place& to);
 
     std::vector<std::string> lines_{};
@@ -80,7 +80,7 @@ Writer::Writer(const Cluster& first) {
     Say(cluster);
     if (usual) return;
     SayOptions(first.options());
-    Say(seed);  // Servers begin with these options.
+    Say(seed);  // Setting the seed recreates the nodes with these options.
 }
 
 void Writer::SayOptions(const ClusterOptions& options) {
@@ -122,7 +122,7 @@ void Writer::Move(const Place& to) {
     const Micros length = to.at - from.at;
     if (length > 0) {
         if (to.here == 0) return Run(length);
-        // All that came before that moment, then one by one.
+        // Run up to just before the target time, then step one event at a time.
         if (length > 1) {
             Run(length - 1);
         } else if (steps > to.here || !from.resting) {
@@ -134,7 +134,7 @@ void Writer::Move(const Place& to) {
         if (steps > 0) StepInto(steps, to);
         return;
     }
-    // In mid-input: the first step only ends that.
+    // In mid-input, the first `step` only finishes the current input.
     if (steps == 0) return Step(StepUnit::kStage, stages);
     Step(StepUnit::kEvent, 1);
     StepInto(steps, to);
@@ -150,8 +150,8 @@ const Cluster& Beginning(const History& history) {
     return *history.branches().front().checkpoints.front().cluster;
 }
 
-// A whole history as it grows again: each branch is lived to its end, and where others will leave
-// it, or one stood on it last, stands a bookmark until it has been used.
+// Writes the script for a whole tree. Each branch is run to its end. Temporary bookmarks mark the
+// fork points and last visited positions until the script has returned to them.
 class TreeWriter {
   public:
     explicit TreeWriter(const History& history)
@@ -164,12 +164,12 @@ class TreeWriter {
     std::vector<std::string> Write();
 
   private:
-    // The word after goto.
+    // The argument of a `goto` command.
     using Where = std::string;
 
     void CollectBookmarks();
     void Plan();
-    // How goto finds a place of this branch's path: by a bookmark, or as its end.
+    // Returns a `goto` argument for `cursor`: "end", or a new temporary bookmark.
     Where WordFor(const Spot& spot, const std::string& text);
     void Live(BranchId branch);
     void Begin(BranchId branch);
@@ -181,11 +181,12 @@ class TreeWriter {
     const std::vector<Branch>& branches_;
     Writer writer_;
     BranchId on_ = 0;
-    std::vector<std::vector<Point>> points_;  // By branch, on its own part.
-    std::set<std::string> texts_{};           // Of bookmarks.
-    std::vector<Where> fork_{};               // By branch.
-    std::vector<Where> stood_{};  // Where one stood on it last; empty if one comes there anyway.
-    std::vector<Place> left_at_;  // Where this script leaves it, before it goes back there.
+    std::vector<std::vector<Point>> points_;  // Per branch, on its own part.
+    std::set<std::string> texts_{};           // Bookmark names in use.
+    std::vector<Where> fork_{};               // Per branch.
+    // Last visited position; empty if the script ends up there anyway.
+    std::vector<Where> stood_{};
+    std::vector<Place> left_at_;  // Where the script leaves each branch before returning to it.
 };
 
 void TreeWriter::CollectBookmarks() {
@@ -211,7 +212,7 @@ TreeWriter::Where TreeWriter::WordFor(const Spot& spot, const std::string& text)
 void TreeWriter::Plan() {
     fork_.resize(branches_.size());
     stood_.resize(branches_.size());
-    // As they are numbered once the file has been read: without what was pruned.
+    // Number the branches as they will be after loading, without the pruned ones.
     std::vector<std::string> number(branches_.size());
     std::size_t written = 0;
     for (BranchId id = 0; id < branches_.size(); ++id) {

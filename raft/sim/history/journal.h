@@ -1,5 +1,7 @@
-// From a history to the script that rebuilds it, without replaying it: a place says how many things
-// had happened, so `run`, `step` and `step stage` lead to it exactly.
+// Converts a history into a script that rebuilds it.
+//
+// No replay is needed: a position counts steps and stages, so `run`, `step` and `step stage`
+// commands can reach it exactly.
 #pragma once
 
 #include <optional>
@@ -10,19 +12,20 @@
 
 namespace raft::sim {
 
-// What was done on the way from the beginning to a spot, in order; good until something is done.
-// REQUIRES: the spot is on the tree.
+// Returns the actions on the path to `cursor`, in order. The pointers are valid until the history
+// changes. REQUIRES: `cursor` is in the tree.
 [[nodiscard]] std::vector<const Act*> ActsTo(const History& history, const Spot& spot);
 
-// The way from the beginning to a spot, as one run without branches or detours, with its bookmarks
-// and `pause-here` at these places; or only what of it lies behind `from`, with a lesson's
-// questions and tasks, too. REQUIRES: the spot is on the tree, and `from` on the way there.
+// Returns the lines of a linear script that leads to `cursor`, with its bookmarks and a
+// `pause-here` at each of `pauses`. With `from`, returns only the part after that position, and
+// keeps a lesson's questions and tasks. REQUIRES: `cursor` is in the tree, and `from` is on the
+// path to it.
 [[nodiscard]] std::vector<std::string> WayTo(const History& history, const Spot& spot,
                                              const std::vector<Place>& pauses = {},
                                              const std::optional<Place>& from = {});
 
-// Every branch that is not pruned, in order of its making and with its bookmarks; at last the place
-// where one stands. For a fresh History, line by line; bookmarks like "fork 2" come and go in it.
+// Returns the lines of a script that rebuilds, in a fresh `History`, all unpruned branches in
+// creation order, their bookmarks and the cursor. It uses temporary bookmarks such as "fork 2".
 [[nodiscard]] std::vector<std::string> WholeTree(const History& history);
 
 }  // namespace raft::sim

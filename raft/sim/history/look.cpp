@@ -1,4 +1,4 @@
-// Questions about a history: why something happened, how two branches differ, what a step is.
+// Cause chains, indexed paths and branch comparison.
 
 #include "raft/sim/history/look.h"
 
@@ -11,7 +11,7 @@
 
 namespace raft::sim {
 
-// ---- Which events are a step of which kind ----
+// ---- Step units ----
 
 bool IsStep(const Event& event, StepUnit unit) {
     if (const auto* message = std::get_if<MessageEvent>(&event.body)) {
@@ -34,18 +34,18 @@ bool IsStep(const Event& event, StepUnit unit) {
     return unit == StepUnit::kTerm && std::holds_alternative<TermChanged>(*inner);
 }
 
-// ---- From an event back through its causes ----
+// ---- Cause chains ----
 
 namespace {
 
-// A chain of this many events is told whole.
+// A chain of at most this many events keeps its bookkeeping events.
 constexpr std::size_t kShort = 6;
 
 bool EndsFlight(const NotedEvent& event) {
     return event.note.kind == NoteKind::kDelivered || event.note.kind == NoteKind::kLost;
 }
 
-// Says nothing that its neighbours do not say: writes, timers that start over, what was applied.
+// Whether the event adds little to an explanation: disk writes, timer resets, log changes, applies.
 bool IsBookkeeping(const NotedEvent& event) {
     switch (event.note.kind) {
         case NoteKind::kOther:
@@ -57,8 +57,8 @@ bool IsBookkeeping(const NotedEvent& event) {
     }
 }
 
-// A message's arrival and its sending are one step; but the direct cause of the event that the
-// chain is about stays one of its own.
+// Merges each message's arrival and sending into one step, except that the direct cause of the
+// chain's first event stays separate.
 std::vector<WhyStep> JoinMessages(const std::vector<NotedEvent>& chain) {
     std::vector<WhyStep> steps;
     for (const NotedEvent& event : chain) {
@@ -103,7 +103,7 @@ ToldChain TellChain(const std::vector<NotedEvent>& chain, std::size_t head, std:
     return told;
 }
 
-// ---- A branch and what led to it, as one run of notes ----
+// ---- IndexedPath ----
 
 NotedPath::NotedPath(const History& history, BranchId branch) {
     for (const BranchId member : history.PathTo(branch)) {
@@ -126,7 +126,7 @@ NotedPath::Found NotedPath::Find(EventId id) const {
     for (auto stretch = stretches_.rbegin(); stretch != stretches_.rend(); ++stretch) {
         if (id < stretch->first || id > stretch->last) continue;
         const auto& pages = stretch->own->pages();
-        // Nearly all pages are full, so its place is known without a search.
+        // Nearly all pages are full, so try to compute the page number before searching.
         std::size_t number = (id - stretch->first) / Chronicle::kPageSize;
         const bool there = number < pages.size() && pages[number].first <= id &&
                            id < pages[number].first + pages[number].count;
@@ -155,17 +155,17 @@ const Band* NotedPath::BandAt(std::size_t server, Micros at) const {
         const auto after =
             std::upper_bound(bands.begin(), bands.end(), at,
                              [](Micros wanted, const Band& band) { return wanted < band.at; });
-        if (after == bands.begin()) continue;  // It was so on the branch before.
+        if (after == bands.begin()) continue;  // Look on the parent branch.
         return &*(after - 1);
     }
     return nullptr;
 }
 
-// ---- Two branches beside each other ----
+// ---- Comparing two branches ----
 
 namespace {
 
-// The act with this number on the path: this many were done before it.
+// Returns the action with the 0-based index `number` on the path to `branch`.
 std::optional<Act> ActOn(const History& history, BranchId branch, std::uint64_t number) {
     for (const BranchId member : history.PathTo(branch)) {
         const std::vector<Act>& acts = history.branches()[member].acts;
@@ -223,7 +223,7 @@ Parting PartingOf(const History& history, BranchId left, BranchId right) {
 }
 
 Index LogsDifferFrom(const Log& left, const Log& right) {
-    // What a snapshot has taken the place of cannot be looked at any more, but for its last entry.
+    // Compacted entries cannot be compared, except for the term of the last one.
     const Index base = std::max(left.base().index, right.base().index);
     const Index last = std::min(left.last_index(), right.last_index());
     if (base <= last && left.TermAt(base) != right.TermAt(base)) return base;
@@ -246,7 +246,7 @@ std::vector<ServerDiff> Differences(const Cluster& left, const Cluster& right) {
     return differences;
 }
 
-// ---- What is asked, as it is typed ----
+// ---- Parsing query arguments ----
 
 Compared ReadCompared(Reader& reader, const History& history) {
     std::vector<BranchId> two;

@@ -1,4 +1,4 @@
-// Questions about a history: why something happened, how two branches differ, what a step is.
+// Read-only queries on a history: cause chains, indexed paths and branch comparison.
 #pragma once
 
 #include <algorithm>
@@ -14,51 +14,51 @@ namespace raft::sim {
 
 class Reader;
 
-// ---- Which events are a step of which kind ----
+// ---- Step units ----
 
-// False for units that count no events of a kind: event, stage, bookmark.
+// Whether `event` counts as one step of `unit`. Always false for event, stage and bookmark.
 [[nodiscard]] bool IsStep(const Event& event, StepUnit unit);
 
-// ---- From an event back through its causes ----
+// ---- Cause chains ----
 //
-// A chain follows the causes that the cluster noted, whatever they are: an election goes back over
-// a vote, its request and a timer to the crash that silenced the leader, and to whoever did that.
+// A chain follows the causes that the simulation recorded. For example, an election leads back
+// through a vote, its request and a timeout to the leader's crash and the command that caused it.
 
-// From the event back to its root, which has no cause; empty if it never happened on that path.
+// Returns the chain from `event` back to its root cause; empty if `event` is not on the path to
+// `branch`.
 [[nodiscard]] std::vector<NotedEvent> ChainOf(History& history, BranchId branch, EventId event);
 
 struct WhyStep {
     NotedEvent event{};
-    EventId sent = 0;  // Of a message that arrived or was lost: its sending, told with it; else 0.
+    EventId sent = 0;  // For a delivery or loss merged with its send event: that event; else 0.
     Micros sent_at = 0;
 };
 
-// What of a chain is told: sending and arrival of a message as one, and of a long chain no book-
-// keeping. The event itself, its direct cause, what changes a cluster's course and the root stay.
+// A cause chain shortened for display. A message's sending and arrival form one step, and a long
+// chain omits bookkeeping events other than the event itself, its direct cause and the root.
 struct ToldChain {
     std::vector<WhyStep> steps{};  // From the event back to its root.
-    std::size_t gap = 0;           // How many steps that are left out would stand before this one.
+    std::size_t gap = 0;           // Index in `steps` at which `left_out` steps were omitted.
     std::size_t left_out = 0;
 };
 
-// Of what is still long then, the first `head` steps and the last `tail`. REQUIRES: both are over
-// 0.
+// Condenses `chain`. If it is still too long, keeps only the first `head` and the last `tail`
+// steps. REQUIRES: both are positive.
 [[nodiscard]] ToldChain TellChain(const std::vector<NotedEvent>& chain, std::size_t head = 7,
                                   std::size_t tail = 3);
 
-// ---- A branch and what led to it, as one run of notes ----
-//
-// Cheap to make, and good until the history moves or grows.
+// A view of the event indices along the path to a branch, as one sequence. Cheap to construct;
+// valid until the history moves or grows.
 
 class NotedPath {
   public:
-    // What of a branch's own part lies on the path.
+    // The portion of one branch's own part that lies on the path.
     struct Stretch {
         BranchId branch = 0;
         const Chronicle* own = nullptr;
         EventId first = 1;
-        EventId last = 0;  // Less than `first` when nothing happened.
-        Micros until = 0;  // The fork to the next one, or the end.
+        EventId last = 0;  // Less than `first` if the segment has no events.
+        Micros until = 0;  // Time of the next fork, or of the end.
     };
     struct Found {
         Micros at = 0;
@@ -70,17 +70,18 @@ class NotedPath {
     [[nodiscard]] const std::vector<Stretch>& stretches() const { return stretches_; }
     [[nodiscard]] bool Goes(BranchId branch) const;
     [[nodiscard]] EventId last() const { return last_; }
-    // Null if it is not on the path, or its page is without notes.
+    // The result's `note` is null if the event is not on the path or its page has no summaries.
     [[nodiscard]] Found Find(EventId id) const;
-    // The last event at or before the moment; 0 if there is none.
+    // The last event at or before `at`; 0 if there is none.
     [[nodiscard]] EventId LastUntil(Micros at) const;
-    // How a server was at that moment; nothing for a server that the chronicles do not know.
+    // The state of a server (0 is S1) at time `at`; null if it has no band then.
     [[nodiscard]] const Band* BandAt(std::size_t server, Micros at) const;
 
-    // Calls `look(stretch, number, page)` for every page that holds some of the events.
+    // Calls `look(stretch, number, page)` for every page that overlaps the events [first, last].
     template <class Look>
     void EachPage(EventId first, EventId last, Look&& look) const;
-    // Calls `look(id, at, note)` for every event that has its note, in order.
+    // Calls `look(id, at, note)`, in order, for each event in [first, last] whose summary is
+    // loaded.
     template <class Look>
     void Each(EventId first, EventId last, Look&& look) const;
 
@@ -114,30 +115,30 @@ void NotedPath::Each(EventId first, EventId last, Look&& look) const {
     });
 }
 
-// ---- Two branches beside each other ----
+// ---- Comparing two branches ----
 
-// The last place that the paths to two branches share.
+// The last position that the paths to two branches share.
 struct Parting {
-    BranchId on = 0;  // On whose own part it lies.
+    BranchId on = 0;  // The branch whose own part contains it.
     Place place{};
-    // What was done behind it on the way to either, in order; the first twenty.
+    // The first 20 actions after that position on each path, in order.
     std::vector<Act> left{};
     std::vector<Act> right{};
 };
 
-// REQUIRES: both are branches; of one and the same, they part at its end.
+// REQUIRES: both branches exist. A branch diverges from itself at its end.
 [[nodiscard]] Parting PartingOf(const History& history, BranchId left, BranchId right);
 
-// How one server differs between two clusters; null on the side where it does not exist.
+// How one server differs between two clusters. A pointer is null where the server does not exist.
 struct ServerDiff {
     NodeId id{};
     const Server* left = nullptr;
     const Server* right = nullptr;
-    bool role_differs = false;  // Or one of them is down or paused.
+    bool role_differs = false;  // Also set if only one side is down, paused or missing.
     bool term_differs = false;
     bool commit_differs = false;
-    // The first index at which one log holds what the other does not; 0: they agree as far as both
-    // still hold their entries.
+    // The first index at which the logs differ or only one has an entry; 0 if they agree, ignoring
+    // compacted entries.
     Index logs_differ_from = 0;
 
     [[nodiscard]] bool differs() const {
@@ -145,23 +146,21 @@ struct ServerDiff {
     }
 };
 
-// By server, S1 first. The clusters must outlive it.
+// Returns one element per server, S1 first. The clusters must outlive the result.
 [[nodiscard]] std::vector<ServerDiff> Differences(const Cluster& left, const Cluster& right);
 
-// What ServerDiff says of two logs.
+// Computes `ServerDiff::logs_differ_from`.
 [[nodiscard]] Index LogsDifferFrom(const Log& left, const Log& right);
 
-// ---- What is asked, as it is typed ----
-//
-// Each fails with the reader when it names what is not there.
+// The two branches to compare.
 
 struct Compared {
-    BranchId left = 0;  // Where one alone is named, that on which one is.
+    BranchId left = 0;  // The current branch if only one was named.
     BranchId right = 0;
 };
-// What stands behind `compare`.
+// Parses the arguments of `compare`. An unknown branch is reported through `reader`.
 [[nodiscard]] Compared ReadCompared(Reader& reader, const History& history);
-// What stands behind `why`.
+// Parses the argument of `why`. An event not on the current branch is reported through `reader`.
 [[nodiscard]] EventId ReadEvent(Reader& reader, History& history);
 
 }  // namespace raft::sim

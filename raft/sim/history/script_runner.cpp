@@ -1,4 +1,4 @@
-// Plays a script along a clock that somebody else holds.
+// Executes script lines on a history and tracks each branch's script state.
 
 #include "raft/sim/history/script_runner.h"
 
@@ -23,7 +23,7 @@ bool Tells(const Script::Line& line) {
     return line.command.Is<Say, Question, Task, BeServer, EndOfTask, AskWhyNot>();
 }
 
-// Whether it leaves the events behind that have not been read.
+// Whether the command moves the cursor by a jump, which discards unread events.
 bool LeavesHere(const Command& command) {
     if (const auto* step = command.As<StepOnce>()) {
         return step->unit == Unit::kBookmark;
@@ -33,7 +33,7 @@ bool LeavesHere(const Command& command) {
 
 }  // namespace
 
-// Where `goto 1h` leads to, if nobody has been there yet.
+// Returns the target time of a `goto` beyond the end of the branch; otherwise nullopt.
 static std::optional<Micros> LeapBy(const Command& command, const History& history) {
     const auto* const go = command.As<GoTo>();
     if (go == nullptr || go->kind != GoTo::Kind::kMoment) return std::nullopt;
@@ -60,7 +60,7 @@ ScriptRunner::Stop ScriptRunner::GoOn(History& history, Micros limit, bool tells
             const Script::Line& line = state.at_work();
             const bool done = PassTime(history, limit);
             Settle(history);
-            // A command that was to be done in the meantime was refused.
+            // A command scheduled with `at` failed in the meantime.
             if (const auto failure = history.TakeFailure()) Fail(history, line, failure->error);
             if (!done && !problem_) return Stop::kWaits;
             Here(history).state.wait = std::monostate{};
@@ -69,7 +69,7 @@ ScriptRunner::Stop ScriptRunner::GoOn(History& history, Micros limit, bool tells
         }
         if (!state.has_line()) return Stop::kFinished;
         const Script::Line& line = state.script->lines[state.next];
-        // Whoever tells the script wants to keep what another cluster takes the place of.
+        // A narrating caller needs a chance to save the history before a new cluster replaces it.
         const bool anew =
             tells && state.next > 0 && history.place() != Place{} && line.command.Is<MakeCluster>();
         const bool leaves = anew || LeavesHere(line.command);
@@ -95,7 +95,7 @@ ScriptRunner::Stop ScriptRunner::GoOnAWhile(History& history, bool tells) {
     return stop;
 }
 
-// ---- One line ----
+// ---- Executing one line ----
 
 void ScriptRunner::Begin(History& history, const Script::Line& line) {
     State& state = Here(history).state;
@@ -134,7 +134,7 @@ void ScriptRunner::DoLine(History& history, const Script::Line& line) {
         return Fail(history, line, refusal->error);
     }
     if (line.command.Is<MakeCluster>()) {
-        // A history anew: nothing of what was can be gone back to.
+        // The history has started over, so the old tracks are obsolete.
         Track track{.state = std::move(tracks_[before].state)};
         track.marks.push_back({Place{}, track.state});
         tracks_.clear();
@@ -143,7 +143,7 @@ void ScriptRunner::DoLine(History& history, const Script::Line& line) {
     }
     Follow(history, before);
     if (history.branch() != before) {
-        // It goes on there, and no longer here.
+        // The script moves to the new branch.
         Here(history).state = tracks_[before].state;
         Abandon(before);
     }
@@ -200,12 +200,12 @@ bool ScriptRunner::StepOne(History& history) {
     return true;
 }
 
-// ---- Time for the line at work ----
+// ---- Advancing time for the current line ----
 
 bool ScriptRunner::PassTime(History& history, Micros limit) {
     const Wait& wait = Here(history).state.wait;
     if (const auto* end = std::get_if<Micros>(&wait)) {
-        // At a standstill, events that are due at this very moment are left for the next step.
+        // While paused, leave the events due at the current time for the next step.
         if (*end > limit && limit <= history.now()) return false;
         history.RunUntil(std::min(*end, limit));
         return *end <= limit;
@@ -230,7 +230,7 @@ bool ScriptRunner::PassUntil(History& history, Micros limit) {
             continue;
         }
         history.RunUntil(end);
-        // A standstill is noticed while nothing happens, and its event may soon be forgotten.
+        // A stall is detected between events, and its event may be cleared before the next call.
         until.between = until.watch.Holds(history.cluster().simulation());
         if (until.deadline > limit) return false;
         const auto refusal = NotWithin(until.watch, until.within, history.cluster().simulation());
@@ -270,7 +270,7 @@ bool ScriptRunner::PassSteps(History& history, Micros limit) {
     return true;
 }
 
-// ---- Where it stands ----
+// ---- The script's position ----
 
 bool ScriptRunner::finished(const History& history) const {
     if (history.branch() >= tracks_.size()) return true;
@@ -315,7 +315,7 @@ void ScriptRunner::Settle(const History& history) {
     if (!history.at_end()) track.at = history.place();
 }
 
-// ---- Going towards it ----
+// ---- Replaying towards the script's position ----
 
 std::optional<Place> ScriptRunner::Ahead(const History& history) const {
     if (finished(history)) return std::nullopt;
@@ -336,7 +336,7 @@ void ScriptRunner::PassAlong(History& history, Micros limit) {
     if (limit <= history.now()) return;
     const auto to = Ahead(history);
     if (!to || limit < to->at) return history.RunUntil(limit);
-    // Exactly there: something else can be due at the same moment, and the script comes first.
+    // Stop exactly there: other events can be due at the same time, and the script comes first.
     if (history.now() + 1 < to->at) history.RunUntil(to->at - 1);
     while (!Stands(history) && Ahead(history) && StepAlong(history)) continue;
 }
@@ -375,7 +375,7 @@ ScriptRunner::State ScriptRunner::StateAt(BranchId branch, const Place& place) c
     if (after == marks.begin()) return {};
     State state = (after - 1)->state;
     if (auto* steps = std::get_if<Steps>(&state.wait)) {
-        // Of other steps nobody counted how many had been done.
+        // Progress is known only for event steps; for other units the line counts as finished.
         const std::uint64_t done = place.steps - steps->from;
         const bool left = steps->unit == StepUnit::kEvent && done < steps->left;
         steps->left -= left ? static_cast<std::uint32_t>(done) : 0;
@@ -385,7 +385,7 @@ ScriptRunner::State ScriptRunner::StateAt(BranchId branch, const Place& place) c
 }
 
 void ScriptRunner::MakeMark(const History& history) {
-    // Where the script went back, what it had come to is no longer where it stands.
+    // Marks are recorded only at the end of the branch, not after the script has gone back.
     Track& track = Here(history);
     if (track.at || problem_) return;
     const Place place = history.place();
@@ -435,7 +435,7 @@ std::vector<Place> ScriptRunner::Pauses(const History& history, const Spot& spot
     return pauses;
 }
 
-// ---- What is still to come ----
+// ---- Remaining lines ----
 
 void ScriptRunner::Resume(const History& history, BranchId branch, Script rest, bool forgiving) {
     Follow(history, std::nullopt);
@@ -468,7 +468,7 @@ std::vector<std::string> ScriptRunner::Rest(const History& history, BranchId bra
     return lines;
 }
 
-// ---- Scenes ----
+// ---- Checking scripts and scenes ----
 
 std::optional<ScriptProblem> CheckScript(const Script& script, EventId events_max) {
     History history;

@@ -1,12 +1,11 @@
-// Plays a script along a clock that somebody else holds: the lines that take time wait for it.
+// Runs a script on a `History`, paced by the caller's clock.
 //
-// `run 300ms` in a window takes 300 ms of virtual time before the next line is done; without a
-// window the same runner is given all the time that it wants. However the time is cut into pieces,
-// the cluster goes through the same events.
+// In the window, `run 300ms` lets 300 ms of virtual time play before the next line executes;
+// headless callers give the runner unlimited time. The cluster emits the same events however the
+// time is sliced.
 //
-// It plays on a history. Where somebody stands in the past, time passes along what happened, and
-// the script goes on where it stands, at the end. A branch that somebody begins in the past has a
-// script of its own: what was still to come there.
+// If the cursor is in the past, the runner replays until it reaches the script's position and
+// continues there. A branch forked in the past gets its own copy of the lines that remained there.
 #pragma once
 
 #include <cstddef>
@@ -24,106 +23,110 @@ namespace raft::sim {
 
 struct Task;
 
-// A line that could not be done, or an `expect` that does not hold.
+// A line that failed, or an `expect` that does not hold.
 struct ScriptProblem {
     int line = 0;
-    std::string text{};  // The line.
+    std::string text{};  // The source line.
     Phrase sentence{};   // "line 7: S1 does not lead; it is a follower in term 3".
 };
 
-// What is simulated within some milliseconds: a piece of long work.
+// The size of one slice of an incremental job: a few milliseconds of simulation.
 constexpr EventId kEventsOfPiece = 2000;
 
 class ScriptRunner {
   public:
     ScriptRunner() = default;
-    // Its lines come where one stands, on the first branch. REQUIRES: a fresh history.
+    // Runs `script` on the root branch. REQUIRES: it is used with a fresh history.
     explicit ScriptRunner(Script script);
 
+    // Why `GoOn` returned.
     enum class Stop {
-        kWaits,       // The next line wants more time than there was: the clock is at the limit.
-        kPauseHere,   // The script asks to pause; called again, it goes on.
-        kLeavesHere,  // The next line goes elsewhere in history; called again, it does, and no
-                      // more. What happened until here is there to be read.
-        kArrives,     // It has.
-        kTells,       // The last line was a text for the reader, a question, or a task's.
-        kFinished,    // Every line has been done; the clock stands where the last one left it.
-        kProblem,     // See problem(). The rest of the script is left out.
+        kWaits,      // The clock reached the limit, and the script needs more time.
+        kPauseHere,  // The script asks to pause; the next call continues.
+        // The next line jumps in the history, so read the events now. The next call executes only
+        // that line.
+        kLeavesHere,
+        kArrives,   // That jump has happened.
+        kTells,     // The last line was narration, a question or part of a task.
+        kFinished,  // All lines are done; the clock is where the last one left it.
+        kProblem,   // See `problem()`. The rest of the script is skipped.
     };
 
-    // Does lines, and lets time pass for those that want it, up to the limit; with `tells` it stops
-    // behind each text, too.
+    // Executes lines and advances time, at most to the virtual time `limit`. With `tells`, it also
+    // stops after each narration line.
     Stop GoOn(History& history, Micros limit, bool tells = false);
-    // The same without a limit, for whoever has something else to do every few milliseconds: it
-    // waits where some thousand things have happened.
+    // Like `GoOn` without a time limit, but returns `kWaits` after about `kEventsPerSlice` events,
+    // so that the caller stays responsive.
     Stop GoOnAWhile(History& history, bool tells = false);
 
-    // One event, or the lines that come before it, whichever is first. False when nothing is left,
-    // neither an event nor a line.
+    // Advances by one event, or executes the lines that come before it. Returns false if neither an
+    // event nor a line is left.
     bool StepOne(History& history);
 
-    // ---- Somebody else acts, too ----
+    // ---- Interleaving with the user's actions ----
 
-    // The branch whose script stands here; nothing when it stands elsewhere, or there is none.
+    // The current branch if the cursor is at its script's position; otherwise nullopt.
     [[nodiscard]] std::optional<BranchId> Standing(const History& history) const;
-    // After somebody acted: branches that this began get their script, and where it took the place
-    // of what was undone, the script goes back, too. `stood` is what Standing() said before.
+    // Call after a user action. Gives new branches their script state, and rewinds the script if
+    // the action overwrote an undone future. `stood` is `BranchAtScript()` from before the action.
     void Follow(const History& history, std::optional<BranchId> stood);
-    // From now on lines of this branch that are refused, or expect in vain, are passed over: what
-    // the script expected need no longer hold.
+    // From now on, skips the lines on `branch` that fail, because the user's actions may have
+    // invalidated the script's expectations.
     void Forgive(BranchId branch);
-    // Leaves the rest of this branch's script out.
+    // Skips the rest of the script on `branch`.
     void Abandon(BranchId branch);
-    // What is still to come on a branch, from its end on; lines that fail are passed over.
+    // Makes `rest` the script that continues from the end of `branch`. With `ignore_failures`,
+    // failing lines are skipped.
     void Resume(const History& history, BranchId branch, Script rest, bool forgiving);
 
-    // The script goes on here with the line of this number, counted from 0.
+    // Continues the script at the cursor with the 0-based line `line`.
     void Jump(const History& history, std::size_t line);
 
-    // ---- Looking ----
+    // ---- Queries ----
 
-    // The number of the line that comes next here.
+    // The 0-based index of the next line on the current branch.
     [[nodiscard]] std::size_t next_line(const History& history) const;
 
-    // Where `pause-here` stood on the way to a spot.
+    // The positions of the `pause-here` lines on the path to `cursor`.
     [[nodiscard]] std::vector<Place> Pauses(const History& history, const Spot& spot) const;
     [[nodiscard]] bool finished(const History& history) const;
-    // On the way to a moment where nobody has been yet, as by `goto 1h`: it waits for no clock.
+    // Whether a `goto` beyond the branch's end is being simulated. That ignores the time limit.
     [[nodiscard]] bool leaps(const History& history) const;
-    // When the line at work ends, if time alone ends it.
+    // The virtual time at which the current line ends or times out, if it has one.
     [[nodiscard]] std::optional<Micros> EndOfLine(const History& history) const;
-    // Lines still to come on a branch, of the one at work what is left of it.
+    // The lines still to run on `branch`, starting with the remainder of the current line.
     [[nodiscard]] std::vector<std::string> Rest(const History& history, BranchId branch) const;
     [[nodiscard]] const std::optional<ScriptProblem>& problem() const { return problem_; }
-    // Once it has been told, time is everybody's again.
+    // Returns and clears the problem, after which time can advance again.
     std::optional<ScriptProblem> TakeProblem();
-    // Where the script of this branch stands.
+    // The position of the current branch's script.
     [[nodiscard]] Spot Where(const History& history) const;
 
   private:
-    // What the line at work waits for: nothing, a moment, a condition, a number of steps.
+    // `Wait` is what the current line waits for: nothing, a time, a condition, steps or a seek.
     struct Until {
         ConditionWatch watch;
         Micros deadline = 0;
         Micros within = 0;
-        bool between = false;  // It has come true between two events: the next one ends the wait.
+        // It became true between two events; the next event ends the wait.
+        bool between = false;
     };
     struct Steps {
         StepUnit unit{};
         std::uint32_t left = 0;
-        std::uint64_t from = 0;  // How many steps had been done when it was begun.
+        std::uint64_t from = 0;  // `Position::steps` when the line began.
     };
     struct Leap {
         Micros to = 0;
     };
     using Wait = std::variant<std::monostate, Micros, Until, Steps, Leap>;
 
-    // How far a script has come.
+    // The execution state of a script.
     struct State {
         std::shared_ptr<const Script> script{};
-        std::size_t next = 0;  // The line after the one at work.
+        std::size_t next = 0;  // Index of the line after the current one.
         Wait wait{};
-        bool leaving = false;  // It has been said that the next line goes elsewhere.
+        bool leaving = false;  // `kAboutToJump` has been returned for the next line.
         bool forgiving = false;
 
         [[nodiscard]] bool idle() const { return std::holds_alternative<std::monostate>(wait); }
@@ -132,62 +135,63 @@ class ScriptRunner {
         }
         [[nodiscard]] const Script::Line& at_work() const { return script->lines[next - 1]; }
     };
-    // As it was right behind the beginning of a line.
+    // The script's state just after a line began, from which forks resume.
     struct Mark {
         Place place{};
         State state{};
     };
-    // The script of one branch.
+    // The script state of one branch.
     struct Track {
         State state{};
-        std::optional<Place> at{};  // Where it stands; nothing: at the branch's end.
-        std::vector<Mark> marks{};  // In order of place.
+        std::optional<Place> at{};  // The script's position; nullopt at the branch's end.
+        std::vector<Mark> marks{};  // Sorted by position.
         std::vector<Place> pauses{};
-        std::uint32_t cuts = 0;  // Of the branch, that it knows of.
+        std::uint32_t cuts = 0;  // The last value of `Branch::cuts` that was handled.
     };
 
     [[nodiscard]] Track& Here(const History& history) { return tracks_[history.branch()]; }
     [[nodiscard]] bool Stands(const History& history) const;
     [[nodiscard]] Place PlaceOf(const History& history, BranchId branch) const;
-    // How far it had come at a place on its way.
+    // The script's state at an earlier position of `branch`.
     [[nodiscard]] State StateAt(BranchId branch, const Place& place) const;
-    // It stands where one stands.
+    // Sets the script's position to the cursor.
     void Settle(const History& history);
     void MakeMark(const History& history);
 
-    // Towards where the script stands, if that lies ahead: what happened there happens again.
+    // Replays towards the script's position, if that lies ahead of the cursor.
     void PassAlong(History& history, Micros limit);
     bool StepAlong(History& history);
     [[nodiscard]] std::optional<Place> Ahead(const History& history) const;
 
-    // True when the line is done (or failed: problem_), false when the limit came first.
+    // Return true when the line is done or has failed (see `problem_`), false if `limit` came
+    // first.
     bool PassTime(History& history, Micros limit);
     bool PassUntil(History& history, Micros limit);
     bool PassSteps(History& history, Micros limit);
-    // One event counted against the steps that are left; false when none is due.
+    // Takes one step and counts it against `steps` if it matches. Returns false if nothing is due.
     static bool PassStep(History& history, Steps& steps);
     void Begin(History& history, const Script::Line& line);
-    // A line that is done at once, wherever it leads.
+    // Executes a line that does not wait, following it if it changes the branch.
     void DoLine(History& history, const Script::Line& line);
-    // What the line at work ends, if it is the `done` of a task.
+    // If the current line is the `done` of a task, returns that task; otherwise null.
     static const Task* TaskThatEnds(const State& state);
-    // When the line at work ends by time alone.
+    // The virtual time at which the current `run` line ends or times out.
     static std::optional<Micros> Deadline(const State& state);
     void Fail(const History& history, const Script::Line& line, const Phrase& sentence);
 
-    std::vector<Track> tracks_{};  // By branch; those that are missing have no script.
+    std::vector<Track> tracks_{};  // Indexed by branch; branches beyond its size have no script.
     std::optional<ScriptProblem> problem_{};
 };
 
-// Nobody who waits for an answer wants more to be simulated for it.
+// An event limit for checks that the user waits for.
 constexpr EventId kSoonChecked = 50'000;
 
-// Plays it to its end, or, if that is not 0, up to this many events. The line that could not be
-// done, or that expected in vain.
+// Runs `script` to its end or, if `events_max` is nonzero, for about that many events. Returns the
+// line that failed, if any.
 [[nodiscard]] std::optional<ScriptProblem> CheckScript(const Script& script,
                                                        EventId events_max = 0);
-// Plays every scene that a choice of the script leads to, from where its question is asked, or from
-// its own `cluster`. The first line that could not be done, or that expected in vain.
+// Runs every scene that a choice leads to, starting from the state at its question or from the
+// scene's own `cluster` line. Returns the first line that failed, if any.
 [[nodiscard]] std::optional<ScriptProblem> CheckScenes(const Script& script,
                                                        EventId events_max = 0);
 

@@ -1,4 +1,4 @@
-// Two runs on one clock.
+// Advances the original run and its what-if alternative in lockstep.
 
 #include "raft/sim/history/two_futures.h"
 
@@ -36,7 +36,7 @@ void TwoFutures::RepeatActsAt(Micros at) {
         first_.RunUntil(at - 1);
         second_->RunUntil(at - 1);
     }
-    // Several events can be due in one microsecond, and an act keeps its place among them.
+    // Several events can be due in one microsecond; keep the action's order among them.
     std::uint64_t steps = first_.place().steps;
     for (; !later_.empty() && later_.front().place.at == at; later_.pop_front()) {
         const Act& act = later_.front();
@@ -44,7 +44,8 @@ void TwoFutures::RepeatActsAt(Micros at) {
             if (second_->NextDue() == at) second_->StepEvent();
         }
         if (second_->now() < at) second_->RunUntil(at);
-        static_cast<void>(second_->Do(act.command));  // A server that is down cannot crash again.
+        // May fail, e.g. crashing a server that is down.
+        static_cast<void>(second_->Do(act.command));
         steps = act.after.steps;
     }
 }

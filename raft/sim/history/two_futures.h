@@ -1,6 +1,6 @@
-// "And if S2 had crashed there?": a run as it was, and beside it the same run with other acts.
+// What-if comparison: the original run, and beside it the same run with additional actions.
 //
-// Both are copies, so whoever asks in the middle of a lesson finds the lesson as it was.
+// Both are copies, so the source history (for example, a lesson in progress) is not affected.
 #pragma once
 
 #include <deque>
@@ -13,34 +13,35 @@ namespace raft::sim {
 
 class TwoFutures {
   public:
-    // Both stand where the history stands.
+    // Both runs start at the cursor of `history`.
     explicit TwoFutures(const History& history) : first_(history) {}
 
-    // The run as it was. Until there are acts, whoever moves it chooses where the two will part.
+    // The original run. Until the first action, moving its cursor chooses where the runs diverge.
     [[nodiscard]] History& first() { return first_; }
-    // The run with the acts, at the same moment.
+    // The alternative run, at the same time.
     [[nodiscard]] const Cluster& second() const { return second_ ? *second_ : first_.cluster(); }
-    // What was done in the second alone, in order.
+    // The actions executed only in the alternative run, in order.
     [[nodiscard]] const std::vector<Command>& acts() const { return acts_; }
 
-    // An act in the second future. Refused, it changes nothing.
+    // Executes an action in the alternative run. A refused action changes nothing.
     Outcome Do(const Command& command);
-    // Time passes in both. What was done later in the first is done in the second at the same
-    // moment, where it can be: else they would differ for more reasons than the one asked about.
-    // REQUIRES: there are acts.
+    // Advances both runs to `t`. Later actions of the original run are repeated in the alternative
+    // at the same time, where possible, so that only the added actions make a difference. REQUIRES:
+    // `actions()` is not empty.
     void RunUntil(Micros t);
-    // Forgets the acts, and goes back to where the two parted. REQUIRES: there are acts.
+    // Discards the actions and returns to the point of divergence. REQUIRES: `actions()` is not
+    // empty.
     void TakeBack();
 
   private:
-    // All of `later_` that were done at this moment.
+    // Repeats the actions in `later_` that were executed at time `at`.
     void RepeatActsAt(Micros at);
 
     History first_;
     std::optional<Cluster> second_{};
     Spot parted_{};
     std::vector<Command> acts_{};
-    std::deque<Act> later_{};  // Acts of the first that are still to come.
+    std::deque<Act> later_{};  // Actions of the original run that are still to come.
 };
 
 }  // namespace raft::sim
