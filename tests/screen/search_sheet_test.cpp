@@ -70,6 +70,14 @@ TEST_CASE("search sheet: what is clicked is searched from here, and done in a br
     CHECK(asker.session.history().Find("found") == asker.session.history().branch());
 }
 
+TEST_CASE("search sheet: an answer names what the search leaves out") {
+    Asker asker("first-election");
+    asker.session.Apply(std::get<raft::sim::Command>(*raft::sim::ParseLine("at 60s crash S1")));
+    asker.ui.search_open = true;
+    asker.Click("S5iselected");
+    asker.Click("leavesoutthecommandsscheduledwithat");
+}
+
 TEST_CASE("search sheet: every link of a scenario asks what can be searched where it stands") {
     int links = 0;
     for (const Scenario& scenario : Scenarios()) {

@@ -349,9 +349,7 @@ TEST_CASE("explore: it finds every state that the simulator reaches, or names wh
     const std::uint64_t cases = Scaled(1000);
     Tally tally;
     for (std::uint64_t seed = 1; seed <= cases; ++seed) CompareContinuation(seed, tally);
-    // Rare states that once failed: a restart under G13, and a write under way under manual
-    // persist.
-    for (const std::uint64_t seed : {1700U, 8157U}) CompareContinuation(seed, tally);
+    CompareContinuation(8157, tally);  // Rare: a write is under way under `set persist manual`.
     MESSAGE("found ", tally.found, ", omission named ", tally.omitted, ", refused ", tally.refused);
     CHECK(tally.found > cases);
     CHECK(tally.found > 4 * (tally.omitted + tally.refused));

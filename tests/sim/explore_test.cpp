@@ -379,6 +379,13 @@ TEST_CASE("explore: a pre-candidate can be found in the last term that the bound
           Answer::kYes);
 }
 
+TEST_CASE("explore: as in the simulator, a restart applies nothing even with G13 broken") {
+    const Cluster here = After({"cluster 3", "break G13", "timeout S1", "run 100ms", "drop all"});
+    const Bounds bounds{.terms = 0, .crashes = 1};
+    CHECK(Asked({.cluster = here, .sought = "not S1 applied 1", .bounds = bounds}).answer() ==
+          Answer::kYes);
+}
+
 TEST_CASE("can this happen: a server that is named is not taken for its like") {
     for (const std::string server : {"S1", "S3", "S5"}) {
         CHECK(Asked(QueryOfText(server + " leads", Cluster())).found().value().steps.size() == 5);
