@@ -197,7 +197,7 @@ struct AddDecision {
         json["snapshot_index"] = judged.snapshot_index;
         json["stored"] = judged.stored;
         json["total"] = judged.total;
-        json["refused_index"] = judged.refused;
+        json["refused_index"] = judged.rejected_index;
     }
     void operator()(const raft::CommitAdvanced& advanced) const {
         json["index"] = advanced.to;

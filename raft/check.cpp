@@ -1,4 +1,4 @@
-// The last words of a program that found a bug in itself.
+// Reports a failed assertion and aborts.
 #include "raft/check.h"
 
 #include <cstdio>

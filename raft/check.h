@@ -1,17 +1,18 @@
-// RAFT_CHECK, an assertion that stays on in every build: a bug of ours stops the program.
+// RAFT_CHECK: an assertion that is enabled in every build type.
 //
-// Only for what follows from this server's own code. What rests on other servers obeying the rules
-// is a Violation (safety.h), because a lesson may break a rule on purpose.
+// Use it only for invariants that follow from the local code. A property that depends on other
+// servers following the protocol is a Violation (safety.h), because bugs can be injected on
+// purpose.
 #pragma once
 
 namespace raft {
 
-// What the last words of the program should hold beside the broken condition: where the run was.
-// The text must live as long as the program; nullptr for nothing.
+// Sets a callback whose text is printed after a failed assertion, such as the current seed. The
+// callback may return null; any other text must stay valid until the program exits.
 using CheckContext = const char* (*)();
 void SetCheckContext(CheckContext context);
 
-// Prints the condition, its place and the context on standard error, then aborts.
+// Prints the condition, its location and the context to standard error, then aborts.
 [[noreturn]] void CheckFailed(const char* condition, const char* file, int line);
 
 }  // namespace raft

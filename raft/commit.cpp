@@ -1,24 +1,45 @@
-// The commit rule of a leader.
+// The leader's commit rule (§5.3, §5.4.2; dissertation §3.5, §3.6.2).
 #include "raft/commit.h"
 
 #include "raft/check.h"
+#include "raft/node.h"
 
 namespace raft {
 
-CommitJudgement JudgeCommit(const Log& log, Term current_term, Index commit_index,
-                            Index quorum_index, const Rules& rules) {
-    RAFT_CHECK(quorum_index <= log.last_index());
+// Figure 2, Leaders, last rule: set commitIndex = N if a majority has matchIndex >= N,
+// N > commitIndex, and log[N].term == currentTerm.
+void Node::MaybeCommit() {
+    if (Broken(Rule::kLeaveWhenCommitted) && !IsVoter(id_)) return StepDown(RoleReason::kLeftEarly);
 
-    if (quorum_index <= commit_index) return {CommitVerdict::kNothing, quorum_index, 0};
-    const Term term = *log.TermAt(quorum_index);
+    // The leader's own matchIndex is what it has on disk (dissertation §10.2.1).
+    const Index replicated = MajorityValue(&Progress::match, saved_index_);
+    const Index n = LimitCommitByLeases(replicated);  // Extension; without leases, n == replicated.
+    const CommitJudgement judged =
+        JudgeCommit(log_, current_term_, commit_index_, n, options_.rules);
+    if (judged.verdict != CommitVerdict::kAdvanced) return EmitCommitHeldBack(judged, replicated);
 
-    // An entry of an earlier term can sit on a majority and still be overwritten by a leader that
-    // never had it (§3.6.2, Fig. 3.7). Once an entry of this term is there, no such leader can win.
+    if (judged.entry_term != current_term_) return AdvanceCommit(n, CommitReason::kAnyTerm);
+    AdvanceCommit(n, CommitReason::kMajority);
+    StartDeferredReads();
+    AfterConfigurationCommit();
+}
+
+CommitJudgement JudgeCommit(const Log& log, Term current_term, Index commit_index, Index n,
+                            const Rules& rules) {
+    RAFT_CHECK(n <= log.last_index());
+    if (n <= commit_index) return {CommitVerdict::kNothing, n, 0};
+
+    // An entry from an earlier term can be on a majority and still be overwritten (Figure 8). It is
+    // committed only indirectly, by a later entry from the current term.
+    const Term term = *log.TermAt(n);
     if (term != current_term && !rules.Broken(Rule::kCommitOwnTermOnly)) {
-        return {CommitVerdict::kOlderTerm, quorum_index, term};
+        return {CommitVerdict::kOlderTerm, n, term};
     }
+    return {CommitVerdict::kAdvanced, n, term};
+}
 
-    return {CommitVerdict::kAdvanced, quorum_index, term};
+bool Node::CommittedOwnTerm() const {
+    return log_.TermAt(commit_index_) == current_term_;
 }
 
 }  // namespace raft

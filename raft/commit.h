@@ -1,7 +1,5 @@
-// The highest index that a leader may commit, and what holds it back. Pure.
-//
-// Rule:   §3.5 (a majority stores the entry) and §3.6.2, Fig. 3.7: a leader concludes commitment
-//         by counting only for an entry of its own term; earlier entries follow with it.
+// The leader's commit rule as a pure function (Figure 2, Leaders, last rule; §5.3, §5.4.2;
+// dissertation §3.5, §3.6.2). Node::MaybeCommit applies it.
 #pragma once
 
 #include <cstdint>
@@ -13,20 +11,20 @@
 namespace raft {
 
 enum class CommitVerdict : std::uint8_t {
-    kAdvanced,   // `index` is new.
-    kNothing,    // The majority holds nothing beyond what is committed.
-    kOlderTerm,  // The majority holds more, but its last entry is of an earlier term (§3.6.2).
+    kAdvanced,   // commitIndex may advance to N.
+    kNothing,    // N <= commitIndex.
+    kOlderTerm,  // N > commitIndex, but log[N].term is not the current term (§5.4.2).
 };
 
 struct CommitJudgement {
     CommitVerdict verdict = CommitVerdict::kNothing;
-    Index index = 0;      // What the majority holds.
-    Term entry_term = 0;  // The term of the entry there.
+    Index index = 0;      // N.
+    Term entry_term = 0;  // log[N].term; 0 for kNothing.
 };
 
-// `quorum_index` is what a majority of the deciding configuration has on disk.
-// REQUIRES: quorum_index <= log.last_index().
+// Decides whether the leader may commit up to `n`, an index that is durable on a majority.
+// REQUIRES: n <= log.last_index().
 [[nodiscard]] CommitJudgement JudgeCommit(const Log& log, Term current_term, Index commit_index,
-                                          Index quorum_index, const Rules& rules = {});
+                                          Index n, const Rules& rules = {});
 
 }  // namespace raft

@@ -1,4 +1,5 @@
-// Snapshots: compacting the own log, sending a snapshot whole or in chunks, installing one (§5.1).
+// Log compaction: taking a snapshot, and both sides of InstallSnapshot (§7, Figure 13; dissertation
+// §5.1, Figure 5.3).
 #include <algorithm>
 #include <utility>
 
@@ -10,250 +11,248 @@ namespace raft {
 
 namespace {
 
-std::uint64_t SizeOf(const std::shared_ptr<const std::string>& data) {
-    return data == nullptr ? 0 : data->size();
+ProgressReason JudgeChunkReply(const Progress& progress, const InstallSnapshotReply& reply) {
+    const bool current = progress.state == ProgressState::kSnapshot &&
+                         reply.round >= progress.reset_round &&
+                         progress.sending->last_included.index == reply.snapshot_index &&
+                         reply.stored <= progress.sending->data->size();
+    if (!current) return ProgressReason::kChunkOutOfDate;
+    if (reply.done) return ProgressReason::kInstalled;
+    if (reply.stored > progress.stored) return ProgressReason::kChunkStored;
+    // A follower that restarted has lost its partial snapshot, so the offset can also move back.
+    if (!reply.success && reply.stored < progress.stored) return ProgressReason::kChunkStored;
+    return ProgressReason::kChunkKnown;
 }
 
 }  // namespace
 
-void Node::Compact(Index index, std::shared_ptr<const std::string> data) {
-    RAFT_CHECK(index > log_.base().index && data != nullptr);
-    RAFT_CHECK(index <= commit_index_ && index <= last_applied_);
-    const ConfigurationAt& latest = ConfigurationAsOf(index);
-    auto snapshot = std::make_shared<Snapshot>();
-    snapshot->last_included = {*log_.TermAt(index), index};
-    snapshot->configuration = latest.held;
-    snapshot->configuration_index = latest.index;
-    snapshot->data = std::move(data);
-    Note(SnapshotTaken{snapshot->last_included, snapshot->data->size()});
-    ReplaceLogUpTo(std::move(snapshot));
-}
+// ---- The receiver ----
 
-// The snapshot takes the place of the log up to its last entry; what follows stays if the log holds
-// that very entry, else all of it goes (§5.1). Term and vote stay as they are.
-void Node::ReplaceLogUpTo(std::shared_ptr<const Snapshot> snapshot) {
-    const EntryId last = snapshot->last_included;
-    const bool holds = log_.Matches(last);
-    const Index first = log_.first_index();
-    const Index gone = holds ? last.index : log_.last_index();
-    if (holds) {
-        log_.CompactTo(last.index);
-        // What is not on the disk yet and lies below goes there as part of the snapshot.
-        if (first_unsaved_.has_value() && *first_unsaved_ <= last.index) {
-            first_unsaved_.reset();
-            if (!log_.empty()) first_unsaved_ = log_.first_index();
-        }
-    } else {
-        log_.ResetTo(last);
-        first_unsaved_.reset();
-        saved_index_ = 0;
-    }
-    slice_ = {};
-    snapshot_ = std::move(snapshot);
-    snapshot_unsaved_ = true;
-    Note(LogChanged{holds ? LogReason::kCompacted : LogReason::kInstalled, first, gone,
-                    log_.first_index(), log_.last_index(), log_.last().term});
-
-    const Index held_before = configuration_index();
-    std::erase_if(configurations_,
-                  [&](const ConfigurationAt& at) { return at.index <= last.index || !holds; });
-    configurations_.insert(configurations_.begin(),
-                           {snapshot_->configuration_index, snapshot_->configuration});
-    if (configuration_index() != held_before) NoteConfiguration(ConfigurationReason::kSnapshot);
-}
-
-// ---- The leader's side ----
-
-RAFT_APART void Node::SendSnapshot(Progress& progress) {
-    if (progress.state == ProgressState::kSnapshot) return;
-    RAFT_CHECK(snapshot_ != nullptr);  // What is compacted is in it.
-    progress.BeginSnapshot(snapshot_);
-    ProgressJudged judged{progress.id, ProgressReason::kNeedsSnapshot, progress.state,
-                          progress.next, progress.match};
-    judged.snapshot_index = snapshot_->last_included.index;
-    judged.total = SizeOf(snapshot_->data);
-    Note(judged);
-    SendChunk(progress);
-}
-
-void Node::SendChunk(Progress& progress) {
-    const Snapshot& snapshot = *progress.sending;
-    const std::uint64_t total = SizeOf(snapshot.data);
-    InstallSnapshot install;
-    install.last_included = snapshot.last_included;
-    install.offset = progress.stored;
-    // A server that joined later may know of none so early: then the receiver keeps to its own.
-    if (!snapshot.configuration->voters.empty()) install.config = snapshot.configuration;
-    install.round = std::get<Leader>(state_).round;
-    const std::uint64_t left = total - progress.stored;
-    const std::uint64_t size =
-        options_.chunk == 0 ? left : std::min<std::uint64_t>(left, options_.chunk);
-    install.done = size == left;
-    const bool whole = size == total;
-    install.data =
-        whole ? snapshot.data
-              : std::make_shared<const std::string>(snapshot.data->substr(progress.stored, size));
-    progress.chunk_out = true;
-    Send(progress.id, std::move(install));
-}
-
-// With every round the follower hears from its leader; and if nothing came back since the last one,
-// the chunk, or the answer to it, was lost.
-void Node::RemindOfSnapshot(Progress& progress) {
-    if (!progress.chunk_out) {
-        ProgressJudged judged{progress.id, ProgressReason::kChunkSentAgain, progress.state,
-                              progress.next, progress.match};
-        judged.snapshot_index = progress.sending->last_included.index;
-        judged.stored = progress.stored;
-        judged.total = SizeOf(progress.sending->data);
-        Note(judged);
-        return SendChunk(progress);
-    }
-    progress.chunk_out = false;
-    // A heartbeat before the first entry: every log agrees there.
-    AppendEntries heartbeat;
-    heartbeat.round = std::get<Leader>(state_).round;
-    Send(progress.id, std::move(heartbeat));
-}
-
-void Node::OnInstallSnapshotReply(const Message& message, const InstallSnapshotReply& reply) {
-    if (leading() == nullptr) return Ignore(message, IgnoreReason::kNotLeader);
-    Progress* const progress = ProgressOf(message.from);
-    if (progress == nullptr) return Ignore(message, IgnoreReason::kStranger);
-    Heard(*progress, reply.round);
-    ProgressJudged judged{progress->id, ProgressReason::kChunkOutOfDate};
-    judged.snapshot_index = reply.snapshot_index;
-    const bool about_it = progress->state == ProgressState::kSnapshot &&
-                          reply.round >= progress->anew_from &&
-                          progress->sending->last_included.index == reply.snapshot_index &&
-                          reply.stored <= SizeOf(progress->sending->data);
-    bool next = false;
-    if (about_it) {
-        judged.reason = ProgressReason::kChunkKnown;
-        judged.total = SizeOf(progress->sending->data);
-        if (reply.done) {
-            judged.reason = ProgressReason::kInstalled;
-            progress->stored = judged.total;
-            progress->OnAccepted(reply.snapshot_index);
-        } else if (reply.stored > progress->stored ||
-                   (!reply.success && reply.stored != progress->stored)) {
-            // It goes on from what the follower has, which can be less than was thought: a restart
-            // forgets what is not installed.
-            judged.reason = ProgressReason::kChunkStored;
-            progress->stored = reply.stored;
-            next = true;
-        }
-        judged.stored = reply.done ? judged.total : progress->stored;
-    }
-    judged.state = progress->state;
-    judged.next = progress->next;
-    judged.match = progress->match;
-    Note(judged);
-    if (next) SendChunk(*progress);
-    if (judged.reason == ProgressReason::kInstalled) OnMatched(*progress);
-    ConfirmReads();
-}
-
-// ---- The follower's side ----
-
-SnapshotVerdict Node::JudgeSnapshot(const Message& message, const InstallSnapshot& request) const {
+// Figure 13, InstallSnapshot RPC, receiver implementation.
+void Node::HandleInstallSnapshot(const Message& message, const InstallSnapshot& request) {
+    using enum SnapshotVerdict;
     const EntryId last = request.last_included;
-    if (message.term < hard_.term) return SnapshotVerdict::kStaleTerm;
+
+    // 1. Reply immediately if term < currentTerm. As in ReplyFalse, the reply echoes nothing.
+    if (message.term < current_term_) {
+        EmitChunk(message, request, kStaleTerm, 0);
+        return SendAfterPersist(message.from, InstallSnapshotReply{});
+    }
+
+    // Not in Figure 13: drop an invalid request, and skip a chunk that is not the next one needed.
+    const SnapshotVerdict verdict = JudgeChunk(message, request);
+    if (verdict == kFromOwnTerm || verdict == kContradicts) {
+        return EmitChunk(message, request, verdict, 0);
+    }
+    RecognizeLeader(message.from);
+    if (verdict != kStored) return ReplyToChunk(message, request, verdict);
+
+    // 2. Start a new snapshot if this is the first chunk. It replaces any older partial one.
+    if (!ContinuesSnapshot(message, last)) incoming_ = PartialSnapshot{message.from, last, {}};
+
+    // 3. Write the data at its offset, which JudgeChunk has checked to be the end.
+    if (request.data != nullptr) incoming_->data += *request.data;
+
+    // 4. Reply and wait for more chunks if done is false.
+    if (!request.done) return ReplyToChunk(message, request, kStored);
+
+    // 5. Complete the snapshot, and check it before discarding anything. SetSnapshot saves it.
+    const std::shared_ptr<const Snapshot> snapshot = CompleteSnapshot(request);
+    const std::uint64_t size = snapshot->data->size();
+    const bool readable = StateMachine::Restored(*snapshot->data, last.index).has_value();
+    EmitChunk(message, request, readable ? kInstalled : kUnreadable, size);
+    if (!readable) return;
+
+    if (log_.Matches(last)) {
+        // 6. If the log has the snapshot's last included entry, retain the entries that follow it.
+        DiscardLogThrough(last.index);
+    } else {
+        // 7. Otherwise discard the entire log.
+        DiscardEntireLog(last);
+    }
+
+    // 8. Load the snapshot's configuration and reset the state machine. Unlike Figure 13 this also
+    //    follows step 6, because the entries discarded there have not all been applied.
+    SetSnapshot(snapshot);
+    ResetStateMachine();
+    Acknowledge(message.from, InstallSnapshotReply{.success = true,
+                                                   .snapshot_index = last.index,
+                                                   .stored = size,
+                                                   .done = true,
+                                                   .round = request.round});
+}
+
+// Returns kStored if the chunk should be stored, and otherwise the reason not to.
+SnapshotVerdict Node::JudgeChunk(const Message& message, const InstallSnapshot& request) const {
+    const EntryId last = request.last_included;
     if (leading() != nullptr) return SnapshotVerdict::kFromOwnTerm;
     if (last.term == 0 || last.index == 0 || last.term > message.term) {
         return SnapshotVerdict::kContradicts;
     }
-    // All that it holds is committed, so it is the same here (§5.1).
     if (last.index <= commit_index_) return SnapshotVerdict::kNotNeeded;
-    // Along a log terms never fall: below the last committed one none can be that low.
+    // Terms never decrease along a log.
     if (last.term < *log_.TermAt(commit_index_)) return SnapshotVerdict::kContradicts;
     if (request.config != nullptr && request.config->voters.empty()) {
         return SnapshotVerdict::kContradicts;
     }
-    const bool same = IsIncoming(message, last);
-    // A late chunk of a snapshot that its leader has already given up for a newer one.
-    const bool late = !same && incoming_.has_value() && incoming_->leader == message.from &&
-                      last.index < incoming_->last_included.index;
-    if (late) return SnapshotVerdict::kOlder;
-    const std::uint64_t stored = same ? incoming_->data.size() : 0;
-    if (request.offset != stored) return SnapshotVerdict::kOutOfPlace;
-    return request.done ? SnapshotVerdict::kInstalled : SnapshotVerdict::kStored;
+    const bool superseded = incoming_.has_value() && incoming_->leader == message.from &&
+                            last.index < incoming_->last_included.index;
+    if (superseded) return SnapshotVerdict::kOlder;
+    const std::uint64_t stored = ContinuesSnapshot(message, last) ? incoming_->data.size() : 0;
+    return request.offset == stored ? SnapshotVerdict::kStored : SnapshotVerdict::kOutOfPlace;
 }
 
-void Node::OnInstallSnapshot(const Message& message, const InstallSnapshot& request) {
-    const EntryId last = request.last_included;
-    SnapshotJudged judged{message.from, message.term,   JudgeSnapshot(message, request),
-                          last,         request.offset, SizeOf(request.data)};
-    using enum SnapshotVerdict;
-    if (judged.verdict == kFromOwnTerm || judged.verdict == kContradicts) return Note(judged);
-    InstallSnapshotReply reply;
-    if (judged.verdict == kStaleTerm) {
-        Note(judged);
-        return Promise(message.from, reply);
-    }
-    HearLeader(message.from);
-    reply.snapshot_index = last.index;
-    reply.round = request.round;
-    if (judged.verdict == kStored || judged.verdict == kInstalled) {
-        // The first chunk of another snapshot: what is stored of the old one is of no use.
-        if (!IsIncoming(message, last)) incoming_ = Incoming{message.from, last, {}};
-        if (request.data != nullptr) incoming_->data += *request.data;
-    }
-    if (IsIncoming(message, last)) judged.stored = incoming_->data.size();
-    const bool installed = judged.verdict == kInstalled && Install(request, judged);
-    if (judged.verdict == kUnreadable) return Note(judged);
-    if (!installed) Note(judged);
-    reply.success = judged.verdict != kOutOfPlace && judged.verdict != kOlder;
-    reply.done = installed || judged.verdict == kNotNeeded;
-    reply.stored = judged.stored;
-    Acknowledge<InstallSnapshotReply>(message.from) = reply;
-}
-
-bool Node::IsIncoming(const Message& message, EntryId last_included) const {
+// Whether a chunk belongs to the partial snapshot in incoming_.
+bool Node::ContinuesSnapshot(const Message& message, EntryId last_included) const {
     return incoming_.has_value() && incoming_->leader == message.from &&
            incoming_->last_included == last_included;
 }
 
-const Node::ConfigurationAt& Node::ConfigurationAsOf(Index index) const {
-    const auto latest =
-        std::find_if(configurations_.rbegin(), configurations_.rend(),
-                     [index](const ConfigurationAt& at) { return at.index <= index; });
-    return latest == configurations_.rend() ? configurations_.front() : *latest;
+// Replies to a chunk that did not complete a snapshot.
+void Node::ReplyToChunk(const Message& message, const InstallSnapshot& request,
+                        SnapshotVerdict verdict) {
+    using enum SnapshotVerdict;
+    InstallSnapshotReply reply;
+    reply.success = verdict != kOutOfPlace && verdict != kOlder;
+    reply.snapshot_index = request.last_included.index;
+    reply.stored = ContinuesSnapshot(message, request.last_included) ? incoming_->data.size() : 0;
+    reply.done = verdict == kNotNeeded;
+    reply.round = request.round;
+    EmitChunk(message, request, verdict, reply.stored);
+    Acknowledge(message.from, reply);
 }
 
-// False if it had to be refused after all.
-bool Node::Install(const InstallSnapshot& request, SnapshotJudged& judged) {
-    auto snapshot = std::make_shared<Snapshot>();
-    snapshot->last_included = request.last_included;
-    snapshot->data = std::make_shared<const std::string>(std::move(incoming_->data));
+// Turns incoming_ into a Snapshot. `request` is its last chunk.
+std::shared_ptr<const Snapshot> Node::CompleteSnapshot(const InstallSnapshot& request) {
+    IndexedConfiguration config{request.last_included.index, request.config};
+    if (request.config == nullptr) config = ConfigurationAsOf(request.last_included.index);
+    auto data = std::make_shared<const std::string>(std::move(incoming_->data));
     incoming_.reset();
-    const Index index = request.last_included.index;
-    // Data that no machine can read is refused before anything is given up for it.
-    if (!StateMachine::Restored(*snapshot->data, index).has_value()) {
-        judged.verdict = SnapshotVerdict::kUnreadable;
-        return false;
-    }
-    snapshot->configuration = request.config;
-    snapshot->configuration_index = index;
-    if (request.config == nullptr) {
-        const ConfigurationAt& known = ConfigurationAsOf(index);
-        snapshot->configuration = known.held;
-        snapshot->configuration_index = known.index;
-    }
-    judged.kept_log = log_.Matches(request.last_included);
-    Note(judged);
-    ReplaceLogUpTo(std::move(snapshot));
-    Note(CommitAdvanced{CommitReason::kSnapshot, commit_index_, index, log_.base().term});
-    commit_index_ = index;
-    last_applied_ = index;
-    apply_handed_out_ = index;
+    return std::make_shared<const Snapshot>(
+        Snapshot{request.last_included, config.configuration, config.index, std::move(data)});
+}
+
+// Asks the caller to load snapshot_, all of whose entries are committed.
+void Node::ResetStateMachine() {
+    const EntryId last = snapshot_->last_included;
+    Emit(CommitAdvanced{CommitReason::kSnapshot, commit_index_, last.index, last.term});
+    commit_index_ = last.index;
+    last_applied_ = last.index;
+    last_applying_ = last.index;
     ready_.restore = true;
-    return true;
 }
 
 std::optional<std::uint64_t> Node::stored_chunks() const {
     if (!incoming_.has_value()) return std::nullopt;
     return incoming_->data.size();
+}
+
+// ---- Replacing the log with a snapshot (Figure 12) ----
+
+void Node::Compact(Index index, std::shared_ptr<const std::string> data) {
+    RAFT_CHECK(index > log_.base().index && data != nullptr);
+    RAFT_CHECK(index <= commit_index_ && index <= last_applied_);
+    const EntryId last{*log_.TermAt(index), index};
+    const IndexedConfiguration& config = ConfigurationAsOf(index);
+    Emit(SnapshotTaken{last, data->size()});
+    DiscardLogThrough(index);
+    SetSnapshot(std::make_shared<const Snapshot>(
+        Snapshot{last, config.configuration, config.index, std::move(data)}));
+}
+
+void Node::DiscardLogThrough(Index last) {
+    const Index first = log_.first_index();
+    log_.CompactTo(last);
+    // Unsaved entries up to `last` reach the disk as part of the snapshot.
+    if (first_unsaved_.has_value() && *first_unsaved_ <= last) {
+        first_unsaved_.reset();
+        if (!log_.empty()) first_unsaved_ = log_.first_index();
+    }
+    EmitLogChange(LogReason::kCompacted, first, last);
+}
+
+void Node::DiscardEntireLog(EntryId base) {
+    const Index first = log_.first_index();
+    const Index last = log_.last_index();
+    log_.ResetTo(base);
+    first_unsaved_.reset();
+    saved_index_ = 0;
+    EmitLogChange(LogReason::kInstalled, first, last);
+}
+
+// Saves `snapshot` and loads its configuration. Call after discarding the log that it replaces.
+void Node::SetSnapshot(std::shared_ptr<const Snapshot> snapshot) {
+    slice_ = {};
+    snapshot_ = std::move(snapshot);
+    snapshot_unsaved_ = true;
+
+    const Index before = configuration_index();
+    std::erase_if(configurations_, [&](const IndexedConfiguration& config) {
+        return config.index < log_.first_index() || config.index > log_.last_index();
+    });
+    configurations_.insert(configurations_.begin(),
+                           {snapshot_->configuration_index, snapshot_->configuration});
+    if (configuration_index() != before) AfterConfigurationChange(ConfigurationReason::kSnapshot);
+}
+
+// ---- The sender ----
+
+void Node::SendSnapshot(Progress& progress) {
+    if (progress.state == ProgressState::kSnapshot) return;
+    RAFT_CHECK(snapshot_ != nullptr);
+    progress.BeginSnapshot(snapshot_);
+    EmitSnapshotProgress(progress, ProgressReason::kNeedsSnapshot, snapshot_->last_included.index,
+                         snapshot_->data->size());
+    SendChunk(progress);
+}
+
+// Sends the chunk that starts at progress.stored.
+void Node::SendChunk(Progress& progress) {
+    const Snapshot& snapshot = *progress.sending;
+    const std::uint64_t left = snapshot.data->size() - progress.stored;
+    const std::uint64_t size =
+        options_.chunk == 0 ? left : std::min<std::uint64_t>(left, options_.chunk);
+    InstallSnapshot request;
+    request.last_included = snapshot.last_included;
+    request.offset = progress.stored;
+    request.data =
+        size == snapshot.data->size()
+            ? snapshot.data
+            : std::make_shared<const std::string>(snapshot.data->substr(progress.stored, size));
+    request.done = size == left;
+    // A leader that joined later may not know the initial configuration; the receiver uses its own.
+    if (!snapshot.configuration->voters.empty()) request.config = snapshot.configuration;
+    request.round = leader_state().round;
+    progress.chunk_sent = true;
+    Send(progress.id, std::move(request));
+}
+
+// Sends a heartbeat, or resends the current chunk if it has gone a whole round without a reply.
+void Node::HeartbeatDuringSnapshot(Progress& progress) {
+    if (!progress.chunk_sent) {
+        EmitSnapshotProgress(progress, ProgressReason::kChunkSentAgain,
+                             progress.sending->last_included.index, progress.sending->data->size());
+        return SendChunk(progress);
+    }
+    progress.chunk_sent = false;
+    // prevLogIndex is 0, where the consistency check cannot fail.
+    Send(progress.id, AppendEntries{.round = leader_state().round});
+}
+
+void Node::HandleInstallSnapshotReply(const Message& message, const InstallSnapshotReply& reply) {
+    if (leading() == nullptr) return Ignore(message, IgnoreReason::kNotLeader);
+    Progress* const progress = ProgressOf(message.from);
+    if (progress == nullptr) return Ignore(message, IgnoreReason::kStranger);
+    RecordReply(*progress, reply.round);
+
+    const ProgressReason reason = JudgeChunkReply(*progress, reply);
+    const std::uint64_t total = progress->sending == nullptr ? 0 : progress->sending->data->size();
+    if (reason == ProgressReason::kChunkStored) progress->stored = reply.stored;
+    if (reason == ProgressReason::kInstalled) progress->OnAccepted(reply.snapshot_index);
+    EmitSnapshotProgress(*progress, reason, reply.snapshot_index, total);
+    if (reason == ProgressReason::kChunkStored) SendChunk(*progress);
+    if (reason == ProgressReason::kInstalled) AfterMatch(*progress);
+    ConfirmReads();
 }
 
 }  // namespace raft

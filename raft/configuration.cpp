@@ -1,4 +1,4 @@
-// Counting majorities, single and joint.
+// Membership queries and vote tallies.
 #include "raft/configuration.h"
 
 #include <algorithm>
@@ -6,9 +6,9 @@
 namespace raft {
 
 bool Contains(const std::vector<NodeId>& sorted_ids, NodeId id) {
-    // Mostly they are S1, S2, and so on without a gap.
-    const std::size_t place = Number(id) - 1;
-    if (place < sorted_ids.size() && sorted_ids[place] == id) return true;
+    // Ids are usually consecutive from S1.
+    const std::size_t position = Number(id) - 1;
+    if (position < sorted_ids.size() && sorted_ids[position] == id) return true;
     return std::binary_search(sorted_ids.begin(), sorted_ids.end(), id);
 }
 

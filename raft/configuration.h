@@ -1,8 +1,7 @@
-// Who votes and what a majority is: one set of voters, or two at once (joint), and learners.
+// Configuration is the cluster's membership. The functions below compute its majorities.
 //
-// Rule:   §4.1 and §4.3: while joint, every decision needs a majority of the old set *and* a
-//         majority of the new one, never of their union. A learner receives the log and counts for
-//         nothing (§4.2.1).
+// In a joint configuration, every decision needs separate majorities of the old and the new voters
+// (§6; dissertation §4.3). Learners receive the log but never count (dissertation §4.2.1).
 #pragma once
 
 #include <algorithm>
@@ -16,39 +15,41 @@ namespace raft {
 
 [[nodiscard]] bool Contains(const std::vector<NodeId>& sorted_ids, NodeId id);
 
-// All three lists are sorted and without repeats.
+// Invariant: each list is sorted and has no duplicates.
 struct Configuration {
-    std::vector<NodeId> voters{};
-    std::vector<NodeId> outgoing{};  // The old half of a joint configuration; else empty.
+    std::vector<NodeId> voters{};    // C_new in a joint configuration.
+    std::vector<NodeId> outgoing{};  // C_old in a joint configuration; otherwise empty.
     std::vector<NodeId> learners{};
 
     bool operator==(const Configuration&) const = default;
 
     [[nodiscard]] bool joint() const { return !outgoing.empty(); }
-    // In the new set, the old one, or both.
+    // Whether `id` is in `voters` or `outgoing`.
     [[nodiscard]] bool IsVoter(NodeId id) const;
+    // Whether `id` is in `learners` and is not a voter.
     [[nodiscard]] bool IsLearner(NodeId id) const;
     [[nodiscard]] bool IsMember(NodeId id) const { return IsVoter(id) || IsLearner(id); }
-    // Every member once, in order of id.
+    // All voters and learners, sorted and without duplicates.
     [[nodiscard]] std::vector<NodeId> Members() const;
 };
 
-// More than half: 3 of 5, and also 3 of 4 (an even number gains nothing).
+// The smallest number that is more than half: 3 of 5, and also 3 of 4.
 constexpr std::size_t MajorityOf(std::size_t voters) {
     return voters / 2 + 1;
 }
 
+// The state of an election. kLost means that a majority is no longer possible.
 enum class Tally { kPending, kWon, kLost };
 
-// What one voter has said so far.
+// One voter's reply so far.
 enum class Answer { kNone, kYes, kNo };
 
-// The voters of one set: how many said yes and no.
 struct Votes {
     std::size_t yes = 0;
     std::size_t no = 0;
 };
 
+// Counts the replies of one set of voters. `answer_of` maps a NodeId to an Answer.
 template <typename AnswerOf>
 [[nodiscard]] Votes VotesOf(const std::vector<NodeId>& voters, const AnswerOf& answer_of) {
     Votes votes;
@@ -60,10 +61,10 @@ template <typename AnswerOf>
     return votes;
 }
 
+// Tallies `votes` in a set of size `voters`.
 [[nodiscard]] Tally TallyOf(const Votes& votes, std::size_t voters);
 
-// Whether a majority (of both sets, when joint) said yes, or can no longer do so.
-// `answer_of(NodeId)` is an Answer.
+// Tallies an election, in both sets of a joint configuration. `answer_of` is as for VotesOf.
 template <typename AnswerOf>
 [[nodiscard]] Tally Count(const Configuration& configuration, const AnswerOf& answer_of) {
     const Tally incoming =
@@ -76,34 +77,35 @@ template <typename AnswerOf>
     return Tally::kPending;
 }
 
-// What a majority of one set has reached: the largest values, as many as make a majority, are kept
-// on the stack, since a leader asks this at every acknowledgement.
+// QuorumValue for one set of voters.
 template <typename ValueOf>
 [[nodiscard]] auto QuorumOf(const std::vector<NodeId>& voters, const ValueOf& value_of)
     -> decltype(value_of(NodeId{})) {
     using Value = decltype(value_of(NodeId{}));
-    constexpr std::size_t kFew = 50;
+    constexpr std::size_t kOnStack = 50;
     if (voters.empty()) return Value{};
-    std::array<Value, kFew> few;  // NOLINT(cppcoreguidelines-pro-type-member-init)
-    std::vector<Value> many;
+    std::array<Value, kOnStack> on_stack;  // NOLINT(cppcoreguidelines-pro-type-member-init)
+    std::vector<Value> on_heap;
     const std::size_t needed = MajorityOf(voters.size());
-    if (needed > kFew) many.resize(needed);
-    Value* const largest = needed > kFew ? many.data() : few.data();
+    if (needed > kOnStack) on_heap.resize(needed);
+    Value* const largest = needed > kOnStack ? on_heap.data() : on_stack.data();
+    // Insertion sort, keeping only the `needed` largest values in descending order.
     std::size_t kept = 0;
     for (const NodeId id : voters) {
         const Value value = value_of(id);
-        std::size_t place = kept;
-        for (; place > 0 && largest[place - 1] < value; --place) {
-            if (place < needed) largest[place] = largest[place - 1];
+        std::size_t position = kept;
+        for (; position > 0 && largest[position - 1] < value; --position) {
+            if (position < needed) largest[position] = largest[position - 1];
         }
-        if (place < needed) largest[place] = value;
+        if (position < needed) largest[position] = value;
         kept = std::min(kept + 1, needed);
     }
     return largest[needed - 1];
 }
 
-// The highest value that a majority (of both sets, when joint) has reached: an index, a round, a
-// moment. `value_of(NodeId)` is each voter's. Without voters nothing is reached: 0.
+// Returns the highest value (an index, a round or a time) that a majority of the voters has
+// reached, in both sets of a joint configuration. Returns 0 if there are no voters. `value_of` maps
+// a NodeId to that voter's value.
 template <typename ValueOf>
 [[nodiscard]] auto QuorumValue(const Configuration& configuration, const ValueOf& value_of)
     -> decltype(value_of(NodeId{})) {

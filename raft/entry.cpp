@@ -1,4 +1,4 @@
-// Comparing entries and sharing runs of them.
+// Entry comparison, and construction of shared Entries.
 #include "raft/entry.h"
 
 #include "raft/check.h"

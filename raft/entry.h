@@ -1,4 +1,4 @@
-// What a log holds: entries, and the kinds of things that they carry.
+// Log entries and their payloads: client commands, configurations, session requests and no-ops.
 #pragma once
 
 #include <cstdint>
@@ -12,7 +12,7 @@
 
 namespace raft {
 
-// One change of the key-value machine (state_machine.h). Opaque to the protocol.
+// An update of the key-value store (state_machine.h). Opaque to the protocol.
 struct Operation {
     enum class Kind : std::uint8_t { kPut, kIncrement, kDelete };
 
@@ -24,8 +24,8 @@ struct Operation {
     bool operator==(const Operation&) const = default;
 };
 
-// A client's command. With a serial number it belongs to the client's session and is executed at
-// most once (§6.3); serial 0 is a command outside any session.
+// A client's command. With a nonzero serial number it belongs to the client's session and executes
+// at most once (§8; dissertation §6.3). Serial number 0 means no session.
 struct Command {
     Operation operation{};
     ClientId client{};
@@ -34,8 +34,8 @@ struct Command {
     bool operator==(const Command&) const = default;
 };
 
-// Opens a client's session (§6.3). A client whose session expired opens another one: late copies of
-// the commands that it sent before, up to the serial number `after`, are no part of that.
+// Opens a client session (RegisterClient in dissertation §6.3). Commands with serial numbers up to
+// `after` belong to an earlier, expired session and are treated as duplicates.
 struct OpenSession {
     ClientId client{};
     std::uint64_t after = 0;
@@ -43,18 +43,19 @@ struct OpenSession {
     bool operator==(const OpenSession&) const = default;
 };
 
-// The entry that a new leader appends (§6.4): real, but without a command.
+// The payload of the entry that a new leader appends (§8).
 struct Noop {
     bool operator==(const Noop&) const = default;
 };
 
 using Payload = std::variant<Noop, Command, Configuration, OpenSession>;
 
-// One entry of a log. Its payload never changes, so servers, messages and disks share it.
+// A log entry. The payload is immutable, so that servers, messages and disks can share it.
 struct Entry {
     Term term = 0;
     std::shared_ptr<const Payload> payload{};  // Null is a no-op.
 
+    // Each of these three returns null if the payload is of another kind.
     [[nodiscard]] const Configuration* configuration() const {
         return payload == nullptr ? nullptr : std::get_if<Configuration>(payload.get());
     }
@@ -68,15 +69,14 @@ struct Entry {
         return payload == nullptr || std::holds_alternative<Noop>(*payload);
     }
 
-    // The same term and the same content.
+    // Compares the terms and the contents of the payloads.
     bool operator==(const Entry& other) const;
 };
 
-// Whether both entries carry the same thing; shared payloads are equal without a look.
+// Whether the payloads are equal, regardless of the terms.
 [[nodiscard]] bool SameContent(const Entry& a, const Entry& b);
 
-// Entries in order, immutable and shared: a message, its duplicate and the events about it hold the
-// same ones. An empty one allocates nothing.
+// An immutable sequence of entries. Copies share one allocation; an empty sequence has none.
 class Entries {
   public:
     Entries() = default;
@@ -90,7 +90,6 @@ class Entries {
     [[nodiscard]] const Entry* begin() const { return entries_.get(); }
     [[nodiscard]] const Entry* end() const { return begin() + size_; }
 
-    // Room for `size` entries, filled by whoever makes it before it is shared.
     class Builder;
 
   private:
@@ -98,13 +97,13 @@ class Entries {
     std::size_t size_ = 0;
 };
 
-// Fills a run of entries in place, with one piece of memory for all of them.
+// Builds Entries of a known size in a single allocation.
 class Entries::Builder {
   public:
     explicit Builder(std::size_t size);
 
     void Add(const Entry& entry);
-    // REQUIRES: as many entries were added as there is room for.
+    // REQUIRES: Add was called exactly `size` times.
     [[nodiscard]] Entries Build();
 
   private:

@@ -1,6 +1,5 @@
-// Everything that can happen inside a server, as one variant; every decision with its named reason.
-//
-// Events are small values without heap memory: recording one costs a copy.
+// The trace events that a Node emits in Ready::events, each with a named reason or verdict. Events
+// are small, trivially copyable values. Durations are on the emitting server's local clock.
 #pragma once
 
 #include <cstdint>
@@ -16,33 +15,32 @@
 
 namespace raft {
 
-// What a server waits for on its own clock.
 enum class Timer : std::uint8_t {
-    kElection,   // A leader to be heard of, or votes (§3.4).
-    kHeartbeat,  // A leader's next round (§3.4).
-    kQuorum,     // A leader's followers to be heard of (§6.2).
-    kTransfer,   // The target of a leadership transfer to win (§3.10).
-    kLeases,     // A commit waits for follower leases to be over.
+    kElection,   // The election timeout (§5.2).
+    kHeartbeat,  // The leader's next heartbeat round (§5.2).
+    kQuorum,     // The leader's next CheckQuorum (dissertation §6.2).
+    kTransfer,   // The deadline of a leadership transfer (dissertation §3.10).
+    kLeases,     // The expiry of a follower lease that blocks a commit.
 };
 
 enum class Role : std::uint8_t { kFollower, kPreCandidate, kCandidate, kLeader };
 
-// Why a server changed its role (Fig. 3.3).
+// Why a server changed its role (Figure 4).
 enum class RoleReason : std::uint8_t {
-    kStarted,           // It (re)started: every server starts as a follower.
-    kElectionTimeout,   // It heard from no leader for an election timeout (§3.4).
-    kToldToCampaign,    // Its timer was made to fire by hand.
-    kTransfer,          // Its leader hands over to it: TimeoutNow (§3.10).
-    kPreVoteWon,        // A majority would vote for it (§9.6).
-    kPreVoteLost,       // A majority would not vote for it now (§9.6).
-    kWonElection,       // A majority voted for it.
-    kHigherTerm,        // It met a higher term (§3.3).
-    kLeaderOfThisTerm,  // A candidate met the leader of its own term (§3.4).
-    kNoQuorum,          // A leader heard no majority for an election timeout (§6.2).
-    kQuorumTimeout,     // The same, for a quorum timeout of its own length.
-    kRemoved,           // A leader outside of the configuration that is now committed (§4.2.2).
-    kLeftEarly,         // Rule G20 broken: that configuration is not committed yet.
-    kGiven,             // It was put into this state before the run.
+    kStarted,           // It started or restarted, always as a follower.
+    kElectionTimeout,   // Its election timeout elapsed (§5.2).
+    kToldToCampaign,    // The user forced an election.
+    kTransfer,          // It received TimeoutNow (dissertation §3.10).
+    kPreVoteWon,        // A majority granted its pre-vote (dissertation §9.6).
+    kPreVoteLost,       // Its pre-vote can no longer reach a majority.
+    kWonElection,       // A majority voted for it (§5.2).
+    kHigherTerm,        // It saw a higher term (§5.1).
+    kLeaderOfThisTerm,  // As a candidate, it heard from the leader of its term (§5.2).
+    kNoQuorum,          // CheckQuorum failed after an election timeout (dissertation §6.2).
+    kQuorumTimeout,     // CheckQuorum failed after NodeOptions::quorum_timeout.
+    kRemoved,           // As leader, it committed a configuration in which it has no vote (§6).
+    kLeftEarly,         // Bug leave-at-once: that configuration is not committed yet.
+    kGiven,             // Set by Node::Become.
 };
 
 struct RoleChanged {
@@ -52,49 +50,51 @@ struct RoleChanged {
     RoleReason reason = RoleReason::kStarted;
 };
 
-// currentTerm rose, and votedFor was forgotten with it (§3.3).
+// currentTerm increased, and votedFor was reset (§5.1).
 struct TermChanged {
     Term from = 0;
     Term to = 0;
-    std::optional<NodeId> source{};  // Whose message brought it; nobody for an own election.
+    std::optional<NodeId> source{};  // The sender of the higher term; nullopt for its own election.
 };
 
-// A candidate's request was judged; when granted, votedFor is now the candidate.
+// A RequestVote was decided. If a real vote was granted, votedFor is now the candidate.
 struct VoteJudged {
     Candidacy candidacy{};
     VoteVerdict verdict = VoteVerdict::kGranted;
-    Ballot ballot{};          // The judge's own side, as it was before.
-    bool pre = false;         // A pre-vote: nothing changes (§9.6).
-    bool overridden = false;  // A leader is heard, but it asked for this election itself (§3.10).
-    std::uint32_t ago = 0;    // kLeaderHeard, kRestarted: in microseconds, on the judge's clock.
+    Ballot ballot{};          // The voter's state before the decision.
+    bool pre = false;         // A pre-vote.
+    bool overridden = false;  // A leadership transfer overrode leader stickiness.
+    // Microseconds since the last leader contact (kLeaderHeard, kLeaderNamed) or since the restart
+    // (kRestarted); otherwise 0.
+    std::uint32_t ago = 0;
 };
 
-// The server voted for itself on starting an election (§3.4).
+// The server voted for itself on starting an election (§5.2).
 struct VotedForSelf {
     Term term = 0;
 };
 
 enum class CountVerdict : std::uint8_t {
-    kCounted,       // A vote, or a refusal, of a voter.
-    kRepeated,      // This voter has answered already.
-    kNotAVoter,     // The sender is outside of the deciding configuration.
-    kNotCandidate,  // No election is under way here.
+    kCounted,       // The reply was recorded, whether granted or rejected.
+    kRepeated,      // This voter has already replied.
+    kNotAVoter,     // The sender is not a voter in the current configuration.
+    kNotCandidate,  // The receiver is not a candidate.
 };
 
-// The answer to a vote request arrived, or the own vote became durable.
+// A reply to RequestVote arrived, or the candidate's own vote became durable.
 struct VoteCounted {
     NodeId voter{};
     Term term = 0;
     bool granted = false;
     CountVerdict verdict = CountVerdict::kCounted;
-    std::uint32_t votes = 0;           // Granted so far, by the (new) voters.
-    std::uint32_t needed = 0;          // Their majority.
-    std::uint32_t votes_outgoing = 0;  // The same of the old voters, while joint; else 0 and 0.
+    std::uint32_t votes = 0;           // Votes granted so far by Configuration::voters.
+    std::uint32_t needed = 0;          // The size of their majority.
+    std::uint32_t votes_outgoing = 0;  // The same two for C_old if joint; otherwise 0.
     std::uint32_t needed_outgoing = 0;
     bool pre = false;  // A pre-vote.
 };
 
-// The server now knows, or no longer knows, the leader of its term.
+// The server learned the leader of its term, or no longer knows one (nullopt).
 struct LeaderChanged {
     std::optional<NodeId> leader{};
     Term term = 0;
@@ -102,118 +102,118 @@ struct LeaderChanged {
 
 enum class TimerReason : std::uint8_t {
     kStarted,      // The server started.
-    kLeaderHeard,  // A valid message of the leader of this term (§3.4).
-    kRunsOn,       // The same, where that does not begin it anew: the length is what is left.
-    kLeaderGone,   // Its leader has closed the connection.
-    kVoteGranted,  // Granting a vote (§3.4).
-    kVoteRefused,  // Rule G23 broken: refusing one.
-    kElection,     // Starting an election (§3.4).
-    kLastTerm,     // No election follows: there is no higher term.
-    kSteppedDown,  // A leader had no election timer; as a follower it needs one.
-    kFixed,        // Its length was fixed, or freed, by hand.
-    kPreVote,      // Starting to ask for pre-votes (§9.6).
+    kLeaderHeard,  // It received an RPC from the current leader (§5.2).
+    kRunsOn,       // The same with NodeOptions::timer_runs_on: `length` is the time remaining.
+    kLeaderGone,   // The leader closed its connection.
+    kVoteGranted,  // It granted a vote (Figure 2).
+    kVoteRefused,  // Bug refusal-restarts-timer: it rejected a vote request.
+    kElection,     // It started an election (§5.2).
+    kLastTerm,     // It cannot start an election, because its term is kNumberMax.
+    kSteppedDown,  // It stepped down as leader.
+    kFixed,        // Node::FixElectionTimeout changed the length, but not the elapsed time.
+    kPreVote,      // It started a pre-vote (dissertation §9.6).
 };
 
-// The election timer starts over with a new length.
+// The election timer was reset with a new length.
 struct TimerRestarted {
     Micros length = 0;
     TimerReason reason = TimerReason::kStarted;
 };
 
+// The outcome of an AppendEntries. The steps are those of Figure 2.
 enum class AppendVerdict : std::uint8_t {
-    kAccepted,     // The logs agree at prev; what was new is in the log now.
-    kStaleTerm,    // From a leader of an earlier term.
-    kTooShort,     // The log ends before prev.
-    kConflict,     // The log holds another entry at prev.
-    kBelowCommit,  // prev lies below commitIndex, where nothing can change: acknowledged there.
-    kUnchecked,    // Rule G17 broken: a heartbeat, acknowledged though the logs differ at prev.
-    kCommitted,    // The log holds another entry at prev, a committed one: refused whole.
-    kContradicts,  // Makes no sense: refused whole.
-    kFromOwnTerm,  // Somebody else claims to lead the term that this server leads.
+    kAccepted,     // Success: the logs match at prevLogIndex, and steps 3 to 5 run.
+    kStaleTerm,    // Rejected in step 1: term < currentTerm.
+    kTooShort,     // Rejected in step 2: the log ends before prevLogIndex.
+    kConflict,     // Rejected in step 2: the entry at prevLogIndex has a different term.
+    kBelowCommit,  // Success up to commitIndex, with no change: prevLogIndex < commitIndex.
+    kUnchecked,    // Bug heartbeat-without-check: success although the logs do not match.
+    kCommitted,    // Dropped: prevLogTerm contradicts the entry at commitIndex.
+    kContradicts,  // Dropped: the request is malformed.
+    kFromOwnTerm,  // Dropped: the receiver is itself the leader.
 };
 
-// An AppendEntries was judged (Fig. 3.1, "Receiver implementation").
+// An AppendEntries was decided.
 struct AppendJudged {
     NodeId leader{};
     Term term = 0;
     AppendVerdict verdict = AppendVerdict::kAccepted;
     EntryId prev{};
-    std::uint32_t entries = 0;   // Sent with it.
-    std::uint32_t appended = 0;  // New to this log.
-    Term own_term_at_prev = 0;   // kConflict, kCommitted: the term of the own entry at prev.
-    Index own_last = 0;          // The last index after it.
-    bool outdated = false;       // Of an earlier term than the server's own.
+    std::uint32_t entries = 0;   // The number of entries in the request.
+    std::uint32_t appended = 0;  // How many of them are new to this log.
+    Term own_term_at_prev = 0;   // kConflict, kCommitted: the receiver's term at prevLogIndex.
+    Index own_last = 0;          // The receiver's last index afterwards.
+    bool outdated = false;       // Whether term < currentTerm.
 };
 
 enum class LogReason : std::uint8_t {
-    kProposed,       // A leader appended a client's command.
-    kNoop,           // A new leader appended its no-op (§6.4).
-    kReplicated,     // A follower appended what the leader sent.
-    kConflict,       // A follower removed entries that differ from the leader's (§3.5).
-    kDropped,        // Rule G5 broken: what followed prev was removed without a look.
-    kKept,           // Rule G18 broken: what followed a conflicting entry stays.
-    kGiven,          // Put there before the run.
-    kConfiguration,  // A leader appended a configuration (§4).
-    kCompacted,      // A snapshot took the place of its first entries (§5.1).
-    kInstalled,      // A snapshot took the place of the whole log (§5.1).
+    kProposed,       // The leader appended a client's command.
+    kNoop,           // A new leader appended its no-op (§8).
+    kReplicated,     // A follower appended the leader's entries.
+    kConflict,       // A follower deleted entries that conflict with the leader's (§5.3).
+    kDropped,        // Bug always-truncate: it deleted entries without checking for a conflict.
+    kKept,           // Bug keep-after-conflict: it kept the entries after a conflict.
+    kGiven,          // Set by Node::Become.
+    kConfiguration,  // The leader appended a configuration (§6).
+    kCompacted,      // A snapshot replaced a prefix of the log (§7).
+    kInstalled,      // A snapshot replaced the entire log (§7).
 };
 
-// The log changed. For kConflict, kDropped, kCompacted and kInstalled the entries [first_changed,
-// last_changed] are gone (none when last_changed < first_changed), for the others they are new.
+// The entries [first_changed, last_changed] were removed (kConflict, kDropped, kCompacted,
+// kInstalled) or added (all other reasons). The range is empty if last_changed < first_changed.
 struct LogChanged {
     LogReason reason = LogReason::kProposed;
     Index first_changed = 0;
     Index last_changed = 0;
-    Index first_index = 1;  // The log's bounds afterwards.
+    Index first_index = 1;  // This and the next two describe the log afterwards.
     Index last_index = 0;
     Term last_term = 0;
 };
 
 enum class ProgressReason : std::uint8_t {
-    kAccepted,           // The follower acknowledged.
-    kBackedOff,          // The follower refused: nextIndex went back (§3.5).
-    kAlreadyKnown,       // An acknowledgement that says nothing new.
-    kRefusalOutOfDate,   // A refusal that is not about nextIndex - 1.
-    kTermOver,           // The refusal of a message that was sent in an earlier term.
-    kAcknowledgedSince,  // A refusal of what was acknowledged: it can be the older answer.
-    kDoubted,            // A refusal of something in flight, behind which more was sent.
-    kLost,               // A refusal of what was acknowledged before: the follower has it no more.
-    kBeforeLoss,         // An acknowledgement that can be older than that.
-    kImplausible,        // It claims what this log cannot contain.
-    kStranger,           // Not from a member.
-    kSentAgain,       // What went out after matchIndex was refused in part, and no acknowledgement
-                      // followed: it goes out once more.
-    kNeedsSnapshot,   // What it needs next is compacted away: a snapshot goes out (§5.1).
-    kChunkStored,     // It has `stored` of `total` bytes.
-    kChunkSentAgain,  // Nothing was heard since the last round: the chunk goes out once more.
-    kInstalled,       // It has installed the snapshot, or did not need it.
-    kChunkOutOfDate,  // An answer that is not about the transfer under way.
-    kChunkKnown,      // An answer that says nothing new about it.
+    kAccepted,           // An acknowledgement updated matchIndex and nextIndex.
+    kBackedOff,          // A rejection decreased nextIndex (§5.3).
+    kAlreadyKnown,       // Ignored: an acknowledgement at or below matchIndex.
+    kRefusalOutOfDate,   // Ignored: a rejection that is not about nextIndex - 1.
+    kTermOver,           // Ignored: a rejection of a request from an earlier term.
+    kAcknowledgedSince,  // Ignored: a rejection that may be older than an acknowledgement.
+    kDoubted,            // A pipelined request was rejected; see Progress::needs_resend.
+    kLost,               // The follower has lost entries that it had acknowledged.
+    kBeforeLoss,         // Ignored: an acknowledgement that may be older than such a loss.
+    kImplausible,        // Ignored: an acknowledgement beyond the end of the leader's log.
+    kStranger,           // Ignored: the sender is not a member.
+    kSentAgain,          // The entries after matchIndex are resent, following kDoubted.
+    kNeedsSnapshot,      // The next entry is compacted, so a snapshot is sent (§7).
+    kChunkStored,        // The follower has `stored` of `total` bytes.
+    kChunkSentAgain,     // A chunk went a whole round without a reply and is resent.
+    kInstalled,          // The follower installed the snapshot, or did not need it.
+    kChunkOutOfDate,     // Ignored: a reply that is not about the snapshot being sent.
+    kChunkKnown,         // Ignored: a reply that reports no progress on it.
 };
 
-// An AppendEntriesReply or InstallSnapshotReply was judged, or a follower's progress changed.
+// The leader processed a follower's reply, or otherwise changed its Progress.
 struct ProgressJudged {
     NodeId follower{};
     ProgressReason reason = ProgressReason::kAccepted;
-    ProgressState state = ProgressState::kProbe;  // Afterwards.
+    ProgressState state = ProgressState::kProbe;  // This and the next two: afterwards.
     Index next = 0;
     Index match = 0;
-    bool fast = false;       // kBackedOff: by conflicting term, not one by one.
-    Term conflict_term = 0;  // kBackedOff: what the follower said.
+    bool fast = false;       // kBackedOff: whether fast backoff was used.
+    Term conflict_term = 0;  // kBackedOff: this and the next are the reply's hints.
     Index conflict_index = 0;
-    Index snapshot_index = 0;  // The snapshot's last included index, where one is concerned.
-    std::uint64_t stored = 0;  // Of its bytes.
-    std::uint64_t total = 0;
-    Index refused = 0;  // A refusal: the index before the entries that the follower did not take.
+    Index snapshot_index = 0;  // For snapshots: lastIncludedIndex.
+    std::uint64_t stored = 0;  // For snapshots: the bytes that the follower has.
+    std::uint64_t total = 0;   // For snapshots: the size in bytes.
+    Index rejected_index = 0;  // For rejections: the request's prevLogIndex.
 };
 
 enum class CommitReason : std::uint8_t {
-    kMajority,    // The leader counted (§3.5).
-    kLeaderSaid,  // leaderCommit of an AppendEntries, as far as the logs are known to agree.
-    kGiven,
-    kSnapshot,  // A snapshot holds committed entries only (§5.1).
-    kAnyTerm,   // Rule G1 broken: the leader counted an entry of an earlier term.
-    kOwnLog,    // Rule G15 broken: leaderCommit, as far as the own log reaches.
+    kMajority,    // The leader's commit rule (§5.3).
+    kLeaderSaid,  // Step 5 of AppendEntries.
+    kGiven,       // Set by Node::Become.
+    kSnapshot,    // A snapshot was installed (§7).
+    kAnyTerm,     // Bug count-old-terms: the entry is from an earlier term.
+    kOwnLog,      // Bug commit-own-log: step 5 went beyond the last new entry.
 };
 
 struct CommitAdvanced {
@@ -221,56 +221,56 @@ struct CommitAdvanced {
     Index from = 0;
     Index to = 0;
     Term entry_term = 0;  // The term of the entry at `to`.
-    bool joint = false;   // kMajority: one of the old voters, and one of the new (§4.3).
+    bool joint = false;   // kMajority: majorities of both C_old and C_new were needed (§6).
 };
 
 enum class HoldBackReason : std::uint8_t {
-    kOlderTerm,    // Of an earlier term: not committed by counting (§3.6.2).
-    kLeaseHolder,  // `holder` has a follower lease and not yet the entry.
-    kLeftHolder,   // `holder` is no member any more, and its follower lease not over.
-    kOlderLeases,  // Leases that an earlier leader granted can still be out.
-    kUnmatched,    // A follower: its own entries there can be others than the leader's (§3.5).
+    kOlderTerm,    // The entry is from an earlier term (§5.4.2).
+    kLeaseHolder,  // `holder` has a follower lease and lacks the entry.
+    kLeftHolder,   // `holder` was removed, but its follower lease has not expired.
+    kOlderLeases,  // Leases granted by an earlier leader may not have expired.
+    kUnmatched,    // On a follower: its entries are not yet known to match the leader's (§5.3).
 };
 
-// A majority holds more than is committed, but it may not be committed yet.
+// Entries up to `index` are on a majority, but this server may not mark them committed yet.
 struct CommitHeldBack {
-    Index index = 0;  // kUnmatched: the leader has committed this much.
+    Index index = 0;  // For kUnmatched, this is leaderCommit.
     Term entry_term = 0;
     Term current_term = 0;
     HoldBackReason reason = HoldBackReason::kOlderTerm;
     NodeId holder{};
-    Micros for_another = 0;  // Until the leases are over, at most, on the leader's clock.
-    Index matched = 0;       // kUnmatched: the leader's message has shown the logs to agree so far.
+    Micros for_another = 0;  // For leases: the time until the blocking lease expires.
+    Index matched = 0;       // kUnmatched: the logs are known to match up to this index.
 };
 
 enum class ConfigurationReason : std::uint8_t {
-    kStarted,   // What the server started with, or found on its disk.
-    kAppended,  // Its entry is in the log now: it holds from here on (§4.1).
-    kReturned,  // The entry of a later one is gone: this one holds again (§4.1).
-    kSnapshot,  // It came with a snapshot (§5.1).
+    kStarted,   // It was loaded from stable storage.
+    kAppended,  // Its entry was appended (§6).
+    kReturned,  // A later configuration's entry was deleted (dissertation §4.1).
+    kSnapshot,  // It came with a snapshot (§7).
 };
 
-// Another configuration holds on this server.
+// A different configuration took effect on this server. The counts are the sizes of its lists.
 struct ConfigurationChanged {
-    Index index = 0;  // Of its entry; 0 is the one that the server started with.
+    Index index = 0;  // Its log index; 0 for the initial configuration.
     ConfigurationReason reason = ConfigurationReason::kAppended;
     std::uint32_t voters = 0;
-    std::uint32_t outgoing = 0;  // While joint; else 0.
+    std::uint32_t outgoing = 0;
     std::uint32_t learners = 0;
 };
 
 enum class IgnoreReason : std::uint8_t {
-    kStaleTerm,    // A reply of an earlier term.
-    kNotIgnored,   // Rule G19 broken: the same, and it counts.
-    kNotLeader,    // Only a leader has use for it.
-    kNotForMe,     // Addressed to another server, or from this very one.
-    kImplausible,  // Numbers that no run reaches.
-    kNotMyLeader,  // Only the leader that this server follows may say so (§3.10, §6.4).
-    kCandidate,    // TimeoutNow, but this server stands for election already (§3.10).
-    kNotAVoter,    // TimeoutNow, but this server may not stand.
-    kStranger,     // From outside of the configuration, so it confirms nothing.
-    kUnknownRead,  // Answers no question of this server.
-    kNoPreVotes,   // An answer to a pre-vote that is not under way here.
+    kStaleTerm,    // It is from an earlier term.
+    kNotIgnored,   // Bug count-old-answers: a reply from an earlier term is processed anyway.
+    kNotLeader,    // Only a leader handles this message.
+    kNotForMe,     // It is addressed to another server, or comes from the receiver itself.
+    kImplausible,  // A number in it exceeds kNumberMax.
+    kNotMyLeader,  // A TimeoutNow or ReadIndexReply that is not from the receiver's leader.
+    kCandidate,    // A TimeoutNow, but the receiver is already a candidate.
+    kNotAVoter,    // A TimeoutNow, but the receiver is not a voter.
+    kStranger,     // The sender is not a member.
+    kUnknownRead,  // A ReadIndexReply that matches no forwarded read.
+    kNoPreVotes,   // A reply to a pre-vote that is no longer in progress.
 };
 
 struct MessageIgnored {
@@ -280,104 +280,105 @@ struct MessageIgnored {
     IgnoreReason reason = IgnoreReason::kStaleTerm;
 };
 
-// A client's request was judged.
+// The outcome of Node::Propose.
 struct ProposalJudged {
     bool accepted = false;
-    std::optional<NodeId> leader{};  // When refused: whom to ask instead, if known.
-    EntryId entry{};                 // When accepted.
-    bool transferring = false;       // Refused by a leader that hands over (§3.10).
+    std::optional<NodeId> leader{};  // If rejected: the leader to redirect to, if known.
+    EntryId entry{};                 // If accepted: the new entry.
+    bool transferring = false;       // Rejected because of a leadership transfer.
 };
 
-// ---- Snapshots (§5) ----
+// ---- Snapshots (§7) ----
 
-// The server took a snapshot of its own machine and compacted its log.
+// The server took a snapshot of its state machine and compacted its log.
 struct SnapshotTaken {
     EntryId last_included{};
-    std::uint64_t size = 0;
+    std::uint64_t size = 0;  // In bytes.
 };
 
 enum class SnapshotVerdict : std::uint8_t {
-    kInstalled,    // The last chunk: the snapshot took the place of the log, or of its beginning.
-    kStored,       // One more chunk is stored.
-    kOutOfPlace,   // Not at the end of what is stored: a chunk was lost, or came twice.
-    kOlder,        // Its leader has begun to send a newer snapshot since.
-    kNotNeeded,    // All that it holds is committed here already.
-    kStaleTerm,    // From a leader of an earlier term.
-    kFromOwnTerm,  // Somebody else claims to lead the term that this server leads.
-    kContradicts,  // Makes no sense: refused whole.
-    kUnreadable,   // No machine can be made of it: refused whole.
+    kInstalled,    // It was the last chunk, and the snapshot is installed.
+    kStored,       // The chunk was stored.
+    kOutOfPlace,   // Rejected: wrong offset, because a chunk was lost or duplicated.
+    kOlder,        // Rejected: the leader has since started sending a newer snapshot.
+    kNotNeeded,    // Acknowledged with no change: lastIncludedIndex <= commitIndex.
+    kStaleTerm,    // Rejected: term < currentTerm.
+    kFromOwnTerm,  // Dropped: the receiver is itself the leader.
+    kContradicts,  // Dropped: the request is malformed or contradicts a committed entry.
+    kUnreadable,   // Dropped: the state machine cannot parse the data.
 };
 
-// An InstallSnapshot was judged (§5.1, Fig. 5.3).
+// An InstallSnapshot was decided (Figure 13).
 struct SnapshotJudged {
     NodeId leader{};
     Term term = 0;
     SnapshotVerdict verdict = SnapshotVerdict::kInstalled;
     EntryId last_included{};
-    std::uint64_t offset = 0;  // Of the chunk,
-    std::uint64_t size = 0;    // and its bytes.
-    std::uint64_t stored = 0;  // Bytes of the transfer that are stored afterwards.
-    bool kept_log = false;     // kInstalled: the log held its last entry, so what follows stays.
+    std::uint64_t offset = 0;  // The chunk's byte offset.
+    std::uint64_t size = 0;    // The chunk's size in bytes.
+    std::uint64_t stored = 0;  // The bytes received of this snapshot afterwards.
+    bool kept_log = false;     // kInstalled: the entries after the snapshot were retained.
 };
 
-// ---- Membership (§4) ----
+// ---- Membership (§6; dissertation chapter 4) ----
 
 enum class ChangeKind : std::uint8_t {
-    kAdd,  // As a learner that is promoted once it has caught up.
-    kAddLearner,
-    kAddNow,  // Votes at once.
-    kPromote,
-    kDemote,
-    kRemove,
-    kReplace,  // "change {S1 S4 S5}": to that set of voters, by joint consensus.
+    kAdd,         // Add a learner, and promote it once it has caught up.
+    kAddLearner,  // Add a non-voting member.
+    kAddNow,      // Add a voter without letting it catch up.
+    kPromote,     // Make a learner a voter once it has caught up.
+    kDemote,      // Make a voter a learner.
+    kRemove,      // Remove a voter or a learner.
+    kReplace,     // Change to a given set of voters, always by joint consensus.
 };
 
 enum class ChangeVerdict : std::uint8_t {
     kAccepted,
     kNotLeader,
-    kTransferring,  // The leader hands over (§3.10).
-    kUnderWay,      // One change at a time: another is not committed yet (§4.1).
-    kNoOwnCommit,   // The leader has not committed an entry of its term (§4.1, corrected 2015).
+    kTransferring,  // A leadership transfer is in progress.
+    kUnderWay,      // Another change is in progress (dissertation §4.1).
+    kNoOwnCommit,   // The leader has not yet committed an entry of its term.
     kAlreadyVoter,
     kAlreadyLearner,
     kNotAMember,
     kNotALearner,
-    kLastVoter,   // Nobody would be left to vote.
+    kLastVoter,   // No voter would remain.
     kSameVoters,  // Nothing would change.
 };
 
-// A change of the membership was asked for.
+// The outcome of Node::ChangeMembership.
 struct ChangeJudged {
     ChangeKind kind = ChangeKind::kAdd;
     ChangeVerdict verdict = ChangeVerdict::kAccepted;
-    NodeId server{};        // Whom it concerns; nobody for kReplace.
-    bool catch_up = false;  // Accepted: newcomers catch up before they vote (§4.2.1).
-    bool early = false;     // Accepted, rule G12 broken: nothing of the own term is committed.
+    NodeId server{};        // Unused for kReplace.
+    bool catch_up = false;  // Accepted, and new servers catch up before they vote.
+    bool early = false;     // Accepted only because of the bug change-before-commit.
     bool unasked = false;   // As in MembershipChange.
 };
 
 enum class CatchUpReason : std::uint8_t {
-    kRoundBegun,  // It is sent what is in the log now, up to `target` (§4.2.1).
-    kCaughtUp,    // A round was shorter than an election timeout: the change goes on.
-    kHoldsAll,    // It was not, but nothing came meanwhile: the change goes on.
-    kTooSlow,     // Ten rounds did not suffice, or one did not end: the change is given up.
+    kRoundBegun,  // A round started that replicates the log up to `target`.
+    kCaughtUp,    // Done: the round took less than an election timeout.
+    kHoldsAll,    // Done: the round took longer, but the server has the whole log.
+    kTooSlow,     // The change is aborted: ten rounds were not enough, or one timed out.
 };
 
+// A step in catching up a new server (dissertation §4.2.1).
 struct CatchUpNoted {
     NodeId server{};
     CatchUpReason reason = CatchUpReason::kRoundBegun;
     std::uint32_t round = 0;
     Index target = 0;
-    Micros lasted = 0;  // The round that has just ended.
+    Micros lasted = 0;  // The duration of the round that just ended.
 };
 
-// ---- Leadership transfer (§3.10) ----
+// ---- Leadership transfer (dissertation §3.10) ----
 
 enum class TransferReason : std::uint8_t {
-    kStarted,    // No more proposals; the target is brought up to date.
-    kToldToGo,   // The target has everything: TimeoutNow.
-    kAborted,    // An election timeout without success: the leader goes on.
-    kNotLeader,  // Refused: only a leader can hand over.
+    kStarted,    // The leader stops accepting commands and brings the target up to date.
+    kToldToGo,   // The target has the whole log, and TimeoutNow was sent.
+    kAborted,    // The transfer did not finish within an election timeout.
+    kNotLeader,  // This and the following are reasons for rejecting the request.
     kToItself,
     kNotAVoter,
     kUnderWay,
@@ -386,65 +387,64 @@ enum class TransferReason : std::uint8_t {
 struct TransferNoted {
     NodeId target{};
     TransferReason reason = TransferReason::kStarted;
-    Index match = 0;  // The target's, and
-    Index last = 0;   // the leader's last index.
+    Index match = 0;  // The target's matchIndex.
+    Index last = 0;   // The leader's last log index.
 };
 
-// ---- Reads (§6.4) ----
+// ---- Reads (§8; dissertation §6.4) ----
 
 enum class ReadMode : std::uint8_t {
-    kReadIndex,
-    kLease,
-    kFollowerLease,
-    kValidated,  // This one and those after it are answered without the protocol's help.
+    kReadIndex,      // Confirm leadership with a heartbeat round.
+    kLease,          // Rely on the leader lease, falling back to kReadIndex.
+    kFollowerLease,  // Like kLease, but a follower that holds a lease may also serve the read.
+    kValidated,      // This and the following modes are implemented outside Node.
     kSnapshot,
     kLocal,
 };
 
 enum class ReadReason : std::uint8_t {
-    kRoundBegun,       // readIndex is noted; a round of heartbeats asks whether it still leads.
-    kJoinedRound,      // Readindex is noted; it waits for a round that begins later.
-    kWaitsForOwnTerm,  // Nothing of its own term is committed yet: commitIndex may lag (§6.4).
-    kConfirmed,        // A majority answered a round begun after the request.
-    kLeaseHolds,       // Its lease holds: nobody else can have been elected (§6.4.1).
-    kNoLease,          // Its lease is over, or never began: goes by readIndex, or to the leader.
-    kLeaseGivenUp,     // Who hands over, or has done so in this term, has no lease (§3.10).
-    kNoLeases,         // Without CheckQuorum no leader has one (§6.4.1).
-    kFollowerHolds,    // A follower's lease holds: what is in its log is all there is.
-    kForwarded,        // A follower asks its leader for the readIndex.
-    kIndexLearned,     // The leader's answer: the follower waits until it has applied so far.
-    kOwnState,         // Rule G10 broken: answered without asking anybody.
-    kTooEarly,         // Rule G16 broken: nothing of the own term is committed, but it goes on.
-    kNoLeader,         // It neither leads nor knows who does: the read fails.
-    kNotLeader,        // Its leader may answer, and it may not: the client is sent there.
-    kSteppedDown,      // It no longer leads: the read fails.
-    kLeaderLost,       // It no longer follows the leader that it asked: the read fails.
+    kRoundBegun,       // readIndex is recorded, and a heartbeat round starts.
+    kJoinedRound,      // readIndex is recorded, and the read is batched into the next round.
+    kWaitsForOwnTerm,  // The leader must first commit an entry of its term.
+    kConfirmed,        // A majority replied to a round that started after the read.
+    kLeaseHolds,       // The leader lease is valid (dissertation §6.4.1).
+    kNoLease,          // No valid lease: a leader falls back to ReadIndex, a follower redirects.
+    kLeaseGivenUp,     // No lease, because of a leadership transfer in this term.
+    kNoLeases,         // No lease, because NodeOptions::HasLeases() is false.
+    kFollowerHolds,    // The follower lease is valid.
+    kForwarded,        // A follower asked the leader for a readIndex.
+    kIndexLearned,     // The follower received that readIndex.
+    kOwnState,         // Bug read-own-state: served without confirming leadership.
+    kTooEarly,         // Bug read-before-commit: the leader does not wait for its first commit.
+    kNoLeader,         // Failed: no leader is known.
+    kNotLeader,        // Failed: the client is redirected to the leader.
+    kSteppedDown,      // Failed: the leader stepped down.
+    kLeaderLost,       // Failed: the follower's leader changed after it forwarded the read.
 };
 
 struct ReadJudged {
-    std::uint64_t read = 0;  // The server's own number for it.
+    std::uint64_t read = 0;  // The identifier passed to Node::Read.
     ReadReason reason = ReadReason::kRoundBegun;
-    Index index = 0;  // What must be applied before the answer.
+    Index index = 0;  // readIndex: what must be applied before the read is served.
     std::uint64_t round = 0;
-    NodeId other{};   // The follower that asked, or the leader that was asked; else nobody.
-    Micros left = 0;  // Of the lease, on the own clock; negative: over for that long.
+    NodeId other{};   // The follower that forwarded the read, or a follower's leader, or none.
+    Micros left = 0;  // The time remaining on the lease; negative if it has expired.
 };
 
 enum class LeaseReason : std::uint8_t { kGranted, kRenewed };
 
-// A follower took a lease from its leader.
+// A follower accepted a lease from the leader.
 struct LeaseTaken {
     LeaseReason reason = LeaseReason::kGranted;
-    Micros left = 0;  // On its own clock.
+    Micros left = 0;  // The time remaining on it.
     Term term = 0;
 };
 
-// Any of them.
 using Event = std::variant<RoleChanged, TermChanged, VoteJudged, VotedForSelf, VoteCounted,
                            LeaderChanged, TimerRestarted, AppendJudged, LogChanged, ProgressJudged,
                            CommitAdvanced, CommitHeldBack, ConfigurationChanged, MessageIgnored,
                            ProposalJudged, SnapshotTaken, SnapshotJudged, ChangeJudged,
                            CatchUpNoted, TransferNoted, ReadJudged, LeaseTaken>;
-static_assert(std::is_trivially_copyable_v<Event>, "events are copied and dropped by the million");
+static_assert(std::is_trivially_copyable_v<Event>, "events must stay cheap to copy and discard");
 
 }  // namespace raft

@@ -1,51 +1,17 @@
-// Leases: a leader's, which lets it answer reads without asking (§6.4.1), and those that it grants
-// to followers, so that they can.
+// Leases, which let a server serve reads without a round trip. They are safe only while clock drift
+// stays within NodeOptions::clock_drift_bound.
 //
-// A follower's lease is counted from a moment on the follower's own clock, which its last answer
-// named; so it ends in time however late the grant arrives. The leader counts the same length,
-// times the drift bound, from the grant, which comes later: it always waits long enough. It grants
-// only while its own lease holds, so none is granted once a successor can have been elected.
+// The leader lease follows dissertation §6.4.1. Follower leases are in neither the paper nor the
+// dissertation. The leader grants them only while its own lease is valid, and commits nothing that
+// a lease holder lacks. The follower measures its lease from a timestamp in one of its own earlier
+// replies, so a delayed grant cannot extend it. The leader measures from the grant, which is later,
+// and multiplies by the drift bound, so it never considers a lease expired too early.
 #include <algorithm>
 #include <utility>
 
 #include "raft/node.h"
 
 namespace raft {
-
-namespace {
-
-Micros Times(Micros length, Millionths ratio) {
-    return (length * ratio + kWhole - 1) / kWhole;
-}
-
-}  // namespace
-
-std::optional<Micros> Node::LeaderLeaseLeft() const {
-    const Leader& leader = std::get<Leader>(state_);
-    // Without CheckQuorum nobody refuses votes for its sake. A transfer overrides that, and its
-    // TimeoutNow can arrive at any time from now on (§3.10).
-    if (!options_.HasLeases() || leader.transfer.has_value() || leader.handed_over) {
-        return std::nullopt;
-    }
-    // From the start of the latest round that a majority has answered: they all refuse votes for an
-    // election timeout from a later moment on.
-    const Micros since = QuorumValue(configuration(), [&](NodeId id) {
-        if (id == id_) return clock_;
-        const Progress* const progress = leader.Of(id);
-        return progress == nullptr ? kLongAgo : progress->acked_since;
-    });
-    // Their clocks may run faster than this one, by the drift bound at most.
-    const bool bounded = !Broken(Rule::kBoundClockDrift);
-    const Micros length = bounded
-                              ? options_.election_timeout_min * kWhole / options_.clock_drift_bound
-                              : options_.election_timeout_min;
-    return since + length - clock_;
-}
-
-void Node::VoidLease(Leader& leader) {
-    leader.lease_from_round = leader.round + 1;
-    for (Progress& progress : leader.progress) progress.acked_since = kLongAgo;
-}
 
 std::optional<Micros> Node::LeaseLeft() const {
     const Micros left =
@@ -54,57 +20,92 @@ std::optional<Micros> Node::LeaseLeft() const {
     return left;
 }
 
-Micros Node::FollowerLeaseOnLeader(const NodeOptions& options) const {
-    return options.lease == 0 ? 0 : Times(options.lease, options.clock_drift_bound);
+// ---- The leader lease ----
+
+// Returns the time remaining (<= 0 if expired), or nullopt if this leader cannot have a lease.
+std::optional<Micros> Node::LeaderLeaseLeft() const {
+    const Leader& leader = leader_state();
+    // The lease relies on leader stickiness. A transfer overrides that, and a TimeoutNow once sent
+    // can arrive at any later time.
+    if (!options_.HasLeases() || leader.transfer.has_value() || leader.sent_timeout_now) {
+        return std::nullopt;
+    }
+    // A majority replied to a round that started at `start`. Each of them rejects other candidates
+    // for an election timeout, on a clock that may run faster than this one.
+    const Micros start = MajorityValue(&Progress::acked_since, clock_, kLongAgo);
+    const Millionths drift = Broken(Rule::kBoundClockDrift) ? kWhole : options_.clock_drift_bound;
+    return start + options_.election_timeout_min * kWhole / drift - clock_;
 }
 
-RAFT_APART void Node::MaybeGrantLease(Progress& progress, AppendEntries& append) {
-    const Leader& leader = std::get<Leader>(state_);
-    // Only to a member whose log holds all that is committed, and only on word from it.
+// Only replies to future rounds can establish a lease again.
+void Node::RevokeLeaderLease() {
+    Leader& leader = leader_state();
+    leader.lease_from_round = leader.round + 1;
+    for (Progress& progress : leader.progress) progress.acked_since = kLongAgo;
+}
+
+// ---- Follower leases ----
+
+// The longest that a follower lease can last on the leader's clock, rounded up.
+Micros Node::MaxFollowerLease(const NodeOptions& options) {
+    return (options.lease * options.clock_drift_bound + kWhole - 1) / kWhole;
+}
+
+// Adds a lease to the heartbeat `append` if the follower qualifies and is due for one.
+void Node::MaybeGrantLease(Progress& progress, AppendEntries& append) {
+    const Leader& leader = leader_state();
     const bool up_to_date = progress.match >= commit_index_ && CommittedOwnTerm();
     if (!up_to_date || progress.lease_since == 0) return;
     if (LeaderLeaseLeft().value_or(0) <= 0) return;
-    // Rolling renewal: the followers take turns, so that not all leases end at once; each is
-    // renewed well before its end.
-    const auto halves = static_cast<std::uint64_t>(options_.lease / options_.heartbeat / 2);
+    // Renewals are staggered so that leases do not all expire together. Every follower gets its
+    // turn within half a lease.
+    const auto rounds = static_cast<std::uint64_t>(options_.lease / options_.heartbeat / 2);
     const std::uint64_t turns =
-        std::clamp<std::uint64_t>(halves, 1, std::max<std::size_t>(leader.progress.size(), 1));
-    const auto place = static_cast<std::uint64_t>(&progress - leader.progress.data());
-    const bool lapsed = progress.lease_until <= clock_;
-    if (!lapsed && leader.round % turns != place % turns) return;
+        std::clamp<std::uint64_t>(rounds, 1, std::max<std::size_t>(leader.progress.size(), 1));
+    const auto position = static_cast<std::uint64_t>(&progress - leader.progress.data());
+    const bool expired = progress.lease_until <= clock_;
+    if (!expired && leader.round % turns != position % turns) return;
     append.lease = options_.lease;
-    // Its next lease needs a new word from it: renewed for a follower that has gone silent, it
-    // would hold back what is committed for ever, and be worth nothing there.
+    // Each grant uses up the timestamp. Renewing for a silent follower would block commits forever.
     append.lease_since = std::exchange(progress.lease_since, 0);
-    progress.lease_until = clock_ + FollowerLeaseOnLeader(options_);
+    progress.lease_until = clock_ + MaxFollowerLease(options_);
 }
 
-RAFT_APART void Node::TakeLease(const AppendEntries& request) {
-    // What it said in an earlier life, or never said, is no ground for a lease.
-    if (request.lease_since < life_began_ || request.lease_since > clock_) return;
+void Node::AcceptLease(const AppendEntries& request) {
+    // The timestamp must be one that this server can have sent since it last started.
+    if (request.lease_since < started_at_ || request.lease_since > clock_) return;
     const Micros until = request.lease_since + std::min(request.lease, options_.lease);
     if (until <= lease_until_ || until <= clock_) return;
-    const bool held = lease_until_ > clock_;
+    const auto reason = lease_until_ > clock_ ? LeaseReason::kRenewed : LeaseReason::kGranted;
     lease_until_ = until;
-    Note(LeaseTaken{held ? LeaseReason::kRenewed : LeaseReason::kGranted, until - clock_,
-                    hard_.term});
+    Emit(LeaseTaken{reason, until - clock_, current_term_});
 }
 
-Index Node::LeaseLimit(const Leader& leader, CommitHeldBack& held) const {
+// Returns how much of `replicated` every lease holder has. If that is not all of it, schedules
+// another MaybeCommit for when the limiting lease expires.
+Index Node::LimitCommitByLeases(Index replicated) {
+    leader_state().commit_again_at = 0;
+    if (replicated <= commit_index_) return replicated;
+    const LeaseLimit limit = FindLeaseLimit();
+    if (limit.index >= replicated) return replicated;
+    leader_state().commit_again_at = clock_ + limit.remaining;
+    return limit.index;
+}
+
+Node::LeaseLimit Node::FindLeaseLimit() const {
+    const Leader& leader = leader_state();
+    // The logs of these holders are unknown, so nothing can be committed.
     if (clock_ < leader.older_leases_until) {
-        const bool left = leader.left_with_lease != NodeId{};
-        held.reason = left ? HoldBackReason::kLeftHolder : HoldBackReason::kOlderLeases;
-        held.holder = leader.left_with_lease;
-        held.for_another = leader.older_leases_until - clock_;
-        return commit_index_;
+        const bool removed = leader.removed_lease_holder != NodeId{};
+        return {commit_index_, removed ? HoldBackReason::kLeftHolder : HoldBackReason::kOlderLeases,
+                leader.removed_lease_holder, leader.older_leases_until - clock_};
     }
-    Index limit = log_.last_index();
+    LeaseLimit limit{.index = log_.last_index()};
     for (const Progress& progress : leader.progress) {
-        if (progress.lease_until <= clock_ || progress.match >= limit) continue;
-        limit = progress.match;
-        held.reason = HoldBackReason::kLeaseHolder;
-        held.holder = progress.id;
-        held.for_another = progress.lease_until - clock_;
+        if (progress.lease_until <= clock_ || progress.match >= limit.index) continue;
+        limit.index = progress.match;
+        limit.holder = progress.id;
+        limit.remaining = progress.lease_until - clock_;
     }
     return limit;
 }

@@ -1,4 +1,4 @@
-// The log's blocks: who may write where, and what is shared.
+// The log's copy-on-write storage.
 #include "raft/log.h"
 
 #include <algorithm>
@@ -14,13 +14,13 @@ const Entry& Log::At(Index index) const {
     return BlockAt(slot)->entries[slot % kBlockSize];
 }
 
-RAFT_APART std::shared_ptr<Log::Block>& Log::OwnBlockAt(std::size_t slot) {
-    std::shared_ptr<Shelf>& shelf = shelves_[slot / kShelfSize];
-    if (shelf.use_count() > 1) shelf = std::make_shared<Shelf>(*shelf);
-    return shelf->blocks[slot % kShelfSize / kBlockSize];
+std::shared_ptr<Log::Block>& Log::MutableBlockAt(std::size_t slot) {
+    std::shared_ptr<BlockPage>& page = pages_[slot / kPageSize];
+    if (page.use_count() > 1) page = std::make_shared<BlockPage>(*page);
+    return page->blocks[slot % kPageSize / kBlockSize];
 }
 
-RAFT_FLAT Entries Log::Slice(Index first, std::size_t count) const {
+Entries Log::Slice(Index first, std::size_t count) const {
     RAFT_CHECK(first >= first_index() && first <= last_index() + 1);
     const std::size_t available = last_index() + 1 - first;
     const std::size_t taken = std::min(count, available);
@@ -37,7 +37,7 @@ Index Log::FirstIndexOfTermAt(Index index) const {
 }
 
 std::optional<Index> Log::LastIndexOfTerm(Term term) const {
-    // Terms never fall along a log, so the search can stop at the first smaller one.
+    // Terms never decrease along a log, so the search can stop at the first smaller one.
     for (Index index = last_index(); index >= first_index(); --index) {
         const Term found = At(index).term;
         if (found == term) return index;
@@ -49,60 +49,60 @@ std::optional<Index> Log::LastIndexOfTerm(Term term) const {
 void Log::Append(Entry entry) {
     const Index index = last_.index + 1;
     const std::size_t slot = SlotOf(index);
-    const std::size_t place = slot % kBlockSize;
-    const std::size_t shelf = slot / kShelfSize;
-    RAFT_CHECK(shelf <= shelves_.size());
-    if (shelf == shelves_.size()) shelves_.push_back(std::make_shared<Shelf>());
+    const std::size_t offset = slot % kBlockSize;
+    const std::size_t page = slot / kPageSize;
+    RAFT_CHECK(page <= pages_.size());
+    if (page == pages_.size()) pages_.push_back(std::make_shared<BlockPage>());
     if (BlockAt(slot) == nullptr) {
-        OwnBlockAt(slot) = std::make_shared<Block>();
-    } else if (BlockAt(slot)->used > place &&
-               (BlockAt(slot).use_count() > 1 || shelves_[shelf].use_count() > 1)) {
-        // Somebody wrote on from here: that future is theirs, this one gets a block of its own.
+        MutableBlockAt(slot) = std::make_shared<Block>();
+    } else if (BlockAt(slot)->used > offset &&
+               (BlockAt(slot).use_count() > 1 || pages_[page].use_count() > 1)) {
+        // Another log that shares this block may be using the slot, so copy the block.
         auto copy = std::make_shared<Block>();
-        std::copy_n(BlockAt(slot)->entries.begin(), place, copy->entries.begin());
-        OwnBlockAt(slot) = std::move(copy);
+        std::copy_n(BlockAt(slot)->entries.begin(), offset, copy->entries.begin());
+        MutableBlockAt(slot) = std::move(copy);
     }
     Block& block = *BlockAt(slot);
     last_ = {entry.term, index};
-    block.entries[place] = std::move(entry);
-    block.used = place + 1;
+    block.entries[offset] = std::move(entry);
+    block.used = offset + 1;
 }
 
 void Log::TruncateAfter(Index last) {
     RAFT_CHECK(last >= base_.index && last <= last_.index);
     const Term term = *TermAt(last);
-    // A log that begins in the middle of a shelf has none before its first entry.
-    const std::size_t needed = (SlotOf(last + 1) + kShelfSize - 1) / kShelfSize;
-    shelves_.resize(std::min(needed, shelves_.size()));
+    // An empty log that starts in the middle of a page may not have allocated that page yet.
+    const std::size_t needed = (SlotOf(last + 1) + kPageSize - 1) / kPageSize;
+    pages_.resize(std::min(needed, pages_.size()));
     last_ = {term, last};
 }
 
 void Log::CompactTo(Index last) {
     RAFT_CHECK(last >= base_.index && last <= last_.index);
     base_ = {*TermAt(last), last};
-    const std::size_t whole = std::min(SlotOf(last + 1) / kShelfSize, shelves_.size());
-    shelves_.erase(shelves_.begin(), shelves_.begin() + static_cast<std::ptrdiff_t>(whole));
-    first_slot_index_ += whole * kShelfSize;
-    if (shelves_.empty()) return;
+    const std::size_t whole = std::min(SlotOf(last + 1) / kPageSize, pages_.size());
+    pages_.erase(pages_.begin(), pages_.begin() + static_cast<std::ptrdiff_t>(whole));
+    first_slot_index_ += whole * kPageSize;
+    if (pages_.empty()) return;
     for (std::size_t end = SlotOf(last + 1) / kBlockSize; end > 0; --end) {
         const std::size_t slot = (end - 1) * kBlockSize;
         if (BlockAt(slot) == nullptr) return;
-        OwnBlockAt(slot) = nullptr;
+        MutableBlockAt(slot) = nullptr;
     }
 }
 
 void Log::ResetTo(EntryId base) {
     base_ = base;
     last_ = base;
-    first_slot_index_ = base.index - base.index % kShelfSize + 1;
-    shelves_.clear();
+    first_slot_index_ = base.index - base.index % kPageSize + 1;
+    pages_.clear();
 }
 
 void Log::ShareWith(const Log& other) {
     const auto same = [](const Entry& a, const Entry& b) {
         return a.term == b.term && SameContent(a, b);
     };
-    // From the last full block back to one that is shared already.
+    // Walk back from the last full block until one is already shared.
     const Index both = std::min(last_index(), other.last_index());
     for (Index end = both - both % kBlockSize; end > 0; end -= kBlockSize) {
         const Index first = end - kBlockSize + 1;
@@ -112,7 +112,7 @@ void Log::ShareWith(const Log& other) {
         if (mine == theirs) return;
         const bool equal =
             std::equal(mine->entries.begin(), mine->entries.end(), theirs->entries.begin(), same);
-        if (equal) OwnBlockAt(SlotOf(first)) = theirs;
+        if (equal) MutableBlockAt(SlotOf(first)) = theirs;
     }
 }
 

@@ -1,5 +1,6 @@
-// Membership changes: joint consensus and single servers, catching up first, and the leader that is
-// removed (§4).
+// Membership changes: joint consensus (§6; dissertation §4.3), single-server changes (dissertation
+// §4.1), catching up new servers (dissertation §4.2.1) and removing the leader (dissertation
+// §4.2.2).
 #include <algorithm>
 #include <utility>
 
@@ -9,21 +10,21 @@ namespace raft {
 
 namespace {
 
-// How many rounds to catch up (§4.2.1), and this many election timeouts for one of them.
+// Catching up is aborted after this many rounds, or if one round lasts this many election timeouts.
 constexpr std::uint32_t kRoundsMax = 10;
-constexpr Micros kPatience = 20;
+constexpr Micros kTimeoutsPerRoundMax = 20;
 
 void Insert(std::vector<NodeId>& ids, NodeId id) {
-    const auto place = std::lower_bound(ids.begin(), ids.end(), id);
-    if (place == ids.end() || *place != id) ids.insert(place, id);
+    const auto position = std::lower_bound(ids.begin(), ids.end(), id);
+    if (position == ids.end() || *position != id) ids.insert(position, id);
 }
 
 void Erase(std::vector<NodeId>& ids, NodeId id) {
     std::erase(ids, id);
 }
 
-// Why this change makes no sense in this configuration.
-ChangeVerdict JudgeSense(const MembershipChange& change, const Configuration& now) {
+// Checks that `change` is applicable to the configuration `now`.
+ChangeVerdict JudgeApplicable(const MembershipChange& change, const Configuration& now) {
     const bool voter = now.IsVoter(change.server);
     const bool learner = now.IsLearner(change.server);
     const bool last = voter && now.voters.size() == 1;
@@ -59,42 +60,33 @@ ChangeVerdict JudgeSense(const MembershipChange& change, const Configuration& no
 
 }  // namespace
 
-// ---- Asking for a change ----
+// ---- Starting a change ----
 
 ChangeVerdict Node::JudgeChange(const MembershipChange& change) const {
     const Leader* const leader = leading();
     if (leader == nullptr) return ChangeVerdict::kNotLeader;
     if (leader->transfer.has_value()) return ChangeVerdict::kTransferring;
-    // One at a time (§4.1): majorities of two configurations in a row overlap, of three they need
-    // not.
+    // One change at a time: only consecutive configurations have overlapping majorities.
     const bool uncommitted = configuration_index() > commit_index_;
     if (uncommitted || configuration().joint() || leader->change.has_value()) {
         return ChangeVerdict::kUnderWay;
     }
-    // Else an uncommitted change of an earlier leader could still come back and meet this one in
-    // disjoint majorities (the correction of 2015 to §4.1).
+    // Otherwise an earlier leader's uncommitted change could return, with a majority disjoint from
+    // this one's (Ongaro's 2015 correction to dissertation §4.1).
     if (!CommittedOwnTerm() && !Broken(Rule::kChangeAfterOwnCommit)) {
         return ChangeVerdict::kNoOwnCommit;
     }
-    return JudgeSense(change, configuration());
+    return JudgeApplicable(change, configuration());
 }
 
 ChangeVerdict Node::ChangeMembership(const MembershipChange& change) {
     const ChangeVerdict verdict = JudgeChange(change);
-    ChangeJudged judged{change.kind, verdict, change.server};
-    const bool anybody_new = std::any_of(change.voters.begin(), change.voters.end(),
-                                         [&](NodeId id) { return !IsVoter(id); });
-    judged.catch_up = verdict == ChangeVerdict::kAccepted &&
-                      (change.kind == ChangeKind::kAdd || change.kind == ChangeKind::kPromote ||
-                       (change.kind == ChangeKind::kReplace && anybody_new));
-    judged.early = verdict == ChangeVerdict::kAccepted && !CommittedOwnTerm();
-    judged.unasked = change.unasked;
-    Note(judged);
-    if (verdict == ChangeVerdict::kAccepted) CarryOut(change);
+    EmitChange(change, verdict);
+    if (verdict == ChangeVerdict::kAccepted) StartChange(change);
     return verdict;
 }
 
-void Node::CarryOut(const MembershipChange& change) {
+void Node::StartChange(const MembershipChange& change) {
     const bool joint = options_.membership == Membership::kJoint;
     const NodeId server = change.server;
     Configuration target = configuration();
@@ -133,8 +125,8 @@ void Node::CarryOut(const MembershipChange& change) {
 }
 
 void Node::BeginVoterChange(const Configuration& target, bool joint) {
-    // §4.3: in between, decisions need a majority of the old voters and one of the new. Switched at
-    // once, the two could decide apart from each other.
+    // In C_old,new every decision needs a majority of each set. After a direct switch, the old and
+    // the new voters could decide independently (Figure 10).
     if (!joint || Broken(Rule::kJointConsensus)) return AppendConfiguration(target);
     Configuration both = target;
     both.outgoing = configuration().voters;
@@ -143,140 +135,132 @@ void Node::BeginVoterChange(const Configuration& target, bool joint) {
 
 void Node::AppendConfiguration(Configuration configuration) {
     auto payload = std::make_shared<const Payload>(std::move(configuration));
-    AppendAndSend({hard_.term, std::move(payload)}, LogReason::kConfiguration);
-    // Fewer answers can be enough now, and no other may ever come.
+    AppendAndSend({current_term_, std::move(payload)}, LogReason::kConfiguration);
+    // The replies received so far may already be a majority of the new configuration.
     ConfirmReads();
 }
 
-// ---- Catching up (§4.2.1) ----
+// ---- Catching up new servers (dissertation §4.2.1) ----
 
-void Node::BeginCatchUp(const Configuration& target, bool joint, const std::vector<NodeId>& whom) {
-    // They get the log as learners, so that nobody waits for them meanwhile.
+// The servers first receive the log as learners, so that commits do not wait for them.
+void Node::BeginCatchUp(const Configuration& target, bool joint,
+                        const std::vector<NodeId>& servers) {
     Configuration learning = configuration();
-    for (const NodeId id : whom) Insert(learning.learners, id);
+    for (const NodeId id : servers) Insert(learning.learners, id);
     if (learning != configuration()) AppendConfiguration(std::move(learning));
-    Leader& leader = std::get<Leader>(state_);
+    Leader& leader = leader_state();
     leader.change = ChangeUnderWay{target, joint, {}};
-    for (const NodeId id : whom) {
-        const CatchUp begun{id, 1, log_.last_index(), clock_, false};
-        leader.change->newcomers.push_back(begun);
-        Note(CatchUpNoted{id, CatchUpReason::kRoundBegun, begun.round, begun.target, 0});
+    for (const NodeId id : servers) {
+        leader.change->newcomers.push_back({id, 1, log_.last_index(), clock_, false});
+        EmitCatchUp(leader.change->newcomers.back(), CatchUpReason::kRoundBegun, 0);
     }
-    for (const NodeId id : whom) {
-        // A leader that was put outside of its own cluster can add itself: it has all of its log.
-        const Progress* const progress = ProgressOf(id);
-        OnCaughtUpTo(id, progress == nullptr ? log_.last_index() : progress->match);
-    }
+    for (const NodeId id : servers) AdvanceCatchUp(id, MatchIndexOf(id));
 }
 
-RAFT_APART void Node::OnCaughtUpTo(NodeId server, Index match) {
-    Leader& leader = std::get<Leader>(state_);
+// REQUIRES: `server` is a member or the leader itself, which has no Progress.
+Index Node::MatchIndexOf(NodeId server) const {
+    const Progress* const progress = leader_state().Of(server);
+    return progress == nullptr ? log_.last_index() : progress->match;
+}
+
+// Ends the round of `server` if `match` reaches its target. Once all new servers have caught up,
+// changes the voters.
+void Node::AdvanceCatchUp(NodeId server, Index match) {
+    Leader& leader = leader_state();
     if (!leader.change.has_value()) return;
     auto& newcomers = leader.change->newcomers;
     for (CatchUp& newcomer : newcomers) {
         if (newcomer.server != server || newcomer.caught_up || match < newcomer.target) continue;
         const Micros lasted = clock_ - newcomer.began;
-        // Where nothing came meanwhile another round would be over before it began.
         const bool quick = lasted < options_.election_timeout_min;
+        // If nothing was appended meanwhile, another round would be empty.
         newcomer.caught_up = quick || match >= log_.last_index();
         if (newcomer.caught_up) {
-            Note(CatchUpNoted{server, quick ? CatchUpReason::kCaughtUp : CatchUpReason::kHoldsAll,
-                              newcomer.round, newcomer.target, lasted});
-            continue;
+            const auto reason = quick ? CatchUpReason::kCaughtUp : CatchUpReason::kHoldsAll;
+            EmitCatchUp(newcomer, reason, lasted);
+        } else if (newcomer.round == kRoundsMax) {
+            EmitCatchUp(newcomer, CatchUpReason::kTooSlow, lasted);
+            return leader.change.reset();
+        } else {
+            newcomer = {server, newcomer.round + 1, log_.last_index(), clock_, false};
+            EmitCatchUp(newcomer, CatchUpReason::kRoundBegun, lasted);
         }
-        if (newcomer.round == kRoundsMax) {
-            Note(CatchUpNoted{server, CatchUpReason::kTooSlow, newcomer.round, newcomer.target,
-                              lasted});
-            leader.change.reset();
-            return;
-        }
-        newcomer = {server, newcomer.round + 1, log_.last_index(), clock_, false};
-        Note(CatchUpNoted{server, CatchUpReason::kRoundBegun, newcomer.round, newcomer.target,
-                          lasted});
     }
-    // The learners' own configuration comes first: one change at a time (§4.1).
     const bool all = std::all_of(newcomers.begin(), newcomers.end(),
                                  [](const CatchUp& newcomer) { return newcomer.caught_up; });
+    // One change at a time: the configuration that added the learners must be committed first.
     if (!all || configuration_index() > commit_index_) return;
     const ChangeUnderWay change = *std::exchange(leader.change, std::nullopt);
     BeginVoterChange(change.target, change.joint);
 }
 
-void Node::GiveUpSlowNewcomers() {
-    Leader& leader = std::get<Leader>(state_);
+void Node::AbortSlowCatchUp() {
+    Leader& leader = leader_state();
     if (!leader.change.has_value()) return;
-    const Micros patience = kPatience * options_.election_timeout_max;
+    const Micros limit = kTimeoutsPerRoundMax * options_.election_timeout_max;
     for (const CatchUp& newcomer : leader.change->newcomers) {
         const Micros lasted = clock_ - newcomer.began;
-        if (newcomer.caught_up || lasted < patience) continue;
-        Note(CatchUpNoted{newcomer.server, CatchUpReason::kTooSlow, newcomer.round, newcomer.target,
-                          lasted});
-        leader.change.reset();
-        return;
+        if (newcomer.caught_up || lasted < limit) continue;
+        EmitCatchUp(newcomer, CatchUpReason::kTooSlow, lasted);
+        return leader.change.reset();
     }
 }
 
-// ---- A configuration is committed ----
+// ---- Finishing a change ----
 
+// Takes the leader's next step, if any, once the latest configuration is committed.
 void Node::AfterConfigurationCommit() {
     if (configuration_index() > commit_index_) return;
-    const Configuration& now = configuration();
-    if (now.joint()) {
-        // Whoever leads when C_old,new is committed appends C_new (§4.3).
-        Configuration next = now;
+    if (configuration().joint()) {
+        // Whichever leader commits C_old,new appends C_new (Figure 11).
+        Configuration next = configuration();
         next.outgoing.clear();
         return AppendConfiguration(std::move(next));
     }
-    const Leader& leader = std::get<Leader>(state_);
-    if (leader.change.has_value()) {
-        if (leader.change->newcomers.empty()) return;
-        const NodeId first = leader.change->newcomers.front().server;
-        const Progress* const progress = ProgressOf(first);
-        return OnCaughtUpTo(first, progress == nullptr ? log_.last_index() : progress->match);
+    if (const auto& change = leader_state().change) {
+        if (change->newcomers.empty()) return;
+        const NodeId first = change->newcomers.front().server;
+        return AdvanceCatchUp(first, MatchIndexOf(first));
     }
-    if (IsVoter(id_)) return;
-    // It led until others could go on without it (§4.2.2).
-    SetLeader(std::nullopt);
-    BecomeFollower(RoleReason::kRemoved);
+    // A leader that is not in C_new steps down only now that C_new is committed (§6).
+    if (!IsVoter(id_)) StepDown(RoleReason::kRemoved);
 }
 
-// ---- Which configuration holds, and whom a leader speaks to ----
+// ---- The configuration in effect ----
 
-RAFT_APART void Node::NoteConfiguration(ConfigurationReason reason) {
-    const Configuration& now = configuration();
-    Note(ConfigurationChanged{configuration_index(), reason,
-                              static_cast<std::uint32_t>(now.voters.size()),
-                              static_cast<std::uint32_t>(now.outgoing.size()),
-                              static_cast<std::uint32_t>(now.learners.size())});
+void Node::AfterConfigurationChange(ConfigurationReason reason) {
+    EmitConfiguration(reason);
     if (leading() != nullptr) SyncProgress();
 }
 
+// Rebuilds Leader::progress for the current members, which invalidates all pointers into it.
 void Node::SyncProgress() {
-    Leader& leader = std::get<Leader>(state_);
-    std::vector<Progress> kept;
+    Leader& leader = leader_state();
+    // A new member is first probed with the last entry. Its rejection shows where its log ends.
+    const Index next = std::max<Index>(log_.last_index(), 1);
+    std::vector<Progress> members;
     for (const NodeId id : configuration().Members()) {
         if (id == id_) continue;
-        if (Progress* const known = ProgressOf(id)) {
-            kept.push_back(std::move(*known));
-            known->id = NodeId{};
-            continue;
-        }
-        Progress progress;
-        progress.id = id;
-        // Where its log ends is not known: the first refusal tells.
-        progress.next = log_.last_index();
-        progress.next = std::max<Index>(progress.next, 1);
-        progress.heard_at = clock_;
-        kept.push_back(std::move(progress));
+        const Progress* const known = leader.Of(id);
+        members.push_back(known != nullptr ? *known
+                                           : Progress{.id = id, .next = next, .heard_at = clock_});
     }
-    for (const Progress& gone : leader.progress) {
-        if (gone.id == NodeId{}) continue;
-        // Whoever left may still answer reads until its lease is over.
-        if (gone.lease_until <= std::max(leader.older_leases_until, clock_)) continue;
-        leader.older_leases_until = gone.lease_until;
-        leader.left_with_lease = gone.id;
+    for (const Progress& removed : leader.progress) {
+        if (configuration().IsMember(removed.id)) continue;
+        // A removed server can serve reads until its lease expires.
+        if (removed.lease_until <= std::max(leader.older_leases_until, clock_)) continue;
+        leader.older_leases_until = removed.lease_until;
+        leader.removed_lease_holder = removed.id;
     }
-    leader.progress = std::move(kept);
+    leader.progress = std::move(members);
+}
+
+// Returns the latest configuration at or below `index`, or the earliest known one.
+const Node::IndexedConfiguration& Node::ConfigurationAsOf(Index index) const {
+    const auto latest =
+        std::find_if(configurations_.rbegin(), configurations_.rend(),
+                     [index](const IndexedConfiguration& config) { return config.index <= index; });
+    return latest == configurations_.rend() ? configurations_.front() : *latest;
 }
 
 void Node::RebuildConfigurations() {
@@ -291,7 +275,7 @@ void Node::RebuildConfigurations() {
         if (entry.configuration() == nullptr) continue;
         configurations_.push_back({index, {entry.payload, entry.configuration()}});
     }
-    if (configuration_index() != 0) NoteConfiguration(ConfigurationReason::kStarted);
+    if (configuration_index() != 0) AfterConfigurationChange(ConfigurationReason::kStarted);
 }
 
 }  // namespace raft

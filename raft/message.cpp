@@ -1,4 +1,4 @@
-// The names of the RPCs, and their fields.
+// The names of the message types, and the table of their fields.
 #include "raft/message.h"
 
 #include <array>
@@ -113,7 +113,7 @@ Fields FieldsOf(AppendEntries& body) {
     return {{"prev_index", &body.prev.index},
             {"prev_term", &body.prev.term},
             {"entries", &body.entries},
-            {"commit", &body.commit},
+            {"commit", &body.leader_commit},
             {"round", &body.round},
             {"lease", &body.lease},
             {"lease_since", &body.lease_since}};

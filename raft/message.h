@@ -1,4 +1,5 @@
-// The RPCs of Raft as plain data (Fig. 3.1): what travels between servers, whole.
+// The RPCs of Raft as plain data (Figures 2 and 13). Requests and replies are separate one-way
+// messages, which the network may lose, delay, duplicate or reorder.
 #pragma once
 
 #include <cstdint>
@@ -14,83 +15,86 @@
 
 namespace raft {
 
-// Asks for a vote (Fig. 3.1). `pre` is the question before the question (§9.6): nothing changes.
+// Figure 2, RequestVote RPC.
 struct RequestVote {
-    EntryId last_entry{};
-    bool pre = false;
-    bool transfer = false;  // Sent on behalf of a leader that hands over (§3.10).
+    EntryId last_entry{};   // lastLogTerm and lastLogIndex.
+    bool pre = false;       // A pre-vote, which changes no state (dissertation §9.6).
+    bool transfer = false;  // Part of a leadership transfer, so it overrides leader stickiness.
 
     bool operator==(const RequestVote&) const = default;
 };
 
 struct RequestVoteReply {
-    bool granted = false;
-    bool pre = false;
+    bool granted = false;  // voteGranted.
+    bool pre = false;      // Replies to a pre-vote.
 
     bool operator==(const RequestVoteReply&) const = default;
 };
 
-// Replicates entries; without entries it is a heartbeat (§3.5).
+// Figure 2, AppendEntries RPC. Without entries it is a heartbeat.
 struct AppendEntries {
-    EntryId prev{};  // The entry that must come right before the first of `entries`.
+    EntryId prev{};  // prevLogTerm and prevLogIndex.
     Entries entries{};
-    Index commit = 0;         // The leader's commitIndex.
-    std::uint64_t round = 0;  // Counts the leader's rounds from 1 in each term; echoed in replies.
-    // A follower lease of this length (0: none), counted from `lease_since` on the follower's own
-    // clock: the moment that its last reply named. However late it arrives, it ends in time.
+    Index leader_commit = 0;  // leaderCommit.
+    std::uint64_t round = 0;  // Leader::round, echoed in the reply.
+    // Grants a follower lease of length `lease` (0 for none), starting at `lease_since`, which is
+    // the `clock` of an earlier reply from this follower. See leases.cpp.
     Micros lease = 0;
     Micros lease_since = 0;
 };
 
+// Figure 2 has only `success`. The other fields identify the request and speed up log repair.
 struct AppendEntriesReply {
     bool success = false;
-    Index match = 0;           // On success: the follower's log agrees up to here.
-    Index prev_index = 0;      // The request's prev.index; 0 in the answer to a stale leader.
-    Term conflict_term = 0;    // On refusal: the follower's term at prev.index, 0 when it is too
-    Index conflict_index = 0;  // short; and its first index of that term, or its last index + 1.
-    Index last_index = 0;      // The follower's last index.
-    std::uint64_t round = 0;   // The request's round; 0 in the answer to a stale leader.
-    Micros clock = 0;          // The follower's own clock; a lease will be counted from here.
+    Index match = 0;       // On success: the logs match up to this index.
+    Index prev_index = 0;  // The request's prevLogIndex; 0 in a reply to a stale term.
+    // After a failed consistency check: the follower's term at prevLogIndex and its first index in
+    // that term; or 0 and its last index + 1 if its log is too short (end of §5.3).
+    Term conflict_term = 0;
+    Index conflict_index = 0;
+    Index last_index = 0;     // The follower's last log index.
+    std::uint64_t round = 0;  // The request's round; 0 in a reply to a stale term.
+    Micros clock = 0;         // The follower's local clock, for its next lease.
 
     bool operator==(const AppendEntriesReply&) const = default;
 };
 
-// Sends a snapshot, whole or in chunks (§5.1). A chunk belongs to a transfer: leader, term, index.
+// Figure 13, InstallSnapshot RPC: one chunk of a snapshot.
 struct InstallSnapshot {
-    EntryId last_included{};
-    std::uint64_t offset = 0;                   // Of this chunk, in bytes of the whole.
-    std::shared_ptr<const std::string> data{};  // The chunk; null is empty.
-    bool done = false;                          // The last chunk.
-    // The latest configuration in the snapshot; null: as the receiver knows it.
+    EntryId last_included{};                    // lastIncludedTerm and lastIncludedIndex.
+    std::uint64_t offset = 0;                   // The chunk's byte offset in the snapshot.
+    std::shared_ptr<const std::string> data{};  // The chunk; null means empty.
+    bool done = false;                          // Whether this is the last chunk.
+    // lastConfig (dissertation Figure 5.3). If null, the receiver uses the one that it knows.
     std::shared_ptr<const Configuration> config{};
-    std::uint64_t round = 0;
+    std::uint64_t round = 0;  // Leader::round, echoed in the reply.
 };
 
 struct InstallSnapshotReply {
-    bool success = false;      // The chunk was taken; false: go on from `stored`.
-    Index snapshot_index = 0;  // The transfer that it answers; 0 in the answer to a stale leader.
-    std::uint64_t stored = 0;  // Bytes that the follower has of it.
-    bool done = false;         // All of it is installed, or was not needed.
+    bool success = false;      // False if the chunk was not the one expected.
+    Index snapshot_index = 0;  // The request's lastIncludedIndex; 0 in a reply to a stale term.
+    std::uint64_t stored = 0;  // Bytes received so far, which is the next offset to send.
+    bool done = false;         // The snapshot is installed, or was not needed.
     std::uint64_t round = 0;
 
     bool operator==(const InstallSnapshotReply&) const = default;
 };
 
-// Tells the target of a leadership transfer to start an election at once (§3.10).
+// Tells the target of a leadership transfer to start an election immediately (dissertation §3.10).
 struct TimeoutNow {
     bool operator==(const TimeoutNow&) const = default;
 };
 
-// A follower asks the leader for a read index (§6.4).
+// Sent by a follower to ask the leader for a readIndex (dissertation §6.4).
 struct ReadIndex {
-    std::uint64_t read = 0;  // The follower's own number for it.
+    std::uint64_t read = 0;  // The follower's identifier for the read, echoed in the reply.
 
     bool operator==(const ReadIndex&) const = default;
 };
 
 struct ReadIndexReply {
     std::uint64_t read = 0;
-    Index index = 0;
+    Index index = 0;  // readIndex.
 
     bool operator==(const ReadIndexReply&) const = default;
 };
@@ -99,21 +103,14 @@ using MessageBody =
     std::variant<RequestVote, RequestVoteReply, AppendEntries, AppendEntriesReply, InstallSnapshot,
                  InstallSnapshotReply, TimeoutNow, ReadIndex, ReadIndexReply>;
 
-// One message: every RPC carries its sender's term (§3.3).
 struct Message {
-    NodeId from{};
+    NodeId from{};  // leaderId or candidateId in a request.
     NodeId to{};
-    Term term = 0;
+    Term term = 0;  // The sender's currentTerm (§5.1); for pre-votes, see prevote.cpp.
     MessageBody body{};
 };
 
-// As `to = std::move(from)`, without a look at every pair of kinds. REQUIRES: they are two.
-inline void MoveInto(Message& to, Message&& from) {
-    std::destroy_at(&to);
-    std::construct_at(&to, std::move(from));
-}
-
-// The names that commands, JSON and pictures use.
+// The message types as scripts, JSON and the UI name them.
 enum class MessageType : std::uint8_t {
     kRequestVote,
     kRequestVoteReply,
@@ -128,35 +125,33 @@ enum class MessageType : std::uint8_t {
     kReadIndexReply,
 };
 
-// PreVote and its reply share their structs with RequestVote's.
+// PreVote and PreVoteReply have no structs of their own.
 constexpr std::size_t kMessageTypes = std::variant_size_v<MessageBody> + 2;
 
 [[nodiscard]] MessageType TypeOf(const Message& message);
 
-// "AppendEntriesReply".
+// Returns a static string such as "AppendEntriesReply".
 [[nodiscard]] const char* NameOf(MessageType type);
 
-// A heartbeat is an AppendEntries that carries no entries (§3.5).
+// Whether `message` is an AppendEntries without entries (§5.2).
 [[nodiscard]] bool IsHeartbeat(const Message& message);
 
-// An answer to a request of the other side: its name ends so.
 [[nodiscard]] bool IsReply(MessageType type);
 
-// What a message of this type holds before anybody fills it in. A snapshot's chunk is the last one.
+// Returns a body of this type with default fields, except that `done` is true where it exists.
 [[nodiscard]] MessageBody EmptyBody(MessageType type);
 
-// ---- The fields of a message ----
-
-// One field of a message: its name in JSON and in `inject`, and where its value lies.
+// A field's name in JSON and in the `inject` command, and a pointer to its value.
 struct MessageField {
     const char* name;
     std::variant<std::uint64_t*, Micros*, bool*, Entries*, std::shared_ptr<const std::string>*,
                  std::shared_ptr<const Configuration>*>
         value;
-    bool otherwise = false;  // A flag's value where it is not named.
+    bool otherwise = false;  // The value of a boolean field that a script omits.
 };
 
-// Its own term first. Everything that reads, prints or writes down messages follows this list.
+// Lists `term`, then the fields of the body, as pointers into `message`. All code that parses,
+// prints or hashes messages uses this list.
 [[nodiscard]] std::vector<MessageField> FieldsOf(Message& message);
 
 }  // namespace raft

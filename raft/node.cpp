@@ -1,4 +1,4 @@
-// The rules for all servers: terms, roles, what is saved, and what leaves through Ready.
+// Figure 2, "All Servers": message dispatch, terms, changes to the log, persistence and applying.
 #include "raft/node.h"
 
 #include <algorithm>
@@ -10,7 +10,7 @@ namespace raft {
 
 namespace {
 
-// What is to be done with each kind of message.
+// Combines lambdas into one visitor for std::visit.
 template <class... Each>
 struct Handler : Each... {
     using Each::operator()...;
@@ -18,21 +18,17 @@ struct Handler : Each... {
 template <class... Each>
 Handler(Each...) -> Handler<Each...>;
 
-}  // namespace
-
-namespace {
-
 bool Plausible(EntryId id) {
     return id.term <= kNumberMax && id.index <= kNumberMax;
 }
 
-// Whether every number could come from a run. Arithmetic on the others could wrap.
+// Whether all terms, indexes and offsets are small enough that arithmetic on them cannot overflow.
 bool Plausible(const Message& message) {
     const auto fits = Handler{
         [](const RequestVote& vote) { return Plausible(vote.last_entry); },
         [](const RequestVoteReply&) { return true; },
         [](const AppendEntries& append) {
-            return Plausible(append.prev) && append.commit <= kNumberMax;
+            return Plausible(append.prev) && append.leader_commit <= kNumberMax;
         },
         [](const AppendEntriesReply& reply) {
             return reply.match <= kNumberMax && reply.prev_index <= kNumberMax &&
@@ -51,135 +47,195 @@ bool Plausible(const Message& message) {
     return message.term <= kNumberMax && std::visit(fits, message.body);
 }
 
+// The three RPCs of the paper, whose receivers reject a stale term themselves in step 1.
+bool ReceiverChecksTerm(const Message& message) {
+    return std::holds_alternative<RequestVote>(message.body) ||
+           std::holds_alternative<AppendEntries>(message.body) ||
+           std::holds_alternative<InstallSnapshot>(message.body);
+}
+
 }  // namespace
+
+// ---- Starting ----
 
 Node::Node(NodeId id, std::shared_ptr<const Configuration> initial, const NodeOptions& options,
            std::uint64_t seed)
-    : id_(id),
-      initial_(std::move(initial)),
-      options_(options),
-      random_(seed),
-      leader_heard_at_(kLongAgo),
-      forgot_at_(kLongAgo) {
+    : id_(id), initial_(std::move(initial)), options_(options), random_(seed) {
     RAFT_CHECK(initial_ != nullptr);
     configurations_.push_back({0, initial_});
-    MakeRoom(ready_.events);
-    MakeRoom(ready_.promises);
-    MakeRoom(under_way_, 4);
-    RestartTimer(TimerReason::kStarted);
+    ResetElectionTimer(TimerReason::kStarted);
 }
 
 void Node::Restart(const DiskState& disk) {
     const Role before = role();
-    hard_ = disk.hard;
+    current_term_ = disk.hard.term;
+    voted_for_ = disk.hard.vote;
     log_ = disk.log;
     snapshot_ = disk.snapshot;
-    // Volatile state starts over (Fig. 3.1): what is committed is learned again from a leader.
+
+    // Volatile state is lost. The server learns commitIndex again from the leader.
     commit_index_ = log_.base().index;
     last_applied_ = commit_index_;
-    apply_handed_out_ = commit_index_;
+    last_applying_ = commit_index_;
     state_ = Follower{};
     leader_.reset();
     incoming_.reset();
     forwarded_.clear();
     saved_index_ = log_.last_index();
-    under_way_.clear();
+    pending_writes_.clear();
     slice_ = {};
-    hard_state_changed_ = false;
+    hard_state_unsaved_ = false;
     first_unsaved_.reset();
     snapshot_unsaved_ = false;
     ready_.Clear();
-    // What it told a leader in its earlier life ends there: a lease that is granted for it is none.
+
+    // Advancing the clock puts all timestamps sent before the crash below started_at_, so that
+    // AcceptLease can recognize them.
     clock_ += 1;
-    life_began_ = clock_;
+    started_at_ = clock_;
     lease_until_ = 0;
     leader_heard_at_ = kLongAgo;
-    // Who has never been in any term has answered nobody.
-    forgot_at_ = hard_.term > 0 ? clock_ : kLongAgo;
+    // A server in term 0 has never replied to a leader, so no lease depends on it.
+    restarted_at_ = current_term_ > 0 ? clock_ : kLongAgo;
+
     RebuildConfigurations();
-    Note(RoleChanged{before, Role::kFollower, hard_.term, RoleReason::kStarted});
-    RestartTimer(TimerReason::kStarted);
+    Emit(RoleChanged{before, Role::kFollower, current_term_, RoleReason::kStarted});
+    ResetElectionTimer(TimerReason::kStarted);
 }
 
 void Node::Become(const GivenState& given) {
     RAFT_CHECK(given.commit <= given.disk.log.last_index());
     Restart(given.disk);
-    forgot_at_ = kLongAgo;
+    restarted_at_ = kLongAgo;
     ready_.Clear();
-    if (!log_.empty()) {
-        Note(LogChanged{LogReason::kGiven, log_.first_index(), log_.last_index(),
-                        log_.first_index(), log_.last_index(), log_.last().term});
-    }
+    if (!log_.empty()) EmitLogChange(LogReason::kGiven, log_.first_index(), log_.last_index());
     if (given.role == Role::kCandidate) state_ = Candidate{{{id_}, {}}};
     if (given.role == Role::kPreCandidate) state_ = PreCandidate{{{id_}, {}}};
     if (given.role == Role::kLeader) {
         leader_ = id_;
-        StartLeading(log_.last_index() + 1);
+        InitLeaderState();
     }
-    Note(RoleChanged{Role::kFollower, given.role, hard_.term, RoleReason::kGiven});
-    if (leader_.has_value()) Note(LeaderChanged{leader_, hard_.term});
+    Emit(RoleChanged{Role::kFollower, given.role, current_term_, RoleReason::kGiven});
+    if (leader_.has_value()) Emit(LeaderChanged{leader_, current_term_});
     if (given.commit > commit_index_) AdvanceCommit(given.commit, CommitReason::kGiven);
     last_applied_ = commit_index_;
-    apply_handed_out_ = commit_index_;
+    last_applying_ = commit_index_;
 }
+
+void Node::SetOptions(const NodeOptions& options) {
+    const NodeOptions before = options_;
+    options_ = options;
+    // Follower leases of the old length may still be outstanding.
+    if (options.lease < before.lease || options.clock_drift_bound < before.clock_drift_bound) {
+        shortened_leases_until_ =
+            std::max(shortened_leases_until_, clock_ + MaxFollowerLease(before));
+    }
+    if (leading() == nullptr) return;
+    const bool timing = options.election_timeout_min != before.election_timeout_min ||
+                        options.quorum_timeout != before.quorum_timeout ||
+                        options.trust != before.trust ||
+                        options.check_quorum != before.check_quorum;
+    if (!timing) return;
+    // The followers' earlier replies were given under the old timing.
+    RevokeLeaderLease();
+    for (Progress& progress : leader_state().progress) progress.heard_at = clock_;
+    leader_state().quorum_due = clock_ + options.QuorumTimeout();
+}
+
+// ---- Terms and roles ----
 
 void Node::Step(const Message& message) {
     if (message.to != id_ || message.from == id_) return Ignore(message, IgnoreReason::kNotForMe);
     if (!Plausible(message)) return Ignore(message, IgnoreReason::kImplausible);
-    // Most messages are these two, of the own term: none of the questions below is about them.
-    if (message.term == hard_.term) {
-        if (const auto* append = std::get_if<AppendEntries>(&message.body))
-            return OnAppendEntries(message, *append);
-        if (const auto* answer = std::get_if<AppendEntriesReply>(&message.body))
-            return OnAppendEntriesReply(message, *answer);
-    }
 
-    StepOther(message);
-}
-
-RAFT_APART void Node::StepOther(const Message& message) {
-    // Three things are judged in the term that they are about, not in the own: a pre-vote and its
-    // grant, which ask about a term to come (§9.6), and a vote that is refused because a leader is
-    // heard, which must not make the term rise (§4.2.3).
+    // Two extensions come before the term rule, because their purpose is to keep the term from
+    // rising: pre-vote (dissertation §9.6) and leader stickiness (§6; dissertation §4.2.3).
     if (const auto* request = std::get_if<RequestVote>(&message.body)) {
-        if (request->pre) return OnPreVote(message, *request);
-        if (RefusedForLeader(message, *request)) return;
+        if (request->pre) return HandlePreVote(message, *request);
+        const auto disruptive = JudgeDisruption(message, *request);
+        if (disruptive.has_value()) return EmitVote(message, *request, *disruptive);
     }
     if (const auto* reply = std::get_if<RequestVoteReply>(&message.body)) {
-        if (reply->pre) return OnPreVoteReply(message, *reply);
+        if (reply->pre) return HandlePreVoteReply(message, *reply);
     }
 
-    // Fig. 3.1, "All Servers": a higher term is adopted first, then the message is judged. That
-    // holds for a request that will be refused, too (§3.3).
-    if (message.term > hard_.term) AdoptTerm(message.term, message.from);
+    // Figure 2, All Servers: a higher term in any request or response is adopted (§5.1).
+    if (message.term > current_term_) AdoptTerm(message.term, message.from);
 
-    StepInTerm(message);
+    // A stale RPC is rejected, which tells its sender the newer term. Other stale messages are
+    // dropped (§5.1).
+    if (message.term < current_term_ && !ReceiverChecksTerm(message)) {
+        const bool counts = Broken(Rule::kAnswersOfThisTerm) && IsReply(TypeOf(message));
+        Ignore(message, counts ? IgnoreReason::kNotIgnored : IgnoreReason::kStaleTerm);
+        if (!counts) return;
+    }
+    Dispatch(message);
 }
 
-RAFT_APART void Node::StepInTerm(const Message& message) {
-    // A request of an earlier term is refused, which tells its sender of the newer one. Anything
-    // else of an earlier term has no meaning any more (§3.3).
-    const bool refusable = std::holds_alternative<RequestVote>(message.body) ||
-                           std::holds_alternative<AppendEntries>(message.body) ||
-                           std::holds_alternative<InstallSnapshot>(message.body);
-    const bool stale = message.term < hard_.term && !refusable;
-    const bool counts = Broken(Rule::kAnswersOfThisTerm) && IsReply(TypeOf(message));
-    if (stale) Ignore(message, counts ? IgnoreReason::kNotIgnored : IgnoreReason::kStaleTerm);
-    if (stale && !counts) return;
+void Node::Dispatch(const Message& message) {
+    const auto handler = Handler{
+        [&](const RequestVote& body) { HandleRequestVote(message, body); },
+        [&](const RequestVoteReply& body) { CountVote(message.from, body.granted); },
+        [&](const AppendEntries& body) { HandleAppendEntries(message, body); },
+        [&](const AppendEntriesReply& body) { HandleAppendEntriesReply(message, body); },
+        [&](const InstallSnapshot& body) { HandleInstallSnapshot(message, body); },
+        [&](const InstallSnapshotReply& body) { HandleInstallSnapshotReply(message, body); },
+        [&](const TimeoutNow&) { HandleTimeoutNow(message); },
+        [&](const ReadIndex& body) { HandleReadIndex(message, body); },
+        [&](const ReadIndexReply& body) { HandleReadIndexReply(message, body); },
+    };
+    std::visit(handler, message.body);
+}
 
-    // Without a rest: the compiler names whichever message is forgotten here.
-    std::visit(Handler{
-                   [&](const RequestVote& body) { OnRequestVote(message, body); },
-                   [&](const RequestVoteReply& body) { CountVote(message.from, body.granted); },
-                   [&](const AppendEntries& body) { OnAppendEntries(message, body); },
-                   [&](const AppendEntriesReply& body) { OnAppendEntriesReply(message, body); },
-                   [&](const InstallSnapshot& body) { OnInstallSnapshot(message, body); },
-                   [&](const InstallSnapshotReply& body) { OnInstallSnapshotReply(message, body); },
-                   [&](const TimeoutNow&) { OnTimeoutNow(message); },
-                   [&](const ReadIndex& body) { OnReadIndex(message, body); },
-                   [&](const ReadIndexReply& body) { OnReadIndexReply(message, body); },
-               },
-               message.body);
+// Sets currentTerm and converts to follower (§5.1). A follower's election timer is not reset:
+// otherwise a fast server with an outdated log could keep an electable one from ever campaigning.
+void Node::AdoptTerm(Term term, NodeId source) {
+    Emit(TermChanged{current_term_, term, source});
+    EnterTerm(term, std::nullopt);
+    BecomeFollower(RoleReason::kHigherTerm);
+}
+
+// votedFor is cleared only here, together with a change of term: one vote per term (§5.2).
+void Node::EnterTerm(Term term, std::optional<NodeId> voted_for) {
+    RAFT_CHECK(term > current_term_);
+    current_term_ = term;
+    voted_for_ = voted_for;
+    hard_state_unsaved_ = true;
+    // A partial snapshot and a follower lease are tied to the previous term's leader.
+    incoming_.reset();
+    lease_until_ = 0;
+    SetLeader(std::nullopt);
+}
+
+void Node::BecomeFollower(RoleReason reason) {
+    const Role before = role();
+    if (before == Role::kFollower) return;
+    if (before == Role::kLeader) FailPendingReads();
+    state_ = Follower{};
+    Emit(RoleChanged{before, Role::kFollower, current_term_, reason});
+    if (before == Role::kLeader) ResetElectionTimer(TimerReason::kSteppedDown);
+}
+
+// Ends this server's leadership without a change of term.
+void Node::StepDown(RoleReason reason) {
+    SetLeader(std::nullopt);
+    BecomeFollower(reason);
+}
+
+// Figure 2, Followers and Candidates: an RPC from the current leader converts a candidate to a
+// follower and resets the election timer (§5.2).
+void Node::RecognizeLeader(NodeId leader) {
+    BecomeFollower(RoleReason::kLeaderOfThisTerm);
+    SetLeader(leader);
+    leader_heard_at_ = clock_;
+    if (!Broken(Rule::kHeartbeatResetsTimer)) ResetElectionTimer(TimerReason::kLeaderHeard);
+}
+
+void Node::SetLeader(std::optional<NodeId> leader) {
+    if (leader_ == leader) return;
+    leader_ = leader;
+    Emit(LeaderChanged{leader_, current_term_});
+    FailForwardedReads();
 }
 
 Role Node::role() const {
@@ -189,104 +245,44 @@ Role Node::role() const {
     return Role::kFollower;
 }
 
-void Node::AdoptTerm(Term term, std::optional<NodeId> source) {
-    RAFT_CHECK(term > hard_.term);
-    Note(TermChanged{hard_.term, term, source});
-    // The vote is forgotten only together with its term: a server must not vote twice in one
-    // (§3.4).
-    hard_ = {term, std::nullopt};
-    hard_state_changed_ = true;
-    ForgetLeadersGifts();
-    SetLeader(std::nullopt);
-    // A follower's timer runs on. Were it restarted by a mere higher term, a fast server with an
-    // old log could keep an electable one from ever standing (§3.4 names what restarts it).
-    BecomeFollower(RoleReason::kHigherTerm);
-}
-
-RAFT_APART void Node::BecomeFollower(RoleReason reason) {
-    const Role before = role();
-    if (before == Role::kFollower) return;
-    if (const Leader* const leader = leading()) FailAllReads(*leader);
-    state_ = Follower{};
-    Note(RoleChanged{before, Role::kFollower, hard_.term, reason});
-    if (before == Role::kLeader) RestartTimer(TimerReason::kSteppedDown);
-}
-
-void Node::ForgetLeadersGifts() {
-    incoming_.reset();
-    lease_until_ = 0;
-}
-
-void Node::SetLeader(std::optional<NodeId> leader) {
-    if (leader_ == leader) return;
-    leader_ = leader;
-    Note(LeaderChanged{leader_, hard_.term});
-    if (!forwarded_.empty()) FailForwarded();
-}
-
-void Node::SetOptions(const NodeOptions& options) {
-    const NodeOptions before = options_;
-    options_ = options;
-    // Leases of the old length can still be out.
-    if (options.lease < before.lease || options.clock_drift_bound < before.clock_drift_bound) {
-        shortened_leases_until_ =
-            std::max(shortened_leases_until_, clock_ + FollowerLeaseOnLeader(before));
-    }
-    auto* leader = std::get_if<Leader>(&state_);
-    if (leader == nullptr) return;
-    const bool timing = options.election_timeout_min != before.election_timeout_min ||
-                        options.quorum_timeout != before.quorum_timeout ||
-                        options.trust != before.trust ||
-                        options.check_quorum != before.check_quorum;
-    if (!timing) return;
-    // What its followers promised until now rests on the old options (§6.4.1).
-    VoidLease(*leader);
-    for (Progress& progress : leader->progress) progress.heard_at = clock_;
-    leader->quorum_due = clock_ + options.QuorumTimeout();
-}
-
-void Node::Ignore(const Message& message, IgnoreReason reason) {
-    Note(MessageIgnored{message.from, TypeOf(message), message.term, reason});
-}
+// ---- The log ----
 
 void Node::AdvanceCommit(Index index, CommitReason reason) {
     RAFT_CHECK(index > commit_index_ && index <= log_.last_index());
     const bool joint = reason == CommitReason::kMajority && configuration().joint();
-    Note(CommitAdvanced{reason, commit_index_, index, *log_.TermAt(index), joint});
+    Emit(CommitAdvanced{reason, commit_index_, index, *log_.TermAt(index), joint});
     commit_index_ = index;
 }
 
 void Node::AppendToLog(Entry entry) {
-    // Shares ownership of the entry's payload.
+    const Index index = log_.last_index() + 1;
     const Configuration* const configuration = entry.configuration();
-    std::shared_ptr<const Configuration> held;
-    if (configuration != nullptr) held = {entry.payload, configuration};
+    // A configuration takes effect as soon as it is in the log (§6).
+    if (configuration != nullptr)
+        configurations_.push_back({index, {entry.payload, configuration}});
     log_.Append(std::move(entry));
-    MarkLogChanged(log_.last_index());
-    if (held == nullptr) return;
-    // A configuration holds from the moment that it is in the log (§4.1).
-    configurations_.push_back({log_.last_index(), std::move(held)});
-    NoteConfiguration(ConfigurationReason::kAppended);
+    MarkUnsaved(index);
+    if (configuration != nullptr) AfterConfigurationChange(ConfigurationReason::kAppended);
 }
 
-RAFT_APART void Node::TruncateLog(Index last) {
-    // Follows from this server's own rules: nothing at or below commitIndex is ever judged to
-    // conflict (JudgeAppend).
-    RAFT_CHECK(last >= commit_index_);
+// Deletes all entries after `last`.
+void Node::TruncateLog(Index last) {
+    RAFT_CHECK(last >= commit_index_);  // HandleAppendEntries never finds a conflict below it.
     log_.TruncateAfter(last);
     slice_ = {};
     saved_index_ = std::min(saved_index_, last);
-    MarkLogChanged(last + 1);
+    MarkUnsaved(last + 1);
     if (configuration_index() <= last) return;
-    // When its entry goes, the one before it holds again (§4.1).
+    // The server falls back to the previous configuration (dissertation §4.1).
     while (configuration_index() > last) configurations_.pop_back();
-    NoteConfiguration(ConfigurationReason::kReturned);
+    AfterConfigurationChange(ConfigurationReason::kReturned);
 }
 
-void Node::MarkLogChanged(Index first) {
+void Node::MarkUnsaved(Index first) {
     first_unsaved_ = std::min(first_unsaved_.value_or(first), first);
 }
 
+// Log::Slice, cached.
 Entries Node::Slice(Index first, std::size_t count) {
     const std::size_t taken = std::min<std::size_t>(count, log_.last_index() + 1 - first);
     if (taken == 0) return {};
@@ -297,12 +293,25 @@ Entries Node::Slice(Index first, std::size_t count) {
     return slice_;
 }
 
-void Node::HandOutWrite(Ready& ready) {
-    writes_ += 1;
-    ready.write_number = writes_;
-    if (hard_state_changed_) {
-        ready.hard_state = hard_;
-        // A vote that a restart forgets can be given twice in one term (§3.8).
+// ---- Persisting and applying ----
+
+void Node::TakeReady(Ready& ready) {
+    ready.Clear();
+    ready.TakeFrom(ready_);
+    if (MustSave()) RequestWrite(ready);
+    RequestApply(ready);
+}
+
+void Node::DiscardReady() {
+    Ready discarded;
+    TakeReady(discarded);
+}
+
+// Figure 2, "Persistent state": currentTerm, votedFor and the log go to stable storage.
+void Node::RequestWrite(Ready& ready) {
+    ready.write_number = ++last_write_number_;
+    if (hard_state_unsaved_) {
+        ready.hard_state = HardState{current_term_, voted_for_};
         if (Broken(Rule::kVoteOnDisk)) ready.hard_state->vote.reset();
     }
     if (snapshot_unsaved_) ready.snapshot = snapshot_;
@@ -310,55 +319,44 @@ void Node::HandOutWrite(Ready& ready) {
         ready.first_changed = first_unsaved_;
         ready.entries = Slice(*first_unsaved_, log_.last_index() + 1 - *first_unsaved_);
     }
-    const bool own_vote = hard_state_changed_ && hard_.vote == id_;
-    under_way_.push_back({writes_, log_.last(), own_vote ? hard_.term : 0});
-    hard_state_changed_ = false;
+    const bool self_vote = hard_state_unsaved_ && voted_for_ == id_;
+    pending_writes_.push_back({ready.write_number, log_.last(), self_vote ? current_term_ : 0});
+    hard_state_unsaved_ = false;
     first_unsaved_.reset();
     snapshot_unsaved_ = false;
 }
 
-RAFT_FLAT void Node::TakeReady(Ready& ready) {
-    ready.Clear();
-    ready.TakeFrom(ready_);  // The world's old buffers serve the next Ready.
-    CompleteReady(ready);
-}
-
-Ready& Node::LendReady() {
-    CompleteReady(ready_);
-    return ready_;
-}
-
-void Node::CompleteReady(Ready& ready) {
-    if (MustSave()) HandOutWrite(ready);
-    // Only what is committed is sure to stay (§3.5).
-    const Index safe = Broken(Rule::kApplyCommittedOnly) ? log_.last_index() : commit_index_;
-    if (apply_handed_out_ < safe) {
-        ready.apply_first = apply_handed_out_ + 1;
-        ready.apply_last = safe;
-        apply_handed_out_ = safe;
-    }
-}
-
-RAFT_FLAT void Node::Saved(std::uint64_t write_number) {
-    Term own_vote = 0;
-    auto write = under_way_.begin();
-    for (; write != under_way_.end() && write->number <= write_number; ++write) {
-        own_vote = std::max(own_vote, write->own_vote);
-        // The log may have moved on since: what was written counts only if it is still there.
+void Node::Saved(std::uint64_t write_number) {
+    Term self_vote_term = 0;
+    auto write = pending_writes_.begin();
+    for (; write != pending_writes_.end() && write->number <= write_number; ++write) {
+        self_vote_term = std::max(self_vote_term, write->self_vote_term);
+        // The entries may have been replaced while they were being written.
         if (log_.Matches(write->last)) saved_index_ = std::max(saved_index_, write->last.index);
     }
-    under_way_.erase(under_way_.begin(), write);
+    pending_writes_.erase(pending_writes_.begin(), write);
 
-    // §3.8: the own vote and the own entries count like those of others, once they are durable.
-    if (own_vote == hard_.term && candidate() != nullptr) CountVote(id_, true);
-    if (leading() != nullptr && options_.leader_disk == LeaderDisk::kFirst) {
-        for (Progress& progress : std::get<Leader>(state_).progress) SendPending(progress);
+    // A server's own vote and entries count only once they are durable, like anyone else's
+    // (dissertation §3.8, §10.2.1).
+    if (self_vote_term == current_term_ && candidate() != nullptr) CountVote(id_, true);
+    if (leading() == nullptr) return;
+    if (PersistsBeforeSending()) {
+        for (Progress& progress : leader_state().progress) SendPending(progress);
     }
-    if (leading() != nullptr) MaybeCommit();
+    MaybeCommit();
+}
+
+// Figure 2, All Servers: if commitIndex > lastApplied, apply the entries in between (§5.3). The
+// caller applies them and then advances lastApplied through Applied.
+void Node::RequestApply(Ready& ready) {
+    if (ApplyLimit() <= last_applying_) return;
+    ready.apply_first = last_applying_ + 1;
+    ready.apply_last = ApplyLimit();
+    last_applying_ = ready.apply_last;
 }
 
 void Node::Applied(Index index) {
-    RAFT_CHECK(index >= last_applied_ && index <= apply_handed_out_);
+    RAFT_CHECK(index >= last_applied_ && index <= last_applying_);
     last_applied_ = index;
 }
 

@@ -1,18 +1,17 @@
-// One server of the cluster: its state (Fig. 3.1's boxes), its inputs, and the rules for all.
+// Node is one Raft server: the state and the rules of Figure 2, plus the dissertation's extensions.
 //
-// A pure state machine in the RawNode shape: an input goes in (Step, Tick, Propose, Campaign), what
-// the world must do comes out (TakeReady), and the world reports back (Saved, Applied). No clock,
-// no thread, no file, no hidden randomness: the same inputs give the same outputs. A copy is a
-// second server in the same state.
+// Like etcd's RawNode it is a deterministic state machine that does no I/O. The caller feeds it an
+// input (Step, Tick, Propose ...), carries out the resulting Ready (TakeReady), and reports
+// completion (Saved, Applied). A copy of a Node is an independent server in the same state.
 //
-// Rule:   Fig. 3.1.
+// README.md maps every line of Figure 2 to a function. Throughout the protocol, a bare "§5.2" or
+// "Figure 2" refers to the extended Raft paper; the dissertation is always named.
 #pragma once
 
 #include <cstdint>
 #include <memory>
 #include <optional>
 #include <string>
-#include <type_traits>
 #include <utility>
 #include <variant>
 #include <vector>
@@ -30,418 +29,464 @@
 
 namespace raft {
 
-// What a server starts from: what its disk held (Fig. 3.1, "Persistent state").
+// The contents of a server's stable storage (Figure 2, "Persistent state").
 struct DiskState {
     HardState hard{};
     Log log{};
-    std::shared_ptr<const Snapshot> snapshot{};  // Null when log.base() is the beginning.
+    std::shared_ptr<const Snapshot> snapshot{};  // Null if the log has never been compacted.
 };
 
-// A state to be put into by hand ("given"), for figures and tests.
+// An initial state chosen by a script (the `given` command) or by a test.
 struct GivenState {
     DiskState disk{};
     Index commit = 0;
     Role role = Role::kFollower;
 };
 
-// Where a proposal went, or that this server does not lead.
 struct ProposeResult {
     bool accepted = false;
-    EntryId entry{};                 // When accepted.
-    std::optional<NodeId> leader{};  // When refused: whom to ask, if known.
+    EntryId entry{};                 // If accepted: the new entry, which is not committed yet.
+    std::optional<NodeId> leader{};  // If rejected: the leader to redirect to, if known.
 };
 
-// How long until which timer.
+// The timer that fires next, and the time remaining on it.
 struct TimerState {
     Timer timer = Timer::kElection;
     Micros left = 0;
 };
 
+// All times and durations are in microseconds on this server's local clock.
 class Node {
   public:
-    // A server with an empty disk. `initial` is the configuration before any entry of the log;
-    // `seed` decides every election timeout that it will draw.
+    // Creates a follower with empty storage. `initial` (not null) is the configuration in effect
+    // until the log contains one. `seed` determines all election timeouts.
     Node(NodeId id, std::shared_ptr<const Configuration> initial, const NodeOptions& options,
          std::uint64_t seed);
 
-    // Start again from what the disk held (§3.8): a follower that knows no leader, nothing
-    // committed, nothing applied. `fixed_timeout` as in FixElectionTimeout.
+    // Recovers from a crash: loads `disk`, discards all volatile state, and becomes a follower
+    // (Figure 2, "State"; dissertation §3.8).
     void Restart(const DiskState& disk);
-    // Put into a state by hand. The disk is taken to hold all of it, and everything committed to be
-    // applied already.
+    // Forces the server into `given`. The whole log counts as durable, and all committed entries as
+    // applied. REQUIRES: given.commit <= given.disk.log.last_index().
     void Become(const GivenState& given);
 
-    // ---- Inputs. After each the world must take the Ready. ----
+    // ---- Inputs. Call TakeReady after each. ----
 
-    // A message arrived. Whatever its fields, it never stops the program.
+    // Processes one received message. A malformed message is ignored or rejected, never fatal.
     void Step(const Message& message);
-    // Time passed on the server's own clock. REQUIRES: elapsed >= 0.
+    // Advances the local clock and fires the timers that are due. REQUIRES: elapsed >= 0.
     void Tick(Micros elapsed);
-    // A client asks to replicate something; only a leader accepts.
+    // Appends a client's command and starts replicating it. Rejected unless this server is the
+    // leader and no leadership transfer is in progress.
     ProposeResult Propose(std::shared_ptr<const Payload> payload);
-    // The election timer fires now. Does nothing on a leader or on a server that may not vote.
+    // Starts an election or a pre-vote now. Does nothing unless election_timer_runs().
     void Campaign(RoleReason reason);
-    // That server has closed its connection. If it is the leader, there is no use in waiting longer
-    // than an election timeout.
+    // Reports that `server` closed its connection. If it was the leader, the election timer
+    // restarts without NodeOptions::suspect_after.
     void LeaderGone(NodeId server);
-    // A leader begins a round of heartbeats now. Does nothing on others.
+    // Starts a heartbeat round now. Does nothing unless this server is the leader.
     void Heartbeat();
-    // Every write up to this number is durable: own votes and own entries count from now on.
+    // Reports that all writes up to Ready::write_number `write_number` are durable.
     void Saved(std::uint64_t write_number);
-    // The state machine has taken every entry up to `index`, which it was given to apply.
+    // Reports that the state machine has applied all entries up to `index`.
+    // REQUIRES: last_applied() <= index, and a Ready has asked to apply `index`.
     void Applied(Index index);
-    // A client reads by readIndex, leader lease or follower lease (§6.4). What became of it comes
-    // out through Ready::reads, now or later. `read` is the caller's number for it.
+    // Starts a linearizable read (§8; dissertation §6.4). The result appears in Ready::reads, now
+    // or after a later input, under the caller's identifier `read`.
     void Read(ReadMode mode, std::uint64_t read);
-    // A change of the membership (§4); not done unless accepted.
+    // Starts a membership change (§6; dissertation chapter 4) if the verdict is kAccepted.
     ChangeVerdict ChangeMembership(const MembershipChange& change);
+    // Returns the verdict of ChangeMembership without changing anything.
     [[nodiscard]] ChangeVerdict JudgeChange(const MembershipChange& change) const;
-    // Hands leadership over (§3.10); not done unless the answer is kStarted.
+    // Starts a leadership transfer (dissertation §3.10) if the result is kStarted.
     TransferReason TransferLeadership(NodeId target);
+    // Returns the result of TransferLeadership without changing anything.
     [[nodiscard]] TransferReason JudgeTransfer(NodeId target) const;
-    // A snapshot of the machine as of `index` takes the place of the log up to there (§5.1).
-    // REQUIRES: log().base().index < index <= commit_index() and last_applied(), data not null.
+    // Replaces the log up to `index` with a snapshot; `data` is the state machine at `index` (§7).
+    // REQUIRES: log().base().index < index <= min(commit_index(), last_applied()), data not null.
     void Compact(Index index, std::shared_ptr<const std::string> data);
 
-    // Its log takes no memory for what `other` holds, too; see Log::ShareWith.
+    // Saves memory without any observable effect; see Log::ShareWith.
     void ShareLogWith(const Log& other) { log_.ShareWith(other); }
 
-    // Options can change while it runs. A fixed election timeout (nullopt: random again) sets the
-    // length of the running timer too, not its start.
+    // Changes the options of a running server. Changing a timing option revokes the leader lease.
     void SetOptions(const NodeOptions& options);
+    // Fixes the election timeout at `length`, or randomizes it again (nullopt). The running timer
+    // takes the new length and keeps its elapsed time.
     void FixElectionTimeout(std::optional<Micros> length);
 
     // ---- Output ----
 
-    // Moves what the last inputs ask of the world into `ready`, which is cleared first.
+    // Replaces the contents of `ready` with all output produced since the previous call.
     void TakeReady(Ready& ready);
-    // The same without the move, for who carries it out at once. REQUIRES: it is cleared before the
-    // next input, and before the node is copied.
-    [[nodiscard]] Ready& LendReady();
-    // False: TakeReady would hand out nothing, as after most calls of Saved.
+    // Takes the output and drops it.
+    void DiscardReady();
+    // Returns false only if TakeReady would produce an empty Ready.
     [[nodiscard]] bool HasReady() const {
-        return !ready_.events.empty() || !ready_.messages.empty() || !ready_.promises.empty() ||
-               !ready_.reads.empty() || MustSave() || apply_handed_out_ < commit_index_ ||
-               Broken(Rule::kApplyCommittedOnly);
+        return !ready_.events.empty() || !ready_.messages.empty() ||
+               !ready_.messages_after_persist.empty() || !ready_.reads.empty() || MustSave() ||
+               last_applying_ < ApplyLimit();
     }
 
-    // How long until Tick has something to do, on the own clock: never negative; nullopt when no
-    // timer runs.
-    [[nodiscard]] std::optional<Micros> UntilTimer() const;
-    // At least this long, which is quicker to know. Can be negative.
-    [[nodiscard]] Micros SoonestTimer() const;
-    // Which one that is; nothing when none runs.
+    // Returns the timer that fires next (`left` >= 0), or nullopt if none is running.
     [[nodiscard]] std::optional<TimerState> NextTimer() const;
+    // Returns NextTimer()->left, or nullopt if no timer is running.
+    [[nodiscard]] std::optional<Micros> UntilTimer() const;
+    // Returns a lower bound on UntilTimer() that is cheaper to compute. May be negative.
+    [[nodiscard]] Micros SoonestTimer() const;
 
-    // ---- State (Fig. 3.1) ----
+    // ---- State (Figure 2) ----
 
     [[nodiscard]] NodeId id() const { return id_; }
     [[nodiscard]] const NodeOptions& options() const { return options_; }
-    [[nodiscard]] Term current_term() const { return hard_.term; }
-    [[nodiscard]] std::optional<NodeId> voted_for() const { return hard_.vote; }
+    [[nodiscard]] Term current_term() const { return current_term_; }
+    [[nodiscard]] std::optional<NodeId> voted_for() const { return voted_for_; }
     [[nodiscard]] const Log& log() const { return log_; }
     [[nodiscard]] Index commit_index() const { return commit_index_; }
-    // Applied by the state machine; commit_index() at most, unless rule G13 is broken.
+    // At most commit_index(), except with the bug apply-when-appended.
     [[nodiscard]] Index last_applied() const { return last_applied_; }
     [[nodiscard]] Role role() const;
-    // The leader of the current term, as far as this server knows.
+    // The leader of the current term, if this server knows it.
     [[nodiscard]] std::optional<NodeId> leader() const { return leader_; }
-    // The latest configuration in the log, committed or not (§4.1).
+    // The configuration in effect: the latest one in the log, committed or not (§6).
     [[nodiscard]] const Configuration& configuration() const {
-        return *configurations_.back().held;
+        return *configurations_.back().configuration;
     }
+    // The log index of configuration(); 0 for the initial one.
     [[nodiscard]] Index configuration_index() const { return configurations_.back().index; }
-    // The latest one that it knows to be committed.
+    // The latest configuration at or below commit_index().
     [[nodiscard]] const Configuration& committed_configuration() const {
-        return *ConfigurationAsOf(commit_index_).held;
+        return *ConfigurationAsOf(commit_index_).configuration;
     }
-    // The latest snapshot, taken or installed; null when there is none.
+    // The latest snapshot taken or installed, or null.
     [[nodiscard]] const std::shared_ptr<const Snapshot>& snapshot() const { return snapshot_; }
-    // The transfer of a snapshot to this server: bytes stored so far; nothing when none is under
-    // way.
+    // The number of bytes received of an incomplete snapshot, or nullopt if there is none.
     [[nodiscard]] std::optional<std::uint64_t> stored_chunks() const;
-    // The own log is durable up to here.
+    // The highest log index known to be durable on this server.
     [[nodiscard]] Index saved_index() const { return saved_index_; }
 
-    // Null in other roles. Of a candidate the votes, of a pre-candidate the pre-votes.
-    [[nodiscard]] const Answers* precandidate() const {
-        const auto* const asking = std::get_if<PreCandidate>(&state_);
-        return asking == nullptr ? nullptr : &asking->votes;
+    // The state of one role. Each returns null in every other role.
+    [[nodiscard]] const VoteReplies* precandidate() const {
+        const auto* const state = std::get_if<PreCandidate>(&state_);
+        return state == nullptr ? nullptr : &state->votes;
     }
-    [[nodiscard]] const Answers* candidate() const {
-        const auto* const standing = std::get_if<Candidate>(&state_);
-        return standing == nullptr ? nullptr : &standing->votes;
+    [[nodiscard]] const VoteReplies* candidate() const {
+        const auto* const state = std::get_if<Candidate>(&state_);
+        return state == nullptr ? nullptr : &state->votes;
     }
     [[nodiscard]] const Leader* leading() const { return std::get_if<Leader>(&state_); }
 
-    // The election timer: its length and how much of it has passed. A leader's stands still.
+    // The length of the election timer, and how much of it has elapsed.
     [[nodiscard]] Micros election_timeout() const { return election_timeout_; }
     [[nodiscard]] Micros election_elapsed() const { return election_elapsed_; }
+    // False on a leader and on a server that may not start an election.
     [[nodiscard]] bool election_timer_runs() const;
-    // The own clock, from the server's beginning; it stands while the server is down.
+    // The local clock. It starts at 0 and does not advance while the server is down.
     [[nodiscard]] Micros clock() const { return clock_; }
-    // What is left, on the own clock, of the lease that lets this server answer reads: a leader's
-    // or a follower's. Nothing when it has none.
+    // The time remaining (> 0) on this server's leader or follower lease, or nullopt.
     [[nodiscard]] std::optional<Micros> LeaseLeft() const;
-    // Why votes would be refused for a leader's sake, whoever asks (§4.2.3); nothing: they would
-    // not.
+    // Leader stickiness (§6; dissertation §4.2.3): returns why this server believes that a leader
+    // is still active, or nullopt if it does not.
     [[nodiscard]] std::optional<VoteVerdict> KeepsToLeader() const;
-    // Of a leader: since when it has not heard a majority, itself included, on its own clock; the
-    // present moment while it needs nobody else. REQUIRES: leading().
+    // The latest time since which a majority has replied to this leader. The leader itself counts
+    // as having replied just now. REQUIRES: leading().
     [[nodiscard]] Micros HeardMajorityAt() const;
 
   private:
-    friend class Fingerprint;  // A search tells states apart by all that is remembered here.
+    friend class Fingerprint;  // The model checker hashes the private state.
 
-    struct ConfigurationAt {
-        Index index = 0;  // Of its entry.
-        std::shared_ptr<const Configuration> held{};
+    struct IndexedConfiguration {
+        Index index = 0;  // Of its log entry.
+        std::shared_ptr<const Configuration> configuration{};
     };
 
-    // node.cpp: the rules for all servers.
-    void StepOther(const Message& message);
-    void StepInTerm(const Message& message);
-    void AdoptTerm(Term term, std::optional<NodeId> source);
-    void BecomeFollower(RoleReason reason);
-    // In a new term: a lease and the chunks of a snapshot are those of the old term's leader.
-    void ForgetLeadersGifts();
-    void SetLeader(std::optional<NodeId> leader);
-    void RestartTimer(TimerReason reason);
-    [[nodiscard]] Micros DrawTimeout(TimerReason reason);
-    // KeepsToLeader, as far as it holds against this candidate.
-    [[nodiscard]] std::optional<VoteVerdict> KeepsToLeaderAgainst(NodeId candidate) const;
-    template <typename OneEvent>
-    void Note(const OneEvent& event) {
-        ready_.events.emplace_back(event);
-    }
+    // A snapshot of which only some chunks have arrived.
+    struct PartialSnapshot {
+        NodeId leader{};
+        EntryId last_included{};
+        std::string data{};
+    };
+
+    // A write that TakeReady has requested and Saved has not confirmed.
+    struct PendingWrite {
+        std::uint64_t number = 0;
+        EntryId last{};           // The last log entry at the time of the write.
+        Term self_vote_term = 0;  // The term of the vote for itself that it contains, or 0.
+    };
+
+    // How far follower leases allow the leader to commit, and which lease sets that limit.
+    struct LeaseLimit {
+        Index index = 0;
+        HoldBackReason reason = HoldBackReason::kLeaseHolder;
+        NodeId holder{};
+        Micros remaining = 0;
+    };
+
+    // Whether the injectable bug that violates `rule` is enabled.
     [[nodiscard]] bool Broken(Rule rule) const { return options_.rules.Broken(rule); }
     [[nodiscard]] bool IsVoter(NodeId id) const { return configuration().IsVoter(id); }
-    void TickLeader(Leader& leader, Micros elapsed);
-    void HearLeader(NodeId leader);
-    // Judges a vote that is refused for a leader's sake.
-    [[nodiscard]] VoteJudged RefusalFor(VoteVerdict reason, const Message& message,
-                                        const RequestVote& request) const;
-    // Made where it will wait: a message is large, and most are sent every few milliseconds.
-    template <typename Body>
-    void SendAs(Term term, NodeId to, Body&& body) {
-        Fill(ready_.messages, term, to, std::forward<Body>(body));
+    [[nodiscard]] bool MustSave() const {
+        return hard_state_unsaved_ || first_unsaved_.has_value() || snapshot_unsaved_;
     }
-    template <typename Body>
-    void Send(NodeId to, Body&& body) {
-        SendAs(hard_.term, to, std::forward<Body>(body));
+    // Only committed entries may be applied: any others can still be overwritten (§5.3).
+    [[nodiscard]] Index ApplyLimit() const {
+        return Broken(Rule::kApplyCommittedOnly) ? log_.last_index() : commit_index_;
     }
-    template <typename Body>
-    void Promise(NodeId to, Body&& body) {
-        Fill(ready_.promises, hard_.term, to, std::forward<Body>(body));
-    }
-    template <typename Body>
-    void Fill(std::vector<Message>& messages, Term term, NodeId to, Body&& body) {
-        EmplaceMade(MakeRoom(messages), [&] {
-            return Message{id_, to, term, std::forward<Body>(body)};
+
+    // REQUIRES: leading().
+    [[nodiscard]] Leader& leader_state() { return std::get<Leader>(state_); }
+    [[nodiscard]] const Leader& leader_state() const { return std::get<Leader>(state_); }
+    // Returns the highest value of `field` that a majority has reached. The leader contributes
+    // `own`, and a voter without a Progress contributes `unknown`. REQUIRES: leading().
+    template <typename Value>
+    [[nodiscard]] Value MajorityValue(Value Progress::*field, Value own, Value unknown = 0) const {
+        const Leader& leader = leader_state();
+        return QuorumValue(configuration(), [&](NodeId id) {
+            if (id == id_) return own;
+            const Progress* const progress = leader.Of(id);
+            return progress == nullptr ? unknown : progress->*field;
         });
     }
-    // An acknowledgement, to be filled in: it waits for the disk, unless rule G4 is broken.
-    template <typename Body>
-    Body& Acknowledge(NodeId to) {
-        // An acknowledgement counts as a copy on disk (§3.8).
-        auto& waiting = Broken(Rule::kAnswerAfterDisk) ? ready_.messages : ready_.promises;
-        return Begin<Body>(waiting, to);
+
+    template <typename OneEvent>
+    void Emit(const OneEvent& event) {
+        ready_.events.emplace_back(event);
     }
-    // An empty message of the own term, to be filled in where it waits.
+    // Sends a message that does not depend on this server's stable storage.
     template <typename Body>
-    Body& Begin(std::vector<Message>& waiting, NodeId to) {
-        Message& message = EmplaceMade(waiting, [&] {
-            return Message{id_, to, hard_.term, TimeoutNow{}};
-        });
-        return message.body.emplace<Body>();
+    void Send(NodeId to, Body body) {
+        ready_.messages.push_back({id_, to, current_term_, std::move(body)});
     }
+    // Sends a message once all earlier writes are durable (Figure 2, "Persistent state").
+    template <typename Body>
+    void SendAfterPersist(NodeId to, Body body) {
+        ready_.messages_after_persist.push_back({id_, to, current_term_, std::move(body)});
+    }
+    // Sends a reply that the leader will count as a durable replica.
+    template <typename Body>
+    void Acknowledge(NodeId to, const Body& body) {
+        if (Broken(Rule::kAnswerAfterDisk)) return Send(to, body);
+        SendAfterPersist(to, body);
+    }
+
+    // node.cpp: rules for all servers, log changes, and Ready.
+    void Dispatch(const Message& message);
+    void AdoptTerm(Term term, NodeId source);
+    void EnterTerm(Term term, std::optional<NodeId> voted_for);
+    void BecomeFollower(RoleReason reason);
+    void StepDown(RoleReason reason);
+    void RecognizeLeader(NodeId leader);
+    void SetLeader(std::optional<NodeId> leader);
     void AdvanceCommit(Index index, CommitReason reason);
     void AppendToLog(Entry entry);
     void TruncateLog(Index last);
-    void MarkLogChanged(Index first);
-    [[nodiscard]] bool MustSave() const {
-        return hard_state_changed_ || first_unsaved_.has_value() || snapshot_unsaved_;
-    }
-    void HandOutWrite(Ready& ready);
-    // Adds what is to be saved and applied.
-    void CompleteReady(Ready& ready);
+    void MarkUnsaved(Index first);
     [[nodiscard]] Entries Slice(Index first, std::size_t count);
-    void Ignore(const Message& message, IgnoreReason reason);
+    void RequestWrite(Ready& ready);
+    void RequestApply(Ready& ready);
 
-    // election.cpp
+    // timers.cpp
+    void TickLeader(Micros elapsed);
+    void ResetElectionTimer(TimerReason reason);
+
+    // election.cpp: rules for candidates.
     void BecomeCandidate(RoleReason reason);
-    void BecomeLeader();
-    void OnRequestVote(const Message& message, const RequestVote& request);
     void CountVote(NodeId voter, bool granted);
-    // The verdict on an answer; if it counts, it is among the votes from now on.
-    CountVerdict TakeAnswer(Answers& votes, NodeId voter, bool granted) const;
-    [[nodiscard]] VoteCounted CountOf(NodeId voter, bool granted, const Answers& votes,
-                                      CountVerdict verdict) const;
-    // Notes the refusal and is true if a leader is heard and the candidate is not its choice.
-    bool RefusedForLeader(const Message& message, const RequestVote& request);
+    CountVerdict RecordVote(VoteReplies& votes, NodeId voter, bool granted) const;
+    void BecomeLeader();
+
+    // vote.cpp: the RequestVote receiver.
+    void HandleRequestVote(const Message& message, const RequestVote& request);
+    [[nodiscard]] std::optional<VoteVerdict> JudgeDisruption(const Message& message,
+                                                             const RequestVote& request) const;
+    [[nodiscard]] Ballot ballot() const { return {current_term_, voted_for_, log_.last()}; }
 
     // prevote.cpp
     void BecomePreCandidate(RoleReason reason);
-    void OnPreVote(const Message& message, const RequestVote& request);
-    void OnPreVoteReply(const Message& message, const RequestVoteReply& reply);
+    void HandlePreVote(const Message& message, const RequestVote& request);
+    [[nodiscard]] VoteVerdict JudgePreVoteRequest(const Message& message,
+                                                  const RequestVote& request) const;
+    void HandlePreVoteReply(const Message& message, const RequestVoteReply& reply);
     void CountPreVote(NodeId voter, bool granted);
 
-    // append.cpp: the follower's side of replication
-    void OnAppendEntries(const Message& message, const AppendEntries& request);
-    [[nodiscard]] AppendVerdict JudgeAppend(const Message& message,
-                                            const AppendEntries& request) const;
-    // The event, filled in where it waits. Good until the next one is noted.
-    AppendJudged& NoteAppend(const Message& message, const AppendEntries& request,
-                             AppendVerdict verdict);
-    void TakeEntries(const Message& message, const AppendEntries& request, AppendVerdict verdict);
-    // Fig. 3.1, steps 3 and 4, and step 5. `agreed` is the index of the request's last entry.
-    void MergeEntries(const Message& message, const AppendEntries& request, Index agreed);
-    void FollowCommit(const Message& message, const AppendEntries& request, Index agreed);
-    // The leader has committed more than this server may take for committed by this message.
-    void LeaveUncommitted(const Message& message, Index leaders);
-    // Those of its entries that come after the first `present`.
-    void AppendReplicated(const AppendEntries& request, std::size_t present);
-    // Rule G18 broken: what stood behind the entries that gave way comes back.
-    void KeepEntries(const Entries& kept);
-    void Refuse(const Message& message, const AppendEntries& request, AppendVerdict verdict);
+    // append.cpp: the AppendEntries receiver.
+    void HandleAppendEntries(const Message& message, const AppendEntries& request);
+    [[nodiscard]] std::optional<AppendVerdict> JudgeInvalidAppend(
+        const Message& message, const AppendEntries& request) const;
+    void DeleteEntriesFrom(Index first);
+    void AppendNewEntries(const AppendEntries& request);
+    void ReplyFalse(const Message& message, const AppendEntries& request, AppendVerdict verdict);
+    void ReplyTrue(const Message& message, const AppendEntries& request, Index match);
 
-    // replication.cpp: the leader's side
-    void OnAppendEntriesReply(const Message& message, const AppendEntriesReply& reply);
-    void OnRefusal(Progress& progress, const AppendEntriesReply& reply);
-    [[nodiscard]] ProgressReason JudgeRefusal(const Progress& progress,
-                                              const AppendEntriesReply& reply) const;
-    // The next entry to send to a follower that refused so.
-    [[nodiscard]] Index NextAfter(const AppendEntriesReply& refusal) const;
-    void StartLeading(Index first_next);
-    void BeginRound(Leader& leader);
-    void SendAppend(Progress& progress, std::size_t count);
-    void SendPending(Progress& progress);
+    // replication.cpp: rules for leaders.
+    void InitLeaderState();
     void AppendAndSend(Entry entry, LogReason reason);
-    void OnMatched(Progress& progress);
-    void MaybeCommit();
-    void AfterCommit();
+    void SendPending(Progress& progress);
+    void SendAppendEntries(Progress& progress, std::size_t count);
+    void HandleAppendEntriesReply(const Message& message, const AppendEntriesReply& reply);
+    [[nodiscard]] ProgressReason JudgeSuccess(const Progress& progress,
+                                              const AppendEntriesReply& reply) const;
+    void HandleAppendSuccess(Progress& progress, const AppendEntriesReply& reply);
+    void AfterMatch(Progress& progress);
+    [[nodiscard]] ProgressReason JudgeRejection(const Progress& progress,
+                                                const AppendEntriesReply& reply) const;
+    void HandleAppendRejection(Progress& progress, const AppendEntriesReply& reply);
+    [[nodiscard]] Index NextIndexAfter(const AppendEntriesReply& rejection) const;
+    void RecordReply(Progress& progress, std::uint64_t round);
+    bool CheckQuorum();
     [[nodiscard]] Progress* ProgressOf(NodeId id);
-    // A follower answered; `round` is 0 where its answer names none.
-    void Heard(Progress& progress, std::uint64_t round);
-    [[nodiscard]] bool CommittedOwnTerm() const;
-    // CheckQuorum: false if it stepped down.
-    bool CheckQuorum(Leader& leader);
 
-    // compaction.cpp
+    // commit.cpp: the commit rule.
+    void MaybeCommit();
+    [[nodiscard]] bool CommittedOwnTerm() const;
+
+    // compaction.cpp: snapshots, and both sides of InstallSnapshot.
+    void HandleInstallSnapshot(const Message& message, const InstallSnapshot& request);
+    [[nodiscard]] SnapshotVerdict JudgeChunk(const Message& message,
+                                             const InstallSnapshot& request) const;
+    [[nodiscard]] bool ContinuesSnapshot(const Message& message, EntryId last_included) const;
+    void ReplyToChunk(const Message& message, const InstallSnapshot& request,
+                      SnapshotVerdict verdict);
+    [[nodiscard]] std::shared_ptr<const Snapshot> CompleteSnapshot(const InstallSnapshot& request);
+    void DiscardLogThrough(Index last);
+    void DiscardEntireLog(EntryId base);
+    void SetSnapshot(std::shared_ptr<const Snapshot> snapshot);
+    void ResetStateMachine();
     void SendSnapshot(Progress& progress);
     void SendChunk(Progress& progress);
-    void RemindOfSnapshot(Progress& progress);
-    void OnInstallSnapshot(const Message& message, const InstallSnapshot& request);
-    [[nodiscard]] SnapshotVerdict JudgeSnapshot(const Message& message,
-                                                const InstallSnapshot& request) const;
-    bool Install(const InstallSnapshot& request, SnapshotJudged& judged);
-    [[nodiscard]] bool IsIncoming(const Message& message, EntryId last_included) const;
-    void OnInstallSnapshotReply(const Message& message, const InstallSnapshotReply& reply);
-    void ReplaceLogUpTo(std::shared_ptr<const Snapshot> snapshot);
-    [[nodiscard]] const ConfigurationAt& ConfigurationAsOf(Index index) const;
+    void HeartbeatDuringSnapshot(Progress& progress);
+    void HandleInstallSnapshotReply(const Message& message, const InstallSnapshotReply& reply);
 
     // membership.cpp
-    void CarryOut(const MembershipChange& change);
+    void StartChange(const MembershipChange& change);
     void BeginVoterChange(const Configuration& target, bool joint);
     void AppendConfiguration(Configuration configuration);
-    void BeginCatchUp(const Configuration& target, bool joint, const std::vector<NodeId>& whom);
-    void OnCaughtUpTo(NodeId server, Index match);
-    void GiveUpSlowNewcomers();
+    void BeginCatchUp(const Configuration& target, bool joint, const std::vector<NodeId>& servers);
+    void AdvanceCatchUp(NodeId server, Index match);
+    [[nodiscard]] Index MatchIndexOf(NodeId server) const;
+    void AbortSlowCatchUp();
     void AfterConfigurationCommit();
+    void AfterConfigurationChange(ConfigurationReason reason);
     void SyncProgress();
     void RebuildConfigurations();
-    void NoteConfiguration(ConfigurationReason reason);
+    [[nodiscard]] const IndexedConfiguration& ConfigurationAsOf(Index index) const;
 
     // transfer.cpp
-    void OnTimeoutNow(const Message& message);
-    void MaybeTellToGo(Progress& progress);
+    void MaybeSendTimeoutNow(const Progress& progress);
     void AbortTransfer();
+    void HandleTimeoutNow(const Message& message);
 
     // reads.cpp
     void ReadAsLeader(ReadMode mode, std::uint64_t read, NodeId from);
     void WaitForRound(PendingRead read);
     void ConfirmReads();
-    void BeginWaitingReads();
+    void StartDeferredReads();
     void FinishRead(std::uint64_t read, NodeId from, Index index);
     void FailRead(std::uint64_t read, ReadReason reason);
-    void LeaveToLeader(std::uint64_t read);
-    void FailAllReads(const Leader& leader);
-    void FailForwarded();
-    void OnReadIndex(const Message& message, const ReadIndex& request);
-    void OnReadIndexReply(const Message& message, const ReadIndexReply& reply);
+    void RedirectRead(std::uint64_t read);
+    void FailPendingReads();
+    void FailForwardedReads();
+    void HandleReadIndex(const Message& message, const ReadIndex& request);
+    void HandleReadIndexReply(const Message& message, const ReadIndexReply& reply);
 
     // leases.cpp
     [[nodiscard]] std::optional<Micros> LeaderLeaseLeft() const;
-    void VoidLease(Leader& leader);
+    void RevokeLeaderLease();
     void MaybeGrantLease(Progress& progress, AppendEntries& append);
-    void TakeLease(const AppendEntries& request);
-    [[nodiscard]] Micros FollowerLeaseOnLeader(const NodeOptions& options) const;
-    // The highest index that follower leases let this leader commit; if they hold anything back,
-    // `held` says what.
-    [[nodiscard]] Index LeaseLimit(const Leader& leader, CommitHeldBack& held) const;
+    void AcceptLease(const AppendEntries& request);
+    [[nodiscard]] static Micros MaxFollowerLease(const NodeOptions& options);
+    [[nodiscard]] LeaseLimit FindLeaseLimit() const;
+    [[nodiscard]] Index LimitCommitByLeases(Index replicated);
 
-    // Fixed for the server's life.
+    // variants.cpp: options that imitate real systems.
+    [[nodiscard]] Micros AdjustElectionTimeout(Micros random, TimerReason reason) const;
+    [[nodiscard]] bool ContinuesTimer(TimerReason reason) const;
+    [[nodiscard]] bool TrustsLeaderUntilTimeout() const;
+    [[nodiscard]] std::optional<VoteVerdict> StickinessAgainst(NodeId candidate) const;
+    [[nodiscard]] Micros NextQuorumCheck(Micros deadline) const;
+    void AppendExtraNoops();
+    [[nodiscard]] bool PersistsBeforeSending() const;
+    [[nodiscard]] bool DiskBlocksSending() const;
+
+    // bugs.cpp: the injectable bugs that need more than their guard line.
+    [[nodiscard]] bool SkipsConsistencyCheck(const AppendEntries& request) const;
+    void AcceptUnchecked(const Message& message, const AppendEntries& request);
+    [[nodiscard]] std::optional<Index> FirstIndexAfter(EntryId prev) const;
+    void OverwriteInPlace(const AppendEntries& request, Index conflict);
+    void ReadWithoutConfirming(std::uint64_t read, NodeId from);
+
+    // trace.cpp: builds the events that take more than one line.
+    void Ignore(const Message& message, IgnoreReason reason);
+    void EmitVote(const Message& message, const RequestVote& request, VoteVerdict verdict);
+    void EmitVoteCount(NodeId voter, bool granted, CountVerdict verdict, bool pre);
+    void EmitAppend(const Message& message, const AppendEntries& request, AppendVerdict verdict,
+                    std::optional<Index> conflict = std::nullopt);
+    void EmitLogChange(LogReason reason, Index first, Index last);
+    void EmitLogDeletion(Index first, Index last);
+    void EmitIfCommitUnmatched(const Message& message, const AppendEntries& request);
+    void EmitCommitHeldBack(const CommitJudgement& judged, Index replicated);
+    void EmitProgress(const Progress& progress, ProgressReason reason);
+    void EmitRejection(const Progress& progress, ProgressReason reason,
+                       const AppendEntriesReply& reply);
+    void EmitSnapshotProgress(const Progress& progress, ProgressReason reason, Index snapshot_index,
+                              std::uint64_t total);
+    void EmitChunk(const Message& message, const InstallSnapshot& request, SnapshotVerdict verdict,
+                   std::uint64_t stored);
+    void EmitChange(const MembershipChange& change, ChangeVerdict verdict);
+    void EmitCatchUp(const CatchUp& newcomer, CatchUpReason reason, Micros lasted);
+    void EmitConfiguration(ConfigurationReason reason);
+    void EmitLeaderRead(const PendingRead& read, ReadReason reason, Micros lease_left = 0);
+
+    // Identity and settings.
     NodeId id_;
     std::shared_ptr<const Configuration> initial_;
     NodeOptions options_;
-    std::uint64_t random_;  // Decides the election timeouts still to come.
-    std::optional<Micros> fixed_timeout_{};
 
-    // Persistent (Fig. 3.1): on disk before any promise that rests on it leaves.
-    HardState hard_{};
+    // Figure 2, persistent state on all servers.
+    Term current_term_ = 0;
+    std::optional<NodeId> voted_for_{};
     Log log_{};
+    std::shared_ptr<const Snapshot> snapshot_{};  // Covers the log up to log_.base() (§7).
 
-    // Volatile on all servers (Fig. 3.1).
+    // Figure 2, volatile state on all servers. nextIndex and matchIndex are in Leader::progress.
     Index commit_index_ = 0;
     Index last_applied_ = 0;
-    Index apply_handed_out_ = 0;  // last_applied_ <= this <= commit_index_.
+    Index last_applying_ = 0;  // The last index that a Ready has asked to apply; >= last_applied_.
     std::variant<Follower, PreCandidate, Candidate, Leader> state_{};
     std::optional<NodeId> leader_{};
+
+    // The election timer.
+    std::uint64_t random_;  // State of the generator of election timeouts.
+    std::optional<Micros> fixed_timeout_{};
     Micros election_timeout_ = 0;
     Micros election_elapsed_ = 0;
 
-    // The own clock, and moments on it.
+    // The local clock, and times on it.
     Micros clock_ = 0;
-    Micros life_began_ = 0;
-    Micros leader_heard_at_;  // In this life; long ago, when it never was.
-    Micros forgot_at_;  // It began anew, and forgot what it had promised; long ago: it never did.
-    Micros lease_until_ = 0;             // Of a follower lease.
-    Micros shortened_leases_until_ = 0;  // Leases of the time before the option was lowered.
+    Micros started_at_ = 0;              // The latest start or restart.
+    Micros restarted_at_ = kLongAgo;     // The latest restart in a term above 0, or kLongAgo.
+    Micros leader_heard_at_ = kLongAgo;  // The latest leader contact since starting, or kLongAgo.
+    Micros lease_until_ = 0;             // Expiry of this server's follower lease, or 0.
+    Micros shortened_leases_until_ = 0;  // Expiry of leases granted before SetOptions lowered them.
 
-    // Derived from log and snapshot: the configurations in it, the one at its base first. The last
-    // one holds (§4.1). Never empty.
-    std::vector<ConfigurationAt> configurations_{};
+    // The configuration at log_.base(), then those in the log, by index. Never empty.
+    std::vector<IndexedConfiguration> configurations_{};
 
-    // The latest snapshot, and one that is on its way here.
-    std::shared_ptr<const Snapshot> snapshot_{};
-    struct Incoming {  // Of the present term.
-        NodeId leader{};
-        EntryId last_included{};
-        std::string data{};
-    };
-    std::optional<Incoming> incoming_{};
+    std::optional<PartialSnapshot> incoming_{};  // Always from the current term.
+    std::vector<std::uint64_t> forwarded_{};     // Reads waiting for the leader's ReadIndexReply.
 
-    // Reads that the leader was asked about.
-    std::vector<std::uint64_t> forwarded_{};
-
-    // What is durable. A write is under way from TakeReady to Saved.
-    struct WriteUnderWay {
-        std::uint64_t number = 0;
-        EntryId last{};     // The log's last entry as of this write.
-        Term own_vote = 0;  // The term in which it holds the server's vote for itself; else 0.
-    };
-    std::uint64_t writes_ = 0;
+    // Durability.
+    std::uint64_t last_write_number_ = 0;
     Index saved_index_ = 0;
-    std::vector<WriteUnderWay> under_way_{};
+    std::vector<PendingWrite> pending_writes_{};  // In order of their numbers.
 
-    // The entries last cut out of the log, or put into it: the same ones go to every follower and
-    // to the disk, so they are cut out once. Forgotten when the log is truncated.
+    // Cache for Slice: the same entries usually go to every follower and to the disk.
     Index slice_first_ = 0;
     Entries slice_{};
 
-    // What the next TakeReady hands out.
-    bool hard_state_changed_ = false;
-    std::optional<Index> first_unsaved_{};  // The saved log is wrong, or missing, from here on.
+    // Output for the next TakeReady.
+    bool hard_state_unsaved_ = false;
+    std::optional<Index> first_unsaved_{};  // The first index that changed since the last write.
     bool snapshot_unsaved_ = false;
     Ready ready_{};
 };

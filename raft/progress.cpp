@@ -1,4 +1,4 @@
-// Moving nextIndex and matchIndex without ever breaking their order.
+// The transitions of Progress. Each preserves match < next.
 #include "raft/progress.h"
 
 #include <algorithm>
@@ -11,7 +11,7 @@ namespace raft {
 bool Progress::MaySend(std::size_t window) const {
     switch (state) {
         case ProgressState::kProbe:
-            return !probe_out;
+            return !probe_sent;
         case ProgressState::kReplicate:
             return window == 0 || inflight.size() < window;
         case ProgressState::kSnapshot:
@@ -22,7 +22,7 @@ bool Progress::MaySend(std::size_t window) const {
 
 void Progress::OnSent(Index last) {
     if (state == ProgressState::kProbe) {
-        probe_out = true;
+        probe_sent = true;
         return;
     }
     RAFT_CHECK(last >= next);
@@ -31,48 +31,48 @@ void Progress::OnSent(Index last) {
 }
 
 void Progress::OnAccepted(Index index) {
-    if (index > match) doubted = false;
+    if (index > match) needs_resend = false;
     match = std::max(match, index);
     next = std::max(next, match + 1);
-    auto first_open = inflight.begin();
-    while (first_open != inflight.end() && *first_open <= match) ++first_open;
-    inflight.erase(inflight.begin(), first_open);
+    auto first_unacked = inflight.begin();
+    while (first_unacked != inflight.end() && *first_unacked <= match) ++first_unacked;
+    inflight.erase(inflight.begin(), first_unacked);
     if (state == ProgressState::kSnapshot && sending != nullptr &&
         match >= sending->last_included.index) {
         EndSnapshot();
     }
     if (state == ProgressState::kProbe) {
-        // The logs meet: from here on entries need not wait for answers (§10.2.1).
+        // The logs match, so requests can be pipelined from here on.
         state = ProgressState::kReplicate;
         next = match + 1;
-        probe_out = false;
+        probe_sent = false;
     }
 }
 
-void Progress::OnRefused(Index candidate) {
+void Progress::OnRejected(Index hint) {
     RAFT_CHECK(next > match + 1);
-    // While replicating, where the logs meet is known: messages were lost, or overtook each other.
-    if (state == ProgressState::kReplicate) return SendAgain();
-    next = std::clamp(candidate, match + 1, next - 1);
-    probe_out = false;
+    // The logs are known to match at `match`, so requests were only lost or reordered.
+    if (state == ProgressState::kReplicate) return BecomeProbe();
+    next = std::clamp(hint, match + 1, next - 1);
+    probe_sent = false;
 }
 
-void Progress::SendAgain() {
+void Progress::BecomeProbe() {
     next = match + 1;
     state = ProgressState::kProbe;
-    probe_out = false;
-    doubted = false;
+    probe_sent = false;
+    needs_resend = false;
     inflight.clear();
 }
 
-void Progress::BeginAnew(Index candidate, std::uint64_t next_round) {
+void Progress::Reset(Index hint, std::uint64_t next_round) {
     match = 0;
-    next = std::max<Index>(candidate, 1);
+    next = std::max<Index>(hint, 1);
     state = ProgressState::kProbe;
-    // An answer to this round can still be of the time before.
-    probe_out = true;
-    anew_from = next_round;
-    doubted = false;
+    // Probing waits for the next round: a reply to this one could predate the loss.
+    probe_sent = true;
+    reset_round = next_round;
+    needs_resend = false;
     inflight.clear();
     sending.reset();
 }
@@ -81,9 +81,9 @@ void Progress::BeginSnapshot(std::shared_ptr<const Snapshot> snapshot) {
     state = ProgressState::kSnapshot;
     sending = std::move(snapshot);
     stored = 0;
-    chunk_out = false;
-    probe_out = false;
-    doubted = false;
+    chunk_sent = false;
+    probe_sent = false;
+    needs_resend = false;
     inflight.clear();
 }
 
@@ -93,8 +93,8 @@ void Progress::EndSnapshot() {
     next = std::max(match, sending->last_included.index) + 1;
     sending.reset();
     stored = 0;
-    chunk_out = false;
-    probe_out = false;
+    chunk_sent = false;
+    probe_sent = false;
 }
 
 }  // namespace raft

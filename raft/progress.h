@@ -1,9 +1,5 @@
-// What a leader knows of one follower: nextIndex, matchIndex, and how eagerly it may send.
-//
-// Rule:   Fig. 3.1 (volatile state on leaders), §3.5 (repair), §10.2.1 (pipelining), §5.1
-//         (snapshots in chunks).
-// Invariant: 0 <= match < next. Next never falls to match or below; matching never falls, unless
-//            the follower has lost what it had on its disk.
+// Progress is the leader's view of one follower: nextIndex and matchIndex (Figure 2, "Volatile
+// state on leaders"), flow control as in etcd, and the timestamps behind CheckQuorum and leases.
 #pragma once
 
 #include <cstddef>
@@ -17,66 +13,66 @@
 namespace raft {
 
 enum class ProgressState : std::uint8_t {
-    kProbe,      // Where the logs meet is unknown: one message at a time.
-    kReplicate,  // The logs meet at match: entries are sent as they come, up to a window.
-    kSnapshot,   // The follower needs what the log no longer holds.
+    kProbe,      // Searching for the last matching entry, one request at a time (§5.3).
+    kReplicate,  // The logs match, and requests are pipelined (dissertation §10.2.2).
+    kSnapshot,   // The follower needs entries that are compacted, and is sent a snapshot (§7).
 };
 
-// What a leader knows of one follower: nextIndex, matchIndex, and how it sends to it.
+// Invariants:
+// - match < next.
+// - `match` never decreases, except in Reset.
+// - `inflight` is increasing, lies between match and next, and is empty outside kReplicate.
+// - `sending` is non-null exactly in kSnapshot, and then stored <= sending->data->size().
+//
+// Times are on the leader's clock, except for lease_since. For rounds, see Leader::round.
 struct Progress {
     NodeId id{};
     ProgressState state = ProgressState::kProbe;
-    Index next = 1;          // The next entry to send.
-    Index match = 0;         // The follower is known to agree up to here, on its disk.
-    bool probe_out = false;  // kProbe: a message is out and unanswered.
+    Index next = 1;           // nextIndex: the next entry to send.
+    Index match = 0;          // matchIndex: the last entry known to be durable on the follower.
+    bool probe_sent = false;  // kProbe: no more entries are sent until a reply arrives.
 
-    // The leader's round when `match` last rose. Whoever refuses something up to `match` that was
-    // sent in a later round has lost what it had on its disk.
-    std::uint64_t matched_in = 0;
-    // Since then it counts for nothing that it acknowledged of earlier rounds; 0: it lost nothing.
-    std::uint64_t anew_from = 0;
+    // The round in which `match` was last acknowledged. A follower that rejects an index up to
+    // `match` in a later round has lost data from its disk.
+    std::uint64_t match_round = 0;
+    // Acknowledgements from rounds before this one predate such a loss. 0 if there was none.
+    std::uint64_t reset_round = 0;
 
-    std::vector<Index> inflight{};  // kReplicate: the last index of each unanswered append, rising.
+    std::vector<Index> inflight{};  // The last index of each unacknowledged request.
+    // kReplicate: an in-flight request was rejected, and `match` has not risen since.
+    bool needs_resend = false;
 
-    // kReplicate: some append in flight was refused, and nothing has been accepted since.
-    bool doubted = false;
+    std::shared_ptr<const Snapshot> sending{};  // The snapshot being sent.
+    std::uint64_t stored = 0;                   // How many of its bytes the follower has.
+    bool chunk_sent = false;                    // A chunk was sent since the last heartbeat.
 
-    // kSnapshot: what is being sent, and how much of it the follower has stored.
-    std::shared_ptr<const Snapshot> sending{};
-    std::uint64_t stored = 0;
-    bool chunk_out = false;  // A chunk was sent since the last round of heartbeats.
+    Micros heard_at = 0;            // The latest reply; initially, when tracking began.
+    std::uint64_t acked_round = 0;  // The latest round that the follower has replied to.
+    Micros acked_since = kLongAgo;  // The start of the latest such round that supports a lease.
 
-    // When the follower was last heard of, and the latest round that it has answered, with the
-    // moment when that round began. All on the leader's own clock, since it leads.
-    Micros heard_at = 0;
-    std::uint64_t acked_round = 0;
-    Micros acked_since = kLongAgo;
-
-    // Follower lease: counted from here on the follower's clock (its last reply's; 0 when it has
-    // not replied since the last grant), and over, on the leader's clock, at `lease_until`; 0 when
-    // none was granted.
+    // The follower's clock in its latest reply; 0 if it has not replied since the last grant.
     Micros lease_since = 0;
-    Micros lease_until = 0;
+    Micros lease_until =
+        0;  // When its follower lease has certainly expired; 0 if it never had one.
 
-    // Whether entries may be sent now; `window` is the most appends in flight, 0 for no limit.
+    // Whether entries may be sent now. `window` limits the requests in flight; 0 is unlimited.
     [[nodiscard]] bool MaySend(std::size_t window) const;
 
-    // An append that ends at `last` has been sent.
+    // Records that the entries from `next` through `last` were sent.
     void OnSent(Index last);
-    // The follower agrees up to `index`.
+    // Records that the follower's log matches up to `index`.
     void OnAccepted(Index index);
-    // The follower refused at next - 1. Probing goes on from `candidate`, kept inside (match,
-    // next); or from match + 1, when the logs were known to meet there and messages were merely
-    // lost.
-    void OnRefused(Index candidate);
-    // kReplicate: what is in flight is given up; probing goes on from match + 1.
-    void SendAgain();
-    // The follower has lost what it acknowledged: nothing is known of its log any more. From the
-    // next round on it is probed, from `candidate` on. REQUIRES: candidate < next.
-    void BeginAnew(Index candidate, std::uint64_t next_round);
-    // The follower needs what the log no longer holds.
+    // Records a rejection at next - 1. In kProbe, `next` moves back to `hint`, clamped to
+    // [match + 1, next - 1]. In kReplicate, calls BecomeProbe. REQUIRES: next > match + 1.
+    void OnRejected(Index hint);
+    // Abandons the requests in flight and probes from match + 1.
+    void BecomeProbe();
+    // Forgets `match` after the follower lost acknowledged entries. Probing resumes from `hint` in
+    // round `next_round`. REQUIRES: hint < next.
+    void Reset(Index hint, std::uint64_t next_round);
+    // Enters kSnapshot. REQUIRES: snapshot is not null.
     void BeginSnapshot(std::shared_ptr<const Snapshot> snapshot);
-    // All of it is installed, or was not needed: probing goes on behind it.
+    // Leaves kSnapshot and probes from the entry after the snapshot.
     void EndSnapshot();
 };
 

@@ -1,7 +1,5 @@
-// The next number of a sequence that its state alone decides: the same on every machine.
-//
-// Node draws its election timeouts from such a state, which the simulation seeds; so a server holds
-// no hidden randomness, and a copy of it goes on drawing the same numbers.
+// Deterministic pseudo-random numbers that are identical on every platform. The generator's whole
+// state is one integer held by the caller, so a copy of a Node draws the same election timeouts.
 #pragma once
 
 #include <cstddef>
@@ -11,7 +9,7 @@
 
 namespace raft {
 
-// SplitMix64 (Steele, Lea, Flood 2014): moves the state, returns 64 well-mixed bits.
+// SplitMix64 (Steele, Lea and Flood, 2014): advances `state` and returns 64 random bits.
 constexpr std::uint64_t NextRandom(std::uint64_t& state) {
     state += 0x9E3779B97F4A7C15U;
     std::uint64_t bits = state;
@@ -20,7 +18,7 @@ constexpr std::uint64_t NextRandom(std::uint64_t& state) {
     return bits ^ (bits >> 31U);
 }
 
-// A number in [low, high], evenly but for a bias below 2^-32 for ranges under 2^32.
+// Returns a uniform number in [low, high]. The bias is below 2^-32 for ranges smaller than 2^32.
 // REQUIRES: low <= high.
 constexpr std::int64_t RandomIn(std::uint64_t& state, std::int64_t low, std::int64_t high) {
     const auto span = static_cast<std::uint64_t>(high - low) + 1;
@@ -28,12 +26,12 @@ constexpr std::int64_t RandomIn(std::uint64_t& state, std::int64_t low, std::int
     return low + static_cast<std::int64_t>(span == 0 ? bits : bits % span);
 }
 
-// Every order is as likely as any other.
-template <typename Thing>
-void Shuffle(std::uint64_t& state, std::vector<Thing>& things) {
-    for (std::size_t i = things.size(); i > 1; --i) {
+// Fisher-Yates shuffle.
+template <typename Element>
+void Shuffle(std::uint64_t& state, std::vector<Element>& elements) {
+    for (std::size_t i = elements.size(); i > 1; --i) {
         const auto other = RandomIn(state, 0, static_cast<std::int64_t>(i) - 1);
-        std::swap(things[i - 1], things[static_cast<std::size_t>(other)]);
+        std::swap(elements[i - 1], elements[static_cast<std::size_t>(other)]);
     }
 }
 

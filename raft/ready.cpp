@@ -1,4 +1,4 @@
-// Emptying and handing over a Ready without giving its memory back.
+// Clearing and moving a Ready while keeping the capacity of its vectors.
 #include "raft/ready.h"
 
 #include <utility>
@@ -9,30 +9,25 @@ void Ready::Clear() {
     if (must_save()) {
         write_number = 0;
         hard_state.reset();
-        if (snapshot != nullptr) snapshot.reset();
+        snapshot.reset();
         first_changed.reset();
         entries = {};
     }
     restore = false;
     messages.clear();
-    promises.clear();
+    messages_after_persist.clear();
     apply_first = 0;
     apply_last = 0;
     reads.clear();
     events.clear();
 }
 
-template <class One>
-static inline void TakeAll(std::vector<One>& to, std::vector<One>& from) {
-    if (!from.empty()) to.swap(from);
-}
-
 void Ready::TakeFrom(Ready& other) {
     restore = std::exchange(other.restore, false);
-    TakeAll(messages, other.messages);
-    TakeAll(promises, other.promises);
-    TakeAll(reads, other.reads);
-    TakeAll(events, other.events);
+    messages.swap(other.messages);
+    messages_after_persist.swap(other.messages_after_persist);
+    reads.swap(other.reads);
+    events.swap(other.events);
 }
 
 }  // namespace raft

@@ -1,6 +1,5 @@
-// What one step asks of the world, in order: save, send, apply.
-//
-// Rule:   §3.8 (what must be on disk before answering), §10.2.1 (what need not wait).
+// Ready is the output of a Node: what the caller must persist, send and apply, in that order. It
+// corresponds to etcd's Ready with asynchronous storage writes (dissertation §3.8, §10.2.1).
 #pragma once
 
 #include <cstdint>
@@ -16,7 +15,7 @@
 
 namespace raft {
 
-// What must survive a crash beside the log (Fig. 3.1, "Persistent state").
+// currentTerm and votedFor: the persistent state other than the log (Figure 2).
 struct HardState {
     Term term = 0;
     std::optional<NodeId> vote{};
@@ -24,51 +23,52 @@ struct HardState {
     bool operator==(const HardState&) const = default;
 };
 
-// What became of a read (Node::Read): it may be answered, or it failed.
+// The result of Node::Read.
 struct ReadState {
-    std::uint64_t read = 0;
+    std::uint64_t read = 0;  // The identifier passed to Node::Read.
     bool failed = false;
-    Index index = 0;                 // The machine must have applied so far; its state is current.
-    std::optional<NodeId> leader{};  // When failed: whom to ask, if known.
+    Index index = 0;                 // On success: serve the read once this index is applied.
+    std::optional<NodeId> leader{};  // On failure: the leader to redirect to, if known.
 };
 
 struct Ready {
-    // Rises by one with every write. What was numbered earlier must be durable no later.
-    std::uint64_t write_number = 0;  // 0: nothing to save.
+    // Identifies this write for Node::Saved; 0 if there is nothing to persist. Numbers increase by
+    // one, and writes must become durable in that order.
+    std::uint64_t write_number = 0;
 
-    // 1. To save. With `first_changed` set, the saved log ends before that index and continues with
-    //    `entries` (which can be none: a pure removal). A snapshot is saved first, in one piece
-    //    with them: where the saved log holds its last entry what follows stays, else all of it
-    //    goes.
+    // 1. Persist, as one atomic write. `snapshot` comes first: if the stored log contains its last
+    // included entry, the entries after that stay, and otherwise the whole log is discarded. Then,
+    // if `first_changed` is set, `entries` (possibly none) replace the log from that index on.
     std::optional<HardState> hard_state{};
     std::shared_ptr<const Snapshot> snapshot{};
     std::optional<Index> first_changed{};
     Entries entries{};
 
-    // 2. To send at once: these promise nothing about the own disk. A leader's AppendEntries are
-    //    among them, it writes in parallel (§10.2.1).
+    // 2. Send immediately. These do not depend on the local disk; they include the leader's
+    // AppendEntries, which it sends in parallel with its own write.
     std::vector<Message> messages{};
 
-    // 3. To send once every write up to here is durable: votes, acknowledgements, vote requests.
-    std::vector<Message> promises{};
+    // 3. Send once this and all earlier writes are durable: vote requests, votes, and replies to
+    // AppendEntries and InstallSnapshot.
+    std::vector<Message> messages_after_persist{};
 
-    // 4. To apply: with `restore`, first the machine is made anew from `snapshot`. Then, in order,
-    //    the log's entries [apply_first, apply_last]; none when 0.
+    // 4. Apply. If `restore` is set, first reset the state machine from `snapshot`. Then apply the
+    // entries [apply_first, apply_last], both 0 if there are none, and call Node::Applied.
     bool restore = false;
     Index apply_first = 0;
     Index apply_last = 0;
 
-    // 5. Reads whose index is known: to be answered once the machine has applied so far.
+    // 5. Serve or fail these reads.
     std::vector<ReadState> reads{};
 
-    // What was decided on the way, in order.
+    // A trace of the server's decisions, in order.
     std::vector<Event> events{};
 
     [[nodiscard]] bool must_save() const { return write_number != 0; }
-    // Forgets the contents and keeps the memory.
+    // Empties this Ready and keeps the capacity of its vectors.
     void Clear();
-    // Takes what a node gathers on its way: messages, promises, reads, events and `restore`. Both
-    // keep memory. REQUIRES: this one is clear.
+    // Moves the messages, reads, events and `restore` out of `other`, which gets this Ready's empty
+    // vectors for reuse. REQUIRES: this Ready is clear.
     void TakeFrom(Ready& other);
 };
 

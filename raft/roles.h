@@ -1,4 +1,5 @@
-// What a server holds in each role: only a candidate has votes, only a leader has progress.
+// The volatile state that exists in only one role (Figure 4). Node holds exactly one of Follower,
+// PreCandidate, Candidate and Leader. All times are on the server's local clock.
 #pragma once
 
 #include <algorithm>
@@ -17,113 +18,111 @@ namespace raft {
 
 struct Follower {};
 
-// Who has answered one that stands for election, and how. Each answers once.
-struct Answers {
-    std::vector<NodeId> granted{};  // In order of arrival.
-    std::vector<NodeId> refused{};
+// The replies received in one election or pre-vote, in order of arrival. No voter appears twice.
+struct VoteReplies {
+    std::vector<NodeId> granted{};
+    std::vector<NodeId> rejected{};
 
     [[nodiscard]] Answer Of(NodeId voter) const {
         Answer answer = Answer::kNone;
-        for (const NodeId id : refused) answer = id == voter ? Answer::kNo : answer;
+        for (const NodeId id : rejected) answer = id == voter ? Answer::kNo : answer;
         for (const NodeId id : granted) answer = id == voter ? Answer::kYes : answer;
         return answer;
     }
-    // REQUIRES: it has not answered yet.
-    void Add(NodeId voter, bool grants) { MakeRoom(grants ? granted : refused).push_back(voter); }
+    // REQUIRES: Of(voter) == Answer::kNone.
+    void Add(NodeId voter, bool grants) { MakeRoom(grants ? granted : rejected).push_back(voter); }
     [[nodiscard]] Tally TallyIn(const Configuration& configuration) const {
-        // Most answers come before there are enough of either kind.
-        const std::size_t voters = configuration.voters.size();
-        const bool few =
-            TallyOf({granted.size(), std::min(refused.size(), voters)}, voters) == Tally::kPending;
-        if (few && !configuration.joint()) return Tally::kPending;
         return Count(configuration, [this](NodeId voter) { return Of(voter); });
     }
 };
 
-// Asks whether it could win (§9.6). Its term is still the old one.
+// Collects pre-votes for currentTerm + 1 without entering that term (dissertation §9.6).
 struct PreCandidate {
-    Answers votes{};  // Who would vote for it.
+    VoteReplies votes{};
 };
 
 struct Candidate {
-    Answers votes{};  // The own one once durable.
+    VoteReplies votes{};  // Includes its own vote once that is durable.
 };
 
-// What a person can ask for about the membership (§4).
+// A request to change the membership (§6; dissertation chapter 4).
 struct MembershipChange {
     ChangeKind kind = ChangeKind::kAdd;
-    NodeId server{};               // Nobody for kReplace.
+    NodeId server{};               // Unused for kReplace.
     std::vector<NodeId> voters{};  // kReplace: the new voters, sorted.
-    bool unasked = false;          // No person wants it, but the leader's autopilot.
+    bool unasked = false;          // Requested by the leader's autopilot rather than an operator.
 
     bool operator==(const MembershipChange&) const = default;
 };
 
-// A newcomer that catches up, in rounds (§4.2.1).
+// A new server that catches up in rounds before it becomes a voter (dissertation §4.2.1).
 struct CatchUp {
     NodeId server{};
     std::uint32_t round = 1;
-    Index target = 0;  // The leader's last index when the round began.
-    Micros began = 0;  // On the leader's clock.
+    Index target = 0;  // The leader's last index at the start of the round.
+    Micros began = 0;  // The start of the round.
     bool caught_up = false;
 };
 
-// A change of the voters that waits for its newcomers.
+// A change of voters that is waiting for its new servers to catch up.
 struct ChangeUnderWay {
     Configuration target{};
-    bool joint = false;
+    bool joint = false;  // Whether it will go through joint consensus.
     std::vector<CatchUp> newcomers{};
 };
 
-// A leadership transfer under way (§3.10).
+// A leadership transfer in progress (dissertation §3.10).
 struct Transfer {
     NodeId target{};
-    Micros until = 0;   // Given up then.
-    bool told = false;  // TimeoutNow was sent.
+    Micros until = 0;   // When it is aborted.
+    bool told = false;  // Whether TimeoutNow has been sent.
 };
 
-// A read that waits to be confirmed (§6.4).
+// A read that is waiting for the leader to confirm its leadership (dissertation §6.4).
 struct PendingRead {
-    std::uint64_t read = 0;
-    NodeId from{};            // The follower that asks for it, or this server itself.
-    Index index = 0;          // commitIndex when it came.
-    std::uint64_t round = 0;  // Confirmed once a majority answers it; 0: waits for the own term.
+    std::uint64_t read = 0;  // Its identifier on the server `from`.
+    NodeId from{};           // The follower that forwarded it, or the leader itself.
+    Index index = 0;         // readIndex.
+    // The round that a majority must reply to; 0 until the leader commits an entry of its term.
+    std::uint64_t round = 0;
 };
 
 struct Leader {
     static constexpr std::size_t kRoundsKept = 16;
 
-    std::vector<Progress> progress{};  // Of every other member, in order of id.
-    std::vector<NodeId> votes{};       // Those that elected it, in order of arrival.
+    std::vector<Progress> progress{};  // One per other member, sorted by id.
+    std::vector<NodeId> votes{};       // The servers that elected it, in order of arrival.
     Micros since_heartbeat = 0;
-    std::uint64_t round = 0;  // Rounds of heartbeats or appends begun in this term.
-    Index held_back = 0;      // The last index that CommitHeldBack was said about.
+    // The current heartbeat round, counted from 1 in each term. Requests carry it and replies echo
+    // it, which tells the leader how recent a reply is.
+    std::uint64_t round = 0;
+    Index held_back = 0;  // The index in the last CommitHeldBack event, to avoid repeating it.
 
-    // When each of the last rounds began, by its number modulo their count.
-    std::array<Micros, kRoundsKept> began{};
-    // CheckQuorum looks again then.
-    Micros quorum_due = 0;
-    // Rounds before this one grant no lease: the options were others.
+    // The start times of the most recent rounds, indexed by round % kRoundsKept.
+    std::array<Micros, kRoundsKept> round_start{};
+    Micros quorum_due = 0;  // When CheckQuorum runs next.
+    // Earlier rounds do not support a lease, because the timing options have changed since.
     std::uint64_t lease_from_round = 0;
-    // TimeoutNow was sent in this term; however late it arrives, it ends the leader's lease.
-    bool handed_over = false;
-    // Until then leases can be out that no progress tells of: those that earlier leaders granted,
-    // or the one of a member that has left since.
+    bool sent_timeout_now = false;  // If so, there is no lease for the rest of the term.
+    // The expiry of follower leases that `progress` does not track: those granted by earlier
+    // leaders, or held by a removed member.
     Micros older_leases_until = 0;
-    NodeId left_with_lease{};  // That member; nobody: the leases are earlier leaders'.
-    // A commit waits for leases until then; 0: none does.
-    Micros commit_again_at = 0;
+    NodeId removed_lease_holder{};  // That member, or NodeId{} for earlier leaders' leases.
+    Micros commit_again_at = 0;     // When to retry a commit that a lease blocks; 0 if none is.
 
     std::optional<Transfer> transfer{};
     std::optional<ChangeUnderWay> change{};
     std::vector<PendingRead> reads{};  // In order of arrival.
 
-    // Null if that server is no other member.
+    void StartRound(Micros now) {
+        round += 1;
+        round_start.at(round % kRoundsKept) = now;
+    }
+
+    // Returns the Progress of `follower`, or null if it is the leader itself or not a member.
     [[nodiscard]] const Progress* Of(NodeId follower) const {
-        for (const Progress& one : progress) {
-            if (one.id == follower) return &one;
-        }
-        return nullptr;
+        const auto found = std::ranges::lower_bound(progress, follower, {}, &Progress::id);
+        return found != progress.end() && found->id == follower ? &*found : nullptr;
     }
 };
 

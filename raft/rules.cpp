@@ -1,7 +1,8 @@
-// The names of the rules that can be broken.
+// The identifier, name and description of each injectable bug.
 #include "raft/rules.h"
 
 #include <algorithm>
+
 #include "raft/check.h"
 
 namespace raft {
@@ -9,9 +10,9 @@ namespace raft {
 namespace {
 
 struct RuleNames {
-    const char* row;
-    const char* belief;
-    Words sentence;
+    const char* id;
+    const char* name;
+    Words description;
 };
 
 RuleNames AllNamesOf(Rule rule) {
@@ -92,7 +93,7 @@ RuleNames AllNamesOf(Rule rule) {
     RAFT_CHECK(false);
 }
 
-bool SameLetters(std::string_view a, std::string_view b) {
+bool EqualIgnoringCase(std::string_view a, std::string_view b) {
     const auto lower = [](char c) {
         return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
     };
@@ -103,15 +104,15 @@ bool SameLetters(std::string_view a, std::string_view b) {
 }  // namespace
 
 const char* RowOf(Rule rule) {
-    return AllNamesOf(rule).row;
+    return AllNamesOf(rule).id;
 }
 
 const char* NameOf(Rule rule) {
-    return AllNamesOf(rule).belief;
+    return AllNamesOf(rule).name;
 }
 
 Words BeliefOf(Rule rule) {
-    return AllNamesOf(rule).sentence;
+    return AllNamesOf(rule).description;
 }
 
 bool GuardsLiveness(Rule rule) {
@@ -123,7 +124,8 @@ bool GuardsLiveness(Rule rule) {
 std::optional<Rule> RuleNamed(std::string_view word) {
     for (std::size_t i = 0; i < kRules; ++i) {
         const auto rule = static_cast<Rule>(i);
-        if (SameLetters(word, RowOf(rule)) || SameLetters(word, NameOf(rule))) return rule;
+        if (EqualIgnoringCase(word, RowOf(rule)) || EqualIgnoringCase(word, NameOf(rule)))
+            return rule;
     }
     return std::nullopt;
 }

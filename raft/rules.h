@@ -1,7 +1,7 @@
-// The switches of "break this rule": wrong beliefs about Raft, each off unless asked for.
+// The injectable bugs: 24 common mistakes in Raft implementations, all disabled by default.
 //
-// Every one is one named check at one place; grep for its enumerator to find the line of the rule
-// that it breaks. The rows G1 to G24 are those of the scenarios' `covers`.
+// Each enumerator names the rule that its bug violates; search for it to find the guard line. Its
+// comment gives the bug's identifier and name in scripts, and what the buggy server does.
 #pragma once
 
 #include <cstddef>
@@ -14,35 +14,35 @@
 namespace raft {
 
 enum class Rule : std::uint8_t {
-    kCommitOwnTermOnly,     // G1: believes that a majority of replicas is enough, whatever term.
-    kVoteForUpToDateLog,    // G2: believes that a vote needs no look at the log.
-    kVoteOnDisk,            // G3: believes that votedFor need not be on disk.
-    kAnswerAfterDisk,       // G4: believes that a follower may answer before its write is done.
-    kTruncateOnConflict,    // G5: believes in dropping all after prev, then appending.
-    kHeartbeatResetsTimer,  // G6: believes that only granting a vote resets the timer.
-    kRandomTimeouts,        // G7: believes that equal election timeouts are fine.
-    kNoopIsAnEntry,         // G8: believes that the no-op is just an empty heartbeat.
-    kJointConsensus,        // G9: believes in switching the configuration in one step.
-    kConfirmLeadership,     // G10: believes that a leader may answer reads from its own state.
-    kBoundClockDrift,       // G11: believes that a lease needs no bound on clock drift.
-    kChangeAfterOwnCommit,  // G12: believes that a change needs no committed entry of the term.
-    kApplyCommittedOnly,    // G13: believes in applying as soon as appended.
-    kRetryInSession,        // G14: believes in retrying without a session.
-    kCommitOnlyMatched,     // G15: believes in committing as far as the own log reaches.
-    kReadAfterOwnCommit,    // G16: believes that a new leader may answer reads at once.
-    kCheckHeartbeats,       // G17: believes that a heartbeat needs no check, just a yes.
-    kDropAfterConflict,     // G18: believes in replacing the conflicting entry, and only that.
-    kAnswersOfThisTerm,     // G19: believes that an answer counts, however old it is.
-    kLeaveWhenCommitted,    // G20: believes that a leader that is removed must go at once.
-    kOneVoteATerm,          // G21: believes that every candidate can have a vote.
-    kLastTermFirst,         // G22: believes that the longer log wins, whatever the last terms.
-    kRefusalKeepsTimer,     // G23: believes that any request for a vote restarts the timer.
-    kObeyNoOldLeader,       // G24: believes in taking entries from a leader of an earlier term.
+    kCommitOwnTermOnly,     // G1 count-old-terms: commits earlier terms by counting replicas.
+    kVoteForUpToDateLog,    // G2 vote-without-log-check: skips the up-to-date check.
+    kVoteOnDisk,            // G3 forget-vote: does not persist votedFor.
+    kAnswerAfterDisk,       // G4 answer-before-disk: acknowledges before persisting.
+    kTruncateOnConflict,    // G5 always-truncate: deletes all entries after prevLogIndex.
+    kHeartbeatResetsTimer,  // G6 ignore-heartbeats: leader contact does not reset the timer.
+    kRandomTimeouts,        // G7 equal-timeouts: does not randomize election timeouts.
+    kNoopIsAnEntry,         // G8 noop-as-heartbeat: sends a heartbeat instead of the no-op.
+    kJointConsensus,        // G9 switch-at-once: skips the joint configuration.
+    kConfirmLeadership,     // G10 read-own-state: reads without confirming leadership.
+    kBoundClockDrift,       // G11 lease-without-drift-bound: ignores clock drift.
+    kChangeAfterOwnCommit,  // G12 change-before-commit: reconfigures before its first commit.
+    kApplyCommittedOnly,    // G13 apply-when-appended: applies uncommitted entries.
+    kRetryInSession,        // G14 retry-without-session: clients retry without a session.
+    kCommitOnlyMatched,     // G15 commit-own-log: commits beyond the last new entry.
+    kReadAfterOwnCommit,    // G16 read-before-commit: serves reads before its first commit.
+    kCheckHeartbeats,       // G17 heartbeat-without-check: skips the consistency check.
+    kDropAfterConflict,     // G18 keep-after-conflict: keeps the entries after a conflict.
+    kAnswersOfThisTerm,     // G19 count-old-answers: accepts replies from earlier terms.
+    kLeaveWhenCommitted,    // G20 leave-at-once: steps down before its removal is committed.
+    kOneVoteATerm,          // G21 vote-for-all: votes more than once in a term.
+    kLastTermFirst,         // G22 longer-log-wins: compares logs by length alone.
+    kRefusalKeepsTimer,     // G23 refusal-restarts-timer: a rejected vote resets the timer.
+    kObeyNoOldLeader,       // G24 obey-old-leader: accepts AppendEntries from a stale term.
 };
 
 constexpr std::size_t kRules = 24;
 
-// Which rules are broken; none to begin with.
+// The set of rules that a server violates, that is, its enabled bugs. Initially empty.
 class Rules {
   public:
     [[nodiscard]] bool Broken(Rule rule) const { return (broken_ & Bit(rule)) != 0; }
@@ -61,15 +61,15 @@ class Rules {
     std::uint32_t broken_ = 0;
 };
 
-// "G1".
+// Returns the bug's identifier, such as "G1".
 [[nodiscard]] const char* RowOf(Rule rule);
-// The wrong belief as a word of the command language: "count-old-terms".
+// Returns the bug's name, such as "count-old-terms".
 [[nodiscard]] const char* NameOf(Rule rule);
-// The same belief as a sentence.
+// Returns a one-sentence, translatable description of the bug.
 [[nodiscard]] Words BeliefOf(Rule rule);
-// Whether what it prevents is a standstill, not a wrong answer (G6, G7, G8, G20, G23).
+// Whether violating the rule costs liveness rather than safety.
 [[nodiscard]] bool GuardsLiveness(Rule rule);
-// By row or by name, whatever the case of its letters.
+// Looks up a bug by identifier or name, ignoring case. Returns nullopt if there is none.
 [[nodiscard]] std::optional<Rule> RuleNamed(std::string_view word);
 
 }  // namespace raft

@@ -26,7 +26,7 @@ Phrase NameOf(EntryId id) {
 
 // The first index in [first, last] at which both logs have one term, but not one entry, or not one
 // term before it; 0: none. REQUIRES: `log` holds all of them.
-RAFT_FLAT Index FirstMismatch(const Log& log, const Log& theirs, Index first, Index last) {
+Index FirstMismatch(const Log& log, const Log& theirs, Index first, Index last) {
     first = std::max(first, theirs.first_index());
     last = std::min(last, theirs.last_index());
     if (first > last) return 0;

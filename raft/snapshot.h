@@ -1,8 +1,5 @@
-// A snapshot: the state machine as it was after one entry, in place of the log up to there.
-//
-// Rule:   §5.1: last included index and term serve the consistency check and the vote check; the
-//         latest configuration goes with it (§5, Fig. 5.2), and so do the client sessions, which
-//         are part of the machine's state (§6.3).
+// Snapshot: the state machine as of one log entry, replacing the log up to that entry (§7, Figure
+// 12; dissertation §5.1).
 #pragma once
 
 #include <memory>
@@ -13,13 +10,14 @@
 
 namespace raft {
 
-// Never changes once made, so that servers, messages and disks share it.
+// Immutable once created, so that servers, messages and disks can share it.
 struct Snapshot {
-    EntryId last_included{};
-    // The latest configuration as of that entry, and the index of its entry (0: the initial one).
+    EntryId last_included{};  // lastIncludedTerm and lastIncludedIndex.
+    // The latest configuration as of that entry, and its log index (0 for the initial one). For a
+    // configuration received in InstallSnapshot, the index is lastIncludedIndex.
     std::shared_ptr<const Configuration> configuration{};
     Index configuration_index = 0;
-    // The machine's state (StateMachine::Save). Never null.
+    // The output of StateMachine::Save, including client sessions. Never null.
     std::shared_ptr<const std::string> data{};
 };
 

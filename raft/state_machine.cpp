@@ -1,4 +1,4 @@
-// Executing commands, once each.
+// Command execution with duplicate detection, and the snapshot format.
 #include "raft/state_machine.h"
 
 #include <algorithm>
@@ -12,7 +12,7 @@ namespace raft {
 
 namespace {
 
-// The number that a value stands for; a value that is none counts as 0, as does an absent one.
+// Parses a value as an integer. An empty or non-numeric value counts as 0.
 std::int64_t NumberIn(const std::string& value) {
     std::int64_t number = 0;
     const char* const end = value.data() + value.size();
@@ -20,17 +20,17 @@ std::int64_t NumberIn(const std::string& value) {
     return error == std::errc{} && stop == end ? number : 0;
 }
 
-// Wraps instead of overflowing: every server must come to the same value.
+// Wraps on overflow, so that the result is defined and the same on every server.
 std::int64_t Sum(std::int64_t a, std::int64_t b) {
     return static_cast<std::int64_t>(static_cast<std::uint64_t>(a) + static_cast<std::uint64_t>(b));
 }
 
-// ---- As text ----
+// ---- Snapshot format: one line per key, then one per session ----
 //
 //     x=1
 //     C1 serial=3 used=7 value=1
 //
-// A space tells a session from a value, so names and values write theirs as "\s".
+// Only session lines contain spaces; a space in a key or value is escaped as "\s".
 
 struct Escape {
     char plain;
@@ -51,7 +51,7 @@ std::string& AppendEscaped(std::string& escaped, const std::string& text) {
     return escaped;
 }
 
-std::optional<std::string> Plain(std::string_view escaped) {
+std::optional<std::string> Unescaped(std::string_view escaped) {
     std::string text;
     for (std::size_t i = 0; i < escaped.size(); ++i) {
         if (escaped[i] != '\\') {
@@ -68,14 +68,14 @@ std::optional<std::string> Plain(std::string_view escaped) {
     return text;
 }
 
-// Takes the text up to the next `stop` (or all of it) off the front.
+// Removes and returns the text before the next `stop` (or all of it), and skips the `stop`.
 std::string_view TakeUpTo(std::string_view& text, char stop) {
     const std::string_view taken = text.substr(0, text.find(stop));
     text.remove_prefix(std::min(text.size(), taken.size() + 1));
     return taken;
 }
 
-// "serial=3", with this name; nothing if it is anything else.
+// Parses `name` followed by a number, as in "serial=3". Returns nullopt for anything else.
 template <class Number>
 std::optional<Number> NumberNamed(std::string_view name, std::string_view text) {
     if (!text.starts_with(name)) return std::nullopt;
@@ -86,7 +86,7 @@ std::optional<Number> NumberNamed(std::string_view name, std::string_view text) 
     return number;
 }
 
-// The rest of a session's line, behind its client.
+// Parses the part of a session line that follows the client id.
 std::optional<StateMachine::Session> SessionIn(std::string_view line) {
     constexpr std::string_view kValue = "value=";
     const auto serial = NumberNamed<std::uint64_t>("serial=", TakeUpTo(line, ' '));
@@ -95,7 +95,7 @@ std::optional<StateMachine::Session> SessionIn(std::string_view line) {
     StateMachine::Session session{*serial, std::nullopt, *used};
     if (line.empty()) return session;
     if (!line.starts_with(kValue)) return std::nullopt;
-    session.last_value = Plain(line.substr(kValue.size()));
+    session.last_value = Unescaped(line.substr(kValue.size()));
     if (!session.last_value.has_value()) return std::nullopt;
     return session;
 }
@@ -107,9 +107,8 @@ ApplyResult StateMachine::Apply(Index index, const Entry& entry, std::size_t ses
     last_applied_ = index;
 
     if (const OpenSession* const open = entry.session()) {
-        // Opened again, it stays as it is: the second opening can be a repetition whose first
-        // answer was lost, and forgetting the serials would execute a repeated command twice
-        // (§6.3).
+        // Reopening keeps the session's state. The request may be a retry, and forgetting the
+        // serial number could execute a command twice (dissertation §6.3).
         const auto [session, opened] = sessions_.try_emplace(open->client);
         if (opened) session->second.last_serial = open->after;
         session->second.last_used = index;
@@ -127,8 +126,7 @@ ApplyResult StateMachine::Apply(Index index, const Entry& entry, std::size_t ses
     if (command->serial == session.last_serial) {
         return {ApplyVerdict::kRepeated, session.last_value};
     }
-    // A client has one command out at a time, so an older serial is a late copy of one that it has
-    // had its answer to.
+    // A client has one outstanding command at a time, so it already has the response to this one.
     if (command->serial < session.last_serial) return {ApplyVerdict::kRepeated, std::nullopt};
     session.last_serial = command->serial;
     session.last_value = Execute(command->operation);
@@ -151,7 +149,7 @@ std::optional<std::string> StateMachine::Execute(const Operation& operation) {
 }
 
 void StateMachine::Expire(std::size_t sessions_max) {
-    // By the order of the log, never by a clock: every server drops the same one (§6.3).
+    // Expiry goes by log index, not by a clock, so that it is deterministic (dissertation §6.3).
     while (sessions_max != 0 && sessions_.size() > sessions_max) {
         const auto oldest = std::min_element(
             sessions_.begin(), sessions_.end(),
@@ -187,8 +185,8 @@ std::optional<StateMachine> StateMachine::Restored(const std::string& text, Inde
         std::string_view line = TakeUpTo(rest, '\n');
         if (line.find(' ') == std::string_view::npos) {
             if (line.find('=') == std::string_view::npos) return std::nullopt;
-            const auto key = Plain(TakeUpTo(line, '='));
-            const auto value = Plain(line);
+            const auto key = Unescaped(TakeUpTo(line, '='));
+            const auto value = Unescaped(line);
             if (!key.has_value() || !value.has_value()) return std::nullopt;
             machine.values_[*key] = *value;
             continue;
@@ -196,12 +194,11 @@ std::optional<StateMachine> StateMachine::Restored(const std::string& text, Inde
         const auto client = NumberNamed<std::uint32_t>("C", TakeUpTo(line, ' '));
         const auto session = SessionIn(line);
         if (!client.has_value() || !session.has_value()) return std::nullopt;
-        // No session can have been used by an entry that is still to come.
+        // A session cannot have been used by an entry after the snapshot.
         if (session->last_used > last) return std::nullopt;
         machine.sessions_[ClientId{*client}] = *session;
     }
-    // There is one text for every machine: another order, a name twice, a number written otherwise
-    // or a line cut short is none.
+    // The format is canonical. This rejects reordered, duplicated or truncated lines.
     if (machine.Save() != text) return std::nullopt;
     return machine;
 }

@@ -1,7 +1,6 @@
-// The key-value machine that the log drives, with client sessions for exactly-once execution.
-//
-// Rule:   §2.1 (the same log gives the same state), §6.3 (sessions, serial numbers, and expiry by
-//         the log's own order, the same on every server).
+// StateMachine is the replicated key-value store (§2), with client sessions that keep a retried
+// command from executing twice (§8; dissertation §6.3). It is deterministic: the same log produces
+// the same state on every server.
 #pragma once
 
 #include <cstddef>
@@ -16,37 +15,36 @@
 namespace raft {
 
 enum class ApplyVerdict : std::uint8_t {
-    kDone,       // Executed now.
-    kRepeated,   // Executed before; the answer is the one of then (§6.3).
-    kExpired,    // Its session is not, or no longer, open: not executed.
-    kNoCommand,  // A no-op, a configuration or the opening of a session.
+    kDone,       // The command was executed.
+    kRepeated,   // A duplicate: not executed. The latest command's cached result is returned.
+    kExpired,    // The client has no open session: not executed.
+    kNoCommand,  // The entry is a no-op, a configuration or OpenSession.
 };
 
 struct ApplyResult {
     ApplyVerdict verdict = ApplyVerdict::kNoCommand;
-    std::optional<std::string> value{};  // The key's value afterwards; nothing when deleted.
+    std::optional<std::string> value{};  // The key's value after the command, if there is one.
 };
 
 class StateMachine {
   public:
-    // Takes the entry at `index`. Entries must come in order, without gaps.
-    // `sessions_max` is how many sessions stay open, the last used ones; 0 keeps all.
+    // Applies `entry`. Beyond `sessions_max` sessions (0 is unlimited), the least recently used one
+    // expires. REQUIRES: index == last_applied() + 1.
     ApplyResult Apply(Index index, const Entry& entry, std::size_t sessions_max);
 
-    // The whole state as text, one record a line, the same on every server (§5.1); last_applied is
-    // not part of it.
+    // Serializes the values and sessions, but not last_applied(), as canonical text for a snapshot.
     [[nodiscard]] std::string Save() const;
-    // The machine that Save wrote, having applied up to `last`; nothing if the text is none. The
-    // empty text is the empty machine.
+    // Parses the output of Save and sets last_applied() to `last`. Returns nullopt if `text` is
+    // malformed. Empty text yields an empty store.
     [[nodiscard]] static std::optional<StateMachine> Restored(const std::string& text, Index last);
 
     [[nodiscard]] Index last_applied() const { return last_applied_; }
     [[nodiscard]] const std::map<std::string, std::string>& values() const { return values_; }
 
     struct Session {
-        std::uint64_t last_serial = 0;
-        std::optional<std::string> last_value{};
-        Index last_used = 0;
+        std::uint64_t last_serial = 0;  // The serial number of the latest command executed.
+        std::optional<std::string> last_value{};  // Its result, cached for retries.
+        Index last_used = 0;                      // The log index of the session's latest entry.
 
         bool operator==(const Session&) const = default;
     };

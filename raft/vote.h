@@ -1,6 +1,5 @@
-// Whether a server grants its vote. Pure: reads a ballot and a candidacy, changes nothing.
-//
-// Rule:   Fig. 3.1, "RequestVote RPC: Receiver implementation"; argued in §3.4 and §3.6.1.
+// The vote rule as a pure function (Figure 2, RequestVote RPC; §5.2, §5.4.1; dissertation §3.4,
+// §3.6.1). Node::HandleRequestVote applies it.
 #pragma once
 
 #include <cstdint>
@@ -11,43 +10,41 @@
 
 namespace raft {
 
-// The part of a server's state that decides a vote. Term and vote are persisted before any reply
-// leaves the server (§3.8): a restart must not let it vote twice in one term.
+// The part of the voter's state that decides a vote.
 struct Ballot {
     Term current_term = 0;
     std::optional<NodeId> voted_for{};
     EntryId last_entry{};
 };
 
-// What a candidate asks with.
+// The arguments of RequestVote.
 struct Candidacy {
-    NodeId candidate{};
+    NodeId candidate{};  // candidateId
     Term term = 0;
-    EntryId last_entry{};
+    EntryId last_entry{};  // lastLogTerm and lastLogIndex
 };
 
-// The reason has a name, not just a bool: the screen explains it and scripts quote it.
+// The outcome of a vote request. Everything but kGranted is a reason for rejecting it.
 enum class VoteVerdict : std::uint8_t {
     kGranted,
-    kStaleTerm,
-    kAlreadyVoted,
-    kLogBehind,
-    kLogShorter,   // Of a later term, but shorter, where a voter asks for both.
-    kLeaderHeard,  // A leader was heard within the minimum election timeout (§4.2.3).
-    kLeaderNamed,  // That is longer ago, but its own timer still runs (Trust::kOwnTimer).
-    kLeads,        // The judge leads itself (§4.2.3).
-    kRestarted,  // The judge began anew within that time: what it promised is forgotten (§6.4.1).
+    kStaleTerm,     // term < currentTerm (§5.1).
+    kAlreadyVoted,  // votedFor is another candidate (§5.2).
+    kLogBehind,     // The candidate's log is less up-to-date (§5.4.1).
+    kLogShorter,    // Its last term is later, but it is shorter (NodeOptions::vote_needs_both).
+    // Leader stickiness (§6; dissertation §4.2.3); see Node::KeepsToLeader.
+    kLeaderHeard,  // The voter heard from a leader within the minimum election timeout.
+    kLeaderNamed,  // The voter knows a leader and its timer has not expired (Trust::kOwnTimer).
+    kLeads,        // The voter is the leader.
+    kRestarted,    // The voter restarted within that timeout, and a lease may depend on it.
 };
 
-// REQUIRES: candidacy.term <= ballot.current_term. A higher term first makes the receiver adopt it
-// and forget its vote (Fig. 3.1, "Rules for Servers: All Servers").
-// Whether a leader is heard is judged before (Node::KeepsToLeader): it can keep the term from
-// rising. `needs_both` is NodeOptions::vote_needs_both.
+// Decides a vote, disregarding leader stickiness. `needs_both` is NodeOptions::vote_needs_both.
+// REQUIRES: candidacy.term <= ballot.current_term, because a higher term is adopted first.
 [[nodiscard]] VoteVerdict JudgeVote(const Ballot& ballot, const Candidacy& candidacy,
                                     const Rules& rules = {}, bool needs_both = false);
 
-// The question before the question (§9.6): would it grant, in the candidacy's term? A vote given in
-// an earlier term does not count, and any term may be asked about.
+// Decides a pre-vote: the verdict that JudgeVote would return after adopting candidacy.term, which
+// may be any term (dissertation §9.6).
 [[nodiscard]] VoteVerdict JudgePreVote(const Ballot& ballot, const Candidacy& candidacy,
                                        const Rules& rules = {}, bool needs_both = false);
 

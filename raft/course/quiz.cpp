@@ -433,7 +433,7 @@ void AskAboutLog(const Handled& handled, const AppendJudged& judged, std::vector
 }
 
 void AskAboutCommit(const Handled& handled, const AppendJudged& judged, std::vector<Quiz>& asked) {
-    const Index leaders = std::get<AppendEntries>(handled.message.body).commit;
+    const Index leaders = std::get<AppendEntries>(handled.message.body).leader_commit;
     const Index before = handled.before.commit_index();
     const Index right = handled.after.commit_index();
     // Where the leader names nothing new, what has just been appended may tempt all the same.

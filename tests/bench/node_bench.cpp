@@ -57,7 +57,8 @@ class BareCluster {
         while (node.HasReady()) {
             node.TakeReady(ready_);
             for (Message& message : ready_.messages) queue_.push_back(std::move(message));
-            for (Message& message : ready_.promises) queue_.push_back(std::move(message));
+            for (Message& message : ready_.messages_after_persist)
+                queue_.push_back(std::move(message));
             if (ready_.apply_last != 0) node.Applied(ready_.apply_last);
             if (!ready_.must_save()) return;
             node.Saved(ready_.write_number);

@@ -215,7 +215,7 @@ TEST_CASE("paper 6, §4.1: a server goes by the latest configuration in its log,
     AppendEntries append;
     append.prev = {1, 1};
     append.entries = Entries({{1, Members({kNew, kOld, {}})}});
-    append.commit = 1;
+    append.leader_commit = 1;
     append.round = 1;
 
     server.Step({S2, S1, 1, append});

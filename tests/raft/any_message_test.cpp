@@ -71,7 +71,7 @@ class Liar {
     AppendEntries SomeAppend(const Node& node) {
         AppendEntries append;
         append.prev = SomeEntry(node);
-        append.commit = Near(node.log().last_index());
+        append.leader_commit = Near(node.log().last_index());
         append.round = AnyNumber();
         append.lease = static_cast<Micros>(AnyNumber());
         append.lease_since = static_cast<Micros>(Near(static_cast<std::uint64_t>(node.clock())));

@@ -63,7 +63,7 @@ Server FollowerOfS1() {
 Message Grant(Micros length, Micros since) {
     AppendEntries append;
     append.prev = {1, 1};
-    append.commit = 1;
+    append.leader_commit = 1;
     append.round = 1;
     append.lease = length;
     append.lease_since = since;

@@ -212,7 +212,8 @@ class Server {
         }
         reads.insert(reads.end(), ready.reads.begin(), ready.reads.end());
         if (ready.restore) machine = Restored(*ready.snapshot);
-        for (const Message& promise : ready.promises) promises_.emplace_back(handed_out_, promise);
+        for (const Message& promise : ready.messages_after_persist)
+            promises_.emplace_back(handed_out_, promise);
         if (ready.apply_last != 0) {
             for (Index i = ready.apply_first; i <= ready.apply_last; ++i) {
                 machine.Apply(i, node.log().At(i), 0);

@@ -205,7 +205,7 @@ TEST_CASE("lease: is void during a transfer, and for good once the target was to
     told.Heartbeat();
     AnswerRound(told, {S2, S3});
     told.Transfer(S2);
-    REQUIRE(told.node.leading()->handed_over);
+    REQUIRE(told.node.leading()->sent_timeout_now);
     CHECK_FALSE(told.node.LeaseLeft().has_value());
     told.Tick(500);
     AnswerRound(told, {S3});

@@ -76,13 +76,13 @@ TEST_CASE("progress: a refused probe goes back, but never to matchIndex or below
     Progress progress = At(ProgressState::kProbe, 4, 9);
     progress.OnSent(9);
 
-    progress.OnRefused(7);
+    progress.OnRejected(7);
 
     CHECK(progress.state == ProgressState::kProbe);
     CHECK(progress.next == 7);
     CHECK(progress.MaySend(0));
 
-    progress.OnRefused(1);
+    progress.OnRejected(1);
 
     CHECK(progress.next == 5);
 }
@@ -91,7 +91,7 @@ TEST_CASE("progress: a refusal while replicating starts again right after the ma
     Progress progress = At(ProgressState::kReplicate, 4, 9);
     progress.OnSent(9);
 
-    progress.OnRefused(7);
+    progress.OnRejected(7);
 
     CHECK(progress.state == ProgressState::kProbe);
     CHECK(progress.next == 5);
@@ -102,32 +102,32 @@ TEST_CASE("progress: a refusal while replicating starts again right after the ma
 
 TEST_CASE("progress: an acknowledgement of something new ends the doubt") {
     Progress progress = At(ProgressState::kReplicate, 4, 9);
-    progress.doubted = true;
+    progress.needs_resend = true;
 
     progress.OnAccepted(4);
-    CHECK(progress.doubted);
+    CHECK(progress.needs_resend);
     progress.OnAccepted(6);
-    CHECK_FALSE(progress.doubted);
+    CHECK_FALSE(progress.needs_resend);
 }
 
 TEST_CASE("progress: what is in flight can be given up and sent again") {
     Progress progress = At(ProgressState::kReplicate, 4, 5);
     progress.OnSent(8);
-    progress.doubted = true;
+    progress.needs_resend = true;
 
-    progress.SendAgain();
+    progress.BecomeProbe();
 
     CHECK(progress.state == ProgressState::kProbe);
     CHECK(progress.next == 5);
     CHECK(progress.match == 4);
     CHECK(progress.inflight.empty());
-    CHECK_FALSE(progress.doubted);
+    CHECK_FALSE(progress.needs_resend);
 }
 
 TEST_CASE("progress: a refusal that names a later index still goes one back") {
     Progress progress = At(ProgressState::kProbe, 0, 6);
 
-    progress.OnRefused(40);
+    progress.OnRejected(40);
 
     CHECK(progress.next == 5);
 }
@@ -150,7 +150,7 @@ TEST_CASE("progress: whatever happens, match stays below next and never falls") 
                 progress.OnAccepted(std::min(index, progress.next + 2));
                 break;
             default:
-                if (progress.next > progress.match + 1) progress.OnRefused(index);
+                if (progress.next > progress.match + 1) progress.OnRejected(index);
                 break;
         }
         REQUIRE(progress.match >= before);

@@ -64,13 +64,13 @@ TEST_CASE("ready: several changes between two takings are one write") {
     CHECK(ready.first_changed == Index{1});
     REQUIRE(ready.entries.size() == 3);
     CHECK(ready.entries[1].term == 2);
-    CHECK(ready.promises.size() == 3);
+    CHECK(ready.messages_after_persist.size() == 3);
     CHECK_FALSE(ready.events.empty());
 
     node.TakeReady(ready);
 
     CHECK_FALSE(ready.must_save());
-    CHECK(ready.promises.empty());
+    CHECK(ready.messages_after_persist.empty());
     CHECK(ready.entries.empty());
     CHECK(ready.events.empty());
 }

@@ -139,9 +139,9 @@ TEST_CASE("commit: the leader's next messages carry it") {
     server.Step(Accept({S3, S1, 1}, 1));
 
     server.Heartbeat();
-    CHECK(SentTo(server, S2).at(0).commit == 1);
+    CHECK(SentTo(server, S2).at(0).leader_commit == 1);
     server.Propose(Put("x", "1"));
-    CHECK(SentTo(server, S2).at(0).commit == 1);
+    CHECK(SentTo(server, S2).at(0).leader_commit == 1);
 }
 
 TEST_CASE("proposal: gets the next index in the leader's term, and goes out at once") {
@@ -358,7 +358,7 @@ TEST_CASE("lost disk: who refuses what it acknowledged before the message was se
     server.Step(RefuseRound({S2, S1, 9}, {.prev_index = 4, .conflict_index = 1}, 2));
 
     CHECK(ReasonOf(server) == ProgressReason::kLost);
-    CHECK(server.Events<ProgressJudged>()[0].refused == 4);
+    CHECK(server.Events<ProgressJudged>()[0].rejected_index == 4);
     CHECK(server.ProgressOf(S2).match == 0);
     CHECK(server.ProgressOf(S2).next == 1);
     // With the next round it is probed like a new one, and gets all of the log.

@@ -132,7 +132,7 @@ TEST_CASE("chunks: a round without an answer sends the chunk again, one later") 
     const auto heartbeats = BodiesTo<AppendEntries>(S2, server.out);
     REQUIRE(heartbeats.size() == 1);
     CHECK(heartbeats[0].prev == EntryId{});
-    CHECK(heartbeats[0].commit == 0);
+    CHECK(heartbeats[0].leader_commit == 0);
     CHECK(heartbeats[0].round == server.node.leading()->round);
 
     server.Heartbeat();

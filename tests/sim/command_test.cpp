@@ -99,7 +99,7 @@ TEST_CASE("commands: injected messages are compared field by field, shared parts
                      [&](Message& message) {
                          append(message).prev = {1, 2};
                      },
-                     [&](Message& message) { append(message).commit = 2; },
+                     [&](Message& message) { append(message).leader_commit = 2; },
                      [&](Message& message) { append(message).round = 5; },
                      [&](Message& message) { append(message).lease = 1; },
                      [&](Message& message) { append(message).lease_since = 1; },

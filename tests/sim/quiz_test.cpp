@@ -151,7 +151,7 @@ std::string WhyRefused(const Node& follower, const Message& message) {
 
 void JudgeRefused(const Node& follower, const Message& message, const std::vector<Quiz>& asked) {
     const bool stale = message.term < follower.current_term();
-    const Index leaders = std::get<AppendEntries>(message.body).commit;
+    const Index leaders = std::get<AppendEntries>(message.body).leader_commit;
     const bool tempts = !stale && leaders > follower.commit_index();
     CHECK(Answer(asked, kWhy).value_or("") == "I refuse / " + WhyRefused(follower, message));
     CHECK_FALSE(Answer(asked, kLog).has_value());
@@ -201,12 +201,13 @@ void JudgeAccepted(const Node& follower, const Message& message, const std::vect
     if (prev < log.last_index() && shown && !settled) CHECK(afterwards.has_value());
 
     // 5.
-    const Index known = std::min(request.commit, at);
+    const Index known = std::min(request.leader_commit, at);
     const bool moves = known > follower.commit_index();
     if (commit.has_value()) {
         CHECK(*commit == (moves ? "Up to entry " + Text(known) : "No further than now"));
     }
-    const bool tempts = request.commit > follower.commit_index() && request.commit > at;
+    const bool tempts =
+        request.leader_commit > follower.commit_index() && request.leader_commit > at;
     if (!settled && tempts) CHECK(commit.has_value());
 }
 

@@ -34,10 +34,10 @@ void ShowNode(std::ostringstream& out, const Node& node) {
         << node.clock() << " timer " << Or(node.UntilTimer()) << " lease " << Or(node.LeaseLeft())
         << " chunks " << Or(node.stored_chunks());
     Show(out, node.log());
-    for (const Answers* votes : {node.candidate(), node.precandidate()}) {
+    for (const VoteReplies* votes : {node.candidate(), node.precandidate()}) {
         if (votes == nullptr) continue;
         for (const NodeId id : votes->granted) out << " yes " << PrintServer(id);
-        for (const NodeId id : votes->refused) out << " no " << PrintServer(id);
+        for (const NodeId id : votes->rejected) out << " no " << PrintServer(id);
     }
     if (node.leading() == nullptr) return;
     out << " round " << node.leading()->round << " beat " << node.leading()->since_heartbeat;

@@ -159,7 +159,7 @@ void Clients::Travel(Simulation& sim, NodeId server, RequestId id) {
                    id);
 }
 
-RAFT_APART void Clients::OnRetry(Simulation& sim, RequestId id) {
+void Clients::OnRetry(Simulation& sim, RequestId id) {
     Request& request = *RequestOf(id);
     request.hops = 0;
     Client& client = ClientOf(request.client);
@@ -251,7 +251,7 @@ void Clients::End(Simulation& sim, Request& request, const Reply& reply) {
 
 // ---- A steady stream ----
 
-RAFT_APART void Clients::OnLoad(Simulation& sim) {
+void Clients::OnLoad(Simulation& sim) {
     constexpr std::uint32_t kWaitingMax = 1000;
     const bool over = load_.ends_at.has_value() && sim.now >= *load_.ends_at;
     if (over) {
@@ -400,12 +400,12 @@ void Clients::Reach(Simulation& sim, NodeId server, RequestId id, Stepping stepp
     FailUnanswered(sim, server, {{id, {}}}, request->cause);
 }
 
-RAFT_APART void Clients::OnAskDue(Simulation& sim, NodeId server, RequestId id, Stepping stepping) {
+void Clients::OnAskDue(Simulation& sim, NodeId server, RequestId id, Stepping stepping) {
     travelling_ -= 1;
     Reach(sim, server, id, stepping);
 }
 
-RAFT_APART void Clients::OnReplyDue(Simulation& sim, Slab<Reply>::Slot slot) {
+void Clients::OnReplyDue(Simulation& sim, Slab<Reply>::Slot slot) {
     travelling_ -= 1;
     OnReply(sim, replies_.Take(slot));
 }
@@ -428,8 +428,8 @@ ProposeResult Clients::Propose(Server& server, RequestId id) {
     return server.node_.Propose(request->payload);
 }
 
-RAFT_APART void Clients::AfterRequest(Simulation& sim, Server& server, RequestId id,
-                                      const ProposeResult& result, EventId cause) {
+void Clients::AfterRequest(Simulation& sim, Server& server, RequestId id,
+                           const ProposeResult& result, EventId cause) {
     Request* const request = RequestOf(id);
     if (request == nullptr) return;
     if (request->read.has_value()) return AfterRead(sim, server, *request, cause);
@@ -582,8 +582,7 @@ void Clients::AfterRead(Simulation& sim, Server& server, Request& request, Event
     Answer(sim, reply);
 }
 
-RAFT_APART void Clients::OnReadStates(Simulation& sim, Server& server,
-                                      const std::vector<ReadState>& states) {
+void Clients::OnReadStates(Simulation& sim, Server& server, const std::vector<ReadState>& states) {
     std::vector<Reply> failed;
     for (const ReadState& state : states) {
         const auto waiting =
@@ -603,7 +602,7 @@ RAFT_APART void Clients::OnReadStates(Simulation& sim, Server& server,
     for (const Reply& reply : failed) Answer(sim, reply);
 }
 
-RAFT_APART void Clients::AnswerReads(Simulation& sim, Server& server, EventId cause) {
+void Clients::AnswerReads(Simulation& sim, Server& server, EventId cause) {
     const Index applied = server.machine().last_applied();
     std::vector<WaitingRead> ripe;
     std::erase_if(server.reads_, [&](const WaitingRead& read) {
@@ -810,7 +809,7 @@ void Clients::KeepMadeUp(const Simulation& sim, NodeId server, const raft::Comma
     history_.Abandon(id);
 }
 
-RAFT_APART void Clients::KeepGivens(const Simulation& sim) {
+void Clients::KeepGivens(const Simulation& sim) {
     std::vector<EntryId> known;
     for (const GivenServer& given : sim.givens) {
         for (std::size_t i = 0; i < given.log.size(); ++i) {

@@ -503,7 +503,7 @@ class AnswerSearch {
 };
 
 void Possibilities::Invoke(Invocation&& call) {
-    EmplaceMade(MakeRoom(pending_, 4), [&] { return Pending{std::move(call)}; });
+    MakeRoom(pending_, 4).push_back(Pending{std::move(call)});
 }
 
 const Pending& Possibilities::At(OperationId id) const {

@@ -6,7 +6,7 @@
 
 namespace raft::sim {
 
-RAFT_FLAT void SendMessage(Simulation& sim, Message&& message, EventId cause) {
+void SendMessage(Simulation& sim, Message&& message, EventId cause) {
     const Network::Slot slot = sim.network.Send(std::move(message), sim.now, sim.options);
     Flight& flight = sim.network.at(slot);
     if (flight.link != kNoLink) sim.sightings.Mark(false, TypeOf(flight.message), flight.link);
@@ -63,7 +63,7 @@ void DeliverNow(Simulation& sim, Network::Slot slot, Stepping stepping) {
                      Number(from));
 }
 
-RAFT_APART void LoseMessage(Simulation& sim, Network::Slot slot, LossReason reason, EventId cause) {
+void LoseMessage(Simulation& sim, Network::Slot slot, LossReason reason, EventId cause) {
     NoteSilence(sim, sim.network.at(slot).message,
                 sim.NoteMessage(MessageFate::kLost, sim.network.at(slot), cause, reason));
     sim.network.Remove(slot);

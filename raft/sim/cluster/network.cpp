@@ -88,8 +88,7 @@ Network::Slot Network::Inject(Message message, Micros now) {
     return slot;
 }
 
-RAFT_APART Network::Slot Network::Duplicate(Slot original, Micros now,
-                                            const ClusterOptions& options) {
+Network::Slot Network::Duplicate(Slot original, Micros now, const ClusterOptions& options) {
     const Slot slot = Put(Message(flights_[original].message), flights_[original].link, now);
     const Flight& from = flights_[original];
     Flight& copy = flights_[slot];

@@ -305,7 +305,7 @@ void Server::BeSeen(std::optional<SeenAs> as, const GivenState& state) {
     }
     disk_ = Disk(state.disk);
     node_.Become(state);
-    node_.LendReady().Clear();
+    node_.DiscardReady();
 }
 
 }  // namespace raft::sim

@@ -251,12 +251,7 @@ class Server {
     // ---- For the cluster ----
 
     // A place at the end of the queue, to be filled in.
-    Input& Push() {
-        return EmplaceMade(queue_, [] {
-            Input input;
-            return input;
-        });
-    }
+    Input& Push() { return queue_.emplace_back(); }
     // Begins with the next input; or, with `timer_first`, with a timer that ran out before it came.
     Input& Take(bool timer_first);
     // Done with it.

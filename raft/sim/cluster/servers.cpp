@@ -94,7 +94,7 @@ void Servers::Redraw(Simulation& sim) {
         const NodeId id = server.id();
         server.node_ = Node(id, members->IsMember(id) ? members : FirstOf(sim.shape, id), options,
                             SeedOf(sim.seed, Stream::kServers, Number(id)));
-        server.node_.LendReady().Clear();  // That it has started was told before.
+        server.node_.DiscardReady();  // That it has started was told before.
         if (server.fixed_timer_.has_value()) server.node_.FixElectionTimeout(server.fixed_timer_);
         server.timer_at_.reset();
         server.timer_generation_ += 1;
@@ -237,15 +237,14 @@ void Servers::Stop(Simulation& sim, Server& server) {
     Give(sim, server, Input::Kind::kTransfer, sim.root, Number(heir->id));
 }
 
-RAFT_APART void Servers::StopIfHandedOver(Simulation& sim, Server& server) {
+void Servers::StopIfHandedOver(Simulation& sim, Server& server) {
     const Leader* const leader = server.node().leading();
     // Its heir may need its vote, which waits for the disk.
     const bool busy = leader != nullptr ? leader->transfer.has_value() : !server.promises().empty();
     if (!busy && server.queued() == 0) EndProcess(sim, server, {.orderly = true}, server.stopping_);
 }
 
-RAFT_APART void Servers::EndProcess(Simulation& sim, Server& server, const LifeEvent& how,
-                                    EventId cause) {
+void Servers::EndProcess(Simulation& sim, Server& server, const LifeEvent& how, EventId cause) {
     sim.Begin();
     const EventId crash = sim.Note(server.id(), cause, how);
     server.stopping_ = 0;
@@ -259,7 +258,7 @@ RAFT_APART void Servers::EndProcess(Simulation& sim, Server& server, const LifeE
     server.LoseVolatile();
     // From here on it shows what its disk holds; what it notes about that is no event.
     server.node_.Restart(server.disk_.durable());
-    server.node_.LendReady().Clear();
+    server.node_.DiscardReady();
     server.timer_at_.reset();
 
     for (const Network::Slot slot : sim.network.Matching({{}, {}, server.id()})) {
@@ -302,7 +301,7 @@ void Servers::WipeDisk(Simulation& sim, Server& server) {
     server.disk_.Wipe();
     server.LoadMachine();
     server.node_.Restart(server.disk_.durable());
-    server.node_.LendReady().Clear();
+    server.node_.DiscardReady();
     sim.Note(server.id(), sim.root, LifeEvent{LifeChange::kWiped, {}});
 }
 
@@ -319,7 +318,7 @@ void Servers::PutOnDisk(Simulation& sim, Server& server, DiskState disk, EventId
         ScheduleTimer(sim, server);
     } else {
         // What it notes before it runs again is no event.
-        server.node_.LendReady().Clear();
+        server.node_.DiscardReady();
     }
     sim.clients.FailUnanswered(sim, server.id(), unanswered, cause);
 }
@@ -363,7 +362,7 @@ bool Servers::TimerStands(Simulation& sim, const Due& due) {
     return false;
 }
 
-RAFT_FLAT void Servers::ScheduleTimer(Simulation& sim, Server& server) {
+void Servers::ScheduleTimer(Simulation& sim, Server& server) {
     server.clock_.Settle(sim.now);
     server.timer_moved_ = false;
     // Mostly it has moved away. At another rate, a moment that far off could be too large to tell.
@@ -384,7 +383,7 @@ void Servers::OnTimerDue(Simulation& sim, Server& server, Stepping stepping) {
     GiveLast(sim, server, Input::Kind::kTimer, 0, 0, stepping);
 }
 
-RAFT_APART void Servers::OnFsyncDone(Simulation& sim, Server& server, Stepping stepping) {
+void Servers::OnFsyncDone(Simulation& sim, Server& server, Stepping stepping) {
     const Write last = server.disk_.Finish();
     const EventId written = NoteWritten(sim, server, last);
     const bool more = server.disk_.outstanding() && sim.options.persist == Drive::kAuto;
@@ -419,8 +418,7 @@ void Servers::NoteNodeEvents(Simulation& sim, Server& server,
     }
 }
 
-RAFT_APART void Servers::Watch(Simulation& sim, Server& server, const raft::Event& event,
-                               EventId id) {
+void Servers::Watch(Simulation& sim, Server& server, const raft::Event& event, EventId id) {
     if (const auto* role = std::get_if<RoleChanged>(&event)) {
         sim.roles_changed += 1;
         server.timer_moved_ = true;

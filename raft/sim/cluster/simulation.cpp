@@ -64,7 +64,7 @@ bool Simulation::StepEvent() {
     return true;
 }
 
-RAFT_FLAT void Simulation::RunSteps(Micros until, std::uint64_t most) {
+void Simulation::RunSteps(Micros until, std::uint64_t most) {
     for (; most > 0 && !agenda.empty() && agenda.next().at <= until; --most) {
         TakeNext(Stepping::kByEvents);
         servers.Drain(*this);
@@ -181,7 +181,7 @@ void Simulation::Settle() {
 
 // ---- Events, each with its cause ----
 
-RAFT_APART void Simulation::Record(std::optional<NodeId> server, EventId cause, EventBody body) {
+void Simulation::Record(std::optional<NodeId> server, EventId cause, EventBody body) {
     events.push_back({last_event, cause, now, server, std::move(body)});
 }
 
@@ -191,7 +191,7 @@ EventId Simulation::NoteInside(NodeId server, EventId cause, const raft::Event& 
     return last_event;
 }
 
-RAFT_APART void Simulation::RecordInside(NodeId server, EventId cause, const raft::Event& event) {
+void Simulation::RecordInside(NodeId server, EventId cause, const raft::Event& event) {
     events.push_back({last_event, cause, now, server, event, options.hidden_rule != 0});
 }
 
@@ -202,8 +202,8 @@ EventId Simulation::NoteMessage(MessageFate fate, const Flight& flight, EventId 
     return last_event;
 }
 
-RAFT_APART void Simulation::RecordMessage(MessageFate fate, const Flight& flight, EventId cause,
-                                          LossReason loss, MessageId original) {
+void Simulation::RecordMessage(MessageFate fate, const Flight& flight, EventId cause,
+                               LossReason loss, MessageId original) {
     // It happens to a message where it leaves, until it reaches its receiver.
     const bool arrived = fate == MessageFate::kDelivered;
     const NodeId where = arrived ? flight.message.to : flight.message.from;
@@ -214,7 +214,7 @@ RAFT_APART void Simulation::RecordMessage(MessageFate fate, const Flight& flight
                       recorded.has_value()});
 }
 
-RAFT_APART void Simulation::CheckSafety(Server& server, const raft::Event& event, EventId id) {
+void Simulation::CheckSafety(Server& server, const raft::Event& event, EventId id) {
     std::array<const Node*, kServersMax> nodes;  // NOLINT(cppcoreguidelines-pro-type-member-init)
     for (std::size_t i = 0; i < servers.size(); ++i) nodes[i] = &servers.all()[i].node();
     const std::size_t before = safety.violations().size();
@@ -222,7 +222,7 @@ RAFT_APART void Simulation::CheckSafety(Server& server, const raft::Event& event
     if (safety.violations().size() > before) NoteViolations(before, id);
 }
 
-RAFT_APART void Simulation::NoteViolations(std::size_t before, EventId cause) {
+void Simulation::NoteViolations(std::size_t before, EventId cause) {
     for (std::size_t i = before; i < safety.violations().size(); ++i) {
         const Violation& violation = safety.violations()[i];
         Note(violation.server, cause,
@@ -261,7 +261,7 @@ Outcome Simulation::Do(const Command& command) {
     return outcome;
 }
 
-RAFT_APART void Simulation::DoScheduled(std::uint64_t number) {
+void Simulation::DoScheduled(std::uint64_t number) {
     const auto found = std::find_if(scheduled.begin(), scheduled.end(),
                                     [&](const Scheduled& s) { return s.number == number; });
     const Scheduled due = *found;

@@ -31,8 +31,8 @@ bool TellsTime(const InputHead& input) {
 
 }  // namespace
 
-RAFT_APART Input& Servers::Give(Simulation& sim, Server& server, Input::Kind kind, EventId cause,
-                                std::uint64_t number) {
+Input& Servers::Give(Simulation& sim, Server& server, Input::Kind kind, EventId cause,
+                     std::uint64_t number) {
     sim.Begin();
     Wake(server);
     Input& input = server.Push();
@@ -54,7 +54,7 @@ void Servers::GiveLast(Simulation& sim, Server& server, Input::Kind kind, EventI
     if (kind != Input::Kind::kMessage) return;
     const auto slot = static_cast<Network::Slot>(number);
     input.number = sim.network.at(slot).id;
-    MoveInto(input.message, std::move(sim.network.at(slot).message));
+    input.message = std::move(sim.network.at(slot).message);
     sim.network.Remove(slot);
 }
 
@@ -70,7 +70,7 @@ void Servers::Drain(Simulation& sim) {
     awake_.clear();
 }
 
-RAFT_APART void Servers::RunStages(Simulation& sim, Server& server) {
+void Servers::RunStages(Simulation& sim, Server& server) {
     while (server.up_ && !server.paused_ && server.stage().has_value()) RunStage(sim, server);
     server.awake_ = false;
 }
@@ -113,8 +113,8 @@ void Servers::RunStage(Simulation& sim, Server& server) {
     if (server.busy_) server.next_stage_ = static_cast<Stage>(static_cast<int>(stage) + 1);
 }
 
-RAFT_FLAT bool Servers::RunAtOnce(Simulation& sim, Server& server, Input::Kind kind, EventId cause,
-                                  std::uint64_t number) {
+bool Servers::RunAtOnce(Simulation& sim, Server& server, Input::Kind kind, EventId cause,
+                        std::uint64_t number) {
     InputHead input{kind, server.clock_.At(sim.now), cause, number};
     if (TimerFires(server, input)) {
         if (input.kind != Input::Kind::kTimer) return false;
@@ -128,7 +128,8 @@ RAFT_FLAT bool Servers::RunAtOnce(Simulation& sim, Server& server, Input::Kind k
         server.node_.Step(sim.network.at(slot).message);
         sim.network.Remove(slot);
     }
-    Ready& ready = server.node_.LendReady();
+    Ready& ready = server.ready_;
+    if (server.node_.HasReady()) server.node_.TakeReady(ready);
     AfterStep(sim, server, input, ready, proposal);
     if (ready.must_save()) PersistStage(sim, server, ready, input.cause);
     SendStage(sim, server, ready, input);
@@ -174,7 +175,7 @@ void Servers::TakeStage(Simulation& sim, Server& server) {
     if (fires) taken.cause = NoteTimer(sim, server);
 }
 
-RAFT_APART EventId Servers::NoteTimer(Simulation& sim, Server& server) {
+EventId Servers::NoteTimer(Simulation& sim, Server& server) {
     const Timer timer = server.node_.NextTimer()->timer;
     const EventId why = timer == Timer::kElection ? WhySilent(server) : server.causes.role;
     return sim.Note(server.id(), why, TimerFired{timer});
@@ -211,8 +212,8 @@ ProposeResult Servers::StepNode(Simulation& sim, Server& server, const InputHead
                                                : TellNode(sim, server, input.kind, input.number);
 }
 
-RAFT_APART ProposeResult Servers::TellNode(Simulation& sim, Server& server, Input::Kind kind,
-                                           std::uint64_t number) {
+ProposeResult Servers::TellNode(Simulation& sim, Server& server, Input::Kind kind,
+                                std::uint64_t number) {
     Node& node = server.node_;
     switch (kind) {
         case Input::Kind::kMessage:
@@ -268,8 +269,7 @@ bool Servers::WritesAtOnce(const Simulation& sim, const Server& server) const {
     return sim.options.clock == Drive::kManual || FsyncOf(sim, server).high == 0;
 }
 
-RAFT_APART void Servers::PersistStage(Simulation& sim, Server& server, const Ready& ready,
-                                      EventId cause) {
+void Servers::PersistStage(Simulation& sim, Server& server, const Ready& ready, EventId cause) {
     if (!ready.must_save()) return;
     if (CrashesAt(sim, server, Stage::kPersist)) return;
     Disk& disk = server.disk_;
@@ -301,7 +301,7 @@ EventId Servers::NoteWritten(Simulation& sim, Server& server, const Write& last)
 void Servers::SendStage(Simulation& sim, Server& server, Ready& ready, InputHead input) {
     std::vector<Promise>& promises = server.promises_;
     const bool written = input.kind == Input::Kind::kWritten;
-    if (!written && ready.messages.empty() && ready.promises.empty()) return;
+    if (!written && ready.messages.empty() && ready.messages_after_persist.empty()) return;
     std::size_t kept = 0;  // Promises that are now on disk: the first ones.
     if (written) {
         while (kept < promises.size() && promises[kept].write_number <= input.number) {
@@ -310,14 +310,15 @@ void Servers::SendStage(Simulation& sim, Server& server, Ready& ready, InputHead
     }
     // A promise waits for the writes before it, and for its turn behind earlier promises.
     const bool wait = server.disk_.outstanding() || kept < promises.size();
-    const bool leaves = kept > 0 || !ready.messages.empty() || (!wait && !ready.promises.empty());
+    const bool leaves =
+        kept > 0 || !ready.messages.empty() || (!wait && !ready.messages_after_persist.empty());
     if (leaves && CrashesAt(sim, server, Stage::kSend)) return;
 
     const EventId cause = input.cause;
     for (std::size_t i = 0; i < kept; ++i) SendMessage(sim, std::move(promises[i].message), cause);
     promises.erase(promises.begin(), promises.begin() + static_cast<std::ptrdiff_t>(kept));
     for (Message& message : ready.messages) SendMessage(sim, std::move(message), cause);
-    for (Message& message : ready.promises) {
+    for (Message& message : ready.messages_after_persist) {
         if (wait) {
             MakeRoom(promises).push_back({server.disk_.last_number(), std::move(message)});
         } else {
@@ -340,7 +341,7 @@ void Servers::ApplyStage(Simulation& sim, Server& server, const Ready& ready) {
     if (!server.reads_.empty()) sim.clients.AnswerReads(sim, server, 0);
 }
 
-RAFT_APART void Servers::ApplyUpTo(Simulation& sim, Server& server, Index last) {
+void Servers::ApplyUpTo(Simulation& sim, Server& server, Index last) {
     StateMachine& machine = server.machine_;
     const Log& log = server.node_.log();
     // What was appended and handed out too early (rule G13 broken) can be gone again.
@@ -369,7 +370,7 @@ void Servers::ApplyOne(Simulation& sim, Server& server, Index index) {
     if (!server.reads_.empty()) sim.clients.AnswerReads(sim, server, id);
 }
 
-RAFT_APART void Servers::RestoreMachine(Simulation& sim, Server& server, const Snapshot& snapshot) {
+void Servers::RestoreMachine(Simulation& sim, Server& server, const Snapshot& snapshot) {
     server.machine_ = MachineIn(&snapshot);
     const EntryId last = snapshot.last_included;
     server.apply_until_ = last.index;
@@ -409,9 +410,9 @@ void Servers::CompactLog(Simulation& sim, Server& server, Index index) {
 }
 
 void Servers::TakeSideEvents(Simulation& sim, Server& server, EventId cause) {
-    Ready& ready = server.node_.LendReady();
+    Ready ready;
+    server.node_.TakeReady(ready);
     NoteNodeEvents(sim, server, ready.events, cause);
-    ready.Clear();
 }
 
 }  // namespace raft::sim

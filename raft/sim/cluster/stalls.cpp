@@ -200,7 +200,7 @@ void StallWatch::WatchHeldBack(const Simulation& sim, const Server& server, Inde
 
 // ---- What does not ----
 
-RAFT_APART void StallWatch::LookForStalls(Simulation& sim, Micros until) {
+void StallWatch::LookForStalls(Simulation& sim, Micros until) {
     while (look_at_ <= until) {
         sim.SetNow(look_at_);  // Nothing has happened since, and nothing has changed.
         look_at_ += kStallAfter;

@@ -140,11 +140,11 @@ class Agenda {
         for (std::size_t i = kWindow - 1; i > 0; --i) place[i] = place[i - 1];
         return place;
     }
-    RAFT_APART void AddToHeap(const Due& due) {
+    void AddToHeap(const Due& due) {
         heap_.push_back(due);
         std::push_heap(heap_.begin(), heap_.end(), Later());
     }
-    RAFT_APART void PopHeap() {
+    void PopHeap() {
         std::pop_heap(heap_.begin(), heap_.end(), Later());
         heap_.pop_back();
         if (heap_.size() > kSoonMax / 2) return;
@@ -153,7 +153,7 @@ class Agenda {
         for (const Due& due : heap_) soon_[end_++] = due;
         heap_.clear();
     }
-    RAFT_APART void Spill() {
+    void Spill() {
         AddToHeap(soon_[kWindow]);
         std::copy(&soon_[kWindow + 1], &soon_[end_], &soon_[kWindow]);
         end_ -= 1;

@@ -93,7 +93,7 @@ class StateSpace::Expansion {
         within(bounds_.crashes, kCrash, 0);
     }
 
-    RAFT_FLAT void Try(Move move, std::uint32_t cost) {
+    void Try(Move move, std::uint32_t cost) {
         for (;; move.torn = true, cost += One(kCrash)) {
             const Effect* const effect = EffectOf(row_[kServers + move.server], move);
             if (effect == nullptr) return;
@@ -257,7 +257,7 @@ class StateSpace::Expansion {
     }
 
     // More messages than may be in flight: one state for each choice of those that stay.
-    RAFT_APART void KeepEachChoice(std::size_t from, const Move& move, bool sought) {
+    void KeepEachChoice(std::size_t from, const Move& move, bool sought) {
         if (chosen_.size() == head_ + bounds_.in_flight) {
             chosen_[0] = head_ + bounds_.in_flight;
             MakeRoom(chosen_.size());

@@ -79,28 +79,28 @@ void Fingerprint::Put(const Message& message) {
 
 // Left out, since the election timer may fire at any time: election_timeout_, election_elapsed_,
 // fixed_timeout_, random_. As the same in every state: initial_. As told by the log's base:
-// snapshot_. As empty between two inputs: ready_, hard_state_changed_, first_unsaved_,
-// snapshot_unsaved_. As deciding nothing: writes_, slice_, slice_first_.
+// snapshot_. As empty between two inputs: ready_, hard_state_unsaved_, first_unsaved_,
+// snapshot_unsaved_. As deciding nothing: last_write_number_, slice_, slice_first_.
 void Fingerprint::Put(const Node& node) {
-    Add(node.id_, node.hard_.term, node.hard_.vote, node.log_, node.commit_index_,
-        node.last_applied_, node.apply_handed_out_, node.saved_index_, node.under_way_.size(),
-        node.state_.index(), node.leader_, *node.configurations_.front().held,
+    Add(node.id_, node.current_term_, node.voted_for_, node.log_, node.commit_index_,
+        node.last_applied_, node.last_applying_, node.saved_index_, node.pending_writes_.size(),
+        node.state_.index(), node.leader_, *node.configurations_.front().configuration,
         node.forwarded_.size());
     for (const std::uint64_t read : node.forwarded_) Put(read);
     if (const auto& chunks = node.incoming_)
         Add(chunks->leader, chunks->last_included, chunks->data);
-    for (const Answers* votes : {node.candidate(), node.precandidate()}) {
-        if (votes != nullptr) Add(votes->granted, votes->refused);
+    for (const VoteReplies* votes : {node.candidate(), node.precandidate()}) {
+        if (votes != nullptr) Add(votes->granted, votes->rejected);
     }
     if (LooksAtClocks(node.options_))
-        Add(AgeOn(node, node.leader_heard_at_), AgeOn(node, node.forgot_at_));
+        Add(AgeOn(node, node.leader_heard_at_), AgeOn(node, node.restarted_at_));
     // A follower's lease is counted from a moment that has travelled in messages.
-    if (node.options_.lease != 0) Add(node.clock_, node.life_began_);
+    if (node.options_.lease != 0) Add(node.clock_, node.started_at_);
     Add(LeftOn(node, node.lease_until_), LeftOn(node, node.shortened_leases_until_));
     if (const Leader* leader = node.leading()) PutLeader(node, *leader);
 }
 
-// Left out, since only events and pictures tell of them: votes, held_back, left_with_lease.
+// Left out, since only events and pictures tell of them: votes, held_back, removed_lease_holder.
 void Fingerprint::PutLeader(const Node& node, const Leader& leader) {
     std::uint64_t others = 0;
     for (const Progress& progress : leader.progress) {
@@ -117,7 +117,7 @@ void Fingerprint::PutLeader(const Node& node, const Leader& leader) {
                     .value();
         }
     }
-    Add(others, leader.round, leader.since_heartbeat, leader.handed_over,
+    Add(others, leader.round, leader.since_heartbeat, leader.sent_timeout_now,
         LeftOn(node, leader.older_leases_until), LeftOn(node, leader.commit_again_at));
     if (const auto& transfer = leader.transfer)
         Add(transfer->target, transfer->told, LeftOn(node, transfer->until));
@@ -125,16 +125,16 @@ void Fingerprint::PutLeader(const Node& node, const Leader& leader) {
     if (!node.options().check_quorum) return;
     Add(LeftOn(node, leader.quorum_due), leader.lease_from_round);
     for (std::uint64_t back = 0; back < leader.round && back < Leader::kRoundsKept; ++back) {
-        Put(AgeOn(node, leader.began.at((leader.round - back) % Leader::kRoundsKept)));
+        Put(AgeOn(node, leader.round_start.at((leader.round - back) % Leader::kRoundsKept)));
     }
 }
 
 void Fingerprint::PutProgress(const Node& node, const Progress& progress) {
     Add(progress.id, static_cast<int>(progress.state), progress.next, progress.match,
-        progress.probe_out, progress.matched_in, progress.anew_from, progress.doubted,
+        progress.probe_sent, progress.match_round, progress.reset_round, progress.needs_resend,
         LeftOn(node, progress.lease_until));
     if (progress.sending != nullptr)
-        Add(progress.sending->last_included, progress.stored, progress.chunk_out);
+        Add(progress.sending->last_included, progress.stored, progress.chunk_sent);
     const NodeOptions& options = node.options();
     if (options.inflight != 0) {
         for (const Index last : progress.inflight) Put(last);

@@ -135,7 +135,7 @@ Deeds Replica::Take(const Move& move, const Message* message, const Workload& wo
         Apply(ready, workload, deeds);
         if (first) deeds.ahead = ready.must_save() && (!deeds.sent.empty() || !deeds.early.empty());
         if (move.torn) return deeds;
-        std::ranges::move(ready.promises, std::back_inserter(deeds.sent));
+        std::ranges::move(ready.messages_after_persist, std::back_inserter(deeds.sent));
         if (!ready.must_save()) return deeds;
         disk_.Add({ready.write_number, ready.hard_state, ready.snapshot, ready.first_changed,
                    ready.entries});

@@ -378,8 +378,8 @@ static bool SamePointee(const std::shared_ptr<const Value>& a,
 }
 
 static bool SameBody(const AppendEntries& a, const AppendEntries& b) {
-    return a.prev == b.prev && a.commit == b.commit && a.round == b.round && a.lease == b.lease &&
-           a.lease_since == b.lease_since &&
+    return a.prev == b.prev && a.leader_commit == b.leader_commit && a.round == b.round &&
+           a.lease == b.lease && a.lease_since == b.lease_since &&
            std::equal(a.entries.begin(), a.entries.end(), b.entries.begin(), b.entries.end());
 }
 

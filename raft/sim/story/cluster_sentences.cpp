@@ -467,7 +467,7 @@ struct SaysItself {
     }
     Lines operator()(const AppendEntries& append) const {
         Lines lines{Fill(_("prev {prev} · commit {commit}"),
-                         {{"prev", Id(append.prev)}, {"commit", append.commit}})};
+                         {{"prev", Id(append.prev)}, {"commit", append.leader_commit}})};
         if (append.lease > 0) {
             lines.push_back(
                 Fill(_("with a lease of {length}"), {{"length", PrintDuration(append.lease)}}));

@@ -587,7 +587,7 @@ Sentence DescribeBody(const Speaker& speaker, const ProgressJudged& event) {
                                  {"snapshot", event.snapshot_index},
                                  {"stored", event.stored},
                                  {"total", event.total},
-                                 {"refused", event.refused},
+                                 {"refused", event.rejected_index},
                                  {"open", event.match + 1}});
 }
 

@@ -697,7 +697,7 @@ class InsideServer {
 
     [[nodiscard]] std::string MessagesToSend() const {
         std::string text;
-        for (const auto* messages : {&ready_.messages, &ready_.promises}) {
+        for (const auto* messages : {&ready_.messages, &ready_.messages_after_persist}) {
             for (const raft::Message& message : *messages) {
                 if (!AddPart(text, MessageText(message))) break;
             }
@@ -782,7 +782,8 @@ class InsideServer {
             .meaning = _("Messages leave at once, unless they promise something about the disk: "
                          "votes and acknowledgements are held until the write is done."),
             .source = _("§3.8, §10.2.1"),
-            .lit = Before(Stage::kSend) && !(ready_.messages.empty() && ready_.promises.empty()),
+            .lit = Before(Stage::kSend) &&
+                   !(ready_.messages.empty() && ready_.messages_after_persist.empty()),
             .note = Say(held.empty() ? _("nothing is held", "messages")
                                      : _("held until the disk is done"))};
         for (const raft::sim::Promise& promise : held) {
