@@ -160,12 +160,12 @@ TEST_CASE("candidate: refused by a majority, it still waits for its timer") {
     Server server = CandidateOf(5);
     for (const NodeId voter : {S2, S3, S4}) server.Step(AnswerVote({voter, S1, 2}, false));
     CHECK(server.node.role() == Role::kCandidate);
-    CHECK(server.node.candidate()->refused == std::vector<NodeId>{S2, S3, S4});
+    CHECK(server.node.candidate()->rejected == std::vector<NodeId>{S2, S3, S4});
 
     server.Tick(server.node.election_timeout());
 
     CHECK(server.node.current_term() == 3);
-    CHECK(server.node.candidate()->refused.empty());
+    CHECK(server.node.candidate()->rejected.empty());
     CHECK(server.node.candidate()->granted == std::vector<NodeId>{S1});
     CHECK(BodiesOf<RequestVote>(server.out).size() == 4);
 }
