@@ -86,7 +86,7 @@ Phrase DescribeMismatch(const Node& node, const Node& other, Index index) {
 // Returns the first index in [first, last] at which the two entries have the same term but differ
 // in content or in the term of the preceding entry, or 0 if there is none.
 // REQUIRES: `log` contains all of [first, last].
-RAFT_FLAT Index FirstMismatch(const Log& log, const Log& theirs, Index first, Index last) {
+Index FirstMismatch(const Log& log, const Log& theirs, Index first, Index last) {
     first = std::max(first, theirs.first_index());
     last = std::min(last, theirs.last_index());
     if (first > last) return 0;

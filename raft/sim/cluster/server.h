@@ -251,12 +251,7 @@ class Server {
     // ---- For the simulation ----
 
     // Appends an empty input to the queue, for the caller to fill in.
-    Input& Push() {
-        return EmplaceMade(queue_, [] {
-            Input input;
-            return input;
-        });
-    }
+    Input& Push() { return queue_.emplace_back(); }
     // Starts on the next input or, if `timer_first`, on a timer that expired before that input
     // arrived.
     Input& Take(bool timer_first);

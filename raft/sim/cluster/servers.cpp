@@ -94,7 +94,7 @@ void Servers::Redraw(Simulation& sim) {
         const NodeId id = server.id();
         server.node_ = Node(id, members->IsMember(id) ? members : FirstOf(sim.shape, id), options,
                             SeedOf(sim.seed, Stream::kServers, Number(id)));
-        server.node_.LendReady().Clear();  // Its start event was already emitted.
+        server.node_.DiscardReady();  // Its start event was already emitted.
         if (server.fixed_timer_.has_value()) server.node_.FixElectionTimeout(server.fixed_timer_);
         server.timer_at_.reset();
         server.timer_generation_ += 1;
@@ -238,15 +238,14 @@ void Servers::Stop(Simulation& sim, Server& server) {
     Give(sim, server, Input::Kind::kTransfer, sim.root, Number(heir->id));
 }
 
-RAFT_APART void Servers::StopIfHandedOver(Simulation& sim, Server& server) {
+void Servers::StopIfHandedOver(Simulation& sim, Server& server) {
     const Leader* const leader = server.node().leading();
     // The successor may need this server's vote, which may still be waiting for the disk.
     const bool busy = leader != nullptr ? leader->transfer.has_value() : !server.promises().empty();
     if (!busy && server.queued() == 0) EndProcess(sim, server, {.orderly = true}, server.stopping_);
 }
 
-RAFT_APART void Servers::EndProcess(Simulation& sim, Server& server, const LifeEvent& how,
-                                    EventId cause) {
+void Servers::EndProcess(Simulation& sim, Server& server, const LifeEvent& how, EventId cause) {
     sim.Begin();
     const EventId crash = sim.Note(server.id(), cause, how);
     server.stopping_ = 0;
@@ -260,7 +259,7 @@ RAFT_APART void Servers::EndProcess(Simulation& sim, Server& server, const LifeE
     server.LoseVolatile();
     // While down, the node shows what its disk holds. Discard the events of this internal restart.
     server.node_.Restart(server.disk_.durable());
-    server.node_.LendReady().Clear();
+    server.node_.DiscardReady();
     server.timer_at_.reset();
 
     for (const Network::Slot slot : sim.network.Matching({{}, {}, server.id()})) {
@@ -304,7 +303,7 @@ void Servers::WipeDisk(Simulation& sim, Server& server) {
     server.disk_.Wipe();
     server.LoadMachine();
     server.node_.Restart(server.disk_.durable());
-    server.node_.LendReady().Clear();
+    server.node_.DiscardReady();
     sim.Note(server.id(), sim.root, LifeEvent{LifeChange::kWiped, {}});
 }
 
@@ -321,7 +320,7 @@ void Servers::PutOnDisk(Simulation& sim, Server& server, DiskState disk, EventId
         ScheduleTimer(sim, server);
     } else {
         // A server that is down emits no events.
-        server.node_.LendReady().Clear();
+        server.node_.DiscardReady();
     }
     sim.clients.FailUnanswered(sim, server.id(), unanswered, cause);
 }
@@ -365,7 +364,7 @@ bool Servers::TimerStands(Simulation& sim, const Due& due) {
     return false;
 }
 
-RAFT_FLAT void Servers::ScheduleTimer(Simulation& sim, Server& server) {
+void Servers::ScheduleTimer(Simulation& sim, Server& server) {
     server.clock_.Settle(sim.now);
     server.timer_moved_ = false;
     // Fast path: the timer has usually moved later. Only at normal rate, because at other rates
@@ -387,7 +386,7 @@ void Servers::OnTimerDue(Simulation& sim, Server& server, Stepping stepping) {
     GiveLast(sim, server, Input::Kind::kTimer, 0, 0, stepping);
 }
 
-RAFT_APART void Servers::OnFsyncDone(Simulation& sim, Server& server, Stepping stepping) {
+void Servers::OnFsyncDone(Simulation& sim, Server& server, Stepping stepping) {
     const Write last = server.disk_.Finish();
     const EventId written = NoteWritten(sim, server, last);
     const bool more = server.disk_.outstanding() && sim.options.persist == Drive::kAuto;
@@ -422,8 +421,7 @@ void Servers::NoteNodeEvents(Simulation& sim, Server& server,
     }
 }
 
-RAFT_APART void Servers::Watch(Simulation& sim, Server& server, const raft::Event& event,
-                               EventId id) {
+void Servers::Watch(Simulation& sim, Server& server, const raft::Event& event, EventId id) {
     if (const auto* role = std::get_if<RoleChanged>(&event)) {
         sim.roles_changed += 1;
         server.timer_moved_ = true;
