@@ -131,4 +131,69 @@ std::optional<Rule> RuleNamed(std::string_view word) {
     return std::nullopt;
 }
 
+RuleKept KeptOf(Rule rule) {
+    switch (rule) {
+        case Rule::kCommitOwnTermOnly:
+            return {RuleGroup::kCommit,
+                    _("A leader counts copies only of entries of its own term.")};
+        case Rule::kVoteForUpToDateLog:
+            return {RuleGroup::kVotes,
+                    _("A vote goes only to a log that is not behind the voter's.")};
+        case Rule::kVoteOnDisk:
+            return {RuleGroup::kVotes, _("A vote is on disk before it is given.")};
+        case Rule::kAnswerAfterDisk:
+            return {RuleGroup::kLogs, _("A follower says yes only once its disk has the entry.")};
+        case Rule::kTruncateOnConflict:
+            return {RuleGroup::kLogs,
+                    _("A follower removes only entries that conflict with the leader's.")};
+        case Rule::kHeartbeatResetsTimer:
+            return {RuleGroup::kVotes, _("Each heartbeat restarts the election timer.")};
+        case Rule::kRandomTimeouts:
+            return {RuleGroup::kVotes, _("Election timers have random lengths.")};
+        case Rule::kNoopIsAnEntry:
+            return {RuleGroup::kCommit, _("A new leader writes an empty entry at once.")};
+        case Rule::kJointConsensus:
+            return {RuleGroup::kMembers,
+                    _("While members change, both the old and the new majority must agree.")};
+        case Rule::kConfirmLeadership:
+            return {RuleGroup::kClients,
+                    _("Before a leader answers a read, it asks whether it still leads.")};
+        case Rule::kBoundClockDrift:
+            return {RuleGroup::kClients, _("A lease allows for clocks that differ.")};
+        case Rule::kChangeAfterOwnCommit:
+            return {RuleGroup::kMembers,
+                    _("A new leader commits an entry before it changes the members.")};
+        case Rule::kApplyCommittedOnly:
+            return {RuleGroup::kCommit, _("Only what is committed is applied.")};
+        case Rule::kRetryInSession:
+            return {RuleGroup::kClients, _("A command that is sent again is done once.")};
+        case Rule::kCommitOnlyMatched:
+            return {RuleGroup::kCommit,
+                    _("A follower commits only as far as its log agrees with the leader's.")};
+        case Rule::kReadAfterOwnCommit:
+            return {RuleGroup::kClients,
+                    _("A new leader commits an entry before it answers a read.")};
+        case Rule::kCheckHeartbeats:
+            return {RuleGroup::kLogs,
+                    _("A heartbeat is refused, too, where the logs do not agree.")};
+        case Rule::kDropAfterConflict:
+            return {RuleGroup::kLogs, _("Where an entry conflicts, all that follow it go, too.")};
+        case Rule::kAnswersOfThisTerm:
+            return {RuleGroup::kCommit, _("Answers from an earlier term do not count.")};
+        case Rule::kLeaveWhenCommitted:
+            return {RuleGroup::kMembers,
+                    _("A removed leader stays until its removal is committed.")};
+        case Rule::kOneVoteATerm:
+            return {RuleGroup::kVotes, _("Each server has one vote in a term.")};
+        case Rule::kLastTermFirst:
+            return {RuleGroup::kVotes, _("The later last term beats the longer log.")};
+        case Rule::kRefusalKeepsTimer:
+            return {RuleGroup::kVotes,
+                    _("Whoever refuses its vote goes on waiting for its own turn.")};
+        case Rule::kObeyNoOldLeader:
+            return {RuleGroup::kLogs, _("Nobody obeys the leader of an earlier term.")};
+    }
+    RAFT_CHECK(false);
+}
+
 }  // namespace raft

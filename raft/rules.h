@@ -72,4 +72,18 @@ class Rules {
 // Looks up a bug by identifier or name, ignoring case. Returns nullopt if there is none.
 [[nodiscard]] std::optional<Rule> RuleNamed(std::string_view word);
 
+enum class RuleGroup : std::uint8_t { kVotes, kLogs, kCommit, kClients, kMembers };
+
+// A rule's topic, and one sentence on what a correct server does.
+struct RuleKept {
+    RuleGroup group;
+    Words text;
+};
+
+[[nodiscard]] RuleKept KeptOf(Rule rule);
+// Returns only the sentence.
+[[nodiscard]] inline Words RightRule(Rule rule) {
+    return KeptOf(rule).text;
+}
+
 }  // namespace raft

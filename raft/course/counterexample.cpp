@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "raft/course/referee.h"
 #include "raft/sim/story/describe.h"
 
 namespace raft::sim {

@@ -26,22 +26,6 @@ using Enough = std::function<bool()>;
 // Returns the setup script for "dare", "missing:2026-12-23" or "missing:7"; otherwise nullopt.
 [[nodiscard]] std::optional<std::string> GameNamed(std::string_view id);
 
-// ---- Statements of the rules ----
-
-enum class RuleGroup : std::uint8_t { kVotes, kLogs, kCommit, kClients, kMembers };
-
-// A rule's topic, and one sentence on what a correct server does.
-struct RuleKept {
-    RuleGroup group;
-    Words text;
-};
-
-[[nodiscard]] RuleKept KeptOf(Rule rule);
-// Returns only the sentence.
-[[nodiscard]] inline Words RightRule(Rule rule) {
-    return KeptOf(rule).text;
-}
-
 // ---- Finding the rules that prevented a violation ----
 //
 // Replays the player's actions on copies of the cluster, each with one rule broken. If a copy

@@ -15,10 +15,10 @@ namespace render {
 
 namespace {
 
+using raft::KeptOf;
+using raft::RightRule;
 using raft::Rule;
-using raft::sim::KeptOf;
-using raft::sim::RightRule;
-using raft::sim::RuleGroup;
+using raft::RuleGroup;
 
 Words TitleOf(RuleGroup group) {
     switch (group) {

@@ -110,7 +110,7 @@ class SearchSheet {
     }
 
     void DrawRule(raft::Rule rule) {
-        Paragraph(view_.translator.Say(raft::sim::RightRule(rule)), theme_.type.body, theme_.ink);
+        Paragraph(view_.translator.Say(raft::RightRule(rule)), theme_.type.body, theme_.ink);
         const std::string row = raft::RowOf(rule);
         Offer("break " + row, _("Harm without this rule?"));
         // That no cycle is found says little: where all may be lost, nothing makes progress.
