@@ -25,11 +25,11 @@
 namespace app {
 
 // The size of an image or a window, in pixels.
-struct PictureSize {
+struct ImageSize {
     int width = 0;
     int height = 0;
 
-    bool operator==(const PictureSize&) const = default;
+    bool operator==(const ImageSize&) const = default;
 };
 
 // Options of `raftarium [FILE]`, which opens the window.
@@ -42,7 +42,7 @@ struct WindowOptions {
     std::optional<render::ThemeKind> theme{};
     std::optional<raft::Language> language{};
     std::optional<double> speed{};
-    std::optional<PictureSize> size{};
+    std::optional<ImageSize> size{};
     std::optional<std::uint64_t> seed{};
 };
 
@@ -71,38 +71,38 @@ struct PanelSwitch {
     bool open = false;
 };
 
-enum class FilmFormat : std::uint8_t { kGif, kWebp, kMp4, kWebm };
+enum class VideoFormat : std::uint8_t { kGif, kWebp, kMp4, kWebm };
 
 // A caption that is shown below a video from `from` until the next caption starts.
-struct FilmCaption {
-    Moment from{};
+struct VideoCaption {
+    TimeSpec from{};
     std::string text{};
 };
 
 // Options of `raftarium render` that apply only to video and animation output.
-struct FilmOptions {
-    FilmFormat format = FilmFormat::kGif;
-    std::optional<Moment> from{};  // Default: the start of the script.
-    std::optional<Moment> to{};    // Default: the end of the script.
+struct VideoOptions {
+    VideoFormat format = VideoFormat::kGif;
+    std::optional<TimeSpec> from{};  // Default: the start of the script.
+    std::optional<TimeSpec> to{};    // Default: the end of the script.
     // The pace. At most one of the next three is set.
     std::optional<render::Speed> speed{};
     std::optional<raft::sim::Micros> length{};  // Playing time of the video.
-    bool by_texts = false;               // Hold each text of the script long enough to be read.
+    bool narrated = false;               // Hold each text of the script long enough to be read.
     std::optional<NumberRange> pages{};  // If `narrated`: record only these pages.
     std::uint32_t fps = 30;
     std::string title{};
-    std::vector<FilmCaption> captions{};  // Shown instead of the script's texts.
+    std::vector<VideoCaption> captions{};  // Shown instead of the script's texts.
 };
 
 // Options of `raftarium render FILE -o OUT`. At most one of `figure` and `video` is set; with
 // neither, the output is a screenshot.
 struct RenderOptions {
     std::string file{};
-    std::string out{};           // Empty: produce what the script's `render` lines ask for.
-    std::string into{};          // Output directory for those lines.
-    std::optional<Moment> at{};  // Time of a screenshot. Default: the end of the script.
+    std::string out{};             // Empty: produce what the script's `render` lines ask for.
+    std::string into{};            // Output directory for those lines.
+    std::optional<TimeSpec> at{};  // Time of a screenshot. Default: the end of the script.
     std::optional<std::uint32_t> page{};  // Show this page of the script (from 1).
-    PictureSize size{1600, 900};
+    ImageSize size{1600, 900};
     render::ThemeKind theme = render::ThemeKind::kLight;
     raft::Language language = raft::Language::kEnglish;
     std::optional<std::uint64_t> seed{};
@@ -118,7 +118,7 @@ struct RenderOptions {
     bool good_part = false;
     std::optional<FigureOptions> figure{};
     bool text_as_paths = false;
-    std::optional<FilmOptions> film{};
+    std::optional<VideoOptions> video{};
 };
 
 // Options of `raftarium export SESSION -o FILE`.
@@ -153,7 +153,7 @@ struct ExploreOptions {
 inline constexpr std::uint32_t kJobsMax = 1024;
 
 // Options of `raftarium fuzz`. `raftarium test` uses them too, to choose its seeds.
-struct CheckOptions {
+struct FuzzCommandOptions {
     std::uint64_t first_seed = 1;
     std::uint64_t last_seed = 10'000;
     std::uint32_t jobs = 0;   // Number of worker processes; 0: one per core.
@@ -171,11 +171,11 @@ struct CheckOptions {
 
 // Sets `seed` to the `n`-th seed (from 0) of this shard's share of the seed range. Returns false if
 // the shard has no more than `n` seeds.
-[[nodiscard]] bool NthSeed(const CheckOptions& options, std::uint64_t n, std::uint64_t& seed);
+[[nodiscard]] bool NthSeed(const FuzzCommandOptions& options, std::uint64_t n, std::uint64_t& seed);
 
 // Whether --time forbids starting the n-th run, `seconds` after the start. The first run (n = 0) is
 // always made, so that a verdict never rests on zero runs.
-[[nodiscard]] bool IsOutOfTime(const CheckOptions& options, std::uint64_t n, double seconds);
+[[nodiscard]] bool IsOutOfTime(const FuzzCommandOptions& options, std::uint64_t n, double seconds);
 
 // Options of `raftarium experiment WORD...`.
 struct ExperimentOptions {
@@ -190,11 +190,11 @@ struct ExperimentOptions {
 };
 
 // Options of `raftarium test PROGRAM...`, the black-box tester.
-struct StormOptions {
-    std::vector<std::string> program{};      // The server's executable and its arguments.
-    std::optional<storm::LabStage> stage{};  // Default: all levels, in order.
-    std::string replay{};                    // A file whose steps are run instead of random seeds.
-    CheckOptions runs{};                     // The seeds to run at each level.
+struct TestCommandOptions {
+    std::vector<std::string> program{};          // The server's executable and its arguments.
+    std::optional<blackbox::TestLevel> stage{};  // Default: all levels, in order.
+    std::string replay{};       // A file whose steps are run instead of random seeds.
+    FuzzCommandOptions runs{};  // The seeds to run at each level.
 };
 
 // Options of `raftarium grade FILE...`.
@@ -231,18 +231,18 @@ struct PrintOptions {
 };
 
 using Options =
-    std::variant<WindowOptions, RunOptions, DriveOptions, ListOptions, RenderOptions, CheckOptions,
-                 StormOptions, ExploreOptions, ExportOptions, GradeOptions, ExplainOptions,
-                 LinkOptions, ExperimentOptions, PrintOptions>;
+    std::variant<WindowOptions, RunOptions, DriveOptions, ListOptions, RenderOptions,
+                 FuzzCommandOptions, TestCommandOptions, ExploreOptions, ExportOptions,
+                 GradeOptions, ExplainOptions, LinkOptions, ExperimentOptions, PrintOptions>;
 
 // Returns the language given by --lang, even if the rest of the command line is invalid; otherwise
 // that of the system locale.
-[[nodiscard]] raft::Language LanguageOfCall(int argc, const char* const* argv);
+[[nodiscard]] raft::Language LanguageFromArgs(int argc, const char* const* argv);
 
 // Parses the arguments of `main`. Returns an error for invalid usage. REQUIRES: argc >= 1.
 [[nodiscard]] Result<Options> ParseOptions(int argc, const char* const* argv);
 
 // Returns the --help text of `subcommand`, or of the whole program if it is empty or unknown.
-[[nodiscard]] std::string HelpOf(std::string_view subcommand, raft::Language language);
+[[nodiscard]] std::string SubcommandHelp(std::string_view subcommand, raft::Language language);
 
 }  // namespace app

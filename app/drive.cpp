@@ -24,9 +24,9 @@ namespace app {
 namespace {
 
 using raft::sim::Command;
-using raft::sim::Reader;
 using raft::sim::Refusal;
 using raft::sim::SyntaxError;
+using raft::sim::TokenReader;
 
 Json Failure(const char* code, const std::string& error, std::optional<int> column) {
     Json json = {{"ok", false}, {"code", code}, {"error", error}};
@@ -43,27 +43,28 @@ const char* CodeName(SyntaxError::Code code) {
     return code == SyntaxError::Code::kUnknown ? "unknown" : "syntax";
 }
 
-Json HelpAnswer(Reader& reader) {
+Json HelpAnswer(TokenReader& reader) {
     if (reader.AtEnd()) return Json{{"ok", true}, {"help", raft::sim::Help()}};
-    const std::size_t at = reader.Here();
+    const std::size_t at = reader.Offset();
     const std::string_view word = raft::sim::ReadHelpTopic(reader);
     reader.TakeEnd();
     const auto help = raft::sim::Help(word);
     if (help) return Json{{"ok", true}, {"help", *help}};
-    reader.Fail(
-        at, raft::Fill(_("there is no command \"{word}\"; help lists them all"), {{"word", word}}),
-        SyntaxError::Code::kUnknown);
+    reader.Fail(at,
+                raft::FormatText(_("there is no command \"{word}\"; help lists them all"),
+                                 {{"word", word}}),
+                SyntaxError::Code::kUnknown);
     return nullptr;
 }
 
-Json WhyNotAnswer(Reader& reader, raft::sim::History& history) {
+Json WhyNotAnswer(TokenReader& reader, raft::sim::History& history) {
     const raft::sim::Goal goal = ReadGoal(reader);
     if (reader.failed()) return nullptr;
-    const auto absence = ExplainAbsence(history.cluster(), goal, &history);
+    const auto absence = ExplainWhyNot(history.cluster(), goal, &history);
     if (const auto& refusal = absence.refusal)
         return Failure(CodeName(refusal->code), refusal->error.english(), std::nullopt);
     Json needs = Json::array();
-    for (const raft::sim::Need& need : absence.needs) {
+    for (const raft::sim::Precondition& need : absence.needs) {
         Json obstacles = Json::array();
         for (const auto& obstacle : need.obstacles) obstacles.push_back(obstacle.text.english());
         needs.push_back({{"text", need.text.english()},
@@ -72,13 +73,13 @@ Json WhyNotAnswer(Reader& reader, raft::sim::History& history) {
                          {"paper", need.source.paper},
                          {"dissertation", need.source.dissertation}});
     }
-    raft::sim::RemedySearch search(history.cluster(), goal, absence);
+    raft::sim::FixSearch search(history.cluster(), goal, absence);
     search.Finish();
     Json helps = Json::array();
-    for (const raft::sim::Remedy& remedy : search.found()) {
-        Json acts = Json::array();
-        for (const Command& act : remedy.acts) acts.push_back(raft::sim::Print(act));
-        helps.push_back({{"acts", acts}, {"after_us", remedy.after}});
+    for (const raft::sim::SuggestedFix& fix : search.found()) {
+        Json actions = Json::array();
+        for (const Command& act : fix.actions) actions.push_back(raft::sim::Print(act));
+        helps.push_back({{"acts", actions}, {"after_us", fix.after}});
     }
     return {{"ok", true},
             {"now_us", history.now()},
@@ -87,16 +88,16 @@ Json WhyNotAnswer(Reader& reader, raft::sim::History& history) {
             {"helps", helps}};
 }
 
-Json ExploreAnswer(Reader& reader, const raft::sim::Cluster& cluster) {
+Json ExploreAnswer(TokenReader& reader, const raft::sim::Cluster& cluster) {
     using raft::sim::Inquiry;
     Inquiry inquiry(QueryOfText(reader.TakeRest(), cluster));
     while (inquiry.Work(1) == Inquiry::Answer::kSearching) continue;
-    if (inquiry.answer() != Inquiry::Answer::kRefused) return InquiryJson(inquiry);
+    if (inquiry.answer() != Inquiry::Answer::kRefused) return ModelCheckJson(inquiry);
     return Failure("refused", inquiry.Headline().english(), std::nullopt);
 }
 
-EventChoice ReadChoice(Reader& reader) {
-    EventChoice choice;
+EventFilter ParseEventFilter(TokenReader& reader) {
+    EventFilter choice;
     if (reader.TakeWord("none")) {
         choice.last = 0;
         return choice;
@@ -115,7 +116,7 @@ EventChoice ReadChoice(Reader& reader) {
         } else {
             reader.FailExpected(
                 _("all, none, a kind of event, a server or last N"),
-                raft::sim::DidYouMean(raft::sim::NearestOf(kinds, reader.NextWord())));
+                raft::sim::DidYouMean(raft::sim::ClosestMatch(kinds, reader.PeekWord())));
         }
     } while (!reader.AtEnd());
     return choice;
@@ -123,23 +124,23 @@ EventChoice ReadChoice(Reader& reader) {
 
 // Responds with the sorted values of each series. Times are in microseconds; null marks a run that
 // was abandoned.
-Json ExperimentAnswer(Reader& reader) {
+Json ExperimentAnswer(TokenReader& reader) {
     const raft::sim::ExperimentPlan plan = raft::sim::ReadPlan(reader);
     if (reader.failed()) return nullptr;
-    raft::sim::Study study(plan);
+    raft::sim::ExperimentRunner study(plan);
     study.Finish();
     const auto number = [](double value) {
-        return value == raft::sim::kGivenUp ? Json() : Json(value);
+        return value == raft::sim::kTimedOutValue ? Json() : Json(value);
     };
     Json all = Json::array();
     for (const raft::sim::Series& series : study.series()) {
-        Json one = {{"setting", series.setting.TextAfter({}).erase(0, 1)},
+        Json one = {{"setting", series.setting.TextRelativeTo({}).erase(0, 1)},
                     {"values", Json::array()}};
         for (const raft::sim::TrialResult& run : series.runs)
             one["values"].push_back(number(run.value));
-        if (plan.measure == raft::sim::Measure::kAdvice) {
-            one["elections_a_day"] = number(ForecastOf(series).elections_a_day);
-            one["seconds_a_month"] = number(ForecastOf(series).seconds_a_month);
+        if (plan.measure == raft::sim::Metric::kAdvice) {
+            one["elections_a_day"] = number(ForecastOf(series).elections_per_day);
+            one["seconds_a_month"] = number(ForecastOf(series).leaderless_seconds_per_month);
         }
         all.push_back(std::move(one));
     }
@@ -148,7 +149,7 @@ Json ExperimentAnswer(Reader& reader) {
 
 }  // namespace
 
-bool EventChoice::Takes(const raft::sim::Event& event) const {
+bool EventFilter::Accepts(const raft::sim::Event& event) const {
     const auto holds = [](const auto& list, const auto& one) {
         return list.empty() || std::find(list.begin(), list.end(), one) != list.end();
     };
@@ -156,17 +157,18 @@ bool EventChoice::Takes(const raft::sim::Event& event) const {
            holds(servers, event.server.value_or(raft::NodeId{}));
 }
 
-Drive::Drive() : own_(std::make_shared<raft::sim::History>()), history_(own_.get()) {
-    act_ = [history = history_, trail = UndoTrail()](const Command& command) mutable {
+JsonDriver::JsonDriver() : own_(std::make_shared<raft::sim::History>()), history_(own_.get()) {
+    act_ = [history = history_, trail = UndoStack()](const Command& command) mutable {
         return trail.Do(*history, command);
     };
 }
 
-Drive::Drive(raft::sim::History& history, Act act) : history_(&history), act_(std::move(act)) {}
+JsonDriver::JsonDriver(raft::sim::History& history, Act act)
+    : history_(&history), act_(std::move(act)) {}
 
 // ---- Queries ----
 
-std::optional<Json> Drive::AnswerOwnWord(Reader& reader) {
+std::optional<Json> JsonDriver::AnswerQuery(TokenReader& reader) {
     const auto* row = raft::sim::FindCommand(reader.TakeAnyWord());
     if (row == nullptr || row->parse != nullptr) return std::nullopt;
     const std::string_view word = row->word;
@@ -181,28 +183,28 @@ std::optional<Json> Drive::AnswerOwnWord(Reader& reader) {
     return BranchesJson(*history_);
 }
 
-Json Drive::Compare(Reader& reader) {
-    const auto [left, right] = raft::sim::ReadCompared(reader, *history_);
+Json JsonDriver::Compare(TokenReader& reader) {
+    const auto [left, right] = raft::sim::ReadBranchPair(reader, *history_);
     return reader.failed() ? Json() : CompareJson(*history_, left, right);
 }
 
-Json Drive::Why(Reader& reader) {
+Json JsonDriver::Why(TokenReader& reader) {
     if (reader.TakeWord("not")) return WhyNotAnswer(reader, *history_);
     const raft::sim::EventId event = raft::sim::ReadEvent(reader, *history_);
     return reader.failed() ? Json() : WhyJson(*history_, event);
 }
 
 // If servers are named, reports only those.
-Json Drive::State(Reader& reader) const {
+Json JsonDriver::State(TokenReader& reader) const {
     std::vector<raft::NodeId> named;
-    LogPart part;
+    LogIndexRange part;
     bool log = false;
     while (!reader.AtEnd()) {
         if (!reader.TakeOnce("log", log)) {
             named.push_back(raft::sim::ReadServer(reader));
         } else if (reader.TakeWord("none")) {
             part.last = 0;
-        } else if (const auto range = ParseNumberRange(reader.NextWord())) {
+        } else if (const auto range = ParseNumberRange(reader.PeekWord())) {
             reader.TakeAnyWord();
             part = {range->first, range->last};
         } else {
@@ -218,59 +220,62 @@ Json Drive::State(Reader& reader) const {
     return {{"ok", true}, {"now_us", cluster().now()}, {"servers", std::move(servers)}};
 }
 
-Json Drive::ChooseEvents(Reader& reader) {
-    std::optional<EventChoice> choice;
-    if (!reader.TakeWord("all")) choice = ReadChoice(reader);
+Json JsonDriver::ChooseEvents(TokenReader& reader) {
+    std::optional<EventFilter> choice;
+    if (!reader.TakeWord("all")) choice = ParseEventFilter(reader);
     reader.TakeEnd();
     if (reader.failed()) return nullptr;
-    choice_ = std::move(choice);
+    filter_ = std::move(choice);
     history_->ClearEvents();
     return Success(false);
 }
 
 // ---- Commands ----
 
-Json Drive::Success(bool with_branch) {
-    const std::vector<raft::sim::Event>& all = again_.empty() ? cluster().events() : again_;
+Json JsonDriver::Success(bool with_branch) {
+    const std::vector<raft::sim::Event>& all =
+        resimulated_.empty() ? cluster().events() : resimulated_;
     for (const raft::sim::Event& event : all) {
-        if (!choice_ || choice_->Takes(event)) told_.push_back(&event);
+        if (!filter_ || filter_->Accepts(event)) reported_.push_back(&event);
     }
-    if (choice_ && told_.size() > choice_->last) {
-        told_.erase(told_.begin(), told_.end() - static_cast<std::ptrdiff_t>(choice_->last));
+    if (filter_ && reported_.size() > filter_->last) {
+        reported_.erase(reported_.begin(),
+                        reported_.end() - static_cast<std::ptrdiff_t>(filter_->last));
     }
     Json json = {{"ok", true}, {"now_us", cluster().now()}};
     if (with_branch) json["branch"] = history_->branches()[history_->branch()].name;
-    if (choice_) json["left_out"] = all.size() - told_.size();
+    if (filter_) json["left_out"] = all.size() - reported_.size();
     json["events"] = Json::array();
     return json;
 }
 
-Json Drive::Answer(std::string_view line) {
+Json JsonDriver::Answer(std::string_view line) {
     Json json = Begin(line);
-    for (const raft::sim::Event* event : told_) json["events"].push_back(EventJson(*event));
+    for (const raft::sim::Event* event : reported_) json["events"].push_back(EventJson(*event));
     return json;
 }
 
-void Drive::PrintAnswer(std::string_view line, const std::function<void(std::string_view)>& print) {
+void JsonDriver::PrintAnswer(std::string_view line,
+                             const std::function<void(std::string_view)>& print) {
     const std::string text = Line(Begin(line));
-    if (told_.empty()) return print(text + "\n");
+    if (reported_.empty()) return print(text + "\n");
     constexpr std::string_view kEnd = "]}";
     print(std::string_view(text).substr(0, text.size() - kEnd.size()));
-    for (const raft::sim::Event* event : told_) {
-        print((event == told_.front() ? "" : ",") + Line(EventJson(*event)));
+    for (const raft::sim::Event* event : reported_) {
+        print((event == reported_.front() ? "" : ",") + Line(EventJson(*event)));
     }
     print("]}\n");
 }
 
-Json Drive::Begin(std::string_view line) {
-    told_.clear();
-    again_.clear();
-    const raft::sim::Names names{static_cast<std::uint32_t>(cluster().servers().size())};
-    Reader reader(line, names);
-    auto own = AnswerOwnWord(reader);
+Json JsonDriver::Begin(std::string_view line) {
+    reported_.clear();
+    resimulated_.clear();
+    const raft::sim::ParseContext names{static_cast<std::uint32_t>(cluster().servers().size())};
+    TokenReader reader(line, names);
+    auto own = AnswerQuery(reader);
     if (own && !reader.failed()) return *std::move(own);
     if (own) {
-        const Reader::Error& error = *reader.error();
+        const TokenReader::Error& error = *reader.error();
         return Failure(CodeName(error.code), error.text.english(),
                        raft::sim::ColumnAt(line, error.at));
     }
@@ -283,7 +288,7 @@ Json Drive::Begin(std::string_view line) {
     return Do(std::get<Command>(*parsed));
 }
 
-Json Drive::Do(const Command& command) {
+Json JsonDriver::Do(const Command& command) {
     const raft::sim::BranchId before = history_->branch();
     const std::uint64_t jumps = history_->jumps() - history_->beginnings();
     const raft::sim::EventId end = history_->branches()[before].end_event;
@@ -295,7 +300,7 @@ Json Drive::Do(const Command& command) {
     const bool jumped = history_->jumps() - history_->beginnings() != jumps;
     if (jumped) last = history_->branch() == before ? end : cluster().last_event();
     if (cluster().events().empty() && cluster().last_event() > last) {
-        again_ = history_->Events(history_->branch(), last + 1, cluster().last_event());
+        resimulated_ = history_->Events(history_->branch(), last + 1, cluster().last_event());
     }
     const bool of_history = KindOf(command) == raft::sim::CommandKind::kHistory;
     // Acting in the past starts a branch implicitly, so the response names it.

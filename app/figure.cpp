@@ -33,9 +33,9 @@ constexpr double kUnit = 0.775;
 constexpr double kPointsInMillimetre = 72 / 25.4;
 
 // A temporary ImGui context without a renderer. Its fonts serve only to measure text.
-class Press {
+class HeadlessImgui {
   public:
-    Press(Vec2 size, bool serif) : window_(ImGui::GetCurrentContext()) {
+    HeadlessImgui(Vec2 size, bool serif) : window_(ImGui::GetCurrentContext()) {
         ImGui::SetCurrentContext(ImGui::CreateContext());
         ImGuiIO& io = ImGui::GetIO();
         io.IniFilename = nullptr;
@@ -44,7 +44,7 @@ class Press {
         io.BackendFlags |= ImGuiBackendFlags_RendererHasTextures;
         fonts_ = LoadFonts(1, serif);
     }
-    ~Press() {
+    ~HeadlessImgui() {
         for (ImTextureData* texture : ImGui::GetPlatformIO().Textures) {
             texture->SetTexID(ImTextureID_Invalid);
             texture->SetStatus(ImTextureStatus_Destroyed);
@@ -52,8 +52,8 @@ class Press {
         ImGui::DestroyContext();
         ImGui::SetCurrentContext(window_);
     }
-    Press(const Press&) = delete;
-    Press& operator=(const Press&) = delete;
+    HeadlessImgui(const HeadlessImgui&) = delete;
+    HeadlessImgui& operator=(const HeadlessImgui&) = delete;
 
     [[nodiscard]] const render::UiFonts& fonts() const { return fonts_; }
 
@@ -96,7 +96,7 @@ AnnotationLines AnnotationsBefore(const raft::sim::Script& script, const std::st
     AnnotationLines found;
     bool drawn = false;
     for (const auto& line : script.lines) {
-        const bool draws = line.command.Is<raft::sim::Picture>();
+        const bool draws = line.command.Is<raft::sim::RenderCommand>();
         if (std::exchange(drawn, draws) && !draws) found.clear();
         const std::string* const name = BookmarkIn(line);
         if (name != nullptr && !bookmark.empty() && *name == bookmark) return found;
@@ -107,12 +107,12 @@ AnnotationLines AnnotationsBefore(const raft::sim::Script& script, const std::st
 }
 
 // Expands "bookmarks" to one entry per bookmark of the script.
-Result<std::vector<Moment>> EachMoment(const raft::sim::Script& script,
-                                       const std::vector<Moment>& wanted) {
+Result<std::vector<TimeSpec>> EachMoment(const raft::sim::Script& script,
+                                         const std::vector<TimeSpec>& wanted) {
     constexpr std::size_t kLetters = 26;
-    std::vector<Moment> moments;
-    for (const Moment& moment : wanted) {
-        if (moment != Moment{.kind = Moment::Kind::kBookmark}) {
+    std::vector<TimeSpec> moments;
+    for (const TimeSpec& moment : wanted) {
+        if (moment != TimeSpec{.kind = TimeSpec::Kind::kBookmark}) {
             moments.push_back(moment);
             continue;
         }
@@ -125,8 +125,9 @@ Result<std::vector<Moment>> EachMoment(const raft::sim::Script& script,
         return Error{_("this script has no bookmarks; a line like bookmark \"S1 leads\" sets one")};
     }
     if (moments.size() <= kLetters) return moments;
-    return Error{raft::Fill(_("a figure has {most} moments at most, not {n}; make several figures"),
-                            {{"most", kLetters}, {"n", moments.size()}})};
+    return Error{
+        raft::FormatText(_("a figure has {most} moments at most, not {n}; make several figures"),
+                         {{"most", kLetters}, {"n", moments.size()}})};
 }
 
 // Creates one session per time, stored in `sessions`. One would not do: a script may replace its
@@ -137,11 +138,11 @@ Result<std::vector<Shot>> ShotsOf(Session& session, const FigureOptions& options
     const auto moments = EachMoment(script, options.moments);
     if (!moments.ok()) return Error{moments.error()};
     std::vector<Shot> shots;
-    for (const Moment& moment : moments.value()) {
+    for (const TimeSpec& moment : moments.value()) {
         raft::sim::HistoryLimits limits;
         limits.bytes /= moments.value().size();
         Session& there = sessions.emplace_back(session.script(), limits);
-        if (const auto went = GoToMoment(there, moment); !went.ok()) return Error{went.error()};
+        if (const auto went = GoToTime(there, moment); !went.ok()) return Error{went.error()};
         if (there.problem()) return Error{there.problem()->sentence};
         if (there.history().full()) {
             return Error{_("too much happens until these moments; choose fewer or earlier ones")};
@@ -177,8 +178,8 @@ std::string TermsInLogs(const raft::sim::Cluster& cluster, raft::Language langua
     return text;
 }
 
-std::string DescriptionOfShots(const std::vector<Shot>& shots, bool logs,
-                               const AnnotationLines& left_out, raft::Language language) {
+std::string AltTextOfShots(const std::vector<Shot>& shots, bool logs,
+                           const AnnotationLines& left_out, raft::Language language) {
     std::string text;
     const auto add = [&](const std::string& more) {
         if (!more.empty()) text += (text.empty() ? "" : " ") + more;
@@ -186,26 +187,27 @@ std::string DescriptionOfShots(const std::vector<Shot>& shots, bool logs,
     for (const Shot& shot : shots) {
         const raft::sim::Cluster& cluster = shot.session->cluster();
         add(shot.heading.substr(0, shot.heading.find(' ')));
-        add(DescriptionOf(cluster, language));
+        add(AltTextOf(cluster, language));
         for (const raft::sim::Server& server : cluster.servers()) {
-            if (render::RoleOf(server) != render::RoleMark::kLeader ||
+            if (render::RoleOf(server) != render::DisplayRole::kLeader ||
                 cluster.leader() == server.id())
                 continue;
-            add(raft::Fill(_("{server} leads, too, in term {term}."),
-                           {{"server", raft::sim::PrintServer(server.id())},
-                            {"term", server.node().current_term()}})
+            add(raft::FormatText(_("{server} leads, too, in term {term}."),
+                                 {{"server", raft::sim::PrintServer(server.id())},
+                                  {"term", server.node().current_term()}})
                     .In(language));
         }
         if (logs) {
-            add(raft::Fill(_("The terms of the entries are {logs}."),
-                           {{"logs", raft::Phrase(TermsInLogs(cluster, language))}})
+            add(raft::FormatText(_("The terms of the entries are {logs}."),
+                                 {{"logs", raft::LocalizedText(TermsInLogs(cluster, language))}})
                     .In(language));
         }
         for (const auto* line : shot.annotations) {
             const auto& note = *line->command.template As<raft::sim::Annotation>();
             if (note.text.empty() || std::ranges::count(left_out, line) > 0) continue;
-            const std::string to = note.to.empty() ? "" : " → " + raft::sim::PrintThings(note.to);
-            add(raft::sim::PrintThings(note.at) + to + ": " + note.text.In(language) + ".");
+            const std::string to =
+                note.to.empty() ? "" : " → " + raft::sim::PrintScreenTargets(note.to);
+            add(raft::sim::PrintScreenTargets(note.at) + to + ": " + note.text.In(language) + ".");
         }
     }
     return text;
@@ -214,24 +216,24 @@ std::string DescriptionOfShots(const std::vector<Shot>& shots, bool logs,
 // ---- Layout ----
 
 // Arranges the panels in a grid with as many columns as stay legible.
-class Sheet {
+class FigureLayout {
   public:
-    Sheet(const std::vector<Shot>& shots, render::UiState& ui, const FigureOptions& options,
-          const ClockRange& range)
+    FigureLayout(const std::vector<Shot>& shots, render::UiState& ui, const FigureOptions& options,
+                 const ResolvedTimeRange& range)
         : shots_(shots),
           ui_(ui),
           options_(options),
           range_(range),
           width_(static_cast<float>(options.width * kPointsInMillimetre / kUnit)),
           theme_(render::MakeTheme(ui.theme)),
-          press_({width_, kTallest}, options.serif),
+          imgui_({width_, kTallest}, options.serif),
           list_(ImGui::GetDrawListSharedData()),
-          metrics_(list_, press_.fonts()) {}
+          metrics_(list_, imgui_.fonts()) {}
 
     [[nodiscard]] Result<Figure> Draw() {
         const std::size_t columns = ChooseColumns();
         const float wide = WidthOfOne(columns);
-        const auto sketch = std::make_unique<render::Sketch>(metrics_);
+        const auto sketch = std::make_unique<render::DisplayList>(metrics_);
         std::size_t placed = 0;
         float top = 0;
         for (const Shot& shot : shots_) {
@@ -259,22 +261,22 @@ class Sheet {
         };
         if (HasLogs()) below(&render::DrawLogsLegend);
         // A run with an injected bug must be marked as such. The ring view does that itself.
-        if (std::ranges::count(options_.views, render::ViewCalled("ring")) == 0) {
+        if (std::ranges::count(options_.views, render::ViewById("ring")) == 0) {
             below([](const render::View& view, const Rect& area) {
-                render::DrawStamp(view, *view.paper, area);
+                render::DrawBugBanner(view, *view.paper, area);
             });
         }
         return Finish(*sketch);
     }
 
   private:
-    using Drawing = std::unique_ptr<render::Sketch>;
+    using Drawing = std::unique_ptr<render::DisplayList>;
 
     static constexpr float kBetween = 14;
     static constexpr float kTallest = 8000;  // Maximum panel height, about two metres.
 
     [[nodiscard]] bool HasLogs() const {
-        return std::ranges::count(options_.views, render::ViewCalled("logs")) > 0;
+        return std::ranges::count(options_.views, render::ViewById("logs")) > 0;
     }
     [[nodiscard]] float WidthOfOne(std::size_t columns) const {
         return (width_ + kBetween) / static_cast<float>(columns) - kBetween;
@@ -294,7 +296,7 @@ class Sheet {
             for (const Shot& shot : shots_)
                 Print(shot, panel, &render::DrawLogs, {WidthOfOne(columns), kTallest});
             logs_ = panel.logs;
-            if (columns == 1 || (!panel.crowded && panel.no_room.empty())) break;
+            if (columns == 1 || (!panel.crowded && panel.fit_error.empty())) break;
         }
         // Balance the rows.
         const std::size_t rows = (panels + columns - 1) / columns;
@@ -304,33 +306,33 @@ class Sheet {
     [[nodiscard]] static float HeightOf(render::ViewKind view, const Shot& shot, float wide) {
         using render::ViewKind;
         const auto servers = static_cast<float>(shot.session->cluster().servers().size());
-        if (view == render::ViewCalled("diagram")) return 54 + servers * 62;
-        if (view == render::ViewCalled("terms")) return 110 + servers * 20;
-        if (view == render::ViewCalled("roles")) return 240 + servers * 4;
-        if (view == render::ViewCalled("clients")) return 210;
-        if (view == render::ViewCalled("inside")) return std::max(wide, 700.0F);
+        if (view == render::ViewById("diagram")) return 54 + servers * 62;
+        if (view == render::ViewById("terms")) return 110 + servers * 20;
+        if (view == render::ViewById("roles")) return 240 + servers * 4;
+        if (view == render::ViewById("clients")) return 210;
+        if (view == render::ViewById("inside")) return std::max(wide, 700.0F);
         // Other views draw from the top, and the unused space is cropped.
-        return view == render::ViewCalled("ring") ? wide * 0.8F : kTallest;
+        return view == render::ViewById("ring") ? wide * 0.8F : kTallest;
     }
 
     Drawing Print(const Shot& shot, render::FigurePanel& panel, render::DrawView draw, Vec2 size) {
-        ui_.own_of_session = {};
+        ui_.session_view_state = {};
         const render::FigurePanel wanted = panel;
         Drawing paper;
         // The layout settles in the second frame; only the last frame is used.
         for (int frame = 0; frame < 3; ++frame) {
-            paper = std::make_unique<render::Sketch>(metrics_);
+            paper = std::make_unique<render::DisplayList>(metrics_);
             panel = wanted;
-            press_.Frame([&] {
-                RunAlone(*shot.session, ui_, KitFor(*paper), panel, draw, {{}, size});
+            imgui_.Frame([&] {
+                RunFigureView(*shot.session, ui_, KitFor(*paper), panel, draw, {{}, size});
             });
         }
         return paper;
     }
-    [[nodiscard]] render::Kit KitFor(render::Sketch& paper) const {
+    [[nodiscard]] render::UiContext KitFor(render::DisplayList& paper) const {
         return {.theme = theme_,
-                .fonts = press_.fonts(),
-                .tips = false,
+                .fonts = imgui_.fonts(),
+                .tooltips = false,
                 .controls = false,
                 .paper = &paper};
     }
@@ -342,27 +344,28 @@ class Sheet {
         const raft::sim::Micros to =
             range_.to.value_or(std::max<raft::sim::Micros>(shot.session->history().now(), 1));
         const raft::sim::Micros from = range_.from.value_or(
-            view == render::ViewCalled("diagram") && !shot.session->cluster().recorded()
+            view == render::ViewById("diagram") && !shot.session->cluster().recorded()
                 ? std::max<raft::sim::Micros>(to - kLast, 0)
                 : 0);
         if (to <= from) {
-            return Error{raft::Fill(_("--from has to be earlier than the figure's moment, {time}"),
-                                    {{"time", render::TimeText(to)}})};
+            return Error{
+                raft::FormatText(_("--from has to be earlier than the figure's moment, {time}"),
+                                 {{"time", render::TimeText(to)}})};
         }
         ui_.stage_view = view;
         for (float tall = HeightOf(view, shot, wide); tall <= kTallest; tall *= 1.2F) {
             panel = {from, to, range_.from.has_value(), options_.without, &shot == &shots_.front(),
                      logs_};
             Drawing paper = Print(shot, panel, render::RowOf(view).draw, {wide, tall});
-            if (!panel.no_room.empty()) return Error{panel.no_room};
+            if (!panel.fit_error.empty()) return Error{panel.fit_error};
             if (paper->overflows()) continue;
             logs_ = panel.logs;
             unlabelled_ += panel.unlabelled;
             return paper;
         }
         return Error{
-            raft::Fill(_("no paper is high enough for all of {view}; choose a shorter time"),
-                       {{"view", render::RowOf(view).id}})};
+            raft::FormatText(_("no paper is high enough for all of {view}; choose a shorter time"),
+                             {{"view", render::RowOf(view).id}})};
     }
 
     // Draws one panel per view. Each note goes on the first panel that shows its target.
@@ -373,7 +376,7 @@ class Sheet {
             render::FigurePanel panel;
             auto drawn = PanelOf(shot, view, wide, panel);
             if (!drawn.ok()) return Error{drawn.error()};
-            render::Sketch& paper = *panels.emplace_back(std::move(drawn.value()));
+            render::DisplayList& paper = *panels.emplace_back(std::move(drawn.value()));
             std::erase_if(left, [&](const auto* line) {
                 return render::Annotate(KitFor(paper), paper, wide, panel.anchors,
                                         *line->command.template As<raft::sim::Annotation>(),
@@ -382,12 +385,12 @@ class Sheet {
         }
         for (const auto* line : left) {
             left_out_.push_back(line);
-            remarks_.push_back(
-                raft::Fill(_("line {line} points at something that the figure does not show at "
-                             "{time}: {text}"),
-                           {{"line", line->line},
-                            {"time", render::TimeText(shot.session->history().now())},
-                            {"text", line->text}}));
+            warnings_.push_back(raft::FormatText(
+                _("line {line} points at something that the figure does not show at "
+                  "{time}: {text}"),
+                {{"line", line->line},
+                 {"time", render::TimeText(shot.session->history().now())},
+                 {"text", line->text}}));
         }
         return panels;
     }
@@ -396,8 +399,8 @@ class Sheet {
     float DrawHeading(render::Canvas& paper, const Shot& shot, Vec2 corner, float wide) {
         const render::TextStyle style{theme_.ink, theme_.type.small, render::FontKind::kSemiBold};
         const auto lines = [&](const Shot& one) {
-            return render::BrokenLines(render::FontOf(press_.fonts(), style.font), style.size,
-                                       one.heading, wide);
+            return render::WrapLines(render::FontOf(imgui_.fonts(), style.font), style.size,
+                                     one.heading, wide);
         };
         for (const std::string_view line : lines(shot)) {
             paper.Text(corner + Vec2{0, style.size / 2}, line, style);
@@ -408,17 +411,17 @@ class Sheet {
         return static_cast<float>(most) * style.size + theme_.space.hair;
     }
 
-    [[nodiscard]] Figure Finish(const render::Sketch& panels) {
+    [[nodiscard]] Figure Finish(const render::DisplayList& panels) {
         const Rect drawn = panels.Bounds();
         // Centre a drawing that is narrower than the figure.
         const float left = std::round((drawn.min.x + drawn.max.x - width_) / 2);
         const Rect area{{left, std::floor(drawn.min.y)},
                         {left + width_, std::ceil(drawn.max.y + 1)}};
-        const auto sketch = std::make_shared<render::Sketch>(metrics_);
-        sketch->CutTo(drawn.width() > width_ ? render::Union(area, drawn) : area);
+        const auto sketch = std::make_shared<render::DisplayList>(metrics_);
+        sketch->set_area(drawn.width() > width_ ? render::Union(area, drawn) : area);
         if (theme_.dark) {
             // Light text needs a dark background on a white page.
-            sketch->CutTo(sketch->area().Inset(-theme_.space.small));
+            sketch->set_area(sketch->area().Inset(-theme_.space.small));
             sketch->FillRect(sketch->area(), 0, theme_.panel);
         }
         panels.DrawOn(*sketch);
@@ -426,13 +429,13 @@ class Sheet {
                       options_.width,
                       options_.serif,
                       shots_.front().session->script().title.In(ui_.language),
-                      DescriptionOfShots(shots_, HasLogs(), left_out_, ui_.language),
-                      remarks_};
+                      AltTextOfShots(shots_, HasLogs(), left_out_, ui_.language),
+                      warnings_};
         if (unlabelled_ > 0) {
-            figure.remarks.emplace_back() =
-                raft::Fill(_("the figure has no room for {n} of its labels; choose a shorter time "
-                             "or a wider figure"),
-                           {{"n", unlabelled_}});
+            figure.warnings.emplace_back() = raft::FormatText(
+                _("the figure has no room for {n} of its labels; choose a shorter time "
+                  "or a wider figure"),
+                {{"n", unlabelled_}});
         }
         return figure;
     }
@@ -440,15 +443,15 @@ class Sheet {
     const std::vector<Shot>& shots_;
     render::UiState& ui_;
     const FigureOptions& options_;
-    const ClockRange range_;
+    const ResolvedTimeRange range_;
     const float width_;  // In drawing units, like all lengths here.
     const render::Theme theme_;
-    Press press_;
+    HeadlessImgui imgui_;
     ImDrawList list_;
     render::ImguiCanvas metrics_;
     render::LogColumns logs_{};
     AnnotationLines left_out_{};
-    std::vector<raft::Phrase> remarks_{};
+    std::vector<raft::LocalizedText> warnings_{};
     std::size_t unlabelled_ = 0;
 };
 
@@ -458,15 +461,15 @@ Result<Figure> DrawShots(const std::vector<Shot>& shots, render::UiState& ui,
     if (!range.ok()) return Error{range.error()};
     ui.reduced_motion = true;  // Otherwise a commit could be caught mid-animation.
     ui.legend_open = false;
-    return Sheet(shots, ui, options, range.value()).Draw();
+    return FigureLayout(shots, ui, options, range.value()).Draw();
 }
 
 }  // namespace
 
-std::string DescriptionOf(const raft::sim::Cluster& cluster, raft::Language language) {
+std::string AltTextOf(const raft::sim::Cluster& cluster, raft::Language language) {
     const render::Translator translator(language);
     const auto leads = cluster.leader();
-    const render::Gaps gaps{
+    const render::FormatArgs gaps{
         {"n", std::to_string(cluster.servers().size())},
         {"time", render::TimeText(cluster.now())},
         {"leader", leads ? raft::sim::PrintServer(*leads) : ""},
@@ -495,9 +498,9 @@ static Result<Figure> DrawRule(const raft::sim::RuleCard& card, raft::Language l
     Session session = SessionAt(card);
     const auto parts = session.narration().parts.value_or(std::vector<raft::sim::ScreenPart>());
     // Use the sandbox's smaller cells, but only the marks that the lesson shows.
-    session.Apply(render::AskNarrator{render::AskNarrator::Wish::kFreely});
-    render::UiState ui{.language = language, .laboratory = true};
-    FigureOptions options{.views = {*render::ViewNamed(card.view)}, .width = 84};
+    session.Apply(render::NarratorRequest{render::NarratorRequest::Wish::kFreely});
+    render::UiState ui{.language = language, .sandbox = true};
+    FigureOptions options{.views = {*render::FindViewById(card.view)}, .width = 84};
     // Five logs are so tall that the figure is scaled down anyway; voter lists need the width.
     if (std::string_view(card.view) == "logs" && session.cluster().servers().size() > 4)
         options.width = 130;
@@ -513,52 +516,53 @@ static Result<Figure> DrawKnowledge(const render::UiState& ui) {
     constexpr float kWide = 820;
     constexpr float kHigh = kWide * 297 / 210;
     constexpr float kMargin = 60;
-    std::vector<render::KnownCard> cards = render::KnownCards(ui.knowledge, Scenarios());
-    for (render::KnownCard& card : cards) {
+    std::vector<render::ReviewCard> cards = render::ReviewCards(ui.knowledge, Scenarios());
+    for (render::ReviewCard& card : cards) {
         if (card.rule == nullptr) continue;
         auto picture = DrawRule(*card.rule, ui.language);
         if (!picture.ok()) return picture;
         card.picture = picture.value().drawing;
     }
-    Press press({kWide, kHigh}, false);
+    HeadlessImgui imgui({kWide, kHigh}, false);
     ImDrawList list(ImGui::GetDrawListSharedData());
-    render::ImguiCanvas metrics(list, press.fonts());
-    Figure figure{.drawing = std::make_shared<render::Sketch>(metrics),
+    render::ImguiCanvas metrics(list, imgui.fonts());
+    Figure figure{.drawing = std::make_shared<render::DisplayList>(metrics),
                   .width = 210,
                   .title = _("What I know about Raft").In(ui.language),
                   .description = render::KnowledgeSummary(ui).In(ui.language)};
-    render::Sketch& paper = *figure.drawing;
+    render::DisplayList& paper = *figure.drawing;
     const render::Theme theme = render::MakeTheme(render::ThemeKind::kLight);
-    const render::Kit kit{.theme = theme, .fonts = press.fonts(), .paper = &paper};
+    const render::UiContext ui_context{.theme = theme, .fonts = imgui.fonts(), .paper = &paper};
     const std::time_t seconds = std::time_t{ui.today} * 86'400;
     std::tm day{};
     std::array<char, 16> date{};
     std::strftime(date.data(), date.size(), "%Y-%m-%d", gmtime_r(&seconds, &day));
     const std::string name = ui.student.data();
-    press.Frame([&] {
+    imgui.Frame([&] {
         paper.Text({kMargin, kMargin}, figure.title,
                    {theme.ink, theme.type.title * 1.3F, render::FontKind::kSemiBold});
         paper.Text({kMargin, kMargin + 28},
                    name + (name.empty() ? "" : " · ") + date.data() + " · " + figure.description,
                    {theme.ink_soft, theme.type.small});
         Vec2 at{kMargin, kMargin + 46};
-        for (const render::KnownCard& card : cards) {
-            const float tall =
-                render::DrawKnownCard(kit, nullptr, card, ui.language, at, kWide - 2 * kMargin);
-            const float end = kHigh * static_cast<float>(figure.sheets);
+        for (const render::ReviewCard& card : cards) {
+            const float tall = render::DrawReviewCard(ui_context, nullptr, card, ui.language, at,
+                                                      kWide - 2 * kMargin);
+            const float end = kHigh * static_cast<float>(figure.page_count);
             if (at.y + tall > end - kMargin / 2) {
                 at.y = end + kMargin;
-                figure.sheets += 1;
+                figure.page_count += 1;
             }
-            at.y += render::DrawKnownCard(kit, &paper, card, ui.language, at, kWide - 2 * kMargin);
+            at.y += render::DrawReviewCard(ui_context, &paper, card, ui.language, at,
+                                           kWide - 2 * kMargin);
         }
     });
-    paper.CutTo({{0, 0}, {kWide, kHigh * static_cast<float>(figure.sheets)}});
+    paper.set_area({{0, 0}, {kWide, kHigh * static_cast<float>(figure.page_count)}});
     return figure;
 }
 
 Result<Figure> DrawFigure(Session& session, const render::UiState& window,
-                          const render::FigureWish& wish) {
+                          const render::FigureRequest& wish) {
     if (wish.study) return DrawFigure(*wish.study, window.language, wish.width, false);
     if (wish.knowledge) return DrawKnowledge(window);
     if (const auto* const card = raft::sim::FindCard(wish.rule))
@@ -571,31 +575,32 @@ Result<Figure> DrawFigure(Session& session, const render::UiState& window,
     ui.places = window.places;
     FigureOptions options{.views = {wish.view}, .width = wish.width};
     if (wish.to > wish.from) {
-        options.from = Moment{wish.from};
-        options.to = Moment{wish.to};
+        options.from = TimeSpec{wish.from};
+        options.to = TimeSpec{wish.to};
     }
     return DrawShots({{&session}}, ui, options);
 }
 
-Figure DrawFigure(const raft::sim::Study& study, raft::Language language, double width,
+Figure DrawFigure(const raft::sim::ExperimentRunner& study, raft::Language language, double width,
                   bool serif) {
     constexpr float kMargin = 4;
     const auto wide = static_cast<float>(width * kPointsInMillimetre / kUnit);
-    Press press({wide, wide}, serif);
+    HeadlessImgui imgui({wide, wide}, serif);
     ImDrawList list(ImGui::GetDrawListSharedData());
-    render::ImguiCanvas metrics(list, press.fonts());
-    Figure figure{.drawing = std::make_shared<render::Sketch>(metrics),
+    render::ImguiCanvas metrics(list, imgui.fonts());
+    Figure figure{.drawing = std::make_shared<render::DisplayList>(metrics),
                   .width = width,
                   .serif = serif,
                   .title = RowOf(study.plan().measure).axis.In(language),
                   .description = "raftarium " + study.line(),
                   .csv = CsvOf(study)};
     const render::Theme theme = render::MakeTheme(render::ThemeKind::kLight);
-    const render::Kit kit{theme, press.fonts()};
-    press.Frame([&] {
-        const Rect area{{}, {wide, render::StudyHeight(kit, study, language, wide - 2 * kMargin)}};
-        render::DrawStudy(kit, *figure.drawing, study, language, area.Inset(kMargin));
-        figure.drawing->CutTo(area);
+    const render::UiContext ui_context{theme, imgui.fonts()};
+    imgui.Frame([&] {
+        const Rect area{
+            {}, {wide, render::StudyHeight(ui_context, study, language, wide - 2 * kMargin)}};
+        render::DrawStudy(ui_context, *figure.drawing, study, language, area.Inset(kMargin));
+        figure.drawing->set_area(area);
     });
     return figure;
 }

@@ -13,7 +13,7 @@ namespace app {
 enum class FigureFormat { kSvg, kSvgOfPaths, kPdf, kPng, kCsv };
 
 // Returns the contents of a file in `format`. Desktop only.
-[[nodiscard]] std::string FileOf(const Figure& figure, FigureFormat format);
+[[nodiscard]] std::string EncodeFigure(const Figure& figure, FigureFormat format);
 
 // Saves the figure requested in the export dialog. Reports the result as the session's notice; on
 // the desktop, also stores the path in `UiState::figure_file`.

@@ -44,7 +44,7 @@ bool ReadToEnd(int file, std::string& text) {
     constexpr int kMomentMs = 1000;
     std::array<char, 65536> buffer;  // NOLINT(cppcoreguidelines-pro-type-member-init)
     bool waited = false;
-    while (text.size() <= kInputMax) {
+    while (text.size() <= kInputBytesMax) {
         const ssize_t count = read(file, buffer.data(), buffer.size());
         if (count > 0) {
             text.append(buffer.data(), static_cast<std::size_t>(count));
@@ -68,12 +68,12 @@ bool SyncToDisk(int file) {
 
 // Writes in place, without truncating: for devices, pipes, and any path to standard output.
 bool WriteThrough(const std::string& path, bool is_output, std::string_view bytes) {
-    OpenFile file(is_output ? dup(STDOUT_FILENO) : open(path.c_str(), O_WRONLY | O_CLOEXEC));
+    UniqueFd file(is_output ? dup(STDOUT_FILENO) : open(path.c_str(), O_WRONLY | O_CLOEXEC));
     return file.ok() && WriteAll(file.number(), bytes) && file.Close();
 }
 
 // Follows a chain of symbolic links; the target need not exist. REQUIRES: there is no cycle.
-files::path BehindLinks(files::path path) {
+files::path ResolveSymlinks(files::path path) {
     std::error_code problem;
     while (files::is_symlink(path, problem)) {
         path = path.parent_path() / files::read_symlink(path, problem);
@@ -82,7 +82,7 @@ files::path BehindLinks(files::path path) {
 }
 
 // Creates a new file in `folder`, stores its name in `path`, and returns its descriptor or -1.
-int CreateFresh(const files::path& folder, std::string& path) {
+int CreateTempFile(const files::path& folder, std::string& path) {
     int file = -1;
     for (int number = 1; file < 0 && (number == 1 || errno == EEXIST); ++number) {
         path = folder / (".raftarium-" + std::to_string(getpid()) + "-" + std::to_string(number));
@@ -92,24 +92,24 @@ int CreateFresh(const files::path& folder, std::string& path) {
 }
 
 // Copies the mode of `other` and, if permitted, its owner.
-bool TakeAfter(int file, const struct stat& other) {
+bool CopyOwnerAndMode(int file, const struct stat& other) {
     [[maybe_unused]] const bool given = fchown(file, other.st_uid, other.st_gid) == 0;
     return fchmod(file, other.st_mode & 07777U) == 0;
 }
 
 #ifndef __EMSCRIPTEN__  // The web build has no signals.
 // Blocks termination signals while it exists, so that no temporary file is left behind.
-class SignalsWait {
+class ScopedSignalBlock {
   public:
-    SignalsWait() {
+    ScopedSignalBlock() {
         sigset_t ends;
         sigemptyset(&ends);
         for (const int number : {SIGINT, SIGTERM, SIGHUP}) sigaddset(&ends, number);
         pthread_sigmask(SIG_BLOCK, &ends, &before_);
     }
-    ~SignalsWait() { pthread_sigmask(SIG_SETMASK, &before_, nullptr); }
-    SignalsWait(const SignalsWait&) = delete;
-    SignalsWait& operator=(const SignalsWait&) = delete;
+    ~ScopedSignalBlock() { pthread_sigmask(SIG_SETMASK, &before_, nullptr); }
+    ScopedSignalBlock(const ScopedSignalBlock&) = delete;
+    ScopedSignalBlock& operator=(const ScopedSignalBlock&) = delete;
 
   private:
     sigset_t before_{};
@@ -119,14 +119,14 @@ class SignalsWait {
 // Writes a temporary file and renames it to `path`. `old` is null if `path` does not exist.
 bool ReplaceFile(const files::path& path, const struct stat* old, std::string_view bytes) {
 #ifndef __EMSCRIPTEN__
-    const SignalsWait signals;
+    const ScopedSignalBlock signals;
 #endif
     if (old != nullptr && access(path.c_str(), W_OK) != 0) return false;
     const files::path folder = path.has_parent_path() ? path.parent_path() : files::path(".");
     std::string fresh;
-    OpenFile file(CreateFresh(folder, fresh));
+    UniqueFd file(CreateTempFile(folder, fresh));
     if (!file.ok()) return false;
-    const bool placed = (old == nullptr || TakeAfter(file.number(), *old)) &&
+    const bool placed = (old == nullptr || CopyOwnerAndMode(file.number(), *old)) &&
                         WriteAll(file.number(), bytes) && SyncToDisk(file.number()) &&
                         file.Close() && std::rename(fresh.c_str(), path.c_str()) == 0;
     if (!placed) {
@@ -136,14 +136,14 @@ bool ReplaceFile(const files::path& path, const struct stat* old, std::string_vi
         return false;
     }
     // Sync the directory; otherwise a power failure could undo the rename.
-    const OpenFile listed(open(folder.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
+    const UniqueFd listed(open(folder.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
     if (listed.ok()) (void)SyncToDisk(listed.number());
     return true;
 }
 
 Error CannotWrite(const std::string& path) {
-    return Error{raft::Fill(_("cannot write {path}: {why}"),
-                            {{"path", path}, {"why", std::strerror(errno)}})};
+    return Error{raft::FormatText(_("cannot write {path}: {why}"),
+                                  {{"path", path}, {"why", std::strerror(errno)}})};
 }
 
 std::string Numbered(const std::string& path, int number) {
@@ -155,12 +155,13 @@ std::string Numbered(const std::string& path, int number) {
 
 }  // namespace
 
-Result<std::string> ReadWhole(const std::string& path) {
-    const auto error = [&](const raft::Words& words) {
-        return Error{raft::Fill(
-            words, {{"path", path}, {"why", std::strerror(errno)}, {"most", kInputMax >> 20U}})};
+Result<std::string> ReadWholeFile(const std::string& path) {
+    const auto error = [&](const raft::MsgId& words) {
+        return Error{raft::FormatText(
+            words,
+            {{"path", path}, {"why", std::strerror(errno)}, {"most", kInputBytesMax >> 20U}})};
     };
-    const OpenFile file(open(path.c_str(), O_RDONLY | O_NONBLOCK | O_NOCTTY | O_CLOEXEC));
+    const UniqueFd file(open(path.c_str(), O_RDONLY | O_NONBLOCK | O_NOCTTY | O_CLOEXEC));
     std::string text;
     if (!file.ok() || !ReadToEnd(file.number(), text)) {
         if (errno == EISDIR) {
@@ -168,7 +169,7 @@ Result<std::string> ReadWhole(const std::string& path) {
         }
         return error(_("cannot read {path}: {why}"));
     }
-    if (text.size() > kInputMax) {
+    if (text.size() > kInputBytesMax) {
         return error(_("{path} is too large to be a script: {most} MB are the most"));
     }
     std::error_code problem;
@@ -178,10 +179,10 @@ Result<std::string> ReadWhole(const std::string& path) {
     return text;
 }
 
-std::string BeginningOf(const std::string& path) {
+std::string ReadFileHead(const std::string& path) {
     struct stat found {};
     if (stat(path.c_str(), &found) != 0 || !S_ISREG(found.st_mode)) return "";
-    const OpenFile file(open(path.c_str(), O_RDONLY | O_CLOEXEC));
+    const UniqueFd file(open(path.c_str(), O_RDONLY | O_CLOEXEC));
     std::array<char, 1000> bytes{};
     const ssize_t count = file.ok() ? read(file.number(), bytes.data(), bytes.size()) : 0;
     return {bytes.data(), static_cast<std::size_t>(std::max<ssize_t>(count, 0))};
@@ -206,7 +207,7 @@ bool IsStandardOutput(const std::string& path) {
            output.st_dev == found.st_dev && output.st_ino == found.st_ino;
 }
 
-Result<Done> WriteWhole(const std::string& path, std::string_view bytes) {
+Result<Done> WriteFileAtomically(const std::string& path, std::string_view bytes) {
     const bool is_output = IsStandardOutput(path);
     struct stat old {};
     const bool there = stat(path.c_str(), &old) == 0;
@@ -214,15 +215,15 @@ Result<Done> WriteWhole(const std::string& path, std::string_view bytes) {
     if (is_output || (there && !S_ISREG(old.st_mode))) {
         written = WriteThrough(path, is_output, bytes);
     } else if (there || errno == ENOENT) {
-        written = ReplaceFile(BehindLinks(path), there ? &old : nullptr, bytes);
+        written = ReplaceFile(ResolveSymlinks(path), there ? &old : nullptr, bytes);
     }
     return written ? Result<Done>(Done{}) : CannotWrite(path);
 }
 
-Result<Done> ExpectToWrite(const std::string& path) {
+Result<Done> CheckWritable(const std::string& path) {
     const bool there = access(path.c_str(), F_OK) == 0;
     if (!there && errno != ENOENT) return CannotWrite(path);
-    const files::path target = BehindLinks(path);
+    const files::path target = ResolveSymlinks(path);
     const files::path folder = target.has_parent_path() ? target.parent_path() : files::path(".");
     const bool writable = access(there ? target.c_str() : folder.c_str(), W_OK) == 0;
     return writable ? Result<Done>(Done{}) : CannotWrite(path);
@@ -230,7 +231,7 @@ Result<Done> ExpectToWrite(const std::string& path) {
 
 // ---- Watching a file ----
 
-FileWatch::Stamp FileWatch::StampOf(const std::string& path) {
+FileWatcher::FileVersion FileWatcher::FileVersionOf(const std::string& path) {
     struct stat found {};
     if (stat(path.c_str(), &found) != 0 || !S_ISREG(found.st_mode)) return {};
 #ifdef __APPLE__
@@ -244,15 +245,15 @@ FileWatch::Stamp FileWatch::StampOf(const std::string& path) {
             .nanoseconds = changed.tv_nsec};
 }
 
-bool FileWatch::Changed(const std::string& path, raft::sim::Micros real) {
+bool FileWatcher::Changed(const std::string& path, raft::sim::Micros real) {
     if (path != path_) {
         path_ = path;
-        known_ = last_ = StampOf(path);
+        known_ = last_ = FileVersionOf(path);
     }
     since_ += real;
     if (since_ < kEvery) return false;
     since_ = 0;
-    const Stamp now = StampOf(path);
+    const FileVersion now = FileVersionOf(path);
     const bool still = now == std::exchange(last_, now);
     if (!still || now == known_ || now.file == 0) return false;
     known_ = now;
@@ -261,13 +262,13 @@ bool FileWatch::Changed(const std::string& path, raft::sim::Micros real) {
 
 // ---- Locking a file ----
 
-OwnFile::OwnFile(const std::string& path) : path_(path) {
+LockedFile::LockedFile(const std::string& path) : path_(path) {
     if (path.empty()) return;
     std::error_code problem;
     files::create_directories(files::path(path).parent_path(), problem);
     for (int number = 1;; ++number) {
         const std::string candidate = Numbered(path, number);
-        lock_ = OpenFile(open((candidate + ".lock").c_str(), O_CREAT | O_RDWR | O_CLOEXEC, 0600));
+        lock_ = UniqueFd(open((candidate + ".lock").c_str(), O_CREAT | O_RDWR | O_CLOEXEC, 0600));
         if (!lock_.ok()) return;
         if (flock(lock_.number(), LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK) continue;
         path_ = candidate;
@@ -281,8 +282,8 @@ OwnFile::OwnFile(const std::string& path) : path_(path) {
 bool BackgroundSave::Due(raft::sim::Micros real) {
     since_ = std::min(since_ + real, kEvery);
     if (since_ < kEvery) return false;
-    if (under_way_.valid() &&
-        under_way_.wait_for(std::chrono::seconds(0)) == std::future_status::timeout) {
+    if (pending_.valid() &&
+        pending_.wait_for(std::chrono::seconds(0)) == std::future_status::timeout) {
         return false;
     }
     Finish();
@@ -302,15 +303,15 @@ void BackgroundSave::Repeat() {
 #else
     constexpr auto kHow = std::launch::async | std::launch::deferred;
 #endif
-    under_way_ = std::async(kHow, [this] { return save_(); });
+    pending_ = std::async(kHow, [this] { return save_(); });
 }
 
 void BackgroundSave::Finish() {
-    if (!under_way_.valid()) return;
-    const Result<Done> result = under_way_.get();
-    const raft::Phrase why_not = result.ok() ? raft::Phrase() : result.error();
-    if (why_not != why_not_ && !result.ok()) LogWarning(why_not.english());
-    why_not_ = why_not;
+    if (!pending_.valid()) return;
+    const Result<Done> result = pending_.get();
+    const raft::LocalizedText why_not = result.ok() ? raft::LocalizedText() : result.error();
+    if (why_not != last_error_ && !result.ok()) LogWarning(why_not.english());
+    last_error_ = why_not;
     if (result.ok()) save_ = nullptr;
 }
 

@@ -21,23 +21,23 @@ extern "C" char** environ;  // No macOS header declares it.
 namespace app {
 
 // Owns a file descriptor and closes it on destruction. -1 means none.
-class OpenFile {
+class UniqueFd {
   public:
-    explicit OpenFile(int number) : number_(number) {}
-    ~OpenFile() { (void)Close(); }
-    OpenFile(OpenFile&& other) noexcept : number_(std::exchange(other.number_, -1)) {}
-    OpenFile& operator=(OpenFile&& other) noexcept {
-        std::swap(number_, other.number_);
+    explicit UniqueFd(int number) : fd_(number) {}
+    ~UniqueFd() { (void)Close(); }
+    UniqueFd(UniqueFd&& other) noexcept : fd_(std::exchange(other.fd_, -1)) {}
+    UniqueFd& operator=(UniqueFd&& other) noexcept {
+        std::swap(fd_, other.fd_);
         return *this;
     }
 
-    [[nodiscard]] int number() const { return number_; }
-    [[nodiscard]] bool ok() const { return number_ >= 0; }
+    [[nodiscard]] int number() const { return fd_; }
+    [[nodiscard]] bool ok() const { return fd_ >= 0; }
     // Returns false if close(2) fails, for example because the disk turns out to be full.
-    bool Close() { return !ok() || close(std::exchange(number_, -1)) == 0; }
+    bool Close() { return !ok() || close(std::exchange(fd_, -1)) == 0; }
 
   private:
-    int number_;
+    int fd_;
 };
 
 // Writes all of `bytes`, retrying after partial writes and EINTR. On failure returns false with
@@ -48,14 +48,14 @@ class OpenFile {
 
 // The input size limit (64 MiB): larger than any session, small enough to hold in memory. Anything
 // larger is another kind of file or an endless device.
-constexpr std::size_t kInputMax = std::size_t{64} << 20U;
+constexpr std::size_t kInputBytesMax = std::size_t{64} << 20U;
 
 // Reads a file, or a pipe until all writers have closed it. Returns an error if it is unreadable, a
 // directory, an empty pipe, or larger than `kInputBytesMax`.
-[[nodiscard]] Result<std::string> ReadWhole(const std::string& path);
+[[nodiscard]] Result<std::string> ReadWholeFile(const std::string& path);
 
 // Returns the first 1,000 bytes of a regular file, or "" if it is not one or is unreadable.
-[[nodiscard]] std::string BeginningOf(const std::string& path);
+[[nodiscard]] std::string ReadFileHead(const std::string& path);
 
 // Returns the sorted paths of the .raft files in `folder`; empty if it is unreadable.
 [[nodiscard]] std::vector<std::string> ScriptsIn(const std::string& folder);
@@ -65,15 +65,15 @@ constexpr std::size_t kInputMax = std::size_t{64} << 20U;
 // Replaces the file atomically: on failure it is unchanged and no temporary file remains. The mode
 // is preserved and symbolic links are followed. Devices, pipes and standard output are written
 // directly.
-[[nodiscard]] Result<Done> WriteWhole(const std::string& path, std::string_view bytes);
+[[nodiscard]] Result<Done> WriteFileAtomically(const std::string& path, std::string_view bytes);
 // Checks, without writing, that permissions allow `WriteFileAtomically` to write `path`. Call it
 // before long work in order to fail early.
-[[nodiscard]] Result<Done> ExpectToWrite(const std::string& path);
+[[nodiscard]] Result<Done> CheckWritable(const std::string& path);
 
 // ---- Watching a file ----
 
 // Detects changes to a file by polling stat(2).
-class FileWatch {
+class FileWatcher {
   public:
     // Returns true once per change, after the file has been stable for `kEvery`. `real` is the
     // wall-clock time since the last call. A different `path` restarts the watch; "" watches
@@ -84,31 +84,31 @@ class FileWatch {
 
   private:
     // Identifies one version of a file. Includes the inode, because editors often replace files.
-    struct Stamp {
+    struct FileVersion {
         std::uint64_t file = 0;  // The inode; 0: no regular file exists.
         std::int64_t size = 0;
         std::int64_t seconds = 0;
         std::int64_t nanoseconds = 0;
 
-        bool operator==(const Stamp&) const = default;
+        bool operator==(const FileVersion&) const = default;
     };
-    [[nodiscard]] static Stamp StampOf(const std::string& path);
+    [[nodiscard]] static FileVersion FileVersionOf(const std::string& path);
 
     std::string path_{};
     raft::sim::Micros since_ = 0;
-    Stamp known_{};
-    Stamp last_{};
+    FileVersion known_{};
+    FileVersion last_{};
 };
 
 // ---- Locking a file ----
 
 // Claims a path for this process by locking PATH.lock. The operating system releases the lock
 // however the process ends.
-class OwnFile {
+class LockedFile {
   public:
     // Claims `path` or, if that is taken, the first free one of NAME-2.EXT, NAME-3.EXT and so on.
     // If locking is impossible, uses `path` unlocked. An empty `path` claims nothing.
-    explicit OwnFile(const std::string& path);
+    explicit LockedFile(const std::string& path);
 
     [[nodiscard]] const std::string& path() const { return path_; }
     // Whether `path` itself was free, that is, no other window holds it.
@@ -117,7 +117,7 @@ class OwnFile {
   private:
     std::string path_{};
     bool first_ = true;
-    OpenFile lock_{-1};
+    UniqueFd lock_{-1};
 };
 
 // ---- Saving in the background ----
@@ -141,15 +141,15 @@ class BackgroundSave {
     void Finish();
 
     // Whether the most recently started save is known to have succeeded.
-    [[nodiscard]] bool done() const { return !under_way_.valid() && why_not_.empty(); }
+    [[nodiscard]] bool done() const { return !pending_.valid() && last_error_.empty(); }
     // The error of the last finished save; empty if it succeeded.
-    [[nodiscard]] const raft::Phrase& why_not() const { return why_not_; }
+    [[nodiscard]] const raft::LocalizedText& why_not() const { return last_error_; }
 
   private:
     Save save_{};
-    raft::Phrase why_not_{};
+    raft::LocalizedText last_error_{};
     raft::sim::Micros since_ = kEvery;
-    std::future<Result<Done>> under_way_{};  // Declared last, so that it is joined first.
+    std::future<Result<Done>> pending_{};  // Declared last, so that it is joined first.
 };
 
 }  // namespace app

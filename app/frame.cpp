@@ -64,7 +64,7 @@ ImFont* AddFont(std::string_view path, float size, bool merged = false) {
 // Adds a Chinese fallback to the last font, which has `size` and the line height `line` (in ems).
 void MergeChinese([[maybe_unused]] float size, float line, bool strong) {
 #ifdef __EMSCRIPTEN__
-    MergeBrowsersLetters(1 / line, strong);
+    MergeBrowserGlyphs(1 / line, strong);
 #else
     constexpr float kChineseLine = 1.448F;
     AddFont(strong ? "fonts/NotoSansSC-Bold.otf" : "fonts/NotoSansSC-Regular.otf",
@@ -79,7 +79,7 @@ void FollowSession(const Session& session, render::UiState& ui) {
         NoteLearning(session, ui);
         const auto& id = session.script().source;
         const render::Narration narration = session.narration();
-        ui.laboratory = ui.laboratory && narration.freely;
+        ui.sandbox = ui.sandbox && narration.in_sandbox;
         const bool done = narration.state == render::Narration::State::kEnds;
         const bool known = std::find(ui.opened.begin(), ui.opened.end(), id) != ui.opened.end();
         if (done && !known && FindScenario(id)) ui.opened.push_back(id);
@@ -92,8 +92,8 @@ void FollowSession(const Session& session, render::UiState& ui) {
     // The first session was opened by default, not by the user.
     const bool chosen = ui.session_id != 0;
     ui.session_id = session.id();
-    ui.answers_noted = session.answered().size();
-    ui.own_of_session = {};
+    ui.answers_recorded = session.answered().size();
+    ui.session_view_state = {};
     ui.handed_in = {};
     if (chosen) {
         ui.selected = {};
@@ -102,34 +102,35 @@ void FollowSession(const Session& session, render::UiState& ui) {
     const std::string& source = session.script().source;
     const bool seen = std::find(ui.opened.begin(), ui.opened.end(), source) != ui.opened.end();
     const bool lesson = !session.script().lesson.empty();
-    const bool known = FindScenario(source) || source == kDareId;
+    const bool known = FindScenario(source) || source == kChallengeId;
     if (chosen && !seen && !lesson && known) ui.opened.push_back(source);
     // A lesson docks the logs by default, so that the sandbox looks the same afterwards.
     const std::string& wish = session.script().view;
-    if (const auto view = render::ViewNamed(lesson && wish.empty() ? "logs" : wish);
+    if (const auto view = render::FindViewById(lesson && wish.empty() ? "logs" : wish);
         view && *view != ui.stage_view && !ui.slide) {
         ui.dock_view = *view;
         ui.dock_open = true;
     }
     // The start page has its own message for this.
     if (lesson && session.continued() && !ui.start_open) {
-        ui.told = raft::Fill(_("You go on where you left this lesson. {key} begins it anew."),
-                             {{"key", render::KeyOf(render::Action::kRestart, ui.language)}})
+        ui.told = raft::FormatText(
+                      _("You go on where you left this lesson. {key} begins it anew."),
+                      {{"key", render::ShortcutLabel(render::Action::kRestart, ui.language)}})
                       .In(ui.language);
     }
     const bool wished = session.script().class_names;
     if (wished && !ui.class_names) {
-        ui.class_names = ui.class_lent = true;
-    } else if (!wished && ui.class_lent) {
-        ui.class_names = ui.class_lent = false;
+        ui.class_names = ui.class_names_from_scenario = true;
+    } else if (!wished && ui.class_names_from_scenario) {
+        ui.class_names = ui.class_names_from_scenario = false;
     }
 }
 
 void HandInAs(const Session& session, render::UiState& ui, const std::string& name) {
     const auto path = HandIn(session, name);
-    const raft::Phrase told =
-        path.ok() ? raft::Fill(_("Your work is in {path}. Send this file to your teacher."),
-                               {{"path", raft::Phrase(path.value())}})
+    const raft::LocalizedText told =
+        path.ok() ? raft::FormatText(_("Your work is in {path}. Send this file to your teacher."),
+                                     {{"path", raft::LocalizedText(path.value())}})
                   : path.error();
     if (path.ok()) ui.handed_in = told;
     const bool ends = session.narration().state == render::Narration::State::kEnds;
@@ -162,7 +163,7 @@ std::vector<render::JsonField> FieldsOf(const Json& json) {
 }
 
 // Builds the views' interface to the session.
-render::Program ProgramOf(Session& session, const render::UiState& ui) {
+render::AppState ProgramOf(Session& session, const render::UiState& ui) {
     const auto& damage = session.damaged();
     return {
         .history = session.history(),
@@ -178,7 +179,7 @@ render::Program ProgramOf(Session& session, const render::UiState& ui) {
         .fields =
             [&session](const render::Target& target) { return FieldsOf(JsonOf(session, target)); },
         .save_as = [&session](const std::string& ending) { return session.SuggestedPath(ending); },
-        .figure = [&](const render::FigureWish& wish) -> render::FigurePreview {
+        .figure = [&](const render::FigureRequest& wish) -> render::FigurePreview {
             const auto figure = DrawFigure(session, ui, wish);
             if (!figure.ok()) return {.why_not = figure.error()};
             return {figure.value().drawing};
@@ -201,8 +202,8 @@ render::Program ProgramOf(Session& session, const render::UiState& ui) {
         .damage = damage ? &damage->sentence : nullptr,
         .good_part = damage ? &damage->good : nullptr,
         .at_work = session.at_work() != nullptr ? &session.at_work()->cluster() : nullptr,
-        .work = session.at_work() != nullptr ? session.at_work()->work() : render::Work(),
-        .random_runs = session.check() != nullptr ? &session.check()->runs() : nullptr,
+        .work = session.at_work() != nullptr ? session.at_work()->work() : render::JobStatus(),
+        .fuzz_progress = session.check() != nullptr ? &session.check()->runs() : nullptr,
         .game = session.game(),
         .scenarios = Scenarios(),
         .course = Course(),
@@ -267,7 +268,7 @@ void Gui::SkipDrawing() {
 
 void RunFrame(Session& session, render::UiState& ui, const render::UiFonts& fonts,
               raft::sim::Micros real) {
-    session.front().SetFilm(ui.film);
+    session.front().SetAutoAdvance(ui.auto_advance);
     // Time is paused while the start page, the what-if comparison or the experiments page is open.
     session.Advance(ui.start_open || ui.what_if_open || ui.experiment_open ? 0 : real);
     FollowSession(session, ui);
@@ -278,7 +279,7 @@ void RunFrame(Session& session, render::UiState& ui, const render::UiFonts& font
     // Intents are applied after drawing, so that each frame shows a consistent state.
     for (const render::Intent& intent : intents) {
         const auto* const select = std::get_if<render::Select>(&intent);
-        if (select != nullptr && session.front().AnswerBy(select->target)) continue;
+        if (select != nullptr && session.front().AnswerByClick(select->target)) continue;
         if (const auto* const figure = std::get_if<render::SaveFigure>(&intent)) {
             SaveFigure(session.front(), ui, *figure);
             continue;
@@ -300,14 +301,14 @@ void RunFrame(Session& session, render::UiState& ui, const render::UiFonts& font
             IsLink(open.path) ? OpenLink(session, ui, open.path) : session.Apply(open);
             continue;
         }
-        if (!render::ApplyToLooks(ui, intent)) session.Apply(intent);
+        if (!render::ApplyToUiState(ui, intent)) session.Apply(intent);
     }
 }
 
-void RunAlone(Session& session, render::UiState& ui, const render::Kit& kit,
-              render::FigurePanel& panel, render::DrawView draw, const render::Rect& area) {
-    render::ApplyStyle(kit.theme);
-    render::DrawAlone(kit, ProgramOf(session.front(), ui), ui, panel, draw, area);
+void RunFigureView(Session& session, render::UiState& ui, const render::UiContext& ui_context,
+                   render::FigurePanel& panel, render::DrawView draw, const render::Rect& area) {
+    render::ApplyStyle(ui_context.theme);
+    render::DrawViewForFigure(ui_context, ProgramOf(session.front(), ui), ui, panel, draw, area);
 }
 
 }  // namespace app

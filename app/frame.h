@@ -46,7 +46,7 @@ void RunFrame(Session& session, render::UiState& ui, const render::UiFonts& font
               raft::sim::Micros real);
 
 // Like `RunFrame`, but builds a single view for a figure, and no time passes.
-void RunAlone(Session& session, render::UiState& ui, const render::Kit& kit,
-              render::FigurePanel& panel, render::DrawView draw, const render::Rect& area);
+void RunFigureView(Session& session, render::UiState& ui, const render::UiContext& ui_context,
+                   render::FigurePanel& panel, render::DrawView draw, const render::Rect& area);
 
 }  // namespace app

@@ -41,7 +41,7 @@ Json NameJson(std::optional<raft::NodeId> id) {
 }
 
 // Null for id 0, which means no server.
-Json SomebodyJson(raft::NodeId id) {
+Json OptionalNameJson(raft::NodeId id) {
     return raft::Number(id) == 0 ? Json(nullptr) : NameJson(id);
 }
 
@@ -211,8 +211,8 @@ struct AddDecision {
         json["entry_term"] = held.entry_term;
         json["term"] = held.current_term;
         json["reason"] = NameOf(held.reason);
-        json["holder"] = SomebodyJson(held.holder);
-        json["for_another_us"] = held.for_another;
+        json["holder"] = OptionalNameJson(held.holder);
+        json["for_another_us"] = held.lease_remaining;
         json["matched_index"] = held.matched;
     }
     void operator()(const raft::ConfigurationChanged& changed) const {
@@ -253,21 +253,21 @@ struct AddDecision {
     }
     void operator()(const raft::ChangeJudged& judged) const {
         json["change"] = NameOf(judged.kind);
-        json["target"] = SomebodyJson(judged.server);
+        json["target"] = OptionalNameJson(judged.server);
         json["accepted"] = judged.verdict == raft::ChangeVerdict::kAccepted;
         json["because"] = NameOf(judged.verdict);
         json["catch_up"] = judged.catch_up;
         json["early"] = judged.early;
         if (judged.unasked) json["unasked"] = true;
     }
-    void operator()(const raft::CatchUpNoted& noted) const {
+    void operator()(const raft::CatchUpEvent& noted) const {
         json["target"] = NameJson(noted.server);
         json["reason"] = NameOf(noted.reason);
         json["round"] = noted.round;
         json["index"] = noted.target;
         json["lasted_us"] = noted.lasted;
     }
-    void operator()(const raft::TransferNoted& noted) const {
+    void operator()(const raft::TransferEvent& noted) const {
         json["target"] = NameJson(noted.target);
         json["reason"] = NameOf(noted.reason);
         json["match"] = noted.match;
@@ -278,7 +278,7 @@ struct AddDecision {
         json["reason"] = NameOf(judged.reason);
         json["index"] = judged.index;
         json["round"] = judged.round;
-        json["other"] = SomebodyJson(judged.other);
+        json["other"] = OptionalNameJson(judged.other);
         json["left_us"] = judged.left;
     }
     void operator()(const raft::LeaseTaken& taken) const {
@@ -322,10 +322,10 @@ struct AddBody {
         json["term"] = event.term;
         json["restored"] = event.restored;
     }
-    void operator()(const raft::sim::LifeEvent& event) const {
+    void operator()(const raft::sim::LifecycleEvent& event) const {
         if (event.stage) json["stage"] = raft::sim::NameOf(*event.stage);
     }
-    void operator()(const raft::sim::SeenEvent& event) const {
+    void operator()(const raft::sim::ObservedEvent& event) const {
         if (event.state) json["state"] = raft::sim::NameOf(*event.state);
         if (event.term != 0) json["term"] = event.term;
     }
@@ -368,13 +368,14 @@ struct AddBody {
     void operator()(const raft::sim::ViolationEvent& event) const {
         json["name"] = event.name;
         json["detail"] = event.detail.english();
-        json["clash"] = event.clash == 0 ? Json(nullptr) : Json(event.clash);
+        json["clash"] =
+            event.conflicting_event == 0 ? Json(nullptr) : Json(event.conflicting_event);
     }
     void operator()(const raft::sim::StallEvent& event) const { AddStall(json, event); }
     void operator()(const raft::sim::SayEvent& event) const {
         json["text"] = event.text.english();
         for (std::size_t i = 1; i < raft::Languages().size(); ++i) {
-            const std::string* const own = event.text.WrittenIn(static_cast<raft::Language>(i));
+            const std::string* const own = event.text.LiteralIn(static_cast<raft::Language>(i));
             if (own != nullptr) json["text_" + std::string(raft::Languages()[i])] = *own;
         }
     }
@@ -382,7 +383,7 @@ struct AddBody {
 
 // ---- Servers and requests ----
 
-Json LogJson(const raft::Log& log, const LogPart& part) {
+Json LogJson(const raft::Log& log, const LogIndexRange& part) {
     Json entries = Json::array();
     const raft::Index last = std::min(log.last_index(), part.last);
     for (raft::Index index = std::max(log.first_index(), part.first); index <= last; ++index) {
@@ -460,7 +461,7 @@ Json RequestJson(const Request& request) {
 // ---- Causal chains and branch comparisons ----
 
 // The event with its "text"; null if it is not on the current branch.
-Json ToldJson(History& history, EventId id) {
+Json DescribedEventJson(History& history, EventId id) {
     const auto events = history.Events(history.branch(), id, id);
     if (events.empty()) return nullptr;
     Json json = EventJson(events.front());
@@ -476,9 +477,9 @@ Json SideJson(const Server* server) {
             {"commit", node.commit_index()}, {"last_index", node.log().last_index()}};
 }
 
-// The first of `acts` as a command, or null if there is none.
-Json ActJson(const std::vector<raft::sim::Act>& acts) {
-    return acts.empty() ? Json(nullptr) : Json(raft::sim::Print(acts[0].command));
+// The first of `actions` as a command, or null if there is none.
+Json ActJson(const std::vector<raft::sim::HistoryAction>& actions) {
+    return actions.empty() ? Json(nullptr) : Json(raft::sim::Print(actions[0].command));
 }
 
 struct Side {
@@ -488,8 +489,8 @@ struct Side {
 
 Side SideOf(History& history, BranchId branch) {
     const Micros at = std::min(history.now(), history.branches()[branch].end.at);
-    if (branch == history.branch()) return {history.now(), history.At(history.spot())};
-    return {at, history.At(history.SpotAt(branch, at))};
+    if (branch == history.branch()) return {history.now(), history.At(history.cursor())};
+    return {at, history.At(history.CursorAt(branch, at))};
 }
 
 Json BranchJson(const History& history, BranchId branch, Micros at) {
@@ -524,11 +525,11 @@ Json EntryJson(raft::Index index, const raft::Entry& entry) {
     return json;
 }
 
-Json FlightJson(const raft::sim::Flight& flight) {
+Json FlightJson(const raft::sim::InFlightMessage& flight) {
     return MessageJson(flight.id, flight.message, flight.sent_at, flight.due());
 }
 
-Json ServerJson(const Cluster& cluster, const Server& server, const LogPart& part) {
+Json ServerJson(const Cluster& cluster, const Server& server, const LogIndexRange& part) {
     const raft::Node& node = server.node();
     if (const auto& recorded = cluster.recorded()) {
         // An imported trace: whatever the logs do not reveal is null or omitted.
@@ -591,7 +592,7 @@ Json EventJson(const raft::sim::Event& event) {
     return json;
 }
 
-Json StateJson(const Cluster& cluster, const LogPart& part) {
+Json StateJson(const Cluster& cluster, const LogIndexRange& part) {
     Json servers = Json::array();
     for (const Server& server : cluster.servers()) {
         servers.push_back(ServerJson(cluster, server, part));
@@ -637,8 +638,9 @@ Json BranchesJson(const raft::sim::History& history) {
              {"fork_us", branch.fork.at},
              {"end_us", branch.end.at}});
         for (const raft::sim::Bookmark& bookmark : branch.bookmarks) {
-            bookmarks.push_back(
-                {{"text", bookmark.text}, {"branch", branch.name}, {"at_us", bookmark.place.at}});
+            bookmarks.push_back({{"text", bookmark.text},
+                                 {"branch", branch.name},
+                                 {"at_us", bookmark.position.at}});
         }
     }
     return {{"ok", true},
@@ -648,12 +650,13 @@ Json BranchesJson(const raft::sim::History& history) {
             {"bookmarks", std::move(bookmarks)}};
 }
 
-Json StateJson(const raft::sim::History& history, const LogPart& part) {
+Json StateJson(const raft::sim::History& history, const LogIndexRange& part) {
     Json json = StateJson(history.cluster(), part);
     const auto& violations = history.cluster().violations();
     for (std::size_t i = 0; i < violations.size(); ++i) {
-        const EventId clash = violations[i].clash;
-        json["violations"][i]["clash"] = clash == 0 ? Json(nullptr) : Json(clash);
+        const EventId conflicting_event = violations[i].conflicting_event;
+        json["violations"][i]["clash"] =
+            conflicting_event == 0 ? Json(nullptr) : Json(conflicting_event);
     }
     const Json tree = BranchesJson(history);
     for (const char* field : {"branch", "branches", "bookmarks"}) json[field] = tree.at(field);
@@ -661,18 +664,18 @@ Json StateJson(const raft::sim::History& history, const LogPart& part) {
 }
 
 Json WhyJson(History& history, EventId event) {
-    auto told = raft::sim::TellChain(raft::sim::ChainOf(history, history.branch(), event));
+    auto told = raft::sim::CondenseChain(raft::sim::CauseChainOf(history, history.branch(), event));
     if (!told.steps.empty()) told.steps.erase(told.steps.begin());
     Json links = Json::array();
     for (const raft::sim::WhyStep& step : told.steps) {
-        Json link = ToldJson(history, step.event.id);
+        Json link = DescribedEventJson(history, step.event.id);
         if (step.sent != 0) link["sent_us"] = step.sent_at;
         links.push_back(std::move(link));
     }
     return {{"ok", true},
             {"now_us", history.now()},
             {"branch", history.branches()[history.branch()].name},
-            {"event", ToldJson(history, event)},
+            {"event", DescribedEventJson(history, event)},
             {"chain", std::move(links)},
             {"left_out", told.left_out}};
 }
@@ -690,9 +693,9 @@ Json CompareJson(History& history, BranchId left, BranchId right) {
              {"logs_differ_from",
               diff.logs_differ_from == 0 ? Json(nullptr) : Json(diff.logs_differ_from)}});
     }
-    const raft::sim::Parting parting = raft::sim::PartingOf(history, left, right);
+    const raft::sim::Divergence parting = raft::sim::DivergenceOf(history, left, right);
     Json parted = {{"branch", history.branches()[parting.on].name},
-                   {"at_us", parting.place.at},
+                   {"at_us", parting.position.at},
                    {"left", ActJson(parting.left)},
                    {"right", ActJson(parting.right)}};
     return {{"ok", true},
@@ -703,7 +706,7 @@ Json CompareJson(History& history, BranchId left, BranchId right) {
             {"servers", std::move(servers)}};
 }
 
-Json InquiryJson(const raft::sim::Inquiry& inquiry) {
+Json ModelCheckJson(const raft::sim::Inquiry& inquiry) {
     Json bounds = Json::object();
     for (const raft::sim::BoundRow& row : raft::sim::BoundRows()) {
         const std::uint32_t most = inquiry.query().bounds.*row.bound;

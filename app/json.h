@@ -25,24 +25,24 @@ using Json = nlohmann::ordered_json;
 // Encodes the log entry at `index`.
 [[nodiscard]] Json EntryJson(raft::Index index, const raft::Entry& entry);
 // Encodes a message in flight.
-[[nodiscard]] Json FlightJson(const raft::sim::Flight& flight);
+[[nodiscard]] Json FlightJson(const raft::sim::InFlightMessage& flight);
 // The inclusive range of log indices to list. The default is the whole log.
-struct LogPart {
+struct LogIndexRange {
     raft::Index first = 1;
     raft::Index last = std::numeric_limits<raft::Index>::max();
 };
 // Encodes one server. For an imported trace, what the logs do not reveal is null or omitted.
 [[nodiscard]] Json ServerJson(const raft::sim::Cluster& cluster, const raft::sim::Server& server,
-                              const LogPart& part = {});
+                              const LogIndexRange& part = {});
 // Returns {"id":...,"cause":...,"at_us":...,"kind":...} plus the fields of the event's kind.
 [[nodiscard]] Json EventJson(const raft::sim::Event& event);
 
 // Returns {"ok":true,"now_us":...,"servers":[...],...}. Equal runs give equal values. Event ids are
 // therefore omitted: their numbering continues from the previous cluster.
-[[nodiscard]] Json StateJson(const raft::sim::Cluster& cluster, const LogPart& part = {});
+[[nodiscard]] Json StateJson(const raft::sim::Cluster& cluster, const LogIndexRange& part = {});
 // As above, plus the event that each violation conflicts with ("clash") and the fields "branch",
 // "branches" and "bookmarks" of `BranchesJson`.
-[[nodiscard]] Json StateJson(const raft::sim::History& history, const LogPart& part = {});
+[[nodiscard]] Json StateJson(const raft::sim::History& history, const LogIndexRange& part = {});
 // Returns {"ok":true,"now_us":...,"branch":"main","branches":[...],"bookmarks":[...]}.
 [[nodiscard]] Json BranchesJson(const raft::sim::History& history);
 
@@ -57,6 +57,6 @@ struct LogPart {
 
 // Encodes a model checker result: its verdict, bounds (null: unbounded) and, if a run was found,
 // the commands of that run.
-[[nodiscard]] Json InquiryJson(const raft::sim::Inquiry& inquiry);
+[[nodiscard]] Json ModelCheckJson(const raft::sim::Inquiry& inquiry);
 
 }  // namespace app

@@ -15,8 +15,8 @@ namespace {
 
 // Returns "who-can-win" for "practice:who-can-win:7:2".
 std::string KindIn(const std::string& exercise) {
-    return exercise.substr(kPractice.size(),
-                           exercise.find(':', kPractice.size()) - kPractice.size());
+    return exercise.substr(kPracticePrefix.size(),
+                           exercise.find(':', kPracticePrefix.size()) - kPracticePrefix.size());
 }
 
 }  // namespace
@@ -25,27 +25,27 @@ std::string KindIn(const std::string& exercise) {
 // skipped question does not count: the user may be a teacher.
 static void NoteAnswers(const Session& session, render::UiState& ui) {
     const std::string& source = session.script().source;
-    for (; ui.answers_noted < session.answered().size(); ++ui.answers_noted) {
-        const Answered& answer = session.answered()[ui.answers_noted];
+    for (; ui.answers_recorded < session.answered().size(); ++ui.answers_recorded) {
+        const AnswerRecord& answer = session.answered()[ui.answers_recorded];
         if (const auto* const card = raft::sim::CardOfPuzzle(source)) {
-            ui.knowledge.NoteBuilt(*card, answer.right, ui.today);
+            ui.knowledge.RecordPuzzleResult(*card, answer.right, ui.today);
             continue;
         }
-        if (source.starts_with(kPractice)) {
-            raft::sim::NoteAnswer(ui.answers, KindIn(source), answer.right);
+        if (source.starts_with(kPracticePrefix)) {
+            raft::sim::RecordAnswer(ui.answers, KindIn(source), answer.right);
             continue;
         }
         std::string beliefs;
         for (const Scenario& lesson : Scenarios()) {
             if (lesson.id != source || answer.right || !answer.choice) continue;
             if (lesson.InCourse() && answer.message == 0)
-                ui.knowledge.NoteMistake(lesson.lesson, answer);
+                ui.knowledge.RecordMistake(lesson.lesson, answer);
             for (const std::string& row : lesson.covers) {
                 if (row.starts_with('M')) beliefs += (beliefs.empty() ? "" : " ") + row;
             }
         }
         const bool known = !ui.answers.empty() && ui.answers.back() == "-" + beliefs;
-        if (!beliefs.empty() && !known) raft::sim::NoteAnswer(ui.answers, beliefs, false);
+        if (!beliefs.empty() && !known) raft::sim::RecordAnswer(ui.answers, beliefs, false);
     }
 }
 
@@ -54,18 +54,19 @@ static void NoteAnswers(const Session& session, render::UiState& ui) {
 static std::string FittingExercise(const std::string& wished, const render::UiState& ui) {
     using raft::sim::Exercise;
     const std::string kind = KindIn(wished);
-    if (wished.size() > kPractice.size() + kind.size()) return wished;  // It already names a seed.
+    if (wished.size() > kPracticePrefix.size() + kind.size())
+        return wished;  // It already names a seed.
     const auto now = std::chrono::system_clock::now().time_since_epoch();
     const std::string seed = std::to_string(now / std::chrono::milliseconds(1) % 99991);
     if (raft::sim::CardOfPuzzle(wished) != nullptr) return wished + ":" + seed;
     if (const auto due = ui.knowledge.Due(ui.today); kind.empty() && !due.empty()) {
-        return std::string(raft::sim::kRulePractice).append(due.front()->id) + ":" + seed;
+        return std::string(raft::sim::kRulePuzzlePrefix).append(due.front()->id) + ":" + seed;
     }
     auto exercise = raft::sim::NextExercise(ui.answers);
     for (std::size_t i = 0; i < raft::sim::kExercises; ++i) {
         if (raft::sim::RowOf(static_cast<Exercise>(i)).id == kind) exercise = Exercise(i);
     }
-    return std::string(kPractice) + raft::sim::RowOf(exercise).id + ":" + seed + ":" +
+    return std::string(kPracticePrefix) + raft::sim::RowOf(exercise).id + ":" + seed + ":" +
            std::to_string(raft::sim::LevelOf(ui.answers, exercise));
 }
 
@@ -96,10 +97,10 @@ void NoteLearning(const Session& session, render::UiState& ui) {
 }
 
 render::OpenScenario ForStudent(const render::OpenScenario& wish, const render::UiState& ui) {
-    using raft::sim::kRulePage;
-    if (wish.path.starts_with(kPractice)) return {FittingExercise(wish.path, ui)};
-    if (!wish.path.starts_with(kRulePage)) return wish;
-    const auto* const card = raft::sim::FindCard(wish.path.substr(kRulePage.size()));
+    using raft::sim::kRuleLessonPrefix;
+    if (wish.path.starts_with(kPracticePrefix)) return {FittingExercise(wish.path, ui)};
+    if (!wish.path.starts_with(kRuleLessonPrefix)) return wish;
+    const auto* const card = raft::sim::FindCard(wish.path.substr(kRuleLessonPrefix.size()));
     if (card == nullptr) return wish;
     // Use a link, because opening the lesson by id would resume at the saved page.
     return {"#" + LessonOf(*card).id +
@@ -108,13 +109,13 @@ render::OpenScenario ForStudent(const render::OpenScenario& wish, const render::
 
 Session SessionAt(const raft::sim::RuleCard& card) {
     using State = render::Narration::State;
-    Session session(LoadShipped(LessonOf(card).id).value());
+    Session session(LoadBuiltin(LessonOf(card).id).value());
     session.Narrate();
     for (;;) {
         session.FinishWork();
         const render::Narration now = session.narration();
         if (now.state == State::kEnds || now.text.english().starts_with(card.at)) return session;
-        session.Apply(render::AskNarrator{});
+        session.Apply(render::NarratorRequest{});
     }
 }
 

@@ -27,9 +27,9 @@ namespace app {
 
 namespace {
 
-using raft::sim::Act;
+using raft::sim::HistoryAction;
 using raft::sim::Micros;
-using raft::sim::Place;
+using raft::sim::Position;
 
 // ---- Percent-encoding ----
 
@@ -77,7 +77,7 @@ std::optional<std::string> Unescaped(std::string_view escaped) {
     }
     const bool one_line = std::none_of(text.begin(), text.end(),
                                        [](char c) { return static_cast<unsigned char>(c) < ' '; });
-    if (!one_line || LineWithoutText(text) > 0) return std::nullopt;
+    if (!one_line || FirstNonTextLine(text) > 0) return std::nullopt;
     return text;
 }
 
@@ -99,7 +99,7 @@ bool IsAddress(std::string_view text) {
 
 std::optional<std::size_t> CountIn(std::string_view text) {
     constexpr std::size_t kMost = 99'999;
-    const auto count = ParseWhole<std::size_t>(text);
+    const auto count = ParseExactNumber<std::size_t>(text);
     return count && *count <= kMost ? count : std::nullopt;
 }
 
@@ -125,12 +125,12 @@ constexpr std::array<LinkPart, 9> kLinkParts{
       }},
      {"page", "5",
       [](const std::string& value, Link& link) {
-          if (value == "end") link.page = kLinkEnd;
+          if (value == "end") link.page = kLinkLastPage;
           return value == "end" || (Keep(CountIn(value), link.page) && link.page > 0);
       }},
      {"freely", "",
       [](const std::string& value, Link& link) {
-          link.freely = true;
+          link.in_sandbox = true;
           return value.empty();
       }},
      {"at", "3.2s",
@@ -139,7 +139,7 @@ constexpr std::array<LinkPart, 9> kLinkParts{
       [](const std::string& value, Link& link) { return Keep(CountIn(value), link.after); }},
      {"experiment", "figure-16",
       [](const std::string& value, Link& link) {
-          raft::sim::Reader reader(value, {});
+          raft::sim::TokenReader reader(value, {});
           link.experiment = raft::sim::ReadPlan(reader).Text();
           return !reader.failed();
       }},
@@ -149,15 +149,15 @@ constexpr std::array<LinkPart, 9> kLinkParts{
       }},
      {"stage", "logs",
       [](const std::string& value, Link& link) {
-          return Keep(render::ViewNamed(value), link.stage);
+          return Keep(render::FindViewById(value), link.stage);
       }},
      {"theme", "projector", [](const std::string& value, Link& link) {
           return Keep(render::ThemeNamed(value), link.theme);
       }}}};
 
 Error NoTextIn(std::string_view part) {
-    return Error{raft::Fill(_("the link is damaged at \"{part}\"; copy it once more, all of it"),
-                            {{"part", part}})};
+    return Error{raft::FormatText(
+        _("the link is damaged at \"{part}\"; copy it once more, all of it"), {{"part", part}})};
 }
 
 // Parses one parameter, such as "at=3.2s", into `link`.
@@ -169,12 +169,12 @@ std::optional<Error> TakePart(std::string_view part, Link& link) {
         for (const std::string_view one : PartsBetween(escaped, ';')) {
             auto act = Unescaped(one);
             if (!act) return NoTextIn(one);
-            if (!act->empty()) link.acts.push_back(std::move(*act));
+            if (!act->empty()) link.actions.push_back(std::move(*act));
         }
         return std::nullopt;
     }
     if (key == "story") {
-        if (!Keep(UnpackText(escaped), link.story) || LineWithoutText(link.story) > 0)
+        if (!Keep(UnpackText(escaped), link.story) || FirstNonTextLine(link.story) > 0)
             return NoTextIn(part);
         return std::nullopt;
     }
@@ -183,7 +183,7 @@ std::optional<Error> TakePart(std::string_view part, Link& link) {
     const auto* const row = std::find_if(kLinkParts.data(), kLinkParts.data() + kLinkParts.size(),
                                          [&](const LinkPart& one) { return one.key == key; });
     if (row == kLinkParts.data() + kLinkParts.size()) {
-        return Error{raft::Fill(
+        return Error{raft::FormatText(
             _("the link says \"{part}\", which means nothing here; it can say src, page, freely, "
               "at, after, do, experiment, lang, stage, theme"),
             {{"part", part}})};
@@ -191,9 +191,10 @@ std::optional<Error> TakePart(std::string_view part, Link& link) {
     if (row->take(*value, link)) return std::nullopt;
     const std::string example =
         std::string(key) + (*row->example == '\0' ? "" : "=") + row->example;
-    return Error{raft::Fill(_("the link says \"{part}\", which makes no sense; write it as in "
-                              "{example}"),
-                            {{"part", part}, {"example", example}})};
+    return Error{
+        raft::FormatText(_("the link says \"{part}\", which makes no sense; write it as in "
+                           "{example}"),
+                         {{"part", part}, {"example", example}})};
 }
 
 }  // namespace
@@ -202,12 +203,13 @@ bool IsLink(std::string_view text) {
     return text.starts_with('#') || IsAddress(text) || text.starts_with("file://");
 }
 
-Result<Link> ReadLink(std::string_view text) {
+Result<Link> ParseLink(std::string_view text) {
     const std::size_t hash = std::min(text.find('#'), text.size());
     if (hash + 1 >= text.size()) {
-        return Error{raft::Fill(_("{link} names nothing to open; a scenario stands behind a #, as "
-                                  "in #figure-8"),
-                                {{"link", text}})};
+        return Error{
+            raft::FormatText(_("{link} names nothing to open; a scenario stands behind a #, as "
+                               "in #figure-8"),
+                             {{"link", text}})};
     }
     Link link;
     if (IsAddress(text)) link.base = text.substr(0, hash);
@@ -224,7 +226,7 @@ Result<Link> ReadLink(std::string_view text) {
     return link;
 }
 
-std::string WriteLink(const Link& link) {
+std::string FormatLink(const Link& link) {
     std::string text = link.base + "#" + Escaped(link.scenario);
     const auto say = [&](std::string_view key, const std::string& value) {
         text += text.back() == '#' ? "" : "&";
@@ -232,13 +234,14 @@ std::string WriteLink(const Link& link) {
     };
     if (!link.src.empty()) say("src", Escaped(link.src));
     if (!link.story.empty()) say("story", PackText(link.story));
-    if (link.page > 0) say("page", link.page == kLinkEnd ? "end" : std::to_string(link.page));
-    if (link.freely) text += "&freely";
+    if (link.page > 0) say("page", link.page == kLinkLastPage ? "end" : std::to_string(link.page));
+    if (link.in_sandbox) text += "&freely";
     if (link.at) say("at", raft::sim::PrintDuration(*link.at));
     if (link.after) say("after", std::to_string(*link.after));
-    std::string acts;
-    for (const std::string& act : link.acts) acts += (acts.empty() ? "" : ";") + Escaped(act);
-    if (!acts.empty()) say("do", acts);
+    std::string actions;
+    for (const std::string& act : link.actions)
+        actions += (actions.empty() ? "" : ";") + Escaped(act);
+    if (!actions.empty()) say("do", actions);
     if (!link.experiment.empty()) say("experiment", Escaped(link.experiment));
     if (link.language) say("lang", std::string(raft::CodeOf(*link.language)));
     if (link.stage) say("stage", render::RowOf(*link.stage).id);
@@ -255,38 +258,39 @@ static LoadedScript FreePlay() {
 
 Result<LoadedScript> ScriptOf(const Link& link) {
     if (!link.src.empty()) {
-        return Error{raft::Fill(_("the link names a script at {url}, and this program fetches "
-                                  "nothing: download it, and open the file"),
-                                {{"url", link.src}})};
+        return Error{
+            raft::FormatText(_("the link names a script at {url}, and this program fetches "
+                               "nothing: download it, and open the file"),
+                             {{"url", link.src}})};
     }
     if (!link.story.empty()) {
-        auto script = UnderstandScript("link", link.story);
-        if (script.ok()) script.value().source = WriteLink({.story = link.story});
+        auto script = LoadScriptText("link", link.story);
+        if (script.ok()) script.value().source = FormatLink({.story = link.story});
         // A saved session names its original file, but a link must not lead to any file.
-        if (script.ok() && script.value().kept)
-            script.value().kept->scenario = script.value().source;
+        if (script.ok() && script.value().saved)
+            script.value().saved->scenario = script.value().source;
         return script;
     }
-    if (!link.scenario.empty()) return LoadShipped(link.scenario);
+    if (!link.scenario.empty()) return LoadBuiltin(link.scenario);
     return FreePlay();
 }
 
-Result<LoadedScript> ScriptBehind(std::string_view text) {
-    const auto read = ReadLink(text);
+Result<LoadedScript> ScriptFromLink(std::string_view text) {
+    const auto read = ParseLink(text);
     if (!read.ok()) return Error{read.error()};
     const Link& link = read.value();
     auto script = ScriptOf(link);
     if (!script.ok() || !link.NamesMoment()) return script;
-    auto there = LinkGuide::At(link, script.value());
+    auto there = LinkNavigator::At(link, script.value());
     if (!there.ok()) return Error{there.error()};
     const raft::sim::History& history = there.value().history();
-    auto way =
-        UnderstandScript("link", WayText(history, history.spot(), "link", there.value().runner()));
+    auto way = LoadScriptText(
+        "link", ReplayScriptText(history, history.cursor(), "link", there.value().runner()));
     if (way.ok()) way.value().title = script.value().title;
     return way;
 }
 
-Result<std::string> StoryLink(const std::string& source, const std::string& base) {
+Result<std::string> EmbeddedScriptLink(const std::string& source, const std::string& base) {
     if (!base.empty() && (!IsAddress(base) || base.find_first_of("# ") != std::string::npos)) {
         return Error{
             _("--base is the address of the program's page, like https://example.org/raft/")};
@@ -299,15 +303,16 @@ Result<std::string> StoryLink(const std::string& source, const std::string& base
     if (!text.ok()) return text;
     if (text.value().size() <= kPackedTextMax) {
         const std::string link =
-            WriteLink({.base = base, .story = text.value().empty() ? "\n" : text.value()});
-        if (link.size() < kLinkMax) return link;
+            FormatLink({.base = base, .story = text.value().empty() ? "\n" : text.value()});
+        if (link.size() < kLinkLengthMax) return link;
     }
-    return Error{raft::Fill(_("{source} does not fit into a link of {most} letters; shorten it, or "
-                              "put it on the web and write #src=ADDRESS"),
-                            {{"source", source}, {"most", kLinkMax}})};
+    return Error{
+        raft::FormatText(_("{source} does not fit into a link of {most} letters; shorten it, or "
+                           "put it on the web and write #src=ADDRESS"),
+                         {{"source", source}, {"most", kLinkLengthMax}})};
 }
 
-void TakeLooks(const Link& link, render::UiState& ui) {
+void ApplyLinkAppearance(const Link& link, render::UiState& ui) {
     ui.language = link.language.value_or(ui.language);
     ui.theme = link.theme.value_or(ui.theme);
     if (link.stage) render::PutOnStage(ui, *link.stage);
@@ -318,17 +323,17 @@ void TakeLooks(const Link& link, render::UiState& ui) {
 }
 
 void OpenLink(Session& session, render::UiState& ui, const std::string& text) {
-    const auto complain = [&](const raft::Phrase& why) { ui.told = why.In(ui.language); };
-    const auto link = ReadLink(text);
+    const auto complain = [&](const raft::LocalizedText& why) { ui.told = why.In(ui.language); };
+    const auto link = ParseLink(text);
     if (!link.ok()) return complain(link.error());
     auto script = ScriptOf(link.value());
     if (!script.ok()) return complain(script.error());
-    const auto opened = LinkGuide::Open(session, link.value(), std::move(script.value()));
+    const auto opened = LinkNavigator::Open(session, link.value(), std::move(script.value()));
     if (!opened.ok()) return complain(opened.error());
-    TakeLooks(link.value(), ui);
+    ApplyLinkAppearance(link.value(), ui);
 }
 
-Result<Session> LinkGuide::At(const Link& link, LoadedScript script) {
+Result<Session> LinkNavigator::At(const Link& link, LoadedScript script) {
     Session session(std::move(script));
     Follow(session, link);
     session.FinishWork();
@@ -336,20 +341,20 @@ Result<Session> LinkGuide::At(const Link& link, LoadedScript script) {
     return session;
 }
 
-Result<Done> LinkGuide::Open(Session& self, const Link& link, LoadedScript script) {
+Result<Done> LinkNavigator::Open(Session& self, const Link& link, LoadedScript script) {
     self.work_.next.reset(new Session);
     Session& next = *self.work_.next;
     next.Begin(std::move(script));
-    if (next.script_.kept) {
-        next.work_.errands.push_back([](Session& session) { return session.ReplayOn(); });
-        next.work_.errands.push_back([](Session& session) {
-            session.StandWhereItWasLeft();
+    if (next.script_.saved) {
+        next.work_.jobs.push_back([](Session& session) { return session.ReplaySlice(); });
+        next.work_.jobs.push_back([](Session& session) {
+            session.RestoreSavedPosition();
             return true;
         });
     }
     Follow(next, link);
     next.work_.shown.what = _("Following the link");
-    next.WorkAtOnce();
+    next.RunInitialSlices();
     if (next.work_.lost) {
         const Error lost{*next.work_.lost};
         self.work_.next.reset();
@@ -357,17 +362,15 @@ Result<Done> LinkGuide::Open(Session& self, const Link& link, LoadedScript scrip
     }
     // Scripts opened later are narrated as usual.
     self.host_.narrates = true;
-    if (!next.works()) self.TakePrepared();
+    if (!next.has_pending_work()) self.AdoptLoadedSession();
     return Done{};
 }
 
-void LinkGuide::Follow(Session& self, const Link& link) {
+void LinkNavigator::Follow(Session& self, const Link& link) {
     // Give up on links that would take unreasonably long.
     constexpr raft::sim::EventId kEventsMax = 10'000'000;
     self.work_.events_max = kEventsMax;
-    const auto then = [&self](Session::Errand errand) {
-        self.work_.errands.push_back(std::move(errand));
-    };
+    const auto then = [&self](Session::Job job) { self.work_.jobs.push_back(std::move(job)); };
     const auto then_at_once = [&](auto deed) {
         then([deed](Session& session) {
             deed(session);
@@ -380,14 +383,15 @@ void LinkGuide::Follow(Session& self, const Link& link) {
         const std::size_t page = std::max<std::size_t>(link.page, 1);
         then([page](Session& session) { return session.ReadOn(page); });
     }
-    if (link.freely) {
+    if (link.in_sandbox) {
         then_at_once([](Session& session) {
-            session.Follow(render::AskNarrator{render::AskNarrator::Wish::kFreely});
+            session.Follow(render::NarratorRequest{render::NarratorRequest::Wish::kFreely});
         });
     }
-    if (link.after && link.page == 0) then([](Session& session) { return session.FinishOn(); });
+    if (link.after && link.page == 0)
+        then([](Session& session) { return session.FinishScriptSlice(); });
     if (link.after) {
-        then_at_once([after = *link.after](Session& session) { GoBehind(session, after); });
+        then_at_once([after = *link.after](Session& session) { SeekAfterAction(session, after); });
     } else if (link.at) {
         // Unless the link stops at a page, the script keeps running meanwhile.
         then([at = *link.at, with_script = link.page == 0](Session& session) {
@@ -395,40 +399,42 @@ void LinkGuide::Follow(Session& self, const Link& link) {
                 session.history_.GoUntil(at);
                 return true;
             }
-            if (with_script) return session.PassOn(at);
-            session.PassTime(at, [](Session& s, const raft::Phrase& why) { s.work_.lost = why; });
+            if (with_script) return session.SkipSlice(at);
+            session.PassTime(
+                at, [](Session& s, const raft::LocalizedText& why) { s.work_.lost = why; });
             return true;
         });
     }
     const auto lines =
         std::make_shared<const std::vector<raft::sim::Script::Line>>(self.script_.script.lines);
-    for (const std::string& act : link.acts) {
-        then_at_once([act, lines](Session& session) { DoAgain(session, act, *lines); });
+    for (const std::string& act : link.actions) {
+        then_at_once([act, lines](Session& session) { ReplayLinkAction(session, act, *lines); });
     }
     then_at_once(
-        [behind = link.after.has_value()](Session& session) { StandThere(session, behind); });
+        [behind = link.after.has_value()](Session& session) { PauseAtTarget(session, behind); });
 }
 
-void LinkGuide::GoBehind(Session& self, std::size_t count) {
-    const auto acts = ActsTo(self.history_, self.history_.spot());
-    if (count > acts.size()) {
+void LinkNavigator::SeekAfterAction(Session& self, std::size_t count) {
+    const auto actions = ActionsTo(self.history_, self.history_.cursor());
+    if (count > actions.size()) {
         self.work_.lost =
-            raft::Fill(_("the link begins behind command {n} of its scenario, which has only "
-                         "{all}"),
-                       {{"n", count}, {"all", acts.size()}});
+            raft::FormatText(_("the link begins behind command {n} of its scenario, which has only "
+                               "{all}"),
+                             {{"n", count}, {"all", actions.size()}});
         return;
     }
-    const Place place = count == 0 ? Place{} : acts[count - 1]->after;
-    self.history_.Go({self.history_.branch(), place});
+    const Position position = count == 0 ? Position{} : actions[count - 1]->after;
+    self.history_.Go({self.history_.branch(), position});
     // Branch, so that the scenario's later actions are not replayed.
     if (!self.history_.at_end()) self.history_.Do(raft::sim::MakeBranch{"link"});
 }
 
-void LinkGuide::DoAgain(Session& self, const std::string& act,
-                        const std::vector<raft::sim::Script::Line>& lines) {
-    const Session::Refused fail = [act](Session& session, const raft::Phrase& why) {
-        session.work_.lost = raft::Fill(_("the link says \"{act}\", which cannot be done: {why}"),
-                                        {{"act", act}, {"why", why}});
+void LinkNavigator::ReplayLinkAction(Session& self, const std::string& act,
+                                     const std::vector<raft::sim::Script::Line>& lines) {
+    const Session::Refused fail = [act](Session& session, const raft::LocalizedText& why) {
+        session.work_.lost =
+            raft::FormatText(_("the link says \"{act}\", which cannot be done: {why}"),
+                             {{"act", act}, {"why", why}});
     };
     if (const auto length = ParseDuration(act))
         return self.PassTime(self.history_.now() + *length, fail);
@@ -443,7 +449,8 @@ void LinkGuide::DoAgain(Session& self, const std::string& act,
         }
         if (commands.empty()) return fail(self, _("the scenario has no such line"));
     } else {
-        const raft::sim::Names names{static_cast<std::uint32_t>(self.cluster().servers().size())};
+        const raft::sim::ParseContext names{
+            static_cast<std::uint32_t>(self.cluster().servers().size())};
         auto parsed = raft::sim::ParseLine(act, names);
         if (!parsed) return;
         const auto* const wrong = std::get_if<raft::sim::SyntaxError>(&*parsed);
@@ -453,24 +460,24 @@ void LinkGuide::DoAgain(Session& self, const std::string& act,
     for (auto command = commands.rbegin(); command != commands.rend(); ++command) {
         // History commands may fail: the scenario may already have set the same bookmark.
         const bool may_fail = KindOf(*command) == raft::sim::CommandKind::kHistory;
-        self.work_.errands.push_front(
+        self.work_.jobs.push_front(
             [command = *command, refused = may_fail ? Session::Refused() : fail](Session& s) {
-                s.DoInPieces(command, refused);
+                s.DoIncrementally(command, refused);
                 return true;
             });
     }
 }
 
-void LinkGuide::StandThere(Session& self, bool behind_acts) {
+void LinkNavigator::PauseAtTarget(Session& self, bool behind_acts) {
     if (behind_acts && self.narrator_.on()) {
-        self.narrator_.StandHere(self.run());
+        self.narrator_.AnchorToCurrentState(self.run());
     } else if (behind_acts) {
         self.runner_.Abandon(self.history_.branch());
     }
     self.narrator_.SetRunning(false);
     self.playback_.Pause();
-    self.trail_.Clear();
-    self.Gather();
+    self.undo_stack_.Clear();
+    self.Sync();
 }
 
 // ---- Building a link ----
@@ -483,7 +490,7 @@ std::vector<std::string> ActsFrom(const std::vector<std::string>& way,
                                   const raft::sim::Script& script) {
     constexpr std::size_t kShort = 16;
     constexpr std::string_view kRun = "run ";
-    std::vector<std::string> acts;
+    std::vector<std::string> actions;
     std::size_t first = 0;  // The scenario lines of the last item; 0: it is no range.
     std::size_t last = 0;
     for (const std::string& line : way) {
@@ -495,61 +502,61 @@ std::vector<std::string> ActsFrom(const std::vector<std::string>& way,
             if (one.line > 0 && raft::sim::Print(one.command) == line) number = here;
         }
         if (number == 0) {
-            acts.push_back(line.starts_with(kRun) ? line.substr(kRun.size()) : line);
+            actions.push_back(line.starts_with(kRun) ? line.substr(kRun.size()) : line);
             first = last = 0;
         } else if (first > 0 && number == last + 1) {
             last = number;
-            acts.back() = std::to_string(first) + "-" + std::to_string(last);
+            actions.back() = std::to_string(first) + "-" + std::to_string(last);
         } else {
             first = last = number;
-            acts.push_back(std::to_string(number));
+            actions.push_back(std::to_string(number));
         }
     }
-    return acts;
+    return actions;
 }
 
 }  // namespace
 
-Result<Link> LinkGuide::LinkHere(Session& self) {
+Result<Link> LinkNavigator::LinkToCurrentState(Session& self) {
     using State = render::Narration::State;
     // Between two pages, link to the next one.
     if (self.narrator_.Present().state == State::kMoves)
         self.WithNarrator([&] { self.narrator_.GoOn(self.run()); });
     // Each candidate link is verified by replaying it, which costs as much as the run so far.
     constexpr raft::sim::EventId kEventsMax = 300'000;
-    const raft::Words too_much =
+    const raft::MsgId too_much =
         _("no link leads here: too much has happened; save it as a script instead");
     if (self.cluster().last_event() > kEventsMax) return Error{too_much};
     Link link;
     const std::string& source =
-        self.script_.kept ? self.script_.kept->scenario : self.script_.source;
+        self.script_.saved ? self.script_.saved->scenario : self.script_.source;
     LoadedScript script = FreePlay();
-    if (auto shipped = LoadShipped(source); shipped.ok()) {
+    if (auto shipped = LoadBuiltin(source); shipped.ok()) {
         link.scenario = source;
         script = std::move(shipped.value());
-    } else if (const auto carried = ReadLink(source);
+    } else if (const auto carried = ParseLink(source);
                source.starts_with("#story=") && carried.ok()) {
         link.story = carried.value().story;
         if (auto told = ScriptOf(link); told.ok()) script = std::move(told.value());
-    } else if (!self.script_.kept && IsAddress(source)) {
+    } else if (!self.script_.saved && IsAddress(source)) {
         link.src = source;
         script = self.script_;
     }
     if (const auto found = LinkFrom(self, std::move(link), script)) return *found;
-    link = {.acts = ActsFrom(WayTo(self.history_, self.history_.spot()), {})};
-    if (LeadsHere(self, At(link, FreePlay()))) return link;
+    link = {.actions = ActsFrom(ScriptTo(self.history_, self.history_.cursor()), {})};
+    if (ReachesSameState(self, At(link, FreePlay()))) return link;
     return Error{too_much};
 }
 
-bool LinkGuide::LeadsHere(const Session& self, const Result<Session>& there) {
+bool LinkNavigator::ReachesSameState(const Session& self, const Result<Session>& there) {
     return there.ok() && StateJson(there.value().cluster()) == StateJson(self.cluster());
 }
 
-std::size_t LinkGuide::PageIn(const Session& self, const LoadedScript& script) {
+std::size_t LinkNavigator::PageIn(const Session& self, const LoadedScript& script) {
     const render::Narration told = self.narrator_.Present();
-    if (told.state == render::Narration::State::kEnds) return kLinkEnd;
+    if (told.state == render::Narration::State::kEnds) return kLinkLastPage;
     const auto waits_at = [&](std::size_t page) {
-        const auto there = At({.page = page, .freely = told.freely}, script);
+        const auto there = At({.page = page, .in_sandbox = told.in_sandbox}, script);
         return there.ok() && there.value().narrator_.line() == self.narrator_.line();
     };
     if (told.page == 0 || waits_at(told.page)) return told.page;
@@ -559,54 +566,58 @@ std::size_t LinkGuide::PageIn(const Session& self, const LoadedScript& script) {
     return page;
 }
 
-std::optional<Link> LinkGuide::LinkFrom(const Session& self, Link link,
-                                        const LoadedScript& script) {
+std::optional<Link> LinkNavigator::LinkFrom(const Session& self, Link link,
+                                            const LoadedScript& script) {
     const render::Narration told = self.narrator_.Present();
     link.page = PageIn(self, script);
-    link.freely = link.page > 0 && told.freely;
-    if (link.page > 0 && LeadsHere(self, At(link, script))) return link;
+    link.in_sandbox = link.page > 0 && told.in_sandbox;
+    if (link.page > 0 && ReachesSameState(self, At(link, script))) return link;
     Link at = link;
     at.at = self.history_.now();
-    if (LeadsHere(self, At(at, script))) return at;
+    if (ReachesSameState(self, At(at, script))) return at;
     if (script.script.lines.empty()) return std::nullopt;
     // Find the common prefix of the scenario's own actions and the user's.
     Session own(script);
     if (link.page > 0) own.GoToPage(link.page);
     if (link.page == 0) own.FinishScript();
-    const auto theirs = ActsTo(own.history_, own.history_.spot());
-    const auto mine = ActsTo(self.history_, self.history_.spot());
+    const auto theirs = ActionsTo(own.history_, own.history_.cursor());
+    const auto mine = ActionsTo(self.history_, self.history_.cursor());
     std::size_t same = 0;
     while (same < std::min(theirs.size(), mine.size()) &&
-           theirs[same]->place == mine[same]->place &&
+           theirs[same]->position == mine[same]->position &&
            theirs[same]->command == mine[same]->command) {
         same += 1;
     }
-    const Place next = same < mine.size() ? mine[same]->place : self.history_.place();
-    Place from = own.history_.place();
+    const Position next = same < mine.size() ? mine[same]->position : self.history_.position();
+    Position from = own.history_.position();
     if (link.page == 0 || same < theirs.size() || next < from) {
         link.after = same;
-        from = same == 0 ? Place{} : mine[same - 1]->after;
+        from = same == 0 ? Position{} : mine[same - 1]->after;
     }
-    link.acts = ActsFrom(WayTo(self.history_, self.history_.spot(), {}, from), script.script);
-    if (LeadsHere(self, At(link, script))) return link;
+    link.actions =
+        ActsFrom(ScriptTo(self.history_, self.history_.cursor(), {}, from), script.script);
+    if (ReachesSameState(self, At(link, script))) return link;
     return std::nullopt;
 }
 
 void CopyLink(Session& session, render::UiState& ui) {
     const auto found = ui.experiment_open ? Result<Link>(Link{.experiment = ui.experiment})
-                                          : LinkGuide::LinkHere(session);
-    const auto tell = [&](const raft::Phrase& sentence) { ui.told = sentence.In(ui.language); };
+                                          : LinkNavigator::LinkToCurrentState(session);
+    const auto tell = [&](const raft::LocalizedText& sentence) {
+        ui.told = sentence.In(ui.language);
+    };
     if (!found.ok()) return tell(found.error());
     Link link = found.value();
     link.base = ui.link_base;
     link.language = ui.language;
     link.theme = ui.theme;
     if (session.script().lesson.empty() && !ui.experiment_open) link.stage = ui.stage_view;
-    std::string text = WriteLink(link);
-    if (text.size() > kLinkMax) {
-        return tell(raft::Fill(_("too much was done for a link: {n} letters of {most}; save it as "
-                                 "a script instead (Ctrl+S)"),
-                               {{"n", text.size()}, {"most", kLinkMax}}));
+    std::string text = FormatLink(link);
+    if (text.size() > kLinkLengthMax) {
+        return tell(
+            raft::FormatText(_("too much was done for a link: {n} letters of {most}; save it as "
+                               "a script instead (Ctrl+S)"),
+                             {{"n", text.size()}, {"most", kLinkLengthMax}}));
     }
     const bool command = link.base.empty();
     if (command) text = "raftarium '" + text + "'";
@@ -615,9 +626,9 @@ void CopyLink(Session& session, render::UiState& ui) {
     ImGui::SetClipboardText(text.c_str());
     if (ui.experiment_open) return tell(_("copied: it opens this experiment"));
     const std::string time = render::TimeText(session.cluster().now());
-    tell(raft::Fill(command ? _("copied: a command that opens this moment, {time}, paused")
-                            : _("link copied: it opens this moment, {time}, paused"),
-                    {{"time", time}}));
+    tell(raft::FormatText(command ? _("copied: a command that opens this moment, {time}, paused")
+                                  : _("link copied: it opens this moment, {time}, paused"),
+                          {{"time", time}}));
 }
 
 }  // namespace app

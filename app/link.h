@@ -35,7 +35,7 @@
 namespace app {
 
 // The value of `Link::page` for "page=end": a page number after the last page.
-inline constexpr std::size_t kLinkEnd = 1'000'000;
+inline constexpr std::size_t kLinkLastPage = 1'000'000;
 
 // A parsed link. The fields correspond to the parameters above.
 struct Link {
@@ -44,33 +44,33 @@ struct Link {
     std::string src{};
     std::string story{};   // The decompressed script.
     std::size_t page = 0;  // From 1; 0: do not stop at a page.
-    bool freely = false;
+    bool in_sandbox = false;
     std::optional<raft::sim::Micros> at{};
     std::optional<std::size_t> after{};
     // The items of "do=".
-    std::vector<std::string> acts{};
+    std::vector<std::string> actions{};
     std::optional<raft::Language> language{};
     std::optional<render::ViewKind> stage{};
     std::optional<render::ThemeKind> theme{};
     std::string experiment{};
 
     // Whether the link names a point in the run, other than by a page.
-    [[nodiscard]] bool NamesMoment() const { return at || after || !acts.empty(); }
+    [[nodiscard]] bool NamesMoment() const { return at || after || !actions.empty(); }
     bool operator==(const Link&) const = default;
 };
 
 // The longest link that is generated. Some programs truncate longer URLs.
-inline constexpr std::size_t kLinkMax = 2000;
+inline constexpr std::size_t kLinkLengthMax = 2000;
 
 // Whether `text` is meant as a link: it starts with "#", "http://", "https://" or "file://".
 [[nodiscard]] bool IsLink(std::string_view text);
 // Parses a link. `text` is untrusted; the error quotes the part that is invalid.
-[[nodiscard]] Result<Link> ReadLink(std::string_view text);
+[[nodiscard]] Result<Link> ParseLink(std::string_view text);
 // The inverse of `ParseLink`.
-[[nodiscard]] std::string WriteLink(const Link& link);
+[[nodiscard]] std::string FormatLink(const Link& link);
 
 // Moves a session to the state that a link names, and builds the link for a session's state.
-class LinkGuide {
+class LinkNavigator {
   public:
     // Returns a paused session of `script` at the link's target, or an error if that is
     // unreachable.
@@ -80,16 +80,16 @@ class LinkGuide {
     static Result<Done> Open(Session& self, const Link& link, LoadedScript script);
     // Returns a link, without display settings, that reproduces the current cluster state exactly.
     // Returns an error if there is none.
-    static Result<Link> LinkHere(Session& self);
+    static Result<Link> LinkToCurrentState(Session& self);
 
   private:
     // Queues the jobs that carry out the link.
     static void Follow(Session& self, const Link& link);
-    static void GoBehind(Session& self, std::size_t count);
-    static void DoAgain(Session& self, const std::string& act,
-                        const std::vector<raft::sim::Script::Line>& lines);
-    static void StandThere(Session& self, bool behind_acts);
-    static bool LeadsHere(const Session& self, const Result<Session>& there);
+    static void SeekAfterAction(Session& self, std::size_t count);
+    static void ReplayLinkAction(Session& self, const std::string& act,
+                                 const std::vector<raft::sim::Script::Line>& lines);
+    static void PauseAtTarget(Session& self, bool behind_acts);
+    static bool ReachesSameState(const Session& self, const Result<Session>& there);
     // The number that the current page has for a reader who takes no actions; 0: no page is shown.
     static std::size_t PageIn(const Session& self, const LoadedScript& script);
     // Completes `link` so that it reaches the state of `self` through `script`; nullopt if it
@@ -102,11 +102,12 @@ class LinkGuide {
 [[nodiscard]] Result<LoadedScript> ScriptOf(const Link& link);
 // For the CLI: returns the link's script or, if the link names a point in the run, a script that
 // replays the run up to that point.
-[[nodiscard]] Result<LoadedScript> ScriptBehind(std::string_view link);
+[[nodiscard]] Result<LoadedScript> ScriptFromLink(std::string_view link);
 // Returns a link that embeds the whole file or scenario `source`, or an error if it is too long.
-[[nodiscard]] Result<std::string> StoryLink(const std::string& source, const std::string& base);
+[[nodiscard]] Result<std::string> EmbeddedScriptLink(const std::string& source,
+                                                     const std::string& base);
 // Applies the link's language, theme, main view, base URL and experiment to `ui`.
-void TakeLooks(const Link& link, render::UiState& ui);
+void ApplyLinkAppearance(const Link& link, render::UiState& ui);
 
 // Replaces `session` with the link's target. On failure, puts the error in `UiState::told`.
 void OpenLink(Session& session, render::UiState& ui, const std::string& text);

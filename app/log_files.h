@@ -15,10 +15,10 @@ namespace app {
 
 // Reads the next bytes of a file into `buffer`. Returns their number, 0 at the end, or a negative
 // value on a read error or corrupt data.
-using ReadBytes = std::function<int(std::span<char> room)>;
+using ReadBytes = std::function<int(std::span<char> buffer)>;
 // Takes ownership of the descriptor `file`. The desktop build decompresses gzip here; in the web
 // build the browser has already done so.
-[[nodiscard]] ReadBytes BytesOf(int file);
+[[nodiscard]] ReadBytes MakeByteReader(int file);
 
 // Feeds a set of log files to the log parser, one chunk per call.
 class LogFiles {
@@ -29,25 +29,25 @@ class LogFiles {
     // Reads and parses one chunk. Returns false when nothing is left, or after an error.
     bool ReadOn();
     // Returns a progress message with the number of the current file and the megabytes read.
-    [[nodiscard]] raft::Phrase Progress() const;
+    [[nodiscard]] raft::LocalizedText Progress() const;
     // Returns the traces parsed so far. Returns an error if a file could not be opened or the logs
     // contain no Raft events. Call it at most once.
-    [[nodiscard]] Result<raft::recording::Reading> Finish();
+    [[nodiscard]] Result<raft::logs::LogImport> Finish();
 
   private:
     void AddFolder(const std::string& folder);
     void OpenNext();
 
-    raft::recording::LogReader reader_;
+    raft::logs::LogReader reader_;
     std::vector<std::string> paths_{};
-    std::size_t shared_ = 0;  // Length of the directory prefix that all paths share.
+    std::size_t common_prefix_ = 0;  // Length of the directory prefix that all paths share.
     std::size_t next_ = 0;
     ReadBytes read_{};  // Null between two files.
     bool may_be_endless_ = false;
     std::uint64_t bytes_ = 0;  // Bytes read from the current file.
-    std::vector<char> room_;
-    raft::Phrase error_{};
-    std::vector<raft::Phrase> caveats_{};
+    std::vector<char> buffer_;
+    raft::LocalizedText error_{};
+    std::vector<raft::LocalizedText> caveats_{};
 };
 
 // Guesses from its name and first bytes whether `path` is a log file rather than a script.

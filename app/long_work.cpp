@@ -23,7 +23,7 @@ using raft::sim::Command;
 using raft::sim::EventId;
 using raft::sim::Micros;
 
-static raft::Phrase TooFarForLink() {
+static raft::LocalizedText TooFarForLink() {
     return _("more happens on the way there than a link can lead over");
 }
 
@@ -31,29 +31,29 @@ static raft::Phrase TooFarForLink() {
 
 const Session* Session::at_work() const {
     if (work_.next) return work_.next.get();
-    return works() ? this : nullptr;
+    return has_pending_work() ? this : nullptr;
 }
 
-bool Session::works() const {
-    return narrator_.runs_ahead() || runner_.leaps(history_) || !work_.errands.empty();
+bool Session::has_pending_work() const {
+    return narrator_.runs_ahead() || runner_.is_seeking(history_) || !work_.jobs.empty();
 }
 
-void Session::WorkOn() {
+void Session::RunWorkSlice() {
     if (narrator_.runs_ahead()) return WithNarrator([&] { narrator_.GoOn(run()); });
-    if (runner_.leaps(history_)) {
+    if (runner_.is_seeking(history_)) {
         OnStop(runner_.GoOn(history_, history_.now()));
-        return Gather();
+        return Sync();
     }
     // The job may push others in front of itself.
-    const auto errand = work_.errands.begin();
-    if ((*errand)(*this)) work_.errands.erase(errand);
-    if (work_.lost) work_.errands.clear();
+    const auto job = work_.jobs.begin();
+    if ((*job)(*this)) work_.jobs.erase(job);
+    if (work_.lost) work_.jobs.clear();
 }
 
 void Session::WorkUntil(const std::function<bool()>& enough) {
     Session& worker = work_.next ? *work_.next : *this;
-    while (worker.works()) {
-        worker.WorkOn();
+    while (worker.has_pending_work()) {
+        worker.RunWorkSlice();
         if (enough()) break;
     }
     while (!work_.wanted.empty() && at_work() == nullptr) {
@@ -61,10 +61,10 @@ void Session::WorkUntil(const std::function<bool()>& enough) {
         work_.wanted.pop_front();
         ApplyNow(next);
     }
-    if (work_.next && !work_.next->works()) TakePrepared();
+    if (work_.next && !work_.next->has_pending_work()) AdoptLoadedSession();
 }
 
-void Session::WorkAtOnce() {
+void Session::RunInitialSlices() {
     // The narrator has already used its own budget.
     if ((work_.next ? *work_.next : *this).narrator_.runs_ahead()) return;
     // A count rather than a time, to be deterministic.
@@ -76,18 +76,18 @@ void Session::FinishWork() {
     while (at_work() != nullptr) WorkUntil([] { return false; });
 }
 
-render::Work Session::work() const {
-    render::Work work = work_.shown;
-    if (work.what.empty() && !script_.kept) work.what = script_.title;
+render::JobStatus Session::work() const {
+    render::JobStatus work = work_.shown;
+    if (work.what.empty() && !script_.saved) work.what = script_.title;
     if (work.until == 0) work.until = runner_.EndOfLine(history_).value_or(0);
     return work;
 }
 
-void Session::CancelWork() {
+void Session::CancelJob() {
     if (work_.next) {
         work_.next.reset();
         notice_ = {_("Cancelled. All is as it was."), render::Tone::kPlain};
-    } else if (works()) {
+    } else if (has_pending_work()) {
         StopWork();
     } else if (check_ && !check_->runs().over()) {
         check_->Cancel();
@@ -97,28 +97,28 @@ void Session::CancelWork() {
 }
 
 void Session::StopWork() {
-    work_.errands.clear();
+    work_.jobs.clear();
     work_.wanted.clear();
     const bool back = work_.passage.before != nullptr || narration().page > 0;
-    history_.GiveUp(std::exchange(work_.passage, {}));
+    history_.CancelRun(std::exchange(work_.passage, {}));
     if (narrator_.runs_ahead() && narration().page > 0) {
         WithNarrator([&] { narrator_.GoBack(run()); });
     } else if (narrator_.runs_ahead()) {
         // There is no page to return to, so end the narration.
         narrator_ = raft::sim::Narrator();
     }
-    if (runner_.leaps(history_)) runner_.Jump(history_, runner_.next_line(history_));
+    if (runner_.is_seeking(history_)) runner_.Jump(history_, runner_.next_line(history_));
     playback_.Pause();
-    Gather();
-    notice_ = {
-        back ? raft::Phrase(_("Cancelled. All is as it was."))
-             : raft::Fill(_("Stopped at {time}."), {{"time", render::TimeText(history_.now())}}),
-        render::Tone::kPlain};
+    Sync();
+    notice_ = {back ? raft::LocalizedText(_("Cancelled. All is as it was."))
+                    : raft::FormatText(_("Stopped at {time}."),
+                                       {{"time", render::TimeText(history_.now())}}),
+               render::Tone::kPlain};
 }
 
 // ---- Commands ----
 
-void Session::DoInPieces(const Command& command, const Refused& refused) {
+void Session::DoIncrementally(const Command& command, const Refused& refused) {
     if (!raft::sim::TakesTime(command) || !game_.WhyNot(command).empty()) {
         const auto outcome = Do(command);
         if (outcome && refused) refused(*this, outcome->error);
@@ -126,7 +126,7 @@ void Session::DoInPieces(const Command& command, const Refused& refused) {
     }
     narrator_.BeforeAct(run());
     // If jobs are pending, this command is part of a larger task that has its own label.
-    if (work_.errands.empty()) work_.shown.what = raft::Phrase(raft::sim::Print(command));
+    if (work_.jobs.empty()) work_.shown.what = raft::LocalizedText(raft::sim::Print(command));
     work_.shown.from = history_.now();
     work_.shown.until = 0;
     if (const auto* run = command.As<raft::sim::RunFor>()) {
@@ -136,42 +136,42 @@ void Session::DoInPieces(const Command& command, const Refused& refused) {
     } else if (const auto* go = command.As<raft::sim::GoTo>()) {
         work_.shown.until = go->at;
     }
-    const auto stood = runner_.Standing(history_);
+    const auto stood = runner_.BranchAtScript(history_);
     work_.passage = history_.Begin(command);
-    work_.errands.push_front([command, stood, refused](Session& session) {
+    work_.jobs.push_front([command, stood, refused](Session& session) {
         const EventId last = session.cluster().last_event();
         const bool too_far = session.work_.events_max > 0 && last > session.work_.events_max;
-        if (too_far) session.history_.GiveUp(session.work_.passage);
+        if (too_far) session.history_.CancelRun(session.work_.passage);
         if (!too_far &&
-            !session.work_.passage.go_on(session.history_, last + raft::sim::kEventsOfPiece)) {
-            session.Gather();
+            !session.work_.passage.advance(session.history_, last + raft::sim::kEventsPerSlice)) {
+            session.Sync();
             return false;
         }
         session.work_.passage = {};
         auto outcome = session.history_.TakeFailure();
         if (too_far) outcome = raft::sim::Refused(TooFarForLink());
-        outcome = session.HaveDone(command, stood, std::move(outcome));
+        outcome = session.AfterCommand(command, stood, std::move(outcome));
         if (outcome && refused) refused(session, outcome->error);
         session.work_.shown.until = 0;
-        if (session.work_.errands.size() == 1) session.work_.shown = {};
+        if (session.work_.jobs.size() == 1) session.work_.shown = {};
         return true;
     });
 }
 
 void Session::PassTime(Micros to, const Refused& refused) {
-    work_.errands.push_front([to, refused, begun = false](Session& session) mutable {
+    work_.jobs.push_front([to, refused, begun = false](Session& session) mutable {
         const Micros now = session.history_.now();
         if (std::exchange(begun, true) && now >= to) return true;
-        const Micros length = std::min(std::max<Micros>(to - now, 0), raft::sim::kLengthMax);
-        session.DoInPieces(raft::sim::RunFor{length}, refused);
+        const Micros length = std::min(std::max<Micros>(to - now, 0), raft::sim::kMaxDuration);
+        session.DoIncrementally(raft::sim::RunFor{length}, refused);
         return false;
     });
 }
 
 // ---- Scripts ----
 
-bool Session::PassOn(Micros at) {
-    const EventId last = cluster().last_event() + raft::sim::kEventsOfPiece;
+bool Session::SkipSlice(Micros at) {
+    const EventId last = cluster().last_event() + raft::sim::kEventsPerSlice;
     const bool pauses = std::exchange(pauses_, false);
     do {
         // Step at least 100 µs, which is too short to hold many events.
@@ -184,28 +184,28 @@ bool Session::PassOn(Micros at) {
     return history_.now() >= at || history_.full() || work_.lost;
 }
 
-void Session::GoOnTo(Micros at) {
+void Session::SkipToIncrementally(Micros at) {
     if (at <= history_.now() || work_.next) return;
     work_.shown = {.from = history_.now(), .until = at};
-    work_.errands.push_back([at](Session& session) { return session.PassOn(at); });
-    WorkAtOnce();
+    work_.jobs.push_back([at](Session& session) { return session.SkipSlice(at); });
+    RunInitialSlices();
 }
 
-bool Session::FinishOn() {
+bool Session::FinishScriptSlice() {
     if (runner_.finished(history_)) return true;
-    if (!runner_.Standing(history_)) history_.Go(runner_.Where(history_));
-    OnStop(runner_.GoOnAWhile(history_));
-    Gather();
+    if (!runner_.BranchAtScript(history_)) history_.Go(runner_.ScriptCursor(history_));
+    OnStop(runner_.RunSlice(history_));
+    Sync();
     return runner_.finished(history_);
 }
 
 void Session::FinishScript() {
-    while (!FinishOn()) continue;
+    while (!FinishScriptSlice()) continue;
 }
 
-bool Session::ReplayOn() {
+bool Session::ReplaySlice() {
     if (runner_.finished(history_)) return true;
-    const auto stop = runner_.GoOnAWhile(history_);
+    const auto stop = runner_.RunSlice(history_);
     // Replayed events are not shown.
     history_.ClearEvents();
     OnStop(stop);
@@ -214,27 +214,27 @@ bool Session::ReplayOn() {
 
 // ---- Loading another session ----
 
-void Session::BeginBeside(LoadedScript script, std::size_t page) {
+void Session::LoadInBackground(LoadedScript script, std::size_t page) {
     work_.next.reset(new Session);
     Session& next = *work_.next;
     next.host_.narrates = host_.narrates;
-    if (script.kept) {
+    if (script.saved) {
         next.Begin(std::move(script));
-        next.work_.errands.push_back([](Session& session) { return session.ReplayOn(); });
+        next.work_.jobs.push_back([](Session& session) { return session.ReplaySlice(); });
     } else {
         next.BeginPlaying(std::move(script));
     }
-    if (page > 1) next.work_.errands.push_back([page](Session& s) { return s.ReadOn(page); });
-    WorkAtOnce();
+    if (page > 1) next.work_.jobs.push_back([page](Session& s) { return s.ReadOn(page); });
+    RunInitialSlices();
 }
 
 static Result<LoadedScript> RecordingIn(LogFiles& files) {
     const auto reading = files.Finish();
     if (!reading.ok()) return Error{reading.error()};
-    const raft::recording::Recording& recording = reading.value().recordings[0];
-    return UnderstandScript("recording.raft",
-                            RecordedScript(recording, AccountOf(recording), raft::kLongAgo,
-                                           recording.remarks.back().at));
+    const raft::logs::ClusterTrace& trace = reading.value().traces[0];
+    return LoadScriptText(
+        "recording.raft",
+        ReplayScript(trace, AnalyzeTrace(trace), raft::kDistantPast, trace.log_events.back().at));
 }
 
 void Session::OpenDropped(const std::vector<std::string>& paths) {
@@ -245,7 +245,7 @@ void Session::OpenDropped(const std::vector<std::string>& paths) {
     }
     work_.next.reset(new Session);
     work_.next->host_.narrates = host_.narrates;
-    work_.next->work_.errands.push_back([files = std::make_shared<LogFiles>(paths)](Session& next) {
+    work_.next->work_.jobs.push_back([files = std::make_shared<LogFiles>(paths)](Session& next) {
         next.work_.shown = {.what = _("Reading logs"), .detail = files->Progress()};
         if (files->ReadOn()) return false;
         auto script = RecordingIn(*files);
@@ -253,20 +253,20 @@ void Session::OpenDropped(const std::vector<std::string>& paths) {
         if (script.ok()) next.work_.read = std::move(script.value());
         return true;
     });
-    WorkAtOnce();
+    RunInitialSlices();
 }
 
-void Session::TakePrepared() {
+void Session::AdoptLoadedSession() {
     const std::unique_ptr<Session> prepared = std::move(work_.next);
-    if (prepared->work_.lost) return Complain(*prepared->work_.lost);
-    if (prepared->work_.read) return BeginBeside(std::move(*prepared->work_.read));
-    const bool replayed = prepared->script_.kept && !prepared->continued_;
-    if (!replayed || prepared->StandWhereItWasLeft()) return GiveWayTo(std::move(*prepared));
+    if (prepared->work_.lost) return ReportError(*prepared->work_.lost);
+    if (prepared->work_.read) return LoadInBackground(std::move(*prepared->work_.read));
+    const bool replayed = prepared->script_.saved && !prepared->continued_;
+    if (!replayed || prepared->RestoreSavedPosition()) return ReplaceWith(std::move(*prepared));
     const raft::sim::ScriptProblem problem = *prepared->problem_;
     LoadedScript& script = prepared->script_;
-    const raft::Phrase sentence = raft::Fill(
+    const raft::LocalizedText sentence = raft::FormatText(
         _("{source}: {sentence}"), {{"source", script.source}, {"sentence", problem.sentence}});
-    Offer(CutBefore(std::move(script), problem.line, sentence));
+    OfferValidPrefix(TruncateBeforeLine(std::move(script), problem.line, sentence));
     files_.damaged->session_id = prepared->id();
 }
 

@@ -18,37 +18,37 @@ namespace app {
 namespace {
 
 // One frame sees the key and opens the field, one requests the focus, and one grants it.
-constexpr int kOpening = 3;
+constexpr int kFramesPerPress = 3;
 // Limits key repeats per frame, so that a slow repeated action does not delay drawing.
 constexpr int kRepeatsMost = 4;
 
 }  // namespace
 
-InputOrder::InputOrder(Frame frame) : frame_(std::move(frame)) {}
+InputSequencer::InputSequencer(Frame frame) : frame_(std::move(frame)) {}
 
-void InputOrder::BeforePress() {
-    for (; unseen_ > 0; --unseen_) frame_(0);
-    unseen_ = kOpening;
+void InputSequencer::BeforePress() {
+    for (; pending_frames_ > 0; --pending_frames_) frame_(0);
+    pending_frames_ = kFramesPerPress;
 }
 
-void InputOrder::BeforeRelease() {
-    if (unseen_ < kOpening) return;
+void InputSequencer::BeforeRelease() {
+    if (pending_frames_ < kFramesPerPress) return;
     frame_(0);
-    unseen_ -= 1;
+    pending_frames_ -= 1;
 }
 
-void InputOrder::Repeated() {
+void InputSequencer::Repeated() {
     repeats_ += 1;
     // ImGui repeats a key at most once per frame. The visible frame handles the first repeat.
     if (repeats_ > 1 && repeats_ <= kRepeatsMost) frame_(ImGui::GetIO().KeyRepeatRate);
 }
 
-void InputOrder::Moved() {
-    unseen_ = std::max(unseen_, 1);
+void InputSequencer::Moved() {
+    pending_frames_ = std::max(pending_frames_, 1);
 }
 
-void InputOrder::Drawn() {
-    unseen_ = std::max(unseen_ - 1, 0);
+void InputSequencer::Drawn() {
+    pending_frames_ = std::max(pending_frames_ - 1, 0);
     repeats_ = 0;
 }
 
@@ -62,7 +62,7 @@ constexpr float kEnough = 0.004F;
 
 }  // namespace
 
-render::Rect ZoomedPart(render::Vec2 size, render::Vec2 pointer, float zoom) {
+render::Rect ZoomedRegion(render::Vec2 size, render::Vec2 pointer, float zoom) {
     const float factor = std::clamp(zoom, 1.0F, kZoomMax);
     const render::Vec2 at{std::clamp(pointer.x, 0.0F, size.x), std::clamp(pointer.y, 0.0F, size.y)};
     const render::Vec2 corner = at * (1 - 1 / factor);
@@ -81,7 +81,7 @@ float Zoom::density() const {
     return std::ceil(now_ * 2 - 0.02F) / 2;
 }
 
-void Enlarge(ImDrawData& data, const render::Rect& part, render::Vec2 pixels) {
+void ApplyZoom(ImDrawData& data, const render::Rect& part, render::Vec2 pixels) {
     // Renderers truncate the size to whole pixels; this margin keeps the last one.
     constexpr float kLastPixel = 0.01F;
     data.DisplayPos = {part.min.x, part.min.y};
@@ -98,7 +98,7 @@ using raft::sim::Micros;
 
 // Frames drawn after an input until ImGui is idle. A press and a release take a frame each, a menu
 // takes one to open and one to be measured, and animations take a few more.
-constexpr int kSettling = 12;
+constexpr int kSettleFrames = 12;
 
 }  // namespace
 
@@ -121,8 +121,8 @@ Micros Stopwatch::SinceLap() const {
     return Now() - last_;
 }
 
-Loop::Loop(BeginFrame begin_frame, Gui& gui, Session& session, render::UiState& ui,
-           SessionFile& file, SettingsFile& settings)
+MainLoop::MainLoop(BeginFrame begin_frame, Gui& gui, Session& session, render::UiState& ui,
+                   SessionFile& file, SettingsFile& settings)
     : begin_frame_(std::move(begin_frame)),
       gui_(gui),
       session_(session),
@@ -130,62 +130,64 @@ Loop::Loop(BeginFrame begin_frame, Gui& gui, Session& session, render::UiState& 
       file_(file),
       settings_(settings),
       order_([this](float seconds) { Frame(0, seconds); }),
-      settling_(kSettling) {}
+      settling_(kSettleFrames) {}
 
-void Loop::Wake() {
-    settling_ = kSettling;
+void MainLoop::Wake() {
+    settling_ = kSettleFrames;
 }
 
-void Loop::Drop(std::string path) {
+void MainLoop::Drop(std::string path) {
     dropped_.push_back(std::move(path));
     Wake();
 }
 
-bool Loop::moves() const {
+bool MainLoop::moves() const {
     // Time is paused while a full-screen page is open.
     const Session& front = session_.front();
-    const bool film = ui_.film && front.narration().state != render::Narration::State::kNothing;
-    const bool plays =
-        (front.playing() || film) && !ui_.start_open && !ui_.what_if_open && !ui_.experiment_open;
+    const bool auto_advance =
+        ui_.auto_advance && front.narration().state != render::Narration::State::kNothing;
+    const bool plays = (front.playing() || auto_advance) && !ui_.start_open && !ui_.what_if_open &&
+                       !ui_.experiment_open;
     return settling_ > 0 || plays || ui_.wants_frame || zoom_.moving();
 }
 
-std::optional<double> Loop::pause() const {
+std::optional<double> MainLoop::pause() const {
     constexpr double kBlink = 0.4;  // A text cursor blinks.
     constexpr double kSave = 0.1;
     constexpr double kTryAgain = 1.0;
     if (ImGui::GetIO().WantTextInput) return kBlink;
-    if (file_.behind(session_) || settings_.behind(ui_)) {
+    if (file_.has_unsaved_changes(session_) || settings_.has_unsaved_changes(ui_)) {
         return session_.unsaved().empty() ? kSave : kTryAgain;
     }
-    if (session_.film().writes()) return kBlink;
-    if (ui_.tip_left > 0) return static_cast<double>(ui_.tip_left);
+    if (session_.recorder().writes()) return kBlink;
+    if (ui_.tooltip_seconds_left > 0) return static_cast<double>(ui_.tooltip_seconds_left);
     return std::nullopt;
 }
 
-bool Loop::due() const {
+bool MainLoop::due() const {
     const auto after = pause();
     return moves() || (after && static_cast<double>(since_drawn()) >= *after * 1e6);
 }
 
-void Loop::Save() {
+void MainLoop::Save() {
     const Micros real = unsaved_.Lap();
-    const bool aside = SetDamagedAside(session_, file_);
+    const bool aside = MoveDamagedSessionAside(session_, file_);
     file_.Follow(session_, real);
     settings_.Follow(ui_, real);
-    const raft::Phrase why_not = file_.why_not().empty() ? settings_.why_not() : file_.why_not();
+    const raft::LocalizedText why_not =
+        file_.why_not().empty() ? settings_.why_not() : file_.why_not();
     // Redraw to show the message.
     if (aside || why_not != session_.unsaved()) Wake();
-    session_.SetUnsaved(why_not);
+    session_.SetSaveError(why_not);
 }
 
-void Loop::Flush() {
+void MainLoop::Flush() {
     file_.Flush(session_);
     settings_.Flush(ui_);
 }
 
 // Runs a frame without drawing it. `seconds` is ImGui's delta time; 0: use the real clock.
-void Loop::Frame(Micros real, float seconds) {
+void MainLoop::Frame(Micros real, float seconds) {
     // Keys typed after the quit key are meant for another program.
     if (session_.quit()) return;
     if (!dropped_.empty()) {
@@ -208,7 +210,7 @@ void Loop::Frame(Micros real, float seconds) {
     ImGui::Render();
 }
 
-void Loop::Draw() {
+void MainLoop::Draw() {
     // Cap the step, so that a suspended or slow computer does not skip simulated time.
     constexpr Micros kMostAtOnce = raft::sim::kSecond / 2;
     const Micros real = std::min(stopwatch_.Lap(), kMostAtOnce);
@@ -220,9 +222,9 @@ void Loop::Draw() {
         // If the pointer has left the window, use its last position.
         const ImGuiIO& io = ImGui::GetIO();
         if (ImGui::IsMousePosValid()) pointer_ = {io.MousePos.x, io.MousePos.y};
-        Enlarge(*ImGui::GetDrawData(),
-                ZoomedPart({io.DisplaySize.x, io.DisplaySize.y}, pointer_, zoom_.now()),
-                surface_.pixels);
+        ApplyZoom(*ImGui::GetDrawData(),
+                  ZoomedRegion({io.DisplaySize.x, io.DisplaySize.y}, pointer_, zoom_.now()),
+                  surface_.pixels);
     }
     gui_.Draw(static_cast<int>(surface_.pixels.x), static_cast<int>(surface_.pixels.y));
 }

@@ -20,11 +20,11 @@ namespace app {
 // Keeps fast input in order. A widget that a key opens gets the keyboard focus only some frames
 // later, yet the following keys are meant for it. So before the next press, this class runs hidden
 // frames until all earlier input has taken effect. None are needed if rendering keeps up.
-class InputOrder {
+class InputSequencer {
   public:
     // Runs one hidden frame. `seconds` is ImGui's delta time for it; 0: use the real clock.
     using Frame = std::function<void(float seconds)>;
-    explicit InputOrder(Frame frame);
+    explicit InputSequencer(Frame frame);
 
     // Call before passing on a key press, or a mouse button press or release.
     void BeforePress();
@@ -39,8 +39,8 @@ class InputOrder {
 
   private:
     Frame frame_;
-    int unseen_ = 0;   // Frames until all input has taken effect.
-    int repeats_ = 0;  // Key repeats since the last visible frame.
+    int pending_frames_ = 0;  // Frames until all input has taken effect.
+    int repeats_ = 0;         // Key repeats since the last visible frame.
 };
 
 // ---- Screen zoom ----
@@ -49,7 +49,7 @@ class InputOrder {
 // translation.
 
 // Returns the region of a screen of `size` that is visible at `zoom` (clamped to [1, 8]).
-[[nodiscard]] render::Rect ZoomedPart(render::Vec2 size, render::Vec2 pointer, float zoom);
+[[nodiscard]] render::Rect ZoomedRegion(render::Vec2 size, render::Vec2 pointer, float zoom);
 
 // Animates the zoom factor towards `UiState::zoom`.
 class Zoom {
@@ -69,7 +69,7 @@ class Zoom {
 };
 
 // Adjusts `data`, which was built without zoom, so that `part` fills a framebuffer of `pixels`.
-void Enlarge(ImDrawData& data, const render::Rect& part, render::Vec2 pixels);
+void ApplyZoom(ImDrawData& data, const render::Rect& part, render::Vec2 pixels);
 
 // ---- The main loop ----
 
@@ -99,13 +99,13 @@ class Stopwatch {
 
 // The platform-independent part of the main loop. It decides when a frame is needed, draws it, and
 // autosaves the session and the settings. The platform waits for input and calls it.
-class Loop {
+class MainLoop {
   public:
     // Passes pending input to ImGui and returns the current surface.
     using BeginFrame = std::function<Surface()>;
     // REQUIRES: all references outlive this object.
-    Loop(BeginFrame begin_frame, Gui& gui, Session& session, render::UiState& ui, SessionFile& file,
-         SettingsFile& settings);
+    MainLoop(BeginFrame begin_frame, Gui& gui, Session& session, render::UiState& ui,
+             SessionFile& file, SettingsFile& settings);
 
     // Whether something is animating, so that the next frame is due at the next screen refresh.
     [[nodiscard]] bool moves() const;
@@ -124,7 +124,7 @@ class Loop {
 
     // Call on any input. Frames are then drawn until it has taken effect.
     void Wake();
-    [[nodiscard]] InputOrder& order() { return order_; }
+    [[nodiscard]] InputSequencer& order() { return order_; }
     // Queues a file that was dropped on the window.
     void Drop(std::string path);
 
@@ -139,7 +139,7 @@ class Loop {
     SettingsFile& settings_;
     Stopwatch stopwatch_{};
     Stopwatch unsaved_{};
-    InputOrder order_;
+    InputSequencer order_;
     int settling_;                        // Frames still to draw after the last input.
     std::vector<std::string> dropped_{};  // Opened together in the next frame.
     Surface surface_{};

@@ -27,34 +27,34 @@ struct Landmarks {
 };
 
 Landmarks LandmarksOf(const raft::sim::History& history) {
-    using raft::sim::Band;
+    using raft::sim::StateBand;
     Landmarks marks;
-    render::BandReader().Read(history, [&](std::size_t /*server*/, const Band& band) {
+    render::BandReader().Read(history, [&](std::size_t /*server*/, const StateBand& band) {
         const auto keep_first = [&](Landmarks::ByTerm& events) {
             auto& first = events.try_emplace(band.term, band.event).first->second;
             first = std::min(first, band.event);
         };
-        const bool leads = band.state == Band::State::kLeader;
+        const bool leads = band.state == StateBand::State::kLeader;
         keep_first(marks.reached);
-        if (leads || band.state == Band::State::kCandidate) keep_first(marks.stood);
+        if (leads || band.state == StateBand::State::kCandidate) keep_first(marks.stood);
         if (leads) keep_first(marks.elected);
-        if (band.state == Band::State::kDown) marks.crashes.push_back(band.event);
+        if (band.state == StateBand::State::kDown) marks.crashes.push_back(band.event);
     });
     std::ranges::sort(marks.crashes);
     return marks;
 }
 
-Result<raft::sim::EventId> EventOf(const raft::sim::History& history, const Moment& moment,
+Result<raft::sim::EventId> EventOf(const raft::sim::History& history, const TimeSpec& moment,
                                    Edge edge) {
     const Landmarks marks = LandmarksOf(history);
-    const auto none = [&](const Words& words, std::uint64_t most) {
-        return Error{raft::Fill(words, {{"n", moment.number}, {"most", most}})};
+    const auto none = [&](const MsgId& words, std::uint64_t most) {
+        return Error{raft::FormatText(words, {{"n", moment.number}, {"most", most}})};
     };
-    if (moment.kind == Moment::Kind::kCrash) {
+    if (moment.kind == TimeSpec::Kind::kCrash) {
         if (moment.number <= marks.crashes.size()) return marks.crashes[moment.number - 1];
         return none(_("there is no crash {n}: this run has {most}"), marks.crashes.size());
     }
-    if (moment.kind == Moment::Kind::kTerm) {
+    if (moment.kind == TimeSpec::Kind::kTerm) {
         if (marks.reached.contains(moment.number)) return marks.reached.at(moment.number);
         return none(_("no server comes to term {n}; the highest one in this run is {most}"),
                     history.cluster().highest_term());
@@ -87,10 +87,10 @@ void EndWithClusterOf(Session& session, const std::string& bookmark) {
 
 }  // namespace
 
-std::optional<Moment> ParseMoment(const std::string& text) {
-    using Kind = Moment::Kind;
-    if (const auto time = ParseDuration(text)) return Moment{*time};
-    if (text == "bookmarks") return Moment{.kind = Kind::kBookmark};
+std::optional<TimeSpec> ParseTimeSpec(const std::string& text) {
+    using Kind = TimeSpec::Kind;
+    if (const auto time = ParseDuration(text)) return TimeSpec{*time};
+    if (text == "bookmarks") return TimeSpec{.kind = Kind::kBookmark};
     const std::size_t colon = text.find(':');
     if (colon == std::string::npos) return std::nullopt;
     const std::string word = text.substr(0, colon);
@@ -102,12 +102,12 @@ std::optional<Moment> ParseMoment(const std::string& text) {
             which.resize(sign);
         }
     }
-    if (word == "bookmark" && !which.empty()) return Moment{offset, Kind::kBookmark, 0, which};
-    const std::uint64_t number = ParseWhole<std::uint64_t>(which).value_or(0);
+    if (word == "bookmark" && !which.empty()) return TimeSpec{offset, Kind::kBookmark, 0, which};
+    const std::uint64_t number = ParseExactNumber<std::uint64_t>(which).value_or(0);
     for (const auto& [name, kind] :
          {std::pair("election", Kind::kElection), std::pair("term", Kind::kTerm),
           std::pair("crash", Kind::kCrash)}) {
-        if (word == name && number > 0) return Moment{offset, kind, number};
+        if (word == name && number > 0) return TimeSpec{offset, kind, number};
     }
     return std::nullopt;
 }
@@ -117,21 +117,21 @@ const std::string* BookmarkIn(const raft::sim::Script::Line& line) {
     return mark == nullptr ? nullptr : &mark->text;
 }
 
-Result<Done> GoToMoment(Session& session, const Moment& moment, Edge edge) {
+Result<Done> GoToTime(Session& session, const TimeSpec& moment, Edge edge) {
     using raft::sim::GoTo;
     raft::sim::Micros at = moment.offset;
-    if (!moment.by_clock()) {
-        if (moment.kind == Moment::Kind::kBookmark) {
+    if (!moment.is_absolute()) {
+        if (moment.kind == TimeSpec::Kind::kBookmark) {
             EndWithClusterOf(session, moment.name);
         } else if (std::ranges::count_if(session.script().script.lines, BeginsCluster) > 1) {
             return Error{
                 _("this script has several clusters, each with its own elections, terms and "
                   "crashes; name the moment by a bookmark")};
         }
-        if (!session.script().kept) session.FinishScript();
+        if (!session.script().saved) session.FinishScript();
         if (session.problem()) return Error{session.problem()->sentence};
         GoTo go{.kind = GoTo::Kind::kBookmark, .bookmark = moment.name};
-        if (moment.kind != Moment::Kind::kBookmark) {
+        if (moment.kind != TimeSpec::Kind::kBookmark) {
             const auto event = EventOf(session.history(), moment, edge);
             if (!event.ok()) return Error{event.error()};
             go = {.kind = GoTo::Kind::kEvent, .event = event.value()};
@@ -139,27 +139,27 @@ Result<Done> GoToMoment(Session& session, const Moment& moment, Edge edge) {
         if (const auto refusal = session.Do(go)) return Error{refusal->error};
         at += session.history().now();
     }
-    if (at < session.history().now()) session.Apply(render::GoToMoment{at});
+    if (at < session.history().now()) session.Apply(render::GoToTime{at});
     session.SkipTo(at);
     return Done{};
 }
 
-Result<raft::sim::Micros> TimeOf(const LoadedScript& script, const Moment& moment, Edge edge) {
-    if (moment.by_clock()) return moment.offset;
+Result<raft::sim::Micros> TimeOf(const LoadedScript& script, const TimeSpec& moment, Edge edge) {
+    if (moment.is_absolute()) return moment.offset;
     Session session(script);
-    const auto there = GoToMoment(session, moment, edge);
+    const auto there = GoToTime(session, moment, edge);
     if (!there.ok()) return Error{there.error()};
     return session.history().now();
 }
 
-Result<ClockRange> RangeOf(const LoadedScript& script, const std::optional<Moment>& from,
-                           const std::optional<Moment>& to) {
-    const auto first = TimeOf(script, from.value_or(Moment()), Edge::kBeginning);
+Result<ResolvedTimeRange> RangeOf(const LoadedScript& script, const std::optional<TimeSpec>& from,
+                                  const std::optional<TimeSpec>& to) {
+    const auto first = TimeOf(script, from.value_or(TimeSpec()), Edge::kBeginning);
     if (!first.ok()) return Error{first.error()};
-    const auto last = TimeOf(script, to.value_or(Moment()), Edge::kEnd);
+    const auto last = TimeOf(script, to.value_or(TimeSpec()), Edge::kEnd);
     if (!last.ok()) return Error{last.error()};
     if (to && last.value() <= first.value()) return Error{_("--to has to be later than --from")};
-    ClockRange range;
+    ResolvedTimeRange range;
     if (from) range.from = first.value();
     if (to) range.to = last.value();
     return range;

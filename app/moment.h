@@ -15,7 +15,7 @@ class Session;
 struct LoadedScript;
 
 // A point in a run: an event, identified by `kind` and `number` (from 1) or `name`, plus `offset`.
-struct Moment {
+struct TimeSpec {
     enum class Kind : std::uint8_t {
         kTime,      // "300ms"
         kElection,  // "election:2": the second term that has a candidate.
@@ -29,12 +29,12 @@ struct Moment {
     std::uint64_t number = 0;
     std::string name{};
 
-    [[nodiscard]] bool by_clock() const { return kind == Kind::kTime; }
-    bool operator==(const Moment&) const = default;
+    [[nodiscard]] bool is_absolute() const { return kind == Kind::kTime; }
+    bool operator==(const TimeSpec&) const = default;
 };
 
 // Parses one of the forms above. Returns nullopt for anything else.
-[[nodiscard]] std::optional<Moment> ParseMoment(const std::string& text);
+[[nodiscard]] std::optional<TimeSpec> ParseTimeSpec(const std::string& text);
 
 // Returns the name of the bookmark that `line` sets, or null if it sets none.
 [[nodiscard]] const std::string* BookmarkIn(const raft::sim::Script::Line& line);
@@ -45,22 +45,22 @@ enum class Edge : std::uint8_t { kBeginning, kEnd };
 
 // Moves a newly opened session to `moment`. If the run has no such event, the error says what it
 // does have.
-[[nodiscard]] Result<Done> GoToMoment(Session& session, const Moment& moment,
-                                      Edge edge = Edge::kEnd);
+[[nodiscard]] Result<Done> GoToTime(Session& session, const TimeSpec& moment,
+                                    Edge edge = Edge::kEnd);
 
 // Returns the simulated time of `moment`. Runs `script` unless `moment` is an absolute time.
-[[nodiscard]] Result<raft::sim::Micros> TimeOf(const LoadedScript& script, const Moment& moment,
+[[nodiscard]] Result<raft::sim::Micros> TimeOf(const LoadedScript& script, const TimeSpec& moment,
                                                Edge edge);
 
 // A range of simulated time. An end that was not specified is nullopt.
-struct ClockRange {
+struct ResolvedTimeRange {
     std::optional<raft::sim::Micros> from{};
     std::optional<raft::sim::Micros> to{};
 };
 // Resolves the range from the beginning of `from` to the end of `to`. Returns an error if either
 // never occurs, or if `to` is not later than `from`.
-[[nodiscard]] Result<ClockRange> RangeOf(const LoadedScript& script,
-                                         const std::optional<Moment>& from,
-                                         const std::optional<Moment>& to);
+[[nodiscard]] Result<ResolvedTimeRange> RangeOf(const LoadedScript& script,
+                                                const std::optional<TimeSpec>& from,
+                                                const std::optional<TimeSpec>& to);
 
 }  // namespace app

@@ -35,9 +35,9 @@ class BitCoder {
 
     BitCoder() {
         for (const char c : kPackPrimer) {
-            for (int place = 7; place >= 0; --place) {
+            for (int position = 7; position >= 0; --position) {
                 Split();
-                Learn(((c >> place) & 1) != 0);
+                Learn(((c >> position) & 1) != 0);
             }
         }
     }
@@ -90,7 +90,7 @@ class BitCoder {
     std::uint32_t high_ = kMask;
 };
 
-std::string PackSum(std::string_view text) {
+std::string PackChecksum(std::string_view text) {
     std::uint32_t sum = 1;
     for (const char c : text) sum = (sum * 257 + static_cast<unsigned char>(c)) % 999'983;
     return "." + std::to_string(sum);
@@ -102,19 +102,19 @@ std::string PackText(std::string_view text) {
     std::string packed = "1." + std::to_string(text.size()) + ".";
     BitCoder coder;
     for (const char c : text) {
-        for (int place = 7; place >= 0; --place) {
-            coder.Take(((c >> place) & 1) != 0, coder.Split(),
+        for (int position = 7; position >= 0; --position) {
+            coder.Take(((c >> position) & 1) != 0, coder.Split(),
                        [&](char letter) { packed += letter; });
         }
     }
-    return packed + coder.LastLetter() + PackSum(text);
+    return packed + coder.LastLetter() + PackChecksum(text);
 }
 
 std::optional<std::string> UnpackText(std::string_view packed) {
     const std::size_t first = packed.find('.', 2);
     const std::size_t last = packed.rfind('.');
     if (!packed.starts_with("1.") || first >= last) return std::nullopt;
-    const auto length = raft::sim::ParseWhole<std::size_t>(packed.substr(2, first - 2));
+    const auto length = raft::sim::ParseExactNumber<std::size_t>(packed.substr(2, first - 2));
     if (!length || *length > kPackedTextMax) return std::nullopt;
     std::size_t at = first + 1;
     std::uint32_t number = 0;
@@ -131,7 +131,7 @@ std::optional<std::string> UnpackText(std::string_view packed) {
         text[i / 8] = static_cast<char>(text[i / 8] * 2 + (bit ? 1 : 0));
         coder.Take(bit, split, read);
     }
-    return packed.substr(last) == PackSum(text) ? std::optional(text) : std::nullopt;
+    return packed.substr(last) == PackChecksum(text) ? std::optional(text) : std::nullopt;
 }
 
 }  // namespace app

@@ -6,20 +6,20 @@
 
 namespace app {
 
-RandomCheck::RandomCheck(std::uint32_t servers, const raft::Rules& broken, std::uint32_t runs,
-                         bool yours, std::uint8_t like) {
+FuzzJob::FuzzJob(std::uint32_t servers, const raft::Rules& broken, std::uint32_t runs, bool yours,
+                 std::uint8_t like) {
     options_.like = like;
-    options_.scripted = false;
+    options_.record_script = false;
     runs_.all = runs;
     runs_.yours = yours;
     options_.servers = servers;
     options_.broken = broken;
 }
 
-bool RandomCheck::GoOn(const Slice& slice) {
+bool FuzzJob::GoOn(const TimeSlice& slice) {
     while (!runs_.over()) {
         runs_.done += 1;
-        const auto result = raft::sim::RunSwarm(runs_.done, options_);
+        const auto result = raft::sim::RunFuzzer(runs_.done, options_);
         runs_.events += result.events;
         runs_.lived += result.script.ends_at;
         if (result.failure) Keep(runs_.done, result);
@@ -28,7 +28,7 @@ bool RandomCheck::GoOn(const Slice& slice) {
     return !runs_.over();
 }
 
-void RandomCheck::Keep(std::uint64_t seed, const raft::sim::SwarmResult& result) {
+void FuzzJob::Keep(std::uint64_t seed, const raft::sim::FuzzResult& result) {
     // Bound the shrinking, because the UI waits for it.
     constexpr std::size_t kReplaysMax = 400;
     runs_.failure = result.failure->name;

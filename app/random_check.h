@@ -11,9 +11,9 @@
 namespace app {
 
 // A wall-clock budget that starts at construction. Calling it returns whether it is used up.
-class Slice {
+class TimeSlice {
   public:
-    explicit Slice(std::chrono::milliseconds length)
+    explicit TimeSlice(std::chrono::milliseconds length)
         : ends_at_(std::chrono::steady_clock::now() + length) {}
     [[nodiscard]] bool operator()() const { return std::chrono::steady_clock::now() >= ends_at_; }
 
@@ -23,26 +23,26 @@ class Slice {
 
 // Fuzzes clusters of one size with one set of injected bugs (raft/sim/check/swarm.h). Tries the
 // seeds 1 to `runs`, stops at the first failure and shrinks it.
-class RandomCheck {
+class FuzzJob {
   public:
     // `yours`: the bugs stem from the student's own answers. `like`: an index into `Profiles()`.
-    RandomCheck(std::uint32_t servers, const raft::Rules& broken, std::uint32_t runs,
-                bool yours = false, std::uint8_t like = 0);
+    FuzzJob(std::uint32_t servers, const raft::Rules& broken, std::uint32_t runs,
+            bool yours = false, std::uint8_t like = 0);
 
     // Runs seeds until `slice` expires, at least one if any is left. Returns false when finished.
-    bool GoOn(const Slice& slice);
+    bool GoOn(const TimeSlice& slice);
     // Stops the job and keeps the results so far.
     void Cancel() { runs_.cancelled = true; }
 
-    [[nodiscard]] const render::RandomRuns& runs() const { return runs_; }
+    [[nodiscard]] const render::FuzzProgress& runs() const { return runs_; }
     // The script that reproduces the failure; empty until one is found.
     [[nodiscard]] const std::string& script() const { return script_; }
 
   private:
-    void Keep(std::uint64_t seed, const raft::sim::SwarmResult& result);
+    void Keep(std::uint64_t seed, const raft::sim::FuzzResult& result);
 
-    raft::sim::SwarmOptions options_{};
-    render::RandomRuns runs_{};
+    raft::sim::FuzzOptions options_{};
+    render::FuzzProgress runs_{};
     std::string script_{};
 };
 

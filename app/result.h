@@ -11,17 +11,17 @@ namespace app {
 
 using raft::_;  // NOLINT(bugprone-reserved-identifier)
 using raft::Language;
-using raft::Words;
+using raft::MsgId;
 
 // A failure caused by input or the environment: a missing file, an unknown flag, no graphics
 // driver.
 struct Error {
-    raft::Phrase sentence{};
+    raft::LocalizedText sentence{};
 
     Error() = default;
     // For low-level errors that are not translated.
     explicit Error(std::string english) : sentence(std::move(english)) {}
-    explicit Error(raft::Phrase phrase) : sentence(std::move(phrase)) {}
+    explicit Error(raft::LocalizedText phrase) : sentence(std::move(phrase)) {}
 };
 
 // Holds either a `T` or an `Error`, and converts implicitly from both.
@@ -36,7 +36,9 @@ class [[nodiscard]] Result {
     [[nodiscard]] T& value() { return std::get<T>(state_); }
     [[nodiscard]] const T& value() const { return std::get<T>(state_); }
     // REQUIRES: !ok().
-    [[nodiscard]] const raft::Phrase& error() const { return std::get<Error>(state_).sentence; }
+    [[nodiscard]] const raft::LocalizedText& error() const {
+        return std::get<Error>(state_).sentence;
+    }
 
   private:
     std::variant<T, Error> state_;

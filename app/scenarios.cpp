@@ -60,7 +60,7 @@ std::string OneLine(std::string text) {
 
 // Returns a source that reopens the session's original script from any working directory.
 std::string ScenarioOf(const LoadedScript& script) {
-    if (script.kept) return script.kept->scenario;
+    if (script.saved) return script.saved->scenario;
     std::error_code problem;
     if (!std::filesystem::exists(script.source, problem)) return script.source;
     // A lesson is saved in full, and a submission should not reveal the student's paths.
@@ -68,26 +68,26 @@ std::string ScenarioOf(const LoadedScript& script) {
     return std::filesystem::absolute(script.source, problem).string();
 }
 
-struct Reading {
-    KeptSession kept{};
+struct SessionParser {
+    SavedSession saved{};
     bool ended = false;
-    raft::Phrase error{};
+    raft::LocalizedText error{};
 
     void Take(std::string_view line, int number) {
         std::string_view rest;
         if (line == kEnd) {
             ended = true;
         } else if (line == kActed) {
-            kept.acted = true;
+            saved.acted = true;
         } else if (Takes(line, kScenario, rest)) {
-            kept.scenario = rest;
+            saved.scenario = rest;
         } else if (Takes(line, kBranch, rest)) {
-            kept.rests.push_back({.branch = std::string(rest)});
+            saved.rests.push_back({.branch = std::string(rest)});
         } else if (Takes(line, kThen, rest)) {
             TakeThen(rest, number);
         } else if (Takes(line, kPage, rest)) {
-            kept.homework.page = ParseWhole<std::size_t>(rest).value_or(0);
-        } else if (raft::sim::TakeHomework(line, kept.homework)) {
+            saved.homework.page = ParseExactNumber<std::size_t>(rest).value_or(0);
+        } else if (raft::sim::ParseHomeworkLine(line, saved.homework)) {
             return;
         } else if (!line.empty() && line.front() != '#') {
             ended = false;  // "# end" counts only if no command follows it.
@@ -95,11 +95,11 @@ struct Reading {
     }
 
     void TakeThen(std::string_view text, int number) {
-        const auto there = [&](const raft::Phrase& what) {
-            return raft::Fill(_("line {line}, after \"# then:\", {what}"),
-                              {{"line", number}, {"what", what}});
+        const auto there = [&](const raft::LocalizedText& what) {
+            return raft::FormatText(_("line {line}, after \"# then:\", {what}"),
+                                    {{"line", number}, {"what", what}});
         };
-        if (kept.rests.empty()) {
+        if (saved.rests.empty()) {
             error = there(_("a line of no branch"));
             return;
         }
@@ -109,47 +109,47 @@ struct Reading {
             if (error.empty()) error = there(wrong->error);
             return;
         }
-        kept.rests.back().script.lines.push_back(
+        saved.rests.back().script.lines.push_back(
             {.line = 0, .text = std::string(text), .command = std::get<0>(*parsed)});
     }
 };
 
-std::optional<Reading> Read(std::string_view text) {
-    if (TakeLine(text) != raft::sim::kSessionHead) return std::nullopt;
-    Reading reading;
+std::optional<SessionParser> Read(std::string_view text) {
+    if (TakeLine(text) != raft::sim::kSessionFileHeader) return std::nullopt;
+    SessionParser reading;
     for (int number = 2; !text.empty(); ++number) reading.Take(TakeLine(text), number);
     return reading;
 }
 
 // Returns nullopt if `text` is not a saved session, and an error if it is a damaged one.
-Result<std::optional<KeptSession>> ReadKeptSession(std::string_view text) {
+Result<std::optional<SavedSession>> ParseSavedSession(std::string_view text) {
     auto reading = Read(text);
-    if (!reading) return std::optional<KeptSession>();
+    if (!reading) return std::optional<SavedSession>();
     if (!reading->ended) {
         return Error{_("the session ends early: its last line, \"# end\", is missing")};
     }
     if (!reading->error.empty()) return Error{reading->error};
-    return std::optional<KeptSession>(std::move(reading->kept));
+    return std::optional<SavedSession>(std::move(reading->saved));
 }
 
 }  // namespace
 
-std::optional<KeptSession> ReadPartOfSession(std::string_view text) {
+std::optional<SavedSession> ParsePartialSession(std::string_view text) {
     auto reading = Read(text);
     if (!reading) return std::nullopt;
     // Pending script lines are usable only if they are complete.
-    if (!reading->ended || !reading->error.empty()) reading->kept.rests.clear();
-    return std::move(reading->kept);
+    if (!reading->ended || !reading->error.empty()) reading->saved.rests.clear();
+    return std::move(reading->saved);
 }
 
 std::string WriteSession(const LoadedScript& script, bool acted,
-                         const std::vector<std::string>& lines, const std::vector<RestLines>& rests,
-                         const Homework& homework) {
+                         const std::vector<std::string>& lines,
+                         const std::vector<PendingLines>& rests, const Homework& homework) {
     std::size_t size = 1000;
     for (const std::string& line : lines) size += line.size() + 1;
     std::string text;
     text.reserve(size);
-    text.append(raft::sim::kSessionHead).append("\n");
+    text.append(raft::sim::kSessionFileHeader).append("\n");
     const std::string title = OneLine(script.title.english());
     text.append("# title: ").append(title).append("\n");
     for (std::size_t i = 1; i < raft::Languages().size(); ++i) {
@@ -163,13 +163,13 @@ std::string WriteSession(const LoadedScript& script, bool acted,
     }
     if (acted) text.append(kActed).append("\n");
     for (const std::string& line : lines) text.append(line).append("\n");
-    for (const RestLines& rest : rests) {
+    for (const PendingLines& rest : rests) {
         if (rest.lines.empty()) continue;
         text.append(kBranch).append(OneLine(rest.branch)).append("\n");
         for (const std::string& line : rest.lines) text.append(kThen).append(line).append("\n");
     }
     if (homework.number != 0) {
-        raft::sim::AddHomework(text, homework);
+        raft::sim::AppendHomework(text, homework);
     } else if (homework.page > 0) {
         text.append(kPage).append(std::to_string(homework.page)).append("\n");
     }
@@ -233,7 +233,7 @@ const std::vector<Topic>& Course() {
     return course;
 }
 
-std::size_t LineWithoutText(std::string_view text) {
+std::size_t FirstNonTextLine(std::string_view text) {
     std::size_t line = 1;
     for (std::size_t at = 0; at < text.size();) {
         const std::size_t length = CharacterAt(text, at);
@@ -260,7 +260,7 @@ void AddCharacter(std::string& text, std::uint32_t character) {
 }
 
 // Strips a byte order mark and converts UTF-16 to UTF-8. Windows editors write both.
-std::string WithoutMark(std::string bytes) {
+std::string DecodeByBom(std::string bytes) {
     if (bytes.starts_with("\xEF\xBB\xBF")) return bytes.substr(3);
     const bool little = bytes.starts_with("\xFF\xFE");
     if (!little && !bytes.starts_with("\xFE\xFF")) return bytes;
@@ -282,16 +282,17 @@ std::string WithoutMark(std::string bytes) {
 }  // namespace
 
 Result<std::string> ReadScriptFile(const std::string& path) {
-    auto whole = ReadWhole(path);
+    auto whole = ReadWholeFile(path);
     if (!whole.ok()) return whole;
-    const std::string bytes = WithoutMark(std::move(whole.value()));
+    const std::string bytes = DecodeByBom(std::move(whole.value()));
     if (bytes.empty()) {
-        return Error{
-            raft::Fill(_("{path} is empty; a script has one command a line"), {{"path", path}})};
+        return Error{raft::FormatText(_("{path} is empty; a script has one command a line"),
+                                      {{"path", path}})};
     }
-    if (const std::size_t line = LineWithoutText(bytes)) {
-        return Error{raft::Fill(_("{path} is no script: line {line} holds bytes that are no text"),
-                                {{"path", path}, {"line", line}})};
+    if (const std::size_t line = FirstNonTextLine(bytes)) {
+        return Error{
+            raft::FormatText(_("{path} is no script: line {line} holds bytes that are no text"),
+                             {{"path", path}, {"line", line}})};
     }
     return bytes;
 }
@@ -339,31 +340,31 @@ std::string_view WholeLines(std::string_view text) {
     return text.substr(0, text.rfind('\n') + 1);
 }
 
-raft::Phrase HowMuch(std::size_t lines, bool ends_early) {
+raft::LocalizedText HowMuch(std::size_t lines, bool ends_early) {
     if (ends_early) {
-        return raft::Fill(_("What is there of it, {n} commands, is good."), {{"n", lines}});
+        return raft::FormatText(_("What is there of it, {n} commands, is good."), {{"n", lines}});
     }
     if (lines == 1) {
         return _("The command before that is good.");
     }
-    return raft::Fill(_("The {n} commands before that are good."), {{"n", lines}});
+    return raft::FormatText(_("The {n} commands before that are good."), {{"n", lines}});
 }
 
 }  // namespace
 
-Result<LoadedScript> UnderstandScript(const std::string& source, std::string_view text) {
+Result<LoadedScript> LoadScriptText(const std::string& source, std::string_view text) {
     auto parsed = raft::sim::ParseScript(text);
-    auto kept = ReadKeptSession(text);
+    auto saved = ParseSavedSession(text);
     const auto* error = std::get_if<raft::sim::SyntaxError>(&parsed);
-    const bool early = !kept.ok() && (error == nullptr || IsCutOff(text, *error));
-    const auto in_source = [&](const raft::Phrase& sentence) {
-        return Error{
-            raft::Fill(_("{source}: {sentence}"), {{"source", source}, {"sentence", sentence}})};
+    const bool early = !saved.ok() && (error == nullptr || IsCutOff(text, *error));
+    const auto in_source = [&](const raft::LocalizedText& sentence) {
+        return Error{raft::FormatText(_("{source}: {sentence}"),
+                                      {{"source", source}, {"sentence", sentence}})};
     };
     if (error != nullptr && !early) return in_source(error->error);
-    if (!kept.ok()) return in_source(kept.error());
+    if (!saved.ok()) return in_source(saved.error());
     const Scenario head = ReadScenario(std::filesystem::path(source).stem().string(), text);
-    const bool lesson = !head.lesson.empty() && !kept.value();
+    const bool lesson = !head.lesson.empty() && !saved.value();
     return LoadedScript{
         .source = source,
         .title = head.title,
@@ -373,12 +374,12 @@ Result<LoadedScript> UnderstandScript(const std::string& source, std::string_vie
         .learned = head.learned,
         .next = head.next,
         .script = std::get<raft::sim::Script>(std::move(parsed)),
-        .kept = std::move(kept.value()),
-        .homework = {.lesson = lesson ? raft::sim::WithPlainLines(text) : std::string()}};
+        .saved = std::move(saved.value()),
+        .homework = {.lesson = lesson ? raft::sim::NormalizeLineEndings(text) : std::string()}};
 }
 
 OpenedScript OpenScriptText(const std::string& source, std::string_view text) {
-    auto whole = UnderstandScript(source, text);
+    auto whole = LoadScriptText(source, text);
     if (whole.ok()) return std::move(whole.value());
     const auto parsed = raft::sim::ParseScript(text);
     const auto* wrong = std::get_if<raft::sim::SyntaxError>(&parsed);
@@ -394,7 +395,7 @@ OpenedScript OpenScriptText(const std::string& source, std::string_view text) {
                                   .title = head.title,
                                   .class_names = head.class_names,
                                   .script = std::move(*script),
-                                  .kept = ReadPartOfSession(text)},
+                                  .saved = ParsePartialSession(text)},
                          .how_much = HowMuch(lines, wrong == nullptr || IsCutOff(text, *wrong))};
 }
 
@@ -402,9 +403,9 @@ namespace {
 
 // Generates the script for an id like "practice:who-can-win:7:2" (seed 7, level 2; both optional).
 std::optional<std::string> ExerciseNamed(std::string_view source) {
-    if (!source.starts_with(kPractice)) return std::nullopt;
+    if (!source.starts_with(kPracticePrefix)) return std::nullopt;
     const raft::sim::RuleCard* const card = raft::sim::CardOfPuzzle(source);
-    source.remove_prefix(kPractice.size());
+    source.remove_prefix(kPracticePrefix.size());
     const std::size_t end = std::min(source.find(':'), source.size());
     std::uint64_t seed = 1;
     std::size_t level = 2;
@@ -430,14 +431,14 @@ std::optional<std::string> ExerciseNamed(std::string_view source) {
 }  // namespace
 
 // ", did you mean "figure-8"?", or nothing.
-static raft::Phrase NearestTo(const std::string& source) {
+static raft::LocalizedText NearestTo(const std::string& source) {
     std::vector<const char*> ids;
     for (const Scenario& scenario : Scenarios()) ids.push_back(scenario.id.c_str());
-    return raft::sim::DidYouMean(raft::sim::NearestOf(ids, source));
+    return raft::sim::DidYouMean(raft::sim::ClosestMatch(ids, source));
 }
 
-std::string GameMeant(const std::string& id) {
-    const std::string missing(raft::sim::kMissingId);
+std::string ResolveGameId(const std::string& id) {
+    const std::string missing(raft::sim::kHiddenBugPrefix);
     const auto now = std::chrono::system_clock::now();
     if (id == missing + "new") {
         return missing +
@@ -452,30 +453,31 @@ std::string GameMeant(const std::string& id) {
     return missing + text;
 }
 
-std::span<const raft::sim::FieldSection> FieldGuide() {
+std::span<const raft::sim::SystemsGuideSection> FieldGuide() {
     static const auto guide = [] {
-        std::vector<raft::sim::FieldSection> read;
+        std::vector<raft::sim::SystemsGuideSection> read;
         for (const std::string_view code : raft::Languages()) {
             const std::string ending = code == "en" ? "" : "." + std::string(code);
             const auto text = FindAsset("guides/in-the-field" + ending + ".md");
-            raft::sim::ReadFieldGuide(text.value_or(""), *raft::LanguageOf(code), read);
+            raft::sim::ReadSystemsGuide(text.value_or(""), *raft::LanguageOf(code), read);
         }
         return read;
     }();
     return guide;
 }
 
-Result<LoadedScript> LoadShipped(const std::string& id) {
-    if (const auto scenario = FindScenario(id)) return UnderstandScript(id, *scenario);
-    if (const auto exercise = ExerciseNamed(id)) return UnderstandScript(id, *exercise);
-    if (id.starts_with(raft::sim::kLikeId)) {
-        if (const auto text = raft::sim::FieldScript(FieldGuide(), id))
-            return UnderstandScript(id, *text);
+Result<LoadedScript> LoadBuiltin(const std::string& id) {
+    if (const auto scenario = FindScenario(id)) return LoadScriptText(id, *scenario);
+    if (const auto exercise = ExerciseNamed(id)) return LoadScriptText(id, *exercise);
+    if (id.starts_with(raft::sim::kProfileScenarioPrefix)) {
+        if (const auto text = raft::sim::SystemsGuideScript(FieldGuide(), id))
+            return LoadScriptText(id, *text);
     }
-    const std::string game = GameMeant(id);
-    if (const auto text = raft::sim::GameNamed(game)) return UnderstandScript(game, *text);
-    return Error{raft::Fill(_("there is no scenario \"{id}\"{hint}; raftarium list names them all"),
-                            {{"id", id}, {"hint", NearestTo(id)}})};
+    const std::string game = ResolveGameId(id);
+    if (const auto text = raft::sim::GameScript(game)) return LoadScriptText(game, *text);
+    return Error{
+        raft::FormatText(_("there is no scenario \"{id}\"{hint}; raftarium list names them all"),
+                         {{"id", id}, {"hint", NearestTo(id)}})};
 }
 
 OpenedScript OpenScript(const std::string& source) {
@@ -486,14 +488,15 @@ OpenedScript OpenScript(const std::string& source) {
         return OpenScriptText(source, text.value());
     }
     if (IsLink(source)) {
-        auto linked = ScriptBehind(source);
+        auto linked = ScriptFromLink(source);
         if (!linked.ok()) return Error{linked.error()};
         return std::move(linked.value());
     }
-    if (auto shipped = LoadShipped(source); shipped.ok()) return std::move(shipped.value());
-    return Error{raft::Fill(_("there is no file \"{source}\" and no scenario of that name{hint}; "
-                              "raftarium list names them all"),
-                            {{"source", source}, {"hint", NearestTo(source)}})};
+    if (auto shipped = LoadBuiltin(source); shipped.ok()) return std::move(shipped.value());
+    return Error{
+        raft::FormatText(_("there is no file \"{source}\" and no scenario of that name{hint}; "
+                           "raftarium list names them all"),
+                         {{"source", source}, {"hint", NearestTo(source)}})};
 }
 
 Result<LoadedScript> LoadScript(const std::string& source) {
@@ -503,13 +506,14 @@ Result<LoadedScript> LoadScript(const std::string& source) {
     return Error{std::get<DamagedScript>(opened).sentence};
 }
 
-DamagedScript CutBefore(LoadedScript script, int line, const raft::Phrase& sentence) {
+DamagedScript TruncateBeforeLine(LoadedScript script, int line,
+                                 const raft::LocalizedText& sentence) {
     auto& lines = script.script.lines;
     const auto first =
         std::find_if(lines.begin(), lines.end(), [&](const auto& one) { return one.line >= line; });
     lines.erase(first, lines.end());
-    if (script.kept) script.kept->rests.clear();
-    const raft::Phrase how_much = HowMuch(lines.size(), false);
+    if (script.saved) script.saved->rests.clear();
+    const raft::LocalizedText how_much = HowMuch(lines.size(), false);
     return {.sentence = sentence, .good = std::move(script), .how_much = how_much};
 }
 

@@ -19,7 +19,7 @@
 
 namespace app {
 
-using raft::sim::Answered;
+using raft::sim::AnswerRecord;
 using raft::sim::Homework;
 
 // ---- The saved-session format ----
@@ -38,27 +38,27 @@ using raft::sim::Homework;
 //     # end
 
 // The script lines that have not been executed yet on one branch.
-struct RestOfScript {
+struct PendingScript {
     std::string branch{};
     raft::sim::Script script{};
 };
 
 // The metadata of a saved session, which is stored in its comment lines.
-struct KeptSession {
+struct SavedSession {
     std::string scenario{};  // The scenario or file that it started from; empty: unknown.
     bool acted = false;      // The user did something that was not in the scenario.
-    std::vector<RestOfScript> rests{};
+    std::vector<PendingScript> rests{};
     Homework homework{};  // Progress in a lesson. For other scenarios, only the current page.
 };
 
 // Parses the metadata of a saved session, even a truncated one (`rests` is then empty). Returns
 // nullopt if `text` is not a saved session.
-[[nodiscard]] std::optional<KeptSession> ReadPartOfSession(std::string_view text);
+[[nodiscard]] std::optional<SavedSession> ParsePartialSession(std::string_view text);
 
 // ---- Scenarios and files ----
 
-using raft::sim::kDareId;
-using raft::sim::kPractice;
+using raft::sim::kChallengeId;
+using raft::sim::kPracticePrefix;
 using raft::sim::ReadScenario;
 using raft::sim::Scenario;
 using raft::sim::Topic;
@@ -79,46 +79,46 @@ constexpr const char* kDefaultScenario = "first-election";
 // A parsed script with its metadata.
 struct LoadedScript {
     std::string source{};  // The path, scenario id or link from which it can be loaded again.
-    raft::Phrase title{};
+    raft::LocalizedText title{};
     bool class_names = false;
     std::string view{};
     std::string lesson{};  // This and the next two are as in `Scenario`.
-    raft::Phrase learned{};
-    raft::Phrase next{};
+    raft::LocalizedText learned{};
+    raft::LocalizedText next{};
     raft::sim::Script script{};
-    std::optional<KeptSession> kept{};  // Set if this is a saved session, which resumes at its end.
+    std::optional<SavedSession>
+        saved{};  // Set if this is a saved session, which resumes at its end.
     // For a lesson: its text and the student's earlier progress.
     Homework homework{};
 };
 
 // Like `PendingScript`, but as lines of text.
-struct RestLines {
+struct PendingLines {
     std::string branch{};
     std::vector<std::string> lines{};
 };
 // Returns the text of a saved session. `lines` are the commands that rebuild all its branches.
 [[nodiscard]] std::string WriteSession(const LoadedScript& script, bool acted,
                                        const std::vector<std::string>& lines,
-                                       const std::vector<RestLines>& rests,
+                                       const std::vector<PendingLines>& rests,
                                        const Homework& homework = {});
 
 // Parses `text`, which is untrusted. A syntax error names `source`, the line and the column.
-[[nodiscard]] Result<LoadedScript> UnderstandScript(const std::string& source,
-                                                    std::string_view text);
+[[nodiscard]] Result<LoadedScript> LoadScriptText(const std::string& source, std::string_view text);
 
 // Resolves "missing:today" to the game of the day and "missing:new" to a random game. Returns any
 // other id unchanged.
-[[nodiscard]] std::string GameMeant(const std::string& id);
+[[nodiscard]] std::string ResolveGameId(const std::string& id);
 
 // Loads a built-in scenario, exercise, game or real-system script by id. Reads no file.
-[[nodiscard]] Result<LoadedScript> LoadShipped(const std::string& id);
+[[nodiscard]] Result<LoadedScript> LoadBuiltin(const std::string& id);
 
 // Loads `source` as a file if one exists, otherwise as a link or a built-in id.
 [[nodiscard]] Result<LoadedScript> LoadScript(const std::string& source);
 
 // Returns the first line (from 1) with invalid UTF-8 or an ASCII control character other than tab,
 // CR and LF; 0 if there is none.
-[[nodiscard]] std::size_t LineWithoutText(std::string_view text);
+[[nodiscard]] std::size_t FirstNonTextLine(std::string_view text);
 
 // Reads a script file as UTF-8, converting UTF-16 that has a byte order mark. Returns an error if
 // the file is unreadable, empty or binary.
@@ -131,9 +131,9 @@ void OverrideSeed(raft::sim::Script& script, std::uint64_t seed);
 
 // A script with an error in it, and the valid part before that error.
 struct DamagedScript {
-    raft::Phrase sentence{};  // "demo.raft: line 38, column 7: ..."
-    LoadedScript good{};      // The lines before the error.
-    raft::Phrase how_much{};  // "The 37 commands before that are good."
+    raft::LocalizedText sentence{};  // "demo.raft: line 38, column 7: ..."
+    LoadedScript good{};             // The lines before the error.
+    raft::LocalizedText how_much{};  // "The 37 commands before that are good."
 };
 
 // The outcome of opening a script: fully loaded, partly loaded, or failed.
@@ -144,9 +144,10 @@ using OpenedScript = std::variant<LoadedScript, DamagedScript, Error>;
 [[nodiscard]] OpenedScript OpenScriptText(const std::string& source, std::string_view text);
 
 // Cuts `script` off before `line`, which failed at run time with the error `sentence`.
-[[nodiscard]] DamagedScript CutBefore(LoadedScript script, int line, const raft::Phrase& sentence);
+[[nodiscard]] DamagedScript TruncateBeforeLine(LoadedScript script, int line,
+                                               const raft::LocalizedText& sentence);
 
 // Returns the parsed guides/in-the-field.md, in all languages. It has static lifetime.
-[[nodiscard]] std::span<const raft::sim::FieldSection> FieldGuide();
+[[nodiscard]] std::span<const raft::sim::SystemsGuideSection> FieldGuide();
 
 }  // namespace app

@@ -28,7 +28,7 @@ using raft::sim::StepUnit;
 namespace {
 
 // The message for when stepping finds no further event of this kind.
-raft::Words NoFurther(StepUnit unit) {
+raft::MsgId NoFurther(StepUnit unit) {
     switch (unit) {
         case StepUnit::kMessage:
             return _("no further message that arrives came");
@@ -54,9 +54,9 @@ raft::Words NoFurther(StepUnit unit) {
 Session::Session(LoadedScript script, raft::sim::HistoryLimits limits)
     : limits_(std::move(limits)) {
     Begin(std::move(script));
-    if (!script_.kept) return;
-    while (!ReplayOn()) continue;
-    StandWhereItWasLeft();
+    if (!script_.saved) return;
+    while (!ReplaySlice()) continue;
+    RestoreSavedPosition();
 }
 
 // ---- The clock ----
@@ -64,23 +64,23 @@ Session::Session(LoadedScript script, raft::sim::HistoryLimits limits)
 void Session::Advance(Micros real) {
     // The time per frame that background work may use.
     constexpr std::chrono::milliseconds kBeside{12};
-    host_.film.Follow(*this);
+    host_.recorder.Follow(*this);
     if (scene_) return scene_->Advance(real);
     if (at_work() != nullptr) {
-        return WorkUntil(Slice(kBeside));
+        return WorkUntil(TimeSlice(kBeside));
     }
-    if (check_ && !check_->runs().over()) check_->GoOn(Slice(kBeside));
-    game_.Follow(history_, Slice(kBeside));
+    if (check_ && !check_->runs().over()) check_->GoOn(TimeSlice(kBeside));
+    game_.Follow(history_, TimeSlice(kBeside));
     if (narrator_.on()) {
         WithNarrator([&] { narrator_.Advance(run(), real); });
         return;
     }
     if (pauses_) SetSpeed(speed());
     const Micros length = playback_.Take(real);
-    if (length > 0) PlayOn(length);
+    if (length > 0) PlayForFrame(length);
 }
 
-void Session::PlayOn(Micros length) {
+void Session::PlayForFrame(Micros length) {
     // Limit the events per frame; a busy cluster then plays more slowly.
     constexpr EventId kEventsMax = 10'000;
     // Video frames are not drawn in real time, so they need no limit.
@@ -89,7 +89,8 @@ void Session::PlayOn(Micros length) {
         return FinishWork();
     }
     const EventId last = cluster().last_event() + kEventsMax;
-    while (length > 0 && playback_.playing() && cluster().last_event() < last && !works()) {
+    while (length > 0 && playback_.playing() && cluster().last_event() < last &&
+           !has_pending_work()) {
         const Micros piece = std::min(length, raft::sim::kMillisecond);
         GoOn(piece);
         length -= piece;
@@ -122,22 +123,22 @@ void Session::GoOn(Micros length) {
     // Without pauses, the runner also stops after each text; only then can the script go on to a
     // new cluster unattended.
     const auto goes_on = [&](Stop stop) {
-        return stop == Stop::kLeavesHere || stop == Stop::kArrives ||
-               (!pauses_ && (stop == Stop::kPauseHere || stop == Stop::kTells));
+        return stop == Stop::kAboutToJump || stop == Stop::kArrives ||
+               (!pauses_ && (stop == Stop::kPauseHere || stop == Stop::kNarrated));
     };
-    auto stop = Stop::kLeavesHere;
+    auto stop = Stop::kAboutToJump;
     while (goes_on(stop)) {
         const Micros before = history_.now();
         stop = runner_.GoOn(history_, before + length, !pauses_);
         if (stop == Stop::kFinished) history_.RunUntil(before + length);
         if (const auto failure = history_.TakeFailure()) {
             playback_.Pause();
-            Complain(failure->error);
+            ReportError(failure->error);
         }
         // After the script seeks, the remaining time passes at the new position.
         if (stop != Stop::kArrives) length -= history_.now() - before;
         OnStop(stop);
-        Gather();
+        Sync();
     }
 }
 
@@ -158,33 +159,34 @@ void Session::OnStop(raft::sim::ScriptRunner::Stop stop) {
     // After a failure, the rest of the script is dropped and the user takes over.
     playback_.Pause();
     problem_ = runner_.TakeProblem();
-    Complain(problem_->sentence);
+    ReportError(problem_->sentence);
 }
 
 bool Session::at_end() const {
     return runner_.finished(history_) && !history_.NextDue().has_value();
 }
 
-bool Session::worth_keeping() const {
+bool Session::worth_saving() const {
     return modified_ || history_.branches().size() > 1 || history_.branches().front().end.at > 0;
 }
 
-void Session::Complain(raft::Phrase sentence) {
+void Session::ReportError(raft::LocalizedText sentence) {
     notice_ = {std::move(sentence), render::Tone::kBad, true};
 }
 
 // ---- Intents ----
 
 void Session::Apply(const render::Intent& intent) {
-    if (const auto* tell = std::get_if<render::AskNarrator>(&intent)) return Follow(*tell);
+    if (const auto* tell = std::get_if<render::NarratorRequest>(&intent)) return Follow(*tell);
     const bool elsewhere = std::holds_alternative<render::OpenScenario>(intent) ||
                            std::holds_alternative<render::Restart>(intent) ||
                            std::holds_alternative<render::Quit>(intent);
     // The recording of a lesson continues across its scenes.
-    const bool films = std::holds_alternative<render::ToggleFilm>(intent) && InLesson();
-    if (scene_ && !elsewhere && !films) return scene_->Apply(intent);
-    if (ApplyBeside(intent)) return;
-    if (elsewhere || !works()) return ApplyNow(intent);
+    const bool toggles_recording =
+        std::holds_alternative<render::ToggleVideoRecording>(intent) && InLesson();
+    if (scene_ && !elsewhere && !toggles_recording) return scene_->Apply(intent);
+    if (ApplyBackgroundIntent(intent)) return;
+    if (elsewhere || !has_pending_work()) return ApplyNow(intent);
     // Earlier work finishes first.
     work_.wanted.push_back(intent);
 }
@@ -206,7 +208,7 @@ void Session::ApplyNow(const render::Intent& intent) {
     if (const auto* command = std::get_if<raft::sim::Command>(&intent)) {
         Act(*command);
     } else if (const auto* run = std::get_if<render::RunCommandText>(&intent)) {
-        if (const auto typed = Understand(run->text)) Act(*typed);
+        if (const auto typed = ParseTypedLine(run->text)) Act(*typed);
     } else if (std::holds_alternative<render::Play>(intent)) {
         playback_.Play();
     } else if (std::holds_alternative<render::Pause>(intent)) {
@@ -219,8 +221,8 @@ void Session::ApplyNow(const render::Intent& intent) {
     } else if (const auto* step = std::get_if<render::StepToNext>(&intent)) {
         playback_.Pause();
         StepTo(step->unit);
-        WorkAtOnce();
-    } else if (const auto* moment = std::get_if<render::GoToMoment>(&intent)) {
+        RunInitialSlices();
+    } else if (const auto* moment = std::get_if<render::GoToTime>(&intent)) {
         if (InLesson()) return Act(GoTo{.at = std::max<Micros>(moment->at_us, 0)});
         Scrub(moment->at_us);
     } else if (const auto* event = std::get_if<render::GoToEvent>(&intent)) {
@@ -232,18 +234,18 @@ void Session::ApplyNow(const render::Intent& intent) {
         OpenChosen(open->path, open->page);
     } else if (std::holds_alternative<render::Restart>(intent)) {
         Restart();
-    } else if (const auto* film = std::get_if<render::ToggleFilm>(&intent)) {
-        host_.film.Press(*this, *film);
+    } else if (const auto* toggle = std::get_if<render::ToggleVideoRecording>(&intent)) {
+        host_.recorder.Press(*this, *toggle);
     } else if (const auto* save = std::get_if<render::SaveScript>(&intent)) {
         SaveAs(save->path);
-    } else if (const auto* answer = std::get_if<render::OpenGoodPart>(&intent)) {
+    } else if (const auto* answer = std::get_if<render::ResolveDamagedFile>(&intent)) {
         files_.damaged.reset();
         auto good = std::exchange(files_.good_part, std::nullopt);
-        if (answer->open && good && good->kept) {
+        if (answer->open && good && good->saved) {
             Open(OpenedScript(std::move(*good)));
         } else if (answer->open && good) {
             Begin(std::move(*good));
-            WorkAtOnce();
+            RunInitialSlices();
         }
     } else if (std::holds_alternative<render::Quit>(intent)) {
         quit_ = true;
@@ -253,7 +255,7 @@ void Session::ApplyNow(const render::Intent& intent) {
 bool Session::StepOne() {
     const bool stepped = runner_.StepOne(history_);
     if (runner_.problem()) OnStop(raft::sim::ScriptRunner::Stop::kProblem);
-    Gather();
+    Sync();
     return stepped;
 }
 
@@ -267,7 +269,7 @@ bool Session::Passed(EventId before, StepUnit unit) const {
 }
 
 bool Session::PreparesBookmark() const {
-    const std::vector<std::string> rest = runner_.Rest(history_, history_.branch());
+    const std::vector<std::string> rest = runner_.RemainingLines(history_, history_.branch());
     return std::any_of(rest.begin(), rest.end(),
                        [](const std::string& line) { return line.starts_with("bookmark"); });
 }
@@ -276,21 +278,22 @@ void Session::StepTo(StepUnit unit) {
     const raft::sim::StepOnce command{unit, 1};
     // Remaining script lines are executed at their proper times.
     if (unit == StepUnit::kBookmark) {
-        const raft::sim::Place before = history_.place();
+        const raft::sim::Position before = history_.position();
         Do(command);
-        if (history_.place() != before || !PreparesBookmark()) return;
+        if (history_.position() != before || !PreparesBookmark()) return;
         // The script sets another bookmark in time that has not been simulated yet.
         notice_ = {};
         if (!history_.at_end()) Do(GoTo{.kind = GoTo::Kind::kEnd});
     } else if (runner_.finished(history_)) {
-        if (at_end()) return Complain(NoFurther(unit));
-        return DoInPieces(command);
+        if (at_end()) return ReportError(NoFurther(unit));
+        return DoIncrementally(command);
     }
     // Far more than any election takes.
     constexpr int kStepsMax = 100'000;
     constexpr Micros kLengthMax = 60 * raft::sim::kSecond;
-    work_.errands.push_front([command, unit, marked = Marks(), end = history_.now() + kLengthMax,
-                              left = kStepsMax](Session& session) mutable {
+    work_.jobs.push_front([command, unit, marked = BookmarkCount(),
+                           end = history_.now() + kLengthMax,
+                           left = kStepsMax](Session& session) mutable {
         constexpr int kEachTime = 200;
         for (int i = 0; i < kEachTime; ++i, --left) {
             const EventId before = session.cluster().last_event();
@@ -298,7 +301,7 @@ void Session::StepTo(StepUnit unit) {
                 session.notice_ = {NoFurther(unit), render::Tone::kNotable};
                 return true;
             }
-            const bool there = unit == StepUnit::kBookmark ? session.Marks() > marked
+            const bool there = unit == StepUnit::kBookmark ? session.BookmarkCount() > marked
                                                            : session.Passed(before, unit);
             if (!there) continue;
             session.last_command_ = raft::sim::Print(command);
@@ -308,7 +311,7 @@ void Session::StepTo(StepUnit unit) {
     });
 }
 
-std::size_t Session::Marks() const {
+std::size_t Session::BookmarkCount() const {
     return history_.branches()[history_.branch()].bookmarks.size();
 }
 
@@ -336,76 +339,77 @@ LoadedScript FreePlay(std::uint64_t seed, const Command& cluster) {
 
 // ---- Commands ----
 
-std::optional<Command> Session::Understand(const std::string& text) {
-    const raft::sim::Names names{static_cast<std::uint32_t>(cluster().servers().size())};
+std::optional<Command> Session::ParseTypedLine(const std::string& text) {
+    const raft::sim::ParseContext names{static_cast<std::uint32_t>(cluster().servers().size())};
     auto parsed = raft::sim::ParseLine(text, names);
     if (!parsed) return std::nullopt;
     if (const auto* error = std::get_if<raft::sim::SyntaxError>(&*parsed)) {
-        Complain(error->error);
+        ReportError(error->error);
         return std::nullopt;
     }
     return std::get<Command>(std::move(*parsed));
 }
 
 void Session::RunText(const std::string& text) {
-    if (const auto command = Understand(text)) DoInPieces(*command);
+    if (const auto command = ParseTypedLine(text)) DoIncrementally(*command);
 }
 
 void Session::Act(const Command& command) {
     if (InLesson() && KindOf(command) != raft::sim::CommandKind::kQuestion) {
         if (!narrator_.waits_for_act()) {
-            return Complain(_("The lesson holds the cluster until it gives you something to do."));
+            return ReportError(
+                _("The lesson holds the cluster until it gives you something to do."));
         }
         const bool of_task = KindOf(command) != raft::sim::CommandKind::kHistory || IsJump(command);
         const bool elsewhere = command.Is<raft::sim::MakeCluster, raft::sim::SwitchBranch>();
         if (!of_task || elsewhere) {
-            return Complain(
+            return ReportError(
                 _("a task has one cluster and one future; \"try it yourself\" has more"));
         }
     }
-    DoInPieces(command);
-    WorkAtOnce();
+    DoIncrementally(command);
+    RunInitialSlices();
 }
 
 raft::sim::Outcome Session::Do(const Command& command) {
-    if (command.Is<raft::sim::MakeCluster>()) return BeginAnew(command);
-    if (raft::Phrase why_not = game_.WhyNot(command); !why_not.empty()) {
-        Complain(why_not);
+    if (command.Is<raft::sim::MakeCluster>()) return StartNewCluster(command);
+    if (raft::LocalizedText why_not = game_.WhyNot(command); !why_not.empty()) {
+        ReportError(why_not);
         return raft::sim::Refused(std::move(why_not));
     }
     const bool asks = KindOf(command) == raft::sim::CommandKind::kQuestion;
     if (!asks) narrator_.BeforeAct(run());
-    const auto stood = runner_.Standing(history_);
-    return HaveDone(command, stood, trail_.Do(history_, command));
+    const auto stood = runner_.BranchAtScript(history_);
+    return AfterCommand(command, stood, undo_stack_.Do(history_, command));
 }
 
-raft::sim::Outcome Session::HaveDone(const Command& command,
-                                     std::optional<raft::sim::BranchId> stood,
-                                     raft::sim::Outcome outcome) {
+raft::sim::Outcome Session::AfterCommand(const Command& command,
+                                         std::optional<raft::sim::BranchId> stood,
+                                         raft::sim::Outcome outcome) {
     const bool asks = KindOf(command) == raft::sim::CommandKind::kQuestion;
     runner_.Follow(history_, stood);
     if (!outcome && !asks) narrator_.AfterAct(run());
     if (outcome) {
-        Gather();
-        Complain(outcome->error);
+        Sync();
+        ReportError(outcome->error);
         return outcome;
     }
     last_command_ = raft::sim::Print(command);
     notice_ = {};
     if (IsJump(command)) playback_.Pause();
     const bool passes = KindOf(command) == raft::sim::CommandKind::kTime;
-    if (IsAct(command) || (passes && history_.at_end())) {
+    if (IsAction(command) || (passes && history_.at_end())) {
         modified_ = true;
-        runner_.Forgive(history_.branch());
+        runner_.IgnoreFailures(history_.branch());
     }
-    Gather();
+    Sync();
     return std::nullopt;
 }
 
-raft::sim::Outcome Session::BeginAnew(const Command& command) {
+raft::sim::Outcome Session::StartNewCluster(const Command& command) {
     Leave();
     if (auto refusal = history_.Do(command)) {
-        Complain(refusal->error);
+        ReportError(refusal->error);
         return refusal;
     }
     id_ = NextId();
@@ -413,14 +417,14 @@ raft::sim::Outcome Session::BeginAnew(const Command& command) {
     narrator_ = raft::sim::Narrator();
     game_ = raft::sim::Referee();
     continued_ = false;
-    trail_.Clear();
+    undo_stack_.Clear();
     runner_ = raft::sim::ScriptRunner();
     feed_.Clear();
     feed_.IgnoreJumps(history_);
     last_command_ = raft::sim::Print(command);
     notice_ = {};
     modified_ = true;
-    Gather();
+    Sync();
     return std::nullopt;
 }
 
@@ -428,7 +432,7 @@ void Session::Scrub(Micros at) {
     playback_.Pause();
     history_.GoUntil(std::max<Micros>(at, 0));
     last_command_ = raft::sim::Print(raft::sim::GoTo{.at = history_.now()});
-    Gather();
+    Sync();
 }
 
 // Defined here so that they are compiled only once.

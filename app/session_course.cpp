@@ -21,7 +21,7 @@ using raft::sim::Command;
 namespace {
 
 // Returns a random nonzero id for a piece of homework.
-std::uint64_t DrawNumber() {
+std::uint64_t RandomHomeworkId() {
     std::uint64_t number = 0;
     // If `getentropy` fails, the id is 1 and no longer unique.
     while (number == 0 && getentropy(&number, sizeof(number)) == 0) continue;
@@ -33,11 +33,11 @@ std::uint64_t DrawNumber() {
 void Session::Narrate() {
     host_.narrates = true;
     // Do not restart while a saved session, a pending load or a damaged file is involved.
-    if (!script_.kept && !work_.next && !files_.damaged) {
+    if (!script_.saved && !work_.next && !files_.damaged) {
         const std::size_t same = id_;
         Begin(LoadedScript(script_));
         id_ = same;
-        WorkAtOnce();
+        RunInitialSlices();
     }
     if (narrator_.on()) playback_.Pause();
 }
@@ -47,13 +47,13 @@ void Session::WithNarrator(const std::function<void()>& doing) {
     doing();
     // The narrator's look-ahead and rewind must not count as a seek.
     if (!moved && narrator_.playing()) feed_.IgnoreJumps(history_);
-    if (narrator_.TakeChange()) {
-        trail_.Clear();  // Its steps refer to the previous cluster.
+    if (narrator_.TakeClusterChanged()) {
+        undo_stack_.Clear();  // Its steps refer to the previous cluster.
         feed_.Clear();
-        feed_.Retell(history_, notice_);
+        feed_.Rebuild(history_, notice_);
     }
     if (runner_.problem()) OnStop(raft::sim::ScriptRunner::Stop::kProblem);
-    Gather();
+    Sync();
     if (narrator_.ended() && script_.lesson.empty() && !is_scene_)
         narrator_ = raft::sim::Narrator();
     if (auto scene = narrator_.TakeScene()) PlayScene(std::move(*scene));
@@ -81,21 +81,21 @@ void Session::BeginScene(LoadedScript script, std::shared_ptr<const raft::sim::C
     scene_->Begin(std::move(script));
 }
 
-void Session::OpenFound() {
+void Session::OpenFailingRun() {
     if (!check_->runs().yours) {
         const std::string text = check_->script();
         check_.reset();
         return Open(OpenScriptText("found.raft", text));
     }
-    auto found = UnderstandScript("found.raft", check_->script());
+    auto found = LoadScriptText("found.raft", check_->script());
     RAFT_CHECK(found.ok());
     BeginScene(std::move(found.value()), nullptr);
     // Show the failure; the user can rewind from there.
     scene_->FinishScript();
 }
 
-void Session::Follow(const render::AskNarrator& tell) {
-    using Wish = render::AskNarrator::Wish;
+void Session::Follow(const render::NarratorRequest& tell) {
+    using Wish = render::NarratorRequest::Wish;
     if (scene_) {
         Session& scene = *scene_;
         if (tell.wish == Wish::kAgain && !scene.scene_) {
@@ -117,13 +117,13 @@ void Session::Follow(const render::AskNarrator& tell) {
             case Wish::kHint:
                 return narrator_.ShowHint();
             case Wish::kShow:
-                return narrator_.ShowWay(run());
+                return narrator_.ShowSolution(run());
             case Wish::kAgain:
                 return narrator_.TryAgain(run());
             case Wish::kFreely:
-                return narrator_.PlayFreely(run(), true);
+                return narrator_.SetSandbox(run(), true);
             case Wish::kReturn:
-                return narrator_.PlayFreely(run(), false);
+                return narrator_.SetSandbox(run(), false);
             case Wish::kLeave:
                 return;
         }
@@ -134,7 +134,7 @@ void Session::Follow(const render::AskNarrator& tell) {
 std::size_t Session::GoToPage(std::size_t page) {
     Narrate();
     std::size_t texts = 0;  // A scenario forgets its page count when it ends.
-    work_.errands.push_back([page, &texts](Session& session) {
+    work_.jobs.push_back([page, &texts](Session& session) {
         texts = std::max(texts, session.narration().pages);
         return session.ReadOn(page);
     });
@@ -148,61 +148,61 @@ bool Session::ReadOn(std::size_t page) {
     if (now.state == State::kEnds || now.state == State::kNothing) return true;
     const bool there = now.page >= page && now.state != State::kMoves;
     if (!there) {
-        work_.errands.push_front([](Session& session) {
-            session.Follow(render::AskNarrator{});
+        work_.jobs.push_front([](Session& session) {
+            session.Follow(render::NarratorRequest{});
             return true;
         });
     }
-    if (now.state == State::kTask) TypeFirst(narrator_.OwnWay());
+    if (now.state == State::kTask) PrependCommands(narrator_.SavedSolution());
     return there;
 }
 
-void Session::TypeFirst(const std::vector<std::string>& lines) {
+void Session::PrependCommands(const std::vector<std::string>& lines) {
     for (auto line = lines.rbegin(); line != lines.rend(); ++line) {
-        work_.errands.push_front([text = *line](Session& session) {
+        work_.jobs.push_front([text = *line](Session& session) {
             session.RunText(text);
             return true;
         });
     }
 }
 
-void Session::TakeUpLesson() {
+void Session::ResumeLesson() {
     if (script_.lesson.empty()) {
         const std::size_t page = std::exchange(script_.homework.page, 0);
-        if (page > 1) work_.errands.push_back([page](Session& s) { return s.ReadOn(page); });
+        if (page > 1) work_.jobs.push_back([page](Session& s) { return s.ReadOn(page); });
         return;
     }
     Homework work = std::exchange(script_.homework, {.lesson = script_.homework.lesson});
-    script_.homework.number = work.number == 0 ? DrawNumber() : work.number;
+    script_.homework.number = work.number == 0 ? RandomHomeworkId() : work.number;
     if (work.page < 2 && work.here.empty()) return;
-    work_.errands.push_back([known = std::move(work.answered)](Session& session) {
+    work_.jobs.push_back([known = std::move(work.answered)](Session& session) {
         session.narrator_.SetAnswered(known);
         session.narrator_.SetRunning(false);
-        session.trail_.Clear();
+        session.undo_stack_.Clear();
         session.notice_ = {};
         session.continued_ = !session.narrator_.ended();
         return true;
     });
-    TypeFirst(work.here);
-    work_.errands.push_front([page = work.page](Session& session) { return session.ReadOn(page); });
+    PrependCommands(work.here);
+    work_.jobs.push_front([page = work.page](Session& session) { return session.ReadOn(page); });
 }
 
 Homework Session::homework() const {
-    if (script_.kept) return script_.kept->homework;
+    if (script_.saved) return script_.saved->homework;
     Homework work = script_.homework;
     // A user who has only read a scenario resumes at the same page.
     const bool reads = script_.lesson.empty() && narrator_.on() && !modified_;
-    if (reads && trail_.undo_text().empty()) work.page = narrator_.Present().page;
+    if (reads && undo_stack_.undo_text().empty()) work.page = narrator_.Present().page;
     if (work.number == 0 || !host_.narrates) return work;
     const render::Narration told = narrator_.Present();
     work.page = told.page + (narrator_.ended() ? 1 : 0);
-    work.freely = told.freely;
+    work.in_sandbox = told.in_sandbox;
     work.answered = narrator_.answered();
-    work.here = narrator_.DoneHere(history_);
+    work.here = narrator_.TaskCommandsSoFar(history_);
     return work;
 }
 
-bool Session::Renew(LoadedScript script) {
+bool Session::ReloadScript(LoadedScript script) {
     const auto& known = answered();
     const bool worked = modified_ || std::any_of(known.begin(), known.end(), [](const auto& one) {
                             return one.right || one.choice.has_value();
@@ -211,14 +211,14 @@ bool Session::Renew(LoadedScript script) {
         files_.renewed = std::move(script);
         return false;
     }
-    BeginBeside(std::move(script), narrator_.Present().page);
+    LoadInBackground(std::move(script), narrator_.Present().page);
     return true;
 }
 
-bool Session::AnswerBy(const render::Target& target) {
+bool Session::AnswerByClick(const render::Target& target) {
     bool answers = false;
     if (narrator_.on()) {
-        WithNarrator([&] { answers = narrator_.AnswerBy(run(), target); });
+        WithNarrator([&] { answers = narrator_.AnswerByClick(run(), target); });
     }
     return answers;
 }
@@ -233,15 +233,15 @@ render::Narration Session::narration() const {
     const bool early = judges_last_ && narration.page < narration.pages;
     if (is_scene_ && !early && narration.judged.verdict == render::Narration::Verdict::kNone)
         narration.judged = answers_;
-    narration.freely = narration.freely || (is_scene_ && !narrator_.on());
+    narration.in_sandbox = narration.in_sandbox || (is_scene_ && !narrator_.on());
     if (script_.lesson.empty()) return narration;
     if (const auto proposal = narrator_.Proposal(cluster())) {
-        narration.wants = proposal->text;
+        narration.prompt = proposal->text;
         narration.experiment = proposal->command;
     }
-    narration.given = !FindScenario(script_.source) && !script_.source.starts_with(kPractice);
-    if (script_.source.starts_with(kPractice)) {
-        narration.next_lesson = kPractice;
+    narration.given = !FindScenario(script_.source) && !script_.source.starts_with(kPracticePrefix);
+    if (script_.source.starts_with(kPracticePrefix)) {
+        narration.next_lesson = kPracticePrefix;
         return narration;
     }
     // Look it up by lesson number, since the file may have any name.
@@ -253,17 +253,17 @@ bool Session::InLesson() const {
     return narrator_.on() && !script_.lesson.empty();
 }
 
-bool Session::ApplyBeside(const render::Intent& intent) {
-    if (const auto* const named = std::get_if<render::NameRule>(&intent)) {
+bool Session::ApplyBackgroundIntent(const render::Intent& intent) {
+    if (const auto* const named = std::get_if<render::GuessMissingRule>(&intent)) {
         game_.Name(named->rule, cluster());
         return true;
     }
-    if (const auto* const without = std::get_if<render::SeeWithout>(&intent)) {
+    if (const auto* const without = std::get_if<render::ReplayWithoutRule>(&intent)) {
         playback_.Pause();
         const auto found = game_.Stopped(without->which);
         if (!found) return true;
         const LoadedScript scene{.title = script_.title,
-                                 .lesson = std::string(kDareId),
+                                 .lesson = std::string(kChallengeId),
                                  .script = raft::sim::SceneOf(*found)};
         BeginScene(scene, found->from);
         return true;
@@ -278,8 +278,8 @@ bool Session::ApplyBeside(const render::Intent& intent) {
                    found->from_here ? std::make_shared<raft::sim::Cluster>(cluster()) : nullptr);
         return true;
     }
-    if (std::holds_alternative<render::CancelWork>(intent)) {
-        CancelWork();
+    if (std::holds_alternative<render::CancelJob>(intent)) {
+        CancelJob();
         return true;
     }
     if (std::holds_alternative<render::ChangeAnswer>(intent) && check_) {
@@ -288,15 +288,15 @@ bool Session::ApplyBeside(const render::Intent& intent) {
         if (!blamed.empty()) narrator_.AskAgain(run(), blamed.front());
         return true;
     }
-    if (std::holds_alternative<render::OpenFound>(intent) && check_) {
-        OpenFound();
+    if (std::holds_alternative<render::OpenFailingRun>(intent) && check_) {
+        OpenFailingRun();
         return true;
     }
-    const auto* const wish = std::get_if<render::CheckRuns>(&intent);
+    const auto* const wish = std::get_if<render::StartFuzzing>(&intent);
     if (wish == nullptr) return false;
     playback_.Pause();
     if (cluster().options().hidden_rule != 0) {
-        Complain(_("random runs would give away which rule is missing"));
+        ReportError(_("random runs would give away which rule is missing"));
         return true;
     }
     // With three servers, a wrong rule causes a violation soonest and the run is easy to follow.

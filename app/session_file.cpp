@@ -37,46 +37,46 @@ std::string NumberedSession(const std::string& path, const char* name, int numbe
 }
 
 // Returns the metadata of the saved session at `path`; nullopt if it is unreadable or none.
-std::optional<KeptSession> KeptIn(const std::string& path) {
+std::optional<SavedSession> SavedSessionIn(const std::string& path) {
     const auto text = ReadScriptFile(path);
-    return text.ok() ? ReadPartOfSession(text.value()) : std::nullopt;
+    return text.ok() ? ParsePartialSession(text.value()) : std::nullopt;
 }
 
 // A session without user actions or answers can be recreated from its scenario.
 bool SomebodyActed(const std::string& path) {
-    const auto kept = KeptIn(path);
-    return kept && (kept->acted || !kept->homework.answered.empty());
+    const auto saved = SavedSessionIn(path);
+    return saved && (saved->acted || !saved->homework.answered.empty());
 }
 
 // Returns the N of the previous-N.raft to give up: a free one, else the oldest without user
 // actions, else the oldest.
-int PlaceToTake(const std::string& path) {
-    int place = 0;
+int SlotToReuse(const std::string& path) {
+    int position = 0;
     for (int number = 1; number <= kPreviousMax; ++number) {
         const std::string previous = NumberedSession(path, "previous-", number);
         std::error_code problem;
         if (!files::exists(previous, problem)) return number;
-        if (!SomebodyActed(previous)) place = number;
+        if (!SomebodyActed(previous)) position = number;
     }
-    return place > 0 ? place : kPreviousMax;
+    return position > 0 ? position : kPreviousMax;
 }
 
 // Makes `path` previous-1.raft and shifts the older files. Uses a hard link, so that `path` exists
 // at all times.
-std::error_code MakeRoom(const std::string& path) {
+std::error_code RotateSessions(const std::string& path) {
     std::error_code problem;
     if (!files::exists(path, problem)) return problem;
     // All windows share these files, so lock the directory.
-    const OpenFile folder(
+    const UniqueFd folder(
         open(files::path(path).parent_path().c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
     if (folder.ok()) (void)flock(folder.number(), LOCK_EX);
     const std::string newest = NumberedSession(path, "previous-", 1);
     // Already rotated by an earlier save that then failed.
     if (files::equivalent(path, newest, problem)) return {};
-    const int place = PlaceToTake(path);
+    const int position = SlotToReuse(path);
     problem.clear();
-    files::remove(NumberedSession(path, "previous-", place), problem);
-    for (int number = place; number > 1 && !problem; --number) {
+    files::remove(NumberedSession(path, "previous-", position), problem);
+    for (int number = position; number > 1 && !problem; --number) {
         files::rename(NumberedSession(path, "previous-", number - 1),
                       NumberedSession(path, "previous-", number), problem);
     }
@@ -106,7 +106,7 @@ SessionFile::State SessionFile::StateOf(const Session& session) {
     const raft::sim::History& history = session.history();
     return {.session_id = session.id(),
             .branch = history.branch(),
-            .place = history.place(),
+            .position = history.position(),
             .end = history.branches()[history.branch()].end,
             .changes = history.changes(),
             .text = session.narration().page,
@@ -118,18 +118,18 @@ bool SessionFile::Holds(std::size_t session_id) {
     return holds_ == session_id;
 }
 
-bool SessionFile::behind(const Session& session) const {
+bool SessionFile::has_unsaved_changes(const Session& session) const {
     if (path_.empty()) return false;
-    return !saving_.done() || (session.worth_keeping() && StateOf(session) != saved_);
+    return !saving_.done() || (session.worth_saving() && StateOf(session) != saved_);
 }
 
 void SessionFile::Follow(const Session& session, raft::sim::Micros real) {
-    if (saving_.Due(real) && behind(session)) Begin(session);
+    if (saving_.Due(real) && has_unsaved_changes(session)) Begin(session);
 }
 
 void SessionFile::Save(const Session& session) {
     saving_.Finish();
-    if (behind(session)) Begin(session);
+    if (has_unsaved_changes(session)) Begin(session);
 }
 
 void SessionFile::Flush(const Session& session) {
@@ -139,7 +139,7 @@ void SessionFile::Flush(const Session& session) {
     saving_.Finish();
 }
 
-raft::Phrase SessionFile::why_not() const {
+raft::LocalizedText SessionFile::why_not() const {
     if (!path_.empty()) return saving_.why_not();
     return _("nothing can be saved: neither HOME nor XDG_STATE_HOME names a folder");
 }
@@ -157,12 +157,12 @@ Result<Done> SessionFile::Write(std::size_t session_id, const std::string& text)
     std::error_code problem;
     files::create_directories(files::path(path_).parent_path(), problem);
     if (holds_ != session_id) {
-        if (const std::error_code why = MakeRoom(path_)) {
-            return Error{raft::Fill(_("cannot move {path} out of the way: {why}"),
-                                    {{"path", path_}, {"why", why.message()}})};
+        if (const std::error_code why = RotateSessions(path_)) {
+            return Error{raft::FormatText(_("cannot move {path} out of the way: {why}"),
+                                          {{"path", path_}, {"why", why.message()}})};
         }
     }
-    auto done = WriteWhole(path_, text);
+    auto done = WriteFileAtomically(path_, text);
     if (done.ok()) holds_ = session_id;
     return done;
 }
@@ -183,7 +183,7 @@ std::string SessionFile::MoveAside() {
 namespace {
 
 // Whether `path` is in the autosave directory.
-bool IsKeptFile(const std::string& path) {
+bool IsAutosaveFile(const std::string& path) {
     std::error_code problem;
     const files::path folder = files::absolute(path, problem).parent_path();
     return files::equivalent(folder, files::path(SessionFilePath()).parent_path(), problem);
@@ -191,8 +191,8 @@ bool IsKeptFile(const std::string& path) {
 
 // A saved session from elsewhere is untrusted: it could name any file as its scenario.
 void ForgetForeignPath(LoadedScript& script) {
-    std::string& scenario = script.kept->scenario;
-    if (!FindScenario(scenario) && !IsKeptFile(script.source)) scenario.clear();
+    std::string& scenario = script.saved->scenario;
+    if (!FindScenario(scenario) && !IsAutosaveFile(script.source)) scenario.clear();
 }
 
 }  // namespace
@@ -202,19 +202,19 @@ namespace {
 // Turns a saved session of a lesson back into that lesson, with the student's progress. If the
 // student had switched to the sandbox, leaves it as it is.
 void LeadBackToLesson(LoadedScript& script) {
-    Homework& work = script.kept->homework;
-    const std::string& scenario = script.kept->scenario;
+    Homework& work = script.saved->homework;
+    const std::string& scenario = script.saved->scenario;
     if (work.lesson.empty() && work.page > 0) {
-        auto shown = LoadShipped(scenario);
+        auto shown = LoadBuiltin(scenario);
         if (!shown.ok()) return;
         shown.value().homework.page = work.page;
         script = std::move(shown.value());
         return;
     }
-    if (work.lesson.empty() || work.freely) return;
-    const bool shipped = LoadShipped(scenario).ok();
-    auto lesson = UnderstandScript(shipped ? scenario : files::path(scenario).filename().string(),
-                                   work.lesson);
+    if (work.lesson.empty() || work.in_sandbox) return;
+    const bool shipped = LoadBuiltin(scenario).ok();
+    auto lesson =
+        LoadScriptText(shipped ? scenario : files::path(scenario).filename().string(), work.lesson);
     if (!lesson.ok()) return;
     lesson.value().homework = std::move(work);
     script = std::move(lesson.value());
@@ -230,16 +230,16 @@ void RememberHomework(LoadedScript& script) {
         const files::file_time_type written = files::last_write_time(path, problem);
         const bool may_be =
             !problem && written > newest && files::file_size(path, problem) <= kBytesMax;
-        auto kept = may_be ? KeptIn(path) : std::nullopt;
-        if (!kept || kept->homework.lesson != script.homework.lesson) continue;
+        auto saved = may_be ? SavedSessionIn(path) : std::nullopt;
+        if (!saved || saved->homework.lesson != script.homework.lesson) continue;
         newest = written;
-        script.homework = std::move(kept->homework);
+        script.homework = std::move(saved->homework);
     }
 }
 
 }  // namespace
 
-void Session::GiveWayTo(Session other) {
+void Session::ReplaceWith(Session other) {
     Leave();
     other.host_ = std::move(host_);
     other.playback_.SetSpeed(playback_.speed());
@@ -262,11 +262,11 @@ void Session::Begin(LoadedScript script) {
     script_ = std::move(script);
     history_ = raft::sim::History(from_ ? *from_ : raft::sim::Cluster(), limits_);
     runner_ = raft::sim::ScriptRunner(script_.script);
-    narrator_ = host_.narrates && !script_.kept
+    narrator_ = host_.narrates && !script_.saved
                     ? raft::sim::Narrator(script_.script, script_.homework.answered)
                     : raft::sim::Narrator();
     scene_.reset();
-    trail_.Clear();
+    undo_stack_.Clear();
     feed_.Clear();
     feed_.IgnoreJumps(history_);
     modified_ = continued_ = false;
@@ -274,22 +274,23 @@ void Session::Begin(LoadedScript script) {
     problem_.reset();
     last_command_.clear();
     files_ = {};
-    work_.errands.clear();
+    work_.jobs.clear();
     work_.wanted.clear();
     work_.passage = {};
     check_.reset();
-    game_ = is_scene_ ? raft::sim::Referee()
-                      : raft::sim::Referee(script_.kept ? script_.kept->scenario : script_.source);
+    game_ = is_scene_
+                ? raft::sim::Referee()
+                : raft::sim::Referee(script_.saved ? script_.saved->scenario : script_.source);
     work_.next.reset();
-    if (script_.kept) return;
+    if (script_.saved) return;
     if (narrator_.on()) {
         playback_.Pause();
         WithNarrator([&] { narrator_.GoOn(run()); });
-        if (!is_scene_) TakeUpLesson();
+        if (!is_scene_) ResumeLesson();
         return;
     }
     OnStop(runner_.GoOn(history_, history_.now()));
-    Gather();
+    Sync();
 }
 
 void Session::BeginPlaying(LoadedScript script) {
@@ -298,43 +299,44 @@ void Session::BeginPlaying(LoadedScript script) {
     Begin(std::move(script));
 }
 
-bool Session::StandWhereItWasLeft() {
+bool Session::RestoreSavedPosition() {
     continued_ = true;
-    modified_ = script_.kept->acted;
+    modified_ = script_.saved->acted;
     playback_.Pause();
     const bool whole = !problem_.has_value();
     runner_ = raft::sim::ScriptRunner();
-    for (const RestOfScript& rest : script_.kept->rests) {
+    for (const PendingScript& rest : script_.saved->rests) {
         const auto branch = history_.Find(rest.branch);
         if (branch && whole) runner_.Resume(history_, *branch, rest.script, modified_);
     }
     feed_.Clear();
     feed_.IgnoreJumps(history_);
-    feed_.Retell(history_, notice_);
+    feed_.Rebuild(history_, notice_);
     if (whole) {
-        notice_ = {
-            raft::Fill(_("continued at {time}"), {{"time", render::TimeText(history_.now())}}),
-            render::Tone::kPlain};
+        notice_ = {raft::FormatText(_("continued at {time}"),
+                                    {{"time", render::TimeText(history_.now())}}),
+                   render::Tone::kPlain};
     }
     return whole;
 }
 
 void Session::Open(OpenedScript opened, std::size_t page) {
-    if (const auto* error = std::get_if<Error>(&opened)) return Complain(error->sentence);
-    if (auto* damaged = std::get_if<DamagedScript>(&opened)) return Offer(std::move(*damaged));
+    if (const auto* error = std::get_if<Error>(&opened)) return ReportError(error->sentence);
+    if (auto* damaged = std::get_if<DamagedScript>(&opened))
+        return OfferValidPrefix(std::move(*damaged));
     auto& script = std::get<LoadedScript>(opened);
-    if (script.kept) {
+    if (script.saved) {
         LeadBackToLesson(script);
-        if (script.kept) ForgetForeignPath(script);
-    } else if (!FindScenario(script.source) && !script.source.starts_with(kPractice)) {
+        if (script.saved) ForgetForeignPath(script);
+    } else if (!FindScenario(script.source) && !script.source.starts_with(kPracticePrefix)) {
         RememberHomework(script);  // Reopening a teacher's lesson resumes it.
     }
     // A line may still fail when it is executed.
-    BeginBeside(std::move(script), page);
+    LoadInBackground(std::move(script), page);
 }
 
 void Session::OpenChosen(const std::string& chosen, std::size_t page) {
-    const std::string source = GameMeant(chosen);
+    const std::string source = ResolveGameId(chosen);
     const auto lesson = FindScenario(source);
     OpenedScript opened = lesson ? OpenScriptText(source, *lesson) : OpenScript(source);
     auto* const script = std::get_if<LoadedScript>(&opened);
@@ -342,67 +344,70 @@ void Session::OpenChosen(const std::string& chosen, std::size_t page) {
     Open(std::move(opened), page);
 }
 
-void Session::Offer(DamagedScript damaged) {
+void Session::OfferValidPrefix(DamagedScript damaged) {
     playback_.Pause();
     files_.damaged = {.sentence = damaged.sentence, .good = damaged.how_much};
     files_.good_part = std::move(damaged.good);
 }
 
-void Session::AddToComplaint(const raft::Phrase& more) {
-    raft::Phrase& sentence = files_.damaged ? files_.damaged->sentence : notice_.text;
-    sentence = raft::Fill(_("{sentence}{more}"), {{"sentence", sentence}, {"more", more}});
+void Session::AppendToError(const raft::LocalizedText& more) {
+    raft::LocalizedText& sentence = files_.damaged ? files_.damaged->sentence : notice_.text;
+    sentence = raft::FormatText(_("{sentence}{more}"), {{"sentence", sentence}, {"more", more}});
 }
 
 void Session::Restart() {
     if (files_.renewed) {
-        return BeginBeside(LoadedScript(*files_.renewed), narrator_.Present().page);
+        return LoadInBackground(LoadedScript(*files_.renewed), narrator_.Present().page);
     }
-    if (!script_.kept) {
+    if (!script_.saved) {
         LoadedScript again = script_;
         again.homework.number = 0;
-        return BeginBeside(std::move(again));
+        return LoadInBackground(std::move(again));
     }
     // Reopen the original scenario if it is known; otherwise rewind.
-    if (!script_.kept->scenario.empty()) return OpenChosen(script_.kept->scenario);
+    if (!script_.saved->scenario.empty()) return OpenChosen(script_.saved->scenario);
     RunText("goto start");
 }
 
 std::string Session::SuggestedPath(const std::string& ending) const {
     const bool known = ending == ".raft" && !files_.saved_as.empty();
-    return known ? files_.saved_as : FreePath(script_.title.english(), ExportFolder(), ending);
+    return known ? files_.saved_as : UnusedPath(script_.title.english(), ExportFolder(), ending);
 }
 
 bool Session::MayWrite(const std::string& path) {
     std::error_code problem;
     const std::string example = "new" + files::path(path).extension().string();
-    if (const auto stays = ExpectToReplace(path, {}, example, ""); !stays.ok()) {
-        Complain(stays.error());
+    if (const auto stays = CheckSafeToOverwrite(path, {}, example, ""); !stays.ok()) {
+        ReportError(stays.error());
         return false;
     }
     if (std::exchange(files_.may_replace, path) == path || !files::exists(path, problem))
         return true;
-    Complain(raft::Fill(_("{path} is there already; save under this name once more to replace it"),
-                        {{"path", raft::Phrase(path)}}));
+    ReportError(
+        raft::FormatText(_("{path} is there already; save under this name once more to replace it"),
+                         {{"path", raft::LocalizedText(path)}}));
     return false;
 }
 
 void Session::SaveAs(const std::string& typed) {
     // A scene's script would lack the history before the scene.
-    if (from_) return Complain(_("a scene begins in the middle of a run; go back, and save that"));
+    if (from_)
+        return ReportError(_("a scene begins in the middle of a run; go back, and save that"));
     const std::string path = FullPath(typed, ".raft");
     if (!MayWrite(path)) return;
-    std::string text = WayText(history_, history_.spot(), script_.title.english(), runner_);
+    std::string text =
+        ReplayScriptText(history_, history_.cursor(), script_.title.english(), runner_);
     // Append the rest of the script, unless the user has changed the run.
-    if (!modified_ && script_.lesson.empty() && runner_.Standing(history_)) {
-        for (const std::string& line : runner_.Rest(history_, history_.branch())) {
+    if (!modified_ && script_.lesson.empty() && runner_.BranchAtScript(history_)) {
+        for (const std::string& line : runner_.RemainingLines(history_, history_.branch())) {
             text += line + "\n";
         }
     }
-    const auto written = WriteWhole(path, text);
-    if (!written.ok()) return Complain(written.error());
+    const auto written = WriteFileAtomically(path, text);
+    if (!written.ok()) return ReportError(written.error());
     files_.saved_as = path;
-    notice_ = {raft::Fill(_("saved as {path}; anyone can play it: raftarium run {path}"),
-                          {{"path", raft::Phrase(path)}}),
+    notice_ = {raft::FormatText(_("saved as {path}; anyone can play it: raftarium run {path}"),
+                                {{"path", raft::LocalizedText(path)}}),
                render::Tone::kGood};
 }
 
@@ -450,13 +455,14 @@ std::string SessionText(const Session& session, const std::string& name,
     Homework work = session.homework();
     work.name = name;
     work.handed_in = handed_in;
-    std::vector<RestLines> rests;
+    std::vector<PendingLines> rests;
     for (raft::sim::BranchId id = 0; id < history.branches().size(); ++id) {
         const auto& branch = history.branches()[id];
-        if (!branch.pruned) rests.push_back({branch.name, session.runner().Rest(history, id)});
+        if (!branch.pruned)
+            rests.push_back({branch.name, session.runner().RemainingLines(history, id)});
     }
-    return WriteSession(session.script(), session.modified(), raft::sim::WholeTree(history), rests,
-                        work);
+    return WriteSession(session.script(), session.modified(), raft::sim::ScriptForTree(history),
+                        rests, work);
 }
 
 namespace {
@@ -468,7 +474,7 @@ std::string AllowedInFileName(const std::string& name) {
     for (const char c : name) {
         const bool bad = static_cast<unsigned char>(c) < ' ' || c == '\x7F' ||
                          std::string_view("/\\:*?\"<>|").find(c) != std::string_view::npos;
-        if (raft::BeginsCharacter(c) && allowed.size() >= kBytesMax) break;
+        if (raft::IsUtf8LeadByte(c) && allowed.size() >= kBytesMax) break;
         allowed += bad ? '-' : c;
     }
     const std::size_t first = allowed.find_first_not_of(" .");
@@ -479,7 +485,7 @@ std::string AllowedInFileName(const std::string& name) {
 // The start of a submission's file name: "lesson-10", or the stem of the teacher's file.
 std::string NameOfLesson(const LoadedScript& script) {
     if (FindScenario(script.source)) return "lesson-" + script.lesson;
-    if (script.source.starts_with(kPractice)) return "practice";
+    if (script.source.starts_with(kPracticePrefix)) return "practice";
     const std::string stem = AllowedInFileName(files::path(script.source).stem().string());
     return stem.empty() ? "lesson" : stem;
 }
@@ -495,20 +501,20 @@ std::string TimeOfDay() {
 
 bool HoldsHomework(const std::string& path, std::uint64_t number) {
     if (number == 0) return false;
-    const auto kept = KeptIn(path);
-    return kept && kept->homework.number == number;
+    const auto saved = SavedSessionIn(path);
+    return saved && saved->homework.number == number;
 }
 
 }  // namespace
 
-Result<Done> ExpectToReplace(const std::string& path, const std::vector<std::string>& read,
-                             const std::string& example, std::string_view bytes) {
+Result<Done> CheckSafeToOverwrite(const std::string& path, const std::vector<std::string>& read,
+                                  const std::string& example, std::string_view bytes) {
     constexpr std::size_t kNarration = 8;  // Leading bytes compared to tell file types apart.
     std::error_code problem;
-    const std::string old = IsStandardOutput(path) ? "" : BeginningOf(path);
+    const std::string old = IsStandardOutput(path) ? "" : ReadFileHead(path);
     if (old.empty()) return Done{};
-    const auto stays = [&](const raft::Words& why) {
-        return Error{raft::Fill(why, {{"path", path}, {"example", example}})};
+    const auto stays = [&](const raft::MsgId& why) {
+        return Error{raft::FormatText(why, {{"path", path}, {"example", example}})};
     };
     for (const std::string& one : read) {
         if (!files::equivalent(one, path, problem)) continue;
@@ -516,16 +522,17 @@ Result<Done> ExpectToReplace(const std::string& path, const std::vector<std::str
             _("{path} is what is to be read, so it stays as it is; write to another file, "
               "like {example}"));
     }
-    const bool was_kept = old.find(raft::sim::kSessionHead) != std::string::npos;
-    const auto kept = was_kept ? KeptIn(path) : std::nullopt;
-    const bool of_lesson = !kept || kept->homework.number != 0;
-    if (was_kept && (of_lesson || !bytes.starts_with(raft::sim::kSessionHead))) {
+    const bool was_kept = old.find(raft::sim::kSessionFileHeader) != std::string::npos;
+    const auto saved = was_kept ? SavedSessionIn(path) : std::nullopt;
+    const bool of_lesson = !saved || saved->homework.number != 0;
+    if (was_kept && (of_lesson || !bytes.starts_with(raft::sim::kSessionFileHeader))) {
         return stays(
             _("{path} holds what was kept or handed in, so it stays as it is; write to "
               "another file, like {example}"));
     }
-    const bool named = raft::sim::SameWord(files::canonical(path, problem).extension().string(),
-                                           files::path(example).extension().string());
+    const bool named =
+        raft::sim::EqualsIgnoreCase(files::canonical(path, problem).extension().string(),
+                                    files::path(example).extension().string());
     if (named || old.substr(0, kNarration) == bytes.substr(0, kNarration)) return Done{};
     return stays(
         _("{path} is a file of another kind, so it stays as it is; write to another file, "
@@ -542,29 +549,31 @@ Result<std::string> HandIn(const Session& session, const std::string& name) {
     for (int again = 2; files::exists(path, problem) && !HoldsHomework(path, number); ++again) {
         path = FullPath(stem + "-" + std::to_string(again), ".raft");
     }
-    const auto written = WriteWhole(path, SessionText(session, name, TimeOfDay()));
+    const auto written = WriteFileAtomically(path, SessionText(session, name, TimeOfDay()));
     return written.ok() ? Result<std::string>(path) : Error{written.error()};
 }
 
-std::string WayText(const raft::sim::History& history, const raft::sim::Spot& spot,
-                    const std::string& title, const raft::sim::ScriptRunner& runner) {
-    using raft::sim::Place;
+std::string ReplayScriptText(const raft::sim::History& history,
+                             const raft::sim::HistoryCursor& cursor, const std::string& title,
+                             const raft::sim::ScriptRunner& runner) {
+    using raft::sim::Position;
     // Pause at time 0, after the setup commands.
-    Place beginning{};
-    for (const auto& act : history.branches()[history.PathTo(spot.branch).front()].acts) {
-        if (act.after.at > 0 || act.after.steps > 0 || act.after > spot.place) break;
+    Position beginning{};
+    for (const auto& act : history.branches()[history.PathTo(cursor.branch).front()].actions) {
+        if (act.after.at > 0 || act.after.steps > 0 || act.after > cursor.position) break;
         beginning = act.after;
     }
-    std::vector<Place> pauses = runner.Pauses(history, spot);
+    std::vector<Position> pauses = runner.Pauses(history, cursor);
     std::erase(pauses, beginning);
     pauses.push_back(beginning);
     std::string text = "# title: " + title + "\n";
-    for (const std::string& line : raft::sim::WayTo(history, spot, pauses)) text += line + "\n";
+    for (const std::string& line : raft::sim::ScriptTo(history, cursor, pauses))
+        text += line + "\n";
     return text;
 }
 
-std::string FreePath(const std::string& title, const std::string& folder,
-                     const std::string& ending) {
+std::string UnusedPath(const std::string& title, const std::string& folder,
+                       const std::string& ending) {
     const files::path stem = files::path(folder) / ("raftarium-" + FileNameOf(title) + "-");
     std::error_code problem;
     for (int number = 1;; ++number) {
@@ -591,7 +600,7 @@ Result<Session> StartLinked(const Link& link) {
     if (!script.ok()) return Error{script.error()};
     auto session = StartDefault(std::nullopt);
     if (!session.ok()) return session;
-    const auto opened = LinkGuide::Open(session.value(), link, std::move(script.value()));
+    const auto opened = LinkNavigator::Open(session.value(), link, std::move(script.value()));
     if (!opened.ok()) return Error{opened.error()};
     return session;
 }
@@ -611,12 +620,12 @@ Result<Session> StartNamed(const WindowOptions& options) {
 void SetAside(Session& session, SessionFile& file) {
     const std::string aside = file.MoveAside();
     if (aside.empty()) return;
-    session.AddToComplaint(
-        raft::Fill(_("; it is kept as {aside}"), {{"aside", raft::Phrase(aside)}}));
+    session.AppendToError(
+        raft::FormatText(_("; it is kept as {aside}"), {{"aside", raft::LocalizedText(aside)}}));
 }
 
 // Opens the autosaved session, if there is one.
-void GoOnWithLast(Session& session, SessionFile& file) {
+void ResumeLastSession(Session& session, SessionFile& file) {
     std::error_code problem;
     const std::string& path = file.path();
     if (path.empty() || !std::filesystem::exists(path, problem)) return;
@@ -630,7 +639,7 @@ void GoOnWithLast(Session& session, SessionFile& file) {
 
 }  // namespace
 
-bool SetDamagedAside(Session& session, SessionFile& file) {
+bool MoveDamagedSessionAside(Session& session, SessionFile& file) {
     const std::size_t session_id = session.damaged() ? session.damaged()->session_id : 0;
     if (session_id == 0 || !file.Holds(session_id)) return false;
     SetAside(session, file);
@@ -646,16 +655,16 @@ Result<Session> StartSession(const WindowOptions& options, SessionFile& file) {
     auto session = named && !goes_on ? StartNamed(options) : StartDefault(options.seed);
     if (!session.ok()) return session;
     Session& begun = session.value();
-    begun.BeforeLeaving([&file](const Session& left) { file.Save(left); });
-    if (goes_on) GoOnWithLast(begun, file);
+    begun.SetSaveCallback([&file](const Session& left) { file.Save(left); });
+    if (goes_on) ResumeLastSession(begun, file);
     // A long script may still be loading.
     const Session& next = begun.at_work() != nullptr ? *begun.at_work() : begun;
     if (named && HoldsHomework(file.path(), next.homework().number)) {
         file.Continue(next.id());
     }
     if (options.speed) begun.SetSpeed(render::SpeedFrom(*options.speed));
-    begun.GoOnTo(options.at);
-    if (!options.link && !begun.script().kept && !begun.damaged()) begun.Play();
+    begun.SkipToIncrementally(options.at);
+    if (!options.link && !begun.script().saved && !begun.damaged()) begun.Play();
     return session;
 }
 

@@ -49,9 +49,9 @@ class SessionFile {
     // Saves changes and waits for the write.
     void Flush(const Session& session);
     // Whether some change is not yet known to be on disk.
-    [[nodiscard]] bool behind(const Session& session) const;
+    [[nodiscard]] bool has_unsaved_changes(const Session& session) const;
     // Why saving currently fails; empty if it works.
-    [[nodiscard]] raft::Phrase why_not() const;
+    [[nodiscard]] raft::LocalizedText why_not() const;
 
     // Renames an unreadable file to damaged-N.raft. Returns the new path, or "" on failure.
     [[nodiscard]] std::string MoveAside();
@@ -61,8 +61,8 @@ class SessionFile {
     struct State {
         std::size_t session_id = 0;
         raft::sim::BranchId branch = 0;
-        raft::sim::Place place{};
-        raft::sim::Place end{};
+        raft::sim::Position position{};
+        raft::sim::Position end{};
         std::uint64_t changes = 0;
         std::size_t text = 0;  // The current page.
         std::size_t answered = 0;
@@ -92,17 +92,19 @@ class SessionFile {
 // is one of the inputs in `read`; is a saved session (only another one may replace it, and never
 // one with lesson progress); or is of another type, that is, it neither has the extension of
 // `example` nor starts like `bytes`.
-[[nodiscard]] Result<Done> ExpectToReplace(const std::string& path,
-                                           const std::vector<std::string>& read,
-                                           const std::string& example, std::string_view bytes);
+[[nodiscard]] Result<Done> CheckSafeToOverwrite(const std::string& path,
+                                                const std::vector<std::string>& read,
+                                                const std::string& example, std::string_view bytes);
 
 // Writes the student's work on a lesson as a submission for `raftarium grade`. Returns its path.
 [[nodiscard]] Result<std::string> HandIn(const Session& session, const std::string& name);
 
 // Returns a plain script that replays `history` up to `cursor`. It has a `pause-here` after the
 // setup and wherever the script of `runner` had one.
-[[nodiscard]] std::string WayText(const raft::sim::History& history, const raft::sim::Spot& spot,
-                                  const std::string& title, const raft::sim::ScriptRunner& runner);
+[[nodiscard]] std::string ReplayScriptText(const raft::sim::History& history,
+                                           const raft::sim::HistoryCursor& cursor,
+                                           const std::string& title,
+                                           const raft::sim::ScriptRunner& runner);
 
 // The default directory for exports: the current one if it is writable, else the home directory.
 [[nodiscard]] std::string ExportFolder();
@@ -112,8 +114,8 @@ class SessionFile {
 
 // Returns `folder`/raftarium-TITLE-N with the extension `ending`. N is the first number for which
 // neither that file nor its .raft companion exists.
-[[nodiscard]] std::string FreePath(const std::string& title, const std::string& folder,
-                                   const std::string& ending = ".raft");
+[[nodiscard]] std::string UnusedPath(const std::string& title, const std::string& folder,
+                                     const std::string& ending = ".raft");
 
 // ---- The initial session ----
 
@@ -124,6 +126,6 @@ class SessionFile {
 
 // Moves the autosave aside if its replay in the background has failed. Returns true if it has just
 // done so.
-bool SetDamagedAside(Session& session, SessionFile& file);
+bool MoveDamagedSessionAside(Session& session, SessionFile& file);
 
 }  // namespace app

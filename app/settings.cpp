@@ -34,7 +34,7 @@ struct Named {
 constexpr std::array<Named<Arrangement>, 4> kArrangements{{{"ring", Arrangement::kRing},
                                                            {"line", Arrangement::kLine},
                                                            {"sites", Arrangement::kSites},
-                                                           {"by-hand", Arrangement::kByHand}}};
+                                                           {"by-hand", Arrangement::kCustom}}};
 
 template <class Table, class Value>
 const char* NameIn(const Table& table, Value value) {
@@ -88,11 +88,11 @@ std::optional<std::vector<render::Vec2>> Places(const Json& value) {
     constexpr std::size_t kMost = 64;
     if (!value.is_array() || value.size() > kMost) return std::nullopt;
     std::vector<render::Vec2> places;
-    for (const Json& place : value) {
-        const bool pair =
-            place.is_array() && place.size() == 2 && place[0].is_number() && place[1].is_number();
+    for (const Json& position : value) {
+        const bool pair = position.is_array() && position.size() == 2 && position[0].is_number() &&
+                          position[1].is_number();
         if (!pair) return std::nullopt;
-        const render::Vec2 at{place[0].get<float>(), place[1].get<float>()};
+        const render::Vec2 at{position[0].get<float>(), position[1].get<float>()};
         if (!(at.x >= 0 && at.x <= 1 && at.y >= 0 && at.y <= 1)) return std::nullopt;
         places.push_back(at);
     }
@@ -111,8 +111,8 @@ void ForFlags(Ui& ui, Visit visit) {
     visit("legend", ui.legend_open);
     visit("caption", ui.caption_open);
     visit("pointer-trail", ui.trail_open);
-    visit("start-page", ui.start_at_start);
-    visit("film", ui.film);
+    visit("start-page", ui.show_start_page);
+    visit("film", ui.auto_advance);
     visit("no-hints", ui.hints_off);
 }
 
@@ -144,7 +144,7 @@ std::string SettingsText(const UiState& ui) {
     settings["places"] = std::move(places);
     ForFlags(ui, [&](const char* key, bool value) { settings[key] = value; });
     // Do not persist pupil names that a scenario has switched on temporarily.
-    settings["class-names"] = ui.class_names && !ui.class_lent;
+    settings["class-names"] = ui.class_names && !ui.class_names_from_scenario;
     ForLengths(ui, [&](const char* key, float value) { settings[key] = value; });
     settings["hints-seen"] = ui.hints_seen;
     settings["opened"] = ui.opened;
@@ -157,7 +157,7 @@ std::string SettingsText(const UiState& ui) {
     return settings.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
 }
 
-std::vector<std::string> TakeSettings(const std::string& text, UiState& ui) {
+std::vector<std::string> ApplySettings(const std::string& text, UiState& ui) {
     const Json settings = Json::parse(text, nullptr, false);
     if (!settings.is_object()) return {"the settings are no JSON object; the defaults are used"};
     constexpr float kLongest = 10'000;
@@ -175,8 +175,8 @@ std::vector<std::string> TakeSettings(const std::string& text, UiState& ui) {
     take("theme", ParsedBy(render::ThemeNamed), ui.theme);
     take("language", ParsedBy(&raft::LanguageOf), ui.language);
     take("size", NumberWithin(0.5F, 3), ui.size_factor);
-    take("stage", ParsedBy(&render::ViewNamed), ui.stage_view);
-    take("view", ParsedBy(&render::ViewNamed), ui.dock_view);
+    take("stage", ParsedBy(&render::FindViewById), ui.stage_view);
+    take("view", ParsedBy(&render::FindViewById), ui.dock_view);
     take("arrangement", NamedIn(kArrangements), ui.arrangement);
     take("places", Places, ui.places);
     ForFlags(ui, [&](const char* key, bool& value) { take(key, Flag, value); });
@@ -206,10 +206,10 @@ bool SettingsFile::Load(UiState& ui) {
         saved_ = SettingsText(ui);
         return false;
     }
-    const auto read = ReadWhole(path_);
+    const auto read = ReadWholeFile(path_);
     const std::string text = read.ok() ? read.value() : "";
     if (Json::accept(text)) {
-        for (const std::string& complaint : TakeSettings(text, ui)) LogWarning(complaint);
+        for (const std::string& complaint : ApplySettings(text, ui)) LogWarning(complaint);
         saved_ = SettingsText(ui);
         return true;
     }
@@ -222,17 +222,17 @@ bool SettingsFile::Load(UiState& ui) {
     return false;
 }
 
-bool SettingsFile::behind(const UiState& ui) const {
+bool SettingsFile::has_unsaved_changes(const UiState& ui) const {
     return !path_.empty() && (!saving_.done() || SettingsText(ui) != saved_);
 }
 
 void SettingsFile::Follow(const UiState& ui, raft::sim::Micros real) {
-    if (saving_.Due(real) && behind(ui)) Begin(ui);
+    if (saving_.Due(real) && has_unsaved_changes(ui)) Begin(ui);
 }
 
 void SettingsFile::Flush(const UiState& ui) {
     saving_.Finish();
-    if (behind(ui)) Begin(ui);
+    if (has_unsaved_changes(ui)) Begin(ui);
     saving_.Finish();
 }
 
@@ -241,7 +241,7 @@ void SettingsFile::Begin(const UiState& ui) {
     saving_.Begin([path = path_, text = saved_] {
         std::error_code problem;
         std::filesystem::create_directories(std::filesystem::path(path).parent_path(), problem);
-        return WriteWhole(path, text);
+        return WriteFileAtomically(path, text);
     });
 }
 

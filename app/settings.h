@@ -20,7 +20,7 @@ namespace app {
 // Serializes the persistent part of `ui`.
 [[nodiscard]] std::string SettingsText(const render::UiState& ui);
 // Parses `text` into the persistent part of `ui`. Returns one message per invalid value.
-[[nodiscard]] std::vector<std::string> TakeSettings(const std::string& text, render::UiState& ui);
+[[nodiscard]] std::vector<std::string> ApplySettings(const std::string& text, render::UiState& ui);
 
 // Autosaves the settings to one file in the background. With an empty path, nothing is saved.
 class SettingsFile {
@@ -35,9 +35,9 @@ class SettingsFile {
     // Saves changes now and waits for the write.
     void Flush(const render::UiState& ui);
     // Whether some change is not yet known to be on disk.
-    [[nodiscard]] bool behind(const render::UiState& ui) const;
+    [[nodiscard]] bool has_unsaved_changes(const render::UiState& ui) const;
     // Why saving currently fails; empty if it works.
-    [[nodiscard]] const raft::Phrase& why_not() const { return saving_.why_not(); }
+    [[nodiscard]] const raft::LocalizedText& why_not() const { return saving_.why_not(); }
 
   private:
     void Begin(const render::UiState& ui);

@@ -24,34 +24,34 @@ constexpr EventId kPageOfPast = 8000;
 constexpr int kPagesOfPast = 3;
 
 // Returns the localized name of the property with this English name, or else `name` itself.
-raft::Phrase PropertyNamed(const std::string& name) {
+raft::LocalizedText PropertyNamed(const std::string& name) {
     for (std::size_t i = 0; i < raft::kProperties; ++i) {
-        const raft::Words names = raft::NamesOf(static_cast<raft::Property>(i));
+        const raft::MsgId names = raft::NamesOf(static_cast<raft::Property>(i));
         if (names.english() == name) return names;
     }
-    return raft::Phrase(name);
+    return raft::LocalizedText(name);
 }
 
 std::size_t ToldCount(const std::vector<Event>& events) {
     return static_cast<std::size_t>(
-        std::count_if(events.begin(), events.end(), render::IsTurningPoint));
+        std::count_if(events.begin(), events.end(), render::IsMajorEvent));
 }
 
-void Hear(const Event& event, render::Notice& notice) {
+void UpdateNotice(const Event& event, render::Notice& notice) {
     if (const auto* said = std::get_if<raft::sim::SayEvent>(&event.body)) {
         notice = {said->text, render::Tone::kPlain};
     }
     if (const auto* violation = std::get_if<raft::sim::ViolationEvent>(&event.body)) {
-        notice = {
-            raft::Fill(_("{name} is violated: {detail}"),
-                       {{"name", PropertyNamed(violation->name)}, {"detail", violation->detail}}),
-            render::Tone::kBad};
+        notice = {raft::FormatText(
+                      _("{name} is violated: {detail}"),
+                      {{"name", PropertyNamed(violation->name)}, {"detail", violation->detail}}),
+                  render::Tone::kBad};
     }
 }
 
 }  // namespace
 
-const Event* EventPages::Find(raft::sim::History& history, EventId id) {
+const Event* EventPageCache::Find(raft::sim::History& history, EventId id) {
     // The end of a branch may have been replaced.
     if (std::exchange(changes_, history.changes()) != history.changes()) pages_.clear();
     const raft::sim::BranchId branch = history.branch();
@@ -79,19 +79,19 @@ const Event* EventPages::Find(raft::sim::History& history, EventId id) {
     return found != events.end() && found->id == id ? &*found : nullptr;
 }
 
-void StoryFeed::Gather(History& history, render::Notice& notice) {
+void EventFeed::Sync(History& history, render::Notice& notice) {
     if (jumps_ != history.jumps()) {
         jumps_ = history.jumps();
-        Retell(history, notice);
+        Rebuild(history, notice);
     } else {
-        for (const Event& event : history.cluster().events()) Hear(event, notice);
+        for (const Event& event : history.cluster().events()) UpdateNotice(event, notice);
         story_.Add(history.cluster().events());
     }
     branch_ = history.branch();
     history.ClearEvents();
 }
 
-void StoryFeed::Retell(History& history, render::Notice& notice) {
+void EventFeed::Rebuild(History& history, render::Notice& notice) {
     const EventId last = history.cluster().last_event();
     const auto branch = history.branch();
     // After a short seek on the same branch, most of the list can be reused.
@@ -105,17 +105,17 @@ void StoryFeed::Retell(History& history, render::Notice& notice) {
     notice = {};
     const auto& told = story_.told();
     for (auto event = told.rbegin(); event != told.rend() && notice.text.empty(); ++event) {
-        Hear(*event, notice);
+        UpdateNotice(*event, notice);
     }
 }
 
-void StoryFeed::Load(History& history) {
+void EventFeed::Load(History& history) {
     const EventId last = history.cluster().last_event();
     const auto branch = history.branch();
     EventId first = last - std::min(last, kPageOfPast) + 1;
     std::vector<Event> events = history.Events(branch, first, last);
     for (int page = 1;
-         page < kPagesOfPast && first > 1 && ToldCount(events) < render::Story::kToldEnough;
+         page < kPagesOfPast && first > 1 && ToldCount(events) < render::Story::kMinMajorEvents;
          ++page) {
         const EventId before = first - std::min(first - 1, kPageOfPast);
         std::vector<Event> earlier = history.Events(branch, before, first - 1);
@@ -130,7 +130,7 @@ void StoryFeed::Load(History& history) {
     story_.Load(events, static_cast<std::size_t>(left_out));
 }
 
-const Event* StoryFeed::Find(History& history, EventId id) {
+const Event* EventFeed::Find(History& history, EventId id) {
     if (const Event* told = story_.Find(id)) return told;
     return pages_.Find(history, id);
 }

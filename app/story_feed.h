@@ -12,7 +12,7 @@ namespace app {
 
 // A FIFO cache of events, fetched from the history in pages because lookups tend to be close
 // together.
-class EventPages {
+class EventPageCache {
   public:
     // Returns a past or future event on the path to the current branch, or null. The pointer stays
     // valid until `kPagesMax` other pages have been loaded or the history changes.
@@ -35,7 +35,7 @@ class EventPages {
 };
 
 // Owns the event list that the UI shows, and fills it from a history.
-class StoryFeed {
+class EventFeed {
   public:
     [[nodiscard]] const render::Story& story() const { return story_; }
     [[nodiscard]] render::Story& story() { return story_; }
@@ -45,9 +45,9 @@ class StoryFeed {
 
     // Moves the cluster's new events into the list, or rebuilds it after a seek. The last `say`
     // text or violation among them becomes `notice`.
-    void Gather(raft::sim::History& history, render::Notice& notice);
+    void Sync(raft::sim::History& history, render::Notice& notice);
     // Makes the list end at the history's current position, and sets `notice` likewise.
-    void Retell(raft::sim::History& history, render::Notice& notice);
+    void Rebuild(raft::sim::History& history, render::Notice& notice);
     // Drops all events. Call it when the cluster is replaced.
     void Clear() {
         story_.Clear();
@@ -63,7 +63,7 @@ class StoryFeed {
     void Load(raft::sim::History& history);
 
     render::Story story_{};
-    EventPages pages_{};
+    EventPageCache pages_{};
     std::uint64_t jumps_ = 0;         // `History::jumps()` at the last sync.
     raft::sim::BranchId branch_ = 0;  // The branch that the list shows.
 };

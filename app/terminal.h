@@ -14,9 +14,9 @@ namespace app {
 // Writes to standard output, buffered. Control characters other than tab and newline are escaped.
 void Print(std::string_view text);
 // Flushes standard output. Returns false if any write has failed.
-[[nodiscard]] bool Printed();
+[[nodiscard]] bool FlushStdout();
 // Formats rows as lines with aligned columns. A row with a single cell does not affect the widths.
-[[nodiscard]] std::string InColumns(const std::vector<std::vector<std::string>>& rows);
+[[nodiscard]] std::string FormatTable(const std::vector<std::vector<std::string>>& rows);
 // Like `Print`, but to standard error and unbuffered.
 void PrintError(std::string_view text);
 
@@ -25,7 +25,7 @@ void PrintError(std::string_view text);
 // RAFTARIUM_LOG sets the level: debug, info, warn (the default), error or off.
 
 // Reads RAFTARIUM_LOG. Until then the level is warn.
-void StartLog();
+void InitLogging();
 
 void LogDebug(std::string_view text);
 void LogWarning(std::string_view text);
@@ -34,23 +34,23 @@ void LogWarning(std::string_view text);
 
 // Catches SIGINT, SIGTERM and SIGHUP while it exists. The first signal only sets a flag, so that
 // the program can save and exit. A second one exits immediately.
-class EndSignals {
+class TerminationSignals {
   public:
     // `wake` is called on another thread when the first signal arrives. REQUIRES: no other thread
     // is running yet. Threads started later inherit the blocked signal mask.
-    explicit EndSignals(std::function<void()> wake);
-    ~EndSignals();
-    EndSignals(const EndSignals&) = delete;
-    EndSignals& operator=(const EndSignals&) = delete;
+    explicit TerminationSignals(std::function<void()> wake);
+    ~TerminationSignals();
+    TerminationSignals(const TerminationSignals&) = delete;
+    TerminationSignals& operator=(const TerminationSignals&) = delete;
 
-    [[nodiscard]] bool came() const { return came_; }
+    [[nodiscard]] bool received() const { return received_; }
 
   private:
     void Listen(const std::function<void()>& wake);
 
     sigset_t signals_{};
     sigset_t before_{};  // The previous signal mask.
-    std::atomic<bool> came_ = false;
+    std::atomic<bool> received_ = false;
     std::atomic<bool> over_ = false;
     std::thread thread_{};
 };

@@ -19,10 +19,10 @@ using raft::sim::Branch;
 using raft::sim::BranchId;
 using raft::sim::Command;
 using raft::sim::History;
+using raft::sim::HistoryCursor;
 using raft::sim::Outcome;
 using raft::sim::Refusal;
 using raft::sim::Refused;
-using raft::sim::Spot;
 
 constexpr std::size_t kUndoStepsMax = 1000;
 
@@ -30,22 +30,22 @@ Refusal NameIsTaken() {
     return Refused(_("another branch has its name by now"));
 }
 
-bool SameSpot(const Spot& a, const Spot& b) {
-    return a.branch == b.branch && a.place == b.place;
+bool SameCursor(const HistoryCursor& a, const HistoryCursor& b) {
+    return a.branch == b.branch && a.position == b.position;
 }
 
 // Searches the branches on the path to the current one.
-std::optional<Spot> FindMark(const History& history, const std::string& text) {
+std::optional<HistoryCursor> FindBookmarkCursor(const History& history, const std::string& text) {
     for (const BranchId on : history.PathTo(history.branch())) {
         for (const Bookmark& bookmark : history.branches()[on].bookmarks) {
-            if (bookmark.text == text) return Spot{on, bookmark.place};
+            if (bookmark.text == text) return HistoryCursor{on, bookmark.position};
         }
     }
     return std::nullopt;
 }
 
 // Whether the branch has bookmarks or child branches, which prevent pruning it.
-bool SomethingHangsOn(const History& history, BranchId id) {
+bool HasDependents(const History& history, BranchId id) {
     const auto& all = history.branches();
     return !all[id].bookmarks.empty() ||
            std::any_of(all.begin(), all.end(),
@@ -54,7 +54,7 @@ bool SomethingHangsOn(const History& history, BranchId id) {
 
 }  // namespace
 
-Outcome UndoTrail::Do(History& history, const Command& command) {
+Outcome UndoStack::Do(History& history, const Command& command) {
     // A script may have replaced the cluster meanwhile.
     if (beginnings_ != history.beginnings()) Clear();
     beginnings_ = history.beginnings();
@@ -72,28 +72,29 @@ Outcome UndoTrail::Do(History& history, const Command& command) {
     // Drop steps whose positions were cut off by this command.
     if (const Branch& changed = history.branches()[branch]; changed.cuts != cuts) {
         std::erase_if(done_, [&](const UndoStep& one) {
-            return one.before.branch == branch && one.before.place > changed.cut;
+            return one.before.branch == branch && one.before.position > changed.cut;
         });
     }
     UndoStep& step = *prepared;
-    if (step.kind == UndoStep::Kind::kAct && history.branch() != step.branch) {
+    if (step.kind == UndoStep::Kind::kAction && history.branch() != step.branch) {
         step.kind = UndoStep::Kind::kBranch;
     }
     if (step.kind == UndoStep::Kind::kBranch) step.branch = history.branch();
-    if (step.kind == UndoStep::Kind::kBookmark) step.new_mark = FindMark(history, step.new_name);
-    step.after = history.spot();
+    if (step.kind == UndoStep::Kind::kBookmark)
+        step.new_mark = FindBookmarkCursor(history, step.new_name);
+    step.after = history.cursor();
     undone_.clear();
     if (done_.size() == kUndoStepsMax) done_.erase(done_.begin());
     done_.push_back(std::move(step));
     return std::nullopt;
 }
 
-std::optional<UndoTrail::UndoStep> UndoTrail::Prepare(const History& history,
+std::optional<UndoStack::UndoStep> UndoStack::Prepare(const History& history,
                                                       const Command& command) {
     UndoStep step{
-        .text = raft::sim::Print(command), .before = history.spot(), .branch = history.branch()};
-    if (IsAct(command)) {
-        step.kind = UndoStep::Kind::kAct;
+        .text = raft::sim::Print(command), .before = history.cursor(), .branch = history.branch()};
+    if (IsAction(command)) {
+        step.kind = UndoStep::Kind::kAction;
     } else if (command.As<raft::sim::MakeBranch>() != nullptr) {
         step.kind = UndoStep::Kind::kBranch;
     } else if (const auto* rename = command.As<raft::sim::RenameBranch>()) {
@@ -103,11 +104,11 @@ std::optional<UndoTrail::UndoStep> UndoTrail::Prepare(const History& history,
     } else if (const auto* set = command.As<raft::sim::SetBookmark>()) {
         step.kind = UndoStep::Kind::kBookmark;
         step.new_name = set->text;
-        step.old_mark = FindMark(history, set->text);
+        step.old_mark = FindBookmarkCursor(history, set->text);
     } else if (const auto* gone = command.As<raft::sim::RemoveBookmark>()) {
         step.kind = UndoStep::Kind::kBookmark;
         step.new_name = gone->text;
-        step.old_mark = FindMark(history, gone->text);
+        step.old_mark = FindBookmarkCursor(history, gone->text);
     } else if (const auto* prune = command.As<raft::sim::PruneBranch>()) {
         step.kind = UndoStep::Kind::kPrune;
         step.branch = history.Find(prune->name).value_or(step.branch);
@@ -117,21 +118,21 @@ std::optional<UndoTrail::UndoStep> UndoTrail::Prepare(const History& history,
     return step;
 }
 
-Outcome UndoTrail::Undo(History& history) {
+Outcome UndoStack::Undo(History& history) {
     if (done_.empty()) return Refused(_("there is nothing to undo"));
     UndoStep& step = done_.back();
     // Let redo also restore the time that has passed since the command.
-    const Spot here = history.spot();
-    if (here.branch == step.after.branch && here.place > step.after.place) step.after = here;
+    const HistoryCursor here = history.cursor();
+    if (here.branch == step.after.branch && here.position > step.after.position) step.after = here;
     Outcome refusal;
     switch (step.kind) {
-        case UndoStep::Kind::kAct:
+        case UndoStep::Kind::kAction:
             history.Go(step.before);
             break;
         case UndoStep::Kind::kBranch: {
             history.Go(step.before);
             const std::string name = history.branches()[step.branch].name;
-            if (!SomethingHangsOn(history, step.branch)) {
+            if (!HasDependents(history, step.branch)) {
                 refusal = history.Do(raft::sim::PruneBranch{name});
             }
             break;
@@ -140,7 +141,7 @@ Outcome UndoTrail::Undo(History& history) {
             refusal = history.Do(raft::sim::RenameBranch{step.old_name});
             break;
         case UndoStep::Kind::kBookmark:
-            refusal = PutMark(history, step.new_name, step.new_mark, step.old_mark);
+            refusal = MoveBookmark(history, step.new_name, step.new_mark, step.old_mark);
             break;
         case UndoStep::Kind::kPrune:
             if (!history.Unprune(step.branch)) refusal = NameIsTaken();
@@ -153,12 +154,12 @@ Outcome UndoTrail::Undo(History& history) {
     return std::nullopt;
 }
 
-Outcome UndoTrail::Redo(History& history) {
+Outcome UndoStack::Redo(History& history) {
     if (undone_.empty()) return Refused(_("there is nothing to do again"));
     UndoStep& step = undone_.back();
     Outcome refusal;
     switch (step.kind) {
-        case UndoStep::Kind::kAct:
+        case UndoStep::Kind::kAction:
             history.Go(step.after);
             break;
         case UndoStep::Kind::kBranch:
@@ -172,7 +173,7 @@ Outcome UndoTrail::Redo(History& history) {
             refusal = history.Do(raft::sim::RenameBranch{step.new_name});
             break;
         case UndoStep::Kind::kBookmark:
-            refusal = PutMark(history, step.new_name, step.old_mark, step.new_mark);
+            refusal = MoveBookmark(history, step.new_name, step.old_mark, step.new_mark);
             break;
         case UndoStep::Kind::kPrune:
             refusal = history.Do(raft::sim::PruneBranch{history.branches()[step.branch].name});
@@ -185,14 +186,15 @@ Outcome UndoTrail::Redo(History& history) {
     return std::nullopt;
 }
 
-void UndoTrail::MarkUndone(History& history) const {
-    if (!can_redo() || undone_.back().kind != UndoStep::Kind::kAct) return;
-    if (SameSpot(undone_.back().before, history.spot())) history.MarkUndone();
+void UndoStack::MarkUndone(History& history) const {
+    if (!can_redo() || undone_.back().kind != UndoStep::Kind::kAction) return;
+    if (SameCursor(undone_.back().before, history.cursor())) history.MarkUndone();
 }
 
-Outcome UndoTrail::PutMark(History& history, const std::string& text, const std::optional<Spot>& is,
-                           const std::optional<Spot>& to) {
-    const Spot here = history.spot();
+Outcome UndoStack::MoveBookmark(History& history, const std::string& text,
+                                const std::optional<HistoryCursor>& is,
+                                const std::optional<HistoryCursor>& to) {
+    const HistoryCursor here = history.cursor();
     Outcome refusal;
     if (is) refusal = history.Do(raft::sim::RemoveBookmark{text});
     if (!refusal && to) {

@@ -17,7 +17,7 @@
 namespace app {
 
 // Executes commands on a history and records the last 1,000 undoable ones.
-class UndoTrail {
+class UndoStack {
   public:
     // Executes any command, including `undo` and `redo`. A rejected command changes nothing.
     raft::sim::Outcome Do(raft::sim::History& history, const raft::sim::Command& command);
@@ -27,25 +27,25 @@ class UndoTrail {
     // The command that would be undone or redone, such as "crash S3"; empty if there is none.
     [[nodiscard]] std::string undo_text() const { return can_undo() ? done_.back().text : ""; }
     [[nodiscard]] std::string redo_text() const { return can_redo() ? undone_.back().text : ""; }
-    void Clear() { *this = UndoTrail(); }
+    void Clear() { *this = UndoStack(); }
 
   private:
     using History = raft::sim::History;
 
     struct UndoStep {
-        // `kAct` is an action at the end of its branch. `kBranch` created a branch, explicitly or
-        // by acting in the past.
-        enum class Kind { kAct, kBranch, kName, kBookmark, kPrune };
+        // `kAction` is an action at the end of its branch. `kBranch` created a branch, explicitly
+        // or by acting in the past.
+        enum class Kind { kAction, kBranch, kName, kBookmark, kPrune };
 
         std::string text{};
-        Kind kind = Kind::kAct;
-        raft::sim::Spot before{};      // The position before the command.
-        raft::sim::Spot after{};       // The position that redo returns to.
-        raft::sim::BranchId branch{};  // The branch affected.
+        Kind kind = Kind::kAction;
+        raft::sim::HistoryCursor before{};  // The position before the command.
+        raft::sim::HistoryCursor after{};   // The position that redo returns to.
+        raft::sim::BranchId branch{};       // The branch affected.
         std::string old_name{};
         std::string new_name{};  // For `kBookmark`, the bookmark's text.
-        std::optional<raft::sim::Spot> old_mark{};
-        std::optional<raft::sim::Spot> new_mark{};
+        std::optional<raft::sim::HistoryCursor> old_mark{};
+        std::optional<raft::sim::HistoryCursor> new_mark{};
     };
 
     // Captures what is needed to undo `command`, before it runs; nullopt if it is not undoable.
@@ -56,9 +56,9 @@ class UndoTrail {
     // If the next redo is an action at the current position, tells the history that it is undone.
     void MarkUndone(History& history) const;
     // Moves the bookmark `text` from `is` to `to`; nullopt means that it does not exist.
-    static raft::sim::Outcome PutMark(History& history, const std::string& text,
-                                      const std::optional<raft::sim::Spot>& is,
-                                      const std::optional<raft::sim::Spot>& to);
+    static raft::sim::Outcome MoveBookmark(History& history, const std::string& text,
+                                           const std::optional<raft::sim::HistoryCursor>& is,
+                                           const std::optional<raft::sim::HistoryCursor>& to);
 
     std::vector<UndoStep> done_{};
     std::vector<UndoStep> undone_{};

@@ -19,9 +19,10 @@ std::optional<raft::sim::Micros> ParseDuration(const std::string& text) {
 
 std::optional<NumberRange> ParseNumberRange(std::string_view text) {
     const std::size_t dots = text.find("..");
-    const auto first = ParseWhole<std::uint64_t>(text.substr(0, dots));
-    const auto last =
-        dots == std::string_view::npos ? first : ParseWhole<std::uint64_t>(text.substr(dots + 2));
+    const auto first = ParseExactNumber<std::uint64_t>(text.substr(0, dots));
+    const auto last = dots == std::string_view::npos
+                          ? first
+                          : ParseExactNumber<std::uint64_t>(text.substr(dots + 2));
     if (!first.has_value() || !last.has_value() || *last < *first) return std::nullopt;
     return NumberRange{*first, *last};
 }

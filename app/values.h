@@ -11,7 +11,7 @@
 
 namespace app {
 
-using raft::sim::ParseWhole;
+using raft::sim::ParseExactNumber;
 
 // Parses a duration in script syntax, such as "300ms". Returns nullopt if it is invalid.
 [[nodiscard]] std::optional<raft::sim::Micros> ParseDuration(const std::string& text);

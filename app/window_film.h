@@ -13,10 +13,10 @@ namespace app {
 
 class Session;
 
-class WindowFilm {
+class WindowRecorder {
   public:
     // Starts recording, or stops it and has the video written. The session's notice says which.
-    void Press(Session& session, const render::ToggleFilm& looks);
+    void Press(Session& session, const render::ToggleVideoRecording& looks);
     // Call once per frame. When the child process exits, reports its result as the notice.
     void Follow(Session& session);
     // Whether a child process is writing a video.

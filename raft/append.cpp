@@ -35,7 +35,7 @@ std::optional<Index> FindConflict(const Log& log, const AppendEntries& request) 
 // prevLogTerm.
 void Node::HandleAppendEntries(const Message& message, const AppendEntries& request) {
     // 1. Reply false if term < currentTerm (§5.1).
-    if (message.term < current_term_ && !Broken(Rule::kObeyNoOldLeader)) {
+    if (message.term < current_term_ && !Broken(Rule::kRejectStaleLeader)) {
         return ReplyFalse(message, request, AppendVerdict::kStaleTerm);
     }
 
@@ -79,7 +79,7 @@ void Node::HandleAppendEntries(const Message& message, const AppendEntries& requ
     const Index last_new = request.prev.index + request.entries.size();
     const Index limit = Broken(Rule::kCommitOnlyMatched) ? log_.last_index() : last_new;
     const Index commit = std::min(request.leader_commit, limit);
-    const auto reason = commit <= last_new ? CommitReason::kLeaderSaid : CommitReason::kOwnLog;
+    const auto reason = commit <= last_new ? CommitReason::kLeaderCommit : CommitReason::kOwnLog;
     if (commit > commit_index_) AdvanceCommit(commit, reason);
     EmitIfCommitUnmatched(message, request);
 
@@ -90,7 +90,7 @@ void Node::HandleAppendEntries(const Message& message, const AppendEntries& requ
 std::optional<AppendVerdict> Node::JudgeInvalidAppend(const Message& message,
                                                       const AppendEntries& request) const {
     if (leading() != nullptr) return AppendVerdict::kFromOwnTerm;
-    if (!TermsInOrder(message, request)) return AppendVerdict::kContradicts;
+    if (!TermsInOrder(message, request)) return AppendVerdict::kInvalidRequest;
     // A rejection would make the sender back off and overwrite a committed entry.
     const bool committed = request.prev.index == commit_index_ && !log_.Matches(request.prev);
     if (committed && !SkipsConsistencyCheck(request)) return AppendVerdict::kCommitted;

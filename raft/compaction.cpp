@@ -41,7 +41,7 @@ void Node::HandleInstallSnapshot(const Message& message, const InstallSnapshot& 
 
     // Not in Figure 13: drop an invalid request, and skip a chunk that is not the next one needed.
     const SnapshotVerdict verdict = JudgeChunk(message, request);
-    if (verdict == kFromOwnTerm || verdict == kContradicts) {
+    if (verdict == kFromOwnTerm || verdict == kInvalidRequest) {
         return EmitChunk(message, request, verdict, 0);
     }
     RecognizeLeader(message.from);
@@ -87,19 +87,19 @@ SnapshotVerdict Node::JudgeChunk(const Message& message, const InstallSnapshot& 
     const EntryId last = request.last_included;
     if (leading() != nullptr) return SnapshotVerdict::kFromOwnTerm;
     if (last.term == 0 || last.index == 0 || last.term > message.term) {
-        return SnapshotVerdict::kContradicts;
+        return SnapshotVerdict::kInvalidRequest;
     }
     if (last.index <= commit_index_) return SnapshotVerdict::kNotNeeded;
     // Terms never decrease along a log.
-    if (last.term < *log_.TermAt(commit_index_)) return SnapshotVerdict::kContradicts;
+    if (last.term < *log_.TermAt(commit_index_)) return SnapshotVerdict::kInvalidRequest;
     if (request.config != nullptr && request.config->voters.empty()) {
-        return SnapshotVerdict::kContradicts;
+        return SnapshotVerdict::kInvalidRequest;
     }
     const bool superseded = incoming_.has_value() && incoming_->leader == message.from &&
                             last.index < incoming_->last_included.index;
     if (superseded) return SnapshotVerdict::kOlder;
     const std::uint64_t stored = ContinuesSnapshot(message, last) ? incoming_->data.size() : 0;
-    return request.offset == stored ? SnapshotVerdict::kStored : SnapshotVerdict::kOutOfPlace;
+    return request.offset == stored ? SnapshotVerdict::kStored : SnapshotVerdict::kWrongOffset;
 }
 
 // Whether a chunk belongs to the partial snapshot in incoming_.
@@ -113,7 +113,7 @@ void Node::ReplyToChunk(const Message& message, const InstallSnapshot& request,
                         SnapshotVerdict verdict) {
     using enum SnapshotVerdict;
     InstallSnapshotReply reply;
-    reply.success = verdict != kOutOfPlace && verdict != kOlder;
+    reply.success = verdict != kWrongOffset && verdict != kOlder;
     reply.snapshot_index = request.last_included.index;
     reply.stored = ContinuesSnapshot(message, request.last_included) ? incoming_->data.size() : 0;
     reply.done = verdict == kNotNeeded;
@@ -230,7 +230,7 @@ void Node::SendChunk(Progress& progress) {
 // Sends a heartbeat, or resends the current chunk if it has gone a whole round without a reply.
 void Node::HeartbeatDuringSnapshot(Progress& progress) {
     if (!progress.chunk_sent) {
-        EmitSnapshotProgress(progress, ProgressReason::kChunkSentAgain,
+        EmitSnapshotProgress(progress, ProgressReason::kChunkResent,
                              progress.sending->last_included.index, progress.sending->data->size());
         return SendChunk(progress);
     }
@@ -242,7 +242,7 @@ void Node::HeartbeatDuringSnapshot(Progress& progress) {
 void Node::HandleInstallSnapshotReply(const Message& message, const InstallSnapshotReply& reply) {
     if (leading() == nullptr) return Ignore(message, IgnoreReason::kNotLeader);
     Progress* const progress = ProgressOf(message.from);
-    if (progress == nullptr) return Ignore(message, IgnoreReason::kStranger);
+    if (progress == nullptr) return Ignore(message, IgnoreReason::kUnknownPeer);
     RecordReply(*progress, reply.round);
 
     const ProgressReason reason = JudgeChunkReply(*progress, reply);

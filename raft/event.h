@@ -29,7 +29,7 @@ enum class Role : std::uint8_t { kFollower, kPreCandidate, kCandidate, kLeader }
 enum class RoleReason : std::uint8_t {
     kStarted,           // It started or restarted, always as a follower.
     kElectionTimeout,   // Its election timeout elapsed (§5.2).
-    kToldToCampaign,    // The user forced an election.
+    kManualCampaign,    // The user forced an election.
     kTransfer,          // It received TimeoutNow (dissertation §3.10).
     kPreVoteWon,        // A majority granted its pre-vote (dissertation §9.6).
     kPreVoteLost,       // Its pre-vote can no longer reach a majority.
@@ -101,17 +101,17 @@ struct LeaderChanged {
 };
 
 enum class TimerReason : std::uint8_t {
-    kStarted,      // The server started.
-    kLeaderHeard,  // It received an RPC from the current leader (§5.2).
-    kRunsOn,       // The same with NodeOptions::timer_runs_on: `length` is the time remaining.
-    kLeaderGone,   // The leader closed its connection.
-    kVoteGranted,  // It granted a vote (Figure 2).
-    kVoteRefused,  // Bug refusal-restarts-timer: it rejected a vote request.
-    kElection,     // It started an election (§5.2).
-    kLastTerm,     // It cannot start an election, because its term is kNumberMax.
-    kSteppedDown,  // It stepped down as leader.
-    kFixed,        // Node::FixElectionTimeout changed the length, but not the elapsed time.
-    kPreVote,      // It started a pre-vote (dissertation §9.6).
+    kStarted,       // The server started.
+    kLeaderHeard,   // It received an RPC from the current leader (§5.2).
+    kRunsOn,        // The same with NodeOptions::timer_runs_on: `length` is the time remaining.
+    kLeaderGone,    // The leader closed its connection.
+    kVoteGranted,   // It granted a vote (Figure 2).
+    kVoteRejected,  // Bug refusal-restarts-timer: it rejected a vote request.
+    kElection,      // It started an election (§5.2).
+    kLastTerm,      // It cannot start an election, because its term is kNumberMax.
+    kSteppedDown,   // It stepped down as leader.
+    kFixed,         // Node::FixElectionTimeout changed the length, but not the elapsed time.
+    kPreVote,       // It started a pre-vote (dissertation §9.6).
 };
 
 // The election timer was reset with a new length.
@@ -122,15 +122,15 @@ struct TimerRestarted {
 
 // The outcome of an AppendEntries. The steps are those of Figure 2.
 enum class AppendVerdict : std::uint8_t {
-    kAccepted,     // Success: the logs match at prevLogIndex, and steps 3 to 5 run.
-    kStaleTerm,    // Rejected in step 1: term < currentTerm.
-    kTooShort,     // Rejected in step 2: the log ends before prevLogIndex.
-    kConflict,     // Rejected in step 2: the entry at prevLogIndex has a different term.
-    kBelowCommit,  // Success up to commitIndex, with no change: prevLogIndex < commitIndex.
-    kUnchecked,    // Bug heartbeat-without-check: success although the logs do not match.
-    kCommitted,    // Dropped: prevLogTerm contradicts the entry at commitIndex.
-    kContradicts,  // Dropped: the request is malformed.
-    kFromOwnTerm,  // Dropped: the receiver is itself the leader.
+    kAccepted,        // Success: the logs match at prevLogIndex, and steps 3 to 5 run.
+    kStaleTerm,       // Rejected in step 1: term < currentTerm.
+    kTooShort,        // Rejected in step 2: the log ends before prevLogIndex.
+    kConflict,        // Rejected in step 2: the entry at prevLogIndex has a different term.
+    kBelowCommit,     // Success up to commitIndex, with no change: prevLogIndex < commitIndex.
+    kUnchecked,       // Bug heartbeat-without-check: success although the logs do not match.
+    kCommitted,       // Dropped: prevLogTerm contradicts the entry at commitIndex.
+    kInvalidRequest,  // Dropped: the request is malformed.
+    kFromOwnTerm,     // Dropped: the receiver is itself the leader.
 };
 
 // An AppendEntries was decided.
@@ -174,18 +174,18 @@ enum class ProgressReason : std::uint8_t {
     kAccepted,           // An acknowledgement updated matchIndex and nextIndex.
     kBackedOff,          // A rejection decreased nextIndex (§5.3).
     kAlreadyKnown,       // Ignored: an acknowledgement at or below matchIndex.
-    kRefusalOutOfDate,   // Ignored: a rejection that is not about nextIndex - 1.
-    kTermOver,           // Ignored: a rejection of a request from an earlier term.
+    kOutdatedRejection,  // Ignored: a rejection that is not about nextIndex - 1.
+    kOldTermRejection,   // Ignored: a rejection of a request from an earlier term.
     kAcknowledgedSince,  // Ignored: a rejection that may be older than an acknowledgement.
-    kDoubted,            // A pipelined request was rejected; see Progress::needs_resend.
+    kRejectedInFlight,   // A pipelined request was rejected; see Progress::needs_resend.
     kLost,               // The follower has lost entries that it had acknowledged.
     kBeforeLoss,         // Ignored: an acknowledgement that may be older than such a loss.
     kImplausible,        // Ignored: an acknowledgement beyond the end of the leader's log.
-    kStranger,           // Ignored: the sender is not a member.
-    kSentAgain,          // The entries after matchIndex are resent, following kDoubted.
+    kUnknownPeer,        // Ignored: the sender is not a member.
+    kResent,             // The entries after matchIndex are resent, following kRejectedInFlight.
     kNeedsSnapshot,      // The next entry is compacted, so a snapshot is sent (§7).
     kChunkStored,        // The follower has `stored` of `total` bytes.
-    kChunkSentAgain,     // A chunk went a whole round without a reply and is resent.
+    kChunkResent,        // A chunk went a whole round without a reply and is resent.
     kInstalled,          // The follower installed the snapshot, or did not need it.
     kChunkOutOfDate,     // Ignored: a reply that is not about the snapshot being sent.
     kChunkKnown,         // Ignored: a reply that reports no progress on it.
@@ -208,12 +208,12 @@ struct ProgressJudged {
 };
 
 enum class CommitReason : std::uint8_t {
-    kMajority,    // The leader's commit rule (§5.3).
-    kLeaderSaid,  // Step 5 of AppendEntries.
-    kGiven,       // Set by Node::Become.
-    kSnapshot,    // A snapshot was installed (§7).
-    kAnyTerm,     // Bug count-old-terms: the entry is from an earlier term.
-    kOwnLog,      // Bug commit-own-log: step 5 went beyond the last new entry.
+    kMajority,      // The leader's commit rule (§5.3).
+    kLeaderCommit,  // Step 5 of AppendEntries.
+    kGiven,         // Set by Node::Become.
+    kSnapshot,      // A snapshot was installed (§7).
+    kAnyTerm,       // Bug count-old-terms: the entry is from an earlier term.
+    kOwnLog,        // Bug commit-own-log: step 5 went beyond the last new entry.
 };
 
 struct CommitAdvanced {
@@ -225,11 +225,11 @@ struct CommitAdvanced {
 };
 
 enum class HoldBackReason : std::uint8_t {
-    kOlderTerm,    // The entry is from an earlier term (§5.4.2).
-    kLeaseHolder,  // `holder` has a follower lease and lacks the entry.
-    kLeftHolder,   // `holder` was removed, but its follower lease has not expired.
-    kOlderLeases,  // Leases granted by an earlier leader may not have expired.
-    kUnmatched,    // On a follower: its entries are not yet known to match the leader's (§5.3).
+    kOlderTerm,      // The entry is from an earlier term (§5.4.2).
+    kLeaseHolder,    // `holder` has a follower lease and lacks the entry.
+    kRemovedHolder,  // `holder` was removed, but its follower lease has not expired.
+    kOlderLeases,    // Leases granted by an earlier leader may not have expired.
+    kUnmatched,      // On a follower: its entries are not yet known to match the leader's (§5.3).
 };
 
 // Entries up to `index` are on a majority, but this server may not mark them committed yet.
@@ -239,8 +239,8 @@ struct CommitHeldBack {
     Term current_term = 0;
     HoldBackReason reason = HoldBackReason::kOlderTerm;
     NodeId holder{};
-    Micros for_another = 0;  // For leases: the time until the blocking lease expires.
-    Index matched = 0;       // kUnmatched: the logs are known to match up to this index.
+    Micros lease_remaining = 0;  // For leases: the time until the blocking lease expires.
+    Index matched = 0;           // kUnmatched: the logs are known to match up to this index.
 };
 
 enum class ConfigurationReason : std::uint8_t {
@@ -260,17 +260,17 @@ struct ConfigurationChanged {
 };
 
 enum class IgnoreReason : std::uint8_t {
-    kStaleTerm,    // It is from an earlier term.
-    kNotIgnored,   // Bug count-old-answers: a reply from an earlier term is processed anyway.
-    kNotLeader,    // Only a leader handles this message.
-    kNotForMe,     // It is addressed to another server, or comes from the receiver itself.
-    kImplausible,  // A number in it exceeds kNumberMax.
-    kNotMyLeader,  // A TimeoutNow or ReadIndexReply that is not from the receiver's leader.
-    kCandidate,    // A TimeoutNow, but the receiver is already a candidate.
-    kNotAVoter,    // A TimeoutNow, but the receiver is not a voter.
-    kStranger,     // The sender is not a member.
-    kUnknownRead,  // A ReadIndexReply that matches no forwarded read.
-    kNoPreVotes,   // A reply to a pre-vote that is no longer in progress.
+    kStaleTerm,     // It is from an earlier term.
+    kNotIgnored,    // Bug count-old-answers: a reply from an earlier term is processed anyway.
+    kNotLeader,     // Only a leader handles this message.
+    kMisaddressed,  // It is addressed to another server, or comes from the receiver itself.
+    kImplausible,   // A number in it exceeds kNumberMax.
+    kNotMyLeader,   // A TimeoutNow or ReadIndexReply that is not from the receiver's leader.
+    kCandidate,     // A TimeoutNow, but the receiver is already a candidate.
+    kNotAVoter,     // A TimeoutNow, but the receiver is not a voter.
+    kUnknownPeer,   // The sender is not a member.
+    kUnknownRead,   // A ReadIndexReply that matches no forwarded read.
+    kNoPreVotes,    // A reply to a pre-vote that is no longer in progress.
 };
 
 struct MessageIgnored {
@@ -297,15 +297,15 @@ struct SnapshotTaken {
 };
 
 enum class SnapshotVerdict : std::uint8_t {
-    kInstalled,    // It was the last chunk, and the snapshot is installed.
-    kStored,       // The chunk was stored.
-    kOutOfPlace,   // Rejected: wrong offset, because a chunk was lost or duplicated.
-    kOlder,        // Rejected: the leader has since started sending a newer snapshot.
-    kNotNeeded,    // Acknowledged with no change: lastIncludedIndex <= commitIndex.
-    kStaleTerm,    // Rejected: term < currentTerm.
-    kFromOwnTerm,  // Dropped: the receiver is itself the leader.
-    kContradicts,  // Dropped: the request is malformed or contradicts a committed entry.
-    kUnreadable,   // Dropped: the state machine cannot parse the data.
+    kInstalled,       // It was the last chunk, and the snapshot is installed.
+    kStored,          // The chunk was stored.
+    kWrongOffset,     // Rejected: wrong offset, because a chunk was lost or duplicated.
+    kOlder,           // Rejected: the leader has since started sending a newer snapshot.
+    kNotNeeded,       // Acknowledged with no change: lastIncludedIndex <= commitIndex.
+    kStaleTerm,       // Rejected: term < currentTerm.
+    kFromOwnTerm,     // Dropped: the receiver is itself the leader.
+    kInvalidRequest,  // Dropped: the request is malformed or contradicts a committed entry.
+    kUnreadable,      // Dropped: the state machine cannot parse the data.
 };
 
 // An InstallSnapshot was decided (Figure 13).
@@ -336,7 +336,7 @@ enum class ChangeVerdict : std::uint8_t {
     kAccepted,
     kNotLeader,
     kTransferring,  // A leadership transfer is in progress.
-    kUnderWay,      // Another change is in progress (dissertation §4.1).
+    kInProgress,    // Another change is in progress (dissertation §4.1).
     kNoOwnCommit,   // The leader has not yet committed an entry of its term.
     kAlreadyVoter,
     kAlreadyLearner,
@@ -357,14 +357,14 @@ struct ChangeJudged {
 };
 
 enum class CatchUpReason : std::uint8_t {
-    kRoundBegun,  // A round started that replicates the log up to `target`.
-    kCaughtUp,    // Done: the round took less than an election timeout.
-    kHoldsAll,    // Done: the round took longer, but the server has the whole log.
-    kTooSlow,     // The change is aborted: ten rounds were not enough, or one timed out.
+    kRoundBegun,   // A round started that replicates the log up to `target`.
+    kCaughtUp,     // Done: the round took less than an election timeout.
+    kHasWholeLog,  // Done: the round took longer, but the server has the whole log.
+    kTooSlow,      // The change is aborted: ten rounds were not enough, or one timed out.
 };
 
 // A step in catching up a new server (dissertation §4.2.1).
-struct CatchUpNoted {
+struct CatchUpEvent {
     NodeId server{};
     CatchUpReason reason = CatchUpReason::kRoundBegun;
     std::uint32_t round = 0;
@@ -375,16 +375,16 @@ struct CatchUpNoted {
 // ---- Leadership transfer (dissertation §3.10) ----
 
 enum class TransferReason : std::uint8_t {
-    kStarted,    // The leader stops accepting commands and brings the target up to date.
-    kToldToGo,   // The target has the whole log, and TimeoutNow was sent.
-    kAborted,    // The transfer did not finish within an election timeout.
-    kNotLeader,  // This and the following are reasons for rejecting the request.
-    kToItself,
+    kStarted,         // The leader stops accepting commands and brings the target up to date.
+    kTimeoutNowSent,  // The target has the whole log, and TimeoutNow was sent.
+    kAborted,         // The transfer did not finish within an election timeout.
+    kNotLeader,       // This and the following are reasons for rejecting the request.
+    kTargetIsSelf,
     kNotAVoter,
-    kUnderWay,
+    kInProgress,
 };
 
-struct TransferNoted {
+struct TransferEvent {
     NodeId target{};
     TransferReason reason = TransferReason::kStarted;
     Index match = 0;  // The target's matchIndex.
@@ -403,23 +403,23 @@ enum class ReadMode : std::uint8_t {
 };
 
 enum class ReadReason : std::uint8_t {
-    kRoundBegun,       // readIndex is recorded, and a heartbeat round starts.
-    kJoinedRound,      // readIndex is recorded, and the read is batched into the next round.
-    kWaitsForOwnTerm,  // The leader must first commit an entry of its term.
-    kConfirmed,        // A majority replied to a round that started after the read.
-    kLeaseHolds,       // The leader lease is valid (dissertation §6.4.1).
-    kNoLease,          // No valid lease: a leader falls back to ReadIndex, a follower redirects.
-    kLeaseGivenUp,     // No lease, because of a leadership transfer in this term.
-    kNoLeases,         // No lease, because NodeOptions::HasLeases() is false.
-    kFollowerHolds,    // The follower lease is valid.
-    kForwarded,        // A follower asked the leader for a readIndex.
-    kIndexLearned,     // The follower received that readIndex.
-    kOwnState,         // Bug read-own-state: served without confirming leadership.
-    kTooEarly,         // Bug read-before-commit: the leader does not wait for its first commit.
-    kNoLeader,         // Failed: no leader is known.
-    kNotLeader,        // Failed: the client is redirected to the leader.
-    kSteppedDown,      // Failed: the leader stepped down.
-    kLeaderLost,       // Failed: the follower's leader changed after it forwarded the read.
+    kRoundBegun,          // readIndex is recorded, and a heartbeat round starts.
+    kJoinedRound,         // readIndex is recorded, and the read is batched into the next round.
+    kWaitsForOwnTerm,     // The leader must first commit an entry of its term.
+    kConfirmed,           // A majority replied to a round that started after the read.
+    kLeaderLeaseValid,    // The leader lease is valid (dissertation §6.4.1).
+    kNoLease,             // No valid lease: a leader falls back to ReadIndex, a follower redirects.
+    kLeaseRevoked,        // No lease, because of a leadership transfer in this term.
+    kNoLeases,            // No lease, because NodeOptions::HasLeases() is false.
+    kFollowerLeaseValid,  // The follower lease is valid.
+    kForwarded,           // A follower asked the leader for a readIndex.
+    kIndexLearned,        // The follower received that readIndex.
+    kOwnState,            // Bug read-own-state: served without confirming leadership.
+    kTooEarly,            // Bug read-before-commit: the leader does not wait for its first commit.
+    kNoLeader,            // Failed: no leader is known.
+    kNotLeader,           // Failed: the client is redirected to the leader.
+    kSteppedDown,         // Failed: the leader stepped down.
+    kLeaderLost,          // Failed: the follower's leader changed after it forwarded the read.
 };
 
 struct ReadJudged {
@@ -444,7 +444,7 @@ using Event = std::variant<RoleChanged, TermChanged, VoteJudged, VotedForSelf, V
                            LeaderChanged, TimerRestarted, AppendJudged, LogChanged, ProgressJudged,
                            CommitAdvanced, CommitHeldBack, ConfigurationChanged, MessageIgnored,
                            ProposalJudged, SnapshotTaken, SnapshotJudged, ChangeJudged,
-                           CatchUpNoted, TransferNoted, ReadJudged, LeaseTaken>;
+                           CatchUpEvent, TransferEvent, ReadJudged, LeaseTaken>;
 static_assert(std::is_trivially_copyable_v<Event>, "events must stay cheap to copy and discard");
 
 }  // namespace raft

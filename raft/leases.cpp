@@ -32,23 +32,24 @@ std::optional<Micros> Node::LeaderLeaseLeft() const {
     }
     // A majority replied to a round that started at `start`. Each of them rejects other candidates
     // for an election timeout, on a clock that may run faster than this one.
-    const Micros start = MajorityValue(&Progress::acked_since, clock_, kLongAgo);
-    const Millionths drift = Broken(Rule::kBoundClockDrift) ? kWhole : options_.clock_drift_bound;
-    return start + options_.election_timeout_min * kWhole / drift - clock_;
+    const Micros start = MajorityValue(&Progress::acked_since, clock_, kDistantPast);
+    const PartsPerMillion drift =
+        Broken(Rule::kBoundClockDrift) ? kRatioOne : options_.clock_drift_bound;
+    return start + options_.election_timeout_min * kRatioOne / drift - clock_;
 }
 
 // Only replies to future rounds can establish a lease again.
 void Node::RevokeLeaderLease() {
     Leader& leader = leader_state();
     leader.lease_from_round = leader.round + 1;
-    for (Progress& progress : leader.progress) progress.acked_since = kLongAgo;
+    for (Progress& progress : leader.progress) progress.acked_since = kDistantPast;
 }
 
 // ---- Follower leases ----
 
 // The longest that a follower lease can last on the leader's clock, rounded up.
 Micros Node::MaxFollowerLease(const NodeOptions& options) {
-    return (options.lease * options.clock_drift_bound + kWhole - 1) / kWhole;
+    return (options.lease * options.clock_drift_bound + kRatioOne - 1) / kRatioOne;
 }
 
 // Adds a lease to the heartbeat `append` if the follower qualifies and is due for one.
@@ -97,7 +98,8 @@ Node::LeaseLimit Node::FindLeaseLimit() const {
     // The logs of these holders are unknown, so nothing can be committed.
     if (clock_ < leader.older_leases_until) {
         const bool removed = leader.removed_lease_holder != NodeId{};
-        return {commit_index_, removed ? HoldBackReason::kLeftHolder : HoldBackReason::kOlderLeases,
+        return {commit_index_,
+                removed ? HoldBackReason::kRemovedHolder : HoldBackReason::kOlderLeases,
                 leader.removed_lease_holder, leader.older_leases_until - clock_};
     }
     LeaseLimit limit{.index = log_.last_index()};

@@ -69,7 +69,7 @@ ChangeVerdict Node::JudgeChange(const MembershipChange& change) const {
     // One change at a time: only consecutive configurations have overlapping majorities.
     const bool uncommitted = configuration_index() > commit_index_;
     if (uncommitted || configuration().joint() || leader->change.has_value()) {
-        return ChangeVerdict::kUnderWay;
+        return ChangeVerdict::kInProgress;
     }
     // Otherwise an earlier leader's uncommitted change could return, with a majority disjoint from
     // this one's (Ongaro's 2015 correction to dissertation §4.1).
@@ -149,7 +149,7 @@ void Node::BeginCatchUp(const Configuration& target, bool joint,
     for (const NodeId id : servers) Insert(learning.learners, id);
     if (learning != configuration()) AppendConfiguration(std::move(learning));
     Leader& leader = leader_state();
-    leader.change = ChangeUnderWay{target, joint, {}};
+    leader.change = PendingChange{target, joint, {}};
     for (const NodeId id : servers) {
         leader.change->newcomers.push_back({id, 1, log_.last_index(), clock_, false});
         EmitCatchUp(leader.change->newcomers.back(), CatchUpReason::kRoundBegun, 0);
@@ -176,7 +176,7 @@ void Node::AdvanceCatchUp(NodeId server, Index match) {
         // If nothing was appended meanwhile, another round would be empty.
         newcomer.caught_up = quick || match >= log_.last_index();
         if (newcomer.caught_up) {
-            const auto reason = quick ? CatchUpReason::kCaughtUp : CatchUpReason::kHoldsAll;
+            const auto reason = quick ? CatchUpReason::kCaughtUp : CatchUpReason::kHasWholeLog;
             EmitCatchUp(newcomer, reason, lasted);
         } else if (newcomer.round == kRoundsMax) {
             EmitCatchUp(newcomer, CatchUpReason::kTooSlow, lasted);
@@ -190,7 +190,7 @@ void Node::AdvanceCatchUp(NodeId server, Index match) {
                                  [](const CatchUp& newcomer) { return newcomer.caught_up; });
     // One change at a time: the configuration that added the learners must be committed first.
     if (!all || configuration_index() > commit_index_) return;
-    const ChangeUnderWay change = *std::exchange(leader.change, std::nullopt);
+    const PendingChange change = *std::exchange(leader.change, std::nullopt);
     BeginVoterChange(change.target, change.joint);
 }
 

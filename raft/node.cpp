@@ -94,9 +94,9 @@ void Node::Restart(const DiskState& disk) {
     clock_ += 1;
     started_at_ = clock_;
     lease_until_ = 0;
-    leader_heard_at_ = kLongAgo;
+    leader_heard_at_ = kDistantPast;
     // A server in term 0 has never replied to a leader, so no lease depends on it.
-    restarted_at_ = current_term_ > 0 ? clock_ : kLongAgo;
+    restarted_at_ = current_term_ > 0 ? clock_ : kDistantPast;
 
     RebuildConfigurations();
     Emit(RoleChanged{before, Role::kFollower, current_term_, RoleReason::kStarted});
@@ -106,7 +106,7 @@ void Node::Restart(const DiskState& disk) {
 void Node::Become(const GivenState& given) {
     RAFT_CHECK(given.commit <= given.disk.log.last_index());
     Restart(given.disk);
-    restarted_at_ = kLongAgo;
+    restarted_at_ = kDistantPast;
     ready_.Clear();
     if (!log_.empty()) EmitLogChange(LogReason::kGiven, log_.first_index(), log_.last_index());
     if (given.role == Role::kCandidate) state_ = Candidate{{{id_}, {}}};
@@ -145,7 +145,8 @@ void Node::SetOptions(const NodeOptions& options) {
 // ---- Terms and roles ----
 
 void Node::Step(const Message& message) {
-    if (message.to != id_ || message.from == id_) return Ignore(message, IgnoreReason::kNotForMe);
+    if (message.to != id_ || message.from == id_)
+        return Ignore(message, IgnoreReason::kMisaddressed);
     if (!Plausible(message)) return Ignore(message, IgnoreReason::kImplausible);
 
     // Two extensions come before the term rule, because their purpose is to keep the term from
@@ -165,7 +166,7 @@ void Node::Step(const Message& message) {
     // A stale RPC is rejected, which tells its sender the newer term. Other stale messages are
     // dropped (§5.1).
     if (message.term < current_term_ && !ReceiverChecksTerm(message)) {
-        const bool counts = Broken(Rule::kAnswersOfThisTerm) && IsReply(TypeOf(message));
+        const bool counts = Broken(Rule::kIgnoreStaleReplies) && IsReply(TypeOf(message));
         Ignore(message, counts ? IgnoreReason::kNotIgnored : IgnoreReason::kStaleTerm);
         if (!counts) return;
     }

@@ -187,7 +187,7 @@ class Node {
     [[nodiscard]] std::optional<Micros> LeaseLeft() const;
     // Leader stickiness (§6; dissertation §4.2.3): returns why this server believes that a leader
     // is still active, or nullopt if it does not.
-    [[nodiscard]] std::optional<VoteVerdict> KeepsToLeader() const;
+    [[nodiscard]] std::optional<VoteVerdict> LeaderStickiness() const;
     // The latest time since which a majority has replied to this leader. The leader itself counts
     // as having replied just now. REQUIRES: leading().
     [[nodiscard]] Micros HeardMajorityAt() const;
@@ -265,7 +265,7 @@ class Node {
     // Sends a reply that the leader will count as a durable replica.
     template <typename Body>
     void Acknowledge(NodeId to, const Body& body) {
-        if (Broken(Rule::kAnswerAfterDisk)) return Send(to, body);
+        if (Broken(Rule::kReplyAfterPersist)) return Send(to, body);
         SendAfterPersist(to, body);
     }
 
@@ -463,10 +463,11 @@ class Node {
 
     // The local clock, and times on it.
     Micros clock_ = 0;
-    Micros started_at_ = 0;              // The latest start or restart.
-    Micros restarted_at_ = kLongAgo;     // The latest restart in a term above 0, or kLongAgo.
-    Micros leader_heard_at_ = kLongAgo;  // The latest leader contact since starting, or kLongAgo.
-    Micros lease_until_ = 0;             // Expiry of this server's follower lease, or 0.
+    Micros started_at_ = 0;               // The latest start or restart.
+    Micros restarted_at_ = kDistantPast;  // The latest restart in a term above 0, or kDistantPast.
+    Micros leader_heard_at_ =
+        kDistantPast;         // The latest leader contact since starting, or kDistantPast.
+    Micros lease_until_ = 0;  // Expiry of this server's follower lease, or 0.
     Micros shortened_leases_until_ = 0;  // Expiry of leases granted before SetOptions lowered them.
 
     // The configuration at log_.base(), then those in the log, by index. Never empty.

@@ -36,9 +36,9 @@ enum class Trust : std::uint8_t {
 
 // How the leader orders its own disk write and replication (dissertation §10.2.1).
 enum class LeaderDisk : std::uint8_t {
-    kWith,    // In parallel.
-    kFirst,   // Entries are sent only once they are durable. Heartbeats are not delayed.
-    kBlocks,  // The entries being written are sent; later AppendEntries wait for the write.
+    kParallel,  // In parallel.
+    kFirst,     // Entries are sent only once they are durable. Heartbeats are not delayed.
+    kBlocks,    // The entries being written are sent; later AppendEntries wait for the write.
 };
 
 // Durations are on the server's local clock. Where a rule says "an election timeout", it means
@@ -59,14 +59,14 @@ struct NodeOptions {
     Membership membership = Membership::kJoint;
     std::uint32_t chunk = 0;  // Snapshot bytes per InstallSnapshot; 0 is unlimited.
     Micros lease = 0;         // Length of follower leases; 0 disables them. Needs HasLeases().
-    // The assumed maximum ratio between the rates of two clocks; at least kWhole. A leader lease
+    // The assumed maximum ratio between the rates of two clocks; at least kRatioOne. A leader lease
     // lasts an election timeout divided by this ratio (dissertation §6.4.1).
-    Millionths clock_drift_bound = 1'250'000;
+    PartsPerMillion clock_drift_bound = 1'250'000;
     Rules rules{};  // The injected bugs.
 
     // Variants that imitate real systems (variants.cpp). The defaults follow the dissertation.
     Trust trust = Trust::kMinimum;
-    LeaderDisk leader_disk = LeaderDisk::kWith;
+    LeaderDisk leader_disk = LeaderDisk::kParallel;
     // Leader contact does not reset the election timer. When the timer expires, the follower starts
     // an election only if the last contact is no longer recent.
     bool timer_runs_on = false;

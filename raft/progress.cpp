@@ -27,7 +27,7 @@ void Progress::OnSent(Index last) {
     }
     RAFT_CHECK(last >= next);
     next = last + 1;
-    MakeRoom(inflight).push_back(last);
+    EnsureCapacity(inflight).push_back(last);
 }
 
 void Progress::OnAccepted(Index index) {

@@ -46,9 +46,9 @@ struct Progress {
     std::uint64_t stored = 0;                   // How many of its bytes the follower has.
     bool chunk_sent = false;                    // A chunk was sent since the last heartbeat.
 
-    Micros heard_at = 0;            // The latest reply; initially, when tracking began.
-    std::uint64_t acked_round = 0;  // The latest round that the follower has replied to.
-    Micros acked_since = kLongAgo;  // The start of the latest such round that supports a lease.
+    Micros heard_at = 0;                // The latest reply; initially, when tracking began.
+    std::uint64_t acked_round = 0;      // The latest round that the follower has replied to.
+    Micros acked_since = kDistantPast;  // The start of the latest such round that supports a lease.
 
     // The follower's clock in its latest reply; 0 if it has not replied since the last grant.
     Micros lease_since = 0;

@@ -9,14 +9,14 @@ namespace raft {
 void Node::Read(ReadMode mode, std::uint64_t read) {
     if (leading() != nullptr) return ReadAsLeader(mode, read, id_);
     if (mode == ReadMode::kFollowerLease) {
-        const Micros left = (lease_until_ == 0 ? kLongAgo : lease_until_) - clock_;
+        const Micros left = (lease_until_ == 0 ? kDistantPast : lease_until_) - clock_;
         if (left <= 0) {
             Emit(ReadJudged{.read = read, .reason = ReadReason::kNoLease, .left = left});
             return RedirectRead(read);
         }
         // During the lease, every committed entry is in this log (LimitCommitByLeases).
         const Index index = log_.last_index();
-        Emit(ReadJudged{read, ReadReason::kFollowerHolds, index, 0, {}, left});
+        Emit(ReadJudged{read, ReadReason::kFollowerLeaseValid, index, 0, {}, left});
         return FinishRead(read, id_, index);
     }
     if (!leader_.has_value() || mode == ReadMode::kLease) return RedirectRead(read);
@@ -42,9 +42,9 @@ void Node::ReadAsLeader(ReadMode mode, std::uint64_t read, NodeId from) {
     if (mode == ReadMode::kLease || mode == ReadMode::kFollowerLease) {
         const auto lease = LeaderLeaseLeft();
         const Micros left = lease.value_or(0);
-        const ReadReason reason = left > 0               ? ReadReason::kLeaseHolds
+        const ReadReason reason = left > 0               ? ReadReason::kLeaderLeaseValid
                                   : lease.has_value()    ? ReadReason::kNoLease
-                                  : options_.HasLeases() ? ReadReason::kLeaseGivenUp
+                                  : options_.HasLeases() ? ReadReason::kLeaseRevoked
                                                          : ReadReason::kNoLeases;
         EmitLeaderRead(pending, reason, left);
         if (left > 0) return FinishRead(read, from, commit_index_);

@@ -43,7 +43,7 @@ void Node::Heartbeat() {
         const bool resend = progress.needs_resend;
         if (resend) {
             progress.BecomeProbe();
-            EmitProgress(progress, ProgressReason::kSentAgain);
+            EmitProgress(progress, ProgressReason::kResent);
         }
         if (progress.state == ProgressState::kSnapshot) {
             HeartbeatDuringSnapshot(progress);
@@ -113,7 +113,8 @@ void Node::SendAppendEntries(Progress& progress, std::size_t count) {
 void Node::HandleAppendEntriesReply(const Message& message, const AppendEntriesReply& reply) {
     if (leading() == nullptr) return Ignore(message, IgnoreReason::kNotLeader);
     Progress* const progress = ProgressOf(message.from);
-    if (progress == nullptr) return Emit(ProgressJudged{message.from, ProgressReason::kStranger});
+    if (progress == nullptr)
+        return Emit(ProgressJudged{message.from, ProgressReason::kUnknownPeer});
     RecordReply(*progress, reply.round);
     // Replies can be reordered.
     progress->lease_since = std::max(progress->lease_since, reply.clock);
@@ -163,7 +164,7 @@ void Node::AfterMatch(Progress& progress) {
 void Node::HandleAppendRejection(Progress& progress, const AppendEntriesReply& reply) {
     const ProgressReason reason = JudgeRejection(progress, reply);
     if (reason == ProgressReason::kBackedOff) progress.OnRejected(NextIndexAfter(reply));
-    if (reason == ProgressReason::kDoubted) progress.needs_resend = true;
+    if (reason == ProgressReason::kRejectedInFlight) progress.needs_resend = true;
     if (reason == ProgressReason::kLost) {
         progress.Reset(std::min(NextIndexAfter(reply), reply.prev_index), leader_state().round + 1);
     }
@@ -176,7 +177,7 @@ void Node::HandleAppendRejection(Progress& progress, const AppendEntriesReply& r
 ProgressReason Node::JudgeRejection(const Progress& progress,
                                     const AppendEntriesReply& reply) const {
     // The check cannot fail at index 0, so this rejects a request from an earlier term.
-    if (reply.prev_index == 0) return ProgressReason::kTermOver;
+    if (reply.prev_index == 0) return ProgressReason::kOldTermRejection;
     if (reply.prev_index <= progress.match) {
         // Usually a delayed reply. But if the request was sent after the acknowledgement arrived,
         // the follower has lost entries from its disk.
@@ -187,8 +188,8 @@ ProgressReason Node::JudgeRejection(const Progress& progress,
     // A pipelined request was lost or overtaken. Unless matchIndex rises first, the next heartbeat
     // resends it.
     const bool pipelining = progress.state == ProgressState::kReplicate;
-    return pipelining && reply.prev_index < progress.next ? ProgressReason::kDoubted
-                                                          : ProgressReason::kRefusalOutOfDate;
+    return pipelining && reply.prev_index < progress.next ? ProgressReason::kRejectedInFlight
+                                                          : ProgressReason::kOutdatedRejection;
 }
 
 // Returns the nextIndex to try: one entry back, or with fast backoff one term back (end of §5.3).

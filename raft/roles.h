@@ -30,7 +30,9 @@ struct VoteReplies {
         return answer;
     }
     // REQUIRES: Of(voter) == Answer::kNone.
-    void Add(NodeId voter, bool grants) { MakeRoom(grants ? granted : rejected).push_back(voter); }
+    void Add(NodeId voter, bool grants) {
+        EnsureCapacity(grants ? granted : rejected).push_back(voter);
+    }
     [[nodiscard]] Tally TallyIn(const Configuration& configuration) const {
         return Count(configuration, [this](NodeId voter) { return Of(voter); });
     }
@@ -65,7 +67,7 @@ struct CatchUp {
 };
 
 // A change of voters that is waiting for its new servers to catch up.
-struct ChangeUnderWay {
+struct PendingChange {
     Configuration target{};
     bool joint = false;  // Whether it will go through joint consensus.
     std::vector<CatchUp> newcomers{};
@@ -111,7 +113,7 @@ struct Leader {
     Micros commit_again_at = 0;     // When to retry a commit that a lease blocks; 0 if none is.
 
     std::optional<Transfer> transfer{};
-    std::optional<ChangeUnderWay> change{};
+    std::optional<PendingChange> change{};
     std::vector<PendingRead> reads{};  // In order of arrival.
 
     void StartRound(Micros now) {

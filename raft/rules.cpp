@@ -12,7 +12,7 @@ namespace {
 struct RuleNames {
     const char* id;
     const char* name;
-    Words description;
+    MsgId description;
 };
 
 // NOLINTNEXTLINE(readability-function-size): a table.
@@ -27,7 +27,7 @@ RuleNames AllNamesOf(Rule rule) {
                     _("Believes that a vote needs no look at the log.")};
         case Rule::kVoteOnDisk:
             return {"G3", "forget-vote", _("Believes that votedFor need not be on disk.")};
-        case Rule::kAnswerAfterDisk:
+        case Rule::kReplyAfterPersist:
             return {"G4", "answer-before-disk",
                     _("Believes that a follower may answer before its write is done.")};
         case Rule::kTruncateOnConflict:
@@ -72,22 +72,22 @@ RuleNames AllNamesOf(Rule rule) {
             return {
                 "G18", "keep-after-conflict",
                 _("Believes in replacing the entry that conflicts, and keeping what follows it.")};
-        case Rule::kAnswersOfThisTerm:
+        case Rule::kIgnoreStaleReplies:
             return {"G19", "count-old-answers",
                     _("Believes that an answer counts, however old it is.")};
         case Rule::kLeaveWhenCommitted:
             return {"G20", "leave-at-once",
                     _("Believes that a leader that is removed must go at once.")};
-        case Rule::kOneVoteATerm:
+        case Rule::kOneVotePerTerm:
             return {"G21", "vote-for-all",
                     _("Believes that every candidate of a term can have a vote.")};
         case Rule::kLastTermFirst:
             return {"G22", "longer-log-wins",
                     _("Believes that the longer log wins, whatever the last terms.")};
-        case Rule::kRefusalKeepsTimer:
+        case Rule::kRejectionKeepsTimer:
             return {"G23", "refusal-restarts-timer",
                     _("Believes that any request for a vote restarts the election timer.")};
-        case Rule::kObeyNoOldLeader:
+        case Rule::kRejectStaleLeader:
             return {"G24", "obey-old-leader",
                     _("Believes in taking entries from a leader of an earlier term.")};
     }
@@ -112,14 +112,14 @@ const char* NameOf(Rule rule) {
     return AllNamesOf(rule).name;
 }
 
-Words BeliefOf(Rule rule) {
+MsgId BugDescription(Rule rule) {
     return AllNamesOf(rule).description;
 }
 
 bool GuardsLiveness(Rule rule) {
     return rule == Rule::kHeartbeatResetsTimer || rule == Rule::kRandomTimeouts ||
            rule == Rule::kNoopIsAnEntry || rule == Rule::kLeaveWhenCommitted ||
-           rule == Rule::kRefusalKeepsTimer;
+           rule == Rule::kRejectionKeepsTimer;
 }
 
 std::optional<Rule> RuleNamed(std::string_view word) {
@@ -131,7 +131,7 @@ std::optional<Rule> RuleNamed(std::string_view word) {
     return std::nullopt;
 }
 
-RuleKept KeptOf(Rule rule) {
+RuleStatement StatementOf(Rule rule) {
     switch (rule) {
         case Rule::kCommitOwnTermOnly:
             return {RuleGroup::kCommit,
@@ -141,7 +141,7 @@ RuleKept KeptOf(Rule rule) {
                     _("A vote goes only to a log that is not behind the voter's.")};
         case Rule::kVoteOnDisk:
             return {RuleGroup::kVotes, _("A vote is on disk before it is given.")};
-        case Rule::kAnswerAfterDisk:
+        case Rule::kReplyAfterPersist:
             return {RuleGroup::kLogs, _("A follower says yes only once its disk has the entry.")};
         case Rule::kTruncateOnConflict:
             return {RuleGroup::kLogs,
@@ -178,19 +178,19 @@ RuleKept KeptOf(Rule rule) {
                     _("A heartbeat is refused, too, where the logs do not agree.")};
         case Rule::kDropAfterConflict:
             return {RuleGroup::kLogs, _("Where an entry conflicts, all that follow it go, too.")};
-        case Rule::kAnswersOfThisTerm:
+        case Rule::kIgnoreStaleReplies:
             return {RuleGroup::kCommit, _("Answers from an earlier term do not count.")};
         case Rule::kLeaveWhenCommitted:
             return {RuleGroup::kMembers,
                     _("A removed leader stays until its removal is committed.")};
-        case Rule::kOneVoteATerm:
+        case Rule::kOneVotePerTerm:
             return {RuleGroup::kVotes, _("Each server has one vote in a term.")};
         case Rule::kLastTermFirst:
             return {RuleGroup::kVotes, _("The later last term beats the longer log.")};
-        case Rule::kRefusalKeepsTimer:
+        case Rule::kRejectionKeepsTimer:
             return {RuleGroup::kVotes,
                     _("Whoever refuses its vote goes on waiting for its own turn.")};
-        case Rule::kObeyNoOldLeader:
+        case Rule::kRejectStaleLeader:
             return {RuleGroup::kLogs, _("Nobody obeys the leader of an earlier term.")};
     }
     RAFT_CHECK(false);

@@ -17,7 +17,7 @@ enum class Rule : std::uint8_t {
     kCommitOwnTermOnly,     // G1 count-old-terms: commits earlier terms by counting replicas.
     kVoteForUpToDateLog,    // G2 vote-without-log-check: skips the up-to-date check.
     kVoteOnDisk,            // G3 forget-vote: does not persist votedFor.
-    kAnswerAfterDisk,       // G4 answer-before-disk: acknowledges before persisting.
+    kReplyAfterPersist,     // G4 answer-before-disk: acknowledges before persisting.
     kTruncateOnConflict,    // G5 always-truncate: deletes all entries after prevLogIndex.
     kHeartbeatResetsTimer,  // G6 ignore-heartbeats: leader contact does not reset the timer.
     kRandomTimeouts,        // G7 equal-timeouts: does not randomize election timeouts.
@@ -32,12 +32,12 @@ enum class Rule : std::uint8_t {
     kReadAfterOwnCommit,    // G16 read-before-commit: serves reads before its first commit.
     kCheckHeartbeats,       // G17 heartbeat-without-check: skips the consistency check.
     kDropAfterConflict,     // G18 keep-after-conflict: keeps the entries after a conflict.
-    kAnswersOfThisTerm,     // G19 count-old-answers: accepts replies from earlier terms.
+    kIgnoreStaleReplies,    // G19 count-old-answers: accepts replies from earlier terms.
     kLeaveWhenCommitted,    // G20 leave-at-once: steps down before its removal is committed.
-    kOneVoteATerm,          // G21 vote-for-all: votes more than once in a term.
+    kOneVotePerTerm,        // G21 vote-for-all: votes more than once in a term.
     kLastTermFirst,         // G22 longer-log-wins: compares logs by length alone.
-    kRefusalKeepsTimer,     // G23 refusal-restarts-timer: a rejected vote resets the timer.
-    kObeyNoOldLeader,       // G24 obey-old-leader: accepts AppendEntries from a stale term.
+    kRejectionKeepsTimer,   // G23 refusal-restarts-timer: a rejected vote resets the timer.
+    kRejectStaleLeader,     // G24 obey-old-leader: accepts AppendEntries from a stale term.
 };
 
 constexpr std::size_t kRules = 24;
@@ -66,7 +66,7 @@ class Rules {
 // Returns the bug's name, such as "count-old-terms".
 [[nodiscard]] const char* NameOf(Rule rule);
 // Returns a one-sentence, translatable description of the bug.
-[[nodiscard]] Words BeliefOf(Rule rule);
+[[nodiscard]] MsgId BugDescription(Rule rule);
 // Whether violating the rule costs liveness rather than safety.
 [[nodiscard]] bool GuardsLiveness(Rule rule);
 // Looks up a bug by identifier or name, ignoring case. Returns nullopt if there is none.
@@ -75,15 +75,15 @@ class Rules {
 enum class RuleGroup : std::uint8_t { kVotes, kLogs, kCommit, kClients, kMembers };
 
 // A rule's topic, and one sentence on what a correct server does.
-struct RuleKept {
+struct RuleStatement {
     RuleGroup group;
-    Words text;
+    MsgId text;
 };
 
-[[nodiscard]] RuleKept KeptOf(Rule rule);
+[[nodiscard]] RuleStatement StatementOf(Rule rule);
 // Returns only the sentence.
-[[nodiscard]] inline Words RightRule(Rule rule) {
-    return KeptOf(rule).text;
+[[nodiscard]] inline MsgId CorrectRuleText(Rule rule) {
+    return StatementOf(rule).text;
 }
 
 }  // namespace raft

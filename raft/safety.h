@@ -32,15 +32,15 @@ constexpr std::size_t kProperties = 6;
 // Returns the English name, such as "Election Safety".
 [[nodiscard]] const char* NameOf(Property property);
 // Returns the translatable name.
-[[nodiscard]] Words NamesOf(Property property);
+[[nodiscard]] MsgId NamesOf(Property property);
 
 // One detected violation of a property.
 struct Violation {
     Property property = Property::kElectionSafety;
-    NodeId server{};  // The server on which it was detected.
-    Phrase detail{};  // One sentence that says which servers conflict, and about what.
+    NodeId server{};         // The server on which it was detected.
+    LocalizedText detail{};  // One sentence that says which servers conflict, and about what.
     // The caller's id of the earlier event that this one conflicts with, or 0 if unknown.
-    std::uint64_t clash = 0;
+    std::uint64_t conflicting_event = 0;
 
     bool operator==(const Violation&) const = default;
 };
@@ -49,7 +49,7 @@ struct Violation {
 class SafetyMonitor {
   public:
     // Returns whether `event` can violate a property. Other events need not be passed to `Check`.
-    [[nodiscard]] static bool Cares(const Event& event);
+    [[nodiscard]] static bool IsRelevantEvent(const Event& event);
 
     // Checks the change described by `event`, which `server` has just emitted. `number` is the
     // caller's id for the event; later violations refer to it. `nodes` holds all servers in id
@@ -59,9 +59,11 @@ class SafetyMonitor {
                std::span<const Node* const> nodes);
     // Checks State Machine Safety when `server` applies an entry that is not known to be committed.
     // This happens only with `Rule::kApplyCommittedOnly` broken.
-    void CheckEarly(NodeId server, Index index, const Entry& entry, std::uint64_t number);
+    void CheckUncommittedApply(NodeId server, Index index, const Entry& entry,
+                               std::uint64_t number);
     // Records a client response that no linearization explains, as found by the caller.
-    void ReportNotLinearizable(NodeId server, Phrase detail, std::uint64_t clash);
+    void ReportNotLinearizable(NodeId server, LocalizedText detail,
+                               std::uint64_t conflicting_event);
 
     // Oldest first, without duplicates, and at most 100.
     [[nodiscard]] const std::vector<Violation>& violations() const { return violations_; }
@@ -74,27 +76,28 @@ class SafetyMonitor {
     friend class Fingerprint;
 
     // The server being checked, the caller's id of its event, and all servers.
-    struct Moment {
+    struct EventContext {
         const Node& node;
         std::uint64_t number;
         std::span<const Node* const> nodes;
     };
-    void CheckNewLeader(const Moment& moment);
+    void CheckNewLeader(const EventContext& context);
     void CheckCompleteness(const Node& leader);
-    void CheckLog(const Moment& moment, const LogChanged& change);
-    void CheckCommit(const Moment& moment, const CommitAdvanced& commit);
+    void CheckLog(const EventContext& context, const LogChanged& change);
+    void CheckCommit(const EventContext& context, const CommitAdvanced& commit);
     // Compares `entry` with the committed log, or appends it if it is the next one. Returns false
     // on a conflict or a gap.
-    bool CheckCommitted(const Moment& moment, Index index, const Entry& entry);
-    void CheckInstalled(const Moment& moment, Index index);
+    bool CheckCommitted(const EventContext& context, Index index, const Entry& entry);
+    void CheckInstalled(const EventContext& context, Index index);
     // Records a new commit up to `last` and rechecks Leader Completeness for later-term leaders.
-    void Record(const Moment& moment, Index last);
+    void Record(const EventContext& context, Index last);
     // Returns the server that first committed `index`.
     // REQUIRES: 0 < index <= committed().last_index().
     [[nodiscard]] NodeId FirstToCommit(Index index) const;
     // Returns the caller's id of the event that first committed `index`, or 0 if unknown.
-    [[nodiscard]] std::uint64_t NumberOfCommit(Index index) const;
-    void Report(Property property, NodeId server, Phrase detail, std::uint64_t clash);
+    [[nodiscard]] std::uint64_t EventOfCommit(Index index) const;
+    void Report(Property property, NodeId server, LocalizedText detail,
+                std::uint64_t conflicting_event);
 
     // The entries after the previous mark, up to `index`, were first committed in `term`.
     struct CommitMark {
@@ -107,7 +110,7 @@ class SafetyMonitor {
         std::uint64_t number = 0;
     };
     // The first server to commit up to this index did so in the caller's event `number`.
-    struct CommitNumber {
+    struct CommitEventRef {
         Index index = 0;
         std::uint64_t number = 0;
     };
@@ -117,7 +120,7 @@ class SafetyMonitor {
         NodeId server{};
     };
     // An entry that was applied before it was committed.
-    struct Early {
+    struct EarlyApply {
         NodeId server{};
         Index index = 0;
         Entry entry{};
@@ -128,9 +131,9 @@ class SafetyMonitor {
     Log committed_{};
     std::vector<CommitMark> marks_{};      // Sorted by index.
     std::vector<Committer> committers_{};  // Sorted by index. Used only in violation messages.
-    std::vector<CommitNumber> numbers_{};  // The most recent commits, sorted by index.
-    bool forgot_numbers_ = false;          // Whether older commits were dropped.
-    std::vector<Early> early_{};           // The most recent ones only.
+    std::vector<CommitEventRef> commit_events_{};  // The most recent commits, sorted by index.
+    bool dropped_commit_events_ = false;           // Whether older commits were dropped.
+    std::vector<EarlyApply> early_{};              // The most recent ones only.
     std::vector<Violation> violations_{};
 };
 

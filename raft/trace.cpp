@@ -17,7 +17,7 @@ void Node::EmitVote(const Message& message, const RequestVote& request, VoteVerd
     VoteJudged event{{message.from, message.term, request.last_entry}, verdict, ballot()};
     event.pre = request.pre;
     event.overridden = !request.pre && request.transfer && options_.check_quorum &&
-                       KeepsToLeader() == VoteVerdict::kLeaderHeard;
+                       LeaderStickiness() == VoteVerdict::kLeaderHeard;
     if (verdict == VoteVerdict::kLeaderHeard || verdict == VoteVerdict::kLeaderNamed) {
         event.ago = static_cast<std::uint32_t>(clock_ - leader_heard_at_);
     } else if (verdict == VoteVerdict::kRestarted) {
@@ -102,7 +102,7 @@ void Node::EmitCommitHeldBack(const CommitJudgement& judged, Index replicated) {
         const LeaseLimit limit = FindLeaseLimit();
         event.reason = limit.reason;
         event.holder = limit.holder;
-        event.for_another = limit.remaining;
+        event.lease_remaining = limit.remaining;
     }
     Emit(event);
 }
@@ -164,7 +164,7 @@ void Node::EmitChange(const MembershipChange& change, ChangeVerdict verdict) {
 }
 
 void Node::EmitCatchUp(const CatchUp& newcomer, CatchUpReason reason, Micros lasted) {
-    Emit(CatchUpNoted{newcomer.server, reason, newcomer.round, newcomer.target, lasted});
+    Emit(CatchUpEvent{newcomer.server, reason, newcomer.round, newcomer.target, lasted});
 }
 
 void Node::EmitConfiguration(ConfigurationReason reason) {

@@ -7,23 +7,23 @@ namespace raft {
 TransferReason Node::JudgeTransfer(NodeId target) const {
     const Leader* const leader = leading();
     if (leader == nullptr) return TransferReason::kNotLeader;
-    if (target == id_) return TransferReason::kToItself;
+    if (target == id_) return TransferReason::kTargetIsSelf;
     // A voter that is only in C_old would soon have to step down again.
     if (!Contains(configuration().voters, target)) return TransferReason::kNotAVoter;
-    if (leader->transfer.has_value()) return TransferReason::kUnderWay;
+    if (leader->transfer.has_value()) return TransferReason::kInProgress;
     return TransferReason::kStarted;
 }
 
 TransferReason Node::TransferLeadership(NodeId target) {
     const TransferReason reason = JudgeTransfer(target);
     if (reason != TransferReason::kStarted) {
-        Emit(TransferNoted{target, reason, 0, log_.last_index()});
+        Emit(TransferEvent{target, reason, 0, log_.last_index()});
         return reason;
     }
     // From here on Propose rejects commands, and LeaderLeaseLeft reports no lease.
     leader_state().transfer = Transfer{target, clock_ + options_.election_timeout_min};
     Progress& progress = *ProgressOf(target);
-    Emit(TransferNoted{target, reason, progress.match, log_.last_index()});
+    Emit(TransferEvent{target, reason, progress.match, log_.last_index()});
     SendPending(progress);
     MaybeSendTimeoutNow(progress);
     return reason;
@@ -36,7 +36,8 @@ void Node::MaybeSendTimeoutNow(const Progress& progress) {
     if (progress.match != log_.last_index()) return;
     leader.transfer->told = true;
     leader.sent_timeout_now = true;
-    Emit(TransferNoted{progress.id, TransferReason::kToldToGo, progress.match, log_.last_index()});
+    Emit(TransferEvent{progress.id, TransferReason::kTimeoutNowSent, progress.match,
+                       log_.last_index()});
     Send(progress.id, TimeoutNow{});
 }
 
@@ -46,7 +47,7 @@ void Node::AbortTransfer() {
     leader.transfer.reset();
     const Progress* const progress = ProgressOf(target);
     const Index match = progress == nullptr ? 0 : progress->match;
-    Emit(TransferNoted{target, TransferReason::kAborted, match, log_.last_index()});
+    Emit(TransferEvent{target, TransferReason::kAborted, match, log_.last_index()});
 }
 
 void Node::HandleTimeoutNow(const Message& message) {

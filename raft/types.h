@@ -35,15 +35,15 @@ constexpr Micros kMillisecond = 1000;
 constexpr Micros kSecond = 1'000'000;
 
 // A ratio in parts per million, for exact integer arithmetic: 1'500'000 is 1.5.
-using Millionths = std::int64_t;
-constexpr Millionths kWhole = 1'000'000;
+using PartsPerMillion = std::int64_t;
+constexpr PartsPerMillion kRatioOne = 1'000'000;
 
 // The largest term, index or offset accepted in a message, so that arithmetic cannot overflow. It
 // is also the limit up to which JSON represents integers exactly.
 constexpr std::uint64_t kNumberMax = std::uint64_t{1} << 53U;
 
 // A time before all others, meaning "never happened". Subtracting it from a clock cannot overflow.
-constexpr Micros kLongAgo = -(Micros{1} << 53U);
+constexpr Micros kDistantPast = -(Micros{1} << 53U);
 
 // Identifies a log entry (Log Matching, §5.3). Comparing the last entries of two logs tells which
 // is more up-to-date: the later term wins, then the higher index (§5.4.1).
@@ -60,7 +60,7 @@ static_assert(EntryId{2, 3} > EntryId{2, 2}, "in the same term the longer log wi
 // Reserves `usual` elements if `vector` has no capacity yet, and returns it. This saves short
 // simulations the reallocations at sizes 1, 2 and 4.
 template <class Vector>
-Vector& MakeRoom(Vector& vector, std::size_t usual = 8) {
+Vector& EnsureCapacity(Vector& vector, std::size_t usual = 8) {
     if (vector.capacity() == 0) vector.reserve(usual);
     return vector;
 }

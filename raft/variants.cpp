@@ -37,10 +37,10 @@ bool Node::TrustsLeaderUntilTimeout() const {
     return options_.trust == Trust::kOwnTimer && leader_.has_value() && election_timer_runs();
 }
 
-// KeepsToLeader, if it applies to this candidate.
+// LeaderStickiness, if it applies to this candidate.
 std::optional<VoteVerdict> Node::StickinessAgainst(NodeId candidate) const {
     if (options_.trust == Trust::kNever && IsVoter(candidate)) return std::nullopt;
-    return KeepsToLeader();
+    return LeaderStickiness();
 }
 
 // ---- The leader: quorum_periodic, start_entries, leader_disk ----

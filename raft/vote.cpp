@@ -16,7 +16,7 @@ VoteVerdict JudgeVote(const Ballot& ballot, const Candidacy& candidacy, const Ru
 
     // 2. Grant the vote if votedFor is null or candidateId (§5.2) ...
     const bool voted = ballot.voted_for.has_value() && *ballot.voted_for != candidacy.candidate;
-    if (voted && !rules.Broken(Rule::kOneVoteATerm)) return VoteVerdict::kAlreadyVoted;
+    if (voted && !rules.Broken(Rule::kOneVotePerTerm)) return VoteVerdict::kAlreadyVoted;
 
     //    ... and the candidate's log is at least as up-to-date as the receiver's (§5.4.1). EntryId
     //    compares the last terms first, and the lengths only if those are equal.
@@ -44,7 +44,8 @@ void Node::HandleRequestVote(const Message& message, const RequestVote& request)
     }
     // Only granting a vote resets the timer: a server that rejects may be the one that can win.
     if (granted) ResetElectionTimer(TimerReason::kVoteGranted);
-    if (!granted && Broken(Rule::kRefusalKeepsTimer)) ResetElectionTimer(TimerReason::kVoteRefused);
+    if (!granted && Broken(Rule::kRejectionKeepsTimer))
+        ResetElectionTimer(TimerReason::kVoteRejected);
     SendAfterPersist(message.from, RequestVoteReply{granted});
 }
 
@@ -67,7 +68,7 @@ std::optional<VoteVerdict> Node::JudgeDisruption(const Message& message,
     return StickinessAgainst(message.from);
 }
 
-std::optional<VoteVerdict> Node::KeepsToLeader() const {
+std::optional<VoteVerdict> Node::LeaderStickiness() const {
     if (leading() != nullptr) return VoteVerdict::kLeads;
     const auto recent = [&](Micros time) { return clock_ - time < options_.election_timeout_min; };
     // With CheckQuorum, a leader's lease may depend on this server even after leader_ is cleared.

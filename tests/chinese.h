@@ -15,8 +15,8 @@
 inline const raft::Language kChinese = raft::LanguageOf("zh").value();
 
 // What an author wrote in both languages.
-inline raft::Phrase Written(std::string english, std::string chinese) {
-    raft::Phrase phrase(std::move(english));
+inline raft::LocalizedText Written(std::string english, std::string chinese) {
+    raft::LocalizedText phrase(std::move(english));
     phrase.Write(kChinese, std::move(chinese));
     return phrase;
 }
@@ -70,7 +70,7 @@ inline bool Touches(std::string_view text) {
     return false;
 }
 
-inline void CheckChinese(const raft::Phrase& phrase) {
+inline void CheckChinese(const raft::LocalizedText& phrase) {
     const std::string english = phrase.english();
     const std::string chinese = phrase.In(kChinese);
     CAPTURE(english);

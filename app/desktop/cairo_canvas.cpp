@@ -138,8 +138,8 @@ class CairoCanvas final : public render::Canvas {
     }
     void Text(Vec2 at, std::string_view text, const render::TextStyle& style) override {
         if (text.empty()) return;
-        at.x -= MeasureText(text, style).x * render::ShareBefore(style.align);
-        const render::LineOf line = render::LineIn(style.font, serif_);
+        at.x -= MeasureText(text, style).x * render::AlignFraction(style.align);
+        const render::FontMetrics line = render::FontMetricsOf(style.font, serif_);
         const float letters = style.size / line.height;
         Ink(style.color);
         cairo_move_to(cairo_, at.x, at.y - style.size / 2 + line.ascent * letters);
@@ -164,13 +164,13 @@ class CairoCanvas final : public render::Canvas {
     // The display list has already clipped its shapes.
     void PushClip(const Rect& /*rect*/) override {}
     void PopClip() override {}
-    void BeginTurn(Vec2 around, float turns) override {
+    void BeginRotation(Vec2 around, float turns) override {
         cairo_save(cairo_);
         cairo_translate(cairo_, around.x, around.y);
         cairo_rotate(cairo_, turns * kTurn);
         cairo_translate(cairo_, -around.x, -around.y);
     }
-    void EndTurn() override { cairo_restore(cairo_); }
+    void EndRotation() override { cairo_restore(cairo_); }
 
   private:
     static constexpr const char* kSans = "fonts/Inter-Regular.ttf";
@@ -261,16 +261,16 @@ void AddDensity(std::string& png) {
     if (png.size() > kHeader) png.insert(kHeader, kChunk);
 }
 
-cairo_surface_t* SurfaceOf(const Paper& paper, std::string* file) {
+cairo_surface_t* SurfaceOf(const CairoTarget& paper, std::string* file) {
     constexpr double kDotsInPoint = 300.0 / 72;
     const double width = paper.area.width() * paper.unit;
     const double height = paper.area.height() * paper.unit;
-    if (paper.kind == PaperKind::kPng) {
+    if (paper.kind == CairoFormat::kPng) {
         return cairo_image_surface_create(CAIRO_FORMAT_ARGB32,
                                           static_cast<int>(std::ceil(width * kDotsInPoint)),
                                           static_cast<int>(std::ceil(height * kDotsInPoint)));
     }
-    if (paper.kind == PaperKind::kSvgOfPaths) {
+    if (paper.kind == CairoFormat::kSvgOfPaths) {
         return cairo_svg_surface_create_for_stream(Append, file, width, height);
     }
     cairo_surface_t* const pdf = cairo_pdf_surface_create_for_stream(Append, file, width, height);
@@ -283,13 +283,13 @@ cairo_surface_t* SurfaceOf(const Paper& paper, std::string* file) {
 
 }  // namespace
 
-std::string DrawByCairo(const Paper& paper, render::Canvas& metrics,
-                        const std::function<void(render::Canvas&)>& draw) {
+std::string RenderWithCairo(const CairoTarget& paper, render::Canvas& metrics,
+                            const std::function<void(render::Canvas&)>& draw) {
     std::string file;
     cairo_surface_t* const surface = SurfaceOf(paper, &file);
     cairo_t* const cairo = cairo_create(surface);
     double scale = paper.unit;
-    if (paper.kind == PaperKind::kPng) {
+    if (paper.kind == CairoFormat::kPng) {
         scale = cairo_image_surface_get_width(surface) / static_cast<double>(paper.area.width());
         cairo_set_source_rgb(cairo, 1, 1, 1);
         cairo_paint(cairo);
@@ -305,7 +305,7 @@ std::string DrawByCairo(const Paper& paper, render::Canvas& metrics,
             draw(canvas);
         }
         cairo_destroy(cairo);
-        if (paper.kind == PaperKind::kPng) {
+        if (paper.kind == CairoFormat::kPng) {
             cairo_surface_write_to_png_stream(surface, Append, &file);
             AddDensity(file);
         }

@@ -8,11 +8,11 @@
 
 namespace app {
 
-enum class PaperKind { kPdf, kSvgOfPaths, kPng };
+enum class CairoFormat { kPdf, kSvgOfPaths, kPng };
 
 // The format, size and metadata of the file to produce.
-struct Paper {
-    PaperKind kind = PaperKind::kPdf;
+struct CairoTarget {
+    CairoFormat kind = CairoFormat::kPdf;
     render::Rect area{};  // The region to output, in drawing units.
     double unit = 1;      // Points (1/72 inch) per drawing unit.
     bool serif = false;
@@ -23,7 +23,7 @@ struct Paper {
 
 // Calls `draw` with a Cairo canvas and returns the file's contents. Text is measured by `metrics`.
 // The output is reproducible: a PDF's date is SOURCE_DATE_EPOCH, or else 1970-01-01.
-[[nodiscard]] std::string DrawByCairo(const Paper& paper, render::Canvas& metrics,
-                                      const std::function<void(render::Canvas&)>& draw);
+[[nodiscard]] std::string RenderWithCairo(const CairoTarget& paper, render::Canvas& metrics,
+                                          const std::function<void(render::Canvas&)>& draw);
 
 }  // namespace app

@@ -43,7 +43,7 @@ double SecondsSince(WallClock::time_point begin) {
 
 // ---- Failures ----
 
-std::vector<std::string> BrokenRows(const CheckOptions& options) {
+std::vector<std::string> InjectedBugIds(const FuzzCommandOptions& options) {
     std::vector<std::string> rows;
     for (std::size_t i = 0; i < raft::kRules; ++i) {
         const auto rule = static_cast<raft::Rule>(i);
@@ -53,43 +53,43 @@ std::vector<std::string> BrokenRows(const CheckOptions& options) {
 }
 
 // Returns the command line that reproduces this seed.
-std::string CallFor(const CheckOptions& options, std::uint64_t seed) {
+std::string ReproCommand(const FuzzCommandOptions& options, std::uint64_t seed) {
     std::string call = "raftarium check --seeds " + std::to_string(seed);
     if (options.servers.has_value()) call += " --servers " + std::to_string(*options.servers);
-    for (const std::string& row : BrokenRows(options)) call += " --break " + row;
+    for (const std::string& row : InjectedBugIds(options)) call += " --break " + row;
     if (options.like != 0) call.append(" --like ").append(raft::sim::Profiles()[options.like].name);
     return call;
 }
 
 // Shrinks a failing seed and returns the failure with its script.
-Json FailureJson(const CheckOptions& options, std::uint64_t seed,
-                 const raft::sim::SwarmResult& result) {
+Json FailureJson(const FuzzCommandOptions& options, std::uint64_t seed,
+                 const raft::sim::FuzzResult& result) {
     const auto shrunk = raft::sim::Shrink(result.script, *result.failure);
     std::string detail = shrunk.failure.detail;
     std::replace(detail.begin(), detail.end(), '\n', ' ');
-    const std::string real = raft::sim::RealFaultBehind(shrunk.script);
+    const std::string real = raft::sim::KnownDeviationBehind(shrunk.script);
     if (!real.empty()) detail += " (" + real + ")";
     std::string script = "# " + shrunk.failure.name + ": " + detail +
-                         "\n# Found by: " + CallFor(options, seed) + "\n";
+                         "\n# Found by: " + ReproCommand(options, seed) + "\n";
     for (const raft::sim::Command& command : shrunk.commands) {
         script += raft::sim::Print(command) + "\n";
     }
-    const bool safety = shrunk.failure.kind == raft::sim::SwarmFailure::Kind::kSafety;
+    const bool safety = shrunk.failure.kind == raft::sim::FuzzFailure::Kind::kSafety;
     return {{"kind", "failure"},
             {"seed", seed},
             {"promise", safety ? "safety" : "liveness"},
             {"name", shrunk.failure.name},
             {"detail", detail},
-            {"broken", BrokenRows(options)},
-            {"call", CallFor(options, seed)},
+            {"broken", InjectedBugIds(options)},
+            {"call", ReproCommand(options, seed)},
             {"lines", shrunk.commands.size()},
             {"script", script}};
 }
 
 // "seed-42.raft", "G1-seed-42.raft".
-std::string FileNameOf(const CheckOptions& options, std::uint64_t seed) {
+std::string FileNameOf(const FuzzCommandOptions& options, std::uint64_t seed) {
     std::string name;
-    for (const std::string& row : BrokenRows(options)) name += row + "-";
+    for (const std::string& row : InjectedBugIds(options)) name += row + "-";
     return name + "seed-" + std::to_string(seed) + ".raft";
 }
 
@@ -97,13 +97,13 @@ std::string FileNameOf(const CheckOptions& options, std::uint64_t seed) {
 
 // Runs this worker's seeds. Sends each failure as JSON, and about every 0.1 s a line "P RUNS
 // EVENTS" with the counts since the last one.
-void RunSeeds(const CheckOptions& options, std::uint32_t jobs, WallClock::time_point begin,
-              std::uint32_t number, const Reporter& reporter) {
-    raft::sim::SwarmOptions swarm;
-    swarm.servers = options.servers;
-    swarm.broken = options.broken;
-    swarm.like = options.like;
-    swarm.scripted = false;
+void RunSeeds(const FuzzCommandOptions& options, std::uint32_t jobs, WallClock::time_point begin,
+              std::uint32_t number, const WorkerChannel& reporter) {
+    raft::sim::FuzzOptions fuzz_options;
+    fuzz_options.servers = options.servers;
+    fuzz_options.broken = options.broken;
+    fuzz_options.like = options.like;
+    fuzz_options.record_script = false;
     std::uint64_t runs = 0;
     std::uint64_t events = 0;
     WallClock::time_point told = WallClock::now();
@@ -116,7 +116,7 @@ void RunSeeds(const CheckOptions& options, std::uint32_t jobs, WallClock::time_p
     for (std::uint64_t n = number; NthSeed(options, n, seed); n += jobs) {
         if (IsOutOfTime(options, n, SecondsSince(begin))) break;
         reporter.Begin(seed);
-        const auto result = raft::sim::RunSwarm(seed, swarm);
+        const auto result = raft::sim::RunFuzzer(seed, fuzz_options);
         runs += 1;
         events += result.events;
         if (result.failure.has_value()) {
@@ -130,9 +130,9 @@ void RunSeeds(const CheckOptions& options, std::uint32_t jobs, WallClock::time_p
 
 // ---- Parent process ----
 
-class Report {
+class FuzzReport {
   public:
-    Report(const CheckOptions& options, WallClock::time_point begin)
+    FuzzReport(const FuzzCommandOptions& options, WallClock::time_point begin)
         : options_(options),
           begin_(begin),
           shows_progress_(isatty(STDERR_FILENO) == 1 && !options.json) {}
@@ -150,7 +150,7 @@ class Report {
     }
 
     // Records that a worker crashed at `seed`, such as by a failed assertion in the simulator.
-    void TakeDeath(std::uint64_t seed) {
+    void RecordWorkerCrash(std::uint64_t seed) {
         Found({{"kind", "failure"},
                {"seed", seed},
                {"promise", "safety"},
@@ -163,16 +163,16 @@ class Report {
     }
     [[nodiscard]] std::uint64_t runs() const { return runs_; }
     [[nodiscard]] std::uint64_t failures() const { return failures_; }
-    [[nodiscard]] const raft::Phrase& problem() const { return problem_; }
+    [[nodiscard]] const raft::LocalizedText& problem() const { return problem_; }
 
     void ShowProgress() const {
         if (!shows_progress_) return;
         const auto rate =
             static_cast<std::uint64_t>(static_cast<double>(runs_) / (SecondsSince(begin_) + 1e-9));
         const std::string text = translator_.Say(_("{runs} runs, {rate} a second, {found} found"),
-                                                 {{"runs", render::Grouped(runs_)},
-                                                  {"rate", render::Grouped(rate)},
-                                                  {"found", render::Grouped(failures_)}});
+                                                 {{"runs", render::GroupDigits(runs_)},
+                                                  {"rate", render::GroupDigits(rate)},
+                                                  {"found", render::GroupDigits(failures_)}});
         std::fprintf(stderr, "\r\x1b[K%s", text.c_str());
     }
     void HideProgress() const {
@@ -194,14 +194,15 @@ class Report {
                          "\n");
         }
         const std::string found =
-            failures_ == 0 ? translator_.Say(_("nothing found"))
-                           : translator_.Say(_("{n} failed"), {{"n", render::Grouped(failures_)}});
+            failures_ == 0
+                ? translator_.Say(_("nothing found"))
+                : translator_.Say(_("{n} failed"), {{"n", render::GroupDigits(failures_)}});
         std::array<char, 32> length{};
         std::snprintf(length.data(), length.size(), "%.1f s", seconds);
         const std::string text =
             translator_.Say(_("{runs} runs, {events} events, {length}: {found}"),
-                            {{"runs", render::Grouped(runs_)},
-                             {"events", render::Grouped(events_)},
+                            {{"runs", render::GroupDigits(runs_)},
+                             {"events", render::GroupDigits(events_)},
                              {"length", length.data()},
                              {"found", found}});
         const std::string before =
@@ -220,7 +221,7 @@ class Report {
         if (!options_.out.empty()) {
             const std::string path =
                 std::filesystem::path(options_.out) / FileNameOf(options_, seed);
-            const auto written = WriteWhole(path, script);
+            const auto written = WriteFileAtomically(path, script);
             if (written.ok()) shown = path;
             if (!written.ok()) problem_ = written.error();
         }
@@ -230,56 +231,57 @@ class Report {
                   "\n");
         }
         // Show the failure now. A write error is reported at exit.
-        (void)Printed();
+        (void)FlushStdout();
     }
 
-    const CheckOptions& options_;
+    const FuzzCommandOptions& options_;
     render::Translator translator_{options_.language};
     WallClock::time_point begin_;
     bool shows_progress_;
     std::uint64_t runs_ = 0;
     std::uint64_t events_ = 0;
     std::uint64_t failures_ = 0;
-    raft::Phrase problem_{};
+    raft::LocalizedText problem_{};
 };
 
 }  // namespace
 
-int RunCheck(const CheckOptions& options) {
+int RunFuzzCommand(const FuzzCommandOptions& options) {
     const WallClock::time_point begin = WallClock::now();
     if (!options.out.empty()) {
         std::error_code problem;
         std::filesystem::create_directories(options.out, problem);
         if (problem)
-            return Complain(raft::Fill(_("cannot make the folder {out}"), {{"out", options.out}}),
-                            options.language);
+            return ReportError(
+                raft::FormatText(_("cannot make the folder {out}"), {{"out", options.out}}),
+                options.language);
     }
     std::signal(SIGINT, OnInterrupt);
     std::signal(SIGTERM, OnInterrupt);
 
     const std::uint32_t cores = std::max(1U, std::thread::hardware_concurrency());
     const std::uint32_t jobs = options.jobs == 0 ? cores : options.jobs;
-    Report report(options, begin);
-    Workers workers;
-    const auto work = [&](std::uint32_t number, const Reporter& reporter) {
+    FuzzReport report(options, begin);
+    WorkerPool workers;
+    const auto work = [&](std::uint32_t number, const WorkerChannel& reporter) {
         RunSeeds(options, jobs, begin, number, reporter);
     };
     if (!workers.Start(jobs, work)) {
-        return Complain(
-            raft::Fill(_("cannot start {jobs} processes; try fewer --jobs"), {{"jobs", jobs}}),
-            options.language);
+        return ReportError(raft::FormatText(_("cannot start {jobs} processes; try fewer --jobs"),
+                                            {{"jobs", jobs}}),
+                           options.language);
     }
     while (workers.Listen([&](const std::string& line) { report.Take(line); })) {
         report.ShowProgress();
         if (interrupted != 0 || report.Enough()) workers.Stop();
     }
-    for (const std::uint64_t seed : workers.Died()) report.TakeDeath(seed);
+    for (const std::uint64_t seed : workers.CrashedSeeds()) report.RecordWorkerCrash(seed);
     report.HideProgress();
     report.Summary();
-    if (!report.problem().empty()) return Complain(report.problem(), options.language);
+    if (!report.problem().empty()) return ReportError(report.problem(), options.language);
     if (report.failures() > 0) return 1;
     // An interrupt is the usual end of a long run, but zero runs have shown nothing.
-    return report.runs() == 0 ? kInterrupted : 0;
+    return report.runs() == 0 ? kExitInterrupted : 0;
 }
 
 }  // namespace app

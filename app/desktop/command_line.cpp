@@ -31,22 +31,23 @@ namespace {
 template <class Parse>
 struct FlagValue {
     Parse parse;    // Returns nullopt for invalid text.
-    Words allowed;  // May use the placeholders {themes}, {languages} and {views}.
+    MsgId allowed;  // May use the placeholders {themes}, {languages} and {views}.
     const char* example;
 };
 
 template <class Parse>
-FlagValue(Parse, Words, const char*) -> FlagValue<Parse>;
+FlagValue(Parse, MsgId, const char*) -> FlagValue<Parse>;
 
-constexpr FlagValue kSeedValue{ParseWhole<std::uint64_t>, _("a whole number below 2^64"), "42"};
+constexpr FlagValue kSeedValue{ParseExactNumber<std::uint64_t>, _("a whole number below 2^64"),
+                               "42"};
 
 constexpr FlagValue kTimeValue{ParseDuration, _("a length of time, an hour at most"), "300ms"};
 
 constexpr FlagValue kThemeValue{render::ThemeNamed, _("one of {themes}"), "dark"};
 
-constexpr FlagValue kViewValue{render::ViewNamed, _("one of {views}"), "logs"};
+constexpr FlagValue kViewValue{render::FindViewById, _("one of {views}"), "logs"};
 
-std::vector<std::string> Parts(const std::string& text) {
+std::vector<std::string> SplitAtCommas(const std::string& text) {
     std::vector<std::string> parts;
     std::size_t from = 0;
     for (std::size_t at = 0; at != std::string::npos; from = at + 1) {
@@ -59,9 +60,10 @@ std::vector<std::string> Parts(const std::string& text) {
 // "1/50", "0.02", "10".
 std::optional<double> ParseSpeed(const std::string& text) {
     const std::size_t slash = text.find('/');
-    auto number = ParseWhole<double>(std::string_view(text).substr(0, slash));
+    auto number = ParseExactNumber<double>(std::string_view(text).substr(0, slash));
     if (number && slash != std::string::npos) {
-        const auto under = ParseWhole<std::uint32_t>(std::string_view(text).substr(slash + 1));
+        const auto under =
+            ParseExactNumber<std::uint32_t>(std::string_view(text).substr(slash + 1));
         number = under ? std::optional(*number / *under) : std::nullopt;
     }
     if (!number || !(*number >= 0.001 && *number <= 10)) return std::nullopt;
@@ -71,22 +73,22 @@ std::optional<double> ParseSpeed(const std::string& text) {
 constexpr FlagValue kSpeedValue{ParseSpeed, _("virtual seconds per second, from 1/1000 to 10"),
                                 "1/20"};
 
-std::optional<PictureSize> ParseSize(std::string_view text) {
+std::optional<ImageSize> ParseSize(std::string_view text) {
     const std::size_t cross = text.find('x');
     if (cross == std::string_view::npos) return std::nullopt;
-    const auto width = ParseWhole<int>(text.substr(0, cross));
-    const auto height = ParseWhole<int>(text.substr(cross + 1));
+    const auto width = ParseExactNumber<int>(text.substr(0, cross));
+    const auto height = ParseExactNumber<int>(text.substr(cross + 1));
     if (!width || !height || *width < 320 || *height < 240 || *width > 7680 || *height > 4320) {
         return std::nullopt;
     }
-    return PictureSize{*width, *height};
+    return ImageSize{*width, *height};
 }
 
 constexpr FlagValue kSizeValue{ParseSize, _("pixels, from 320x240 to 7680x4320"), "1600x900"};
 
 std::optional<render::Target> ParseTarget(std::string_view text) {
     if (text.size() < 2) return std::nullopt;
-    const auto number = ParseWhole<std::uint64_t>(text.substr(1));
+    const auto number = ParseExactNumber<std::uint64_t>(text.substr(1));
     if (!number || *number == 0) return std::nullopt;
     if (text[0] == '#') return render::Target{render::TargetKind::kMessage, *number, 0};
     if (text[0] != 'S' && text[0] != 's') return std::nullopt;
@@ -120,7 +122,7 @@ std::optional<PanelSwitch> ParsePanel(const std::string& text) {
          {"dock", &UiState::dock_open},
          {"inspector", &UiState::inspector_open},
          {"timeline", &UiState::timeline_open},
-         {"lost", &UiState::lost_open},
+         {"lost", &UiState::risk_open},
          {"legend", &UiState::legend_open},
          {"caption", &UiState::caption_open},
          {"everything", &UiState::story_shows_all}}};
@@ -152,14 +154,14 @@ std::string LanguageNames(const char* between) {
 }
 
 std::string ViewNames() {
-    return NamesOf(render::kViewRows, ", ", [](const render::ViewRow& view) { return view.id; });
+    return NamesOf(render::kViewSpecs, ", ", [](const render::ViewSpec& view) { return view.id; });
 }
 
 constexpr std::uint32_t kAnyCount = std::numeric_limits<std::uint32_t>::max();
 
 template <std::uint32_t least, std::uint32_t most = kAnyCount>
 std::optional<std::uint32_t> ParseCount(std::string_view text) {
-    const auto number = ParseWhole<std::uint64_t>(text);
+    const auto number = ParseExactNumber<std::uint64_t>(text);
     if (!number || *number < least || *number > most) return std::nullopt;
     return static_cast<std::uint32_t>(*number);
 }
@@ -171,7 +173,7 @@ constexpr FlagValue kPageValue{ParseCount<0>, _("the number of a text"), "5"};
 template <class One, auto parse>
 std::optional<std::vector<One>> ParseList(const std::string& text) {
     std::vector<One> all;
-    for (const std::string& part : Parts(text)) {
+    for (const std::string& part : SplitAtCommas(text)) {
         const auto one = parse(part);
         if (!one) return std::nullopt;
         all.push_back(*one);
@@ -179,20 +181,20 @@ std::optional<std::vector<One>> ParseList(const std::string& text) {
     return all;
 }
 
-constexpr FlagValue kFigureValue{&ParseList<render::ViewKind, render::ViewNamed>,
+constexpr FlagValue kFigureValue{&ParseList<render::ViewKind, render::FindViewById>,
                                  _("some of {views}"), "ring,logs"};
 
 // Rejects "bookmarks", which stands for several times.
-std::optional<Moment> ParseOneMoment(const std::string& text) {
-    return text == "bookmarks" ? std::nullopt : ParseMoment(text);
+std::optional<TimeSpec> ParseSingleTimeSpec(const std::string& text) {
+    return text == "bookmarks" ? std::nullopt : ParseTimeSpec(text);
 }
 
-constexpr Words kMoments =
+constexpr MsgId kMoments =
     _("a time in the first hour, election:2, term:3, crash:1 or bookmark:NAME");
 
-constexpr FlagValue kMomentValue{ParseOneMoment, kMoments, "300ms"};
+constexpr FlagValue kMomentValue{ParseSingleTimeSpec, kMoments, "300ms"};
 
-constexpr FlagValue kMomentsValue{&ParseList<Moment, ParseMoment>, kMoments, "300ms,1s"};
+constexpr FlagValue kMomentsValue{&ParseList<TimeSpec, ParseTimeSpec>, kMoments, "300ms,1s"};
 
 // Accepts only those screen parts that are marks inside a view.
 std::optional<raft::sim::ScreenPart> ParseMark(const std::string& text) {
@@ -211,7 +213,7 @@ constexpr FlagValue kWithoutValue{&ParseList<raft::sim::ScreenPart, ParseMark>,
 // "88.9mm", "88.9".
 std::optional<double> ParseMillimetres(std::string text) {
     if (text.ends_with("mm")) text.resize(text.size() - 2);
-    const auto width = ParseWhole<double>(text);
+    const auto width = ParseExactNumber<double>(text);
     if (!width || !(*width >= 40 && *width <= 1000)) return std::nullopt;
     return width;
 }
@@ -248,12 +250,12 @@ constexpr FlagValue kPagesValue{ParseNumberRange, _("the numbers of the first an
                                 "3..7"};
 
 // Parses "@300ms S1 crashes". Without the @ part, the caption starts at time 0.
-std::optional<FilmCaption> ParseCaption(const std::string& text) {
-    if (!text.starts_with('@')) return FilmCaption{.text = text};
+std::optional<VideoCaption> ParseCaption(const std::string& text) {
+    if (!text.starts_with('@')) return VideoCaption{.text = text};
     const std::size_t blank = std::min(text.find(' '), text.size());
-    const auto from = ParseOneMoment(text.substr(1, blank - 1));
+    const auto from = ParseSingleTimeSpec(text.substr(1, blank - 1));
     if (!from) return std::nullopt;
-    return FilmCaption{*from, text.substr(std::min(blank + 1, text.size()))};
+    return VideoCaption{*from, text.substr(std::min(blank + 1, text.size()))};
 }
 
 constexpr FlagValue kCaptionValue{ParseCaption, _("a text, and before it @ with its moment"),
@@ -263,8 +265,8 @@ constexpr FlagValue kCaptionValue{ParseCaption, _("a text, and before it @ with 
 std::optional<std::pair<std::uint64_t, std::uint64_t>> ParseShard(std::string_view text) {
     const std::size_t slash = text.find('/');
     if (slash == std::string_view::npos) return std::nullopt;
-    const auto shard = ParseWhole<std::uint64_t>(text.substr(0, slash));
-    const auto shards = ParseWhole<std::uint64_t>(text.substr(slash + 1));
+    const auto shard = ParseExactNumber<std::uint64_t>(text.substr(0, slash));
+    const auto shards = ParseExactNumber<std::uint64_t>(text.substr(slash + 1));
     if (!shard.has_value() || !shards.has_value() || *shards == 0 || *shard > *shards)
         return std::nullopt;
     return std::pair(*shard % *shards, *shards);
@@ -288,13 +290,13 @@ constexpr FlagValue kFewServersValue{ParseCount<1, raft::sim::kExploredServersMa
 
 constexpr FlagValue kMemoryValue{ParseCount<32, 1'000'000>, _("megabytes, 32 at least"), "8000"};
 
-constexpr FlagValue kLabStageValue{storm::LabStageNamed, _("elections, log, disk or snapshots"),
-                                   "log"};
+constexpr FlagValue kTestLevelValue{blackbox::ParseTestLevel,
+                                    _("elections, log, disk or snapshots"), "log"};
 
 // ---- Parsed arguments ----
 
 // The values of all flags, before they are turned into one subcommand's options.
-struct Call {
+struct ParsedArgs {
     unsigned use = 0;  // A `FlagScope`.
     std::vector<std::string> files{};
     std::string out{};
@@ -302,8 +304,8 @@ struct Call {
     std::optional<render::ThemeKind> theme{};
     std::optional<std::uint64_t> seed{};
     std::optional<double> speed{};
-    std::optional<Moment> from{};
-    std::optional<Moment> to{};
+    std::optional<TimeSpec> from{};
+    std::optional<TimeSpec> to{};
     std::optional<std::uint32_t> fps{};
     std::optional<NumberRange> seeds{};
     std::pair<std::uint64_t, std::uint64_t> shard{0, 1};
@@ -322,17 +324,17 @@ struct Call {
     RenderOptions render{};
     FigureOptions figure{};
     ExploreOptions explore{};
-    FilmOptions film{};
+    VideoOptions video{};
     ExplainOptions explain{};
-    CheckOptions check{};
+    FuzzCommandOptions fuzz{};
     std::string like = "paper";
-    StormOptions storm{};
+    TestCommandOptions blackbox{};
 
     [[nodiscard]] std::string file() const { return files.empty() ? "" : files.front(); }
     // "-" is standard output, as in other programs.
     [[nodiscard]] std::string out_file() const { return out == "-" ? "/dev/stdout" : out; }
     // JSON output is in English unless --lang is given.
-    [[nodiscard]] raft::Language spoken() const {
+    [[nodiscard]] raft::Language output_language() const {
         return language.value_or(json ? raft::Language::kEnglish : render::LanguageOfLocale());
     }
 };
@@ -343,28 +345,30 @@ struct GivenFlag {
     std::string text{};
 
     template <class Parse, class To>
-    raft::Phrase Read(const FlagValue<Parse>& value, To& to) const {
+    raft::LocalizedText Read(const FlagValue<Parse>& value, To& to) const {
         auto parsed = value.parse(text);
-        if (!parsed) return NotUnderstood(value.allowed, value.example);
+        if (!parsed) return InvalidValueError(value.allowed, value.example);
         to = std::move(*parsed);
         return {};
     }
-    raft::Phrase Keep(std::string& to) const {
+    raft::LocalizedText Store(std::string& to) const {
         to = text;
         return {};
     }
-    static raft::Phrase Keep(bool& to) {
+    static raft::LocalizedText Store(bool& to) {
         to = true;
         return {};
     }
 
-    [[nodiscard]] raft::Phrase NotUnderstood(const Words& words, const char* example) const {
+    [[nodiscard]] raft::LocalizedText InvalidValueError(const MsgId& words,
+                                                        const char* example) const {
         const std::string themes = NamesOf(render::kThemeKinds, ", ",
                                            [](render::ThemeKind theme) { return NameOf(theme); });
-        const raft::Phrase allowed = raft::Fill(words, {{"themes", raft::Phrase(themes)},
-                                                        {"languages", LanguageNames(", ")},
-                                                        {"views", raft::Phrase(ViewNames())}});
-        return raft::Fill(
+        const raft::LocalizedText allowed =
+            raft::FormatText(words, {{"themes", raft::LocalizedText(themes)},
+                                     {"languages", LanguageNames(", ")},
+                                     {"views", raft::LocalizedText(ViewNames())}});
+        return raft::FormatText(
             _("{flag} does not understand \"{text}\"; it takes {allowed}, as in {flag} {example}"),
             {{"flag", flag}, {"text", text}, {"allowed", allowed}, {"example", example}});
     }
@@ -373,194 +377,222 @@ struct GivenFlag {
 // ---- The flag table ----
 
 // Where a flag is valid. Each scope has its own list in --help.
-enum FlagUse : unsigned {
+enum FlagScope : unsigned {
     kForWindow = 1U << 0U,
     kForRun = 1U << 1U,
     kForDrive = 1U << 2U,
     kForList = 1U << 3U,
-    kForPicture = 1U << 4U,
+    kForScreenshot = 1U << 4U,
     kForFigure = 1U << 5U,
-    kForFilm = 1U << 6U,
-    kForCheck = 1U << 7U,
+    kForVideo = 1U << 6U,
+    kForFuzz = 1U << 7U,
     kForGrade = 1U << 8U,
     kForExport = 1U << 9U,
     kForLink = 1U << 10U,
     kForExperiment = 1U << 14U,
     kForExplain = 1U << 20U,
     kForExplore = 1U << 21U,
-    kForStorm = 1U << 15U,
-    kRepeats = 1U << 31U,  // It may be given more than once.
+    kForTest = 1U << 15U,
+    kRepeatable = 1U << 31U,  // It may be given more than once.
 };
 
-struct FlagRow {
+struct FlagSpec {
     const char* name;
     const char* example;  // An example value; empty: the flag takes no value.
     unsigned uses;
-    Words sentence;  // Help text; empty: the usage line covers the flag.
-    raft::Phrase (*read)(Call& call, const GivenFlag& given);
+    MsgId sentence;  // Help text; empty: the usage line covers the flag.
+    raft::LocalizedText (*read)(ParsedArgs& args, const GivenFlag& given);
 };
 
 // Reads a model checker bound. The flag has the same name as its entry in `BoundRows()`.
-raft::Phrase ReadBound(Call& call, const GivenFlag& flag) {
+raft::LocalizedText ReadBound(ParsedArgs& args, const GivenFlag& flag) {
     using raft::sim::kNoBound;
     const auto& row =
         *std::ranges::find(raft::sim::BoundRows(), std::string_view(flag.flag).substr(2),
                            [](const auto& one) { return std::string_view(one.name); });
     const bool any = flag.text == "any" && raft::sim::Bounds{}.*row.bound == kNoBound;
     const std::uint32_t most = ParseCount<0>(flag.text).value_or(kNoBound);
-    call.explore.bounds.emplace_back(row.bound, most);
+    args.explore.bounds.emplace_back(row.bound, most);
     if (any || most <= row.most) return {};
-    return raft::Fill(
+    return raft::FormatText(
         _("{flag} does not understand \"{text}\"; it takes a number from 0 to {most}"),
         {{"flag", flag.flag}, {"text", flag.text}, {"most", row.most}});
 }
 
-constexpr FlagRow kFlags[] = {
+constexpr FlagSpec kFlags[] = {
     // The window.
     {"--at", "300ms", kForWindow, _("go on to this moment at once"),
-     [](Call& call, const GivenFlag& flag) { return flag.Read(kTimeValue, call.window.at); }},
+     [](ParsedArgs& args, const GivenFlag& flag) { return flag.Read(kTimeValue, args.window.at); }},
     {"--speed", "1/20", kForWindow, _("virtual seconds per second, from 1/1000 to 10"),
-     [](Call& call, const GivenFlag& flag) { return flag.Read(kSpeedValue, call.speed); }},
+     [](ParsedArgs& args, const GivenFlag& flag) { return flag.Read(kSpeedValue, args.speed); }},
     {"--size", "1600x900", kForWindow, _("of the window"),
-     [](Call& call, const GivenFlag& flag) { return flag.Read(kSizeValue, call.window.size); }},
+     [](ParsedArgs& args, const GivenFlag& flag) {
+         return flag.Read(kSizeValue, args.window.size);
+     }},
     {"--seed", "42", kForWindow, _("of all that is random: another seed, another run"),
-     [](Call& call, const GivenFlag& flag) { return flag.Read(kSeedValue, call.seed); }},
+     [](ParsedArgs& args, const GivenFlag& flag) { return flag.Read(kSeedValue, args.seed); }},
     {"--new", "", kForWindow, _("without what you did before, which is kept"),
-     [](Call& call, const GivenFlag& flag) { return flag.Keep(call.window.fresh); }},
+     [](ParsedArgs& args, const GivenFlag& flag) { return flag.Store(args.window.fresh); }},
     {"--version", "", kForWindow, _("which Raftarium this is"),
-     [](Call& call, const GivenFlag& flag) { return flag.Keep(call.version); }},
+     [](ParsedArgs& args, const GivenFlag& flag) { return flag.Store(args.version); }},
 
     // run
     {"--json", "", kForRun,
      _("every event as one line of JSON, and nothing else, on standard output"),
-     [](Call& call, const GivenFlag& flag) { return flag.Keep(call.json); }},
+     [](ParsedArgs& args, const GivenFlag& flag) { return flag.Store(args.json); }},
     {"--all", "", kForRun,
      _("the story with every detail: timers, heartbeats, each message on its way"),
-     [](Call& call, const GivenFlag& flag) { return flag.Keep(call.all); }},
+     [](ParsedArgs& args, const GivenFlag& flag) { return flag.Store(args.all); }},
 
     // experiment
     {"--window", "", kForExperiment,
      _("its page: curves follow sliders, and a click on a point opens that run"),
-     [](Call& call, const GivenFlag& flag) { return flag.Keep(call.in_window); }},
+     [](ParsedArgs& args, const GivenFlag& flag) { return flag.Store(args.in_window); }},
     {"--out", "FILE", kForExperiment,
      _("a figure (.svg, .pdf, .png), all runs (.csv), or the first curve's worst (.raft)"),
-     [](Call& call, const GivenFlag& flag) { return flag.Keep(call.out); }},
+     [](ParsedArgs& args, const GivenFlag& flag) { return flag.Store(args.out); }},
     {"--csv", "", kForExperiment, _("print a line for each run, in place of the table"),
-     [](Call& call, const GivenFlag& flag) { return flag.Keep(call.csv); }},
+     [](ParsedArgs& args, const GivenFlag& flag) { return flag.Store(args.csv); }},
 
     // render. Figures and videos accept the screenshot flags too, unless they have their own entry.
     {"--out",
      "FILE",
-     kForPicture | kForExport,
+     kForScreenshot | kForExport,
      {},
-     [](Call& call, const GivenFlag& flag) { return flag.Keep(call.out); }},
+     [](ParsedArgs& args, const GivenFlag& flag) { return flag.Store(args.out); }},
     {"--into",
      "FOLDER",
-     kForPicture,
+     kForScreenshot,
      {},
-     [](Call& call, const GivenFlag& flag) { return flag.Keep(call.render.into); }},
-    {"--at", "300ms", kForPicture, _("the moment; without it, where the script ends"),
-     [](Call& call, const GivenFlag& flag) { return flag.Read(kMomentValue, call.render.at); }},
-    {"--size", "1600x900", kForPicture, _("of the picture, in pixels"),
-     [](Call& call, const GivenFlag& flag) { return flag.Read(kSizeValue, call.render.size); }},
-    {"--lang", "{languages}", kForPicture, _("what the picture speaks; without it, English"),
-     [](Call& call, const GivenFlag& flag) { return flag.Read(kLanguageValue, call.language); }},
-    {"--page", "5", kForPicture,
+     [](ParsedArgs& args, const GivenFlag& flag) { return flag.Store(args.render.into); }},
+    {"--at", "300ms", kForScreenshot, _("the moment; without it, where the script ends"),
+     [](ParsedArgs& args, const GivenFlag& flag) {
+         return flag.Read(kMomentValue, args.render.at);
+     }},
+    {"--size", "1600x900", kForScreenshot, _("of the picture, in pixels"),
+     [](ParsedArgs& args, const GivenFlag& flag) {
+         return flag.Read(kSizeValue, args.render.size);
+     }},
+    {"--lang", "{languages}", kForScreenshot, _("what the picture speaks; without it, English"),
+     [](ParsedArgs& args, const GivenFlag& flag) {
+         return flag.Read(kLanguageValue, args.language);
+     }},
+    {"--page", "5", kForScreenshot,
      _("the fifth text, with its question or task, as a reader meets it"),
-     [](Call& call, const GivenFlag& flag) { return flag.Read(kPageValue, call.render.page); }},
-    {"--select", "S3", kForPicture,
+     [](ParsedArgs& args, const GivenFlag& flag) {
+         return flag.Read(kPageValue, args.render.page);
+     }},
+    {"--select", "S3", kForScreenshot,
      _("what the inspector shows: a server, or a message such as '#17'"),
-     [](Call& call, const GivenFlag& flag) { return flag.Read(kTargetValue, call.render.select); }},
-    {"--view", "logs", kForPicture, _("in the dock, one of: {views}"),
-     [](Call& call, const GivenFlag& flag) { return flag.Read(kViewValue, call.render.view); }},
-    {"--stage", "terms", kForPicture, _("on the stage, in place of the ring"),
-     [](Call& call, const GivenFlag& flag) { return flag.Read(kViewValue, call.render.stage); }},
-    {"--names", "class", kForPicture, _("servers are pupils of a class"),
-     [](Call& call, const GivenFlag& flag) {
-         return flag.Read(kNamesValue, call.render.class_names);
+     [](ParsedArgs& args, const GivenFlag& flag) {
+         return flag.Read(kTargetValue, args.render.select);
      }},
-    {"--panel", "story=off", kForPicture | kRepeats,
+    {"--view", "logs", kForScreenshot, _("in the dock, one of: {views}"),
+     [](ParsedArgs& args, const GivenFlag& flag) {
+         return flag.Read(kViewValue, args.render.view);
+     }},
+    {"--stage", "terms", kForScreenshot, _("on the stage, in place of the ring"),
+     [](ParsedArgs& args, const GivenFlag& flag) {
+         return flag.Read(kViewValue, args.render.stage);
+     }},
+    {"--names", "class", kForScreenshot, _("servers are pupils of a class"),
+     [](ParsedArgs& args, const GivenFlag& flag) {
+         return flag.Read(kNamesValue, args.render.class_names);
+     }},
+    {"--panel", "story=off", kForScreenshot | kRepeatable,
      _("also dock, inspector, timeline, legend, caption=on, lost=on, everything=on"),
-     [](Call& call, const GivenFlag& flag) {
-         return flag.Read(kPanelValue, call.render.panels.emplace_back());
+     [](ParsedArgs& args, const GivenFlag& flag) {
+         return flag.Read(kPanelValue, args.render.panels.emplace_back());
      }},
-    {"--alone", "", kForPicture, _("the stage without anything around it"),
-     [](Call& call, const GivenFlag& flag) { return flag.Keep(call.render.alone); }},
+    {"--alone", "", kForScreenshot, _("the stage without anything around it"),
+     [](ParsedArgs& args, const GivenFlag& flag) { return flag.Store(args.render.alone); }},
     {"--figure", "diagram", kForFigure, _("views as above, side by side"),
-     [](Call& call, const GivenFlag& flag) { return flag.Read(kFigureValue, call.figure.views); }},
+     [](ParsedArgs& args, const GivenFlag& flag) {
+         return flag.Read(kFigureValue, args.figure.views);
+     }},
     {"--at", "300ms,1s", kForFigure,
      _("a panel with a letter for each moment; --at bookmarks: for each bookmark"),
-     [](Call& call, const GivenFlag& flag) {
-         return flag.Read(kMomentsValue, call.figure.moments);
+     [](ParsedArgs& args, const GivenFlag& flag) {
+         return flag.Read(kMomentsValue, args.figure.moments);
      }},
     {"--from", "0s", kForFigure,
      _("where the range of the diagram, the clients and the story begins"),
-     [](Call& call, const GivenFlag& flag) { return flag.Read(kMomentValue, call.from); }},
+     [](ParsedArgs& args, const GivenFlag& flag) { return flag.Read(kMomentValue, args.from); }},
     {"--to", "1s", kForFigure, _("where that range ends"),
-     [](Call& call, const GivenFlag& flag) { return flag.Read(kMomentValue, call.to); }},
+     [](ParsedArgs& args, const GivenFlag& flag) { return flag.Read(kMomentValue, args.to); }},
     {"--width", "88.9mm", kForFigure | kForExperiment,
      _("on paper; letters are eight to ten points high, whatever it is"),
-     [](Call& call, const GivenFlag& flag) { return flag.Read(kWidthValue, call.figure.width); }},
+     [](ParsedArgs& args, const GivenFlag& flag) {
+         return flag.Read(kWidthValue, args.figure.width);
+     }},
     {"--without", "commit", kForFigure,
      _("fewer marks; also progress, timers, links, votes, values"),
-     [](Call& call, const GivenFlag& flag) {
-         return flag.Read(kWithoutValue, call.figure.without);
+     [](ParsedArgs& args, const GivenFlag& flag) {
+         return flag.Read(kWithoutValue, args.figure.without);
      }},
     {"--font", "serif", kForFigure | kForExperiment,
      _("letters like those of Times; without it, sans"),
-     [](Call& call, const GivenFlag& flag) { return flag.Read(kFontValue, call.figure.serif); }},
+     [](ParsedArgs& args, const GivenFlag& flag) {
+         return flag.Read(kFontValue, args.figure.serif);
+     }},
     {"--text", "paths", kForFigure, _("letters as shapes, which look the same everywhere"),
-     [](Call& call, const GivenFlag& flag) {
-         return flag.Read(kLettersValue, call.render.text_as_paths);
+     [](ParsedArgs& args, const GivenFlag& flag) {
+         return flag.Read(kLettersValue, args.render.text_as_paths);
      }},
-    {"--from", "100ms", kForFilm, _("where it begins; without it, with the script"),
-     [](Call& call, const GivenFlag& flag) { return flag.Read(kMomentValue, call.from); }},
-    {"--to", "600ms", kForFilm, _("where it ends; without it, with the script"),
-     [](Call& call, const GivenFlag& flag) { return flag.Read(kMomentValue, call.to); }},
-    {"--length", "20s", kForFilm, _("how long it lasts; or"),
-     [](Call& call, const GivenFlag& flag) { return flag.Read(kLengthValue, call.film.length); }},
-    {"--speed", "1/20", kForFilm, _("virtual seconds per second, from 1/1000 to 10; or"),
-     [](Call& call, const GivenFlag& flag) { return flag.Read(kSpeedValue, call.speed); }},
-    {"--captions", "", kForFilm,
+    {"--from", "100ms", kForVideo, _("where it begins; without it, with the script"),
+     [](ParsedArgs& args, const GivenFlag& flag) { return flag.Read(kMomentValue, args.from); }},
+    {"--to", "600ms", kForVideo, _("where it ends; without it, with the script"),
+     [](ParsedArgs& args, const GivenFlag& flag) { return flag.Read(kMomentValue, args.to); }},
+    {"--length", "20s", kForVideo, _("how long it lasts; or"),
+     [](ParsedArgs& args, const GivenFlag& flag) {
+         return flag.Read(kLengthValue, args.video.length);
+     }},
+    {"--speed", "1/20", kForVideo, _("virtual seconds per second, from 1/1000 to 10; or"),
+     [](ParsedArgs& args, const GivenFlag& flag) { return flag.Read(kSpeedValue, args.speed); }},
+    {"--captions", "", kForVideo,
      _("each text stays until it has been read, as for a whole lesson or scenario"),
-     [](Call& call, const GivenFlag& flag) { return flag.Keep(call.film.by_texts); }},
-    {"--page", "3..7", kForFilm, _("the same, with these texts alone"),
-     [](Call& call, const GivenFlag& flag) { return flag.Read(kPagesValue, call.film.pages); }},
-    {"--title", "TEXT", kForFilm, _("above it"),
-     [](Call& call, const GivenFlag& flag) { return flag.Keep(call.film.title); }},
-    {"--caption", "TEXT", kForFilm | kRepeats,
-     _("below it, in place of the script's texts; '@crash:1 TEXT': from then on"),
-     [](Call& call, const GivenFlag& flag) {
-         return flag.Read(kCaptionValue, call.film.captions.emplace_back());
+     [](ParsedArgs& args, const GivenFlag& flag) { return flag.Store(args.video.narrated); }},
+    {"--page", "3..7", kForVideo, _("the same, with these texts alone"),
+     [](ParsedArgs& args, const GivenFlag& flag) {
+         return flag.Read(kPagesValue, args.video.pages);
      }},
-    {"--fps", "30", kForFilm, _("pictures a second; without it, 20 for GIF and WebP"),
-     [](Call& call, const GivenFlag& flag) { return flag.Read(kFpsValue, call.fps); }},
+    {"--title", "TEXT", kForVideo, _("above it"),
+     [](ParsedArgs& args, const GivenFlag& flag) { return flag.Store(args.video.title); }},
+    {"--caption", "TEXT", kForVideo | kRepeatable,
+     _("below it, in place of the script's texts; '@crash:1 TEXT': from then on"),
+     [](ParsedArgs& args, const GivenFlag& flag) {
+         return flag.Read(kCaptionValue, args.video.captions.emplace_back());
+     }},
+    {"--fps", "30", kForVideo, _("pictures a second; without it, 20 for GIF and WebP"),
+     [](ParsedArgs& args, const GivenFlag& flag) { return flag.Read(kFpsValue, args.fps); }},
 
     // export
     {"--branch", "NAME", kForExport,
      _("the way to the end of that branch; without it, to where the session stands"),
-     [](Call& call, const GivenFlag& flag) { return flag.Keep(call.branch); }},
+     [](ParsedArgs& args, const GivenFlag& flag) { return flag.Store(args.branch); }},
     {"--whole", "", kForExport, _("all branches and bookmarks"),
-     [](Call& call, const GivenFlag& flag) { return flag.Keep(call.whole); }},
+     [](ParsedArgs& args, const GivenFlag& flag) { return flag.Store(args.whole); }},
 
     // link
     {"--base", "ADDRESS", kForLink, _("where the program stands as a web page"),
-     [](Call& call, const GivenFlag& flag) { return flag.Keep(call.base); }},
+     [](ParsedArgs& args, const GivenFlag& flag) { return flag.Store(args.base); }},
 
     // explore
     {"--for", "'S3 leads'", kForExplore,
      _("in place of harm: two leaders, entry 2 lost, S1 commit 2 and S2 leader, ..."),
-     [](Call& call, const GivenFlag& flag) { return flag.Keep(call.explore.sought); }},
-    {"--break", "G2", kForExplore | kRepeats,
+     [](ParsedArgs& args, const GivenFlag& flag) { return flag.Store(args.explore.sought); }},
+    {"--break", "G2", kForExplore | kRepeatable,
      _("with a rule broken (again for more); the lowest chooses the usual bounds"),
-     [](Call& call, const GivenFlag& flag) { return flag.Keep(call.broken.emplace_back()); }},
-    {"--servers", "3", kForExplore, _("of the new cluster"),
-     [](Call& call, const GivenFlag& flag) {
-         return flag.Read(kFewServersValue, call.explore.servers);
+     [](ParsedArgs& args, const GivenFlag& flag) {
+         return flag.Store(args.broken.emplace_back());
      }},
-    {"--set", "prevote=on", kForExplore | kRepeats, _("one of its options (again for more)"),
-     [](Call& call, const GivenFlag& flag) {
-         return flag.Keep(call.explore.settings.emplace_back());
+    {"--servers", "3", kForExplore, _("of the new cluster"),
+     [](ParsedArgs& args, const GivenFlag& flag) {
+         return flag.Read(kFewServersValue, args.explore.servers);
+     }},
+    {"--set", "prevote=on", kForExplore | kRepeatable, _("one of its options (again for more)"),
+     [](ParsedArgs& args, const GivenFlag& flag) {
+         return flag.Store(args.explore.settings.emplace_back());
      }},
     {"--terms", "2", kForExplore, _("at most this many new terms in a run"), &ReadBound},
     {"--timeouts", "4", kForExplore, _("election timeouts, or any"), &ReadBound},
@@ -580,102 +612,114 @@ constexpr FlagRow kFlags[] = {
      &ReadBound},
     {"--steps", "12", kForExplore, _("of a run, or any"), &ReadBound},
     {"--memory", "2000", kForExplore, _("megabytes for states; it stops when they are used up"),
-     [](Call& call, const GivenFlag& flag) {
-         return flag.Read(kMemoryValue, call.explore.megabytes);
+     [](ParsedArgs& args, const GivenFlag& flag) {
+         return flag.Read(kMemoryValue, args.explore.megabytes);
      }},
     {"--time", "60s", kForExplore, _("stop after that long, as Ctrl+C does"),
-     [](Call& call, const GivenFlag& flag) { return flag.Read(kTimeValue, call.explore.time); }},
+     [](ParsedArgs& args, const GivenFlag& flag) {
+         return flag.Read(kTimeValue, args.explore.time);
+     }},
     {"--jobs", "4", kForExplore, _("threads; without it, as many as there are cores"),
-     [](Call& call, const GivenFlag& flag) { return flag.Read(kJobsValue, call.explore.jobs); }},
+     [](ParsedArgs& args, const GivenFlag& flag) {
+         return flag.Read(kJobsValue, args.explore.jobs);
+     }},
     {"--shard", "3/16", kForExplore, _("only the third of 16 parts of the runs"),
-     [](Call& call, const GivenFlag& flag) { return flag.Read(kShardValue, call.shard); }},
+     [](ParsedArgs& args, const GivenFlag& flag) { return flag.Read(kShardValue, args.shard); }},
     {"--json", "", kForExplore, _("the answer as one JSON object"),
-     [](Call& call, const GivenFlag& flag) { return flag.Keep(call.json); }},
+     [](ParsedArgs& args, const GivenFlag& flag) { return flag.Store(args.json); }},
     {"--out", "found.raft", kForExplore, _("write the run there, with its sentences"),
-     [](Call& call, const GivenFlag& flag) { return flag.Keep(call.out); }},
+     [](ParsedArgs& args, const GivenFlag& flag) { return flag.Store(args.out); }},
 
     // test
-    {"--stage", "log", kForStorm, _("this stage alone"),
-     [](Call& call, const GivenFlag& flag) { return flag.Read(kLabStageValue, call.storm.stage); }},
-    {"--replay", "FILE", kForStorm, _("the steps of a storm that has failed, once more"),
-     [](Call& call, const GivenFlag& flag) { return flag.Keep(call.storm.replay); }},
-    {"--servers", "5", kForStorm, _("clusters of this many; without it, of 3 or 5"),
-     [](Call& call, const GivenFlag& flag) {
-         return flag.Read(kServersValue, call.check.servers);
+    {"--stage", "log", kForTest, _("this stage alone"),
+     [](ParsedArgs& args, const GivenFlag& flag) {
+         return flag.Read(kTestLevelValue, args.blackbox.stage);
      }},
-    {"--out", "FOLDER", kForStorm, _("where the file of a failure goes; without it, here"),
-     [](Call& call, const GivenFlag& flag) { return flag.Keep(call.out); }},
+    {"--replay", "FILE", kForTest, _("the steps of a storm that has failed, once more"),
+     [](ParsedArgs& args, const GivenFlag& flag) { return flag.Store(args.blackbox.replay); }},
+    {"--servers", "5", kForTest, _("clusters of this many; without it, of 3 or 5"),
+     [](ParsedArgs& args, const GivenFlag& flag) {
+         return flag.Read(kServersValue, args.fuzz.servers);
+     }},
+    {"--out", "FOLDER", kForTest, _("where the file of a failure goes; without it, here"),
+     [](ParsedArgs& args, const GivenFlag& flag) { return flag.Store(args.out); }},
 
     // fuzz
-    {"--seeds", "1..10000", kForCheck | kForStorm, _("which seeds; one number is one seed"),
-     [](Call& call, const GivenFlag& flag) { return flag.Read(kSeedsValue, call.seeds); }},
-    {"--time", "60s", kForCheck | kForStorm,
+    {"--seeds", "1..10000", kForFuzz | kForTest, _("which seeds; one number is one seed"),
+     [](ParsedArgs& args, const GivenFlag& flag) { return flag.Read(kSeedsValue, args.seeds); }},
+    {"--time", "60s", kForFuzz | kForTest,
      _("stop after that long; without --seeds there is no last seed then"),
-     [](Call& call, const GivenFlag& flag) { return flag.Read(kTimeValue, call.check.time); }},
-    {"--jobs", "4", kForCheck | kForStorm,
+     [](ParsedArgs& args, const GivenFlag& flag) { return flag.Read(kTimeValue, args.fuzz.time); }},
+    {"--jobs", "4", kForFuzz | kForTest,
      _("processes at once; without it, as many as there are cores"),
-     [](Call& call, const GivenFlag& flag) { return flag.Read(kJobsValue, call.check.jobs); }},
-    {"--shard", "3/16", kForCheck | kForStorm | kForExperiment,
+     [](ParsedArgs& args, const GivenFlag& flag) { return flag.Read(kJobsValue, args.fuzz.jobs); }},
+    {"--shard", "3/16", kForFuzz | kForTest | kForExperiment,
      _("only the third of 16 parts: seeds that leave rest 3 modulo 16"),
-     [](Call& call, const GivenFlag& flag) { return flag.Read(kShardValue, call.shard); }},
-    {"--servers", "5", kForCheck,
+     [](ParsedArgs& args, const GivenFlag& flag) { return flag.Read(kShardValue, args.shard); }},
+    {"--servers", "5", kForFuzz,
      _("clusters of this many; without it, of 1 to 7, with learners and spare servers"),
-     [](Call& call, const GivenFlag& flag) {
-         return flag.Read(kServersValue, call.check.servers);
+     [](ParsedArgs& args, const GivenFlag& flag) {
+         return flag.Read(kServersValue, args.fuzz.servers);
      }},
-    {"--break", "G1", kForCheck | kRepeats,
+    {"--break", "G1", kForFuzz | kRepeatable,
      _("with a rule broken (again for more); also by name: --break count-old-terms"),
-     [](Call& call, const GivenFlag& flag) { return flag.Keep(call.broken.emplace_back()); }},
-    {"--like", "nomad", kForCheck, _("clusters like this real system, at its pace"),
-     [](Call& call, const GivenFlag& flag) { return flag.Keep(call.like); }},
-    {"--failures", "1", kForCheck | kForStorm,
-     _("stop after this many failures; 0 goes on to the end"),
-     [](Call& call, const GivenFlag& flag) {
-         return flag.Read(kFailuresValue, call.check.failures_max);
+     [](ParsedArgs& args, const GivenFlag& flag) {
+         return flag.Store(args.broken.emplace_back());
      }},
-    {"--json", "", kForCheck | kForStorm, _("one JSON object a line: each failure, then a summary"),
-     [](Call& call, const GivenFlag& flag) { return flag.Keep(call.json); }},
-    {"--out", "FOLDER", kForCheck, _("write each failure's script there, instead of printing it"),
-     [](Call& call, const GivenFlag& flag) { return flag.Keep(call.out); }},
+    {"--like", "nomad", kForFuzz, _("clusters like this real system, at its pace"),
+     [](ParsedArgs& args, const GivenFlag& flag) { return flag.Store(args.like); }},
+    {"--failures", "1", kForFuzz | kForTest,
+     _("stop after this many failures; 0 goes on to the end"),
+     [](ParsedArgs& args, const GivenFlag& flag) {
+         return flag.Read(kFailuresValue, args.fuzz.failures_max);
+     }},
+    {"--json", "", kForFuzz | kForTest, _("one JSON object a line: each failure, then a summary"),
+     [](ParsedArgs& args, const GivenFlag& flag) { return flag.Store(args.json); }},
+    {"--out", "FOLDER", kForFuzz, _("write each failure's script there, instead of printing it"),
+     [](ParsedArgs& args, const GivenFlag& flag) { return flag.Store(args.out); }},
 
     // grade
     {"--out", "class.csv", kForGrade,
      _("for a spreadsheet, with a column for each question and each task; or class.json"),
-     [](Call& call, const GivenFlag& flag) { return flag.Keep(call.out); }},
+     [](ParsedArgs& args, const GivenFlag& flag) { return flag.Store(args.out); }},
     {"--csv", "", kForGrade, _("the same, printed"),
-     [](Call& call, const GivenFlag& flag) { return flag.Keep(call.csv); }},
+     [](ParsedArgs& args, const GivenFlag& flag) { return flag.Store(args.csv); }},
 
     // explain
     {"--terms", "5..9", kForExplain,
      _("only the elections of these terms, and what happened around them"),
-     [](Call& call, const GivenFlag& flag) { return flag.Read(kTermsValue, call.explain.terms); }},
+     [](ParsedArgs& args, const GivenFlag& flag) {
+         return flag.Read(kTermsValue, args.explain.terms);
+     }},
     {"--out", "night.raft", kForExplain, _("write the recording, for the window and for render"),
-     [](Call& call, const GivenFlag& flag) { return flag.Keep(call.out); }},
+     [](ParsedArgs& args, const GivenFlag& flag) { return flag.Store(args.out); }},
     {"--as-script", "", kForExplain,
      _("instead, the same faults done to a simulated cluster like that one"),
-     [](Call& call, const GivenFlag& flag) { return flag.Keep(call.explain.as_script); }},
+     [](ParsedArgs& args, const GivenFlag& flag) { return flag.Store(args.explain.as_script); }},
     {"--json", "", kForExplain, _("as one object, for programs"),
-     [](Call& call, const GivenFlag& flag) { return flag.Keep(call.json); }},
+     [](ParsedArgs& args, const GivenFlag& flag) { return flag.Store(args.json); }},
 
     // Shared by several subcommands.
     {"--json", "", kForGrade | kForList, _("as an array, for programs"),
-     [](Call& call, const GivenFlag& flag) { return flag.Keep(call.json); }},
-    {"--seed", "42", kForRun | kForPicture, _("instead of the script's own seed"),
-     [](Call& call, const GivenFlag& flag) { return flag.Read(kSeedValue, call.seed); }},
-    {"--good-part", "", kForRun | kForPicture,
+     [](ParsedArgs& args, const GivenFlag& flag) { return flag.Store(args.json); }},
+    {"--seed", "42", kForRun | kForScreenshot, _("instead of the script's own seed"),
+     [](ParsedArgs& args, const GivenFlag& flag) { return flag.Read(kSeedValue, args.seed); }},
+    {"--good-part", "", kForRun | kForScreenshot,
      _("of a file that is damaged, what stands before the damage"),
-     [](Call& call, const GivenFlag& flag) { return flag.Keep(call.good_part); }},
-    {"--theme", "light|dark|projector", kForWindow | kForPicture, _("its colours"),
-     [](Call& call, const GivenFlag& flag) { return flag.Read(kThemeValue, call.theme); }},
+     [](ParsedArgs& args, const GivenFlag& flag) { return flag.Store(args.good_part); }},
+    {"--theme", "light|dark|projector", kForWindow | kForScreenshot, _("its colours"),
+     [](ParsedArgs& args, const GivenFlag& flag) { return flag.Read(kThemeValue, args.theme); }},
     {"--lang", "{languages}",
-     kForWindow | kForRun | kForList | kForCheck | kForStorm | kForExplore | kForGrade |
-         kForExport | kForLink | kForExplain | kForExperiment,
+     kForWindow | kForRun | kForList | kForFuzz | kForTest | kForExplore | kForGrade | kForExport |
+         kForLink | kForExplain | kForExperiment,
      _("what it speaks; without it, as the system does"),
-     [](Call& call, const GivenFlag& flag) { return flag.Read(kLanguageValue, call.language); }},
+     [](ParsedArgs& args, const GivenFlag& flag) {
+         return flag.Read(kLanguageValue, args.language);
+     }},
 };
 
-const FlagRow* FindFlag(std::string_view name, unsigned uses) {
-    for (const FlagRow& row : kFlags) {
+const FlagSpec* FindFlag(std::string_view name, unsigned uses) {
+    for (const FlagSpec& row : kFlags) {
         if (row.name == name && (row.uses & uses) != 0) return &row;
     }
     return nullptr;
@@ -683,42 +727,42 @@ const FlagRow* FindFlag(std::string_view name, unsigned uses) {
 
 // ---- Validating the flags of each subcommand ----
 
-Result<Options> WindowOptionsOf(const Call& call) {
-    if (call.version) return Options(PrintOptions{"Raftarium " RAFTARIUM_VERSION "\n"});
-    WindowOptions options = call.window;
-    options.file = call.file();
-    options.theme = call.theme;
-    options.language = call.language;
-    options.speed = call.speed;
-    options.seed = call.seed;
+Result<Options> WindowOptionsOf(const ParsedArgs& args) {
+    if (args.version) return Options(PrintOptions{"Raftarium " RAFTARIUM_VERSION "\n"});
+    WindowOptions options = args.window;
+    options.file = args.file();
+    options.theme = args.theme;
+    options.language = args.language;
+    options.speed = args.speed;
+    options.seed = args.seed;
     if (IsLink(options.file)) {
-        auto link = ReadLink(options.file);
+        auto link = ParseLink(options.file);
         if (!link.ok()) return Error{link.error()};
         options.link = std::move(link.value());
     }
     return Options(options);
 }
 
-Result<Options> RunOptionsOf(const Call& call) {
-    if (call.file().empty()) return Error{_("run needs a script: raftarium run FILE")};
-    return Options(
-        RunOptions{call.file(), call.json, call.all, call.good_part, call.spoken(), call.seed});
+Result<Options> RunOptionsOf(const ParsedArgs& args) {
+    if (args.file().empty()) return Error{_("run needs a script: raftarium run FILE")};
+    return Options(RunOptions{args.file(), args.json, args.all, args.good_part,
+                              args.output_language(), args.seed});
 }
 
-Result<Options> DriveOptionsOf(const Call& /*call*/) {
+Result<Options> DriveOptionsOf(const ParsedArgs& /*call*/) {
     return Options(DriveOptions{});
 }
 
-Result<Options> ListOptionsOf(const Call& call) {
-    return Options(ListOptions{call.json, call.spoken()});
+Result<Options> ListOptionsOf(const ParsedArgs& args) {
+    return Options(ListOptions{args.json, args.output_language()});
 }
 
 // Returns the video format for the file extension; nullopt if it is not a video.
-std::optional<FilmFormat> FormatOf(std::string_view path) {
-    if (path.ends_with(".gif")) return FilmFormat::kGif;
-    if (path.ends_with(".webp")) return FilmFormat::kWebp;
-    if (path.ends_with(".mp4")) return FilmFormat::kMp4;
-    if (path.ends_with(".webm")) return FilmFormat::kWebm;
+std::optional<VideoFormat> FormatOf(std::string_view path) {
+    if (path.ends_with(".gif")) return VideoFormat::kGif;
+    if (path.ends_with(".webp")) return VideoFormat::kWebp;
+    if (path.ends_with(".mp4")) return VideoFormat::kMp4;
+    if (path.ends_with(".webm")) return VideoFormat::kWebm;
     return std::nullopt;
 }
 
@@ -726,184 +770,189 @@ bool IsVector(std::string_view path) {
     return path.ends_with(".svg") || path.ends_with(".pdf");
 }
 
-Result<FilmOptions> FilmOptionsOf(const Call& call, FilmFormat format) {
-    const bool animation = format == FilmFormat::kGif || format == FilmFormat::kWebp;
-    const std::uint32_t fps_max = format == FilmFormat::kGif ? 50 : 60;
-    FilmOptions film = call.film;
-    film.format = format;
-    film.from = call.from;
-    film.to = call.to;
-    film.fps = call.fps.value_or(animation ? 20 : 30);
-    if (call.speed) film.speed = render::SpeedFrom(*call.speed);
-    film.by_texts = film.by_texts || film.pages;
-    if (film.fps < 1 || film.fps > fps_max) {
-        return Error{raft::Fill(_("--fps {fps}: such a film has 1 to {most} pictures a second"),
-                                {{"fps", film.fps}, {"most", fps_max}})};
-    }
-    const char* const one = film.pages      ? "--page"
-                            : film.by_texts ? "--captions"
-                            : call.speed    ? "--speed"
-                                            : nullptr;
-    const char* const other = film.length              ? "--length"
-                              : !film.by_texts         ? nullptr
-                              : call.speed             ? "--speed"
-                              : !film.captions.empty() ? "--caption"
-                                                       : nullptr;
-    if (one != nullptr && other != nullptr) {
+Result<VideoOptions> VideoOptionsOf(const ParsedArgs& args, VideoFormat format) {
+    const bool animation = format == VideoFormat::kGif || format == VideoFormat::kWebp;
+    const std::uint32_t fps_max = format == VideoFormat::kGif ? 50 : 60;
+    VideoOptions video = args.video;
+    video.format = format;
+    video.from = args.from;
+    video.to = args.to;
+    video.fps = args.fps.value_or(animation ? 20 : 30);
+    if (args.speed) video.speed = render::SpeedFrom(*args.speed);
+    video.narrated = video.narrated || video.pages;
+    if (video.fps < 1 || video.fps > fps_max) {
         return Error{
-            raft::Fill(_("{one} and {other} each say how the film goes on; give one of the two"),
-                       {{"one", one}, {"other", other}})};
+            raft::FormatText(_("--fps {fps}: such a film has 1 to {most} pictures a second"),
+                             {{"fps", video.fps}, {"most", fps_max}})};
     }
-    return film;
+    const char* const one = video.pages      ? "--page"
+                            : video.narrated ? "--captions"
+                            : args.speed     ? "--speed"
+                                             : nullptr;
+    const char* const other = video.length              ? "--length"
+                              : !video.narrated         ? nullptr
+                              : args.speed              ? "--speed"
+                              : !video.captions.empty() ? "--caption"
+                                                        : nullptr;
+    if (one != nullptr && other != nullptr) {
+        return Error{raft::FormatText(
+            _("{one} and {other} each say how the film goes on; give one of the two"),
+            {{"one", one}, {"other", other}})};
+    }
+    return video;
 }
 
-Result<Options> RenderOptionsOf(const Call& call) {
-    if (call.file().empty()) {
+Result<Options> RenderOptionsOf(const ParsedArgs& args) {
+    if (args.file().empty()) {
         return Error{_("render needs a script: raftarium render FILE -o OUT.png")};
     }
-    RenderOptions options = call.render;
-    options.file = call.file();
-    options.out = call.out;
-    options.good_part = call.good_part;
-    options.language = call.spoken();
-    if (call.out.empty()) return Options(options);
+    RenderOptions options = args.render;
+    options.file = args.file();
+    options.out = args.out;
+    options.good_part = args.good_part;
+    options.language = args.output_language();
+    if (args.out.empty()) return Options(options);
     // A link supplies defaults for flags that were not given. An invalid link is rejected later.
-    const auto read = ReadLink(options.file);
+    const auto read = ParseLink(options.file);
     const Link link = IsLink(options.file) && read.ok() ? read.value() : Link();
-    options.language = call.language.value_or(link.language.value_or(raft::Language::kEnglish));
-    options.theme = call.theme.value_or(link.theme.value_or(options.theme));
+    options.language = args.language.value_or(link.language.value_or(raft::Language::kEnglish));
+    options.theme = args.theme.value_or(link.theme.value_or(options.theme));
     if (!options.stage) options.stage = link.stage;
-    const bool to_text = link.page > 0 && link.page != kLinkEnd && !link.NamesMoment();
-    if (to_text && !options.page && !options.at && !FormatOf(call.out)) {
+    const bool to_text = link.page > 0 && link.page != kLinkLastPage && !link.NamesMoment();
+    if (to_text && !options.page && !options.at && !FormatOf(args.out)) {
         options.page = static_cast<std::uint32_t>(link.page);
     }
-    options.seed = call.seed;
+    options.seed = args.seed;
     // Times named by events can be compared only after the run.
-    const bool by_clock = call.from && call.to && call.from->by_clock() && call.to->by_clock();
-    if (by_clock && call.to->offset <= call.from->offset) {
+    const bool is_absolute =
+        args.from && args.to && args.from->is_absolute() && args.to->is_absolute();
+    if (is_absolute && args.to->offset <= args.from->offset) {
         return Error{_("--to has to be later than --from")};
     }
-    if (const auto format = FormatOf(call.out)) {
-        const auto film = FilmOptionsOf(call, *format);
-        if (!film.ok()) return Error{film.error()};
-        options.film = film.value();
-    } else if (call.use == kForFigure) {
-        FigureOptions& figure = options.figure.emplace(call.figure);
-        figure.from = call.from;
-        figure.to = call.to;
+    if (const auto format = FormatOf(args.out)) {
+        const auto video = VideoOptionsOf(args, *format);
+        if (!video.ok()) return Error{video.error()};
+        options.video = video.value();
+    } else if (args.use == kForFigure) {
+        FigureOptions& figure = options.figure.emplace(args.figure);
+        figure.from = args.from;
+        figure.to = args.to;
         // By default, the views and the alt text show the end of the range.
         if (figure.moments.empty() && figure.to) figure.moments = {*figure.to};
     }
     return Options(options);
 }
 
-Result<Options> ExportOptionsOf(const Call& call) {
-    if (call.file().empty()) {
+Result<Options> ExportOptionsOf(const ParsedArgs& args) {
+    if (args.file().empty()) {
         return Error{_("export needs a session: raftarium export FILE -o OUT.raft")};
     }
-    if (call.out.empty()) {
+    if (args.out.empty()) {
         return Error{_("export needs a file to write: -o OUT.raft")};
     }
-    if (call.whole && !call.branch.empty()) {
+    if (args.whole && !args.branch.empty()) {
         return Error{_("--whole writes all branches, --branch one; give one of the two")};
     }
-    return Options(
-        ExportOptions{call.file(), call.out_file(), call.branch, call.whole, call.spoken()});
+    return Options(ExportOptions{args.file(), args.out_file(), args.branch, args.whole,
+                                 args.output_language()});
 }
 
-Result<Options> ExperimentOptionsOf(const Call& call) {
-    if (call.files.empty() && !call.in_window)
-        return Options(PrintOptions{HelpOf("experiment", call.spoken())});
+Result<Options> ExperimentOptionsOf(const ParsedArgs& args) {
+    if (args.files.empty() && !args.in_window)
+        return Options(PrintOptions{SubcommandHelp("experiment", args.output_language())});
     std::string words;
-    for (const std::string& word : call.files) words += word + " ";
-    raft::sim::Reader reader(words, {});
+    for (const std::string& word : args.files) words += word + " ";
+    raft::sim::TokenReader reader(words, {});
     const raft::sim::ExperimentPlan plan = raft::sim::ReadPlan(reader);
     const std::string line = plan.Text();
     if (reader.failed()) return Error{reader.error()->text};
-    const std::string& out = call.out;
-    const auto [rest, shards] = call.shard;
-    if (shards > 1 && (call.in_window || !out.empty()))
+    const std::string& out = args.out;
+    const auto [rest, shards] = args.shard;
+    if (shards > 1 && (args.in_window || !out.empty()))
         return Error{_("a shard prints rows of CSV; leave out --window and --out")};
     if (shards > plan.FewestRuns())
-        return Error{raft::Fill(_("{runs} runs are too few for {shards} shards"),
-                                {{"runs", plan.FewestRuns()}, {"shards", shards}})};
-    if (call.in_window) {
-        if (call.csv || !out.empty())
+        return Error{raft::FormatText(_("{runs} runs are too few for {shards} shards"),
+                                      {{"runs", plan.FewestRuns()}, {"shards", shards}})};
+    if (args.in_window) {
+        if (args.csv || !out.empty())
             return Error{
                 _("the window saves by its buttons; leave out --window, or --out and --csv")};
         const Link link{.experiment = line};
         return Options(
-            WindowOptions{.file = WriteLink(link), .link = link, .language = call.language});
+            WindowOptions{.file = FormatLink(link), .link = link, .language = args.language});
     }
     if (!out.empty() && !IsVector(out) && !out.ends_with(".png") && !out.ends_with(".csv") &&
         !out.ends_with(".raft")) {
-        return Error{raft::Fill(
+        return Error{raft::FormatText(
             _("experiment writes .svg, .pdf, .png, .csv and .raft, so it cannot make {out}"),
             {{"out", out}})};
     }
-    return Options(ExperimentOptions{
-        line, out, call.csv || shards > 1, call.figure.width, call.figure.serif, call.spoken(),
-        static_cast<std::uint32_t>(rest == 0 ? shards : rest), static_cast<std::uint32_t>(shards)});
+    return Options(ExperimentOptions{line, out, args.csv || shards > 1, args.figure.width,
+                                     args.figure.serif, args.output_language(),
+                                     static_cast<std::uint32_t>(rest == 0 ? shards : rest),
+                                     static_cast<std::uint32_t>(shards)});
 }
 
-Result<Options> LinkOptionsOf(const Call& call) {
-    if (call.file().empty()) return Error{_("link needs a script: raftarium link FILE")};
-    return Options(LinkOptions{call.file(), call.base, call.spoken()});
+Result<Options> LinkOptionsOf(const ParsedArgs& args) {
+    if (args.file().empty()) return Error{_("link needs a script: raftarium link FILE")};
+    return Options(LinkOptions{args.file(), args.base, args.output_language()});
 }
 
-Result<Options> ExplainOptionsOf(const Call& call) {
-    if (call.files.empty() && isatty(STDIN_FILENO) != 0) {
+Result<Options> ExplainOptionsOf(const ParsedArgs& args) {
+    if (args.files.empty() && isatty(STDIN_FILENO) != 0) {
         return Error{
             _("explain needs the logs of the servers: raftarium explain s1.log s2.log s3.log")};
     }
-    if (!call.out.empty() && call.out != "-" && !call.out.ends_with(".raft")) {
+    if (!args.out.empty() && args.out != "-" && !args.out.ends_with(".raft")) {
         return Error{
             _("explain writes a script, like -o night.raft; raftarium render makes pictures of "
               "that")};
     }
-    ExplainOptions options = call.explain;
-    options.files = call.files.empty() ? std::vector<std::string>{"-"} : call.files;
-    options.out = call.out_file();
-    options.json = call.json;
-    options.language = call.spoken();
+    ExplainOptions options = args.explain;
+    options.files = args.files.empty() ? std::vector<std::string>{"-"} : args.files;
+    options.out = args.out_file();
+    options.json = args.json;
+    options.language = args.output_language();
     return Options(std::move(options));
 }
 
-Result<Options> GradeOptionsOf(const Call& call) {
-    if (call.files.empty()) {
+Result<Options> GradeOptionsOf(const ParsedArgs& args) {
+    if (args.files.empty()) {
         return Error{_("grade needs what was handed in: raftarium grade FILE...")};
     }
-    if (call.csv && call.json)
+    if (args.csv && args.json)
         return Error{_("--csv and --json are two tables; give one of the two")};
-    return Options(GradeOptions{call.files, call.out_file(), call.csv, call.json, call.spoken()});
+    return Options(
+        GradeOptions{args.files, args.out_file(), args.csv, args.json, args.output_language()});
 }
 
-Result<raft::Rules> RulesBrokenBy(const Call& call) {
+Result<raft::Rules> RulesBrokenBy(const ParsedArgs& args) {
     raft::Rules broken;
-    for (const std::string& word : call.broken) {
+    for (const std::string& word : args.broken) {
         const auto rule = raft::RuleNamed(word);
         if (!rule.has_value()) {
-            return Error{raft::Fill(_("--break knows no rule \"{word}\"; the rules are G1 to G24 "
-                                      "(raftarium drive: help break)"),
-                                    {{"word", word}})};
+            return Error{
+                raft::FormatText(_("--break knows no rule \"{word}\"; the rules are G1 to G24 "
+                                   "(raftarium drive: help break)"),
+                                 {{"word", word}})};
         }
         broken.Set(*rule, true);
     }
     return broken;
 }
 
-Result<Options> ExploreOptionsOf(const Call& call) {
-    ExploreOptions options = call.explore;
-    std::tie(options.shard, options.shards) = call.shard;
-    options.file = call.file();
-    options.json = call.json;
-    options.language = call.spoken();
-    options.out = call.out_file();
-    const auto broken = RulesBrokenBy(call);
+Result<Options> ExploreOptionsOf(const ParsedArgs& args) {
+    ExploreOptions options = args.explore;
+    std::tie(options.shard, options.shards) = args.shard;
+    options.file = args.file();
+    options.json = args.json;
+    options.language = args.output_language();
+    options.out = args.out_file();
+    const auto broken = RulesBrokenBy(args);
     if (!broken.ok()) return Error{broken.error()};
     options.broken = broken.value();
     if (!options.file.empty() &&
-        (!call.broken.empty() || options.servers || !options.settings.empty())) {
+        (!args.broken.empty() || options.servers || !options.settings.empty())) {
         return Error{
             _("--break, --servers and --set make a new cluster; with a file, write them there")};
     }
@@ -911,51 +960,53 @@ Result<Options> ExploreOptionsOf(const Call& call) {
 }
 
 // The options that `fuzz` and `test` share. Without --seeds or --time they run `default_seeds`.
-Result<CheckOptions> SeedOptionsOf(const Call& call, std::uint64_t default_seeds) {
-    CheckOptions options = call.check;
+Result<FuzzCommandOptions> SeedOptionsOf(const ParsedArgs& args, std::uint64_t default_seeds) {
+    FuzzCommandOptions options = args.fuzz;
     options.last_seed = default_seeds;
-    options.json = call.json;
-    options.language = call.spoken();
-    options.out = call.out;
+    options.json = args.json;
+    options.language = args.output_language();
+    options.out = args.out;
     if (options.time) options.last_seed = std::numeric_limits<std::uint64_t>::max() - 1;
-    if (call.seeds) {
-        options.first_seed = call.seeds->first;
-        options.last_seed = call.seeds->last;
+    if (args.seeds) {
+        options.first_seed = args.seeds->first;
+        options.last_seed = args.seeds->last;
     }
-    std::tie(options.shard, options.shards) = call.shard;
+    std::tie(options.shard, options.shards) = args.shard;
     if (options.time == 0)
         return Error{_("--time must be longer than 0, or no run is made; for example --time 10s")};
     if (std::uint64_t seed = 0; !NthSeed(options, 0, seed)) {
-        return Error{raft::Fill(_("this shard gets none of the seeds {first}..{last}; use more "
-                                  "--seeds or fewer than {shards} shards"),
-                                {{"first", options.first_seed},
-                                 {"last", options.last_seed},
-                                 {"shards", options.shards}})};
+        return Error{
+            raft::FormatText(_("this shard gets none of the seeds {first}..{last}; use more "
+                               "--seeds or fewer than {shards} shards"),
+                             {{"first", options.first_seed},
+                              {"last", options.last_seed},
+                              {"shards", options.shards}})};
     }
-    const auto like = raft::sim::FindProfile(call.like);
+    const auto like = raft::sim::FindProfile(args.like);
     if (!like.has_value()) {
-        return Error{raft::Fill(_("--like knows no system \"{word}\" (raftarium drive: help like)"),
-                                {{"word", call.like}})};
+        return Error{
+            raft::FormatText(_("--like knows no system \"{word}\" (raftarium drive: help like)"),
+                             {{"word", args.like}})};
     }
     options.like = *like;
-    const auto broken = RulesBrokenBy(call);
+    const auto broken = RulesBrokenBy(args);
     if (!broken.ok()) return Error{broken.error()};
     options.broken = broken.value();
     return options;
 }
 
-Result<Options> CheckOptionsOf(const Call& call) {
-    const auto options = SeedOptionsOf(call, CheckOptions{}.last_seed);
+Result<Options> FuzzCommandOptionsOf(const ParsedArgs& args) {
+    const auto options = SeedOptionsOf(args, FuzzCommandOptions{}.last_seed);
     if (!options.ok()) return Error{options.error()};
     return Options(options.value());
 }
 
-Result<Options> StormOptionsOf(const Call& call) {
-    constexpr std::uint64_t kStormsOfAStage = 500;
-    if (call.files.empty()) return Error{_("storm needs your server: raftarium storm ./my-raft")};
-    StormOptions options = call.storm;
-    options.program = call.files;
-    const auto runs = SeedOptionsOf(call, kStormsOfAStage);
+Result<Options> TestCommandOptionsOf(const ParsedArgs& args) {
+    constexpr std::uint64_t kRunsPerLevel = 500;
+    if (args.files.empty()) return Error{_("storm needs your server: raftarium storm ./my-raft")};
+    TestCommandOptions options = args.blackbox;
+    options.program = args.files;
+    const auto runs = SeedOptionsOf(args, kRunsPerLevel);
     if (!runs.ok()) return Error{runs.error()};
     options.runs = runs.value();
     return Options(std::move(options));
@@ -963,33 +1014,33 @@ Result<Options> StormOptionsOf(const Call& call) {
 
 // ---- The subcommand table ----
 
-struct SubcommandRow {
+struct SubcommandSpec {
     std::string_view word;  // Empty: the window.
-    FlagUse use;
+    FlagScope use;
     std::size_t files_max;
-    Words help;
-    Result<Options> (*options)(const Call& call);
+    MsgId help;
+    Result<Options> (*options)(const ParsedArgs& args);
 };
 
-constexpr SubcommandRow kSubcommands[] = {
+constexpr SubcommandSpec kSubcommands[] = {
     {"", kForWindow, 1, kWindowHelp, &WindowOptionsOf},
     {"run", kForRun, 1, kRunHelp, &RunOptionsOf},
     {"drive", kForDrive, 0, kDriveHelp, &DriveOptionsOf},
     {"list", kForList, 0, kListHelp, &ListOptionsOf},
-    {"render", kForPicture, 1, kRenderHelp, &RenderOptionsOf},
+    {"render", kForScreenshot, 1, kRenderHelp, &RenderOptionsOf},
     {"export", kForExport, 1, kExportHelp, &ExportOptionsOf},
     {"experiment", kForExperiment, kAnyCount, kExperimentHelp, &ExperimentOptionsOf},
     {"link", kForLink, 1, kLinkHelp, &LinkOptionsOf},
     {"explain", kForExplain, kAnyCount, kExplainHelp, &ExplainOptionsOf},
     {"explore", kForExplore, 1, kExploreHelp, &ExploreOptionsOf},
-    {"check", kForCheck, 0, kCheckHelp, &CheckOptionsOf},
-    {"storm", kForStorm, kAnyCount, kStormHelp, &StormOptionsOf},
+    {"check", kForFuzz, 0, kFuzzHelp, &FuzzCommandOptionsOf},
+    {"storm", kForTest, kAnyCount, kTestHelp, &TestCommandOptionsOf},
     {"grade", kForGrade, kAnyCount, kGradeHelp, &GradeOptionsOf},
 };
 
 // Returns the window's entry if `word` is not a subcommand.
-const SubcommandRow& FindSubcommand(std::string_view word) {
-    for (const SubcommandRow& row : kSubcommands) {
+const SubcommandSpec& FindSubcommand(std::string_view word) {
+    for (const SubcommandSpec& row : kSubcommands) {
         if (row.word == word) return row;
     }
     return kSubcommands[0];
@@ -1001,7 +1052,7 @@ struct Arguments {
     std::vector<std::string> words{};  // The subcommand, if there is one, and files.
     std::vector<GivenFlag> flags{};
     bool help = false;
-    raft::Phrase wrong{};
+    raft::LocalizedText wrong{};
 
     [[nodiscard]] std::string ValueOf(std::string_view name) const {
         const auto found = std::ranges::find(flags, name, &GivenFlag::flag);
@@ -1010,10 +1061,10 @@ struct Arguments {
 };
 
 // Separates flags and their values from positional arguments, using `getopt_long`.
-Arguments Split(int argc, const char* const* argv) {
+Arguments TokenizeArgs(int argc, const char* const* argv) {
     constexpr int kFirstRow = 256;  // Above all short option characters.
     std::vector<option> known{{"help", no_argument, nullptr, 'h'}};
-    for (const FlagRow& row : kFlags) {
+    for (const FlagSpec& row : kFlags) {
         const int value = *row.example == '\0' ? no_argument : required_argument;
         known.push_back(
             {row.name + 2, value, nullptr, kFirstRow + static_cast<int>(&row - kFlags)});
@@ -1034,9 +1085,9 @@ Arguments Split(int argc, const char* const* argv) {
         } else if (found == 'o' || found >= kFirstRow) {
             all.flags.push_back({found == 'o' ? "--out" : kFlags[found - kFirstRow].name, text});
         } else if (all.wrong.empty()) {
-            all.wrong =
-                raft::Fill(found == ':' ? _("{flag} needs a value") : _("there is no flag {flag}"),
-                           {{"flag", argv[at]}});
+            all.wrong = raft::FormatText(
+                found == ':' ? _("{flag} needs a value") : _("there is no flag {flag}"),
+                {{"flag", argv[at]}});
         }
     }
     all.words.insert(all.words.end(), argv + std::min(optind, argc), argv + argc);
@@ -1044,60 +1095,62 @@ Arguments Split(int argc, const char* const* argv) {
 }
 
 // Decides whether `render` makes a screenshot, a figure or a video, and rejects the others' flags.
-Result<unsigned> UseOfRender(const Arguments& all) {
+Result<unsigned> RenderScopeOf(const Arguments& all) {
     const std::string out = all.ValueOf("--out");
-    if (out.empty()) return kForPicture | kForFigure | kForFilm;
-    const bool film = FormatOf(out).has_value();
-    if (!film && !IsVector(out) && !out.ends_with(".png")) {
-        return Error{raft::Fill(_("render makes pictures (.png), figures (.svg, .pdf) and films "
-                                  "(.gif, .webp, .mp4, .webm), so it cannot make {out}"),
-                                {{"out", out}})};
+    if (out.empty()) return kForScreenshot | kForFigure | kForVideo;
+    const bool video = FormatOf(out).has_value();
+    if (!video && !IsVector(out) && !out.ends_with(".png")) {
+        return Error{
+            raft::FormatText(_("render makes pictures (.png), figures (.svg, .pdf) and films "
+                               "(.gif, .webp, .mp4, .webm), so it cannot make {out}"),
+                             {{"out", out}})};
     }
     const bool figure = IsVector(out) || !all.ValueOf("--figure").empty();
     const std::string at = all.ValueOf("--at");
-    if (film && (figure || !at.empty())) {
+    if (video && (figure || !at.empty())) {
         return Error{
             _("--at and --figure are for one picture; a film goes --from one moment --to "
               "another, and shows what --stage and --view name")};
     }
-    if (!figure && !ParseOneMoment(at) && kMomentsValue.parse(at)) {
+    if (!figure && !ParseSingleTimeSpec(at) && kMomentsValue.parse(at)) {
         return Error{_("several moments make a figure: name its views, like --figure logs")};
     }
-    const unsigned use = film ? kForFilm : figure ? kForFigure : kForPicture;
+    const unsigned use = video ? kForVideo : figure ? kForFigure : kForScreenshot;
     for (const GivenFlag& given : all.flags) {
-        if (FindFlag(given.flag, use | kForPicture) || !FindFlag(given.flag, kForFigure | kForFilm))
+        if (FindFlag(given.flag, use | kForScreenshot) ||
+            !FindFlag(given.flag, kForFigure | kForVideo))
             continue;
         return Error{
-            raft::Fill(FindFlag(given.flag, kForFilm)
-                           ? _("{flag} is for films: -o OUT.gif, .webp, .mp4 or .webm")
-                           : _("{flag} is for figures: -o OUT.svg or .pdf, or --figure logs"),
-                       {{"flag", given.flag}})};
+            raft::FormatText(FindFlag(given.flag, kForVideo)
+                                 ? _("{flag} is for films: -o OUT.gif, .webp, .mp4 or .webm")
+                                 : _("{flag} is for figures: -o OUT.svg or .pdf, or --figure logs"),
+                             {{"flag", given.flag}})};
     }
     return use;
 }
 
 // Returns the help lines for the flags of one scope.
-raft::Phrase FlagLines(unsigned use, Language language) {
+raft::LocalizedText FlagLines(unsigned use, Language language) {
     constexpr std::size_t kColumn = 21;
     constexpr std::size_t kViewsInFirstLine = 40;
     std::string views = ViewNames();
     views.replace(views.rfind(' ', kViewsInFirstLine), 1, "\n" + std::string(kColumn, ' '));
     std::string lines;
-    for (const FlagRow& row : kFlags) {
+    for (const FlagSpec& row : kFlags) {
         if ((row.uses & use) == 0 || row.sentence.empty()) continue;
         std::string line = std::string("  ") + row.name + " " +
-                           raft::FillPattern(row.example, Language::kEnglish,
-                                             [](std::string_view) { return LanguageNames("|"); });
+                           raft::FormatPattern(row.example, Language::kEnglish,
+                                               [](std::string_view) { return LanguageNames("|"); });
         line.resize(std::max(line.size() + 2, kColumn), ' ');
-        const raft::Phrase sentence(row.sentence, {{"views", raft::Phrase(views)}});
+        const raft::LocalizedText sentence(row.sentence, {{"views", raft::LocalizedText(views)}});
         lines += (lines.empty() ? "" : "\n") + line + sentence.In(language);
     }
-    return raft::Phrase(lines);
+    return raft::LocalizedText(lines);
 }
 
 }  // namespace
 
-bool NthSeed(const CheckOptions& options, std::uint64_t n, std::uint64_t& seed) {
+bool NthSeed(const FuzzCommandOptions& options, std::uint64_t n, std::uint64_t& seed) {
     const std::uint64_t rest = options.first_seed % options.shards;
     const std::uint64_t ahead = (options.shard + options.shards - rest) % options.shards;
     const std::uint64_t room = options.last_seed - options.first_seed;
@@ -1106,52 +1159,56 @@ bool NthSeed(const CheckOptions& options, std::uint64_t n, std::uint64_t& seed) 
     return true;
 }
 
-bool IsOutOfTime(const CheckOptions& options, std::uint64_t n, double seconds) {
+bool IsOutOfTime(const FuzzCommandOptions& options, std::uint64_t n, double seconds) {
     return n > 0 && options.time && seconds * raft::kSecond >= static_cast<double>(*options.time);
 }
 
-raft::Language LanguageOfCall(int argc, const char* const* argv) {
-    return ParseLanguage(Split(argc, argv).ValueOf("--lang")).value_or(render::LanguageOfLocale());
+raft::Language LanguageFromArgs(int argc, const char* const* argv) {
+    return ParseLanguage(TokenizeArgs(argc, argv).ValueOf("--lang"))
+        .value_or(render::LanguageOfLocale());
 }
 
 Result<Options> ParseOptions(int argc, const char* const* argv) {
-    const Arguments all = Split(argc, argv);
-    const SubcommandRow& command = FindSubcommand(all.words.empty() ? "" : all.words.front());
+    const Arguments all = TokenizeArgs(argc, argv);
+    const SubcommandSpec& command = FindSubcommand(all.words.empty() ? "" : all.words.front());
     // --help wins even if another flag is invalid.
-    if (all.help) return Options(PrintOptions{HelpOf(command.word, LanguageOfCall(argc, argv))});
+    if (all.help)
+        return Options(PrintOptions{SubcommandHelp(command.word, LanguageFromArgs(argc, argv))});
     const std::string name = command.word.empty() ? "raftarium" : "raftarium " + all.words.front();
-    const auto wrong = [&](const raft::Phrase& what) {
-        return Error{raft::Fill(_("{text} ({command} --help says what there is)"),
-                                {{"text", what}, {"command", name}})};
+    const auto wrong = [&](const raft::LocalizedText& what) {
+        return Error{raft::FormatText(_("{text} ({command} --help says what there is)"),
+                                      {{"text", what}, {"command", name}})};
     };
     if (!all.wrong.empty()) return wrong(all.wrong);
-    const auto use = command.use == kForPicture ? UseOfRender(all) : Result<unsigned>(command.use);
+    const auto use =
+        command.use == kForScreenshot ? RenderScopeOf(all) : Result<unsigned>(command.use);
     if (!use.ok()) return Error{use.error()};
 
-    Call call{.use = use.value(),
-              .files = {all.words.begin() + (command.word.empty() ? 0 : 1), all.words.end()}};
-    if (call.files.size() > command.files_max) {
-        return wrong(raft::Fill(_("\"{word}\" is one word too many"),
-                                {{"word", call.files[command.files_max]}}));
+    ParsedArgs args{.use = use.value(),
+                    .files = {all.words.begin() + (command.word.empty() ? 0 : 1), all.words.end()}};
+    if (args.files.size() > command.files_max) {
+        return wrong(raft::FormatText(_("\"{word}\" is one word too many"),
+                                      {{"word", args.files[command.files_max]}}));
     }
     for (const GivenFlag& given : all.flags) {
-        const FlagRow* row = FindFlag(given.flag, call.use);
+        const FlagSpec* row = FindFlag(given.flag, args.use);
         if (row == nullptr) row = FindFlag(given.flag, command.use);
-        const raft::Gap flag("flag", given.flag);
-        if (row == nullptr) return wrong(raft::Fill(_("{flag} has no meaning here"), {flag}));
-        if ((row->uses & kRepeats) == 0 && given.text != all.ValueOf(given.flag)) {
-            return wrong(raft::Fill(_("{flag} is given twice"), {flag}));
+        const raft::FormatArg flag("flag", given.flag);
+        if (row == nullptr) return wrong(raft::FormatText(_("{flag} has no meaning here"), {flag}));
+        if ((row->uses & kRepeatable) == 0 && given.text != all.ValueOf(given.flag)) {
+            return wrong(raft::FormatText(_("{flag} is given twice"), {flag}));
         }
-        if (raft::Phrase why = row->read(call, given); !why.empty()) return Error{std::move(why)};
+        if (raft::LocalizedText why = row->read(args, given); !why.empty())
+            return Error{std::move(why)};
     }
-    return command.options(call);
+    return command.options(args);
 }
 
-std::string HelpOf(std::string_view subcommand, Language language) {
-    const SubcommandRow& row = FindSubcommand(subcommand);
-    const raft::Phrase help(row.help, {{"flags", FlagLines(row.use, language)},
-                                       {"figure", FlagLines(kForFigure, language)},
-                                       {"film", FlagLines(kForFilm, language)}});
+std::string SubcommandHelp(std::string_view subcommand, Language language) {
+    const SubcommandSpec& row = FindSubcommand(subcommand);
+    const raft::LocalizedText help(row.help, {{"flags", FlagLines(row.use, language)},
+                                              {"figure", FlagLines(kForFigure, language)},
+                                              {"film", FlagLines(kForVideo, language)}});
     if (row.use == kForExperiment) return help.In(language) + *raft::sim::Help(row.word, language);
     return help.In(language) + (row.use == kForRun ? raft::sim::Help(language) : "");
 }

@@ -15,7 +15,7 @@ namespace app {
 
 namespace {
 
-std::string StudyTable(const raft::sim::Study& study, raft::Language language) {
+std::string StudyTable(const raft::sim::ExperimentRunner& study, raft::Language language) {
     std::vector<std::vector<std::string>> rows;
     std::size_t groups = 0;
     for (const raft::sim::Series& series : study.series()) {
@@ -32,26 +32,27 @@ std::string StudyTable(const raft::sim::Study& study, raft::Language language) {
         }
         rows.push_back(row);
     }
-    const raft::sim::MeasureRow& measure = RowOf(study.plan().measure);
-    const std::vector<raft::Phrase> advice = AdviceOf(study);
+    const raft::sim::MetricSpec& measure = RowOf(study.plan().measure);
+    const std::vector<raft::LocalizedText> advice = AdviceOf(study);
     std::string text =
-        (advice.empty() ? measure.axis : measure.name).In(language) + ("\n" + InColumns(rows));
+        (advice.empty() ? measure.axis : measure.name).In(language) + ("\n" + FormatTable(rows));
     for (const auto& sentences : {advice, CaveatsOf(study)}) {
-        for (const raft::Phrase& sentence : sentences) text += "\n" + sentence.In(language) + "\n";
+        for (const raft::LocalizedText& sentence : sentences)
+            text += "\n" + sentence.In(language) + "\n";
     }
     return text;
 }
 
-std::string StudyFile(const raft::sim::Study& study, const ExperimentOptions& options) {
+std::string StudyFile(const raft::sim::ExperimentRunner& study, const ExperimentOptions& options) {
     if (options.out.ends_with(".csv")) return CsvOf(study);
     if (options.out.ends_with(".raft")) {
         const raft::sim::Series& first = study.series().front();
         return ScriptOfRun(study, first, WorstRun(study.plan().measure, first));
     }
-    return FileOf(DrawFigure(study, options.language, options.width, options.serif),
-                  options.out.ends_with(".pdf")   ? FigureFormat::kPdf
-                  : options.out.ends_with(".png") ? FigureFormat::kPng
-                                                  : FigureFormat::kSvg);
+    return EncodeFigure(DrawFigure(study, options.language, options.width, options.serif),
+                        options.out.ends_with(".pdf")   ? FigureFormat::kPdf
+                        : options.out.ends_with(".png") ? FigureFormat::kPng
+                                                        : FigureFormat::kSvg);
 }
 
 }  // namespace
@@ -59,19 +60,19 @@ std::string StudyFile(const raft::sim::Study& study, const ExperimentOptions& op
 int RunExperiment(const ExperimentOptions& options) {
     if (!options.out.empty()) {
         const std::string example = "new" + std::filesystem::path(options.out).extension().string();
-        auto writable = ExpectToReplace(options.out, {}, example, "");
-        if (writable.ok()) writable = ExpectToWrite(options.out);
-        if (!writable.ok()) return Complain(writable.error(), options.language);
+        auto writable = CheckSafeToOverwrite(options.out, {}, example, "");
+        if (writable.ok()) writable = CheckWritable(options.out);
+        if (!writable.ok()) return ReportError(writable.error(), options.language);
     }
-    raft::sim::Study study(raft::sim::PlanOf(options.line), nullptr,
-                           {options.shard, options.shards});
+    raft::sim::ExperimentRunner study(raft::sim::ParseValidPlan(options.line), nullptr,
+                                      {options.shard, options.shards});
     study.Finish();
     const std::string text = options.csv ? CsvOf(study) : StudyTable(study, options.language);
     // Only the first shard prints the header, so that the outputs can be concatenated.
     Print(options.shard == 1 ? text : text.substr(text.find('\n') + 1));
     if (options.out.empty()) return 0;
-    const auto written = WriteWhole(options.out, StudyFile(study, options));
-    return written.ok() ? 0 : Complain(written.error(), options.language);
+    const auto written = WriteFileAtomically(options.out, StudyFile(study, options));
+    return written.ok() ? 0 : ReportError(written.error(), options.language);
 }
 
 }  // namespace app

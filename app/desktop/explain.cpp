@@ -21,10 +21,10 @@
 
 namespace app {
 
-ReadBytes BytesOf(int file) {
+ReadBytes MakeByteReader(int file) {
     const std::shared_ptr<gzFile_s> open(gzdopen(file, "rb"), gzclose);
-    return [open](std::span<char> room) {
-        const int size = gzread(open.get(), room.data(), static_cast<unsigned>(room.size()));
+    return [open](std::span<char> buffer) {
+        const int size = gzread(open.get(), buffer.data(), static_cast<unsigned>(buffer.size()));
         int problem = Z_OK;
         gzerror(open.get(), &problem);
         return size == 0 && problem != Z_OK ? -1 : size;
@@ -33,13 +33,13 @@ ReadBytes BytesOf(int file) {
 
 namespace {
 
-namespace recording = raft::recording;
-using recording::kNobody;
+namespace logs = raft::logs;
+using logs::kNobody;
 
 volatile std::sig_atomic_t has_read_enough = 0;
 
 // Ctrl+C stops reading an endless pipe such as `journalctl -f`; the input so far is analyzed.
-Result<recording::Reading> ReadLogs(const ExplainOptions& options) {
+Result<logs::LogImport> ReadLogs(const ExplainOptions& options) {
     using std::chrono::steady_clock;
     LogFiles files(options.files);
     const auto before = std::signal(SIGINT, [](int) {
@@ -53,7 +53,7 @@ Result<recording::Reading> ReadLogs(const ExplainOptions& options) {
         if (steady_clock::now() > patience) {
             patience = steady_clock::time_point::max();
             if (watched) PrintError("\n");
-            Complain(_("still reading; Ctrl+C explains what has come so far"), options.language);
+            ReportError(_("still reading; Ctrl+C explains what has come so far"), options.language);
         }
         if (!watched || steady_clock::now() - shown < std::chrono::milliseconds(300)) continue;
         shown = steady_clock::now();
@@ -62,51 +62,52 @@ Result<recording::Reading> ReadLogs(const ExplainOptions& options) {
     if (watched) PrintError("\r\x1b[K");
     std::signal(SIGINT, before);
     if (has_read_enough != 0)
-        Complain(_("interrupted: this is about what was read so far"), options.language);
+        ReportError(_("interrupted: this is about what was read so far"), options.language);
     return files.Finish();
 }
 
 // The analysis of one Raft group, limited to the requested range.
 struct Explained {
-    const recording::Recording& recording;
-    recording::Account account{};
-    std::vector<recording::Breach> breaches{};
-    raft::Micros from = raft::kLongAgo;
+    const logs::ClusterTrace& trace;
+    logs::LogAnalysis analysis{};
+    std::vector<logs::TraceViolation> trace_violations{};
+    raft::Micros from = raft::kDistantPast;
     raft::Micros until = std::numeric_limits<raft::Micros>::max();
 };
 
 // Keeps only the elections of `terms` and the incidents around them. Returns false if there are
 // none.
 bool NarrowToTerms(Explained& one, NumberRange terms) {
-    recording::Account& account = one.account;
-    for (const auto& change : account.changes) {
-        if (change.to.leader != kNobody && change.to.term < terms.first) account.before = change.to;
+    logs::LogAnalysis& analysis = one.analysis;
+    for (const auto& change : analysis.changes) {
+        if (change.to.leader != kNobody && change.to.term < terms.first)
+            analysis.before = change.to;
     }
-    std::erase_if(account.changes, [&](const auto& change) {
+    std::erase_if(analysis.changes, [&](const auto& change) {
         return change.to.term < terms.first || change.to.term > terms.last;
     });
-    if (account.changes.empty()) return false;
-    const raft::Micros around = 8 * one.recording.election_timeout;
-    const recording::LeaderChange& first = account.changes.front();
+    if (analysis.changes.empty()) return false;
+    const raft::Micros around = 8 * one.trace.election_timeout;
+    const logs::LeaderChange& first = analysis.changes.front();
     one.from = first.to.at - first.leaderless.value_or(0) - around;
-    if (account.before) one.from = std::max(one.from, account.before->at);
-    one.until = account.changes.back().to.at + around;
-    std::erase_if(account.incidents, [&](const auto& incident) {
+    if (analysis.before) one.from = std::max(one.from, analysis.before->at);
+    one.until = analysis.changes.back().to.at + around;
+    std::erase_if(analysis.incidents, [&](const auto& incident) {
         return incident.until.value_or(one.from) < one.from || incident.from > one.until;
     });
     return true;
 }
 
-Json EvidenceJson(const recording::Recording& recording, const recording::Evidence& evidence) {
+Json EvidenceJson(const logs::ClusterTrace& trace, const logs::Evidence& evidence) {
     Json lines = Json::array();
     for (const auto* line : evidence)
-        lines.push_back({{"file", recording.files[line->file]}, {"line", line->line}});
+        lines.push_back({{"file", trace.files[line->file]}, {"line", line->line}});
     return lines;
 }
 
 void AddToJson(const Explained& one, Language language, Json& all) {
-    const recording::Recording& recording = one.recording;
-    const recording::Reporter reporter(recording);
+    const logs::ClusterTrace& trace = one.trace;
+    const logs::AnalysisReporter reporter(trace);
     const auto name = [&](raft::NodeId id) {
         return id == kNobody ? Json() : Json(reporter.Name(id));
     };
@@ -114,16 +115,16 @@ void AddToJson(const Explained& one, Language language, Json& all) {
         return Json(static_cast<double>(length) / raft::kSecond);
     };
     const auto time = [&](raft::Micros at) {
-        const bool dated = recording.stamped && recording.system != &recording::kOwnForm;
-        return dated ? Json(recording::StampText(at) + "Z") : seconds(at);
+        const bool dated = trace.has_timestamps && trace.system != &logs::kJsonlFormat;
+        return dated ? Json(logs::FormatTimestamp(at) + "Z") : seconds(at);
     };
     const auto add = [&](const char* list, Json item) {
-        item["system"] = recording.product;
-        if (!recording.group.empty()) item["group"] = recording.group;
+        item["system"] = trace.product;
+        if (!trace.group.empty()) item["group"] = trace.group;
         all[list].push_back(std::move(item));
     };
-    for (const recording::LeaderChange& change : one.account.changes) {
-        const char* const why = WordOf(change.reason);
+    for (const logs::LeaderChange& change : one.analysis.changes) {
+        const char* const why = CauseName(change.reason);
         const bool elected = change.to.leader != kNobody;
         add(elected ? "changes" : "incidents",
             {{"at", time(change.to.at)},
@@ -132,27 +133,27 @@ void AddToJson(const Explained& one, Language language, Json& all) {
              {"term", elected ? Json(change.to.term) : Json()},
              {"why", why == nullptr ? Json() : Json(why)},
              {"leaderless",
-              change.leaderless && recording.stamped ? seconds(*change.leaderless) : Json()},
-             {"sentence", reporter.Tell(change).In(language)},
-             {"evidence", EvidenceJson(recording, change.reason.evidence)}});
+              change.leaderless && trace.has_timestamps ? seconds(*change.leaderless) : Json()},
+             {"sentence", reporter.Describe(change).In(language)},
+             {"evidence", EvidenceJson(trace, change.reason.evidence)}});
     }
-    for (const recording::Incident& incident : one.account.incidents) {
+    for (const logs::Incident& incident : one.analysis.incidents) {
         add("incidents", {{"at", time(incident.from)},
                           {"server", name(incident.server)},
-                          {"sentence", reporter.Tell(incident).In(language)},
-                          {"evidence", EvidenceJson(recording, incident.evidence)}});
+                          {"sentence", reporter.Describe(incident).In(language)},
+                          {"evidence", EvidenceJson(trace, incident.evidence)}});
     }
-    for (const recording::RecordedServer& server : recording.servers) {
-        const bool known = server.clock.basis != recording::Clock::Basis::kUnknown;
+    for (const logs::TraceServer& server : trace.servers) {
+        const bool known = server.clock.basis != logs::ClockOffset::Basis::kUnknown;
         add("servers", {{"name", server.name},
                         {"other_names", server.other_names},
                         {"has_log", !server.files.empty()},
                         {"clock_ahead", seconds(server.clock.ahead)},
-                        {"clock_doubt", known ? seconds(server.clock.doubt) : Json()}});
+                        {"clock_doubt", known ? seconds(server.clock.uncertainty) : Json()}});
     }
-    for (const recording::Breach& breach : one.breaches) {
-        add("violations", {{"property", raft::NameOf(breach.violation.property)},
-                           {"evidence", EvidenceJson(recording, {breach.line})}});
+    for (const logs::TraceViolation& found_violation : one.trace_violations) {
+        add("violations", {{"property", raft::NameOf(found_violation.violation.property)},
+                           {"evidence", EvidenceJson(trace, {found_violation.line})}});
     }
 }
 
@@ -161,18 +162,17 @@ std::string ExplanationAsJson(const std::vector<Explained>& groups, Language lan
     for (const char* const list : {"changes", "incidents", "servers", "violations"})
         all[list] = Json::array();
     for (const Explained& one : groups) AddToJson(one, language, all);
-    const raft::NodeId now = groups[0].account.now;
-    if (groups.size() == 1)
-        all["now"] = now == kNobody ? Json() : Json(groups[0].recording[now].name);
+    const raft::NodeId now = groups[0].analysis.now;
+    if (groups.size() == 1) all["now"] = now == kNobody ? Json() : Json(groups[0].trace[now].name);
     return Line(all) + "\n";
 }
 
 std::string ExplanationAsText(const std::vector<Explained>& groups, Language language) {
     std::string text;
     for (const Explained& one : groups) {
-        const recording::Reporter reporter(one.recording);
-        text += (text.empty() ? "" : "\n") + reporter.Text(one.account, language) +
-                reporter.Verdict(one.breaches, language);
+        const logs::AnalysisReporter reporter(one.trace);
+        text += (text.empty() ? "" : "\n") + reporter.Text(one.analysis, language) +
+                reporter.Verdict(one.trace_violations, language);
     }
     return text;
 }
@@ -182,40 +182,40 @@ std::string ExplanationAsText(const std::vector<Explained>& groups, Language lan
 int RunExplain(const ExplainOptions& options) {
     const Language language = options.language;
     auto reading = ReadLogs(options);
-    if (!reading.ok()) return Complain(reading.error(), language);
-    for (const raft::Phrase& caveat : reading.value().caveats) Complain(caveat, language);
+    if (!reading.ok()) return ReportError(reading.error(), language);
+    for (const raft::LocalizedText& caveat : reading.value().caveats) ReportError(caveat, language);
     std::vector<Explained> groups;
-    for (const recording::Recording& recording : reading.value().recordings) {
-        groups.push_back({recording, AccountOf(recording), BreachesOf(recording)});
+    for (const logs::ClusterTrace& trace : reading.value().traces) {
+        groups.push_back({trace, AnalyzeTrace(trace), FindTraceViolations(trace)});
         if (options.terms && !NarrowToTerms(groups.back(), *options.terms)) groups.pop_back();
     }
     if (groups.empty())
-        return Complain(
+        return ReportError(
             _("no leader was elected in these terms; leave out --terms to see in which"), language);
-    const auto has_violation = [](const Explained& one) { return !one.breaches.empty(); };
+    const auto has_violation = [](const Explained& one) { return !one.trace_violations.empty(); };
     const int status = std::ranges::any_of(groups, has_violation) ? 1 : 0;
     const Explained& first = groups[0];
     if (options.as_script || !options.out.empty()) {
         const std::string script =
-            options.as_script
-                ? PlayableScript(first.recording, first.account, language)
-                : RecordedScript(first.recording, first.account, first.from, first.until);
+            options.as_script ? SimulationScript(first.trace, first.analysis, language)
+                              : ReplayScript(first.trace, first.analysis, first.from, first.until);
         if (options.out.empty() || IsStandardOutput(options.out)) {
             Print(script);
             return status;
         }
-        auto written = ExpectToReplace(options.out, options.files, "night.raft", script);
-        if (written.ok()) written = WriteWhole(options.out, script);
-        if (!written.ok()) return Complain(written.error(), language);
+        auto written = CheckSafeToOverwrite(options.out, options.files, "night.raft", script);
+        if (written.ok()) written = WriteFileAtomically(options.out, script);
+        if (!written.ok()) return ReportError(written.error(), language);
     }
     Print(options.json ? ExplanationAsJson(groups, language) : ExplanationAsText(groups, language));
     if (!options.json) {
         Print("\n" +
-              raft::Fill(options.out.empty()
-                             ? _("To see it, add -o night.raft, or drop the files on the window.")
-                             : _("To see it: raftarium {file}\nFor a slide: raftarium render "
-                                 "{file} --figure diagram -o night.pdf"),
-                         {{"file", raft::Phrase(options.out)}})
+              raft::FormatText(
+                  options.out.empty()
+                      ? _("To see it, add -o night.raft, or drop the files on the window.")
+                      : _("To see it: raftarium {file}\nFor a slide: raftarium render "
+                          "{file} --figure diagram -o night.pdf"),
+                  {{"file", raft::LocalizedText(options.out)}})
                   .In(language) +
               "\n");
     }

@@ -19,20 +19,20 @@
 
 namespace app {
 
-std::string FileOf(const Figure& figure, FigureFormat format) {
+std::string EncodeFigure(const Figure& figure, FigureFormat format) {
     if (format == FigureFormat::kSvg) return SvgOf(figure);
     if (format == FigureFormat::kCsv) return figure.csv;
     constexpr double kPointsInMillimetre = 72 / 25.4;
-    const PaperKind kind = format == FigureFormat::kPdf   ? PaperKind::kPdf
-                           : format == FigureFormat::kPng ? PaperKind::kPng
-                                                          : PaperKind::kSvgOfPaths;
+    const CairoFormat kind = format == FigureFormat::kPdf   ? CairoFormat::kPdf
+                             : format == FigureFormat::kPng ? CairoFormat::kPng
+                                                            : CairoFormat::kSvgOfPaths;
     render::Rect area = figure.drawing->area();
-    const int pages = kind == PaperKind::kPdf ? figure.sheets : 1;
+    const int pages = kind == CairoFormat::kPdf ? figure.page_count : 1;
     if (pages > 1) area.max.y = area.min.y + area.height() / static_cast<float>(pages);
     const double unit = figure.width * kPointsInMillimetre / static_cast<double>(area.width());
-    return DrawByCairo({kind, area, unit, figure.serif, figure.title, figure.description, pages},
-                       *figure.drawing,
-                       [&](render::Canvas& canvas) { figure.drawing->DrawOn(canvas); });
+    return RenderWithCairo(
+        {kind, area, unit, figure.serif, figure.title, figure.description, pages}, *figure.drawing,
+        [&](render::Canvas& canvas) { figure.drawing->DrawOn(canvas); });
 }
 
 void SaveFigure(Session& session, render::UiState& window, const render::SaveFigure& wish) {
@@ -61,13 +61,13 @@ void SaveFigure(Session& session, render::UiState& window, const render::SaveFig
         if (std::find(wish.endings.begin(), wish.endings.end(), own) == wish.endings.end()) {
             continue;
         }
-        const auto written = WriteWhole(stem + own, FileOf(figure, format));
+        const auto written = WriteFileAtomically(stem + own, EncodeFigure(figure, format));
         if (!written.ok()) return session.Notify({written.error(), render::Tone::kBad});
         if (files.empty()) window.figure_file = stem + own;
         files += files.empty() ? stem + own : ", " + own;
     }
-    session.Notify(
-        {raft::Fill(_("saved as {path}"), {{"path", raft::Phrase(files)}}), render::Tone::kGood});
+    session.Notify({raft::FormatText(_("saved as {path}"), {{"path", raft::LocalizedText(files)}}),
+                    render::Tone::kGood});
 }
 
 // ---- Opening the system's file manager ----

@@ -61,13 +61,13 @@ Micros ReadingTime(const render::Narration& narration, raft::Language language) 
         text = narration.learned.In(language) + narration.next.In(language);
     }
     if (text.empty() && !narration.closed) {
-        text = narration.text.In(language) + narration.wants.In(language);
+        text = narration.text.In(language) + narration.prompt.In(language);
         for (const auto& choice : narration.choices) text += choice.text.In(language);
     }
     Micros time = 0;
     for (const char c : text) {
         const bool chinese = static_cast<unsigned char>(c) >= 0xE3;
-        if (raft::BeginsCharacter(c)) time += chinese ? kChineseCharacter : kLetter;
+        if (raft::IsUtf8LeadByte(c)) time += chinese ? kChineseCharacter : kLetter;
     }
     return std::max(time, kLeast);
 }
@@ -78,11 +78,11 @@ bool TextsLeft(const Session& session) {
 }
 
 // `VideoOptions` resolved to simulated times and frame counts.
-struct FilmPlan {
+struct VideoPlan {
     std::uint32_t fps = 0;
-    ClockRange range{};
+    ResolvedTimeRange range{};
     std::map<Micros, std::string> captions{};
-    bool by_texts = false;
+    bool narrated = false;
     std::size_t last_text = std::numeric_limits<std::size_t>::max();
     // Unless `narrated`: `frames` frames follow the first one, and the session advances by `real`
     // every `per` frames.
@@ -92,106 +92,111 @@ struct FilmPlan {
     Micros held = 0;  // Extra frames for which the last image is held.
 };
 
-Result<FilmPlan> GoToFirstText(Session& session, const FilmOptions& film, FilmPlan plan) {
-    const std::size_t first = film.pages ? static_cast<std::size_t>(film.pages->first) : 1;
+Result<VideoPlan> GoToFirstText(Session& session, const VideoOptions& video, VideoPlan plan) {
+    const std::size_t first = video.pages ? static_cast<std::size_t>(video.pages->first) : 1;
     const std::size_t texts = session.GoToPage(first);
-    if (film.pages) {
+    if (video.pages) {
         if (first == 0 || first > texts) {
-            return Error{
-                raft::Fill(_("there is no page {page}: {file} has {n} texts"),
-                           {{"page", first}, {"file", session.script().source}, {"n", texts}})};
+            return Error{raft::FormatText(
+                _("there is no page {page}: {file} has {n} texts"),
+                {{"page", first}, {"file", session.script().source}, {"n", texts}})};
         }
-        plan.last_text = static_cast<std::size_t>(film.pages->last);
+        plan.last_text = static_cast<std::size_t>(video.pages->last);
     }
     const Micros from = plan.range.from.value_or(0);
     while (TextsLeft(session) && session.cluster().now() < from) {
-        session.Apply(render::AskNarrator{});
+        session.Apply(render::NarratorRequest{});
         session.FinishWork();
     }
     if (TextsLeft(session)) return plan;
-    return Error{raft::Fill(_("no text comes from {from} on; leave out --captions"),
-                            {{"from", render::TimeText(from)}})};
+    return Error{raft::FormatText(_("no text comes from {from} on; leave out --captions"),
+                                  {{"from", render::TimeText(from)}})};
 }
 
 // Seeks to the start of the video and returns how much simulated time it covers.
-Micros GoToFirstMoment(Session& session, const FilmOptions& film, const ClockRange& range) {
+Micros GoToFirstMoment(Session& session, const VideoOptions& video,
+                       const ResolvedTimeRange& range) {
     const Micros from = range.from.value_or(0);
-    const auto& named = film.to && !film.to->by_clock() ? film.to : film.from;
+    const auto& named = video.to && !video.to->is_absolute() ? video.to : video.from;
     // A saved session is already at its end, so its past is replayed.
     Micros end = session.cluster().now();
-    if (named && !named->by_clock()) {
+    if (named && !named->is_absolute()) {
         // So is the branch that contains a named event. `RangeOf` has checked that it occurs.
-        (void)GoToMoment(session, *named);
+        (void)GoToTime(session, *named);
         end = session.history().branches()[session.history().branch()].end.at;
-    } else if (!session.script().kept) {
+    } else if (!session.script().saved) {
         session.SkipTo(from);
         return range.to ? *range.to - from : TimeLeftInScript(session);
     }
-    session.Apply(render::GoToMoment{from});
+    session.Apply(render::GoToTime{from});
     return range.to.value_or(end) - from;
 }
 
 // Plans the video and moves the session to its start.
-Result<FilmPlan> GoToBeginning(Session& session, const FilmOptions& film) {
+Result<VideoPlan> GoToBeginning(Session& session, const VideoOptions& video) {
     constexpr std::size_t kFramesMax = 20'000;
     const LoadedScript& script = session.script();
-    const auto range = RangeOf(script, film.from, film.to);
+    const auto range = RangeOf(script, video.from, video.to);
     if (!range.ok()) return Error{range.error()};
-    FilmPlan plan{.fps = film.fps, .range = range.value(), .per = film.fps};
-    for (const FilmCaption& caption : film.captions) {
+    VideoPlan plan{.fps = video.fps, .range = range.value(), .per = video.fps};
+    for (const VideoCaption& caption : video.captions) {
         const auto from = TimeOf(script, caption.from, Edge::kBeginning);
         if (!from.ok()) return Error{from.error()};
         plan.captions[from.value()] = caption.text;
     }
     const bool whole =
-        !film.from && !film.to && !film.speed && !film.length && film.captions.empty();
+        !video.from && !video.to && !video.speed && !video.length && video.captions.empty();
     const bool speaks = std::ranges::any_of(
         script.script.lines,
         [](const raft::sim::Script::Line& line) { return line.command.Is<raft::sim::Say>(); });
     // Narration skips what precedes the first text; only lessons and scenarios are written for
     // that.
     const bool told = !script.lesson.empty() || FindScenario(script.source);
-    plan.by_texts = film.by_texts || (whole && speaks && told && !script.kept);
-    if (plan.by_texts) return GoToFirstText(session, film, plan);
+    plan.narrated = video.narrated || (whole && speaks && told && !script.saved);
+    if (plan.narrated) return GoToFirstText(session, video, plan);
 
-    const Micros shown = GoToFirstMoment(session, film, plan.range);
+    const Micros shown = GoToFirstMoment(session, video, plan.range);
     if (shown <= 0) {
-        return Error{raft::Fill(_("the script ends before there is anything to record from {from} "
-                                  "on; --to says how far the film shall go"),
-                                {{"from", render::TimeText(plan.range.from.value_or(0))}})};
+        return Error{
+            raft::FormatText(_("the script ends before there is anything to record from {from} "
+                               "on; --to says how far the film shall go"),
+                             {{"from", render::TimeText(plan.range.from.value_or(0))}})};
     }
     const Micros end = plan.range.from.value_or(0) + shown;
     if (const auto late = plan.captions.upper_bound(end); late != plan.captions.end()) {
-        return Error{raft::Fill(_("the film ends at {time}, before the caption \"{text}\"; give "
-                                  "that an earlier moment"),
-                                {{"time", render::TimeText(end)}, {"text", late->second}})};
+        return Error{
+            raft::FormatText(_("the film ends at {time}, before the caption \"{text}\"; give "
+                               "that an earlier moment"),
+                             {{"time", render::TimeText(end)}, {"text", late->second}})};
     }
     const auto rounded_up = [](Micros a, Micros b) { return (a + b - 1) / b; };
-    render::Speed speed = film.speed.value_or(render::kSpeedDefault);
-    if (film.length) {
+    render::Speed speed = video.speed.value_or(render::kSpeedDefault);
+    if (video.length) {
         // Speeds are discrete, so the time per frame is adjusted to reach the exact length.
-        speed = render::SpeedFrom(static_cast<double>(shown) / static_cast<double>(*film.length));
+        speed = render::SpeedFrom(static_cast<double>(shown) / static_cast<double>(*video.length));
         plan.real = rounded_up(shown * kMillisecond, speed);
         // Hold the last frame, so that it can be read before the video loops.
-        plan.held = std::min(*film.length / 5, 2 * kSecond) * film.fps / kSecond;
-        plan.per = std::max<Micros>(*film.length * film.fps / kSecond - plan.held - 1, 1);
+        plan.held = std::min(*video.length / 5, 2 * kSecond) * video.fps / kSecond;
+        plan.per = std::max<Micros>(*video.length * video.fps / kSecond - plan.held - 1, 1);
     }
     plan.frames = static_cast<std::size_t>(
-        film.length ? plan.per : rounded_up(shown * film.fps, speed * kMillisecond));
+        video.length ? plan.per : rounded_up(shown * video.fps, speed * kMillisecond));
     session.SetSpeed(speed);
     session.PlayThrough();
     if (plan.frames < kFramesMax) return plan;
-    return Error{raft::Fill(_("this film would have {frames} pictures, and {most} are the most; "
-                              "choose --from and --to, or a shorter --length"),
-                            {{"frames", plan.frames + 1}, {"most", kFramesMax}})};
+    return Error{
+        raft::FormatText(_("this film would have {frames} pictures, and {most} are the most; "
+                           "choose --from and --to, or a shorter --length"),
+                         {{"frames", plan.frames + 1}, {"most", kFramesMax}})};
 }
 
 // Plays the session and yields each image with the number of frames for which it is shown.
-class FilmRoll {
+class FrameSequence {
   public:
     // REQUIRES: `session` is at the start of the video.
-    FilmRoll(OffscreenScreen& screen, Session& session, render::UiState ui, const FilmPlan& film)
-        : screen_(screen), session_(session), ui_(std::move(ui)), film_(film) {
+    FrameSequence(OffscreenRenderer& screen, Session& session, render::UiState ui,
+                  const VideoPlan& video)
+        : screen_(screen), session_(session), ui_(std::move(ui)), plan_(video) {
         // The layout settles in the second frame.
         for (int i = 0; i < 2; ++i) screen_.Frame(session_, ui_);
     }
@@ -207,86 +212,86 @@ class FilmRoll {
     void Draw();
     [[nodiscard]] bool NextWithTexts();
 
-    OffscreenScreen& screen_;
+    OffscreenRenderer& screen_;
     Session& session_;
     render::UiState ui_;
-    const FilmPlan& film_;
+    const VideoPlan& plan_;
     std::size_t begun_ = 0;   // Frames so far.
     std::size_t frames_ = 1;  // For the current image.
     std::size_t read_ = 0;    // Frames that have shown the current page.
     bool over_ = false;       // If narrated: this was the last image.
 };
 
-void FilmRoll::Draw() {
+void FrameSequence::Draw() {
     // Use differences of absolute times, so that rounding errors do not accumulate.
     const auto moment = [&](std::size_t frame) {
-        return static_cast<Micros>(frame) * film_.real / film_.per;
+        return static_cast<Micros>(frame) * plan_.real / plan_.per;
     };
     const Micros real = begun_ == 0 ? 0 : moment(begun_) - moment(begun_ - 1);
     screen_.Frame(session_, ui_, real);
-    if (ui_.slide && !film_.captions.empty()) {
-        const auto next = film_.captions.upper_bound(session_.cluster().now());
-        const std::string due = next == film_.captions.begin() ? "" : std::prev(next)->second;
+    if (ui_.slide && !plan_.captions.empty()) {
+        const auto next = plan_.captions.upper_bound(session_.cluster().now());
+        const std::string due = next == plan_.captions.begin() ? "" : std::prev(next)->second;
         if (std::exchange(ui_.slide->caption, due) != due) screen_.Frame(session_, ui_);
     }
     frames_ = 1;
     begun_ += 1;
 }
 
-bool FilmRoll::Next() {
-    if (film_.by_texts) return NextWithTexts();
+bool FrameSequence::Next() {
+    if (plan_.narrated) return NextWithTexts();
     // Playback stops if the script fails or the history is full.
-    if (begun_ > film_.frames || !session_.playing()) return false;
+    if (begun_ > plan_.frames || !session_.playing()) return false;
     // The last image stays on screen, so it must not show a commit mid-animation.
-    if (begun_ == film_.frames) ui_.reduced_motion = true;
+    if (begun_ == plan_.frames) ui_.reduced_motion = true;
     Draw();
-    if (begun_ > film_.frames) frames_ += static_cast<std::size_t>(film_.held);
+    if (begun_ > plan_.frames) frames_ += static_cast<std::size_t>(plan_.held);
     return true;
 }
 
-bool FilmRoll::NextWithTexts() {
+bool FrameSequence::NextWithTexts() {
     if (over_) return false;
     const render::Narration narration = session_.front().narration();
     using State = render::Narration::State;
     const render::Narration told = session_.narration();
     const bool leaves = told.state == State::kMoves || told.state == State::kEnds;
     // A scenario has no closing page, so its last text was the last image.
-    if (told.page + (leaves ? 1 : 0) > film_.last_text || told.state == State::kNothing)
+    if (told.page + (leaves ? 1 : 0) > plan_.last_text || told.state == State::kNothing)
         return false;
-    const auto& to = film_.range.to;
+    const auto& to = plan_.range.to;
     over_ = !TextsLeft(session_) || (to && session_.cluster().now() > *to);
     Draw();
     if (!over_ && narration.state == State::kMoves) return true;
     // Allow half a second for animations, then hold the image. The last one is held at once.
     read_ += 1;
-    if (!over_ && read_ <= film_.fps / 2) return true;
+    if (!over_ && read_ <= plan_.fps / 2) return true;
     const auto needed =
-        static_cast<std::size_t>(ReadingTime(narration, ui_.language) * film_.fps / kSecond);
+        static_cast<std::size_t>(ReadingTime(narration, ui_.language) * plan_.fps / kSecond);
     frames_ = std::max(needed, read_) - read_ + 1;
     read_ = 0;
-    if (!over_) session_.Apply(render::AskNarrator{});
+    if (!over_) session_.Apply(render::NarratorRequest{});
     session_.FinishWork();
     return true;
 }
 
-double FilmRoll::share() const {
+double FrameSequence::share() const {
     const render::Narration narration = session_.narration();
-    const std::size_t done = film_.by_texts ? narration.page : begun_;
-    const std::size_t all = film_.by_texts ? narration.pages + 1 : film_.frames + 1;
+    const std::size_t done = plan_.narrated ? narration.page : begun_;
+    const std::size_t all = plan_.narrated ? narration.pages + 1 : plan_.frames + 1;
     return static_cast<double>(done) / static_cast<double>(all);
 }
 
 // ---- Progress on the terminal ----
 
 // A progress line on standard error that is erased at the end.
-class Progress {
+class ProgressLine {
   public:
-    explicit Progress(raft::Language language) : translator_(language) {}
-    ~Progress() {
+    explicit ProgressLine(raft::Language language) : translator_(language) {}
+    ~ProgressLine() {
         if (shown_) std::fputs(kClear, stderr);
     }
-    Progress(const Progress&) = delete;
-    Progress& operator=(const Progress&) = delete;
+    ProgressLine(const ProgressLine&) = delete;
+    ProgressLine& operator=(const ProgressLine&) = delete;
 
     void Show(double share) {
         const std::chrono::duration<double> passed = std::chrono::steady_clock::now() - begun_;
@@ -295,9 +300,9 @@ class Progress {
         shown_ = true;
         const double left = passed.count() * (1 - share) / share;
         const std::string line =
-            translator_.Say(raft::Fill(_("recording: {percent} %, {seconds} s left"),
-                                       {{"percent", static_cast<std::size_t>(share * 100)},
-                                        {"seconds", static_cast<std::size_t>(left) + 1}}));
+            translator_.Say(raft::FormatText(_("recording: {percent} %, {seconds} s left"),
+                                             {{"percent", static_cast<std::size_t>(share * 100)},
+                                              {"seconds", static_cast<std::size_t>(left) + 1}}));
         std::fputs((kClear + line).c_str(), stderr);
     }
 
@@ -315,33 +320,34 @@ class Progress {
 
 // Builds the colour histogram in a first pass at two frames per second.
 Result<ColourCounts> ColoursOf(const LoadedScript& script, const render::UiState& ui,
-                               FilmOptions film, Pixels size) {
-    film.fps = 2;
+                               VideoOptions video, PixelSize size) {
+    video.fps = 2;
     Session session{LoadedScript(script)};
-    const auto plan = GoToBeginning(session, film);
+    const auto plan = GoToBeginning(session, video);
     if (!plan.ok()) return Error{plan.error()};
-    auto screen = OffscreenScreen::Make(size);
+    auto screen = OffscreenRenderer::Make(size);
     if (!screen.ok()) return Error{screen.error()};
-    FilmRoll roll(*screen.value(), session, ui, plan.value());
+    FrameSequence roll(*screen.value(), session, ui, plan.value());
     ColourCounts counts;
     while (roll.Next()) CountColours(screen.value()->Picture(), counts);
     return counts;
 }
 
-Result<FilmEncoder> MakeEncoder(const FilmOptions& film, PictureSize size,
-                                const ColourCounts& colours) {
-    if (film.format == FilmFormat::kGif) return MakeGif(size, film.fps, colours);
-    if (film.format == FilmFormat::kWebp) return MakeWebp(size, film.fps, colours);
-    return MakeVideo(size, film.fps, film.format);
+Result<VideoEncoder> MakeEncoder(const VideoOptions& video, ImageSize size,
+                                 const ColourCounts& colours) {
+    if (video.format == VideoFormat::kGif) return MakeGifEncoder(size, video.fps, colours);
+    if (video.format == VideoFormat::kWebp) return MakeWebpEncoder(size, video.fps, colours);
+    return MakeFfmpegEncoder(size, video.fps, video.format);
 }
 
 // Encodes each image while the next one is drawn. Returns the last image.
-Result<Image> Encode(FilmRoll& roll, const OffscreenScreen& screen, const FilmEncoder& encoder,
-                     const EndSignals& signals, raft::Language language) {
-    Progress progress(language);
+Result<Image> Encode(FrameSequence& roll, const OffscreenRenderer& screen,
+                     const VideoEncoder& encoder, const TerminationSignals& signals,
+                     raft::Language language) {
+    ProgressLine progress(language);
     Image image;
     std::future<Result<Done>> added;
-    while (!signals.came() && roll.Next()) {
+    while (!signals.received() && roll.Next()) {
         Image next = screen.Picture();
         if (added.valid()) {
             const auto result = added.get();
@@ -365,57 +371,59 @@ Result<Done> WritePoster(const Image& image, const RenderOptions& options) {
     constexpr const char* kMark = "The last picture of a film by Raftarium";
     const std::string path = std::filesystem::path(options.out).replace_extension(".png").string();
     std::error_code problem;
-    const auto before = ReadWhole(path);
+    const auto before = ReadWholeFile(path);
     const bool ours = before.ok() && before.value().substr(0, 200).find(kMark) != std::string::npos;
     if (ours || !std::filesystem::exists(path, problem)) return WritePng(image, path, kMark);
-    Complain(
-        raft::Fill(_("{path} is no film's last picture, so it stays as it is"), {{"path", path}}),
-        options.language);
+    ReportError(raft::FormatText(_("{path} is no film's last picture, so it stays as it is"),
+                                 {{"path", path}}),
+                options.language);
     return Done{};
 }
 
 }  // namespace
 
-Result<bool> RecordFilm(Session& session, const render::UiState& ui, const RenderOptions& options) {
-    const FilmOptions& film = *options.film;
+Result<bool> RecordVideo(Session& session, const render::UiState& ui,
+                         const RenderOptions& options) {
+    const VideoOptions& video = *options.video;
     // Preparation can be slow and writes nothing, so a signal during it exits immediately.
     std::atomic<bool> prepares = true;
-    const EndSignals signals([&prepares] {
-        if (prepares) std::_Exit(kInterrupted);
+    const TerminationSignals signals([&prepares] {
+        if (prepares) std::_Exit(kExitInterrupted);
     });
-    PictureSize size = options.size;
-    const bool video = film.format == FilmFormat::kMp4 || film.format == FilmFormat::kWebm;
-    if (video) {
+    ImageSize size = options.size;
+    const bool uses_ffmpeg =
+        video.format == VideoFormat::kMp4 || video.format == VideoFormat::kWebm;
+    if (uses_ffmpeg) {
         // 4:2:0 chroma subsampling needs even dimensions.
         size = {size.width & ~1, size.height & ~1};
     }
-    const Pixels pixels{size.width, size.height};
-    const auto writable = ExpectToWrite(options.out);
+    const PixelSize pixels{size.width, size.height};
+    const auto writable = CheckWritable(options.out);
     if (!writable.ok()) return Error{writable.error()};
 
-    const auto plan = GoToBeginning(session, film);
+    const auto plan = GoToBeginning(session, video);
     if (!plan.ok()) return Error{plan.error()};
     ColourCounts colours;
-    if (!video) {
-        auto counted = ColoursOf(session.script(), ui, film, pixels);
+    if (!uses_ffmpeg) {
+        auto counted = ColoursOf(session.script(), ui, video, pixels);
         if (!counted.ok()) return Error{counted.error()};
         colours = std::move(counted.value());
     }
-    const auto screen = OffscreenScreen::Make(pixels);
+    const auto screen = OffscreenRenderer::Make(pixels);
     if (!screen.ok()) return Error{screen.error()};
     prepares = false;
-    if (signals.came()) return false;
-    const auto encoder = MakeEncoder(film, size, colours);
+    if (signals.received()) return false;
+    const auto encoder = MakeEncoder(video, size, colours);
     if (!encoder.ok()) return Error{encoder.error()};
-    FilmRoll roll(*screen.value(), session, ui, plan.value());
+    FrameSequence roll(*screen.value(), session, ui, plan.value());
     const auto last = Encode(roll, *screen.value(), encoder.value(), signals, options.language);
-    if (signals.came()) return false;
+    if (signals.received()) return false;
     if (!last.ok()) return Error{last.error()};
 
     const auto bytes = encoder.value().finish();
-    if (signals.came()) return false;
+    if (signals.received()) return false;
     if (!bytes.ok()) return Error{bytes.error()};
-    const auto written = WriteWhole(options.out, bytes.value());
+    const auto written = WriteFileAtomically(options.out, bytes.value());
     if (!written.ok()) return Error{written.error()};
     const auto poster = WritePoster(last.value(), options);
     return poster.ok() ? Result<bool>(true) : Error{poster.error()};

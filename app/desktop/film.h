@@ -13,7 +13,7 @@ namespace app {
 // if a signal interrupted it.
 //
 // REQUIRES: `session` has just been opened, and `options.video` is set.
-[[nodiscard]] Result<bool> RecordFilm(Session& session, const render::UiState& ui,
-                                      const RenderOptions& options);
+[[nodiscard]] Result<bool> RecordVideo(Session& session, const render::UiState& ui,
+                                       const RenderOptions& options);
 
 }  // namespace app

@@ -40,7 +40,7 @@ void CountColours(const Image& image, ColourCounts& counts) {
     }
 }
 
-FilmColours::FilmColours(const ColourCounts& counts) : nearest_(std::size_t{1} << 24U) {
+VideoPalette::VideoPalette(const ColourCounts& counts) : nearest_(std::size_t{1} << 24U) {
     std::vector<std::pair<std::uint64_t, Colour>> seen;
     std::uint64_t pixels = 0;
     for (const auto& [colour, count] : counts) {
@@ -63,7 +63,7 @@ FilmColours::FilmColours(const ColourCounts& counts) : nearest_(std::size_t{1} <
     }
 }
 
-std::uint8_t FilmColours::Nearest(Colour colour) {
+std::uint8_t VideoPalette::Nearest(Colour colour) {
     std::uint16_t& known = nearest_[colour];
     if (known == 0) {
         const auto nearest = std::min_element(
@@ -74,14 +74,14 @@ std::uint8_t FilmColours::Nearest(Colour colour) {
     return static_cast<std::uint8_t>(known - 1);
 }
 
-std::vector<std::uint8_t> FilmColours::Flatten(const Image& image) {
+std::vector<std::uint8_t> VideoPalette::Quantize(const Image& image) {
     std::vector<std::uint8_t> places(image.width * image.height);
     Colour last = ColourAt(image, 0);
-    std::uint8_t place = Nearest(last);
+    std::uint8_t position = Nearest(last);
     for (std::size_t i = 0; i < places.size(); ++i) {
         const Colour colour = ColourAt(image, i);
-        if (colour != last) place = Nearest(last = colour);
-        places[i] = place;
+        if (colour != last) position = Nearest(last = colour);
+        places[i] = position;
     }
     return places;
 }

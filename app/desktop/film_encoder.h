@@ -15,7 +15,7 @@
 namespace app {
 
 // An encoder. It must not be used after an error. It never leaves files on disk.
-struct FilmEncoder {
+struct VideoEncoder {
     // Appends `image`, to be shown for `frames` frames.
     std::function<Result<Done>(const Image& image, std::size_t frames)> add{};
     // Finishes encoding and returns the file's contents.
@@ -35,14 +35,14 @@ using ColourCounts = std::map<Colour, std::uint64_t>;
 void CountColours(const Image& image, ColourCounts& counts);
 
 // A palette chosen from a histogram, and the mapping of any colour to it.
-class FilmColours {
+class VideoPalette {
   public:
-    explicit FilmColours(const ColourCounts& counts);
+    explicit VideoPalette(const ColourCounts& counts);
 
     // At most 255 colours.
     [[nodiscard]] const std::vector<Colour>& palette() const { return palette_; }
     // Returns, for each pixel in row order, the palette index of the nearest colour.
-    [[nodiscard]] std::vector<std::uint8_t> Flatten(const Image& image);
+    [[nodiscard]] std::vector<std::uint8_t> Quantize(const Image& image);
 
   private:
     [[nodiscard]] std::uint8_t Nearest(Colour colour);
@@ -54,12 +54,13 @@ class FilmColours {
 
 // ---- Encoder factories ----
 
-[[nodiscard]] Result<FilmEncoder> MakeGif(PictureSize size, std::uint32_t fps,
-                                          const ColourCounts& counts);
-[[nodiscard]] Result<FilmEncoder> MakeWebp(PictureSize size, std::uint32_t fps,
-                                           const ColourCounts& counts);
+[[nodiscard]] Result<VideoEncoder> MakeGifEncoder(ImageSize size, std::uint32_t fps,
+                                                  const ColourCounts& counts);
+[[nodiscard]] Result<VideoEncoder> MakeWebpEncoder(ImageSize size, std::uint32_t fps,
+                                                   const ColourCounts& counts);
 // Encodes with an ffmpeg subprocess. REQUIRES: `format` is `kMp4` or `kWebm`; width and height are
 // even.
-[[nodiscard]] Result<FilmEncoder> MakeVideo(PictureSize size, std::uint32_t fps, FilmFormat format);
+[[nodiscard]] Result<VideoEncoder> MakeFfmpegEncoder(ImageSize size, std::uint32_t fps,
+                                                     VideoFormat format);
 
 }  // namespace app

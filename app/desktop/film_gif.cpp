@@ -26,16 +26,16 @@ struct GifArea {
     [[nodiscard]] bool empty() const { return right <= left; }
 };
 
-class GifFilm {
+class GifWriter {
   public:
-    GifFilm(PictureSize size, std::uint32_t fps, const ColourCounts& counts)
+    GifWriter(ImageSize size, std::uint32_t fps, const ColourCounts& counts)
         : size_(size), fps_(fps), colours_(counts) {}
-    ~GifFilm() {
+    ~GifWriter() {
         int why = 0;
         if (file_ != nullptr) EGifCloseFile(file_, &why);
     }
-    GifFilm(const GifFilm&) = delete;
-    GifFilm& operator=(const GifFilm&) = delete;
+    GifWriter(const GifWriter&) = delete;
+    GifWriter& operator=(const GifWriter&) = delete;
 
     [[nodiscard]] bool Begin();
     [[nodiscard]] bool Add(const Image& image, std::size_t frames);
@@ -44,7 +44,7 @@ class GifFilm {
 
   private:
     static int Append(GifFileType* file, const GifByteType* bytes, int size) {
-        static_cast<GifFilm*>(file->UserData)
+        static_cast<GifWriter*>(file->UserData)
             ->bytes_.append(reinterpret_cast<const char*>(bytes), static_cast<std::size_t>(size));
         return size;
     }
@@ -53,9 +53,9 @@ class GifFilm {
     // Writes the pending image, whose duration is now known.
     [[nodiscard]] bool Write();
 
-    PictureSize size_;
+    ImageSize size_;
     std::uint32_t fps_;
-    FilmColours colours_;
+    VideoPalette colours_;
     std::string bytes_{};
     GifFileType* file_ = nullptr;
     std::vector<std::uint8_t> shown_{};    // The palette index of each pixel.
@@ -65,7 +65,7 @@ class GifFilm {
     std::size_t ended_ = 0;  // The number of frames so far.
 };
 
-bool GifFilm::Begin() {
+bool GifWriter::Begin() {
     int why = 0;
     file_ = EGifOpen(this, Append, &why);
     if (file_ == nullptr) return false;
@@ -89,7 +89,7 @@ bool GifFilm::Begin() {
            EGifPutExtensionTrailer(file_) == GIF_OK;
 }
 
-GifArea GifFilm::Changed(const std::vector<std::uint8_t>& next) const {
+GifArea GifWriter::Changed(const std::vector<std::uint8_t>& next) const {
     const auto width = static_cast<std::size_t>(size_.width);
     const auto height = static_cast<std::size_t>(size_.height);
     if (shown_.empty()) return {0, 0, width, height};
@@ -108,8 +108,8 @@ GifArea GifFilm::Changed(const std::vector<std::uint8_t>& next) const {
     return area;
 }
 
-bool GifFilm::Add(const Image& image, std::size_t frames) {
-    std::vector<std::uint8_t> next = colours_.Flatten(image);
+bool GifWriter::Add(const Image& image, std::size_t frames) {
+    std::vector<std::uint8_t> next = colours_.Quantize(image);
     const GifArea area = Changed(next);
     if (!area.empty()) {
         if (!Write()) return false;
@@ -129,7 +129,7 @@ bool GifFilm::Add(const Image& image, std::size_t frames) {
     return true;
 }
 
-bool GifFilm::Write() {
+bool GifWriter::Write() {
     if (waiting_.empty()) return true;
     // In hundredths of a second, from absolute times so that rounding errors do not accumulate.
     const auto hundredths = [&](std::size_t frame) { return (frame * 100 + fps_ / 2) / fps_; };
@@ -149,25 +149,25 @@ bool GifFilm::Write() {
            EGifPutLine(file_, waiting_.data(), width * height) == GIF_OK;
 }
 
-bool GifFilm::Finish() {
+bool GifWriter::Finish() {
     int why = 0;
     return Write() && EGifCloseFile(std::exchange(file_, nullptr), &why) == GIF_OK;
 }
 
 }  // namespace
 
-Result<FilmEncoder> MakeGif(PictureSize size, std::uint32_t fps, const ColourCounts& counts) {
+Result<VideoEncoder> MakeGifEncoder(ImageSize size, std::uint32_t fps, const ColourCounts& counts) {
     const Error no_memory("giflib has no memory for this film");
-    const auto film = std::make_shared<GifFilm>(size, fps, counts);
-    if (!film->Begin()) return no_memory;
-    return FilmEncoder{.add = [=](const Image& image, std::size_t frames) -> Result<Done> {
-                           if (!film->Add(image, frames)) return no_memory;
-                           return Done{};
-                       },
-                       .finish = [=]() -> Result<std::string> {
-                           if (!film->Finish()) return no_memory;
-                           return std::move(film->bytes());
-                       }};
+    const auto video = std::make_shared<GifWriter>(size, fps, counts);
+    if (!video->Begin()) return no_memory;
+    return VideoEncoder{.add = [=](const Image& image, std::size_t frames) -> Result<Done> {
+                            if (!video->Add(image, frames)) return no_memory;
+                            return Done{};
+                        },
+                        .finish = [=]() -> Result<std::string> {
+                            if (!video->Finish()) return no_memory;
+                            return std::move(video->bytes());
+                        }};
 }
 
 }  // namespace app

@@ -22,7 +22,7 @@ namespace app {
 namespace {
 
 // An unlinked temporary file, which disappears however the process ends.
-class NamelessFile {
+class AnonymousFile {
   public:
     [[nodiscard]] bool ok() const { return file_ != nullptr; }
     [[nodiscard]] int number() const { return fileno(file_.get()); }
@@ -49,7 +49,7 @@ std::string LastLine(std::string text) {
     return text.substr(text.find_last_of("\r\n") + 1);
 }
 
-std::vector<std::string> ArgumentsFor(PictureSize size, std::uint32_t fps, FilmFormat format) {
+std::vector<std::string> ArgumentsFor(ImageSize size, std::uint32_t fps, VideoFormat format) {
     std::vector<std::string> words{
         "ffmpeg", "-hide_banner", "-loglevel", "error", "-y",
         // The input format.
@@ -65,23 +65,23 @@ std::vector<std::string> ArgumentsFor(PictureSize size, std::uint32_t fps, FilmF
     const std::vector<std::string> webm{"-c:v",    "libvpx-vp9", "-crf",     "30",        "-b:v",
                                         "0",       "-deadline",  "realtime", "-cpu-used", "6",
                                         "-row-mt", "1",          "-f",       "webm"};
-    const auto& rest = format == FilmFormat::kMp4 ? mp4 : webm;
+    const auto& rest = format == VideoFormat::kMp4 ? mp4 : webm;
     words.insert(words.end(), rest.begin(), rest.end());
     // ffmpeg seeks in its output at the end, so this must be a file, not a pipe.
     words.emplace_back("file:/dev/stdout");
     return words;
 }
 
-class VideoFilm {
+class FfmpegProcess {
   public:
-    VideoFilm() = default;
-    ~VideoFilm() {
+    FfmpegProcess() = default;
+    ~FfmpegProcess() {
         if (program_ > 0) kill(program_, SIGKILL);
         (void)Wait();
         std::signal(SIGPIPE, before_);
     }
-    VideoFilm(const VideoFilm&) = delete;
-    VideoFilm& operator=(const VideoFilm&) = delete;
+    FfmpegProcess(const FfmpegProcess&) = delete;
+    FfmpegProcess& operator=(const FfmpegProcess&) = delete;
 
     [[nodiscard]] Result<Done> Begin(const std::vector<std::string>& words);
     [[nodiscard]] Result<Done> Add(const Image& image, std::size_t frames);
@@ -100,26 +100,26 @@ class VideoFilm {
 
     void (*before_)(int) = std::signal(SIGPIPE, SIG_IGN);  // ffmpeg may exit early.
     pid_t program_ = 0;
-    OpenFile pictures_{-1};
-    NamelessFile film_{};
-    NamelessFile said_{};
+    UniqueFd pictures_{-1};
+    AnonymousFile output_{};
+    AnonymousFile stderr_file_{};
 };
 
-Result<Done> VideoFilm::Begin(const std::vector<std::string>& words) {
+Result<Done> FfmpegProcess::Begin(const std::vector<std::string>& words) {
     std::array<int, 2> pipe_ends{-1, -1};
-    if (!film_.ok() || !said_.ok() || pipe(pipe_ends.data()) != 0) {
-        return Error{raft::Fill(_("cannot start the program ffmpeg: {why}"),
-                                {{"why", std::strerror(errno)}})};
+    if (!output_.ok() || !stderr_file_.ok() || pipe(pipe_ends.data()) != 0) {
+        return Error{raft::FormatText(_("cannot start the program ffmpeg: {why}"),
+                                      {{"why", std::strerror(errno)}})};
     }
     for (const int end : pipe_ends) fcntl(end, F_SETFD, FD_CLOEXEC);
-    const OpenFile its_end(pipe_ends[0]);
-    pictures_ = OpenFile(pipe_ends[1]);
+    const UniqueFd its_end(pipe_ends[0]);
+    pictures_ = UniqueFd(pipe_ends[1]);
 
     posix_spawn_file_actions_t files;
     posix_spawn_file_actions_init(&files);
     posix_spawn_file_actions_adddup2(&files, its_end.number(), STDIN_FILENO);
-    posix_spawn_file_actions_adddup2(&files, film_.number(), STDOUT_FILENO);
-    posix_spawn_file_actions_adddup2(&files, said_.number(), STDERR_FILENO);
+    posix_spawn_file_actions_adddup2(&files, output_.number(), STDOUT_FILENO);
+    posix_spawn_file_actions_adddup2(&files, stderr_file_.number(), STDERR_FILENO);
     // Give ffmpeg default signal handling and its own process group, so that Ctrl+C reaches only
     // this process, which then kills it.
     posix_spawnattr_t rules;
@@ -149,20 +149,20 @@ Result<Done> VideoFilm::Begin(const std::vector<std::string>& words) {
             _("MP4 and WebM need the program ffmpeg, which is not installed here; .gif and "
               ".webp work without it")};
     }
-    return Error{
-        raft::Fill(_("cannot start the program ffmpeg: {why}"), {{"why", std::strerror(problem)}})};
+    return Error{raft::FormatText(_("cannot start the program ffmpeg: {why}"),
+                                  {{"why", std::strerror(problem)}})};
 }
 
-Error VideoFilm::Failed() {
+Error FfmpegProcess::Failed() {
     (void)pictures_.Close();
     (void)Wait();
-    const std::string why = LastLine(said_.Read());
+    const std::string why = LastLine(stderr_file_.Read());
     if (why.empty()) return Error{_("the program ffmpeg ended before the film did")};
     return Error{
-        raft::Fill(_("the program ffmpeg could not make the film: {why}"), {{"why", why}})};
+        raft::FormatText(_("the program ffmpeg could not make the film: {why}"), {{"why", why}})};
 }
 
-Result<Done> VideoFilm::Add(const Image& image, std::size_t frames) {
+Result<Done> FfmpegProcess::Add(const Image& image, std::size_t frames) {
     const std::string_view bytes(reinterpret_cast<const char*>(image.pixels.data()),
                                  image.pixels.size());
     for (std::size_t i = 0; i < frames; ++i) {
@@ -171,21 +171,21 @@ Result<Done> VideoFilm::Add(const Image& image, std::size_t frames) {
     return Done{};
 }
 
-Result<std::string> VideoFilm::Finish() {
+Result<std::string> FfmpegProcess::Finish() {
     (void)pictures_.Close();
     if (!Wait()) return Failed();
-    return film_.Read();
+    return output_.Read();
 }
 
 }  // namespace
 
-Result<FilmEncoder> MakeVideo(PictureSize size, std::uint32_t fps, FilmFormat format) {
-    const auto film = std::make_shared<VideoFilm>();
-    const auto begun = film->Begin(ArgumentsFor(size, fps, format));
+Result<VideoEncoder> MakeFfmpegEncoder(ImageSize size, std::uint32_t fps, VideoFormat format) {
+    const auto video = std::make_shared<FfmpegProcess>();
+    const auto begun = video->Begin(ArgumentsFor(size, fps, format));
     if (!begun.ok()) return Error{begun.error()};
-    return FilmEncoder{
-        .add = [=](const Image& image, std::size_t frames) { return film->Add(image, frames); },
-        .finish = [=] { return film->Finish(); }};
+    return VideoEncoder{
+        .add = [=](const Image& image, std::size_t frames) { return video->Add(image, frames); },
+        .finish = [=] { return video->Finish(); }};
 }
 
 }  // namespace app

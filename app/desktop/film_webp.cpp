@@ -11,9 +11,9 @@ namespace app {
 
 namespace {
 
-class WebpFilm {
+class WebpWriter {
   public:
-    WebpFilm(PictureSize size, std::uint32_t fps, const ColourCounts& counts)
+    WebpWriter(ImageSize size, std::uint32_t fps, const ColourCounts& counts)
         : fps_(fps), colours_(counts) {
         WebPAnimEncoderOptions options;
         if (WebPAnimEncoderOptionsInit(&options) == 0) return;
@@ -39,8 +39,8 @@ class WebpFilm {
         const bool allocated = WebPPictureAlloc(&picture) != 0;
         if (allocated) {
             std::uint32_t* pixel = picture.argb;
-            for (const std::uint8_t place : colours_.Flatten(image)) {
-                *pixel++ = 0xFF000000U | colours_.palette()[place];
+            for (const std::uint8_t position : colours_.Quantize(image)) {
+                *pixel++ = 0xFF000000U | colours_.palette()[position];
             }
         }
         const bool added = allocated && WebPAnimEncoderAdd(encoder_.get(), &picture, Milliseconds(),
@@ -70,7 +70,7 @@ class WebpFilm {
     [[nodiscard]] int Milliseconds() const { return static_cast<int>(frames_ * 1000 / fps_); }
 
     std::uint32_t fps_;
-    FilmColours colours_;
+    VideoPalette colours_;
     std::size_t frames_ = 0;
     WebPConfig config_{};
     std::unique_ptr<WebPAnimEncoder, Delete> encoder_{};
@@ -78,19 +78,20 @@ class WebpFilm {
 
 }  // namespace
 
-Result<FilmEncoder> MakeWebp(PictureSize size, std::uint32_t fps, const ColourCounts& counts) {
+Result<VideoEncoder> MakeWebpEncoder(ImageSize size, std::uint32_t fps,
+                                     const ColourCounts& counts) {
     const Error no_memory("libwebp has no memory for this film");
-    const auto film = std::make_shared<WebpFilm>(size, fps, counts);
-    if (!film->ok()) return no_memory;
-    return FilmEncoder{.add = [=](const Image& image, std::size_t frames) -> Result<Done> {
-                           if (!film->Add(image, frames)) return no_memory;
-                           return Done{};
-                       },
-                       .finish = [=]() -> Result<std::string> {
-                           std::string bytes;
-                           if (!film->Finish(bytes)) return no_memory;
-                           return bytes;
-                       }};
+    const auto video = std::make_shared<WebpWriter>(size, fps, counts);
+    if (!video->ok()) return no_memory;
+    return VideoEncoder{.add = [=](const Image& image, std::size_t frames) -> Result<Done> {
+                            if (!video->Add(image, frames)) return no_memory;
+                            return Done{};
+                        },
+                        .finish = [=]() -> Result<std::string> {
+                            std::string bytes;
+                            if (!video->Finish(bytes)) return no_memory;
+                            return bytes;
+                        }};
 }
 
 }  // namespace app

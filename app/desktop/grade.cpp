@@ -64,32 +64,33 @@ constexpr std::uintmax_t kHomeworkBytesMax = std::uintmax_t{4} << 20U;
 
 // ---- Finding submissions ----
 
-struct Found {
+struct FoundFile {
     std::string path{};
-    std::string shown{};      // Relative to the directory given.
-    bool own_folder = false;  // In a subdirectory, so it cannot be the teacher's lesson.
-    raft::Phrase problem{};   // Why it cannot be graded.
+    std::string shown{};            // Relative to the directory given.
+    bool own_folder = false;        // In a subdirectory, so it cannot be the teacher's lesson.
+    raft::LocalizedText problem{};  // Why it cannot be graded.
 };
 
-bool IsPacked(const files::path& path) {
+bool IsArchive(const files::path& path) {
     constexpr std::array<std::string_view, 8> kEndings{".zip", ".rar", ".7z",  ".gz",
                                                        ".tgz", ".tar", ".bz2", ".xz"};
     return std::any_of(kEndings.begin(), kEndings.end(), [&](std::string_view ending) {
-        return raft::sim::SameWord(path.extension().string(), ending);
+        return raft::sim::EqualsIgnoreCase(path.extension().string(), ending);
     });
 }
 
 // Checks the name and the contents, since browsers and course systems rename files.
-bool MayBeHandedIn(const files::path& path) {
-    if (raft::sim::SameWord(path.extension().string(), ".raft") || IsPacked(path)) return true;
-    std::string beginning = BeginningOf(path.string());
+bool MayBeSubmission(const files::path& path) {
+    if (raft::sim::EqualsIgnoreCase(path.extension().string(), ".raft") || IsArchive(path))
+        return true;
+    std::string beginning = ReadFileHead(path.string());
     std::erase(beginning, '\0');  // Makes UTF-16 match too.
-    return beginning.find(raft::sim::kSessionHead) != std::string::npos;
+    return beginning.find(raft::sim::kSessionFileHeader) != std::string::npos;
 }
 
 // Recurses, since course systems export a directory per student. `left` is the remaining budget of
 // entries.
-void FindIn(const std::string& folder, std::size_t& left, std::vector<Found>& all) {
+void FindIn(const std::string& folder, std::size_t& left, std::vector<FoundFile>& all) {
     std::error_code problem;
     std::vector<files::directory_entry> entries;
     files::directory_iterator next(folder, problem);
@@ -104,7 +105,7 @@ void FindIn(const std::string& folder, std::size_t& left, std::vector<Found>& al
         // Skip hidden files and archive metadata.
         if (name.starts_with('.') || name == "__MACOSX") continue;
         if (!entry.is_directory(problem)) {
-            if (MayBeHandedIn(entry.path())) all.push_back({.path = entry.path().string()});
+            if (MayBeSubmission(entry.path())) all.push_back({.path = entry.path().string()});
         } else if (!entry.is_symlink(problem)) {  // A link could form a cycle.
             const std::size_t known = all.size();
             FindIn(entry.path().string(), left, all);
@@ -116,9 +117,9 @@ void FindIn(const std::string& folder, std::size_t& left, std::vector<Found>& al
 }
 
 // Expands directories to the files in them.
-std::vector<Found> FilesIn(const std::vector<std::string>& named) {
+std::vector<FoundFile> FilesIn(const std::vector<std::string>& named) {
     constexpr std::size_t kFilesMax = 100'000;
-    std::vector<Found> all;
+    std::vector<FoundFile> all;
     for (const std::string& name : named) {
         std::error_code problem;
         if (!files::is_directory(name, problem)) {
@@ -133,20 +134,21 @@ std::vector<Found> FilesIn(const std::vector<std::string>& named) {
             all[i].own_folder = !files::equivalent(folder, name, problem);
         }
         if (left == 0) {
-            all.push_back({.path = name,
-                           .problem = raft::Fill(_("more than {most} files lie there; name the "
-                                                   "folder with what was handed in"),
-                                                 {{"most", kFilesMax}})});
+            all.push_back(
+                {.path = name,
+                 .problem = raft::FormatText(_("more than {most} files lie there; name the "
+                                               "folder with what was handed in"),
+                                             {{"most", kFilesMax}})});
         }
     }
-    for (Found& one : all) {
+    for (FoundFile& one : all) {
         const bool below = named.size() == 1 && one.path != named[0];
         const files::path path(one.path);
         one.shown = below ? path.lexically_relative(named[0]).string() : one.path;
     }
     // Remove duplicates, as when a directory and a file in it are both given.
     std::set<std::string> known;
-    std::erase_if(all, [&](const Found& one) {
+    std::erase_if(all, [&](const FoundFile& one) {
         std::error_code problem;
         const std::string path = files::canonical(one.path, problem).string();
         return !problem && !known.insert(path).second;
@@ -158,34 +160,34 @@ std::vector<Found> FilesIn(const std::vector<std::string>& named) {
 
 // The questions and tasks of a lesson, found by playing it through.
 struct Asked {
-    std::vector<Answered> items{};
-    raft::Phrase problem{};  // Why the lesson could not be played through.
+    std::vector<AnswerRecord> items{};
+    raft::LocalizedText problem{};  // Why the lesson could not be played through.
 };
 
 class Grader {
   public:
     // Registers `file` as a reference lesson. Returns false if it is not a lesson.
     bool TakeLesson(const std::string& file);
-    void Take(const Found& file);
+    void Take(const FoundFile& file);
     // Flags copied submissions and returns all grades. Call it after the last `Take`.
-    std::vector<Graded> Compared() {
-        RemarkOnCopies(all_);
+    std::vector<GradedSubmission> Compared() {
+        FlagCopiedSubmissions(all_);
         return std::move(all_);
     }
 
   private:
-    void Read(const std::string& file, Graded& graded);
+    void Read(const std::string& file, GradedSubmission& graded);
     const Asked& AskedBy(const LoadedScript& lesson);
 
     std::map<std::string, std::string> given_{};  // Reference lesson texts, by title.
     std::map<std::string, Asked> asked_{};        // By the lesson's text.
-    std::vector<Graded> all_{};
+    std::vector<GradedSubmission> all_{};
 };
 
 bool Grader::TakeLesson(const std::string& file) {
     const auto text = ReadScriptFile(file);
-    if (!text.ok() || ReadPartOfSession(text.value())) return false;
-    const auto lesson = UnderstandScript(file, text.value());
+    if (!text.ok() || ParsePartialSession(text.value())) return false;
+    const auto lesson = LoadScriptText(file, text.value());
     if (!lesson.ok() || lesson.value().homework.lesson.empty()) return false;
     given_[lesson.value().title.english()] = lesson.value().homework.lesson;
     return true;
@@ -195,75 +197,75 @@ const Asked& Grader::AskedBy(const LoadedScript& lesson) {
     const auto [known, fresh] = asked_.try_emplace(lesson.homework.lesson);
     Asked& asked = known->second;
     if (!fresh) return asked;
-    const raft::sim::HistoryLimits limits = raft::sim::LimitsOfOne();
+    const raft::sim::HistoryLimits limits = raft::sim::GradingLimits();
     Session session(lesson, limits);
-    session.GoToPage(kLinkEnd);
+    session.GoToPage(kLinkLastPage);
     asked.items = session.answered();
     if (*limits.steps == 0 || session.history().full()) {
-        asked.problem = raft::sim::TooHeavy();
+        asked.problem = raft::sim::LimitExceededNote();
     } else if (session.problem()) {
-        asked.problem = raft::Fill(_("its lesson cannot go on: {sentence}"),
-                                   {{"sentence", session.problem()->sentence}});
+        asked.problem = raft::FormatText(_("its lesson cannot go on: {sentence}"),
+                                         {{"sentence", session.problem()->sentence}});
     } else if (asked.items.empty()) {
         asked.problem = _("its lesson asks nothing, so there is nothing to count");
     }
     return asked;
 }
 
-void Grader::Read(const std::string& file, Graded& graded) {
-    const auto remark = [&](const raft::Phrase& what) { graded.remarks.push_back(what); };
+void Grader::Read(const std::string& file, GradedSubmission& graded) {
+    const auto note = [&](const raft::LocalizedText& what) { graded.notes.push_back(what); };
     std::error_code problem;
-    if (IsPacked(file)) return remark(_("this is packed; unpack it, and name the folder"));
+    if (IsArchive(file)) return note(_("this is packed; unpack it, and name the folder"));
     if (files::is_regular_file(file, problem) &&
         files::file_size(file, problem) > kHomeworkBytesMax) {
-        return remark(_("too heavy: no lesson makes so large a file"));
+        return note(_("too heavy: no lesson makes so large a file"));
     }
     const auto read = ReadScriptFile(file);
-    if (!read.ok()) return remark(read.error());
-    const std::string text = raft::sim::OutOfMail(read.value());
-    const auto kept = ReadPartOfSession(text);
-    if (!kept || kept->homework.lesson.empty()) {
-        return remark(
+    if (!read.ok()) return note(read.error());
+    const std::string text = raft::sim::UndoMailWrapping(read.value());
+    const auto saved = ParsePartialSession(text);
+    if (!saved || saved->homework.lesson.empty()) {
+        return note(
             _("no lesson was handed in with this file; the right one is made by “Hand in”"));
     }
-    const Homework& work = kept->homework;
+    const Homework& work = saved->homework;
     const std::string name = OnOneLine(work.name);
     if (!name.empty()) graded.name = name;
     graded.handed_in = work.handed_in;
-    graded.origin = {work.number, Handwriting(work), raft::sim::SumHolds(text)};
-    const auto lesson = UnderstandScript(kept->scenario, work.lesson);
-    if (!graded.origin.whole) remark(_("changed since it was handed in, or not whole"));
-    if (!lesson.ok()) return remark(lesson.error());
+    graded.origin = {work.number, ActionFingerprint(work), raft::sim::HasValidChecksum(text)};
+    const auto lesson = LoadScriptText(saved->scenario, work.lesson);
+    if (!graded.origin.whole) note(_("changed since it was handed in, or not whole"));
+    if (!lesson.ok()) return note(lesson.error());
     graded.lesson = lesson.value().title;
     const auto given = given_.find(graded.lesson.english());
-    const auto shipped = LoadShipped(kept->scenario);
+    const auto shipped = LoadBuiltin(saved->scenario);
     const bool known = given != given_.end() || shipped.ok();
     if (known &&
         work.lesson != (given != given_.end() ? given->second : shipped.value().homework.lesson)) {
-        remark(_("made with another version of the lesson"));
+        note(_("made with another version of the lesson"));
     }
     const Asked& asked = AskedBy(lesson.value());
-    if (!asked.problem.empty()) remark(asked.problem);
-    JudgeHomework(lesson.value().script, asked.items, work, graded);
+    if (!asked.problem.empty()) note(asked.problem);
+    GradeHomework(lesson.value().script, asked.items, work, graded);
 }
 
-void Grader::Take(const Found& file) {
+void Grader::Take(const FoundFile& file) {
     all_.push_back({.file = file.path,
                     .shown = OnOneLine(file.shown),
                     .name = OnOneLine(files::path(file.path).stem().string())});
     if (file.problem.empty()) return Read(file.path, all_.back());
-    all_.back().remarks.push_back(file.problem);
+    all_.back().notes.push_back(file.problem);
 }
 
 }  // namespace
 
-std::vector<Graded> GradeFiles(const std::vector<std::string>& files) {
+std::vector<GradedSubmission> GradeFiles(const std::vector<std::string>& files) {
     Grader grader;
-    std::vector<Found> handed_in = FilesIn(files);
-    std::erase_if(handed_in, [&](const Found& file) {
+    std::vector<FoundFile> handed_in = FilesIn(files);
+    std::erase_if(handed_in, [&](const FoundFile& file) {
         return file.problem.empty() && !file.own_folder && grader.TakeLesson(file.path);
     });
-    for (const Found& file : handed_in) grader.Take(file);
+    for (const FoundFile& file : handed_in) grader.Take(file);
     return grader.Compared();
 }
 
@@ -271,7 +273,7 @@ std::vector<Graded> GradeFiles(const std::vector<std::string>& files) {
 
 namespace {
 
-Words WordsOf(Mark mark) {
+MsgId WordsOf(Mark mark) {
     switch (mark) {
         case Mark::kOpen:
             return _("open", "a question or a task");
@@ -285,16 +287,16 @@ Words WordsOf(Mark mark) {
     RAFT_CHECK(false);
 }
 
-constexpr Words kDone = _("done", "a task");
+constexpr MsgId kDone = _("done", "a task");
 
-Words WordFor(const GradedItem& item) {
+MsgId WordFor(const GradedItem& item) {
     return item.task && item.mark == Mark::kRight ? kDone : WordsOf(item.mark);
 }
 
-std::string RemarksOf(const Graded& one, const render::Translator& translator) {
+std::string NotesOf(const GradedSubmission& one, const render::Translator& translator) {
     std::string text;
-    for (const raft::Phrase& remark : one.remarks) {
-        text += (text.empty() ? "" : "; ") + translator.Say(remark);
+    for (const raft::LocalizedText& note : one.notes) {
+        text += (text.empty() ? "" : "; ") + translator.Say(note);
     }
     return text;
 }
@@ -330,10 +332,10 @@ std::string CsvLine(const std::vector<std::string>& fields) {
 using Column = std::pair<std::string, int>;
 
 // The keys are in English, whatever the output language.
-std::vector<Column> ColumnsOf(const Graded& one) {
+std::vector<Column> ColumnsOf(const GradedSubmission& one) {
     std::vector<Column> columns;
     for (const GradedItem& item : one.items) {
-        Column column{one.lesson.english() + ": " + item.wants.english(), 1};
+        Column column{one.lesson.english() + ": " + item.prompt.english(), 1};
         while (std::find(columns.begin(), columns.end(), column) != columns.end())
             column.second += 1;
         columns.push_back(std::move(column));
@@ -358,24 +360,25 @@ std::string LocalTime(const std::string& utc) {
 }
 
 // Returns the student's name, with the file name added if that is ambiguous.
-std::string NameAmong(const Graded& one, const std::vector<Graded>& all) {
-    const auto same = std::count_if(all.begin(), all.end(), [&](const Graded& other) {
+std::string NameAmong(const GradedSubmission& one, const std::vector<GradedSubmission>& all) {
+    const auto same = std::count_if(all.begin(), all.end(), [&](const GradedSubmission& other) {
         return other.name == one.name && other.lesson == one.lesson;
     });
     return same > 1 ? one.name + " (" + one.shown + ")" : one.name;
 }
 
 // Returns one table per lesson, after the errors for files that could not be graded.
-std::string GradesAsText(const std::vector<Graded>& all, const render::Translator& translator) {
+std::string GradesAsText(const std::vector<GradedSubmission>& all,
+                         const render::Translator& translator) {
     std::vector<std::string> lessons;
     std::vector<std::vector<std::string>> rows;
-    for (const Graded& one : all) {
+    for (const GradedSubmission& one : all) {
         const std::string lesson = translator.Say(one.lesson);
         if (one.items.empty()) {
             // I/O errors already name the file.
-            const std::string remarks = RemarksOf(one, translator);
-            const bool named = remarks.find(one.file) != std::string::npos;
-            rows.push_back({named ? remarks : one.shown + ": " + remarks});
+            const std::string notes = NotesOf(one, translator);
+            const bool named = notes.find(one.file) != std::string::npos;
+            rows.push_back({named ? notes : one.shown + ": " + notes});
         } else if (std::find(lessons.begin(), lessons.end(), lesson) == lessons.end()) {
             lessons.push_back(lesson);
         }
@@ -388,7 +391,7 @@ std::string GradesAsText(const std::vector<Graded>& all, const render::Translato
                         translator.Say(_("open", "a question or a task")),
                         translator.Say(_("time for tasks")), translator.Say(_("handed in")),
                         translator.Say(_("remarks"))});
-        for (const Graded& one : all) {
+        for (const GradedSubmission& one : all) {
             if (one.items.empty() || translator.Say(one.lesson) != lesson) continue;
             const auto both = [&](Mark mark) {
                 return std::to_string(one.Count(false, mark) + one.Count(true, mark));
@@ -397,57 +400,57 @@ std::string GradesAsText(const std::vector<Graded>& all, const render::Translato
                             OfAll(one.Count(false, Mark::kRight), one.All(false), translator),
                             OfAll(one.Count(true, Mark::kRight), one.All(true), translator),
                             both(Mark::kShown), both(Mark::kOpen), render::TimeText(one.time),
-                            LocalTime(one.handed_in), RemarksOf(one, translator)});
+                            LocalTime(one.handed_in), NotesOf(one, translator)});
         }
     }
-    return InColumns(rows);
+    return FormatTable(rows);
 }
 
-Json GradesAsJson(const std::vector<Graded>& all) {
+Json GradesAsJson(const std::vector<GradedSubmission>& all) {
     Json array = Json::array();
-    for (const Graded& one : all) {
+    for (const GradedSubmission& one : all) {
         Json items = Json::array();
         for (const GradedItem& item : one.items) {
             items.push_back({{"kind", item.task ? "task" : "question"},
-                             {"text", item.wants.english()},
+                             {"text", item.prompt.english()},
                              {"mark", WordFor(item).english()}});
         }
-        Json remarks = Json::array();
-        for (const raft::Phrase& remark : one.remarks) remarks.push_back(remark.english());
+        Json notes = Json::array();
+        for (const raft::LocalizedText& note : one.notes) notes.push_back(note.english());
         array.push_back({{"file", one.file},
                          {"name", one.name},
                          {"lesson", one.lesson.english()},
                          {"handed_in", one.handed_in},
                          {"time_us", one.time},
                          {"items", std::move(items)},
-                         {"remarks", std::move(remarks)}});
+                         {"remarks", std::move(notes)}});
     }
     return array;
 }
 
 }  // namespace
 
-std::string GradesAsCsv(const std::vector<Graded>& all, raft::Language language) {
+std::string GradesAsCsv(const std::vector<GradedSubmission>& all, raft::Language language) {
     const render::Translator translator(language);
     std::vector<Column> columns;
     std::vector<std::string> head;
-    for (const Words& word :
+    for (const MsgId& word :
          {_("name"), _("file"), _("lesson"), _("right at first"), _("questions"), _("tasks done"),
           _("tasks"), _("handed in"), _("remarks")}) {
         head.push_back(translator.Say(word));
     }
     const std::size_t fixed = head.size();
-    for (const Graded& one : all) {
+    for (const GradedSubmission& one : all) {
         const std::vector<Column> own = ColumnsOf(one);
         for (std::size_t i = 0; i < own.size(); ++i) {
             if (std::find(columns.begin(), columns.end(), own[i]) != columns.end()) continue;
             columns.push_back(own[i]);
-            head.push_back(translator.Say(one.items[i].wants));
+            head.push_back(translator.Say(one.items[i].prompt));
         }
     }
     // The byte order mark tells spreadsheets that the file is UTF-8.
     std::string text = "\xEF\xBB\xBF" + CsvLine(head);
-    for (const Graded& one : all) {
+    for (const GradedSubmission& one : all) {
         std::vector<std::string> row{one.name,
                                      one.shown,
                                      translator.Say(one.lesson),
@@ -456,13 +459,13 @@ std::string GradesAsCsv(const std::vector<Graded>& all, raft::Language language)
                                      std::to_string(one.Count(true, Mark::kRight)),
                                      std::to_string(one.All(true)),
                                      LocalTime(one.handed_in),
-                                     RemarksOf(one, translator)};
+                                     NotesOf(one, translator)};
         row.resize(head.size());
         const std::vector<Column> own = ColumnsOf(one);
         for (std::size_t i = 0; i < own.size(); ++i) {
             const auto column = std::find(columns.begin(), columns.end(), own[i]);
-            const auto place = static_cast<std::size_t>(column - columns.begin());
-            row[fixed + place] = translator.Say(WordFor(one.items[i]));
+            const auto position = static_cast<std::size_t>(column - columns.begin());
+            row[fixed + position] = translator.Say(WordFor(one.items[i]));
         }
         text += CsvLine(row);
     }
@@ -470,19 +473,20 @@ std::string GradesAsCsv(const std::vector<Graded>& all, raft::Language language)
 }
 
 int RunGrade(const GradeOptions& options) {
-    const std::vector<Graded> all = GradeFiles(options.files);
+    const std::vector<GradedSubmission> all = GradeFiles(options.files);
     if (all.empty()) {
-        return Complain(_("nothing was handed in: there is no such file"), options.language);
+        return ReportError(_("nothing was handed in: there is no such file"), options.language);
     }
     if (!options.out.empty()) {
         const bool json = files::path(options.out).extension() == ".json";
         const std::string table =
             json ? Line(GradesAsJson(all)) + "\n" : GradesAsCsv(all, options.language);
         std::vector<std::string> read = options.files;
-        for (const Graded& one : all) read.push_back(one.file);
-        auto written = ExpectToReplace(options.out, read, json ? "class.json" : "class.csv", table);
-        if (written.ok()) written = WriteWhole(options.out, table);
-        if (!written.ok()) return Complain(written.error(), options.language);
+        for (const GradedSubmission& one : all) read.push_back(one.file);
+        auto written =
+            CheckSafeToOverwrite(options.out, read, json ? "class.json" : "class.csv", table);
+        if (written.ok()) written = WriteFileAtomically(options.out, table);
+        if (!written.ok()) return ReportError(written.error(), options.language);
     }
     if (options.json) {
         Print(Line(GradesAsJson(all)) + "\n");
@@ -491,9 +495,9 @@ int RunGrade(const GradeOptions& options) {
     } else if (options.out.empty()) {
         Print(GradesAsText(all, render::Translator(options.language)));
     }
-    const bool calm =
-        std::all_of(all.begin(), all.end(), [](const Graded& one) { return one.remarks.empty(); });
-    return calm ? 0 : 1;
+    const bool no_notes = std::all_of(
+        all.begin(), all.end(), [](const GradedSubmission& one) { return one.notes.empty(); });
+    return no_notes ? 0 : 1;
 }
 
 }  // namespace app

@@ -13,15 +13,16 @@
 
 namespace app {
 
-using raft::sim::Graded;
 using raft::sim::GradedItem;
+using raft::sim::GradedSubmission;
 using raft::sim::Mark;
 
 // Grades the submissions in `files`, in order; directories are searched recursively. A lesson file
 // among them is not graded, but is the reference that submissions of that lesson are compared with.
-[[nodiscard]] std::vector<Graded> GradeFiles(const std::vector<std::string>& files);
+[[nodiscard]] std::vector<GradedSubmission> GradeFiles(const std::vector<std::string>& files);
 
 // Returns CSV with one row per submission and one column per question and task.
-[[nodiscard]] std::string GradesAsCsv(const std::vector<Graded>& all, raft::Language language);
+[[nodiscard]] std::string GradesAsCsv(const std::vector<GradedSubmission>& all,
+                                      raft::Language language);
 
 }  // namespace app

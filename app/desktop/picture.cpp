@@ -64,7 +64,7 @@ bool WriteRows(png_structp png, png_infop info, std::string* file, const Image& 
 // ---- Offscreen rendering ----
 
 Error CannotDraw(const std::string& why) {
-    return Error{raft::Fill(_("cannot draw without a display here: {why}"), {{"why", why}})};
+    return Error{raft::FormatText(_("cannot draw without a display here: {why}"), {{"why", why}})};
 }
 
 EGLDisplay FindDisplay() {
@@ -105,7 +105,7 @@ EGLContext MakeContext(EGLDisplay display) {
 }
 
 // Reads the framebuffer and flips it, since OpenGL's rows run from bottom to top.
-Image ReadPixels(Pixels size) {
+Image ReadPixels(PixelSize size) {
     Image image;
     image.width = static_cast<std::size_t>(size.width);
     image.height = static_cast<std::size_t>(size.height);
@@ -120,7 +120,7 @@ Image ReadPixels(Pixels size) {
     return image;
 }
 
-float SuggestedScaleOf(Pixels size) {
+float SuggestedScaleOf(PixelSize size) {
     return render::SuggestedScale(
         {static_cast<float>(size.width), static_cast<float>(size.height)});
 }
@@ -130,7 +130,7 @@ float SuggestedScaleOf(Pixels size) {
 // An OpenGL framebuffer backed by an RGBA texture.
 class Framebuffer {
   public:
-    explicit Framebuffer(Pixels size) {
+    explicit Framebuffer(PixelSize size) {
         glGenFramebuffers(1, &framebuffer_);
         glBindFramebuffer(GL_FRAMEBUFFER, framebuffer_);
         glGenTextures(1, &texture_);
@@ -209,11 +209,11 @@ Result<Done> WritePng(const Image& image, const std::string& path, const char* m
     const bool drawn = info != nullptr && WriteRows(png, info, &file, image, row.data(), mark);
     png_destroy_write_struct(&png, &info);
     if (!drawn) return Error{"cannot write " + path + ": libpng has no memory for it"};
-    return WriteWhole(path, file);
+    return WriteFileAtomically(path, file);
 }
 
-struct OffscreenScreen::Parts {
-    Pixels size{};
+struct OffscreenRenderer::Parts {
+    PixelSize size{};
     std::unique_ptr<OffscreenContext> context{};
     std::unique_ptr<Framebuffer> framebuffer{};
     std::unique_ptr<Gui> gui{};
@@ -225,10 +225,10 @@ struct OffscreenScreen::Parts {
     }
 };
 
-OffscreenScreen::OffscreenScreen(std::unique_ptr<Parts> parts) : parts_(std::move(parts)) {}
-OffscreenScreen::~OffscreenScreen() = default;
+OffscreenRenderer::OffscreenRenderer(std::unique_ptr<Parts> parts) : parts_(std::move(parts)) {}
+OffscreenRenderer::~OffscreenRenderer() = default;
 
-Result<std::unique_ptr<OffscreenScreen>> OffscreenScreen::Make(Pixels size) {
+Result<std::unique_ptr<OffscreenRenderer>> OffscreenRenderer::Make(PixelSize size) {
     auto parts = std::make_unique<Parts>();
     auto context = OffscreenContext::Make();
     if (!context.ok()) return Error{context.error()};
@@ -238,11 +238,11 @@ Result<std::unique_ptr<OffscreenScreen>> OffscreenScreen::Make(Pixels size) {
     if (!parts->framebuffer->ok()) return CannotDraw("a picture of this size does not fit");
     parts->gui = std::make_unique<Gui>(SuggestedScaleOf(size));
     if (!parts->gui->ok()) return CannotDraw("its OpenGL refuses the shaders");
-    return std::unique_ptr<OffscreenScreen>(new OffscreenScreen(std::move(parts)));
+    return std::unique_ptr<OffscreenRenderer>(new OffscreenRenderer(std::move(parts)));
 }
 
-void OffscreenScreen::Frame(Session& session, render::UiState& ui, raft::sim::Micros real) {
-    const Pixels size = parts_->size;
+void OffscreenRenderer::Frame(Session& session, render::UiState& ui, raft::sim::Micros real) {
+    const PixelSize size = parts_->size;
     ui.scale = SuggestedScaleOf(size) * ui.size_factor;
     ImGuiIO& io = ImGui::GetIO();
     io.DisplaySize = {static_cast<float>(size.width), static_cast<float>(size.height)};
@@ -253,13 +253,13 @@ void OffscreenScreen::Frame(Session& session, render::UiState& ui, raft::sim::Mi
     parts_->gui->SkipDrawing();
 }
 
-Image OffscreenScreen::Picture() const {
+Image OffscreenRenderer::Picture() const {
     parts_->gui->Draw(parts_->size.width, parts_->size.height);
     return ReadPixels(parts_->size);
 }
 
-Result<Image> DrawOffscreen(Session& session, render::UiState& ui, Pixels size) {
-    auto screen = OffscreenScreen::Make(size);
+Result<Image> DrawOffscreen(Session& session, render::UiState& ui, PixelSize size) {
+    auto screen = OffscreenRenderer::Make(size);
     if (!screen.ok()) return Error{screen.error()};
     // The layout, such as the number of log columns, settles in the second frame.
     constexpr int kPictures = 3;

@@ -30,19 +30,19 @@ struct Image {
 
 // ---- Offscreen rendering ----
 
-struct Pixels {
+struct PixelSize {
     int width = 0;
     int height = 0;
 };
 
 // Runs the whole UI in an offscreen framebuffer, for any number of frames.
-class OffscreenScreen {
+class OffscreenRenderer {
   public:
     // Returns an error if OpenGL 3.3 is not available without a display.
-    static Result<std::unique_ptr<OffscreenScreen>> Make(Pixels size);
-    ~OffscreenScreen();
-    OffscreenScreen(const OffscreenScreen&) = delete;
-    OffscreenScreen& operator=(const OffscreenScreen&) = delete;
+    static Result<std::unique_ptr<OffscreenRenderer>> Make(PixelSize size);
+    ~OffscreenRenderer();
+    OffscreenRenderer(const OffscreenRenderer&) = delete;
+    OffscreenRenderer& operator=(const OffscreenRenderer&) = delete;
 
     // Runs one frame, `real` after the previous one, and applies its intents. Nothing is
     // rasterized.
@@ -52,12 +52,12 @@ class OffscreenScreen {
 
   private:
     struct Parts;
-    explicit OffscreenScreen(std::unique_ptr<Parts> parts);
+    explicit OffscreenRenderer(std::unique_ptr<Parts> parts);
 
     std::unique_ptr<Parts> parts_;
 };
 
 // Returns a screenshot of the session in its current state. No time passes.
-Result<Image> DrawOffscreen(Session& session, render::UiState& ui, Pixels size);
+Result<Image> DrawOffscreen(Session& session, render::UiState& ui, PixelSize size);
 
 }  // namespace app

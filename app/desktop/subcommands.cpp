@@ -34,14 +34,14 @@
 
 namespace app {
 
-int Complain(const raft::Phrase& sentence, raft::Language language) {
-    return Complain(render::Translator(language).Say(sentence));
+int ReportError(const raft::LocalizedText& sentence, raft::Language language) {
+    return ReportError(render::Translator(language).Say(sentence));
 }
 
-int Complain(const std::string& sentence) {
-    constexpr int kWrongUse = 2;
+int ReportError(const std::string& sentence) {
+    constexpr int kExitUsage = 2;
     PrintError("raftarium: " + sentence + "\n");
-    return kWrongUse;
+    return kExitUsage;
 }
 
 namespace {
@@ -56,10 +56,11 @@ Result<LoadedScript> LoadFor(const SomeOptions& options) {
     if (const auto* error = std::get_if<Error>(&opened)) return *error;
     if (const auto* damaged = std::get_if<DamagedScript>(&opened)) {
         if (!options.good_part) {
-            return Error{raft::Fill(_("{sentence} (--good-part plays what stands before that)"),
-                                    {{"sentence", damaged->sentence}})};
+            return Error{
+                raft::FormatText(_("{sentence} (--good-part plays what stands before that)"),
+                                 {{"sentence", damaged->sentence}})};
         }
-        Complain(damaged->sentence, options.language);
+        ReportError(damaged->sentence, options.language);
         opened = LoadedScript(damaged->good);
     }
     auto& script = std::get<LoadedScript>(opened);
@@ -82,7 +83,7 @@ void PrintEvents(raft::sim::History& history, const RunOptions& options) {
     for (const Event& event : history.cluster().events()) {
         if (options.json) {
             text += Line(EventJson(event)) + "\n";
-        } else if (options.all || render::IsTurningPoint(event)) {
+        } else if (options.all || render::IsMajorEvent(event)) {
             text += StoryLine(event, render::Translator(options.language)) + "\n";
         }
     }
@@ -92,10 +93,10 @@ void PrintEvents(raft::sim::History& history, const RunOptions& options) {
 
 void PrintAbsence(raft::sim::History& history, const raft::sim::Goal& goal,
                   const RunOptions& options) {
-    const auto absence = ExplainAbsence(history.cluster(), goal, &history);
-    raft::sim::RemedySearch search(history.cluster(), goal, absence);
+    const auto absence = ExplainWhyNot(history.cluster(), goal, &history);
+    raft::sim::FixSearch search(history.cluster(), goal, absence);
     search.Finish();
-    Print("\n" + AbsenceText(absence, search, options.language) + "\n");
+    Print("\n" + FormatWhyNotResult(absence, search, options.language) + "\n");
 }
 
 bool AsksWhyNot(const raft::sim::Script::Line& line) {
@@ -115,19 +116,19 @@ void PrintArrival(const raft::sim::History& history, const RunOptions& options) 
 
 int RunScript(const RunOptions& options) {
     auto loaded = LoadFor(options);
-    if (!loaded.ok()) return Complain(loaded.error(), options.language);
+    if (!loaded.ok()) return ReportError(loaded.error(), options.language);
     using Stop = raft::sim::ScriptRunner::Stop;
     raft::sim::History history;
     const raft::sim::Script& script = loaded.value().script;
     raft::sim::ScriptRunner runner(script);
     auto stop = Stop::kWaits;
     const bool asks = !options.json && std::ranges::any_of(script.lines, AsksWhyNot);
-    while (Printed() && stop != Stop::kFinished && stop != Stop::kProblem) {
+    while (FlushStdout() && stop != Stop::kFinished && stop != Stop::kProblem) {
         // Run in slices, so that a long run streams its output and buffers few events.
-        stop = runner.GoOnAWhile(history, asks);
+        stop = runner.RunSlice(history, asks);
         PrintEvents(history, options);
         if (stop == Stop::kArrives) PrintArrival(history, options);
-        if (stop != Stop::kTells) continue;
+        if (stop != Stop::kNarrated) continue;
         const auto& told = script.lines[runner.next_line(history) - 1].command;
         if (const auto* asked = told.As<raft::sim::AskWhyNot>())
             PrintAbsence(history, asked->goal, options);
@@ -149,7 +150,7 @@ bool ReadLine(std::string& line) {
     line.clear();
     int c = std::getchar();
     if (c == EOF) return false;
-    for (; c != EOF && c != '\n' && line.size() <= kInputMax; c = std::getchar()) {
+    for (; c != EOF && c != '\n' && line.size() <= kInputBytesMax; c = std::getchar()) {
         line += static_cast<char>(c);
     }
     return true;
@@ -158,10 +159,10 @@ bool ReadLine(std::string& line) {
 }  // namespace
 
 int RunDrive(const DriveOptions& /*options*/) {
-    Drive drive;
-    for (std::string line; Printed() && ReadLine(line);) {
-        if (line.size() > kInputMax) {
-            return Complain("drive takes one command a line, and this line does not end");
+    JsonDriver drive;
+    for (std::string line; FlushStdout() && ReadLine(line);) {
+        if (line.size() > kInputBytesMax) {
+            return ReportError("drive takes one command a line, and this line does not end");
         }
         drive.PrintAnswer(line, Print);
     }
@@ -186,16 +187,16 @@ std::string Table(const std::vector<Scenario>& scenarios, const render::Translat
     }
     std::string exercises;
     for (std::size_t i = 0; i < raft::sim::kExercises; ++i) {
-        exercises += (i == 0 ? "" : ", ") + std::string(kPractice) +
+        exercises += (i == 0 ? "" : ", ") + std::string(kPracticePrefix) +
                      raft::sim::RowOf(static_cast<raft::sim::Exercise>(i)).id;
     }
-    return InColumns(rows) +
+    return FormatTable(rows) +
            translator.Say(_("\nOpen one with: raftarium {id}\nExercises without end: "
                             "{exercises}\nGames: {games}\n"),
                           {{"id", kDefaultScenario},
                            {"exercises", exercises},
-                           {"games", std::string(render::kDareId) + ", " +
-                                         std::string(render::kMissingId) + "today"}});
+                           {"games", std::string(render::kChallengeId) + ", " +
+                                         std::string(render::kHiddenBugPrefix) + "today"}});
 }
 
 }  // namespace
@@ -233,11 +234,11 @@ bool IsSlide(const RenderOptions& options) {
                (one.panel == &UiState::timeline_open || one.panel == &UiState::story_open ||
                 one.panel == &UiState::inspector_open);
     };
-    return options.alone || (options.film && std::ranges::none_of(options.panels, of_window));
+    return options.alone || (options.video && std::ranges::none_of(options.panels, of_window));
 }
 
 // Built-in scenarios end with a prompt to try something, which makes no sense in an export.
-void LeaveOutInvitation(LoadedScript& script) {
+void RemoveClosingPrompt(LoadedScript& script) {
     if (!script.lesson.empty() || !FindScenario(script.source)) return;
     auto& lines = script.script.lines;
     const auto invitation = std::ranges::adjacent_find(
@@ -249,20 +250,20 @@ void LeaveOutInvitation(LoadedScript& script) {
 
 }  // namespace
 
-render::UiState LooksFor(const RenderOptions& options, const LoadedScript& script) {
+render::UiState UiStateFor(const RenderOptions& options, const LoadedScript& script) {
     render::UiState ui;
     ui.hints_off = true;  // Hints are for interactive use.
-    ui.still = !options.film;
+    ui.still = !options.video;
     ui.theme = options.theme;
     ui.language = options.language;
     ui.class_names = options.class_names || script.class_names;
     ui.selected = options.select;
     if (IsSlide(options)) {
-        ui.slide = {.title = options.film ? options.film->title : ""};
-        ui.dock_view = render::ViewNamed(script.view).value_or(render::ViewCalled("logs"));
-        ui.legend_open = !options.film;
-        ui.caption_open = options.film || options.page;
-        if (options.film) {
+        ui.slide = {.title = options.video ? options.video->title : ""};
+        ui.dock_view = render::FindViewById(script.view).value_or(render::ViewById("logs"));
+        ui.legend_open = !options.video;
+        ui.caption_open = options.video || options.page;
+        if (options.video) {
             // Use the layout of a small window at any size, since slides are read from far away.
             const render::Vec2 size{static_cast<float>(options.size.width),
                                     static_cast<float>(options.size.height)};
@@ -282,7 +283,7 @@ render::UiState LooksFor(const RenderOptions& options, const LoadedScript& scrip
     }
     ui.alone = options.alone;
     // A moving timeline would account for most of the changed pixels in a video.
-    ui.timeline_open = !options.film;
+    ui.timeline_open = !options.video;
     for (const PanelSwitch& one : options.panels) ui.*one.panel = one.open;
     return ui;
 }
@@ -291,8 +292,8 @@ namespace {
 
 // Prints the alt text, and LaTeX and Markdown that embed the file. `width` is in millimetres; 0 for
 // a video.
-void PrintForNotes(const std::string& file, const std::string& description, double width) {
-    const bool video = file.ends_with(".mp4") || file.ends_with(".webm");
+void PrintEmbedSnippets(const std::string& file, const std::string& description, double width) {
+    const bool uses_ffmpeg = file.ends_with(".mp4") || file.ends_with(".webm");
     std::string text = description + "\n";
     // Silence pdflatex's warning about two page groups on a page. The group is needed: without it,
     // poppler draws dashes darker.
@@ -305,7 +306,7 @@ void PrintForNotes(const std::string& file, const std::string& description, doub
         text += "\\includegraphics[width=" + number.substr(0, number.find('.') + 2) + "mm]{" +
                 file + "}\n";
     }
-    if (!video) text += "![" + description + "](" + file + ")\n";
+    if (!uses_ffmpeg) text += "![" + description + "](" + file + ")\n";
     Print(text);
 }
 
@@ -322,14 +323,15 @@ Result<bool> WriteFigure(Session& session, render::UiState& ui, const RenderOpti
     const auto drawn = DrawFigure(session, ui, *options.figure);
     if (!drawn.ok()) return Error{drawn.error()};
     const Figure& figure = drawn.value();
-    const auto written = WriteWhole(options.out, FileOf(figure, format));
+    const auto written = WriteFileAtomically(options.out, EncodeFigure(figure, format));
     if (!written.ok()) return Error{written.error()};
-    PrintForNotes(options.out, figure.description, figure.width);
-    for (const raft::Phrase& remark : figure.remarks) Complain(remark, options.language);
+    PrintEmbedSnippets(options.out, figure.description, figure.width);
+    for (const raft::LocalizedText& warning : figure.warnings)
+        ReportError(warning, options.language);
     return true;
 }
 
-Result<bool> WritePicture(Session& session, render::UiState& ui, const RenderOptions& options) {
+Result<bool> WriteScreenshot(Session& session, render::UiState& ui, const RenderOptions& options) {
     const auto image = DrawOffscreen(session, ui, {options.size.width, options.size.height});
     if (!image.ok()) return Error{image.error()};
     const auto written = WritePng(image.value(), options.out);
@@ -338,10 +340,11 @@ Result<bool> WritePicture(Session& session, render::UiState& ui, const RenderOpt
 
 // Returns an error message if --page is out of range, else an empty one. A lesson has one extra
 // page, its summary, after the last text.
-raft::Phrase NoPage(const Session& session, std::size_t texts, const RenderOptions& options) {
+raft::LocalizedText CheckPageNumber(const Session& session, std::size_t texts,
+                                    const RenderOptions& options) {
     const bool ends = !session.script().lesson.empty();
     if (*options.page > 0 && *options.page <= texts + (ends ? 1 : 0)) return {};
-    return raft::Fill(
+    return raft::FormatText(
         ends ? _("there is no page {page}: {file} has {n} texts, and page {end} is its end")
              : _("there is no page {page}: {file} has {n} texts"),
         {{"page", *options.page}, {"file", options.file}, {"n", texts}, {"end", texts + 1}});
@@ -349,53 +352,56 @@ raft::Phrase NoPage(const Session& session, std::size_t texts, const RenderOptio
 
 int RenderOne(LoadedScript script, const RenderOptions& options) {
     const std::string example = "new" + std::filesystem::path(options.out).extension().string();
-    const auto writable = ExpectToReplace(options.out, {options.file}, example, "");
-    if (!writable.ok()) return Complain(writable.error(), options.language);
-    if ((IsSlide(options) || options.figure) && !options.page) LeaveOutInvitation(script);
+    const auto writable = CheckSafeToOverwrite(options.out, {options.file}, example, "");
+    if (!writable.ok()) return ReportError(writable.error(), options.language);
+    if ((IsSlide(options) || options.figure) && !options.page) RemoveClosingPrompt(script);
     Session session(std::move(script));
-    if (options.film || (options.figure && !options.figure->moments.empty())) {
+    if (options.video || (options.figure && !options.figure->moments.empty())) {
         // These seek by themselves.
     } else if (options.page) {
-        const raft::Phrase none = NoPage(session, session.GoToPage(*options.page), options);
-        if (!none.empty()) return Complain(none, options.language);
+        const raft::LocalizedText none =
+            CheckPageNumber(session, session.GoToPage(*options.page), options);
+        if (!none.empty()) return ReportError(none, options.language);
     } else if (options.at) {
-        const auto there = GoToMoment(session, *options.at);
-        if (!there.ok()) return Complain(there.error(), options.language);
-    } else if (!session.script().kept) {
+        const auto there = GoToTime(session, *options.at);
+        if (!there.ok()) return ReportError(there.error(), options.language);
+    } else if (!session.script().saved) {
         session.FinishScript();
     }
     const auto servers = session.cluster().servers().size();
     const bool server = options.select.kind == render::TargetKind::kServer;
     if (server && options.select.first >= servers) {
-        return Complain(
-            raft::Fill(_("--select names a server that is not there; this cluster has S1 to S{n}"),
-                       {{"n", servers}}),
+        return ReportError(
+            raft::FormatText(
+                _("--select names a server that is not there; this cluster has S1 to S{n}"),
+                {{"n", servers}}),
             options.language);
     }
 
-    render::UiState ui = LooksFor(options, session.script());
+    render::UiState ui = UiStateFor(options, session.script());
     if (!options.page && !options.at)
         ui.why_not =
             raft::sim::GoalAt(session.script().script, session.script().script.lines.size());
-    const auto written = options.film     ? RecordFilm(session, ui, options)
+    const auto written = options.video    ? RecordVideo(session, ui, options)
                          : options.figure ? WriteFigure(session, ui, options)
-                                          : WritePicture(session, ui, options);
-    if (!written.ok()) return Complain(written.error(), options.language);
-    if (!written.value()) return kInterrupted;
-    if (options.film) {
-        PrintForNotes(options.out, DescriptionOf(session.cluster(), options.language), 0);
+                                          : WriteScreenshot(session, ui, options);
+    if (!written.ok()) return ReportError(written.error(), options.language);
+    if (!written.value()) return kExitInterrupted;
+    if (options.video) {
+        PrintEmbedSnippets(options.out, AltTextOf(session.cluster(), options.language), 0);
     }
     if (!session.problem()) return 0;
     // The output shows the run up to the failure.
-    Complain(raft::Fill(_("{file}: {sentence}"),
-                        {{"file", options.file}, {"sentence", session.problem()->sentence}}),
-             options.language);
+    ReportError(
+        raft::FormatText(_("{file}: {sentence}"),
+                         {{"file", options.file}, {"sentence", session.problem()->sentence}}),
+        options.language);
     return 1;
 }
 
 // Parses a script's `render` line: a file name, then flags. The script is untrusted, so the name
 // must not contain a directory.
-Result<RenderOptions> PictureOf(const std::string& call, const RenderOptions& options) {
+Result<RenderOptions> ParseRenderLine(const std::string& call, const RenderOptions& options) {
     std::vector<std::string> words{"raftarium", "render", options.file, "-o"};
     std::istringstream text(call);
     for (std::string word; text >> std::quoted(word, '\'');) words.push_back(word);
@@ -418,12 +424,12 @@ int RenderAll(const LoadedScript& script, const RenderOptions& options) {
     if (!options.into.empty()) std::filesystem::create_directories(options.into, problem);
     const auto& lines = script.script.lines;
     for (std::size_t i = 0; i < lines.size(); ++i) {
-        const auto* const picture = lines[i].command.As<raft::sim::Picture>();
+        const auto* const picture = lines[i].command.As<raft::sim::RenderCommand>();
         if (picture == nullptr) continue;
-        const auto call = PictureOf(picture->call, options);
+        const auto call = ParseRenderLine(picture->call, options);
         if (!call.ok()) {
-            return Complain(
-                raft::Fill(
+            return ReportError(
+                raft::FormatText(
                     _("{file}: line {line}: {sentence}"),
                     {{"file", options.file}, {"line", lines[i].line}, {"sentence", call.error()}}),
                 options.language);
@@ -436,16 +442,16 @@ int RenderAll(const LoadedScript& script, const RenderOptions& options) {
         made += 1;
     }
     if (made > 0) return 0;
-    return Complain(_("nothing says what to draw: give -o OUT.png, or a line like render "
-                      "\"logs.pdf --figure logs\" in the script"),
-                    options.language);
+    return ReportError(_("nothing says what to draw: give -o OUT.png, or a line like render "
+                         "\"logs.pdf --figure logs\" in the script"),
+                       options.language);
 }
 
 }  // namespace
 
 int RunRender(const RenderOptions& options) {
     auto loaded = LoadFor(options);
-    if (!loaded.ok()) return Complain(loaded.error(), options.language);
+    if (!loaded.ok()) return ReportError(loaded.error(), options.language);
     if (options.out.empty()) return RenderAll(loaded.value(), options);
     return RenderOne(std::move(loaded.value()), options);
 }
@@ -454,19 +460,19 @@ int RunRender(const RenderOptions& options) {
 
 int RunExport(const ExportOptions& options) {
     auto loaded = LoadScript(options.file);
-    if (!loaded.ok()) return Complain(loaded.error(), options.language);
+    if (!loaded.ok()) return ReportError(loaded.error(), options.language);
     Session session(std::move(loaded.value()));
     // Export a saved session as it was left, without running its pending script lines.
-    if (!session.script().kept) session.FinishScript();
+    if (!session.script().saved) session.FinishScript();
     if (session.problem()) {
-        return Complain(
-            raft::Fill(_("{file}: {sentence}"),
-                       {{"file", options.file}, {"sentence", session.problem()->sentence}}),
+        return ReportError(
+            raft::FormatText(_("{file}: {sentence}"),
+                             {{"file", options.file}, {"sentence", session.problem()->sentence}}),
             options.language);
     }
 
     const raft::sim::History& history = session.history();
-    raft::sim::Spot spot = history.spot();
+    raft::sim::HistoryCursor cursor = history.cursor();
     if (!options.branch.empty()) {
         const auto branch = history.Find(options.branch);
         if (!branch) {
@@ -474,18 +480,19 @@ int RunExport(const ExportOptions& options) {
             for (const auto& one : history.branches()) {
                 if (!one.pruned) names += (names.empty() ? "" : ", ") + one.name;
             }
-            return Complain(raft::Fill(_("no branch {branch}; there are: {names}"),
-                                       {{"branch", options.branch}, {"names", names}}),
-                            options.language);
+            return ReportError(raft::FormatText(_("no branch {branch}; there are: {names}"),
+                                                {{"branch", options.branch}, {"names", names}}),
+                               options.language);
         }
-        spot = {*branch, history.branches()[*branch].end};
+        cursor = {*branch, history.branches()[*branch].end};
     }
     const std::string title = session.script().title.english();
-    const std::string text =
-        options.whole ? SessionText(session) : WayText(history, spot, title, session.runner());
-    auto written = ExpectToReplace(options.out, {options.file}, "way.raft", text);
-    if (written.ok()) written = WriteWhole(options.out, text);
-    return written.ok() ? 0 : Complain(written.error(), options.language);
+    const std::string text = options.whole
+                                 ? SessionText(session)
+                                 : ReplayScriptText(history, cursor, title, session.runner());
+    auto written = CheckSafeToOverwrite(options.out, {options.file}, "way.raft", text);
+    if (written.ok()) written = WriteFileAtomically(options.out, text);
+    return written.ok() ? 0 : ReportError(written.error(), options.language);
 }
 
 namespace {
@@ -499,13 +506,13 @@ struct Dispatch {
     int operator()(const ExperimentOptions& options) const { return RunExperiment(options); }
     int operator()(const ExploreOptions& options) const { return RunExplore(options); }
     int operator()(const ExportOptions& options) const { return RunExport(options); }
-    int operator()(const CheckOptions& options) const { return RunCheck(options); }
+    int operator()(const FuzzCommandOptions& options) const { return RunFuzzCommand(options); }
     int operator()(const ExplainOptions& options) const { return RunExplain(options); }
-    int operator()(const StormOptions& options) const { return RunStorm(options); }
+    int operator()(const TestCommandOptions& options) const { return RunTestCommand(options); }
     int operator()(const GradeOptions& options) const { return RunGrade(options); }
     int operator()(const LinkOptions& options) const {
-        const auto link = StoryLink(options.file, options.base);
-        if (!link.ok()) return Complain(link.error(), options.language);
+        const auto link = EmbeddedScriptLink(options.file, options.base);
+        if (!link.ok()) return ReportError(link.error(), options.language);
         Print(link.value() + "\n");
         return 0;
     }
@@ -518,16 +525,16 @@ struct Dispatch {
 }  // namespace
 
 int RunProgram(int argc, char** argv) {
-    StartLog();
+    InitLogging();
     const auto options = ParseOptions(argc, argv);
-    const raft::Language language = LanguageOfCall(argc, argv);
-    if (!options.ok()) return Complain(options.error(), language);
+    const raft::Language language = LanguageFromArgs(argc, argv);
+    if (!options.ok()) return ReportError(options.error(), language);
     // Exit silently when a reader such as `head` closes the pipe, even if the parent process
     // ignored SIGPIPE.
     std::signal(SIGPIPE, SIG_DFL);
     const int code = std::visit(Dispatch{}, options.value());
-    if (Printed()) return code;
-    return Complain(raft::_("cannot write to standard output; is the disk full?"), language);
+    if (FlushStdout()) return code;
+    return ReportError(raft::_("cannot write to standard output; is the disk full?"), language);
 }
 
 }  // namespace app

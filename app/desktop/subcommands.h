@@ -13,7 +13,7 @@
 namespace app {
 
 // The exit status after an interrupt, by shell convention (128 + SIGINT).
-constexpr int kInterrupted = 130;
+constexpr int kExitInterrupted = 130;
 
 // Parses the command line, runs the subcommand and flushes standard output.
 int RunProgram(int argc, char** argv);
@@ -27,16 +27,16 @@ int RunRender(const RenderOptions& options);
 int RunExperiment(const ExperimentOptions& options);
 int RunExplore(const ExploreOptions& options);
 int RunExport(const ExportOptions& options);
-int RunCheck(const CheckOptions& options);
+int RunFuzzCommand(const FuzzCommandOptions& options);
 int RunExplain(const ExplainOptions& options);
-int RunStorm(const StormOptions& options);
+int RunTestCommand(const TestCommandOptions& options);
 int RunGrade(const GradeOptions& options);
 
 // Prints "raftarium: " and the message on standard error. Returns the exit status 2.
-int Complain(const raft::Phrase& sentence, raft::Language language);
-int Complain(const std::string& sentence);
+int ReportError(const raft::LocalizedText& sentence, raft::Language language);
+int ReportError(const std::string& sentence);
 
 // Returns the UI state for the screenshot, figure or video that `options` describes.
-[[nodiscard]] render::UiState LooksFor(const RenderOptions& options, const LoadedScript& script);
+[[nodiscard]] render::UiState UiStateFor(const RenderOptions& options, const LoadedScript& script);
 
 }  // namespace app

@@ -71,7 +71,7 @@ void Print(std::string_view text) {
     Write(text, stdout);
 }
 
-bool Printed() {
+bool FlushStdout() {
     return std::fflush(stdout) == 0 && std::ferror(stdout) == 0;
 }
 
@@ -89,7 +89,7 @@ std::size_t WidthOf(std::string_view text) {
 
 }  // namespace
 
-std::string InColumns(const std::vector<std::vector<std::string>>& rows) {
+std::string FormatTable(const std::vector<std::vector<std::string>>& rows) {
     std::vector<std::size_t> widths;
     for (const auto& row : rows) {
         widths.resize(std::max(widths.size(), row.size()));
@@ -112,7 +112,7 @@ void PrintError(std::string_view text) {
     Write(text, stderr);
 }
 
-void StartLog() {
+void InitLogging() {
     // NOLINTNEXTLINE(concurrency-mt-unsafe): read once, before anything else runs.
     const char* level = std::getenv("RAFTARIUM_LOG");
     if (level != nullptr) Logger().set_level(spdlog::level::from_str(level));
@@ -127,14 +127,14 @@ void LogWarning(std::string_view text) {
 
 // ---- Signals ----
 
-EndSignals::EndSignals(std::function<void()> wake) {
+TerminationSignals::TerminationSignals(std::function<void()> wake) {
     sigemptyset(&signals_);
     for (const int number : {SIGTERM, SIGHUP, SIGINT}) sigaddset(&signals_, number);
     pthread_sigmask(SIG_BLOCK, &signals_, &before_);
     thread_ = std::thread([this, call = std::move(wake)] { Listen(call); });
 }
 
-EndSignals::~EndSignals() {
+TerminationSignals::~TerminationSignals() {
     over_ = true;
     // NOLINTNEXTLINE(bugprone-bad-signal-to-kill-thread): the thread takes it in sigwait.
     pthread_kill(thread_.native_handle(), SIGTERM);
@@ -142,7 +142,7 @@ EndSignals::~EndSignals() {
     pthread_sigmask(SIG_SETMASK, &before_, nullptr);
 }
 
-void EndSignals::Listen(const std::function<void()>& wake) {
+void TerminationSignals::Listen(const std::function<void()>& wake) {
     for (;;) {
         int number = 0;
         sigwait(&signals_, &number);
@@ -151,7 +151,7 @@ void EndSignals::Listen(const std::function<void()>& wake) {
         struct sigaction action {};
         sigaction(number, nullptr, &action);
         if (action.sa_handler == SIG_IGN) continue;
-        if (came_.exchange(true)) std::_Exit(128 + number);
+        if (received_.exchange(true)) std::_Exit(128 + number);
         wake();
     }
 }

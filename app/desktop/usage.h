@@ -5,7 +5,7 @@
 
 namespace app {
 
-inline constexpr Words kWindowHelp = _(
+inline constexpr MsgId kWindowHelp = _(
     R"(Raftarium: a whole Raft cluster in one process, on a clock that you hold.
 
   raftarium                        open the window: its first page begins the course, or goes on
@@ -37,7 +37,7 @@ Try: raftarium run leader-crash
      echo "crash S1" | raftarium drive
 )");
 
-inline constexpr Words kRunHelp = _(
+inline constexpr MsgId kRunHelp = _(
     R"(Plays a script from beginning to end, as fast as it goes, and prints its story.
 
   raftarium run FILE        a file of commands, or the name of a scenario (raftarium list)
@@ -51,7 +51,7 @@ The commands of scripts:
 
 )");
 
-inline constexpr Words kDriveHelp = _(
+inline constexpr MsgId kDriveHelp = _(
     R"(Reads one command a line from standard input and answers each with one line of JSON.
 
   raftarium drive
@@ -69,7 +69,7 @@ A program in any language can drive a cluster so:
   $ printf 'run until leader\nput x 1\nrun 100ms\nstate\n' | raftarium drive
 )");
 
-inline constexpr Words kListHelp = _(
+inline constexpr MsgId kListHelp = _(
     R"(The scenarios that come with Raftarium, and what each of them shows.
 
   raftarium list
@@ -77,7 +77,7 @@ inline constexpr Words kListHelp = _(
 {flags}
 )");
 
-inline constexpr Words kRenderHelp = _(
+inline constexpr MsgId kRenderHelp = _(
     R"(Plays a script up to a moment and draws a picture of it, or records a film. Needs no display.
 
   raftarium render FILE -o OUT.png
@@ -105,7 +105,7 @@ goes to OUT.png. MP4 and WebM need the program ffmpeg.
 The same call gives the same picture, pixel by pixel.
 )");
 
-inline constexpr Words kExplainHelp = _(
+inline constexpr MsgId kExplainHelp = _(
     R"(Reads the logs of a real cluster, and says of each change of leader why it happened.
 
   raftarium explain s1.log s2.log s3.log      also .gz, a folder, or standard input
@@ -124,7 +124,7 @@ Roles are follower, precandidate, candidate, leader and down. What is left out s
 Ends with 0, with 1 when a property is violated, and with 2 when nothing could be read.
 )");
 
-inline constexpr Words kExperimentHelp = _(
+inline constexpr MsgId kExperimentHelp = _(
     R"(Measures many runs: how long there is no leader, what a commit takes, which timeout to set.
 
   raftarium experiment figure-16 -o figure-16.pdf
@@ -137,7 +137,7 @@ The same call gives the same numbers. Its words can be typed in the window, too:
 
 )");
 
-inline constexpr Words kLinkHelp = _(
+inline constexpr MsgId kLinkHelp = _(
     R"(Prints a link of less than 2,000 letters that carries a script with its title and texts.
 
   raftarium link FILE
@@ -147,7 +147,7 @@ inline constexpr Words kLinkHelp = _(
 The window, run and render take a link in place of a file: raftarium run '#story=...'
 )");
 
-inline constexpr Words kExportHelp = _(
+inline constexpr MsgId kExportHelp = _(
     R"(Plays a session that was kept, or any script, and writes it down as a plain script.
 
   raftarium export FILE -o OUT.raft
@@ -157,7 +157,7 @@ inline constexpr Words kExportHelp = _(
 The window keeps the last session in ~/.local/state/raftarium/last.raft (XDG_STATE_HOME).
 )");
 
-inline constexpr Words kExploreHelp = _(
+inline constexpr MsgId kExploreHelp = _(
     R"(Tries every run of a small cluster, the shortest first, on the protocol's own code.
 
   raftarium explore                        can Raft come to harm, within these bounds?
@@ -174,7 +174,7 @@ and with 3 when it is undecided: stopped, out of memory, or the cluster has some
 search leaves out, which the answer names.
 )");
 
-inline constexpr Words kCheckHelp = _(
+inline constexpr MsgId kFuzzHelp = _(
     R"(Runs random clusters with random faults, and looks for anything that Raft rules out.
 
   raftarium check
@@ -190,7 +190,7 @@ A failure comes as a script, shrunk to what is needed: open it with raftarium FI
 Ends with 0 when nothing was found, with 1 when something was, and with 2 for a wrong call.
 )");
 
-inline constexpr Words kStormHelp = _(
+inline constexpr MsgId kTestHelp = _(
     R"(Tries a Raft of your own, in any language: Raftarium is its network, disks and clock.
 
   raftarium storm ./my-raft
@@ -206,7 +206,7 @@ A failure comes shrunk to the steps that are needed, in sentences and as a file 
 Ends with 0 when all storms were passed, with 1 when one was not, and with 2 for a wrong call.
 )");
 
-inline constexpr Words kGradeHelp = _(
+inline constexpr MsgId kGradeHelp = _(
     R"(Reads lessons that were handed in, and says who answered and did what.
 
   raftarium grade FOLDER    all that "Hand in" wrote, also in folders of their own, as course

@@ -41,20 +41,20 @@ namespace {
 using raft::sim::Micros;
 
 // GLFW reports error messages only through a callback.
-std::string& LastComplaint() {
+std::string& LastGlfwError() {
     static std::string text;
     return text;
 }
 
 void OnGlfwError(int /*code*/, const char* text) {
-    LastComplaint() = text;
+    LastGlfwError() = text;
     LogDebug(text);
 }
 
 Error NoWindow() {
-    return Error{
-        raft::Fill(_("cannot open a window: {why} (raftarium render draws pictures without one)"),
-                   {{"why", LastComplaint()}})};
+    return Error{raft::FormatText(
+        _("cannot open a window: {why} (raftarium render draws pictures without one)"),
+        {{"why", LastGlfwError()}})};
 }
 
 struct EndGlfw {
@@ -66,9 +66,9 @@ struct EndGlfw {
 using Window = std::unique_ptr<GLFWwindow, EndGlfw>;
 
 // Returns --size, or else 1600x900 limited to 95% of the screen.
-PictureSize WindowSize(const WindowOptions& options) {
+ImageSize WindowSize(const WindowOptions& options) {
     if (options.size) return *options.size;
-    PictureSize size{1600, 900};
+    ImageSize size{1600, 900};
     GLFWmonitor* monitor = glfwGetPrimaryMonitor();
     if (monitor == nullptr) return size;
     int x = 0;
@@ -99,12 +99,12 @@ Result<Window> OpenWindow(const WindowOptions& options) {
     // The desktop finds the window's icon by this id.
     glfwWindowHintString(GLFW_WAYLAND_APP_ID, "raftarium");
 #endif
-    const PictureSize size = WindowSize(options);
+    const ImageSize size = WindowSize(options);
     Window window(glfwCreateWindow(size.width, size.height, "Raftarium", nullptr, nullptr));
     if (window == nullptr) return NoWindow();
     glfwMakeContextCurrent(window.get());
     if (gladLoadGL(reinterpret_cast<GLADloadfunc>(glfwGetProcAddress)) == 0) {
-        LastComplaint() = "its OpenGL lacks functions of version 3.3";
+        LastGlfwError() = "its OpenGL lacks functions of version 3.3";
         return NoWindow();
     }
     glfwSwapInterval(1);
@@ -136,9 +136,9 @@ GLFWmonitor* MonitorOf(const Area& window) {
     for (int i = 0; i < count; ++i) {
         const GLFWvidmode* mode = glfwGetVideoMode(monitors[i]);
         if (mode == nullptr) continue;
-        Area place{0, 0, mode->width, mode->height};
-        glfwGetMonitorPos(monitors[i], &place.x, &place.y);
-        const long shared = Overlap(window, place);
+        Area position{0, 0, mode->width, mode->height};
+        glfwGetMonitorPos(monitors[i], &position.x, &position.y);
+        const long shared = Overlap(window, position);
         if (shared <= most) continue;
         most = shared;
         best = monitors[i];
@@ -148,35 +148,35 @@ GLFWmonitor* MonitorOf(const Area& window) {
 
 // The window's user pointer is the `MainLoop`.
 void Wake(GLFWwindow* window) {
-    if (auto* loop = static_cast<Loop*>(glfwGetWindowUserPointer(window))) loop->Wake();
+    if (auto* loop = static_cast<MainLoop*>(glfwGetWindowUserPointer(window))) loop->Wake();
 }
 
 // Wakes the loop and reports the input to its `InputSequencer`.
-void Note(GLFWwindow* window, void (InputOrder::*what)()) {
-    auto* loop = static_cast<Loop*>(glfwGetWindowUserPointer(window));
+void Note(GLFWwindow* window, void (InputSequencer::*what)()) {
+    auto* loop = static_cast<MainLoop*>(glfwGetWindowUserPointer(window));
     if (loop == nullptr) return;
     loop->Wake();
     (loop->order().*what)();
 }
 
 void TakeDropped(GLFWwindow* window, int count, const char** paths) {
-    auto* loop = static_cast<Loop*>(glfwGetWindowUserPointer(window));
+    auto* loop = static_cast<MainLoop*>(glfwGetWindowUserPointer(window));
     for (int i = 0; loop != nullptr && i < count; ++i) loop->Drop(paths[i]);
 }
 
 // REQUIRES: called before ImGui installs its callbacks, which chain to these.
 void ListenForInput(GLFWwindow* window) {
-    glfwSetCursorPosCallback(window,
-                             [](GLFWwindow* w, double, double) { Note(w, &InputOrder::Moved); });
+    glfwSetCursorPosCallback(
+        window, [](GLFWwindow* w, double, double) { Note(w, &InputSequencer::Moved); });
     glfwSetCursorEnterCallback(window, [](GLFWwindow* w, int) { Wake(w); });
     glfwSetMouseButtonCallback(
-        window, [](GLFWwindow* w, int, int, int) { Note(w, &InputOrder::BeforePress); });
+        window, [](GLFWwindow* w, int, int, int) { Note(w, &InputSequencer::BeforePress); });
     glfwSetScrollCallback(window,
-                          [](GLFWwindow* w, double, double) { Note(w, &InputOrder::Moved); });
+                          [](GLFWwindow* w, double, double) { Note(w, &InputSequencer::Moved); });
     glfwSetKeyCallback(window, [](GLFWwindow* w, int, int, int action, int) {
-        Note(w, action == GLFW_PRESS    ? &InputOrder::BeforePress
-                : action == GLFW_REPEAT ? &InputOrder::Repeated
-                                        : &InputOrder::BeforeRelease);
+        Note(w, action == GLFW_PRESS    ? &InputSequencer::BeforePress
+                : action == GLFW_REPEAT ? &InputSequencer::Repeated
+                                        : &InputSequencer::BeforeRelease);
     });
     glfwSetCharCallback(window, [](GLFWwindow* w, unsigned) { Wake(w); });
     glfwSetWindowFocusCallback(window, [](GLFWwindow* w, int) { Wake(w); });
@@ -212,7 +212,7 @@ class FullScreen {
 };
 
 // Blocks until input arrives or the next frame is due.
-void Wait(GLFWwindow* window, const Loop& loop, bool follows) {
+void Wait(GLFWwindow* window, const MainLoop& loop, bool follows) {
     constexpr Micros kFrame = raft::sim::kSecond / 60;
     if (loop.moves() && glfwGetWindowAttrib(window, GLFW_ICONIFIED) == GLFW_FALSE) {
         // Limit the rate to 60 frames per second, in case vsync does not.
@@ -220,7 +220,7 @@ void Wait(GLFWwindow* window, const Loop& loop, bool follows) {
         if (left <= 0) return glfwPollEvents();
         return glfwWaitEventsTimeout(static_cast<double>(left) / 1e6);
     }
-    constexpr double kLook = static_cast<double>(FileWatch::kEvery) / 1e6;
+    constexpr double kLook = static_cast<double>(FileWatcher::kEvery) / 1e6;
     auto pause = loop.pause();
     if (follows) pause = std::min(pause.value_or(kLook), kLook);
     pause ? glfwWaitEventsTimeout(*pause) : glfwWaitEvents();
@@ -228,19 +228,19 @@ void Wait(GLFWwindow* window, const Loop& loop, bool follows) {
 
 // Reloads the open script when its file changes. If the new version does not load, shows the error
 // and keeps the old one.
-class ScriptFollower {
+class ScriptReloader {
   public:
-    ScriptFollower(Session& session, render::UiState& ui) : session_(session), ui_(ui) {}
+    ScriptReloader(Session& session, render::UiState& ui) : session_(session), ui_(ui) {}
 
     // Whether there is a file to poll every `FileWatcher::kEvery`.
     [[nodiscard]] bool follows() const {
         std::error_code problem;
-        return !session_.script().kept &&
+        return !session_.script().saved &&
                std::filesystem::is_regular_file(session_.script().source, problem);
     }
     // Polls the file. Returns true if a redraw is needed.
     bool Follow() {
-        const std::string path = session_.script().kept ? "" : session_.script().source;
+        const std::string path = session_.script().saved ? "" : session_.script().source;
         if (!watch_.Changed(path, clock_.Lap())) return false;
         auto loaded = LoadScript(path);
         ui_.told = loaded.ok() ? "" : loaded.error().In(ui_.language);
@@ -250,33 +250,36 @@ class ScriptFollower {
 
   private:
     void Show(const std::string& path, LoadedScript script) {
-        const auto tell = [&](const raft::Phrase& what) { ui_.told = what.In(ui_.language); };
+        const auto tell = [&](const raft::LocalizedText& what) {
+            ui_.told = what.In(ui_.language);
+        };
         std::optional<raft::sim::ScriptProblem> problem;
         if (!script.lesson.empty()) {
-            problem = raft::sim::CheckScript(script.script, raft::sim::kSoonChecked);
-            if (!problem) problem = raft::sim::CheckScenes(script.script, raft::sim::kSoonChecked);
+            problem = raft::sim::CheckScript(script.script, raft::sim::kQuickCheckEvents);
+            if (!problem)
+                problem = raft::sim::CheckScenes(script.script, raft::sim::kQuickCheckEvents);
         }
-        if (!session_.Renew(std::move(script))) {
-            return tell(raft::Fill(_("{file} has changed; Ctrl+R shows it, without what was done"),
-                                   {{"file", path}}));
+        if (!session_.ReloadScript(std::move(script))) {
+            return tell(raft::FormatText(
+                _("{file} has changed; Ctrl+R shows it, without what was done"), {{"file", path}}));
         }
         if (!problem) return;
-        tell(
-            raft::Fill(_("{file}: {sentence}"), {{"file", path}, {"sentence", problem->sentence}}));
+        tell(raft::FormatText(_("{file}: {sentence}"),
+                              {{"file", path}, {"sentence", problem->sentence}}));
     }
 
     Session& session_;
     render::UiState& ui_;
-    FileWatch watch_{};
+    FileWatcher watch_{};
     Stopwatch clock_{};
 };
 
-void RunLoop(GLFWwindow* window, Loop& loop, Session& session, render::UiState& ui,
-             const EndSignals& signals) {
+void RunLoop(GLFWwindow* window, MainLoop& loop, Session& session, render::UiState& ui,
+             const TerminationSignals& signals) {
     FullScreen full_screen;
-    ScriptFollower follower(session, ui);
+    ScriptReloader follower(session, ui);
     glfwSetWindowUserPointer(window, &loop);
-    while (glfwWindowShouldClose(window) == GLFW_FALSE && !session.quit() && !signals.came()) {
+    while (glfwWindowShouldClose(window) == GLFW_FALSE && !session.quit() && !signals.received()) {
         const bool follows = follower.follows();
         Wait(window, loop, follows);
         if (follower.Follow()) loop.Wake();
@@ -294,42 +297,43 @@ void RunLoop(GLFWwindow* window, Loop& loop, Session& session, render::UiState& 
 }  // namespace
 
 int RunWindow(const WindowOptions& options) {
-    const EndSignals signals(glfwPostEmptyEvent);
-    const OwnFile own(SessionFilePath());
+    const TerminationSignals signals(glfwPostEmptyEvent);
+    const LockedFile own(SessionFilePath());
     SessionFile file(own.path());
     // A second window starts a new session.
     WindowOptions wishes = options;
     wishes.fresh = wishes.fresh || !own.first();
     auto session = StartSession(wishes, file);
-    const raft::Language spoken = options.language.value_or(render::LanguageOfLocale());
-    if (!session.ok()) return Complain(session.error(), spoken);
+    const raft::Language output_language = options.language.value_or(render::LanguageOfLocale());
+    if (!session.ok()) return ReportError(session.error(), output_language);
     // With --new, a lesson also restarts from its first page.
     if (options.fresh && session.value().homework().page > 0) {
         session.value().Apply(render::Restart{});
     }
     const auto window = OpenWindow(options);
-    if (!window.ok()) return Complain(window.error(), spoken);
+    if (!window.ok()) return ReportError(window.error(), output_language);
 
     render::UiState ui;
     SettingsFile settings(SettingsPath());
     if (!settings.Load(ui)) ui.language = render::LanguageOfLocale();
     // Show the start page unless a file was given.
-    ui.start_open = ui.start_at_start && options.file.empty();
-    if (options.link) TakeLooks(*options.link, ui);
+    ui.start_open = ui.show_start_page && options.file.empty();
+    if (options.link) ApplyLinkAppearance(*options.link, ui);
     if (options.theme) ui.theme = *options.theme;
     ui.language = options.language.value_or(ui.language);
     GLFWwindow* const drawn_on = window.value().get();
     Gui gui(ScaleOf(SurfaceOf(drawn_on)) * ui.size_factor);
     ListenForInput(drawn_on);
     if (!gui.ok() || !ImGui_ImplGlfw_InitForOpenGL(drawn_on, true)) {
-        return Complain(_("cannot draw here: the graphics driver refuses OpenGL 3.3"), spoken);
+        return ReportError(_("cannot draw here: the graphics driver refuses OpenGL 3.3"),
+                           output_language);
     }
     if (!options.at && !options.link) session.value().Narrate();
     const auto begin_frame = [drawn_on] {
         ImGui_ImplGlfw_NewFrame();
         return SurfaceOf(drawn_on);
     };
-    Loop loop(begin_frame, gui, session.value(), ui, file, settings);
+    MainLoop loop(begin_frame, gui, session.value(), ui, file, settings);
     RunLoop(drawn_on, loop, session.value(), ui, signals);
     ImGui_ImplGlfw_Shutdown();
     return 0;

@@ -16,7 +16,7 @@
 
 namespace app {
 
-void WindowFilm::Press(Session& session, const render::ToggleFilm& looks) {
+void WindowRecorder::Press(Session& session, const render::ToggleVideoRecording& looks) {
     using render::Tone;
     const raft::sim::Micros now = session.history().now();
     if (writes()) return session.Notify({_("the last film is still being written"), Tone::kPlain});
@@ -33,19 +33,19 @@ void WindowFilm::Press(Session& session, const render::ToggleFilm& looks) {
         page_ = std::min(page, narration.pages);
         session_id_ = session.id();
         return session.Notify(
-            {raft::Fill(told ? _("recording the lesson from this text on; F12 ends it")
-                             : _("recording from {time} on; F12 ends it"),
-                        {{"time", render::TimeText(now)}}),
+            {raft::FormatText(told ? _("recording the lesson from this text on; F12 ends it")
+                                   : _("recording from {time} on; F12 ends it"),
+                              {{"time", render::TimeText(now)}}),
              Tone::kPlain});
     }
     const std::string title = session.script().title.english();
-    path_ = FreePath(title, ExportFolder(), ".gif");
+    path_ = UnusedPath(title, ExportFolder(), ".gif");
     // The script stays next to the video, so that it can be rendered again with other options.
-    const std::string script = FreePath(title, ExportFolder(), ".raft");
-    const auto written = WriteWhole(
-        script,
-        told ? lesson
-             : WayText(session.history(), session.history().spot(), title, session.runner()));
+    const std::string script = UnusedPath(title, ExportFolder(), ".raft");
+    const auto written = WriteFileAtomically(
+        script, told ? lesson
+                     : ReplayScriptText(session.history(), session.history().cursor(), title,
+                                        session.runner()));
     if (!written.ok()) return session.Notify({written.error(), Tone::kBad});
     std::vector<std::string> words{"raftarium",
                                    "render",
@@ -78,19 +78,19 @@ void WindowFilm::Press(Session& session, const render::ToggleFilm& looks) {
         program_ = 0;
         return session.Notify({_("the film could not be made"), Tone::kBad});
     }
-    session.Notify(
-        {raft::Fill(_("writing {path} …"), {{"path", raft::Phrase(path_)}}), Tone::kPlain});
+    session.Notify({raft::FormatText(_("writing {path} …"), {{"path", raft::LocalizedText(path_)}}),
+                    Tone::kPlain});
 }
 
-void WindowFilm::Follow(Session& session) {
+void WindowRecorder::Follow(Session& session) {
     int status = 0;
     if (!writes() || waitpid(program_, &status, WNOHANG) != program_) return;
     program_ = 0;
     if (!WIFEXITED(status) || WEXITSTATUS(status) != 0) {
         return session.Notify({_("the film could not be made"), render::Tone::kBad});
     }
-    session.Notify({raft::Fill(_("saved as {path}; the script beside it makes it again"),
-                               {{"path", raft::Phrase(path_)}}),
+    session.Notify({raft::FormatText(_("saved as {path}; the script beside it makes it again"),
+                                     {{"path", raft::LocalizedText(path_)}}),
                     render::Tone::kGood});
 }
 

@@ -27,9 +27,9 @@ namespace app {
 constexpr std::size_t kSeedsBytes = kJobsMax * sizeof(std::uint64_t);
 
 // A worker's connection to the parent process.
-class Reporter {
+class WorkerChannel {
   public:
-    Reporter(int pipe, volatile std::uint64_t* seed) : pipe_(pipe), seed_(seed) {}
+    WorkerChannel(int pipe, volatile std::uint64_t* seed) : pipe_(pipe), seed_(seed) {}
 
     // Publishes the seed about to be run, so that the parent can name it if the worker crashes.
     void Begin(std::uint64_t seed) const { *seed_ = seed; }
@@ -42,12 +42,12 @@ class Reporter {
 };
 
 // The parent's side of the pool. The destructor stops and reaps all workers.
-class Workers {
+class WorkerPool {
   public:
-    Workers() = default;
-    Workers(const Workers&) = delete;
-    Workers& operator=(const Workers&) = delete;
-    ~Workers() {
+    WorkerPool() = default;
+    WorkerPool(const WorkerPool&) = delete;
+    WorkerPool& operator=(const WorkerPool&) = delete;
+    ~WorkerPool() {
         Stop();
         for (const Worker& worker : workers_) {
             if (worker.pipe >= 0) close(worker.pipe);
@@ -59,7 +59,7 @@ class Workers {
     // Forks `jobs` workers, each of which calls `work(number, reporter)` and exits. Returns false
     // if the system is out of resources. REQUIRES: jobs <= kJobsMax.
     bool Start(std::uint32_t jobs,
-               const std::function<void(std::uint32_t, const Reporter&)>& work) {
+               const std::function<void(std::uint32_t, const WorkerChannel&)>& work) {
         void* const shared =
             mmap(nullptr, kSeedsBytes, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
         if (shared == MAP_FAILED) return false;
@@ -80,7 +80,7 @@ class Workers {
                 close(ends[0]);
                 for (const Worker& other : workers_) close(other.pipe);
                 fcntl(ends[1], F_SETFD, FD_CLOEXEC);  // Not inherited by the worker's children.
-                work(number, Reporter(ends[1], seeds_ + number));
+                work(number, WorkerChannel(ends[1], seeds_ + number));
                 _exit(0);
             }
             close(ends[1]);
@@ -119,7 +119,7 @@ class Workers {
 
     // Reaps the workers and returns the seeds at which any crashed. REQUIRES: `Listen` returned
     // false.
-    std::vector<std::uint64_t> Died() {
+    std::vector<std::uint64_t> CrashedSeeds() {
         std::vector<std::uint64_t> seeds;
         for (std::size_t i = 0; i < workers_.size(); ++i) {
             int status = 0;

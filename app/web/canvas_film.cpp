@@ -12,32 +12,33 @@ namespace app {
 
 namespace {
 
-// `BeginFilm` returns false if the browser cannot record.
-EM_JS(bool, BeginFilm, (), { return Module.page.beginFilm(); });
-EM_JS(void, EndFilm, (const char* name), { Module.page.endFilm(UTF8ToString(name)); });
+// `BeginCanvasRecording` returns false if the browser cannot record.
+EM_JS(bool, BeginCanvasRecording, (), { return Module.page.beginFilm(); });
+EM_JS(void, EndCanvasRecording, (const char* name), { Module.page.endFilm(UTF8ToString(name)); });
 
 }  // namespace
 
-void WindowFilm::Press(Session& session, const render::ToggleFilm& /*looks*/) {
+void WindowRecorder::Press(Session& session, const render::ToggleVideoRecording& /*looks*/) {
     using render::Tone;
     if (from_) {
         from_.reset();
-        std::string path = FreePath(session.script().title.english(), "");
+        std::string path = UnusedPath(session.script().title.english(), "");
         path.replace(path.rfind('.'), std::string::npos, ".webm");
-        EndFilm(path.c_str());
-        return session.Notify({raft::Fill(_("saved as {path}"), {{"path", path}}), Tone::kGood});
+        EndCanvasRecording(path.c_str());
+        return session.Notify(
+            {raft::FormatText(_("saved as {path}"), {{"path", path}}), Tone::kGood});
     }
     const raft::sim::Micros now = session.history().now();
-    if (!BeginFilm()) {
+    if (!BeginCanvasRecording()) {
         return session.Notify(
             {_("this browser records no films; the program itself does"), Tone::kBad});
     }
     from_ = now;
-    session.Notify(
-        {raft::Fill(_("recording from {time} on; F12 ends it"), {{"time", render::TimeText(now)}}),
-         Tone::kPlain});
+    session.Notify({raft::FormatText(_("recording from {time} on; F12 ends it"),
+                                     {{"time", render::TimeText(now)}}),
+                    Tone::kPlain});
 }
 
-void WindowFilm::Follow(Session& /*session*/) {}
+void WindowRecorder::Follow(Session& /*session*/) {}
 
 }  // namespace app

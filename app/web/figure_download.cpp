@@ -50,14 +50,15 @@ void SaveFigure(Session& session, render::UiState& window, const render::SaveFig
         if (ending == ".png") {
             LendFonts();
             SavePng(path.c_str(), svg.c_str(), figure.width * kPixelsInMillimetre);
-        } else if (const auto written = WriteWhole(path, ending == ".csv" ? figure.csv : svg);
+        } else if (const auto written =
+                       WriteFileAtomically(path, ending == ".csv" ? figure.csv : svg);
                    !written.ok()) {
             return session.Notify({written.error(), render::Tone::kBad});
         }
         files += files.empty() ? path : ", " + ending;
     }
-    session.Notify(
-        {raft::Fill(_("saved as {path}"), {{"path", raft::Phrase(files)}}), render::Tone::kGood});
+    session.Notify({raft::FormatText(_("saved as {path}"), {{"path", raft::LocalizedText(files)}}),
+                    render::Tone::kGood});
 }
 
 // ---- No file manager in a browser ----

@@ -31,13 +31,13 @@ EM_JS(void, PaintLetter, (unsigned char* ink), { HEAPU8.set(Module.page.paintLet
 // clang-format on
 
 // Excludes ASCII and control characters.
-bool HasLetter(ImFontAtlas*, ImFontConfig*, ImWchar code) {
+bool HasGlyph(ImFontAtlas*, ImFontConfig*, ImWchar code) {
     return code >= 0xA0 && code != IM_UNICODE_CODEPOINT_INVALID;
 }
 
-bool LoadLetter(ImFontAtlas* atlas, ImFontConfig* source, ImFontBaked* baked, void*, ImWchar code,
-                ImFontGlyph* glyph, float* advance_alone) {
-    if (!HasLetter(atlas, source, code)) return false;
+bool LoadGlyph(ImFontAtlas* atlas, ImFontConfig* source, ImFontBaked* baked, void*, ImWchar code,
+               ImFontGlyph* glyph, float* advance_alone) {
+    if (!HasGlyph(atlas, source, code)) return false;
     const float dense = baked->RasterizerDensity;
     LetterBox box;
     MeasureLetter(code, source->FontLoaderFlags, source->SizePixels * baked->Size * dense, &box);
@@ -65,11 +65,11 @@ bool LoadLetter(ImFontAtlas* atlas, ImFontConfig* source, ImFontBaked* baked, vo
 
 }  // namespace
 
-void MergeBrowsersLetters(float share, bool strong) {
+void MergeBrowserGlyphs(float share, bool strong) {
     static ImFontLoader loader;
     loader.Name = "browser";
-    loader.FontSrcContainsGlyph = HasLetter;
-    loader.FontBakedLoadGlyph = LoadLetter;
+    loader.FontSrcContainsGlyph = HasGlyph;
+    loader.FontBakedLoadGlyph = LoadGlyph;
     ImFontConfig config;
     config.MergeMode = true;
     config.FontLoader = &loader;

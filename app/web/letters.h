@@ -6,6 +6,6 @@ namespace app {
 
 // Merges the browser's glyphs into the most recently added ImGui font. `share` is the em size
 // divided by that font's line height; `strong` selects bold.
-void MergeBrowsersLetters(float share, bool strong);
+void MergeBrowserGlyphs(float share, bool strong);
 
 }  // namespace app

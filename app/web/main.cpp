@@ -24,54 +24,56 @@
 namespace {
 
 // The startup parameters from the page's URL and the browser.
-struct Wish {
+struct LaunchRequest {
     std::string base{};     // The URL without its fragment.
     std::string link{};     // Empty: the last session, or the start page.
     std::string fetched{};  // Path of the script downloaded for a `src` link.
     std::string looks{};    // The user's browser preferences: "dark", "still" (reduced motion).
 };
 
-app::Result<app::Session> Linked(const app::Link& link, const Wish& wish, app::SessionFile& file) {
+app::Result<app::Session> Linked(const app::Link& link, const LaunchRequest& wish,
+                                 app::SessionFile& file) {
     app::WindowOptions options;
     if (link.src.empty()) {
         options.link = link;
         options.file = wish.link;
         return app::StartSession(options, file);
     }
-    const auto text = app::ReadWhole(wish.fetched);
+    const auto text = app::ReadWholeFile(wish.fetched);
     if (!text.ok()) {
-        return app::Error{raft::Fill(raft::_("nothing came from {source}; is the address right, "
-                                             "and may other pages read it?"),
-                                     {{"source", link.src}})};
+        return app::Error{
+            raft::FormatText(raft::_("nothing came from {source}; is the address right, "
+                                     "and may other pages read it?"),
+                             {{"source", link.src}})};
     }
-    auto script = app::UnderstandScript(link.src, text.value());
+    auto script = app::LoadScriptText(link.src, text.value());
     if (!script.ok()) return app::Error{script.error()};
     auto session = app::StartSession({.fresh = true}, file);
-    const auto opened = app::LinkGuide::Open(session.value(), link, std::move(script.value()));
+    const auto opened = app::LinkNavigator::Open(session.value(), link, std::move(script.value()));
     if (!opened.ok()) return app::Error{opened.error()};
     return session;
 }
 
 // Whether the URL names the autosaved lesson, so that reloading the page resumes it.
-bool IsLeft(const std::string& address, const app::SessionFile& file) {
-    const auto link = app::ReadLink(address);
-    const auto text = app::ReadWhole(file.path());
+bool ResumesSavedLesson(const std::string& address, const app::SessionFile& file) {
+    const auto link = app::ParseLink(address);
+    const auto text = app::ReadWholeFile(file.path());
     if (!link.ok() || !text.ok()) return false;
     const app::Link& there = link.value();
-    const bool begins = there.page == 0 && !there.at && !there.after && there.acts.empty();
-    const auto kept = app::ReadPartOfSession(text.value());
-    return begins && kept && kept->homework.number != 0 && kept->scenario == there.scenario;
+    const bool begins = there.page == 0 && !there.at && !there.after && there.actions.empty();
+    const auto saved = app::ParsePartialSession(text.value());
+    return begins && saved && saved->homework.number != 0 && saved->scenario == there.scenario;
 }
 
 // Opens the requested link. If that fails, shows the error and opens the last or default session.
-app::Session Opened(const Wish& wish, app::SessionFile& file, render::UiState& ui) {
-    raft::Phrase why_not;
-    if (!wish.link.empty() && !IsLeft(wish.link, file)) {
-        const auto link = app::ReadLink(wish.link);
+app::Session Opened(const LaunchRequest& wish, app::SessionFile& file, render::UiState& ui) {
+    raft::LocalizedText why_not;
+    if (!wish.link.empty() && !ResumesSavedLesson(wish.link, file)) {
+        const auto link = app::ParseLink(wish.link);
         auto session = link.ok() ? Linked(link.value(), wish, file)
                                  : app::Result<app::Session>(app::Error{link.error()});
         if (session.ok()) {
-            app::TakeLooks(link.value(), ui);
+            app::ApplyLinkAppearance(link.value(), ui);
             return std::move(session.value());
         }
         why_not = session.error();
@@ -83,10 +85,11 @@ app::Session Opened(const Wish& wish, app::SessionFile& file, render::UiState& u
 }
 
 // The whole application state. It lives as long as the page.
-struct Page {
-    explicit Page(const Wish& wish) : ui(Remembered(wish.looks)), session(Opened(wish, file, ui)) {
+struct WebApp {
+    explicit WebApp(const LaunchRequest& wish)
+        : ui(Remembered(wish.looks)), session(Opened(wish, file, ui)) {
         ui.link_base = wish.base;
-        ui.start_open = ui.start_at_start && wish.link.empty();
+        ui.start_open = ui.show_start_page && wish.link.empty();
     }
     void Begin();
     // Returns the saved settings or, on the first visit, defaults that match the browser.
@@ -97,15 +100,15 @@ struct Page {
     render::UiState ui{};
     app::Session session;
     std::unique_ptr<app::Gui> gui{};
-    std::unique_ptr<app::Loop> loop{};
+    std::unique_ptr<app::MainLoop> loop{};
     app::Surface surface{{1280, 720}, {1280, 720}, 1};
     app::Stopwatch clock{};
     std::string clipboard{};
     std::string answer{};  // Backs the strings returned to JavaScript.
-    app::Spoken spoken{};
+    app::ScreenReaderFeed spoken{};
 };
 
-Page* page = nullptr;
+WebApp* page = nullptr;
 
 app::Surface BeginFrame() {
     ImGuiIO& io = ImGui::GetIO();
@@ -198,7 +201,7 @@ void UseBrowsersClipboard() {
     platform.Platform_GetClipboardTextFn = [](ImGuiContext*) { return page->clipboard.c_str(); };
 }
 
-render::UiState Page::Remembered(const std::string& looks) {
+render::UiState WebApp::Remembered(const std::string& looks) {
     render::UiState remembered;
     if (settings.Load(remembered)) return remembered;
     remembered.language = render::LanguageOfLocale();
@@ -207,11 +210,11 @@ render::UiState Page::Remembered(const std::string& looks) {
     return remembered;
 }
 
-void Page::Begin() {
+void WebApp::Begin() {
     gui = std::make_unique<app::Gui>(1.0F);
     UseBrowsersClipboard();
-    session.ChooseFilesBy(AskForFile);
-    loop = std::make_unique<app::Loop>(BeginFrame, *gui, session, ui, file, settings);
+    session.SetFileChooser(AskForFile);
+    loop = std::make_unique<app::MainLoop>(BeginFrame, *gui, session, ui, file, settings);
 }
 
 // Uses the WebGL 2 context that app/web/load.js has already requested.
@@ -298,7 +301,7 @@ EMSCRIPTEN_KEEPALIVE void enlarge(float times) {
 
 // Returns whether ImGui wants text input, which must come from an HTML text field.
 EMSCRIPTEN_KEEPALIVE int key(const char* key, const char* code, int down, int repeat, int held) {
-    app::InputOrder& order = page->loop->order();
+    app::InputSequencer& order = page->loop->order();
     page->loop->Wake();
     down == 0 ? order.BeforeRelease() : repeat != 0 ? order.Repeated() : order.BeforePress();
     ImGuiIO& io = ImGui::GetIO();
@@ -313,8 +316,8 @@ EMSCRIPTEN_KEEPALIVE int key(const char* key, const char* code, int down, int re
 // Whether this key combination is one of the program's shortcuts.
 EMSCRIPTEN_KEEPALIVE bool has_keys(const char* key, const char* code, int held) {
     const ImGuiKey which = KeyOf(key, code);
-    for (const render::ActionRow& row : render::Actions()) {
-        for (const render::Chord& chord : row.chords) {
+    for (const render::ActionSpec& row : render::Actions()) {
+        for (const render::KeyChord& chord : row.chords) {
             if (chord.sign == 0 && chord.keys == (which | ModifiersOf(held))) return true;
         }
     }
@@ -329,13 +332,13 @@ EMSCRIPTEN_KEEPALIVE float caret(int which) {
 
 // Whether the browser's Back button has something to close in the app.
 EMSCRIPTEN_KEEPALIVE bool can_go_back() {
-    return !page->ui.start_open || render::HasSheets(page->ui);
+    return !page->ui.start_open || render::HasOpenDialog(page->ui);
 }
 EMSCRIPTEN_KEEPALIVE void go_back() {
     if (!ImGui::GetCurrentContext()->OpenPopupStack.empty()) {
         ImGui::ClosePopupToLevel(0, true);
-    } else if (render::HasSheets(page->ui)) {
-        render::CloseSheets(page->ui);
+    } else if (render::HasOpenDialog(page->ui)) {
+        render::CloseDialogs(page->ui);
     } else {
         page->ui.start_open = true;
     }
@@ -381,13 +384,13 @@ EMSCRIPTEN_KEEPALIVE const char* language() {
 // Installs a translation, which is downloaded separately for a faster start. May be called before
 // `main`.
 EMSCRIPTEN_KEEPALIVE void words(const char* code, const char* bytes, std::size_t length) {
-    raft::BringWords(code, std::string(bytes, length));
+    raft::LoadTranslationCatalog(code, std::string(bytes, length));
     if (page != nullptr) page->loop->Wake();
 }
 
 // Returns new screen reader announcements, one per line. Valid until another string is returned.
 EMSCRIPTEN_KEEPALIVE const char* news() {
-    page->answer = page->spoken.News(page->session.front(), page->ui);
+    page->answer = page->spoken.TakeAnnouncements(page->session.front(), page->ui);
     return page->answer.c_str();
 }
 
@@ -404,8 +407,9 @@ EMSCRIPTEN_KEEPALIVE const char* answer(const char* line) {
     // Finish earlier work first.
     page->session.FinishWork();
     app::Session& session = page->session.front();
-    app::Drive drive(session.history(),
-                     [&session](const raft::sim::Command& command) { return session.Do(command); });
+    app::JsonDriver drive(session.history(), [&session](const raft::sim::Command& command) {
+        return session.Do(command);
+    });
     page->answer = app::Line(drive.Answer(line));
     return page->answer.c_str();
 }
@@ -425,7 +429,7 @@ EMSCRIPTEN_KEEPALIVE void dropped(const char* path) {
 int main(int argc, char** argv) {
     const auto argument = [&](int i) { return std::string(i < argc ? argv[i] : ""); };
     UseCanvas();
-    page = new Page({argument(1), argument(2), argument(3), argument(4)});
+    page = new WebApp({argument(1), argument(2), argument(3), argument(4)});
     page->Begin();
     return 0;
 }

@@ -7,9 +7,9 @@
 
 namespace app {
 
-ReadBytes BytesOf(int file) {
-    return [open = std::make_shared<OpenFile>(file)](std::span<char> room) {
-        return static_cast<int>(read(open->number(), room.data(), room.size()));
+ReadBytes MakeByteReader(int file) {
+    return [open = std::make_shared<UniqueFd>(file)](std::span<char> buffer) {
+        return static_cast<int>(read(open->number(), buffer.data(), buffer.size()));
     };
 }
 

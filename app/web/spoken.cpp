@@ -25,14 +25,14 @@ std::string TextOf(const render::Narration& narration, const render::Translator&
         return text;
     }
     add(translator.Say(narration.text));
-    add(translator.Say(narration.wants));
+    add(translator.Say(narration.prompt));
     const std::vector<int> digits = render::DigitsFor(narration.choices);
     for (std::size_t i = 0; i < narration.choices.size(); ++i) {
         const auto& choice = narration.choices[i];
         add(std::to_string(digits[i]) + ": " + translator.Say(choice.text) + " " +
             translator.Say(choice.detail));
     }
-    for (const raft::Phrase& hint : narration.hints) add(translator.Say(hint));
+    for (const raft::LocalizedText& hint : narration.hints) add(translator.Say(hint));
     if (narration.state == render::Narration::State::kDone) add(translator.Say(_("Done.")));
     if (narration.state == render::Narration::State::kEnds) {
         add(translator.Say(narration.learned));
@@ -47,7 +47,7 @@ bool HasLine(const std::string& text, const std::string& line) {
 
 }  // namespace
 
-std::string Spoken::News(Session& session, const render::UiState& ui) {
+std::string ScreenReaderFeed::TakeAnnouncements(Session& session, const render::UiState& ui) {
     const render::Translator translator(ui);
     std::string news;
     const auto add = [&](std::string& before, std::string now) {
@@ -65,9 +65,9 @@ std::string Spoken::News(Session& session, const render::UiState& ui) {
     render::Story& story = session.story();
     const bool on = session.id() == session_id_ && story.last() > told_ && !ui.start_open;
     // In a lesson, announce events only while the student controls the cluster.
-    const bool acts = narration.state == render::Narration::State::kTask || narration.freely;
+    const bool actions = narration.state == render::Narration::State::kTask || narration.in_sandbox;
     const std::string text = TextOf(narration, translator);
-    if (on && (narration.lesson.empty() || acts)) {
+    if (on && (narration.lesson.empty() || actions)) {
         for (const render::StoryLine& line : story.Lines(false, translator)) {
             if (line.event_id <= told_) continue;
             // Page texts also appear in the event list; skip those.
@@ -77,11 +77,11 @@ std::string Spoken::News(Session& session, const render::UiState& ui) {
     }
     session_id_ = session.id();
     told_ = story.last();
-    if (ui.knowledge_open) {
+    if (ui.review_open) {
         std::string rules = translator.Say(render::KnowledgeSummary(ui));
         for (const raft::sim::RuleCard& card : raft::sim::RuleCards()) {
-            if (!ui.knowledge.StandingOf(card)) continue;
-            for (const raft::Words& words : {card.name, card.rule, card.why})
+            if (!ui.knowledge.ScheduleOf(card)) continue;
+            for (const raft::MsgId& words : {card.name, card.rule, card.why})
                 rules.append("\n").append(translator.Say(words));
         }
         add(text_, rules);

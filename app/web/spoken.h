@@ -9,10 +9,10 @@
 namespace app {
 
 // Remembers what has been announced, so that nothing is announced twice.
-class Spoken {
+class ScreenReaderFeed {
   public:
     // Returns what has changed since the last call, one sentence per line; "" if nothing has.
-    [[nodiscard]] std::string News(Session& session, const render::UiState& ui);
+    [[nodiscard]] std::string TakeAnnouncements(Session& session, const render::UiState& ui);
 
   private:
     std::string text_{};

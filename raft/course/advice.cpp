@@ -15,17 +15,17 @@ namespace raft::sim {
 namespace {
 
 // Returns empty if there is no special wording; the caller then uses that of `expect`.
-Words MissingWords(const Fact& fact, const Cluster& cluster) {
+MsgId UnmetFactText(const Fact& fact, const Cluster& cluster) {
     using enum Fact::Kind;
-    constexpr Words kNobody = _("Nobody leads yet.");
-    constexpr Words kNotLeader = _("{server} does not lead yet.");
+    constexpr MsgId kNobody = _("Nobody leads yet.");
+    constexpr MsgId kNotLeader = _("{server} does not lead yet.");
     const auto running = static_cast<std::uint64_t>(std::ranges::count_if(
         cluster.servers(), [](const Server& one) { return one.up() && !one.paused(); }));
     if (fact.negated) {
         return fact.kind == kAnswered ? _("A client has heard “done” too early.")
                : fact.kind == kLeader ? _("Somebody still leads.")
                : fact.kind == kHolds && cluster.Has(fact.server) ? _("{server} still has {entry}.")
-                                                                 : Words();
+                                                                 : MsgId();
     }
     switch (fact.kind) {
         case kLeader:
@@ -35,7 +35,7 @@ Words MissingWords(const Fact& fact, const Cluster& cluster) {
         case kRole:
             return fact.role == Fact::RoleWord::kLeader    ? kNotLeader
                    : fact.role == Fact::RoleWord::kCrashed ? _("{server} still runs.")
-                                                           : Words();
+                                                           : MsgId();
         case kLeaders:
             return _("There are not {n} leaders at once yet.");
         case kRunning:
@@ -82,27 +82,28 @@ Words MissingWords(const Fact& fact, const Cluster& cluster) {
 
 }  // namespace
 
-Phrase Missing(const Fact& fact, const Cluster& cluster) {
-    if (const Outcome unknown = cluster.UnknownIn({{fact}})) return unknown->error;
-    const Words words = MissingWords(fact, cluster);
+LocalizedText DescribeUnmetFact(const Fact& fact, const Cluster& cluster) {
+    if (const Outcome unknown = cluster.CheckServersExist({{fact}})) return unknown->error;
+    const MsgId words = UnmetFactText(fact, cluster);
     if (words.empty()) {
-        return Fill(_("Not yet: {found}."), {{"found", FoundInstead(cluster.simulation(), fact)}});
+        return FormatText(_("Not yet: {found}."),
+                          {{"found", DescribeActual(cluster.simulation(), fact)}});
     }
-    Phrase entry;
+    LocalizedText entry;
     if (fact.kind == Fact::Kind::kHolds) {
         const Entry& wanted = *fact.log.front().entry;
-        entry = wanted.configuration() != nullptr ? Phrase(_("the new list"))
-                                                  : Phrase(PrintEntryContent(wanted));
+        entry = wanted.configuration() != nullptr ? LocalizedText(_("the new list"))
+                                                  : LocalizedText(PrintEntryContent(wanted));
     }
-    return Fill(words, {{"server", PrintServer(fact.server)},
-                        {"n", fact.number},
-                        {"entry", entry},
-                        {"type", NameOf(fact.type)}});
+    return FormatText(words, {{"server", PrintServer(fact.server)},
+                              {"n", fact.number},
+                              {"entry", entry},
+                              {"type", NameOf(fact.type)}});
 }
 
-Experiment ExperimentFor(const Cluster& cluster) {
-    const auto about = [](NodeId server, const Words& words, const Command& command) {
-        return Experiment{About(server, words), command};
+SuggestedAction SuggestAction(const Cluster& cluster) {
+    const auto about = [](NodeId server, const MsgId& words, const Command& command) {
+        return SuggestedAction{About(server, words), command};
     };
     for (const Network::Slot slot : cluster.network().Matching({})) {
         const Message& message = cluster.network().at(slot).message;

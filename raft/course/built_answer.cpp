@@ -22,7 +22,7 @@ namespace {
 // Runs commands on a copy of the cluster and records the accepted ones as a scene.
 class Trial {
   public:
-    explicit Trial(const Cluster& cluster) : history_(cluster, LimitsOfOne()) {}
+    explicit Trial(const Cluster& cluster) : history_(cluster, GradingLimits()) {}
 
     Outcome Do(const Command& command) {
         Outcome refused = history_.Do(command);
@@ -31,7 +31,7 @@ class Trial {
         return refused;
     }
     [[nodiscard]] const Cluster& cluster() const { return history_.cluster(); }
-    Judgement End(bool right, const Phrase& why) {
+    AnswerResult End(bool right, const LocalizedText& why) {
         Do(Say{why});
         return {right, why, std::move(scene_)};
     }
@@ -41,34 +41,38 @@ class Trial {
     Script scene_{};
 };
 
-Judgement JudgePieces(const BuiltQuestion& question, const Cluster& cluster,
-                      const BuiltAnswer& answer) {
+AnswerResult JudgePieces(const BuiltQuestion& question, const Cluster& cluster,
+                         const BuiltAnswer& answer) {
     Trial trial(cluster);
     for (std::size_t step = 1; step <= answer.size(); ++step) {
-        const Piece& piece = question.pieces[answer[step - 1]];
+        const AnswerPiece& piece = question.pieces[answer[step - 1]];
         for (const Command& command : piece.does) {
             const Outcome refused = trial.Do(command);
             if (!refused) continue;
-            return trial.End(false, Fill(_("Step {n} cannot happen here: “{piece}”."),
-                                         {{"n", step}, {"piece", piece.text}}));
+            return trial.End(false, FormatText(_("Step {n} cannot happen here: “{piece}”."),
+                                               {{"n", step}, {"piece", piece.text}}));
         }
-        trial.Do(Say{Fill(_("Step {n}: {piece}."), {{"n", step}, {"piece", piece.text}})});
+        trial.Do(Say{FormatText(_("Step {n}: {piece}."), {{"n", step}, {"piece", piece.text}})});
     }
     for (const Fact& fact : question.build.until.facts) {
-        if (!trial.cluster().Holds(fact)) return trial.End(false, Missing(fact, trial.cluster()));
+        if (!trial.cluster().Holds(fact))
+            return trial.End(false, DescribeUnmetFact(fact, trial.cluster()));
     }
     const std::size_t needed = question.build.answer.size();
-    if (question.build.kind == Build::Kind::kOrder && answer.size() < question.pieces.size()) {
+    if (question.build.kind == BuildAnswer::Kind::kOrder &&
+        answer.size() < question.pieces.size()) {
         return trial.End(false, _("Some steps are still left over."));
     }
     if (answer.size() > needed) {
-        return trial.End(false, Fill(_("It works, but {n} steps are enough."), {{"n", needed}}));
+        return trial.End(false,
+                         FormatText(_("It works, but {n} steps are enough."), {{"n", needed}}));
     }
     const auto& violations = trial.cluster().violations();
     if (violations.size() == cluster.violations().size())
         return trial.End(true, _("That does it."));
     const Violation& first = violations[cluster.violations().size()];
-    return trial.End(true, Fill(_("{name} is violated: {detail}"),
+    return trial.End(true,
+                     FormatText(_("{name} is violated: {detail}"),
                                 {{"name", NamesOf(first.property)}, {"detail", first.detail}}));
 }
 
@@ -82,21 +86,21 @@ Entry EntryWith(const Cluster& cluster, EntryId id) {
     return {id.term, std::make_shared<const Payload>(raft::Command{put})};
 }
 
-Judgement JudgeLog(NodeId server, const Cluster& cluster, const BuiltAnswer& answer) {
+AnswerResult JudgeLog(NodeId server, const Cluster& cluster, const BuiltAnswer& answer) {
     Edit edit{.server = server, .term = cluster.highest_term(), .has_log = true};
     for (const std::size_t part : answer)
         edit.log.push_back(EntryWith(cluster, {part + 1, edit.log.size() + 1}));
     Trial trial(cluster);
     if (const Outcome refused = trial.Do(edit)) {
         return trial.End(false,
-                         Fill(_("That is no log at all: {why}."), {{"why", refused->error}}));
+                         FormatText(_("That is no log at all: {why}."), {{"why", refused->error}}));
     }
     trial.Do(Restart{server});
     for (const Violation& violation : trial.cluster().violations()) {
         if (violation.property != Property::kLogMatching) continue;
-        return trial.End(
-            true, Fill(_("{name} is violated: {detail}"),
-                       {{"name", NamesOf(violation.property)}, {"detail", violation.detail}}));
+        return trial.End(true, FormatText(_("{name} is violated: {detail}"),
+                                          {{"name", NamesOf(violation.property)},
+                                           {"detail", violation.detail}}));
     }
     return trial.End(
         false,
@@ -104,33 +108,34 @@ Judgement JudgeLog(NodeId server, const Cluster& cluster, const BuiltAnswer& ans
 }
 
 // Crashes the leader and elects a server that lacks `entry`. Returns nullopt if none can win.
-std::optional<Judgement> LoseEntry(NodeId leader, const Cluster& cluster, EntryId entry) {
+std::optional<AnswerResult> TryToLoseEntry(NodeId leader, const Cluster& cluster, EntryId entry) {
     for (const Server& heir : cluster.servers()) {
         if (heir.node().log().Matches(entry)) continue;
         Trial trial(cluster);
         trial.Do(
             Show{{ScreenPart::kRing, ScreenPart::kLogs, ScreenPart::kTerms, ScreenPart::kVotes}});
         trial.Do(Crash{leader});
-        trial.Do(Say{Fill(_("Suppose entry {n} is “done”. Now {server} crashes."),
-                          {{"n", entry.index}, {"server", PrintServer(leader)}})});
+        trial.Do(Say{FormatText(_("Suppose entry {n} is “done”. Now {server} crashes."),
+                                {{"n", entry.index}, {"server", PrintServer(leader)}})});
         trial.Do(FireTimeout{heir.id()});
         if (trial.Do(
                 RunUntilHolds{{{{.kind = Fact::Kind::kLeaderIs, .server = heir.id()}}}, kSecond}))
             continue;
-        return trial.End(false, Fill(_("Too far: {server} can win without entry {n}."),
-                                     {{"n", entry.index}, {"server", PrintServer(heir.id())}}));
+        return trial.End(false,
+                         FormatText(_("Too far: {server} can win without entry {n}."),
+                                    {{"n", entry.index}, {"server", PrintServer(heir.id())}}));
     }
     return std::nullopt;
 }
 
-Judgement JudgeCommitLine(NodeId server, const Cluster& cluster, Index line) {
+AnswerResult JudgeCommitLine(NodeId server, const Cluster& cluster, Index line) {
     const Node& node = cluster.server(server).node();
     const bool leads = node.leading() != nullptr;
     const Term term = node.log().TermAt(line).value_or(0);
     if (leads && line > node.commit_index()) {
-        if (auto lost = LoseEntry(server, cluster, {term, line})) return std::move(*lost);
+        if (auto lost = TryToLoseEntry(server, cluster, {term, line})) return std::move(*lost);
     }
-    const Words words =
+    const MsgId words =
         line == node.commit_index()  ? _("Just so: the commitIndex of {server} is {n}.")
         : line < node.commit_index() ? _("That is safe, but {server} may go further.")
         : !leads
@@ -145,30 +150,31 @@ Judgement JudgeCommitLine(NodeId server, const Cluster& cluster, Index line) {
     }
     if (line > 0) trial.Do(Focus{{.entries = {{server, line}}}});
     return trial.End(line == node.commit_index(),
-                     Fill(words, {{"server", PrintServer(server)}, {"n", line}}));
+                     FormatText(words, {{"server", PrintServer(server)}, {"n", line}}));
 }
 
 }  // namespace
 
-std::vector<Phrase> BuiltQuestion::Parts(const Cluster& cluster) const {
-    std::vector<Phrase> parts;
-    for (const Piece& piece : pieces) parts.push_back(piece.text);
-    if (build.of_pieces() || !cluster.Has(build.server)) return parts;
-    const bool terms = build.kind == Build::Kind::kLog;
-    const std::uint64_t last = terms ? std::min<Term>(cluster.highest_term(), kBuiltMax)
+std::vector<LocalizedText> BuiltQuestion::Parts(const Cluster& cluster) const {
+    std::vector<LocalizedText> parts;
+    for (const AnswerPiece& piece : pieces) parts.push_back(piece.text);
+    if (build.uses_pieces() || !cluster.Has(build.server)) return parts;
+    const bool terms = build.kind == BuildAnswer::Kind::kLog;
+    const std::uint64_t last = terms ? std::min<Term>(cluster.highest_term(), kAnswerPartsMax)
                                      : cluster.server(build.server).node().log().last_index();
     for (std::uint64_t n = terms ? 1 : 0; n <= last; ++n) parts.emplace_back(std::to_string(n));
     return parts;
 }
 
 void BuiltQuestion::Add(BuiltAnswer& answer, std::size_t part) const {
-    if (build.kind == Build::Kind::kCommit) answer.clear();
-    const bool used = build.kind == Build::Kind::kOrder && std::ranges::count(answer, part) > 0;
-    if (!used && answer.size() < kBuiltMax) answer.push_back(part);
+    if (build.kind == BuildAnswer::Kind::kCommit) answer.clear();
+    const bool used =
+        build.kind == BuildAnswer::Kind::kOrder && std::ranges::count(answer, part) > 0;
+    if (!used && answer.size() < kAnswerPartsMax) answer.push_back(part);
 }
 
 BuiltAnswer BuiltQuestion::Solution(const Cluster& cluster) const {
-    if (build.kind == Build::Kind::kCommit) {
+    if (build.kind == BuildAnswer::Kind::kCommit) {
         if (!cluster.Has(build.server)) return {0};
         return {static_cast<std::size_t>(cluster.server(build.server).node().commit_index())};
     }
@@ -177,21 +183,21 @@ BuiltAnswer BuiltQuestion::Solution(const Cluster& cluster) const {
     return answer;
 }
 
-Judgement BuiltQuestion::Judge(const Cluster& cluster, const BuiltAnswer& answer) const {
-    if (build.of_pieces()) return JudgePieces(*this, cluster, answer);
-    if (const Outcome unknown = cluster.simulation().servers.Unknown(build.server)) {
+AnswerResult BuiltQuestion::Judge(const Cluster& cluster, const BuiltAnswer& answer) const {
+    if (build.uses_pieces()) return JudgePieces(*this, cluster, answer);
+    if (const Outcome unknown = cluster.simulation().servers.CheckExists(build.server)) {
         return Trial(cluster).End(false, unknown->error);
     }
-    if (build.kind == Build::Kind::kLog) return JudgeLog(build.server, cluster, answer);
+    if (build.kind == BuildAnswer::Kind::kLog) return JudgeLog(build.server, cluster, answer);
     return JudgeCommitLine(build.server, cluster, answer.front());
 }
 
 std::optional<BuiltQuestion> BuiltQuestionAt(const Script& script, std::size_t line) {
     const auto& lines = script.lines;
-    if (line >= lines.size() || !lines[line].command.Is<Build>()) return std::nullopt;
-    BuiltQuestion question{*lines[line].command.As<Build>()};
-    while (++line < lines.size() && lines[line].command.Is<Piece>()) {
-        question.pieces.push_back(*lines[line].command.As<Piece>());
+    if (line >= lines.size() || !lines[line].command.Is<BuildAnswer>()) return std::nullopt;
+    BuiltQuestion question{*lines[line].command.As<BuildAnswer>()};
+    while (++line < lines.size() && lines[line].command.Is<AnswerPiece>()) {
+        question.pieces.push_back(*lines[line].command.As<AnswerPiece>());
     }
     return question;
 }

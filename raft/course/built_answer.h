@@ -16,20 +16,20 @@ namespace raft::sim {
 using BuiltAnswer = std::vector<std::size_t>;
 
 // The verdict on a constructed answer.
-struct Judgement {
+struct AnswerResult {
     bool right = false;
-    Phrase why{};
+    LocalizedText why{};
     // Replays the answer, starting from the question's cluster. Its last text is `why`.
     Script scene{};
 };
 
 // A `build` command and its `piece` lines. Each method takes the cluster as it is at the question.
 struct BuiltQuestion {
-    Build build{};
-    std::vector<Piece> pieces{};
+    BuildAnswer build{};
+    std::vector<AnswerPiece> pieces{};
 
     // Returns the parts to choose from: the pieces, the terms from 1, or the log indexes from 0.
-    [[nodiscard]] std::vector<Phrase> Parts(const Cluster& cluster) const;
+    [[nodiscard]] std::vector<LocalizedText> Parts(const Cluster& cluster) const;
     // Appends `part`, unless the answer is full or an ordering question already uses the part. For
     // a commit question, `part` replaces the answer.
     void Add(BuiltAnswer& answer, std::size_t part) const;
@@ -37,7 +37,7 @@ struct BuiltQuestion {
     [[nodiscard]] BuiltAnswer Solution(const Cluster& cluster) const;
     // Runs the answer on a copy of `cluster`.
     // REQUIRES: `answer` is not empty and was made by `Add` or `Solution`.
-    [[nodiscard]] Judgement Judge(const Cluster& cluster, const BuiltAnswer& answer) const;
+    [[nodiscard]] AnswerResult Judge(const Cluster& cluster, const BuiltAnswer& answer) const;
 };
 
 // Returns the question whose `build` command is at `line` (from 0), or nullopt for any other line.

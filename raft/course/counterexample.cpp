@@ -10,14 +10,14 @@ namespace raft::sim {
 
 namespace {
 
-Phrase WrongOfStep(const Counterexample::Step& step) {
+LocalizedText WrongOfStep(const Counterexample::Step& step) {
     if (step.wrong.empty()) return _("Here the broken rule leaves something out.");
-    return Fill(_("Here the broken rule decides: {what}"), {{"what", step.wrong}});
+    return FormatText(_("Here the broken rule decides: {what}"), {{"what", step.wrong}});
 }
 
-Phrase RightOfStep(const Counterexample::Step& step) {
+LocalizedText RightOfStep(const Counterexample::Step& step) {
     if (step.right.empty()) return _("With the right rule, that would not have happened here.");
-    return Fill(_("With the right rule, instead: {what}"), {{"what", step.right}});
+    return FormatText(_("With the right rule, instead: {what}"), {{"what", step.right}});
 }
 
 template <class One>
@@ -37,8 +37,8 @@ int RankInStep(const Event& event) {
                    ? 1
                    : 0;
     }
-    if (const auto* life = std::get_if<LifeEvent>(&event.body))
-        return life->change == LifeChange::kCrashed ? 8 : 5;
+    if (const auto* life = std::get_if<LifecycleEvent>(&event.body))
+        return life->change == LifecycleChange::kCrashed ? 8 : 5;
     if (const auto* request = std::get_if<RequestEvent>(&event.body))
         return request->step == RequestStep::kAnswered   ? 7
                : request->step == RequestStep::kAppended ? 0
@@ -58,11 +58,11 @@ int RankInStep(const Event& event) {
     if (const auto* term = InsideEvent<TermChanged>(event); term != nullptr && !term->source)
         return 0;
     if (InsideEvent<LeaderChanged>(event) != nullptr) return 0;
-    return WeightOf(event) == Weight::kDetail ? 0 : 2;
+    return ImportanceOf(event) == EventImportance::kDetail ? 0 : 2;
 }
 
 // What no event says of a move; empty where they say it all.
-Phrase PrefaceOf(const Move& move, const Cluster& cluster) {
+LocalizedText PrefaceOf(const Move& move, const Cluster& cluster) {
     const NodeId server{move.server + 1U};
     if (move.torn)
         return About(server, _("{server} crashed at the end of this step: what it sent had left, "
@@ -77,8 +77,8 @@ Phrase PrefaceOf(const Move& move, const Cluster& cluster) {
         leaps += (i == 0 ? "" : ", ") + PrintServer(NodeId{i + 1}) + " " +
                  PrintDuration(LeapOf(cluster.options().node, move.number >> (2 * i)));
     }
-    return Fill(_("Time passed, on clocks that differ no more than is allowed: {leaps}."),
-                {{"leaps", Phrase(leaps)}});
+    return FormatText(_("Time passed, on clocks that differ no more than is allowed: {leaps}."),
+                      {{"leaps", LocalizedText(leaps)}});
 }
 
 // The broken cluster, and the mended one for as long as both do the same.
@@ -97,7 +97,7 @@ class SideBySide {
             Add(run.steps[i], PrefaceOf(run.moves[i], broken_), 1);
     }
 
-    void Add(const ScriptLines& lines, const Phrase& preface, int least_rank) {
+    void Add(const ScriptLines& lines, const LocalizedText& preface, int least_rank) {
         Counterexample::Step& step = example_.steps.emplace_back();
         step.lines = lines;
         broken_.ClearEvents();
@@ -106,8 +106,9 @@ class SideBySide {
         int best = 0;
         for (const Event& event : broken_.events()) {
             const int rank = RankInStep(event);
-            if (rank >= least_rank) step.told.push_back(InAllLanguages(event));
-            if (rank > std::exchange(best, std::max(best, rank))) step.gist = InAllLanguages(event);
+            if (rank >= least_rank) step.told.push_back(DescribeInAllLanguages(event));
+            if (rank > std::exchange(best, std::max(best, rank)))
+                step.gist = DescribeInAllLanguages(event);
         }
         if (!preface.empty()) step.gist = preface;
         if (!parted_) Compare(step);
@@ -118,9 +119,10 @@ class SideBySide {
             const Violation& harm = broken_.violations()[i];
             const Event event{.server = harm.server,
                               .body = ViolationEvent{raft::NameOf(harm.property), harm.detail}};
-            example_.outcome.push_back(harm.detail.english().ends_with('.')
-                                           ? InAllLanguages(event)
-                                           : Fill(_("{harm}."), {{"harm", InAllLanguages(event)}}));
+            example_.outcome.push_back(
+                harm.detail.english().ends_with('.')
+                    ? DescribeInAllLanguages(event)
+                    : FormatText(_("{harm}."), {{"harm", DescribeInAllLanguages(event)}}));
             example_.expected.push_back("expect violation " +
                                         PrintText(raft::NameOf(harm.property)));
         }
@@ -154,10 +156,10 @@ class SideBySide {
         const bool verdict = right != nullptr && InsideEvent<AppendJudged>(*right) != nullptr;
         const Event* const wrong = FirstOnlyIn(broken_, mended_, !verdict);
         if (wrong != nullptr && (right == nullptr || wrong->at <= right->at))
-            step.wrong = InAllLanguages(*wrong);
+            step.wrong = DescribeInAllLanguages(*wrong);
         if (right != nullptr && (wrong == nullptr || right->at <= wrong->at))
-            step.right = InAllLanguages(*right);
-        if (refused) step.right = Fill(_("{harm}."), {{"harm", refused->error}});
+            step.right = DescribeInAllLanguages(*right);
+        if (refused) step.right = FormatText(_("{harm}."), {{"harm", refused->error}});
         // No event speaks of serial numbers.
         if (!std::ranges::equal(broken_.clients(), mended_.clients(), {}, &Client::serial,
                                 &Client::serial)) {
@@ -178,20 +180,20 @@ class SideBySide {
     Counterexample example_{};
 };
 
-std::string SayLine(const Phrase& text) {
-    Phrase written(text.english());
+std::string SayLine(const LocalizedText& text) {
+    LocalizedText written(text.english());
     for (std::size_t i = 1; i < Languages().size(); ++i)
         written.Write(static_cast<Language>(i), text.In(static_cast<Language>(i)));
     return "say " + PrintPhrase(written);
 }
 
-std::vector<Phrase> MoralOf(const Counterexample& example) {
-    std::vector<Phrase> moral = example.outcome;
+std::vector<LocalizedText> MoralOf(const Counterexample& example) {
+    std::vector<LocalizedText> moral = example.outcome;
     if (moral.empty() || std::ranges::none_of(example.steps, &Counterexample::Step::parts))
         return moral;
     for (const Rule rule : BrokenOf(example.broken)) {
-        moral.push_back(Fill(_("The rule that was broken, {row}: {rule}"),
-                             {{"row", RowOf(rule)}, {"rule", RightRule(rule)}}));
+        moral.push_back(FormatText(_("The rule that was broken, {row}: {rule}"),
+                                   {{"row", RowOf(rule)}, {"rule", CorrectRuleText(rule)}}));
     }
     return moral;
 }
@@ -200,7 +202,7 @@ std::vector<Phrase> MoralOf(const Counterexample& example) {
 
 ScriptLines Counterexample::Lines(bool with_texts) const {
     ScriptLines lines = before;
-    const auto say = [&](const Phrase& text) {
+    const auto say = [&](const LocalizedText& text) {
         if (with_texts) lines.push_back(SayLine(text));
     };
     for (const Step& step : steps) {
@@ -212,7 +214,7 @@ ScriptLines Counterexample::Lines(bool with_texts) const {
         say(RightOfStep(step));
     }
     lines.insert(lines.end(), expected.begin(), expected.end());
-    for (const Phrase& sentence : MoralOf(*this)) say(sentence);
+    for (const LocalizedText& sentence : MoralOf(*this)) say(sentence);
     lines.insert(lines.end(), after.begin(), after.end());
     return lines;
 }
@@ -220,8 +222,8 @@ ScriptLines Counterexample::Lines(bool with_texts) const {
 std::string Counterexample::Text(Language language) const {
     constexpr std::size_t kMargin = 5;
     std::string text;
-    const auto print = [&](std::string mark, const std::vector<Phrase>& sentences) {
-        for (const Phrase& sentence : sentences) {
+    const auto print = [&](std::string mark, const std::vector<LocalizedText>& sentences) {
+        for (const LocalizedText& sentence : sentences) {
             mark.insert(0, kMargin - mark.size(), ' ');
             text += std::exchange(mark, "") + sentence.In(language) + "\n";
         }
@@ -233,7 +235,7 @@ std::string Counterexample::Text(Language language) const {
         print(">> ", {WrongOfStep(step)});
         print(">> ", {RightOfStep(step)});
     }
-    for (const Phrase& sentence : MoralOf(*this)) text += "\n" + sentence.In(language);
+    for (const LocalizedText& sentence : MoralOf(*this)) text += "\n" + sentence.In(language);
     return outcome.empty() ? text : text + "\n";
 }
 
@@ -255,18 +257,18 @@ Counterexample CounterexampleOf(const InHand& hand, const Lasso& lasso) {
              _("What was in flight is lost. From now on the cluster is left alone, and loses no "
                "message."),
              kTurningPoints);
-    const Gap period("period", PrintDuration(lasso.period));
+    const FormatArg period("period", PrintDuration(lasso.period));
     both.Add({"run " + PrintDuration(lasso.period)},
-             Fill(_("One round of the cycle, which takes {period}."), {period}),
+             FormatText(_("One round of the cycle, which takes {period}."), {period}),
              lasso.terms > 0 ? kTurningPoints : 3);
     Counterexample example = both.Finish();
     example.expected = {"run " + PrintDuration(PatienceOf(hand.cluster)),
                         "expect violation " + PrintText(kLivenessName)};
-    example.outcome = {
-        Fill(lasso.terms > 0
-                 ? _("The same comes round every {period}, in ever higher terms: no leader stays.")
-                 : _("The same comes round every {period}: what is in the log is not committed."),
-             {period})};
+    example.outcome = {FormatText(
+        lasso.terms > 0
+            ? _("The same comes round every {period}, in ever higher terms: no leader stays.")
+            : _("The same comes round every {period}: what is in the log is not committed."),
+        {period})};
     return example;
 }
 

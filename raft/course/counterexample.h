@@ -12,20 +12,20 @@ namespace raft::sim {
 struct Counterexample {
     struct Step {
         ScriptLines lines{};
-        std::vector<Phrase> told{};  // All that matters of it,
-        Phrase gist{};               // and the one sentence for its page.
+        std::vector<LocalizedText> told{};  // All that matters of it,
+        LocalizedText gist{};               // and the one sentence for its page.
         // Where the two clusters part: what only the broken one did, and only the mended one.
-        Phrase wrong{};
-        Phrase right{};
+        LocalizedText wrong{};
+        LocalizedText right{};
 
         [[nodiscard]] bool parts() const { return !wrong.empty() || !right.empty(); }
     };
     Rules broken{};
     ScriptLines before{};
     std::vector<Step> steps{};
-    std::vector<Phrase> outcome{};  // The harm, if any was done.
-    ScriptLines expected{};         // Lines that check it.
-    ScriptLines after{};            // These let the cluster run by itself again.
+    std::vector<LocalizedText> outcome{};  // The harm, if any was done.
+    ScriptLines expected{};                // Lines that check it.
+    ScriptLines after{};                   // These let the cluster run by itself again.
 
     // Its commands; `with_texts`, a page for each step, in all languages.
     [[nodiscard]] ScriptLines Lines(bool with_texts) const;

@@ -25,7 +25,8 @@ Part& NextOfGuide(std::vector<Part>& parts, std::size_t& read) {
     return parts[read++];
 }
 
-void ReadFieldSection(std::string_view text, Language language, FieldSection& section) {
+void ReadSystemsGuideSection(std::string_view text, Language language,
+                             SystemsGuideSection& section) {
     section.title.Write(language, CutOffUpTo(text, "\n"));
     std::size_t rows = 0;
     std::size_t paragraphs = 0;
@@ -33,12 +34,12 @@ void ReadFieldSection(std::string_view text, Language language, FieldSection& se
     while (!text.empty()) {
         const std::string line = CutOffUpTo(text, "\n");
         if (line.starts_with('`')) {
-            section.acts = line.substr(1, line.size() - 2);
+            section.actions = line.substr(1, line.size() - 2);
         } else if (line.starts_with("|-")) {
             below_head = true;
         } else if (line.starts_with("| ") && below_head) {
             std::string_view cells = std::string_view(line).substr(2);
-            FieldRow& row = NextOfGuide(section.rows, rows);
+            SystemsGuideRow& row = NextOfGuide(section.rows, rows);
             row.system = CutOffUpTo(cells, " | ");
             row.seen.Write(language, CutOffUpTo(cells, " |"));
             CutOffUpTo(cells, "#");
@@ -49,8 +50,8 @@ void ReadFieldSection(std::string_view text, Language language, FieldSection& se
     }
 }
 
-std::string SayLineOfField(const Phrase& text) {
-    Phrase written;
+std::string SayLineInAllLanguages(const LocalizedText& text) {
+    LocalizedText written;
     for (const std::string_view code : Languages()) {
         written.Write(*LanguageOf(code), text.In(*LanguageOf(code)));
     }
@@ -59,34 +60,36 @@ std::string SayLineOfField(const Phrase& text) {
 
 }  // namespace
 
-void ReadFieldGuide(std::string_view text, Language language, std::vector<FieldSection>& guide) {
+void ReadSystemsGuide(std::string_view text, Language language,
+                      std::vector<SystemsGuideSection>& guide) {
     constexpr std::string_view kHeading = "\n## ";
     CutOffUpTo(text, kHeading);
     for (std::size_t read = 0; !text.empty();) {
-        ReadFieldSection(CutOffUpTo(text, kHeading), language, NextOfGuide(guide, read));
+        ReadSystemsGuideSection(CutOffUpTo(text, kHeading), language, NextOfGuide(guide, read));
     }
 }
 
-std::optional<std::string> FieldScript(std::span<const FieldSection> guide, std::string_view id) {
-    std::string_view rest = id.substr(kLikeId.size());
-    const auto place = FindProfile(CutOffUpTo(rest, ":"));
-    if (!place.has_value()) return std::nullopt;
-    const Profile& profile = Profiles()[*place];
-    const Gap system{"system", profile.title};
-    const std::string head = HeadLines("title", Fill(_("Like {system}"), {system}));
+std::optional<std::string> SystemsGuideScript(std::span<const SystemsGuideSection> guide,
+                                              std::string_view id) {
+    std::string_view rest = id.substr(kProfileScenarioPrefix.size());
+    const auto position = FindProfile(CutOffUpTo(rest, ":"));
+    if (!position.has_value()) return std::nullopt;
+    const Profile& profile = Profiles()[*position];
+    const FormatArg system{"system", profile.title};
+    const std::string head = HeaderComments("title", FormatText(_("Like {system}"), {system}));
     const std::string like = std::string("\nlike ") + profile.name + "\n";
     if (rest.empty()) return head + "cluster 3" + like;
-    for (const FieldSection& section : guide) {
-        const auto row = std::ranges::find(section.rows, id, &FieldRow::plays);
+    for (const SystemsGuideSection& section : guide) {
+        const auto row = std::ranges::find(section.rows, id, &SystemsGuideRow::plays);
         if (row == section.rows.end()) continue;
-        std::string_view acts = section.acts;
+        std::string_view actions = section.actions;
         std::string script =
-            head + (acts.starts_with("cluster") ? CutOffUpTo(acts, "; ") : "cluster 3");
-        script += like + "timeout S1\nrun 10s\n" + SayLineOfField(section.title);
-        while (!acts.empty()) script += CutOffUpTo(acts, "; ") + "\n";
-        const Words whose =
-            *place == 0 ? _("In the paper: {seen}") : _("The real {system}: {seen}");
-        return script + SayLineOfField(Fill(whose, {system, {"seen", row->seen}}));
+            head + (actions.starts_with("cluster") ? CutOffUpTo(actions, "; ") : "cluster 3");
+        script += like + "timeout S1\nrun 10s\n" + SayLineInAllLanguages(section.title);
+        while (!actions.empty()) script += CutOffUpTo(actions, "; ") + "\n";
+        const MsgId whose =
+            *position == 0 ? _("In the paper: {seen}") : _("The real {system}: {seen}");
+        return script + SayLineInAllLanguages(FormatText(whose, {system, {"seen", row->seen}}));
     }
     return std::nullopt;
 }

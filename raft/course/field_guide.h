@@ -22,29 +22,30 @@
 namespace raft::sim {
 
 // Scenario ids: "like:vault" is a new cluster configured like Vault; "like:vault:crash" is a row.
-constexpr std::string_view kLikeId = "like:";
+constexpr std::string_view kProfileScenarioPrefix = "like:";
 
 // One table row: what one system was observed to do.
-struct FieldRow {
+struct SystemsGuideRow {
     std::string system{};  // The title of its profile.
-    Phrase seen{};
+    LocalizedText seen{};
     std::string plays{};  // The id of the scenario that simulates it; empty if there is none.
 };
 
 // One experiment of the guide, with a row per system.
-struct FieldSection {
-    Phrase title{};
-    std::vector<Phrase> paragraphs{};
-    std::string acts{};  // Commands separated by "; ". The first may be `cluster`.
-    std::vector<FieldRow> rows{};
+struct SystemsGuideSection {
+    LocalizedText title{};
+    std::vector<LocalizedText> paragraphs{};
+    std::string actions{};  // Commands separated by "; ". The first may be `cluster`.
+    std::vector<SystemsGuideRow> rows{};
 };
 
 // Parses the guide's Markdown `text` in one language and merges it into `guide`.
-void ReadFieldGuide(std::string_view text, Language language, std::vector<FieldSection>& guide);
+void ReadSystemsGuide(std::string_view text, Language language,
+                      std::vector<SystemsGuideSection>& guide);
 
 // Returns the script for a scenario id, or nullopt if the profile or row is unknown.
 // REQUIRES: `id` starts with `kProfileScenarioPrefix`.
-[[nodiscard]] std::optional<std::string> FieldScript(std::span<const FieldSection> guide,
-                                                     std::string_view id);
+[[nodiscard]] std::optional<std::string> SystemsGuideScript(
+    std::span<const SystemsGuideSection> guide, std::string_view id);
 
 }  // namespace raft::sim

@@ -19,14 +19,14 @@ namespace {
 // built-in lessons need a few thousand steps.
 constexpr std::uint64_t kHomeworkStepsMax = 200'000;
 
-struct LivedTask {
+struct TaskReplay {
     bool reached = false;
     Micros time = 0;
 };
 
 // Replays a student's commands from the creation of the cluster and evaluates `until`.
-LivedTask LiveAgain(const std::vector<std::string>& way, const Condition& until,
-                    const HistoryLimits& limits) {
+TaskReplay ReplayTask(const std::vector<std::string>& way, const Condition& until,
+                      const HistoryLimits& limits) {
     std::string text;
     for (const std::string& line : way) text += line + "\n";
     auto parsed = ParseScript(text);
@@ -51,22 +51,22 @@ LivedTask LiveAgain(const std::vector<std::string>& way, const Condition& until,
 
 }  // namespace
 
-HistoryLimits LimitsOfOne() {
+HistoryLimits GradingLimits() {
     return {.bytes = std::size_t{1} << 28U,
             .steps = std::make_shared<std::uint64_t>(kHomeworkStepsMax)};
 }
 
-Phrase TooHeavy() {
+LocalizedText LimitExceededNote() {
     return _(
         "too heavy: it makes more happen than any lesson needs, and what is left of it does "
         "not count");
 }
 
-std::string Handwriting(const Homework& work) {
+std::string ActionFingerprint(const Homework& work) {
     constexpr int kEnough = 2;
     std::string all;
     int moments = 0;
-    for (const Answered& one : work.answered) {
+    for (const AnswerRecord& one : work.answered) {
         bool own = false;  // Earlier commands are the lesson's, identical for everyone.
         bool odd = false;  // The last `run` was timed by hand: typed durations have no fraction.
         for (const std::string& line : one.way) {
@@ -80,62 +80,63 @@ std::string Handwriting(const Homework& work) {
     return moments >= kEnough ? all : "";
 }
 
-void JudgeHomework(const Script& lesson, const std::vector<Answered>& asked, const Homework& work,
-                   Graded& graded) {
+void GradeHomework(const Script& lesson, const std::vector<AnswerRecord>& asked,
+                   const Homework& work, GradedSubmission& graded) {
     const auto& lines = lesson.lines;
-    const HistoryLimits limits = LimitsOfOne();
-    for (const Answered& item : asked) {
+    const HistoryLimits limits = GradingLimits();
+    for (const AnswerRecord& item : asked) {
         const auto* const task = item.line > 0 && item.line <= lines.size()
                                      ? lines[item.line - 1].command.As<Task>()
                                      : nullptr;
-        graded.items.push_back({.wants = item.wants, .task = task != nullptr});
+        graded.items.push_back({.prompt = item.prompt, .task = task != nullptr});
         GradedItem& last = graded.items.back();
-        const auto found = std::find_if(work.answered.begin(), work.answered.end(),
-                                        [&](const Answered& one) { return one.Meets(item); });
+        const auto found =
+            std::find_if(work.answered.begin(), work.answered.end(),
+                         [&](const AnswerRecord& one) { return one.IsSameItem(item); });
         if (found == work.answered.end()) continue;
         last.mark = found->right ? Mark::kRight : found->choice ? Mark::kWrong : Mark::kShown;
         if (task == nullptr || !found->right) continue;
-        const LivedTask lived = LiveAgain(found->way, task->until, limits);
+        const TaskReplay lived = ReplayTask(found->way, task->until, limits);
         graded.time += lived.time;
         if (lived.reached) continue;
         last.mark = Mark::kOpen;
         if (*limits.steps == 0) continue;
-        graded.remarks.push_back(
-            Fill(_("done again, its acts do not reach “{task}”"), {{"task", item.wants}}));
+        graded.notes.push_back(
+            FormatText(_("done again, its acts do not reach “{task}”"), {{"task", item.prompt}}));
     }
-    if (*limits.steps == 0) graded.remarks.push_back(TooHeavy());
+    if (*limits.steps == 0) graded.notes.push_back(LimitExceededNote());
 }
 
 // The original cannot be identified, so every submission involved is flagged.
-void RemarkOnCopies(std::vector<Graded>& all) {
+void FlagCopiedSubmissions(std::vector<GradedSubmission>& all) {
     for (std::size_t i = 0; i < all.size(); ++i) {
         std::string same_session;
-        std::string acts;
+        std::string actions;
         for (std::size_t j = 0; j < all.size(); ++j) {
             const bool same = all[i].origin.session_id != 0 &&
                               all[i].origin.session_id == all[j].origin.session_id;
             const bool alike =
-                !all[i].origin.acts.empty() && all[i].origin.acts == all[j].origin.acts;
+                !all[i].origin.actions.empty() && all[i].origin.actions == all[j].origin.actions;
             if (i == j || !all[j].origin.whole || !(same || alike)) continue;
-            std::string& others = same ? same_session : acts;
+            std::string& others = same ? same_session : actions;
             others += (others.empty() ? "" : ", ") + all[j].shown;
         }
-        const auto remark = [&](const Words& words, const std::string& others) {
+        const auto note = [&](const MsgId& words, const std::string& others) {
             if (others.empty()) return;
-            all[i].remarks.push_back(Fill(words, {{"file", others}}));
+            all[i].notes.push_back(FormatText(words, {{"file", others}}));
         };
-        remark(_("the same session as {file}"), same_session);
-        remark(_("the same acts at the same moments as {file}"), acts);
+        note(_("the same session as {file}"), same_session);
+        note(_("the same acts at the same moments as {file}"), actions);
     }
 }
 
-std::size_t Graded::Count(bool task, Mark mark) const {
+std::size_t GradedSubmission::Count(bool task, Mark mark) const {
     return static_cast<std::size_t>(std::count_if(
         items.begin(), items.end(),
         [&](const GradedItem& item) { return item.task == task && item.mark == mark; }));
 }
 
-std::size_t Graded::All(bool task) const {
+std::size_t GradedSubmission::All(bool task) const {
     return static_cast<std::size_t>(std::count_if(
         items.begin(), items.end(), [&](const GradedItem& item) { return item.task == task; }));
 }

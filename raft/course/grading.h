@@ -24,26 +24,26 @@ enum class Mark : std::uint8_t {
 
 // One question or task of a graded submission.
 struct GradedItem {
-    Phrase wants{};
+    LocalizedText prompt{};
     bool task = false;  // False for a question.
     Mark mark = Mark::kOpen;
 };
 
 // The grading result for one submitted file.
-struct Graded {
+struct GradedSubmission {
     std::string file{};
     std::string shown{};      // The path to display, relative to the folder being graded.
     std::string name{};       // The student's name, or else the file's.
     std::string handed_in{};  // "2026-12-23T08:18:29Z"; empty if unknown.
-    Phrase lesson{};
+    LocalizedText lesson{};
     std::vector<GradedItem> items{};
-    Micros time = 0;                // Simulated time spent on the tasks.
-    std::vector<Phrase> remarks{};  // Problems for the teacher's attention.
+    Micros time = 0;                     // Simulated time spent on the tasks.
+    std::vector<LocalizedText> notes{};  // Problems for the teacher's attention.
     // Data for detecting copies. Session ids are unique per session; 0 means unknown.
     struct Origin {
         std::uint64_t session_id = 0;
-        std::string acts{};  // See `ActionFingerprint`.
-        bool whole = false;  // The checksum is valid. If not, no other file is flagged for it.
+        std::string actions{};  // See `ActionFingerprint`.
+        bool whole = false;     // The checksum is valid. If not, no other file is flagged for it.
     };
     Origin origin{};
 
@@ -54,17 +54,17 @@ struct Graded {
 };
 
 // Returns a new memory and step budget for simulating one submission.
-[[nodiscard]] HistoryLimits LimitsOfOne();
+[[nodiscard]] HistoryLimits GradingLimits();
 // Returns the note for a submission that exceeds that budget.
-[[nodiscard]] Phrase TooHeavy();
+[[nodiscard]] LocalizedText LimitExceededNote();
 
 // Appends to `graded` a mark for each question and task in `asked`, replaying the tasks in `work`.
-void JudgeHomework(const Script& lesson, const std::vector<Answered>& asked, const Homework& work,
-                   Graded& graded);
+void GradeHomework(const Script& lesson, const std::vector<AnswerRecord>& asked,
+                   const Homework& work, GradedSubmission& graded);
 // Returns the task commands of `work` as a fingerprint, or "" if fewer than two actions were timed
 // by hand. Such times have microsecond precision and do not recur in independent sessions.
-[[nodiscard]] std::string Handwriting(const Homework& work);
+[[nodiscard]] std::string ActionFingerprint(const Homework& work);
 // Adds a note to each submission that shares its session id or fingerprint with another.
-void RemarkOnCopies(std::vector<Graded>& all);
+void FlagCopiedSubmissions(std::vector<GradedSubmission>& all);
 
 }  // namespace raft::sim

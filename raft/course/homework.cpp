@@ -31,7 +31,7 @@ std::string Hex(std::uint64_t number) {
 }
 
 // 64-bit FNV-1a. Carriage returns are skipped, so that CRLF conversion does not change it.
-std::uint64_t SumOf(std::string_view text) {
+std::uint64_t HomeworkChecksum(std::string_view text) {
     std::uint64_t sum = 0xCBF29CE484222325U;
     for (const char c : text) {
         if (c != '\r') sum = (sum ^ static_cast<unsigned char>(c)) * 0x100000001B3U;
@@ -50,27 +50,27 @@ std::string_view TakeWord(std::string_view& text) {
 void TakeNumber(std::string_view text, Homework& work) {
     const std::string_view number = TakeWord(text);
     std::from_chars(number.data(), number.data() + number.size(), work.number, 16);
-    work.page = ParseWhole<std::size_t>(TakeWord(text)).value_or(1);
-    work.freely = !text.empty();
+    work.page = ParseExactNumber<std::size_t>(TakeWord(text)).value_or(1);
+    work.in_sandbox = !text.empty();
 }
 
 void TakeAnswered(std::string_view text, Homework& work) {
-    Answered one;
+    AnswerRecord one;
     const std::string_view line = TakeWord(text);
     const std::size_t dot = std::min(line.find('.'), line.size());
-    one.line = ParseWhole<std::size_t>(line.substr(0, dot)).value_or(0);
+    one.line = ParseExactNumber<std::size_t>(line.substr(0, dot)).value_or(0);
     if (dot < line.size()) {
-        one.message = ParseWhole<std::uint64_t>(line.substr(dot + 1)).value_or(0);
+        one.message = ParseExactNumber<std::uint64_t>(line.substr(dot + 1)).value_or(0);
     }
     one.right = TakeWord(text) == "right";
-    one.choice = ParseWhole<std::size_t>(TakeWord(text));
-    one.wants = Phrase(std::string(text));
+    one.choice = ParseExactNumber<std::size_t>(TakeWord(text));
+    one.prompt = LocalizedText(std::string(text));
     work.answered.push_back(std::move(one));
 }
 
 }  // namespace
 
-std::string WithPlainLines(std::string_view text) {
+std::string NormalizeLineEndings(std::string_view text) {
     std::string plain;
     plain.reserve(text.size() + 1);
     for (const char c : text) {
@@ -80,21 +80,21 @@ std::string WithPlainLines(std::string_view text) {
     return plain;
 }
 
-void AddHomework(std::string& text, const Homework& work) {
+void AppendHomework(std::string& text, const Homework& work) {
     const auto add = [&](std::string_view mark, std::string_view line) {
         text.append(mark);
         for (const char c : line) text += c == '\n' || c == '\r' ? ' ' : c;
         text += '\n';
     };
     add(kHomework, Hex(work.number) + " " + std::to_string(work.page) +
-                       std::string(work.freely ? kFreely : ""));
+                       std::string(work.in_sandbox ? kFreely : ""));
     if (!work.name.empty()) add(kName, work.name);
     if (!work.handed_in.empty()) add(kHandedIn, work.handed_in);
-    for (const Answered& one : work.answered) {
+    for (const AnswerRecord& one : work.answered) {
         const std::string message = one.message > 0 ? "." + std::to_string(one.message) : "";
         add(kAnsweredLine,
             std::to_string(one.line) + message + (one.right ? " right " : " wrong ") +
-                (one.choice ? std::to_string(*one.choice) : "-") + " " + one.wants.english());
+                (one.choice ? std::to_string(*one.choice) : "-") + " " + one.prompt.english());
         for (const std::string& line : one.way) add(kDid, line);
     }
     for (const std::string& line : work.here) add(kHere, line);
@@ -104,11 +104,11 @@ void AddHomework(std::string& text, const Homework& work) {
         add(kLessonLine, (end > 0 ? " " : "") + std::string(lesson.substr(0, end)));
         lesson.remove_prefix(end + 1);
     }
-    const std::string sum = Hex(SumOf(text));
+    const std::string sum = Hex(HomeworkChecksum(text));
     text.append(kSum).append(sum).append("\n");
 }
 
-bool TakeHomework(std::string_view line, Homework& work) {
+bool ParseHomeworkLine(std::string_view line, Homework& work) {
     const auto takes = [&](std::string_view mark) {
         const bool is = line.starts_with(mark);
         if (is) line.remove_prefix(mark.size());
@@ -134,18 +134,19 @@ bool TakeHomework(std::string_view line, Homework& work) {
     return true;
 }
 
-bool SumHolds(std::string_view text) {
+bool HasValidChecksum(std::string_view text) {
     const std::size_t at = text.rfind("\n" + std::string(kSum));
     if (at == std::string_view::npos) return false;
     const std::string_view sum = text.substr(at + 1 + kSum.size(), 16);
-    return sum == Hex(SumOf(text.substr(0, at + 1)));
+    return sum == Hex(HomeworkChecksum(text.substr(0, at + 1)));
 }
 
-std::string OutOfMail(const std::string& text) {
-    const std::string mail = WithPlainLines(text);
-    const std::size_t begin = mail.find(kSessionHead);
+std::string UndoMailWrapping(const std::string& text) {
+    const std::string mail = NormalizeLineEndings(text);
+    const std::size_t begin = mail.find(kSessionFileHeader);
     const std::size_t work = mail.find("\n" + std::string(kHomework));
-    if (begin == std::string::npos || work == std::string::npos || SumHolds(text)) return text;
+    if (begin == std::string::npos || work == std::string::npos || HasValidChecksum(text))
+        return text;
     std::string whole;
     bool quoted = false;
     for (std::size_t at = begin; at + 1 < mail.size(); ++at) {
@@ -161,7 +162,7 @@ std::string OutOfMail(const std::string& text) {
             whole += ' ';
         }
     }
-    return SumHolds(whole) ? whole : text;
+    return HasValidChecksum(whole) ? whole : text;
 }
 
 }  // namespace raft::sim

@@ -24,13 +24,13 @@
 namespace raft::sim {
 
 // The first line of a session file.
-inline constexpr std::string_view kSessionHead = "# raftarium session";
+inline constexpr std::string_view kSessionFileHeader = "# raftarium session";
 
 // The student's first attempt at a question or task.
-struct Answered {
+struct AnswerRecord {
     std::size_t line = 0;  // Index of the script line after the question's choices, or the task.
     std::uint64_t message = 0;  // The id of the message that a `be` question is about, or 0.
-    Phrase wants{};             // Distinguishes several questions at the same line.
+    LocalizedText prompt{};     // Distinguishes several questions at the same line.
     // The index of the choice. nullopt for a task, and if the program showed the answer.
     std::optional<std::size_t> choice{};
     bool right = false;  // The answer was correct, or the student completed the task.
@@ -39,9 +39,9 @@ struct Answered {
     std::vector<std::string> way{};
 
     // Returns whether both records are about the same question or task.
-    [[nodiscard]] bool Meets(const Answered& other) const {
+    [[nodiscard]] bool IsSameItem(const AnswerRecord& other) const {
         return line == other.line && message == other.message &&
-               wants.english() == other.wants.english();
+               prompt.english() == other.prompt.english();
     }
 };
 
@@ -50,24 +50,24 @@ struct Homework {
     std::string lesson{};      // The full script; empty if the session is not a lesson.
     std::uint64_t number = 0;  // Random session id; 0 until the student starts.
     std::size_t page = 0;      // The current page; one past the last when finished.
-    bool freely = false;       // The student has left that page for the sandbox.
-    std::vector<Answered> answered{};
+    bool in_sandbox = false;   // The student has left that page for the sandbox.
+    std::vector<AnswerRecord> answered{};
     std::vector<std::string> here{};  // Commands given so far in an unfinished task.
     std::string name{};               // The student's name, if submitted.
     std::string handed_in{};          // Submission time; empty if unknown.
 };
 
 // Removes carriage returns and ensures a final newline.
-[[nodiscard]] std::string WithPlainLines(std::string_view text);
+[[nodiscard]] std::string NormalizeLineEndings(std::string_view text);
 
 // Appends `work` to the session file `text`, followed by a checksum of the whole file.
-void AddHomework(std::string& text, const Homework& work);
+void AppendHomework(std::string& text, const Homework& work);
 // Parses one line of a session file into `work`. Returns false if it is not a homework line.
-bool TakeHomework(std::string_view line, Homework& work);
+bool ParseHomeworkLine(std::string_view line, Homework& work);
 // Returns whether the checksum matches. It is not cryptographic and does not prevent forgery.
-[[nodiscard]] bool SumHolds(std::string_view text);
+[[nodiscard]] bool HasValidChecksum(std::string_view text);
 // Recovers a session file from an email body by removing leading text and undoing line wrapping.
 // Returns `text` unchanged if its checksum is already valid or the result's is not.
-[[nodiscard]] std::string OutOfMail(const std::string& text);
+[[nodiscard]] std::string UndoMailWrapping(const std::string& text);
 
 }  // namespace raft::sim

@@ -14,11 +14,11 @@ static std::string WithThousands(std::uint32_t number) {
     return digits;
 }
 
-static Phrase ListOfOmissions(const std::vector<Omission>& omissions) {
-    Phrase list;
+static LocalizedText ListOfOmissions(const std::vector<Omission>& omissions) {
+    LocalizedText list;
     for (const Omission& one : omissions) {
-        list = list.empty() ? Phrase(one.text)
-                            : Fill(_("{list}; {more}"), {{"list", list}, {"more", one.text}});
+        list = list.empty() ? LocalizedText(one.text)
+                            : FormatText(_("{list}; {more}"), {{"list", list}, {"more", one.text}});
     }
     return list;
 }
@@ -30,12 +30,12 @@ Query QueryOfCase(const SearchCase& one, const Rules& broken) {
 }
 
 Query QueryOfText(std::string_view text, const Cluster& here) {
-    const std::vector<std::string_view> words = WordsIn(text);
+    const std::vector<std::string_view> words = SplitWords(text);
     const auto rule = words.size() == 2 ? RuleNamed(words[1]) : std::nullopt;
-    if (rule && (SameWord(words[0], "break") || SameWord(words[0], "mend"))) {
+    if (rule && (EqualsIgnoreCase(words[0], "break") || EqualsIgnoreCase(words[0], "mend"))) {
         Rules broken;
         broken.Set(*rule, true);
-        if (SameWord(words[0], "break")) return QueryOfCase(CaseFor(broken), broken);
+        if (EqualsIgnoreCase(words[0], "break")) return QueryOfCase(CaseFor(broken), broken);
         Query mended = QueryOfCase(CaseFor(broken), {});
         mended.narrows = mended.bounds.in_flight == kNoBound;
         return mended;
@@ -58,7 +58,8 @@ Inquiry::Inquiry(Query query) : query_(std::move(query)) {
     }
     const auto sought = ReadSought(query_.sought, query_.cluster);
     const auto hand = TakeInHand(query_.cluster, query_.bounds);
-    for (const Phrase* why : {std::get_if<Phrase>(&sought), std::get_if<Phrase>(&hand)}) {
+    for (const LocalizedText* why :
+         {std::get_if<LocalizedText>(&sought), std::get_if<LocalizedText>(&hand)}) {
         if (why != nullptr) Conclude(Answer::kRefused, *why);
     }
     if (answer_ == Answer::kRefused) return;
@@ -73,13 +74,13 @@ Inquiry::Inquiry(Query query) : query_(std::move(query)) {
     waiting_requests_ = explorer_->space().workload().waiting().size();
 }
 
-void Inquiry::Conclude(Answer answer, Phrase headline) {
+void Inquiry::Conclude(Answer answer, LocalizedText headline) {
     answer_ = answer;
     headline_ = std::move(headline);
     explorer_.reset();
 }
 
-void Inquiry::Found(Counterexample example, const Phrase& headline) {
+void Inquiry::Found(Counterexample example, const LocalizedText& headline) {
     example.before.insert(example.before.begin(), query_.set_up.begin(), query_.set_up.end());
     found_ = std::move(example);
     Conclude(Answer::kYes, headline);
@@ -89,7 +90,7 @@ void Inquiry::Cancel() {
     if (answer_ != Answer::kSearching) return;
     omissions_ = OmissionsOf(query_.cluster, hand_.cluster, explorer_->space());
     Conclude(Answer::kUndecided,
-             Fill(_("Undecided: stopped. Not within {steps} steps."), {{"steps", depth_}}));
+             FormatText(_("Undecided: stopped. Not within {steps} steps."), {{"steps", depth_}}));
 }
 
 void Inquiry::TryCycle() {
@@ -97,18 +98,19 @@ void Inquiry::TryCycle() {
     if (!lasso) return;
     const std::size_t steps = lasso->stem.steps.size();
     Found(CounterexampleOf(hand_, *lasso),
-          Fill(steps == 0 ? _("Yes: a cycle without progress, right from the beginning.")
-                          : _("Yes: a cycle without progress, after step {steps}."),
-               {{"steps", steps}}));
+          FormatText(steps == 0 ? _("Yes: a cycle without progress, right from the beginning.")
+                                : _("Yes: a cycle without progress, after step {steps}."),
+                     {{"steps", steps}}));
 }
 
 void Inquiry::OnExhausted() {
     if (!omissions_.empty()) {
         headline_names_omissions_ = true;
-        return Conclude(Answer::kUndecided,
-                        Fill(_("Undecided: not found within these bounds, but the search leaves "
-                               "out {what}."),
-                             {{"what", ListOfOmissions(omissions_)}}));
+        return Conclude(
+            Answer::kUndecided,
+            FormatText(_("Undecided: not found within these bounds, but the search leaves "
+                         "out {what}."),
+                       {{"what", ListOfOmissions(omissions_)}}));
     }
     Conclude(Answer::kNo,
              query_.shard.count > 1
@@ -127,14 +129,14 @@ void Inquiry::OnFound() {
                         _("Undecided: a replay did not confirm the run that was found."));
     const std::size_t steps = run->steps.size();
     Found(CounterexampleOf(hand_, *run),
-          Fill(steps == 0   ? _("Yes, as soon as the work in progress is finished.")
-               : steps == 1 ? _("Yes, in one step.")
-               : query_.shard.count > 1
-                   ? _("Yes, in {steps} steps. Another shard may have a shorter run.")
-               : !omissions_.empty()
-                   ? _("Yes, in {steps} steps.")
-                   : _("Yes, in {steps} steps. No run within these bounds is shorter."),
-               {{"steps", steps}}));
+          FormatText(steps == 0   ? _("Yes, as soon as the work in progress is finished.")
+                     : steps == 1 ? _("Yes, in one step.")
+                     : query_.shard.count > 1
+                         ? _("Yes, in {steps} steps. Another shard may have a shorter run.")
+                     : !omissions_.empty()
+                         ? _("Yes, in {steps} steps.")
+                         : _("Yes, in {steps} steps. No run within these bounds is shorter."),
+                     {{"steps", steps}}));
 }
 
 void Inquiry::OnEnd() {
@@ -143,8 +145,8 @@ void Inquiry::OnEnd() {
     if (explorer_->status() == Explorer::Status::kFound) return OnFound();
     if (!query_.narrows || wide_depth_) {
         return Conclude(Answer::kUndecided,
-                        Fill(_("Undecided: the memory is used up. Not within {steps} steps."),
-                             {{"steps", depth_}}));
+                        FormatText(_("Undecided: the memory is used up. Not within {steps} steps."),
+                                   {{"steps", depth_}}));
     }
     wide_depth_ = std::exchange(depth_, 0);
     query_.bounds.in_flight = FewInFlight(hand_.cluster.servers().size());
@@ -167,10 +169,10 @@ Inquiry::Answer Inquiry::Work(std::size_t blocks, const ForEachTask& for_each) {
     return answer_;
 }
 
-Phrase Inquiry::Headline() const {
+LocalizedText Inquiry::Headline() const {
     if (answer_ != Answer::kSearching) return headline_;
-    return Fill(_("Searching: {states} states, nothing up to step {steps}…"),
-                {{"states", WithThousands(states_)}, {"steps", depth_}});
+    return FormatText(_("Searching: {states} states, nothing up to step {steps}…"),
+                      {{"states", WithThousands(states_)}, {"steps", depth_}});
 }
 
 std::vector<std::string> Inquiry::SmallPrint(Language language) const {
@@ -178,13 +180,13 @@ std::vector<std::string> Inquiry::SmallPrint(Language language) const {
     std::string set_up;
     for (const std::string& line : query_.set_up) set_up += (set_up.empty() ? "" : ", ") + line;
     std::vector<std::string> lines{
-        Fill(set_up.empty() ? _("From here, with all links mended and any server free to run "
-                                "again. States: {states}.")
-                            : _("From the beginning: {lines}. States: {states}."),
-             {{"lines", Phrase(set_up)}, {"states", WithThousands(states_)}})
+        FormatText(set_up.empty() ? _("From here, with all links mended and any server free to run "
+                                      "again. States: {states}.")
+                                  : _("From the beginning: {lines}. States: {states}."),
+                   {{"lines", LocalizedText(set_up)}, {"states", WithThousands(states_)}})
             .In(language),
-        Fill(_("Bounds: {bounds}. Any message may be late or lost."),
-             {{"bounds", Phrase(BoundsText(query_.bounds, language))}})
+        FormatText(_("Bounds: {bounds}. Any message may be late or lost."),
+                   {{"bounds", LocalizedText(BoundsText(query_.bounds, language))}})
             .In(language)};
     if (waiting_requests_ > 0)
         lines.emplace_back(_("Requests that already wait are included. Each may be accepted once "
@@ -193,12 +195,13 @@ std::vector<std::string> Inquiry::SmallPrint(Language language) const {
                                .In(language));
     if (!omissions_.empty() && !headline_names_omissions_)
         lines.push_back(
-            Fill(_("The search leaves out {what}."), {{"what", ListOfOmissions(omissions_)}})
+            FormatText(_("The search leaves out {what}."), {{"what", ListOfOmissions(omissions_)}})
                 .In(language));
     if (wide_depth_)
-        lines.push_back(Fill(_("With any number of messages in flight: not within {steps} steps."),
-                             {{"steps", *wide_depth_}})
-                            .In(language));
+        lines.push_back(
+            FormatText(_("With any number of messages in flight: not within {steps} steps."),
+                       {{"steps", *wide_depth_}})
+                .In(language));
     return lines;
 }
 

@@ -48,7 +48,7 @@ class Inquiry {
     [[nodiscard]] const Query& query() const { return query_; }
     [[nodiscard]] Answer answer() const { return answer_; }
     // One sentence: how far it has come, the answer, or why there is none.
-    [[nodiscard]] Phrase Headline() const;
+    [[nodiscard]] LocalizedText Headline() const;
     // What was searched, and within which bounds.
     [[nodiscard]] std::vector<std::string> SmallPrint(Language language) const;
     [[nodiscard]] const std::optional<Counterexample>& found() const { return found_; }
@@ -58,8 +58,8 @@ class Inquiry {
     [[nodiscard]] std::uint32_t depth() const { return depth_; }
 
   private:
-    void Conclude(Answer answer, Phrase headline);
-    void Found(Counterexample example, const Phrase& headline);
+    void Conclude(Answer answer, LocalizedText headline);
+    void Found(Counterexample example, const LocalizedText& headline);
     void TryCycle();
     void OnEnd();
     void OnExhausted();
@@ -70,7 +70,7 @@ class Inquiry {
     Sought sought_{};
     std::optional<Explorer> explorer_{};
     Answer answer_ = Answer::kSearching;
-    Phrase headline_{};
+    LocalizedText headline_{};
     std::optional<Counterexample> found_{};
     std::vector<Omission> omissions_{};
     bool headline_names_omissions_ = false;

@@ -27,9 +27,9 @@ struct RuleCard {
     std::string_view at;      // The start of the English text of the page that teaches it.
     const char* view;         // The view that illustrates it best.
     const char* section;      // In the Raft paper, unless stated otherwise.
-    Words name;               // Its standard name, as used in the paper.
-    Words rule;               // One sentence.
-    Words why;
+    MsgId name;               // Its standard name, as used in the paper.
+    MsgId rule;               // One sentence.
+    MsgId why;
     void (*puzzle)(practice::Puzzle& puzzle);  // Generates its puzzle.
 };
 // Returns all cards in course order.
@@ -38,11 +38,11 @@ struct RuleCard {
 [[nodiscard]] const RuleCard* FindCard(std::string_view id);
 
 // The scenario id "practice:rule-majority:7" is that rule's puzzle with seed 7.
-constexpr std::string_view kRulePractice = "practice:rule-";
+constexpr std::string_view kRulePuzzlePrefix = "practice:rule-";
 // Returns the card for such a puzzle id, or null for any other `name`.
 [[nodiscard]] const RuleCard* CardOfPuzzle(std::string_view name);
 // The scenario id "rule:majority" opens the lesson page that teaches that rule.
-constexpr std::string_view kRulePage = "rule:";
+constexpr std::string_view kRuleLessonPrefix = "rule:";
 // Returns the script of the card's puzzle: a lesson with one constructed answer. Deterministic in
 // `seed` on all platforms.
 [[nodiscard]] std::string MakePuzzle(const RuleCard& card, std::uint64_t seed);
@@ -51,37 +51,37 @@ constexpr std::string_view kRulePage = "rule:";
 using Day = std::uint32_t;
 
 // A wrong answer that the student once gave, for display as "I thought ..., and then ...".
-struct Refuted {
-    Phrase question{};
-    Phrase thought{};  // The answer chosen.
-    Phrase then{};     // The lesson's refutation.
+struct RefutedBelief {
+    LocalizedText question{};
+    LocalizedText thought{};  // The answer chosen.
+    LocalizedText then{};     // The lesson's refutation.
 };
 
 // One student's review schedule and past mistakes.
-struct Knowledge {
-    struct Standing {
+struct ReviewState {
+    struct ReviewSchedule {
         Day due = 0;
-        std::uint32_t in_a_row = 0;  // Consecutive times its puzzle was solved when due.
+        std::uint32_t streak = 0;  // Consecutive times its puzzle was solved when due.
     };
 
     std::vector<std::string> rules{};     // "majority 20812 2": card id, due day, streak.
     std::vector<std::string> mistakes{};  // "4 1 Is it done?": lesson, choice, question.
 
     // Returns nullopt if the student has not reached the card yet.
-    [[nodiscard]] std::optional<Standing> StandingOf(const RuleCard& card) const;
+    [[nodiscard]] std::optional<ReviewSchedule> ScheduleOf(const RuleCard& card) const;
     // Returns the cards that are due, the most overdue first.
     [[nodiscard]] std::vector<const RuleCard*> Due(Day today) const;
     // Adds the card to the schedule, due today. Does nothing if it is already scheduled.
     void Meet(const RuleCard& card, Day today);
     // Reschedules the card: for tomorrow after a wrong answer, and 2, 5, 12, 30, then 75 days ahead
     // after consecutive right ones. A right answer before the due day changes nothing.
-    void NoteBuilt(const RuleCard& card, bool right, Day today);
+    void RecordPuzzleResult(const RuleCard& card, bool right, Day today);
 
     // Records a mistake in the lesson with this number. REQUIRES: `answer` is a wrong choice.
-    void NoteMistake(const std::string& lesson, const Answered& answer);
+    void RecordMistake(const std::string& lesson, const AnswerRecord& answer);
     // Returns the recorded mistakes in the lesson with this number and script, in script order.
-    [[nodiscard]] std::vector<Refuted> RefutedIn(std::string_view lesson,
-                                                 const Script& script) const;
+    [[nodiscard]] std::vector<RefutedBelief> RefutedBeliefsIn(std::string_view lesson,
+                                                              const Script& script) const;
 };
 
 }  // namespace raft::sim

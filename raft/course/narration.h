@@ -46,8 +46,8 @@ struct Narration {
     };
     // One answer button.
     struct Choice {
-        Phrase text{};
-        Phrase detail{};
+        LocalizedText text{};
+        LocalizedText detail{};
         bool tried = false;  // The student has chosen it.
         bool right = false;  // Set only once the correct answer may be revealed.
         // During a task: the option that the button sets.
@@ -69,32 +69,34 @@ struct Narration {
 
     State state = State::kNothing;
     Judged judged{};
-    // For a constructed answer: the `Build` command, and the indexes of the `choices` used so far.
+    // For a constructed answer: the `BuildAnswer` command, and the indexes of the `choices` used so
+    // far.
     std::optional<Command> build{};
     std::vector<std::size_t> built{};
     std::optional<Shown> shown{};
-    bool was_shown = false;  // The author's solution to this task has been shown.
-    Phrase missing{};        // What the task still lacks, after some seconds without an action.
+    bool was_shown = false;   // The author's solution to this task has been shown.
+    LocalizedText missing{};  // What the task still lacks, after some seconds without an action.
     std::optional<Command> experiment{};  // In the sandbox: the action that `prompt` suggests.
-    Phrase text{};
-    Phrase wants{};                 // The question, or the task.
+    LocalizedText text{};
+    LocalizedText prompt{};         // The question, or the task.
     std::vector<Choice> choices{};  // Empty if the answer is given by clicking objects.
     bool several = false;           // Several objects can be selected; continuing submits them.
     std::vector<Target> clicked{};  // The objects selected so far.
     bool closed = false;            // Class voting is closed; continuing reveals the answer.
-    bool obeyed = false;  // The answer is not judged but becomes a rule of the student's Raft.
-    Phrase reply{};       // Feedback on the answer.
+    bool chooses_rules =
+        false;              // The answer is not judged but becomes a rule of the student's Raft.
+    LocalizedText reply{};  // Feedback on the answer.
     // In a "be the server" question: the student's server, and the arriving message.
     std::optional<NodeId> you{};
     MessageId message = 0;
-    std::vector<Phrase> hints{};  // The hints revealed so far.
+    std::vector<LocalizedText> hints{};  // The hints revealed so far.
     bool more_hints = false;
     // The author's solution to the task.
     std::vector<Command> way{};
     // The visible parts of the screen; nullopt for all.
     std::optional<std::vector<ScreenPart>> parts{};
-    Things focus{};                 // The objects to highlight.
-    std::optional<Command> link{};  // The PageLink below the text.
+    ScreenTargets focus{};          // The objects to highlight.
+    std::optional<Command> link{};  // The LessonLink below the text.
     std::optional<Goal> why_not{};  // The "why not" goal explained beside the text.
     std::size_t page = 0;           // The current page number, from 1.
     std::size_t pages = 0;
@@ -105,9 +107,9 @@ struct Narration {
 
     std::string lesson{};       // The lesson's number; empty if this is not a lesson.
     bool scene = false;         // This is a scene: a short script that responds to an answer.
-    bool freely = false;        // The student has left for the sandbox and can return to the page.
-    Phrase learned{};           // The lesson's summary.
-    Phrase next{};              // The question that leads to the next lesson.
+    bool in_sandbox = false;    // The student has left for the sandbox and can return to the page.
+    LocalizedText learned{};    // The lesson's summary.
+    LocalizedText next{};       // The question that leads to the next lesson.
     std::string next_lesson{};  // Its id; empty after the last lesson.
     // At the end of a lesson whose answers choose rules: the rules of the student's Raft.
     std::optional<Rules> yours{};
@@ -118,19 +120,19 @@ struct Narration {
 struct Game {
     enum class Kind : std::uint8_t {
         kNone,
-        kDare,     // Try to violate safety with all rules in force, which Raft prevents.
-        kMissing,  // Find out which rule has been secretly broken.
+        kChallenge,  // Try to violate safety with all rules in force, which Raft prevents.
+        kMissing,    // Find out which rule has been secretly broken.
     };
     // A rule that prevented a violation, and the violation that the same actions cause without it.
     struct Stopped {
         Rule rule{};
-        Phrase harm{};
+        LocalizedText violation_detail{};
     };
 
     Kind kind = Kind::kNone;
     std::vector<Stopped> stopped{};  // In order of discovery.
     std::size_t rules = 0;           // How many rules can be discovered.
-    bool thinks = false;  // The latest actions are still being replayed without each rule.
+    bool checking = false;  // The latest actions are still being replayed without each rule.
 
     std::string name{};           // "2026-12-23" for the id "missing:2026-12-23".
     std::size_t faults = 0;       // Faults injected by the player, plus wrong guesses.

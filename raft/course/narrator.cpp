@@ -26,32 +26,32 @@ const Say* SaidBy(const Script::Line& line) {
 }
 
 // Returns whether the line only affects the display and does not start a page.
-bool IsStagecraft(const Script::Line& line) {
-    return line.command.Is<Show, Focus, PageLink, Annotation>();
+bool IsPresentationOnly(const Script::Line& line) {
+    return line.command.Is<Show, Focus, LessonLink, Annotation>();
 }
 
 // Returns whether a question or task comes next. It then shares a page with the preceding text.
 bool AskedNext(const Script& script, std::size_t line) {
-    while (line < script.lines.size() && IsStagecraft(script.lines[line])) line += 1;
+    while (line < script.lines.size() && IsPresentationOnly(script.lines[line])) line += 1;
     return line < script.lines.size() && (script.lines[line].command.Is<Question, Task>());
 }
 
 // Returns the text that shares a page with the question or task at `line`, or empty.
-Phrase SaidAbove(const Script& script, std::size_t line) {
-    while (line > 0 && IsStagecraft(script.lines[line - 1])) line -= 1;
+LocalizedText SaidAbove(const Script& script, std::size_t line) {
+    while (line > 0 && IsPresentationOnly(script.lines[line - 1])) line -= 1;
     const auto* const say = line > 0 ? SaidBy(script.lines[line - 1]) : nullptr;
-    return say != nullptr ? say->text : Phrase();
+    return say != nullptr ? say->text : LocalizedText();
 }
 
-bool BeginsAnew(const Script& script, std::size_t line) {
+bool StartsNewCluster(const Script& script, std::size_t line) {
     return line < script.lines.size() && script.lines[line].command.Is<MakeCluster>();
 }
 
 // Returns when the last scheduled (`at`) command of a task's cluster has taken effect. The task
 // cannot be completed after that.
-std::optional<Micros> WhenPassed(const Script& script, std::size_t task) {
+std::optional<Micros> TaskDeadline(const Script& script, std::size_t task) {
     std::optional<Micros> passed;
-    for (std::size_t line = task; line > 0 && !BeginsAnew(script, line); --line) {
+    for (std::size_t line = task; line > 0 && !StartsNewCluster(script, line); --line) {
         const auto* const at = script.lines[line].command.As<At>();
         if (at != nullptr) passed = std::max(passed.value_or(0), at->time + 50 * kMillisecond);
     }
@@ -59,8 +59,8 @@ std::optional<Micros> WhenPassed(const Script& script, std::size_t task) {
 }
 
 // Animations are slow while messages are in flight, and faster otherwise.
-constexpr Micros kRealOfMessages = 50;  // Real microseconds per simulated one.
-constexpr Micros kRealOfSilence = 12;
+constexpr Micros kSlowdownWithMessages = 50;  // Real microseconds per simulated one.
+constexpr Micros kSlowdownWhenIdle = 12;
 constexpr Micros kLongest = 3 * kSecond;  // Maximum duration of an animation.
 
 // Look-ahead slices run in one call. No built-in lesson needs more.
@@ -72,9 +72,9 @@ constexpr std::size_t kArrivalsMax = 10'000;
 
 // ---- Animation pacing ----
 
-class Narrator::PaceMaker {
+class Narrator::PaceRecorder {
   public:
-    explicit PaceMaker(const History& history)
+    explicit PaceRecorder(const History& history)
         : at_(history.now()), flying_(history.cluster().network().size()) {
         pace_.points.push_back({0, at_});
     }
@@ -104,7 +104,7 @@ class Narrator::PaceMaker {
   private:
     void PassTo(Micros at) {
         if (at <= at_) return;
-        const Micros real = (at - at_) * (flying_ > 0 ? kRealOfMessages : kRealOfSilence);
+        const Micros real = (at - at_) * (flying_ > 0 ? kSlowdownWithMessages : kSlowdownWhenIdle);
         pace_.points.push_back({pace_.points.back().real + real, at});
         at_ = at;
     }
@@ -116,13 +116,13 @@ class Narrator::PaceMaker {
 
 // ---- Finding pages ----
 
-Narrator::Narrator(Script script, std::vector<Answered> known)
+Narrator::Narrator(Script script, std::vector<AnswerRecord> known)
     : script_(std::move(script)), answered_(std::move(known)) {
     for (std::size_t i = 0; i < script_.lines.size(); ++i) {
         const Script::Line& line = script_.lines[i];
         const bool says = SaidBy(line) != nullptr && !AskedNext(script_, i + 1);
-        const bool wants = line.command.As<Question>() || line.command.As<Task>();
-        page_count_ += says || wants ? 1 : 0;
+        const bool prompt = line.command.As<Question>() || line.command.As<Task>();
+        page_count_ += says || prompt ? 1 : 0;
     }
     on_ = page_count_ > 0;
 }
@@ -136,7 +136,7 @@ std::optional<Narrator::Page> Narrator::PageAt(std::size_t line) {
     } else if (const auto* const question = done.command.As<Question>()) {
         page.kind = Page::Kind::kAsks;
         page.text = SaidAbove(script_, line);
-        page.wants = question->text;
+        page.prompt = question->text;
         for (; page.line < script_.lines.size(); ++page.line) {
             const auto* const choice = script_.lines[page.line].command.As<Choice>();
             if (choice == nullptr) break;
@@ -148,14 +148,15 @@ std::optional<Narrator::Page> Narrator::PageAt(std::size_t line) {
     } else if (const auto* const task = done.command.As<Task>()) {
         page.kind = Page::Kind::kTask;
         page.text = SaidAbove(script_, line);
-        page.wants = task->text;
+        page.prompt = task->text;
         page.until = task->until;
-        page.passed = WhenPassed(script_, line);
+        page.passed = TaskDeadline(script_, line);
         page.after = page.line;
         while (page.after < script_.lines.size()) {
             const Script::Line& next = script_.lines[page.after++];
             if (const auto* const hint = next.command.As<Hint>()) page.hints.push_back(hint->text);
-            if (const auto* const offer = next.command.As<Offer>()) page.offers.push_back(*offer);
+            if (const auto* const offer = next.command.As<OptionButton>())
+                page.offers.push_back(*offer);
             if (next.command.Is<EndOfTask>()) break;
             page.way.push_back(next.command);
         }
@@ -166,9 +167,9 @@ std::optional<Narrator::Page> Narrator::PageAt(std::size_t line) {
 }
 
 struct Narrator::Ahead {
-    Spot from{};
-    PaceMaker pace;
-    bool leapt = false;      // The page will be reached without animation.
+    HistoryCursor from{};
+    PaceRecorder pace;
+    bool jumped = false;     // The page will be reached without animation.
     std::size_t pieces = 0;  // Slices run so far.
 
     // After a `be` command: the student's server, the messages delivered to it, and the questions.
@@ -179,9 +180,9 @@ struct Narrator::Ahead {
     };
     std::optional<NodeId> server{};
     std::vector<Arrival> arrived{};
-    std::optional<Spot> behind{};  // Set once all messages have arrived.
+    std::optional<HistoryCursor> behind{};  // Set once all messages have arrived.
     std::size_t looked_at = 0;
-    std::vector<Phrase> known{};  // Explanations already given.
+    std::vector<LocalizedText> known{};  // Explanations already given.
     std::vector<Page> asks{};
 
     void Take(const std::vector<Event>& events);
@@ -190,8 +191,8 @@ struct Narrator::Ahead {
 void Narrator::Ahead::Take(const std::vector<Event>& events) {
     if (!server) {
         // Skip the animation if the student has already waited for the simulation.
-        leapt = leapt || pieces >= kPiecesAtOnce;
-        if (!leapt) pace.Take(events);
+        jumped = jumped || pieces >= kPiecesAtOnce;
+        if (!jumped) pace.Take(events);
         return;
     }
     for (const Event& event : events) {
@@ -207,8 +208,8 @@ void Narrator::RunAhead(Run run) {
     History& history = run.history;
     if (ahead_ == nullptr) {
         // Before the first text there is nothing to see yet.
-        ahead_ = std::make_shared<Ahead>(
-            Ahead{.from = history.spot(), .pace = PaceMaker(history), .leapt = pages_.empty()});
+        ahead_ = std::make_shared<Ahead>(Ahead{
+            .from = history.cursor(), .pace = PaceRecorder(history), .jumped = pages_.empty()});
     }
     std::optional<std::size_t> to;
     while (!to) {
@@ -217,14 +218,15 @@ void Narrator::RunAhead(Run run) {
         if (!to && ahead_->pieces >= kPiecesAtOnce) return;
     }
     const auto ahead = std::exchange(ahead_, nullptr);
-    const Spot& there = pages_[*to].spot;
-    if (ahead->leapt || there.branch != ahead->from.branch || there.place == ahead->from.place) {
-        pages_[*to].leapt = true;
-        if (history.place() != there.place) history.Go(there);
+    const HistoryCursor& there = pages_[*to].cursor;
+    if (ahead->jumped || there.branch != ahead->from.branch ||
+        there.position == ahead->from.position) {
+        pages_[*to].jumped = true;
+        if (history.position() != there.position) history.Go(there);
         at_ = *to;
         return Arrive(run);
     }
-    Motion motion{.pace = ahead->pace.End(there.place.at), .to = *to};
+    Motion motion{.pace = ahead->pace.End(there.position.at), .to = *to};
     history.Go(ahead->from);
     moving_ = std::move(motion);
 }
@@ -232,15 +234,15 @@ void Narrator::RunAhead(Run run) {
 std::optional<std::size_t> Narrator::LookAhead(Run run) {
     using End = ScriptRunner::Stop;
     auto& [history, runner] = run;
-    const End end = runner.GoOnAWhile(history, true);
+    const End end = runner.RunSlice(history, true);
     ahead_->Take(history.cluster().events());
     history.ClearEvents();
     if (ahead_->server) {
-        if (end != End::kWaits && end != End::kPauseHere) ahead_->behind = history.spot();
+        if (end != End::kWaits && end != End::kPauseHere) ahead_->behind = history.cursor();
         return std::nullopt;
     }
-    ahead_->leapt = ahead_->leapt || end == End::kArrives;
-    if (end == End::kLeavesHere && BeginsAnew(script_, runner.next_line(history))) {
+    ahead_->jumped = ahead_->jumped || end == End::kArrives;
+    if (end == End::kAboutToJump && StartsNewCluster(script_, runner.next_line(history))) {
         clusters_.resize(cluster_ + 2);
         Kept& kept = clusters_[cluster_++];
         kept = {history, runner};
@@ -251,19 +253,19 @@ std::optional<std::size_t> Narrator::LookAhead(Run run) {
     std::optional<Page> next;
     if (end == End::kFinished || end == End::kProblem || history.full()) {
         next = Page{.kind = Page::Kind::kEnd, .line = script_.lines.size()};
-    } else if (end == End::kTells) {
+    } else if (end == End::kNarrated) {
         const std::size_t line = runner.next_line(history) - 1;
-        const auto* const be = script_.lines[line].command.As<BeServer>();
+        const auto* const be = script_.lines[line].command.As<PlayAsServer>();
         if (be != nullptr) ahead_->server = be->server;
         next = PageAt(line);
     }
     if (!next) return std::nullopt;
     if (next->builds) {
-        for (const Phrase& part : next->builds->Parts(history.cluster()))
+        for (const LocalizedText& part : next->builds->Parts(history.cluster()))
             next->choices.push_back({.text = part});
         next->tried.resize(next->choices.size());
     }
-    next->spot = history.spot();
+    next->cursor = history.cursor();
     next->cluster = cluster_;
     pages_.push_back(std::move(*next));
     return pages_.size() - 1;
@@ -275,7 +277,7 @@ std::optional<std::size_t> Narrator::AskAsServer(Run run) {
     Ahead& ahead = *ahead_;
     for (std::size_t i = 0; i < kEachTime && ahead.looked_at < ahead.arrived.size(); ++i) {
         const auto& [event, message, at] = ahead.arrived[ahead.looked_at++];
-        const auto after = history.SpotOf(ahead.behind->branch, event);
+        const auto after = history.CursorOf(ahead.behind->branch, event);
         if (!after) continue;
         history.Go(*after);
         if (history.Do(sim::GoBack{})) continue;
@@ -287,10 +289,10 @@ std::optional<std::size_t> Narrator::AskAsServer(Run run) {
             if (quiz.general && again) continue;
             ahead.known.push_back(quiz.reason);
             Page page{.cluster = cluster_,
-                      .spot = history.spot(),
+                      .cursor = history.cursor(),
                       .kind = Page::Kind::kAsks,
                       .line = runner.next_line(history),
-                      .wants = quiz.question,
+                      .prompt = quiz.question,
                       .you = ahead.server,
                       .message = message,
                       .judged = quiz.reason};
@@ -320,37 +322,37 @@ void Narrator::Return(Run run, const Page& page) {
         clusters_.resize(std::max(clusters_.size(), cluster_ + 1));
         clusters_[cluster_] = {run.history, run.runner};
         cluster_ = page.cluster;
-        run.history.GiveWayTo(clusters_[cluster_].history);
+        run.history.ReplaceWith(clusters_[cluster_].history);
         run.runner = clusters_[cluster_].runner;
         changed_ = true;
     }
-    run.history.Go(page.spot);
+    run.history.Go(page.cursor);
 }
 
 namespace {
 
 // Returns whether the path to `to` passes through the other position.
-bool GoesThrough(const History& history, const Spot& to, const Spot& spot) {
+bool GoesThrough(const History& history, const HistoryCursor& to, const HistoryCursor& cursor) {
     const auto path = history.PathTo(to.branch);
-    const auto owner = history.OwnerOf(spot);
+    const auto owner = history.OwnerOf(cursor);
     return std::find(path.begin(), path.end(), owner) != path.end() &&
-           spot.place <= std::min(history.EndOn(owner, to.branch), to.place);
+           cursor.position <= std::min(history.EndOn(owner, to.branch), to.position);
 }
 
 }  // namespace
 
 void Narrator::MoveTo(Run run, std::size_t page) {
     History& history = run.history;
-    if (pages_[page].cluster != cluster_ || pages_[page].leapt ||
-        !GoesThrough(history, pages_[page].spot, here().spot)) {
+    if (pages_[page].cluster != cluster_ || pages_[page].jumped ||
+        !GoesThrough(history, pages_[page].cursor, here().cursor)) {
         Return(run, pages_[page]);
         at_ = page;
         return Arrive(run);
     }
-    const Spot& to = pages_[page].spot;
-    if (to.branch != history.branch()) history.Go({to.branch, here().spot.place});
-    PaceMaker pace(history);
-    moving_ = Motion{.pace = pace.End(to.place.at), .to = page};
+    const HistoryCursor& to = pages_[page].cursor;
+    if (to.branch != history.branch()) history.Go({to.branch, here().cursor.position});
+    PaceRecorder pace(history);
+    moving_ = Motion{.pace = pace.End(to.position.at), .to = page};
 }
 
 void Narrator::Arrive(Run run) {
@@ -392,45 +394,46 @@ void Narrator::Advance(Run run, Micros real) {
     if (watch_ && !here().done && read_ > kPatience) {
         ConditionWatch look = *watch_;
         if (!look.Holds(history.cluster().simulation()))
-            missing_ = Missing(*look.missing(), history.cluster());
+            missing_ = DescribeUnmetFact(*look.missing(), history.cluster());
     }
     if (running_ && watch_) {
         rest_ += real * Profiles()[history.cluster().options().like].speed / Profiles()[0].speed;
-        const Micros slow = history.cluster().network().empty() ? kRealOfSilence : kRealOfMessages;
+        const Micros slow =
+            history.cluster().network().empty() ? kSlowdownWhenIdle : kSlowdownWithMessages;
         const Micros until = history.now() + rest_ / slow;
         rest_ %= slow;
         while (running_ && history.NextDue() && *history.NextDue() <= until) {
             history.StepEvent();
-            LookForDone(history);
+            CheckTaskDone(history);
         }
         if (running_) history.RunUntil(until);
         if (!running_ || !here().passed || history.now() < *here().passed) return;
-        BeginAgain(run);
+        RestartTask(run);
         reply_ = _("Too late. It begins again.");
         back_to_question_ = true;
         return;
     }
     // Reading time per character, for automatic advance.
     constexpr Micros kEach = 60 * kMillisecond;
-    const std::size_t letters = here().text.english().size() + here().wants.english().size();
+    const std::size_t letters = here().text.english().size() + here().prompt.english().size();
     const Micros needed = kSecond + static_cast<Micros>(letters) * kEach;
-    if (film_ && !over_ && read_ > needed) GoOn(run);
+    if (auto_advance_ && !over_ && read_ > needed) GoOn(run);
 }
 
 void Narrator::Finish(Run run) {
     History& history = run.history;
-    const Spot to = pages_[moving_->to].spot;
-    while (history.place() < to.place) {
+    const HistoryCursor to = pages_[moving_->to].cursor;
+    while (history.position() < to.position) {
         const auto due = history.NextDue();
-        if (due && *due <= to.place.at) {
+        if (due && *due <= to.position.at) {
             history.StepEvent();
-        } else if (history.now() < to.place.at) {
-            history.RunUntil(to.place.at);
+        } else if (history.now() < to.position.at) {
+            history.RunUntil(to.position.at);
         } else if (!history.StepEvent()) {
             break;
         }
     }
-    if (history.place() != to.place) history.Go(to);
+    if (history.position() != to.position) history.Go(to);
     at_ = moving_->to;
     Arrive(run);
 }
@@ -450,17 +453,17 @@ void Narrator::GoOn(Run run) {
             if (std::exchange(back_to_question_, false)) return;
         } else if (page.kind == Page::Kind::kAsks && !page.done) {
             if (!clicked_.empty()) return AnswerClicked(run);
-            if (page.built_anew && !page.built.empty()) return JudgeBuilt(run);
+            if (page.built_changed && !page.built.empty()) return JudgeBuilt(run);
             if (std::exchange(page.closed, true)) ShowAnswer(run);
             return;
         } else if (page.kind == Page::Kind::kTask && !page.done) {
             Note(std::nullopt, false);
-            BeginAgain(run);  // The author's solution comes next.
+            RestartTask(run);  // The author's solution comes next.
         }
         if (at_ + 1 < pages_.size()) return MoveTo(run, at_ + 1);
         if (page.kind == Page::Kind::kTask && page.done) {
             run.runner.Jump(run.history, page.after);
-            run.runner.Forgive(run.history.branch());
+            run.runner.IgnoreFailures(run.history.branch());
         }
     }
     RunAhead(run);
@@ -482,10 +485,10 @@ void Narrator::ShowAnswer(Run run) {
 
 void Narrator::JudgeBuilt(Run run) {
     Page& page = here();
-    Judgement judgement = page.builds->Judge(run.history.cluster(), page.built);
+    AnswerResult judgement = page.builds->Judge(run.history.cluster(), page.built);
     Note(page.built.front(), judgement.right);
     page.done = judgement.right;
-    page.built_anew = false;
+    page.built_changed = false;
     page.verdict = judgement.right ? Narration::Verdict::kRight : Narration::Verdict::kWrong;
     if (judgement.right) reply_ = judgement.why;
     scene_ = std::move(judgement.scene);
@@ -494,7 +497,7 @@ void Narrator::JudgeBuilt(Run run) {
 void Narrator::GoBack(Run run) {
     if (!showing_.empty()) return EndShowing(run);
     if (on() && !moving_ && !pages_.empty() && !here().done && !here().built.empty()) {
-        here().built_anew = true;
+        here().built_changed = true;
         return here().built.pop_back();
     }
     const bool stays = ahead_ != nullptr || moving_.has_value() || !reply_.empty();
@@ -522,7 +525,7 @@ bool Narrator::MakesRules(const Page& page) {
                        [](const Choice& choice) { return choice.breaks.has_value(); });
 }
 
-std::optional<Rules> Narrator::Yours() const {
+std::optional<Rules> Narrator::ChosenRules() const {
     std::optional<Rules> yours;
     for (const Page& page : pages_) {
         if (!MakesRules(page)) continue;
@@ -561,7 +564,7 @@ void Narrator::Answer(Run run, std::size_t which) {
         if (!reply_.empty()) return;
         if (std::exchange(page.done, false)) page.built.clear();
         page.builds->Add(page.built, which);
-        page.built_anew = true;
+        page.built_changed = true;
         page.closed = false;
         return;
     }
@@ -596,7 +599,7 @@ namespace {
 
 using Targets = std::vector<Target>;
 
-Targets TargetsOf(const Things& things) {
+Targets TargetsOf(const ScreenTargets& things) {
     Targets targets;
     for (const NodeId server : things.servers) {
         targets.push_back({TargetKind::kServer, Number(server) - 1, 0});
@@ -627,13 +630,13 @@ void Narrator::AnswerClicked(Run run) {
     Answer(run, static_cast<std::size_t>(found - choices.begin()));
 }
 
-bool Narrator::AnswerBy(Run run, const Target& target) {
+bool Narrator::AnswerByClick(Run run, const Target& target) {
     if (!on() || moving_ || pages_.empty()) return false;
     const Page& page = here();
     if (page.kind != Page::Kind::kAsks || page.done || !Clicks(page)) return false;
-    const Flight* const flight = target.kind == TargetKind::kMessage
-                                     ? run.history.cluster().network().Find(target.first)
-                                     : nullptr;
+    const InFlightMessage* const flight = target.kind == TargetKind::kMessage
+                                              ? run.history.cluster().network().Find(target.first)
+                                              : nullptr;
     for (std::size_t i = 0; i < page.choices.size() && flight != nullptr; ++i) {
         const auto& wanted = page.choices[i].things.messages;
         if (!wanted || !Matches(*wanted, flight->message)) continue;
@@ -675,19 +678,20 @@ std::optional<std::vector<ScreenPart>> PartsAt(const Script& script, std::size_t
 // Returns the link below the text that ends before `line`.
 std::optional<Command> PageLinkAt(const Script& script, std::size_t line) {
     if (line == 0 || SaidBy(script.lines[--line]) == nullptr) return std::nullopt;
-    while (line > 0 && IsStagecraft(script.lines[--line])) {
-        if (script.lines[line].command.Is<PageLink>()) return script.lines[line].command;
+    while (line > 0 && IsPresentationOnly(script.lines[--line])) {
+        if (script.lines[line].command.Is<LessonLink>()) return script.lines[line].command;
     }
     return std::nullopt;
 }
 
 // Returns the objects highlighted by the text that ends before `line`.
-Things FocusAt(const Script& script, std::size_t line) {
+ScreenTargets FocusAt(const Script& script, std::size_t line) {
     while (line > 0) {
         const Script::Line& before = script.lines[--line];
         if (const auto* const focus = before.command.As<Focus>()) return focus->things;
-        const bool text = SaidBy(before) != nullptr ||
-                          before.command.Is<Choice, Build, Piece, Question, Task, Show, PageLink>();
+        const bool text =
+            SaidBy(before) != nullptr ||
+            before.command.Is<Choice, BuildAnswer, AnswerPiece, Question, Task, Show, LessonLink>();
         if (!text) break;
     }
     return {};
@@ -699,7 +703,7 @@ std::optional<Goal> GoalAt(const Script& script, std::size_t line) {
     while (line > 0) {
         const Script::Line& before = script.lines[--line];
         if (const auto* const asked = before.command.As<AskWhyNot>()) return asked->goal;
-        if (!before.command.Is<Say, PauseHere>() && !IsStagecraft(before)) break;
+        if (!before.command.Is<Say, PauseHere>() && !IsPresentationOnly(before)) break;
     }
     return std::nullopt;
 }
@@ -716,28 +720,28 @@ Narration::Judged Narrator::JudgedAt(const Page& page) {
     return judged;
 }
 
-void Narrator::PresentWants(Narration& narration) const {
+void Narrator::AddPromptTo(Narration& narration) const {
     const Page& page = here();
-    narration.wants = page.wants;
+    narration.prompt = page.prompt;
     narration.several = Several(page);
     narration.closed = page.closed;
-    narration.obeyed = MakesRules(page);
+    narration.chooses_rules = MakesRules(page);
     narration.clicked = clicked_;
     for (std::size_t i = 0; i < page.choices.size() && !Clicks(page); ++i) {
         const Choice& choice = page.choices[i];
         narration.choices.push_back(
             {.text = choice.text,
-             .detail = i < page.details.size() ? page.details[i] : Phrase(),
+             .detail = i < page.details.size() ? page.details[i] : LocalizedText(),
              .tried = page.tried[i],
              .right = page.done && choice.verdict == Choice::Verdict::kRight});
     }
-    for (const Offer& offer : page.offers) {
+    for (const OptionButton& offer : page.offers) {
         if (!page.done) narration.choices.push_back({.text = offer.text, .sets = offer.option});
     }
     narration.hints.assign(page.hints.begin(),
                            page.hints.begin() + static_cast<std::ptrdiff_t>(page.shown_hints));
     narration.way = page.way;
-    if (over_) narration.yours = Yours();
+    if (over_) narration.yours = ChosenRules();
     narration.more_hints = page.shown_hints < page.hints.size();
     narration.was_shown = page.was_shown;
     if (!page.done) narration.missing = missing_;
@@ -745,11 +749,11 @@ void Narrator::PresentWants(Narration& narration) const {
     narration.build = page.builds->build;
     narration.built = page.built;
     narration.can_go_back = narration.can_go_back || !page.built.empty();
-    narration.judged = page.built_anew ? Narration::Judged{} : JudgedAt(page);
+    narration.judged = page.built_changed ? Narration::Judged{} : JudgedAt(page);
 }
 
 Narration Narrator::Present() const {
-    Narration narration{.pages = page_count_, .freely = free_};
+    Narration narration{.pages = page_count_, .in_sandbox = free_};
     if (ahead_ != nullptr) narration.state = Narration::State::kMoves;
     if (!on_ || pages_.empty()) return narration;
     const Page& page = here();
@@ -770,7 +774,7 @@ Narration Narrator::Present() const {
     }
     using State = Narration::State;
     if (!showing_.empty()) {
-        PresentWants(narration);
+        AddPromptTo(narration);
         const ShownStep& step = showing_.front();
         narration.shown = {step.command, static_cast<float>(read_) / static_cast<float>(step.real)};
         narration.state = State::kMoves;
@@ -803,7 +807,7 @@ Narration Narrator::Present() const {
                       : page.kind == Page::Kind::kAsks ? State::kAsks
                       : page.done                      ? State::kDone
                                                        : State::kTask;
-    PresentWants(narration);
+    AddPromptTo(narration);
     if (reply_.empty()) return narration;
     narration.reply = reply_;
     narration.judged = JudgedAt(page);
@@ -832,7 +836,7 @@ void PlayBeside(History& history, ScriptRunner& runner) {
 
 }  // namespace
 
-void Narrator::BeginAgain(Run run) {
+void Narrator::RestartTask(Run run) {
     auto& [history, runner] = run;
     pages_.resize(at_ + 1);
     Page& page = here();
@@ -842,13 +846,13 @@ void Narrator::BeginAgain(Run run) {
         // A new branch keeps the script position of its fork point.
         BranchOff(history, "again-");
         runner.Follow(history, std::nullopt);
-        page.spot = history.spot();
+        page.cursor = history.cursor();
     }
     page.done = false;
     Arrive(run);
 }
 
-void Narrator::ShowWay(Run run) {
+void Narrator::ShowSolution(Run run) {
     // Long enough to see the pointer move, the menu open and the click.
     constexpr Micros kRealOfAct = 2400 * kMillisecond;
     if (on() && !moving_ && !pages_.empty() && here().builds && !here().done)
@@ -856,35 +860,36 @@ void Narrator::ShowWay(Run run) {
     if (!waits_for_act()) return;
     auto& [history, runner] = run;
     Note(std::nullopt, false);
-    BeginAgain(run);
-    const auto stood = runner.Standing(history);
-    const EventId last = history.cluster().last_event() + kSoonChecked;
+    RestartTask(run);
+    const auto stood = runner.BranchAtScript(history);
+    const EventId last = history.cluster().last_event() + kQuickCheckEvents;
     for (const Command& command : here().way) {
-        const bool acts = KindOf(command) == CommandKind::kAct;
-        if (!acts && KindOf(command) != CommandKind::kTime) continue;
-        const Spot from = history.spot();
-        if (acts && history.Do(command)) break;
-        if (!acts) {
-            const History::Passage passage = history.Begin(command);
-            const bool over = passage.go_on(history, last);
-            if (!over) history.GiveUp(passage);
+        const bool actions = KindOf(command) == CommandKind::kAction;
+        if (!actions && KindOf(command) != CommandKind::kTime) continue;
+        const HistoryCursor from = history.cursor();
+        if (actions && history.Do(command)) break;
+        if (!actions) {
+            const History::IncrementalRun passage = history.Begin(command);
+            const bool over = passage.advance(history, last);
+            if (!over) history.CancelRun(passage);
             if (!over || history.TakeFailure()) break;
         }
-        const Micros real = (history.now() - from.place.at) * kRealOfMessages;
-        showing_.push_back({command, from, history.spot(),
-                            acts ? kRealOfAct : std::clamp(real, kSecond / 2, kLongest)});
+        const Micros real = (history.now() - from.position.at) * kSlowdownWithMessages;
+        showing_.push_back({command, from, history.cursor(),
+                            actions ? kRealOfAct : std::clamp(real, kSecond / 2, kLongest)});
     }
-    showing_.push_back({Command(), history.spot(), history.spot(), 2 * kSecond});  // A final pause.
+    showing_.push_back(
+        {Command(), history.cursor(), history.cursor(), 2 * kSecond});  // A final pause.
     runner.Follow(history, stood);
     history.ClearEvents();
-    history.Go(here().spot);
+    history.Go(here().cursor);
 }
 
 void Narrator::AdvanceShowing(Run run) {
     const ShownStep& step = showing_.front();
     if (read_ < step.real) {
-        const Micros length = step.to.place.at - step.from.place.at;
-        if (length > 0) run.history.RunUntil(step.from.place.at + length * read_ / step.real);
+        const Micros length = step.to.position.at - step.from.position.at;
+        if (length > 0) run.history.RunUntil(step.from.position.at + length * read_ / step.real);
         return;
     }
     run.history.Go(step.to);
@@ -894,28 +899,28 @@ void Narrator::AdvanceShowing(Run run) {
 }
 
 void Narrator::EndShowing(Run run) {
-    BeginAgain(run);
+    RestartTask(run);
     here().was_shown = true;
 }
 
 void Narrator::TryAgain(Run run) {
     if (free_) {
-        PlayFreely(run, false);
-        return PlayFreely(run, true);
+        SetSandbox(run, false);
+        return SetSandbox(run, true);
     }
     if (!on() || pages_.empty()) return;
-    if (here().kind == Page::Kind::kTask) BeginAgain(run);
+    if (here().kind == Page::Kind::kTask) RestartTask(run);
     if (here().done) return;
     here().built.clear();
-    here().built_anew = true;
+    here().built_changed = true;
 }
 
-void Narrator::PlayFreely(Run run, bool freely) {
-    if (pages_.empty() || freely == free_) return;
+void Narrator::SetSandbox(Run run, bool in_sandbox) {
+    if (pages_.empty() || in_sandbox == free_) return;
     if (moving_) Finish(run);
     if (!showing_.empty()) EndShowing(run);
-    free_ = freely;
-    if (!freely) {
+    free_ = in_sandbox;
+    if (!in_sandbox) {
         Return(run, here());
         return Arrive(run);
     }
@@ -923,15 +928,15 @@ void Narrator::PlayFreely(Run run, bool freely) {
     freed_at_ = run.history.cluster().last_event();
 }
 
-std::optional<Experiment> Narrator::Proposal(const Cluster& cluster) const {
+std::optional<SuggestedAction> Narrator::Proposal(const Cluster& cluster) const {
     if (!free_ || cluster.last_event() != freed_at_) return std::nullopt;
-    return ExperimentFor(cluster);
+    return SuggestAction(cluster);
 }
 
-void Narrator::StandHere(Run run) {
+void Narrator::AnchorToCurrentState(Run run) {
     if (pages_.empty()) return;
     pages_.resize(at_ + 1);
-    here().spot = run.history.spot();
+    here().cursor = run.history.cursor();
     run.runner.Jump(run.history, here().line);
     Arrive(run);
 }
@@ -943,8 +948,9 @@ bool Narrator::RanAhead() const {
 void Narrator::BeforeAct(Run run) {
     // An action replaces look-ahead that the student has not seen, but not history up to the page.
     const History& history = run.history;
-    const bool unseen = on() && RanAhead() && history.branch() == pages_[moving_->to].spot.branch &&
-                        GoesThrough(history, history.spot(), here().spot);
+    const bool unseen = on() && RanAhead() &&
+                        history.branch() == pages_[moving_->to].cursor.branch &&
+                        GoesThrough(history, history.cursor(), here().cursor);
     if (unseen) run.history.MarkUndone();
     cuts_ = run.history.branches()[run.history.branch()].cuts;
 }
@@ -965,20 +971,20 @@ void Narrator::AfterAct(Run run) {
     const Branch& changed = run.history.branches()[branch];
     // If the branch was truncated, move the pages beyond its end to the truncation point.
     for (Page& page : pages_) {
-        const bool there = page.cluster == cluster_ && page.spot.branch == branch;
-        if (there && changed.cuts != cuts_ && page.spot.place > changed.cut) {
-            page.spot.place = changed.cut;
+        const bool there = page.cluster == cluster_ && page.cursor.branch == branch;
+        if (there && changed.cuts != cuts_ && page.cursor.position > changed.cut) {
+            page.cursor.position = changed.cut;
         }
     }
     if (!watch_) return;
     // The student cannot rewind to before the start of the task.
-    if (!GoesThrough(run.history, run.history.spot(), here().spot)) {
+    if (!GoesThrough(run.history, run.history.cursor(), here().cursor)) {
         return Return(run, here());
     }
     running_ = true;
     read_ = 0;
     missing_ = {};
-    LookForDone(run.history);
+    CheckTaskDone(run.history);
 }
 
 void Narrator::SetRunning(bool running) {
@@ -989,39 +995,41 @@ void Narrator::Step(Run run) {
     if (!watch_ || here().done || !showing_.empty()) return;
     running_ = false;
     run.history.StepEvent();
-    LookForDone(run.history);
+    CheckTaskDone(run.history);
 }
 
-void Narrator::LookForDone(const History& history) {
+void Narrator::CheckTaskDone(const History& history) {
     if (!watch_ || here().done || !watch_->Holds(history.cluster().simulation())) return;
     here().done = true;
     running_ = false;
-    Note(std::nullopt, true, WayTo(history, history.spot(), {here().spot.place}));
+    Note(std::nullopt, true, ScriptTo(history, history.cursor(), {here().cursor.position}));
 }
 
-bool Narrator::IsAbout(const Answered& one) const {
-    return one.Meets({.line = here().line, .message = here().message, .wants = here().wants});
+bool Narrator::IsAbout(const AnswerRecord& one) const {
+    return one.IsSameItem(
+        {.line = here().line, .message = here().message, .prompt = here().prompt});
 }
 
 void Narrator::Note(std::optional<std::size_t> choice, bool right, std::vector<std::string> way) {
     const bool known = std::any_of(answered_.begin(), answered_.end(),
-                                   [&](const Answered& one) { return IsAbout(one); });
+                                   [&](const AnswerRecord& one) { return IsAbout(one); });
     if (known) return;
-    answered_.push_back({here().line, here().message, here().wants, choice, right, std::move(way)});
+    answered_.push_back(
+        {here().line, here().message, here().prompt, choice, right, std::move(way)});
 }
 
-std::vector<std::string> Narrator::OwnWay() const {
+std::vector<std::string> Narrator::SavedSolution() const {
     const auto known = std::find_if(answered_.begin(), answered_.end(),
-                                    [&](const Answered& one) { return IsAbout(one); });
+                                    [&](const AnswerRecord& one) { return IsAbout(one); });
     if (known == answered_.end()) return {};
     const auto begins = std::find(known->way.begin(), known->way.end(), Print(PauseHere{}));
     return begins == known->way.end() ? std::vector<std::string>()
                                       : std::vector<std::string>(begins + 1, known->way.end());
 }
 
-std::vector<std::string> Narrator::DoneHere(const History& history) const {
+std::vector<std::string> Narrator::TaskCommandsSoFar(const History& history) const {
     if (!waits_for_act()) return {};
-    return WayTo(history, history.spot(), {}, here().spot.place);
+    return ScriptTo(history, history.cursor(), {}, here().cursor.position);
 }
 
 }  // namespace raft::sim

@@ -35,7 +35,7 @@ class Narrator {
     // Creates an inactive narrator.
     Narrator() = default;
     // `known` holds the answers from an earlier visit.
-    explicit Narrator(Script script, std::vector<Answered> known = {});
+    explicit Narrator(Script script, std::vector<AnswerRecord> known = {});
 
     // Returns whether the script has pages and the student is not in the sandbox. Otherwise the
     // user controls time.
@@ -44,7 +44,7 @@ class Narrator {
     [[nodiscard]] Narration Present() const;
     // Suggests an action in the sandbox. Returns nullopt outside it, or once any event has
     // occurred.
-    [[nodiscard]] std::optional<Experiment> Proposal(const Cluster& cluster) const;
+    [[nodiscard]] std::optional<SuggestedAction> Proposal(const Cluster& cluster) const;
     // Returns the script line (from 1) at which the current page ends, or 0 if there is no page.
     [[nodiscard]] std::size_t line() const { return pages_.empty() ? 0 : here().line; }
     // Returns whether an unfinished task is waiting for the student.
@@ -79,17 +79,17 @@ class Narrator {
     // REQUIRES: the current page is a question with more than `choice` choices.
     void Answer(Run run, std::size_t choice);
     // Handles a click on an object. Returns false if the page does not expect one.
-    bool AnswerBy(Run run, const Target& target);
+    bool AnswerByClick(Run run, const Target& target);
     // Reveals the next hint of the current task.
     void ShowHint();
     // Plays the author's solution step by step, then restarts the task for the student.
-    void ShowWay(Run run);
+    void ShowSolution(Run run);
     // Restarts the current task or sandbox branch, or clears the constructed answer.
     void TryAgain(Run run);
     // Enters the sandbox on a new branch, or leaves it and returns to the current page.
-    void PlayFreely(Run run, bool freely);
+    void SetSandbox(Run run, bool in_sandbox);
     // Attaches the current page to the history's current position and discards the later pages.
-    void StandHere(Run run);
+    void AnchorToCurrentState(Run run);
     // Must be called before and after each user command that changes the cluster.
     void BeforeAct(Run run);
     void AfterAct(Run run);
@@ -98,27 +98,27 @@ class Narrator {
     // Simulates one event during a task.
     void Step(Run run);
     // If set, pages advance automatically after a reading delay, as needed for videos.
-    void SetFilm(bool film) { film_ = film; }
+    void SetAutoAdvance(bool auto_advance) { auto_advance_ = auto_advance; }
 
     // Returns whether the cluster has been replaced by another since the last call.
-    [[nodiscard]] bool TakeChange() { return std::exchange(changed_, false); }
+    [[nodiscard]] bool TakeClusterChanged() { return std::exchange(changed_, false); }
     // Returns and clears the scene that the last answer triggered, if any.
     [[nodiscard]] std::optional<Script> TakeScene();
     // Returns the verdict on the last answer to the current question.
     [[nodiscard]] Narration::Judged judged() const { return JudgedAt(here()); }
     // Returns the first attempt at each question and task, in the order of answering.
-    [[nodiscard]] const std::vector<Answered>& answered() const { return answered_; }
+    [[nodiscard]] const std::vector<AnswerRecord>& answered() const { return answered_; }
     // Replaces the records, such as those made while fast-forwarding to a saved page.
-    void SetAnswered(std::vector<Answered> known) { answered_ = std::move(known); }
+    void SetAnswered(std::vector<AnswerRecord> known) { answered_ = std::move(known); }
     // Returns the rules of the student's own Raft, with the rules broken that their answers break.
     // Returns nullopt if no question so far chooses a rule.
-    [[nodiscard]] std::optional<Rules> Yours() const;
+    [[nodiscard]] std::optional<Rules> ChosenRules() const;
     // Returns to the question with a choice that breaks `rule`. Does nothing if there is none.
     void AskAgain(Run run, Rule rule);
     // Returns the commands with which the student completed the current task earlier, if recorded.
-    [[nodiscard]] std::vector<std::string> OwnWay() const;
+    [[nodiscard]] std::vector<std::string> SavedSolution() const;
     // Returns the commands given so far in the current unfinished task.
-    [[nodiscard]] std::vector<std::string> DoneHere(const History& history) const;
+    [[nodiscard]] std::vector<std::string> TaskCommandsSoFar(const History& history) const;
     // Returns whether the student has continued past the last page.
     [[nodiscard]] bool ended() const { return over_; }
 
@@ -128,16 +128,16 @@ class Narrator {
         enum class Kind : std::uint8_t { kSays, kAsks, kTask, kEnd };
 
         std::size_t cluster = 0;  // Index into `clusters_`.
-        bool leapt = false;       // Reached from the previous page without animation.
-        Spot spot{};
+        bool jumped = false;      // Reached from the previous page without animation.
+        HistoryCursor cursor{};
         Kind kind = Kind::kSays;
         std::size_t line = 0;  // Index of the script line after the page.
-        Phrase text{};
-        Phrase wants{};  // The question, or the task.
+        LocalizedText text{};
+        LocalizedText prompt{};  // The question, or the task.
         std::vector<Choice> choices{};
-        std::vector<Phrase> hints{};
+        std::vector<LocalizedText> hints{};
         std::size_t shown_hints = 0;
-        std::vector<Offer> offers{};
+        std::vector<OptionButton> offers{};
         std::size_t after = 0;       // For a task: index of the line after its `done`.
         std::vector<Command> way{};  // The author's solution.
         Condition until{};
@@ -151,13 +151,13 @@ class Narrator {
         std::size_t chosen = 0;                                  // Index of the last answer.
         std::optional<BuiltQuestion> builds{};
         BuiltAnswer built{};
-        bool built_anew = false;  // Since it was last judged.
+        bool built_changed = false;  // Since it was last judged.
 
         // For a "be the server" question: the server, the message, and the explanations.
         std::optional<NodeId> you{};
         MessageId message = 0;
-        std::vector<Phrase> details{};  // Indexed by choice.
-        Phrase judged{};
+        std::vector<LocalizedText> details{};  // Indexed by choice.
+        LocalizedText judged{};
     };
 
     // A piecewise linear map from real time to simulated time, for the animation between two pages.
@@ -178,13 +178,13 @@ class Narrator {
     // One command of the author's solution, and the stretch of history that it covers.
     struct ShownStep {
         Command command{};
-        Spot from{};
-        Spot to{};
+        HistoryCursor from{};
+        HistoryCursor to{};
         Micros real = 0;  // Display duration in real time.
     };
 
     // Builds a `Pace` that is slower while messages are in flight.
-    class PaceMaker;
+    class PaceRecorder;
     // The state of the look-ahead to the next page.
     struct Ahead;
 
@@ -212,7 +212,7 @@ class Narrator {
     void EndShowing(Run run);
     [[nodiscard]] static Narration::Judged JudgedAt(const Page& page);
     // Adds the current question or task, with its choices and hints.
-    void PresentWants(Narration& narration) const;
+    void AddPromptTo(Narration& narration) const;
     // Return whether the page is answered by clicking objects, and whether by more than one.
     [[nodiscard]] static bool Clicks(const Page& page);
     [[nodiscard]] static bool Several(const Page& page);
@@ -220,19 +220,19 @@ class Narrator {
     [[nodiscard]] static bool MakesRules(const Page& page);
     // Returns whether the animation leads to the newest page.
     [[nodiscard]] bool RanAhead() const;
-    void LookForDone(const History& history);
+    void CheckTaskDone(const History& history);
     // Records an answer for the current page, unless it already has one.
     void Note(std::optional<std::size_t> choice, bool right, std::vector<std::string> way = {});
-    [[nodiscard]] bool IsAbout(const Answered& one) const;
+    [[nodiscard]] bool IsAbout(const AnswerRecord& one) const;
     // Returns to the start of the task, on a new branch if anything has happened since.
-    void BeginAgain(Run run);
+    void RestartTask(Run run);
     [[nodiscard]] std::optional<std::size_t> RightChoice() const;
 
     Script script_{};
     std::size_t page_count_ = 0;  // How many pages the script will have.
     bool on_ = false;
     bool free_ = false;
-    bool film_ = false;
+    bool auto_advance_ = false;
     bool over_ = false;
     // A script can create several clusters. Earlier ones are saved so that the student can go back.
     struct Kept {
@@ -252,13 +252,13 @@ class Narrator {
     Micros read_ = 0;         // Real time spent on the current page or solution step.
     std::uint32_t cuts_ = 0;  // The branch's `cuts` at the last `BeforeAct`.
     std::vector<Target> clicked_{};
-    Phrase reply_{};                    // Feedback shown until the student continues.
+    LocalizedText reply_{};             // Feedback shown until the student continues.
     std::vector<ShownStep> showing_{};  // The remaining steps of the author's solution.
-    Phrase missing_{};
+    LocalizedText missing_{};
     EventId freed_at_ = 0;  // The last event before the sandbox was entered.
     bool back_to_question_ = false;
     std::optional<Script> scene_{};
-    std::vector<Answered> answered_{};
+    std::vector<AnswerRecord> answered_{};
 };
 
 // Returns the goal of the `why not` command before the texts that end at `line`, if there is one.

@@ -16,7 +16,8 @@ namespace raft::sim {
 
 namespace {
 
-using Maker = std::optional<practice::Draft> (*)(practice::Luck&, practice::Wish);
+using Maker = std::optional<practice::ScriptDraft> (*)(practice::ExerciseRng&,
+                                                       practice::ExerciseParams);
 Maker MakerOf(Exercise exercise) {
     switch (exercise) {
         case Exercise::kWhoCanWin:
@@ -47,7 +48,7 @@ Maker MakerOf(Exercise exercise) {
 
 }  // namespace
 
-ExerciseRow RowOf(Exercise exercise) {
+ExerciseSpec RowOf(Exercise exercise) {
     switch (exercise) {
         case Exercise::kWhoCanWin:
             return {"who-can-win", _("Who can win?"), _("Does the longest log win?"),
@@ -102,15 +103,16 @@ ExerciseRow RowOf(Exercise exercise) {
 
 std::string MakeExercise(Exercise exercise, std::uint64_t seed, std::size_t level) {
     RAFT_CHECK(level >= 1 && level <= kLevels);
-    const ExerciseRow& row = RowOf(exercise);
-    const std::string header = HeadLines("title", row.title) + HeadLines("about", row.about) +
-                               HeadLines("learned", row.learned);
+    const ExerciseSpec& row = RowOf(exercise);
+    const std::string header = HeaderComments("title", row.title) +
+                               HeaderComments("about", row.about) +
+                               HeaderComments("learned", row.learned);
     // Rejection sampling: not every random history makes a good question.
-    practice::Luck luck(seed * kExercises + static_cast<std::uint64_t>(exercise));
-    const practice::Wish wish{.outcome = luck.Below(60), .level = level};
+    practice::ExerciseRng rng(seed * kExercises + static_cast<std::uint64_t>(exercise));
+    const practice::ExerciseParams params{.outcome = rng.Below(60), .level = level};
     while (true) {
-        const auto draft = MakerOf(exercise)(luck, wish);
-        if (draft && draft->sound()) return header + draft->text();
+        const auto draft = MakerOf(exercise)(rng, params);
+        if (draft && draft->valid()) return header + draft->text();
     }
 }
 

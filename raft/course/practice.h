@@ -31,14 +31,14 @@ constexpr std::size_t kExercises = 11;
 constexpr std::size_t kLevels = 3;
 
 // The id and the descriptions of a kind of exercise.
-struct ExerciseRow {
+struct ExerciseSpec {
     const char* id;  // As used in scenario ids: "who-can-win".
-    Words title;
-    Words about;          // The misconception that it tests, as a question.
-    Words learned;        // The rule, in one sentence.
+    MsgId title;
+    MsgId about;          // The misconception that it tests, as a question.
+    MsgId learned;        // The rule, in one sentence.
     const char* beliefs;  // Misconception codes, as in a lesson's "covers:": "M8 M12".
 };
-[[nodiscard]] ExerciseRow RowOf(Exercise exercise);
+[[nodiscard]] ExerciseSpec RowOf(Exercise exercise);
 
 // Returns the exercise as script text for `ParseScript`. Deterministic in its arguments on all
 // platforms.

@@ -36,9 +36,9 @@ struct Handled {
 };
 
 // Runs the message through a copy of its receiver. Returns nullopt if it will not be handled.
-std::optional<Handled> HandledBy(const Cluster& cluster, const Flight& flight) {
+std::optional<Handled> HandledBy(const Cluster& cluster, const InFlightMessage& flight) {
     const Message& message = flight.message;
-    const bool dies = flight.doomed && flight.due().has_value();
+    const bool dies = flight.will_be_lost && flight.due().has_value();
     if (dies || !cluster.Has(message.to)) return std::nullopt;
     if (cluster.network().IsCut(message.from, message.to)) return std::nullopt;
     const Server& server = cluster.server(message.to);
@@ -59,14 +59,14 @@ std::optional<Handled> HandledBy(const Cluster& cluster, const Flight& flight) {
     return handled;
 }
 
-Phrase LeadsNow(NodeId leader, NodeId self) {
+LocalizedText LeadsNow(NodeId leader, NodeId self) {
     if (leader == self) return _("I am the leader");
-    return Fill(_("{leader} is the leader"), {{"leader", PrintServer(leader)}});
+    return FormatText(_("{leader} is the leader"), {{"leader", PrintServer(leader)}});
 }
 
 // The right choice comes first, until MixChoices.
-Quiz MakeQuiz(const Words& question, QuizChoice right, const std::vector<QuizChoice>& wrong,
-              Phrase reason, const char* source) {
+Quiz MakeQuiz(const MsgId& question, QuizChoice right, const std::vector<QuizChoice>& wrong,
+              LocalizedText reason, const char* source) {
     Quiz quiz{question, {std::move(right)}, 0, std::move(reason), source};
     for (const QuizChoice& choice : wrong) {
         const bool known =
@@ -105,23 +105,24 @@ class VoteChoices {
     }
 
   private:
-    [[nodiscard]] QuizChoice Vote(const Phrase& why) const {
-        return {Fill(_("I vote for {candidate}"), {{"candidate", handled_.sender()}}), why};
+    [[nodiscard]] QuizChoice Vote(const LocalizedText& why) const {
+        return {FormatText(_("I vote for {candidate}"), {{"candidate", handled_.sender()}}), why};
     }
     // A rejection. If the candidate's term is higher, says whether the voter adopts it.
-    [[nodiscard]] QuizChoice Refuse(const Phrase& why, bool adopts = true) const {
+    [[nodiscard]] QuizChoice Refuse(const LocalizedText& why, bool adopts = true) const {
         if (!higher_) return {_("No vote"), why};
         if (adopts) {
-            return {Fill(_("No vote, but term {term}"), {{"term", handled_.message.term}}), why};
+            return {FormatText(_("No vote, but term {term}"), {{"term", handled_.message.term}}),
+                    why};
         }
-        return {Fill(_("No vote, and I stay in term {term}"),
-                     {{"term", handled_.before.current_term()}}),
+        return {FormatText(_("No vote, and I stay in term {term}"),
+                           {{"term", handled_.before.current_term()}}),
                 why};
     }
-    [[nodiscard]] Phrase WhyGranted() const;
-    [[nodiscard]] Phrase WhyRefused() const;
+    [[nodiscard]] LocalizedText WhyGranted() const;
+    [[nodiscard]] LocalizedText WhyRefused() const;
     // REQUIRES: the voter had voted in the term that it was in.
-    [[nodiscard]] Phrase VotedBefore() const;
+    [[nodiscard]] LocalizedText VotedBefore() const;
     [[nodiscard]] std::vector<QuizChoice> WrongWhenGranted() const;
     [[nodiscard]] std::vector<QuizChoice> WrongWhenRefused() const;
 
@@ -132,30 +133,31 @@ class VoteChoices {
     bool higher_;  // The candidate's term is higher than the voter's was.
 };
 
-Phrase VoteChoices::VotedBefore() const {
+LocalizedText VoteChoices::VotedBefore() const {
     const NodeId voted = *handled_.before.voted_for();
     const Term term = handled_.before.current_term();
     if (voted == handled_.before.id()) {
-        return Fill(_("I voted for myself in term {term}"), {{"term", term}});
+        return FormatText(_("I voted for myself in term {term}"), {{"term", term}});
     }
-    return Fill(_("I voted for {voted} in term {term}"),
-                {{"voted", PrintServer(voted)}, {"term", term}});
+    return FormatText(_("I voted for {voted} in term {term}"),
+                      {{"voted", PrintServer(voted)}, {"term", term}});
 }
 
-Phrase VoteChoices::WhyGranted() const {
+LocalizedText VoteChoices::WhyGranted() const {
     if (judged_.ballot.voted_for.has_value()) return _("it has my vote of this term already");
     if (own_.index == 0) return _("my log is empty");
     if (theirs_ == own_) return _("our logs end alike");
     if (theirs_.term == own_.term) return _("the last terms are equal, and its log is longer");
-    return Fill(_("its last term, {theirs}, beats {own}"),
-                {{"theirs", theirs_.term}, {"own", own_.term}});
+    return FormatText(_("its last term, {theirs}, beats {own}"),
+                      {{"theirs", theirs_.term}, {"own", own_.term}});
 }
 
-Phrase VoteChoices::WhyRefused() const {
+LocalizedText VoteChoices::WhyRefused() const {
     switch (judged_.verdict) {
         case VoteVerdict::kStaleTerm:
-            return Fill(_("term {old} is over, I am in term {term}"),
-                        {{"old", handled_.message.term}, {"term", judged_.ballot.current_term}});
+            return FormatText(
+                _("term {old} is over, I am in term {term}"),
+                {{"old", handled_.message.term}, {"term", judged_.ballot.current_term}});
         case VoteVerdict::kAlreadyVoted:
             return VotedBefore();
         case VoteVerdict::kLeaderHeard:
@@ -174,8 +176,8 @@ Phrase VoteChoices::WhyRefused() const {
     }
     if (theirs_.index == 0) return _("its log is empty");
     if (theirs_.term == own_.term) return _("the last terms are equal, and my log is longer");
-    return Fill(_("my last term, {own}, beats {theirs}"),
-                {{"own", own_.term}, {"theirs", theirs_.term}});
+    return FormatText(_("my last term, {own}, beats {theirs}"),
+                      {{"own", own_.term}, {"theirs", theirs_.term}});
 }
 
 QuizChoice VoteChoices::Right() const {
@@ -195,13 +197,13 @@ std::vector<QuizChoice> VoteChoices::WrongWhenGranted() const {
     }
     // A second granting choice, so that the correct one does not stand out.
     wrong.push_back(
-        {Fill(_("I vote for {candidate}, but stay in term {term}"),
-              {{"candidate", handled_.sender()}, {"term", handled_.before.current_term()}}),
+        {FormatText(_("I vote for {candidate}, but stay in term {term}"),
+                    {{"candidate", handled_.sender()}, {"term", handled_.before.current_term()}}),
          _("only a leader can change my term")});
     if (theirs_.index < own_.index) wrong.push_back(Refuse(_("my log is longer")));
     if (voted) wrong.push_back(Refuse(VotedBefore()));
     const auto leader = handled_.before.leader();
-    Phrase why = _("its term is not mine");
+    LocalizedText why = _("its term is not mine");
     if (leader.has_value()) why = LeadsNow(*leader, handled_.before.id());
     wrong.push_back(Refuse(why, false));
     return wrong;
@@ -221,8 +223,8 @@ std::vector<QuizChoice> VoteChoices::WrongWhenRefused() const {
         wrong.push_back(Vote(_("each candidate can have a vote of mine")));
     }
     if (for_log && !judged_.ballot.voted_for.has_value()) {
-        wrong.push_back(
-            Vote(Fill(_("I have not voted in term {term}"), {{"term", handled_.message.term}})));
+        wrong.push_back(Vote(
+            FormatText(_("I have not voted in term {term}"), {{"term", handled_.message.term}})));
     }
     if (wrong.empty()) wrong.push_back(Vote(_("nobody else is asking")));
     if (wrong.size() == kWrongChoicesMax) wrong.pop_back();
@@ -240,56 +242,63 @@ std::vector<QuizChoice> VoteChoices::WrongWhenRefused() const {
     return wrong;
 }
 
-Phrase ReasonOfVote(const Handled& handled, const VoteJudged& judged) {
+LocalizedText ReasonOfVote(const Handled& handled, const VoteJudged& judged) {
     const bool again = judged.ballot.voted_for.has_value();
     const bool adopted = handled.Find<TermChanged>() != nullptr;
-    const Gaps gaps = {{"server", handled.server()},
-                       {"candidate", handled.sender()},
-                       {"term", judged.ballot.current_term}};
+    const FormatArgs gaps = {{"server", handled.server()},
+                             {"candidate", handled.sender()},
+                             {"term", judged.ballot.current_term}};
     switch (judged.verdict) {
         case VoteVerdict::kGranted:
             if (again) {
-                return Fill(_("It is still one vote: {server} gives it to {candidate} again, and "
-                              "to nobody else in term {term}."),
-                            gaps);
+                return FormatText(
+                    _("It is still one vote: {server} gives it to {candidate} again, and "
+                      "to nobody else in term {term}."),
+                    gaps);
             }
-            return Fill(
+            return FormatText(
                 _("{server} still has its vote of term {term}, and {candidate}'s log is not "
                   "behind its own."),
                 gaps);
         case VoteVerdict::kStaleTerm:
-            return Fill(_("{server} is in term {term}, and refuses what belongs to an earlier "
-                          "one."),
-                        gaps);
+            return FormatText(
+                _("{server} is in term {term}, and refuses what belongs to an earlier "
+                  "one."),
+                gaps);
         case VoteVerdict::kAlreadyVoted:
-            return Fill(_("First come, first served: {server} has one vote in term {term}, and it "
-                          "is given."),
-                        gaps);
+            return FormatText(
+                _("First come, first served: {server} has one vote in term {term}, and it "
+                  "is given."),
+                gaps);
         case VoteVerdict::kLogBehind:
             if (!adopted) break;
-            return Fill(_("{server} takes over term {term}, and keeps its vote: the later last "
-                          "term wins, then the longer log."),
-                        gaps);
+            return FormatText(
+                _("{server} takes over term {term}, and keeps its vote: the later last "
+                  "term wins, then the longer log."),
+                gaps);
         case VoteVerdict::kLogShorter:
-            return Fill(_("{server} keeps its vote: here a log must be as long as its own, too."),
-                        gaps);
+            return FormatText(
+                _("{server} keeps its vote: here a log must be as long as its own, too."), gaps);
         case VoteVerdict::kLeaderNamed:
         case VoteVerdict::kLeaderHeard:
-            return Fill(_("While a leader is heard, {server} takes part in no other election, and "
-                          "stays in term {term}."),
-                        gaps);
+            return FormatText(
+                _("While a leader is heard, {server} takes part in no other election, and "
+                  "stays in term {term}."),
+                gaps);
         case VoteVerdict::kLeads:
-            return Fill(
+            return FormatText(
                 _("While a majority answers it, {server} goes on as the leader, and stays in "
                   "term {term}."),
                 gaps);
         case VoteVerdict::kRestarted:
-            return Fill(_("A leader may still count on an answer that {server} gave before it "
-                          "restarted. So it votes for nobody for an election timeout, and stays in "
-                          "term {term}."),
-                        gaps);
+            return FormatText(
+                _("A leader may still count on an answer that {server} gave before it "
+                  "restarted. So it votes for nobody for an election timeout, and stays in "
+                  "term {term}."),
+                gaps);
     }
-    return Fill(_("{server} keeps its vote: the later last term wins, then the longer log."), gaps);
+    return FormatText(_("{server} keeps its vote: the later last term wins, then the longer log."),
+                      gaps);
 }
 
 const char* SourceOfVote(const Handled& handled, const VoteJudged& judged) {
@@ -320,7 +329,7 @@ void AskAboutTimer(const Handled& handled, std::vector<Quiz>& asked) {
     QuizChoice on{_("It runs on"), {}};
     const bool restarted = handled.Find<TimerRestarted>() != nullptr;
     if (!restarted) std::swap(afresh, on);
-    const Words reason =
+    const MsgId reason =
         restarted
             ? _("Whoever gives its vote waits afresh, so that the candidate has time to win.")
             : _("It starts afresh only when the server gives its vote, or hears the leader of "
@@ -345,11 +354,12 @@ namespace {
 void AskAboutRefusal(const Handled& handled, const AppendJudged& judged, std::vector<Quiz>& asked) {
     const bool stale = judged.verdict == AppendVerdict::kStaleTerm;
     const Term term = handled.after.current_term();
-    const Words accept = _("I accept");
-    const Words refuse = _("I refuse");
-    const Phrase over =
-        Fill(_("term {old} is over, I am in term {term}"), {{"old", judged.term}, {"term", term}});
-    const Phrase ends = Fill(_("my log ends before entry {index}"), {{"index", judged.prev.index}});
+    const MsgId accept = _("I accept");
+    const MsgId refuse = _("I refuse");
+    const LocalizedText over = FormatText(_("term {old} is over, I am in term {term}"),
+                                          {{"old", judged.term}, {"term", term}});
+    const LocalizedText ends =
+        FormatText(_("my log ends before entry {index}"), {{"index", judged.prev.index}});
 
     std::vector<QuizChoice> wrong;
     if (judged.entries == 0) wrong.push_back({accept, _("there are no entries in it")});
@@ -368,21 +378,23 @@ void AskAboutRefusal(const Handled& handled, const AppendJudged& judged, std::ve
         wrong.push_back({refuse, ends});
     }
 
-    Phrase why = stale ? over : ends;
+    LocalizedText why = stale ? over : ends;
     if (judged.verdict == AppendVerdict::kConflict) {
-        why = Fill(_("my entry {index} is of term {own}, not {theirs}"),
-                   {{"index", judged.prev.index},
-                    {"own", judged.own_term_at_prev},
-                    {"theirs", judged.prev.term}});
+        why = FormatText(_("my entry {index} is of term {own}, not {theirs}"),
+                         {{"index", judged.prev.index},
+                          {"own", judged.own_term_at_prev},
+                          {"theirs", judged.prev.term}});
     }
-    const Phrase reason =
-        stale ? Fill(_("{server} is in term {term}, and refuses what belongs to an earlier one."),
-                     {{"server", handled.server()}, {"term", term}})
-              : Fill(_("The leader asks: do you have my entry {index} of term {term}? {server} "
-                       "does not."),
-                     {{"index", judged.prev.index},
-                      {"term", judged.prev.term},
-                      {"server", handled.server()}});
+    const LocalizedText reason =
+        stale
+            ? FormatText(
+                  _("{server} is in term {term}, and refuses what belongs to an earlier one."),
+                  {{"server", handled.server()}, {"term", term}})
+            : FormatText(_("The leader asks: do you have my entry {index} of term {term}? {server} "
+                           "does not."),
+                         {{"index", judged.prev.index},
+                          {"term", judged.prev.term},
+                          {"server", handled.server()}});
     asked.push_back(MakeQuiz(_("What do you answer, and why?"), {refuse, why}, wrong, reason,
                              stale ? "§5.1" : "§5.3"));
 }
@@ -397,7 +409,7 @@ std::vector<Entry> EntriesFrom(const Log& log, Index first) {
 QuizChoice ChoiceOfLog(const std::vector<Entry>& log, bool goes_before) {
     std::string text = goes_before ? "[…" : "[";
     for (const Entry& entry : log) text += (text == "[" ? "" : " ") + PrintEntry(entry);
-    return {Phrase(text + "]"), {}};
+    return {LocalizedText(text + "]"), {}};
 }
 
 void AskAboutLog(const Handled& handled, const AppendJudged& judged, std::vector<Quiz>& asked) {
@@ -412,19 +424,20 @@ void AskAboutLog(const Handled& handled, const AppendJudged& judged, std::vector
     if (log.last_index() + 1 - first + judged.entries > kEntriesShown) return;
 
     const std::vector<Entry> own = EntriesFrom(log, first);
-    const auto [cut, replaced, added] =
-        BelieveAppend(own, prev + 1 - first, std::get<AppendEntries>(handled.message.body).entries);
+    const auto [cut, replaced, added] = MisconceivedAppends(
+        own, prev + 1 - first, std::get<AppendEntries>(handled.message.body).entries);
     std::vector<QuizChoice> wrong;
     for (const std::vector<Entry>& belief : {cut, replaced, added, own}) {
         wrong.push_back(ChoiceOfLog(belief, first > 1));
     }
-    Phrase reason =
+    LocalizedText reason =
         _("Only an entry that differs from the leader's is removed, and here none does.");
     const auto* const changed = handled.Find<LogChanged>();
     if (changed != nullptr && changed->reason == LogReason::kConflict) {
-        reason = Fill(_("Entry {index} is the first that differs from the leader's: it goes, with "
-                        "all that follow it."),
-                      {{"index", changed->first_changed}});
+        reason =
+            FormatText(_("Entry {index} is the first that differs from the leader's: it goes, with "
+                         "all that follow it."),
+                       {{"index", changed->first_changed}});
     }
     asked.push_back(MakeQuiz(_("What is in your log afterwards?"),
                              ChoiceOfLog(EntriesFrom(handled.after.log(), first), first > 1), wrong,
@@ -440,13 +453,13 @@ void AskAboutCommit(const Handled& handled, const AppendJudged& judged, std::vec
 
     const auto up_to = [&](Index index) -> QuizChoice {
         if (index <= before) return {_("No further than now"), {}};
-        return {Fill(_("Up to entry {index}"), {{"index", index}}), {}};
+        return {FormatText(_("Up to entry {index}"), {{"index", index}}), {}};
     };
     const Index own = handled.after.log().last_index();
     // A heartbeat that commits the whole log is too easy.
     if (leaders == right && own == right && judged.entries == 0) return;
     const bool refused = judged.verdict != AppendVerdict::kAccepted;
-    const Words reason =
+    const MsgId reason =
         refused ? _("The logs differ where the message compares them. So nothing is committed.")
                 : _("A follower commits as far as its leader, but no further than this message has "
                     "compared.");
@@ -479,7 +492,7 @@ void AskAboutAppend(const Handled& handled, const AppendJudged& judged, std::vec
         }
         case AppendVerdict::kUnchecked:
         case AppendVerdict::kCommitted:
-        case AppendVerdict::kContradicts:
+        case AppendVerdict::kInvalidRequest:
         case AppendVerdict::kFromOwnTerm:
             return;  // Arises only from injected messages or with a rule broken.
     }
@@ -487,9 +500,10 @@ void AskAboutAppend(const Handled& handled, const AppendJudged& judged, std::vec
 
 }  // namespace
 
-BelievedLogs BelieveAppend(const std::vector<Entry>& own, std::size_t agreed, const Entries& sent) {
+MisconceivedLogs MisconceivedAppends(const std::vector<Entry>& own, std::size_t agreed,
+                                     const Entries& sent) {
     const auto behind = own.begin() + static_cast<std::ptrdiff_t>(agreed);
-    BelievedLogs logs{{own.begin(), behind}, {}, own};
+    MisconceivedLogs logs{{own.begin(), behind}, {}, own};
     for (const Entry& entry : sent) {
         logs.cut.push_back(entry);
         logs.added.push_back(entry);
@@ -500,7 +514,7 @@ BelievedLogs BelieveAppend(const std::vector<Entry>& own, std::size_t agreed, co
 }
 
 std::vector<Quiz> QuizAbout(const Cluster& before, MessageId message) {
-    const Flight* const flight = before.network().Find(message);
+    const InFlightMessage* const flight = before.network().Find(message);
     if (flight == nullptr) return {};
     const auto handled = HandledBy(before, *flight);
     // Do not teach the behavior of a broken rule.

@@ -15,18 +15,18 @@ namespace raft::sim {
 
 // An answer and its justification: "No vote, but term 5", "my last term, 3, beats 2".
 struct QuizChoice {
-    Phrase text{};
-    Phrase detail{};  // Empty if the answer needs none.
+    LocalizedText text{};
+    LocalizedText detail{};  // Empty if the answer needs none.
 
     bool operator==(const QuizChoice&) const = default;
 };
 
 // A multiple-choice question.
 struct Quiz {
-    Phrase question{};
+    LocalizedText question{};
     std::vector<QuizChoice> choices{};  // 2 to 4, in an order determined by the message id.
     std::size_t right = 0;              // Index of the correct choice.
-    Phrase reason{};                    // What the server does, and the rule behind it.
+    LocalizedText reason{};             // What the server does, and the rule behind it.
     std::string source{};               // Section of the Raft paper: "§5.4.1".
     // The question is not specific to this message and need not be repeated for the same `reason`.
     bool general = false;
@@ -38,14 +38,14 @@ struct Quiz {
 [[nodiscard]] std::vector<Quiz> QuizAbout(const Cluster& before, MessageId message);
 
 // The results of an AppendEntries according to three common misconceptions.
-struct BelievedLogs {
+struct MisconceivedLogs {
     std::vector<Entry> cut{};       // The log is always truncated before appending.
     std::vector<Entry> replaced{};  // Entries are overwritten in place; later ones remain.
     std::vector<Entry> added{};     // Entries are appended to the end of the log.
 };
 // Returns those results for the log `own` when `sent` follows its first `agreed` entries.
 // REQUIRES: agreed <= own.size().
-[[nodiscard]] BelievedLogs BelieveAppend(const std::vector<Entry>& own, std::size_t agreed,
-                                         const Entries& sent);
+[[nodiscard]] MisconceivedLogs MisconceivedAppends(const std::vector<Entry>& own,
+                                                   std::size_t agreed, const Entries& sent);
 
 }  // namespace raft::sim

@@ -45,18 +45,19 @@ std::uint32_t NumberOf(std::string_view name) {
 
 }  // namespace
 
-std::optional<std::string> GameNamed(std::string_view id) {
-    if (id == kDareId) {
-        return HeadLines("title", _("Make one “done” a lie")) + "seed 24\ncluster 5\n" +
+std::optional<std::string> GameScript(std::string_view id) {
+    if (id == kChallengeId) {
+        return HeaderComments("title", _("Make one “done” a lie")) + "seed 24\ncluster 5\n" +
                kPlayground;
     }
-    if (!id.starts_with(kMissingId)) return std::nullopt;
-    const std::string name(id.substr(kMissingId.size()));
+    if (!id.starts_with(kHiddenBugPrefix)) return std::nullopt;
+    const std::string name(id.substr(kHiddenBugPrefix.size()));
     const std::uint32_t seed = NumberOf(name);
     if (seed == 0) return std::nullopt;
     const std::string number = std::to_string(1 + seed % 99'991);  // The range that `set` accepts.
-    return HeadLines("title", Fill(_("One rule is missing: {name}"), {{"name", name}})) + "seed " +
-           std::to_string(seed) + "\ncluster 5\nset hidden-rule " + number + "\n" + kPlayground;
+    return HeaderComments("title", FormatText(_("One rule is missing: {name}"), {{"name", name}})) +
+           "seed " + std::to_string(seed) + "\ncluster 5\nset hidden-rule " + number + "\n" +
+           kPlayground;
 }
 
 // ---- Finding the rules that prevented a violation ----
@@ -81,9 +82,10 @@ bool Violated(const Cluster& cluster) {
 }
 
 // Replays the actions with `rule` broken, up to `until`. Applies no more after a violation.
-void DoWithout(Rule rule, const std::vector<TimedCommand>& acts, Micros until, Cluster& cluster) {
+void DoWithout(Rule rule, const std::vector<TimedCommand>& actions, Micros until,
+               Cluster& cluster) {
     (void)cluster.Do(BreakRule{rule, true});
-    for (const TimedCommand& act : acts) {
+    for (const TimedCommand& act : actions) {
         cluster.RunUntil(act.at);
         if (Violated(cluster)) return;
         // Actions that are no longer possible are skipped.
@@ -105,32 +107,32 @@ bool WhatIf::Knows(Rule rule) const {
                        [&](const Found& found) { return found.rule == rule; });
 }
 
-bool WhatIf::GoOn(History& history, const Enough& enough) {
+bool WhatIf::GoOn(History& history, const ShouldYield& enough) {
     // After a branch switch or an edit of the history, replay at most this many recent actions.
     constexpr std::size_t kActsAgain = 60;
     if (Violated(history.cluster())) return false;
-    const Spot here = history.spot();
-    const Acts acts = ActsTo(history, here);
+    const HistoryCursor here = history.cursor();
+    const Acts actions = ActionsTo(history, here);
     if (branch_ != here.branch || changes_ != history.changes()) {
         const bool first = std::exchange(changes_, history.changes()) == 0;
         branch_ = here.branch;
         trials_.clear();
-        done_ = first ? 0 : acts.size() - std::min(acts.size(), kActsAgain);
+        done_ = first ? 0 : actions.size() - std::min(actions.size(), kActsAgain);
     }
     while (true) {
-        const Act* const next = done_ < acts.size() ? acts[done_] : nullptr;
-        const bool there = PassTo(next != nullptr ? next->place.at : here.place.at, enough);
+        const HistoryAction* const next = done_ < actions.size() ? actions[done_] : nullptr;
+        const bool there = PassTo(next != nullptr ? next->position.at : here.position.at, enough);
         // The latest fork gives the shortest reproduction.
         const auto violated = std::find_if(trials_.rbegin(), trials_.rend(),
                                            [](const Trial& one) { return Violated(one.cluster); });
         if (violated != trials_.rend()) {
-            Keep(history, acts, *violated);
+            Keep(history, actions, *violated);
             std::erase_if(trials_, [&](const Trial& one) { return Knows(one.rule); });
             continue;
         }
         if (!there) return true;
         if (next == nullptr) return false;
-        Begin(history.At({here.branch, next->place}), done_);
+        Begin(history.At({here.branch, next->position}), done_);
         for (Trial& trial : trials_) (void)trial.cluster.Do(next->command);
         done_ += 1;
     }
@@ -153,7 +155,7 @@ void WhatIf::Begin(const Cluster& truth, std::size_t act) {
     }
 }
 
-bool WhatIf::PassTo(Micros at, const Enough& enough) {
+bool WhatIf::PassTo(Micros at, const ShouldYield& enough) {
     constexpr Micros kPiece = 100 * kMillisecond;
     for (Trial& trial : trials_) {
         while (trial.cluster.now() < at) {
@@ -165,7 +167,7 @@ bool WhatIf::PassTo(Micros at, const Enough& enough) {
     return true;
 }
 
-void WhatIf::Keep(History& history, const Acts& acts, const Trial& trial) {
+void WhatIf::Keep(History& history, const Acts& actions, const Trial& trial) {
     constexpr std::size_t kTriesMost = 20;
     Found found{.rule = trial.rule,
                 .violation = trial.cluster.violations().front(),
@@ -174,14 +176,14 @@ void WhatIf::Keep(History& history, const Acts& acts, const Trial& trial) {
     const std::size_t least = std::max(trial.first, done_ - std::min(done_, kTriesMost));
     for (std::size_t first = done_; first > trial.first;) {
         first = first > least ? first - 1 : trial.first;
-        found.acts.clear();
+        found.actions.clear();
         for (std::size_t act = first; act < done_; ++act) {
-            found.acts.push_back({acts[act]->place.at, acts[act]->command});
+            found.actions.push_back({actions[act]->position.at, actions[act]->command});
         }
-        found.from = std::make_shared<Cluster>(history.At({branch_, acts[first]->place}));
+        found.from = std::make_shared<Cluster>(history.At({branch_, actions[first]->position}));
         Cluster cluster = *found.from;
         cluster.SetRecording(false);
-        DoWithout(found.rule, found.acts, found.until, cluster);
+        DoWithout(found.rule, found.actions, found.until, cluster);
         if (!Violated(cluster)) continue;
         found.violation = cluster.violations().front();
         break;
@@ -204,14 +206,14 @@ void PassBy(History& run, Micros until) {
 // Builds a scene from texts and stretches of a history.
 class SceneWriter {
   public:
-    explicit SceneWriter(const History& run, const Place& begin) : run_(run), here_(begin) {}
+    explicit SceneWriter(const History& run, const Position& begin) : run_(run), here_(begin) {}
 
-    void Say(Phrase text) { Add(sim::Say{std::move(text)}); }
-    void GoTo(const Place& place) {
-        for (const std::string& line : WayTo(run_, {run_.branch(), place}, {}, here_)) {
+    void Say(LocalizedText text) { Add(sim::Say{std::move(text)}); }
+    void GoTo(const Position& position) {
+        for (const std::string& line : ScriptTo(run_, {run_.branch(), position}, {}, here_)) {
             Add(std::get<Command>(*ParseLine(line)));
         }
-        here_ = place;
+        here_ = position;
     }
     [[nodiscard]] Script Take() { return std::move(script_); }
 
@@ -219,7 +221,7 @@ class SceneWriter {
     void Add(const Command& command) { script_.lines.push_back({0, Print(command), command}); }
 
     const History& run_;
-    Place here_;
+    Position here_;
     Script script_{};
 };
 
@@ -227,26 +229,26 @@ class SceneWriter {
 
 Script SceneOf(const WhatIf::Found& found) {
     History run(*found.from);
-    SceneWriter scene(run, run.place());
+    SceneWriter scene(run, run.position());
     (void)run.Do(BreakRule{found.rule, true});
-    const Place begin = run.place();
-    for (const TimedCommand& act : found.acts) {
+    const Position begin = run.position();
+    for (const TimedCommand& act : found.actions) {
         PassBy(run, act.at);
         if (Violated(run.cluster())) break;
         (void)run.Do(act.command);
     }
     PassBy(run, found.until);
-    scene.Say(Fill(_("The same once more, without this rule: {rule}"),
-                   {{"rule", RightRule(found.rule)}}));
-    const EventId clash = found.violation.clash;
-    const auto promised = run.Events(run.branch(), clash, clash);
-    const auto there = run.SpotOf(run.branch(), clash);
-    if (!promised.empty() && there && there->place > begin) {
-        scene.GoTo(there->place);
-        scene.Say(InAllLanguages(promised.front()));
+    scene.Say(FormatText(_("The same once more, without this rule: {rule}"),
+                         {{"rule", CorrectRuleText(found.rule)}}));
+    const EventId conflicting_event = found.violation.conflicting_event;
+    const auto promised = run.Events(run.branch(), conflicting_event, conflicting_event);
+    const auto there = run.CursorOf(run.branch(), conflicting_event);
+    if (!promised.empty() && there && there->position > begin) {
+        scene.GoTo(there->position);
+        scene.Say(DescribeInAllLanguages(promised.front()));
     }
-    scene.GoTo(run.place());
-    scene.Say(Fill(_("{harm}."), {{"harm", found.violation.detail}}));
+    scene.GoTo(run.position());
+    scene.Say(FormatText(_("{harm}."), {{"harm", found.violation.detail}}));
     return scene.Take();
 }
 
@@ -260,7 +262,7 @@ bool IsFault(const Command& command) {
     namespace sim = sim;
     return command.Is<sim::Crash, sim::Pause, sim::Wipe, sim::Cut, sim::Partition, sim::Isolate,
                       sim::SetLinkLatency, sim::SetLinkLoss, sim::SetClockRate, sim::SetServerFsync,
-                      sim::FixTimer, sim::Inject, sim::Deliver, sim::Drop, sim::Duplicate,
+                      sim::SetFixedTimeout, sim::Inject, sim::Deliver, sim::Drop, sim::Duplicate,
                       sim::Delay, sim::Hold, sim::FireTimeout, sim::Edit, sim::SetOption>();
 }
 
@@ -269,8 +271,8 @@ bool IsFault(const Command& command) {
 std::size_t FaultsIn(const History& history) {
     std::size_t faults = 0;
     for (const Branch& branch : history.branches()) {
-        for (const Act& act : branch.acts) {
-            const bool begins = act.place.at == 0 && act.command.Is<SetOption>();
+        for (const HistoryAction& act : branch.actions) {
+            const bool begins = act.position.at == 0 && act.command.Is<SetOption>();
             faults += IsFault(act.command) && !begins ? 1 : 0;
         }
     }
@@ -283,7 +285,7 @@ bool SetsHiddenRule(const Command& command) {
 }
 
 // Forbids commands that are outside Raft's fault model.
-Words WhyNotDared(const Command& command) {
+MsgId WhyNotInChallenge(const Command& command) {
     if (command.Is<Wipe, Edit>()) {
         return _("not in the dare: Raft counts on disks that keep what was written");
     }
@@ -305,32 +307,32 @@ Words WhyNotDared(const Command& command) {
 }  // namespace
 
 Referee::Referee(std::string_view id) {
-    if (!GameNamed(id)) return;
-    told_.kind = id == kDareId ? Game::Kind::kDare : Game::Kind::kMissing;
+    if (!GameScript(id)) return;
+    told_.kind = id == kChallengeId ? Game::Kind::kChallenge : Game::Kind::kMissing;
     if (told_.kind == Game::Kind::kMissing) {
-        told_.name = id.substr(kMissingId.size());
+        told_.name = id.substr(kHiddenBugPrefix.size());
     }
     for (std::size_t i = 0; i < kRules; ++i) {
         told_.rules += WhatIf::Matters(static_cast<Rule>(i)) ? 1 : 0;
     }
 }
 
-Phrase Referee::WhyNot(const Command& command) const {
+LocalizedText Referee::WhyNot(const Command& command) const {
     if (const auto* const later = command.As<At>()) {
         return WhyNot(later->command);
     }
-    if (told_.kind == Game::Kind::kDare) return WhyNotDared(command);
+    if (told_.kind == Game::Kind::kChallenge) return WhyNotInChallenge(command);
     const bool meddles = command.Is<BreakRule>() || SetsHiddenRule(command);
     if (told_.kind == Game::Kind::kNone || !meddles) return {};
     return _("not in this game: one rule is missing, and you are to find out which");
 }
 
-void Referee::Follow(History& history, const Enough& enough) {
+void Referee::Follow(History& history, const ShouldYield& enough) {
     if (told_.kind == Game::Kind::kMissing && !told_.found) {
         told_.faults = FaultsIn(history) + told_.kept.size();
     }
-    if (told_.kind != Game::Kind::kDare) return;
-    told_.thinks = what_if_.GoOn(history, enough);
+    if (told_.kind != Game::Kind::kChallenge) return;
+    told_.checking = what_if_.GoOn(history, enough);
     for (std::size_t i = told_.stopped.size(); i < what_if_.found().size(); ++i) {
         const WhatIf::Found& found = what_if_.found()[i];
         told_.stopped.push_back({found.rule, found.violation.detail});

@@ -21,10 +21,10 @@
 namespace raft::sim {
 
 // Polled during incremental work. Returns true when the work should yield to its caller.
-using Enough = std::function<bool()>;
+using ShouldYield = std::function<bool()>;
 
 // Returns the setup script for "dare", "missing:2026-12-23" or "missing:7"; otherwise nullopt.
-[[nodiscard]] std::optional<std::string> GameNamed(std::string_view id);
+[[nodiscard]] std::optional<std::string> GameScript(std::string_view id);
 
 // ---- Finding the rules that prevented a violation ----
 //
@@ -42,7 +42,7 @@ class WhatIf {
         Violation violation{};
         // The real cluster before the shortest suffix of the actions found to cause the violation.
         std::shared_ptr<const Cluster> from{};
-        std::vector<TimedCommand> acts{};
+        std::vector<TimedCommand> actions{};
         Micros until = 0;  // The violation occurs by this time.
     };
 
@@ -50,11 +50,11 @@ class WhatIf {
     [[nodiscard]] static bool Matters(Rule rule);
 
     // Catches up with the history's current position. Returns true if it yielded with work left.
-    bool GoOn(History& history, const Enough& enough);
+    bool GoOn(History& history, const ShouldYield& enough);
     [[nodiscard]] const std::vector<Found>& found() const { return found_; }
 
   private:
-    using Acts = std::vector<const Act*>;
+    using Acts = std::vector<const HistoryAction*>;
 
     // A copy of the cluster with `rule` broken.
     struct Trial {
@@ -67,9 +67,9 @@ class WhatIf {
     // Forks copies of the real cluster before the action with this index.
     void Begin(const Cluster& truth, std::size_t act);
     // Runs all copies up to `at`, or until one has a violation. Returns false if it yielded first.
-    bool PassTo(Micros at, const Enough& enough);
+    bool PassTo(Micros at, const ShouldYield& enough);
     // Shrinks the trial's actions and adds it to `found_`.
-    void Keep(History& history, const Acts& acts, const Trial& trial);
+    void Keep(History& history, const Acts& actions, const Trial& trial);
 
     std::vector<Trial> trials_{};  // Oldest first.
     std::vector<Found> found_{};
@@ -90,9 +90,9 @@ class Referee {
     // Returns the state to display.
     [[nodiscard]] const Game& told() const { return told_; }
     // Returns why the game forbids `command`, or empty if it is allowed.
-    [[nodiscard]] Phrase WhyNot(const Command& command) const;
+    [[nodiscard]] LocalizedText WhyNot(const Command& command) const;
     // Updates the state from the history. Call repeatedly while `told().checking` is true.
-    void Follow(History& history, const Enough& enough);
+    void Follow(History& history, const ShouldYield& enough);
     // Records the player's guess that `rule` is the broken one.
     void Name(Rule rule, const Cluster& cluster);
     // Returns the details of `told().stopped[which]` for `SceneOf`, or nullopt if out of range.

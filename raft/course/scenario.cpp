@@ -77,7 +77,7 @@ Scenario ReadScenario(std::string id, std::string_view text) {
         text.remove_prefix(end == text.npos ? text.size() : end + 1);
         if (take(comment)) continue;
         if (const auto covers = AfterWord("covers:", comment)) {
-            const auto words = WordsIn(*covers);
+            const auto words = SplitWords(*covers);
             scenario.covers.assign(words.begin(), words.end());
         } else if (const auto names = AfterWord("names:", comment)) {
             scenario.class_names = *names == "class";
@@ -91,7 +91,7 @@ Scenario ReadScenario(std::string id, std::string_view text) {
             Continue(*summary, comment);
         }
     }
-    if (scenario.title.WrittenIn(Language::kEnglish) == nullptr) {
+    if (scenario.title.LiteralIn(Language::kEnglish) == nullptr) {
         scenario.title.Write(Language::kEnglish, scenario.id);
     }
     for (std::size_t i = 0; i < summaries.size(); ++i) {
@@ -100,7 +100,7 @@ Scenario ReadScenario(std::string id, std::string_view text) {
     return scenario;
 }
 
-std::string HeadLines(std::string_view field, const Phrase& text) {
+std::string HeaderComments(std::string_view field, const LocalizedText& text) {
     std::string lines;
     for (const std::string_view code : Languages()) {
         const Language language = *LanguageOf(code);
@@ -138,7 +138,7 @@ std::string LessonAfter(const std::vector<Scenario>& all, const std::string& les
         if (passed && one.InCourse() && one.lesson != lesson) return one.id;
         passed = passed || one.lesson == lesson;
     }
-    return passed ? std::string(kDareId) : "";
+    return passed ? std::string(kChallengeId) : "";
 }
 
 }  // namespace raft::sim

@@ -27,15 +27,15 @@ namespace raft::sim {
 // A script and its parsed header comments.
 struct Scenario {
     std::string id{};  // The name by which it is opened: "first-election".
-    Phrase title{};
-    Phrase summary{};
+    LocalizedText title{};
+    LocalizedText summary{};
     // Topic codes such as "A1", the main one first.
     std::vector<std::string> covers{};
     bool class_names = false;  // "names: class": the servers are named after pupils.
     std::string view{};        // The view to open in the dock; empty for no change.
     std::string lesson{};      // The lesson number, such as "1b"; empty if not a lesson.
-    Phrase learned{};          // A lesson's one-sentence summary.
-    Phrase next{};             // The question that leads to the next lesson.
+    LocalizedText learned{};   // A lesson's one-sentence summary.
+    LocalizedText next{};      // The question that leads to the next lesson.
     std::string source{};      // URL of the report that it reproduces, or empty.
     std::string_view text{};   // The whole script. Not owned.
 
@@ -46,13 +46,13 @@ struct Scenario {
 // The scenario id "practice:who-can-win:7:2" is that kind of exercise with seed 7 at level 2. With
 // "practice:who-can-win" the program chooses one to suit the student, and with "practice:" also the
 // kind.
-constexpr std::string_view kPractice = "practice:";
+constexpr std::string_view kPracticePrefix = "practice:";
 
 // Ids of the games: the challenge that ends the course, and the hidden-bug game, either of a day
 // ("missing:2026-12-23") or numbered ("missing:7").
-constexpr std::string_view kDareId = "dare";
+constexpr std::string_view kChallengeId = "dare";
 
-constexpr std::string_view kMissingId = "missing:";
+constexpr std::string_view kHiddenBugPrefix = "missing:";
 
 // Used in place of a lesson number for the scene of a model checker's counterexample.
 constexpr std::string_view kFoundId = "found";
@@ -60,12 +60,12 @@ constexpr std::string_view kFoundId = "found";
 // Parses the header comments. The title defaults to `id`. `text` must outlive the result.
 [[nodiscard]] Scenario ReadScenario(std::string id, std::string_view text);
 // Returns a header comment for each language: "# title: ...", "# title-zh: ...".
-[[nodiscard]] std::string HeadLines(std::string_view field, const Phrase& text);
+[[nodiscard]] std::string HeaderComments(std::string_view field, const LocalizedText& text);
 
 // A group of related scenarios, such as all about elections.
 struct Topic {
     char letter = 'A';  // The first character of its topic codes.
-    Words title{};
+    MsgId title{};
     std::vector<std::size_t> scenarios{};  // Indexes into the list passed to `TopicsOf`.
 };
 // Groups the scenarios that are not lessons by their first topic code, in teaching order. Those

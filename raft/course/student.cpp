@@ -42,7 +42,7 @@ std::optional<Exercise> ExerciseOf(std::string_view answer) {
 struct Test {
     int ago = 0;  // Number of exercises since then.
     bool right = false;
-    int in_a_row = 0;  // Consecutive right answers, up to the latest.
+    int streak = 0;  // Consecutive right answers, up to the latest.
 };
 
 struct Record {
@@ -59,13 +59,13 @@ Record RecordOf(const Answers& answers) {
         // A misconception from a lesson may be retested immediately.
         const int since = exercise ? ago : ago + kOthers;
         const auto about = exercise ? RowOf(*exercise).beliefs : AboutWhat(*answer);
-        for (const std::string_view belief : WordsIn(about)) {
+        for (const std::string_view belief : SplitWords(about)) {
             record.beliefs.try_emplace(belief, Test{since, right});
         }
         if (!exercise) continue;
         Test& test = record.kinds.try_emplace(*exercise, Test{ago, right}).first->second;
         test.right = test.right && right;  // No wrong answer seen yet, going backwards.
-        test.in_a_row += test.right ? 1 : 0;
+        test.streak += test.right ? 1 : 0;
         ago += 1;
     }
     return record;
@@ -86,8 +86,8 @@ std::optional<Claim> ClaimOf(const Record& record, Exercise exercise) {
     constexpr int kDoublings = 5;
     const auto known = record.kinds.find(exercise);
     const Test last = known == record.kinds.end() ? Test{.ago = kNever} : known->second;
-    Claim claim{.rested = last.ago - (kRest << std::min(last.in_a_row, kDoublings))};
-    for (const std::string_view belief : WordsIn(RowOf(exercise).beliefs)) {
+    Claim claim{.rested = last.ago - (kRest << std::min(last.streak, kDoublings))};
+    for (const std::string_view belief : SplitWords(RowOf(exercise).beliefs)) {
         const auto test = record.beliefs.find(belief);
         if (test == record.beliefs.end() || test->second.right) continue;
         if (test->second.ago < kOthers) return std::nullopt;
@@ -98,7 +98,7 @@ std::optional<Claim> ClaimOf(const Record& record, Exercise exercise) {
 
 }  // namespace
 
-void NoteAnswer(Answers& answers, const std::string& about, bool right) {
+void RecordAnswer(Answers& answers, const std::string& about, bool right) {
     answers.push_back((right ? "+" : "-") + about);
     if (answers.size() > kAnswersMax) answers.erase(answers.begin());
 }

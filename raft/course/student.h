@@ -20,7 +20,7 @@ using Answers = std::vector<std::string>;
 
 // Appends an answer. `about` is an exercise id or a list of misconception codes. Only the last 100
 // answers are retained.
-void NoteAnswer(Answers& answers, const std::string& about, bool right);
+void RecordAnswer(Answers& answers, const std::string& about, bool right);
 
 // Returns the kind of exercise to give next.
 [[nodiscard]] Exercise NextExercise(const Answers& answers);

@@ -11,18 +11,18 @@
 
 namespace raft::sim {
 
-std::uint64_t WaitingPrices::AddRun(Micros round_trip, Micros timeout) {
+std::uint64_t TimeoutCosts::AddRun(Micros round_trip, Micros timeout) {
     ClusterOptions options;
     options.latency = {round_trip * 3 / 8, round_trip * 5 / 8};
-    options.loss = kWhole / 50;
+    options.loss = kRatioOne / 50;
     options.node.election_timeout_min = timeout;
     options.node.election_timeout_max = 2 * timeout;
     Cluster cluster({}, ++runs, options);
     cluster.SetRecording(false);
     const NodeId first{1};
-    cluster.Do(Given{{.server = first, .term = 1, .role = Role::kLeader}});
-    cluster.Do(BeatHeart{first});
-    cluster.RunUntil(kCalmLength);
+    cluster.Do(SetInitialState{{.server = first, .term = 1, .role = Role::kLeader}});
+    cluster.Do(SendHeartbeats{first});
+    cluster.RunUntil(kTimeBeforeCrash);
     // A deposed server that still believes it is leader does not count as the next leader.
     const NodeId leader = cluster.leader().value_or(first);
     const Term term = cluster.server(leader).node().current_term();
@@ -31,10 +31,10 @@ std::uint64_t WaitingPrices::AddRun(Micros round_trip, Micros timeout) {
         const auto next = cluster.leader();
         return next && cluster.server(*next).node().current_term() >= term;
     };
-    const Micros last = 2 * kCalmLength + 8 * timeout;
+    const Micros last = 2 * kTimeBeforeCrash + 8 * timeout;
     while (!led() && cluster.now() < last) cluster.StepEvent();
     needless_elections += std::max<Term>(cluster.highest_term(), 2) - 2;
-    without_leader += cluster.now() - kCalmLength;
+    without_leader += cluster.now() - kTimeBeforeCrash;
     given_up += led() ? 0 : 1;
     return cluster.last_event();
 }

@@ -10,10 +10,10 @@
 namespace raft::sim {
 
 // Each run starts with a leader, and the leader crashes after this time.
-constexpr Micros kCalmLength = 5 * kSecond;
+constexpr Micros kTimeBeforeCrash = 5 * kSecond;
 
 // Totals over all runs.
-struct WaitingPrices {
+struct TimeoutCosts {
     std::uint32_t runs = 0;
     std::uint64_t needless_elections = 0;  // Terms beyond the one required by the crash.
     Micros without_leader = 0;             // Time from the crash to the next leader.

@@ -9,7 +9,7 @@
 
 #include "raft/recording/system.h"
 
-namespace raft::recording {
+namespace raft::logs {
 
 namespace {
 
@@ -20,7 +20,7 @@ constexpr Micros kSkewOfUnknown = 10 * kSecond;  // Uncertainty assumed without 
 constexpr std::size_t kLinesCompared = 400;      // The most recent per server, as clocks drift.
 
 // How an event on one server is related in time to an event on another.
-enum class Echo : std::uint8_t {
+enum class EventRelation : std::uint8_t {
     kNone,
     kPerhaps,   // Nearly simultaneous, if they concern the same occurrence.
     kTogether,  // They certainly concern the same occurrence.
@@ -28,38 +28,40 @@ enum class Echo : std::uint8_t {
     kLater,     // The second comes after the first, with any delay.
 };
 
-Echo EchoOf(const Remark& one, const Remark& next) {
-    using enum Says;
+EventRelation RelationOf(const LogEvent& one, const LogEvent& next) {
+    using enum LogEventKind;
     const bool about_it = next.peer == one.server;
     if (one.term != 0 && one.term == next.term) {
         if (about_it &&
-            ((one.Is(kStands) && next.Is(kVotes)) || (one.Is(kVotes) && next.Is(kCountsVote)) ||
+            ((one.Is(kCampaigns) && next.Is(kVotes)) || (one.Is(kVotes) && next.Is(kCountsVote)) ||
              (one.Is(kWins) && next.Is(kSeesLeader)))) {
-            return Echo::kAfter;
+            return EventRelation::kAfter;
         }
-        if (one.Is(kWins) && next.Is(kVotes)) return Echo::kTogether;
-        if (one.Is(kSeesLeader) && next.Is(kSeesLeader)) return Echo::kPerhaps;
+        if (one.Is(kWins) && next.Is(kVotes)) return EventRelation::kTogether;
+        if (one.Is(kSeesLeader) && next.Is(kSeesLeader)) return EventRelation::kPerhaps;
     }
     const bool succeeds =
         next.Is(kWins) ? next.term > one.term : next.Is(kLostLeader) && next.term >= one.term;
-    if (one.Is(kWins) && one.term != 0 && succeeds) return Echo::kLater;
+    if (one.Is(kWins) && one.term != 0 && succeeds) return EventRelation::kLater;
     const bool may_be = about_it || next.peer == kNobody;
     const bool answers =
-        (one.Is(kAsksPreVote, kStands) && next.Is(kKeepsLeader, kRefusesVote) && may_be) ||
+        (one.Is(kAsksPreVote, kCampaigns) && next.Is(kKeepsLeader, kRejectsVote) && may_be) ||
         (one.Is(kWins) && next.Is(kFollows) && next.term == 0 && may_be) ||
         (one.Is(kReaches) && one.peer == next.server && next.Is(kReaches, kFollows) && may_be) ||
-        (one.Is(kIsAhead) && one.peer == next.server && next.Is(kHigherTerm)) ||
-        (one.Is(kToldToStand) && next.Is(kHandsOver, kFollows)) ||
-        (one.Is(kClosed) && next.Is(kClosed) && one.peer == next.peer && one.peer != kNobody);
-    return answers && std::abs(next.at - one.at) < kSkewSearched ? Echo::kPerhaps : Echo::kNone;
+        (one.Is(kRejectsStaleTerm) && one.peer == next.server && next.Is(kHigherTerm)) ||
+        (one.Is(kToldToCampaign) && next.Is(kTransfersLeadership, kFollows)) ||
+        (one.Is(kConnectionClosed) && next.Is(kConnectionClosed) && one.peer == next.peer &&
+         one.peer != kNobody);
+    return answers && std::abs(next.at - one.at) < kSkewSearched ? EventRelation::kPerhaps
+                                                                 : EventRelation::kNone;
 }
 
 // Estimates how far the clock of `other` is ahead of that of `base`.
 class ClockDifference {
   public:
-    ClockDifference(std::span<const Remark* const> base, std::span<const Remark* const> other) {
-        for (const Remark* mine : base) {
-            for (const Remark* theirs : other) {
+    ClockDifference(std::span<const LogEvent* const> base, std::span<const LogEvent* const> other) {
+        for (const LogEvent* mine : base) {
+            for (const LogEvent* theirs : other) {
                 Add(*mine, *theirs, 1);
                 Add(*theirs, *mine, -1);
             }
@@ -77,11 +79,11 @@ class ClockDifference {
     }
 
     // Returns the best estimate and a score for the evidence behind it (higher is better).
-    [[nodiscard]] std::pair<Clock, int> Best() const {
+    [[nodiscard]] std::pair<ClockOffset, int> Best() const {
         if (least_ <= most_ && most_ - least_ <= 4 * width()) {
             const bool agree = least_ <= 0 && most_ >= 0;
             const Micros ahead = agree ? 0 : (least_ + most_) / 2;
-            return {{Clock::Basis::kProved, ahead, std::max(most_ - ahead, ahead - least_)},
+            return {{ClockOffset::Basis::kProved, ahead, std::max(most_ - ahead, ahead - least_)},
                     1 << 20};
         }
         // Most clocks are correct, so a nonzero offset needs more evidence than zero.
@@ -93,49 +95,52 @@ class ClockDifference {
             if (std::abs(sample - best.second) > 4 * width())
                 rival = std::max(rival, Support(sample));
         }
-        const Micros doubt = 2 * width();
+        const Micros uncertainty = 2 * width();
         const bool near = std::abs(best.second) <= width();
         if (for_none >= 2 && (near || for_none + 1 >= best.first))
-            return {{Clock::Basis::kEstimated, 0, doubt}, for_none};
-        const bool clear = best.first > rival && IsNoAccident(best.second);
-        if (clear) return {{Clock::Basis::kEstimated, best.second, doubt}, best.first - rival};
+            return {{ClockOffset::Basis::kEstimated, 0, uncertainty}, for_none};
+        const bool clear = best.first > rival && IsSignificant(best.second);
+        if (clear)
+            return {{ClockOffset::Basis::kEstimated, best.second, uncertainty}, best.first - rival};
         const Micros nearest = least_ <= most_ ? std::clamp<Micros>(0, least_, most_) : 0;
-        return {{Clock::Basis::kUnknown, nearest, kSkewOfUnknown}, 0};
+        return {{ClockOffset::Basis::kUnknown, nearest, kSkewOfUnknown}, 0};
     }
 
   private:
     [[nodiscard]] Micros width() const { return whole_seconds_ ? kSecond / 2 : kAtOnce; }
 
     // `sign`: 1 if `next` is on the other clock, -1 if `one` is.
-    void Add(const Remark& one, const Remark& next, int sign) {
-        const Echo echo = EchoOf(one, next);
-        if (echo == Echo::kNone) return;
+    void Add(const LogEvent& one, const LogEvent& next, int sign) {
+        const EventRelation echo = RelationOf(one, next);
+        if (echo == EventRelation::kNone) return;
         whole_seconds_ |= one.whole_seconds || next.whole_seconds;
         const Micros later = next.at - one.at;
-        if (echo != Echo::kLater) met_.emplace_back(sign * later, (sign > 0 ? one : next).at);
+        if (echo != EventRelation::kLater)
+            met_.emplace_back(sign * later, (sign > 0 ? one : next).at);
         const Micros at_once = one.whole_seconds || next.whole_seconds ? kSecond : kAtOnce;
-        agree_ |= (echo == Echo::kTogether || echo == Echo::kAfter) && std::abs(later) <= at_once;
-        if (echo < Echo::kAfter) return;
+        agree_ |= (echo == EventRelation::kTogether || echo == EventRelation::kAfter) &&
+                  std::abs(later) <= at_once;
+        if (echo < EventRelation::kAfter) return;
         const Micros bound = later + (next.whole_seconds ? kSecond : kMillisecond);
         if (sign > 0) most_ = std::min(most_, bound);
         if (sign < 0) least_ = std::max(least_, -bound);
     }
 
     // Returns whether random samples of the same density would rarely cluster as these do.
-    [[nodiscard]] bool IsNoAccident(Micros ahead) const {
+    [[nodiscard]] bool IsSignificant(Micros ahead) const {
         const int meet = Support(ahead);
         const Micros others = Around(ahead, kSkewOfUnknown) - meet + 1;
         const auto first = std::ranges::lower_bound(samples_, ahead - width());
         const Micros spread =
             whole_seconds_ ? width() : std::max(first[meet - 1] - *first, width() / 4);
         // Expected number of chance clusters, in millionths (the leading Poisson term).
-        Millionths expected =
-            static_cast<Millionths>(std::min<std::size_t>(samples_.size(), 1000)) * kWhole;
+        PartsPerMillion expected =
+            static_cast<PartsPerMillion>(std::min<std::size_t>(samples_.size(), 1000)) * kRatioOne;
         for (int i = 1; i < meet; ++i) {
             expected = std::min(expected * (others * spread / 1000) / (kSkewOfUnknown / 1000) / i,
-                                1000 * kWhole);
+                                1000 * kRatioOne);
         }
-        return expected < kWhole / 4;
+        return expected < kRatioOne / 4;
     }
 
     // Counts the samples near `ahead`. Contradictory bounds mean that a clock was reset, and are
@@ -158,12 +163,15 @@ class ClockDifference {
 };
 
 // Keeps one line of each burst of equal lines, so that a burst does not outweigh the rest.
-std::vector<const Remark*> LinesToCompare(const std::vector<Remark>& remarks, std::size_t most) {
-    std::vector<const Remark*> lines;
-    for (auto one = remarks.rbegin(); one != remarks.rend() && lines.size() < most; ++one) {
-        if (one->Is(Says::kRefused, Says::kUnheard, Says::kStalled, Says::kSlowDisk)) continue;
-        const Remark* const later = lines.empty() ? nullptr : lines.back();
-        if (later != nullptr && later->says == one->says && later->peer == one->peer &&
+std::vector<const LogEvent*> LinesToCompare(const std::vector<LogEvent>& log_events,
+                                            std::size_t most) {
+    std::vector<const LogEvent*> lines;
+    for (auto one = log_events.rbegin(); one != log_events.rend() && lines.size() < most; ++one) {
+        if (one->Is(LogEventKind::kConnectionRefused, LogEventKind::kUnresponsive,
+                    LogEventKind::kStalled, LogEventKind::kSlowDisk))
+            continue;
+        const LogEvent* const later = lines.empty() ? nullptr : lines.back();
+        if (later != nullptr && later->event_kind == one->event_kind && later->peer == one->peer &&
             later->at - one->at < kAtOnce) {
             lines.pop_back();
         }
@@ -173,71 +181,73 @@ std::vector<const Remark*> LinesToCompare(const std::vector<Remark>& remarks, st
 }
 
 // Greedily aligns each remaining clock to the aligned clock with the best evidence.
-void FindClocks(const std::vector<std::vector<Remark>>& by_server, Recording& recording) {
-    std::vector<std::vector<const Remark*>> lines;
+void FindClocks(const std::vector<std::vector<LogEvent>>& by_server, ClusterTrace& trace) {
+    std::vector<std::vector<const LogEvent*>> lines;
     const std::size_t most = kLinesCompared * 8 / std::max<std::size_t>(by_server.size(), 8);
-    for (const auto& remarks : by_server) lines.push_back(LinesToCompare(remarks, most));
-    std::map<std::size_t, std::pair<Clock, int>> open;
-    for (const NodeId id : recording.ids()) {
-        if (recording.HasLog(id)) open[Number(id)] = {{.doubt = kSkewOfUnknown}, -1};
+    for (const auto& log_events : by_server) lines.push_back(LinesToCompare(log_events, most));
+    std::map<std::size_t, std::pair<ClockOffset, int>> open;
+    for (const NodeId id : trace.ids()) {
+        if (trace.HasLog(id)) open[Number(id)] = {{.uncertainty = kSkewOfUnknown}, -1};
     }
     if (open.empty()) return;
-    recording.reference = NodeId{static_cast<std::uint32_t>(open.begin()->first)};
-    open.begin()->second = {{Clock::Basis::kProved}, 0};
+    trace.reference = NodeId{static_cast<std::uint32_t>(open.begin()->first)};
+    open.begin()->second = {{ClockOffset::Basis::kProved}, 0};
     while (!open.empty()) {
         const auto next =
             std::ranges::max_element(open, {}, [](const auto& one) { return one.second.second; });
         const std::size_t tied = next->first;
-        const Clock base = recording.servers[tied - 1].clock = next->second.first;
+        const ClockOffset base = trace.servers[tied - 1].clock = next->second.first;
         open.erase(next);
         for (auto& [server, best] : open) {
             const auto [clock, support] = ClockDifference(lines[tied], lines[server]).Best();
             if (support <= best.second) continue;
             best = {{std::min(base.basis, clock.basis), base.ahead + clock.ahead,
-                     base.doubt + clock.doubt},
+                     base.uncertainty + clock.uncertainty},
                     support};
         }
     }
 }
 
 // Assigns synthetic times: ten election timeouts per term, in protocol order within a term.
-void OrderByTerms(std::vector<std::vector<Remark>>& by_server, Recording& recording) {
+void OrderByTerms(std::vector<std::vector<LogEvent>>& by_server, ClusterTrace& trace) {
     std::map<Term, Micros> begins;
-    for (const auto& remarks : by_server) {
-        for (const Remark& remark : remarks) begins[remark.term] = 0;
+    for (const auto& log_events : by_server) {
+        for (const LogEvent& log_event : log_events) begins[log_event.term] = 0;
     }
-    const Micros step = recording.election_timeout;
+    const Micros step = trace.election_timeout;
     Micros next = 0;
     for (auto& [term, at] : begins) at = std::exchange(next, next + 10 * step);
-    for (auto& remarks : by_server) {
+    for (auto& log_events : by_server) {
         Micros at = 0;
-        for (Remark& remark : remarks) {
-            using enum Says;
-            const int phase = remark.Is(kStands)                         ? 0
-                              : remark.Is(kHigherTerm, kFollows, kVotes) ? 1
-                              : remark.Is(kCountsVote, kWins)            ? 2
-                                                                         : 3;
-            remark.at = at = std::max(at + step / 1000, begins[remark.term] + phase * step / 4);
+        for (LogEvent& log_event : log_events) {
+            using enum LogEventKind;
+            const int phase = log_event.Is(kCampaigns)                      ? 0
+                              : log_event.Is(kHigherTerm, kFollows, kVotes) ? 1
+                              : log_event.Is(kCountsVote, kWins)            ? 2
+                                                                            : 3;
+            log_event.at = at =
+                std::max(at + step / 1000, begins[log_event.term] + phase * step / 4);
         }
     }
 }
 
 }  // namespace
 
-void PutOnOneClock(std::vector<std::vector<Remark>> by_server, Recording& recording) {
-    const bool one_clock = recording.system == &kOwnForm;
-    if (!one_clock && recording.stamped) FindClocks(by_server, recording);
-    if (!one_clock && !recording.stamped) OrderByTerms(by_server, recording);
-    for (auto& remarks : by_server) {
-        for (Remark& remark : remarks) {
-            if (remark.server != kNobody) remark.at -= recording[remark.server].clock.ahead;
-            recording.remarks.push_back(std::move(remark));
+void AlignClocks(std::vector<std::vector<LogEvent>> by_server, ClusterTrace& trace) {
+    const bool one_clock = trace.system == &kJsonlFormat;
+    if (!one_clock && trace.has_timestamps) FindClocks(by_server, trace);
+    if (!one_clock && !trace.has_timestamps) OrderByTerms(by_server, trace);
+    for (auto& log_events : by_server) {
+        for (LogEvent& log_event : log_events) {
+            if (log_event.server != kNobody) log_event.at -= trace[log_event.server].clock.ahead;
+            trace.log_events.push_back(std::move(log_event));
         }
-        remarks = std::vector<Remark>();
+        log_events = std::vector<LogEvent>();
     }
-    std::ranges::stable_sort(recording.remarks, {}, [&](const Remark& remark) {
-        return std::tuple(remark.at, one_clock ? remark.file : 0, one_clock ? remark.line : 0);
+    std::ranges::stable_sort(trace.log_events, {}, [&](const LogEvent& log_event) {
+        return std::tuple(log_event.at, one_clock ? log_event.file : 0,
+                          one_clock ? log_event.line : 0);
     });
 }
 
-}  // namespace raft::recording
+}  // namespace raft::logs

@@ -5,7 +5,7 @@
 
 #include "raft/recording/recording.h"
 
-namespace raft::recording {
+namespace raft::logs {
 
 // Fills in the trace's events, in time order, and each server's clock offset. `by_server` is the
 // result of `IdentifyServers`, with each list sorted by its server's own clock.
@@ -14,6 +14,6 @@ namespace raft::recording {
 // offset between two clocks from both sides. For systems that do not log votes, the offset is the
 // one under which most related lines coincide. Logs without timestamps are ordered by term and line
 // number.
-void PutOnOneClock(std::vector<std::vector<Remark>> by_server, Recording& recording);
+void AlignClocks(std::vector<std::vector<LogEvent>> by_server, ClusterTrace& trace);
 
-}  // namespace raft::recording
+}  // namespace raft::logs

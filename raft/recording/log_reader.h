@@ -12,22 +12,22 @@
 #include "raft/recording/recording.h"
 #include "raft/recording/writers.h"
 
-namespace raft::recording {
+namespace raft::logs {
 
 // The result of reading a set of log files.
-struct Reading {
+struct LogImport {
     // One per system and Raft group, ordered by number of election events, most first. Empty if no
     // election-related line was recognized.
-    std::vector<Recording> recordings{};
+    std::vector<ClusterTrace> traces{};
     // Warnings about input that was skipped, one sentence each.
-    std::vector<Phrase> caveats{};
+    std::vector<LocalizedText> caveats{};
 };
 
 // Call `BeginFile` and `Feed` for each file, then `Finish`. Memory is bounded for any input: at
 // most `kLogEventsMax` events are retained, and the oldest are dropped.
 class LogReader {
   public:
-    static constexpr std::size_t kRemarksMax = 400'000;
+    static constexpr std::size_t kLogEventsMax = 400'000;
 
     // `now` is the Unix time. It determines the year of timestamps that have none.
     explicit LogReader(Micros now) : now_(now) {}
@@ -40,48 +40,49 @@ class LogReader {
     // Returns whether any line of the current file has been recognized so far.
     [[nodiscard]] bool file_is_known() const { return file_.known; }
     // Builds the traces. Call once, after the last file.
-    [[nodiscard]] Reading Finish();
+    [[nodiscard]] LogImport Finish();
 
   private:
     void EndFile();
     void ReadLine(std::string_view line);
     void ReadSystemLine(std::string_view line);
-    void ReadOwnLine(std::string_view line);
+    void ReadJsonlLine(std::string_view line);
     // Interns a name. Returns 0 if it is empty or unprintable, or if the table is full.
     NameId NameOf(std::string_view text);
-    NameId GroupOf(const System& system, std::string_view line);
-    Passage& PassageOf(const System* system, NameId host, NameId program, std::optional<Micros> at);
-    void Keep(Passage& passage, NamedRemark named);
-    [[nodiscard]] Recording RecordingOf(const System& system, NameId group) const;
+    NameId GroupOf(const LogFormat& system, std::string_view line);
+    LogSegment& SegmentFor(const LogFormat* system, NameId host, NameId program,
+                           std::optional<Micros> at);
+    void Keep(LogSegment& segment, NamedLogEvent named);
+    [[nodiscard]] ClusterTrace BuildTrace(const LogFormat& system, NameId group) const;
 
     // Parser state of the current file.
     struct File {
         std::uint64_t line = 0;
         std::string unfinished{};           // Start of an incomplete line, possibly truncated.
         std::uint64_t unfinished_size = 0;  // Its length before truncation.
-        std::size_t first_passage = 0;
+        std::size_t first_segment = 0;
         Micros last_at = 0;           // Timestamp of the last recognized line.
         std::uint64_t forwards = 0;   // How often the timestamps increased.
         std::uint64_t backwards = 0;  // How often they decreased.
         bool known = false;
-        bool own_form = false;
+        bool is_jsonl = false;
         std::uint64_t problems = 0;
-        Phrase first_problem{};
+        LocalizedText first_problem{};
     };
 
     Micros now_;
-    Patterns patterns_{};
-    OwnFormReader own_form_{};
+    PatternMatcher patterns_{};
+    JsonlReader jsonl_reader_{};
     std::vector<std::string> files_{};
     File file_{};
     LoggedNames names_{};
     std::map<std::string_view, NameId> name_ids_{};
-    std::deque<Passage> passages_{};
+    std::deque<LogSegment> segments_{};
     std::size_t kept_ = 0;  // Number of events in all segments.
     bool forgot_ = false;   // Whether old events were dropped.
-    std::vector<Phrase> caveats_{};
+    std::vector<LocalizedText> caveats_{};
     std::vector<LineMatch> matches_{};  // Scratch space for one line.
     std::string plain_{};               // Scratch space for one unescaped line.
 };
 
-}  // namespace raft::recording
+}  // namespace raft::logs

@@ -10,17 +10,17 @@
 #include "raft/recording/system.h"
 #include "raft/sim/cluster/options.h"
 
-namespace raft::recording {
+namespace raft::logs {
 
-constexpr Product kOwnProducts[] = {{"Raft", 150 * kMillisecond}};
-constexpr System kOwnForm{.products = kOwnProducts, .keeps_leader = false};
+constexpr Product kJsonlProducts[] = {{"Raft", 150 * kMillisecond}};
+constexpr LogFormat kJsonlFormat{.products = kJsonlProducts, .sticky_leader = false};
 
 namespace {
 
-constexpr std::size_t kOwnEntriesMax = 500'000;
-constexpr std::size_t kOwnLogMax = 10'000;
+constexpr std::size_t kJsonlEntriesMax = 500'000;
+constexpr std::size_t kJsonlLogMax = 10'000;
 
-std::string_view WithoutBlanks(std::string_view text) {
+std::string_view TrimJsonWhitespace(std::string_view text) {
     text.remove_prefix(std::min(text.find_first_not_of(" \t\r"), text.size()));
     return text.substr(0, text.find_last_not_of(" \t\r") + 1);
 }
@@ -41,7 +41,7 @@ std::optional<std::vector<std::string_view>> PartsOfJson(std::string_view text) 
         if (depth == 0) break;
         const bool closes = c == ']' || c == '}';
         if (depth == 1 && (closes || c == ',' || c == ':')) {
-            const std::string_view part = WithoutBlanks(text.substr(begin, i - begin));
+            const std::string_view part = TrimJsonWhitespace(text.substr(begin, i - begin));
             if (!part.empty()) parts.push_back(part);
             begin = i + 1;
         }
@@ -84,7 +84,7 @@ std::optional<Micros> SecondsOf(std::string_view value) {
 }
 
 // [1, 1, 2] or [[1, "x=1"], [2, "y=2"]]
-bool ReadOwnLog(std::string_view value, std::vector<Entry>& entries) {
+bool ReadJsonlLog(std::string_view value, std::vector<Entry>& entries) {
     const auto items = value.starts_with('[') ? PartsOfJson(value) : std::nullopt;
     if (!items) return value == "null";
     for (const std::string_view item : *items) {
@@ -104,21 +104,23 @@ bool ReadOwnLog(std::string_view value, std::vector<Entry>& entries) {
 }
 
 // The fields of one line. An absent field is unchanged.
-struct OwnFields {
+struct JsonlFields {
     std::optional<Term> term{};
-    std::optional<Says> role{};
+    std::optional<LogEventKind> role{};
     std::optional<std::vector<Entry>> log{};
     Index snapshot = 0;  // The log starts after this index.
     std::optional<Index> commit{};
 };
 
 // Parses one field. Returns a description of the expected value on error, and empty on success.
-Words ReadOwnField(std::string_view key, std::string_view value, OwnLine& line, OwnFields& fields) {
-    constexpr std::pair<std::string_view, Says> kRoles[] = {{"follower", Says::kFollows},
-                                                            {"precandidate", Says::kAsksPreVote},
-                                                            {"candidate", Says::kStands},
-                                                            {"leader", Says::kWins},
-                                                            {"down", Says::kStops}};
+MsgId ReadJsonlField(std::string_view key, std::string_view value, JsonlLine& line,
+                     JsonlFields& fields) {
+    constexpr std::pair<std::string_view, LogEventKind> kRoles[] = {
+        {"follower", LogEventKind::kFollows},
+        {"precandidate", LogEventKind::kAsksPreVote},
+        {"candidate", LogEventKind::kCampaigns},
+        {"leader", LogEventKind::kWins},
+        {"down", LogEventKind::kStops}};
     if (key == "server") line.server = PlainValue(value);
     if (key == "vote" && value != "null" && value != "-1") line.vote = PlainValue(value);
     if (key == "at" && !(line.at = SecondsOf(value))) return _("seconds, like 1.203");
@@ -129,7 +131,7 @@ Words ReadOwnField(std::string_view key, std::string_view value, OwnLine& line, 
         }
         if (!fields.role) return _("follower, precandidate, candidate, leader or down");
     }
-    if (key == "log" && !ReadOwnLog(value, fields.log.emplace())) {
+    if (key == "log" && !ReadJsonlLog(value, fields.log.emplace())) {
         return _("like [1, 2] or [[1, \"x=1\"], [2, \"y=2\"]], without an entry of term 0");
     }
     std::uint64_t* const number = key == "term"       ? &fields.term.emplace()
@@ -140,35 +142,38 @@ Words ReadOwnField(std::string_view key, std::string_view value, OwnLine& line, 
     return {};
 }
 
-void NoteOwnLog(const OwnFields& fields, OwnFormReader::State& state, OwnLine& line) {
+void EmitLogChange(const JsonlFields& fields, JsonlReader::State& state, JsonlLine& line) {
     const auto [gone, fresh] =
         std::mismatch(state.log.begin(), state.log.end(), fields.log->begin(), fields.log->end());
     if (gone == state.log.end() && fresh == fields.log->end()) return;
     state.log.erase(gone, state.log.end());
-    line.remarks.push_back({.index = state.log.size() + 1,
-                            .entries = Entries({fresh, fields.log->end()}),
-                            .says = Says::kChangesLog});
+    line.log_events.push_back({.index = state.log.size() + 1,
+                               .entries = Entries({fresh, fields.log->end()}),
+                               .event_kind = LogEventKind::kChangesLog});
     state.log.insert(state.log.end(), fresh, fields.log->end());
 }
 
 // Orders the events so that a server steps down before its log changes, and wins after.
-void NoteOwnChanges(const OwnFields& fields, OwnFormReader::State& state, OwnLine& line) {
-    using enum Says;
+void EmitStateChanges(const JsonlFields& fields, JsonlReader::State& state, JsonlLine& line) {
+    using enum LogEventKind;
     const Term term = fields.term.value_or(state.term);
-    const bool begins = state.role == kFounds || state.role == kStops;
-    const Says role = fields.role.value_or(begins || term != state.term ? kFollows : state.role);
+    const bool begins = state.role == kBootstraps || state.role == kStops;
+    const LogEventKind role =
+        fields.role.value_or(begins || term != state.term ? kFollows : state.role);
     const bool changes = role != state.role || term != state.term;
-    const auto note = [&](Says says) { line.remarks.push_back({.term = term, .says = says}); };
-    if (state.role == kFounds && term <= 1) note(kFounds);
+    const auto note = [&](LogEventKind event_kind) {
+        line.log_events.push_back({.term = term, .event_kind = event_kind});
+    };
+    if (state.role == kBootstraps && term <= 1) note(kBootstraps);
     if (state.role == kStops && role != kStops) note(kStarts);
     if (changes && role != kWins) note(role);
-    if (fields.log) NoteOwnLog(fields, state, line);
+    if (fields.log) EmitLogChange(fields, state, line);
     if (changes && role == kWins) note(role);
     if (term != state.term) state.vote.clear();
     if (!line.vote.empty() && std::exchange(state.vote, line.vote) != line.vote) note(kVotes);
     if (begins) state.commit = 0;
     if (fields.commit && std::exchange(state.commit, *fields.commit) != *fields.commit) {
-        line.remarks.push_back({.index = state.commit, .says = kCommits});
+        line.log_events.push_back({.index = state.commit, .event_kind = kCommits});
     }
     state.term = term;
     state.role = role;
@@ -176,47 +181,48 @@ void NoteOwnChanges(const OwnFields& fields, OwnFormReader::State& state, OwnLin
 
 }  // namespace
 
-bool OwnFormReader::Meant(std::string_view line) {
+bool JsonlReader::LooksLikeJsonl(std::string_view line) {
     const auto has = [&](std::string_view key) { return line.find(key) != std::string_view::npos; };
     return has("\"server\"") && has("{") &&
            (has("\"at\"") || has("\"role\"") || has("\"commit\"") || has("\"vote\""));
 }
 
-OwnLine OwnFormReader::Read(std::string_view text) {
+JsonlLine JsonlReader::Read(std::string_view text) {
     const auto parts = PartsOfJson(text.substr(std::min(text.find('{'), text.size())));
     if (!parts || parts->size() % 2 != 0)
         return {.problem = _("this is no whole JSON object; print each with one call")};
-    OwnLine line;
-    OwnFields fields;
+    JsonlLine line;
+    JsonlFields fields;
     for (std::size_t i = 0; i < parts->size(); i += 2) {
         const std::string_view key = Unquoted((*parts)[i]);
-        const Words wanted = ReadOwnField(key, (*parts)[i + 1], line, fields);
+        const MsgId wanted = ReadJsonlField(key, (*parts)[i + 1], line, fields);
         if (wanted.empty()) continue;
-        return {.problem =
-                    Fill(_("\"{key}\" must be {wanted}"), {{"key", key}, {"wanted", wanted}})};
+        return {.problem = FormatText(_("\"{key}\" must be {wanted}"),
+                                      {{"key", key}, {"wanted", wanted}})};
     }
     if (line.server.empty() ||
         (servers_.size() == sim::kServersMax && !servers_.contains(line.server))) {
         return {.problem = _("\"server\" must name one of 99 servers at most")};
     }
     State& state = servers_[line.server];
-    if (fields.role == Says::kWins && fields.term.value_or(state.term) == 0)
+    if (fields.role == LogEventKind::kWins && fields.term.value_or(state.term) == 0)
         return {.problem = _("a leader needs a \"term\" from 1 on")};
     if (fields.log && fields.snapshot > committed_.size()) {
-        return {.problem = Fill(_("the snapshot reaches to index {index}, which no line has shown "
-                                  "in a log and as committed"),
-                                {{"index", fields.snapshot}})};
+        return {.problem =
+                    FormatText(_("the snapshot reaches to index {index}, which no line has shown "
+                                 "in a log and as committed"),
+                               {{"index", fields.snapshot}})};
     }
     if (fields.log)
         fields.log->insert(fields.log->begin(), committed_.begin(),
                            committed_.begin() + static_cast<std::ptrdiff_t>(fields.snapshot));
-    if (entries_ > kOwnEntriesMax || (fields.log && fields.log->size() > kOwnLogMax))
+    if (entries_ > kJsonlEntriesMax || (fields.log && fields.log->size() > kJsonlLogMax))
         return {.problem = _("the logs have become too long; give a shorter run")};
-    NoteOwnChanges(fields, state, line);
+    EmitStateChanges(fields, state, line);
     while (committed_.size() < std::min<Index>(state.commit, state.log.size()))
         committed_.push_back(state.log[committed_.size()]);
-    for (const Remark& remark : line.remarks) entries_ += remark.entries.size();
+    for (const LogEvent& log_event : line.log_events) entries_ += log_event.entries.size();
     return line;
 }
 
-}  // namespace raft::recording
+}  // namespace raft::logs

@@ -11,30 +11,30 @@
 
 #include "raft/recording/recording.h"
 
-namespace raft::recording {
+namespace raft::logs {
 
 // The changes that one line reports. The caller fills in each event's file, line, time, server and
 // peer.
-struct OwnLine {
+struct JsonlLine {
     std::string server{};
     std::string vote{};  // The candidate's name, if there is a `kVotes` event.
     std::optional<Micros> at{};
-    std::vector<Remark> remarks{};
-    Phrase problem{};  // If not empty, the line is invalid and the other fields are unset.
+    std::vector<LogEvent> log_events{};
+    LocalizedText problem{};  // If not empty, the line is invalid and the other fields are unset.
 };
 
 // Turns state reports into events by comparing each line with the server's previous state.
-class OwnFormReader {
+class JsonlReader {
   public:
     // Returns whether the line appears to be in this format. It may still be invalid.
-    [[nodiscard]] static bool Meant(std::string_view line);
+    [[nodiscard]] static bool LooksLikeJsonl(std::string_view line);
     // Parses the next line and updates the state of its server.
-    [[nodiscard]] OwnLine Read(std::string_view line);
+    [[nodiscard]] JsonlLine Read(std::string_view line);
 
     // A server's state according to the lines read so far.
     struct State {
         Term term = 0;
-        Says role = Says::kFounds;  // `kBootstraps` before its first line.
+        LogEventKind role = LogEventKind::kBootstraps;  // `kBootstraps` before its first line.
         std::string vote{};
         std::vector<Entry> log{};
         Index commit = 0;
@@ -46,4 +46,4 @@ class OwnFormReader {
     std::size_t entries_ = 0;         // Total entries in all events so far.
 };
 
-}  // namespace raft::recording
+}  // namespace raft::logs

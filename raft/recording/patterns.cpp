@@ -9,7 +9,7 @@
 #include "raft/check.h"
 #include "raft/recording/stamps.h"
 
-namespace raft::recording {
+namespace raft::logs {
 
 namespace {
 
@@ -52,7 +52,7 @@ std::string_view TakeLoggedName(std::string_view& text) {
 }
 
 // Consumes a duration in Go's format, such as "1m2.5s".
-bool TakeLoggedLength(std::string_view& text, Micros& length) {
+bool TakeLoggedDuration(std::string_view& text, Micros& length) {
     constexpr std::pair<std::string_view, Micros> kUnits[] = {
         {"ms", kMillisecond},  {"µs", 1},         {"ns", 0}, {"s", kSecond}, {"m", 60 * kSecond},
         {"h", 3600 * kSecond}, {"", kMillisecond}};
@@ -65,16 +65,16 @@ bool TakeLoggedLength(std::string_view& text, Micros& length) {
         auto [name, unit] = *std::ranges::find_if(
             kUnits, [&](const auto& one) { return text.starts_with(one.first); });
         text.remove_prefix(name.size());
-        const Micros whole = *millionths / kWhole;
+        const Micros whole = *millionths / kRatioOne;
         // A number this large is in nanoseconds, as Go writes durations in JSON.
-        length +=
-            whole > 10'000'000 ? whole / 1000 : whole * unit + *millionths % kWhole * unit / kWhole;
+        length += whole > 10'000'000 ? whole / 1000
+                                     : whole * unit + *millionths % kRatioOne * unit / kRatioOne;
     }
     return parts > 0;
 }
 
-bool TakeGap(std::string_view gap, std::string_view& text, LineMatch& match) {
-    if (gap == "length") return TakeLoggedLength(text, match.length);
+bool TakePlaceholder(std::string_view gap, std::string_view& text, LineMatch& match) {
+    if (gap == "length") return TakeLoggedDuration(text, match.length);
     if (gap == "term") {
         const auto term = TakeDigits(text, 12);
         match.term = static_cast<Term>(term.value_or(0));
@@ -97,7 +97,7 @@ bool BeginsWithPiece(std::string_view text, std::string_view piece, LineMatch& m
         text.remove_prefix(letters.size());
         piece.remove_prefix(letters.size() + 1);
         const std::string_view gap = piece.substr(0, piece.find('}'));
-        if (!TakeGap(gap, text, match)) return false;
+        if (!TakePlaceholder(gap, text, match)) return false;
         piece.remove_prefix(gap.size() + 1);
     }
 }
@@ -156,9 +156,9 @@ std::string_view KeyOf(const LinePattern& row) {
     return key;
 }
 
-Patterns::Patterns() : by_hash_(std::size_t{1} << kHashBits) {
+PatternMatcher::PatternMatcher() : by_hash_(std::size_t{1} << kHashBits) {
     constexpr std::size_t kShortestKey = kGramSize + kGramStride - 1;
-    for (const System* const system : kSystems) {
+    for (const LogFormat* const system : kLogFormats) {
         for (const LinePattern& row : system->lines) {
             const std::string_view key = KeyOf(row);
             RAFT_CHECK(key.size() >= kShortestKey);
@@ -172,7 +172,7 @@ Patterns::Patterns() : by_hash_(std::size_t{1} << kHashBits) {
     }
 }
 
-void Patterns::Match(std::string_view line, std::vector<LineMatch>& matches) const {
+void PatternMatcher::Match(std::string_view line, std::vector<LineMatch>& matches) const {
     matches.clear();
     int tries = 100;  // Avoids quadratic time on a line that consists of keys.
     const std::uint16_t* const by_hash = by_hash_.data();
@@ -191,4 +191,4 @@ void Patterns::Match(std::string_view line, std::vector<LineMatch>& matches) con
     }
 }
 
-}  // namespace raft::recording
+}  // namespace raft::logs

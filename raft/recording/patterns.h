@@ -7,12 +7,12 @@
 
 #include "raft/recording/system.h"
 
-namespace raft::recording {
+namespace raft::logs {
 
 // A matching pattern and the values of its placeholders. The views point into the line; absent
 // values are empty or 0.
 struct LineMatch {
-    const System* system = nullptr;
+    const LogFormat* system = nullptr;
     const LinePattern* row = nullptr;
     std::string_view self{};
     std::string_view peer{};
@@ -26,9 +26,9 @@ struct LineMatch {
 [[nodiscard]] std::string_view KeyOf(const LinePattern& row);
 
 // A hash index over the keys of all patterns in `kLogFormats`.
-class Patterns {
+class PatternMatcher {
   public:
-    Patterns();
+    PatternMatcher();
 
     // Replaces `matches` with the patterns that match `line`, in table order. All matches belong to
     // one system.
@@ -38,7 +38,7 @@ class Patterns {
     // Eight bytes of a key, starting at `offset`. Each key has four at consecutive offsets, so
     // probing every fourth position of a line hits one of them.
     struct Gram {
-        const System* system = nullptr;
+        const LogFormat* system = nullptr;
         const LinePattern* row = nullptr;
         std::string_view key{};
         std::size_t offset = 0;
@@ -49,4 +49,4 @@ class Patterns {
     std::vector<Gram> grams_{1};
 };
 
-}  // namespace raft::recording
+}  // namespace raft::logs

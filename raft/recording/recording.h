@@ -14,62 +14,62 @@
 #include "raft/types.h"
 #include "raft/words/words.h"
 
-namespace raft::recording {
+namespace raft::logs {
 
 // What a log line reports about the server that wrote it. `peer`, `term` and `length` refer to the
 // fields of `LogEvent`. `IsAboutElection` depends on the order.
-enum class Says : std::uint8_t {
+enum class LogEventKind : std::uint8_t {
     // Process lifecycle.
     kStarts,
-    kStops,     // It shuts down gracefully.
-    kFounds,    // It starts without any persistent state.
-    kStalled,   // It has just been paused for `length`.
-    kSlowDisk,  // A disk write took `length`.
+    kStops,       // It shuts down gracefully.
+    kBootstraps,  // It starts without any persistent state.
+    kStalled,     // It has just been paused for `length`.
+    kSlowDisk,    // A disk write took `length`.
     // Role and term.
-    kTimesOut,     // Its election timeout expired.
-    kToldToStand,  // By `peer` (leadership transfer), or by an operator.
-    kAsksPreVote,  // It starts a pre-vote; its term is unchanged.
-    kStands,       // It becomes a candidate in `term`.
-    kWins,         // It becomes the leader of `term`.
+    kTimesOut,        // Its election timeout expired.
+    kToldToCampaign,  // By `peer` (leadership transfer), or by an operator.
+    kAsksPreVote,     // It starts a pre-vote; its term is unchanged.
+    kCampaigns,       // It becomes a candidate in `term`.
+    kWins,            // It becomes the leader of `term`.
     kFollows,
-    kNoQuorum,            // It steps down because it has not heard from a majority.
-    kHandsOver,           // To `peer`.
-    kHandsOverToCompact,  // It transfers leadership in order to write a snapshot.
-    kHigherTerm,          // It saw the higher `term` in a message from `peer`.
-    kIsAhead,             // It rejects `peer`, whose term is below its own `term`.
-    kSeesLeader,          // It learns that `peer` leads `term`.
-    kLostLeader,          // `peer` was its leader, in `term` if the line proves that.
+    kNoQuorum,             // It steps down because it has not heard from a majority.
+    kTransfersLeadership,  // To `peer`.
+    kTransfersToCompact,   // It transfers leadership in order to write a snapshot.
+    kHigherTerm,           // It saw the higher `term` in a message from `peer`.
+    kRejectsStaleTerm,     // It rejects `peer`, whose term is below its own `term`.
+    kSeesLeader,           // It learns that `peer` leads `term`.
+    kLostLeader,           // `peer` was its leader, in `term` if the line proves that.
     // Votes.
     kVotes,  // It grants its vote in `term` to `peer`.
-    kRefusesVote,
+    kRejectsVote,
     kKeepsLeader,  // It ignores the candidate `peer`, since it still hears a leader (§4.2.3).
     kCountsVote,   // It receives the vote of `peer`.
     // Connectivity and membership.
-    kReaches,  // It has contact with `peer`.
-    kRefused,  // Nothing listens at `peer`'s address.
-    kClosed,   // `peer` has closed a connection.
-    kUnheard,  // `peer` has not answered for `length`.
-    kTrouble,  // In pattern tables only: one of the three above, per the error text.
-    kAdds,     // `peer` is added to the configuration.
-    kRemoves,  // `peer` is removed from the configuration.
+    kReaches,            // It has contact with `peer`.
+    kConnectionRefused,  // Nothing listens at `peer`'s address.
+    kConnectionClosed,   // `peer` has closed a connection.
+    kUnresponsive,       // `peer` has not answered for `length`.
+    kConnectionError,    // In pattern tables only: one of the three above, per the error text.
+    kAdds,               // `peer` is added to the configuration.
+    kRemoves,            // `peer` is removed from the configuration.
     kSendsSnapshot,
     kInstallsSnapshot,
     // Only in the JSONL format.
     kChangesLog,
     kCommits,
     // Metadata, which is consumed while the trace is built.
-    kNames,      // Names the writer, or names `peer` as a member, possibly with an alias.
-    kAlias,      // Gives two names of one server.
-    kTimeoutIs,  // The election timeout is `length`.
+    kNamesServer,     // Names the writer, or names `peer` as a member, possibly with an alias.
+    kAlias,           // Gives two names of one server.
+    kReportsTimeout,  // The election timeout is `length`.
 };
 
-[[nodiscard]] constexpr bool IsAboutElection(Says says) {
-    return says >= Says::kTimesOut && says <= Says::kCountsVote;
+[[nodiscard]] constexpr bool IsAboutElection(LogEventKind event_kind) {
+    return event_kind >= LogEventKind::kTimesOut && event_kind <= LogEventKind::kCountsVote;
 }
 
 // One fact extracted from a log line. A line can yield several. Numeric fields are 0 if the line
 // does not give them.
-struct Remark {
+struct LogEvent {
     Micros at = 0;       // Unix time (UTC). In the JSONL format the epoch is arbitrary.
     Micros repeats = 0;  // For how long before `at` the same line was being repeated.
     Micros length = 0;   // A duration whose meaning depends on the kind.
@@ -80,56 +80,55 @@ struct Remark {
     std::uint32_t file = 0;  // Index into `ClusterTrace::files`.
     NodeId server{};         // The writer, or `kNobody` if a shared file does not identify it.
     NodeId peer{};
-    Says says = Says::kStarts;
+    LogEventKind event_kind = LogEventKind::kStarts;
     bool whole_seconds = false;  // The true time may be up to a second after `at`.
 
     template <class... Kinds>
     [[nodiscard]] bool Is(Kinds... kinds) const {
-        return ((says == kinds) || ...);
+        return ((event_kind == kinds) || ...);
     }
 };
 
 // The offset of a server's clock from that of `ClusterTrace::reference`.
-struct Clock {
+struct ClockOffset {
     enum class Basis : std::uint8_t {
         kUnknown,    // No related lines determine it.
         kEstimated,  // Estimated from lines that are usually nearly simultaneous.
         kProved,     // Bounded by messages in both directions.
     };
     Basis basis = Basis::kUnknown;
-    Micros ahead = 0;  // Already subtracted from the server's timestamps.
-    Micros doubt = 0;  // In either direction.
+    Micros ahead = 0;        // Already subtracted from the server's timestamps.
+    Micros uncertainty = 0;  // In either direction.
 };
 
 // A server that appears in the logs.
-struct RecordedServer {
+struct TraceServer {
     std::string name{};
     std::vector<std::string> other_names{};  // Ids and addresses.
     std::vector<std::uint32_t> files{};      // Empty if only other servers' logs mention it.
     bool shares_file = false;                // Some of its lines cannot be told from another's.
-    Clock clock{};
+    ClockOffset clock{};
 };
 
-struct System;
+struct LogFormat;
 
 // The events of one Raft group, on a common timeline.
-struct Recording {
-    const System* system = nullptr;
+struct ClusterTrace {
+    const LogFormat* system = nullptr;
     std::string product{};  // "Vault"
     std::string group{};    // If servers run several groups: "queue 'q' in vhost '/'".
     std::vector<std::string> files{};
-    std::vector<RecordedServer> servers{};  // Element 0 is NodeId{1}.
-    std::vector<Remark> remarks{};          // Sorted by time on the reference clock.
-    NodeId reference{};                     // The server whose clock is used, if any.
-    Micros zone = 0;                        // UTC offset of the logs' time zone.
-    bool stamped = true;  // If false, times are synthetic and only reflect line and term order.
+    std::vector<TraceServer> servers{};  // Element 0 is NodeId{1}.
+    std::vector<LogEvent> log_events{};  // Sorted by time on the reference clock.
+    NodeId reference{};                  // The server whose clock is used, if any.
+    Micros zone = 0;                     // UTC offset of the logs' time zone.
+    bool has_timestamps =
+        true;  // If false, times are synthetic and only reflect line and term order.
     Micros election_timeout = 0;
     bool timeout_logged = false;  // If false, `election_timeout` is the product's default.
 
     // REQUIRES: `id` is a server of this trace, not `kNobody`.
-    [[nodiscard]] const RecordedServer& operator[](NodeId id) const {
-        return servers[Number(id) - 1];
-    }
+    [[nodiscard]] const TraceServer& operator[](NodeId id) const { return servers[Number(id) - 1]; }
     [[nodiscard]] bool HasLog(NodeId id) const { return !(*this)[id].files.empty(); }
     [[nodiscard]] std::vector<NodeId> ids() const {
         std::vector<NodeId> all;
@@ -141,4 +140,4 @@ struct Recording {
 // Stands for no server or an unknown one.
 inline constexpr NodeId kNobody{};
 
-}  // namespace raft::recording
+}  // namespace raft::logs

@@ -7,7 +7,7 @@
 
 #include "raft/recording/recording.h"
 
-namespace raft::recording {
+namespace raft::logs {
 
 // Maps log lines to a kind of event. A pattern consists of pieces separated by |, which may occur
 // in the line in any order. A piece that starts with ? is optional. The first piece is the search
@@ -21,7 +21,7 @@ namespace raft::recording {
 //
 // A line yields one event per matching kind, from the first matching pattern of that kind.
 struct LinePattern {
-    Says says;
+    LogEventKind event_kind;
     std::string_view pattern;
 };
 
@@ -33,29 +33,30 @@ struct Product {
 };
 
 // The patterns and the protocol characteristics of one Raft implementation.
-struct System {
+struct LogFormat {
     std::span<const Product> products{};  // The last one is the fallback.
     std::span<const LinePattern> lines{};
     // A running leader logs something within this percentage of an election timeout after losing
     // its majority. 0 if it may never notice.
-    int notices_within = 0;
+    int notice_delay_percent = 0;
     // Whether servers ignore candidates while they hear a leader (§4.2.3).
-    bool keeps_leader = true;
+    bool sticky_leader = true;
     // Post-processes one server's events, adding or correcting what their order implies. May be
     // null.
-    void (*read_between_lines)(std::vector<Remark>& remarks, Micros election_timeout) = nullptr;
+    void (*infer_events)(std::vector<LogEvent>& log_events, Micros election_timeout) = nullptr;
     // Returns the Raft group that a line concerns, or "" for all. Null if there is only one group.
     std::string_view (*group_of)(std::string_view line) = nullptr;
 };
 
-extern const System kEtcd;
-extern const System kHashiCorp;
-extern const System kOvsdb;
-extern const System kMongoDb;
-extern const System kRabbitMq;
-inline constexpr const System* kSystems[] = {&kEtcd, &kHashiCorp, &kOvsdb, &kMongoDb, &kRabbitMq};
+extern const LogFormat kEtcd;
+extern const LogFormat kHashiCorp;
+extern const LogFormat kOvsdb;
+extern const LogFormat kMongoDb;
+extern const LogFormat kRabbitMq;
+inline constexpr const LogFormat* kLogFormats[] = {&kEtcd, &kHashiCorp, &kOvsdb, &kMongoDb,
+                                                   &kRabbitMq};
 
 // The format read by `JsonlReader`. It has no patterns.
-extern const System kOwnForm;
+extern const LogFormat kJsonlFormat;
 
-}  // namespace raft::recording
+}  // namespace raft::logs

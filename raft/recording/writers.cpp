@@ -8,7 +8,7 @@
 #include "raft/recording/system.h"
 #include "raft/sim/cluster/options.h"
 
-namespace raft::recording {
+namespace raft::logs {
 
 namespace {
 
@@ -29,27 +29,30 @@ std::string WithoutDomain(const std::string& host) {
 }
 
 // Returns whether the peer is certainly a member. A connection error may concern any client.
-bool NamesMember(const Remark& remark) {
-    return !remark.Is(Says::kRefused, Says::kClosed, Says::kUnheard) || remark.length > 0;
+bool NamesMember(const LogEvent& log_event) {
+    return !log_event.Is(LogEventKind::kConnectionRefused, LogEventKind::kConnectionClosed,
+                         LogEventKind::kUnresponsive) ||
+           log_event.length > 0;
 }
 
-class Writers {
+class ServerIdentifier {
   public:
-    Writers(std::vector<Passage> passages, const LoggedNames& names, Recording& recording)
-        : passages_(std::move(passages)),
+    ServerIdentifier(std::vector<LogSegment> segments, const LoggedNames& names,
+                     ClusterTrace& trace)
+        : segments_(std::move(segments)),
           names_(names),
-          recording_(recording),
-          same_as_(names.texts.size() + passages_.size()) {
+          trace_(trace),
+          same_as_(names.texts.size() + segments_.size()) {
         std::iota(same_as_.begin(), same_as_.end(), NameId{0});
     }
 
-    std::vector<std::vector<Remark>> Find() {
+    std::vector<std::vector<LogEvent>> Find() {
         JoinAliases();
-        for (Passage& passage : passages_) SignByOwnLines(passage);
-        for (Passage& passage : passages_) SignByWins(passage);
-        for (std::size_t i = 0; i < passages_.size(); ++i) SignByWhatIsLeft(i);
+        for (LogSegment& segment : segments_) AttributeBySelfNames(segment);
+        for (LogSegment& segment : segments_) AttributeByWins(segment);
+        for (std::size_t i = 0; i < segments_.size(); ++i) AttributeByElimination(i);
         MakeServers();
-        return RemarksByServer();
+        return LogEventsByServer();
     }
 
   private:
@@ -66,90 +69,97 @@ class Writers {
             if (IsAddress(names_.texts[one])) std::swap(one, other);
             if (IsAddress(names_.texts[other])) same_as_[other] = one;
         }
-        for (Passage& passage : passages_) {
-            for (NamedRemark& named : passage.remarks) {
+        for (LogSegment& segment : segments_) {
+            for (NamedLogEvent& named : segment.log_events) {
                 named.self = Root(named.self);
                 named.peer = Root(named.peer);
-                const Remark& remark = named.remark;
-                if (named.peer != 0 && NamesMember(remark)) members_.try_emplace(named.peer);
-                if (remark.Is(Says::kSeesLeader, Says::kLostLeader) && remark.term != 0) {
-                    leaders_[remark.term] = named.peer;
+                const LogEvent& log_event = named.log_event;
+                if (named.peer != 0 && NamesMember(log_event)) members_.try_emplace(named.peer);
+                if (log_event.Is(LogEventKind::kSeesLeader, LogEventKind::kLostLeader) &&
+                    log_event.term != 0) {
+                    leaders_[log_event.term] = named.peer;
                 }
             }
         }
     }
 
-    void Sign(Passage& passage, NameId writer) {
-        for (NamedRemark& named : passage.remarks) named.self = writer;
+    void AttributeTo(LogSegment& segment, NameId writer) {
+        for (NamedLogEvent& named : segment.log_events) named.self = writer;
         members_[writer].writes = true;
     }
 
     // In a file shared by several servers, an anonymous line is attributed from its context.
-    void SignByOwnLines(Passage& passage) {
+    void AttributeBySelfNames(LogSegment& segment) {
         std::set<NameId> selves;
-        for (const NamedRemark& named : passage.remarks) selves.insert(named.self);
+        for (const NamedLogEvent& named : segment.log_events) selves.insert(named.self);
         const bool all_named = selves.erase(0) == 0;
-        if (selves.size() == 1) return Sign(passage, *selves.begin());
+        if (selves.size() == 1) return AttributeTo(segment, *selves.begin());
         for (const NameId self : selves) {
             members_[self].writes = true;
             members_[self].server.shares_file |= !all_named;
         }
-        auto& all = passage.remarks;
+        auto& all = segment.log_events;
         for (std::size_t i = 0; i < all.size() && !selves.empty(); ++i) {
-            NamedRemark& named = all[i];
+            NamedLogEvent& named = all[i];
             if (named.self != 0) continue;
             if (selves.size() == 2 && selves.contains(named.peer)) {
                 named.self = *selves.begin() + *selves.rbegin() - named.peer;
-            } else if (named.remark.Is(Says::kWins) && leaders_.contains(named.remark.term)) {
-                named.self = leaders_[named.remark.term];
-            } else if (i + 1 < all.size() && LeadsInto(named.remark, all[i + 1].remark)) {
+            } else if (named.log_event.Is(LogEventKind::kWins) &&
+                       leaders_.contains(named.log_event.term)) {
+                named.self = leaders_[named.log_event.term];
+            } else if (i + 1 < all.size() && LeadsInto(named.log_event, all[i + 1].log_event)) {
                 named.self = all[i + 1].self;
             }
         }
     }
 
-    static bool LeadsInto(const Remark& one, const Remark& next) {
-        using enum Says;
+    static bool LeadsInto(const LogEvent& one, const LogEvent& next) {
+        using enum LogEventKind;
         if (next.at - one.at > 50 * kMillisecond) return false;
-        return (one.Is(kTimesOut) && next.Is(kAsksPreVote)) || (one.Is(kWins) && next.Is(kNames)) ||
+        return (one.Is(kTimesOut) && next.Is(kAsksPreVote)) ||
+               (one.Is(kWins) && next.Is(kNamesServer)) ||
                (one.Is(kNoQuorum, kHigherTerm) && next.Is(kFollows));
     }
 
-    static bool IsSigned(const Passage& passage) {
-        return std::ranges::any_of(passage.remarks, [](const auto& one) { return one.self != 0; });
+    static bool IsAttributed(const LogSegment& segment) {
+        return std::ranges::any_of(segment.log_events,
+                                   [](const auto& one) { return one.self != 0; });
     }
 
     // Attributes a segment that wins a term to the server that others name as that term's leader.
-    void SignByWins(Passage& passage) {
-        if (IsSigned(passage)) return;
-        for (const NamedRemark& named : passage.remarks) {
-            if (!named.remark.Is(Says::kWins) || !leaders_.contains(named.remark.term)) continue;
-            return Sign(passage, leaders_[named.remark.term]);
+    void AttributeByWins(LogSegment& segment) {
+        if (IsAttributed(segment)) return;
+        for (const NamedLogEvent& named : segment.log_events) {
+            if (!named.log_event.Is(LogEventKind::kWins) ||
+                !leaders_.contains(named.log_event.term))
+                continue;
+            return AttributeTo(segment, leaders_[named.log_event.term]);
         }
     }
 
     // "db.log" of "db.log.2.gz".
-    [[nodiscard]] std::string_view BeforeRotation(const Passage& passage) const {
-        const std::string_view file = recording_.files[passage.file];
+    [[nodiscard]] std::string_view BeforeRotation(const LogSegment& segment) const {
+        const std::string_view file = trace_.files[segment.file];
         return file.substr(0, file.rfind(".log"));
     }
 
     // Attributes a segment to the writer of another rotation of the same log, or to the only server
     // that it does not mention. Failing that, if it takes part in elections, it is a new server.
-    void SignByWhatIsLeft(std::size_t place) {
-        Passage& passage = passages_[place];
-        if (IsSigned(passage)) return;
+    void AttributeByElimination(std::size_t position) {
+        LogSegment& segment = segments_[position];
+        if (IsAttributed(segment)) return;
         std::set<NameId> peers;
         bool elects = false;
-        for (const NamedRemark& named : passage.remarks) {
-            if (!named.remark.Is(Says::kNames, Says::kAdds)) peers.insert(named.peer);
-            elects |= IsAboutElection(named.remark.says);
+        for (const NamedLogEvent& named : segment.log_events) {
+            if (!named.log_event.Is(LogEventKind::kNamesServer, LogEventKind::kAdds))
+                peers.insert(named.peer);
+            elects |= IsAboutElection(named.log_event.event_kind);
         }
-        for (const Passage& other : passages_) {
-            if (other.host != passage.host || BeforeRotation(other) != BeforeRotation(passage))
+        for (const LogSegment& other : segments_) {
+            if (other.host != segment.host || BeforeRotation(other) != BeforeRotation(segment))
                 continue;
-            const NameId writer = other.remarks.back().self;
-            if (writer != 0 && !peers.contains(writer)) return Sign(passage, writer);
+            const NameId writer = other.log_events.back().self;
+            if (writer != 0 && !peers.contains(writer)) return AttributeTo(segment, writer);
         }
         if (!elects) return;
         std::vector<NameId> left;
@@ -157,26 +167,26 @@ class Writers {
             if (!member.writes && !peers.contains(name)) left.push_back(name);
         }
         const bool found = left.size() == 1 && members_.size() >= 3;
-        Sign(passage, found ? left[0] : static_cast<NameId>(names_.texts.size() + place));
+        AttributeTo(segment, found ? left[0] : static_cast<NameId>(names_.texts.size() + position));
     }
 
     struct Member {
         bool writes = false;
-        RecordedServer server{};
+        TraceServer server{};
         std::vector<std::string> choices{};  // Candidate display names, best first.
         NodeId id{};
     };
 
     void GatherOwnNames() {
-        for (const Passage& passage : passages_) {
-            for (const NamedRemark& named : passage.remarks) {
+        for (const LogSegment& segment : segments_) {
+            for (const NamedLogEvent& named : segment.log_events) {
                 if (named.self == 0) continue;
                 Member& member = members_[named.self];
                 if (named.label != 0) member.choices.assign(1, names_.texts[named.label]);
-                if (std::ranges::count(member.server.files, passage.file) > 0) continue;
-                member.server.files.push_back(passage.file);
-                if (passage.host != 0)
-                    member.choices.push_back(WithoutDomain(names_.texts[passage.host]));
+                if (std::ranges::count(member.server.files, segment.file) > 0) continue;
+                member.server.files.push_back(segment.file);
+                if (segment.host != 0)
+                    member.choices.push_back(WithoutDomain(names_.texts[segment.host]));
             }
         }
         for (NameId name = 1; name < names_.texts.size(); ++name) {
@@ -206,7 +216,7 @@ class Writers {
         for (const std::string& name : member.server.other_names) member.choices.push_back(name);
         for (const std::uint32_t file : member.server.files) {
             member.choices.push_back(
-                recording_.files[file].substr(0, recording_.files[file].rfind(".log")));
+                trace_.files[file].substr(0, trace_.files[file].rfind(".log")));
         }
     }
 
@@ -230,37 +240,37 @@ class Writers {
             std::erase(member->server.other_names, member->server.name);
         }
         std::ranges::stable_sort(all, {}, [](const Member* member) {
-            const RecordedServer& server = member->server;
+            const TraceServer& server = member->server;
             return std::tuple(server.files.empty() ? ~0U : server.files[0], server.name.size(),
                               server.name);
         });
         for (Member* member : all) {
-            recording_.servers.push_back(member->server);
-            member->id = NodeId{static_cast<std::uint32_t>(recording_.servers.size())};
+            trace_.servers.push_back(member->server);
+            member->id = NodeId{static_cast<std::uint32_t>(trace_.servers.size())};
         }
     }
 
-    std::vector<std::vector<Remark>> RemarksByServer() {
+    std::vector<std::vector<LogEvent>> LogEventsByServer() {
         const auto id = [&](NameId name) {
             return members_.contains(name) ? members_[name].id : kNobody;
         };
-        std::vector<std::vector<Remark>> by_server(recording_.servers.size() + 1);
-        for (Passage& passage : passages_) {
-            for (NamedRemark& named : passage.remarks) {
-                Remark& remark = named.remark;
-                remark.server = id(named.self);
-                remark.peer = id(named.peer);
-                if (!remark.Is(Says::kNames))
-                    by_server[Number(remark.server)].push_back(std::move(remark));
+        std::vector<std::vector<LogEvent>> by_server(trace_.servers.size() + 1);
+        for (LogSegment& segment : segments_) {
+            for (NamedLogEvent& named : segment.log_events) {
+                LogEvent& log_event = named.log_event;
+                log_event.server = id(named.self);
+                log_event.peer = id(named.peer);
+                if (!log_event.Is(LogEventKind::kNamesServer))
+                    by_server[Number(log_event.server)].push_back(std::move(log_event));
             }
-            passage.remarks.clear();
+            segment.log_events.clear();
         }
         return by_server;
     }
 
-    std::vector<Passage> passages_;
+    std::vector<LogSegment> segments_;
     const LoggedNames& names_;
-    Recording& recording_;
+    ClusterTrace& trace_;
     // Union-find parents: all names, then one placeholder per segment.
     std::vector<NameId> same_as_;
     std::map<NameId, Member> members_{};
@@ -269,9 +279,9 @@ class Writers {
 
 }  // namespace
 
-std::vector<std::vector<Remark>> FindWriters(std::vector<Passage> passages,
-                                             const LoggedNames& names, Recording& recording) {
-    return Writers(std::move(passages), names, recording).Find();
+std::vector<std::vector<LogEvent>> IdentifyServers(std::vector<LogSegment> segments,
+                                                   const LoggedNames& names, ClusterTrace& trace) {
+    return ServerIdentifier(std::move(segments), names, trace).Find();
 }
 
-}  // namespace raft::recording
+}  // namespace raft::logs

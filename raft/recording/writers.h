@@ -12,7 +12,7 @@
 
 #include "raft/recording/recording.h"
 
-namespace raft::recording {
+namespace raft::logs {
 
 // An index into `LoggedNames::texts`; 0 means no name.
 using NameId = std::uint32_t;
@@ -25,8 +25,8 @@ struct LoggedNames {
 };
 
 // A log event whose servers are still given by name.
-struct NamedRemark {
-    Remark remark{};
+struct NamedLogEvent {
+    LogEvent log_event{};
     NameId self = 0;
     NameId peer = 0;
     NameId label = 0;  // The writer's human-readable name.
@@ -34,21 +34,21 @@ struct NamedRemark {
 };
 
 // A run of events from one system in one file, usually all written by one server.
-struct Passage {
-    const System* system = nullptr;
+struct LogSegment {
+    const LogFormat* system = nullptr;
     std::uint32_t file = 0;
     NameId host = 0;     // From the log collector's prefix.
     NameId program = 0;  // From the log collector's prefix.
-    bool stamped = false;
+    bool has_timestamps = false;
     Micros zone = 0;  // UTC offset.
-    std::deque<NamedRemark> remarks{};
+    std::deque<NamedLogEvent> log_events{};
 };
 
 // Fills in the servers of the trace, whose system and files must already be set. Returns the events
 // indexed by server number, each on its writer's clock. Element 0 holds the events whose writer is
 // unknown.
-[[nodiscard]] std::vector<std::vector<Remark>> FindWriters(std::vector<Passage> passages,
-                                                           const LoggedNames& names,
-                                                           Recording& recording);
+[[nodiscard]] std::vector<std::vector<LogEvent>> IdentifyServers(std::vector<LogSegment> segments,
+                                                                 const LoggedNames& names,
+                                                                 ClusterTrace& trace);
 
-}  // namespace raft::recording
+}  // namespace raft::logs

@@ -19,6 +19,6 @@ struct WordFile {
 
 // Supplies the .mo contents of a catalog that is not embedded, replacing any earlier contents. The
 // web app calls this after downloading the file.
-void BringWords(std::string_view code, std::string file);
+void LoadTranslationCatalog(std::string_view code, std::string file);
 
 }  // namespace raft

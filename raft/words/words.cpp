@@ -79,8 +79,8 @@ unsigned char First(std::string_view text) {
 }
 
 // The first byte of the last character.
-unsigned char LastFirst(std::string_view text) {
-    while (text.size() > 1 && !BeginsCharacter(text.back())) text.remove_suffix(1);
+unsigned char LastLeadByte(std::string_view text) {
+    while (text.size() > 1 && !IsUtf8LeadByte(text.back())) text.remove_suffix(1);
     return text.empty() ? 0 : static_cast<unsigned char>(text.back());
 }
 
@@ -90,8 +90,8 @@ std::string Excerpt(std::string_view text) {
     if (text.size() <= 2 * kEachMost) return std::string(text);
     std::size_t begin = kEachMost;
     std::size_t end = text.size() - kEachMost;
-    while (begin > 0 && !BeginsCharacter(text[begin])) --begin;
-    while (end < text.size() && !BeginsCharacter(text[end])) ++end;
+    while (begin > 0 && !IsUtf8LeadByte(text[begin])) --begin;
+    while (end < text.size() && !IsUtf8LeadByte(text[end])) ++end;
     return std::string(text.substr(0, begin)) + "…" + std::string(text.substr(end));
 }
 
@@ -113,20 +113,21 @@ std::optional<Language> LanguageOf(std::string_view code) {
     return static_cast<Language>(found - all.begin());
 }
 
-static std::map<std::string, std::string, std::less<>>& LateWords() {
+static std::map<std::string, std::string, std::less<>>& LoadedCatalogs() {
     static std::map<std::string, std::string, std::less<>> files;
     return files;
 }
 
-void BringWords(std::string_view code, std::string file) {
-    LateWords()[std::string(code)] = std::move(file);
+void LoadTranslationCatalog(std::string_view code, std::string file) {
+    LoadedCatalogs()[std::string(code)] = std::move(file);
 }
 
-const char* Words::In(Language language) const {
+const char* MsgId::In(Language language) const {
     if (language == Language::kEnglish || empty()) return english_;
     const WordFile& file = WordFiles()[static_cast<std::size_t>(language) - 1];
-    const std::string_view bytes =
-        file.bytes.empty() ? std::string_view(LateWords()[std::string(file.code)]) : file.bytes;
+    const std::string_view bytes = file.bytes.empty()
+                                       ? std::string_view(LoadedCatalogs()[std::string(file.code)])
+                                       : file.bytes;
     const char* const found = bytes.empty() ? nullptr : Find(bytes, context_, english_);
     return found == nullptr ? english_ : found;
 }
@@ -134,84 +135,87 @@ const char* Words::In(Language language) const {
 // ---- LocalizedText ----
 
 // Defined out of line because `FormatArg` and `LocalizedText` contain each other.
-Phrase::Phrase() = default;
+LocalizedText::LocalizedText() = default;
 
-Phrase::Phrase(const Words& words) : words_(words) {}
+LocalizedText::LocalizedText(const MsgId& words) : id_(words) {}
 
-Phrase::Phrase(const Words& words, Gaps gaps) : words_(words), gaps_(gaps) {}
+LocalizedText::LocalizedText(const MsgId& words, FormatArgs args) : id_(words), args_(args) {}
 
-Phrase::Phrase(std::string written) : written_{std::move(written)} {}
+LocalizedText::LocalizedText(std::string written) : literals_{std::move(written)} {}
 
-void Phrase::Write(Language language, std::string text) {
-    const auto place = static_cast<std::size_t>(language);
-    if (text.empty() && written_.size() <= place) return;
-    if (written_.size() <= place) written_.resize(place + 1);
-    written_[place] = std::move(text);
+void LocalizedText::Write(Language language, std::string text) {
+    const auto position = static_cast<std::size_t>(language);
+    if (text.empty() && literals_.size() <= position) return;
+    if (literals_.size() <= position) literals_.resize(position + 1);
+    literals_[position] = std::move(text);
 }
 
-const std::string* Phrase::WrittenIn(Language language) const {
-    const auto place = static_cast<std::size_t>(language);
-    const bool there = place < written_.size() && !written_[place].empty();
-    return there ? &written_[place] : nullptr;
+const std::string* LocalizedText::LiteralIn(Language language) const {
+    const auto position = static_cast<std::size_t>(language);
+    const bool there = position < literals_.size() && !literals_[position].empty();
+    return there ? &literals_[position] : nullptr;
 }
 
-std::string Phrase::In(Language language) const {
-    if (const std::string* const own = WrittenIn(language)) return *own;
-    if (!written_.empty()) return written_.front();
-    return FillPattern(words_.In(language), language,
-                       [&](std::string_view name) -> std::optional<std::string> {
-                           for (const Gap& gap : gaps_) {
-                               if (gap.name == name) return gap.text.In(language);
-                           }
-                           return std::nullopt;
-                       });
+std::string LocalizedText::In(Language language) const {
+    if (const std::string* const own = LiteralIn(language)) return *own;
+    if (!literals_.empty()) return literals_.front();
+    return FormatPattern(id_.In(language), language,
+                         [&](std::string_view name) -> std::optional<std::string> {
+                             for (const FormatArg& arg : args_) {
+                                 if (arg.name == name) return arg.text.In(language);
+                             }
+                             return std::nullopt;
+                         });
 }
 
-bool Phrase::operator==(const Phrase& other) const {
-    return words_ == other.words_ && gaps_ == other.gaps_ && written_ == other.written_;
+bool LocalizedText::operator==(const LocalizedText& other) const {
+    return id_ == other.id_ && args_ == other.args_ && literals_ == other.literals_;
 }
 
-Gap::Gap(std::string_view gap, std::string_view same) : name(gap), text(Excerpt(same)) {}
+FormatArg::FormatArg(std::string_view arg, std::string_view same)
+    : name(arg), text(Excerpt(same)) {}
 
 // ---- Helpers for rendered strings ----
 
-void AddSpaced(std::string& text, std::string_view more) {
+void AppendWithCjkSpacing(std::string& text, std::string_view more) {
     if (more.empty()) return;
-    const bool blank_before = text.ends_with(' ');
-    const bool blank_behind = more.front() == ' ';
-    if (blank_before != blank_behind) {
+    const bool space_before = text.ends_with(' ');
+    const bool space_after = more.front() == ' ';
+    if (space_before != space_after) {
         // Drop a space that was next to a placeholder and now separates two Chinese characters.
         const std::string_view left =
-            std::string_view(text).substr(0, text.size() - (blank_before ? 1 : 0));
-        const std::string_view right = more.substr(blank_behind ? 1 : 0);
-        if (IsWide(LastFirst(left)) && IsWide(First(right))) {
-            if (blank_before) text.pop_back();
+            std::string_view(text).substr(0, text.size() - (space_before ? 1 : 0));
+        const std::string_view right = more.substr(space_after ? 1 : 0);
+        if (IsWide(LastLeadByte(left)) && IsWide(First(right))) {
+            if (space_before) text.pop_back();
             text += right;
             return;
         }
-    } else if (!blank_before && !text.empty()) {
+    } else if (!space_before && !text.empty()) {
         const bool touch = (IsLatin(text.back()) && IsIdeograph(First(more))) ||
-                           (IsIdeograph(LastFirst(text)) && IsLatin(more.front()));
+                           (IsIdeograph(LastLeadByte(text)) && IsLatin(more.front()));
         if (touch) text += ' ';
     }
     text += more;
 }
 
-std::string FillPattern(
+std::string FormatPattern(
     std::string_view pattern, Language language,
-    const std::function<std::optional<std::string>(std::string_view name)>& filling,
-    const std::function<std::string(std::string_view text)>& between) {
+    const std::function<std::optional<std::string>(std::string_view name)>& lookup,
+    const std::function<std::string(std::string_view text)>& map_literal) {
     std::string filled;
     const auto add = [&](std::string_view more) {
-        language == Language::kEnglish ? void(filled += more) : AddSpaced(filled, more);
+        language == Language::kEnglish ? void(filled += more) : AppendWithCjkSpacing(filled, more);
     };
-    const auto add_own = [&](std::string_view own) { between ? add(between(own)) : add(own); };
+    const auto add_own = [&](std::string_view own) {
+        map_literal ? add(map_literal(own)) : add(own);
+    };
     while (true) {
         const std::size_t open = pattern.find('{');
         const std::size_t close = pattern.find('}', std::min(open, pattern.size()));
         if (close == std::string_view::npos) break;
         add_own(pattern.substr(0, open));
-        const auto text = filling(pattern.substr(open + 1, close - open - 1));
+        const auto text = lookup(pattern.substr(open + 1, close - open - 1));
         add(text ? std::string_view(*text) : pattern.substr(open, close + 1 - open));
         pattern.remove_prefix(close + 1);
     }
@@ -220,10 +224,10 @@ std::string FillPattern(
 }
 
 // Defined out of line to save compile time in other translation units.
-Phrase::Phrase(const Phrase& other) = default;
-Phrase& Phrase::operator=(const Phrase& other) = default;
-Phrase::Phrase(Phrase&& other) noexcept = default;
-Phrase& Phrase::operator=(Phrase&& other) noexcept = default;
-Phrase::~Phrase() = default;
+LocalizedText::LocalizedText(const LocalizedText& other) = default;
+LocalizedText& LocalizedText::operator=(const LocalizedText& other) = default;
+LocalizedText::LocalizedText(LocalizedText&& other) noexcept = default;
+LocalizedText& LocalizedText::operator=(LocalizedText&& other) noexcept = default;
+LocalizedText::~LocalizedText() = default;
 
 }  // namespace raft

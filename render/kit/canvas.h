@@ -31,7 +31,7 @@ enum class FontKind : std::uint8_t { kRegular, kSemiBold, kMono };
 enum class Align : std::uint8_t { kLeft, kCenter, kRight };
 
 // Returns the fraction of a text's width that lies left of its anchor point.
-[[nodiscard]] constexpr float ShareBefore(Align align) {
+[[nodiscard]] constexpr float AlignFraction(Align align) {
     return align == Align::kLeft ? 0 : align == Align::kCenter ? 0.5F : 1;
 }
 
@@ -72,8 +72,8 @@ class Canvas {
 
     // Everything drawn between these two calls is rotated clockwise about `around` by `turns` (1 is
     // a full circle). Rotations do not nest.
-    virtual void BeginTurn(Vec2 around, float turns) = 0;
-    virtual void EndTurn() = 0;
+    virtual void BeginRotation(Vec2 around, float turns) = 0;
+    virtual void EndRotation() = 0;
 };
 
 }  // namespace render

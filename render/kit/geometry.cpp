@@ -25,15 +25,15 @@ float DistanceToSegment(Vec2 p, Vec2 a, Vec2 b) {
     const float length_squared = along.x * along.x + along.y * along.y;
     if (length_squared <= 0) return Distance(p, a);
     const Vec2 to_p = p - a;
-    const float share = (to_p.x * along.x + to_p.y * along.y) / length_squared;
-    return Distance(p, a + along * Clamp(share, 0.0F, 1.0F));
+    const float fraction = (to_p.x * along.x + to_p.y * along.y) / length_squared;
+    return Distance(p, a + along * Clamp(fraction, 0.0F, 1.0F));
 }
 
 bool SegmentsCross(Vec2 a, Vec2 b, Vec2 c, Vec2 d) {
     return Side(a, b, c) * Side(a, b, d) < 0 && Side(c, d, a) * Side(c, d, b) < 0;
 }
 
-std::optional<std::pair<Vec2, Vec2>> SegmentWithin(Vec2 a, Vec2 b, const Rect& rect) {
+std::optional<std::pair<Vec2, Vec2>> ClipSegment(Vec2 a, Vec2 b, const Rect& rect) {
     // Fractions of the way from a to b.
     float enters = 0;
     float leaves = 1;
@@ -47,7 +47,7 @@ std::optional<std::pair<Vec2, Vec2>> SegmentWithin(Vec2 a, Vec2 b, const Rect& r
         leaves = std::min(leaves, std::max(low / way, high / way));
     }
     if (enters >= leaves) return std::nullopt;
-    return std::pair(Mix(a, b, enters), Mix(a, b, leaves));
+    return std::pair(Lerp(a, b, enters), Lerp(a, b, leaves));
 }
 
 Rect Union(const Rect& a, const Rect& b) {

@@ -69,10 +69,10 @@ struct Color {
 
     bool operator==(const Color&) const = default;
 
-    [[nodiscard]] constexpr Color WithAlpha(float share) const {
+    [[nodiscard]] constexpr Color WithAlpha(float fraction) const {
         // NOLINTNEXTLINE(bugprone-incorrect-roundings): never negative, and lround is not
         // constexpr.
-        return {r, g, b, static_cast<std::uint8_t>(static_cast<float>(a) * share + 0.5F)};
+        return {r, g, b, static_cast<std::uint8_t>(static_cast<float>(a) * fraction + 0.5F)};
     }
 };
 
@@ -81,13 +81,13 @@ struct Color {
 [[nodiscard]] float DistanceToSegment(Vec2 p, Vec2 a, Vec2 b);
 [[nodiscard]] bool SegmentsCross(Vec2 a, Vec2 b, Vec2 c, Vec2 d);
 // Returns the part of the segment ab inside `rect`, or nullopt if there is none.
-[[nodiscard]] std::optional<std::pair<Vec2, Vec2>> SegmentWithin(Vec2 a, Vec2 b, const Rect& rect);
+[[nodiscard]] std::optional<std::pair<Vec2, Vec2>> ClipSegment(Vec2 a, Vec2 b, const Rect& rect);
 // The bounding box of two rectangles, and their (possibly empty) intersection.
 [[nodiscard]] Rect Union(const Rect& a, const Rect& b);
 [[nodiscard]] Rect Intersection(const Rect& a, const Rect& b);
 // Interpolates linearly: `a` at 0, `b` at 1.
-[[nodiscard]] constexpr Vec2 Mix(Vec2 a, Vec2 b, float share) {
-    return a + (b - a) * share;
+[[nodiscard]] constexpr Vec2 Lerp(Vec2 a, Vec2 b, float fraction) {
+    return a + (b - a) * fraction;
 }
 
 }  // namespace render

@@ -74,7 +74,7 @@ float DashPiece(ImDrawList& list, Vec2 from, Vec2 to, const Stroke& stroke, floa
         const float start = std::max(at, 0.0F);
         const float end = std::min(at + stroke.dash, length);
         if (end <= start) continue;
-        list.AddLine(ToImgui(Mix(from, to, start / length)), ToImgui(Mix(from, to, end / length)),
+        list.AddLine(ToImgui(Lerp(from, to, start / length)), ToImgui(Lerp(from, to, end / length)),
                      ToImgui(stroke.color), stroke.width);
     }
     return std::fmod(phase + length, period);
@@ -96,12 +96,12 @@ ImFont* FontOf(const UiFonts& fonts, FontKind kind) {
 }
 
 void ImguiCanvas::Disc(Vec2 center, float radius, Color fill) {
-    OnPaper([&](Canvas& paper) { paper.Disc(center, radius, fill); });
+    DrawToExportCanvas([&](Canvas& paper) { paper.Disc(center, radius, fill); });
     list_.AddCircleFilled(ToImgui(center), radius, ToImgui(fill));
 }
 
 void ImguiCanvas::Arc(Vec2 center, float radius, Turns turns, const Stroke& stroke) {
-    OnPaper([&](Canvas& paper) { paper.Arc(center, radius, turns, stroke); });
+    DrawToExportCanvas([&](Canvas& paper) { paper.Arc(center, radius, turns, stroke); });
     const bool closed = turns.to - turns.from >= 1;
     if (closed && stroke.dash <= 0) {
         list_.AddCircle(ToImgui(center), radius, ToImgui(stroke.color), 0, stroke.width);
@@ -112,7 +112,7 @@ void ImguiCanvas::Arc(Vec2 center, float radius, Turns turns, const Stroke& stro
 }
 
 void ImguiCanvas::Line(Vec2 from, Vec2 to, const Stroke& stroke) {
-    OnPaper([&](Canvas& paper) { paper.Line(from, to, stroke); });
+    DrawToExportCanvas([&](Canvas& paper) { paper.Line(from, to, stroke); });
     if (stroke.dash > 0) {
         DashPiece(list_, from, to, stroke, 0);
     } else {
@@ -121,18 +121,18 @@ void ImguiCanvas::Line(Vec2 from, Vec2 to, const Stroke& stroke) {
 }
 
 void ImguiCanvas::Polyline(std::span<const Vec2> points, const Stroke& stroke) {
-    OnPaper([&](Canvas& paper) { paper.Polyline(points, stroke); });
+    DrawToExportCanvas([&](Canvas& paper) { paper.Polyline(points, stroke); });
     for (const Vec2 point : points) list_.PathLineTo(ToImgui(point));
     StrokePath(stroke, false);
 }
 
 void ImguiCanvas::FillRect(const Rect& rect, float corner_radius, Color fill) {
-    OnPaper([&](Canvas& paper) { paper.FillRect(rect, corner_radius, fill); });
+    DrawToExportCanvas([&](Canvas& paper) { paper.FillRect(rect, corner_radius, fill); });
     list_.AddRectFilled(ToImgui(rect.min), ToImgui(rect.max), ToImgui(fill), corner_radius);
 }
 
 void ImguiCanvas::StrokeRect(const Rect& rect, float corner_radius, const Stroke& stroke) {
-    OnPaper([&](Canvas& paper) { paper.StrokeRect(rect, corner_radius, stroke); });
+    DrawToExportCanvas([&](Canvas& paper) { paper.StrokeRect(rect, corner_radius, stroke); });
     // Half a pixel inwards, as ImGui's own AddRect does, so that thin borders stay crisp.
     const Rect inner = rect.Inset(0.5F);
     list_.PathRect(ToImgui(inner.min), ToImgui(inner.max), corner_radius);
@@ -140,16 +140,16 @@ void ImguiCanvas::StrokeRect(const Rect& rect, float corner_radius, const Stroke
 }
 
 void ImguiCanvas::Polygon(std::span<const Vec2> points, Color fill) {
-    OnPaper([&](Canvas& paper) { paper.Polygon(points, fill); });
+    DrawToExportCanvas([&](Canvas& paper) { paper.Polygon(points, fill); });
     for (const Vec2 point : points) list_.PathLineTo(ToImgui(point));
     list_.PathFillConvex(ToImgui(fill));
 }
 
 void ImguiCanvas::Text(Vec2 at, std::string_view text, const TextStyle& style) {
     if (text.empty()) return;
-    OnPaper([&](Canvas& paper) { paper.Text(at, text, style); });
+    DrawToExportCanvas([&](Canvas& paper) { paper.Text(at, text, style); });
     float x = at.x;
-    if (style.align != Align::kLeft) x -= MeasureText(text, style).x * ShareBefore(style.align);
+    if (style.align != Align::kLeft) x -= MeasureText(text, style).x * AlignFraction(style.align);
     const ImVec2 corner{std::round(x), std::round(at.y - style.size / 2)};
     list_.AddText(FontOf(fonts_, style.font), style.size, corner, ToImgui(style.color), text.data(),
                   text.data() + text.size());
@@ -171,22 +171,22 @@ void ImguiCanvas::PopClip() {
     list_.PopClipRect();
 }
 
-void ImguiCanvas::BeginTurn(Vec2 around, float turns) {
-    OnPaper([&](Canvas& paper) { paper.BeginTurn(around, turns); });
-    turn_around_ = around;
-    turn_ = turns;
-    turn_from_ = list_.VtxBuffer.Size;
+void ImguiCanvas::BeginRotation(Vec2 around, float turns) {
+    DrawToExportCanvas([&](Canvas& paper) { paper.BeginRotation(around, turns); });
+    rotation_center_ = around;
+    rotation_ = turns;
+    first_rotated_vertex_ = list_.VtxBuffer.Size;
 }
 
-void ImguiCanvas::EndTurn() {
-    OnPaper([&](Canvas& paper) { paper.EndTurn(); });
-    const float angle = turn_ * 2 * kPi;
+void ImguiCanvas::EndRotation() {
+    DrawToExportCanvas([&](Canvas& paper) { paper.EndRotation(); });
+    const float angle = rotation_ * 2 * kPi;
     const float sine = std::sin(angle);
     const float cosine = std::cos(angle);
-    for (int i = turn_from_; i < list_.VtxBuffer.Size; ++i) {
+    for (int i = first_rotated_vertex_; i < list_.VtxBuffer.Size; ++i) {
         ImVec2& at = list_.VtxBuffer[i].pos;
-        const Vec2 from = FromImgui(at) - turn_around_;
-        at = ToImgui(turn_around_ +
+        const Vec2 from = FromImgui(at) - rotation_center_;
+        at = ToImgui(rotation_center_ +
                      Vec2{from.x * cosine - from.y * sine, from.x * sine + from.y * cosine});
     }
 }

@@ -34,7 +34,7 @@ class ImguiCanvas final : public Canvas {
     // If `paper` is not null, every shape is also drawn to that export canvas.
     // REQUIRES: `list` belongs to the current frame, and all arguments outlive the canvas.
     ImguiCanvas(ImDrawList& list, const UiFonts& fonts, Canvas* paper = nullptr)
-        : list_(list), fonts_(fonts), paper_(paper) {}
+        : list_(list), fonts_(fonts), export_canvas_(paper) {}
 
     void Disc(Vec2 center, float radius, Color fill) override;
     void Arc(Vec2 center, float radius, Turns turns, const Stroke& stroke) override;
@@ -47,17 +47,18 @@ class ImguiCanvas final : public Canvas {
     [[nodiscard]] Vec2 MeasureText(std::string_view text, const TextStyle& style) override;
     void PushClip(const Rect& rect) override;
     void PopClip() override;
-    void BeginTurn(Vec2 around, float turns) override;
-    void EndTurn() override;
+    void BeginRotation(Vec2 around, float turns) override;
+    void EndRotation() override;
 
   private:
     // Calls `draw` on the export canvas, if any, under the draw list's current clip rectangle.
     template <class Draw>
-    void OnPaper(const Draw& draw) {
-        if (paper_ == nullptr) return;
-        paper_->PushClip({FromList(list_.GetClipRectMin()), FromList(list_.GetClipRectMax())});
-        draw(*paper_);
-        paper_->PopClip();
+    void DrawToExportCanvas(const Draw& draw) {
+        if (export_canvas_ == nullptr) return;
+        export_canvas_->PushClip(
+            {FromList(list_.GetClipRectMin()), FromList(list_.GetClipRectMax())});
+        draw(*export_canvas_);
+        export_canvas_->PopClip();
     }
     static Vec2 FromList(ImVec2 p) { return {p.x, p.y}; }
     // Strokes the draw list's current path, dashed if requested, and clears the path.
@@ -65,11 +66,11 @@ class ImguiCanvas final : public Canvas {
 
     ImDrawList& list_;
     const UiFonts& fonts_;
-    Canvas* paper_ = nullptr;
+    Canvas* export_canvas_ = nullptr;
     std::vector<Vec2> points_{};  // Scratch buffer for dashed paths.
-    Vec2 turn_around_{};
-    float turn_ = 0;
-    int turn_from_ = 0;  // Index into the draw list's vertex buffer.
+    Vec2 rotation_center_{};
+    float rotation_ = 0;
+    int first_rotated_vertex_ = 0;  // Index into the draw list's vertex buffer.
 };
 
 [[nodiscard]] inline ImVec2 ToImgui(Vec2 p) {

@@ -54,8 +54,8 @@ bool HasChinese(std::string_view text) {
     return false;
 }
 
-std::vector<std::string_view> BrokenLines(ImFont* font, float size, std::string_view text,
-                                          float width) {
+std::vector<std::string_view> WrapLines(ImFont* font, float size, std::string_view text,
+                                        float width) {
     std::vector<std::string_view> lines;
     std::size_t begin = 0;
     std::size_t good = 0;  // The last allowed break position in this line.
@@ -99,7 +99,7 @@ std::vector<std::string_view> BrokenLines(ImFont* font, float size, std::string_
 
 namespace {
 
-void DrawFace(Canvas& canvas, const Theme& theme, const Rect& rect, ButtonLook look) {
+void DrawFace(Canvas& canvas, const Theme& theme, const Rect& rect, ButtonStyle look) {
     const bool hovered = ImGui::IsItemHovered() && look.enabled;
     if (look.bare && !hovered && !look.on) return;
     Color fill = hovered ? theme.hovered : theme.raised;
@@ -110,7 +110,7 @@ void DrawFace(Canvas& canvas, const Theme& theme, const Rect& rect, ButtonLook l
     if (!look.bare) canvas.StrokeRect(rect, theme.radius, {border, theme.thin});
 }
 
-Color KitInkOf(const Theme& theme, ButtonLook look) {
+Color KitInkOf(const Theme& theme, ButtonStyle look) {
     if (!look.enabled) return theme.ink_soft.WithAlpha(0.45F);
     if (look.primary) return theme.ink_on_accent;
     return look.on ? theme.accent : theme.ink;
@@ -118,8 +118,8 @@ Color KitInkOf(const Theme& theme, ButtonLook look) {
 
 }  // namespace
 
-FontScope::FontScope(const Kit& kit, FontKind kind, float size) {
-    ImGui::PushFont(FontOf(kit.fonts, kind), size);
+FontScope::FontScope(const UiContext& ui_context, FontKind kind, float size) {
+    ImGui::PushFont(FontOf(ui_context.fonts, kind), size);
 }
 
 FontScope::~FontScope() {
@@ -139,8 +139,8 @@ void EndPanel() {
     ImGui::PopStyleColor();
 }
 
-ImguiCanvas WindowCanvas(const Kit& kit) {
-    return {*ImGui::GetWindowDrawList(), kit.fonts, kit.paper};
+ImguiCanvas WindowCanvas(const UiContext& ui_context) {
+    return {*ImGui::GetWindowDrawList(), ui_context.fonts, ui_context.paper};
 }
 
 // Dear ImGui would wrap Chinese at any character, and "§3.6" or "1.72s" after the dot.
@@ -149,31 +149,32 @@ static bool NeedsOwnBreaks(std::string_view text) {
     return HasChinese(text) || std::ranges::adjacent_find(text, decimal) != text.end();
 }
 
-float WrappedHeight(const Kit& kit, std::string_view text, FontKind font, float size, float width) {
-    ImFont* face = FontOf(kit.fonts, font);
+float WrappedHeight(const UiContext& ui_context, std::string_view text, FontKind font, float size,
+                    float width) {
+    ImFont* face = FontOf(ui_context.fonts, font);
     if (NeedsOwnBreaks(text)) {
-        return static_cast<float>(BrokenLines(face, size, text, width).size()) * size;
+        return static_cast<float>(WrapLines(face, size, text, width).size()) * size;
     }
     return face->CalcTextSizeA(size, FLT_MAX, width, text.data(), text.data() + text.size()).y;
 }
 
-void WrappedText(const Kit& kit, Vec2 corner, std::string_view text, FontKind font, float size,
-                 Color color, float width) {
-    ImFont* face = FontOf(kit.fonts, font);
+void DrawWrappedText(const UiContext& ui_context, Vec2 corner, std::string_view text, FontKind font,
+                     float size, Color color, float width) {
+    ImFont* face = FontOf(ui_context.fonts, font);
     ImVec2 at{std::round(corner.x), std::round(corner.y)};
-    if (!NeedsOwnBreaks(text) && kit.paper == nullptr) {
+    if (!NeedsOwnBreaks(text) && ui_context.paper == nullptr) {
         return ImGui::GetWindowDrawList()->AddText(face, size, at, ToImgui(color), text.data(),
                                                    text.data() + text.size(), width);
     }
-    ImguiCanvas canvas = WindowCanvas(kit);
-    for (const std::string_view line : BrokenLines(face, size, text, width)) {
+    ImguiCanvas canvas = WindowCanvas(ui_context);
+    for (const std::string_view line : WrapLines(face, size, text, width)) {
         // Round down, as Dear ImGui does for its own lines.
         canvas.Text({at.x, std::floor(at.y) + size / 2}, line, {color, size, font});
         at.y += size;
     }
 }
 
-std::string Shortened(Canvas& canvas, std::string_view text, const TextStyle& style, float width) {
+std::string Ellipsize(Canvas& canvas, std::string_view text, const TextStyle& style, float width) {
     if (canvas.MeasureText(text, style).x <= width) return std::string(text);
     constexpr std::string_view kDots = "...";
     const float room = width - canvas.MeasureText(kDots, style).x;
@@ -186,24 +187,25 @@ std::string Shortened(Canvas& canvas, std::string_view text, const TextStyle& st
     return std::string(text.substr(0, keep)).append(kDots);
 }
 
-void TextWithin(Canvas& canvas, Vec2 at, std::string_view text, const TextStyle& style,
-                float width) {
-    canvas.Text(at, Shortened(canvas, text, style, width), style);
+void DrawEllipsized(Canvas& canvas, Vec2 at, std::string_view text, const TextStyle& style,
+                    float width) {
+    canvas.Text(at, Ellipsize(canvas, text, style, width), style);
 }
 
-void TipForLastItem(const Kit& kit, const char* text) {
-    if (!kit.tips || !ImGui::IsItemHovered()) return;
-    const FontScope font(kit, FontKind::kRegular, kit.theme.type.small);
-    ImGui::PushStyleColor(ImGuiCol_Text, ToImguiVec4(kit.theme.hint_ink));
-    ImGui::PushStyleColor(ImGuiCol_PopupBg, ToImguiVec4(kit.theme.hint_fill));
+void TooltipForLastItem(const UiContext& ui_context, const char* text) {
+    if (!ui_context.tooltips || !ImGui::IsItemHovered()) return;
+    const FontScope font(ui_context, FontKind::kRegular, ui_context.theme.type.small);
+    ImGui::PushStyleColor(ImGuiCol_Text, ToImguiVec4(ui_context.theme.tooltip_ink));
+    ImGui::PushStyleColor(ImGuiCol_PopupBg, ToImguiVec4(ui_context.theme.tooltip_fill));
     ImGui::SetTooltip("%s", text);
     ImGui::PopStyleColor(2);
 }
 
-std::optional<float> Slider(const Kit& kit, const char* id, const Rect& rect, float share) {
-    if (!kit.controls) return std::nullopt;
-    const Theme& theme = kit.theme;
-    ItemAt(id, rect);
+std::optional<float> Slider(const UiContext& ui_context, const char* id, const Rect& rect,
+                            float fraction) {
+    if (!ui_context.controls) return std::nullopt;
+    const Theme& theme = ui_context.theme;
+    InvisibleButtonAt(id, rect);
     const float knob = 7 * theme.scale;
     const float start = rect.min.x + knob;
     const float length = rect.width() - 2 * knob;
@@ -211,53 +213,54 @@ std::optional<float> Slider(const Kit& kit, const char* id, const Rect& rect, fl
     if (ImGui::IsItemActive()) {
         wish = Clamp((ImGui::GetMousePos().x - start) / length, 0.0F, 1.0F);
     }
-    ImguiCanvas canvas = WindowCanvas(kit);
+    ImguiCanvas canvas = WindowCanvas(ui_context);
     const float half = 2 * theme.scale;
-    const Vec2 at{start + length * share, rect.center().y};
+    const Vec2 at{start + length * fraction, rect.center().y};
     canvas.FillRect({{rect.min.x, at.y - half}, {rect.max.x, at.y + half}}, half, theme.border);
     canvas.FillRect({{rect.min.x, at.y - half}, {at.x, at.y + half}}, half, theme.accent);
     canvas.Disc(at, ImGui::IsItemHovered() ? knob * 1.15F : knob, theme.accent);
     return wish;
 }
 
-bool ItemAt(const char* id, const Rect& rect) {
+bool InvisibleButtonAt(const char* id, const Rect& rect) {
     ImGui::SetCursorScreenPos(ToImgui(rect.min));
     return ImGui::InvisibleButton(id,
                                   {std::max(rect.width(), 1.0F), std::max(rect.height(), 1.0F)});
 }
 
-bool IconButton(const Kit& kit, const char* id, Icon icon, const Rect& rect, ButtonLook look) {
-    if (!kit.controls) return false;
-    const bool clicked = ItemAt(id, rect);
-    ImguiCanvas canvas = WindowCanvas(kit);
-    DrawFace(canvas, kit.theme, rect, look);
-    DrawIcon(canvas, icon, rect.center(), rect.height() * 0.44F, KitInkOf(kit.theme, look));
+bool IconButton(const UiContext& ui_context, const char* id, Icon icon, const Rect& rect,
+                ButtonStyle look) {
+    if (!ui_context.controls) return false;
+    const bool clicked = InvisibleButtonAt(id, rect);
+    ImguiCanvas canvas = WindowCanvas(ui_context);
+    DrawFace(canvas, ui_context.theme, rect, look);
+    DrawIcon(canvas, icon, rect.center(), rect.height() * 0.44F, KitInkOf(ui_context.theme, look));
     return clicked && look.enabled;
 }
 
-bool TextButton(const Kit& kit, const char* id, std::string_view text, const Rect& rect,
-                ButtonLook look) {
-    if (!kit.controls) return false;
-    const bool clicked = ItemAt(id, rect);
-    ImguiCanvas canvas = WindowCanvas(kit);
-    DrawFace(canvas, kit.theme, rect, look);
-    canvas.Text(
-        rect.center(), text,
-        {KitInkOf(kit.theme, look), kit.theme.type.small, FontKind::kSemiBold, Align::kCenter});
+bool TextButton(const UiContext& ui_context, const char* id, std::string_view text,
+                const Rect& rect, ButtonStyle look) {
+    if (!ui_context.controls) return false;
+    const bool clicked = InvisibleButtonAt(id, rect);
+    ImguiCanvas canvas = WindowCanvas(ui_context);
+    DrawFace(canvas, ui_context.theme, rect, look);
+    canvas.Text(rect.center(), text,
+                {KitInkOf(ui_context.theme, look), ui_context.theme.type.small, FontKind::kSemiBold,
+                 Align::kCenter});
     return clicked && look.enabled;
 }
 
-LinkResult TextLink(const Kit& kit, const char* id, std::string_view text, Vec2 at,
+LinkResult TextLink(const UiContext& ui_context, const char* id, std::string_view text, Vec2 at,
                     const TextStyle& style) {
-    if (!kit.controls) return {};
-    ImguiCanvas canvas = WindowCanvas(kit);
+    if (!ui_context.controls) return {};
+    ImguiCanvas canvas = WindowCanvas(ui_context);
     const float width = canvas.MeasureText(text, style).x;
     const float half = style.size * 0.62F;
-    const bool clicked = ItemAt(id, {{at.x, at.y - half}, {at.x + width, at.y + half}});
+    const bool clicked = InvisibleButtonAt(id, {{at.x, at.y - half}, {at.x + width, at.y + half}});
     canvas.Text(at, text, style);
     if (ImGui::IsItemHovered()) {
         const float base = at.y + style.size * 0.42F;
-        canvas.Line({at.x, base}, {at.x + width, base}, {style.color, kit.theme.thin});
+        canvas.Line({at.x, base}, {at.x + width, base}, {style.color, ui_context.theme.thin});
     }
     return {clicked, width};
 }
@@ -270,32 +273,32 @@ bool EscapePressed() {
 
 namespace {
 
-bool WalkList(std::size_t& place, std::size_t places, ImGuiKey back, ImGuiKey on, bool round) {
-    const std::size_t before = place;
+bool WalkList(std::size_t& position, std::size_t places, ImGuiKey back, ImGuiKey on, bool round) {
+    const std::size_t before = position;
     if (places == 0) return false;
     if (ImGui::IsKeyPressed(on)) {
-        place = place + 1 < places ? place + 1 : round ? 0 : places - 1;
+        position = position + 1 < places ? position + 1 : round ? 0 : places - 1;
     }
     if (ImGui::IsKeyPressed(back)) {
-        place = place > 0 && place <= places ? place - 1 : round ? places - 1 : 0;
+        position = position > 0 && position <= places ? position - 1 : round ? places - 1 : 0;
     }
-    return place != before;
+    return position != before;
 }
 
 }  // namespace
 
-bool WalkRows(std::size_t& row, std::size_t rows, bool round) {
+bool NavigateRows(std::size_t& row, std::size_t rows, bool round) {
     return WalkList(row, rows, ImGuiKey_UpArrow, ImGuiKey_DownArrow, round);
 }
 
-bool WalkColumns(std::size_t& column, std::size_t columns) {
+bool NavigateColumns(std::size_t& column, std::size_t columns) {
     return WalkList(column, columns, ImGuiKey_LeftArrow, ImGuiKey_RightArrow, true);
 }
 
 // ---- Dialogs ----
 
-bool BeginSheet(const Kit& kit, const char* id, Vec2 at, Vec2 pivot, Vec2 size) {
-    const Theme& theme = kit.theme;
+bool BeginDialog(const UiContext& ui_context, const char* id, Vec2 at, Vec2 pivot, Vec2 size) {
+    const Theme& theme = ui_context.theme;
     ImGui::SetNextWindowPos(ToImgui(at), ImGuiCond_Always, ToImgui(pivot));
     ImGui::SetNextWindowSize(ToImgui(size), ImGuiCond_Always);
     ImGui::PushStyleColor(ImGuiCol_WindowBg, ToImguiVec4(theme.raised));
@@ -313,63 +316,63 @@ bool BeginSheet(const Kit& kit, const char* id, Vec2 at, Vec2 pivot, Vec2 size) 
     return !clicked_outside || ImGui::IsWindowAppearing();
 }
 
-void EndSheet() {
+void EndDialog() {
     ImGui::End();
     ImGui::PopStyleVar(3);
     ImGui::PopStyleColor();
 }
 
-Vec2 DrawSheetTitle(const Kit& kit, std::string_view text) {
-    const Theme& theme = kit.theme;
-    ImguiCanvas canvas = WindowCanvas(kit);
+Vec2 DrawDialogTitle(const UiContext& ui_context, std::string_view text) {
+    const Theme& theme = ui_context.theme;
+    ImguiCanvas canvas = WindowCanvas(ui_context);
     const Vec2 corner = FromImgui(ImGui::GetCursorScreenPos());
-    TextWithin(canvas, corner + Vec2{0, theme.type.title / 2}, text,
-               {theme.ink, theme.type.title, FontKind::kSemiBold},
-               ImGui::GetContentRegionAvail().x - 30 * theme.scale);
+    DrawEllipsized(canvas, corner + Vec2{0, theme.type.title / 2}, text,
+                   {theme.ink, theme.type.title, FontKind::kSemiBold},
+                   ImGui::GetContentRegionAvail().x - 30 * theme.scale);
     return corner + Vec2{0, theme.type.title + theme.space.medium};
 }
 
-bool SheetCross(const Kit& kit) {
-    const Theme& theme = kit.theme;
+bool DialogCloseButton(const UiContext& ui_context) {
+    const Theme& theme = ui_context.theme;
     const float side = 24 * theme.scale;
     const Vec2 corner{ImGui::GetWindowPos().x + ImGui::GetWindowSize().x - theme.space.small,
                       ImGui::GetWindowPos().y + theme.space.small};
-    return IconButton(kit, "###sheet-cross", Icon::kCross,
+    return IconButton(ui_context, "###sheet-cross", Icon::kCross,
                       {corner - Vec2{side, 0}, corner + Vec2{0, side}}, {.bare = true});
 }
 
-void PlaceField(const Rect& rect, float size, float margin) {
+void PositionNextField(const Rect& rect, float size, float margin) {
     ImGui::SetCursorScreenPos(ToImgui(rect.min));
     ImGui::SetNextItemWidth(rect.width());
     ImGui::PushStyleVar(ImGuiStyleVar_FramePadding, {margin, (rect.height() - size) / 2});
 }
 
-bool EnterCameEarly() {
+bool FieldMissedEnter() {
     return ImGui::IsItemActive() && !ImGui::IsItemActivated() &&
            (ImGui::IsKeyPressed(ImGuiKey_Enter, false) ||
             ImGui::IsKeyPressed(ImGuiKey_KeypadEnter, false));
 }
 
-bool TextField(const Kit& kit, const char* id, const Rect& rect, std::span<char> text,
+bool TextField(const UiContext& ui_context, const char* id, const Rect& rect, std::span<char> text,
                FontKind font, ImGuiInputTextFlags flags) {
-    const Theme& theme = kit.theme;
-    const FontScope scope(kit, font, theme.type.small);
-    PlaceField(rect, theme.type.small, theme.space.small);
+    const Theme& theme = ui_context.theme;
+    const FontScope scope(ui_context, font, theme.type.small);
+    PositionNextField(rect, theme.type.small, theme.space.small);
     const bool entered = ImGui::InputText(id, text.data(), text.size(),
                                           flags | ImGuiInputTextFlags_EnterReturnsTrue) ||
-                         EnterCameEarly();
+                         FieldMissedEnter();
     ImGui::PopStyleVar();
     return entered;
 }
 
-bool NameField(const Kit& kit, const Rect& rect, std::span<char> text) {
+bool FocusedTextField(const UiContext& ui_context, const Rect& rect, std::span<char> text) {
     // Take focus, unless a button next to the field is being held.
     if (!ImGui::IsAnyItemActive()) ImGui::SetKeyboardFocusHere();
-    return TextField(kit, "###name", rect, text, FontKind::kRegular,
+    return TextField(ui_context, "###name", rect, text, FontKind::kRegular,
                      ImGuiInputTextFlags_AutoSelectAll);
 }
 
-void FillNameField(std::span<char> field, std::string_view text) {
+void SetFieldText(std::span<char> field, std::string_view text) {
     std::size_t keep = std::min(text.size(), field.size() - 1);
     // Do not split a UTF-8 character.
     while (keep < text.size() && keep > 0 &&
@@ -380,8 +383,8 @@ void FillNameField(std::span<char> field, std::string_view text) {
     std::copy_n(text.begin(), keep, field.begin());
 }
 
-Vec2 AboveAnchor(const Kit& kit, Vec2 anchor, Vec2 size, Vec2 screen) {
-    const float margin = kit.theme.space.small;
+Vec2 AboveAnchor(const UiContext& ui_context, Vec2 anchor, Vec2 size, Vec2 screen) {
+    const float margin = ui_context.theme.space.small;
     if (anchor == Vec2{}) anchor = {margin, screen.y * 0.8F};
     return {std::max(std::min(anchor.x, screen.x - size.x - margin), margin),
             std::min(std::max(anchor.y - margin / 2, size.y + margin), screen.y - margin)};
@@ -389,13 +392,13 @@ Vec2 AboveAnchor(const Kit& kit, Vec2 anchor, Vec2 size, Vec2 screen) {
 
 // ---- Tooltips ----
 
-void DrawHintBubble(const Kit& kit, std::span<const std::string> lines) {
+void DrawTooltip(const UiContext& ui_context, std::span<const std::string> lines) {
     constexpr float kWidest = 440;
-    if (!kit.tips || lines.empty()) return;
-    const Theme& theme = kit.theme;
+    if (!ui_context.tooltips || lines.empty()) return;
+    const Theme& theme = ui_context.theme;
     const Vec2 screen = FromImgui(ImGui::GetIO().DisplaySize);
     ImDrawList& list = *ImGui::GetForegroundDrawList();
-    ImguiCanvas canvas(list, kit.fonts);
+    ImguiCanvas canvas(list, ui_context.fonts);
     const float size = theme.type.small;
     const float between = size * 0.3F;
     const auto font = [](std::size_t i) {
@@ -406,7 +409,7 @@ void DrawHintBubble(const Kit& kit, std::span<const std::string> lines) {
     float height = 2 * theme.space.small - between;
     for (std::size_t i = 0; i < lines.size(); ++i) {
         width = std::max(width, canvas.MeasureText(lines[i], {{}, size, font(i)}).x);
-        height += WrappedHeight(kit, lines[i], font(i), size, widest) + between;
+        height += WrappedHeight(ui_context, lines[i], font(i), size, widest) + between;
     }
     width = std::min(width, widest);
 
@@ -414,14 +417,14 @@ void DrawHintBubble(const Kit& kit, std::span<const std::string> lines) {
     Vec2 corner = FromImgui(ImGui::GetMousePos()) + Vec2{16, 18} * theme.scale;
     corner.x = std::max(std::min(corner.x, screen.x - box.x - theme.space.tight), 0.0F);
     if (corner.y + box.y > screen.y) corner.y -= box.y + 34 * theme.scale;
-    canvas.FillRect({corner, corner + box}, theme.radius, theme.hint_fill);
+    canvas.FillRect({corner, corner + box}, theme.radius, theme.tooltip_fill);
     Vec2 at = corner + Vec2{theme.space.medium, theme.space.small};
     for (std::size_t i = 0; i < lines.size(); ++i) {
         const char* begin = lines[i].data();
-        list.AddText(FontOf(kit.fonts, font(i)), size, ToImgui(at),
-                     ToImgui(i == 0 ? theme.hint_ink : theme.hint_soft), begin,
+        list.AddText(FontOf(ui_context.fonts, font(i)), size, ToImgui(at),
+                     ToImgui(i == 0 ? theme.tooltip_ink : theme.tooltip_soft), begin,
                      begin + lines[i].size(), widest);
-        at.y += WrappedHeight(kit, lines[i], font(i), size, widest) + between;
+        at.y += WrappedHeight(ui_context, lines[i], font(i), size, widest) + between;
     }
 }
 

@@ -22,8 +22,8 @@ namespace render {
 
 // Splits `text` into lines of at most `width` pixels. Returns views into `text` without trailing
 // spaces. A word longer than a line is split.
-[[nodiscard]] std::vector<std::string_view> BrokenLines(ImFont* font, float size,
-                                                        std::string_view text, float width);
+[[nodiscard]] std::vector<std::string_view> WrapLines(ImFont* font, float size,
+                                                      std::string_view text, float width);
 
 // Returns whether the UTF-8 `text` contains a CJK character.
 [[nodiscard]] bool HasChinese(std::string_view text);
@@ -31,10 +31,10 @@ namespace render {
 // ---- Panels, buttons, links ----
 
 // The theme, fonts and drawing mode that every widget needs.
-struct Kit {
+struct UiContext {
     const Theme& theme;
     const UiFonts& fonts;
-    bool tips = true;         // Whether tooltips may be shown.
+    bool tooltips = true;     // Whether tooltips may be shown.
     bool controls = true;     // False in figures and videos: controls are not drawn.
     Canvas* paper = nullptr;  // Export canvas of a figure, which gets a copy of all shapes.
 };
@@ -42,7 +42,7 @@ struct Kit {
 // Sets the font and size of ImGui's own text until the end of the scope.
 class FontScope {
   public:
-    FontScope(const Kit& kit, FontKind kind, float size);
+    FontScope(const UiContext& ui_context, FontKind kind, float size);
     ~FontScope();
     FontScope(const FontScope&) = delete;
     FontScope& operator=(const FontScope&) = delete;
@@ -59,28 +59,28 @@ void BeginPanel(const char* id, const Rect& rect, Color fill, bool scrolls = fal
 void EndPanel();
 
 // Returns a canvas that draws into the current ImGui window.
-[[nodiscard]] ImguiCanvas WindowCanvas(const Kit& kit);
+[[nodiscard]] ImguiCanvas WindowCanvas(const UiContext& ui_context);
 
 // Returns the height of `text` when wrapped to `width`.
-[[nodiscard]] float WrappedHeight(const Kit& kit, std::string_view text, FontKind font, float size,
-                                  float width);
+[[nodiscard]] float WrappedHeight(const UiContext& ui_context, std::string_view text, FontKind font,
+                                  float size, float width);
 // Draws `text` wrapped to `width`, with its top left at `corner`.
-void WrappedText(const Kit& kit, Vec2 corner, std::string_view text, FontKind font, float size,
-                 Color color, float width);
+void DrawWrappedText(const UiContext& ui_context, Vec2 corner, std::string_view text, FontKind font,
+                     float size, Color color, float width);
 // Returns `text`, truncated and followed by "..." if it is wider than `width`.
-[[nodiscard]] std::string Shortened(Canvas& canvas, std::string_view text, const TextStyle& style,
+[[nodiscard]] std::string Ellipsize(Canvas& canvas, std::string_view text, const TextStyle& style,
                                     float width);
 // Draws one line of text, ellipsized to `width`.
-void TextWithin(Canvas& canvas, Vec2 at, std::string_view text, const TextStyle& style,
-                float width);
+void DrawEllipsized(Canvas& canvas, Vec2 at, std::string_view text, const TextStyle& style,
+                    float width);
 
 // Shows a one-sentence tooltip while the last ImGui item is hovered.
-void TipForLastItem(const Kit& kit, const char* text);
+void TooltipForLastItem(const UiContext& ui_context, const char* text);
 
 // Adds an invisible button that covers `rect`. Returns true when clicked.
-bool ItemAt(const char* id, const Rect& rect);
+bool InvisibleButtonAt(const char* id, const Rect& rect);
 
-struct ButtonLook {
+struct ButtonStyle {
     bool primary = false;  // Filled with the accent color.
     bool on = false;       // A toggle in its on state.
     bool bare = false;     // No border, and no background unless hovered or on.
@@ -88,22 +88,23 @@ struct ButtonLook {
 };
 
 // Draw a button in `rect` and return true when it is clicked. ImGui and tests identify it by `id`.
-[[nodiscard]] bool IconButton(const Kit& kit, const char* id, Icon icon, const Rect& rect,
-                              ButtonLook look = {});
-[[nodiscard]] bool TextButton(const Kit& kit, const char* id, std::string_view text,
-                              const Rect& rect, ButtonLook look = {});
+[[nodiscard]] bool IconButton(const UiContext& ui_context, const char* id, Icon icon,
+                              const Rect& rect, ButtonStyle look = {});
+[[nodiscard]] bool TextButton(const UiContext& ui_context, const char* id, std::string_view text,
+                              const Rect& rect, ButtonStyle look = {});
 // The result of `TextLink`, which draws clickable text with its left end and vertical center at
 // `at`.
 struct LinkResult {
     bool clicked = false;
     float width = 0;
 };
-LinkResult TextLink(const Kit& kit, const char* id, std::string_view text, Vec2 at,
+LinkResult TextLink(const UiContext& ui_context, const char* id, std::string_view text, Vec2 at,
                     const TextStyle& style);
 
 // Draws a slider with its knob at `fraction`, in [0, 1]. Returns the fraction under the pointer
 // while the slider is held, else nullopt. The track becomes ImGui's last item.
-std::optional<float> Slider(const Kit& kit, const char* id, const Rect& rect, float share);
+std::optional<float> Slider(const UiContext& ui_context, const char* id, const Rect& rect,
+                            float fraction);
 
 // ---- Keyboard navigation ----
 
@@ -114,47 +115,48 @@ std::optional<float> Slider(const Kit& kit, const char* id, const Rect& rect, fl
 inline constexpr std::size_t kNoRow = static_cast<std::size_t>(-1);
 // Moves `row` within [0, `rows`) on the up and down keys, wrapping at the ends if `round` is set.
 // Returns whether it changed.
-bool WalkRows(std::size_t& row, std::size_t rows, bool round = true);
+bool NavigateRows(std::size_t& row, std::size_t rows, bool round = true);
 // Like `NavigateRows` for the left and right keys; always wraps.
-bool WalkColumns(std::size_t& column, std::size_t columns);
+bool NavigateColumns(std::size_t& column, std::size_t columns);
 
 // ---- Dialogs ----
 
 // Begins a dialog window above the panels. `pivot` is a point of the dialog, as fractions of
 // `size`, that is placed at `at`. Returns false if the user clicked outside, in which case the
 // caller should close the dialog. Call `EndDialog` in either case.
-bool BeginSheet(const Kit& kit, const char* id, Vec2 at, Vec2 pivot, Vec2 size);
-void EndSheet();
+bool BeginDialog(const UiContext& ui_context, const char* id, Vec2 at, Vec2 pivot, Vec2 size);
+void EndDialog();
 
 // Draws the heading and returns the top left corner of the content.
-Vec2 DrawSheetTitle(const Kit& kit, std::string_view text);
+Vec2 DrawDialogTitle(const UiContext& ui_context, std::string_view text);
 
 // Draws the close button in the upper right corner. Returns true when clicked.
-[[nodiscard]] bool SheetCross(const Kit& kit);
+[[nodiscard]] bool DialogCloseButton(const UiContext& ui_context);
 
 // Makes ImGui's next text field fill `rect`, for font size `size` and left padding `margin`. The
 // caller must call ImGui::PopStyleVar after the field.
-void PlaceField(const Rect& rect, float size, float margin);
+void PositionNextField(const Rect& rect, float size, float margin);
 // Edits the NUL-terminated buffer `text`. Returns true on Enter.
-[[nodiscard]] bool TextField(const Kit& kit, const char* id, const Rect& rect, std::span<char> text,
-                             FontKind font, ImGuiInputTextFlags flags = 0);
+[[nodiscard]] bool TextField(const UiContext& ui_context, const char* id, const Rect& rect,
+                             std::span<char> text, FontKind font, ImGuiInputTextFlags flags = 0);
 // A `TextField` that takes keyboard focus and selects its content.
-[[nodiscard]] bool NameField(const Kit& kit, const Rect& rect, std::span<char> text);
+[[nodiscard]] bool FocusedTextField(const UiContext& ui_context, const Rect& rect,
+                                    std::span<char> text);
 // Copies `text` into `field`, NUL-terminated and truncated at a UTF-8 boundary.
-void FillNameField(std::span<char> field, std::string_view text);
+void SetFieldText(std::span<char> field, std::string_view text);
 
 // Returns the lower left corner for a dialog of `size` above `anchor`, kept on the screen. An
 // anchor of {0, 0} means none; the dialog then goes to the lower left.
-[[nodiscard]] Vec2 AboveAnchor(const Kit& kit, Vec2 anchor, Vec2 size, Vec2 screen);
+[[nodiscard]] Vec2 AboveAnchor(const UiContext& ui_context, Vec2 anchor, Vec2 size, Vec2 screen);
 
 // ---- Tooltips ----
 
 // Draws a tooltip at the pointer, kept inside the window. The first line is the title. Does nothing
 // if `lines` is empty.
-void DrawHintBubble(const Kit& kit, std::span<const std::string> lines);
+void DrawTooltip(const UiContext& ui_context, std::span<const std::string> lines);
 
 // Returns whether Enter was pressed in the last text field. Works around Dear ImGui 1.92.8, where a
 // field reports Enter only from the second frame after it gains focus.
-[[nodiscard]] bool EnterCameEarly();
+[[nodiscard]] bool FieldMissedEnter();
 
 }  // namespace render

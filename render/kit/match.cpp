@@ -63,7 +63,7 @@ bool IsBlank(std::string_view text) {
     return text.find_first_not_of(" \t") == std::string_view::npos;
 }
 
-int Fit(std::string_view query, std::string_view title, std::string_view about) {
+int MatchScore(std::string_view query, std::string_view title, std::string_view about) {
     const std::string lower_query = Lower(query);
     const std::string lower_title = Lower(title);
     const std::string lower_about = Lower(about);

@@ -10,7 +10,8 @@ namespace render {
 // query must match, in any order, ignoring ASCII case. From best to worst, a word matches at the
 // start of a word of `title`, inside one, anywhere in `about`, or as a subsequence of a word of
 // `title`. REQUIRES: `query` is not blank.
-[[nodiscard]] int Fit(std::string_view query, std::string_view title, std::string_view about);
+[[nodiscard]] int MatchScore(std::string_view query, std::string_view title,
+                             std::string_view about);
 
 // Returns `text` with its ASCII letters in lower case.
 [[nodiscard]] std::string Lower(std::string_view text);

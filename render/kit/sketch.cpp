@@ -18,47 +18,49 @@ Rect AroundPoints(std::span<const Vec2> points) {
 
 }  // namespace
 
-void Sketch::Cover(Rect box) {
-    if (turn_ != 0) {
-        const float sine = std::sin(turn_ * 2 * kPi);
-        const float cosine = std::cos(turn_ * 2 * kPi);
+void DisplayList::Cover(Rect box) {
+    if (rotation_ != 0) {
+        const float sine = std::sin(rotation_ * 2 * kPi);
+        const float cosine = std::cos(rotation_ * 2 * kPi);
         std::array corners{box.min, Vec2{box.max.x, box.min.y}, box.max,
                            Vec2{box.min.x, box.max.y}};
         for (Vec2& corner : corners) {
-            const Vec2 off = corner - turn_around_;
-            corner =
-                turn_around_ + Vec2{off.x * cosine - off.y * sine, off.x * sine + off.y * cosine};
+            const Vec2 off = corner - rotation_center_;
+            corner = rotation_center_ +
+                     Vec2{off.x * cosine - off.y * sine, off.x * sine + off.y * cosine};
         }
         box = AroundPoints(corners);
     }
     boxes_.push_back(box);
 }
 
-void Sketch::Add(const Rect& box, Shape shape) {
+void DisplayList::Add(const Rect& box, Shape shape) {
     if (!clips_.back().Contains(box.center())) return;
     Cover(box);
     shapes_.push_back(std::move(shape));
 }
 
-void Sketch::Disc(Vec2 center, float radius, Color fill) {
+void DisplayList::Disc(Vec2 center, float radius, Color fill) {
     Add(Rect{center, center}.Inset(-radius),
-        [=](Canvas& on, const Fit& fit) { on.Disc(fit(center), fit(radius), fill); });
+        [=](Canvas& on, const Transform& fit) { on.Disc(fit(center), fit(radius), fill); });
 }
 
-void Sketch::Arc(Vec2 center, float radius, Turns turns, const Stroke& stroke) {
+void DisplayList::Arc(Vec2 center, float radius, Turns turns, const Stroke& stroke) {
     Add(Rect{center, center}.Inset(-radius - stroke.width / 2),
-        [=](Canvas& on, const Fit& fit) { on.Arc(fit(center), fit(radius), turns, fit(stroke)); });
+        [=](Canvas& on, const Transform& fit) {
+            on.Arc(fit(center), fit(radius), turns, fit(stroke));
+        });
 }
 
-void Sketch::Line(Vec2 from, Vec2 to, const Stroke& stroke) {
+void DisplayList::Line(Vec2 from, Vec2 to, const Stroke& stroke) {
     Polyline(std::array{from, to}, stroke);
 }
 
-void Sketch::Polyline(std::span<const Vec2> points, const Stroke& stroke) {
+void DisplayList::Polyline(std::span<const Vec2> points, const Stroke& stroke) {
     constexpr float kPiece = 12;  // One box around a diagonal line would mostly cover free space.
     std::vector<std::vector<Vec2>> runs;
     for (std::size_t i = 1; i < points.size(); ++i) {
-        const auto seen = SegmentWithin(points[i - 1], points[i], clips_.back());
+        const auto seen = ClipSegment(points[i - 1], points[i], clips_.back());
         if (!seen) continue;
         const auto [from, to] = *seen;
         if (runs.empty() || Distance(runs.back().back(), from) > 0.01F) runs.push_back({from});
@@ -66,82 +68,86 @@ void Sketch::Polyline(std::span<const Vec2> points, const Stroke& stroke) {
         const float pieces =
             std::floor(std::min(std::abs(to.x - from.x), std::abs(to.y - from.y)) / kPiece) + 1;
         for (float piece = 0; piece < pieces; piece += 1) {
-            const std::array ends{Mix(from, to, piece / pieces),
-                                  Mix(from, to, (piece + 1) / pieces)};
+            const std::array ends{Lerp(from, to, piece / pieces),
+                                  Lerp(from, to, (piece + 1) / pieces)};
             Cover(AroundPoints(ends).Inset(-stroke.width / 2));
         }
     }
     for (const std::vector<Vec2>& run : runs) {
         shapes_.emplace_back(
-            [=](Canvas& on, const Fit& fit) { on.Polyline(fit(run), fit(stroke)); });
+            [=](Canvas& on, const Transform& fit) { on.Polyline(fit(run), fit(stroke)); });
     }
 }
 
-void Sketch::FillRect(const Rect& rect, float corner_radius, Color fill) {
+void DisplayList::FillRect(const Rect& rect, float corner_radius, Color fill) {
     const Rect seen = Intersection(rect, clips_.back());
     if (seen.width() <= 0 || seen.height() <= 0) return;
-    Add(seen,
-        [=](Canvas& on, const Fit& fit) { on.FillRect(fit(seen), fit(corner_radius), fill); });
+    Add(seen, [=](Canvas& on, const Transform& fit) {
+        on.FillRect(fit(seen), fit(corner_radius), fill);
+    });
 }
 
-void Sketch::StrokeRect(const Rect& rect, float corner_radius, const Stroke& stroke) {
-    Add(rect.Inset(-stroke.width / 2), [=](Canvas& on, const Fit& fit) {
+void DisplayList::StrokeRect(const Rect& rect, float corner_radius, const Stroke& stroke) {
+    Add(rect.Inset(-stroke.width / 2), [=](Canvas& on, const Transform& fit) {
         on.StrokeRect(fit(rect), fit(corner_radius), fit(stroke));
     });
 }
 
-void Sketch::Polygon(std::span<const Vec2> points, Color fill) {
+void DisplayList::Polygon(std::span<const Vec2> points, Color fill) {
     if (points.empty()) return;
-    Add(AroundPoints(points), [fill, all = std::vector(points.begin(), points.end())](
-                                  Canvas& on, const Fit& fit) { on.Polygon(fit(all), fill); });
+    Add(AroundPoints(points),
+        [fill, all = std::vector(points.begin(), points.end())](Canvas& on, const Transform& fit) {
+            on.Polygon(fit(all), fill);
+        });
 }
 
-void Sketch::Text(Vec2 at, std::string_view text, const TextStyle& style) {
+void DisplayList::Text(Vec2 at, std::string_view text, const TextStyle& style) {
     const float width = MeasureText(text, style).x;
-    const Vec2 corner{at.x - width * ShareBefore(style.align), at.y - style.size / 2};
+    const Vec2 corner{at.x - width * AlignFraction(style.align), at.y - style.size / 2};
     if (at.y >= clips_.back().max.y) overflows_ = true;
     Add({corner, corner + Vec2{width, style.size}},
-        [=, said = std::string(text)](Canvas& on, const Fit& fit) {
+        [=, said = std::string(text)](Canvas& on, const Transform& fit) {
             TextStyle fitting = style;
             fitting.size = fit(style.size);
             on.Text(fit(at), said, fitting);
         });
 }
 
-Vec2 Sketch::MeasureText(std::string_view text, const TextStyle& style) {
+Vec2 DisplayList::MeasureText(std::string_view text, const TextStyle& style) {
     const std::tuple key(std::string(text), style.size, style.font);
     const auto known = measured_.find(key);
     if (known != measured_.end()) return known->second;
     return measured_[key] = metrics_.MeasureText(text, style);
 }
 
-void Sketch::PushClip(const Rect& rect) {
+void DisplayList::PushClip(const Rect& rect) {
     clips_.push_back(Intersection(rect, clips_.back()));
 }
 
-void Sketch::PopClip() {
+void DisplayList::PopClip() {
     clips_.pop_back();
 }
 
-void Sketch::BeginTurn(Vec2 around, float turns) {
-    turn_around_ = around;
-    turn_ = turns;
-    shapes_.emplace_back([=](Canvas& on, const Fit& fit) { on.BeginTurn(fit(around), turns); });
+void DisplayList::BeginRotation(Vec2 around, float turns) {
+    rotation_center_ = around;
+    rotation_ = turns;
+    shapes_.emplace_back(
+        [=](Canvas& on, const Transform& fit) { on.BeginRotation(fit(around), turns); });
 }
 
-void Sketch::EndTurn() {
-    turn_ = 0;
-    shapes_.emplace_back([](Canvas& on, const Fit& /*fit*/) { on.EndTurn(); });
+void DisplayList::EndRotation() {
+    rotation_ = 0;
+    shapes_.emplace_back([](Canvas& on, const Transform& /*fit*/) { on.EndRotation(); });
 }
 
-Rect Sketch::Bounds() const {
+Rect DisplayList::Bounds() const {
     Rect all = boxes_.empty() ? Rect{} : boxes_.front();
     for (const Rect& box : boxes_) all = Union(all, box);
     return all;
 }
 
-void Sketch::DrawOn(Canvas& canvas, Vec2 at, float scale) const {
-    const Fit fit{at, scale};
+void DisplayList::DrawOn(Canvas& canvas, Vec2 at, float scale) const {
+    const Transform fit{at, scale};
     for (const auto& shape : shapes_) shape(canvas, fit);
 }
 

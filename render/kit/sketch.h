@@ -14,10 +14,10 @@
 
 namespace render {
 
-class Sketch final : public Canvas {
+class DisplayList final : public Canvas {
   public:
     // `metrics` measures text. It must stay alive only while shapes are being recorded.
-    explicit Sketch(Canvas& metrics) : metrics_(metrics) {}
+    explicit DisplayList(Canvas& metrics) : metrics_(metrics) {}
 
     void Disc(Vec2 center, float radius, Color fill) override;
     void Arc(Vec2 center, float radius, Turns turns, const Stroke& stroke) override;
@@ -32,8 +32,8 @@ class Sketch final : public Canvas {
     [[nodiscard]] Vec2 MeasureText(std::string_view text, const TextStyle& style) override;
     void PushClip(const Rect& rect) override;
     void PopClip() override;
-    void BeginTurn(Vec2 around, float turns) override;
-    void EndTurn() override;
+    void BeginRotation(Vec2 around, float turns) override;
+    void EndRotation() override;
 
     // Replays all shapes on `canvas`, scaled by `scale`, with the origin at `at`.
     void DrawOn(Canvas& canvas, Vec2 at = {}, float scale = 1) const;
@@ -46,11 +46,11 @@ class Sketch final : public Canvas {
 
     // The part of the drawing to export.
     [[nodiscard]] const Rect& area() const { return area_; }
-    void CutTo(const Rect& area) { area_ = area; }
+    void set_area(const Rect& area) { area_ = area; }
 
   private:
     // Scaling and translation to the target canvas.
-    struct Fit {
+    struct Transform {
         Vec2 at{};
         float scale = 1;
 
@@ -68,7 +68,7 @@ class Sketch final : public Canvas {
         }
     };
 
-    using Shape = std::function<void(Canvas&, const Fit&)>;
+    using Shape = std::function<void(Canvas&, const Transform&)>;
 
     // Records `shape` unless the center of `box` is outside the clip.
     void Add(const Rect& box, Shape shape);
@@ -78,8 +78,8 @@ class Sketch final : public Canvas {
     std::vector<Shape> shapes_{};
     std::vector<Rect> boxes_{};
     std::vector<Rect> clips_{{{-1e6F, -1e6F}, {1e6F, 1e6F}}};  // A stack, innermost last.
-    Vec2 turn_around_{};
-    float turn_ = 0;
+    Vec2 rotation_center_{};
+    float rotation_ = 0;
     bool overflows_ = false;
     std::map<std::tuple<std::string, float, FontKind>, Vec2> measured_{};
     Rect area_{};

@@ -43,8 +43,8 @@ std::string Paint(std::string_view name, Color color) {
     std::snprintf(hex.data(), hex.size(), "#%02X%02X%02X", color.r, color.g, color.b);
     std::string text = " " + std::string(name) + "=\"" + hex.data() + "\"";
     if (color.a == 255) return text;
-    const float share = static_cast<float>(color.a) / 255;
-    return text + " " + std::string(name) + "-opacity=\"" + Number(share) + "\"";
+    const float fraction = static_cast<float>(color.a) / 255;
+    return text + " " + std::string(name) + "-opacity=\"" + Number(fraction) + "\"";
 }
 
 std::string PenOf(const Stroke& stroke) {
@@ -103,9 +103,9 @@ std::string PointsOf(std::span<const Vec2> points) {
 
 }  // namespace
 
-LineOf LineIn(FontKind font, bool serif) {
+FontMetrics FontMetricsOf(FontKind font, bool serif) {
     if (font == FontKind::kMono) return {1.32F, 1.02F};
-    return serif ? LineOf{1.1074F, 0.8911F} : LineOf{};
+    return serif ? FontMetrics{1.1074F, 0.8911F} : FontMetrics{};
 }
 
 // ---- Shapes ----
@@ -157,7 +157,7 @@ void SvgCanvas::Polygon(std::span<const Vec2> points, Color fill) {
 void SvgCanvas::Text(Vec2 at, std::string_view text, const TextStyle& style) {
     if (text.empty() || style.color.a == 0) return;
     const float width = MeasureText(text, style).x;
-    const LineOf line = LineIn(style.font, serif_);
+    const FontMetrics line = FontMetricsOf(style.font, serif_);
     const float letters = style.size / line.height;
     const float base = at.y - style.size / 2 + line.ascent * letters;
     std::string element = "<text x=\"" + Number(at.x) + "\" y=\"" + Number(base) +
@@ -191,11 +191,11 @@ Vec2 SvgCanvas::MeasureText(std::string_view text, const TextStyle& style) {
     return metrics_.MeasureText(text, style);
 }
 
-void SvgCanvas::BeginTurn(Vec2 around, float turns) {
+void SvgCanvas::BeginRotation(Vec2 around, float turns) {
     elements_ += "<g transform=\"rotate(" + Number(turns * 360) + " " + Point(around) + ")\">\n";
 }
 
-void SvgCanvas::EndTurn() {
+void SvgCanvas::EndRotation() {
     elements_ += "</g>\n";
 }
 

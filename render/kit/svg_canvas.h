@@ -10,11 +10,11 @@ namespace render {
 
 // Vertical font metrics in em. `TextStyle::size` is the line height, from the highest ascender to
 // the lowest descender. `FontMetricsOf` describes Times instead of Inter if `serif` is set.
-struct LineOf {
+struct FontMetrics {
     float height = 1.2102F;
     float ascent = 0.9688F;
 };
-[[nodiscard]] LineOf LineIn(FontKind font, bool serif);
+[[nodiscard]] FontMetrics FontMetricsOf(FontKind font, bool serif);
 
 // Collects SVG elements. Numbers are rounded to two decimals, so the output is the same on every
 // platform. Text is measured by another canvas, since the file embeds no fonts. The output has no
@@ -36,8 +36,8 @@ class SvgCanvas final : public Canvas {
     // No-ops: shapes come from a `DisplayList`, which has already clipped them.
     void PushClip(const Rect& /*rect*/) override {}
     void PopClip() override {}
-    void BeginTurn(Vec2 around, float turns) override;
-    void EndTurn() override;
+    void BeginRotation(Vec2 around, float turns) override;
+    void EndRotation() override;
 
     // Returns the SVG document that shows `area`, `width_mm` millimeters wide. `title` and
     // `description` are the accessible text.

@@ -68,9 +68,9 @@ struct Theme {
     Color ink_soft{};       // Labels and secondary text there.
     Color ink_on_term{};    // On any term's fill.
     Color ink_on_accent{};  // On accent.
-    Color hint_fill{};      // Tooltip background; its title and body colors follow.
-    Color hint_ink{};
-    Color hint_soft{};
+    Color tooltip_fill{};   // Tooltip background; its title and body colors follow.
+    Color tooltip_ink{};
+    Color tooltip_soft{};
 
     // Clickable and selected items, and the play button.
     Color accent{};

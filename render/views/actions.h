@@ -21,19 +21,19 @@ namespace render {
 
 // A keyboard shortcut: either a key with exactly these modifiers, or the character `sign`, however
 // the keyboard layout produces it.
-struct Chord {
+struct KeyChord {
     ImGuiKeyChord keys = ImGuiKey_None;
     char sign = 0;
     bool repeats = false;   // Repeats while the key is held.
     bool anywhere = false;  // Also works in dialogs and while typing.
 
-    Chord(ImGuiKeyChord all) : keys(all) {}  // NOLINT(google-explicit-constructor)
-    Chord(char one) : sign(one) {}           // NOLINT(google-explicit-constructor)
+    KeyChord(ImGuiKeyChord all) : keys(all) {}  // NOLINT(google-explicit-constructor)
+    KeyChord(char one) : sign(one) {}           // NOLINT(google-explicit-constructor)
 };
 
 // The sections of the action table, in the order shown in the menu and the help dialog.
-enum class ActionChapter : std::uint8_t { kClock, kCluster, kHistory, kViews, kLooks, kProgram };
-inline constexpr std::size_t kActionChapters = 6;
+enum class ActionGroup : std::uint8_t { kClock, kCluster, kHistory, kViews, kAppearance, kProgram };
+inline constexpr std::size_t kActionGroupCount = 6;
 
 // Identifies the actions that other code refers to, such as those with a button. All others are
 // `kOther`.
@@ -54,41 +54,41 @@ enum class Action : std::uint8_t {
 
 // Where an action is available. `kTasks`: outside lessons, and in a lesson while the reader
 // controls the cluster. `kSandbox`: outside lessons only, since a lesson has no panels.
-enum class Reach : std::uint8_t { kEverywhere, kTasks, kLaboratory };
+enum class ActionScope : std::uint8_t { kEverywhere, kTasks, kSandbox };
 
 // One UI action: its labels, its shortcuts and its handler `does`.
-struct ActionRow {
-    Words title{};
-    Words about{};
-    std::vector<Chord> chords{};  // The first is the one displayed.
+struct ActionSpec {
+    MsgId title{};
+    MsgId about{};
+    std::vector<KeyChord> chords{};  // The first is the one displayed.
     std::function<void(const View&)> does{};
     // Returns why the action is disabled, or an empty message if it is enabled.
-    std::function<Words(const View&)> why_not{};
+    std::function<MsgId(const View&)> why_not{};
     std::function<bool(const UiState&)> on{};  // For toggles: the current state.
     Action name = Action::kOther;
-    ActionChapter chapter = ActionChapter::kClock;
-    bool sheet = false;               // Toggles a dialog.
-    std::optional<Reach> reach = {};  // Defaults to the scope of its group.
+    ActionGroup chapter = ActionGroup::kClock;
+    bool dialog = false;                    // Toggles a dialog.
+    std::optional<ActionScope> reach = {};  // Defaults to the scope of its group.
 };
 
 // Returns all actions, sorted by group.
-[[nodiscard]] std::span<const ActionRow> Actions();
-[[nodiscard]] Words NameOf(ActionChapter chapter);
+[[nodiscard]] std::span<const ActionSpec> Actions();
+[[nodiscard]] MsgId NameOf(ActionGroup chapter);
 
 // Returns why the action is disabled, including by a lesson; empty if it is enabled.
-[[nodiscard]] Words WhyNot(const View& view, const ActionRow& row);
-[[nodiscard]] bool IsOn(const UiState& ui, const ActionRow& row);
+[[nodiscard]] MsgId DisabledReason(const View& view, const ActionSpec& row);
+[[nodiscard]] bool IsOn(const UiState& ui, const ActionSpec& row);
 [[nodiscard]] bool IsOn(const UiState& ui, Action action);
 // Runs the action, or sets `UiState::told` to the reason why it is disabled.
-void Perform(const View& view, const ActionRow& row);
+void Perform(const View& view, const ActionSpec& row);
 void Perform(const View& view, Action action);
 
 // ---- Typed input ----
 
 // Owns the server count and the branch and bookmark names that a typed line may refer to.
-struct Nameable {
-    explicit Nameable(const View& view);
-    [[nodiscard]] raft::sim::Names names() const { return {servers, branches, bookmarks}; }
+struct NamesInScope {
+    explicit NamesInScope(const View& view);
+    [[nodiscard]] raft::sim::ParseContext names() const { return {servers, branches, bookmarks}; }
 
     std::uint32_t servers = 0;
     std::vector<std::string> branches{};
@@ -96,30 +96,30 @@ struct Nameable {
 };
 
 // A parsed line of input: the intent to post, a syntax error, or both.
-struct Typed {
+struct TypedInput {
     // Set for a command even if it has a syntax error; the app then reports the error.
     std::optional<Intent> wish{};
     std::optional<raft::sim::SyntaxError> error{};
     std::string shown{};  // The line in canonical form.
-    Words about{};
+    MsgId about{};
 };
 // Parses a command, or a query such as `why` whose intent opens the view that answers it. A blank
 // line gives neither an intent nor an error.
-[[nodiscard]] Typed ReadTyped(const View& view, std::string_view text);
+[[nodiscard]] TypedInput ParseTypedInput(const View& view, std::string_view text);
 
 // Returns the client command `put x N`, where N exceeds every number in an earlier `put x`.
 [[nodiscard]] raft::sim::ClientCommand NextPut(const raft::sim::Cluster& cluster);
 
 // Returns the localized label of the action's first shortcut, such as "Ctrl K" or "空格".
-[[nodiscard]] std::string KeyOf(const ActionRow& row, Language language);
-[[nodiscard]] std::string KeyOf(Action action, Language language);
+[[nodiscard]] std::string ShortcutLabel(const ActionSpec& row, Language language);
+[[nodiscard]] std::string ShortcutLabel(Action action, Language language);
 
 // Returns whether a dialog or the start page covers the panels and blocks their shortcuts.
-[[nodiscard]] bool SheetOpen(const View& view);
+[[nodiscard]] bool IsModalOpen(const View& view);
 // Closes all dialogs that an action can open. The start page stays open.
-void CloseSheets(UiState& ui);
+void CloseDialogs(UiState& ui);
 // Returns whether `CloseDialogs` would close anything.
-[[nodiscard]] bool HasSheets(const UiState& ui);
+[[nodiscard]] bool HasOpenDialog(const UiState& ui);
 
 // Handles this frame's keys: action shortcuts, digits that select a server, and Escape, which
 // closes one thing at a time. In a dialog, only `anywhere` shortcuts and the dialog's own work. In

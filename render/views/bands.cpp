@@ -7,24 +7,24 @@
 
 namespace render {
 
-using raft::sim::Band;
 using raft::sim::EventId;
 using raft::sim::History;
+using raft::sim::StateBand;
 
-bool BandReader::GoesOn(const History& history) const {
+bool BandReader::CanContinue(const History& history) const {
     return branch_ == history.branch() && changes_ == history.changes() &&
            until_ <= history.cluster().last_event();
 }
 
 void BandReader::Read(const History& history,
-                      const std::function<void(std::size_t server, const Band&)>& see) {
+                      const std::function<void(std::size_t server, const StateBand&)>& see) {
     const EventId until = history.cluster().last_event();
     if (branch_ && until == until_) return;
     branch_ = history.branch();
     changes_ = history.changes();
     until_ = until;
     marks_.resize(history.cluster().servers().size());
-    const raft::sim::NotedPath path(history, *branch_);
+    const raft::sim::IndexedPath path(history, *branch_);
     const auto& stretches = path.stretches();
     for (std::size_t server = 0; server < marks_.size(); ++server) {
         Mark& mark = marks_[server];
@@ -33,7 +33,7 @@ void BandReader::Read(const History& history,
             const auto& all = stretch.own->bands();
             const EventId last = std::min(stretch.last, until);
             for (; server < all.size() && mark.band < all[server].size(); ++mark.band) {
-                const Band& band = all[server][mark.band];
+                const StateBand& band = all[server][mark.band];
                 if (band.event > last) break;
                 see(server, band);
             }
@@ -44,13 +44,13 @@ void BandReader::Read(const History& history,
     }
 }
 
-EventId EventBehind(History& history, const Band& band, EventId since, std::size_t server,
-                    raft::sim::NoteKind kind) {
+EventId EventStartingBand(History& history, const StateBand& band, EventId since,
+                          std::size_t server, raft::sim::SummaryKind kind) {
     // `band.event` is the last event of the step that started the band, so search backwards.
     constexpr EventId kFarthest = 2'000;
     const EventId end = std::max(since, band.event > kFarthest ? band.event - kFarthest : 0);
     for (EventId id = band.event; id > end; --id) {
-        const auto noted = history.Noted(history.branch(), id);
+        const auto noted = history.FindIndexed(history.branch(), id);
         if (!noted) break;
         if (noted->note.kind == kind && noted->note.server == server + 1) return id;
     }

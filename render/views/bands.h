@@ -17,11 +17,11 @@ class BandReader {
   public:
     // Returns whether `Read` can resume. If false, the history has changed, moved back or switched
     // branch (or nothing was read yet), and the caller must start over with a new reader.
-    [[nodiscard]] bool GoesOn(const raft::sim::History& history) const;
+    [[nodiscard]] bool CanContinue(const raft::sim::History& history) const;
     // Calls `see` for every band that began since the last call, server by server (S1 is 0) and in
     // chronological order for each.
     void Read(const raft::sim::History& history,
-              const std::function<void(std::size_t server, const raft::sim::Band&)>& see);
+              const std::function<void(std::size_t server, const raft::sim::StateBand&)>& see);
 
   private:
     struct Mark {
@@ -37,8 +37,9 @@ class BandReader {
 
 // Returns the event of `kind`, later than `since`, that moved `server` (S1 is 0) into `band`, or 0
 // if there is none among the 2,000 events up to the band's start.
-[[nodiscard]] raft::sim::EventId EventBehind(raft::sim::History& history,
-                                             const raft::sim::Band& band, raft::sim::EventId since,
-                                             std::size_t server, raft::sim::NoteKind kind);
+[[nodiscard]] raft::sim::EventId EventStartingBand(raft::sim::History& history,
+                                                   const raft::sim::StateBand& band,
+                                                   raft::sim::EventId since, std::size_t server,
+                                                   raft::sim::SummaryKind kind);
 
 }  // namespace render

@@ -45,23 +45,23 @@ raft::NodeId NodeAt(std::uint64_t slot) {
     return static_cast<raft::NodeId>(slot + 1);
 }
 
-static RoleMark MarkOfRole(raft::Role role) {
+static DisplayRole MarkOfRole(raft::Role role) {
     switch (role) {
         case raft::Role::kFollower:
-            return RoleMark::kFollower;
+            return DisplayRole::kFollower;
         case raft::Role::kPreCandidate:
-            return RoleMark::kPreCandidate;
+            return DisplayRole::kPreCandidate;
         case raft::Role::kCandidate:
-            return RoleMark::kCandidate;
+            return DisplayRole::kCandidate;
         case raft::Role::kLeader:
-            return RoleMark::kLeader;
+            return DisplayRole::kLeader;
     }
     RAFT_CHECK(false);
 }
 
-RoleMark RoleOf(const raft::sim::Server& server) {
-    if (!server.up()) return RoleMark::kDown;
-    if (!server.known()) return RoleMark::kUnknown;
+DisplayRole RoleOf(const raft::sim::Server& server) {
+    if (!server.up()) return DisplayRole::kDown;
+    if (!server.known()) return DisplayRole::kUnknown;
     const raft::Node& node = server.node();
     if (node.role() != raft::Role::kFollower) {
         return MarkOfRole(node.role());
@@ -69,30 +69,30 @@ RoleMark RoleOf(const raft::sim::Server& server) {
     const auto& configuration = node.configuration();
     const bool learner =
         configuration.IsLearner(server.id()) && !configuration.IsVoter(server.id());
-    return learner ? RoleMark::kLearner : RoleMark::kFollower;
+    return learner ? DisplayRole::kLearner : DisplayRole::kFollower;
 }
 
-RoleMark MarkOf(const raft::sim::Server& server) {
-    return server.up() && server.paused() ? RoleMark::kPaused : RoleOf(server);
+DisplayRole DisplayRoleOf(const raft::sim::Server& server) {
+    return server.up() && server.paused() ? DisplayRole::kPaused : RoleOf(server);
 }
 
-static Words TitleOf(RoleMark mark) {
+static MsgId TitleOf(DisplayRole mark) {
     switch (mark) {
-        case RoleMark::kFollower:
+        case DisplayRole::kFollower:
             return _("Follower");
-        case RoleMark::kPreCandidate:
+        case DisplayRole::kPreCandidate:
             return _("Pre-candidate");
-        case RoleMark::kCandidate:
+        case DisplayRole::kCandidate:
             return _("Candidate");
-        case RoleMark::kLeader:
+        case DisplayRole::kLeader:
             return _("Leader");
-        case RoleMark::kLearner:
+        case DisplayRole::kLearner:
             return _("Learner");
-        case RoleMark::kPaused:
+        case DisplayRole::kPaused:
             return _("Paused");
-        case RoleMark::kDown:
+        case DisplayRole::kDown:
             return _("Crashed");
-        case RoleMark::kUnknown:
+        case DisplayRole::kUnknown:
             return _("Not known");
     }
     RAFT_CHECK(false);
@@ -104,20 +104,20 @@ std::string TermNumber(const View& view, raft::Term term) {
 
 bool DrawNotRecorded(const View& view, const Rect& area) {
     if (!view.cluster.recorded()) return false;
-    const Words why =
+    const MsgId why =
         _("The logs of this run do not say what this view shows. See ring, terms, diagram and "
           "story.");
-    if (view.panel != nullptr) view.panel->no_room = why;
+    if (view.panel != nullptr) view.panel->fit_error = why;
     const Theme& theme = view.theme;
     const Rect room = area.Inset(theme.space.large);
     BeginPanel("###not-recorded", area, theme.panel);
-    WrappedText(view, room.min, view.Say(why), FontKind::kRegular, theme.type.body, theme.ink_soft,
-                room.width());
+    DrawWrappedText(view, room.min, view.Say(why), FontKind::kRegular, theme.type.body,
+                    theme.ink_soft, room.width());
     EndPanel();
     return true;
 }
 
-std::string RoleTitle(RoleMark mark, const Translator& translator) {
+std::string RoleTitle(DisplayRole mark, const Translator& translator) {
     return translator.Say(TitleOf(mark));
 }
 
@@ -139,12 +139,13 @@ const raft::sim::Server* ServerAt(const raft::sim::Cluster& cluster, const Targe
     return &cluster.servers()[target.first];
 }
 
-const raft::sim::Flight* FlightAt(const raft::sim::Cluster& cluster, const Target& target) {
+const raft::sim::InFlightMessage* FlightAt(const raft::sim::Cluster& cluster,
+                                           const Target& target) {
     if (target.kind != TargetKind::kMessage) return nullptr;
     return cluster.network().Find(target.first);
 }
 
-CellView CellOf(const View& view, const raft::Node& node, raft::Index index) {
+EntryCell CellOf(const View& view, const raft::Node& node, raft::Index index) {
     const raft::Entry& entry = node.log().At(index);
     return {.index = index,
             .term_hue = HueOf(entry.term),
@@ -155,7 +156,7 @@ CellView CellOf(const View& view, const raft::Node& node, raft::Index index) {
             .saved = index <= node.saved_index()};
 }
 
-std::vector<raft::Rule> BrokenIn(const raft::Rules& rules) {
+std::vector<raft::Rule> BrokenRulesIn(const raft::Rules& rules) {
     std::vector<raft::Rule> broken;
     for (std::size_t i = 0; i < raft::kRules; ++i) {
         const auto rule = static_cast<raft::Rule>(i);

@@ -10,10 +10,10 @@
 namespace render {
 
 // A server's role as displayed: "paused" and "down" replace the Raft role.
-using RoleMark = raft::sim::Band::State;
+using DisplayRole = raft::sim::StateBand::State;
 
 // What a log cell displays for one entry.
-struct CellView {
+struct EntryCell {
     std::uint64_t index = 0;
     std::size_t term_hue = 0;
     std::string label{};     // "x=1"
@@ -29,13 +29,13 @@ struct CellView {
 [[nodiscard]] Slot SlotOf(const raft::sim::Cluster& cluster, raft::NodeId id);
 [[nodiscard]] raft::NodeId NodeAt(std::uint64_t slot);
 // Returns `kDown`, `kPaused` or the server's role.
-[[nodiscard]] RoleMark MarkOf(const raft::sim::Server& server);
+[[nodiscard]] DisplayRole DisplayRoleOf(const raft::sim::Server& server);
 // Like `DisplayRoleOf`, but a paused server keeps its role.
-[[nodiscard]] RoleMark RoleOf(const raft::sim::Server& server);
+[[nodiscard]] DisplayRole RoleOf(const raft::sim::Server& server);
 // Returns the localized name, such as "Leader", "Follower" or "Crashed".
-[[nodiscard]] std::string RoleTitle(RoleMark mark, const Translator& translator);
+[[nodiscard]] std::string RoleTitle(DisplayRole mark, const Translator& translator);
 // Describes the log entry at `index`. REQUIRES: `node` is in the view's cluster and has that entry.
-[[nodiscard]] CellView CellOf(const View& view, const raft::Node& node, raft::Index index);
+[[nodiscard]] EntryCell CellOf(const View& view, const raft::Node& node, raft::Index index);
 // Returns how server `id` counts toward `holder`'s majority: its vote if `holder` is a candidate or
 // pre-candidate, or `kYes` if `holder` is leader and knows that `id` stores its last entry.
 [[nodiscard]] raft::Answer AnswerOf(const raft::Node& holder, raft::NodeId id);
@@ -43,18 +43,18 @@ struct CellView {
 [[nodiscard]] const raft::sim::Server* ServerAt(const raft::sim::Cluster& cluster,
                                                 const Target& target);
 // Returns the message that `target` refers to, or null if it is not in flight.
-[[nodiscard]] const raft::sim::Flight* FlightAt(const raft::sim::Cluster& cluster,
-                                                const Target& target);
+[[nodiscard]] const raft::sim::InFlightMessage* FlightAt(const raft::sim::Cluster& cluster,
+                                                         const Target& target);
 
 // Returns the rules that injected bugs break, in enumeration order.
-[[nodiscard]] std::vector<raft::Rule> BrokenIn(const raft::Rules& rules);
+[[nodiscard]] std::vector<raft::Rule> BrokenRulesIn(const raft::Rules& rules);
 
 // The statement of a safety property that is checked in every run, and its place in the Raft paper.
-struct Promise {
-    Words text;
+struct PropertyStatement {
+    MsgId text;
     const char* source = "";  // "Fig. 3, §5.2"
 };
-[[nodiscard]] Promise PromiseOf(raft::Property property);
+[[nodiscard]] PropertyStatement PropertyStatementOf(raft::Property property);
 
 // Formats `term`. Returns "?" for term 0 in an imported trace, where it means unknown.
 [[nodiscard]] std::string TermNumber(const View& view, raft::Term term);

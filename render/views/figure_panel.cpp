@@ -13,7 +13,7 @@ namespace {
 
 // Returns the boxes of `things`, or none if one is missing. If several messages match, uses the
 // last.
-std::vector<Rect> BoxesOf(const raft::sim::Things& things, std::span<const Anchor> anchors) {
+std::vector<Rect> BoxesOf(const raft::sim::ScreenTargets& things, std::span<const Anchor> anchors) {
     std::vector<Rect> boxes;
     bool all = true;
     const auto find = [&](const auto& is_it) {
@@ -40,7 +40,7 @@ std::vector<Rect> BoxesOf(const raft::sim::Things& things, std::span<const Ancho
 
 // Returns where the line from the center of `box` to `point` leaves the box.
 Vec2 EdgeTowards(const Rect& box, Vec2 point) {
-    const auto inside = SegmentWithin(box.center(), point, box);
+    const auto inside = ClipSegment(box.center(), point, box);
     return inside ? inside->second : box.center();
 }
 
@@ -59,7 +59,7 @@ Vec2 DrawBentArrow(Canvas& canvas, const Theme& theme, const Rect& from, const R
     Vec2 bend{std::max(begin.x, end.x) + 14 + std::abs(way.y) * 0.22F, (begin.y + end.y) / 2};
     if (from.min.x >= to.max.x || to.min.x >= from.max.x) {
         // Otherwise curve toward the emptier side.
-        const Vec2 middle = Mix(from.center(), to.center(), 0.5F);
+        const Vec2 middle = Lerp(from.center(), to.center(), 0.5F);
         const Vec2 aside = Vec2{way.y, -way.x} * 0.25F;
         const auto hidden = [&](float side) {
             float area = 0;
@@ -76,7 +76,7 @@ Vec2 DrawBentArrow(Canvas& canvas, const Theme& theme, const Rect& from, const R
     std::vector<Vec2> points;
     for (int i = 0; i <= kSteps; ++i) {
         const float t = static_cast<float>(i) / kSteps;
-        points.push_back(Mix(Mix(begin, bend, t), Mix(bend, end, t), t));
+        points.push_back(Lerp(Lerp(begin, bend, t), Lerp(bend, end, t), t));
     }
     canvas.Polyline(std::span(points).first(kSteps), {theme.alarm, theme.line});
     canvas.Line(points[kSteps - 1], end, {theme.alarm, theme.thin});
@@ -86,7 +86,7 @@ Vec2 DrawBentArrow(Canvas& canvas, const Theme& theme, const Rect& from, const R
 
 // Returns the free rectangle of `size` whose leader lines to `things` are shortest and cross the
 // least. There always is one below the drawing.
-Rect PlaceForNote(const Sketch& sketch, float width, Vec2 size, std::span<const Rect> things) {
+Rect PlaceForNote(const DisplayList& sketch, float width, Vec2 size, std::span<const Rect> things) {
     constexpr float kStep = 4;
     constexpr float kCrossing = 12;  // The cost of a crossing, in pixels of length.
     constexpr float kApart = 12;     // Minimum length of a leader line.
@@ -99,16 +99,16 @@ Rect PlaceForNote(const Sketch& sketch, float width, Vec2 size, std::span<const 
     const float top = level - std::floor(std::max(level - drawn.min.y, 0.0F) / kStep) * kStep;
     for (float y = top; y < drawn.max.y + 3 * kApart; y += kStep) {
         for (float x = 0; x == 0 || x + size.x <= width; x += kStep) {
-            const Rect place{{x, y}, Vec2{x, y} + size};
+            const Rect position{{x, y}, Vec2{x, y} + size};
             float cost = 0;
             for (const Rect& thing : things) {
-                const Vec2 end = NearestIn(thing, place.center());
-                const Vec2 off = place.center() - thing.center();
-                cost += Distance(NearestIn(place, end), end) +
+                const Vec2 end = NearestIn(thing, position.center());
+                const Vec2 off = position.center() - thing.center();
+                cost += Distance(NearestIn(position, end), end) +
                         std::min(std::abs(off.x), std::abs(off.y)) / 2 + std::abs(off.y) / 4;
             }
             const auto within = [&](float margin) {
-                return [around = place.Inset(-margin)](const Rect& box) {
+                return [around = position.Inset(-margin)](const Rect& box) {
                     return around.Overlaps(box);
                 };
             };
@@ -116,58 +116,59 @@ Rect PlaceForNote(const Sketch& sketch, float width, Vec2 size, std::span<const 
                 std::ranges::any_of(boxes, within(2)))
                 continue;
             for (const Rect& thing : things) {
-                const Vec2 end = NearestIn(thing, place.center());
+                const Vec2 end = NearestIn(thing, position.center());
                 for (const Rect& box : boxes) {
-                    if (!box.Overlaps(thing) && SegmentWithin(NearestIn(place, end), end, box))
+                    if (!box.Overlaps(thing) && ClipSegment(NearestIn(position, end), end, box))
                         cost += kCrossing;
                 }
             }
             if (cost >= least) continue;
             least = cost;
-            best = place;
+            best = position;
         }
     }
     return best;
 }
 
-void DrawNote(const Kit& kit, Sketch& sketch, float width, const std::string& text,
-              std::span<const Rect> things) {
+void DrawNote(const UiContext& ui_context, DisplayList& sketch, float width,
+              const std::string& text, std::span<const Rect> things) {
     constexpr float kWidest = 140;
-    const Theme& theme = kit.theme;
+    const Theme& theme = ui_context.theme;
     const TextStyle style{theme.alarm, theme.type.tiny, FontKind::kSemiBold};
     const auto lines =
-        BrokenLines(FontOf(kit.fonts, style.font), style.size, text, std::min(width, kWidest));
+        WrapLines(FontOf(ui_context.fonts, style.font), style.size, text, std::min(width, kWidest));
     Vec2 size{0, style.size * static_cast<float>(lines.size())};
     for (const auto line : lines) size.x = std::max(size.x, sketch.MeasureText(line, style).x);
-    const Rect place = PlaceForNote(sketch, width, size, things);
-    Vec2 at = place.min + Vec2{0, style.size / 2};
+    const Rect position = PlaceForNote(sketch, width, size, things);
+    Vec2 at = position.min + Vec2{0, style.size / 2};
     for (const auto line : lines) {
         sketch.Text(at, line, style);
         at.y += style.size;
     }
     for (const Rect& thing : things) {
-        const Vec2 end = NearestIn(thing, place.center());
-        sketch.Line(NearestIn(place.Inset(-2), end), end, {theme.alarm, theme.thin});
+        const Vec2 end = NearestIn(thing, position.center());
+        sketch.Line(NearestIn(position.Inset(-2), end), end, {theme.alarm, theme.thin});
         sketch.Disc(end, theme.line, theme.alarm);
     }
 }
 
 }  // namespace
 
-bool Annotate(const Kit& kit, Sketch& sketch, float width, std::span<const Anchor> anchors,
-              const raft::sim::Annotation& annotation, raft::Language language) {
+bool Annotate(const UiContext& ui_context, DisplayList& sketch, float width,
+              std::span<const Anchor> anchors, const raft::sim::Annotation& annotation,
+              raft::Language language) {
     const std::vector<Rect> at = BoxesOf(annotation.at, anchors);
     const std::vector<Rect> to = BoxesOf(annotation.to, anchors);
     if (at.empty() || to.empty() != annotation.to.empty()) return false;
     std::vector<Rect> meant = at;
     for (const Rect& from : at) {
         for (const Rect& end : to) {
-            const Vec2 middle = DrawBentArrow(sketch, kit.theme, from, end, anchors);
+            const Vec2 middle = DrawBentArrow(sketch, ui_context.theme, from, end, anchors);
             meant = {Rect{middle, middle}};
         }
     }
     const std::string text = annotation.text.In(language);
-    if (!text.empty()) DrawNote(kit, sketch, width, text, meant);
+    if (!text.empty()) DrawNote(ui_context, sketch, width, text, meant);
     return true;
 }
 

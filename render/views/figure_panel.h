@@ -21,8 +21,8 @@ namespace render {
 struct LogColumns {
     raft::Index first = std::numeric_limits<raft::Index>::max();
     raft::Index last = 1;
-    float label_width = 0;     // Width of the longest command.
-    bool terms_alone = false;  // The cells are too narrow for commands.
+    float label_width = 0;    // Width of the longest command.
+    bool terms_only = false;  // The cells are too narrow for commands.
     // Which marks the legend must explain.
     bool commit = false;
     bool progress = false;
@@ -32,7 +32,7 @@ struct LogColumns {
 // Where a server, log entry or message was drawn, so that annotations can point at it.
 struct Anchor {
     // Exactly one item; a message is given by type, sender and receiver.
-    raft::sim::Things thing{};
+    raft::sim::ScreenTargets thing{};
     Rect box{};
 };
 
@@ -48,14 +48,14 @@ struct FigurePanel {
 
     // ---- Output ----
     std::vector<Anchor> anchors{};
-    raft::Phrase no_room{};      // Why the content cannot be shown in full; empty if it can.
-    bool crowded = false;        // The content fits, but more width would help.
-    std::size_t unlabelled = 0;  // The number of labels omitted for lack of space.
+    raft::LocalizedText fit_error{};  // Why the content cannot be shown in full; empty if it can.
+    bool crowded = false;             // The content fits, but more width would help.
+    std::size_t unlabelled = 0;       // The number of labels omitted for lack of space.
 };
 
 // Adds the annotation's text and arrows to `sketch`, which holds one panel of `width`, where they
 // hide the least. Returns false and draws nothing if a target is not among `anchors`.
-[[nodiscard]] bool Annotate(const Kit& kit, Sketch& sketch, float width,
+[[nodiscard]] bool Annotate(const UiContext& ui_context, DisplayList& sketch, float width,
                             std::span<const Anchor> anchors,
                             const raft::sim::Annotation& annotation, raft::Language language);
 

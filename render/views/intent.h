@@ -16,7 +16,7 @@
 #include "render/kit/theme.h"
 
 namespace raft::sim {
-class Study;
+class ExperimentRunner;
 }
 
 namespace render {
@@ -74,10 +74,10 @@ struct StepToNext {
 
 // Seeks to a virtual time, as when the playhead is dragged. Stepping back and going to the end, a
 // branch or a bookmark are commands instead.
-struct GoToMoment {
+struct GoToTime {
     std::int64_t at_us = 0;
 
-    bool operator==(const GoToMoment&) const = default;
+    bool operator==(const GoToTime&) const = default;
 };
 
 // Seeks to an event of the current branch.
@@ -102,7 +102,7 @@ struct HandIn {
 };
 
 // Describes a figure to export: normally a single view.
-struct FigureWish {
+struct FigureRequest {
     ViewKind view{};
     double width = 0;       // In millimetres.
     std::int64_t from = 0;  // Time range in microseconds, for views with a time axis.
@@ -110,14 +110,14 @@ struct FigureWish {
     // Instead of `view`: the figure of the rule with this id, or the whole review page.
     std::string rule{};
     bool knowledge = false;
-    std::shared_ptr<const raft::sim::Study> study{};  // Or an experiment's charts.
+    std::shared_ptr<const raft::sim::ExperimentRunner> study{};  // Or an experiment's charts.
 
-    bool operator==(const FigureWish&) const = default;
+    bool operator==(const FigureRequest&) const = default;
 };
 
 // Writes the figure to `path` once for each of the file extensions.
 struct SaveFigure {
-    FigureWish figure{};
+    FigureRequest figure{};
     std::string path{};
     std::vector<std::string> endings{};  // ".svg", ".pdf", ".png"; ".csv" for experiments.
 
@@ -128,22 +128,22 @@ struct SaveFigure {
 struct ShowFigureFolder {};
 
 // Starts or stops recording the stage as a video, with the window's view, theme and language.
-struct ToggleFilm {
+struct ToggleVideoRecording {
     ViewKind stage{};
     ThemeKind theme{};
     raft::Language language{};
 
-    bool operator==(const ToggleFilm&) const = default;
+    bool operator==(const ToggleVideoRecording&) const = default;
 };
 
 // Copies a URL that opens the current position to the clipboard.
 struct CopyLink {};
 
 // Answers the damaged-file dialog: opens the readable part if `open` is set, else cancels.
-struct OpenGoodPart {
+struct ResolveDamagedFile {
     bool open = true;
 
-    bool operator==(const OpenGoodPart&) const = default;
+    bool operator==(const ResolveDamagedFile&) const = default;
 };
 
 struct SetSpeed {
@@ -164,23 +164,23 @@ struct OpenScenario {
 struct Restart {};
 
 // Stops the running job and keeps its results so far.
-struct CancelWork {};
+struct CancelJob {};
 
 // Fuzzes clusters of the current size and rules in the background. A failing run can then be opened
 // as a script.
-struct CheckRuns {
+struct StartFuzzing {
     std::uint32_t runs = 2000;
     std::optional<raft::Rules> yours{};  // The student's rules, instead of the cluster's.
 
-    bool operator==(const CheckRuns&) const = default;
+    bool operator==(const StartFuzzing&) const = default;
 };
 
 // Navigates a lesson: next, back, hint, show the solution, retry, try freely, return, or leave.
-struct AskNarrator {
+struct NarratorRequest {
     enum class Wish : std::uint8_t { kOn, kBack, kHint, kShow, kAgain, kFreely, kReturn, kLeave };
     Wish wish = Wish::kOn;
 
-    bool operator==(const AskNarrator&) const = default;
+    bool operator==(const NarratorRequest&) const = default;
 };
 
 // Answers the current question with an index into `Narration::choices`.
@@ -191,10 +191,10 @@ struct GiveAnswer {
 };
 
 // Replays the player's commands as a scene, without the rule at index `which` of `Game::stopped`.
-struct SeeWithout {
+struct ReplayWithoutRule {
     std::size_t which = 0;
 
-    bool operator==(const SeeWithout&) const = default;
+    bool operator==(const ReplayWithoutRule&) const = default;
 };
 
 // Plays a model checker counterexample as a scene.
@@ -206,21 +206,21 @@ struct WatchRun {
 };
 
 // Opens the model checker dialog; `text` holds the arguments of `explore`. Changes only `UiState`.
-struct AskSearch {
+struct OpenModelChecker {
     std::string text{};
 
-    bool operator==(const AskSearch&) const = default;
+    bool operator==(const OpenModelChecker&) const = default;
 };
 
 // In the missing-rule game, guesses that `rule` is the missing one.
-struct NameRule {
+struct GuessMissingRule {
     raft::Rule rule{};
 
-    bool operator==(const NameRule&) const = default;
+    bool operator==(const GuessMissingRule&) const = default;
 };
 
 // Opens the failing run that the fuzzer found as the current script.
-struct OpenFound {};
+struct OpenFailingRun {};
 
 // Returns to the question whose answer caused the failure that the fuzzer found.
 struct ChangeAnswer {};
@@ -276,11 +276,12 @@ struct ToggleTheme {};
 // `Command` is a parsed command; `RunCommandText` is one that the user typed.
 using AnyIntent =
     std::variant<raft::sim::Command, RunCommandText, Play, Pause, StepEvents, StepToNext, SetSpeed,
-                 GoToMoment, GoToEvent, SaveScript, HandIn, SaveFigure, ShowFigureFolder,
-                 ToggleFilm, CopyLink, OpenGoodPart, OpenScenario, Restart, CancelWork, CheckRuns,
-                 OpenFound, ChangeAnswer, AskNarrator, GiveAnswer, SeeWithout, WatchRun, AskSearch,
-                 NameRule, Quit, Select, AskWhy, ShowBranches, CompareBranches, Explain, EditDisk,
-                 ToggleTheme, ShowExperiment>;
+                 GoToTime, GoToEvent, SaveScript, HandIn, SaveFigure, ShowFigureFolder,
+                 ToggleVideoRecording, CopyLink, ResolveDamagedFile, OpenScenario, Restart,
+                 CancelJob, StartFuzzing, OpenFailingRun, ChangeAnswer, NarratorRequest, GiveAnswer,
+                 ReplayWithoutRule, WatchRun, OpenModelChecker, GuessMissingRule, Quit, Select,
+                 AskWhy, ShowBranches, CompareBranches, Explain, EditDisk, ToggleTheme,
+                 ShowExperiment>;
 
 // Any one intent. A struct, so that the variant's special members are compiled only once.
 struct Intent : AnyIntent {

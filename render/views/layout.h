@@ -9,7 +9,7 @@
 namespace render {
 
 // The smallest window that the layout is designed for, in logical pixels.
-inline constexpr Vec2 kSmallestWindow{1024, 768};
+inline constexpr Vec2 kMinWindowSize{1024, 768};
 
 // Returns a `UiState::scale` in [1, 4] for this window size. It grows half as fast as the window,
 // so a larger window gets both larger text and more space.
@@ -19,7 +19,7 @@ inline constexpr Vec2 kSmallestWindow{1024, 768};
 [[nodiscard]] Theme ThemeWithin(Vec2 window, ThemeKind kind, float scale);
 
 // The input of `LayOutScreen`: which panels are open, and their preferred sizes.
-struct LayoutWishes {
+struct LayoutOptions {
     float scale = 1;
     float left_width = 0;  // Panel sizes in unscaled pixels; 0 means automatic.
     float right_width = 0;
@@ -68,7 +68,7 @@ struct ScreenLayout {
 
 // Lays out a window of `size`. If the ring would be too small, omits the legend, then the timeline,
 // then the caption.
-[[nodiscard]] ScreenLayout LayOutScreen(Vec2 size, const LayoutWishes& wishes);
+[[nodiscard]] ScreenLayout LayOutScreen(Vec2 size, const LayoutOptions& layout_options);
 
 // The parts of the ring view's panel, on the stage or in the dock.
 struct StageLayout {

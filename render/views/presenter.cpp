@@ -22,7 +22,7 @@ namespace {
 // `due` returns the screen area that the hint is about, or nullopt if the hint does not apply now.
 struct Hint {
     const char* id;
-    Words text;
+    MsgId text;
     std::optional<Rect> (*due)(const View&, const ScreenLayout&);
 };
 
@@ -32,7 +32,7 @@ struct HintState {
 
 // Returns the bounds of a server on the stage, including the name below it.
 std::optional<Rect> OnRing(const View& view, const ScreenLayout& layout, std::size_t slot) {
-    if (view.ui.stage_view != ViewCalled("ring")) return std::nullopt;
+    if (view.ui.stage_view != ViewById("ring")) return std::nullopt;
     const float scale = view.theme.scale;
     const StageLayout stage = LayOutStage(layout.stage, view.ui.legend_open, scale);
     const RingLayout ring = RingOf(view, stage.ring);
@@ -56,22 +56,22 @@ std::optional<Rect> Violation(const View& view, const ScreenLayout& layout) {
 }
 
 std::optional<Rect> OtherBranch(const View& view, const ScreenLayout& layout) {
-    const raft::sim::History& history = view.program.history;
+    const raft::sim::History& history = view.app_state.history;
     // A student experimenting within a lesson already has a button to return.
-    if (view.program.narration.freely) return std::nullopt;
+    if (view.app_state.narration.in_sandbox) return std::nullopt;
     if (history.branches()[history.branch()].name == "main") return std::nullopt;
     return BranchBar(layout);
 }
 
 std::optional<Rect> Past(const View& view, const ScreenLayout& layout) {
-    if (!InThePast(view) || view.program.playing) return std::nullopt;
+    if (!InThePast(view) || view.app_state.playing) return std::nullopt;
     return BranchBar(layout);
 }
 
 std::optional<Rect> AnyCrashed(const View& view, const ScreenLayout& layout) {
     const auto& servers = view.cluster.servers();
     const auto down = std::find_if(servers.begin(), servers.end(), [](const auto& server) {
-        return MarkOf(server) == RoleMark::kDown;
+        return DisplayRoleOf(server) == DisplayRole::kDown;
     });
     if (down == servers.end()) return std::nullopt;
     return OnRing(view, layout, static_cast<std::size_t>(down - servers.begin()));
@@ -81,7 +81,7 @@ std::optional<Rect> AnyCrashed(const View& view, const ScreenLayout& layout) {
 std::optional<Rect> AnyMessage(const View& view, const ScreenLayout& layout) {
     const UiState& ui = view.ui;
     const bool hovered = ui.hovered.kind == TargetKind::kMessage;
-    const bool shown = view.Own<HintState>().shown == "message";
+    const bool shown = view.ViewState<HintState>().shown == "message";
     if ((!hovered && !shown) || ui.selected.kind == TargetKind::kMessage) return std::nullopt;
     const Rect& stage = layout.stage;
     return Rect{stage.min, {stage.max.x, stage.max.y - stage.height() * 0.1F}};
@@ -94,8 +94,8 @@ std::optional<Rect> SelectedOnRing(const View& view, const ScreenLayout& layout)
 }
 
 std::optional<Rect> StandingClock(const View& view, const ScreenLayout& layout) {
-    const Program& program = view.program;
-    if (program.playing || program.story.told().empty()) return std::nullopt;
+    const AppState& app_state = view.app_state;
+    if (app_state.playing || app_state.story.told().empty()) return std::nullopt;
     const Rect& bar = layout.transport;
     return Rect{bar.min, {bar.min.x + bar.width() * 0.2F, bar.max.y}};
 }
@@ -132,14 +132,14 @@ bool WasSeen(const UiState& ui, std::string_view id) {
 }
 
 void MarkSeen(const View& view) {
-    std::string& shown = view.Own<HintState>().shown;
+    std::string& shown = view.ViewState<HintState>().shown;
     if (!shown.empty() && !WasSeen(view.ui, shown)) view.ui.hints_seen.push_back(shown);
     shown.clear();
 }
 
 // Returns the visible hint or the next applicable one, or null. Sets `near` to its subject.
 const Hint* ChooseHint(const View& view, const ScreenLayout& layout, Rect& near) {
-    std::string& shown = view.Own<HintState>().shown;
+    std::string& shown = view.ViewState<HintState>().shown;
     for (const Hint& hint : kHints) {
         if (shown != hint.id) continue;
         if (const auto rect = hint.due(view, layout)) {
@@ -216,18 +216,18 @@ void DrawHintOnce(const View& view, const Hint& hint, const Rect& near,
     const Vec2 corner = BesideOf(near, size, seen, screen, theme.space.small);
     ImGui::SetNextWindowPos(ToImgui(corner));
     ImGui::SetNextWindowSize(ToImgui(size));
-    ImGui::PushStyleColor(ImGuiCol_WindowBg, ToImguiVec4(theme.hint_fill));
+    ImGui::PushStyleColor(ImGuiCol_WindowBg, ToImguiVec4(theme.tooltip_fill));
     ImGui::PushStyleVar(ImGuiStyleVar_WindowRounding, theme.radius);
     ImGui::PushStyleVar(ImGuiStyleVar_WindowPadding, {0, 0});
     ImGui::Begin("###hint-once", nullptr, kBareWindow | ImGuiWindowFlags_NoFocusOnAppearing);
     const Vec2 at = corner + Vec2{theme.space.medium, theme.space.medium};
-    WrappedText(view, at, text, FontKind::kRegular, theme.type.small, theme.hint_ink, inner);
+    DrawWrappedText(view, at, text, FontKind::kRegular, theme.type.small, theme.tooltip_ink, inner);
     const Vec2 foot{at.x, corner.y + size.y - theme.space.small - line / 2};
     const LinkResult got = TextLink(view, "###hint-got", view.Say(_("Got it")), foot,
-                                    {theme.hint_ink, theme.type.small, FontKind::kSemiBold});
+                                    {theme.tooltip_ink, theme.type.small, FontKind::kSemiBold});
     const LinkResult none = TextLink(view, "###hint-none", view.Say(_("No more hints")),
                                      {foot.x + got.width + theme.space.huge, foot.y},
-                                     {theme.hint_soft, theme.type.small, FontKind::kSemiBold});
+                                     {theme.tooltip_soft, theme.type.small, FontKind::kSemiBold});
     ImGui::End();
     ImGui::PopStyleVar(2);
     ImGui::PopStyleColor();
@@ -237,31 +237,31 @@ void DrawHintOnce(const View& view, const Hint& hint, const Rect& near,
 
 }  // namespace
 
-void DrawTold(const View& view, const Rect& stage) {
+void DrawToast(const View& view, const Rect& stage) {
     std::string& told = view.ui.told;
     if (ImGui::IsMouseClicked(ImGuiMouseButton_Left)) told.clear();
     // A lesson has no notice area above the ring, so results of requests are shown here.
-    const Notice& notice = view.program.notice;
+    const Notice& notice = view.app_state.notice;
     const std::string answer =
         view.InLesson() && notice.answers ? view.translator.Say(notice.text) : "";
     if (told.empty() && answer.empty()) return;
     const Theme& theme = view.theme;
     ImguiCanvas canvas(*ImGui::GetForegroundDrawList(), view.fonts);
-    const TextStyle style{theme.hint_ink, theme.type.small, FontKind::kSemiBold, Align::kCenter};
-    const std::string text = Shortened(canvas, told.empty() ? answer : told, style,
+    const TextStyle style{theme.tooltip_ink, theme.type.small, FontKind::kSemiBold, Align::kCenter};
+    const std::string text = Ellipsize(canvas, told.empty() ? answer : told, style,
                                        stage.width() - 2 * theme.space.large);
     const Vec2 half{canvas.MeasureText(text, style).x / 2 + theme.space.medium, theme.type.small};
     const Vec2 at{stage.center().x, stage.max.y - theme.space.huge * 2};
-    canvas.FillRect({at - half, at + half}, theme.radius, theme.hint_fill);
+    canvas.FillRect({at - half, at + half}, theme.radius, theme.tooltip_fill);
     canvas.Text(at, text, style);
 }
 
 void DrawHints(const View& view, const ScreenLayout& layout, Vec2 screen) {
     const UiState& ui = view.ui;
     if (ui.what_if_open || ui.experiment_open) return;
-    if (!view.InLesson()) DrawTold(view, layout.stage);  // A lesson draws its own toast.
-    const bool told = view.program.narration.state != Narration::State::kNothing;
-    if (told || ui.hints_off || ui.alone || ui.menu_shown || SheetOpen(view)) return;
+    if (!view.InLesson()) DrawToast(view, layout.stage);  // A lesson draws its own toast.
+    const bool told = view.app_state.narration.state != Narration::State::kNothing;
+    if (told || ui.hints_off || ui.alone || ui.menu_shown || IsModalOpen(view)) return;
     if (ui.theme == ThemeKind::kProjector) return;  // An audience has no use for hints.
     Rect near;
     if (const Hint* hint = ChooseHint(view, layout, near)) {
@@ -274,16 +274,16 @@ void DrawHints(const View& view, const ScreenLayout& layout, Vec2 screen) {
 namespace {
 
 std::string CaptionOf(const View& view) {
-    const Program& program = view.program;
+    const AppState& app_state = view.app_state;
     if (const auto& slide = view.ui.slide) {
         if (slide->caption) return *slide->caption;
-        const Narration& narration = program.narration;
-        for (const raft::Phrase* said :
-             {&narration.reply, &narration.wants, &narration.text, &program.notice.text}) {
+        const Narration& narration = app_state.narration;
+        for (const raft::LocalizedText* said :
+             {&narration.reply, &narration.prompt, &narration.text, &app_state.notice.text}) {
             if (!said->empty()) return view.translator.Say(*said);
         }
     }
-    const raft::sim::Event* last = program.story.last_told();
+    const raft::sim::Event* last = app_state.story.last_major_event();
     return last != nullptr ? view.translator.Tell(*last).text : "";
 }
 
@@ -300,7 +300,7 @@ void DrawCaption(const View& view, const Rect& area) {
     // Use the largest font that fits on two lines, and truncate if even the smallest does not.
     TextStyle style{theme.caption_ink, theme.type.title * 1.6F, FontKind::kSemiBold};
     const auto broken = [&] {
-        return BrokenLines(FontOf(view.fonts, style.font), style.size, text, width);
+        return WrapLines(FontOf(view.fonts, style.font), style.size, text, width);
     };
     const auto most = [&] {
         return Clamp<std::size_t>(static_cast<std::size_t>(room / style.size), 1, kLinesMax);
@@ -313,7 +313,7 @@ void DrawCaption(const View& view, const Rect& area) {
     std::string end;
     if (lines.size() > most()) {
         lines.resize(most());
-        end = Shortened(canvas, std::string(lines.back()) + "...", style, width);
+        end = Ellipsize(canvas, std::string(lines.back()) + "...", style, width);
         lines.back() = end;
     }
     float y = area.center().y - style.size * (static_cast<float>(lines.size()) - 1) / 2;
@@ -332,7 +332,7 @@ void DrawAloneHint(const View& view, Vec2 screen) {
     };
     constexpr float kStays = 3.5F;
     constexpr float kFades = 0.8F;
-    float& seconds = view.Own<Alone>().seconds;
+    float& seconds = view.ViewState<Alone>().seconds;
     seconds = view.ui.alone ? seconds + ImGui::GetIO().DeltaTime : 0;
     const float left = kStays + kFades - seconds;
     if (!view.ui.alone || left <= 0) return;
@@ -340,14 +340,14 @@ void DrawAloneHint(const View& view, Vec2 screen) {
     const float alpha = view.ui.reduced_motion ? 1 : Clamp(left / kFades, 0.0F, 1.0F);
     const Theme& theme = view.theme;
     ImguiCanvas canvas(*ImGui::GetForegroundDrawList(), view.fonts);
-    const TextStyle style{theme.hint_ink.WithAlpha(alpha), theme.type.body, FontKind::kSemiBold,
+    const TextStyle style{theme.tooltip_ink.WithAlpha(alpha), theme.type.body, FontKind::kSemiBold,
                           Align::kCenter};
     const char* const text = view.Say(_("Esc: everything back"));
     // In the margin above the servers.
     const Vec2 at{screen.x / 2, 21 * theme.scale};
     const Vec2 half{canvas.MeasureText(text, style).x / 2 + theme.space.large,
                     theme.type.body * 0.95F};
-    canvas.FillRect({at - half, at + half}, half.y, theme.hint_fill.WithAlpha(alpha));
+    canvas.FillRect({at - half, at + half}, half.y, theme.tooltip_fill.WithAlpha(alpha));
     canvas.Text(at, text, style);
 }
 
@@ -392,7 +392,7 @@ void AgeTrail(std::vector<TrailPoint>& trail, Vec2 pointer) {
 }  // namespace
 
 void DrawTrail(const View& view) {
-    std::vector<TrailPoint>& trail = view.Own<Trail>().points;
+    std::vector<TrailPoint>& trail = view.ViewState<Trail>().points;
     if (!view.ui.trail_open || view.ui.reduced_motion) trail.clear();
     if (!view.ui.trail_open) return;
     const Theme& theme = view.theme;

@@ -19,9 +19,9 @@
 namespace render {
 
 using raft::sim::Game;
-using raft::sim::kDareId;
-using raft::sim::kMissingId;
-using raft::sim::kPractice;
+using raft::sim::kChallengeId;
+using raft::sim::kHiddenBugPrefix;
+using raft::sim::kPracticePrefix;
 using raft::sim::Narration;
 using raft::sim::Scenario;
 using raft::sim::Topic;
@@ -33,7 +33,7 @@ struct JsonField {
 };
 
 // The progress of fuzzing clusters like the current one. Fuzzing stops at the first failure.
-struct RandomRuns {
+struct FuzzProgress {
     std::uint32_t all = 0;
     std::uint32_t done = 0;
     std::uint64_t events = 0;
@@ -48,22 +48,22 @@ struct RandomRuns {
 };
 
 // Describes a job that the user waits for. An empty `what` means replaying a saved session.
-struct Work {
-    raft::Phrase what{};
+struct JobStatus {
+    raft::LocalizedText what{};
     // The virtual time range to simulate; both are 0 if unknown.
     raft::sim::Micros from = 0;
     raft::sim::Micros until = 0;
-    raft::Phrase detail{};  // Progress text for a job that does not simulate a cluster.
+    raft::LocalizedText detail{};  // Progress text for a job that does not simulate a cluster.
 };
 
 // A rendered figure, or null and the reason why it cannot be rendered.
 struct FigurePreview {
-    std::shared_ptr<const Sketch> sketch{};
-    raft::Phrase why_not{};
+    std::shared_ptr<const DisplayList> sketch{};
+    raft::LocalizedText why_not{};
 };
 
 // The input of all views for one frame. Built in app/frame.cpp.
-struct Program {
+struct AppState {
     // Not const because queries about the past may re-simulate it. Views never change what
     // happened.
     raft::sim::History& history;
@@ -84,16 +84,16 @@ struct Program {
         return std::string();
     };
     // Renders a figure at the current position.
-    std::function<FigurePreview(const FigureWish&)> figure = [](const FigureWish&) {
+    std::function<FigurePreview(const FigureRequest&)> figure = [](const FigureRequest&) {
         return FigurePreview();
     };
     bool writes_pdf = true;
-    bool shows_folders = false;  // Whether `ShowFigureFolder` is supported.
-    raft::Phrase title{};        // The title of the open script.
-    std::string source{};        // Its file path or scenario id.
-    bool modified = false;       // The user has issued a command since it was opened.
-    bool continued = false;      // The session was restored from disk.
-    raft::Phrase unsaved{};      // Why saving currently fails; empty if it works.
+    bool shows_folders = false;     // Whether `ShowFigureFolder` is supported.
+    raft::LocalizedText title{};    // The title of the open script.
+    std::string source{};           // Its file path or scenario id.
+    bool modified = false;          // The user has issued a command since it was opened.
+    bool continued = false;         // The session was restored from disk.
+    raft::LocalizedText unsaved{};  // Why saving currently fails; empty if it works.
 
     // Playback.
     bool playing = false;
@@ -107,18 +107,18 @@ struct Program {
     std::string redo{};
     // The error in a damaged file and a description of its readable part. Null unless the user has
     // yet to decide whether to open it.
-    const raft::Phrase* damage = nullptr;
-    const raft::Phrase* good_part = nullptr;
+    const raft::LocalizedText* damage = nullptr;
+    const raft::LocalizedText* good_part = nullptr;
     // The cluster that a running job simulates, or null. `fuzz_progress` is null unless fuzzing.
     const raft::sim::Cluster* at_work = nullptr;
-    Work work{};
-    const RandomRuns* random_runs = nullptr;
+    JobStatus work{};
+    const FuzzProgress* fuzz_progress = nullptr;
     Game game{};
     // All scenarios by name, and their topics in teaching order.
     std::span<const Scenario> scenarios{};
     std::span<const Topic> course{};
     // Loads the guide to real systems on first use; null if it is unavailable.
-    std::span<const raft::sim::FieldSection> (*field_guide)() = nullptr;
+    std::span<const raft::sim::SystemsGuideSection> (*field_guide)() = nullptr;
 };
 
 }  // namespace render

@@ -11,9 +11,9 @@
 
 namespace render {
 
-std::optional<ViewKind> ViewNamed(std::string_view id) {
-    for (std::size_t i = 0; i < std::size(kViewRows); ++i) {
-        if (id == kViewRows[i].id) return static_cast<ViewKind>(i);
+std::optional<ViewKind> FindViewById(std::string_view id) {
+    for (std::size_t i = 0; i < std::size(kViewSpecs); ++i) {
+        if (id == kViewSpecs[i].id) return static_cast<ViewKind>(i);
     }
     return std::nullopt;
 }
@@ -40,9 +40,9 @@ const char* DockNameOf(const View& view, ViewKind kind) {
 // Returns the views that currently have a tab, in order.
 std::vector<ViewKind> TabsOf(const UiState& ui, bool compact) {
     std::vector<ViewKind> tabs;
-    for (std::size_t i = 0; i < std::size(kViewRows); ++i) {
+    for (std::size_t i = 0; i < std::size(kViewSpecs); ++i) {
         const auto view = static_cast<ViewKind>(i);
-        const bool own_panel = view == ViewCalled("story") || view == ViewCalled("inspector");
+        const bool own_panel = view == ViewById("story") || view == ViewById("inspector");
         if (view != ui.stage_view && (compact || !own_panel)) tabs.push_back(view);
     }
     return tabs;
@@ -67,7 +67,7 @@ float DrawTab(const View& context, Canvas& canvas, ViewKind view, const Rect& he
     }
     const bool hovered = ImGui::IsItemHovered();
     if (hovered && ImGui::IsMouseDoubleClicked(ImGuiMouseButton_Left)) PutOnStage(context.ui, view);
-    TipForLastItem(context, context.Say(RowOf(view).about));
+    TooltipForLastItem(context, context.Say(RowOf(view).about));
     ImGui::PopID();
     TextStyle shown = style;
     if (hovered) shown.color = theme.ink;
@@ -84,7 +84,7 @@ void DrawMore(const View& context, const std::vector<ViewKind>& rest, const Rect
     if (IconButton(context, "###more", Icon::kCaretDown, button, {.bare = true})) {
         ImGui::OpenPopup(kMoreId);
     }
-    TipForLastItem(context, context.Say(_("More views")));
+    TooltipForLastItem(context, context.Say(_("More views")));
     const FontScope font(context, FontKind::kRegular, context.theme.type.small);
     if (!ImGui::BeginPopup(kMoreId)) return;
     for (const ViewKind view : rest) {
@@ -102,7 +102,7 @@ void DrawDockTabs(const View& context, Canvas& canvas, const Rect& head, bool co
     if (IconButton(context, "###to-stage", Icon::kEnlarge, button, {.bare = true})) {
         PutOnStage(context.ui, context.ui.dock_view);
     }
-    TipForLastItem(context, context.Say(_("Large, in place of the ring (double-click a tab)")));
+    TooltipForLastItem(context, context.Say(_("Large, in place of the ring (double-click a tab)")));
 
     const std::vector<ViewKind> tabs = TabsOf(context.ui, compact);
     const float over = theme.space.small * 0.75F;
@@ -153,7 +153,7 @@ void DrawDockPanel(const View& context, const ScreenLayout& layout) {
 void DrawStagePanel(const View& context, const Rect& area) {
     const Theme& theme = context.theme;
     UiState& ui = context.ui;
-    if (ui.stage_view == ViewCalled("ring")) return DrawRing(context, area);
+    if (ui.stage_view == ViewById("ring")) return DrawRing(context, area);
     const float edge = area.min.y + (kDockHead - 2) * theme.scale;
     BeginPanel("###stage-head", {area.min, {area.max.x, edge + 2}}, theme.panel);
     ImguiCanvas canvas = WindowCanvas(context);
@@ -165,13 +165,13 @@ void DrawStagePanel(const View& context, const Rect& area) {
     const Vec2 corner{head.max.x - theme.space.small, head.center().y - side / 2};
     if (IconButton(context, "###ring-back", Icon::kCross,
                    {corner - Vec2{side, 0}, corner + Vec2{0, side}}, {.bare = true})) {
-        PutOnStage(ui, ViewCalled("ring"));
+        PutOnStage(ui, ViewById("ring"));
     }
-    TipForLastItem(context, context.Say(_("Back to the ring")));
+    TooltipForLastItem(context, context.Say(_("Back to the ring")));
     const float named = canvas.MeasureText(name, style).x;
-    DrawStamp(context, canvas,
-              {{head.min.x + 2 * theme.space.large + named, head.min.y + theme.space.tight},
-               {corner.x - side - theme.space.medium, edge - theme.space.tight}});
+    DrawBugBanner(context, canvas,
+                  {{head.min.x + 2 * theme.space.large + named, head.min.y + theme.space.tight},
+                   {corner.x - side - theme.space.medium, edge - theme.space.tight}});
     canvas.Line({head.min.x, edge}, {head.max.x, edge}, {theme.border, theme.thin});
     EndPanel();
     // Story and inspector may also be in their own panels, so keep the ImGui ids distinct.
@@ -267,7 +267,7 @@ void DrawSlide(const View& view, Vec2 size) {
         const float room = size.x - 2 * theme.space.large;
         style.size *=
             Clamp(room * 0.97F / canvas.MeasureText(ui.slide->title, style).x, 0.5F, 1.0F);
-        TextWithin(canvas, {size.x / 2, stage.min.y / 2}, ui.slide->title, style, room);
+        DrawEllipsized(canvas, {size.x / 2, stage.min.y / 2}, ui.slide->title, style, room);
     }
     if (ui.caption_open) {
         stage.max.y -= std::round(size.y * 0.15F);
@@ -277,12 +277,12 @@ void DrawSlide(const View& view, Vec2 size) {
         stage.max.x = std::round(size.x * 0.52F);
         RowOf(ui.dock_view).draw(view, {{stage.max.x, stage.min.y}, {size.x, stage.max.y}});
     }
-    if (ui.stage_view != ViewCalled("ring") &&
-        !BrokenIn(view.cluster.options().node.rules).empty()) {
+    if (ui.stage_view != ViewById("ring") &&
+        !BrokenRulesIn(view.cluster.options().node.rules).empty()) {
         // The ring draws its own bug banner.
         const Rect head{stage.min, {stage.max.x, stage.min.y + kDockHead * theme.scale}};
         ImguiCanvas canvas = WindowCanvas(view);
-        DrawStamp(view, canvas, head.Inset(theme.space.tight));
+        DrawBugBanner(view, canvas, head.Inset(theme.space.tight));
         stage.min.y = head.max.y;
     }
     RowOf(ui.stage_view).draw(view, stage);
@@ -290,17 +290,17 @@ void DrawSlide(const View& view, Vec2 size) {
 
 void DrawPages(const View& context, const ScreenLayout& layout, Vec2 screen) {
     DrawEvidence(context, screen);
-    DrawEdit(context, screen);
-    DrawGameSheet(context, screen);
+    DrawEditDiskDialog(context, screen);
+    DrawGameDialog(context, screen);
     DrawStartPage(context, screen);
     DrawActionsMenu(context, layout.top.max.y, screen);
-    DrawSettingsSheet(context, screen);
-    DrawSearchSheet(context, screen);
+    DrawSettingsDialog(context, screen);
+    DrawModelCheckerDialog(context, screen);
     DrawScenarioPicker(context, layout.top.max.y, screen);
-    DrawHelpSheet(context, screen);
-    DrawHistorySheets(context, screen);
-    DrawFigureSheet(context, screen);
-    DrawWork(context, screen);
+    DrawHelpDialog(context, screen);
+    DrawHistoryDialogs(context, screen);
+    DrawFigureDialog(context, screen);
+    DrawJobDialog(context, screen);
     DrawPalette(context, screen);
     DrawHints(context, layout, screen);
 }
@@ -310,34 +310,37 @@ void CountTip(UiState& ui) {
     constexpr float kAfterClick = 1;
     const ImGuiIO& io = ImGui::GetIO();
     const bool moves = std::abs(io.MouseDelta.x) + std::abs(io.MouseDelta.y) > 0;
-    ui.tip_left = moves ? kTipStays : std::max(ui.tip_left - io.DeltaTime, 0.0F);
+    ui.tooltip_seconds_left =
+        moves ? kTooltipSeconds : std::max(ui.tooltip_seconds_left - io.DeltaTime, 0.0F);
     if (ImGui::IsMouseDown(ImGuiMouseButton_Left)) {
-        ui.tip_left = std::min(ui.tip_left, kAfterClick);
+        ui.tooltip_seconds_left = std::min(ui.tooltip_seconds_left, kAfterClick);
     }
 }
 
 }  // namespace
 
-void DrawAlone(const Kit& kit, const Program& program, UiState& ui, FigurePanel& panel,
-               DrawView draw, const Rect& area) {
+void DrawViewForFigure(const UiContext& ui_context, const AppState& app_state, UiState& ui,
+                       FigurePanel& panel, DrawView draw, const Rect& area) {
     std::vector<Intent> intents;
-    const View view{kit, program.history.cluster(), program, Translator(ui), ui, intents, &panel};
-    BeginScreen(kit.theme, FromImgui(ImGui::GetIO().DisplaySize));
+    const View view{ui_context, app_state.history.cluster(), app_state, Translator(ui), ui, intents,
+                    &panel};
+    BeginScreen(ui_context.theme, FromImgui(ImGui::GetIO().DisplaySize));
     draw(view, area);
     ImGui::End();
 }
 
-std::vector<Intent> DrawScreen(const Kit& kit, const Program& program, UiState& ui) {
-    const Theme& theme = kit.theme;
+std::vector<Intent> DrawScreen(const UiContext& ui_context, const AppState& app_state,
+                               UiState& ui) {
+    const Theme& theme = ui_context.theme;
     std::vector<Intent> intents;
-    View context{kit, program.history.cluster(), program, Translator(ui), ui, intents};
+    View context{ui_context, app_state.history.cluster(), app_state, Translator(ui), ui, intents};
     CountTip(ui);
-    const bool tips = ui.tip_left > 0;
+    const bool tooltips = ui.tooltip_seconds_left > 0;
     // Panels below a dialog show no tooltips.
-    context.tips = tips && !SheetOpen(context);
+    context.tooltips = tooltips && !IsModalOpen(context);
     const Vec2 size = FromImgui(ImGui::GetIO().DisplaySize);
     if (ui.slide) {
-        context.controls = context.tips = false;
+        context.controls = context.tooltips = false;
         BeginScreen(theme, size);
         context.InLesson() && !ui.alone ? DrawLesson(context, size) : DrawSlide(context, size);
         ImGui::End();
@@ -345,10 +348,10 @@ std::vector<Intent> DrawScreen(const Kit& kit, const Program& program, UiState& 
     }
     FollowWhyNot(context);
     // Rollouts would simulate an imported trace.
-    if (context.cluster.recorded()) ui.lost_open = false;
+    if (context.cluster.recorded()) ui.risk_open = false;
     constexpr float kCardWidth = 320;
     const bool asks = ui.why_not.has_value();
-    const Rect strip{{0, size.y - LostStripHeight(context, size)}, size};
+    const Rect strip{{0, size.y - RiskStripHeight(context, size)}, size};
     const ScreenLayout layout = LayOutScreen(
         {size.x, strip.min.y},
         {theme.scale, asks ? std::max(ui.left_width, kCardWidth) : ui.left_width, ui.right_width,
@@ -372,14 +375,14 @@ std::vector<Intent> DrawScreen(const Kit& kit, const Program& program, UiState& 
         DrawLesson(context, size);
     } else {
         DrawPanels(context, layout);
-        if (Open(strip)) DrawLostStrip(context, strip);
+        if (Open(strip)) DrawRiskStrip(context, strip);
         DrawSplitters(context, layout);
     }
     HandleKeys(context);
     ImGui::End();
 
-    DrawHint(context, hovered_before);
-    context.tips = tips;
+    DrawHoverTooltip(context, hovered_before);
+    context.tooltips = tooltips;
     DrawPages(context, layout, size);
     DrawAloneHint(context, size);
     DrawTrail(context);

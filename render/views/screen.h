@@ -13,15 +13,16 @@ namespace render {
 // Draws one frame over ImGui's whole display and returns the user's intents in order. Hover,
 // scrolling, open menus and the command line change `ui` directly; everything else, including
 // selection, is returned as an intent. REQUIRES: `ApplyStyle` has been called.
-[[nodiscard]] std::vector<Intent> DrawScreen(const Kit& kit, const Program& program, UiState& ui);
+[[nodiscard]] std::vector<Intent> DrawScreen(const UiContext& ui_context, const AppState& app_state,
+                                             UiState& ui);
 
 // Draws one view for a figure, in its own window. `draw` is a `ViewSpec::draw` or a similar
 // function. REQUIRES: `UiContext::paper` is set.
-void DrawAlone(const Kit& kit, const Program& program, UiState& ui, FigurePanel& panel,
-               DrawView draw, const Rect& area);
+void DrawViewForFigure(const UiContext& ui_context, const AppState& app_state, UiState& ui,
+                       FigurePanel& panel, DrawView draw, const Rect& area);
 
 // Returns the view with this `ViewSpec::id`, or nullopt.
-[[nodiscard]] std::optional<ViewKind> ViewNamed(std::string_view id);
+[[nodiscard]] std::optional<ViewKind> FindViewById(std::string_view id);
 
 // Shows `view` on the stage. If it was in the dock, the previous stage view takes its place there.
 void PutOnStage(UiState& ui, ViewKind view);

@@ -26,34 +26,35 @@ TextStyle TokenStyle(const Theme& theme, const Server& server) {
 }
 
 bool HasTokenSign(const Server& server) {
-    return !server.up() || server.paused() || RoleOf(server) == RoleMark::kLeader;
+    return !server.up() || server.paused() || RoleOf(server) == DisplayRole::kLeader;
 }
 
 void DrawTokenRim(Canvas& canvas, const Theme& theme, const Server& server, const Rect& rect) {
     const float round = rect.height() / 2;
     Stroke rim{server.up() ? theme.Term(HueOf(server.node().current_term())).rim : theme.ink_soft,
                theme.thin};
-    const RoleMark role = RoleOf(server);
-    if (role == RoleMark::kLeader) rim.width = theme.line * 1.6F;
-    if (role == RoleMark::kCandidate) {
+    const DisplayRole role = RoleOf(server);
+    if (role == DisplayRole::kLeader) rim.width = theme.line * 1.6F;
+    if (role == DisplayRole::kCandidate) {
         rim = {rim.color, theme.line * 1.4F, 5 * theme.scale, 3 * theme.scale};
     }
-    if (role == RoleMark::kPreCandidate) {
+    if (role == DisplayRole::kPreCandidate) {
         rim = {rim.color, theme.line * 1.2F, 2 * theme.scale, 3 * theme.scale};
     }
     canvas.StrokeRect(rect, round, rim);
-    if (role == RoleMark::kLearner) canvas.StrokeRect(rect.Inset(2.5F * theme.scale), round, rim);
+    if (role == DisplayRole::kLearner)
+        canvas.StrokeRect(rect.Inset(2.5F * theme.scale), round, rim);
 }
 
-constexpr MotionKind kCrowning{800, 0.35F};
-constexpr MotionKind kCrashMotion{600, 0.7F};
-constexpr MotionKind kVote{300, 1};
+constexpr AnimationSpec kCrowning{800, 0.35F};
+constexpr AnimationSpec kCrashMotion{600, 0.7F};
+constexpr AnimationSpec kVote{300, 1};
 
-Color Blend(Color a, Color b, float share) {
-    const auto mix = [share](std::uint8_t from, std::uint8_t to) {
+Color Blend(Color a, Color b, float fraction) {
+    const auto mix = [fraction](std::uint8_t from, std::uint8_t to) {
         const auto start = static_cast<float>(from);
         return static_cast<std::uint8_t>(
-            std::lround(start + (static_cast<float>(to) - start) * share));
+            std::lround(start + (static_cast<float>(to) - start) * fraction));
     };
     return {mix(a.r, b.r), mix(a.g, b.g), mix(a.b, b.b), mix(a.a, b.a)};
 }
@@ -65,14 +66,15 @@ float ShareOf(Micros part, Micros whole) {
 
 ServerFace FaceOf(const View& view, const Server& server) {
     const raft::Node& node = server.node();
-    ServerFace face{.role = MarkOf(server),
+    ServerFace face{.role = DisplayRoleOf(server),
                     .hue = HueOf(node.current_term()),
                     .violating = IsViolating(view.cluster, server.id())};
     if (!server.up()) {
-        const auto crash = MotionOf(view, server, kCrashMotion, [](const raft::sim::Event& event) {
-            const auto* life = std::get_if<raft::sim::LifeEvent>(&event.body);
-            return life != nullptr && life->change == raft::sim::LifeChange::kCrashed;
-        });
+        const auto crash =
+            AnimationProgress(view, server, kCrashMotion, [](const raft::sim::Event& event) {
+                const auto* life = std::get_if<raft::sim::LifecycleEvent>(&event.body);
+                return life != nullptr && life->change == raft::sim::LifecycleChange::kCrashed;
+            });
         face.drained = crash.value_or(1);
         return face;
     }
@@ -80,12 +82,13 @@ ServerFace FaceOf(const View& view, const Server& server) {
     const bool plain = !view.Shows(raft::sim::ScreenPart::kTerms);
     if (plain) {
         // Before terms are introduced, only candidates and leaders are colored.
-        const bool stands = face.role == RoleMark::kCandidate || face.role == RoleMark::kLeader;
+        const bool stands =
+            face.role == DisplayRole::kCandidate || face.role == DisplayRole::kLeader;
         face.hue = HueOf(stands ? 1 : 0);
     }
     if (!view.Shows(raft::sim::ScreenPart::kTimers)) return face;
     // Hide a candidate's restarted timer until the lesson gets to a second election.
-    if (plain && face.role == RoleMark::kCandidate) return face;
+    if (plain && face.role == DisplayRole::kCandidate) return face;
     if (node.election_timer_runs()) {
         // In a lesson, equal arc lengths mean equal times on all servers.
         const Micros whole =
@@ -102,17 +105,18 @@ ServerFace FaceOf(const View& view, const Server& server) {
 
 // Draws an expanding, fading ring around a newly elected leader.
 void DrawCrowning(const View& view, Canvas& canvas, const Server& server,
-                  const ServerPlace& place) {
-    const auto share = MotionOf(view, server, kCrowning, [](const raft::sim::Event& event) {
-        const auto* role = ToldBy<raft::RoleChanged>(event);
-        // Skip a server that was leader from the start.
-        return role != nullptr && role->to == raft::Role::kLeader && event.at > 0;
-    });
-    if (!share) return;
-    const float left = 1 - *share;
+                  const ServerPlacement& position) {
+    const auto fraction =
+        AnimationProgress(view, server, kCrowning, [](const raft::sim::Event& event) {
+            const auto* role = RaftEventAs<raft::RoleChanged>(event);
+            // Skip a server that was leader from the start.
+            return role != nullptr && role->to == raft::Role::kLeader && event.at > 0;
+        });
+    if (!fraction) return;
+    const float left = 1 - *fraction;
     const Color rim = view.theme.Term(view.HueFor(server.node().current_term())).rim;
-    canvas.Arc(place.center, place.radius * (1.2F + 0.75F * (1 - left * left)), {0, 1},
-               {rim.WithAlpha(left), std::max(place.radius * 0.14F * left, view.theme.thin)});
+    canvas.Arc(position.center, position.radius * (1.2F + 0.75F * (1 - left * left)), {0, 1},
+               {rim.WithAlpha(left), std::max(position.radius * 0.14F * left, view.theme.thin)});
 }
 
 // A candidate's votes, or which servers store a leader's last entry.
@@ -133,16 +137,16 @@ std::string TallyText(const View& view, const raft::Node& node) {
     // Replicas of an older term's entry do not count until one of the current term follows.
     const bool older = counts && node.log().TermAt(newest) != node.current_term();
     const auto digits = [](std::size_t number) { return std::to_string(number); };
-    const Gaps gaps{{"index", digits(newest)},
-                    {"yes", digits(raft::VotesOf(members.voters, answer_of).yes)},
-                    {"needed", digits(raft::MajorityOf(members.voters.size()))},
-                    {"before", digits(raft::VotesOf(members.outgoing, answer_of).yes)},
-                    {"wanted", digits(raft::MajorityOf(members.outgoing.size()))}};
-    const Words& text = older    ? _("entry {index}: on {yes}, but of an older term")
+    const FormatArgs gaps{{"index", digits(newest)},
+                          {"yes", digits(raft::VotesOf(members.voters, answer_of).yes)},
+                          {"needed", digits(raft::MajorityOf(members.voters.size()))},
+                          {"before", digits(raft::VotesOf(members.outgoing, answer_of).yes)},
+                          {"wanted", digits(raft::MajorityOf(members.outgoing.size()))}};
+    const MsgId& text = older    ? _("entry {index}: on {yes}, but of an older term")
                         : counts ? _("entry {index}: on {yes}, {needed} needed")
                         : node.candidate() != nullptr ? _("{yes} of {needed} votes")
                                                       : _("{yes} of {needed} pre-votes");
-    const Words& joint = counts ? _("entry {index}: {before}/{wanted} old, {yes}/{needed} new")
+    const MsgId& joint = counts ? _("entry {index}: {before}/{wanted} old, {yes}/{needed} new")
                                 : _("votes: {before}/{wanted} old, {yes}/{needed} new");
     return view.translator.Say(members.joint() && !older ? joint : text, gaps);
 }
@@ -160,9 +164,9 @@ std::optional<Tally> TallyOf(const View& view, const Server& server) {
     voters.insert(voters.end(), incoming.begin(), incoming.end());
     for (const raft::NodeId voter : voters) tally.answers.push_back(AnswerOf(node, voter));
     // Votes are animated only during playback.
-    if (!asks || !view.program.playing) return tally;
-    tally.filling = MotionOf(view, server, kVote, [&](const raft::sim::Event& event) {
-        const auto* vote = ToldBy<raft::VoteCounted>(event);
+    if (!asks || !view.app_state.playing) return tally;
+    tally.filling = AnimationProgress(view, server, kVote, [&](const raft::sim::Event& event) {
+        const auto* vote = RaftEventAs<raft::VoteCounted>(event);
         if (vote == nullptr || !vote->granted) return false;
         const auto found = std::find(voters.begin(), voters.end(), vote->voter);
         tally.newest = static_cast<std::size_t>(found - voters.begin());
@@ -212,7 +216,7 @@ std::string ValuesText(const Server& server, std::size_t most = kValuesMost) {
 // Returns the term label's font size for a disc of `radius`; larger on a projector.
 float TermLetters(const View& view, float radius) {
     const bool far = view.ui.theme == ThemeKind::kProjector && !view.InLesson();
-    return std::max(radius * (far ? kTermLetters : 0.34F), view.theme.type.tiny);
+    return std::max(radius * (far ? kTermFontRatio : 0.34F), view.theme.type.tiny);
 }
 
 // Draws "term 4" as large as the disc allows, or just "4" if that does not fit.
@@ -231,9 +235,9 @@ void DrawTermLabel(const View& view, Canvas& canvas, const Server& server, Vec2 
 }
 
 void DrawInnerLabels(const View& view, Canvas& canvas, const Server& server,
-                     const ServerPlace& place, const std::optional<Tally>& tally) {
+                     const ServerPlacement& position, const std::optional<Tally>& tally) {
     const Theme& theme = view.theme;
-    const float r = place.radius;
+    const float r = position.radius;
     const std::string text = view.translator.Server(server.id());
     TextStyle name{server.up() && server.known() ? theme.ink_on_term : theme.ink_soft,
                    std::max(r * 0.56F, theme.type.tiny), FontKind::kSemiBold, Align::kCenter};
@@ -248,22 +252,23 @@ void DrawInnerLabels(const View& view, Canvas& canvas, const Server& server,
     const float tall = (name.size + TermLetters(view, r)) * 0.43F;
     const float apart = std::max(tall - r * 0.39F, 0.0F) / 2;
     const float lift = term ? r * 0.11F + apart : 0;
-    canvas.Text(place.center + Vec2{0, -lift}, Shortened(canvas, text, name, r * 1.95F), name);
-    if (term) DrawTermLabel(view, canvas, server, place.center + Vec2{0, r * 0.28F + apart}, r);
+    canvas.Text(position.center + Vec2{0, -lift}, Ellipsize(canvas, text, name, r * 1.95F), name);
+    if (term) DrawTermLabel(view, canvas, server, position.center + Vec2{0, r * 0.28F + apart}, r);
     if (!tally || r < theme.type.tiny * 1.9F) return;
-    DrawTally(canvas, *tally, place.center + Vec2{0, r * 0.6F}, r * 1.15F,
+    DrawTally(canvas, *tally, position.center + Vec2{0, r * 0.6F}, r * 1.15F,
               theme.Term(view.HueFor(server.node().current_term())).rim);
 }
 
 // Draws the role, the state machine's values and the tally below the disc.
 void DrawServerCaption(const View& view, Canvas& canvas, const Server& server,
-                       const ServerPlace& place, const std::optional<Tally>& tally, bool alarming,
-                       bool hovered) {
+                       const ServerPlacement& position, const std::optional<Tally>& tally,
+                       bool alarming, bool hovered) {
     const Theme& theme = view.theme;
     const float size = view.InLesson() ? theme.type.large : theme.type.small;
     const TextStyle style{alarming ? theme.alarm : theme.ink, size, FontKind::kSemiBold,
                           Align::kCenter};
-    Vec2 at = place.center + Vec2{0, place.radius * 1.36F + size * 0.8F + place.caption_drop};
+    Vec2 at =
+        position.center + Vec2{0, position.radius * 1.36F + size * 0.8F + position.caption_drop};
     // In a lesson the crown and cross icons already show the role.
     if (view.InLesson() && server.machine().values().empty()) return;
     const auto words = [&](std::size_t most) {
@@ -271,14 +276,14 @@ void DrawServerCaption(const View& view, Canvas& canvas, const Server& server,
         if (view.InLesson()) return values.substr(1);
         // In an imported trace the server may have shut down gracefully.
         if (view.cluster.recorded() && !server.up()) return std::string(view.Say(_("Not running")));
-        return RoleTitle(MarkOf(server), view.translator) +
+        return RoleTitle(DisplayRoleOf(server), view.translator) +
                (values.empty() || most == 0 ? "" : " ·" + values);
     };
     // Drop whole values before truncating the role.
-    const float widest = place.caption_width - 2 * theme.space.small;
+    const float widest = position.caption_width - 2 * theme.space.small;
     std::size_t most = kValuesMost;
     while (most > 0 && canvas.MeasureText(words(most), style).x > widest) --most;
-    const std::string caption = Shortened(canvas, words(most), style, widest);
+    const std::string caption = Ellipsize(canvas, words(most), style, widest);
     const float half = canvas.MeasureText(caption, style).x / 2 + theme.space.small;
     const Rect pill{at - Vec2{half, size * 0.66F}, at + Vec2{half, size * 0.66F}};
     FramedRect(canvas, pill, pill.height() / 2, theme.raised,
@@ -301,17 +306,17 @@ void DrawServerCaption(const View& view, Canvas& canvas, const Server& server,
 class BodyShape {
   public:
     BodyShape(Canvas& canvas, const Theme& theme, const raft::Message& message,
-              const MessagePlace& place, float alpha)
+              const MessagePlacement& position, float alpha)
         : canvas_(canvas),
           theme_(theme),
-          at_(place.at),
-          size_(place.size),
-          wordless_(place.detail == Detail::kSmall),
+          at_(position.at),
+          size_(position.size),
+          wordless_(position.detail == DetailLevel::kSmall),
           alpha_(alpha),
           fill_(theme.Term(HueOf(message.term)).fill.WithAlpha(alpha)),
           surface_(theme.raised.WithAlpha(alpha)),
           rim_{theme.Term(HueOf(message.term)).rim.WithAlpha(alpha),
-               std::max(place.size * 0.17F, theme.thin)} {}
+               std::max(position.size * 0.17F, theme.thin)} {}
 
     void operator()(const raft::RequestVote& vote) const {
         Round(vote.pre, fill_);
@@ -420,16 +425,16 @@ class BodyShape {
 };
 
 // Returns how many entries the commit animation has passed. Those glow and then fade.
-float SweepFront(const raft::Node& node, const LogPlace& place) {
+float SweepFront(const raft::Node& node, const LogRowLayout& position) {
     constexpr float kFast = 1.7F;  // The sweep ends before the glow has faded.
-    const auto entries = static_cast<float>(node.commit_index() - place.swept_from);
-    return std::min(place.sweep.value_or(1) * kFast, 1.0F) * entries;
+    const auto entries = static_cast<float>(node.commit_index() - position.swept_from);
+    return std::min(position.sweep.value_or(1) * kFast, 1.0F) * entries;
 }
 
-float LightOn(const raft::Node& node, const LogPlace& place, Index index) {
-    if (!place.sweep || index <= place.swept_from || index > node.commit_index()) return 0;
-    const auto at = static_cast<float>(index - place.swept_from) - 1;
-    return Clamp(SweepFront(node, place) - at, 0.0F, 1.0F) * (1 - *place.sweep);
+float LightOn(const raft::Node& node, const LogRowLayout& position, Index index) {
+    if (!position.sweep || index <= position.swept_from || index > node.commit_index()) return 0;
+    const auto at = static_cast<float>(index - position.swept_from) - 1;
+    return Clamp(SweepFront(node, position) - at, 0.0F, 1.0F) * (1 - *position.sweep);
 }
 
 // Draws a configuration entry's label on two lines, since it is longer than a command.
@@ -450,11 +455,11 @@ void DrawVoters(Canvas& canvas, const Theme& theme, const std::string& label, co
     }
     while (style.size > theme.type.tiny * 0.7F && widest() > room) style.size -= 0.5F;
     const Vec2 apart{0, style.size / 2};
-    canvas.Text(box.center() - apart, Shortened(canvas, lines[0], style, room), style);
-    canvas.Text(box.center() + apart, Shortened(canvas, lines[1], style, room), style);
+    canvas.Text(box.center() - apart, Ellipsize(canvas, lines[0], style, room), style);
+    canvas.Text(box.center() + apart, Ellipsize(canvas, lines[1], style, room), style);
 }
 
-void DrawEntryWords(Canvas& canvas, const Theme& theme, const CellView& cell, const Rect& box,
+void DrawEntryWords(Canvas& canvas, const Theme& theme, const EntryCell& cell, const Rect& box,
                     float letters) {
     const Vec2 middle = box.center();
     const float size = theme.type.small * letters;
@@ -470,7 +475,8 @@ void DrawEntryWords(Canvas& canvas, const Theme& theme, const CellView& cell, co
         canvas.Text(middle - Vec2{0, lift}, cell.label, label);
     } else {
         label.align = Align::kLeft;
-        TextWithin(canvas, {box.min.x + 3 * theme.scale, middle.y - lift}, cell.label, label, room);
+        DrawEllipsized(canvas, {box.min.x + 3 * theme.scale, middle.y - lift}, cell.label, label,
+                       room);
     }
     if (!two_lines) return;
     canvas.Text(
@@ -478,7 +484,7 @@ void DrawEntryWords(Canvas& canvas, const Theme& theme, const CellView& cell, co
         {theme.ink_on_term, theme.type.tiny * 0.95F * letters, FontKind::kRegular, Align::kCenter});
 }
 
-void DrawEntry(Canvas& canvas, const Theme& theme, const CellView& cell, const Rect& box,
+void DrawEntry(Canvas& canvas, const Theme& theme, const EntryCell& cell, const Rect& box,
                float light) {
     const TermHue& hue = theme.Term(cell.term_hue);
     canvas.FillRect(box, theme.radius_small, cell.saved ? hue.fill : hue.fill.WithAlpha(0.5F));
@@ -518,10 +524,10 @@ bool InvisibleItem(const std::string& id, const Rect& rect) {
                                   {std::max(rect.width(), 1.0F), std::max(rect.height(), 1.0F)});
 }
 
-void HintOver(const View& view, const std::string& id, const Rect& rect,
-              const std::vector<std::string>& lines) {
+void TooltipOver(const View& view, const std::string& id, const Rect& rect,
+                 const std::vector<std::string>& lines) {
     InvisibleItem(id, rect);
-    if (ImGui::IsItemHovered()) DrawHintBubble(view, lines);
+    if (ImGui::IsItemHovered()) DrawTooltip(view, lines);
 }
 
 Vec2 TokenSize(const View& view, Canvas& canvas, const Server& server) {
@@ -555,8 +561,8 @@ void DrawToken(const View& view, Canvas& canvas, const Server& server, const Rec
         }
         at.x += (sign + 3 * theme.scale) / 2;
     }
-    TextWithin(canvas, at, view.translator.Server(server.id()), TokenStyle(theme, server),
-               rect.width());
+    DrawEllipsized(canvas, at, view.translator.Server(server.id()), TokenStyle(theme, server),
+                   rect.width());
 }
 
 void TokenItem(const View& view, Canvas& canvas, const Server& server, const Rect& rect,
@@ -568,7 +574,7 @@ void TokenItem(const View& view, Canvas& canvas, const Server& server, const Rec
     if (hovered) ui.hovered = target;
     const bool right = ImGui::IsItemHovered(ImGuiHoveredFlags_AllowWhenBlockedByPopup) &&
                        ImGui::IsMouseClicked(ImGuiMouseButton_Right);
-    if (clicked) view.Want(Select{target});
+    if (clicked) view.PostIntent(Select{target});
     if (right || (clicked && click == TokenClick::kOpensMenu)) {
         ui.menu_target = target;
         ui.menu_at = FromImgui(ImGui::GetMousePos());
@@ -585,12 +591,12 @@ bool IsViolating(const raft::sim::Cluster& cluster, raft::NodeId id) {
 }
 
 void DrawServerFace(Canvas& canvas, const Theme& theme, const ServerFace& face, Vec2 center,
-                    float radius, Detail detail) {
+                    float radius, DetailLevel detail) {
     const TermHue& hue = theme.Term(face.hue);
-    const bool down = face.role == RoleMark::kDown;
+    const bool down = face.role == DisplayRole::kDown;
     Color fill = down ? Blend(hue.fill, theme.down_fill, face.drained) : hue.fill;
-    if (face.role == RoleMark::kPaused) fill = fill.WithAlpha(0.55F);
-    if (face.role == RoleMark::kUnknown) fill = theme.stage;
+    if (face.role == DisplayRole::kPaused) fill = fill.WithAlpha(0.55F);
+    if (face.role == DisplayRole::kUnknown) fill = theme.stage;
     // Paint the background first, so that links end at the disc and not under its timer ring.
     canvas.Disc(center, radius * 1.1F, theme.stage);
     canvas.Disc(center, radius, fill);
@@ -609,22 +615,24 @@ void DrawServerFace(Canvas& canvas, const Theme& theme, const ServerFace& face, 
 
     const float thick = std::max(radius * 0.1F, theme.line);
     const auto ring = [&](float at, Stroke stroke) { canvas.Arc(center, at, {0, 1}, stroke); };
-    if (face.role == RoleMark::kLeader) ring(radius - thick / 2, {hue.rim, thick});
-    if (face.role == RoleMark::kCandidate) {
+    if (face.role == DisplayRole::kLeader) ring(radius - thick / 2, {hue.rim, thick});
+    if (face.role == DisplayRole::kCandidate) {
         ring(radius - thick / 2, {hue.rim, thick, radius * 0.2F, radius * 0.125F});
     }
-    if (face.role == RoleMark::kPreCandidate) {
+    if (face.role == DisplayRole::kPreCandidate) {
         ring(radius - thick / 2, {hue.rim, thick * 0.7F, thick * 0.7F, radius * 0.14F});
     }
-    if (face.role == RoleMark::kUnknown) ring(radius, {theme.ink_soft, theme.thin, thick, thick});
-    if (face.role == RoleMark::kLearner) ring(radius * 0.84F, {hue.rim, theme.line});
+    if (face.role == DisplayRole::kUnknown)
+        ring(radius, {theme.ink_soft, theme.thin, thick, thick});
+    if (face.role == DisplayRole::kLearner) ring(radius * 0.84F, {hue.rim, theme.line});
 
     // The icon is above the name, or centered and twice as large if the name is outside.
-    const bool alone = detail == Detail::kSmall;
+    const bool alone = detail == DetailLevel::kSmall;
     const Vec2 at = alone ? center : center + Vec2{0, -radius * 0.57F};
     const float size = radius * (alone ? 0.92F : 0.46F);
-    if (face.role == RoleMark::kLeader) DrawIcon(canvas, Icon::kCrown, at, size, hue.rim);
-    if (face.role == RoleMark::kPaused) DrawIcon(canvas, Icon::kPause, at, size * 0.75F, hue.rim);
+    if (face.role == DisplayRole::kLeader) DrawIcon(canvas, Icon::kCrown, at, size, hue.rim);
+    if (face.role == DisplayRole::kPaused)
+        DrawIcon(canvas, Icon::kPause, at, size * 0.75F, hue.rim);
     if (down) DrawIcon(canvas, Icon::kCross, at, size * 0.8F, theme.alarm);
 }
 
@@ -639,57 +647,63 @@ std::string OuterNameText(const View& view, const Server& server) {
 
 }  // namespace
 
-Rect OuterNameOf(const View& view, Canvas& canvas, const Server& server, const ServerPlace& place) {
+Rect OuterNameRect(const View& view, Canvas& canvas, const Server& server,
+                   const ServerPlacement& position) {
     const TextStyle style{view.theme.ink, view.theme.type.tiny, FontKind::kSemiBold};
     const Vec2 half{canvas.MeasureText(OuterNameText(view, server), style).x / 2,
                     style.size * 0.42F};
     // Offset from the disc's edge by the text's extent in that direction.
-    const float reach = std::abs(place.outward.x) * half.x + std::abs(place.outward.y) * half.y;
-    const Vec2 at =
-        place.center + place.outward * (place.radius * 1.45F + reach + view.theme.space.hair);
+    const float reach =
+        std::abs(position.outward.x) * half.x + std::abs(position.outward.y) * half.y;
+    const Vec2 at = position.center +
+                    position.outward * (position.radius * 1.45F + reach + view.theme.space.hair);
     return {at - half, at + half};
 }
 
-void DrawServer(const View& view, Canvas& canvas, const Server& server, const ServerPlace& place) {
+void DrawServer(const View& view, Canvas& canvas, const Server& server,
+                const ServerPlacement& position) {
     const Theme& theme = view.theme;
-    const float r = place.radius;
+    const float r = position.radius;
     const Target target{TargetKind::kServer, SlotOf(view.cluster, server.id()), 0};
     const ServerFace face = FaceOf(view, server);
-    if (face.role == RoleMark::kLeader) DrawCrowning(view, canvas, server, place);
-    const auto& you = view.program.narration.you;
+    if (face.role == DisplayRole::kLeader) DrawCrowning(view, canvas, server, position);
+    const auto& you = view.app_state.narration.you;
     if (you && *you == server.id()) {
         const float dash = r * 0.09F;
-        canvas.Arc(place.center, r * 1.42F, {0, 1}, {theme.accent, theme.thick, dash, dash * 1.6F});
+        canvas.Arc(position.center, r * 1.42F, {0, 1},
+                   {theme.accent, theme.thick, dash, dash * 1.6F});
     }
     if (view.ui.selected == target || view.PointsAt(target)) {
-        canvas.Arc(place.center, r * 1.31F, {0, 1}, {theme.accent, theme.line * 1.3F});
+        canvas.Arc(position.center, r * 1.31F, {0, 1}, {theme.accent, theme.line * 1.3F});
     }
-    DrawServerFace(canvas, theme, face, place.center, r, place.detail);
-    view.AnchorAt(Rect{place.center, place.center}.Inset(-r), server.id());
+    DrawServerFace(canvas, theme, face, position.center, r, position.detail);
+    view.AnchorAt(Rect{position.center, position.center}.Inset(-r), server.id());
     if (face.violating && view.paper != nullptr) {
         // Add an icon, since the red ring does not stand out in grayscale.
-        const Vec2 corner = place.center + Vec2{-r, -r} * 0.9F;
+        const Vec2 corner = position.center + Vec2{-r, -r} * 0.9F;
         canvas.Disc(corner, theme.type.body * 0.6F, theme.stage);
         DrawIcon(canvas, Icon::kWarning, corner, theme.type.body, theme.alarm);
     }
     // In a lesson, red text is reserved for violations; the cross marks a crashed server.
     const bool alarming = (!server.up() && !view.InLesson()) || face.violating;
-    if (place.detail == Detail::kSmall) {
-        if (!place.named) return;
-        canvas.Text(OuterNameOf(view, canvas, server, place).center(), OuterNameText(view, server),
+    if (position.detail == DetailLevel::kSmall) {
+        if (!position.named) return;
+        canvas.Text(OuterNameRect(view, canvas, server, position).center(),
+                    OuterNameText(view, server),
                     {alarming ? theme.alarm : theme.ink, theme.type.tiny, FontKind::kSemiBold,
                      Align::kCenter});
         return;
     }
     const std::optional<Tally> tally = TallyOf(view, server);
-    DrawInnerLabels(view, canvas, server, place, tally);
+    DrawInnerLabels(view, canvas, server, position, tally);
     if (server.disk().outstanding() && !view.InLesson()) {
-        const Vec2 corner = place.center + Vec2{r * 0.82F, r * 0.82F};
+        const Vec2 corner = position.center + Vec2{r * 0.82F, r * 0.82F};
         canvas.Disc(corner, r * 0.27F, theme.raised);
         DrawIcon(canvas, Icon::kDisk, corner, r * 0.3F, theme.ink_soft);
     }
-    if (place.detail != Detail::kFull || !view.Shows(raft::sim::ScreenPart::kValues)) return;
-    DrawServerCaption(view, canvas, server, place, tally, alarming, view.ui.hovered == target);
+    if (position.detail != DetailLevel::kFull || !view.Shows(raft::sim::ScreenPart::kValues))
+        return;
+    DrawServerCaption(view, canvas, server, position, tally, alarming, view.ui.hovered == target);
 }
 
 LineKind KindOf(raft::MessageType type, bool empty) {
@@ -717,64 +731,67 @@ LineKind KindOf(raft::MessageType type, bool empty) {
 }
 
 void DrawMessage(Canvas& canvas, const Theme& theme, const raft::Message& message,
-                 const MessagePlace& place) {
-    const float size = place.size;
-    const float alpha = place.lost ? Clamp(0.55F - *place.lost, 0.0F, 1.0F) : 1.0F;
-    if (place.selected || place.hovered) {
-        canvas.Arc(place.at, size * 1.9F, {0, 1},
-                   {place.selected ? theme.accent : theme.ink_soft, theme.line});
+                 const MessagePlacement& position) {
+    const float size = position.size;
+    const float alpha = position.lost ? Clamp(0.55F - *position.lost, 0.0F, 1.0F) : 1.0F;
+    if (position.selected || position.hovered) {
+        canvas.Arc(position.at, size * 1.9F, {0, 1},
+                   {position.selected ? theme.accent : theme.ink_soft, theme.line});
     }
-    if (!place.held && !place.lost && place.detail == Detail::kFull) {
+    if (!position.held && !position.lost && position.detail == DetailLevel::kFull) {
         // A short tail shows the direction of travel.
-        const Vec2 across = Vec2{-place.along.y, place.along.x} * (size * 0.45F);
-        const std::array<Vec2, 3> tail{place.at - place.along * (size * 3.2F), place.at - across,
-                                       place.at + across};
+        const Vec2 across = Vec2{-position.along.y, position.along.x} * (size * 0.45F);
+        const std::array<Vec2, 3> tail{position.at - position.along * (size * 3.2F),
+                                       position.at - across, position.at + across};
         canvas.Polygon(tail, theme.Term(HueOf(message.term)).rim.WithAlpha(0.22F));
     }
     if (alpha > 0) {
-        std::visit(BodyShape(canvas, theme, message, place, alpha), message.body);
+        std::visit(BodyShape(canvas, theme, message, position, alpha), message.body);
     }
-    if (place.lost) {
+    if (position.lost) {
         // The cross fades out after the message.
-        const float cross = Clamp(1.6F * (1 - *place.lost), 0.0F, 1.0F);
-        DrawIcon(canvas, Icon::kCross, place.at, size * 1.9F, theme.alarm.WithAlpha(cross));
+        const float cross = Clamp(1.6F * (1 - *position.lost), 0.0F, 1.0F);
+        DrawIcon(canvas, Icon::kCross, position.at, size * 1.9F, theme.alarm.WithAlpha(cross));
     }
-    if (place.held) {
-        const Vec2 corner = place.at + Vec2{size * 1.2F, -size * 1.2F};
+    if (position.held) {
+        const Vec2 corner = position.at + Vec2{size * 1.2F, -size * 1.2F};
         canvas.Disc(corner, size * 0.75F, theme.raised);
         DrawIcon(canvas, Icon::kPause, corner, size * 0.9F, theme.ink_soft);
     }
 }
 
-void FitColumns(LogPlace& place, float room, float scale) {
-    place.pitch = std::min(room / static_cast<float>(place.columns), place.height * 1.5F);
-    place.letters = Clamp(std::min(place.height / 34, place.pitch / 46) / scale, 0.8F, 1.8F);
+void FitColumns(LogRowLayout& position, float room, float scale) {
+    position.pitch = std::min(room / static_cast<float>(position.columns), position.height * 1.5F);
+    position.letters =
+        Clamp(std::min(position.height / 34, position.pitch / 46) / scale, 0.8F, 1.8F);
 }
 
-float ColumnOf(const LogPlace& place, Index index) {
-    const auto column = static_cast<double>(index) - static_cast<double>(place.first);
-    return place.corner.x + static_cast<float>(column) * place.pitch;
+float ColumnLeftX(const LogRowLayout& position, Index index) {
+    const auto column = static_cast<double>(index) - static_cast<double>(position.first);
+    return position.corner.x + static_cast<float>(column) * position.pitch;
 }
 
-void DrawLog(const View& view, Canvas& canvas, const raft::Node& node, const LogPlace& place) {
+void DrawLog(const View& view, Canvas& canvas, const raft::Node& node,
+             const LogRowLayout& position) {
     const Theme& theme = view.theme;
     const raft::Log& log = node.log();
     const bool commits = view.Shows(raft::sim::ScreenPart::kCommit);
     // A student who plays this server sees only its commitIndex, not what is committed elsewhere.
-    const bool played = view.program.narration.you == node.id();
-    const float gap = (place.terms_alone ? 0.8F : 1.5F) * theme.scale;
-    const Index end = place.first + place.columns;
-    const Rect track{place.corner, {ColumnOf(place, end), place.corner.y + place.height}};
+    const bool played = view.app_state.narration.you == node.id();
+    const float gap = (position.terms_only ? 0.8F : 1.5F) * theme.scale;
+    const Index end = position.first + position.columns;
+    const Rect track{position.corner,
+                     {ColumnLeftX(position, end), position.corner.y + position.height}};
     if (view.paper == nullptr) {
         canvas.FillRect(track, theme.radius_small, theme.track.WithAlpha(0.55F));
     }
 
-    if (log.base().index >= place.first) {
-        const float right = std::min(ColumnOf(place, log.first_index()), track.max.x);
+    if (log.base().index >= position.first) {
+        const float right = std::min(ColumnLeftX(position, log.first_index()), track.max.x);
         const Rect box{track.min, {right - gap, track.max.y}};
         FramedRect(canvas, box, theme.radius_small, theme.down_fill, {theme.ink_soft, theme.line});
         // Label the snapshot block, as in "≤ 5", if there is space.
-        const TextStyle style{theme.ink, theme.type.small * place.letters, FontKind::kSemiBold,
+        const TextStyle style{theme.ink, theme.type.small * position.letters, FontKind::kSemiBold,
                               Align::kCenter};
         const std::string last = "≤ " + std::to_string(log.base().index);
         if (canvas.MeasureText(last, style).x < box.width() - 4) {
@@ -782,8 +799,8 @@ void DrawLog(const View& view, Canvas& canvas, const raft::Node& node, const Log
         }
     }
     const Index last = std::min(end - 1, log.last_index());
-    for (Index index = std::max(place.first, log.first_index()); index <= last; ++index) {
-        CellView cell = CellOf(view, node, index);
+    for (Index index = std::max(position.first, log.first_index()); index <= last; ++index) {
+        EntryCell cell = CellOf(view, node, index);
         // Hide distinctions that the lesson has not introduced yet.
         if (!commits) cell.saved = true;
         if (!commits || played) cell.committed = true;
@@ -791,54 +808,55 @@ void DrawLog(const View& view, Canvas& canvas, const raft::Node& node, const Log
             cell.sublabel.clear();
             cell.term_hue = view.HueFor(log.At(index).term);
         }
-        const float x = ColumnOf(place, index);
-        const Rect box{{x + gap, track.min.y}, {x + place.pitch - gap, track.max.y}};
-        DrawEntry(canvas, theme, cell, box, commits ? LightOn(node, place, index) : 0);
-        if (index == place.selected || (place.points && place.points(index))) {
+        const float x = ColumnLeftX(position, index);
+        const Rect box{{x + gap, track.min.y}, {x + position.pitch - gap, track.max.y}};
+        DrawEntry(canvas, theme, cell, box, commits ? LightOn(node, position, index) : 0);
+        if (index == position.selected || (position.points && position.points(index))) {
             canvas.StrokeRect(box.Inset(-2 * theme.scale), theme.radius,
                               {theme.accent, theme.line});
         }
         view.AnchorAt(box, node.id(), index);
-        if (place.terms_alone) {
+        if (position.terms_only) {
             canvas.Text(box.center(), std::to_string(log.At(index).term),
-                        {theme.ink_on_term, theme.type.small * place.letters, FontKind::kSemiBold,
-                         Align::kCenter});
+                        {theme.ink_on_term, theme.type.small * position.letters,
+                         FontKind::kSemiBold, Align::kCenter});
         } else {
-            DrawEntryWords(canvas, theme, cell, box, place.letters);
+            DrawEntryWords(canvas, theme, cell, box, position.letters);
         }
     }
     const Index commit = node.commit_index();
-    if (!commits || commit == 0 || commit + 1 < place.first || commit >= end) return;
-    float x = ColumnOf(place, commit + 1);
-    if (place.sweep) {
-        const float front = SweepFront(node, place) * place.pitch;
-        x = std::max(ColumnOf(place, place.swept_from + 1) + front, track.min.x);
+    if (!commits || commit == 0 || commit + 1 < position.first || commit >= end) return;
+    float x = ColumnLeftX(position, commit + 1);
+    if (position.sweep) {
+        const float front = SweepFront(node, position) * position.pitch;
+        x = std::max(ColumnLeftX(position, position.swept_from + 1) + front, track.min.x);
     }
-    const float over = (place.row - place.height) / 2;  // Join the lines of adjacent rows.
+    const float over = (position.row - position.height) / 2;  // Join the lines of adjacent rows.
     canvas.FillRect(
         {{x - theme.thick / 2, track.min.y - over}, {x + theme.thick / 2, track.max.y + over}}, 0,
         theme.good);
 }
 
-std::optional<float> MotionOf(const View& view, const Server& server, const MotionKind& kind,
-                              const std::function<bool(const raft::sim::Event&)>& is_it) {
+std::optional<float> AnimationProgress(const View& view, const Server& server,
+                                       const AnimationSpec& kind,
+                                       const std::function<bool(const raft::sim::Event&)>& is_it) {
     // Bounds the search in a busy cluster at high speed.
     constexpr std::size_t kEventsMost = 400;
     if (view.ui.reduced_motion) return std::nullopt;
-    const auto& told = view.program.story.told();
-    const Micros whole = kind.length * view.program.speed;
+    const auto& told = view.app_state.story.told();
+    const Micros whole = kind.length * view.app_state.speed;
     std::size_t seen = 0;
     for (auto event = told.rbegin(); event != told.rend() && seen < kEventsMost; ++event, ++seen) {
         const Micros age = view.cluster.now() - event->at;
-        if (view.program.playing ? age >= whole : age != 0) break;
+        if (view.app_state.playing ? age >= whole : age != 0) break;
         if (event->server != server.id() || !is_it(*event)) continue;
-        return view.program.playing ? static_cast<float>(age) / static_cast<float>(whole)
-                                    : kind.still;
+        return view.app_state.playing ? static_cast<float>(age) / static_cast<float>(whole)
+                                      : kind.still;
     }
     return std::nullopt;
 }
 
-void DrawUnknownStretch(Canvas& canvas, const Theme& theme, float from, float to, float y) {
+void DrawUnknownInterval(Canvas& canvas, const Theme& theme, float from, float to, float y) {
     const TextStyle style{theme.ink_soft, theme.type.tiny, FontKind::kRegular, Align::kCenter};
     if (to - from < style.size / 2) return;
     const float count = Clamp(std::floor((to - from) / (2 * style.size)), 1.0F, 200.0F);

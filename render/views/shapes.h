@@ -22,8 +22,8 @@ void DrawArrowHead(Canvas& canvas, Vec2 from, Vec2 tip, float length, float spre
 // Adds an invisible button that covers `rect`. Returns true when clicked.
 bool InvisibleItem(const std::string& id, const Rect& rect);
 // Adds an invisible item that shows `lines` as a tooltip while hovered.
-void HintOver(const View& view, const std::string& id, const Rect& rect,
-              const std::vector<std::string>& lines);
+void TooltipOver(const View& view, const std::string& id, const Rect& rect,
+                 const std::vector<std::string>& lines);
 
 // ---- Tokens: a server as a small pill in the color of its term ----
 
@@ -46,20 +46,20 @@ void TokenItem(const View& view, Canvas& canvas, const raft::sim::Server& server
 // ---- A server as a disc, with its role, timer and vote or replica count ----
 
 // How many labels are drawn. The more servers share the space, the fewer.
-enum class Detail {
+enum class DetailLevel {
     kFull,     // Name, term, caption and tally.
     kCompact,  // Name and term inside the disc.
     kSmall     // The name is outside the disc, if there is space for it.
 };
 
 // The term label's font size divided by the disc radius, in the projector theme.
-inline constexpr float kTermLetters = 0.5F;
+inline constexpr float kTermFontRatio = 0.5F;
 
 // Where a server is drawn, and how its labels are placed.
-struct ServerPlace {
+struct ServerPlacement {
     Vec2 center{};
     float radius = 0;
-    Detail detail = Detail::kFull;
+    DetailLevel detail = DetailLevel::kFull;
     Vec2 outward{0, -1};         // Unit vector toward the name at `kSmall`.
     bool named = true;           // Whether that name is drawn.
     float caption_width = 1e6F;  // Maximum width that avoids the next caption.
@@ -68,18 +68,18 @@ struct ServerPlace {
 
 // Draws `server`'s disc with its labels, selection ring and animations.
 void DrawServer(const View& view, Canvas& canvas, const raft::sim::Server& server,
-                const ServerPlace& place);
+                const ServerPlacement& position);
 
 // Returns the bounds of the name drawn outside the disc at `DetailLevel::kSmall`.
-[[nodiscard]] Rect OuterNameOf(const View& view, Canvas& canvas, const raft::sim::Server& server,
-                               const ServerPlace& place);
+[[nodiscard]] Rect OuterNameRect(const View& view, Canvas& canvas, const raft::sim::Server& server,
+                                 const ServerPlacement& position);
 
 // Returns whether a safety violation is attributed to server `id`.
 [[nodiscard]] bool IsViolating(const raft::sim::Cluster& cluster, raft::NodeId id);
 
 // The state that a server's disc shows without text.
 struct ServerFace {
-    RoleMark role = RoleMark::kFollower;
+    DisplayRole role = DisplayRole::kFollower;
     std::size_t hue = 0;
     std::optional<float> timer{};      // Remaining fraction of the election timeout.
     std::optional<float> heartbeat{};  // For a leader, of the heartbeat interval.
@@ -90,7 +90,7 @@ struct ServerFace {
 // Draws the disc. For color-blind users, roles also differ in shape: a leader has a solid ring and
 // a crown, a candidate a dashed ring, a pre-candidate a dotted one, a learner a thin inner one.
 void DrawServerFace(Canvas& canvas, const Theme& theme, const ServerFace& face, Vec2 center,
-                    float radius, Detail detail);
+                    float radius, DetailLevel detail);
 
 // ---- Messages in flight ----
 //
@@ -100,11 +100,11 @@ void DrawServerFace(Canvas& canvas, const Theme& theme, const ServerFace& face, 
 //   heartbeat        small diamond
 
 // Where a message is drawn, and in which state.
-struct MessagePlace {
+struct MessagePlacement {
     Vec2 at{};
     Vec2 along{1, 0};  // Unit vector in the direction of travel.
     float size = 9;    // Half of the shape's height.
-    Detail detail = Detail::kFull;
+    DetailLevel detail = DetailLevel::kFull;
     bool selected = false;
     bool hovered = false;
     bool held = false;            // Held on its link.
@@ -112,7 +112,7 @@ struct MessagePlace {
 };
 
 void DrawMessage(Canvas& canvas, const Theme& theme, const raft::Message& message,
-                 const MessagePlace& place);
+                 const MessagePlacement& position);
 
 // The style of a message's timeline line, by ascending prominence. Merged lines use the highest.
 enum class LineKind : std::uint8_t { kHeartbeat, kEntries, kOther, kSnapshot, kPreVote, kVote };
@@ -122,7 +122,7 @@ enum class LineKind : std::uint8_t { kHeartbeat, kEntries, kOther, kSnapshot, kP
 // ---- Logs ----
 
 // The position, cell size and visible index range of one log row.
-struct LogPlace {
+struct LogRowLayout {
     Vec2 corner{};          // Top left of the first column.
     raft::Index first = 1;  // The log index of that column.
     raft::Index columns = 1;
@@ -130,7 +130,7 @@ struct LogPlace {
     float row = 0;                              // Distance between rows.
     float height = 0;                           // Height of a cell.
     float letters = 1;                          // Font scale factor.
-    bool terms_alone = false;                   // Omit commands, as the Raft paper does.
+    bool terms_only = false;                    // Omit commands, as the Raft paper does.
     raft::Index selected = 0;                   // The selected index, or 0.
     std::function<bool(raft::Index)> points{};  // Whether the lesson highlights an index.
     // While commitIndex is animated: its old value, and the progress in [0, 1].
@@ -141,16 +141,17 @@ struct LogPlace {
 // Draws `node`'s log. An entry is dashed until it is committed in the cluster, and pale until it is
 // on this server's disk. A green line follows this server's commitIndex. Entries replaced by a
 // snapshot are one gray block.
-void DrawLog(const View& view, Canvas& canvas, const raft::Node& node, const LogPlace& place);
+void DrawLog(const View& view, Canvas& canvas, const raft::Node& node,
+             const LogRowLayout& position);
 
 // Sets the column pitch and font scale so that the columns fill the width `room`, up to a limit.
-void FitColumns(LogPlace& place, float room, float scale);
+void FitColumns(LogRowLayout& position, float room, float scale);
 // Returns the x of the left edge of the column for `index`, which may be outside the row.
-[[nodiscard]] float ColumnOf(const LogPlace& place, raft::Index index);
+[[nodiscard]] float ColumnLeftX(const LogRowLayout& position, raft::Index index);
 
 // Returns the protocol event of the given type that `event` wraps, or null.
 template <class Told>
-[[nodiscard]] const Told* ToldBy(const raft::sim::Event& event) {
+[[nodiscard]] const Told* RaftEventAs(const raft::sim::Event& event) {
     const auto* inner = std::get_if<raft::Event>(&event.body);
     return inner != nullptr ? std::get_if<Told>(inner) : nullptr;
 }
@@ -159,18 +160,18 @@ template <class Told>
 
 // `length` is the duration in real milliseconds. `still` is the progress shown when playback is
 // paused at the exact time of the event.
-struct MotionKind {
+struct AnimationSpec {
     Micros length = 0;
     float still = 0;
 };
 
 // Returns the progress, in [0, 1], of the animation for `server`'s latest event that satisfies
 // `is_it`. Returns nullopt if none is running or reduced motion is on.
-[[nodiscard]] std::optional<float> MotionOf(
-    const View& view, const raft::sim::Server& server, const MotionKind& kind,
+[[nodiscard]] std::optional<float> AnimationProgress(
+    const View& view, const raft::sim::Server& server, const AnimationSpec& kind,
     const std::function<bool(const raft::sim::Event&)>& is_it);
 
 // Draws question marks from x = `from` to `to`, for an interval missing from an imported trace.
-void DrawUnknownStretch(Canvas& canvas, const Theme& theme, float from, float to, float y);
+void DrawUnknownInterval(Canvas& canvas, const Theme& theme, float from, float to, float y);
 
 }  // namespace render

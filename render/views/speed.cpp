@@ -85,15 +85,16 @@ double Slower(double speed) {
     return kSlowest;
 }
 
-float ShareOfSpeed(double speed) {
+float SpeedToSlider(double speed) {
     const double bounded = Clamp(speed, kSlowest, kFastest);
     return static_cast<float>(std::log(bounded / kSlowest) / std::log(kFastest / kSlowest));
 }
 
-double SpeedAtShare(float share) {
+double SliderToSpeed(float fraction) {
     double nearest = kSlowest;
     for (const double step : kSpeedSteps) {
-        if (std::abs(ShareOfSpeed(step) - share) < std::abs(ShareOfSpeed(nearest) - share)) {
+        if (std::abs(SpeedToSlider(step) - fraction) <
+            std::abs(SpeedToSlider(nearest) - fraction)) {
             nearest = step;
         }
     }

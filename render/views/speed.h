@@ -56,7 +56,7 @@ inline constexpr double kFastest = 10;
 [[nodiscard]] double Slower(double speed);
 
 // Convert a speed to a logarithmic slider position in [0, 1], and a position to the nearest preset.
-[[nodiscard]] float ShareOfSpeed(double speed);
-[[nodiscard]] double SpeedAtShare(float share);
+[[nodiscard]] float SpeedToSlider(double speed);
+[[nodiscard]] double SliderToSpeed(float fraction);
 
 }  // namespace render

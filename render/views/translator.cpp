@@ -44,12 +44,12 @@ std::string TimeText(Micros at) {
     return Decimal(at, kSecond, 3) + " s";
 }
 
-std::string LengthText(Micros length) {
+std::string DurationText(Micros length) {
     if (length >= kSecond) return Decimal(length, kSecond, 1) + " s";
     return Decimal(length, kMillisecond, length < 10 * kMillisecond ? 1 : 0) + " ms";
 }
 
-std::string Grouped(std::uint64_t number) {
+std::string GroupDigits(std::uint64_t number) {
     std::string text = std::to_string(number);
     for (std::size_t i = text.size(); i > 3; i -= 3) text.insert(i - 3, ",");
     return text;
@@ -59,13 +59,13 @@ std::string Grouped(std::uint64_t number) {
 
 namespace {
 
-constexpr std::array<Words, 9> kPupils{
+constexpr std::array<MsgId, 9> kPupils{
     _("Alice", "a pupil"), _("Bob", "a pupil"),   _("Charlie", "a pupil"),
     _("David", "a pupil"), _("Eva", "a pupil"),   _("Frank", "a pupil"),
     _("Grace", "a pupil"), _("Henry", "a pupil"), _("Iris", "a pupil")};
 
 // If one word is a prefix of another, translations must list the longer one first.
-constexpr Words kOfClass =
+constexpr MsgId kOfClass =
     _("leader=class monitor;leaders=class monitors;leadership=class monitorship;"
       "leaderless=without a class monitor;term=school term;terms=school terms;log=notebook;"
       "logs=notebooks;follower=pupil;followers=pupils;cluster=class;clusters=classes",
@@ -115,7 +115,7 @@ std::size_t KeptAtFront(std::string_view text) {
         return end == std::string_view::npos ? 0 : end + 1;
     }
     for (std::size_t i = 0; i < raft::kProperties; ++i) {
-        const raft::Words name = raft::NamesOf(static_cast<raft::Property>(i));
+        const raft::MsgId name = raft::NamesOf(static_cast<raft::Property>(i));
         for (std::size_t language = 0; language < raft::Languages().size(); ++language) {
             const std::string_view one = name.In(static_cast<Language>(language));
             if (text.starts_with(one)) return one.size();
@@ -184,7 +184,7 @@ std::string RelabelForClass(std::string_view text, Language language) {
             continue;
         }
         // A Latin server name has spaces around it; a Chinese name has none.
-        raft::AddSpaced(relabelled, front);
+        raft::AppendWithCjkSpacing(relabelled, front);
         if (text.starts_with(' ')) {
             std::string_view behind = text.substr(1);
             const std::size_t word = ServerAtFront(behind);
@@ -199,16 +199,16 @@ std::string RelabelForClass(std::string_view text, Language language) {
 
 Translator::Translator(const UiState& ui) : Translator(ui.language, ui.class_names) {}
 
-std::string Translator::Say(const raft::Phrase& phrase) const {
+std::string Translator::Say(const raft::LocalizedText& phrase) const {
     return Relabel(phrase.In(language_));
 }
 
-std::string Translator::Say(const Words& words) const {
+std::string Translator::Say(const MsgId& words) const {
     return Relabel(words.In(language_));
 }
 
-std::string Translator::Say(const Words& words, const Gaps& gaps) const {
-    return raft::FillPattern(
+std::string Translator::Say(const MsgId& words, const FormatArgs& gaps) const {
+    return raft::FormatPattern(
         words.In(language_), language_,
         [&](std::string_view name) -> std::optional<std::string> {
             for (const auto& [gap, own] : gaps) {
@@ -220,8 +220,8 @@ std::string Translator::Say(const Words& words, const Gaps& gaps) const {
         [&](std::string_view text) { return Relabel(std::string(text)); });
 }
 
-raft::sim::Sentence Translator::Tell(const raft::sim::Event& event) const {
-    raft::sim::Sentence sentence = raft::sim::Describe(event, language_);
+raft::sim::EventDescription Translator::Tell(const raft::sim::Event& event) const {
+    raft::sim::EventDescription sentence = raft::sim::Describe(event, language_);
     if (!class_names_) return sentence;
     sentence.rule = Relabel(std::move(sentence.rule));
     // Leave the quoted command unchanged, since it must be typed that way.
@@ -255,7 +255,7 @@ std::string Translator::Servers(const std::vector<raft::NodeId>& ids) const {
     return text;
 }
 
-std::string Translator::Count(std::size_t number, const Words& one, const Words& many) const {
+std::string Translator::Count(std::size_t number, const MsgId& one, const MsgId& many) const {
     return Say(number == 1 ? one : many, {{"n", std::to_string(number)}});
 }
 

@@ -17,10 +17,10 @@ namespace render {
 
 using raft::_;  // NOLINT(bugprone-reserved-identifier)
 using raft::Language;
-using raft::Words;
+using raft::MsgId;
 
-inline constexpr Words kLanguageName = _("English", "the name of this language");
-inline constexpr Words kLanguageShort = _("EN", "the name of this language, in short");
+inline constexpr MsgId kLanguageName = _("English", "the name of this language");
+inline constexpr MsgId kLanguageShort = _("EN", "the name of this language, in short");
 
 // Returns the language after `language`, wrapping around.
 [[nodiscard]] inline Language NextLanguage(Language language) {
@@ -34,10 +34,10 @@ inline constexpr Words kLanguageShort = _("EN", "the name of this language, in s
 [[nodiscard]] std::string TimeText(raft::sim::Micros at);
 
 // Formats a duration briefly, truncating: "51 ms", "6.2 ms", "2.5 s".
-[[nodiscard]] std::string LengthText(raft::sim::Micros length);
+[[nodiscard]] std::string DurationText(raft::sim::Micros length);
 
 // Formats a number with thousands separators: "12,345".
-[[nodiscard]] std::string Grouped(std::uint64_t number);
+[[nodiscard]] std::string GroupDigits(std::uint64_t number);
 
 // ---- Classroom names: servers are pupils, the leader is the monitor, logs are notebooks ----
 
@@ -49,7 +49,7 @@ inline constexpr Words kLanguageShort = _("EN", "the name of this language, in s
 // ---- Translator ----
 
 // Values for the {named} placeholders of a message.
-using Gaps = std::vector<std::pair<std::string_view, std::string>>;
+using FormatArgs = std::vector<std::pair<std::string_view, std::string>>;
 
 struct UiState;
 
@@ -65,12 +65,12 @@ class Translator {
     [[nodiscard]] bool class_names() const { return class_names_; }
 
     // Returns the text in this language, with classroom names if they are enabled.
-    [[nodiscard]] std::string Say(const raft::Phrase& phrase) const;
-    [[nodiscard]] std::string Say(const Words& words) const;
+    [[nodiscard]] std::string Say(const raft::LocalizedText& phrase) const;
+    [[nodiscard]] std::string Say(const MsgId& words) const;
     // Also fills the {named} placeholders. Their values are inserted verbatim.
-    [[nodiscard]] std::string Say(const Words& words, const Gaps& gaps) const;
+    [[nodiscard]] std::string Say(const MsgId& words, const FormatArgs& gaps) const;
     // Describes `event`: its sentence, the rule that it follows and the citations.
-    [[nodiscard]] raft::sim::Sentence Tell(const raft::sim::Event& event) const;
+    [[nodiscard]] raft::sim::EventDescription Tell(const raft::sim::Event& event) const;
     // Applies `RelabelForClass` to already translated text if classroom names are enabled.
     [[nodiscard]] std::string Relabel(std::string text) const;
     // Returns the display name, "S3" or "Charlie". Commands use `PrintServer` instead.
@@ -78,7 +78,7 @@ class Translator {
     // Returns the display names as a list, such as "S1 S3".
     [[nodiscard]] std::string Servers(const std::vector<raft::NodeId>& ids) const;
     // Chooses the singular or plural message and fills its {n}: "1 message", "3 messages".
-    [[nodiscard]] std::string Count(std::size_t number, const Words& one, const Words& many) const;
+    [[nodiscard]] std::string Count(std::size_t number, const MsgId& one, const MsgId& many) const;
 
     bool operator==(const Translator&) const = default;
 

@@ -13,8 +13,8 @@ bool Shows(const UiState& ui, ViewKind view) {
     if (ui.alone) return false;
     if (ui.dock_open && ui.dock_view == view) return true;
     if (ui.compact) return false;
-    if (view == ViewCalled("story")) return ui.story_open;
-    return view == ViewCalled("inspector") && ui.inspector_open;
+    if (view == ViewById("story")) return ui.story_open;
+    return view == ViewById("inspector") && ui.inspector_open;
 }
 
 namespace {
@@ -23,16 +23,16 @@ namespace {
 void Ask(UiState& ui, std::uint64_t event) {
     ui.asked_event = event;
     if (ui.compact || !ui.inspector_open) ui.why_not.reset();  // That card would cover the answer.
-    if (Shows(ui, ViewCalled("inspector")) || Shows(ui, ViewCalled("story"))) return;
+    if (Shows(ui, ViewById("inspector")) || Shows(ui, ViewById("story"))) return;
     ui.inspector_open = true;
     if (!ui.compact) return;
     ui.dock_open = true;
-    ui.dock_view = ViewCalled("inspector");
+    ui.dock_view = ViewById("inspector");
 }
 
 }  // namespace
 
-bool ApplyToLooks(UiState& ui, const Intent& intent) {
+bool ApplyToUiState(UiState& ui, const Intent& intent) {
     if (const auto* select = std::get_if<Select>(&intent)) {
         ui.selected = select->target;
         // Selecting replaces any earlier "why?" question; selecting an event asks about it.
@@ -55,7 +55,7 @@ bool ApplyToLooks(UiState& ui, const Intent& intent) {
         ui.branches_open = true;
         return true;
     }
-    if (const auto* search = std::get_if<AskSearch>(&intent)) {
+    if (const auto* search = std::get_if<OpenModelChecker>(&intent)) {
         ui.search_open = true;
         ui.search_text = search->text;
         return true;

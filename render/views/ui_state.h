@@ -29,7 +29,7 @@ enum class Arrangement : std::uint8_t {
     kRing,
     kLine,
     kSites,  // Two groups, left and right.
-    kByHand  // Dragged by the user; see `UiState::places`.
+    kCustom  // Dragged by the user; see `UiState::places`.
 };
 
 // ---- UI state ----
@@ -41,7 +41,7 @@ struct CutDrag {
 };
 
 // Holds the private state of views between frames: one value for each C++ type.
-class Memory {
+class ViewStateStore {
   public:
     // Returns the value of this type, value-initialized on first use. It lives as long as the
     // store.
@@ -67,7 +67,7 @@ struct Slide {
 };
 
 // Seconds for which a tooltip stays after the pointer stops moving.
-constexpr float kTipStays = 8;
+constexpr float kTooltipSeconds = 8;
 
 // All state of the UI that lasts longer than a frame. The app owns it.
 struct UiState {
@@ -87,10 +87,10 @@ struct UiState {
     bool inspector_open = true;
     bool timeline_open = true;
     bool legend_open = true;
-    bool caption_open = false;   // Show the latest event in large text below the stage.
-    bool trail_open = false;     // Draw a pointer trail.
-    bool start_at_start = true;  // Open the start page when launched without a file.
-    bool film = false;           // Advance narration automatically after a reading delay.
+    bool caption_open = false;    // Show the latest event in large text below the stage.
+    bool trail_open = false;      // Draw a pointer trail.
+    bool show_start_page = true;  // Open the start page when launched without a file.
+    bool auto_advance = false;    // Advance narration automatically after a reading delay.
     bool hints_off = false;
     std::vector<std::string> hints_seen{};  // Ids of one-time hints already shown.
 
@@ -100,7 +100,7 @@ struct UiState {
     std::vector<std::string> opened{};  // Ids of finished lessons and opened scenarios.
     // Answers to exercises, and wrong answers in lessons (raft/course/student.h).
     std::vector<std::string> answers{};
-    raft::sim::Knowledge knowledge{};
+    raft::sim::ReviewState knowledge{};
 
     // The web app's URL, which prefixes shared links; empty if unknown.
     std::string link_base{};
@@ -117,24 +117,24 @@ struct UiState {
 
     // ---- Not persisted ----
 
-    Memory own{};             // Backs `View::ViewState`.
-    Memory own_of_session{};  // Backs `View::SessionViewState`; reset for each session.
+    ViewStateStore own{};                 // Backs `View::ViewState`.
+    ViewStateStore session_view_state{};  // Backs `View::SessionViewState`; reset for each session.
 
     // The session whose scenario's UI preferences have been applied, so that they apply only once.
     std::size_t session_id = 0;
-    std::size_t answers_noted = 0;  // How many of this session's answers are processed.
-    bool class_lent = false;        // The scenario, not the user, set `class_names`.
+    std::size_t answers_recorded = 0;        // How many of this session's answers are processed.
+    bool class_names_from_scenario = false;  // The scenario, not the user, set `class_names`.
 
-    float scale = 1;              // Overall scale, such as 2 on a HiDPI display. Set by the app.
-    bool alone = false;           // Show only the stage, hiding all panels and bars.
-    bool fullscreen = false;      // The requested state, which the app applies.
-    float zoom = 1;               // Magnification around the pointer, which the app applies.
-    bool start_open = false;      // The start page.
-    bool knowledge_open = false;  // The review page replaces the start page.
+    float scale = 1;           // Overall scale, such as 2 on a HiDPI display. Set by the app.
+    bool alone = false;        // Show only the stage, hiding all panels and bars.
+    bool fullscreen = false;   // The requested state, which the app applies.
+    float zoom = 1;            // Magnification around the pointer, which the app applies.
+    bool start_open = false;   // The start page.
+    bool review_open = false;  // The review page replaces the start page.
     // If set, the real-systems page replaces the start page: an index into `Profiles()`, or 0 for
     // the overview.
-    std::optional<std::uint8_t> field_page{};
-    bool laboratory = false;         // Show all panels while experimenting within a lesson.
+    std::optional<std::uint8_t> real_systems_page{};
+    bool sandbox = false;            // Show all panels while experimenting within a lesson.
     raft::sim::Day today = 0;        // Set by the app.
     std::array<char, 64> student{};  // The name on the exported review page; NUL-terminated.
     bool palette_open = false;       // The command palette.
@@ -142,12 +142,12 @@ struct UiState {
     std::string told{};              // A toast, such as why a key did nothing; empty if none.
     bool actions_open = false;       // The main menu.
     bool settings_open = false;
-    bool game_open = false;      // The dialog of the current game.
-    bool wants_frame = false;    // Set by `DrawScreen` to request another frame.
-    float tip_left = kTipStays;  // Tooltips are hidden at 0.
-    bool compact = false;        // Story and inspector are dock tabs. Set by `DrawScreen`.
-    bool legend_fits = true;     // The ring's legend has space. Set by `DrawScreen`.
-    std::string evidence_of{};   // English name of the property whose evidence is open, or empty.
+    bool game_open = false;                        // The dialog of the current game.
+    bool wants_frame = false;                      // Set by `DrawScreen` to request another frame.
+    float tooltip_seconds_left = kTooltipSeconds;  // Tooltips are hidden at 0.
+    bool compact = false;       // Story and inspector are dock tabs. Set by `DrawScreen`.
+    bool legend_fits = true;    // The ring's legend has space. Set by `DrawScreen`.
+    std::string evidence_of{};  // English name of the property whose evidence is open, or empty.
     std::optional<Slot> editing{};  // The server whose disk is being edited.
 
     std::optional<Slide> slide{};  // If set, replaces the normal layout.
@@ -159,7 +159,7 @@ struct UiState {
     bool menu_shown = false;  // False until that menu has been opened.
     std::optional<std::uint64_t> asked_event{};
     std::optional<raft::sim::Goal> why_not{};  // Its card replaces the story panel.
-    bool lost_open = false;                    // The risk strip.
+    bool risk_open = false;                    // The risk strip.
     bool still = false;  // Taking a screenshot: finish incremental work within the frame.
     std::optional<CutDrag> cut{};
 
@@ -182,19 +182,19 @@ struct UiState {
     bool branches_open = false;                 // The list of branches and bookmarks.
     std::optional<std::string> compare_with{};  // The right branch of the comparison dialog.
     std::string compare_left{};                 // The left one; empty for the current branch.
-    bool what_if_open = false;   // The what-if page covers the screen and the session.
-    bool save_open = false;      // The dialog that saves the run as a script.
-    bool hand_in_open = false;   // The dialog that asks for the student's name.
-    raft::Phrase handed_in{};    // Says where the lesson was saved; empty if it was not.
-    bool figure_open = false;    // The figure export dialog.
-    std::string figure_file{};   // The first file of the last saved figure, or empty.
-    bool bookmark_open = false;  // The dialog that names a bookmark.
+    bool what_if_open = false;        // The what-if page covers the screen and the session.
+    bool save_open = false;           // The dialog that saves the run as a script.
+    bool hand_in_open = false;        // The dialog that asks for the student's name.
+    raft::LocalizedText handed_in{};  // Says where the lesson was saved; empty if it was not.
+    bool figure_open = false;         // The figure export dialog.
+    std::string figure_file{};        // The first file of the last saved figure, or empty.
+    bool bookmark_open = false;       // The dialog that names a bookmark.
 };
 
 // Returns whether `view` is visible on the stage, in the dock or in its own panel.
 [[nodiscard]] bool Shows(const UiState& ui, ViewKind view);
 
 // Applies `intent` if it affects only `ui`. Returns false if the caller must handle it.
-bool ApplyToLooks(UiState& ui, const Intent& intent);
+bool ApplyToUiState(UiState& ui, const Intent& intent);
 
 }  // namespace render

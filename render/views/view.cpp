@@ -13,12 +13,12 @@ std::size_t View::HueFor(raft::Term term) const {
 }
 
 bool View::PointsAt(const Target& target) const {
-    const Narration& narration = program.narration;
+    const Narration& narration = app_state.narration;
     if (std::find(narration.clicked.begin(), narration.clicked.end(), target) !=
         narration.clicked.end()) {
         return true;
     }
-    const raft::sim::Things& focus = narration.focus;
+    const raft::sim::ScreenTargets& focus = narration.focus;
     if (target.kind == TargetKind::kServer) {
         const auto& servers = focus.servers;
         return std::find(servers.begin(), servers.end(), NodeAt(target.first)) != servers.end();
@@ -30,7 +30,7 @@ bool View::PointsAt(const Target& target) const {
     }
     if (target.kind != TargetKind::kMessage) return false;
     if (narration.message != 0 && narration.message == target.first) return true;
-    const raft::sim::Flight* const flight = FlightAt(cluster, target);
+    const raft::sim::InFlightMessage* const flight = FlightAt(cluster, target);
     const auto& wanted = focus.messages;
     return flight != nullptr && wanted && Matches(*wanted, flight->message);
 }
@@ -50,12 +50,12 @@ void View::AnchorAt(const Rect& box, raft::MessageType type, raft::NodeId from,
         {{.messages = raft::sim::MessageFilter{.type = type, .from = from, .to = to}}, box});
 }
 
-void View::Want(Intent intent) const {
+void View::PostIntent(Intent intent) const {
     intents.push_back(std::move(intent));
 }
 
 void View::Do(const raft::sim::Command& command) const {
-    Want(command);
+    PostIntent(command);
 }
 
 }  // namespace render

@@ -21,9 +21,9 @@ namespace render {
 
 // References to everything that a view needs for one frame. `cluster` is normally the history's
 // current cluster, but comparisons substitute a copy.
-struct View : Kit {
+struct View : UiContext {
     const raft::sim::Cluster& cluster;
-    const Program& program;
+    const AppState& app_state;
     const Translator translator;
     UiState& ui;
     std::vector<Intent>& intents;
@@ -36,7 +36,7 @@ struct View : Kit {
         using enum raft::sim::ScreenPart;
         const bool inner = part == kTimers || part == kVotes || part == kProgress;
         if (inner && cluster.recorded()) return false;
-        const auto& parts = program.narration.parts;
+        const auto& parts = app_state.narration.parts;
         return !InLesson() || !parts ||
                std::find(parts->begin(), parts->end(), part) != parts->end();
     }
@@ -44,14 +44,15 @@ struct View : Kit {
     [[nodiscard]] std::size_t HueFor(raft::Term term) const;
     // Returns whether the lesson layout is shown instead of the panels.
     [[nodiscard]] bool InLesson() const {
-        const Narration& narration = program.narration;
-        const bool tries = narration.freely && !narration.scene && !ui.laboratory;
+        const Narration& narration = app_state.narration;
+        const bool tries = narration.in_sandbox && !narration.scene && !ui.sandbox;
         return !narration.lesson.empty() &&
                (narration.state != Narration::State::kNothing || tries);
     }
     // Returns whether the lesson currently lets the student control the cluster.
     [[nodiscard]] bool ReaderActs() const {
-        return program.narration.state == Narration::State::kTask || program.narration.freely;
+        return app_state.narration.state == Narration::State::kTask ||
+               app_state.narration.in_sandbox;
     }
     // Returns whether the narration highlights `target` or the student has picked it as an answer.
     [[nodiscard]] bool PointsAt(const Target& target) const;
@@ -61,20 +62,20 @@ struct View : Kit {
     void AnchorAt(const Rect& box, raft::MessageType type, raft::NodeId from,
                   raft::NodeId to) const;
     // Queues `intent` for the app, which handles it after the frame.
-    void Want(Intent intent) const;
+    void PostIntent(Intent intent) const;
     // Posts a command as an intent, as in `Do(sim::Crash{id})`.
     void Do(const raft::sim::Command& command) const;
     // Translates `words` without classroom names. Use `translator` to apply them.
-    [[nodiscard]] const char* Say(const Words& words) const { return words.In(ui.language); }
+    [[nodiscard]] const char* Say(const MsgId& words) const { return words.In(ui.language); }
     // Return a view's private state, which persists between frames and is value-initialized at
     // first. `SessionViewState` is reset when another session is shown.
     template <class State>
-    [[nodiscard]] State& Own() const {
+    [[nodiscard]] State& ViewState() const {
         return ui.own.Of<State>();
     }
     template <class State>
-    [[nodiscard]] State& OwnOfSession() const {
-        return ui.own_of_session.Of<State>();
+    [[nodiscard]] State& SessionViewState() const {
+        return ui.session_view_state.Of<State>();
     }
 };
 

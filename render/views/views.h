@@ -34,18 +34,18 @@ void DrawLogsLegend(const View& view, const Rect& area);
 using DrawView = void (*)(const View& view, const Rect& area);
 
 // Describes one dockable view.
-struct ViewRow {
+struct ViewSpec {
     const char* id = "";  // Used in settings and by `render --view`.
-    Words name{};
-    Words dock{};   // Title of the action that shows it in the dock.
-    Words stage{};  // Title of the action that shows it on the stage.
-    Words about{};
+    MsgId name{};
+    MsgId dock{};   // Title of the action that shows it in the dock.
+    MsgId stage{};  // Title of the action that shows it on the stage.
+    MsgId about{};
     DrawView draw = nullptr;
 };
 
 // The dock's tabs, in order; any of them can be swapped onto the stage. Story and inspector are
 // tabs only if the window is too small for their own panels.
-inline constexpr ViewRow kViewRows[] = {
+inline constexpr ViewSpec kViewSpecs[] = {
     {"ring", _("Ring"), _("Ring in the dock"), _("Ring on the stage"),
      _("The servers, their links, the messages on their way."), &DrawRing},
     {"logs", _("Logs"), _("Logs in the dock"), _("Logs on the stage"),
@@ -71,18 +71,18 @@ inline constexpr ViewRow kViewRows[] = {
 // An index into `kViewSpecs`.
 enum class ViewKind : std::uint8_t {};
 // Looks up a view at compile time, as in `ViewById("logs")`. An unknown id does not compile.
-consteval ViewKind ViewCalled(std::string_view id) {
-    std::uint8_t place = 0;
-    while (kViewRows[place].id != id) ++place;
-    return ViewKind{place};
+consteval ViewKind ViewById(std::string_view id) {
+    std::uint8_t position = 0;
+    while (kViewSpecs[position].id != id) ++position;
+    return ViewKind{position};
 }
-[[nodiscard]] inline const ViewRow& RowOf(ViewKind view) {
-    return kViewRows[static_cast<std::size_t>(view)];
+[[nodiscard]] inline const ViewSpec& RowOf(ViewKind view) {
+    return kViewSpecs[static_cast<std::size_t>(view)];
 }
 
 // Draws the banner that names the injected bugs, on one line at the right end of `room`. Draws
 // nothing if there are none. The ring draws its own banner.
-void DrawStamp(const View& view, Canvas& canvas, const Rect& room);
+void DrawBugBanner(const View& view, Canvas& canvas, const Rect& room);
 // Lists each client's latest request and result beside the ring, right-aligned in `corner` and
 // avoiding the rectangles in `taken`.
 void DrawClientsAside(const View& view, Canvas& canvas, const Rect& corner,
@@ -105,7 +105,7 @@ void DrawLesson(const View& view, Vec2 screen);
 [[nodiscard]] float NarrationHeight(const View& view);
 void DrawNarration(const View& view, const Rect& area);
 // Goes to the next step. After a lesson's last step, goes to the next lesson or the start page.
-void ReadOn(const View& view);
+void AdvanceNarration(const View& view);
 // Picks the choice at index `which` of `Narration::choices`.
 void Choose(const View& view, std::size_t which);
 // Returns the digit key for each choice: the number that it names (as in "3" or "S3"), else its
@@ -114,7 +114,7 @@ void Choose(const View& view, std::size_t which);
 // ---- Games ----
 // The status strip below the stage, and the dialog with the details.
 void DrawGameStrip(const View& view, const Rect& area);
-void DrawGameSheet(const View& view, Vec2 screen);
+void DrawGameDialog(const View& view, Vec2 screen);
 // Returns a line such as "Raftarium 2026-12-23: found with 3 faults."; empty until the game is won.
 [[nodiscard]] std::string ResultOf(const Game& game, const Translator& translator);
 // ---- Overlays ----
@@ -122,27 +122,27 @@ void DrawGameSheet(const View& view, Vec2 screen);
 void DrawMenu(const View& view);
 // Draws the tooltip for `UiState::hovered` if it equals `hovered_before`, its value in the previous
 // frame. Call after the panels.
-void DrawHint(const View& view, const Target& hovered_before);
+void DrawHoverTooltip(const View& view, const Target& hovered_before);
 // Draws the dialog for the safety property named by `UiState::evidence_of`.
 void DrawEvidence(const View& view, Vec2 screen);
 // Draws the dialog for the server in `UiState::editing`.
-void DrawEdit(const View& view, Vec2 screen);
+void DrawEditDiskDialog(const View& view, Vec2 screen);
 // Returns whether a job is running, or has finished and its dialog is still open.
-[[nodiscard]] bool Works(const View& view);
-void DrawWork(const View& view, Vec2 screen);
+[[nodiscard]] bool IsJobActive(const View& view);
+void DrawJobDialog(const View& view, Vec2 screen);
 // ---- Branches and bookmarks ----
 // Returns whether the position is before the branch's end, so that a command starts a new branch.
 [[nodiscard]] bool InThePast(const View& view);
 void DrawHistoryBar(const View& view, const Rect& rect);
 // Draws whichever is open: the branch list, the comparison, a text prompt or the damaged-file
 // dialog.
-void DrawHistorySheets(const View& view, Vec2 screen);
+void DrawHistoryDialogs(const View& view, Vec2 screen);
 // Closes the topmost of those dialogs or the figure dialog. Returns false if none was open.
-bool CloseHistorySheet(const View& view);
+bool CloseHistoryDialog(const View& view);
 // Opens the prompt for a bookmark's name, prefilled with the current time.
-void OpenBookmarkSheet(const View& view);
+void OpenBookmarkDialog(const View& view);
 // Opens the prompt for a script path, prefilled with an unused one.
-void OpenSaveSheet(const View& view);
+void OpenSaveDialog(const View& view);
 // In a lesson, draws the logs at the end of the first branch beside the current logs.
 void DrawFutures(const View& view, const Rect& area);
 void DrawComparison(const View& view, Vec2 screen);
@@ -156,14 +156,14 @@ bool DrawExperimentPage(const View& view, Vec2 screen);
 void DrawStartPage(const View& view, Vec2 screen);
 // Draws measurements of real systems in the start page's window. REQUIRES:
 // `UiState::real_systems_page` is set.
-void DrawFieldPage(const View& view, Vec2 screen);
-void DrawFigureSheet(const View& view, Vec2 screen);
+void DrawRealSystemsPage(const View& view, Vec2 screen);
+void DrawFigureDialog(const View& view, Vec2 screen);
 // Opens the figure export dialog for the view on the stage, and pauses playback.
-void OpenFigureSheet(const View& view);
+void OpenFigureDialog(const View& view);
 void DrawPalette(const View& view, Vec2 screen);
-void DrawSettingsSheet(const View& view, Vec2 screen);
-void DrawSearchSheet(const View& view, Vec2 screen);
-void DrawHelpSheet(const View& view, Vec2 screen);
+void DrawSettingsDialog(const View& view, Vec2 screen);
+void DrawModelCheckerDialog(const View& view, Vec2 screen);
+void DrawHelpDialog(const View& view, Vec2 screen);
 // `top` is the y of the top bar's lower edge.
 void DrawActionsMenu(const View& view, float top, Vec2 screen);
 void DrawScenarioPicker(const View& view, float top, Vec2 screen);
@@ -178,7 +178,7 @@ struct TextColumn {
     float between = 0;
 
     void Say(std::string_view text, FontKind font, float size, Color color) {
-        WrappedText(view, at, text, font, size, color, width);
+        DrawWrappedText(view, at, text, font, size, color, width);
         at.y += WrappedHeight(view, text, font, size, width) + between;
     }
     void SaySoftly(std::string_view text) {
@@ -189,7 +189,7 @@ struct TextColumn {
 // Draws the toast and at most one first-use hint, placed next to its subject.
 void DrawHints(const View& view, const ScreenLayout& layout, Vec2 screen);
 // Draws `UiState::told` at the bottom of `stage` until the next click or action.
-void DrawTold(const View& view, const Rect& stage);
+void DrawToast(const View& view, const Rect& stage);
 // Draws the latest major event, or the slide's caption, in large text.
 void DrawCaption(const View& view, const Rect& area);
 // For a few seconds after the panels are hidden, shows how to restore them.
@@ -198,19 +198,19 @@ void DrawAloneHint(const View& view, Vec2 screen);
 void DrawTrail(const View& view);
 // A Raft term, its definition, and its place in Ongaro's dissertation.
 struct GlossaryEntry {
-    Words word;
-    Words meaning;
+    MsgId word;
+    MsgId meaning;
     const char* source = "";
 };
 [[nodiscard]] std::span<const GlossaryEntry> Glossary();
-struct WordPlace {
+struct WordSpan {
     std::size_t begin = 0;  // Offset and length in bytes.
     std::size_t length = 0;
 };
 // Returns the occurrences in `text` of glossary terms of any language.
-[[nodiscard]] std::vector<WordPlace> GlossaryWordsIn(std::string_view text);
+[[nodiscard]] std::vector<WordSpan> GlossaryWordsIn(std::string_view text);
 // Shows the definition and source of `word` while the pointer is over `rect` of the current window.
 // Does nothing if `word` is not in the glossary.
-void GlossaryTip(const View& view, const Rect& rect, std::string_view word);
+void GlossaryTooltip(const View& view, const Rect& rect, std::string_view word);
 
 }  // namespace render

@@ -32,7 +32,7 @@ struct Asked {
         if (const auto* wrong = std::get_if<SyntaxError>(&parsed)) FAIL(wrong->error.english());
         const Script& script = std::get<Script>(parsed);
         std::size_t line = 0;
-        for (; !script.lines.at(line).command.Is<Build>(); ++line) {
+        for (; !script.lines.at(line).command.Is<BuildAnswer>(); ++line) {
             before.push_back(script.lines[line].text);
             if (mended && before.back().starts_with("break")) continue;
             if (const Outcome refused = cluster.Do(script.lines[line].command))
@@ -62,7 +62,7 @@ struct Model {
     std::map<std::string, std::size_t> heartbeat{};  // The fields of one that was made up.
     std::map<int, std::string> led{};
     std::map<int, Terms> committed{};  // By the term in which that happened.
-    bool harm = false;
+    bool violated = false;
 
     explicit Model(const Asked& asked) {
         for (const std::string& line : asked.before) Do(line);
@@ -124,9 +124,10 @@ struct Model {
         one.leads = 2 * votes > all.size();
         if (!one.leads) return;
         const bool of_votes = broken == "G3" || broken == "G21";
-        harm = harm || (of_votes && !led.emplace(one.term, name).second);
+        violated = violated || (of_votes && !led.emplace(one.term, name).second);
         for (const auto& [term, log] : committed)
-            harm = harm || (!of_votes && term < one.term && Shared(log, one.log) < log.size());
+            violated =
+                violated || (!of_votes && term < one.term && Shared(log, one.log) < log.size());
     }
 
     // False: it cannot be done.
@@ -165,7 +166,7 @@ struct Model {
                 if (!Do(Print(command))) return false;
             }
         }
-        return harm;
+        return violated;
     }
 };
 
@@ -173,13 +174,13 @@ struct Model {
 // answer of the solution, and says whether that is right.
 template <class Judge>
 void CheckAgainst(const std::vector<std::string>& rules, Judge judge) {
-    practice::Luck luck(7);
+    practice::ExerciseRng rng(7);
     int right = 0;
     for (std::uint64_t seed = 0; seed < 1000; ++seed) {
         const std::string& rule = rules[seed % rules.size()];
         const Asked asked(rule, seed);
         BuiltAnswer answer = asked.question.Solution(asked.cluster);
-        const bool expected = judge(asked, answer, luck);
+        const bool expected = judge(asked, answer, rng);
         REQUIRE_MESSAGE(asked.Right(answer) == expected, rule << " " << seed);
         right += expected ? 1 : 0;
     }
@@ -206,7 +207,7 @@ TEST_CASE("built answers: the puzzle of each rule can be solved in every dress, 
         for (std::uint64_t seed = 1; seed <= 40; ++seed) {
             const Asked asked(card.id, seed);
             CHECK(asked.cluster.violations().empty());
-            const Judgement judged =
+            const AnswerResult judged =
                 asked.question.Judge(asked.cluster, asked.question.Solution(asked.cluster));
             CHECK_MESSAGE(judged.right, seed << ": " << judged.why.english());
             if (!judged.right) break;
@@ -215,10 +216,10 @@ TEST_CASE("built answers: the puzzle of each rule can be solved in every dress, 
         CHECK(dresses.size() > 20);
         const Asked asked(card.id, 1);
         BuiltAnswer solution = asked.question.Solution(asked.cluster);
-        if (!asked.question.build.of_pieces()) continue;
+        if (!asked.question.build.uses_pieces()) continue;
         // With the rule in force, the same steps do no harm.
         if (!Model(asked).broken.empty()) CHECK_FALSE(Asked(card.id, 1, true).Right(solution));
-        if (asked.question.build.kind == Build::Kind::kSteps)
+        if (asked.question.build.kind == BuildAnswer::Kind::kSteps)
             CHECK_FALSE(AnyRight(asked, {}, solution.size() - 1));
         std::rotate(solution.begin(), solution.end() - 1, solution.end());
         // The two steps of these happen apart, in either order.
@@ -228,10 +229,10 @@ TEST_CASE("built answers: the puzzle of each rule can be solved in every dress, 
 
 TEST_CASE("built answers: a commit line is right where counting says so") {
     CheckAgainst({"majority", "progress", "no-op", "follow"},
-                 [](const Asked& asked, BuiltAnswer& answer, practice::Luck& luck) {
+                 [](const Asked& asked, BuiltAnswer& answer, practice::ExerciseRng& rng) {
                      Model model(asked);
                      const Model::One& one = model.all[PrintServer(asked.question.build.server)];
-                     if (luck.Below(2) == 0) answer = {luck.Below(one.log.size() + 1)};
+                     if (rng.Below(2) == 0) answer = {rng.Below(one.log.size() + 1)};
                      return answer[0] == (one.leads ? model.CommitOf(one)
                                                     : std::min(model.heartbeat["commit"],
                                                                model.heartbeat["prev_index"]));
@@ -240,39 +241,42 @@ TEST_CASE("built answers: a commit line is right where counting says so") {
 
 TEST_CASE(
     "built answers: a log is right where it shares an entry with another, but not all before") {
-    CheckAgainst({"matching"}, [](const Asked& asked, BuiltAnswer& answer, practice::Luck& luck) {
-        answer.resize(1 + luck.Below(6));
-        for (std::size_t& part : answer) part = luck.Below(4);
-        if (luck.Below(8) > 0) std::ranges::sort(answer);
-        Terms log;
-        for (const std::size_t part : answer) log.push_back(static_cast<int>(part) + 1);
-        const Model model(asked);
-        for (const auto& other : model.all) {
-            const Terms& theirs = other.second.log;
-            for (std::size_t i = Model::Shared(log, theirs);
-                 i < std::min(log.size(), theirs.size()); ++i) {
-                if (log[i] == theirs[i]) return std::ranges::is_sorted(log);
-            }
-        }
-        return false;
-    });
+    CheckAgainst({"matching"},
+                 [](const Asked& asked, BuiltAnswer& answer, practice::ExerciseRng& rng) {
+                     answer.resize(1 + rng.Below(6));
+                     for (std::size_t& part : answer) part = rng.Below(4);
+                     if (rng.Below(8) > 0) std::ranges::sort(answer);
+                     Terms log;
+                     for (const std::size_t part : answer)
+                         log.push_back(static_cast<int>(part) + 1);
+                     const Model model(asked);
+                     for (const auto& other : model.all) {
+                         const Terms& theirs = other.second.log;
+                         for (std::size_t i = Model::Shared(log, theirs);
+                              i < std::min(log.size(), theirs.size()); ++i) {
+                             if (log[i] == theirs[i]) return std::ranges::is_sorted(log);
+                         }
+                     }
+                     return false;
+                 });
 }
 
 TEST_CASE("built answers: an order is right where the model comes to harm") {
-    CheckAgainst({"own-term"}, [](const Asked& asked, BuiltAnswer& answer, practice::Luck& luck) {
-        std::swap(answer[luck.Below(answer.size())], answer[luck.Below(answer.size())]);
-        if (luck.Below(2) == 0) luck.Shuffle(answer);
-        return Model(asked).DoesHarm(asked, answer);
-    });
+    CheckAgainst({"own-term"},
+                 [](const Asked& asked, BuiltAnswer& answer, practice::ExerciseRng& rng) {
+                     std::swap(answer[rng.Below(answer.size())], answer[rng.Below(answer.size())]);
+                     if (rng.Below(2) == 0) rng.Shuffle(answer);
+                     return Model(asked).DoesHarm(asked, answer);
+                 });
 }
 
 TEST_CASE("built answers: a few steps are right where the model comes to harm, and none is spare") {
     CheckAgainst({"one-vote", "up-to-date", "completeness", "vote-on-disk"},
-                 [](const Asked& asked, BuiltAnswer& answer, practice::Luck& luck) {
-                     const bool spare = luck.Below(8) == 0;
+                 [](const Asked& asked, BuiltAnswer& answer, practice::ExerciseRng& rng) {
+                     const bool spare = rng.Below(8) == 0;
                      if (spare) answer.push_back(0);
                      for (std::size_t& piece : answer) {
-                         if (luck.Below(2) == 0) piece = luck.Below(asked.question.pieces.size());
+                         if (rng.Below(2) == 0) piece = rng.Below(asked.question.pieces.size());
                      }
                      return !spare && Model(asked).DoesHarm(asked, answer);
                  });
@@ -295,26 +299,26 @@ TEST_CASE("built answers: what an author got wrong is said, and a heavy piece co
 
 TEST_CASE("knowledge: a rule comes back after longer and longer, and tomorrow after a mistake") {
     const RuleCard& card = *FindCard("majority");
-    Knowledge known{.rules = {"", "majority", "gone 1 1"}};
+    ReviewState known{.rules = {"", "majority", "gone 1 1"}};
     CHECK(known.Due(100).empty());
     known.Meet(card, 100);
     Day day = 100;
     for (const Day rest : {2U, 5U, 12U, 30U, 75U, 75U}) {
         REQUIRE(known.Due(day) == std::vector{&card});
-        known.NoteBuilt(card, true, day);
-        known.NoteBuilt(card, true, day + 1);  // Too early to count.
+        known.RecordPuzzleResult(card, true, day);
+        known.RecordPuzzleResult(card, true, day + 1);  // Too early to count.
         known.Meet(card, day + 1);
         day += rest;
         CHECK(known.Due(day - 1).empty());
     }
-    known.NoteBuilt(card, false, day);
-    CHECK(known.StandingOf(card)->due == day + 1);
-    CHECK(known.StandingOf(card)->in_a_row == 0);
+    known.RecordPuzzleResult(card, false, day);
+    CHECK(known.ScheduleOf(card)->due == day + 1);
+    CHECK(known.ScheduleOf(card)->streak == 0);
 }
 
 TEST_CASE("waiting: between Shanghai and Frankfurt the prices are as lesson 2 says") {
     const auto prices = [](Micros timeout) {
-        WaitingPrices all;
+        TimeoutCosts all;
         while (all.runs < 100) all.AddRun(200 * kMillisecond, timeout * kMillisecond);
         return all;
     };

@@ -21,13 +21,13 @@ Result<Options> Parse(std::vector<const char*> words) {
     return ParseOptions(static_cast<int>(words.size()), words.data());
 }
 
-CheckOptions Parsed(std::vector<const char*> words) {
+FuzzCommandOptions ParseResult(std::vector<const char*> words) {
     const auto options = Parse(std::move(words));
     REQUIRE_MESSAGE(options.ok(), (options.ok() ? std::string() : options.error().english()));
-    return std::get<CheckOptions>(options.value());
+    return std::get<FuzzCommandOptions>(options.value());
 }
 
-std::vector<std::uint64_t> SeedsOf(const CheckOptions& options) {
+std::vector<std::uint64_t> SeedsOf(const FuzzCommandOptions& options) {
     std::vector<std::uint64_t> seeds;
     std::uint64_t seed = 0;
     for (std::uint64_t n = 0; NthSeed(options, n, seed); ++n) seeds.push_back(seed);
@@ -37,7 +37,7 @@ std::vector<std::uint64_t> SeedsOf(const CheckOptions& options) {
 }  // namespace
 
 TEST_CASE("check options: every flag reaches its option") {
-    const CheckOptions options = Parsed(
+    const FuzzCommandOptions options = ParseResult(
         {"--seeds", "3..9",      "--jobs", "4",       "--shard", "2/3",        "--time",
          "60s",     "--servers", "5",      "--break", "G1",      "--break",    "count-old-terms",
          "--break", "g16",       "--json", "--out",   "found",   "--failures", "0"});
@@ -57,25 +57,25 @@ TEST_CASE("check options: every flag reaches its option") {
 }
 
 TEST_CASE("check options: without flags it runs 10,000 seeds, and with a time alone for ever") {
-    CHECK(Parsed({}).last_seed == 10'000);
-    CHECK(Parsed({"--time", "1s"}).last_seed > 1'000'000'000'000);
-    CHECK(Parsed({"--time", "1s", "--seeds", "5"}).last_seed == 5);
+    CHECK(ParseResult({}).last_seed == 10'000);
+    CHECK(ParseResult({"--time", "1s"}).last_seed > 1'000'000'000'000);
+    CHECK(ParseResult({"--time", "1s", "--seeds", "5"}).last_seed == 5);
 }
 
 TEST_CASE("check options: shards part the seeds, and the last is also called 0") {
-    CHECK(SeedsOf(Parsed({"--seeds", "5..14", "--shard", "1/3"})) ==
+    CHECK(SeedsOf(ParseResult({"--seeds", "5..14", "--shard", "1/3"})) ==
           std::vector<std::uint64_t>{7, 10, 13});
-    CHECK(SeedsOf(Parsed({"--seeds", "5..14", "--shard", "2/3"})) ==
+    CHECK(SeedsOf(ParseResult({"--seeds", "5..14", "--shard", "2/3"})) ==
           std::vector<std::uint64_t>{5, 8, 11, 14});
-    CHECK(SeedsOf(Parsed({"--seeds", "5..14", "--shard", "3/3"})) ==
+    CHECK(SeedsOf(ParseResult({"--seeds", "5..14", "--shard", "3/3"})) ==
           std::vector<std::uint64_t>{6, 9, 12});
-    CHECK(SeedsOf(Parsed({"--seeds", "5..14", "--shard", "0/3"})) ==
+    CHECK(SeedsOf(ParseResult({"--seeds", "5..14", "--shard", "0/3"})) ==
           std::vector<std::uint64_t>{6, 9, 12});
-    CHECK(SeedsOf(Parsed({"--seeds", "5", "--shard", "1/3"})).empty());
+    CHECK(SeedsOf(ParseResult({"--seeds", "5", "--shard", "1/3"})).empty());
 }
 
 TEST_CASE("check options: the highest seeds there are do not wrap around") {
-    CheckOptions options;
+    FuzzCommandOptions options;
     options.last_seed = std::numeric_limits<std::uint64_t>::max();
     options.first_seed = options.last_seed - 4;
     options.shards = 2;

@@ -17,7 +17,7 @@ namespace {
 
 // The answer to 300 ms under load, after these lines.
 Json Loaded(const Lines& lines) {
-    Drive drive;
+    JsonDriver drive;
     for (const char* line : {"run until leader S1", "load 100/s", "run 300ms"}) {
         REQUIRE(drive.Answer(line).at("ok") == true);
     }
@@ -70,7 +70,7 @@ TEST_CASE("drive events: by kind, by server, the last ones, or none, and the oth
 }
 
 TEST_CASE("drive state: some servers, some entries, or none of them") {
-    Drive drive;
+    JsonDriver drive;
     for (const char* line : {"run until leader S1", "load 100/s", "run 500ms"}) {
         REQUIRE(drive.Answer(line).at("ok") == true);
     }
@@ -110,7 +110,7 @@ TEST_CASE("drive: a part that makes no sense is refused where it stands, and not
         {"state log 5..2", "syntax", 11, "100..200"},
         {"state log 1 log 2", "syntax", 13, "said twice"},
     };
-    Drive drive;
+    JsonDriver drive;
     for (const auto& row : rows) {
         const Json answer = drive.Answer(row.line);
         INFO(Line(answer));
@@ -122,14 +122,14 @@ TEST_CASE("drive: a part that makes no sense is refused where it stands, and not
 }
 
 TEST_CASE("drive: a loop of seeds gives a run of its own for each, the same as alone") {
-    Drive drive;
+    JsonDriver drive;
     std::set<std::int64_t> moments;
     for (int seed = 1; seed <= 8; ++seed) {
         const std::string line = "seed " + std::to_string(seed);
         REQUIRE(drive.Answer(line).value("error", "") == "");
         REQUIRE(drive.Answer("cluster 5").at("ok") == true);
         const Json answer = drive.Answer("run until leader");
-        Drive alone;
+        JsonDriver alone;
         REQUIRE(alone.Answer(line).at("ok") == true);
         CHECK(alone.Answer("run until leader").at("now_us") == answer.at("now_us"));
         moments.insert(answer.at("now_us").get<std::int64_t>());

@@ -12,7 +12,7 @@
 namespace app::drive_history_test {
 
 TEST_CASE("drive: history is moved in, branched and named, and each answer says where one is") {
-    Drive drive;
+    JsonDriver drive;
     REQUIRE(drive.Answer("run 200ms").at("ok") == true);
     const std::string there = StateOf(drive.cluster());
     const Json back = drive.Answer("back 5");
@@ -49,7 +49,7 @@ TEST_CASE("drive: history is moved in, branched and named, and each answer says 
 }
 
 TEST_CASE("drive: a jump brings no events, however much lies between") {
-    Drive drive;
+    JsonDriver drive;
     REQUIRE(drive.Answer("run until leader").at("ok") == true);
     REQUIRE(drive.Answer("bookmark \"led\"").at("ok") == true);
     REQUIRE(drive.Answer("load 300/s").at("ok") == true);
@@ -84,7 +84,7 @@ TEST_CASE("drive: a jump brings no events, however much lies between") {
 }
 
 TEST_CASE("drive: what was done is undone and done again") {
-    Drive drive;
+    JsonDriver drive;
     CHECK(drive.Answer("undo").at("code") == "refused");
     REQUIRE(drive.Answer("run 100ms").at("ok") == true);
     REQUIRE(drive.Answer("crash S1").at("ok") == true);
@@ -100,7 +100,7 @@ TEST_CASE("drive: what was done is undone and done again") {
 }
 
 TEST_CASE("drive: two branches are compared, and an event's causes are told back to its root") {
-    Drive drive;
+    JsonDriver drive;
     REQUIRE(drive.Answer("run until leader").at("ok") == true);
     REQUIRE(drive.Answer("run 100ms").at("ok") == true);
     const Json role = drive.Answer("back role");

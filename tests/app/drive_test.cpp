@@ -250,7 +250,7 @@ bool WellFormed(const Json& answer) {
 }  // namespace
 
 TEST_CASE("drive: begins with five servers, seed 1, and nothing done") {
-    Drive drive;
+    JsonDriver drive;
     CHECK(Line(drive.Answer("")) == R"({"ok":true,"now_us":0,"events":[]})");
     CHECK(Line(drive.Answer("  # nothing")) == R"({"ok":true,"now_us":0,"events":[]})");
     CHECK(drive.cluster().servers().size() == 5);
@@ -274,7 +274,7 @@ TEST_CASE("drive: a line that is not understood is answered with its code and co
     };
     for (const auto& row : rows) {
         INFO(row.line);
-        Drive drive;
+        JsonDriver drive;
         const Json answer = drive.Answer(row.line);
         CHECK(answer.at("ok") == false);
         CHECK(answer.at("code") == row.code);
@@ -283,7 +283,7 @@ TEST_CASE("drive: a line that is not understood is answered with its code and co
 }
 
 TEST_CASE("drive: what is refused leaves the cluster as it was, even when time had to pass") {
-    Drive drive;
+    JsonDriver drive;
     REQUIRE(drive.Answer("run until leader").at("ok") == true);
     const std::string before = StateOf(drive.cluster());
     CHECK(drive.Answer("run until S1 term 99 within 2s").at("code") == "expect");
@@ -291,7 +291,7 @@ TEST_CASE("drive: what is refused leaves the cluster as it was, even when time h
 }
 
 TEST_CASE("drive: a command for later that fails is told once, and time goes on after it") {
-    Drive drive;
+    JsonDriver drive;
     REQUIRE(drive.Answer("at 10ms restart S1").at("ok") == true);
     CHECK(drive.Answer("run 20ms").at("code") == "refused");
     CHECK(drive.cluster().now() == 0);
@@ -301,7 +301,7 @@ TEST_CASE("drive: a command for later that fails is told once, and time goes on 
 }
 
 TEST_CASE("drive: each answer has the events of its own command, with rising ids and causes") {
-    Drive drive;
+    JsonDriver drive;
     const Json first = drive.Answer("timeout S1");
     const Json second = drive.Answer("run 50ms");
     REQUIRE(first.at("ok") == true);
@@ -319,7 +319,7 @@ TEST_CASE("drive: each answer has the events of its own command, with rising ids
 }
 
 TEST_CASE("drive: help explains every command and one of them") {
-    Drive drive;
+    JsonDriver drive;
     CHECK(drive.Answer("help").at("help").get<std::string>().find("partition") !=
           std::string::npos);
     CHECK(drive.Answer("help crash").at("help").get<std::string>().find("STAGE") !=
@@ -327,7 +327,7 @@ TEST_CASE("drive: help explains every command and one of them") {
 }
 
 TEST_CASE("drive: a follower that refuses a put is a request that is refused") {
-    Drive drive;
+    JsonDriver drive;
     REQUIRE(drive.Answer("run until leader S1").at("ok") == true);
     CHECK(drive.Answer("put x 1 to S2").at("ok") == true);
     REQUIRE(drive.Answer("run 100ms").at("ok") == true);
@@ -335,7 +335,7 @@ TEST_CASE("drive: a follower that refuses a put is a request that is refused") {
 }
 
 TEST_CASE("drive: a read is answered, and what it read can be expected") {
-    Drive drive;
+    JsonDriver drive;
     for (const char* line :
          {"run until leader", "put x 1", "run 200ms", "get x", "run 200ms", "expect read C1 x=1",
           "get y as C2", "run 200ms", "expect read C2 y=none"}) {
@@ -350,7 +350,7 @@ TEST_CASE("drive: a read is answered, and what it read can be expected") {
 }
 
 TEST_CASE("drive: members, leaders and snapshots change when told") {
-    Drive drive;
+    JsonDriver drive;
     for (const char* line : {"cluster 3 spare 1", "timeout S1", "run until leader S1", "put x 1",
                              "run 300ms", "add S4", "run 2s", "expect members S4 {S1 S2 S3 S4}",
                              "transfer S2", "run 300ms", "expect leader S2", "snapshot S2",
@@ -365,7 +365,7 @@ TEST_CASE("drive: members, leaders and snapshots change when told") {
 
 TEST_CASE("drive: ten thousand random lines are all answered, and in form") {
     Dice dice(42);
-    Drive drive;
+    JsonDriver drive;
     int done = 0;
     for (int i = 0; i < 10'000; ++i) {
         std::string line = i % 8 == 0 ? RandomBytes(dice) : RandomCommand(dice);
@@ -376,7 +376,7 @@ TEST_CASE("drive: ten thousand random lines are all answered, and in form") {
         REQUIRE(good);
         if (answer.at("ok") == true) done += 1;
         // Clusters that hardly react any more teach nothing: now and then a fresh one.
-        if (i % 200 == 199) drive = Drive();
+        if (i % 200 == 199) drive = JsonDriver();
     }
     CHECK(done > 4'000);
 }

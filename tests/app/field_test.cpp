@@ -24,8 +24,8 @@ std::set<std::string> FiguresIn(const std::string& text) {
 
 TEST_CASE("field: each row of the guide is translated, and its link plays") {
     int played = 0;
-    for (const raft::sim::FieldSection& section : FieldGuide()) {
-        for (const raft::sim::FieldRow& row : section.rows) {
+    for (const raft::sim::SystemsGuideSection& section : FieldGuide()) {
+        for (const raft::sim::SystemsGuideRow& row : section.rows) {
             INFO(row.plays, ": ", row.seen.english());
             CHECK(HasChinese(row.seen.In(kChinese)));
             CHECK(FiguresIn(row.seen.english()) == FiguresIn(row.seen.In(kChinese)));

@@ -42,12 +42,12 @@ std::string DrawnAs(const std::string& script, const FigureOptions& options,
     return svg;
 }
 
-Moment At(const std::string& text) {
-    return ParseMoment(text).value();
+TimeSpec At(const std::string& text) {
+    return ParseTimeSpec(text).value();
 }
 
 std::string OfGallery(const std::string& name) {
-    return ReadWhole("assets/gallery/" + name).value();
+    return ReadWholeFile("assets/gallery/" + name).value();
 }
 
 std::size_t Times(const std::string& text, const std::string& part) {
@@ -88,26 +88,26 @@ constexpr const char* kRun = "seed 3\nrun until leader\nput x 1\nrun 100ms\ncras
 TEST_CASE("golden: the figure of each view") {
     const std::string script = "cluster 3\ntimeout S1\nrun 30ms\nput x 1\nrun 45ms\ncrash S3\n";
     const auto check = [&](const std::string& id, raft::Language language, const char* suffix) {
-        const FigureOptions options{.views = {*render::ViewNamed(id)}, .width = 120};
+        const FigureOptions options{.views = {*render::FindViewById(id)}, .width = 120};
         const std::string svg = DrawnAs(script, options, language);
         CHECK(svg == DrawnAs(script, options, language));
         CheckGolden("figures/" + id + suffix, svg);
     };
-    for (const render::ViewRow& row : render::kViewRows) {
+    for (const render::ViewSpec& row : render::kViewSpecs) {
         check(row.id, raft::Language::kEnglish, ".svg");
     }
     check("ring", kChinese, "-zh.svg");
 }
 
 TEST_CASE("figure: it says what the view says, and has no control") {
-    const std::string inside = DrawnAs(kRun, {.views = {render::ViewCalled("inside")}});
+    const std::string inside = DrawnAs(kRun, {.views = {render::ViewById("inside")}});
     CHECK(Has(inside, ">persist<"));
     CHECK_FALSE(Has(inside, "Next stage"));
     const std::string ring = DrawnAs(kRun, {});
     CHECK(Has(ring, ">S3<"));
     CHECK(Has(ring, "width=\"180mm\""));
     CHECK_FALSE(Has(ring, "change the cluster"));
-    CHECK_FALSE(Has(DrawnAs(kRun, {.views = {render::ViewCalled("members")}}), "Click a server"));
+    CHECK_FALSE(Has(DrawnAs(kRun, {.views = {render::ViewById("members")}}), "Click a server"));
 }
 
 TEST_CASE("figure: letters with serifs are as wide as those that stand there") {
@@ -132,7 +132,7 @@ TEST_CASE("figure: what colours tell is told without them, too") {
 }
 
 TEST_CASE("figure: a letter is a moment, however many views it has") {
-    FigureOptions options{.views = {render::ViewCalled("ring"), render::ViewCalled("logs")},
+    FigureOptions options{.views = {render::ViewById("ring"), render::ViewById("logs")},
                           .moments = {At("50ms"), At("400ms")}};
     const std::string two = Read(DrawnAs(kRun, options));
     CHECK(Has(two, "\n(a) 50.0 ms\n"));
@@ -166,9 +166,9 @@ S5 1 S5 1 3 S5 1 3 S5 1 3 S5 1 3
 }
 
 TEST_CASE("figure: Figure 8 fits a column, with one legend") {
-    const std::string svg = DrawnAs(
-        OfGallery("figure-8.raft"),
-        {.views = {render::ViewCalled("logs")}, .moments = {At("bookmarks")}, .width = 88.9});
+    const std::string svg =
+        DrawnAs(OfGallery("figure-8.raft"),
+                {.views = {render::ViewById("logs")}, .moments = {At("bookmarks")}, .width = 88.9});
     CHECK(Has(Read(svg), "\n(a) term 2 (b) term 3\n"));
     CHECK(Times(svg, ">commitIndex<") == 1);
     CHECK(std::stof(svg.substr(svg.find("height=\"") + 8)) < 170);
@@ -181,7 +181,7 @@ TEST_CASE("figure: logs have every entry at any width, or there is no figure") {
         for (std::size_t i = 0; i < entries; ++i) script += "7:x=1 ";
         for (const double width : {40.0, 88.9, 180.0}) {
             const std::string svg =
-                TriedAs(script + "]\n", {.views = {render::ViewCalled("logs")}, .width = width});
+                TriedAs(script + "]\n", {.views = {render::ViewById("logs")}, .width = width});
             CAPTURE(svg);
             if (Has(svg, "need " + std::to_string(entries) + " columns")) {
                 refused += 1;
@@ -203,13 +203,13 @@ TEST_CASE("figure: no other view drops what it has no room for") {
     const auto in_column = [&](ViewKind view) {
         return DrawnAs(script, {.views = {view}, .width = 88.9});
     };
-    CHECK(Has(in_column(render::ViewCalled("clients")), ">C12<"));
-    CHECK(Has(Read(in_column(render::ViewCalled("terms"))), "\n1 2 3 4 5 "));
-    CHECK(Has(TriedAs(script, {.views = {render::ViewCalled("diagram")}, .from = Moment()}),
+    CHECK(Has(in_column(render::ViewById("clients")), ">C12<"));
+    CHECK(Has(Read(in_column(render::ViewById("terms"))), "\n1 2 3 4 5 "));
+    CHECK(Has(TriedAs(script, {.views = {render::ViewById("diagram")}, .from = TimeSpec()}),
               "400 are the most"));
-    CHECK(Has(in_column(render::ViewCalled("story")), " earlier events<"));
+    CHECK(Has(in_column(render::ViewById("story")), " earlier events<"));
     const std::string story =
-        DrawnAs(kRun, {.views = {render::ViewCalled("story")}, .from = At("0s"), .width = 88.9});
+        DrawnAs(kRun, {.views = {render::ViewById("story")}, .from = At("0s"), .width = 88.9});
     CHECK(Has(story, "leader of term 1"));
     CHECK(Has(story, "S1 crashed"));
 }
@@ -217,7 +217,7 @@ TEST_CASE("figure: no other view drops what it has no room for") {
 TEST_CASE("figure: each arrow of a time diagram has its own label, also in a column") {
     for (const double width : {88.9, 180.0}) {
         const std::string svg =
-            DrawnAs("run 20ms\ntimeout S2\nrun 1s\n", {.views = {render::ViewCalled("diagram")},
+            DrawnAs("run 20ms\ntimeout S2\nrun 1s\n", {.views = {render::ViewById("diagram")},
                                                        .from = At("election:1"),
                                                        .to = At("election:1+10ms"),
                                                        .width = width});
@@ -261,14 +261,14 @@ TEST_CASE("figure: bookmarks of several clusters; two leaders; a dark theme has 
     const auto dark = DrawFigure(session, ui, FigureOptions()).value().drawing;
     CHECK(dark->boxes().front() == dark->area());
     CHECK_FALSE(
-        DrawFigure(session, ui, FigureOptions{.views = {render::ViewCalled("inspector")}}).ok());
+        DrawFigure(session, ui, FigureOptions{.views = {render::ViewById("inspector")}}).ok());
 }
 
 TEST_CASE("figure: a note stands at its own moment, in its reader's language") {
     const std::string script =
         "timeout S1\nrun 5ms\nnote RequestVote S1 -> S2 \"asks\" zh \"请求\"\nbookmark \"a\"\n"
         "run 100ms\narrow S1 to S3 \"leads\"\n";
-    for (const ViewKind view : {render::ViewCalled("ring"), render::ViewCalled("diagram")}) {
+    for (const ViewKind view : {render::ViewById("ring"), render::ViewById("diagram")}) {
         CHECK(Has(
             DrawnAs(script, {.views = {view}, .moments = {At("bookmark:a")}}, raft::Language{1}),
             ">请求<"));
@@ -278,16 +278,16 @@ TEST_CASE("figure: a note stands at its own moment, in its reader's language") {
     }
     Session session = Lived("run 1ms\nnote log S1 9 \"x\"\nrender \"a.svg\"\n");
     render::UiState ui;
-    const auto remarks = DrawFigure(session, ui, FigureOptions()).value().remarks;
-    REQUIRE(remarks.size() == 1);
-    CHECK(remarks[0].english().starts_with("line 2 points at something"));
+    const auto warnings = DrawFigure(session, ui, FigureOptions()).value().warnings;
+    REQUIRE(warnings.size() == 1);
+    CHECK(warnings[0].english().starts_with("line 2 points at something"));
 }
 
 TEST_CASE(
     "figure: an SVG has nothing that could reach another one, and names fonts that others know") {
-    for (const render::ViewRow& row : render::kViewRows) {
+    for (const render::ViewSpec& row : render::kViewSpecs) {
         const std::string svg =
-            DrawnAs(kRun, {.views = {*render::ViewNamed(row.id)}}, raft::Language{1});
+            DrawnAs(kRun, {.views = {*render::FindViewById(row.id)}}, raft::Language{1});
         for (const char* shared : {" id=", "<style", "class=", "clip"})
             CHECK_FALSE(Has(svg, shared));
     }
@@ -312,8 +312,8 @@ TEST_CASE("figure: whatever a run contains, each number is one and each sign is 
             if (line == 7) script += "crash S1\n";
         }
         CAPTURE(script);
-        for (const render::ViewRow& row : render::kViewRows) {
-            const std::string svg = DrawnAs(script, {.views = {*render::ViewNamed(row.id)}});
+        for (const render::ViewSpec& row : render::kViewSpecs) {
+            const std::string svg = DrawnAs(script, {.views = {*render::FindViewById(row.id)}});
             CHECK_FALSE(Has(svg, "nan"));
             CHECK_FALSE(Has(svg, "\"inf"));
             CHECK_FALSE(Has(svg, "<a &"));

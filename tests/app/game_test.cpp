@@ -53,7 +53,7 @@ std::vector<Demonstration> Demonstrations() {
 }
 
 Session Opened(const std::string& id) {
-    auto loaded = LoadShipped(id);
+    auto loaded = LoadBuiltin(id);
     REQUIRE_MESSAGE(loaded.ok(), id);
     return Session(std::move(loaded.value()));
 }
@@ -62,7 +62,7 @@ Session Opened(const std::string& id) {
 void Think(Session& session) {
     do {
         session.Advance(0);
-    } while (session.game().thinks);
+    } while (session.game().checking);
 }
 
 void Type(Session& session, const std::string& commands) {
@@ -93,16 +93,16 @@ TEST_CASE("dare: what the demonstration of a broken rule does is stopped by that
         // The same acts, with the rule in force.
         const History& there = shown.history();
         History here(*there.branches().front().checkpoints.front().cluster);
-        for (const raft::sim::Act* act : ActsTo(there, there.spot())) {
+        for (const raft::sim::HistoryAction* act : ActionsTo(there, there.cursor())) {
             if (act->command.Is<BreakRule>()) continue;
-            here.RunUntil(act->place.at);
+            here.RunUntil(act->position.at);
             (void)here.Do(act->command);
         }
         here.RunUntil(there.now());
         REQUIRE(here.cluster().violations().empty());
 
         raft::sim::WhatIf what_if;
-        while (what_if.GoOn(here, Slice(kLong))) continue;
+        while (what_if.GoOn(here, TimeSlice(kLong))) continue;
         std::string found;
         for (const raft::sim::WhatIf::Found& one : what_if.found()) {
             found += std::string(" ") + raft::RowOf(one.rule);
@@ -147,16 +147,17 @@ TEST_CASE("dare: an attack as anybody would try it shows which rule stopped it, 
         if (stopped == game.stopped.end()) continue;
 
         const std::string before = StateOf(session.cluster());
-        session.Apply(render::SeeWithout{static_cast<std::size_t>(stopped - game.stopped.begin())});
+        session.Apply(
+            render::ReplayWithoutRule{static_cast<std::size_t>(stopped - game.stopped.begin())});
         REQUIRE(&session.front() != &session);
         std::string last;
         for (int presses = 0; &session.front() != &session; ++presses) {
             REQUIRE(presses < 20);
             const std::string text = session.front().narration().text.english();
             if (!text.empty()) last = text;
-            session.Apply(render::AskNarrator{render::AskNarrator::Wish::kOn});
+            session.Apply(render::NarratorRequest{render::NarratorRequest::Wish::kOn});
         }
-        CHECK(last == stopped->harm.english() + ".");
+        CHECK(last == stopped->violation_detail.english() + ".");
         CHECK(StateOf(session.cluster()) == before);
     }
 }
@@ -167,11 +168,11 @@ TEST_CASE("dare: whatever is allowed, nothing is violated") {
     for (std::uint64_t seed = 1; seed <= kSessions; ++seed) {
         CAPTURE(seed);
         Session session = Opened("dare");
-        raft::sim::SwarmOptions options;
+        raft::sim::FuzzOptions options;
         options.servers = 5;
-        const auto drawn = raft::sim::RunSwarm(seed, options).script.commands;
+        const auto drawn = raft::sim::RunFuzzer(seed, options).script.commands;
         for (const auto& [at, command] : drawn) {
-            if (KindOf(command) == raft::sim::CommandKind::kBeginning) continue;
+            if (KindOf(command) == raft::sim::CommandKind::kNewCluster) continue;
             session.SkipTo(at);
             done += session.Do(command) ? 0 : 1;
             // Timers can fire whenever somebody wants them to.
@@ -227,11 +228,11 @@ TEST_CASE("missing rule: each shows itself by what it does, and is named nowhere
         if (!raft::sim::CanBeHidden(rule)) continue;
         const std::string bug = raft::RowOf(rule);
         CAPTURE(bug);
-        auto loaded = LoadShipped(id);
+        auto loaded = LoadBuiltin(id);
         REQUIRE(loaded.ok());
         LoadedScript& script = loaded.value();
         script.source = "test.raft";
-        script.title = raft::Phrase("A test");
+        script.title = raft::LocalizedText("A test");
         auto& lines = script.script.lines;
         std::erase_if(lines, [](const raft::sim::Script::Line& line) {
             return line.command.Is<raft::sim::Say>();
@@ -270,10 +271,10 @@ TEST_CASE("missing rule: the same day is the same game, and other days have othe
     }
     CHECK(rules.size() > 5);
     for (const char* const wrong : {"missing:", "missing:x", "missing:0", "missing:123456789012"}) {
-        CHECK_FALSE(LoadShipped(wrong).ok());
+        CHECK_FALSE(LoadBuiltin(wrong).ok());
     }
-    CHECK(LoadShipped(GameMeant("missing:today")).ok());
-    CHECK(LoadShipped(GameMeant("missing:new")).ok());
+    CHECK(LoadBuiltin(ResolveGameId("missing:today")).ok());
+    CHECK(LoadBuiltin(ResolveGameId("missing:new")).ok());
 }
 
 TEST_CASE("missing rule: faults and wrong names are counted, and the result leads to the run") {
@@ -283,22 +284,22 @@ TEST_CASE("missing rule: faults and wrong names are counted, and the result lead
     Type(session, "run until leader\ncrash S2\nrun 100ms\nrestart S2\ncut S1 S3\nput x 1\n");
     Think(session);
     CHECK(session.game().faults == 2);
-    session.Apply(render::NameRule{other});
-    session.Apply(render::NameRule{other});
+    session.Apply(render::GuessMissingRule{other});
+    session.Apply(render::GuessMissingRule{other});
     Think(session);
     CHECK(session.game().faults == 3);
     CHECK(session.game().kept == std::vector<Rule>{other});
     CHECK(render::ResultOf(session.game(), {}).empty());
 
-    session.Apply(render::NameRule{hidden});
+    session.Apply(render::GuessMissingRule{hidden});
     CHECK(session.game().found == hidden);
     CHECK(render::ResultOf(session.game(), {}) == "Raftarium 7: found with 3 faults.");
-    const auto link = LinkGuide::LinkHere(session);
+    const auto link = LinkNavigator::LinkToCurrentState(session);
     REQUIRE(link.ok());
     CHECK(link.value().scenario == "missing:7");
     auto script = ScriptOf(link.value());
     REQUIRE(script.ok());
-    auto there = LinkGuide::At(link.value(), std::move(script.value()));
+    auto there = LinkNavigator::At(link.value(), std::move(script.value()));
     REQUIRE(there.ok());
     CHECK(StateOf(there.value().cluster()) == StateOf(session.cluster()));
     Think(there.value());

@@ -26,7 +26,7 @@ const std::string kQuestion =
     "all.\"\n";
 
 Session LessonOf(const std::string& text) {
-    auto loaded = UnderstandScript("x.raft", text);
+    auto loaded = LoadScriptText("x.raft", text);
     REQUIRE(loaded.ok());
     Session session(std::move(loaded.value()));
     session.Narrate();
@@ -38,16 +38,16 @@ std::string WorkOf(const std::string& name, const std::string& text = kHead + kQ
     return SessionText(LessonOf(text), name, "2026-12-23T08:18:29Z");
 }
 
-std::string RemarksOn(const Graded& graded) {
+std::string RemarksOn(const GradedSubmission& graded) {
     std::string text;
-    for (const raft::Phrase& remark : graded.remarks) text += remark.english() + "\n";
+    for (const raft::LocalizedText& note : graded.notes) text += note.english() + "\n";
     return text;
 }
 
 // "Anna: ...; Bert: ...": all that is said of each.
-std::string Told(const std::vector<Graded>& all) {
+std::string Told(const std::vector<GradedSubmission>& all) {
     std::string text;
-    for (const Graded& one : all) text += one.name + ": " + RemarksOn(one) + "; ";
+    for (const GradedSubmission& one : all) text += one.name + ": " + RemarksOn(one) + "; ";
     return text;
 }
 
@@ -87,11 +87,11 @@ TEST_CASE("grade: a folder is taken whole, with the folder of each student") {
     folder.Write(in("Dora_15_file") + "Dora.ZIP", "PK\x03\x04");
     folder.Write(in("__MACOSX/Anna_12_file") + "._lesson-1-Anna.raft", "\x05\x16");
     std::filesystem::create_directory_symlink(folder.At(""), folder.At("Anna_12_file/back"));
-    const std::vector<Graded> all = GradeFiles({folder.At("")});
+    const std::vector<GradedSubmission> all = GradeFiles({folder.At("")});
     INFO(Told(all));
     REQUIRE(all.size() == 4);
     CHECK(all[0].name == "Anna");
-    CHECK(all[0].remarks.empty());
+    CHECK(all[0].notes.empty());
     CHECK(all[0].shown == "Anna_12_file/lesson-1-Anna.raft");
     CHECK(all[1].name == "Bert");
     CHECK(all[2].shown == "Carl_14_file");
@@ -109,9 +109,9 @@ TEST_CASE("grade: what editors and mails do to a file changes nothing") {
     const auto check = [&](const char* what, const std::string& changed) {
         INFO(std::string(what));
         folder.Write("a.raft", changed);
-        const std::vector<Graded> all = GradeFiles({folder.At("a.raft")});
+        const std::vector<GradedSubmission> all = GradeFiles({folder.At("a.raft")});
         REQUIRE(all.size() == 1);
-        CHECK_MESSAGE(all[0].remarks.empty(), Told(all));
+        CHECK_MESSAGE(all[0].notes.empty(), Told(all));
         CHECK(all[0].name == "Anna");
         CHECK(all[0].items.size() == 1);
     };
@@ -138,9 +138,9 @@ TEST_CASE("grade: a file that is too heavy is named, and the others are graded")
     text = WorkOf("Yan");
     text.insert(text.find("# text: ask"), "# text: load 100000/s\n# text: run 3600s\n");
     folder.Write("lesson.raft", text);
-    const std::vector<Graded> all = GradeFiles({folder.At("")});
+    const std::vector<GradedSubmission> all = GradeFiles({folder.At("")});
     REQUIRE(all.size() == 3);
-    CHECK_MESSAGE(all[0].remarks.empty(), Told(all));
+    CHECK_MESSAGE(all[0].notes.empty(), Told(all));
     CHECK(all[0].items.size() == 1);
     CHECK_MESSAGE(Has(RemarksOn(all[1]), "too heavy"), Told(all));
     CHECK_MESSAGE(Has(RemarksOn(all[2]), "too heavy"), Told(all));
@@ -151,7 +151,7 @@ TEST_CASE("grade: a lesson that asks nothing, or cannot go on, says so") {
     folder.Write("a.raft", WorkOf("Anna", kHead + "say \"That was all.\"\n"));
     folder.Write("b.raft",
                  WorkOf("Bert", kHead + "say \"One.\"\nrun until S1 crashed\n" + kQuestion));
-    const std::vector<Graded> all = GradeFiles({folder.At("")});
+    const std::vector<GradedSubmission> all = GradeFiles({folder.At("")});
     REQUIRE(all.size() == 2);
     CHECK_MESSAGE(Has(RemarksOn(all[0]), "asks nothing"), Told(all));
     CHECK_MESSAGE(Has(RemarksOn(all[1]), "cannot go on: line 6"), Told(all));
@@ -162,15 +162,15 @@ TEST_CASE("grade: of equal files each is told of the others") {
     folder.Write("anna.raft", WorkOf("Anna"));
     folder.Write("bert.raft", folder.Read("anna.raft"));
     folder.Write("carl.raft", WorkOf("Carl"));
-    const std::vector<Graded> all = GradeFiles({folder.At("")});
+    const std::vector<GradedSubmission> all = GradeFiles({folder.At("")});
     REQUIRE(all.size() == 3);
     CHECK(RemarksOn(all[0]) == "the same session as bert.raft\n");
     CHECK(RemarksOn(all[1]) == "the same session as anna.raft\n");
-    CHECK(all[2].remarks.empty());
+    CHECK(all[2].notes.empty());
     // Whoever changes a copy cannot cast doubt on the others.
     std::string changed = folder.Read("carl.raft");
     folder.Write("dora.raft", changed.replace(changed.find("# name: Carl"), 12, "# name: Dora"));
-    CHECK(GradeFiles({folder.At("")})[2].remarks.empty());
+    CHECK(GradeFiles({folder.At("")})[2].notes.empty());
 }
 
 TEST_CASE("grade: no name brings a formula or a line of its own into a spreadsheet") {
@@ -223,10 +223,10 @@ TEST_CASE("grade: who hands in adds the time, and only then") {
     CHECK_FALSE(Has(SessionText(session), "# handed-in"));
     const auto path = HandIn(session, "Anna");
     REQUIRE(path.ok());
-    const std::vector<Graded> all = GradeFiles({path.value()});
+    const std::vector<GradedSubmission> all = GradeFiles({path.value()});
     std::filesystem::current_path(before);
     REQUIRE(all.size() == 1);
-    CHECK_MESSAGE(all[0].remarks.empty(), Told(all));
+    CHECK_MESSAGE(all[0].notes.empty(), Told(all));
     CHECK(all[0].handed_in.size() == std::string("2026-12-23T08:18:29Z").size());
     CHECK(Has(GradesAsCsv(all, Language::kEnglish), ",handed in,"));
     CHECK(Has(GradesAsCsv(all, Language::kEnglish), "," + all[0].handed_in.substr(0, 3)));

@@ -21,7 +21,7 @@ using Lines = std::vector<std::string>;
 
 // The text must be a script.
 inline LoadedScript ScriptOf(std::string_view text) {
-    auto loaded = UnderstandScript("test.raft", text);
+    auto loaded = LoadScriptText("test.raft", text);
     REQUIRE_MESSAGE(loaded.ok(), (loaded.ok() ? std::string() : loaded.error().english()));
     return loaded.value();
 }

@@ -20,7 +20,7 @@ namespace app::homework_test {
 namespace {
 
 using raft::sim::kSecond;
-using render::AskNarrator;
+using render::NarratorRequest;
 using State = render::Narration::State;
 
 constexpr const char* kLesson = R"(# title: Back from a crash
@@ -48,7 +48,7 @@ say "That was all."
 )";
 
 Session Told(const std::string& text = kLesson) {
-    auto loaded = UnderstandScript("hw.raft", text);
+    auto loaded = LoadScriptText("hw.raft", text);
     REQUIRE(loaded.ok());
     Session session(std::move(loaded.value()));
     session.Narrate();
@@ -58,7 +58,7 @@ Session Told(const std::string& text = kLesson) {
 void ReadOn(Session& session, State until) {
     for (int i = 0; session.narration().state != until; ++i) {
         REQUIRE(i < 100);
-        session.Apply(AskNarrator{});
+        session.Apply(NarratorRequest{});
     }
 }
 
@@ -78,9 +78,9 @@ Session Read(std::size_t answer, const std::vector<std::string>& way) {
 
 const std::vector<std::string> kWay{"timeout S1"};
 
-std::string RemarksOn(const Graded& graded) {
+std::string NotesOn(const GradedSubmission& graded) {
     std::string text;
-    for (const raft::Phrase& remark : graded.remarks) text += remark.english() + "\n";
+    for (const raft::LocalizedText& note : graded.notes) text += note.english() + "\n";
     return text;
 }
 
@@ -93,7 +93,7 @@ TEST_CASE("homework: a lesson that is gone on with knows its answers, and stands
     REQUIRE(begun.ok());
     Session& session = begun.value();
     session.Narrate();
-    session.GiveWayTo(Told());
+    session.ReplaceWith(Told());
     ReadOn(session, State::kAsks);
     session.Apply(render::GiveAnswer{0});
     ReadOn(session, State::kTask);
@@ -105,7 +105,7 @@ TEST_CASE("homework: a lesson that is gone on with knows its answers, and stands
     auto opened = StartSession({}, again);
     REQUIRE(opened.ok());
     opened.value().Narrate();
-    CHECK(opened.value().narration().wants.english() == "Make S1 the leader again.");
+    CHECK(opened.value().narration().prompt.english() == "Make S1 the leader again.");
     CHECK(StateOf(opened.value().cluster()) == StateOf(session.cluster()));
     REQUIRE(opened.value().answered().size() == 1);
     CHECK(opened.value().answered()[0].choice == 0);
@@ -126,7 +126,7 @@ TEST_CASE("homework: who left a lesson for the laboratory finds that, and the le
     Session session = Told();
     ReadOn(session, State::kAsks);
     session.Apply(render::GiveAnswer{1});
-    session.Apply(AskNarrator{AskNarrator::Wish::kFreely});
+    session.Apply(NarratorRequest{NarratorRequest::Wish::kFreely});
     session.Apply(render::RunCommandText{"crash S3"});
     folder.Write("last.raft", SessionText(session));
     SessionFile file(folder.last());
@@ -143,11 +143,11 @@ TEST_CASE("homework: first answers and own acts count, whatever the program show
     folder.Write("b.raft", SessionText(Read(0, {"pause S3", "timeout S1", "resume S3"}), "=B"));
     folder.Write("c.raft", SessionText(Read(1, {}), "Li, Na"));
     folder.Write("d.raft", SessionText(Told()));
-    const std::vector<Graded> all = GradeFiles({folder.At("")});
+    const std::vector<GradedSubmission> all = GradeFiles({folder.At("")});
     REQUIRE(all.size() == 4);
     const auto marks = [&](std::size_t i) {
         REQUIRE(all[i].items.size() == 2);
-        CHECK_MESSAGE(all[i].remarks.empty(), RemarksOn(all[i]));
+        CHECK_MESSAGE(all[i].notes.empty(), NotesOn(all[i]));
         return std::pair(all[i].items[0].mark, all[i].items[1].mark);
     };
     CHECK(marks(0) == std::pair(Mark::kRight, Mark::kRight));
@@ -211,9 +211,9 @@ TEST_CASE("homework: a file that is not what it seems gets a remark, and the oth
         const auto all = GradeFiles({folder.At("good.raft"), folder.At("lesson.raft"),
                                      folder.At("copy.raft"), folder.At(name)});
         REQUIRE(all.size() == 3);
-        CHECK_MESSAGE(all[0].remarks.empty(), RemarksOn(all[0]));
+        CHECK_MESSAGE(all[0].notes.empty(), NotesOn(all[0]));
         CHECK(all[0].items[1].mark == Mark::kRight);
-        CHECK_MESSAGE(RemarksOn(all[2]).find(says) != std::string::npos, RemarksOn(all[2]));
+        CHECK_MESSAGE(NotesOn(all[2]).find(says) != std::string::npos, NotesOn(all[2]));
     };
     check("copy-2.raft", "the same session as ");
     check("answer.raft", "changed since it was handed in");
@@ -231,37 +231,37 @@ TEST_CASE("homework: acts at the same odd moments are no chance, the same plain 
         return SessionText(Read(0, {"pause S3", std::string("run ") + moment, "resume S3",
                                     std::string("run ") + moment, "timeout S1"}));
     };
-    const auto remarks = [&](const std::string& one, const std::string& other) {
+    const auto notes = [&](const std::string& one, const std::string& other) {
         folder.Write("a.raft", one);
         folder.Write("b.raft", other);
-        return RemarksOn(GradeFiles({folder.At("a.raft"), folder.At("b.raft")})[1]);
+        return NotesOn(GradeFiles({folder.At("a.raft"), folder.At("b.raft")})[1]);
     };
-    CHECK(remarks(done("1.237ms"), done("1.237ms")).find("same moments") != std::string::npos);
-    CHECK(remarks(done("1.237ms"), done("1.238ms")).empty());
-    CHECK(remarks(SessionText(Read(1, kWay)), SessionText(Read(1, kWay))).empty());
+    CHECK(notes(done("1.237ms"), done("1.237ms")).find("same moments") != std::string::npos);
+    CHECK(notes(done("1.237ms"), done("1.238ms")).empty());
+    CHECK(notes(SessionText(Read(1, kWay)), SessionText(Read(1, kWay))).empty());
 }
 
 TEST_CASE("homework: an author's change is shown at the same text, unless somebody has worked") {
     Session session = Told();
-    session.Apply(AskNarrator{});
+    session.Apply(NarratorRequest{});
     ReadOn(session, State::kAsks);
     std::string text = kLesson;
     text.replace(text.find("Who leads"), 9, "Who is it");
-    CHECK(session.Renew(ScriptOf(text)));
-    CHECK(session.narration().wants.english() == "S1 will be back soon. Who is it then?");
+    CHECK(session.ReloadScript(ScriptOf(text)));
+    CHECK(session.narration().prompt.english() == "S1 will be back soon. Who is it then?");
     session.Apply(render::GiveAnswer{0});
-    CHECK_FALSE(session.Renew(ScriptOf(kLesson)));
+    CHECK_FALSE(session.ReloadScript(ScriptOf(kLesson)));
     CHECK(session.answered().size() == 1);
     session.Apply(render::Restart{});
-    CHECK(session.narration().wants.english() == "S1 will be back soon. Who leads then?");
+    CHECK(session.narration().prompt.english() == "S1 will be back soon. Who leads then?");
     CHECK(session.answered().empty());
 }
 
 TEST_CASE("homework: a file that is being written is told of once, when it is whole") {
     const Folder folder;
     folder.Write("a.raft", "one");
-    FileWatch watch;
-    const auto changed = [&] { return watch.Changed(folder.At("a.raft"), FileWatch::kEvery); };
+    FileWatcher watch;
+    const auto changed = [&] { return watch.Changed(folder.At("a.raft"), FileWatcher::kEvery); };
     CHECK_FALSE(changed());
     folder.Write("a.raft", "half");
     CHECK_FALSE(changed());

@@ -72,11 +72,11 @@ TEST_CASE("json events: changes of the membership name whom they concern") {
           R"("change":"add","target":"S3","accepted":true,"because":"accepted","catch_up":true,)"
           R"("early":false})");
     CHECK(FieldsOf(raft::Event(raft::ChangeJudged{.kind = raft::ChangeKind::kReplace,
-                                                  .verdict = raft::ChangeVerdict::kUnderWay})) ==
+                                                  .verdict = raft::ChangeVerdict::kInProgress})) ==
           R"("change":"change","target":null,"accepted":false,"because":"under-way",)"
           R"("catch_up":false,"early":false})");
     CHECK(FieldsOf(
-              raft::Event(raft::CatchUpNoted{S3, raft::CatchUpReason::kCaughtUp, 2, 9, 12'000})) ==
+              raft::Event(raft::CatchUpEvent{S3, raft::CatchUpReason::kCaughtUp, 2, 9, 12'000})) ==
           R"("target":"S3","reason":"caught-up","round":2,"index":9,"lasted_us":12000})");
     CHECK(FieldsOf(raft::Event(
               raft::ConfigurationChanged{4, raft::ConfigurationReason::kReturned, 3, 2, 1})) ==
@@ -84,7 +84,8 @@ TEST_CASE("json events: changes of the membership name whom they concern") {
 }
 
 TEST_CASE("json events: transfers, reads and leases name the values compared") {
-    CHECK(FieldsOf(raft::Event(raft::TransferNoted{S3, raft::TransferReason::kToldToGo, 8, 8})) ==
+    CHECK(FieldsOf(
+              raft::Event(raft::TransferEvent{S3, raft::TransferReason::kTimeoutNowSent, 8, 8})) ==
           R"("target":"S3","reason":"told-to-go","match":8,"last_index":8})");
     CHECK(FieldsOf(raft::Event(raft::ReadJudged{
               .read = 6, .reason = raft::ReadReason::kNoLease, .index = 4, .left = -200})) ==
@@ -96,7 +97,7 @@ TEST_CASE("json events: transfers, reads and leases name the values compared") {
                                                     .current_term = 3,
                                                     .reason = raft::HoldBackReason::kLeaseHolder,
                                                     .holder = S3,
-                                                    .for_another = 40})) ==
+                                                    .lease_remaining = 40})) ==
           R"("index":5,"entry_term":3,"term":3,"reason":"lease-holder","holder":"S3",)"
           R"("for_another_us":40,"matched_index":0})");
 }
@@ -121,7 +122,7 @@ TEST_CASE("json events: a refused vote says how long ago the leader was heard, e
 
 TEST_CASE("json events: a read's answer says its mode and which state it shows") {
     raft::sim::RequestEvent read{.request = 2,
-                                 .step = raft::sim::RequestStep::kRefusedOld,
+                                 .step = raft::sim::RequestStep::kRejectedStale,
                                  .client = raft::ClientId{1},
                                  .command = "get x",
                                  .value = "1",
@@ -136,13 +137,15 @@ TEST_CASE("json events: a read's answer says its mode and which state it shows")
 }
 
 TEST_CASE("json events: what is said has its Chinese beside it, where there is one") {
-    CHECK(FieldsOf(raft::sim::SayEvent{raft::Phrase("S1 waits.")}) == R"("text":"S1 waits."})");
+    CHECK(FieldsOf(raft::sim::SayEvent{raft::LocalizedText("S1 waits.")}) ==
+          R"("text":"S1 waits."})");
     CHECK(FieldsOf(raft::sim::SayEvent{Written("S1 waits.", "S1 在等待。")}) ==
           R"("text":"S1 waits.","text_zh":"S1 在等待。"})");
 }
 
 TEST_CASE("json events: violations name the event that they clash with, standstills their cause") {
-    CHECK(FieldsOf(raft::sim::ViolationEvent{"Linearizability", raft::Phrase("C2 read x=1."), 5}) ==
+    CHECK(FieldsOf(raft::sim::ViolationEvent{"Linearizability", raft::LocalizedText("C2 read x=1."),
+                                             5}) ==
           R"("name":"Linearizability","detail":"C2 read x=1.","clash":5})");
     CHECK(JsonOf(raft::sim::ViolationEvent{"Election Safety", {}, 0}).at("clash").is_null());
     CHECK(FieldsOf(raft::sim::StallEvent{raft::sim::Stall::kNoLeader,
@@ -186,9 +189,9 @@ TEST_CASE("json events: every reason inside a server has a word of its own") {
     CheckWords("because", raft::ChangeVerdict::kSameVoters,
                [&](auto verdict) { return inner(raft::ChangeJudged{.verdict = verdict}); });
     CheckWords("reason", raft::CatchUpReason::kTooSlow,
-               [&](auto reason) { return inner(raft::CatchUpNoted{.reason = reason}); });
-    CheckWords("reason", raft::TransferReason::kUnderWay,
-               [&](auto reason) { return inner(raft::TransferNoted{.reason = reason}); });
+               [&](auto reason) { return inner(raft::CatchUpEvent{.reason = reason}); });
+    CheckWords("reason", raft::TransferReason::kInProgress,
+               [&](auto reason) { return inner(raft::TransferEvent{.reason = reason}); });
     CheckWords("reason", raft::ReadReason::kLeaderLost,
                [&](auto reason) { return inner(raft::ReadJudged{.reason = reason}); });
     CheckWords("reason", raft::LeaseReason::kRenewed,
@@ -199,7 +202,7 @@ TEST_CASE("json events: every reason outside of servers has a word of its own") 
     CheckWords("reason", raft::sim::LossReason::kSenderStopped, [](auto reason) {
         return raft::sim::MessageEvent{.fate = raft::sim::MessageFate::kLost, .loss = reason};
     });
-    CheckWords("step", raft::sim::RequestStep::kRefusedOld,
+    CheckWords("step", raft::sim::RequestStep::kRejectedStale,
                [](auto step) { return raft::sim::RequestEvent{.step = step}; });
     CheckWords("status", raft::sim::RequestStatus::kExpired,
                [](auto status) { return raft::sim::RequestEvent{.status = status}; });

@@ -18,7 +18,7 @@ namespace {
 
 // Does the lines, and returns the last answer.
 Json After(const std::vector<const char*>& lines) {
-    Drive drive;
+    JsonDriver drive;
     Json answer;
     for (const char* line : lines) {
         answer = drive.Answer(line);
@@ -212,7 +212,7 @@ TEST_CASE("json: a pre-candidate is called one, and shows who would vote for it"
 }
 
 TEST_CASE("json: a leader's lease is what is left of it now, and nothing when it is over") {
-    Drive drive;
+    JsonDriver drive;
     for (const char* line : {"cluster 3", "set checkquorum on", "set clock-drift-bound 1.5",
                              "set latency 5ms", "timeout S1", "run until leader S1", "run 60ms"}) {
         REQUIRE(drive.Answer(line).at("ok") == true);
@@ -234,7 +234,7 @@ TEST_CASE("json: a leader's lease is what is left of it now, and nothing when it
 }
 
 TEST_CASE("json: a leader that hands over names its target until it is done") {
-    Drive drive;
+    JsonDriver drive;
     for (const char* line : {"cluster 3", "timeout S1", "run until leader S1", "cut S1 S3",
                              "put x 1", "run 20ms", "transfer S3"}) {
         REQUIRE(drive.Answer(line).at("ok") == true);

@@ -23,10 +23,10 @@ namespace {
 
 using raft::sim::kSecond;
 using raft::sim::Micros;
-using render::AskNarrator;
 using render::Narration;
+using render::NarratorRequest;
 using State = Narration::State;
-using Wish = AskNarrator::Wish;
+using Wish = NarratorRequest::Wish;
 
 std::vector<Scenario> Lessons() {
     std::vector<Scenario> lessons;
@@ -58,7 +58,7 @@ void Settle(Session& session) {
 }
 
 void Want(Session& session, Wish wish) {
-    session.Apply(AskNarrator{wish});
+    session.Apply(NarratorRequest{wish});
     Settle(session);
 }
 
@@ -84,12 +84,13 @@ void Give(Session& session, const Answer& answer) {
         return Settle(session);
     }
     for (const raft::NodeId server : answer.choice.things.servers) {
-        session.AnswerBy({render::TargetKind::kServer, raft::Number(server) - 1, 0});
+        session.AnswerByClick({render::TargetKind::kServer, raft::Number(server) - 1, 0});
     }
     for (const auto& entry : answer.choice.things.entries) {
-        session.AnswerBy({render::TargetKind::kEntry, raft::Number(entry.server) - 1, entry.index});
+        session.AnswerByClick(
+            {render::TargetKind::kEntry, raft::Number(entry.server) - 1, entry.index});
     }
-    if (session.narration().several) session.Apply(AskNarrator{Wish::kOn});
+    if (session.narration().several) session.Apply(NarratorRequest{Wish::kOn});
     Settle(session);
 }
 
@@ -152,7 +153,7 @@ TEST_CASE("lessons: each wrong answer is refuted by a run of its own, and the qu
                 Want(session, Wish::kOn);
                 continue;
             }
-            const std::string question = narration.wants.english();
+            const std::string question = narration.prompt.english();
             CAPTURE(question);
             std::set<std::string> runs;
             std::set<std::string> scenes;
@@ -168,11 +169,11 @@ TEST_CASE("lessons: each wrong answer is refuted by a run of its own, and the qu
                 }
                 runs.insert(left);
                 if (session.narration().state == State::kWaits) Want(session, Wish::kOn);
-                CHECK(session.narration().wants.english() == question);
+                CHECK(session.narration().prompt.english() == question);
             }
             CHECK(runs.size() == scenes.size());
             asked += 1;
-            while (session.narration().wants.english() == question &&
+            while (session.narration().prompt.english() == question &&
                    session.narration().state != State::kEnds) {
                 Want(session, Wish::kOn);
             }
@@ -182,12 +183,12 @@ TEST_CASE("lessons: each wrong answer is refuted by a run of its own, and the qu
 
 TEST_CASE("lessons: entries that are an answer together are all clicked first") {
     Session session = Told("lesson-08-every-heartbeat-asks");
-    while (session.narration().wants.english() != "What will S2 remove? Click it all.") {
+    while (session.narration().prompt.english() != "What will S2 remove? Click it all.") {
         REQUIRE(session.narration().state != State::kEnds);
         Want(session, Wish::kOn);
     }
-    session.AnswerBy({render::TargetKind::kEntry, 1, 2});
-    session.AnswerBy({render::TargetKind::kEntry, 1, 3});
+    session.AnswerByClick({render::TargetKind::kEntry, 1, 2});
+    session.AnswerByClick({render::TargetKind::kEntry, 1, 3});
     Want(session, Wish::kOn);
     CHECK(session.narration().text.english().starts_with("S2 takes y = 3."));
 }
@@ -200,7 +201,7 @@ TEST_CASE("lessons: a task ends in another way, too, and not before") {
         std::size_t tasks = 0;
         while (session.narration().state != State::kEnds) {
             if (session.narration().state == State::kTask && tasks < ways.size()) {
-                const std::string task = session.narration().wants.english();
+                const std::string task = session.narration().prompt.english();
                 CAPTURE(task);
                 for (const std::string& command : ways[tasks]) {
                     session.Apply(render::RunCommandText{command});
@@ -225,15 +226,15 @@ std::string AnyAct(const Session& session, std::uint64_t& random) {
     const auto any = [&](std::int64_t last) { return raft::RandomIn(random, 0, last); };
     const auto servers = static_cast<std::int64_t>(session.cluster().servers().size());
     const std::string server = "S" + std::to_string(1 + any(servers - 1));
-    const std::string acts[] = {"crash " + server,
-                                "restart " + server,
-                                "timeout " + server,
-                                "isolate " + server,
-                                "heal",
-                                "put z " + std::to_string(any(99)) + " to " + server,
-                                "get x from " + server,
-                                "run " + std::to_string(1 + any(300)) + "ms"};
-    return acts[any(std::ssize(acts) - 1)];
+    const std::string actions[] = {"crash " + server,
+                                   "restart " + server,
+                                   "timeout " + server,
+                                   "isolate " + server,
+                                   "heal",
+                                   "put z " + std::to_string(any(99)) + " to " + server,
+                                   "get x from " + server,
+                                   "run " + std::to_string(1 + any(300)) + "ms"};
+    return actions[any(std::ssize(actions) - 1)];
 }
 
 // The author's way through a task, with other acts in between and some of its own left out.
@@ -323,16 +324,16 @@ TEST_CASE("lessons: what was answered first is known, and what the program had t
         while (session.narration().state != state) Want(session, Wish::kOn);
     };
     go_on_to(State::kAsks);
-    session.AnswerBy({render::TargetKind::kServer, 2, 0});
+    session.AnswerByClick({render::TargetKind::kServer, 2, 0});
     Settle(session);
     go_on_to(State::kAsks);
-    const std::string question = session.narration().wants.english();
+    const std::string question = session.narration().prompt.english();
     session.Apply(render::GiveAnswer{0});
     Settle(session);
     while (session.answered().size() < 3) Want(session, Wish::kOn);
     const auto& answered = session.answered();
     CHECK(answered[0].right);
-    CHECK(answered[1].wants.english() == question);
+    CHECK(answered[1].prompt.english() == question);
     CHECK(answered[1].choice == 0);
     CHECK_FALSE(answered[1].right);
     CHECK_FALSE(answered[2].choice.has_value());
@@ -347,14 +348,14 @@ TEST_CASE("lessons: what was answered first is known, and what the program had t
 TEST_CASE("lessons: a task whose moment has passed begins again") {
     Session session = Told("lesson-18-trust-with-a-deadline");
     while (session.narration().state != State::kTask) Want(session, Wish::kOn);
-    const std::string task = session.narration().wants.english();
+    const std::string task = session.narration().prompt.english();
     const std::string before = StateOf(session.cluster());
     session.Apply(render::Play{});
     PlayFor(session, 60 * kSecond);
     CHECK_FALSE(session.narration().reply.empty());
     Want(session, Wish::kOn);
     CHECK(session.narration().state == State::kTask);
-    CHECK(session.narration().wants.english() == task);
+    CHECK(session.narration().prompt.english() == task);
     CHECK(StateOf(session.cluster()) == before);
 }
 
@@ -407,7 +408,7 @@ TEST_CASE("lessons: as a film, texts go on by themselves; else nothing moves wit
     const std::string text = session.narration().text.english();
     PlayFor(session, 20 * kSecond);
     CHECK(session.narration().text.english() == text);
-    session.SetFilm(true);
+    session.SetAutoAdvance(true);
     PlayFor(session, 60 * kSecond);
     CHECK(session.narration().state == State::kNothing);
     CHECK(session.cluster().leader().has_value());
@@ -417,7 +418,7 @@ TEST_CASE("lessons: an open question is closed first, and then answered") {
     Session session = Told("lesson-01-who-is-in-charge");
     session.GoToPage(4);
     REQUIRE(session.narration().state == State::kAsks);
-    session.Apply(AskNarrator{Wish::kOn});
+    session.Apply(NarratorRequest{Wish::kOn});
     CHECK(session.narration().closed);
     CHECK(session.narration().page == 4);
     Want(session, Wish::kOn);
@@ -429,7 +430,7 @@ TEST_CASE("lessons: whoever is a server is asked about its timer once for each t
     std::map<std::string, std::set<std::size_t>> asked;  // The places of each question.
     while (session.narration().state != State::kEnds) {
         const Narration narration = session.narration();
-        if (narration.you) asked[narration.wants.english()].insert(narration.page);
+        if (narration.you) asked[narration.prompt.english()].insert(narration.page);
         Want(session, Wish::kOn);
     }
     CHECK(asked["What do you answer, and why?"].size() == 6);
@@ -440,7 +441,7 @@ TEST_CASE("lessons: exercises are told like lessons, and another one follows") {
     for (const char* name : {"practice:who-can-win:5", "practice:old-leader-commits:2:3"}) {
         Session session = Told(name);
         GoOnToEnd(session);
-        CHECK(session.narration().next_lesson == kPractice);
+        CHECK(session.narration().next_lesson == kPracticePrefix);
     }
     CHECK(LoadScript("practice:who-can-win").ok());
     for (const char* name :

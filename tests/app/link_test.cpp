@@ -63,17 +63,18 @@ void Type(Session& session, const std::string& text) {
 
 // What else a person does on the way: time, texts, the past.
 void GoSomewhere(Session& session, Dice& dice) {
-    using render::AskNarrator;
+    using render::NarratorRequest;
     const render::Narration told = session.narration();
-    const bool tells = told.freely || told.state != State::kNothing;
+    const bool tells = told.in_sandbox || told.state != State::kNothing;
     switch (dice.In(tells ? 0 : 2, 9)) {
         case 0:
-            return session.Apply(
-                AskNarrator{told.freely ? AskNarrator::Wish::kReturn : AskNarrator::Wish::kOn});
+            return session.Apply(NarratorRequest{told.in_sandbox ? NarratorRequest::Wish::kReturn
+                                                                 : NarratorRequest::Wish::kOn});
         case 1:
-            return session.Apply(AskNarrator{told.freely          ? AskNarrator::Wish::kReturn
-                                             : dice.In(0, 1) == 0 ? AskNarrator::Wish::kBack
-                                                                  : AskNarrator::Wish::kFreely});
+            return session.Apply(NarratorRequest{told.in_sandbox ? NarratorRequest::Wish::kReturn
+                                                 : dice.In(0, 1) == 0
+                                                     ? NarratorRequest::Wish::kBack
+                                                     : NarratorRequest::Wish::kFreely});
         case 2:
             return session.Apply(render::StepEvents{dice.In(1, 9)});
         case 3:
@@ -81,7 +82,7 @@ void GoSomewhere(Session& session, Dice& dice) {
         case 4:
             return Type(session, dice.In(0, 1) == 0 ? "undo" : "step stage");
         case 5:
-            return session.Apply(render::GoToMoment{dice.In(0, 999) * kMillisecond});
+            return session.Apply(render::GoToTime{dice.In(0, 999) * kMillisecond});
         default:
             return PlayFor(session, dice.In(1, 300) * kMillisecond);
     }
@@ -89,12 +90,12 @@ void GoSomewhere(Session& session, Dice& dice) {
 
 // Through the text of the link, as somebody else would open it.
 Session Opened(const std::string& text) {
-    const auto link = ReadLink(text);
+    const auto link = ParseLink(text);
     REQUIRE_MESSAGE(link.ok(), link.error().english());
-    CHECK(WriteLink(link.value()) == text);
+    CHECK(FormatLink(link.value()) == text);
     auto script = ScriptOf(link.value());
     REQUIRE_MESSAGE(script.ok(), script.error().english());
-    auto there = LinkGuide::At(link.value(), std::move(script.value()));
+    auto there = LinkNavigator::At(link.value(), std::move(script.value()));
     REQUIRE_MESSAGE(there.ok(), there.error().english());
     CHECK_FALSE(there.value().playing());
     return std::move(there.value());
@@ -102,9 +103,9 @@ Session Opened(const std::string& text) {
 
 // That it leads to this cluster, and to the text that waits.
 std::string CheckLinkHere(Session& session) {
-    const auto link = LinkGuide::LinkHere(session);
+    const auto link = LinkNavigator::LinkToCurrentState(session);
     REQUIRE_MESSAGE(link.ok(), link.error().english());
-    std::string text = WriteLink(link.value());
+    std::string text = FormatLink(link.value());
     INFO(text);
     const Session there = Opened(text);
     CHECK(StateOf(there.cluster()) == StateOf(session.cluster()));
@@ -112,17 +113,17 @@ std::string CheckLinkHere(Session& session) {
     const render::Narration told = there.narration();
     CHECK(told.text.english() == here.text.english());
     // An experiment that is merely proposed is no part of a link.
-    if (!here.freely) CHECK(told.wants.english() == here.wants.english());
-    CHECK(told.freely == here.freely);
+    if (!here.in_sandbox) CHECK(told.prompt.english() == here.prompt.english());
+    CHECK(told.in_sandbox == here.in_sandbox);
     return text;
 }
 
-std::string ErrorOf(const std::string& text) {
-    const auto link = ReadLink(text);
+std::string ToSyntaxError(const std::string& text) {
+    const auto link = ParseLink(text);
     if (!link.ok()) return link.error().english();
     auto script = ScriptOf(link.value());
     if (!script.ok()) return script.error().english();
-    const auto there = LinkGuide::At(link.value(), std::move(script.value()));
+    const auto there = LinkNavigator::At(link.value(), std::move(script.value()));
     return there.ok() ? "" : there.error().english();
 }
 
@@ -131,7 +132,7 @@ std::string ErrorOf(const std::string& text) {
 TEST_CASE("links: every text of every scenario opens by its number, with its question waiting") {
     for (const Scenario& scenario : Scenarios()) {
         INFO(scenario.id);
-        Session session(LoadShipped(scenario.id).value());
+        Session session(LoadBuiltin(scenario.id).value());
         session.Narrate();
         for (std::size_t page = 1; session.narration().state != State::kNothing; ++page) {
             const std::string text = CheckLinkHere(session);
@@ -147,7 +148,7 @@ TEST_CASE("links: any moment of a scenario is its name and the time") {
     Dice dice(1);
     for (const Scenario& scenario : Scenarios()) {
         INFO(scenario.id);
-        Session session(LoadShipped(scenario.id).value());
+        Session session(LoadBuiltin(scenario.id).value());
         for (int i = 0; i < 5; ++i) {
             PlayFor(session, dice.In(1, 500) * kMillisecond);
             const std::string text = CheckLinkHere(session);
@@ -161,19 +162,19 @@ TEST_CASE("links: fifty acts in any scenario are less than 2,000 letters") {
     for (const Scenario& scenario : Scenarios()) {
         INFO(scenario.id);
         Dice dice(7);
-        Session session(LoadShipped(scenario.id).value());
+        Session session(LoadBuiltin(scenario.id).value());
         session.Narrate();
         // The texts of a lesson hold its cluster; whoever tries something has it.
         if (!scenario.lesson.empty())
-            session.Apply(render::AskNarrator{render::AskNarrator::Wish::kFreely});
-        for (int acts = 0; acts < 50;) {
+            session.Apply(render::NarratorRequest{render::NarratorRequest::Wish::kFreely});
+        for (int actions = 0; actions < 50;) {
             PlayFor(session, dice.In(1, 400) * kMillisecond);
-            if (dice.In(0, 4) == 0) session.Apply(render::AskNarrator{});
+            if (dice.In(0, 4) == 0) session.Apply(render::NarratorRequest{});
             Type(session, OrdinaryAct(dice));
-            acts += session.notice().tone == render::Tone::kBad ? 0 : 1;
+            actions += session.notice().tone == render::Tone::kBad ? 0 : 1;
         }
         const std::string text = CheckLinkHere(session);
-        CHECK(text.size() < kLinkMax);
+        CHECK(text.size() < kLinkLengthMax);
     }
 }
 
@@ -184,7 +185,7 @@ TEST_CASE("links: wherever a random session has come to, its link leads to the s
         const Scenario& scenario =
             scenarios[static_cast<std::size_t>(dice.In(0, static_cast<int>(scenarios.size()) - 1))];
         INFO(seed, " ", scenario.id);
-        Session session(LoadShipped(scenario.id).value());
+        Session session(LoadBuiltin(scenario.id).value());
         if (dice.In(0, 3) > 0) session.Narrate();
         if (dice.In(0, 9) == 0) Type(session, "cluster 5");
         for (int i = dice.In(1, 25); i > 0; --i) {
@@ -205,19 +206,19 @@ TEST_CASE("links: a violation is found again, whatever another cluster went thro
         Type(session, act);
     }
     REQUIRE(session.cluster().violations().size() == 1);
-    CHECK(session.cluster().violations().front().clash > 0);
+    CHECK(session.cluster().violations().front().conflicting_event > 0);
     CheckLinkHere(session);
 }
 
 TEST_CASE("links: what makes no sense gets a sentence that names it") {
-    CHECK(ErrorOf("#figur-8").find("figure-8") != std::string::npos);
+    CHECK(ToSyntaxError("#figur-8").find("figure-8") != std::string::npos);
     for (const char* text :
          {"#", "https://example.org/", "#figure-8&page=0", "#figure-8&at=soon", "#figure-8&x=1",
           "#figure-8&do=crsh+S1", "#figure-8&do=crash+S9", "#figure-8&do=%7", "#a%FFb",
           "#figure-8&after=9999", "#figure-8&do=9999", "#figure-8&do=crash+S1;crash+S1",
           "#src=https://example.org/a.raft", "#src=/etc/passwd", "#../../etc/passwd"}) {
         INFO(text);
-        CHECK_FALSE(ErrorOf(text).empty());
+        CHECK_FALSE(ToSyntaxError(text).empty());
     }
 }
 
@@ -233,11 +234,11 @@ TEST_CASE("links: bytes of any kind are read or refused") {
             if (dice.In(0, 3) == 0) text += static_cast<char>(dice.In(0, 255));
             text += kPieces.at(static_cast<std::size_t>(dice.In(0, 15)));
         }
-        const auto link = ReadLink(text);
+        const auto link = ParseLink(text);
         if (!link.ok()) continue;
         read += 1;
         INFO(text);
-        CHECK(ReadLink(WriteLink(link.value())).value() == link.value());
+        CHECK(ParseLink(FormatLink(link.value())).value() == link.value());
     }
     CHECK(read > 0);
 }

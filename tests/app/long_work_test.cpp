@@ -45,7 +45,7 @@ void CheckWork(Session& session, Begin begin) {
     REQUIRE(session.at_work() != nullptr);
     session.Advance(16'000);
     REQUIRE(session.at_work() != nullptr);
-    session.Apply(render::CancelWork{});
+    session.Apply(render::CancelJob{});
     CHECK(session.at_work() == nullptr);
     CHECK(StateOf(session.cluster()) == before);
     CHECK(SessionText(session) == text);
@@ -59,7 +59,7 @@ void CheckWork(Session& session, Begin begin) {
 }  // namespace
 
 TEST_CASE("long work: what is typed meanwhile is done after it, in its order") {
-    Session session(UnderstandScript("heavy.raft", kHeavy).value());
+    Session session(LoadScriptText("heavy.raft", kHeavy).value());
     Type(session, "run 20s");
     REQUIRE(session.at_work() != nullptr);
     Type(session, "run 20s");
@@ -70,10 +70,10 @@ TEST_CASE("long work: what is typed meanwhile is done after it, in its order") {
 }
 
 TEST_CASE("random check: each slice does at least one run, and it ends with the last one") {
-    RandomCheck check(3, {}, 5);
+    FuzzJob check(3, {}, 5);
     for (std::uint32_t i = 1; i <= 5; ++i) {
         CHECK_FALSE(check.runs().over());
-        check.GoOn(Slice(kNothing));
+        check.GoOn(TimeSlice(kNothing));
         CHECK(check.runs().done == i);
     }
     CHECK(check.runs().over());
@@ -84,11 +84,11 @@ TEST_CASE("random check: each slice does at least one run, and it ends with the 
 TEST_CASE("random check: with a rule broken it finds a script that shows the harm") {
     raft::Rules broken;
     broken.Set(raft::Rule::kVoteForUpToDateLog, true);
-    RandomCheck check(5, broken, 3000);
-    while (check.GoOn(Slice(kLong))) continue;
+    FuzzJob check(5, broken, 3000);
+    while (check.GoOn(TimeSlice(kLong))) continue;
     REQUIRE_FALSE(check.runs().failure.empty());
 
-    auto loaded = UnderstandScript("found.raft", check.script());
+    auto loaded = LoadScriptText("found.raft", check.script());
     REQUIRE(loaded.ok());
     Session session(std::move(loaded.value()));
     session.FinishScript();
@@ -101,17 +101,17 @@ TEST_CASE("session: a check is told while it goes on, can be cancelled, and chan
     const std::string before = StateOf(session.cluster());
     CHECK(session.check() == nullptr);
 
-    session.Apply(render::CheckRuns{100'000});
+    session.Apply(render::StartFuzzing{100'000});
     session.Advance(16'000);
     REQUIRE(session.check() != nullptr);
     CHECK_FALSE(session.check()->runs().over());
     CHECK(session.check()->runs().done > 0);
 
-    session.Apply(render::CancelWork{});
+    session.Apply(render::CancelJob{});
     REQUIRE(session.check() != nullptr);
     CHECK(session.check()->runs().over());
 
-    session.Apply(render::CancelWork{});
+    session.Apply(render::CancelJob{});
     CHECK(session.check() == nullptr);
     CHECK(StateOf(session.cluster()) == before);
 }
@@ -133,7 +133,7 @@ TEST_CASE(
     REQUIRE(session.at_work() != nullptr);
     REQUIRE(session.at_work() != nullptr);
     CHECK(StateOf(session.cluster()) == before);
-    session.Apply(render::CancelWork{});
+    session.Apply(render::CancelJob{});
     CHECK(session.at_work() == nullptr);
     CHECK(StateOf(session.cluster()) == before);
 
@@ -184,8 +184,9 @@ TEST_CASE("session: a link to far away is followed while one looks on") {
     CheckWork(session, [&] { OpenLink(session, ui, far); });
     CHECK(ui.told.empty());
     CHECK(session.cluster().now() == 5 * raft::sim::kSecond);
-    const auto link = ReadLink(far);
-    const auto there = LinkGuide::At(link.value(), std::move(app::ScriptOf(link.value()).value()));
+    const auto link = ParseLink(far);
+    const auto there =
+        LinkNavigator::At(link.value(), std::move(app::ScriptOf(link.value()).value()));
     REQUIRE(there.ok());
     CHECK(StateOf(there.value().cluster()) == StateOf(session.cluster()));
 }
@@ -202,12 +203,12 @@ TEST_CASE("session: a text that comes late is prepared while one looks on") {
         CHECK(session.narration().text.english() == "At last.");
         const raft::sim::EventId there = session.cluster().last_event();
         if (std::string(way).starts_with("run")) {
-            session.Apply(render::AskNarrator{});
+            session.Apply(render::NarratorRequest{});
             REQUIRE(session.at_work() != nullptr);
-            session.Apply(render::CancelWork{});
+            session.Apply(render::CancelJob{});
             CHECK(session.narration().text.english() == "At last.");
             CHECK(session.cluster().last_event() == there);
-            session.Apply(render::AskNarrator{});
+            session.Apply(render::NarratorRequest{});
             CHECK(LookOn(session) > 1);
             CHECK(session.narration().text.english() == "Once more.");
             CHECK(session.cluster().now() == 10 * raft::sim::kSecond);
@@ -219,13 +220,13 @@ TEST_CASE("session: a text that comes late is prepared while one looks on") {
 TEST_CASE("session: no text of ours lets anybody wait") {
     for (const Scenario& scenario : Scenarios()) {
         INFO(scenario.id);
-        Session session(LoadShipped(scenario.id).value());
+        Session session(LoadBuiltin(scenario.id).value());
         session.Narrate();
         using State = render::Narration::State;
         for (State now = session.narration().state; now != State::kNothing && now != State::kEnds;
              now = session.narration().state) {
             REQUIRE(session.at_work() == nullptr);
-            session.Apply(render::AskNarrator{});
+            session.Apply(render::NarratorRequest{});
         }
     }
 }

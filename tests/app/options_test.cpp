@@ -21,14 +21,14 @@ Result<Options> Parse(std::vector<const char*> words) {
 }
 
 template <class Kind>
-Kind Parsed(std::vector<const char*> words) {
+Kind ParseResult(std::vector<const char*> words) {
     const auto options = Parse(std::move(words));
     REQUIRE_MESSAGE(options.ok(), (options.ok() ? std::string() : options.error().english()));
     REQUIRE(std::holds_alternative<Kind>(options.value()));
     return std::get<Kind>(options.value());
 }
 
-std::string ErrorOf(std::vector<const char*> words) {
+std::string ToSyntaxError(std::vector<const char*> words) {
     const auto options = Parse(std::move(words));
     return options.ok() ? "" : options.error().english();
 }
@@ -36,7 +36,7 @@ std::string ErrorOf(std::vector<const char*> words) {
 }  // namespace
 
 TEST_CASE("options: without a word the window opens with the default scenario") {
-    const auto options = Parsed<WindowOptions>({});
+    const auto options = ParseResult<WindowOptions>({});
     CHECK(options.file.empty());
     CHECK(options.at == 0);
     CHECK_FALSE(options.speed.has_value());
@@ -44,54 +44,55 @@ TEST_CASE("options: without a word the window opens with the default scenario") 
 
 TEST_CASE("options: the window takes a file, a moment, a speed, a size, a theme and a seed") {
     const auto options =
-        Parsed<WindowOptions>({"leader-crash", "--at", "300ms", "--speed", "1/50", "--size",
-                               "1280x720", "--theme", "dark", "--seed", "42"});
+        ParseResult<WindowOptions>({"leader-crash", "--at", "300ms", "--speed", "1/50", "--size",
+                                    "1280x720", "--theme", "dark", "--seed", "42"});
     CHECK(options.file == "leader-crash");
     CHECK(options.at == 300 * raft::sim::kMillisecond);
     CHECK(options.speed.value_or(0) == doctest::Approx(0.02));
-    CHECK(options.size == PictureSize{1280, 720});
+    CHECK(options.size == ImageSize{1280, 720});
     CHECK(options.theme == render::ThemeKind::kDark);
     CHECK(options.seed == 42);
 }
 
 TEST_CASE("options: run, drive, list and render each have their own") {
-    const auto run = Parsed<RunOptions>({"run", "x.raft", "--json", "--seed", "7"});
+    const auto run = ParseResult<RunOptions>({"run", "x.raft", "--json", "--seed", "7"});
     CHECK(run.file == "x.raft");
     CHECK(run.json);
     CHECK_FALSE(run.all);
     CHECK(run.seed == 7);
-    CHECK(Parsed<ListOptions>({"list", "--json"}).json);
-    Parsed<DriveOptions>({"drive"});
+    CHECK(ParseResult<ListOptions>({"list", "--json"}).json);
+    ParseResult<DriveOptions>({"drive"});
     const auto picture =
-        Parsed<RenderOptions>({"render", "x.raft", "-o", "x.png", "--select", "S3"});
+        ParseResult<RenderOptions>({"render", "x.raft", "-o", "x.png", "--select", "S3"});
     CHECK(picture.out == "x.png");
-    CHECK(picture.size == PictureSize{1600, 900});
+    CHECK(picture.size == ImageSize{1600, 900});
     CHECK_FALSE(picture.at.has_value());
     CHECK(picture.select == render::Target{render::TargetKind::kServer, 2, 0});
-    const auto message = Parsed<RenderOptions>({"render", "x", "-o", "x.png", "--select", "#17"});
+    const auto message =
+        ParseResult<RenderOptions>({"render", "x", "-o", "x.png", "--select", "#17"});
     CHECK(message.select == render::Target{render::TargetKind::kMessage, 17, 0});
 }
 
 TEST_CASE("options: a film has its moments, its speed and its pictures a second") {
-    const auto film = Parsed<RenderOptions>({"render", "x", "-o", "x.mp4", "--from", "100ms",
-                                             "--to", "600ms", "--speed", "0.1"})
-                          .film.value_or(FilmOptions());
-    CHECK(film.format == FilmFormat::kMp4);
-    CHECK(film.from == Moment{100 * raft::sim::kMillisecond});
-    CHECK(film.to == Moment{600 * raft::sim::kMillisecond});
-    CHECK(film.speed == 100);
-    CHECK(film.fps == 30);
-    const auto gif = Parsed<RenderOptions>({"render", "x", "-o", "x.gif"}).film;
-    CHECK(gif.value_or(FilmOptions()).fps == 20);
-    CHECK_FALSE(Parsed<RenderOptions>({"render", "x", "-o", "x.png"}).film.has_value());
+    const auto video = ParseResult<RenderOptions>({"render", "x", "-o", "x.mp4", "--from", "100ms",
+                                                   "--to", "600ms", "--speed", "0.1"})
+                           .video.value_or(VideoOptions());
+    CHECK(video.format == VideoFormat::kMp4);
+    CHECK(video.from == TimeSpec{100 * raft::sim::kMillisecond});
+    CHECK(video.to == TimeSpec{600 * raft::sim::kMillisecond});
+    CHECK(video.speed == 100);
+    CHECK(video.fps == 30);
+    const auto gif = ParseResult<RenderOptions>({"render", "x", "-o", "x.gif"}).video;
+    CHECK(gif.value_or(VideoOptions()).fps == 20);
+    CHECK_FALSE(ParseResult<RenderOptions>({"render", "x", "-o", "x.png"}).video.has_value());
 }
 
 TEST_CASE("options: a picture says which views stand where, and whose names servers bear") {
-    const auto picture = Parsed<RenderOptions>(
+    const auto picture = ParseResult<RenderOptions>(
         {"render", "x", "-o", "x.png", "--view", "members", "--stage", "terms", "--names", "class",
          "--panel", "story=off", "--panel", "caption=on", "--alone", "--lang", "zh"});
-    CHECK(picture.view == render::ViewCalled("members"));
-    CHECK(picture.stage == render::ViewCalled("terms"));
+    CHECK(picture.view == render::ViewById("members"));
+    CHECK(picture.stage == render::ViewById("terms"));
     CHECK(picture.class_names);
     CHECK(picture.alone);
     CHECK(picture.language == kChinese);
@@ -100,57 +101,57 @@ TEST_CASE("options: a picture says which views stand where, and whose names serv
     CHECK_FALSE(picture.panels[0].open);
     CHECK(picture.panels[1].panel == &render::UiState::caption_open);
     CHECK(picture.panels[1].open);
-    CHECK(ErrorOf({"render", "x", "-o", "x.png", "--view", "none"}).find("--view") !=
+    CHECK(ToSyntaxError({"render", "x", "-o", "x.png", "--view", "none"}).find("--view") !=
           std::string::npos);
-    CHECK(ErrorOf({"render", "x", "-o", "x.png", "--panel", "story"}).find("--panel") !=
+    CHECK(ToSyntaxError({"render", "x", "-o", "x.png", "--panel", "story"}).find("--panel") !=
           std::string::npos);
 }
 
 TEST_CASE("options: each call speaks the language that it asks for, and complains in it") {
-    CHECK(Parsed<RunOptions>({"run", "x", "--lang", "zh"}).language == kChinese);
-    CHECK(Parsed<ListOptions>({"list", "--lang", "zh"}).language == kChinese);
-    CHECK(Parsed<CheckOptions>({"check", "--lang", "zh"}).language == kChinese);
-    CHECK(Parsed<RunOptions>({"run", "x"}).language == render::Language::kEnglish);
-    CHECK(ErrorOf({"run", "x", "--lang", "fr"}).find("--lang") != std::string::npos);
-    const auto help = Parsed<PrintOptions>({"run", "--lang", "zh", "--help"});
+    CHECK(ParseResult<RunOptions>({"run", "x", "--lang", "zh"}).language == kChinese);
+    CHECK(ParseResult<ListOptions>({"list", "--lang", "zh"}).language == kChinese);
+    CHECK(ParseResult<FuzzCommandOptions>({"check", "--lang", "zh"}).language == kChinese);
+    CHECK(ParseResult<RunOptions>({"run", "x"}).language == render::Language::kEnglish);
+    CHECK(ToSyntaxError({"run", "x", "--lang", "fr"}).find("--lang") != std::string::npos);
+    const auto help = ParseResult<PrintOptions>({"run", "--lang", "zh", "--help"});
     CHECK(help.text.find("脚本") != std::string::npos);
     // What is wrong is said in the language of the call, even before the call is understood.
     const auto wrong = Parse({"--lang=zh", "--at", "soon"});
     REQUIRE_FALSE(wrong.ok());
     CHECK(wrong.error().In(kChinese).find("无法理解") != std::string::npos);
     const std::vector<const char*> words = {"raftarium", "--lang=zh", "--none"};
-    CHECK(LanguageOfCall(3, words.data()) == kChinese);
-    CHECK(LanguageOfCall(1, words.data()) == render::Language::kEnglish);
+    CHECK(LanguageFromArgs(3, words.data()) == kChinese);
+    CHECK(LanguageFromArgs(1, words.data()) == render::Language::kEnglish);
 }
 
 TEST_CASE("options: the good part, a fresh beginning and exports are asked for") {
-    CHECK(Parsed<RunOptions>({"run", "x.raft", "--good-part"}).good_part);
-    CHECK(Parsed<RenderOptions>({"render", "x", "-o", "x.png", "--good-part"}).good_part);
-    CHECK(Parsed<WindowOptions>({"--new"}).fresh);
-    CHECK_FALSE(Parsed<WindowOptions>({}).fresh);
+    CHECK(ParseResult<RunOptions>({"run", "x.raft", "--good-part"}).good_part);
+    CHECK(ParseResult<RenderOptions>({"render", "x", "-o", "x.png", "--good-part"}).good_part);
+    CHECK(ParseResult<WindowOptions>({"--new"}).fresh);
+    CHECK_FALSE(ParseResult<WindowOptions>({}).fresh);
     const auto way =
-        Parsed<ExportOptions>({"export", "last.raft", "-o", "x.raft", "--branch", "what-if"});
+        ParseResult<ExportOptions>({"export", "last.raft", "-o", "x.raft", "--branch", "what-if"});
     CHECK(way.file == "last.raft");
     CHECK(way.out == "x.raft");
     CHECK(way.branch == "what-if");
-    CHECK(Parsed<ExportOptions>({"export", "a", "-o", "b", "--whole"}).whole);
+    CHECK(ParseResult<ExportOptions>({"export", "a", "-o", "b", "--whole"}).whole);
 }
 
 TEST_CASE("options: help names every command and every flag") {
-    const std::string help = Parsed<PrintOptions>({"--help"}).text;
+    const std::string help = ParseResult<PrintOptions>({"--help"}).text;
     for (const char* word : {"list", "run FILE", "drive", "render FILE", "--at", "--speed",
                              "--theme", "--size", "--seed", "--version", "--new", "export FILE"}) {
         INFO(word);
         CHECK(help.find(word) != std::string::npos);
     }
     for (const char* word : {"--json", "--all", "--seed"}) {
-        CHECK(Parsed<PrintOptions>({"run", "--help"}).text.find(word) != std::string::npos);
+        CHECK(ParseResult<PrintOptions>({"run", "--help"}).text.find(word) != std::string::npos);
     }
     for (const char* word : {"--at", "--size", "--theme", "--select", "--seed", "-o"}) {
-        CHECK(Parsed<PrintOptions>({"render", "-h"}).text.find(word) != std::string::npos);
+        CHECK(ParseResult<PrintOptions>({"render", "-h"}).text.find(word) != std::string::npos);
     }
-    CHECK(Parsed<PrintOptions>({"drive", "--help"}).text.find("state") != std::string::npos);
-    CHECK(Parsed<PrintOptions>({"list", "--help"}).text.find("--json") != std::string::npos);
+    CHECK(ParseResult<PrintOptions>({"drive", "--help"}).text.find("state") != std::string::npos);
+    CHECK(ParseResult<PrintOptions>({"list", "--help"}).text.find("--json") != std::string::npos);
 }
 
 TEST_CASE("options: what is wrong is said in one sentence that names it") {
@@ -188,7 +189,7 @@ TEST_CASE("options: what is wrong is said in one sentence that names it") {
         {{"export", "x", "-o", "y", "--whole", "--branch", "main"}, "give one of the two"},
     };
     for (const auto& row : rows) {
-        const std::string error = ErrorOf(row.words);
+        const std::string error = ToSyntaxError(row.words);
         INFO(error);
         CHECK(error.find(row.says) != std::string::npos);
         CHECK(error.find('\n') == std::string::npos);
@@ -223,7 +224,7 @@ TEST_CASE("options: whoever is refused learns what is allowed") {
         {{"check", "--failures", "-1"}, "0 for no limit"},
     };
     for (const auto& row : rows) {
-        const std::string error = ErrorOf(row.words);
+        const std::string error = ToSyntaxError(row.words);
         INFO(error);
         CHECK(error.find(row.allowed) != std::string::npos);
         CHECK(error.find('\n') == std::string::npos);
@@ -231,8 +232,8 @@ TEST_CASE("options: whoever is refused learns what is allowed") {
 }
 
 TEST_CASE("options: - is standard output, as elsewhere") {
-    CHECK(Parsed<ExportOptions>({"export", "x", "-o", "-"}).out == "/dev/stdout");
-    CHECK(Parsed<GradeOptions>({"grade", "x", "-o", "-"}).out == "/dev/stdout");
+    CHECK(ParseResult<ExportOptions>({"export", "x", "-o", "-"}).out == "/dev/stdout");
+    CHECK(ParseResult<GradeOptions>({"grade", "x", "-o", "-"}).out == "/dev/stdout");
 }
 
 TEST_CASE("options: a length of time is written as in a script") {

@@ -172,7 +172,7 @@ TEST_CASE(
     CHECK(holds("say \"S1 waits.\" zh \"S1 在等待。\"\n"));
     CHECK(holds("say \"S2 waits.\" zh \"S2 在等待。\"\n"));
 
-    const auto again = UnderstandScript("kept.raft", text);
+    const auto again = LoadScriptText("kept.raft", text);
     REQUIRE(again.ok());
     CHECK(again.value().title.english() == "Waiting");
     CHECK(again.value().title.In(kChinese) == "等待");

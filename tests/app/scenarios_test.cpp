@@ -193,10 +193,10 @@ TEST_CASE(
         CHECK(HasChinese(chapter.title.In(kChinese)));
         letters += chapter.letter;
         int last = 0;
-        for (const std::size_t place : chapter.scenarios) {
-            const Scenario& scenario = all.at(place);
+        for (const std::size_t position : chapter.scenarios) {
+            const Scenario& scenario = all.at(position);
             INFO(scenario.id);
-            seen.push_back(place);
+            seen.push_back(position);
             ids.push_back(scenario.id);
             CHECK(scenario.source.starts_with("https://") == (chapter.letter == 'T'));
             if (chapter.letter == 'T') continue;
@@ -234,7 +234,7 @@ TEST_CASE("scenarios: a name that is neither a file nor a scenario is told, with
 }
 
 TEST_CASE("scenarios: a script that is not understood names its line and column") {
-    const auto loaded = UnderstandScript("x.raft", "cluster 5\ncrash S9\n");
+    const auto loaded = LoadScriptText("x.raft", "cluster 5\ncrash S9\n");
     REQUIRE_FALSE(loaded.ok());
     CHECK(loaded.error().english() ==
           "x.raft: line 2, column 7: no server S9; this cluster has S1 to S5");

@@ -106,7 +106,7 @@ TEST_CASE("script runner: what has happened once is remembered, though its event
 TEST_CASE("script runner: a forgiving one passes over what is refused and goes on") {
     History history;
     raft::sim::ScriptRunner runner(ScriptOf("run 10ms\nexpect leader\ncrash S2\n").script);
-    runner.Forgive(history.branch());
+    runner.IgnoreFailures(history.branch());
     CHECK(runner.GoOn(history, raft::sim::kSecond) == Stop::kFinished);
     CHECK_FALSE(runner.problem().has_value());
     CHECK_FALSE(history.cluster().servers()[1].up());

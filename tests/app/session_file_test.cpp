@@ -47,26 +47,26 @@ std::size_t HashOf(const Session& session) {
 TEST_CASE("session file: two windows never write into one, and a killed one leaves its place") {
     const Folder folder;
     const std::string path = folder.At("last.raft");
-    auto first = std::make_unique<OwnFile>(path);
+    auto first = std::make_unique<LockedFile>(path);
     CHECK(first->path() == path);
     CHECK(first->first());
-    const OwnFile second(path);
+    const LockedFile second(path);
     CHECK(second.path() == folder.At("last-2.raft"));
     CHECK(!second.first());
     first.reset();
-    const OwnFile third(path);
+    const LockedFile third(path);
     CHECK(third.path() == path);
-    CHECK(OwnFile("").path().empty());
+    CHECK(LockedFile("").path().empty());
 }
 
 TEST_CASE("session file: it is written once a second, whole, and opens where one was") {
     const Folder folder;
     SessionFile file(folder.last());
     Session session = Sitting();
-    CHECK(file.behind(session));
+    CHECK(file.has_unsaved_changes(session));
     file.Follow(session, kFrame);
     file.Finish();
-    CHECK_FALSE(file.behind(session));
+    CHECK_FALSE(file.has_unsaved_changes(session));
     const std::string first = folder.Read("last.raft");
     CHECK(first == SessionText(session));
 
@@ -74,7 +74,7 @@ TEST_CASE("session file: it is written once a second, whole, and opens where one
     file.Follow(session, BackgroundSave::kEvery - 1);
     file.Finish();
     CHECK(folder.Read("last.raft") == first);
-    CHECK(file.behind(session));
+    CHECK(file.has_unsaved_changes(session));
     file.Follow(session, 1);
     file.Finish();
     CHECK(folder.Read("last.raft") != first);
@@ -230,7 +230,7 @@ TEST_CASE("session file: a damaged last session is moved aside, and its good par
         CHECK_FALSE(files::exists(folder.last()));
         CHECK(files::exists(aside));
 
-        opened.value().Apply(render::OpenGoodPart{true});
+        opened.value().Apply(render::ResolveDamagedFile{true});
         CHECK_FALSE(opened.value().damaged().has_value());
         CHECK(opened.value().cluster().now() == 300 * kMillisecond);
         CHECK(opened.value().cluster().servers()[1].up());
@@ -253,7 +253,7 @@ TEST_CASE("session file: the good part is left alone when nobody wants it") {
     auto opened = StartSession({.file = folder.At("x.raft")}, file);
     REQUIRE(opened.ok());
     REQUIRE(opened.value().damaged().has_value());
-    opened.value().Apply(render::OpenGoodPart{false});
+    opened.value().Apply(render::ResolveDamagedFile{false});
     CHECK_FALSE(opened.value().damaged().has_value());
     CHECK(opened.value().script().source == kDefaultScenario);
     CHECK_FALSE(StartSession({.file = folder.At("none.raft")}, file).ok());

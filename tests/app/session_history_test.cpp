@@ -67,13 +67,13 @@ TEST_CASE("session: after every jump the story is the one that was told on the w
     Session session = Playing("seed 4\nload 100/s\nrun 1s\n");
     PlayFor(session, 2 * kSecond);
     for (const Micros at : {1'500, 300, 1'900, 700, 1, 2'000}) {
-        session.Apply(render::GoToMoment{at * kMillisecond});
+        session.Apply(render::GoToTime{at * kMillisecond});
         INFO(at);
         Session fresh = Playing("seed 4\nload 100/s\nrun 1s\n");
         fresh.SkipTo(at * kMillisecond);
         CHECK(StateOf(session.cluster()) == StateOf(fresh.cluster()));
         CHECK(Sentences(session) == Sentences(fresh));
-        CHECK(session.story().deaths().size() == fresh.story().deaths().size());
+        CHECK(session.story().lost_messages().size() == fresh.story().lost_messages().size());
     }
 }
 
@@ -126,7 +126,7 @@ TEST_CASE("session: going to the past and back in the middle of a script changes
     Session session = Playing(script);
     for (int i = 0; i < 20; ++i) {
         PlayFor(session, 50 * kMillisecond);
-        session.Apply(render::GoToMoment{i * 13 * kMillisecond});
+        session.Apply(render::GoToTime{i * 13 * kMillisecond});
         // Back to the end, on foot or at once.
         if (i % 2 == 0) {
             PlayFor(session, session.history().branches().front().end.at - session.cluster().now());
@@ -279,7 +279,7 @@ TEST_CASE("session: undo takes back acts, not the clock") {
     Type(session, "crash S1");
     PlayFor(session, 100 * kMillisecond);
     session.Apply(render::StepEvents{3});
-    session.Apply(render::GoToMoment{50 * kMillisecond});
+    session.Apply(render::GoToTime{50 * kMillisecond});
     CHECK_FALSE(session.playback().playing());
     Type(session, "step");
     CHECK(session.trail().undo_text() == "crash S1");
@@ -289,7 +289,7 @@ TEST_CASE("session: undo takes back acts, not the clock") {
     CHECK_FALSE(session.trail().can_undo());
     Type(session, "redo");
     CHECK_FALSE(session.cluster().servers()[0].up());
-    session.Apply(render::GoToMoment{-5});
+    session.Apply(render::GoToTime{-5});
     CHECK(session.cluster().now() == 0);
 }
 
@@ -387,12 +387,12 @@ TEST_CASE("session: who plays freely from a text and acts before it finds the te
     Session session(ScriptOf("run 100ms\nsay \"one\"\ncluster 3\nsay \"two\"\n"));
     session.Narrate();
     session.GoToPage(1);
-    session.Apply(render::AskNarrator{render::AskNarrator::Wish::kFreely});
+    session.Apply(render::NarratorRequest{render::NarratorRequest::Wish::kFreely});
     Type(session, "goto 50ms");
     Type(session, "crash S4");
     PlayFor(session, 300 * kMillisecond);
     CHECK(session.cluster().servers().size() == 5);
-    session.Apply(render::AskNarrator{render::AskNarrator::Wish::kReturn});
+    session.Apply(render::NarratorRequest{render::NarratorRequest::Wish::kReturn});
     CHECK(session.narration().text.english() == "one");
     CHECK(session.cluster().now() == 100 * kMillisecond);
 }
@@ -403,12 +403,12 @@ TEST_CASE("session: undo during free play does not end the lesson") {
         Session session(ScriptOf("run 100ms\nsay \"one\"\nrun 100ms\nsay \"two\"\n"));
         session.Narrate();
         Type(session, "crash S4");
-        session.Apply(render::AskNarrator{render::AskNarrator::Wish::kFreely});
+        session.Apply(render::NarratorRequest{render::NarratorRequest::Wish::kFreely});
         Type(session, back);
         PlayFor(session, 300 * kMillisecond);
-        session.Apply(render::AskNarrator{render::AskNarrator::Wish::kReturn});
+        session.Apply(render::NarratorRequest{render::NarratorRequest::Wish::kReturn});
         CHECK(session.narration().text.english() == "one");
-        while (session.narration().page == 1) session.Apply(render::AskNarrator{});
+        while (session.narration().page == 1) session.Apply(render::NarratorRequest{});
         CHECK(session.narration().text.english() == "two");
     }
 }
@@ -418,14 +418,14 @@ TEST_CASE("session: a question that comes again, since somebody went back, has i
     session.Narrate();
     Type(session, "back 1");  // To between the text and its question.
     Type(session, "crash S4");
-    while (session.narration().page == 1) session.Apply(render::AskNarrator{});
-    CHECK(session.narration().wants.english() == "why?");
+    while (session.narration().page == 1) session.Apply(render::NarratorRequest{});
+    CHECK(session.narration().prompt.english() == "why?");
     CHECK(session.narration().text.english() == "one");
 }
 
 TEST_CASE("session: who reads on where nothing is told changes nothing") {
     Session session(ScriptOf("run 100ms\nsay \"one\"\n"));
-    session.Apply(render::AskNarrator{});
+    session.Apply(render::NarratorRequest{});
     CHECK(session.narration().state == render::Narration::State::kNothing);
     CHECK(session.cluster().now() == 0);
 }

@@ -38,7 +38,7 @@ const std::vector<Deed>& Deeds() {
                                             {80, render::RunCommandText{"back 400"}},
                                             {82, render::Play{}},
                                             {84, render::RunCommandText{"crash S4"}},
-                                            {88, render::GoToMoment{150'000}},
+                                            {88, render::GoToTime{150'000}},
                                             {90, render::StepToNext{render::StepUnit::kRole}},
                                             {91, render::RunCommandText{"undo"}},
                                             {92, render::Play{}},

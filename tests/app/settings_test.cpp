@@ -21,13 +21,13 @@ UiState Unusual() {
     ui.theme = render::ThemeKind::kProjector;
     ui.language = kChinese;
     ui.size_factor = 1.5F;
-    ui.stage_view = render::ViewCalled("inside");
-    ui.dock_view = render::ViewCalled("ring");
-    ui.arrangement = render::Arrangement::kByHand;
+    ui.stage_view = render::ViewById("inside");
+    ui.dock_view = render::ViewById("ring");
+    ui.arrangement = render::Arrangement::kCustom;
     ui.places = {{0.25F, 0.5F}, {1, 0}};
     ui.class_names = ui.reduced_motion = ui.caption_open = ui.trail_open = true;
     ui.story_open = ui.dock_open = ui.inspector_open = false;
-    ui.timeline_open = ui.legend_open = ui.start_at_start = false;
+    ui.timeline_open = ui.legend_open = ui.show_start_page = false;
     ui.hints_off = true;
     ui.left_width = 250;
     ui.right_width = 400;
@@ -47,7 +47,7 @@ TEST_CASE("settings: every remembered value goes to text and comes back") {
     CHECK(text != SettingsText(UiState()));
 
     UiState ui;
-    CHECK(TakeSettings(text, ui).empty());
+    CHECK(ApplySettings(text, ui).empty());
 
     CHECK(SettingsText(ui) == text);
     CHECK(ui.places == unusual.places);
@@ -57,7 +57,7 @@ TEST_CASE("settings: every remembered value goes to text and comes back") {
 
 TEST_CASE("settings: a value that makes no sense is named and left, the others are taken") {
     UiState ui;
-    const auto complaints = TakeSettings(
+    const auto complaints = ApplySettings(
         R"({"theme": "neon", "size": 900, "story": "yes", "places": [[2, 0]], "language": "zh",
             "hints-seen": [1], "from-a-later-version": true})",
         ui);
@@ -78,7 +78,7 @@ TEST_CASE("settings: no text whatever harms more than the values that it names")
             text[random() % text.size()] = static_cast<char>(random());
         if (i % 3 == 0) text.resize(random() % text.size());
         UiState ui;
-        (void)TakeSettings(text, ui);
+        (void)ApplySettings(text, ui);
         CHECK(ui.size_factor >= 0.5F);
         CHECK(ui.size_factor <= 3);
         CHECK(ui.left_width >= 0);
@@ -94,9 +94,9 @@ TEST_CASE("settings file: kept after a change, found again, and kept aside when 
     CHECK_FALSE(std::filesystem::exists(folder.At("raftarium/settings.json")));
 
     ui = Unusual();
-    CHECK(file.behind(ui));
+    CHECK(file.has_unsaved_changes(ui));
     file.Flush(ui);
-    CHECK_FALSE(file.behind(ui));
+    CHECK_FALSE(file.has_unsaved_changes(ui));
 
     UiState again;
     CHECK(SettingsFile(folder.At("raftarium/settings.json")).Load(again));

@@ -37,9 +37,9 @@ TEST_CASE("story link: a question from the trackers arrives with its texts and i
     for (const auto& reason : reasons) {
         const std::string id = "symptom-" + reason.first;
         INFO(id);
-        const auto text = StoryLink(id, "https://example.org/raft/");
+        const auto text = EmbeddedScriptLink(id, "https://example.org/raft/");
         REQUIRE(text.ok());
-        CHECK(ReadLink(text.value()).value().story == FindScenario(id));
+        CHECK(ParseLink(text.value()).value().story == FindScenario(id));
         Session session(LoadScript(text.value()).value());
         CHECK(session.script().title == LoadScript(id).value().title);
         session.Narrate();
@@ -48,11 +48,11 @@ TEST_CASE("story link: a question from the trackers arrives with its texts and i
         REQUIRE(session.narration().why_not);
         std::ptrdiff_t named = 0;
         for (const auto& need :
-             ExplainAbsence(session.cluster(), *session.narration().why_not).needs) {
+             ExplainWhyNot(session.cluster(), *session.narration().why_not).needs) {
             named += std::ranges::count(need.obstacles, reason.second, &raft::sim::Obstacle::kind);
         }
         CHECK(named > 0);
-        CHECK(LinkGuide::LinkHere(session).value().story == FindScenario(id));
+        CHECK(LinkNavigator::LinkToCurrentState(session).value().story == FindScenario(id));
     }
 }
 
@@ -66,14 +66,14 @@ TEST_CASE("story link: any bytes come back, and a link that was cut or changed i
     }
     // Links that are out there must go on working.
     const std::string sent = "#story=1.54.1MmhJUeoy8AjSNy25HacO.960369";
-    CHECK(ReadLink(sent).value().story ==
+    CHECK(ParseLink(sent).value().story ==
           "# title: Two\ncluster 2\ncrash S1\nrun 1s\nwhy not leader\n");
     for (std::size_t size = 7; size < sent.size(); ++size)
-        CHECK_FALSE(ReadLink(sent.substr(0, size)).ok());
-    CHECK_FALSE(ReadLink(std::string(sent).replace(15, 2, "xx")).ok());
+        CHECK_FALSE(ParseLink(sent.substr(0, size)).ok());
+    CHECK_FALSE(ParseLink(std::string(sent).replace(15, 2, "xx")).ok());
     CHECK_FALSE(UnpackText("1.99999999999.AAAA.1"));
-    CHECK_FALSE(StoryLink("lesson-14-what-must-not-be-forgotten", "").ok());
-    CHECK_FALSE(StoryLink("split-vote", "example.org").ok());
+    CHECK_FALSE(EmbeddedScriptLink("lesson-14-what-must-not-be-forgotten", "").ok());
+    CHECK_FALSE(EmbeddedScriptLink("split-vote", "example.org").ok());
 }
 
 TEST_CASE("story link: without a window, a link to a moment is the way there") {
@@ -107,7 +107,7 @@ TEST_CASE("symptoms: while a text waits, a remedy and a future that goes well ca
         INFO(told);
         Session gone(LoadScript("symptom-done-and-gone").value());
         told ? void(gone.GoToPage(4)) : gone.FinishScript();
-        ui.lost_open = true;
+        ui.risk_open = true;
         click(gone, 653, 660);   // The second jump,
         click(gone, 1240, 695);  // and the link below it.
         const auto branch = gone.history().Find("saved");
@@ -124,7 +124,7 @@ TEST_CASE("symptoms: while a text waits, a remedy and a future that goes well ca
 }
 
 TEST_CASE("drive: why not answers with needs and with what helps") {
-    Drive drive;
+    JsonDriver drive;
     for (const char* line : {"cluster 2", "crash S1"}) CHECK(drive.Answer(line).at("ok") == true);
     const Json answer = drive.Answer("why not leader");
     CHECK(answer.at("needs").at(1).at("dissertation") == "§3.4");

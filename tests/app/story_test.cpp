@@ -26,7 +26,7 @@ std::vector<Event> MadeUp(EventId first, EventId last) {
             event.server = raft::NodeId{1};
             event.body = raft::sim::TimerFired{raft::Timer::kHeartbeat};
         } else {
-            event.body = raft::sim::SayEvent{raft::Phrase("line " + std::to_string(id))};
+            event.body = raft::sim::SayEvent{raft::LocalizedText("line " + std::to_string(id))};
         }
         events.push_back(event);
     }
@@ -79,9 +79,9 @@ TEST_CASE("story: a message that died is remembered for the picture") {
     Event event{.id = 1, .at = 500};
     event.body = raft::sim::MessageEvent{.fate = raft::sim::MessageFate::kDropped, .id = 17};
     story.Add({event});
-    REQUIRE(story.deaths().size() == 1);
-    CHECK(story.deaths().front().message.id == 17);
-    CHECK(story.deaths().front().at == 500);
+    REQUIRE(story.lost_messages().size() == 1);
+    CHECK(story.lost_messages().front().message.id == 17);
+    CHECK(story.lost_messages().front().at == 500);
 }
 
 TEST_CASE("story: a heartbeat lost to a cut is a detail, one lost by chance is told") {
@@ -92,7 +92,7 @@ TEST_CASE("story: a heartbeat lost to a cut is a detail, one lost by chance is t
             .id = 17,
             .message = {raft::NodeId{1}, raft::NodeId{2}, 1, std::move(body)},
             .loss = why};
-        return render::IsTurningPoint(event);
+        return render::IsMajorEvent(event);
     };
     using raft::sim::LossReason;
     CHECK_FALSE(lost(raft::AppendEntries{}, LossReason::kCut));
@@ -107,17 +107,17 @@ TEST_CASE("text: moments are cut, not rounded, and long ones are in seconds") {
     CHECK(render::TimeText(0) == "0.0 ms");
     CHECK(render::TimeText(412'699) == "412.6 ms");
     CHECK(render::TimeText(12'413'000) == "12.413 s");
-    CHECK(render::LengthText(6'240) == "6.2 ms");
-    CHECK(render::LengthText(51'900) == "51 ms");
-    CHECK(render::LengthText(2'500'000) == "2.5 s");
+    CHECK(render::DurationText(6'240) == "6.2 ms");
+    CHECK(render::DurationText(51'900) == "51 ms");
+    CHECK(render::DurationText(2'500'000) == "2.5 s");
 }
 
 TEST_CASE("text: Chinese has blanks where it touches Latin, and nowhere else") {
     const render::Translator chinese(kChinese);
-    const raft::Words in_term = raft::_("{server} is in term {term}");
+    const raft::MsgId in_term = raft::_("{server} is in term {term}");
     CHECK(chinese.Say(in_term, {{"server", "S1"}, {"term", "3"}}) == "S1 在任期 3");
     CHECK(chinese.Say(in_term, {{"server", "查理"}, {"term", "3"}}) == "查理在任期 3");
-    const raft::Words expected = raft::_("expected \"{condition}\", but {found}");
+    const raft::MsgId expected = raft::_("expected \"{condition}\", but {found}");
     CHECK(chinese.Say(expected, {{"condition", "leader"}, {"found", "S1"}}) ==
           "应为“leader”，但是 S1");
     CHECK(render::Translator().Say(raft::_("{S1 S2} and {n}"), {{"n", "3"}}) == "{S1 S2} and 3");

@@ -72,7 +72,7 @@ TEST_CASE("golden: the transcript of Figure 8") {
     Session session = Lived(*FindScenario("figure-8"));
     std::string transcript;
     ForEachEvent(session, [&](const raft::sim::Event& event) {
-        if (!render::IsTurningPoint(event)) return;
+        if (!render::IsMajorEvent(event)) return;
         transcript += render::TimeText(event.at) + "  " +
                       raft::sim::Describe(event, Language::kEnglish).text + "\n";
     });
@@ -91,15 +91,15 @@ TEST_CASE("golden: the help of the subcommands") {
     std::string text;
     for (const char* word : {"", "run", "drive", "list", "render", "export", "experiment", "link",
                              "explain", "explore", "check", "storm", "grade"}) {
-        text +=
-            std::string("== raftarium ") + word + "\n" + HelpOf(word, Language::kEnglish) + "\n";
+        text += std::string("== raftarium ") + word + "\n" +
+                SubcommandHelp(word, Language::kEnglish) + "\n";
     }
     CheckGolden("text/help.txt", text);
 }
 
 TEST_CASE("golden: the help, completions and printed form of each script command") {
     std::string text;
-    for (const auto& row : raft::sim::CommandRows()) {
+    for (const auto& row : raft::sim::CommandSpecs()) {
         text += std::string("== ") + row.word + "\n" +
                 raft::sim::Help(row.word, Language::kEnglish).value_or("") + "\nCompletions:";
         for (const auto& one : raft::sim::Suggest(std::string(row.word) + " ", {3})) {

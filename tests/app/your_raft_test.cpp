@@ -39,11 +39,11 @@ void GoOn(Session& session, const render::Intent& intent) {
 }
 
 // At the end, with all questions answered as Raft does, but for the one whose answer breaks `rule`.
-Session Answered(std::optional<raft::Rule> rule) {
+Session AnswerRecord(std::optional<raft::Rule> rule) {
     Session session = Session(std::move(LoadScript("your-raft").value()));
     session.Narrate();
     for (const auto& choices : Questions()) {
-        while (session.narration().state == State::kWaits) GoOn(session, render::AskNarrator{});
+        while (session.narration().state == State::kWaits) GoOn(session, render::NarratorRequest{});
         REQUIRE(session.narration().state == State::kAsks);
         const auto answer = std::find_if(choices.begin(), choices.end(), [&](const Choice& choice) {
             return choice.breaks && choice.breaks == rule;
@@ -58,8 +58,8 @@ Session Answered(std::optional<raft::Rule> rule) {
     return session;
 }
 
-const render::RandomRuns& Storms(Session& session) {
-    session.Apply(render::CheckRuns{10'000, session.narration().yours});
+const render::FuzzProgress& Storms(Session& session) {
+    session.Apply(render::StartFuzzing{10'000, session.narration().yours});
     while (!session.check()->runs().over()) session.Advance(kFrame);
     return session.check()->runs();
 }
@@ -67,7 +67,7 @@ const render::RandomRuns& Storms(Session& session) {
 }  // namespace
 
 TEST_CASE("your raft: with Raft's own answers it lives") {
-    Session session = Answered(std::nullopt);
+    Session session = AnswerRecord(std::nullopt);
     REQUIRE(session.narration().yours);
     CHECK_FALSE(session.narration().yours->AnyBroken());
     CHECK(Storms(session).failure.empty());
@@ -79,16 +79,16 @@ TEST_CASE("your raft: every other answer kills it, and can be changed") {
             if (!choice.breaks) continue;
             const std::string text = choice.text.english();
             CAPTURE(text);
-            Session session = Answered(choice.breaks);
-            const render::RandomRuns& storms = Storms(session);
+            Session session = AnswerRecord(choice.breaks);
+            const render::FuzzProgress& storms = Storms(session);
             CHECK_FALSE(storms.failure.empty());
             CHECK(storms.blamed == std::vector{*choice.breaks});
 
-            session.Apply(render::OpenFound{});
+            session.Apply(render::OpenFailingRun{});
             REQUIRE(&session.front() != &session);
             session.front().FinishScript();
             CHECK_FALSE(session.front().problem().has_value());
-            session.Apply(render::AskNarrator{render::AskNarrator::Wish::kReturn});
+            session.Apply(render::NarratorRequest{render::NarratorRequest::Wish::kReturn});
             REQUIRE(&session.front() == &session);
 
             session.Apply(render::ChangeAnswer{});

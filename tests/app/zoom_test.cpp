@@ -19,7 +19,7 @@ TEST_CASE("zoom: what is under the pointer stays under it, so clicks stay right"
     constexpr std::array<float, 4> kFactors{1, 1.5F, 2, 3};
     for (const float zoom : kFactors) {
         for (const render::Vec2 pointer : kPointers) {
-            const render::Rect part = ZoomedPart(size, pointer, zoom);
+            const render::Rect part = ZoomedRegion(size, pointer, zoom);
             CHECK(part.min.x >= 0);
             CHECK(part.max.x <= size.x + 0.01F);
             CHECK(part.max.y <= size.y + 0.01F);
@@ -30,7 +30,7 @@ TEST_CASE("zoom: what is under the pointer stays under it, so clicks stay right"
         }
     }
     // A pointer far outside, as ImGui says that there is none.
-    CHECK(ZoomedPart(size, {-1e9F, -1e9F}, 2).min.x == 0);
+    CHECK(ZoomedRegion(size, {-1e9F, -1e9F}, 2).min.x == 0);
 }
 
 TEST_CASE("zoom: it goes there smoothly and comes to rest; at once where motion is unwelcome") {
@@ -51,7 +51,7 @@ TEST_CASE("zoom: it goes there smoothly and comes to rest; at once where motion 
 
 TEST_CASE("zoom: an enlarged frame fills the same framebuffer") {
     ImDrawData data;
-    Enlarge(data, ZoomedPart({1280, 720}, {900, 20}, 3), {2560, 1440});
+    ApplyZoom(data, ZoomedRegion({1280, 720}, {900, 20}, 3), {2560, 1440});
     CHECK(static_cast<int>(data.DisplaySize.x * data.FramebufferScale.x) == 2560);
     CHECK(static_cast<int>(data.DisplaySize.y * data.FramebufferScale.y) == 1440);
     CHECK(data.DisplayPos.x == doctest::Approx(600));

@@ -10,12 +10,12 @@
 
 namespace {
 
-void Runs(benchmark::State& state, const raft::sim::SwarmOptions& options) {
+void Runs(benchmark::State& state, const raft::sim::FuzzOptions& options) {
     std::uint64_t seed = 0;
     std::uint64_t events = 0;
     for (auto _ : state) {
         seed += 1;
-        const auto result = raft::sim::RunSwarm(seed, options);
+        const auto result = raft::sim::RunFuzzer(seed, options);
         if (result.failure.has_value()) return state.SkipWithError(result.failure->name.c_str());
         events += result.events;
     }
@@ -26,12 +26,12 @@ void Runs(benchmark::State& state, const raft::sim::SwarmOptions& options) {
 
 // Clusters of every size, as `check` draws them.
 void CheckMixedRuns(benchmark::State& state) {
-    Runs(state, {.scripted = false});
+    Runs(state, {.record_script = false});
 }
 BENCHMARK(CheckMixedRuns)->Unit(benchmark::kMicrosecond);
 
 void CheckRunsOf(benchmark::State& state) {
-    raft::sim::SwarmOptions options{.scripted = false};
+    raft::sim::FuzzOptions options{.record_script = false};
     options.servers = static_cast<std::uint32_t>(state.range(0));
     Runs(state, options);
 }

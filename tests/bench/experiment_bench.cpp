@@ -8,18 +8,19 @@
 namespace {
 
 void ThousandElections(benchmark::State& state) {
-    for (auto _ : state) raft::sim::Study(raft::sim::PlanOf("failover runs 1000")).Finish();
+    for (auto _ : state)
+        raft::sim::ExperimentRunner(raft::sim::ParseValidPlan("failover runs 1000")).Finish();
 }
 BENCHMARK(ThousandElections)->Unit(benchmark::kMillisecond);
 
 void CalmLikeEtcd(benchmark::State& state) {
-    const auto plan = raft::sim::PlanOf("advice like etcd servers 3 loss 1%");
-    const auto setup = SetupOf(plan.settings.front());
+    const auto plan = raft::sim::ParseValidPlan("advice like etcd servers 3 loss 1%");
+    const auto setup = TrialSetupOf(plan.settings.front());
     std::uint32_t seed = 0;
-    raft::Micros calm = 0;
-    for (auto _ : state) calm += RunTrial(plan.measure, setup, ++seed).calm;
-    state.counters["virtual_seconds"] =
-        benchmark::Counter(static_cast<double>(calm) / raft::kSecond, benchmark::Counter::kIsRate);
+    raft::Micros crash_free_time = 0;
+    for (auto _ : state) crash_free_time += RunTrial(plan.measure, setup, ++seed).crash_free_time;
+    state.counters["virtual_seconds"] = benchmark::Counter(
+        static_cast<double>(crash_free_time) / raft::kSecond, benchmark::Counter::kIsRate);
 }
 BENCHMARK(CalmLikeEtcd)->Unit(benchmark::kMillisecond);
 

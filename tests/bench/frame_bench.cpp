@@ -24,7 +24,7 @@ const char* const kCrowd =
     "run until leader\nload 150/s\nrun 1s\n";
 
 void Frames(benchmark::State& state, const char* script, render::UiState ui) {
-    auto loaded = app::UnderstandScript("bench.raft", script);
+    auto loaded = app::LoadScriptText("bench.raft", script);
     if (!loaded.ok()) return state.SkipWithError(loaded.error().english().c_str());
     app::Session session(loaded.value());
     session.FinishScript();
@@ -52,20 +52,20 @@ void FrameWith51ServersAnd1000Messages(benchmark::State& state) {
 }
 
 // All panels are open, with caption and trail; the argument is the view in the dock, or, from
-// std::size(kViewRows) on, on the stage.
+// std::size(kViewSpecs) on, on the stage.
 void WithAllPanels(benchmark::State& state, const char* script) {
-    const auto kinds = static_cast<std::int64_t>(std::size(render::kViewRows));
+    const auto kinds = static_cast<std::int64_t>(std::size(render::kViewSpecs));
     render::UiState ui;
     ui.caption_open = ui.trail_open = true;
     const auto view = static_cast<render::ViewKind>(state.range(0) % kinds);
     if (state.range(0) < kinds) {
         ui.dock_view = view;
         // The ring cannot stand in both.
-        if (view == render::ViewCalled("ring")) ui.stage_view = render::ViewCalled("logs");
+        if (view == render::ViewById("ring")) ui.stage_view = render::ViewById("logs");
     } else {
         ui.stage_view = view;
-        ui.dock_view = view == render::ViewCalled("logs") ? render::ViewCalled("ring")
-                                                          : render::ViewCalled("logs");
+        ui.dock_view =
+            view == render::ViewById("logs") ? render::ViewById("ring") : render::ViewById("logs");
     }
     state.SetLabel(std::string(render::RowOf(view).id) +
                    (state.range(0) < kinds ? " in the dock" : " on the stage"));
@@ -85,8 +85,8 @@ void FrameWithAllPanelsOf51(benchmark::State& state) {
 BENCHMARK(FrameWith5Servers)->Unit(benchmark::kMicrosecond);
 BENCHMARK(FrameWith51ServersAnd1000Messages)->Unit(benchmark::kMicrosecond);
 BENCHMARK(FrameWithAllPanelsOf5)
-    ->DenseRange(0, 2 * std::size(render::kViewRows) - 1)
+    ->DenseRange(0, 2 * std::size(render::kViewSpecs) - 1)
     ->Unit(benchmark::kMicrosecond);
 BENCHMARK(FrameWithAllPanelsOf51)
-    ->DenseRange(0, 2 * std::size(render::kViewRows) - 1)
+    ->DenseRange(0, 2 * std::size(render::kViewSpecs) - 1)
     ->Unit(benchmark::kMicrosecond);

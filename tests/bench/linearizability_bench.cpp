@@ -27,7 +27,7 @@ class Clients {
         const std::int64_t kind = raft::RandomIn(random_, 0, 2);
         if (kind == 0) operation = {Operation::Kind::kPut, "x", std::to_string(last_ % 1000), 0};
         if (kind == 1 && increments_) operation = {Operation::Kind::kIncrement, "x", {}, 1};
-        if (operation.has_value()) value_ = raft::sim::After(value_, *operation);
+        if (operation.has_value()) value_ = raft::sim::ValueAfter(value_, *operation);
         monitor_.Invoke({.id = last_,
                          .client = raft::ClientId{1},
                          .key = "x",

@@ -31,7 +31,7 @@ void LostStrip(benchmark::State& state, const char* source) {
     for (auto _ : state) {
         render::UiState ui;
         for (int i = 0; i < 3; ++i) picture(ui);
-        ui.lost_open = true;
+        ui.risk_open = true;
         costs = {picture(ui)};
         while (ui.wants_frame) costs.push_back(picture(ui));
     }

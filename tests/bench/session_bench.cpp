@@ -16,7 +16,7 @@ namespace app::session_bench {
 namespace {
 
 void SessionTextOf(benchmark::State& state) {
-    auto loaded = UnderstandScript("bench.raft", "seed 3\nrun 1ms\n");
+    auto loaded = LoadScriptText("bench.raft", "seed 3\nrun 1ms\n");
     Session session(std::move(loaded.value()));
     for (std::int64_t i = 0; i < state.range(0); ++i) {
         session.Apply(render::RunCommandText{i % 2 == 0 ? "cut S1 S2" : "heal"});
@@ -39,7 +39,7 @@ void OpenForHours(benchmark::State& state) {
     const int hours = asked == nullptr ? 1 : std::atoi(asked);
     const double before = Megabytes();
     for (auto _ : state) {
-        auto loaded = UnderstandScript("bench.raft", "load 20/s\n");
+        auto loaded = LoadScriptText("bench.raft", "load 20/s\n");
         Session session(std::move(loaded.value()));
         session.SkipTo(hours * 3600 * raft::sim::kSecond);
         state.counters["events"] = static_cast<double>(session.cluster().last_event());

@@ -15,7 +15,7 @@ constexpr const char* kAnswer =
     R"("to":2,"term":1,"success":true,"matchIndex":0}]})";
 
 void StormOurServer(benchmark::State& state) {
-    raft::Node node = app::storm::NodeLike(kFollower, 3, {.term = 1}, 0);
+    raft::Node node = app::blackbox::MakeReferenceNode(kFollower, 3, {.term = 1}, 0);
     const raft::Message heartbeat{raft::NodeId{2}, kFollower, 1, raft::AppendEntries{}};
     raft::Ready ready;
     for (auto _ : state) {
@@ -27,7 +27,7 @@ BENCHMARK(StormOurServer);
 
 void StormReadingAnAnswer(benchmark::State& state) {
     for (auto _ : state) {
-        if (!app::storm::ReadOutput(kAnswer, kFollower, 3).ok())
+        if (!app::blackbox::ReadOutput(kAnswer, kFollower, 3).ok())
             return state.SkipWithError("not read");
     }
 }
@@ -46,7 +46,7 @@ double CpuSecondsWithChildren() {
 
 void StormPipe(benchmark::State& state) {
     const double before = CpuSecondsWithChildren();
-    const auto pool = app::storm::ProcessPool({"cat"});
+    const auto pool = app::blackbox::ProcessPool({"cat"});
     if (!pool.ok()) return state.SkipWithError("no cat");
     for (auto _ : state) benchmark::DoNotOptimize(pool.value().ask(kFollower, kAnswer));
     pool.value().end(kFollower);

@@ -49,14 +49,14 @@ History& TenMinutes() {
 
 void Look(benchmark::State& state, double length, bool with_cone) {
     History& history = TenMinutes();
-    render::TimelineMaker maker;
+    render::TimelineBuilder maker;
     const auto end = static_cast<double>(history.now());
     const bool whole = length == 0;
     if (whole) length = end;
     const double from = whole ? 0 : end / 2 - length / 2;
     raft::sim::EventId pointed = 0;
     if (with_cone) {
-        pointed = history.At(history.SpotAt(history.branch(), history.now() / 2)).last_event();
+        pointed = history.At(history.CursorAt(history.branch(), history.now() / 2)).last_event();
     }
     std::size_t shapes = 0;
     const auto look = [&](int moved) {
@@ -100,7 +100,7 @@ void TimelineWhileTimePasses(benchmark::State& state) {
     for (const char* line : {"cluster 7", "run until leader", "load 200/s", "run 5s"}) {
         Do(history, line);
     }
-    render::TimelineMaker maker;
+    render::TimelineBuilder maker;
     for (auto _ : state) {
         state.PauseTiming();
         history.RunUntil(history.now() + 1'667);
@@ -126,7 +126,7 @@ void Draw(benchmark::State& state, const char* cluster, const char* load, const 
     render::ApplyStyle(theme);
     const render::UiFonts fonts;
     render::Story story;
-    const render::Program program{
+    const render::AppState program{
         .history = history, .story = story, .find = [](raft::sim::EventId) { return nullptr; }};
     std::vector<render::Intent> intents;
     const render::View view{{theme, fonts}, history.cluster(), program, render::Translator(ui), ui,

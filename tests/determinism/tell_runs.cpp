@@ -26,7 +26,7 @@ constexpr std::uint64_t kInALine = 1000;
 // Everything that has happened since the last call; then it is forgotten.
 void TellEvents(Cluster& cluster) {
     for (const raft::sim::Event& event : cluster.events()) {
-        const raft::sim::Sentence sentence = Describe(event);
+        const raft::sim::EventDescription sentence = Describe(event);
         std::printf("%" PRIu64 " %" PRIu64 " %" PRId64 " S%u %s: %s %s\n", event.id, event.cause,
                     event.at, event.server.has_value() ? Number(*event.server) : 0U,
                     KindName(event), sentence.text.c_str(), sentence.rule.c_str());
@@ -61,9 +61,9 @@ bool TellScript(const char* path) {
 
 void TellRandomRun(std::uint64_t seed) {
     std::printf("== random run %" PRIu64 "\n", seed);
-    const raft::sim::SwarmResult result = raft::sim::RunSwarm(seed);
+    const raft::sim::FuzzResult result = raft::sim::RunFuzzer(seed);
     Cluster cluster;
-    for (const Command& command : CommandsOf(result.script, result.failure)) {
+    for (const Command& command : ToScriptCommands(result.script, result.failure)) {
         std::printf("> %s\n", Print(command).c_str());
         TellCommand(cluster, command);
     }
@@ -72,7 +72,7 @@ void TellRandomRun(std::uint64_t seed) {
 }
 
 void TellInALine(std::uint64_t seed) {
-    const raft::sim::SwarmResult result = raft::sim::RunSwarm(seed);
+    const raft::sim::FuzzResult result = raft::sim::RunFuzzer(seed);
     std::printf("%" PRIu64 ": %" PRIu64 " events, %" PRIu64 " messages, term %" PRIu64 ", %" PRIu64
                 " committed\n",
                 seed, result.events, result.delivered, result.highest_term, result.committed);

@@ -58,16 +58,16 @@ TEST_CASE("field: the measured facts hold by like alone") {
 
 TEST_CASE("field: failovers lie within the measured range as often as a perfect copy's") {
     constexpr int kRuns = 200;
-    for (std::uint8_t place = 1; place < Profiles().size(); ++place) {
-        const std::string name = Profiles()[place].name;
+    for (std::uint8_t position = 1; position < Profiles().size(); ++position) {
+        const std::string name = Profiles()[position].name;
         CAPTURE(name);
-        const MeasuredFailover& real = Profiles()[place].failover;
+        const MeasuredFailover& real = Profiles()[position].failover;
         std::vector<Micros> times;
         while (times.size() < kRuns)
-            times.push_back(SimulatedFailover(place, times.size() + 1) / kMillisecond);
+            times.push_back(SimulatedFailover(position, times.size() + 1) / kMillisecond);
         std::ranges::sort(times);
-        const auto inside = std::ranges::upper_bound(times, real.most_ms) -
-                            std::ranges::lower_bound(times, real.least_ms);
+        const auto inside = std::ranges::upper_bound(times, real.max_ms) -
+                            std::ranges::lower_bound(times, real.min_ms);
         // One more try is the least or the most of n + 1 in two cases.
         CHECK(inside >= (kRuns * (real.tries - 1) + real.tries) / (real.tries + 1));
         CHECK(std::abs(times[kRuns / 2] - real.median_ms) < real.median_ms * 15 / 100);

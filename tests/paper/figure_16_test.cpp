@@ -6,7 +6,7 @@
 namespace raft::sim::figure_16_test {
 
 TEST_CASE("figure 16: our curves lie on the paper's") {
-    Study study(PlanOf("figure-16"));
+    ExperimentRunner study(ParseValidPlan("figure-16"));
     study.Finish();
     REQUIRE(study.series().size() == 11);
     for (const Series& series : study.series()) {
@@ -23,15 +23,17 @@ TEST_CASE("figure 16: our curves lie on the paper's") {
 }
 
 TEST_CASE("figure 16: with equal logs they would not") {
-    Study study(PlanOf("figure-16 logs equal election-timeout 150ms..300ms runs 500"));
+    ExperimentRunner study(
+        ParseValidPlan("figure-16 logs equal election-timeout 150ms..300ms runs 500"));
     study.Finish();
     CHECK(study.series().front().DistanceFromPaper() > 0.1);
 }
 
 TEST_CASE("figure 16: with clocks that agree, equal timeouts never elect") {
-    Study study(PlanOf("figure-16 clock-drift 0% election-timeout 150ms..150ms"));
+    ExperimentRunner study(
+        ParseValidPlan("figure-16 clock-drift 0% election-timeout 150ms..150ms"));
     study.Finish();
-    CHECK(study.series().front().runs.front().value == kGivenUp);
+    CHECK(study.series().front().runs.front().value == kTimedOutValue);
 }
 
 }  // namespace raft::sim::figure_16_test

@@ -133,7 +133,7 @@ TEST_CASE("§3.10: only a leader hands over, and only to another voter") {
     Network network = UnderS1();
 
     CHECK(network[S2].Transfer(S3) == TransferReason::kNotLeader);
-    CHECK(network[S1].Transfer(S1) == TransferReason::kToItself);
+    CHECK(network[S1].Transfer(S1) == TransferReason::kTargetIsSelf);
     CHECK(network[S1].Transfer(S4) == TransferReason::kNotAVoter);
 }
 

@@ -120,7 +120,7 @@ TEST_CASE("§4.1: the next change waits until the one before is committed") {
     network[S1].Change({ChangeKind::kAddNow, S4});
     network.DeliverAll();
 
-    CHECK(network[S1].Change({ChangeKind::kRemove, S2}) == ChangeVerdict::kUnderWay);
+    CHECK(network[S1].Change({ChangeKind::kRemove, S2}) == ChangeVerdict::kInProgress);
 
     network.cut_off = {};
     network.Heartbeat(S1);

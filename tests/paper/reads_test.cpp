@@ -199,7 +199,7 @@ TEST_CASE("paper 8, §6.4.1: with a lease a leader answers at once, and only unt
     options.check_quorum = true;
     options.heartbeat = kSecond;
     Network network = UnderS1(options);
-    const Micros lease = options.election_timeout_min * kWhole / options.clock_drift_bound;
+    const Micros lease = options.election_timeout_min * kRatioOne / options.clock_drift_bound;
 
     network[S1].Tick(lease - 1);
     network[S1].Read(ReadMode::kLease, 1);
@@ -217,13 +217,13 @@ TEST_CASE("§6.4.1: nobody else is elected while a lease holds, if clocks keep t
     NodeOptions options;
     options.check_quorum = true;
     options.heartbeat = kSecond;
-    const Micros lease = options.election_timeout_min * kWhole / options.clock_drift_bound;
+    const Micros lease = options.election_timeout_min * kRatioOne / options.clock_drift_bound;
     for (const bool within_bound : {true, false}) {
         Network network = UnderS1(options);
         network.cut_off = {S1};
         // Until the lease's last moment on S1's clock, so much passes on those of the others.
         const Micros theirs =
-            within_bound ? (lease - 1) * options.clock_drift_bound / kWhole : (lease - 1) * 2;
+            within_bound ? (lease - 1) * options.clock_drift_bound / kRatioOne : (lease - 1) * 2;
         network[S1].Tick(lease - 1);
         for (const NodeId id : {S2, S3}) network[id].Tick(theirs);
         network.Drop();

@@ -37,7 +37,8 @@ ClusterOptions OptionsFor(Range timeout) {
 Micros TimeWithoutLeader(const ClusterOptions& options, std::uint64_t seed) {
     Cluster cluster({.voters = 5}, seed, options);
     cluster.SetRecording(false);
-    REQUIRE_FALSE(cluster.Do(Given{{.server = NodeId{1}, .term = 1, .role = Role::kLeader}}));
+    REQUIRE_FALSE(
+        cluster.Do(SetInitialState{{.server = NodeId{1}, .term = 1, .role = Role::kLeader}}));
     std::uint64_t random = seed;
     cluster.RunUntil(RandomIn(random, 10 * options.node.heartbeat, 11 * options.node.heartbeat));
     REQUIRE(cluster.leader() == NodeId{1});

@@ -145,7 +145,7 @@ class Liar {
 void CheckInvariants(const Node& before, const Node& after) {
     REQUIRE(after.current_term() >= before.current_term());
     REQUIRE(after.current_term() <= kNumberMax);
-    const bool votes_once = !after.options().rules.Broken(Rule::kOneVoteATerm);
+    const bool votes_once = !after.options().rules.Broken(Rule::kOneVotePerTerm);
     const bool same_term = after.current_term() == before.current_term();
     if (votes_once && same_term && before.voted_for().has_value()) {
         REQUIRE(after.voted_for() == before.voted_for());

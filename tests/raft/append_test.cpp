@@ -198,7 +198,7 @@ TEST_CASE("append: terms that no log can hold are refused whole") {
     for (const AppendParts& parts : wrong) {
         Server server = FollowerWith({1, 4});
         server.Step(Append(kFromLeader, parts));
-        CHECK(JudgementOf(server).verdict == AppendVerdict::kContradicts);
+        CHECK(JudgementOf(server).verdict == AppendVerdict::kInvalidRequest);
         CHECK(server.out.empty());
         CHECK(TermsOf(server.node.log()) == Terms{1, 4});
     }

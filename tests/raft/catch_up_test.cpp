@@ -24,7 +24,7 @@ Server LeaderOf(std::shared_ptr<const Configuration> configuration) {
 
 std::vector<CatchUpReason> ReasonsOf(const Server& server) {
     std::vector<CatchUpReason> reasons;
-    for (const auto& note : server.Events<CatchUpNoted>()) reasons.push_back(note.reason);
+    for (const auto& note : server.Events<CatchUpEvent>()) reasons.push_back(note.reason);
     return reasons;
 }
 
@@ -45,8 +45,8 @@ TEST_CASE("catch up: a newcomer learns first, and its first round is all that is
     CHECK(server.node.configuration() == *These({S1}, {}, {S2}));
     CHECK(server.node.commit_index() == 2);
     CHECK(ReasonsOf(server) == Reasons{CatchUpReason::kRoundBegun});
-    CHECK(server.Events<CatchUpNoted>()[0].round == 1);
-    CHECK(server.Events<CatchUpNoted>()[0].target == 2);
+    CHECK(server.Events<CatchUpEvent>()[0].round == 1);
+    CHECK(server.Events<CatchUpEvent>()[0].target == 2);
     CHECK(server.node.leading()->change->target == *VotersUpTo(2));
 }
 
@@ -61,7 +61,7 @@ TEST_CASE("catch up: a round shorter than an election timeout is enough") {
     server.Step(Accept({S2, S1, 1}, 2));
 
     CHECK(ReasonsOf(server) == Reasons{CatchUpReason::kCaughtUp});
-    CHECK(server.Events<CatchUpNoted>()[0].lasted == 99);
+    CHECK(server.Events<CatchUpEvent>()[0].lasted == 99);
     CHECK(server.node.configuration() == *These({S1, S2}, {S1}));
     CHECK_FALSE(server.node.leading()->change.has_value());
 }
@@ -75,9 +75,9 @@ TEST_CASE("catch up: a slower round is followed by another, for what came meanwh
     server.Step(Accept({S2, S1, 1}, 2));
 
     CHECK(ReasonsOf(server) == Reasons{CatchUpReason::kRoundBegun});
-    CHECK(server.Events<CatchUpNoted>()[0].round == 2);
-    CHECK(server.Events<CatchUpNoted>()[0].target == 4);
-    CHECK(server.Events<CatchUpNoted>()[0].lasted == 100);
+    CHECK(server.Events<CatchUpEvent>()[0].round == 2);
+    CHECK(server.Events<CatchUpEvent>()[0].target == 4);
+    CHECK(server.Events<CatchUpEvent>()[0].lasted == 100);
     server.Tick(50);
     server.Propose(Put("x", "3"));
     server.Step(Accept({S2, S1, 1}, 4));
@@ -93,7 +93,7 @@ TEST_CASE("catch up: a slow round that leaves nothing to send is the last") {
     // The next round would be over before it began, and nothing would come to say so.
     HasAll(server, S4);
 
-    CHECK(ReasonsOf(server) == Reasons{CatchUpReason::kHoldsAll});
+    CHECK(ReasonsOf(server) == Reasons{CatchUpReason::kHasWholeLog});
     CHECK(server.node.configuration().IsVoter(S4));
 }
 
@@ -143,8 +143,8 @@ TEST_CASE("catch up: who has caught up is waited for no longer, the others are")
 
     server.Tick(20 * 200);
     server.Heartbeat();
-    REQUIRE(server.Events<CatchUpNoted>().size() == 1);
-    CHECK(server.Events<CatchUpNoted>()[0].server == S3);
+    REQUIRE(server.Events<CatchUpEvent>().size() == 1);
+    CHECK(server.Events<CatchUpEvent>()[0].server == S3);
 }
 
 TEST_CASE("catch up: all newcomers of a replacement, then the joint configuration") {

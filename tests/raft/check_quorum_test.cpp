@@ -226,7 +226,7 @@ TEST_CASE("refused vote: it counts on the leader even when this server knows it 
     // Some answer brings a higher term, and the leader of the old one is forgotten.
     server.Step(Accept({S4, S1, 2}, 1));
     REQUIRE_FALSE(server.node.leader().has_value());
-    CHECK(server.node.KeepsToLeader() == VoteVerdict::kLeaderHeard);
+    CHECK(server.node.LeaderStickiness() == VoteVerdict::kLeaderHeard);
 
     server.Step(AskVote({S3, S1, 7}, {5, 9}));
 

@@ -97,7 +97,7 @@ TEST_CASE("departures: a vote that needs both refuses a later but shorter log") 
 }
 
 TEST_CASE("departures: entries or heartbeats wait for the leader's disk") {
-    for (const LeaderDisk disk : {LeaderDisk::kWith, LeaderDisk::kFirst, LeaderDisk::kBlocks}) {
+    for (const LeaderDisk disk : {LeaderDisk::kParallel, LeaderDisk::kFirst, LeaderDisk::kBlocks}) {
         Server server = With(&NodeOptions::leader_disk, disk, Role::kLeader);
         server.saves_at_once = false;
         server.Propose(Put("x", "1"));
@@ -106,7 +106,7 @@ TEST_CASE("departures: entries or heartbeats wait for the leader's disk") {
         CHECK(server.out.empty() == (disk == LeaderDisk::kBlocks));
         server.out.clear();
         server.SaveAll();
-        CHECK(server.out.empty() == (disk == LeaderDisk::kWith));
+        CHECK(server.out.empty() == (disk == LeaderDisk::kParallel));
     }
 }
 

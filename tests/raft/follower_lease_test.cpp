@@ -309,7 +309,7 @@ TEST_CASE("reading: a holder answers as of all that is in its log") {
 
     REQUIRE(server.reads.size() == 1);
     CHECK(server.reads[0].index == 3);
-    CHECK(server.Events<ReadJudged>().at(0).reason == ReadReason::kFollowerHolds);
+    CHECK(server.Events<ReadJudged>().at(0).reason == ReadReason::kFollowerLeaseValid);
     CHECK(server.out.empty());
 }
 

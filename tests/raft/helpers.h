@@ -80,7 +80,7 @@ class Server {
     }
     void Campaign() {
         Clear();
-        node.Campaign(RoleReason::kToldToCampaign);
+        node.Campaign(RoleReason::kManualCampaign);
         Take();
     }
     void Heartbeat() {
@@ -258,7 +258,7 @@ class Network {
         for (const Server& server : servers_) nodes.push_back(&server.node);
         for (Server& server : servers_) {
             for (const Event& event : server.events) {
-                if (SafetyMonitor::Cares(event))
+                if (SafetyMonitor::IsRelevantEvent(event))
                     monitor.Check(server.node.id(), event, ++checked_, nodes);
             }
             server.events.clear();

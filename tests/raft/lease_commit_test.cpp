@@ -57,7 +57,7 @@ TEST_CASE("holder: a commit waits until it has the entry") {
     CHECK(held.reason == HoldBackReason::kLeaseHolder);
     CHECK(held.holder == S2);
     CHECK(held.index == 2);
-    CHECK(held.for_another == 500);
+    CHECK(held.lease_remaining == 500);
 
     Confirms(server, S2, 2);
     CHECK(server.node.commit_index() == 2);
@@ -100,7 +100,7 @@ TEST_CASE("holder: one that leaves may answer reads until its lease is over") {
 
     Confirms(server, S3, 3);
     CHECK(server.node.commit_index() == 2);
-    CHECK(server.Events<CommitHeldBack>().at(0).reason == HoldBackReason::kLeftHolder);
+    CHECK(server.Events<CommitHeldBack>().at(0).reason == HoldBackReason::kRemovedHolder);
     CHECK(server.Events<CommitHeldBack>()[0].holder == S2);
     server.Tick(399);
     CHECK(server.node.commit_index() == 2);
@@ -133,7 +133,7 @@ TEST_CASE("new leader: commits nothing until its predecessor's leases are over")
     CHECK(server.node.commit_index() == 0);
     REQUIRE(server.Events<CommitHeldBack>().size() == 1);
     CHECK(server.Events<CommitHeldBack>()[0].reason == HoldBackReason::kOlderLeases);
-    CHECK(server.Events<CommitHeldBack>()[0].for_another == 400);
+    CHECK(server.Events<CommitHeldBack>()[0].lease_remaining == 400);
     CHECK(server.node.NextTimer()->timer == Timer::kLeases);
 
     server.Tick(400);
@@ -156,7 +156,7 @@ TEST_CASE("new leader: leases of before the option was lowered can still be out"
     struct Row {
         const char* what = "";
         Micros lease = 0;
-        Millionths bound = 1'250'000;
+        PartsPerMillion bound = 1'250'000;
         bool waits = false;
     };
     const std::vector<Row> rows = {

@@ -159,12 +159,12 @@ TEST_CASE("lease: a read is answered at once while it holds") {
 
     REQUIRE(server.reads.size() == 1);
     CHECK(server.reads[0].index == 1);
-    CHECK(ReasonsOf(server) == Reasons{ReadReason::kLeaseHolds});
+    CHECK(ReasonsOf(server) == Reasons{ReadReason::kLeaderLeaseValid});
     CHECK(server.Events<ReadJudged>()[0].left == 800);
     CHECK(server.out.empty());
     // A follower-lease read that meets the leader goes by the leader's.
     server.Read(ReadMode::kFollowerLease, 8);
-    CHECK(ReasonsOf(server) == Reasons{ReadReason::kLeaseHolds});
+    CHECK(ReasonsOf(server) == Reasons{ReadReason::kLeaderLeaseValid});
     server.Read(ReadMode::kReadIndex, 9);
     CHECK(ReasonsOf(server) == Reasons{ReadReason::kRoundBegun});
 }
@@ -189,7 +189,7 @@ TEST_CASE("lease: one that was given up, or that nobody can hold, is not one tha
     AnswerRound(hands_over, {S2, S3});
     hands_over.Transfer(S2);
     hands_over.Read(ReadMode::kLease, 7);
-    CHECK(ReasonsOf(hands_over).at(0) == ReadReason::kLeaseGivenUp);
+    CHECK(ReasonsOf(hands_over).at(0) == ReadReason::kLeaseRevoked);
 
     NodeOptions options = Leasing();
     options.check_quorum = false;

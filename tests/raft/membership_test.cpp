@@ -100,10 +100,10 @@ TEST_CASE("change: one at a time, until the last is committed") {
         Server server = LeaderOf(VotersUpTo(3), membership);
         REQUIRE(server.Change({ChangeKind::kAddNow, S4, {}}) == ChangeVerdict::kAccepted);
 
-        CHECK(server.Change({ChangeKind::kRemove, S2, {}}) == ChangeVerdict::kUnderWay);
+        CHECK(server.Change({ChangeKind::kRemove, S2, {}}) == ChangeVerdict::kInProgress);
         HaveAll(server, {S2, S3});
         if (membership == Membership::kJoint) {
-            CHECK(server.Change({ChangeKind::kRemove, S2, {}}) == ChangeVerdict::kUnderWay);
+            CHECK(server.Change({ChangeKind::kRemove, S2, {}}) == ChangeVerdict::kInProgress);
         }
         HaveAll(server, {S2, S3, S4});
         CHECK(server.Change({ChangeKind::kRemove, S2, {}}) == ChangeVerdict::kAccepted);
@@ -115,10 +115,10 @@ TEST_CASE("change: not while newcomers catch up, nor in a joint configuration of
     server.Change({ChangeKind::kAdd, S4, {}});
     HaveAll(server, {S2, S3});
     REQUIRE(server.node.commit_index() == 2);
-    CHECK(server.Change({ChangeKind::kRemove, S2, {}}) == ChangeVerdict::kUnderWay);
+    CHECK(server.Change({ChangeKind::kRemove, S2, {}}) == ChangeVerdict::kInProgress);
 
     Server joint = LeaderOf(These({S1, S2}, {S1, S2, S3}));
-    CHECK(joint.Change({ChangeKind::kRemove, S2, {}}) == ChangeVerdict::kUnderWay);
+    CHECK(joint.Change({ChangeKind::kRemove, S2, {}}) == ChangeVerdict::kInProgress);
 }
 
 TEST_CASE("change: not before an entry of the leader's own term is committed") {

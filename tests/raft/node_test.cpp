@@ -136,7 +136,7 @@ TEST_CASE("message: one for another server, or from itself, changes nothing") {
 
         CHECK(server.node.current_term() == kTerm);
         CHECK(server.out.empty());
-        CHECK(server.Events<MessageIgnored>().at(0).reason == IgnoreReason::kNotForMe);
+        CHECK(server.Events<MessageIgnored>().at(0).reason == IgnoreReason::kMisaddressed);
     }
 }
 

@@ -129,7 +129,7 @@ TEST_CASE("commit: an answer from outside of the cluster does not count") {
 
     server.Step(Accept({S6, S1, 1}, 1));
 
-    CHECK(ReasonOf(server) == ProgressReason::kStranger);
+    CHECK(ReasonOf(server) == ProgressReason::kUnknownPeer);
     CHECK(server.node.commit_index() == 0);
 }
 
@@ -264,7 +264,7 @@ TEST_CASE("refusal: counts only when it is about the message before nextIndex") 
 
     for (const Index prev : {2U, 3U, 5U}) {
         server.Step(Refuse({S2, S1, 9}, {.prev_index = prev, .conflict_index = 1}));
-        CHECK(ReasonOf(server) == ProgressReason::kRefusalOutOfDate);
+        CHECK(ReasonOf(server) == ProgressReason::kOutdatedRejection);
         CHECK(server.ProgressOf(S2).next == 5);
         CHECK(server.out.empty());
     }
@@ -273,7 +273,7 @@ TEST_CASE("refusal: counts only when it is about the message before nextIndex") 
 
     // The same refusal, delivered twice.
     server.Step(Refuse({S2, S1, 9}, {.prev_index = 4, .conflict_index = 1}));
-    CHECK(ReasonOf(server) == ProgressReason::kRefusalOutOfDate);
+    CHECK(ReasonOf(server) == ProgressReason::kOutdatedRejection);
 }
 
 TEST_CASE("refusal: never takes nextIndex to what the follower has acknowledged") {
@@ -304,7 +304,7 @@ TEST_CASE("refusal: an answer to an earlier leadership of this server moves noth
 
         leader.Step(follower.out[0]);
 
-        CHECK(ReasonOf(leader) == ProgressReason::kTermOver);
+        CHECK(ReasonOf(leader) == ProgressReason::kOldTermRejection);
         CHECK(leader.ProgressOf(S2).next == next);
         CHECK(leader.out.empty());
     }
@@ -318,7 +318,7 @@ TEST_CASE("refusal: while more has been sent since, it is taken up with the next
 
     // The first of the three was lost, the second is refused.
     server.Step(Refuse({S2, S1, 9}, {.prev_index = 5, .conflict_index = 5}));
-    CHECK(ReasonOf(server) == ProgressReason::kDoubted);
+    CHECK(ReasonOf(server) == ProgressReason::kRejectedInFlight);
     CHECK(server.out.empty());
 
     server.Heartbeat();
@@ -328,7 +328,7 @@ TEST_CASE("refusal: while more has been sent since, it is taken up with the next
     CHECK(sent[0].entries.empty());
     CHECK(sent[1].prev == EntryId{4, 4});
     CHECK(sent[1].entries.size() == 3);
-    CHECK(ReasonOf(server) == ProgressReason::kSentAgain);
+    CHECK(ReasonOf(server) == ProgressReason::kResent);
 }
 
 TEST_CASE("refusal: while more has been sent since, an acknowledgement settles it") {

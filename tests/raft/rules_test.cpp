@@ -117,7 +117,7 @@ TEST_CASE("G3: broken, a restart forgets the vote, and nothing else does") {
 
 TEST_CASE("G4: broken, an acknowledgement leaves before its write, a vote does not") {
     for (const bool broken : kBoth) {
-        Server server({.options = With(Rule::kAnswerAfterDisk, broken), .log = {1}, .term = 1});
+        Server server({.options = With(Rule::kReplyAfterPersist, broken), .log = {1}, .term = 1});
         server.saves_at_once = false;
         server.Step(Append({S2, S1, 1}, {.prev = {1, 1}, .entries = {1}}));
         CHECK(BodiesOf<AppendEntriesReply>(server.out).size() == (broken ? 1 : 0));
@@ -226,7 +226,7 @@ TEST_CASE("G12: broken, the membership changes before the leader has committed a
         CHECK(server.Events<ChangeJudged>().at(0).early == broken);
         // Two at a time they are not even so.
         CHECK(server.Change({ChangeKind::kRemove, S3, {}}) ==
-              (broken ? ChangeVerdict::kUnderWay : ChangeVerdict::kNoOwnCommit));
+              (broken ? ChangeVerdict::kInProgress : ChangeVerdict::kNoOwnCommit));
     }
 }
 
@@ -249,7 +249,7 @@ TEST_CASE("G15: broken, a follower commits as far as its own log reaches") {
         server.Step(Append({S2, S1, 2}, {.prev = {1, 1}, .commit = 2}));
         CHECK(server.node.commit_index() == (broken ? 2 : 1));
         CHECK(server.Events<CommitAdvanced>().at(0).reason ==
-              (broken ? CommitReason::kOwnLog : CommitReason::kLeaderSaid));
+              (broken ? CommitReason::kOwnLog : CommitReason::kLeaderCommit));
     }
 }
 
@@ -295,7 +295,7 @@ TEST_CASE("G18: broken, what follows a conflicting entry stays") {
 
 TEST_CASE("G19: broken, answers of an earlier term count: votes and acknowledgements") {
     for (const bool broken : kBoth) {
-        const NodeOptions options = With(Rule::kAnswersOfThisTerm, broken);
+        const NodeOptions options = With(Rule::kIgnoreStaleReplies, broken);
         Server server({.servers = 3, .options = options, .log = {1}, .term = 1});
         server.Campaign();
         server.Campaign();
@@ -335,7 +335,7 @@ TEST_CASE("G20: broken, a leader that is removed goes before that is committed")
 
 TEST_CASE("G21: broken, a second candidate of the same term gets a vote, too") {
     for (const bool broken : kBoth) {
-        Server server({.options = With(Rule::kOneVoteATerm, broken), .term = 2, .vote = S3});
+        Server server({.options = With(Rule::kOneVotePerTerm, broken), .term = 2, .vote = S3});
         server.Step(AskVote({S2, S1, 2}, {}));
         CHECK(BodiesOf<RequestVoteReply>(server.out).at(0).granted == broken);
         CHECK(server.node.voted_for() == (broken ? S2 : S3));
@@ -356,7 +356,7 @@ TEST_CASE("G22: broken, the longer log wins, whatever the last terms") {
 
 TEST_CASE("G23: broken, a refused vote restarts the timer") {
     for (const bool broken : kBoth) {
-        Server server({.options = With(Rule::kRefusalKeepsTimer, broken), .log = {1}, .term = 1});
+        Server server({.options = With(Rule::kRejectionKeepsTimer, broken), .log = {1}, .term = 1});
         server.Tick(10);
         server.Step(AskVote({S2, S1, 2}, {}));
         CHECK_FALSE(BodiesOf<RequestVoteReply>(server.out).at(0).granted);
@@ -366,7 +366,8 @@ TEST_CASE("G23: broken, a refused vote restarts the timer") {
 
 TEST_CASE("G24: broken, entries of an earlier term's leader are taken") {
     for (const bool broken : kBoth) {
-        Server server({.options = With(Rule::kObeyNoOldLeader, broken), .log = {1, 2}, .term = 2});
+        Server server(
+            {.options = With(Rule::kRejectStaleLeader, broken), .log = {1, 2}, .term = 2});
         server.Step(Append({S2, S1, 1}, {.prev = {1, 1}, .entries = {1, 1}}));
         CHECK(TermsOf(server.node.log()) == (broken ? Terms{1, 1, 1} : Terms{1, 2}));
         CHECK(BodiesOf<AppendEntriesReply>(server.out).at(0).success == broken);

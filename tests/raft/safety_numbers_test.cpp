@@ -79,7 +79,7 @@ TEST_CASE("clash: a second leader names the election of the first") {
     servers.Elected(S2, 23);
 
     REQUIRE(servers.violations().size() == 1);
-    CHECK(servers.violations()[0].clash == 17);
+    CHECK(servers.violations()[0].conflicting_event == 17);
 }
 
 TEST_CASE("clash: the same leader shown twice is no violation") {
@@ -100,7 +100,7 @@ TEST_CASE("clash: another committed entry names the commit that it clashes with"
     servers.Commits(S2, 1, 2, 14);
 
     REQUIRE(servers.violations().size() == 1);
-    CHECK(servers.violations()[0].clash == 12);
+    CHECK(servers.violations()[0].conflicting_event == 12);
 }
 
 TEST_CASE("clash: a leader without a committed entry names its commit") {
@@ -112,7 +112,7 @@ TEST_CASE("clash: a leader without a committed entry names its commit") {
 
     REQUIRE(servers.violations().size() == 1);
     CHECK(servers.violations()[0].property == Property::kLeaderCompleteness);
-    CHECK(servers.violations()[0].clash == 12);
+    CHECK(servers.violations()[0].conflicting_event == 12);
 }
 
 TEST_CASE("clash: of a commit long ago the number is not known any more, of a late one it is") {
@@ -123,46 +123,46 @@ TEST_CASE("clash: of a commit long ago the number is not known any more, of a la
 
     servers.Commits(S2, 0, 1, 1);
     REQUIRE(servers.violations().size() == 1);
-    CHECK(servers.violations()[0].clash == 0);
+    CHECK(servers.violations()[0].conflicting_event == 0);
     CHECK(servers.violations()[0].detail.english() ==
           "S2 commits entry 1 (term 2) where S1 committed entry 1 (term 1)");
     servers.Commits(S3, 198, 199, 1);
     REQUIRE(servers.violations().size() == 2);
-    CHECK(servers.violations()[1].clash == 1199);
+    CHECK(servers.violations()[1].conflicting_event == 1199);
 }
 
 TEST_CASE("early: an entry that another server committed otherwise is a violation") {
     Shown servers({{.log = {1, 1}, .term = 1}, {.log = {1, 2}, .term = 2}});
     servers.Commits(S1, 0, 2, 11);
 
-    servers.monitor.CheckEarly(S2, 1, EntryAt({1, 1}), 12);
+    servers.monitor.CheckUncommittedApply(S2, 1, EntryAt({1, 1}), 12);
     CHECK(servers.violations().empty());
-    servers.monitor.CheckEarly(S2, 2, EntryAt({2, 2}), 13);
+    servers.monitor.CheckUncommittedApply(S2, 2, EntryAt({2, 2}), 13);
 
     REQUIRE(servers.violations().size() == 1);
     CHECK(servers.violations()[0].property == Property::kStateMachineSafety);
     CHECK(servers.violations()[0].server == S2);
-    CHECK(servers.violations()[0].clash == 11);
+    CHECK(servers.violations()[0].conflicting_event == 11);
     CHECK(servers.violations()[0].detail.english() ==
           "S2 applies entry 2 (term 2) where S1 committed entry 2 (term 1)");
 }
 
 TEST_CASE("early: a commit of another entry afterwards is one as well, and names the early one") {
     Shown servers({{.log = {1}, .term = 1}});
-    servers.monitor.CheckEarly(S2, 1, EntryAt({2, 1}), 13);
-    servers.monitor.CheckEarly(S3, 2, EntryAt({9, 2}), 14);
+    servers.monitor.CheckUncommittedApply(S2, 1, EntryAt({2, 1}), 13);
+    servers.monitor.CheckUncommittedApply(S3, 2, EntryAt({9, 2}), 14);
 
     servers.Commits(S1, 0, 1, 15);
 
     REQUIRE(servers.violations().size() == 1);
     CHECK(servers.violations()[0].server == S2);
-    CHECK(servers.violations()[0].clash == 13);
+    CHECK(servers.violations()[0].conflicting_event == 13);
 }
 
 TEST_CASE("early: what is committed as it was applied is no violation") {
     Shown servers({{.log = {1}, .term = 1}});
-    servers.monitor.CheckEarly(S2, 1, EntryAt({1, 1}), 13);
-    servers.monitor.CheckEarly(S3, 1, EntryAt({1, 1}), 14);
+    servers.monitor.CheckUncommittedApply(S2, 1, EntryAt({1, 1}), 13);
+    servers.monitor.CheckUncommittedApply(S3, 1, EntryAt({1, 1}), 14);
 
     servers.Commits(S1, 0, 1, 15);
 
@@ -171,15 +171,15 @@ TEST_CASE("early: what is committed as it was applied is no violation") {
 
 TEST_CASE("early: two machines that apply different entries at one index are a violation") {
     Shown servers({Setting{.term = 1}});
-    servers.monitor.CheckEarly(S2, 1, EntryAt({1, 1}), 13);
+    servers.monitor.CheckUncommittedApply(S2, 1, EntryAt({1, 1}), 13);
     // The same machine may take another one later: its own first was never committed.
-    servers.monitor.CheckEarly(S2, 1, EntryAt({2, 1}), 14);
+    servers.monitor.CheckUncommittedApply(S2, 1, EntryAt({2, 1}), 14);
     CHECK(servers.violations().empty());
 
-    servers.monitor.CheckEarly(S3, 1, EntryAt({2, 1}), 15);
+    servers.monitor.CheckUncommittedApply(S3, 1, EntryAt({2, 1}), 15);
 
     REQUIRE(servers.violations().size() == 1);
-    CHECK(servers.violations()[0].clash == 13);
+    CHECK(servers.violations()[0].conflicting_event == 13);
 }
 
 TEST_CASE("snapshot: one that ends in another entry than was committed is a violation") {
@@ -195,7 +195,7 @@ TEST_CASE("snapshot: one that ends in another entry than was committed is a viol
     REQUIRE(servers.violations().size() == 1);
     CHECK(servers.violations()[0].property == Property::kStateMachineSafety);
     CHECK(servers.violations()[0].server == S3);
-    CHECK(servers.violations()[0].clash == 11);
+    CHECK(servers.violations()[0].conflicting_event == 11);
 }
 
 TEST_CASE("snapshot: what was compacted before anybody watched is not asked about") {
@@ -208,7 +208,7 @@ TEST_CASE("snapshot: what was compacted before anybody watched is not asked abou
     // S2 lacks the last of them.
     servers.Elected(S2, 12);
     REQUIRE(servers.violations().size() == 1);
-    CHECK(servers.violations()[0].clash == 11);
+    CHECK(servers.violations()[0].conflicting_event == 11);
 }
 
 TEST_CASE("snapshot: a leader that has compacted what was committed does not lack it") {
@@ -244,19 +244,21 @@ TEST_CASE("snapshot: a gap before what is committed is filled by nobody's guess"
 TEST_CASE("monitor: an answer that no order explains is named with what it clashes with") {
     SafetyMonitor monitor;
 
-    const Phrase clash = Written("C1 read x=1 after x=2", "C1 在 x=2 之后读到 x=1");
-    monitor.ReportNotLinearizable(S2, clash, 9);
-    monitor.ReportNotLinearizable(S2, clash, 10);
+    const LocalizedText conflicting_event =
+        Written("C1 read x=1 after x=2", "C1 在 x=2 之后读到 x=1");
+    monitor.ReportNotLinearizable(S2, conflicting_event, 9);
+    monitor.ReportNotLinearizable(S2, conflicting_event, 10);
 
     REQUIRE(monitor.violations().size() == 1);
-    CHECK(monitor.violations()[0] == Violation{Property::kLinearizability, S2, clash, 9});
+    CHECK(monitor.violations()[0] ==
+          Violation{Property::kLinearizability, S2, conflicting_event, 9});
     CHECK(std::string(NameOf(Property::kLinearizability)) == "Linearizability");
 }
 
 TEST_CASE("monitor: a hundred violations are enough") {
     SafetyMonitor monitor;
     for (int i = 0; i < 300; ++i) {
-        monitor.ReportNotLinearizable(S1, Phrase(std::to_string(i)), 0);
+        monitor.ReportNotLinearizable(S1, LocalizedText(std::to_string(i)), 0);
     }
 
     CHECK(monitor.violations().size() == 100);

@@ -224,12 +224,12 @@ TEST_CASE("violation: shows how two entries with the same index and term differ"
             state.disk.log.Append(id == S1 ? one.first : one.second);
             servers[id].Become(state);
         }
-        servers.monitor.CheckEarly(S3, 1, one.second, 1);
+        servers.monitor.CheckUncommittedApply(S3, 1, one.second, 1);
         servers.ShowAppended(S2, 1, 1);
         servers.ShowCommit(S1, 0, 1);
         servers.ShowCommit(S2, 0, 1);
-        servers.monitor.CheckEarly(S4, 1, one.second, 1);
-        servers.monitor.CheckEarly(S5, 1, one.first, 1);
+        servers.monitor.CheckUncommittedApply(S4, 1, one.second, 1);
+        servers.monitor.CheckUncommittedApply(S5, 1, one.first, 1);
 
         const std::string first = "entry 1 (term 2, " + one.first_text + ")";
         const std::string second = "entry 1 (term 2, " + one.second_text + ")";
@@ -259,12 +259,12 @@ TEST_CASE("monitor: remembers what was committed first, and says a clash once") 
 }
 
 TEST_CASE("monitor: cares about new leaders, logs and commits, and nothing else") {
-    CHECK(SafetyMonitor::Cares(RoleChanged{Role::kCandidate, Role::kLeader, 1}));
-    CHECK(SafetyMonitor::Cares(LogChanged{}));
-    CHECK(SafetyMonitor::Cares(CommitAdvanced{}));
-    CHECK_FALSE(SafetyMonitor::Cares(RoleChanged{Role::kFollower, Role::kCandidate, 1}));
-    CHECK_FALSE(SafetyMonitor::Cares(VoteJudged{}));
-    CHECK_FALSE(SafetyMonitor::Cares(TimerRestarted{}));
+    CHECK(SafetyMonitor::IsRelevantEvent(RoleChanged{Role::kCandidate, Role::kLeader, 1}));
+    CHECK(SafetyMonitor::IsRelevantEvent(LogChanged{}));
+    CHECK(SafetyMonitor::IsRelevantEvent(CommitAdvanced{}));
+    CHECK_FALSE(SafetyMonitor::IsRelevantEvent(RoleChanged{Role::kFollower, Role::kCandidate, 1}));
+    CHECK_FALSE(SafetyMonitor::IsRelevantEvent(VoteJudged{}));
+    CHECK_FALSE(SafetyMonitor::IsRelevantEvent(TimerRestarted{}));
 }
 
 TEST_CASE("property: is called by the paper's name") {

@@ -136,7 +136,7 @@ TEST_CASE("chunks: a round without an answer sends the chunk again, one later") 
     CHECK(heartbeats[0].round == server.node.leading()->round);
 
     server.Heartbeat();
-    CHECK(LastReason(server) == ProgressReason::kChunkSentAgain);
+    CHECK(LastReason(server) == ProgressReason::kChunkResent);
     REQUIRE(ChunksOf(server).size() == 1);
     CHECK(ChunksOf(server)[0].offset == 5);
 }
@@ -196,7 +196,7 @@ TEST_CASE("chunks: an answer means nothing where no snapshot is sent, or to no l
     Message stranger = AnswerChunk({.done = true});
     stranger.from = S6;
     leader.Step(stranger);
-    CHECK(leader.Events<MessageIgnored>().at(0).reason == IgnoreReason::kStranger);
+    CHECK(leader.Events<MessageIgnored>().at(0).reason == IgnoreReason::kUnknownPeer);
 }
 
 TEST_CASE("chunks: a newer snapshot of the leader's does not mix with the one on its way") {

@@ -287,7 +287,7 @@ TEST_CASE("install: what makes no sense is refused whole") {
         Server server = FollowerWith({1, 2}, 2);
         server.Tick(kMillisecond);
         server.Step(Chunk(kFromLeader, parts));
-        CHECK(JudgementOf(server).verdict == SnapshotVerdict::kContradicts);
+        CHECK(JudgementOf(server).verdict == SnapshotVerdict::kInvalidRequest);
         CHECK(server.out.empty());
         CHECK(server.node.log().last_index() == 2);
         CHECK(server.node.election_elapsed() == kMillisecond);
@@ -330,14 +330,14 @@ TEST_CASE("chunks: one that is out of place is answered with what is stored") {
     Server server = FollowerWith({1});
 
     server.Step(Chunk(kFromLeader, kSecondChunk));  // The first was lost.
-    CHECK(JudgementOf(server).verdict == SnapshotVerdict::kOutOfPlace);
+    CHECK(JudgementOf(server).verdict == SnapshotVerdict::kWrongOffset);
     CHECK_FALSE(AnswerOf(server).success);
     CHECK(AnswerOf(server).stored == 0);
     CHECK(AnswerOf(server).snapshot_index == 4);
 
     server.Step(Chunk(kFromLeader, kFirstChunk));
     server.Step(Chunk(kFromLeader, kFirstChunk));  // Delivered twice.
-    CHECK(JudgementOf(server).verdict == SnapshotVerdict::kOutOfPlace);
+    CHECK(JudgementOf(server).verdict == SnapshotVerdict::kWrongOffset);
     CHECK_FALSE(AnswerOf(server).success);
     CHECK(AnswerOf(server).stored == 2);
     CHECK(server.node.stored_chunks() == std::uint64_t{2});
@@ -367,7 +367,7 @@ TEST_CASE("chunks: those of a leader of another term are not continued") {
     server.Step(AskVote({S3, S1, 6}, {}));
     CHECK_FALSE(server.node.stored_chunks().has_value());
     server.Step(Chunk({S2, S1, 6}, kSecondChunk));
-    CHECK(JudgementOf(server).verdict == SnapshotVerdict::kOutOfPlace);
+    CHECK(JudgementOf(server).verdict == SnapshotVerdict::kWrongOffset);
     CHECK(AnswerOf(server).stored == 0);
 }
 
@@ -376,11 +376,11 @@ TEST_CASE("chunks: those of another sender are not mixed, nor of another term of
     server.Step(Chunk(kFromLeader, kFirstChunk));
 
     server.Step(Chunk({S3, S1, 5}, kSecondChunk));
-    CHECK(JudgementOf(server).verdict == SnapshotVerdict::kOutOfPlace);
+    CHECK(JudgementOf(server).verdict == SnapshotVerdict::kWrongOffset);
     ChunkParts other = kSecondChunk;
     other.last.term = 4;
     server.Step(Chunk(kFromLeader, other));
-    CHECK(JudgementOf(server).verdict == SnapshotVerdict::kOutOfPlace);
+    CHECK(JudgementOf(server).verdict == SnapshotVerdict::kWrongOffset);
     CHECK(server.node.stored_chunks() == std::uint64_t{2});
 }
 

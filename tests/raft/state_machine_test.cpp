@@ -299,12 +299,12 @@ TEST_CASE("machine: no text, whatever it holds, stops the program") {
     for (int run = 0; run < 20'000; ++run) {
         std::string text = good;
         for (auto left = NextRandom(random) % 3 + 1; left > 0; --left) {
-            const auto place = NextRandom(random) % text.size();
+            const auto position = NextRandom(random) % text.size();
             const auto letter = static_cast<char>(NextRandom(random) % 128);
             if (NextRandom(random) % 2 == 0) {
-                text[place] = letter;
+                text[position] = letter;
             } else {
-                text.erase(place, 1);
+                text.erase(position, 1);
             }
         }
         const auto machine = StateMachine::Restored(text, 9);

@@ -28,7 +28,7 @@ Server LeaderKnowingS2(const NodeOptions& options = Patient()) {
 
 std::vector<TransferReason> ReasonsOf(const Server& server) {
     std::vector<TransferReason> reasons;
-    for (const auto& note : server.Events<TransferNoted>()) reasons.push_back(note.reason);
+    for (const auto& note : server.Events<TransferEvent>()) reasons.push_back(note.reason);
     return reasons;
 }
 
@@ -48,7 +48,7 @@ TEST_CASE("transfer: a target that has everything is told to stand at once") {
 
     CHECK(server.Transfer(S2) == TransferReason::kStarted);
 
-    CHECK(ReasonsOf(server) == Reasons{TransferReason::kStarted, TransferReason::kToldToGo});
+    CHECK(ReasonsOf(server) == Reasons{TransferReason::kStarted, TransferReason::kTimeoutNowSent});
     REQUIRE(server.out.size() == 1);
     CHECK(server.out[0].to == S2);
     CHECK(std::holds_alternative<TimeoutNow>(server.out[0].body));
@@ -104,13 +104,13 @@ TEST_CASE("transfer: only a leader hands over, to one other voter at a time") {
     Server follower({.log = {1}, .term = 1, .configuration = configuration});
 
     CHECK(follower.Transfer(S2) == TransferReason::kNotLeader);
-    CHECK(leader.Transfer(S1) == TransferReason::kToItself);
+    CHECK(leader.Transfer(S1) == TransferReason::kTargetIsSelf);
     CHECK(leader.Transfer(S4) == TransferReason::kNotAVoter);
     CHECK(leader.Transfer(S5) == TransferReason::kNotAVoter);
     CHECK(ReasonsOf(leader) == Reasons{TransferReason::kNotAVoter});
     CHECK_FALSE(leader.node.leading()->transfer.has_value());
     CHECK(leader.Transfer(S2) == TransferReason::kStarted);
-    CHECK(leader.Transfer(S3) == TransferReason::kUnderWay);
+    CHECK(leader.Transfer(S3) == TransferReason::kInProgress);
     CHECK(leader.node.leading()->transfer->target == S2);
 }
 

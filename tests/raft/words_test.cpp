@@ -19,7 +19,7 @@ namespace {
 // A pattern with the same in each of its gaps.
 std::string Filled(std::string_view pattern, const std::string& what,
                    Language language = kChinese) {
-    return FillPattern(pattern, language, [&](std::string_view /*name*/) { return what; });
+    return FormatPattern(pattern, language, [&](std::string_view /*name*/) { return what; });
 }
 
 }  // namespace
@@ -33,26 +33,26 @@ TEST_CASE("words: languages go by their codes, and English is the first") {
 }
 
 TEST_CASE("words: a text is said in English as it stands, and in Chinese by the file of words") {
-    const Words leads = _("no server leads now");
+    const MsgId leads = _("no server leads now");
     CHECK(std::string(leads.english()) == "no server leads now");
     CHECK(std::string(leads.In(Language::kEnglish)) == "no server leads now");
     CHECK(std::string(leads.In(kChinese)) == "现在没有领导者");
-    CHECK(Phrase(leads).In(kChinese) == "现在没有领导者");
+    CHECK(LocalizedText(leads).In(kChinese) == "现在没有领导者");
 }
 
 TEST_CASE("words: what a language lacks is said in English") {
-    const Words lacking = _("no file of words has {what}");
+    const MsgId lacking = _("no file of words has {what}");
     CHECK(std::string(lacking.In(kChinese)) == lacking.english());
-    CHECK(Fill(lacking, {{"what", "this"}}).In(kChinese) == "no file of words has this");
+    CHECK(FormatText(lacking, {{"what", "this"}}).In(kChinese) == "no file of words has this");
     // Before the first text of a file, and behind its last.
     CHECK(std::string(_("\x01").In(kChinese)) == "\x01");
     CHECK(std::string(_("\x7f").In(kChinese)) == "\x7f");
-    CHECK(std::string(Words().In(kChinese)).empty());
+    CHECK(std::string(MsgId().In(kChinese)).empty());
 }
 
 TEST_CASE("words: a context tells apart what is one text in English") {
-    const Words messages = _("nothing is held");
-    const Words error = _("nothing is held", "an error");
+    const MsgId messages = _("nothing is held");
+    const MsgId error = _("nothing is held", "an error");
     CHECK(std::string(messages.english()) == error.english());
     CHECK(std::string(messages.In(kChinese)) == "没有被扣住的消息");
     CHECK(std::string(error.In(kChinese)) == "没有扣留任何消息");
@@ -61,31 +61,34 @@ TEST_CASE("words: a context tells apart what is one text in English") {
 }
 
 TEST_CASE("words: a gap is filled with what is the same in each language, or differs") {
-    const Phrase same = Fill(_("{server} is in term {term}"), {{"server", "S1"}, {"term", 3}});
+    const LocalizedText same =
+        FormatText(_("{server} is in term {term}"), {{"server", "S1"}, {"term", 3}});
     CHECK(same.english() == "S1 is in term 3");
     CHECK(same.In(kChinese) == "S1 在任期 3");
 
-    const Phrase differs = Fill(_("expected \"{condition}\", but {found}"),
-                                {{"condition", "leader"}, {"found", _("no server leads")}});
+    const LocalizedText differs =
+        FormatText(_("expected \"{condition}\", but {found}"),
+                   {{"condition", "leader"}, {"found", _("no server leads")}});
     CHECK(differs.english() == "expected \"leader\", but no server leads");
     CHECK(differs.In(kChinese) == "应为“leader”，但是没有领导者");
 }
 
 TEST_CASE("words: what is put together fills a gap of its own, and is not filled again") {
-    const Phrase inner = Fill(_("{server} is the leader"), {{"server", "{condition}"}});
-    const Phrase outer = Fill(_("expected \"{condition}\", but {found}"),
-                              {{"found", inner}, {"condition", "S2 leader"}});
+    const LocalizedText inner =
+        FormatText(_("{server} is the leader"), {{"server", "{condition}"}});
+    const LocalizedText outer = FormatText(_("expected \"{condition}\", but {found}"),
+                                           {{"found", inner}, {"condition", "S2 leader"}});
 
     CHECK(outer.english() == "expected \"S2 leader\", but {condition} is the leader");
     CHECK(outer.In(kChinese) == "应为“S2 leader”，但是 {condition} 是领导者");
 }
 
 TEST_CASE("words: braces that are no gap stay, closed or not") {
-    const Phrase filled = Fill(_("{S1 S2} and {x} and {"), {{"x", 1}});
+    const LocalizedText filled = FormatText(_("{S1 S2} and {x} and {"), {{"x", 1}});
     CHECK(filled.english() == "{S1 S2} and 1 and {");
     CHECK(filled.In(kChinese) == "{S1 S2} and 1 and {");
-    CHECK(Fill({}, {}).empty());
-    CHECK(Fill({}, {}).english().empty());
+    CHECK(FormatText({}, {}).empty());
+    CHECK(FormatText({}, {}).english().empty());
 }
 
 TEST_CASE("words: in Chinese a blank parts Chinese and Latin characters at a gap, English stays") {
@@ -112,13 +115,13 @@ TEST_CASE("words: who fills a pattern is told what stands between its gaps") {
         if (name != "x") return std::nullopt;
         return "1";
     };
-    CHECK(FillPattern("a {x} b {y}", Language::kEnglish, filling, between) == "<a >1< b >{y}<>");
+    CHECK(FormatPattern("a {x} b {y}", Language::kEnglish, filling, between) == "<a >1< b >{y}<>");
 }
 
 TEST_CASE(
     "words: of a long name a sentence quotes the beginning and the end, in whole characters") {
     const auto quoted = [](const std::string& name) {
-        return Fill(_("{name}"), {{"name", name}}).english();
+        return FormatText(_("{name}"), {{"name", name}}).english();
     };
     const std::string usual(160, 'a');
     CHECK(quoted(usual) == usual);
@@ -131,39 +134,39 @@ TEST_CASE(
     CHECK(excerpt.size() < 170);
     CHECK(excerpt == "a" + chinese.substr(0, 78) + "…" + chinese.substr(0, 78));
     // What was put together is a sentence, and stays whole.
-    CHECK(Fill(_("{all}"), {{"all", Phrase(chinese)}}).english() == chinese);
+    CHECK(FormatText(_("{all}"), {{"all", LocalizedText(chinese)}}).english() == chinese);
 }
 
 TEST_CASE("words: an author's text is the same in each language, until it is written in one") {
-    Phrase text(std::string("Watch {S1}."));
+    LocalizedText text(std::string("Watch {S1}."));
     CHECK(text.In(kChinese) == "Watch {S1}.");
-    CHECK(text.WrittenIn(kChinese) == nullptr);
-    REQUIRE(text.WrittenIn(Language::kEnglish) != nullptr);
-    CHECK(*text.WrittenIn(Language::kEnglish) == "Watch {S1}.");
+    CHECK(text.LiteralIn(kChinese) == nullptr);
+    REQUIRE(text.LiteralIn(Language::kEnglish) != nullptr);
+    CHECK(*text.LiteralIn(Language::kEnglish) == "Watch {S1}.");
 
-    const Phrase before = text;
+    const LocalizedText before = text;
     text.Write(kChinese, "注意 {S1}。");
     CHECK(text.english() == "Watch {S1}.");
     CHECK(text.In(kChinese) == "注意 {S1}。");
     CHECK_FALSE(text == before);
     CHECK(text == Written("Watch {S1}.", "注意 {S1}。"));
 
-    CHECK(Phrase(_("no server leads now")).WrittenIn(Language::kEnglish) == nullptr);
+    CHECK(LocalizedText(_("no server leads now")).LiteralIn(Language::kEnglish) == nullptr);
 }
 
 TEST_CASE("words: phrases are equal when they say the same of the same") {
     const auto in_term = [](int term) {
-        return Fill(_("{server} is in term {term}"), {{"server", "S1"}, {"term", term}});
+        return FormatText(_("{server} is in term {term}"), {{"server", "S1"}, {"term", term}});
     };
     CHECK(in_term(3) == in_term(3));
     CHECK_FALSE(in_term(3) == in_term(4));
-    CHECK_FALSE(in_term(3) == Phrase(in_term(3).english()));
+    CHECK_FALSE(in_term(3) == LocalizedText(in_term(3).english()));
 }
 
 // Only `_` makes a text of the program, so that every one of them is found for translation.
-static_assert(!std::is_convertible_v<std::string, Phrase>);
-static_assert(!std::is_convertible_v<const char*, Phrase>);
-static_assert(!std::is_constructible_v<Words, const char*>);
-static_assert(std::is_convertible_v<Words, Phrase>);
+static_assert(!std::is_convertible_v<std::string, LocalizedText>);
+static_assert(!std::is_convertible_v<const char*, LocalizedText>);
+static_assert(!std::is_constructible_v<MsgId, const char*>);
+static_assert(std::is_convertible_v<MsgId, LocalizedText>);
 
 }  // namespace raft::words_test

@@ -27,7 +27,7 @@ TEST_CASE("by hand: a crash or a pause in mid-input leaves nothing unfinished") 
             REQUIRE(!cluster.Do(std::get<Command>(*parsed)).has_value());
         }
         CHECK(cluster.now() == 9 * kMillisecond);
-        CHECK(cluster.place().resting);
+        CHECK(cluster.position().quiescent);
         REQUIRE(cluster.NextDue().has_value());
         CHECK(*cluster.NextDue() > cluster.now());
     }

@@ -19,7 +19,7 @@ Cluster After(const std::string& text) {
     std::size_t begin = 0;
     while (begin < text.size()) {
         const std::size_t end = text.find('\n', begin);
-        const Names names{static_cast<std::uint32_t>(cluster.servers().size())};
+        const ParseContext names{static_cast<std::uint32_t>(cluster.servers().size())};
         const auto parsed = ParseLine(text.substr(begin, end - begin), names);
         REQUIRE(parsed.has_value());
         REQUIRE(!cluster.Do(std::get<Command>(*parsed)).has_value());

@@ -59,7 +59,7 @@ TEST_CASE("outage: a server that hears nothing topples leader after leader") {
         Do(cluster, {"timeout S1", "run until leader S1", "cut S1 -> S3", "cut S2 -> S3", "run 10s",
                      "expect violation \"Liveness\""});
         REQUIRE(cluster.stalls().size() == 1);
-        CHECK(cluster.stalls()[0].stall == Stall::kLeadersChange);
+        CHECK(cluster.stalls()[0].stall == Stall::kLeaderChurn);
         CHECK(cluster.stalls()[0].cause == StallCause::kDeposed);
     }
 }

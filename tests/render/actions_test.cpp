@@ -32,12 +32,12 @@ struct Effect {
 
 // S1 leads, S3 or a message is selected, and there is something to mend, to undo and to forget.
 struct Desk : HeadlessScreen {
-    explicit Desk(const ActionRow* action = nullptr, Vec2 size = {1280, 720})
+    explicit Desk(const ActionSpec* action = nullptr, Vec2 size = {1280, 720})
         : HeadlessScreen(size) {
         Play(
             "cluster 5\nset election-timeout 20s..30s\ntimeout S1\nrun until leader S1\n"
             "run 100ms\ncut S2 S5\nput x 1 no-session\nrun 1ms\n");
-        program.undo = program.redo = "cut S2 S5";
+        app_state.undo = app_state.redo = "cut S2 S5";
         ui.places = {{0.5F, 0.5F}};
         ui.hints_seen = {"play"};
         ui.size_factor = 1.25F;
@@ -62,20 +62,20 @@ struct Desk : HeadlessScreen {
                                   static_cast<double>(ui.places.size()),
                                   static_cast<double>(ui.hints_seen.size())};
         for (const bool on :
-             {ui.class_names,         ui.reduced_motion, ui.film,           ui.story_open,
+             {ui.class_names,         ui.reduced_motion, ui.auto_advance,   ui.story_open,
               ui.dock_open,           ui.inspector_open, ui.timeline_open,  ui.legend_open,
               ui.caption_open,        ui.trail_open,     ui.hints_off,      ui.alone,
               ui.fullscreen,          ui.start_open,     ui.palette_open,   ui.settings_open,
               ui.editing.has_value(), ui.help_open,      ui.scenarios_open, ui.branches_open,
               ui.bookmark_open,       ui.save_open,      ui.figure_open,    ui.command_open,
-              !ui.told.empty(),       ui.what_if_open,   ui.search_open,    ui.lost_open,
+              !ui.told.empty(),       ui.what_if_open,   ui.search_open,    ui.risk_open,
               ui.experiment_open}) {
             looks.push_back(on ? 1 : 0);
         }
         return {std::move(intents), std::move(looks)};
     }
 
-    Intents PressChord(const Chord& chord) {
+    Intents PressChord(const KeyChord& chord) {
         if (chord.sign != 0) {
             const char text[] = {chord.sign, '\0'};
             Intents all = Type(text);
@@ -98,31 +98,31 @@ Intents Command(const char* line) {
 }
 
 // The action is one of the first rows that its title finds.
-bool IsFoundByPalette(const ActionRow& row, const Effect& effect) {
-    for (int place = 0; place < 4; ++place) {
+bool IsFoundByPalette(const ActionSpec& row, const Effect& effect) {
+    for (int position = 0; position < 4; ++position) {
         Desk desk(&row);
         desk.Press(ImGuiKey_K, false, true);
         desk.Type(row.title.english());
-        for (int i = 0; i < place; ++i) desk.Press(ImGuiKey_DownArrow);
+        for (int i = 0; i < position; ++i) desk.Press(ImGuiKey_DownArrow);
         if (desk.After(desk.Press(ImGuiKey_Enter)) == effect) return true;
     }
     return false;
 }
 
-Effect ByKey(const ActionRow& row, const Chord& chord) {
+Effect ByKey(const ActionSpec& row, const KeyChord& chord) {
     Desk desk(&row);
     return desk.After(chord.keys == 0 && chord.sign == 0 ? Intents{} : desk.PressChord(chord));
 }
 
-bool IsOnAtFirst(const ActionRow& row) {
+bool IsOnAtFirst(const ActionSpec& row) {
     return IsOn(Desk(&row).ui, row);
 }
 
-Effect ByMenu(const ActionRow& row) {
+Effect ByMenu(const ActionSpec& row) {
     Desk desk(&row);
     desk.Press(ImGuiKey_F10);
     for (int i = 0; i < static_cast<int>(row.chapter); ++i) desk.Press(ImGuiKey_RightArrow);
-    for (const ActionRow* one = &row - 1; one >= Actions().data() && one->chapter == row.chapter;
+    for (const ActionSpec* one = &row - 1; one >= Actions().data() && one->chapter == row.chapter;
          --one) {
         desk.Press(ImGuiKey_DownArrow);
     }
@@ -138,19 +138,19 @@ TEST_CASE("actions: no two share a key or a title") {
     std::set<std::pair<int, char>> chords;
     for (int digit = 1; digit <= 9; ++digit) chords.insert({ImGuiKey_0 + digit, '\0'});
     std::set<std::string> titles;
-    for (const ActionRow& row : Actions()) {
+    for (const ActionSpec& row : Actions()) {
         CAPTURE(std::string(row.title.english()));
-        for (const Chord& chord : row.chords) {
+        for (const KeyChord& chord : row.chords) {
             CHECK(chords.insert({chord.keys, chord.sign}).second);
         }
         CHECK(titles.insert(row.title.english()).second);
         CHECK(titles.insert(row.title.In(kChinese)).second);
-        CHECK_FALSE(KeyOf(row, kChinese).empty());
+        CHECK_FALSE(ShortcutLabel(row, kChinese).empty());
     }
 }
 
 TEST_CASE("actions: key, palette and menu do the same") {
-    for (const ActionRow& row : Actions()) {
+    for (const ActionSpec& row : Actions()) {
         // They are the palette and the menu.
         if (row.name == Action::kPalette || row.name == Action::kMenu) continue;
         CAPTURE(std::string(row.title.english()));
@@ -159,7 +159,7 @@ TEST_CASE("actions: key, palette and menu do the same") {
         CHECK((IsOnAtFirst(row) || effect != ByKey(row, ImGuiKey_None)));
         CHECK(IsFoundByPalette(row, effect));
         CHECK(ByMenu(row) == effect);
-        for (const Chord& chord : row.chords) CHECK(ByKey(row, chord) == effect);
+        for (const KeyChord& chord : row.chords) CHECK(ByKey(row, chord) == effect);
     }
 }
 
@@ -167,12 +167,13 @@ TEST_CASE("actions: a click in the menu does a row, and the menu fits every scre
     for (const Vec2 size : {Vec2{1024, 768}, Vec2{1280, 720}}) {
         Desk desk(nullptr, size);
         desk.Press(ImGuiKey_F10);
-        const Rect sheet = WindowRect("###actions");
-        CHECK(sheet.min.x >= 0);
-        CHECK(sheet.max.x <= size.x);
-        CHECK(sheet.max.y <= size.y);
+        const Rect dialog = WindowRect("###actions");
+        CHECK(dialog.min.x >= 0);
+        CHECK(dialog.max.x <= size.x);
+        CHECK(dialog.max.y <= size.y);
         desk.Press(ImGuiKey_RightArrow);
-        CHECK(ClickItem(desk, sheet, {"Isolate the server", "###action"}) == Command("isolate S3"));
+        CHECK(ClickItem(desk, dialog, {"Isolate the server", "###action"}) ==
+              Command("isolate S3"));
         CHECK_FALSE(desk.ui.actions_open);
     }
 }
@@ -187,7 +188,7 @@ TEST_CASE("actions: what cannot be done says why, until something else is done")
     CHECK(desk.Press(ImGuiKey_T).empty());
     CHECK(desk.Says("It leads already."));
     desk.ui.language = kChinese;
-    desk.program.undo.clear();
+    desk.app_state.undo.clear();
     CHECK(desk.Press(ImGuiKey_Z, false, true).empty());
     CHECK(desk.ui.told == "没有可撤销的操作");
     CHECK(desk.Press(ImGuiKey_Escape).empty());
@@ -216,9 +217,9 @@ TEST_CASE("actions: nothing acts through a sheet but what is for everywhere") {
     bool UiState::*const sheets[] = {&UiState::help_open,    &UiState::settings_open,
                                      &UiState::start_open,   &UiState::scenarios_open,
                                      &UiState::actions_open, &UiState::branches_open};
-    for (bool UiState::*sheet : sheets) {
+    for (bool UiState::*dialog : sheets) {
         Desk desk;
-        desk.ui.*sheet = true;
+        desk.ui.*dialog = true;
         desk.Frame();
         desk.Frame();
         CHECK(desk.Press(ImGuiKey_C).empty());
@@ -227,9 +228,9 @@ TEST_CASE("actions: nothing acts through a sheet but what is for everywhere") {
         CHECK(desk.Press(ImGuiKey_Q, false, true) == Intents{Quit{}});
         desk.Press(ImGuiKey_Equal, false, true);
         CHECK(desk.ui.size_factor > 1.3F);
-        CHECK(desk.ui.*sheet);
+        CHECK(desk.ui.*dialog);
         CHECK(desk.Press(ImGuiKey_Escape).empty());
-        CHECK_FALSE(desk.ui.*sheet);
+        CHECK_FALSE(desk.ui.*dialog);
     }
 }
 
@@ -280,15 +281,15 @@ TEST_CASE("keys: escape closes one thing at a time, from the top, but never the 
 }
 
 TEST_CASE("keys: the sheet of keys fits into the smallest window, and its cross closes it") {
-    Desk desk(nullptr, kSmallestWindow);
+    Desk desk(nullptr, kMinWindowSize);
     desk.Press(ImGuiKey_F1);
-    const Rect sheet = WindowRect("###help-sheet");
-    CHECK(sheet.width() > 400);
-    CHECK(sheet.min.x >= 0);
-    CHECK(sheet.min.y >= 0);
-    CHECK(sheet.max.x <= kSmallestWindow.x);
-    CHECK(sheet.max.y <= kSmallestWindow.y);
-    ClickItem(desk, sheet, {"###sheet-cross"});
+    const Rect dialog = WindowRect("###help-sheet");
+    CHECK(dialog.width() > 400);
+    CHECK(dialog.min.x >= 0);
+    CHECK(dialog.min.y >= 0);
+    CHECK(dialog.max.x <= kMinWindowSize.x);
+    CHECK(dialog.max.y <= kMinWindowSize.y);
+    ClickItem(desk, dialog, {"###sheet-cross"});
     CHECK_FALSE(desk.ui.help_open);
 }
 
@@ -304,9 +305,9 @@ TEST_CASE("settings: they are chosen by arrows and Enter, and by the pointer") {
     desk.Press(ImGuiKey_Enter);
     CHECK(desk.ui.theme == ThemeKind::kDark);
     // The third row's last choice.
-    const Rect sheet = WindowRect("###settings");
-    CHECK(sheet.max.y <= 720);
-    ClickItem(desk, sheet, {"setting 34", "###choice"});
+    const Rect dialog = WindowRect("###settings");
+    CHECK(dialog.max.y <= 720);
+    ClickItem(desk, dialog, {"setting 34", "###choice"});
     CHECK(desk.ui.theme == ThemeKind::kProjector);
 }
 

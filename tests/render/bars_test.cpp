@@ -62,8 +62,9 @@ TEST_CASE("bars: what is broken or not saved is never left out, whatever the wid
             HeadlessScreen screen({width, 768});
             screen.ui.language = language;
             screen.Play("break G1\nbreak G2\n");
-            screen.program.title = raft::Phrase("Why a leader never counts replicas of old terms");
-            screen.program.unsaved = raft::Phrase("cannot write last.raft: No space left");
+            screen.app_state.title =
+                raft::LocalizedText("Why a leader never counts replicas of old terms");
+            screen.app_state.unsaved = raft::LocalizedText("cannot write last.raft: No space left");
             screen.Frame();
             CheckOrder(screen, screen.Layout().top,
                        {{"###scenarios"},
@@ -112,7 +113,7 @@ TEST_CASE("bars: to the beginning, back, on, to the end, and the scenario anew")
     const bool open = screen.ui.timeline_open;
     CHECK(ClickBelow(screen, {"###timeline-open"}).empty());
     CHECK(screen.ui.timeline_open != open);
-    screen.program.playing = true;
+    screen.app_state.playing = true;
     CHECK(ClickBelow(screen, {"###play"}) == Intents{Pause{}});
 }
 

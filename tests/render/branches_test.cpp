@@ -48,7 +48,7 @@ Rect Bar(const HeadlessScreen& screen) {
 double MomentAt(HeadlessScreen& screen, float share) {
     const Rect bar = Bar(screen);
     for (const Intent& intent : screen.Click({60.5F + share * 1206, bar.max.y + 8})) {
-        if (const auto* to = std::get_if<GoToMoment>(&intent)) {
+        if (const auto* to = std::get_if<GoToTime>(&intent)) {
             return static_cast<double>(to->at_us) / 1'000;
         }
     }
@@ -92,7 +92,7 @@ TEST_CASE("branches: the bar warns in the past alone") {
 
 TEST_CASE("branches: what was done is taken back and done again, where there is something") {
     HeadlessScreen screen;
-    screen.program.undo = "crash S3";
+    screen.app_state.undo = "crash S3";
     screen.Frame();
     CHECK(ClickItem(screen, Bar(screen), {"###redo"}).empty());
     CHECK(ClickItem(screen, Bar(screen), {"###undo"}) == Does(raft::sim::Undo{}));
@@ -100,9 +100,9 @@ TEST_CASE("branches: what was done is taken back and done again, where there is 
     screen.MoveTo({pointer.x + 1, pointer.y});
     for (int i = 0; i < 30; ++i) screen.Frame();
     CHECK(screen.Says("take back: crash S3 (ctrl Z)"));
-    screen.program.redo = "crash S3";
+    screen.app_state.redo = "crash S3";
     CHECK(ClickItem(screen, Bar(screen), {"###redo"}) == Does(raft::sim::Redo{}));
-    screen.program.save_as = [](const std::string&) { return std::string("/tmp/a.raft"); };
+    screen.app_state.save_as = [](const std::string&) { return std::string("/tmp/a.raft"); };
     CHECK(ClickItem(screen, Bar(screen), {"###export"}).empty());
     CHECK(screen.ui.save_open);
 }
@@ -270,19 +270,19 @@ TEST_CASE("branches: the menu stays inside the window, with a hundred of them an
 
 TEST_CASE("branches: a damaged file waits for its answer, and nothing else is reached meanwhile") {
     HeadlessScreen screen;
-    const raft::Phrase damage("demo.raft, line 38: no server S9");
-    raft::Phrase good("The 37 lines before it are good.");
-    screen.program.damage = &damage;
-    screen.program.good_part = &good;
+    const raft::LocalizedText damage("demo.raft, line 38: no server S9");
+    raft::LocalizedText good("The 37 lines before it are good.");
+    screen.app_state.damage = &damage;
+    screen.app_state.good_part = &good;
     screen.Frame();
     screen.Frame();
     CHECK(screen.Says("no server S9"));
-    const Rect sheet = WindowRect("###damaged-sheet");
-    CHECK(ClickItem(screen, sheet, {"###open-good"}) == Intents{OpenGoodPart{true}});
-    CHECK(ClickItem(screen, sheet, {"###leave-it"}) == Intents{OpenGoodPart{false}});
+    const Rect dialog = WindowRect("###damaged-sheet");
+    CHECK(ClickItem(screen, dialog, {"###open-good"}) == Intents{ResolveDamagedFile{true}});
+    CHECK(ClickItem(screen, dialog, {"###leave-it"}) == Intents{ResolveDamagedFile{false}});
     CHECK(screen.Click(screen.Layout().transport.center()).empty());
     CHECK(screen.Press(ImGuiKey_Space).empty());
-    CHECK(screen.Press(ImGuiKey_Escape) == Intents{OpenGoodPart{false}});
+    CHECK(screen.Press(ImGuiKey_Escape) == Intents{ResolveDamagedFile{false}});
     good = {};
     screen.Frame();
     CHECK_FALSE(FindItem(screen, WindowRect("###damaged-sheet"), {"###open-good"}));

@@ -129,13 +129,13 @@ TEST_CASE("compare: stays inside the window, with 51 servers too, which scroll")
         for (const std::string servers : {"3", "51"}) {
             HeadlessScreen screen(size);
             Compare(screen, "run 1ms\n", "cluster " + servers + "\n");
-            const Rect sheet = WindowRect("###compare-sheet");
-            CHECK(sheet.width() > 700);
-            CHECK(sheet.min.x >= 0);
-            CHECK(sheet.min.y >= 0);
-            CHECK(sheet.max.x <= size.x);
-            CHECK(sheet.max.y <= size.y);
-            screen.MoveTo(sheet.center());
+            const Rect dialog = WindowRect("###compare-sheet");
+            CHECK(dialog.width() > 700);
+            CHECK(dialog.min.x >= 0);
+            CHECK(dialog.min.y >= 0);
+            CHECK(dialog.max.x <= size.x);
+            CHECK(dialog.max.y <= size.y);
+            screen.MoveTo(dialog.center());
             screen.Frame();
             screen.Frame();
             const std::uint64_t top = screen.PictureHash();

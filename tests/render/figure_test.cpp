@@ -20,7 +20,7 @@ namespace {
 
 using Intents = std::vector<Intent>;
 
-Intents Save(const FigureWish& figure, std::vector<std::string> endings) {
+Intents Save(const FigureRequest& figure, std::vector<std::string> endings) {
     return {SaveFigure{figure, "/tmp/a", std::move(endings)}};
 }
 
@@ -28,30 +28,30 @@ Intents Save(const FigureWish& figure, std::vector<std::string> endings) {
 
 TEST_CASE("figures: what is chosen is shown first, then saved") {
     HeadlessScreen screen;
-    std::vector<FigureWish> shown;
-    screen.program.save_as = [](const std::string& ending) { return "/tmp/a" + ending; };
-    screen.program.figure = [&](const FigureWish& wish) {
+    std::vector<FigureRequest> shown;
+    screen.app_state.save_as = [](const std::string& ending) { return "/tmp/a" + ending; };
+    screen.app_state.figure = [&](const FigureRequest& wish) {
         shown.push_back(wish);
         return FigurePreview();
     };
     screen.Frame();
     screen.Press(ImGuiKey_F9);
-    const FigureWish ring{.view = ViewCalled("ring"), .width = 88.9};
+    const FigureRequest ring{.view = ViewById("ring"), .width = 88.9};
     REQUIRE_FALSE(shown.empty());
     CHECK(shown.back() == ring);
     CHECK(screen.Press(ImGuiKey_Enter) == Save(ring, {".svg", ".pdf", ".png"}));
 
-    const Rect sheet = WindowRect("###figure-sheet");
-    const auto click = [&](const char* id) { return ClickItem(screen, sheet, {id, "###offer"}); };
+    const Rect dialog = WindowRect("###figure-sheet");
+    const auto click = [&](const char* id) { return ClickItem(screen, dialog, {id, "###offer"}); };
     click("logs");
     click("Page");
     click(".png");
-    const FigureWish logs{.view = ViewCalled("logs"), .width = 180};
+    const FigureRequest logs{.view = ViewById("logs"), .width = 180};
     CHECK(shown.back() == logs);
-    CHECK(ClickItem(screen, sheet, {"###save"}) == Save(logs, {".svg", ".pdf"}));
+    CHECK(ClickItem(screen, dialog, {"###save"}) == Save(logs, {".svg", ".pdf"}));
     click(".svg");
     click(".pdf");
-    CHECK(ClickItem(screen, sheet, {"###save"}).empty());
+    CHECK(ClickItem(screen, dialog, {"###save"}).empty());
     CHECK(screen.ui.figure_open);
     screen.Press(ImGuiKey_Escape);
     CHECK_FALSE(screen.ui.figure_open);
@@ -59,7 +59,7 @@ TEST_CASE("figures: what is chosen is shown first, then saved") {
 
 TEST_CASE("figures: time stands while one is made") {
     HeadlessScreen screen;
-    screen.program.playing = true;
+    screen.app_state.playing = true;
     screen.Frame();
     CHECK(screen.Press(ImGuiKey_F9) == Intents{Pause{}});
 }
@@ -76,13 +76,13 @@ TEST_CASE("figures: a drawing that was kept is the same again, and twice as larg
         canvas.Polygon(points, {4, 5, 6});
         canvas.FillRect({Vec2{1, 1} * by, Vec2{8, 9} * by}, 2 * by, {7, 8, 9});
         canvas.StrokeRect({Vec2{1, 1} * by, Vec2{8, 9} * by}, 2 * by, line);
-        canvas.BeginTurn(Vec2{4, 4} * by, 0.1F);
+        canvas.BeginRotation(Vec2{4, 4} * by, 0.1F);
         canvas.Text(Vec2{30, 40} * by, "S1 & S2", {{1, 1, 1}, 14 * by});
-        canvas.EndTurn();
+        canvas.EndRotation();
         canvas.PopClip();
     };
     RecordingCanvas metrics;
-    Sketch sketch(metrics);
+    DisplayList sketch(metrics);
     draw(sketch, 1);
     for (const float by : {1.0F, 2.0F}) {
         SvgCanvas straight(metrics);

@@ -19,9 +19,9 @@ constexpr Rect kScreen{{0, 0}, {1280, 720}};
 
 struct GameScreen : HeadlessScreen {
     explicit GameScreen(Game::Kind kind) {
-        program.game.kind = kind;
-        program.game.rules = 12;
-        program.game.name = "7";
+        app_state.game.kind = kind;
+        app_state.game.rules = 12;
+        app_state.game.name = "7";
         Frame();
         Frame();
     }
@@ -31,16 +31,16 @@ struct GameScreen : HeadlessScreen {
 }  // namespace
 
 TEST_CASE("dare: the strip counts what stopped the player, and the sheet leads to each scene") {
-    GameScreen screen(Game::Kind::kDare);
+    GameScreen screen(Game::Kind::kChallenge);
     CHECK(screen.Says("a lie."));  // ImGui's own font has no such quotes.
     CHECK(screen.Says("What stopped you: 0 of 12"));
 
-    screen.program.game.stopped = {{Rule::kVoteOnDisk, raft::Phrase("S1 and S2 lead")}};
+    screen.app_state.game.stopped = {{Rule::kVoteOnDisk, raft::LocalizedText("S1 and S2 lead")}};
     screen.Frame();
     CHECK(screen.Says("Stopped by a rule: A vote is on disk before it is given."));
     CHECK(screen.Click({"###open-game"}).empty());
     CHECK(screen.Says("Without it: S1 and S2 lead."));
-    CHECK(screen.Click({"###see-0"}) == Intents{SeeWithout{0}});
+    CHECK(screen.Click({"###see-0"}) == Intents{ReplayWithoutRule{0}});
     CHECK_FALSE(screen.ui.game_open);
 }
 
@@ -48,14 +48,14 @@ TEST_CASE("missing rule: a click names one, and those that are kept cannot be na
     GameScreen screen(Game::Kind::kMissing);
     CHECK(screen.Says("One rule is missing. Which one?"));
     screen.Click({"###open-game"});
-    CHECK(screen.Click({"###name-forget-vote"}) == Intents{NameRule{Rule::kVoteOnDisk}});
-    screen.program.game.kept = {Rule::kVoteOnDisk};
-    screen.program.game.faults = 1;
+    CHECK(screen.Click({"###name-forget-vote"}) == Intents{GuessMissingRule{Rule::kVoteOnDisk}});
+    screen.app_state.game.kept = {Rule::kVoteOnDisk};
+    screen.app_state.game.faults = 1;
     screen.Frame();
     CHECK(screen.Says("They keep this one: A vote is on disk before it is given."));
     CHECK(screen.Click({"###name-forget-vote"}).empty());
 
-    screen.program.game.found = Rule::kRetryInSession;
+    screen.app_state.game.found = Rule::kRetryInSession;
     screen.Frame();
     screen.Frame();
     CHECK(screen.Says("Raftarium 7: found with 1 fault."));

@@ -65,10 +65,10 @@ std::vector<Intent> HeadlessScreen::Frame() {
     ImGui::NewFrame();
     const Theme theme = MakeTheme(ui.theme, ui.scale);
     ApplyStyle(theme);
-    std::vector<Intent> intents = DrawScreen({theme, {}}, program, ui);
+    std::vector<Intent> intents = DrawScreen({theme, {}}, app_state, ui);
     ImGui::Render();
     AcceptTextures();
-    for (const Intent& intent : intents) ApplyToLooks(ui, intent);
+    for (const Intent& intent : intents) ApplyToUiState(ui, intent);
     return intents;
 }
 
@@ -76,7 +76,7 @@ void HeadlessScreen::Draw(const std::function<void(const View&)>& draw) {
     std::vector<Intent> intents;
     draw({{MakeTheme(ui.theme, ui.scale), {}},
           history.cluster(),
-          program,
+          app_state,
           Translator(ui),
           ui,
           intents});
@@ -125,7 +125,7 @@ std::vector<Intent> HeadlessScreen::Drag(Vec2 from, Vec2 to) {
     ImGui::GetIO().AddMouseButtonEvent(0, true);
     Append(all, 1);
     for (const float share : {0.3F, 0.6F, 1.0F}) {
-        MoveTo(Mix(from, to, share));
+        MoveTo(Lerp(from, to, share));
         Append(all, 1);
     }
     ImGui::GetIO().AddMouseButtonEvent(0, false);
@@ -154,19 +154,19 @@ std::vector<Intent> HeadlessScreen::Type(const char* text) {
 }
 
 ScreenLayout HeadlessScreen::Layout() const {
-    const LayoutWishes wishes{.scale = ui.scale,
-                              .left_width = ui.left_width,
-                              .right_width = ui.right_width,
-                              .logs_height = ui.logs_height,
-                              .timeline_height = ui.timeline_height,
-                              .servers = history.cluster().servers().size(),
-                              .legend = ui.legend_open,
-                              .timeline = ui.timeline_open,
-                              .story = ui.story_open,
-                              .dock = ui.dock_open,
-                              .inspector = ui.inspector_open,
-                              .alone = ui.alone,
-                              .caption = ui.caption_open};
+    const LayoutOptions wishes{.scale = ui.scale,
+                               .left_width = ui.left_width,
+                               .right_width = ui.right_width,
+                               .logs_height = ui.logs_height,
+                               .timeline_height = ui.timeline_height,
+                               .servers = history.cluster().servers().size(),
+                               .legend = ui.legend_open,
+                               .timeline = ui.timeline_open,
+                               .story = ui.story_open,
+                               .dock = ui.dock_open,
+                               .inspector = ui.inspector_open,
+                               .alone = ui.alone,
+                               .caption = ui.caption_open};
     return LayOutScreen(size_, wishes);
 }
 

@@ -26,7 +26,7 @@ class HeadlessScreen {
 
     raft::sim::History history{};
     Story story{};
-    Program program{
+    AppState app_state{
         .history = history, .story = story, .find = [this](auto id) { return story.Find(id); }};
     UiState ui{};
 

@@ -33,10 +33,10 @@ TEST_CASE("hints: the first is about the clock that stands, and goes for good wh
     const Rect bubble = WindowRect("###hint-once");
     CHECK_FALSE(bubble.Overlaps(screen.Layout().transport));
     CHECK(bubble.max.x <= 1280);
-    screen.program.playing = true;
+    screen.app_state.playing = true;
     screen.Frame();
     CHECK(screen.ui.hints_seen == std::vector<std::string>{"play"});
-    screen.program.playing = false;
+    screen.app_state.playing = false;
     screen.Frame();
     screen.Frame();
     CHECK_FALSE(screen.Says(kClock));

@@ -25,14 +25,14 @@ constexpr const char* kAsked =
     "cluster 3\nseed 21\nset election-timeout 20s..30s\nset heartbeat 400ms\n"
     "timeout S1\nrun until leader S1\nrun until commit 1\nrun 100ms\n"
     "put x 1 to S1 no-session\n";
-constexpr const char* kByHand =
+constexpr const char* kCustom =
     "cluster 3\nset clock manual\nset delivery manual\nset persist manual\n";
 
 // Large enough for the drawing and every word in it.
 struct Screen : HeadlessScreen {
     explicit Screen(const std::string& script = "", std::optional<Slot> selected = {})
         : HeadlessScreen({1920, 1080}) {
-        ui.stage_view = ViewCalled("inside");
+        ui.stage_view = ViewById("inside");
         ui.story_open = ui.dock_open = ui.inspector_open = false;
         if (selected) ui.selected = {TargetKind::kServer, *selected, 0};
         Show(script);
@@ -78,7 +78,7 @@ TEST_CASE("inside: what is committed is applied at its stage, and the client is 
 }
 
 TEST_CASE("inside: a promise is held until the write is done") {
-    Screen screen(std::string(kByHand) + "timeout S2\npersist S2\ndeliver RequestVote S2 -> S1\n",
+    Screen screen(std::string(kCustom) + "timeout S2\npersist S2\ndeliver RequestVote S2 -> S1\n",
                   0);
     for (const char* text : {"held until the disk is done", "RequestVoteReply",
                              "1 wait for persist", "term 0", "term 1 · votedFor S2"}) {
@@ -106,7 +106,7 @@ TEST_CASE("inside: crashed, paused, idle, and a learner") {
         CHECK(screen.ClickButton("###inside-action-1") == Intents{sim::Command{sim::StepOnce{}}});
         CHECK(screen.ClickButton("###inside-action-2") == Intents{row.third_button});
         CHECK(screen.ClickButton("###inside-action-3") ==
-              Intents{sim::Command{sim::BreakRule{raft::Rule::kAnswerAfterDisk}}});
+              Intents{sim::Command{sim::BreakRule{raft::Rule::kReplyAfterPersist}}});
     }
     CHECK(Screen("cluster 2 learners 1\n", 2).SaysOnStage("Learner, knows no leader"));
 }
@@ -126,18 +126,18 @@ TEST_CASE("inside: every button's command is done by the cluster") {
 }
 
 TEST_CASE("inside: nothing is due where all is by hand") {
-    Screen screen(kByHand);
+    Screen screen(kCustom);
     CHECK(screen.ClickButton("###inside-action-0").empty());
     CHECK(screen.SaysOnStage("Nothing is due"));
 }
 
 TEST_CASE("inside: no words lie on others, and the buttons are there, whatever its size") {
     for (const Vec2 size : {Vec2{800, 600}, Vec2{1280, 720}, Vec2{1600, 900}, Vec2{1920, 1080}}) {
-        for (const ViewKind on_stage : {ViewCalled("inside"), ViewCalled("ring")}) {
+        for (const ViewKind on_stage : {ViewById("inside"), ViewById("ring")}) {
             HeadlessScreen screen(size);
             screen.Play(std::string(kAsked) + "step stage 3\n");
             screen.ui.stage_view = on_stage;
-            screen.ui.dock_view = ViewCalled("inside");
+            screen.ui.dock_view = ViewById("inside");
             screen.Frame();
             screen.Frame();
             for (const std::string& pair : app::Overlapping(app::ReadPicture())) {

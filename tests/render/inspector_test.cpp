@@ -9,14 +9,14 @@ namespace render::inspector_test {
 namespace {
 
 // S1 leads three servers that are ticked by hand and whose messages wait.
-constexpr const char* kByHand =
+constexpr const char* kCustom =
     "cluster 3\nset clock manual\nset delivery manual\n"
     "given S1 term 4 vote S1 log [1:x=1 1:y=2 4:z=3] commit 3 snapshot 2 role leader\n"
     "given S2 term 4 vote S1 log [1:x=1] commit 1\ngiven S3 term 4 log []\n";
 
 void Look(HeadlessScreen& screen, const char* script, const Target& target) {
     screen.Play(script);
-    screen.ui.stage_view = ViewCalled("inspector");
+    screen.ui.stage_view = ViewById("inspector");
     screen.ui.selected = target;
     screen.Frame();
     screen.Frame();
@@ -26,7 +26,7 @@ void Look(HeadlessScreen& screen, const char* script, const Target& target) {
 
 TEST_CASE("inspector: a server shows its fields, its log and what its disk holds") {
     HeadlessScreen screen;
-    Look(screen, kByHand, {TargetKind::kServer, 0, 0});
+    Look(screen, kCustom, {TargetKind::kServer, 0, 0});
     for (const char* said :
          {"S1 · leader", "currentTerm", "1 entry behind index 2, last (3, t4)", "up to (2, t1), ",
           "next / match", "z = 3", "term 4, vote S1, log to 3"}) {
@@ -45,7 +45,7 @@ TEST_CASE("inspector: a pre-candidate shows who would vote for it") {
 
 TEST_CASE("inspector: links, entries, events and messages have their titles") {
     HeadlessScreen screen;
-    Look(screen, kByHand, {TargetKind::kLink, 0, 1});
+    Look(screen, kCustom, {TargetKind::kLink, 0, 1});
     CHECK(screen.Says("link S1"));
     CHECK(screen.Says("whole, 0 messages"));
     screen.ui.selected = {TargetKind::kEntry, 0, 3};

@@ -15,7 +15,7 @@ namespace render::layout_test {
 
 namespace {
 
-constexpr std::array<Vec2, 4> kWindows{kSmallestWindow, Vec2{1280, 720}, Vec2{1920, 1080},
+constexpr std::array<Vec2, 4> kWindows{kMinWindowSize, Vec2{1280, 720}, Vec2{1920, 1080},
                                        Vec2{2560, 1440}};
 
 std::vector<Rect> PanelsOf(const ScreenLayout& layout) {
@@ -34,7 +34,7 @@ TEST_CASE("layout: panels tile the window without overlap") {
         for (const std::size_t servers : {1U, 1U, 5U, 5U, 9U, 9U, 51U, 51U}) {
             CAPTURE(window.x);
             CAPTURE(servers);
-            LayoutWishes wishes;
+            LayoutOptions wishes;
             wishes.servers = servers;
             wishes.timeline = std::exchange(with_timeline, !with_timeline);
             const ScreenLayout layout = LayOutScreen(window, wishes);
@@ -65,7 +65,7 @@ TEST_CASE("layout: the ring keeps a third of the height, and its letters their s
             for (const ThemeKind kind : {ThemeKind::kLight, ThemeKind::kProjector}) {
                 for (unsigned panels = 0; panels < 64; ++panels) {
                     const Theme theme = ThemeWithin(window, kind, SuggestedScale(window) * factor);
-                    LayoutWishes wishes{.scale = theme.scale};
+                    LayoutOptions wishes{.scale = theme.scale};
                     const auto on = [&](unsigned bit) { return (panels >> bit & 1U) != 0; };
                     wishes.far = kind == ThemeKind::kProjector;
                     wishes.legend = on(0);
@@ -80,7 +80,7 @@ TEST_CASE("layout: the ring keeps a third of the height, and its letters their s
                     if (kind != ThemeKind::kProjector || factor != 1) continue;
                     const RingLayout ring =
                         LayOutRing(layout.ring, 5, theme.scale, {.large = true});
-                    CHECK(ring.node_radius * kTermLetters >= window.y / 40);
+                    CHECK(ring.node_radius * kTermFontRatio >= window.y / 40);
                 }
             }
         }
@@ -88,26 +88,26 @@ TEST_CASE("layout: the ring keeps a third of the height, and its letters their s
 }
 
 TEST_CASE("layout: everything grows with the scale, and widths dragged too far are held back") {
-    LayoutWishes twice;
+    LayoutOptions twice;
     twice.scale = 2;
     const ScreenLayout large = LayOutScreen({2560, 1440}, twice);
     const ScreenLayout usual = LayOutScreen({1280, 720}, {});
     CHECK(large.top.height() == doctest::Approx(2 * usual.top.height()));
     CHECK(large.stage.width() == doctest::Approx(2 * usual.stage.width()).epsilon(0.01));
 
-    LayoutWishes greedy;
+    LayoutOptions greedy;
     greedy.left_width = 2000;
     greedy.right_width = 2000;
     CHECK(LayOutScreen({1280, 720}, greedy).stage.width() > 250);
     CHECK(LayOutScreen({1280, 720}, {}).legend.height() > 0);
-    LayoutWishes bare;
+    LayoutOptions bare;
     bare.legend = false;
     CHECK(LayOutScreen({1280, 720}, bare).ring.height() > usual.ring.height());
 }
 
 TEST_CASE("layout: the timeline grows with the window, and its edge is held back") {
     const auto height = [](Vec2 window, float wish) {
-        LayoutWishes wishes;
+        LayoutOptions wishes;
         wishes.scale = SuggestedScale(window);
         wishes.timeline_height = wish;
         return LayOutScreen(window, wishes).timeline.height();

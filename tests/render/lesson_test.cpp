@@ -24,7 +24,7 @@ namespace {
 using Intents = std::vector<Intent>;
 using Part = raft::sim::ScreenPart;
 using State = Narration::State;
-using Wish = AskNarrator::Wish;
+using Wish = NarratorRequest::Wish;
 
 constexpr Rect kScreen{{0, 0}, {1280, 720}};
 
@@ -33,11 +33,11 @@ struct Lesson : HeadlessScreen {
         Play(
             "cluster 5\nset election-timeout 20s..30s\ntimeout S1\nrun until leader S1\nrun "
             "50ms\n");
-        program.narration = {.state = state,
-                             .text = raft::Phrase("S1 is the leader."),
-                             .parts = std::vector{Part::kRing, Part::kLinks},
-                             .pages = 5,
-                             .lesson = "1"};
+        app_state.narration = {.state = state,
+                               .text = raft::LocalizedText("S1 is the leader."),
+                               .parts = std::vector{Part::kRing, Part::kLinks},
+                               .pages = 5,
+                               .lesson = "1"};
         Show();
     }
     void Show() {
@@ -46,8 +46,8 @@ struct Lesson : HeadlessScreen {
     }
 };
 
-const Intents kOn{AskNarrator{Wish::kOn}};
-const Intents kBack{AskNarrator{Wish::kBack}};
+const Intents kOn{NarratorRequest{Wish::kOn}};
+const Intents kBack{NarratorRequest{Wish::kBack}};
 
 }  // namespace
 
@@ -62,18 +62,18 @@ TEST_CASE("lesson: every key of a reader or a remote goes on, or back") {
     }
     CHECK(ClickItem(lesson, kScreen, {"###tell-on"}) == kOn);
     // Where nothing is told, they are the clock's again.
-    lesson.program.narration = {};
+    lesson.app_state.narration = {};
     CHECK(lesson.Press(ImGuiKey_Space) == Intents{Play{}});
 }
 
 TEST_CASE("lesson: an answer is a digit, a click on it, or a click on a server") {
     Lesson lesson(State::kAsks);
-    lesson.program.narration.choices = {{.text = raft::Phrase("Yes")},
-                                        {.text = raft::Phrase("No")}};
+    lesson.app_state.narration.choices = {{.text = raft::LocalizedText("Yes")},
+                                          {.text = raft::LocalizedText("No")}};
     lesson.Show();
     CHECK(lesson.Press(ImGuiKey_2) == Intents{GiveAnswer{1}});
     CHECK(ClickItem(lesson, kScreen, {"###choice-1"}) == Intents{GiveAnswer{0}});
-    lesson.program.narration.choices.clear();
+    lesson.app_state.narration.choices.clear();
     lesson.Show();
     const Rect stage{{0, 48}, {1280, 504}};
     Intents clicked;
@@ -87,11 +87,11 @@ TEST_CASE("lesson: an answer is a digit, a click on it, or a click on a server")
 TEST_CASE("lesson: a digit chooses the answer that says it") {
     Lesson lesson(State::kAsks);
     const auto answers = [&](const std::vector<const char*>& texts) {
-        lesson.program.narration.choices.clear();
+        lesson.app_state.narration.choices.clear();
         for (const char* const text : texts) {
-            lesson.program.narration.choices.push_back({.text = raft::Phrase(text)});
+            lesson.app_state.narration.choices.push_back({.text = raft::LocalizedText(text)});
         }
-        return DigitsFor(lesson.program.narration.choices);
+        return DigitsFor(lesson.app_state.narration.choices);
     };
     using Digits = std::vector<int>;
     CHECK(answers({"Yes", "No", "C1 cannot know"}) == Digits{1, 2, 3});
@@ -107,11 +107,12 @@ TEST_CASE("lesson: a digit chooses the answer that says it") {
 
 TEST_CASE("lesson: on a telephone the answers leave the button below them free") {
     Lesson phone(State::kAsks, {390, 844});
-    Narration& narration = phone.program.narration;
-    narration.text = raft::Phrase("Each has one vote. S3 has its own, and S2's.");
-    narration.wants = raft::Phrase("How many of the five votes make a leader?");
-    narration.choices = {
-        {.text = raft::Phrase("2")}, {.text = raft::Phrase("3")}, {.text = raft::Phrase("5")}};
+    Narration& narration = phone.app_state.narration;
+    narration.text = raft::LocalizedText("Each has one vote. S3 has its own, and S2's.");
+    narration.prompt = raft::LocalizedText("How many of the five votes make a leader?");
+    narration.choices = {{.text = raft::LocalizedText("2")},
+                         {.text = raft::LocalizedText("3")},
+                         {.text = raft::LocalizedText("5")}};
     narration.closed = true;
     phone.Show();
     const Rect upper_edge{{150, 798}, {240, 810}};
@@ -121,16 +122,18 @@ TEST_CASE("lesson: on a telephone the answers leave the button below them free")
 TEST_CASE("lesson: a setting that a task offers is tried alone") {
     Lesson lesson(State::kTask);
     const raft::sim::SetOption noop{.name = raft::sim::OptionName::kNoop, .on = true};
-    lesson.program.narration.choices = {{.text = raft::Phrase("Empty entries"), .sets = noop}};
+    lesson.app_state.narration.choices = {
+        {.text = raft::LocalizedText("Empty entries"), .sets = noop}};
     lesson.Show();
-    CHECK(lesson.Press(ImGuiKey_1) == Intents{AskNarrator{Wish::kAgain}, raft::sim::Command(noop)});
+    CHECK(lesson.Press(ImGuiKey_1) ==
+          Intents{NarratorRequest{Wish::kAgain}, raft::sim::Command(noop)});
 }
 
 TEST_CASE("lesson: a closed vote can still be answered") {
     Lesson lesson(State::kAsks);
-    lesson.program.narration.choices = {{.text = raft::Phrase("Yes")},
-                                        {.text = raft::Phrase("No")}};
-    lesson.program.narration.closed = true;
+    lesson.app_state.narration.choices = {{.text = raft::LocalizedText("Yes")},
+                                          {.text = raft::LocalizedText("No")}};
+    lesson.app_state.narration.closed = true;
     lesson.Show();
     CHECK(ClickItem(lesson, kScreen, {"###choice-2"}) == Intents{GiveAnswer{1}});
 }
@@ -138,7 +141,7 @@ TEST_CASE("lesson: a closed vote can still be answered") {
 TEST_CASE("lesson: in a task one sees whether time stands, and lets it run") {
     Lesson lesson(State::kTask);
     CHECK(ClickItem(lesson, kScreen, {"###tell-clock"}) == Intents{Play{}});
-    lesson.program.playing = true;
+    lesson.app_state.playing = true;
     lesson.Show();
     CHECK(lesson.Says("Hold the clock"));
 }
@@ -148,14 +151,14 @@ TEST_CASE("lesson: only what has been spoken of is there") {
     CHECK(lesson.Says("S1 is the leader."));
     CHECK_FALSE(lesson.Says("term 1"));
     CHECK_FALSE(lesson.Says("type a command"));
-    lesson.program.narration.parts->push_back(Part::kTerms);
+    lesson.app_state.narration.parts->push_back(Part::kTerms);
     lesson.Show();
     CHECK(lesson.Says("term 1"));
 }
 
 TEST_CASE("lesson: a client that read what nobody wrote was told: none") {
     Lesson lesson(State::kWaits);
-    lesson.program.narration.parts->push_back(Part::kClients);
+    lesson.app_state.narration.parts->push_back(Part::kClients);
     lesson.Play("get x from S1 as C1\nrun 100ms\n");
     lesson.Show();
     CHECK(lesson.Says("none"));
@@ -171,15 +174,16 @@ TEST_CASE("lesson: in a task a click on a server offers the few things that a le
     CHECK_FALSE(lesson.Says("learner"));
     CHECK_FALSE(lesson.Says("Slow disk"));
     // But what the author's way does is there.
-    lesson.program.narration.way = {raft::sim::SetServerFsync{}};
+    lesson.app_state.narration.way = {raft::sim::SetServerFsync{}};
     lesson.Show();
     CHECK(lesson.Says("Slow disk"));
 }
 
 TEST_CASE("lesson: however many texts there are, they end above the button") {
     Lesson lesson(State::kDone);
-    lesson.program.narration.wants = raft::Phrase("Make S5 the leader.");
-    lesson.program.narration.hints = {raft::Phrase("Who asks first?"), raft::Phrase("Z")};
+    lesson.app_state.narration.prompt = raft::LocalizedText("Make S5 the leader.");
+    lesson.app_state.narration.hints = {raft::LocalizedText("Who asks first?"),
+                                        raft::LocalizedText("Z")};
     lesson.Show();
     const auto words = app::ReadPicture().words;
     const auto find = [&](char letter) {
@@ -196,8 +200,8 @@ TEST_CASE("lesson: however many texts there are, they end above the button") {
 TEST_CASE("lesson: words of Raft are found in its sentences, in either language") {
     const auto words = [](std::string_view text) {
         std::vector<std::string> found;
-        for (const WordPlace& place : GlossaryWordsIn(text)) {
-            found.emplace_back(text.substr(place.begin, place.length));
+        for (const WordSpan& position : GlossaryWordsIn(text)) {
+            found.emplace_back(text.substr(position.begin, position.length));
         }
         return found;
     };

@@ -11,8 +11,8 @@ namespace {
 
 void Show(HeadlessScreen& screen, const char* script) {
     screen.Play(script);
-    screen.ui.stage_view = ViewCalled("logs");
-    screen.ui.dock_view = ViewCalled("ring");
+    screen.ui.stage_view = ViewById("logs");
+    screen.ui.dock_view = ViewById("ring");
     screen.Frame();
     screen.Frame();
 }

@@ -21,8 +21,8 @@ constexpr const char* kLed =
 
 void Show(HeadlessScreen& screen, const char* script) {
     screen.Play(script);
-    screen.ui.stage_view = ViewCalled("members");
-    screen.ui.dock_view = ViewCalled("logs");
+    screen.ui.stage_view = ViewById("members");
+    screen.ui.dock_view = ViewById("logs");
     screen.Frame();
     screen.Frame();
 }

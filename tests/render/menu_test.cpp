@@ -109,12 +109,12 @@ TEST_CASE("menu: who does not run is not asked to do anything") {
         "cluster 3 learners 1\ntimeout S1\nrun until leader S1\nrun 100ms\ncrash S2\n"
         "pause S3\ncrash S4\n");
     const auto promote = raft::sim::ChangeMembers{{raft::ChangeKind::kPromote, NodeAt(3), {}}};
-    CHECK_FALSE(Offers(AllOf(screen, Server(1)), raft::sim::HandOver{NodeAt(1)}));
+    CHECK_FALSE(Offers(AllOf(screen, Server(1)), raft::sim::TransferLeadershipCommand{NodeAt(1)}));
     Open(screen, Server(1));
     CHECK(screen.Says("Hand leadership over to it"));
     CHECK(screen.Says("it is down"));
     const auto paused = AllOf(screen, Server(2));
-    CHECK_FALSE(Offers(paused, raft::sim::HandOver{NodeAt(2)}));
+    CHECK_FALSE(Offers(paused, raft::sim::TransferLeadershipCommand{NodeAt(2)}));
     CHECK_FALSE(Offers(paused, raft::sim::FireTimeout{NodeAt(2)}));
     CHECK(Offers(paused, raft::sim::Resume{NodeAt(2)}));
     CHECK_FALSE(Offers(AllOf(screen, Server(3)), promote));
@@ -128,15 +128,15 @@ TEST_CASE("menu: it offers to change the members and to hand over, if a leader c
         return raft::sim::ChangeMembers{{kind, NodeAt(slot), {}}};
     };
     CHECK(Offers(AllOf(screen, Server(0)), raft::sim::TakeSnapshot{NodeAt(0)}));
-    CHECK_FALSE(Offers(AllOf(screen, Server(0)), raft::sim::HandOver{NodeAt(0)}));
+    CHECK_FALSE(Offers(AllOf(screen, Server(0)), raft::sim::TransferLeadershipCommand{NodeAt(0)}));
     const auto follower = AllOf(screen, Server(1));
-    CHECK(Offers(follower, raft::sim::HandOver{NodeAt(1)}));
+    CHECK(Offers(follower, raft::sim::TransferLeadershipCommand{NodeAt(1)}));
     CHECK(Offers(follower, change(Kind::kDemote, 1)));
     CHECK(Offers(follower, change(Kind::kRemove, 1)));
     CHECK_FALSE(Offers(follower, change(Kind::kAdd, 1)));
     const auto outside = AllOf(screen, Server(3));
     CHECK(Offers(outside, change(Kind::kAdd, 3)));
-    CHECK_FALSE(Offers(outside, raft::sim::HandOver{NodeAt(3)}));
+    CHECK_FALSE(Offers(outside, raft::sim::TransferLeadershipCommand{NodeAt(3)}));
 }
 
 TEST_CASE("menu: a row says why it cannot be chosen now, and a click on it does nothing") {
@@ -171,7 +171,7 @@ TEST_CASE("menu: the cluster's takes in a new server, and sets the whole network
     const auto* set = command->As<raft::sim::SetOption>();
     REQUIRE(set != nullptr);
     CHECK(set->name == raft::sim::OptionName::kLoss);
-    CHECK(set->share == raft::sim::kWhole * 3 / 4);
+    CHECK(set->share == raft::sim::kRatioOne * 3 / 4);
 }
 
 TEST_CASE("menu: an event can be asked about and gone to") {

@@ -16,13 +16,13 @@ namespace {
 
 using Intents = std::vector<Intent>;
 
-const std::vector<Scenario> kScenarios{
-    {"figure-8", raft::Phrase("Figure 8"), raft::Phrase("Old entries are not counted.")}};
+const std::vector<Scenario> kScenarios{{"figure-8", raft::LocalizedText("Figure 8"),
+                                        raft::LocalizedText("Old entries are not counted.")}};
 
 struct OpenPalette : HeadlessScreen {
     explicit OpenPalette(const char* text, Vec2 size = {1280, 720}) : HeadlessScreen(size) {
         Play("cluster 5\nrun 300ms\nbookmark \"the split vote\"\n");
-        program.scenarios = kScenarios;
+        app_state.scenarios = kScenarios;
         Frame();
         Frame();
         Press(ImGuiKey_K, false, true);
@@ -167,25 +167,28 @@ TEST_CASE("palette: Escape closes it and does nothing else; no key acts through 
 }
 
 TEST_CASE("palette: a click does a row, and the sheet fits the smallest window") {
-    OpenPalette palette("crash S1", kSmallestWindow);
-    const Rect sheet = WindowRect("###palette");
-    CHECK(sheet.min.x >= 0);
-    CHECK(sheet.max.x <= kSmallestWindow.x);
-    CHECK(sheet.max.y <= kSmallestWindow.y);
+    OpenPalette palette("crash S1", kMinWindowSize);
+    const Rect dialog = WindowRect("###palette");
+    CHECK(dialog.min.x >= 0);
+    CHECK(dialog.max.x <= kMinWindowSize.x);
+    CHECK(dialog.max.y <= kMinWindowSize.y);
     // The first row, below the text field.
-    const Vec2 row{sheet.center().x, sheet.min.y + 16 + 38 + 8 + 15};
+    const Vec2 row{dialog.center().x, dialog.min.y + 16 + 38 + 8 + 15};
     CHECK(palette.Click(row) == Intents{RunCommandText{"crash S1"}});
     CHECK_FALSE(palette.ui.palette_open);
 }
 
 TEST_CASE("match: beginnings of words fit best, scattered letters least, all words must fit") {
-    CHECK(Fit("crash", "Crash the server", "") > Fit("server", "Crash the server", ""));
-    CHECK(Fit("server", "Crash the server", "") > Fit("erver", "Crash the server", ""));
-    CHECK(Fit("erver", "Crash the server", "") > Fit("memory", "Crash", "loses its memory"));
-    CHECK(Fit("memory", "Crash", "loses its memory") > Fit("sttngs", "Settings", ""));
-    CHECK(Fit("sttngs", "Settings", "") > 0);
-    CHECK(Fit("crash nothing", "Crash the server", "") == 0);
-    CHECK(Fit("崩溃", "让服务器崩溃", "") > 0);
+    CHECK(MatchScore("crash", "Crash the server", "") >
+          MatchScore("server", "Crash the server", ""));
+    CHECK(MatchScore("server", "Crash the server", "") >
+          MatchScore("erver", "Crash the server", ""));
+    CHECK(MatchScore("erver", "Crash the server", "") >
+          MatchScore("memory", "Crash", "loses its memory"));
+    CHECK(MatchScore("memory", "Crash", "loses its memory") > MatchScore("sttngs", "Settings", ""));
+    CHECK(MatchScore("sttngs", "Settings", "") > 0);
+    CHECK(MatchScore("crash nothing", "Crash the server", "") == 0);
+    CHECK(MatchScore("崩溃", "让服务器崩溃", "") > 0);
     CHECK(IsBlank("  \t"));
 }
 

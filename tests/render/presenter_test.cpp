@@ -21,7 +21,7 @@ TEST_CASE("caption: the last turning point in large letters, which cost no more 
     HeadlessScreen screen;
     screen.Play("timeout S1\nrun until leader\n");
     screen.ui.story_open = false;
-    const std::string last = Translator().Tell(*screen.story.last_told()).text;
+    const std::string last = Translator().Tell(*screen.story.last_major_event()).text;
     Frames(screen, 3);
     CHECK_FALSE(screen.Says(last));
     screen.ui.caption_open = true;

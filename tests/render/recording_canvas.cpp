@@ -77,9 +77,9 @@ Vec2 RecordingCanvas::MeasureText(std::string_view text, const TextStyle& style)
 void RecordingCanvas::PushClip(const Rect& /*rect*/) {}
 void RecordingCanvas::PopClip() {}
 
-void RecordingCanvas::BeginTurn(Vec2 /*around*/, float /*turns*/) {}
+void RecordingCanvas::BeginRotation(Vec2 /*around*/, float /*turns*/) {}
 
-void RecordingCanvas::EndTurn() {}
+void RecordingCanvas::EndRotation() {}
 
 std::size_t RecordingCanvas::Count(ShapeKind kind) const {
     return static_cast<std::size_t>(std::count_if(

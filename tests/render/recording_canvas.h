@@ -36,8 +36,8 @@ class RecordingCanvas final : public Canvas {
     void PushClip(const Rect& rect) override;
     void PopClip() override;
     // Shapes are kept as they were before the turn.
-    void BeginTurn(Vec2 around, float turns) override;
-    void EndTurn() override;
+    void BeginRotation(Vec2 around, float turns) override;
+    void EndRotation() override;
 
     [[nodiscard]] const std::vector<Shape>& shapes() const { return shapes_; }
     [[nodiscard]] std::size_t Count(ShapeKind kind) const;

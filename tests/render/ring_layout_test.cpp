@@ -18,7 +18,7 @@ namespace {
 constexpr Rect kStage{{240, 92}, {820, 440}};
 
 RingLayout Arranged(Arrangement arrangement, std::size_t servers, const Rect& area = kStage) {
-    RingWishes wishes;
+    RingOptions wishes;
     wishes.arrangement = arrangement;
     return LayOutRing(area, servers, 1, wishes);
 }
@@ -56,7 +56,7 @@ TEST_CASE("arrangement: servers stand on the stage and apart, however many there
 
 TEST_CASE("arrangement: 51 servers fill a wide stage, so that discs can be told apart") {
     CHECK(Arranged(Arrangement::kRing, 51).node_radius > 7.5F);
-    CHECK(Arranged(Arrangement::kRing, 15).detail == Detail::kCompact);
+    CHECK(Arranged(Arrangement::kRing, 15).detail == DetailLevel::kCompact);
     CHECK(Arranged(Arrangement::kRing, 15).node_radius > 20);
 }
 
@@ -103,7 +103,7 @@ TEST_CASE("sites: two halves, and when the network is in two parts these are the
     CHECK_FALSE(halves.sites[0].Overlaps(halves.sites[1]));
 
     const std::vector<std::size_t> parts{0, 1, 0, 1, 0};
-    RingWishes wishes;
+    RingOptions wishes;
     wishes.arrangement = Arrangement::kSites;
     wishes.parts = parts;
     const RingLayout parted = LayOutRing(kStage, 5, 1, wishes);
@@ -113,10 +113,10 @@ TEST_CASE("sites: two halves, and when the network is in two parts these are the
 TEST_CASE("by hand: servers stand where they were put, in any size of stage, never beyond it") {
     const RingLayout ring = Arranged(Arrangement::kRing, 3);
     const Vec2 to{400, 250};
-    const std::vector<Vec2> places = PlacesByHand(ring, 1, to);
+    const std::vector<Vec2> places = ManualPositions(ring, 1, to);
     REQUIRE(places.size() == 3);
-    RingWishes wishes;
-    wishes.arrangement = Arrangement::kByHand;
+    RingOptions wishes;
+    wishes.arrangement = Arrangement::kCustom;
     wishes.places = places;
     const RingLayout moved = LayOutRing(kStage, 3, 1, wishes);
     CHECK(Distance(moved.nodes[1], to) < 1);
@@ -132,9 +132,10 @@ TEST_CASE("by hand: servers stand where they were put, in any size of stage, nev
 
 TEST_CASE("by hand: a server on a link makes the link go round it") {
     const RingLayout ring = Arranged(Arrangement::kRing, 3);
-    const std::vector<Vec2> places = PlacesByHand(ring, 2, Mix(ring.nodes[0], ring.nodes[1], 0.5F));
-    RingWishes wishes;
-    wishes.arrangement = Arrangement::kByHand;
+    const std::vector<Vec2> places =
+        ManualPositions(ring, 2, Lerp(ring.nodes[0], ring.nodes[1], 0.5F));
+    RingOptions wishes;
+    wishes.arrangement = Arrangement::kCustom;
     wishes.places = places;
     const RingLayout moved = LayOutRing(kStage, 3, 1, wishes);
     CHECK(LinkOf(moved, 0, 1).bend != 0);
@@ -153,11 +154,11 @@ TEST_CASE("lane: a bent way begins and ends at the discs, and both directions pa
 }
 
 TEST_CASE("ring: S1 stands at the top, the others clockwise, none touches another or the edge") {
-    for (const Vec2 window : std::array{kSmallestWindow, Vec2{1280, 720}, Vec2{2560, 1440}}) {
+    for (const Vec2 window : std::array{kMinWindowSize, Vec2{1280, 720}, Vec2{2560, 1440}}) {
         for (std::size_t servers = 1; servers <= 51; ++servers) {
             CAPTURE(window.x);
             CAPTURE(servers);
-            LayoutWishes wishes;
+            LayoutOptions wishes;
             wishes.servers = servers;
             const Rect area = LayOutScreen(window, wishes).ring;
             const RingLayout ring = LayOutRing(area, servers, 1);
@@ -184,7 +185,7 @@ TEST_CASE("ring: captions stay inside and apart while they are shown; many serve
     const Rect area = LayOutScreen({1280, 720}, {}).ring;
     for (std::size_t servers = 1; servers <= 9; ++servers) {
         const RingLayout ring = LayOutRing(area, servers, 1);
-        if (ring.detail != Detail::kFull) continue;
+        if (ring.detail != DetailLevel::kFull) continue;
         for (std::size_t i = 0; i < servers; ++i) {
             const Vec2 node = ring.nodes[i];
             CHECK(node.y + ring.node_radius * 1.36F + 30 <= area.max.y);
@@ -195,8 +196,8 @@ TEST_CASE("ring: captions stay inside and apart while they are shown; many serve
             }
         }
     }
-    CHECK(LayOutRing(area, 5, 1).detail == Detail::kFull);
-    CHECK(LayOutRing(area, 51, 1).detail == Detail::kSmall);
+    CHECK(LayOutRing(area, 5, 1).detail == DetailLevel::kFull);
+    CHECK(LayOutRing(area, 51, 1).detail == DetailLevel::kSmall);
 }
 
 TEST_CASE("lane: from rim to rim, and two that meet pass each other") {
@@ -205,7 +206,7 @@ TEST_CASE("lane: from rim to rim, and two that meet pass each other") {
     const Lane back = LaneOf(ring, 2, 0);
     CHECK(Distance(there.from, ring.nodes[0]) >= ring.node_radius);
     CHECK(Distance(there.to, ring.nodes[2]) >= ring.node_radius);
-    CHECK(Distance(Mix(there.from, there.to, 0.5F), Mix(back.from, back.to, 0.5F)) >
+    CHECK(Distance(Lerp(there.from, there.to, 0.5F), Lerp(back.from, back.to, 0.5F)) >
           ring.node_radius * 0.3F);
 }
 
@@ -250,7 +251,7 @@ TEST_CASE(
 }
 
 TEST_CASE("caption: the stage leaves it room, and has less itself") {
-    LayoutWishes wishes;
+    LayoutOptions wishes;
     const ScreenLayout before = LayOutScreen({1280, 720}, wishes);
     wishes.caption = true;
     const ScreenLayout with = LayOutScreen({1280, 720}, wishes);

@@ -26,7 +26,7 @@ void Show(HeadlessScreen& screen, std::string_view script) {
     screen.Frame();
 }
 
-std::vector<std::string> CommandsOf(const std::vector<Intent>& intents) {
+std::vector<std::string> ToScriptCommands(const std::vector<Intent>& intents) {
     std::vector<std::string> texts;
     for (const Intent& intent : intents) {
         if (const auto* command = std::get_if<raft::sim::Command>(&intent)) {
@@ -62,7 +62,7 @@ TEST_CASE("ring: a click selects a server, a message or a link, and on nothing d
     const std::vector<std::pair<Vec2, Target>> rows{
         {ring.nodes[2], {TargetKind::kServer, 2, 0}},
         {QuestionTo(screen, 1), {TargetKind::kMessage, first, 0}},
-        {Mix(ring.nodes[2], ring.nodes[3], 0.5F), {TargetKind::kLink, 2, 3}}};
+        {Lerp(ring.nodes[2], ring.nodes[3], 0.5F), {TargetKind::kLink, 2, 3}}};
     for (const auto& [at, target] : rows) {
         screen.Click(at);
         CHECK(screen.ui.selected == target);
@@ -82,7 +82,7 @@ TEST_CASE("ring: a line dragged across links cuts them, but not those already cu
     const RingLayout ring = screen.Ring();
     // From above to below, just right of S5.
     const float x = ring.nodes[4].x + ring.node_radius * 1.6F;
-    const auto commands = CommandsOf(
+    const auto commands = ToScriptCommands(
         screen.Drag({x, ring.nodes[0].y}, {x, ring.nodes[3].y - ring.node_radius * 1.6F}));
     CHECK(commands == std::vector<std::string>{"cut S2 S5", "cut S3 S5"});
     CHECK_FALSE(screen.ui.cut.has_value());
@@ -93,8 +93,8 @@ TEST_CASE("ring: dragging a server moves it by hand, without a command, and ther
     Show(screen, "");
     const RingLayout ring = screen.Ring();
     const Vec2 to = ring.center;
-    CHECK(CommandsOf(screen.Drag(ring.nodes[2], to)).empty());
-    REQUIRE(screen.ui.arrangement == Arrangement::kByHand);
+    CHECK(ToScriptCommands(screen.Drag(ring.nodes[2], to)).empty());
+    REQUIRE(screen.ui.arrangement == Arrangement::kCustom);
     screen.Draw([&](const View& view) {
         const RingLayout moved = RingOf(view, screen.Layout().ring);
         CHECK(Distance(moved.nodes[2], to) < 2);
@@ -109,18 +109,18 @@ TEST_CASE("ring: a server dropped across a partition's line changes sides") {
     HeadlessScreen screen;
     Show(screen, kSplit);
     const RingLayout ring = screen.Ring();
-    const Vec2 across = Mix(ring.nodes[1], ring.nodes[0], 0.3F);
+    const Vec2 across = Lerp(ring.nodes[1], ring.nodes[0], 0.3F);
     Hold(screen, ring.nodes[2], across);
     CHECK(screen.Says("let go: to this side"));
     ImGui::GetIO().AddMouseButtonEvent(0, false);
-    CHECK(CommandsOf(screen.Frame()) ==
+    CHECK(ToScriptCommands(screen.Frame()) ==
           std::vector<std::string>{"heal S1 S3", "heal S2 S3", "cut S3 S4", "cut S3 S5"});
     CHECK(screen.ui.arrangement == Arrangement::kRing);
     screen.Frame();
 
     // On its own side it only moves.
-    CHECK(CommandsOf(screen.Drag(ring.nodes[2], ring.nodes[2] + Vec2{-40, -10})).empty());
-    CHECK(screen.ui.arrangement == Arrangement::kByHand);
+    CHECK(ToScriptCommands(screen.Drag(ring.nodes[2], ring.nodes[2] + Vec2{-40, -10})).empty());
+    CHECK(screen.ui.arrangement == Arrangement::kCustom);
 }
 
 TEST_CASE("ring: the last server to leave a part ends the partition") {
@@ -128,7 +128,7 @@ TEST_CASE("ring: the last server to leave a part ends the partition") {
     Show(screen, "isolate S1\n");
     const RingLayout ring = screen.Ring();
     const auto commands =
-        CommandsOf(screen.Drag(ring.nodes[0], Mix(ring.nodes[2], ring.nodes[3], 0.3F)));
+        ToScriptCommands(screen.Drag(ring.nodes[0], Lerp(ring.nodes[2], ring.nodes[3], 0.3F)));
     REQUIRE(commands.size() == 4);
     CHECK(commands[0] == "heal S1 S2");
     CHECK(commands[3] == "heal S1 S5");
@@ -140,12 +140,12 @@ TEST_CASE("ring: a message pulled off its way is dropped, one pulled along it is
     const Vec2 at = QuestionTo(screen, 2);
     const Vec2 along = DirectionOn(LaneOf(screen.Ring(), 0, 2), 0.5F);
     const Vec2 aside{-along.y, along.x};
-    CHECK(CommandsOf(screen.Drag(at, at + along * 50)).empty());
+    CHECK(ToScriptCommands(screen.Drag(at, at + along * 50)).empty());
     Hold(screen, at, at + aside * 50);
     CHECK(screen.Says("let go: drop it"));
     ImGui::GetIO().AddMouseButtonEvent(0, false);
     const raft::sim::MessageId second = screen.history.cluster().network().InFlight()[1]->id;
-    CHECK(CommandsOf(screen.Frame()) ==
+    CHECK(ToScriptCommands(screen.Frame()) ==
           std::vector<std::string>{"drop #" + std::to_string(second)});
     CHECK(screen.ui.arrangement == Arrangement::kRing);
 }
@@ -158,7 +158,7 @@ TEST_CASE("ring: a message that arrives in the hand is let go of") {
     screen.Play("run 20ms\n");
     screen.Frame();
     ImGui::GetIO().AddMouseButtonEvent(0, false);
-    CHECK(CommandsOf(screen.Frame()).empty());
+    CHECK(ToScriptCommands(screen.Frame()).empty());
 }
 
 TEST_CASE("ring: links say what is the matter with them") {
@@ -172,12 +172,12 @@ TEST_CASE("ring: links say what is the matter with them") {
 
 TEST_CASE("ring: the words round it: what flies, what was done, what the user should hear") {
     HeadlessScreen screen;
-    screen.program.last_command = "crash S3";
+    screen.app_state.last_command = "crash S3";
     Show(screen, kVoting);
     CHECK(screen.Says("4 messages in flight"));
     CHECK(screen.Says("you did: crash S3"));
     CHECK(screen.Says("vote request"));
-    screen.program.notice = {raft::Phrase(std::string("no such server")), Tone::kBad};
+    screen.app_state.notice = {raft::LocalizedText(std::string("no such server")), Tone::kBad};
     screen.Frame();
     CHECK(screen.Says("no such server"));
 }
@@ -200,7 +200,7 @@ TEST_CASE("ring: every arrangement of any number of servers is drawn, with a par
         HeadlessScreen screen;
         screen.Play(script);
         for (const Arrangement arrangement :
-             {Arrangement::kRing, Arrangement::kLine, Arrangement::kSites, Arrangement::kByHand}) {
+             {Arrangement::kRing, Arrangement::kLine, Arrangement::kSites, Arrangement::kCustom}) {
             screen.ui.arrangement = arrangement;
             screen.Frame();
             CHECK(screen.Vertices() > 1000);
@@ -223,7 +223,7 @@ TEST_CASE("stamp: every view on the stage bears it while a rule is broken") {
     };
     CHECK_FALSE(stamped());
     screen.Play("break G1\n");
-    for (std::size_t i = 0; i < std::size(kViewRows); ++i) {
+    for (std::size_t i = 0; i < std::size(kViewSpecs); ++i) {
         CAPTURE(i);
         screen.ui.stage_view = static_cast<ViewKind>(i);
         CHECK(stamped());
@@ -234,7 +234,7 @@ TEST_CASE("stamp: up to three rules are named, on one line that keeps to its roo
     HeadlessScreen screen;
     const auto drawn = [&](RecordingCanvas& canvas, float width) {
         screen.Draw([&](const View& view) {
-            DrawStamp(view, canvas, {{100, 10}, {100 + width, 50}});
+            DrawBugBanner(view, canvas, {{100, 10}, {100 + width, 50}});
         });
     };
     screen.Play("break G1\n");

@@ -29,8 +29,8 @@ constexpr const char* kDemote = "###way-11";
 
 void Show(HeadlessScreen& screen, const char* script) {
     screen.Play(script);
-    screen.ui.stage_view = ViewCalled("roles");
-    screen.ui.dock_view = ViewCalled("logs");
+    screen.ui.stage_view = ViewById("roles");
+    screen.ui.dock_view = ViewById("logs");
     screen.Frame();
     screen.Frame();
 }
@@ -92,7 +92,7 @@ TEST_CASE("roles: ways are counted as the events tell, and lead to theirs") {
     CHECK(ChangesIn(won)[0]->to == Role::kLeader);
     const auto crashed = AskedAt(screen, kCrash);
     REQUIRE(crashed.size() == 1);
-    CHECK(std::holds_alternative<raft::sim::LifeEvent>(crashed[0].body));
+    CHECK(std::holds_alternative<raft::sim::LifecycleEvent>(crashed[0].body));
 }
 
 TEST_CASE("roles: the past knows nothing of the future, and a branch counts its own") {
@@ -146,18 +146,18 @@ TEST_CASE("roles: who asks first has a state of its own, learners too") {
 
 TEST_CASE("roles: no words lie on others, however small it gets") {
     for (const Vec2 size : {Vec2{800, 600}, Vec2{1280, 720}, Vec2{1920, 1080}}) {
-        for (const ViewKind on_stage : {ViewCalled("roles"), ViewCalled("ring")}) {
+        for (const ViewKind on_stage : {ViewById("roles"), ViewById("ring")}) {
             for (const char* options : {"", "set prevote on\n"}) {
                 HeadlessScreen screen(size);
                 screen.Play("cluster 7 learners 1\n");
                 screen.Play(options);
                 screen.Play("timeout S2\nrun until leader S2\ncrash S5\npause S4\n");
                 screen.ui.stage_view = on_stage;
-                screen.ui.dock_view = ViewCalled("roles");
+                screen.ui.dock_view = ViewById("roles");
                 screen.Frame();
                 screen.Frame();
                 const ScreenLayout layout = screen.Layout();
-                const Rect& panel = on_stage == ViewCalled("roles") ? layout.stage : layout.dock;
+                const Rect& panel = on_stage == ViewById("roles") ? layout.stage : layout.dock;
                 app::PictureText picture = app::ReadPicture();
                 std::erase_if(picture.words, [&](const app::WrittenWord& word) {
                     return !panel.Contains(word.box.center());

@@ -49,7 +49,7 @@ Intents ClicksAlong(HeadlessScreen& screen, const Rect& bar) {
     Intents all;
     for (float x = bar.min.x + 4; x < bar.max.x; x += 12) {
         for (const Intent& intent : screen.Click({x, bar.center().y})) all.push_back(intent);
-        CloseSheets(screen.ui);
+        CloseDialogs(screen.ui);
         screen.ui.timeline_open = true;
     }
     return all;
@@ -91,7 +91,7 @@ TEST_CASE("screen: the transport row has restart, play, step, speed and goals") 
         CHECK(Has(all, StepToNext{goal}));
     }
     CHECK_FALSE(Has(all, Pause{}));
-    screen.program.playing = true;
+    screen.app_state.playing = true;
     CHECK(Has(ClicksAlong(screen, screen.Layout().transport), Pause{}));
 }
 
@@ -113,7 +113,7 @@ TEST_CASE("screen: what is under the pointer is told: at rest as a hover, clicke
 
 TEST_CASE("screen: the story has its lines on the stage and in its own panel at once") {
     Busy screen;
-    screen.ui.stage_view = ViewCalled("story");
+    screen.ui.stage_view = ViewById("story");
     screen.Frame();
     const ScreenLayout layout = screen.Layout();
     for (const Rect& panel : {layout.stage, layout.story}) {
@@ -138,7 +138,7 @@ TEST_CASE("screen: two frames of one moment are the same picture") {
 }
 
 TEST_CASE("screen: any number of servers can be drawn at any size") {
-    for (const Vec2 size : {kSmallestWindow, Vec2{1920, 1080}, Vec2{400, 300}}) {
+    for (const Vec2 size : {kMinWindowSize, Vec2{1920, 1080}, Vec2{400, 300}}) {
         for (const int servers : {1, 2, 9, 51}) {
             HeadlessScreen screen(size);
             screen.Play("cluster " + std::to_string(servers) + "\nrun 1s\n");

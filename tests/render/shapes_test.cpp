@@ -33,16 +33,16 @@ struct DrawnServer {
     RecordingCanvas canvas{};
 
     explicit DrawnServer(const std::string& script, std::size_t slot = 0,
-                         Detail detail = Detail::kFull, float caption = 1e6F) {
+                         DetailLevel detail = DetailLevel::kFull, float caption = 1e6F) {
         HeadlessScreen screen;
         screen.Play(script);
         screen.ui.reduced_motion = true;
-        const ServerPlace place{.center = {100, 100},
-                                .radius = detail == Detail::kSmall ? 9.0F : 40.0F,
-                                .detail = detail,
-                                .caption_width = caption};
+        const ServerPlacement position{.center = {100, 100},
+                                       .radius = detail == DetailLevel::kSmall ? 9.0F : 40.0F,
+                                       .detail = detail,
+                                       .caption_width = caption};
         screen.Draw([&](const View& view) {
-            DrawServer(view, canvas, view.cluster.servers()[slot], place);
+            DrawServer(view, canvas, view.cluster.servers()[slot], position);
         });
     }
 
@@ -60,11 +60,11 @@ struct DrawnServer {
 struct DrawnMessage {
     RecordingCanvas canvas{};
 
-    explicit DrawnMessage(raft::MessageBody body, MessagePlace place = {}) {
-        place.at = {50, 50};
-        place.size = 10;
-        if (place.detail == Detail::kFull) place.detail = Detail::kCompact;
-        DrawMessage(canvas, kTheme, {.term = 4, .body = std::move(body)}, place);
+    explicit DrawnMessage(raft::MessageBody body, MessagePlacement position = {}) {
+        position.at = {50, 50};
+        position.size = 10;
+        if (position.detail == DetailLevel::kFull) position.detail = DetailLevel::kCompact;
+        DrawMessage(canvas, kTheme, {.term = 4, .body = std::move(body)}, position);
     }
 };
 
@@ -78,18 +78,18 @@ raft::AppendEntries Append(std::size_t entries) {
 struct DrawnLog {
     RecordingCanvas canvas{};
 
-    explicit DrawnLog(const std::string& script, LogPlace place = {}, std::size_t slot = 0,
+    explicit DrawnLog(const std::string& script, LogRowLayout position = {}, std::size_t slot = 0,
                       const Narration& narration = {}) {
         HeadlessScreen screen;
         screen.Play(script);
-        screen.program.narration = narration;
-        place.corner = {100, 0};
-        place.columns = 7;
-        place.pitch = 50;
-        place.row = 44;
-        place.height = 32;
+        screen.app_state.narration = narration;
+        position.corner = {100, 0};
+        position.columns = 7;
+        position.pitch = 50;
+        position.row = 44;
+        position.height = 32;
         screen.Draw([&](const View& view) {
-            DrawLog(view, canvas, view.cluster.servers()[slot].node(), place);
+            DrawLog(view, canvas, view.cluster.servers()[slot].node(), position);
         });
     }
 };
@@ -102,15 +102,15 @@ TEST_CASE("server: a disc in its term's hue, with name, term and what its machin
     for (const char* text : {"S2", "term 4", "Follower · x=1"}) CHECK(server.canvas.HasText(text));
     CHECK(server.RoleRings(false) + server.RoleRings(true) == 0);
 
-    const DrawnServer narrow(kLed, 1, Detail::kFull, 60);
+    const DrawnServer narrow(kLed, 1, DetailLevel::kFull, 60);
     CHECK_FALSE(narrow.canvas.HasText("Follower · x=1"));
     // What there is no room for is left out whole.
     const std::string two = "cluster 3\ngiven S2 term 4 log [4:x=1 4:zeta=2] commit 2\n";
-    CHECK(DrawnServer(two, 1, Detail::kFull, 150).canvas.HasText("Follower · x=1 …"));
-    const DrawnServer compact(kLed, 1, Detail::kCompact);
+    CHECK(DrawnServer(two, 1, DetailLevel::kFull, 150).canvas.HasText("Follower · x=1 …"));
+    const DrawnServer compact(kLed, 1, DetailLevel::kCompact);
     CHECK(compact.canvas.HasText("term 4"));
     CHECK_FALSE(compact.canvas.HasText("Follower · x=1"));
-    const DrawnServer small(kLed, 1, Detail::kSmall);
+    const DrawnServer small(kLed, 1, DetailLevel::kSmall);
     CHECK(small.canvas.HasText("S2"));
     CHECK_FALSE(small.canvas.HasText("term 4"));
 }
@@ -177,7 +177,7 @@ TEST_CASE("message: a request is filled, a reply hollow with a check or a cross"
     CHECK(refused.canvas.Count(ShapeKind::kFill, kTheme.raised) == 1);
     CHECK(refused.canvas.Count(ShapeKind::kLine, kHue.rim) == 2);
 
-    const DrawnMessage crowded(raft::RequestVote{}, {.detail = Detail::kSmall});
+    const DrawnMessage crowded(raft::RequestVote{}, {.detail = DetailLevel::kSmall});
     CHECK(crowded.canvas.Count(ShapeKind::kText) == 0);
     CHECK(crowded.canvas.Count(ShapeKind::kDisc, kHue.fill) == 1);
 }
@@ -276,17 +276,18 @@ TEST_CASE("motion: a new leader is felt for 0.8 s of the user's time, at any spe
         CAPTURE(speed);
         HeadlessScreen screen;
         screen.Play("cluster 3\nseed 1\nrun until leader\n");
-        screen.program.playing = true;
-        screen.program.speed = speed;
+        screen.app_state.playing = true;
+        screen.app_state.speed = speed;
         const auto share = [&] {
             std::optional<float> found;
             screen.Draw([&](const View& view) {
-                found = MotionOf(view, view.cluster.server(*view.cluster.leader()), {800, 0.35F},
-                                 [](const raft::sim::Event& event) {
-                                     const auto* inner = std::get_if<raft::Event>(&event.body);
-                                     return inner != nullptr &&
-                                            std::holds_alternative<raft::RoleChanged>(*inner);
-                                 });
+                found =
+                    AnimationProgress(view, view.cluster.server(*view.cluster.leader()),
+                                      {800, 0.35F}, [](const raft::sim::Event& event) {
+                                          const auto* inner = std::get_if<raft::Event>(&event.body);
+                                          return inner != nullptr &&
+                                                 std::holds_alternative<raft::RoleChanged>(*inner);
+                                      });
             });
             return found;
         };
@@ -299,7 +300,7 @@ TEST_CASE("motion: a new leader is felt for 0.8 s of the user's time, at any spe
         run(401);
         CHECK_FALSE(share().has_value());
 
-        screen.program.playing = false;
+        screen.app_state.playing = false;
         CHECK_FALSE(share().has_value());  // Only the present moment stays marked.
     }
 }
@@ -334,7 +335,7 @@ TEST_CASE("server: in a lesson what a crashed one has kept is no alarm") {
     screen.Play(
         "cluster 3\ngiven S1 term 1 vote S1 role leader log [1:x=1] commit 1 snapshot 1\n"
         "crash S1\n");
-    screen.program.narration = {.state = Narration::State::kWaits, .lesson = "1"};
+    screen.app_state.narration = {.state = Narration::State::kWaits, .lesson = "1"};
     RecordingCanvas canvas;
     screen.Draw([&](const View& view) {
         DrawServer(view, canvas, view.cluster.servers()[0], {.radius = 40, .caption_width = 1e6F});

@@ -28,12 +28,12 @@ TEST_CASE("speed: one between two steps goes to the neighbours") {
 
 TEST_CASE(
     "speed: the slider's ends are the slowest and the fastest, and a step stays where it is") {
-    CHECK(ShareOfSpeed(kSlowest) == doctest::Approx(0));
-    CHECK(ShareOfSpeed(kFastest) == doctest::Approx(1));
-    CHECK(SpeedAtShare(-1) == doctest::Approx(kSlowest));
-    CHECK(SpeedAtShare(2) == doctest::Approx(kFastest));
+    CHECK(SpeedToSlider(kSlowest) == doctest::Approx(0));
+    CHECK(SpeedToSlider(kFastest) == doctest::Approx(1));
+    CHECK(SliderToSpeed(-1) == doctest::Approx(kSlowest));
+    CHECK(SliderToSpeed(2) == doctest::Approx(kFastest));
     for (double speed = kSlowest; speed < kFastest; speed = Faster(speed)) {
-        CHECK(SpeedAtShare(ShareOfSpeed(speed)) == doctest::Approx(speed));
+        CHECK(SliderToSpeed(SpeedToSlider(speed)) == doctest::Approx(speed));
     }
 }
 

@@ -21,21 +21,21 @@ using Intents = std::vector<Intent>;
 constexpr Rect kScreen{{0, 0}, {1280, 720}};
 
 const std::vector<Scenario> kScenarios{{.id = "first-election",
-                                        .title = raft::Phrase("A first election"),
-                                        .summary = raft::Phrase("Five servers."),
+                                        .title = raft::LocalizedText("A first election"),
+                                        .summary = raft::LocalizedText("Five servers."),
                                         .covers = {"A1"},
                                         .lesson = "1"},
                                        {.id = "split-vote",
-                                        .title = raft::Phrase("A split vote"),
-                                        .summary = raft::Phrase("Equal timeouts."),
+                                        .title = raft::LocalizedText("A split vote"),
+                                        .summary = raft::LocalizedText("Equal timeouts."),
                                         .covers = {"A4", "B2"},
                                         .lesson = "2"}};
 const std::vector<Topic> kCourse{{'A', _("Roles, terms, elections"), {0, 1}}};
 
 struct StartScreen : HeadlessScreen {
     StartScreen() {
-        program.scenarios = kScenarios;
-        program.course = kCourse;
+        app_state.scenarios = kScenarios;
+        app_state.course = kCourse;
         ui.start_open = true;
         Frame();
         Frame();
@@ -54,8 +54,8 @@ struct StartScreen : HeadlessScreen {
 TEST_CASE("start page: Continue closes it and changes nothing") {
     StartScreen start;
     CHECK(start.Says("Begin the course 1 · A first election"));
-    start.program.title = raft::Phrase("A leader crashes");
-    start.program.continued = true;
+    start.app_state.title = raft::LocalizedText("A leader crashes");
+    start.app_state.continued = true;
     start.Frame();
     CHECK(start.Says("A leader crashes · at 0.0 ms"));
     CHECK(start.Click({"###continue"}).empty());
@@ -135,7 +135,7 @@ TEST_CASE("start page: the language changes at once, the page can be sent away f
     start.Click({"###start-language"});
     CHECK(start.ui.language == kChinese);
     start.Click({"###greet"});
-    CHECK_FALSE(start.ui.start_at_start);
+    CHECK_FALSE(start.ui.show_start_page);
     start.Press(ImGuiKey_Escape);
     CHECK_FALSE(start.ui.start_open);
 }

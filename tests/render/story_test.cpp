@@ -17,7 +17,7 @@ constexpr const char* kTwoLeaders =
 void Show(HeadlessScreen& screen, const char* script) {
     screen.Play(script);
     // The widest place that there is: no sentence is cut short.
-    screen.ui.stage_view = ViewCalled("inspector");
+    screen.ui.stage_view = ViewById("inspector");
     screen.ui.timeline_open = false;
     screen.Frame();
     screen.Frame();
@@ -60,7 +60,7 @@ TEST_CASE("story: one send to all others is one line, which opens") {
     REQUIRE_FALSE(lines.empty());
     const StoryLine& sent = lines.back();
     REQUIRE(sent.alike.size() == 1);
-    screen.ui.stage_view = ViewCalled("story");
+    screen.ui.stage_view = ViewById("story");
     screen.Frame();
     screen.Frame();
     CHECK(screen.Says("The same went to S3."));
@@ -74,7 +74,7 @@ TEST_CASE("story: one send to all others is one line, which opens") {
 TEST_CASE("story: a line asks why, and stands in its own panel and on the stage at once") {
     HeadlessScreen screen;
     Show(screen, kTwoLeaders);
-    screen.ui.stage_view = ViewCalled("story");
+    screen.ui.stage_view = ViewById("story");
     screen.Frame();
     const ScreenLayout layout = screen.Layout();
     for (const Rect& panel : {layout.stage, layout.story}) {
@@ -130,7 +130,7 @@ TEST_CASE("why: the middle of a long chain is counted, not told") {
     HeadlessScreen screen;
     // Answers take so long that nobody is ever elected, and each try follows from the last one.
     Show(screen, "seed 3\nset election-timeout 20ms..25ms\nset latency 15ms\nrun 5s\n");
-    screen.ui.asked_event = screen.story.last_told()->id;
+    screen.ui.asked_event = screen.story.last_major_event()->id;
     screen.Frame();
     CHECK(screen.Says(" more ..."));
     CHECK(screen.Says("root"));

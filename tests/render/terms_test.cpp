@@ -33,8 +33,8 @@ std::string Terms(int count) {
 // Returns the middle of the strip.
 Vec2 Show(HeadlessScreen& screen, const std::string& script) {
     screen.Play(script);
-    screen.ui.stage_view = ViewCalled("terms");
-    screen.ui.dock_view = ViewCalled("logs");
+    screen.ui.stage_view = ViewById("terms");
+    screen.ui.dock_view = ViewById("logs");
     screen.Frame();
     const auto at = FindItem(screen, screen.Layout().stage, {"###term-strip"});
     REQUIRE(at);
@@ -49,7 +49,7 @@ void PointAtLast(HeadlessScreen& screen, Vec2 strip) {
 
 std::optional<std::int64_t> WentTo(const std::vector<Intent>& intents) {
     for (const Intent& intent : intents) {
-        if (const auto* go = std::get_if<GoToMoment>(&intent)) return go->at_us;
+        if (const auto* go = std::get_if<GoToTime>(&intent)) return go->at_us;
     }
     return std::nullopt;
 }

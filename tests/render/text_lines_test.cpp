@@ -21,7 +21,7 @@ Lines Broken(std::string_view text, float characters) {
     constexpr float kSize = 13;
     const float one = font->CalcTextSizeA(kSize, 1e6F, 0, "x").x;
     Lines lines;
-    for (const std::string_view line : BrokenLines(font, kSize, text, one * characters + 0.5F)) {
+    for (const std::string_view line : WrapLines(font, kSize, text, one * characters + 0.5F)) {
         lines.emplace_back(line);
     }
     return lines;

@@ -66,8 +66,8 @@ std::vector<Pair> TextPairs(const Theme& t) {
         {t.good, t.card},
         {t.good, t.raised},
         {t.alarm, t.alarm_soft},
-        {t.hint_ink, t.hint_fill},
-        {t.hint_soft, t.hint_fill},
+        {t.tooltip_ink, t.tooltip_fill},
+        {t.tooltip_soft, t.tooltip_fill},
         {t.caption_ink, t.caption_fill},
         {t.request, t.request_soft},
         {t.message_in, t.message_in_soft},
@@ -114,8 +114,8 @@ std::vector<Color> CalmColors(const Theme& t) {
             t.message,
             t.down_fill,
             t.down_rim,
-            t.hint_fill,
-            t.hint_soft,
+            t.tooltip_fill,
+            t.tooltip_soft,
             t.hovered,
             t.border,
             t.track,
@@ -125,7 +125,7 @@ std::vector<Color> CalmColors(const Theme& t) {
             t.panel,
             t.card,
             t.raised,
-            t.hint_ink,
+            t.tooltip_ink,
             t.ink_on_accent};
 }
 

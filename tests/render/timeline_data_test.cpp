@@ -24,7 +24,7 @@ using raft::sim::History;
 using raft::sim::MessageEvent;
 using raft::sim::MessageFate;
 using raft::sim::Micros;
-using raft::sim::NoteKind;
+using raft::sim::SummaryKind;
 
 constexpr double kMillisecond = 1'000;
 constexpr double kSecond = 1'000'000;
@@ -33,7 +33,7 @@ constexpr double kMinute = 60 * kSecond;
 // A history, and somebody who looks at it.
 struct Onlooker {
     History history{};
-    TimelineMaker maker{};
+    TimelineBuilder maker{};
     float pixels = 1000;
     EventId pointed = 0;
 
@@ -49,7 +49,7 @@ struct Onlooker {
     }
     std::vector<Event> Events() { return history.Events(history.branch(), 1, 1'000'000'000); }
     // All until the present, or the range.
-    const TimelinePicture& Look(double from = 0, double to = 0) {
+    const TimelineData& Look(double from = 0, double to = 0) {
         if (to <= 0) to = static_cast<double>(history.now());
         return maker.Look(history, {from, to}, pixels, pointed, false);
     }
@@ -60,14 +60,14 @@ const MessageEvent* MessageOf(const Event& event, MessageFate fate) {
     return message != nullptr && message->fate == fate ? message : nullptr;
 }
 
-const TimelineLine* LineOf(const TimelinePicture& picture, EventId event) {
+const TimelineLine* LineOf(const TimelineData& picture, EventId event) {
     for (const TimelineLine& line : picture.lines) {
         if (line.event == event) return &line;
     }
     return nullptr;
 }
 
-std::vector<TimelineMark> MarksOf(const TimelinePicture& picture, NoteKind kind) {
+std::vector<TimelineMark> MarksOf(const TimelineData& picture, SummaryKind kind) {
     std::vector<TimelineMark> marks;
     for (const TimelineMark& mark : picture.marks) {
         if (mark.of == TimelineMark::Of::kEvent && mark.kind == kind) marks.push_back(mark);
@@ -75,7 +75,7 @@ std::vector<TimelineMark> MarksOf(const TimelinePicture& picture, NoteKind kind)
     return marks;
 }
 
-std::vector<TimelineMark> PlacesOf(const TimelinePicture& picture, TimelineMark::Of of) {
+std::vector<TimelineMark> PlacesOf(const TimelineData& picture, TimelineMark::Of of) {
     std::vector<TimelineMark> marks;
     for (const TimelineMark& mark : picture.marks) {
         if (mark.of == of) marks.push_back(mark);
@@ -83,7 +83,7 @@ std::vector<TimelineMark> PlacesOf(const TimelinePicture& picture, TimelineMark:
     return marks;
 }
 
-std::size_t Messages(const TimelinePicture& picture) {
+std::size_t Messages(const TimelineData& picture) {
     return std::accumulate(picture.lines.begin(), picture.lines.end(), std::size_t{0},
                            [](std::size_t sum, const auto& line) { return sum + line.count; });
 }
@@ -95,7 +95,7 @@ TEST_CASE("timeline data: bands are the roles and terms that the servers went th
     const auto leader = one.history.cluster().leader();
     REQUIRE(leader);
     REQUIRE(*leader != raft::NodeId{5});
-    const TimelinePicture& picture = one.Look();
+    const TimelineData& picture = one.Look();
     REQUIRE(picture.lanes.size() == 5);
     for (const auto& lane : picture.lanes) {
         REQUIRE(!lane.empty());
@@ -104,11 +104,11 @@ TEST_CASE("timeline data: bands are the roles and terms that the servers went th
         for (std::size_t i = 1; i < lane.size(); ++i) CHECK(lane[i - 1].to <= lane[i].from);
     }
     const auto& own = picture.lanes[raft::Number(*leader) - 1];
-    CHECK(own.back().role == RoleMark::kLeader);
+    CHECK(own.back().role == DisplayRole::kLeader);
     CHECK(own.back().term == one.history.cluster().server(*leader).node().current_term());
     const auto down =
         std::find_if(picture.lanes[4].begin(), picture.lanes[4].end(),
-                     [](const TimelineBand& band) { return band.role == RoleMark::kDown; });
+                     [](const TimelineBand& band) { return band.role == DisplayRole::kDown; });
     REQUIRE(down != picture.lanes[4].end());
     CHECK(down->to - down->from == doctest::Approx(50'000));
 }
@@ -116,7 +116,7 @@ TEST_CASE("timeline data: bands are the roles and terms that the servers went th
 TEST_CASE("timeline data: every message is a line from its sending to its end") {
     Onlooker one("run until leader\nput x 1\nrun 60ms\ncrash S2\nrun 100ms\n");
     one.pixels = 5000;
-    const TimelinePicture& picture = one.Look();
+    const TimelineData& picture = one.Look();
     std::size_t ended = 0;
     std::size_t lost = 0;
     for (const Event& event : one.Events()) {
@@ -136,7 +136,7 @@ TEST_CASE("timeline data: every message is a line from its sending to its end") 
             CHECK(line->term == message->message.term);
         }
         CHECK(line->lost == (missed != nullptr));
-        CHECK((line->share < 1) == line->lost);
+        CHECK((line->fraction < 1) == line->lost);
         lost += line->lost ? 1 : 0;
         CHECK(!line->under_way);
     }
@@ -154,8 +154,8 @@ TEST_CASE("timeline data: what is still under way ends at the present, and is kn
             if (!line.under_way) continue;
             count += line.count;
             CHECK(line.ends_at == end);
-            CHECK(line.share > 0);
-            CHECK(line.share < 1);
+            CHECK(line.fraction > 0);
+            CHECK(line.fraction < 1);
         }
         return count;
     };
@@ -183,40 +183,41 @@ TEST_CASE("timeline data: marks stand where elections, faults and commands were"
     Onlooker one(
         "run until leader\nrun 50ms\npause S2\nrun 20ms\nresume S2\nrun 20ms\nisolate S3\n"
         "run 30ms\nheal\nrun 20ms\ncrash S4\nrun 20ms\nrestart S4\nput x 1\nrun 60ms\n");
-    const TimelinePicture& picture = one.Look();
-    const auto elected = MarksOf(picture, NoteKind::kRole);
+    const TimelineData& picture = one.Look();
+    const auto elected = MarksOf(picture, SummaryKind::kRole);
     REQUIRE(elected.size() == 1);
     CHECK(elected[0].server == raft::Number(*one.history.cluster().leader()));
     CHECK(elected[0].term == 1);
-    for (const auto& [kind, server] : {std::pair{NoteKind::kPause, 2},
-                                       {NoteKind::kResume, 2},
-                                       {NoteKind::kCrash, 4},
-                                       {NoteKind::kRestart, 4}}) {
+    for (const auto& [kind, server] : {std::pair{SummaryKind::kPause, 2},
+                                       {SummaryKind::kResume, 2},
+                                       {SummaryKind::kCrash, 4},
+                                       {SummaryKind::kRestart, 4}}) {
         REQUIRE(MarksOf(picture, kind).size() == 1);
         CHECK(MarksOf(picture, kind)[0].server == server);
     }
-    CHECK(!MarksOf(picture, NoteKind::kCut).empty());
-    CHECK(!MarksOf(picture, NoteKind::kHeal).empty());
-    CHECK(MarksOf(picture, NoteKind::kCommit).size() >= 5);
-    std::vector<std::string> acts;
-    for (const TimelineMark& mark : MarksOf(picture, NoteKind::kCommand)) acts.push_back(mark.name);
+    CHECK(!MarksOf(picture, SummaryKind::kCut).empty());
+    CHECK(!MarksOf(picture, SummaryKind::kHeal).empty());
+    CHECK(MarksOf(picture, SummaryKind::kCommit).size() >= 5);
+    std::vector<std::string> actions;
+    for (const TimelineMark& mark : MarksOf(picture, SummaryKind::kCommand))
+        actions.push_back(mark.name);
     // `restart` and `put` were given at one moment and share a mark.
-    CHECK(acts == std::vector<std::string>{"pause S2", "resume S2", "isolate S3", "heal",
-                                           "crash S4", "restart S4"});
+    CHECK(actions == std::vector<std::string>{"pause S2", "resume S2", "isolate S3", "heal",
+                                              "crash S4", "restart S4"});
 }
 
 TEST_CASE("timeline data: the mark of an act is the event of its command") {
     Onlooker one(
         "at 30ms crash S5\nrun 30ms\ncrash S4\nrun 40ms\nsay \"look\"\ncrash S3\nrun 10ms\n");
-    const auto acts = MarksOf(one.Look(), NoteKind::kCommand);
-    for (const TimelineMark& mark : acts) {
+    const auto actions = MarksOf(one.Look(), SummaryKind::kCommand);
+    for (const TimelineMark& mark : actions) {
         const auto events = one.history.Events(0, mark.event, mark.event);
         REQUIRE(events.size() == 1);
         const auto* command = std::get_if<raft::sim::CommandEvent>(&events[0].body);
         REQUIRE(command != nullptr);
         if (mark.count == 1 && !mark.name.empty()) CHECK(command->text == mark.name);
     }
-    CHECK(acts.back().name == "crash S3");
+    CHECK(actions.back().name == "crash S3");
 }
 
 TEST_CASE("timeline data: bookmarks and branches, and the future that was left") {
@@ -241,14 +242,14 @@ TEST_CASE("timeline data: bookmarks and branches, and the future that was left")
 
 TEST_CASE("timeline data: a branch shows its own future behind the fork, not the old one") {
     Onlooker one("run until leader\nrun 100ms\ncrash S1\nrun 500ms\n");
-    const raft::sim::Place before = one.history.branches()[0].acts.at(0).place;
-    CHECK(one.Look().lanes[0].back().role == RoleMark::kDown);
+    const raft::sim::Position before = one.history.branches()[0].actions.at(0).position;
+    CHECK(one.Look().lanes[0].back().role == DisplayRole::kDown);
     one.history.Go({0, before});
     one.Do("pause S1\nrun 500ms\n");
-    const TimelinePicture& picture = one.Look();
-    CHECK(picture.lanes[0].back().role == RoleMark::kPaused);
+    const TimelineData& picture = one.Look();
+    CHECK(picture.lanes[0].back().role == DisplayRole::kPaused);
     CHECK(picture.lanes[0].front().from == 0);
-    CHECK(MarksOf(picture, NoteKind::kCrash).empty());
+    CHECK(MarksOf(picture, SummaryKind::kCrash).empty());
     for (const Event& event : one.Events()) {
         if (MessageOf(event, MessageFate::kDelivered) == nullptr) continue;
         const TimelineLine* line = LineOf(picture, event.id);
@@ -259,7 +260,7 @@ TEST_CASE("timeline data: a branch shows its own future behind the fork, not the
 TEST_CASE("timeline data: what falls on the same pixels is one line, counted") {
     Onlooker one("cluster 3\nrun until leader\nload 100/s\nrun 3s\n");
     one.pixels = 100;
-    const TimelinePicture& picture = one.Look();
+    const TimelineData& picture = one.Look();
     CHECK(picture.lines.size() < picture.messages);
     CHECK(Messages(picture) == picture.messages);
     CHECK(picture.density.empty());
@@ -274,11 +275,12 @@ TEST_CASE("timeline data: a cloud of messages is density, but what is lit stays 
     CHECK(*std::max_element(density.begin(), density.end()) == 1);
     const auto arrived = static_cast<double>(one.history.cluster().delivered());
     CHECK(static_cast<double>(one.Look().messages) == doctest::Approx(arrived).epsilon(0.02));
-    CHECK(MarksOf(one.Look(), NoteKind::kRole).size() == 1);
-    CHECK(MarksOf(one.Look(), NoteKind::kCommit).empty());
+    CHECK(MarksOf(one.Look(), SummaryKind::kRole).size() == 1);
+    CHECK(MarksOf(one.Look(), SummaryKind::kCommit).empty());
 
     one.pointed = one.history.cluster().last_event() / 2;
-    while (one.history.Noted(0, one.pointed)->note.kind != NoteKind::kSent) one.pointed += 1;
+    while (one.history.FindIndexed(0, one.pointed)->note.kind != SummaryKind::kSent)
+        one.pointed += 1;
     CHECK(one.Look().event == one.pointed);
     REQUIRE(!one.Look().lines.empty());
     for (const TimelineLine& line : one.Look().lines) CHECK(line.lit);
@@ -311,7 +313,7 @@ TEST_CASE("timeline data: the cone of an event is its causes and what follows, n
     CHECK(lit >= 2);
     CHECK(lit < one.Look().lines.size());
     CHECK(one.Look().effects > 0);
-    for (const TimelineMark& mark : MarksOf(one.Look(), NoteKind::kOther)) CHECK(mark.lit);
+    for (const TimelineMark& mark : MarksOf(one.Look(), SummaryKind::kOther)) CHECK(mark.lit);
     one.pointed = 0;
     CHECK(one.Look().event == 0);
 }
@@ -322,9 +324,9 @@ TEST_CASE("timeline data: a kept picture is the picture that would be made anew"
          {"", "crash S2\n", "goto 200ms\n", "bookmark \"here\"\n", "branch other\nrun 10ms\n"}) {
         (void)one.Look(0, 400'000);
         one.Do(next);
-        const TimelinePicture kept = one.Look(0, 400'000);
+        const TimelineData kept = one.Look(0, 400'000);
         one.maker = {};
-        const TimelinePicture& made = one.Look(0, 400'000);
+        const TimelineData& made = one.Look(0, 400'000);
         CHECK(kept.lines.size() == made.lines.size());
         CHECK(kept.marks.size() == made.marks.size());
         CHECK(kept.messages == made.messages);

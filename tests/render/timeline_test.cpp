@@ -45,7 +45,7 @@ struct Bench {
     [[nodiscard]] float Above() const { return Panel().min.y + 48; }
     [[nodiscard]] static float X(double ms) { return 60 + static_cast<float>(ms / 400) * 1206; }
     // Between the first two of three lanes, before anything was sent.
-    [[nodiscard]] Vec2 Nothing() const { return {X(50), Mix(Panel().min, Panel().max, 0.5F).y}; }
+    [[nodiscard]] Vec2 Nothing() const { return {X(50), Lerp(Panel().min, Panel().max, 0.5F).y}; }
 
     std::vector<Intent> Wait(int frames) {
         std::vector<Intent> all;
@@ -56,7 +56,7 @@ struct Bench {
     }
     // In milliseconds, by a click on the axis.
     double MomentAt(float x) {
-        const auto moments = AllOf<GoToMoment>(screen.Click({x, Axis()}));
+        const auto moments = AllOf<GoToTime>(screen.Click({x, Axis()}));
         REQUIRE(!moments.empty());
         return static_cast<double>(moments[0].at_us) / 1'000;
     }
@@ -106,7 +106,7 @@ TEST_CASE("timeline: a click on a message's line goes to its event") {
     const raft::sim::Event* event = bench.screen.story.Find(events[0].event_id);
     REQUIRE(event != nullptr);
     CHECK(std::holds_alternative<raft::sim::MessageEvent>(event->body));
-    CHECK(AllOf<GoToMoment>(bench.Wait(kPastDoubleClick)).empty());
+    CHECK(AllOf<GoToTime>(bench.Wait(kPastDoubleClick)).empty());
     bench.screen.MoveTo({640, 300});
     bench.Wait(2);
     CHECK_FALSE(bench.screen.Says("click: go there"));
@@ -129,7 +129,7 @@ TEST_CASE("timeline: a click on a mark goes to its event, its bookmark or its br
 TEST_CASE("timeline: dragging the playhead's handle goes to each moment on the way") {
     Bench bench;
     const Vec2 handle{Bench::X(320), bench.Axis() + 4};
-    const auto moments = AllOf<GoToMoment>(bench.screen.Drag(handle, {Bench::X(220), handle.y}));
+    const auto moments = AllOf<GoToTime>(bench.screen.Drag(handle, {Bench::X(220), handle.y}));
     REQUIRE(moments.size() == 3);
     CHECK(moments[0].at_us > moments[1].at_us);
     CHECK(static_cast<double>(moments[2].at_us) == doctest::Approx(220'000).epsilon(0.002));
@@ -138,11 +138,11 @@ TEST_CASE("timeline: dragging the playhead's handle goes to each moment on the w
 TEST_CASE("timeline: the axis scrubs from where it is pressed, never beyond what was lived") {
     Bench bench;
     const float y = bench.Axis();
-    const auto moments = AllOf<GoToMoment>(bench.screen.Drag({Bench::X(100), y}, {1260, y}));
+    const auto moments = AllOf<GoToTime>(bench.screen.Drag({Bench::X(100), y}, {1260, y}));
     REQUIRE(moments.size() >= 3);
     CHECK(static_cast<double>(moments.front().at_us) == doctest::Approx(100'000).epsilon(0.01));
     CHECK(moments.back().at_us == 320'000);
-    CHECK(AllOf<GoToMoment>(bench.screen.Drag({Bench::X(50), y}, {30, y})).back().at_us == 0);
+    CHECK(AllOf<GoToTime>(bench.screen.Drag({Bench::X(50), y}, {30, y})).back().at_us == 0);
 }
 
 TEST_CASE("timeline: a range that follows rests while one looks around, until time runs again") {
@@ -151,13 +151,13 @@ TEST_CASE("timeline: a range that follows rests while one looks around, until ti
     bench.screen.Play("run 200ms\n");
     bench.Wait(2);
     CHECK(bench.MomentAt(Bench::X(100)) == doctest::Approx(100).epsilon(0.01));
-    bench.screen.program.playing = true;
+    bench.screen.app_state.playing = true;
     bench.Wait(kPastDoubleClick);
-    bench.screen.program.playing = false;
+    bench.screen.app_state.playing = false;
     CHECK(bench.MomentAt(Bench::X(100)) == doctest::Approx(300).epsilon(0.01));
     // One that was chosen by hand does not follow again by itself.
     bench.Wheel(bench.Nothing(), 0, -1);
-    bench.screen.program.playing = true;
+    bench.screen.app_state.playing = true;
     bench.Wait(kPastDoubleClick);
     bench.screen.Play("run 200ms\n");
     bench.Wait(2);
@@ -169,13 +169,13 @@ TEST_CASE("timeline: a click on the background goes there, but a drag moves the 
     const Vec2 nothing = bench.Nothing();
     auto all = bench.screen.Click(nothing);
     for (const Intent& intent : bench.Wait(kPastDoubleClick)) all.push_back(intent);
-    REQUIRE(AllOf<GoToMoment>(all).size() == 1);
-    CHECK(static_cast<double>(AllOf<GoToMoment>(all)[0].at_us) ==
+    REQUIRE(AllOf<GoToTime>(all).size() == 1);
+    CHECK(static_cast<double>(AllOf<GoToTime>(all)[0].at_us) ==
           doctest::Approx(50'000).epsilon(0.03));
 
     all = bench.screen.Drag({Bench::X(90), nothing.y}, nothing);
     for (const Intent& intent : bench.Wait(kPastDoubleClick)) all.push_back(intent);
-    CHECK(AllOf<GoToMoment>(all).empty());
+    CHECK(AllOf<GoToTime>(all).empty());
     CHECK(AllOf<GoToEvent>(all).empty());
     CHECK(bench.MomentAt(Bench::X(100)) == doctest::Approx(140).epsilon(0.01));
 }
@@ -201,7 +201,7 @@ TEST_CASE("timeline: a double click shows the whole run and goes nowhere") {
         for (const Intent& intent : bench.screen.Frame()) all.push_back(intent);
     }
     for (const Intent& intent : bench.Wait(kPastDoubleClick)) all.push_back(intent);
-    CHECK(AllOf<GoToMoment>(all).empty());
+    CHECK(AllOf<GoToTime>(all).empty());
     CHECK(bench.MomentAt(Bench::X(200)) == doctest::Approx(320 * 1.05 / 2).epsilon(0.01));
 }
 

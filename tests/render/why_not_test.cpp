@@ -61,7 +61,7 @@ TEST_CASE("why not: a crown, a client, an entry, an empty place and a typed line
     screen.Click(first + Vec2{54, 43});
     CHECK(screen.ui.why_not == Goal{kApplied, raft::NodeId{2}, 2});
     screen.Draw([](const View& view) {
-        ApplyToLooks(view.ui, ReadTyped(view, "why not stable").wish.value());
+        ApplyToUiState(view.ui, ParseTypedInput(view, "why not stable").wish.value());
     });
     CHECK(screen.ui.why_not == Goal{kStable});
 }

@@ -22,18 +22,18 @@ Intents ClickInSheet(HeadlessScreen& screen, const char* id) {
 
 TEST_CASE("work: random runs say how many were done, and what they found") {
     HeadlessScreen screen;
-    RandomRuns runs{.all = 2000, .done = 812, .events = 1'100'000};
-    screen.program.random_runs = &runs;
+    FuzzProgress runs{.all = 2000, .done = 812, .events = 1'100'000};
+    screen.app_state.fuzz_progress = &runs;
     screen.Frame();
     screen.Frame();
     CHECK(screen.Says("Checking random runs"));
     CHECK(screen.Says("812 of 2,000 runs, 1,100,000 events"));
-    CHECK(ClickInSheet(screen, "###end-work") == Intents{CancelWork{}});
+    CHECK(ClickInSheet(screen, "###end-work") == Intents{CancelJob{}});
 
     runs.failure = "Log Matching";
     screen.Frame();
     CHECK(screen.Says("Run 812 found: Log Matching."));
-    CHECK(ClickInSheet(screen, "###open-found") == Intents{OpenFound{}});
+    CHECK(ClickInSheet(screen, "###open-found") == Intents{OpenFailingRun{}});
     runs = {.all = 2000, .done = 2000, .events = 7};
     screen.Frame();
     CHECK(screen.Says("2,000 runs, 7 events: nothing that Raft rules out."));
@@ -44,12 +44,12 @@ TEST_CASE("work: random runs say how many were done, and what they found") {
 
 TEST_CASE("work: Escape ends it, and no key acts through its sheet") {
     HeadlessScreen screen;
-    screen.program.at_work = &screen.history.cluster();
+    screen.app_state.at_work = &screen.history.cluster();
     screen.Frame();
     screen.Frame();
     CHECK(screen.Says("Living the session again"));
     CHECK(screen.Press(ImGuiKey_P).empty());
-    CHECK(screen.Press(ImGuiKey_Escape) == Intents{CancelWork{}});
+    CHECK(screen.Press(ImGuiKey_Escape) == Intents{CancelJob{}});
 }
 
 }  // namespace render::work_test

@@ -130,9 +130,9 @@ TEST_CASE("classroom: after an act without effect, both futures of every scenari
         INFO(scenario.id);
         Session session{LoadScript(scenario.id).value()};
         session.FinishScript();
-        raft::sim::TwoFutures two(session.history());
+        raft::sim::WhatIfRun two(session.history());
         two.first().GoUntil(0);
-        REQUIRE_FALSE(two.Do(raft::sim::Say{raft::Phrase("Nothing.")}).has_value());
+        REQUIRE_FALSE(two.Do(raft::sim::Say{raft::LocalizedText("Nothing.")}).has_value());
         two.RunUntil(session.history().now());
         CHECK(two.second().delivered() == two.first().cluster().delivered());
         for (const auto& server : Differences(two.first().cluster(), two.second()))

@@ -29,12 +29,12 @@ struct Visitor {
         }
     }
     void Open(const std::string& line) {
-        ApplyToLooks(ui, render::ShowExperiment{line});
+        ApplyToUiState(ui, render::ShowExperiment{line});
         Settle();
     }
     void ReadUpToLink() {
         for (int i = 0; i < 20 && !session.narration().link; ++i)
-            session.Apply(render::AskNarrator{});
+            session.Apply(render::NarratorRequest{});
         Settle();
     }
     // Of its beginning, where it is drawn last. Written without spaces.
@@ -76,9 +76,9 @@ TEST_CASE("experiment page: every experiment that a scenario links to can be rea
     for (const auto& scenario : Scenarios()) {
         const LoadedScript loaded = LoadScript(scenario.id).value();
         for (const auto& line : loaded.script.lines) {
-            const auto* const link = line.command.As<raft::sim::PageLink>();
+            const auto* const link = line.command.As<raft::sim::LessonLink>();
             if (link == nullptr) continue;
-            raft::sim::Reader reader(link->line, {});
+            raft::sim::TokenReader reader(link->line, {});
             if (!reader.TakeWord("experiment")) continue;
             (void)raft::sim::ReadPlan(reader);
             CHECK_MESSAGE(!reader.failed(), link->line);
@@ -99,7 +99,8 @@ TEST_CASE("experiment page: a slider leaves what is pinned, and a link carries b
     visitor.Click({1010, Visitor::PlaceOf("servers").y + 18});
     CHECK(visitor.ui.told.starts_with("fewer servers must be down"));
     render::UiState other;
-    TakeLooks(ReadLink(WriteLink({.experiment = visitor.ui.experiment})).value(), other);
+    ApplyLinkAppearance(ParseLink(FormatLink({.experiment = visitor.ui.experiment})).value(),
+                        other);
     CHECK(other.experiment_open);
     CHECK(other.experiment == visitor.ui.experiment);
 }

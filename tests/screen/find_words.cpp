@@ -18,9 +18,9 @@ namespace app {
 
 namespace {
 
-render::Rect PanelOf(const std::string& name, Pixels size, std::size_t servers) {
+render::Rect PanelOf(const std::string& name, PixelSize size, std::size_t servers) {
     const render::Vec2 screen{static_cast<float>(size.width), static_cast<float>(size.height)};
-    render::LayoutWishes wishes;
+    render::LayoutOptions wishes;
     wishes.scale = render::SuggestedScale(screen);
     wishes.servers = servers;
     const render::ScreenLayout layout = render::LayOutScreen(screen, wishes);
@@ -31,7 +31,7 @@ render::Rect PanelOf(const std::string& name, Pixels size, std::size_t servers) 
     return {{0, 0}, screen};
 }
 
-int Find(const std::string& file, Pixels size, const std::string& panel, const std::string& word,
+int Find(const std::string& file, PixelSize size, const std::string& panel, const std::string& word,
          const std::string& why) {
     const bool start = file == "start";
     auto script = LoadScript(start ? kDefaultScenario : file);
@@ -51,7 +51,7 @@ int Find(const std::string& file, Pixels size, const std::string& panel, const s
             ui.selected = {render::TargetKind::kEvent, line.event_id, 0};
         }
     }
-    auto screen = OffscreenScreen::Make(size);
+    auto screen = OffscreenRenderer::Make(size);
     if (!screen.ok()) return 77;
     for (int i = 0; i < 5; ++i) screen.value()->Frame(session, ui);
     const render::Rect area = PanelOf(panel, size, session.cluster().servers().size());

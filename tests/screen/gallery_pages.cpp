@@ -25,15 +25,15 @@ void AddViews(std::vector<Page>& pages) {
         const char* scenario;
         raft::sim::Micros at;
     };
-    const Shown shown[] = {{"logs", render::ViewCalled("logs"), "figure-8", 0},
-                           {"inside", render::ViewCalled("inside"), "inside-a-server", 0},
-                           {"roles", render::ViewCalled("roles"), "split-vote", 0},
-                           {"terms", render::ViewCalled("terms"), "split-vote", 0},
-                           {"members", render::ViewCalled("members"), "joint-consensus", 0},
-                           {"clients", render::ViewCalled("clients"), "stale-read", 0},
-                           {"story", render::ViewCalled("story"), "leader-crash", 0},
-                           {"inspector", render::ViewCalled("inspector"), "leader-crash", 0},
-                           {"diagram", render::ViewCalled("diagram"), "leader-crash", 0}};
+    const Shown shown[] = {{"logs", render::ViewById("logs"), "figure-8", 0},
+                           {"inside", render::ViewById("inside"), "inside-a-server", 0},
+                           {"roles", render::ViewById("roles"), "split-vote", 0},
+                           {"terms", render::ViewById("terms"), "split-vote", 0},
+                           {"members", render::ViewById("members"), "joint-consensus", 0},
+                           {"clients", render::ViewById("clients"), "stale-read", 0},
+                           {"story", render::ViewById("story"), "leader-crash", 0},
+                           {"inspector", render::ViewById("inspector"), "leader-crash", 0},
+                           {"diagram", render::ViewById("diagram"), "leader-crash", 0}};
     for (const Shown& one : shown) {
         const ViewKind view = one.view;
         const auto select = [](UiState& ui) { ui.selected = {TargetKind::kServer, 0, 0}; };
@@ -45,7 +45,7 @@ void AddViews(std::vector<Page>& pages) {
         pages.push_back(
             {std::string("stage-") + one.name, one.scenario, one.at, [=](Session&, UiState& ui) {
                  select(ui);
-                 ui.dock_view = render::ViewCalled("ring");
+                 ui.dock_view = render::ViewById("ring");
                  ui.stage_view = view;
              }});
     }
@@ -58,7 +58,7 @@ void AddSheets(std::vector<Page>& pages) {
     add("start", "first-election", [](Session&, UiState& ui) { ui.start_open = true; });
     add("like-vault", "first-election", [](Session&, UiState& ui) {
         ui.start_open = true;
-        ui.field_page = 1;
+        ui.real_systems_page = 1;
     });
     add("palette", "first-election", [](Session&, UiState& ui) { ui.palette_open = true; });
     add("actions", "first-election", [](Session&, UiState& ui) { ui.actions_open = true; });
@@ -118,14 +118,14 @@ void AddStage(std::vector<Page>& pages) {
         [](Session& session, UiState&) { session.GoToPage(3); });
     add("broken-rule", "g01-count-old-terms", 0, nothing);
     add("unsaved", "g01-count-old-terms", 0, [](Session& session, UiState&) {
-        session.SetUnsaved(Written("cannot write /home/me/last.raft: No space left on device",
-                                   "无法写入 /home/me/last.raft：No space left on device"));
+        session.SetSaveError(Written("cannot write /home/me/last.raft: No space left on device",
+                                     "无法写入 /home/me/last.raft：No space left on device"));
     });
     add("partition", "minority-partition", 0, nothing);
     add("joint", "joint-consensus", 0, nothing);
     add("election", "first-election", 216 * kMillisecond, nothing);
     add("why", "split-vote", 0, [](Session& session, UiState& ui) {
-        const auto* event = session.story().last_told();
+        const auto* event = session.story().last_major_event();
         if (event != nullptr) ui.asked_event = event->id;
         ui.selected = {TargetKind::kServer, 1, 0};
     });

@@ -1,6 +1,6 @@
 // Every page and panel of the screen, drawn by the program itself in each theme, language and size.
 //
-// OffscreenScreen draws frames as the window does, and picture_text.h reads them back from Dear
+// OffscreenRenderer draws frames as the window does, and picture_text.h reads them back from Dear
 // ImGui's draw lists. No text may be cut off or overlap other text, and a few pages are compared
 // with the display lists in tests/golden/screens. RAFTARIUM_PICTURES=FOLDER saves all pages as PNG.
 #include <doctest/doctest.h>
@@ -24,7 +24,7 @@ namespace app::gallery_test {
 namespace {
 
 struct Look {
-    Pixels size{};
+    PixelSize size{};
     render::ThemeKind theme{};
     render::Language language{};
 };
@@ -36,7 +36,7 @@ std::string NameOf(const Look& look) {
 }
 
 // The page as a person sees it once it has settled.
-void Draw(OffscreenScreen& screen, const Page& page, const Look& look) {
+void Draw(OffscreenRenderer& screen, const Page& page, const Look& look) {
     auto script = LoadScript(page.scenario);
     REQUIRE(script.ok());
     Session session(std::move(script.value()));
@@ -54,7 +54,7 @@ void Draw(OffscreenScreen& screen, const Page& page, const Look& look) {
     for (int i = 0; i < kFrames; ++i) screen.Frame(session, ui);
 }
 
-void DrawAll(OffscreenScreen& screen, const Look& look) {
+void DrawAll(OffscreenRenderer& screen, const Look& look) {
     const char* folder = std::getenv("RAFTARIUM_PICTURES");
     for (const Page& page : Gallery()) {
         const std::string name = page.name + "-" + NameOf(look);
@@ -73,8 +73,8 @@ void DrawAll(OffscreenScreen& screen, const Look& look) {
 }  // namespace
 
 TEST_CASE("gallery: no words are cut off or lie on each other, on any page, in any look") {
-    for (const Pixels size : {Pixels{1280, 720}, Pixels{1920, 1080}}) {
-        auto screen = OffscreenScreen::Make(size);
+    for (const PixelSize size : {PixelSize{1280, 720}, PixelSize{1920, 1080}}) {
+        auto screen = OffscreenRenderer::Make(size);
         if (!screen.ok()) return Skip(screen.error().english());
         for (const auto theme :
              {render::ThemeKind::kLight, render::ThemeKind::kDark, render::ThemeKind::kProjector}) {
@@ -96,13 +96,13 @@ TEST_CASE("golden: the display lists of the main screens") {
         {"menu-server", {{1920, 1080}, ThemeKind::kDark, kChinese}}};
     const std::vector<Page> pages = Gallery();
     for (const auto& [name, look] : screens) {
-        auto screen = OffscreenScreen::Make(look.size);
+        auto screen = OffscreenRenderer::Make(look.size);
         if (!screen.ok()) return Skip(screen.error().english());
         const auto page = std::ranges::find(pages, name, &Page::name);
         REQUIRE(page != pages.end());
         Draw(*screen.value(), *page, look);
         // Releases of Dear ImGui tessellate differently, which can move an edge by one pixel.
-        CheckGolden("screens/" + name + "-" + NameOf(look) + ".txt", DisplayList(), 1);
+        CheckGolden("screens/" + name + "-" + NameOf(look) + ".txt", ScreenAsText(), 1);
     }
 }
 
@@ -111,7 +111,7 @@ TEST_CASE("gallery: every text of every lesson can be read, from the back row, t
                           {{1024, 768}, render::ThemeKind::kProjector, kChinese},
                           {{1920, 1080}, render::ThemeKind::kDark, render::Language::kEnglish}};
     for (const Look& look : looks) {
-        auto screen = OffscreenScreen::Make(look.size);
+        auto screen = OffscreenRenderer::Make(look.size);
         if (!screen.ok()) return Skip(screen.error().english());
         render::UiState ui;
         ui.theme = look.theme;
@@ -139,8 +139,8 @@ TEST_CASE("gallery: every text of every lesson can be read, from the back row, t
 }
 
 TEST_CASE("gallery: every scenario can be drawn in every view, wherever the pointer is") {
-    constexpr Pixels kSize{1440, 900};
-    auto screen = OffscreenScreen::Make(kSize);
+    constexpr PixelSize kSize{1440, 900};
+    auto screen = OffscreenRenderer::Make(kSize);
     if (!screen.ok()) return Skip(screen.error().english());
     for (const Scenario& scenario : Scenarios()) {
         auto script = LoadScript(scenario.id);
@@ -148,7 +148,7 @@ TEST_CASE("gallery: every scenario can be drawn in every view, wherever the poin
         Session session(std::move(script.value()));
         for (const bool end : {false, true}) {
             end ? session.FinishScript() : session.SkipTo(200 * raft::sim::kMillisecond);
-            for (int view = 0; view <= static_cast<int>(render::ViewCalled("inspector")); ++view) {
+            for (int view = 0; view <= static_cast<int>(render::ViewById("inspector")); ++view) {
                 render::UiState ui;
                 ui.hints_off = true;
                 ui.stage_view = static_cast<render::ViewKind>(view);

@@ -41,7 +41,7 @@ class Hand {
     Session& session_;
     render::UiState& ui_;
     NoScreen screen_;
-    InputOrder order_;
+    InputSequencer order_;
 };
 
 }  // namespace app

@@ -110,7 +110,7 @@ TEST_CASE("input order: letters behind a click go to what was clicked") {
 TEST_CASE("input order: a held key goes on while pictures are slow, and ends with the hand") {
     Desk desk;
     constexpr raft::sim::Micros kSlow = 200 * raft::sim::kMillisecond;
-    const auto steps = [&] { return desk.session.history().place().steps; };
+    const auto steps = [&] { return desk.session.history().position().steps; };
     const auto first = steps();
     desk.hand.Key(ImGuiKey_RightArrow, true);
     for (int i = 0; i < 3; ++i) desk.hand.Picture(kSlow);

@@ -11,16 +11,16 @@ TEST_CASE("laboratory: behind a lesson stand the ring and the logs, whatever was
     Session session{LoadScript("first-election").value()};
     render::UiState ui;
     Hand hand{session, ui};
-    REQUIRE(ui.dock_view == render::ViewCalled("terms"));
+    REQUIRE(ui.dock_view == render::ViewById("terms"));
     session.Apply(render::OpenScenario{"lesson-04-when-is-it-done"});
     hand.Picture();
-    session.Apply(render::AskNarrator{render::AskNarrator::Wish::kFreely});
+    session.Apply(render::NarratorRequest{render::NarratorRequest::Wish::kFreely});
     hand.Picture();
-    CHECK(ui.dock_view == render::ViewCalled("logs"));
+    CHECK(ui.dock_view == render::ViewById("logs"));
     // Another choice stays.
-    ui.dock_view = render::ViewCalled("terms");
+    ui.dock_view = render::ViewById("terms");
     hand.Picture();
-    CHECK(ui.dock_view == render::ViewCalled("terms"));
+    CHECK(ui.dock_view == render::ViewById("terms"));
 }
 
 }  // namespace app::laboratory_test

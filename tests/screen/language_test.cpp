@@ -72,7 +72,7 @@ bool IsName(const std::string& word) {
         const auto add = [&](const char* text) {
             for (std::string& each : LatinWords(text)) names.insert(std::move(each));
         };
-        for (const auto& row : raft::sim::CommandRows()) add(row.usage);
+        for (const auto& row : raft::sim::CommandSpecs()) add(row.usage);
         for (const auto& profile : raft::sim::Profiles()) {
             add(profile.name);
             add(profile.title);
@@ -102,12 +102,12 @@ Session AtEnd(const std::string& scenario) {
 }
 
 // All that is written below the top bar, with each view on the stage and S1 selected.
-std::string Written(OffscreenScreen& screen, Session& session, UiState ui) {
+std::string Written(OffscreenRenderer& screen, Session& session, UiState ui) {
     constexpr float kTopBar = 48;
     std::string all;
     ui.hints_off = true;
     ui.selected = {TargetKind::kServer, 0, 0};
-    for (int view = 0; view < static_cast<int>(render::ViewCalled("story")); ++view) {
+    for (int view = 0; view < static_cast<int>(render::ViewById("story")); ++view) {
         ui.stage_view = static_cast<ViewKind>(view);
         for (int i = 0; i < 3; ++i) screen.Frame(session, ui);
         for (const WrittenWord& word : ReadPicture().words) {
@@ -120,7 +120,7 @@ std::string Written(OffscreenScreen& screen, Session& session, UiState ui) {
 }  // namespace
 
 TEST_CASE("language: in Chinese no English word is left, and in English no Chinese one") {
-    auto screen = OffscreenScreen::Make({1440, 900});
+    auto screen = OffscreenRenderer::Make({1440, 900});
     if (!screen.ok()) return Skip(screen.error().english());
     std::set<std::string> left;
     for (const Scenario& scenario : Scenarios()) {
@@ -138,7 +138,7 @@ TEST_CASE("language: in Chinese no English word is left, and in English no Chine
 }
 
 TEST_CASE("language: in a class nobody is called S3, and nobody leads") {
-    auto screen = OffscreenScreen::Make({1440, 900});
+    auto screen = OffscreenRenderer::Make({1440, 900});
     if (!screen.ok()) return Skip(screen.error().english());
     const std::set<std::string> gone = {"S1",       "S3",       "leader",   "Leader",
                                         "follower", "Follower", "followers"};

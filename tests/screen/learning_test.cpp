@@ -17,7 +17,7 @@ namespace {
 
 using State = render::Narration::State;
 using Verdict = render::Narration::Verdict;
-using Wish = render::AskNarrator::Wish;
+using Wish = render::NarratorRequest::Wish;
 
 struct Student {
     Session session;
@@ -36,11 +36,11 @@ struct Student {
         hand.Picture(0);
     }
     void ReadUpTo(std::string_view begins) {
-        for (int i = 0; !now().wants.english().starts_with(begins) &&
+        for (int i = 0; !now().prompt.english().starts_with(begins) &&
                         !now().text.english().starts_with(begins);
              ++i) {
             REQUIRE(i < 200);
-            session.Apply(render::AskNarrator{});
+            session.Apply(render::NarratorRequest{});
             hand.Picture(0);
         }
         Wait(0);
@@ -103,15 +103,15 @@ TEST_CASE("learning: every rule is met in its lesson, and printed with its pictu
     Student student("lesson-01-who-is-in-charge");
     for (const raft::sim::RuleCard& card : raft::sim::RuleCards()) {
         const Session there = SessionAt(card);
-        student.ui.answers_noted = there.answered().size();
+        student.ui.answers_recorded = there.answered().size();
         NoteLearning(there, student.ui);
-        CHECK_MESSAGE(student.ui.knowledge.StandingOf(card).has_value(), std::string(card.id));
+        CHECK_MESSAGE(student.ui.knowledge.ScheduleOf(card).has_value(), std::string(card.id));
     }
     student.ui.student = {"Li Wei"};
     const auto figure =
-        DrawFigure(student.session, student.ui, render::FigureWish{.knowledge = true});
+        DrawFigure(student.session, student.ui, render::FigureRequest{.knowledge = true});
     REQUIRE(figure.ok());
-    CHECK(figure.value().sheets > 3);
+    CHECK(figure.value().page_count > 3);
     const std::string svg = SvgOf(figure.value());
     for (const char* text :
          {"Li Wei · 2024-10-04", "Leader Completeness", "§5.4.2", ">y=3<", "{1, 2, 3, 4, 5}"}) {
@@ -122,7 +122,7 @@ TEST_CASE("learning: every rule is met in its lesson, and printed with its pictu
 TEST_CASE("learning: on the first page Enter opens the next lesson, not the first row") {
     Student student("lesson-01-who-is-in-charge");
     while (student.now().state != State::kEnds) {
-        student.session.Apply(render::AskNarrator{});
+        student.session.Apply(render::NarratorRequest{});
         student.Wait(0);
     }
     student.ui.start_open = true;
@@ -153,14 +153,14 @@ TEST_CASE("learning: a commit line is dragged, and the first try says when the r
 TEST_CASE("learning: each puzzle can be read on a telephone, answered wrongly, and shown") {
     for (const raft::sim::RuleCard& card : raft::sim::RuleCards()) {
         CAPTURE(std::string(card.id));
-        Student student(std::string(raft::sim::kRulePractice).append(card.id), {390, 844});
+        Student student(std::string(raft::sim::kRulePuzzlePrefix).append(card.id), {390, 844});
         CHECK(CutOff(ReadPicture()).empty());
         student.hand.Type("12");
         student.hand.Press(ImGuiKey_Backspace);
         student.Wait(0);
         CHECK(student.now().built.size() < 2);
         for (int i = 0; i < 60 && student.session.narration().state != State::kEnds; ++i) {
-            student.session.Apply(render::AskNarrator{});
+            student.session.Apply(render::NarratorRequest{});
             CHECK_FALSE(student.session.front().problem().has_value());
         }
         CHECK(student.now().state == State::kEnds);
@@ -193,10 +193,11 @@ TEST_CASE("learning: show me finds each act of each task in a menu, and gives th
         if (!lesson.InCourse()) continue;
         CAPTURE(lesson.id);
         Student student(lesson.id);
-        for (; student.now().state != State::kEnds; student.session.Apply(render::AskNarrator{})) {
+        for (; student.now().state != State::kEnds;
+             student.session.Apply(render::NarratorRequest{})) {
             if (student.now().state != State::kTask) continue;
             const raft::sim::EventId before = student.session.cluster().last_event();
-            student.session.Apply(render::AskNarrator{Wish::kShow});
+            student.session.Apply(render::NarratorRequest{Wish::kShow});
             REQUIRE(student.now().shown.has_value());
             while (const auto shown = student.now().shown) {
                 student.hand.Picture(raft::kSecond * 3 / 2);
@@ -215,7 +216,7 @@ TEST_CASE("learning: show me finds each act of each task in a menu, and gives th
 TEST_CASE("learning: a server's menu is short, and stays above the task") {
     Student student("lesson-01-who-is-in-charge");
     student.ReadUpTo("Now switch");
-    const auto places = student.ui.own.Of<render::LessonPlaces>();
+    const auto places = student.ui.own.Of<render::LessonLayout>();
     student.hand.Click(places.servers.at(3) + render::Vec2{0, 30});
     student.Wait(1);
     CHECK(Student::Sees("Crash it: switch it off Let its time run out"));

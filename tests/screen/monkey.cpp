@@ -73,8 +73,8 @@ enum class Kind {
 
 struct Input {
     Kind kind{};
-    std::array<float, 4> place{};  // Where, and for a drag, whereto.
-    int number = 0;                // A button, a key.
+    std::array<float, 4> position{};  // Where, and for a drag, whereto.
+    int number = 0;                   // A button, a key.
     ImGuiKey modifier = ImGuiKey_None;
     std::string text{};
     int pictures = 0;  // How many follow it,
@@ -103,7 +103,7 @@ std::string Words(Draw& draw) {
     const char* const odd[] = {"中文 ", "\"", "#", "put \"a b\" ''", "x", "S9", "1e99", "-1", "{"};
     if (draw.In(0, 9) == 0) return draw.OneOf(odd);
     if (draw.In(0, 30) == 0) return std::string(600, 'w');
-    if (draw.In(0, 2) > 0) return draw.OneOf(raft::sim::CommandRows()).example;
+    if (draw.In(0, 2) > 0) return draw.OneOf(raft::sim::CommandSpecs()).example;
     std::string line;
     for (int words = draw.In(1, 8); words > 0; --words) {
         const auto next = raft::sim::Complete(line);
@@ -114,7 +114,7 @@ std::string Words(Draw& draw) {
 }
 
 // A letter, a digit or a function key that does something; none for the others.
-ImGuiKey KeyOf(const render::Chord& chord) {
+ImGuiKey KeyOf(const render::KeyChord& chord) {
     const int key = chord.keys & ~ImGuiMod_Mask_;
     const bool any =
         (key >= ImGuiKey_0 && key <= ImGuiKey_Z) || (key >= ImGuiKey_F1 && key <= ImGuiKey_F12);
@@ -129,7 +129,7 @@ Input AnyKey(Draw& draw) {
         ImGuiKey_Equal, ImGuiKey_PageDown, ImGuiKey_Minus,     ImGuiKey_RightArrow};
     const ImGuiKey modifiers[] = {ImGuiKey_LeftCtrl, ImGuiKey_LeftShift, ImGuiKey_LeftAlt};
     Input input{.kind = Kind::kPress};
-    const render::Chord& chord = draw.OneOf(render::Actions()).chords.front();
+    const render::KeyChord& chord = draw.OneOf(render::Actions()).chords.front();
     input.number = KeyOf(chord);
     if ((chord.keys & ImGuiMod_Ctrl) != 0) input.modifier = ImGuiKey_LeftCtrl;
     if ((chord.keys & ImGuiMod_Shift) != 0) input.modifier = ImGuiKey_LeftShift;
@@ -143,7 +143,7 @@ Input AnyKey(Draw& draw) {
 Input Any(Draw& draw) {
     Input input;
     const int what = draw.In(0, 99);
-    for (float& share : input.place) share = static_cast<float>(draw.In(0, 1000)) / 1000;
+    for (float& share : input.position) share = static_cast<float>(draw.In(0, 1000)) / 1000;
     if (what < 2) {
         input.kind = Kind::kSize;
     } else if (what < 35) {
@@ -181,25 +181,25 @@ Inputs AnyRun(std::uint64_t seed) {
 
 // What is read: each lesson and game, and some exercises.
 std::string AnyReading(Draw& draw) {
-    std::vector<std::string> all{std::string(render::kDareId)};
+    std::vector<std::string> all{std::string(render::kChallengeId)};
     for (const render::Scenario& one : Scenarios()) all.push_back(one.id);
     const std::string number = std::to_string(draw.In(1, 999));
-    all.push_back(std::string(render::kMissingId) + number);
+    all.push_back(std::string(render::kHiddenBugPrefix) + number);
     for (std::size_t i = 0; i < raft::sim::kExercises; ++i) {
         const auto exercise = static_cast<raft::sim::Exercise>(i);
-        all.push_back(std::string(render::kPractice) + std::string(RowOf(exercise).id) + ":" +
+        all.push_back(std::string(render::kPracticePrefix) + std::string(RowOf(exercise).id) + ":" +
                       number + ":" + std::to_string(draw.In(1, 3)));
     }
     for (const raft::sim::RuleCard& card : raft::sim::RuleCards())
-        all.push_back(std::string(raft::sim::kRulePractice).append(card.id) + ":" + number);
+        all.push_back(std::string(raft::sim::kRulePuzzlePrefix).append(card.id) + ":" + number);
     return draw.OneOf(all);
 }
 
 Input AnyOfReader(Draw& draw) {
-    using Wish = render::AskNarrator::Wish;
+    using Wish = render::NarratorRequest::Wish;
     Input input{.kind = Kind::kTell};
     const int what = draw.In(0, 99);
-    for (float& share : input.place) share = static_cast<float>(draw.In(0, 1000)) / 1000;
+    for (float& share : input.position) share = static_cast<float>(draw.In(0, 1000)) / 1000;
     if (what < 35) {
         input.number = static_cast<int>(Wish::kOn);
     } else if (what < 43) {
@@ -216,7 +216,7 @@ Input AnyOfReader(Draw& draw) {
         input = AnyKey(draw);
     } else if (what < 93) {
         input.kind = Kind::kDo;
-        input.text = draw.OneOf(raft::sim::CommandRows()).example;
+        input.text = draw.OneOf(raft::sim::CommandSpecs()).example;
     } else if (what < 97) {
         input.kind = Kind::kGoOn;
     } else if (what < 98) {
@@ -236,7 +236,7 @@ Inputs AnyLesson(std::uint64_t seed) {
 }
 
 void Tell(const Input& input) {
-    const auto& at = input.place;
+    const auto& at = input.position;
     const char* const kinds[] = {
         "open", "size", "click",           "drag",      "turn", "press", "type", "rest",
         "tell", "do",   "close and go on", "to the end"};
@@ -302,8 +302,8 @@ class Trial {
 
 void Trial::Do(const Input& input) {
     const ImVec2 size = ImGui::GetIO().DisplaySize;
-    const render::Vec2 from{size.x * input.place[0], size.y * input.place[1]};
-    const render::Vec2 to{size.x * input.place[2], size.y * input.place[3]};
+    const render::Vec2 from{size.x * input.position[0], size.y * input.position[1]};
+    const render::Vec2 to{size.x * input.position[2], size.y * input.position[3]};
     switch (input.kind) {
         case Kind::kOpen:
             ui_.hints_off = input.number == 0;
@@ -311,7 +311,8 @@ void Trial::Do(const Input& input) {
             break;
         case Kind::kSize:
             // From the smallest window to a large screen.
-            ImGui::GetIO().DisplaySize = {640 + 1920 * input.place[0], 400 + 1080 * input.place[1]};
+            ImGui::GetIO().DisplaySize = {640 + 1920 * input.position[0],
+                                          400 + 1080 * input.position[1]};
             break;
         case Kind::kClick:
             hand_.Click(from, input.number);
@@ -319,7 +320,7 @@ void Trial::Do(const Input& input) {
         case Kind::kDrag:
             hand_.MoveTo(from);
             hand_.Button(0, true);
-            hand_.MoveTo(render::Mix(from, to, 0.5F));
+            hand_.MoveTo(render::Lerp(from, to, 0.5F));
             Pictures(input.pictures, input.each);
             hand_.MoveTo(to);
             hand_.Button(0, false);
@@ -343,7 +344,7 @@ void Trial::Do(const Input& input) {
             break;
         case Kind::kTell:
             session_.Apply(
-                render::AskNarrator{static_cast<render::AskNarrator::Wish>(input.number)});
+                render::NarratorRequest{static_cast<render::NarratorRequest::Wish>(input.number)});
             break;
         case Kind::kDo:
             session_.Apply(render::RunCommandText{input.text});
@@ -367,7 +368,7 @@ void Trial::OpenAgain() {
         session_.Open(std::move(kept));
         return session_.Narrate();
     }
-    auto kept = UnderstandScript("last.raft", SessionText(session_));
+    auto kept = LoadScriptText("last.raft", SessionText(session_));
     if (!kept.ok()) Fail("the session cannot be opened again: " + kept.error().english());
     session_ = Session(std::move(kept.value()));
     if (session_.problem())
@@ -378,7 +379,7 @@ namespace {
 
 std::string AnswersOf(const Session& session) {
     std::string all;
-    for (const Answered& one : session.homework().answered) {
+    for (const AnswerRecord& one : session.homework().answered) {
         all += std::to_string(one.line) + "." + std::to_string(one.message) +
                (one.right ? " right " : " wrong ") +
                (one.choice ? std::to_string(*one.choice) : "-") + "; ";
@@ -391,14 +392,14 @@ std::string AnswersOf(const Session& session) {
 void Trial::GoOnAfterClosing() {
     using State = render::Narration::State;
     Pictures(6);  // What the hand has just done has its effect before.
-    if (!session_.worth_keeping() || session_.at_work() != nullptr) return;
+    if (!session_.worth_saving() || session_.at_work() != nullptr) return;
     const render::Narration told = session_.narration();
     const std::string answers = AnswersOf(session_);
     // Where a scene, a motion or an answer's verdict stood, the text before it stands again. Who
     // has done something in a demonstration goes on in the laboratory.
     const bool reads = !told.lesson.empty() || session_.homework().page > 0;
     const bool same = reads && &session_.front() == &session_ && told.state != State::kMoves &&
-                      told.state != State::kNothing && told.reply.empty() && !told.freely;
+                      told.state != State::kNothing && told.reply.empty() && !told.in_sandbox;
     OpenAgain();
     while (session_.at_work() != nullptr) Pictures(1);
     if (session_.damaged()) Fail("damaged: " + session_.damaged()->sentence.english());
@@ -419,14 +420,14 @@ void Trial::ReadToEnd() {
         hand_.Press(ImGuiKey_Escape);
         Pictures(6);
     }
-    if (session_.narration().freely)
-        session_.Apply(render::AskNarrator{render::AskNarrator::Wish::kReturn});
+    if (session_.narration().in_sandbox)
+        session_.Apply(render::NarratorRequest{render::NarratorRequest::Wish::kReturn});
     constexpr int kTextsMost = 400;
     for (int i = 0; session_.narration().pages > 0; ++i) {
         const State state = session_.narration().state;
         if (state == State::kEnds || state == State::kNothing) break;
         if (i == kTextsMost) Fail("the lesson has no end");
-        session_.Apply(render::AskNarrator{});
+        session_.Apply(render::NarratorRequest{});
         Pictures(1, raft::sim::kSecond / 2);
     }
     if (session_.problem()) Fail(session_.problem()->sentence.english());

@@ -55,9 +55,9 @@ bool IsChinese(unsigned code) {
 }
 
 // Reads one draw list, command by command.
-class Reader {
+class TokenReader {
   public:
-    Reader(const ImDrawList& list, const Glyphs& glyphs, std::size_t window, PictureText& out)
+    TokenReader(const ImDrawList& list, const Glyphs& glyphs, std::size_t window, PictureText& out)
         : list_(list), glyphs_(glyphs), window_(window), out_(out) {}
 
     void Read() {
@@ -159,12 +159,12 @@ bool Hidden(const PictureText& picture, const WrittenWord& word) {
     });
 }
 
-std::string Place(const WrittenWord& word) {
+std::string Position(const WrittenWord& word) {
     return "\"" + word.text + "\" at " + std::to_string(static_cast<int>(word.box.min.x)) + "," +
            std::to_string(static_cast<int>(word.box.min.y));
 }
 
-// Builds the lines of DisplayList from triangles.
+// Builds the lines of ScreenAsText from triangles.
 class DisplayListWriter {
   public:
     void Add(const std::array<ImDrawVert, 3>& triangle) {
@@ -234,7 +234,7 @@ class DisplayListWriter {
 
 }  // namespace
 
-std::string DisplayList() {
+std::string ScreenAsText() {
     DisplayListWriter writer;
     for (const ImDrawList* list : ImGui::GetDrawData()->CmdLists) {
         for (const ImDrawCmd& command : list->CmdBuffer) {
@@ -253,7 +253,7 @@ PictureText ReadPicture() {
     const Glyphs glyphs = GlyphsOfAtlas();
     const ImDrawData* data = ImGui::GetDrawData();
     for (int i = 0; i < data->CmdListsCount; ++i) {
-        Reader(*data->CmdLists[i], glyphs, static_cast<std::size_t>(i), picture).Read();
+        TokenReader(*data->CmdLists[i], glyphs, static_cast<std::size_t>(i), picture).Read();
     }
     return picture;
 }
@@ -263,7 +263,7 @@ std::vector<std::string> CutOff(const PictureText& picture) {
     for (const WrittenWord& word : picture.words) {
         const bool aside =
             word.box.min.x < word.clip.min.x - 1 || word.box.max.x > word.clip.max.x + 1;
-        if (aside && !Hidden(picture, word)) found.push_back(Place(word) + " is cut off");
+        if (aside && !Hidden(picture, word)) found.push_back(Position(word) + " is cut off");
     }
     return found;
 }
@@ -284,7 +284,7 @@ std::vector<std::string> Overlapping(const PictureText& picture) {
             const float wide = std::min(a.max.x, b.max.x) - std::max(a.min.x, b.min.x);
             const float tall = std::min(a.max.y, b.max.y) - std::max(a.min.y, b.min.y);
             if (words[i]->window != words[j]->window || wide < 2 || tall < 2) continue;
-            found.push_back(Place(*words[i]) + " lies on " + Place(*words[j]));
+            found.push_back(Position(*words[i]) + " lies on " + Position(*words[j]));
         }
     }
     return found;

@@ -40,7 +40,7 @@ struct PictureText {
 // The same frame as text for a golden file, in drawing order. Each line has the bounding box in
 // pixels (left top right bottom) and the color, of a line of text or of consecutive shapes that
 // have the same color. It does not depend on how shapes are divided into triangles.
-[[nodiscard]] std::string DisplayList();
+[[nodiscard]] std::string ScreenAsText();
 
 // Words that a clip cuts off sideways, or in the middle of their height, and are not hidden.
 [[nodiscard]] std::vector<std::string> CutOff(const PictureText& picture);

@@ -46,7 +46,8 @@ struct Asker {
 TEST_CASE("search sheet: a link leads to the shortest run, and its last page leads back") {
     Asker asker("g21-vote-for-all");
     Session& session = asker.session;
-    for (int i = 0; i < 30 && !session.narration().link; ++i) session.Apply(render::AskNarrator{});
+    for (int i = 0; i < 30 && !session.narration().link; ++i)
+        session.Apply(render::NarratorRequest{});
     const std::size_t page = session.narration().page;
     asker.Click("shortest");
     asker.Click("Yes,in6steps");
@@ -54,7 +55,7 @@ TEST_CASE("search sheet: a link leads to the shortest run, and its last page lea
     std::string told;
     for (int i = 0; i < 40 && session.front().narration().scene; ++i) {
         told += session.front().narration().text.english();
-        session.Apply(render::AskNarrator{});
+        session.Apply(render::NarratorRequest{});
     }
     CHECK(told.find("With the right rule, instead") != told.npos);
     CHECK(told.find("Election Safety was violated") != told.npos);
@@ -89,7 +90,7 @@ TEST_CASE("search sheet: every link of a scenario asks what can be searched wher
             REQUIRE(page < 60);
             session.GoToPage(page);
             if (const auto link = session.narration().link)
-                line = link->As<raft::sim::PageLink>()->line;
+                line = link->As<raft::sim::LessonLink>()->line;
         }
         const raft::sim::Inquiry inquiry(
             QueryOfText(line.substr(line.find(' ')), session.cluster()));

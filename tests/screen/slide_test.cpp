@@ -21,7 +21,7 @@ namespace {
 std::vector<WrittenWord> WordsOf(Session& session, std::vector<const char*> call) {
     call.insert(call.begin(), {"raftarium", "render", "x", "--size", "1280x720", "-o"});
     const auto options = ParseOptions(static_cast<int>(call.size()), call.data());
-    render::UiState ui = LooksFor(std::get<RenderOptions>(options.value()), session.script());
+    render::UiState ui = UiStateFor(std::get<RenderOptions>(options.value()), session.script());
     ui.scale = ui.size_factor;
     const NoScreen screen(1280, 720);
     const render::UiFonts fonts = LoadFonts(1);
@@ -60,7 +60,7 @@ TEST_CASE("render: no view has words of the window, neither empty nor in the mid
         Session session{LoadScript("leader-crash").value()};
         session.SkipTo(at);
         CHECK(WordOfWindowIn(TextOf(WordsOf(session, {"a.png"}))) != "");
-        for (const render::ViewRow& row : render::kViewRows) {
+        for (const render::ViewSpec& row : render::kViewSpecs) {
             CAPTURE(row.id);
             CHECK(WordOfWindowIn(
                       TextOf(WordsOf(session, {"a.png", "--alone", "--stage", row.id}))) == "");
@@ -68,7 +68,7 @@ TEST_CASE("render: no view has words of the window, neither empty nor in the mid
             render::UiState ui;
             ui.selected = {render::TargetKind::kServer, 1, 0};
             const auto figure =
-                DrawFigure(session, ui, FigureOptions{.views = {*render::ViewNamed(row.id)}});
+                DrawFigure(session, ui, FigureOptions{.views = {*render::FindViewById(row.id)}});
             CHECK(WordOfWindowIn(SvgOf(figure.value())) == "");
         }
     }

@@ -11,21 +11,21 @@
 namespace raft::sim::agenda_test {
 
 TEST_CASE("agenda: by moment, then in order of being added, while it swells and drains") {
-    Agenda agenda;
+    EventQueue event_queue;
     std::set<std::pair<Micros, std::uint64_t>> expected;
     std::uint64_t random = 1;
     for (std::uint64_t n = 0; n < 10'000; ++n) {
         const bool swells = n / 500 % 2 == 0;
         if (expected.empty() || RandomIn(random, 0, 9) < (swells ? 7 : 2)) {
             const Micros at = RandomIn(random, 0, 20);
-            agenda.Add(at, Due::Kind::kMessage, 0, n);
+            event_queue.Add(at, QueueItem::Kind::kMessage, 0, n);
             expected.emplace(at, n);
         } else {
-            REQUIRE(agenda.next().number == expected.begin()->second);
-            agenda.Pop();
+            REQUIRE(event_queue.next().number == expected.begin()->second);
+            event_queue.Pop();
             expected.erase(expected.begin());
         }
-        REQUIRE(agenda.empty() == expected.empty());
+        REQUIRE(event_queue.empty() == expected.empty());
     }
 }
 

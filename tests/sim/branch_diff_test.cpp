@@ -21,8 +21,8 @@ void Do(History& history, const std::string& line) {
     REQUIRE_MESSAGE(error.empty(), line << ": " << error);
 }
 
-std::string TextOf(const std::vector<Act>& acts) {
-    return acts.empty() ? "" : Print(acts[0].command);
+std::string TextOf(const std::vector<HistoryAction>& actions) {
+    return actions.empty() ? "" : Print(actions[0].command);
 }
 
 BranchId Named(const History& history, const std::string& name) {
@@ -48,7 +48,7 @@ History Branched() {
          {"run until leader", "run 200ms", "put x 1", "run 300ms", "crash S2", "run 400ms"}) {
         Do(history, line);
     }
-    const Place before = history.branches()[0].acts.at(0).place;
+    const Position before = history.branches()[0].actions.at(0).position;
     history.Go({0, before});
     for (const char* line : {"branch what-if", "put y 2", "run 500ms", "crash S5", "run 100ms"}) {
         Do(history, line);
@@ -64,15 +64,15 @@ TEST_CASE("branch diff: two branches part where the first of them leaves the way
     const History history = Branched();
     const BranchId main = Named(history, "main");
     const BranchId what_if = Named(history, "what-if");
-    const Parting parting = PartingOf(history, main, what_if);
+    const Divergence parting = DivergenceOf(history, main, what_if);
     CHECK(parting.on == main);
-    CHECK(parting.place == history.branches()[what_if].fork);
-    CHECK(parting.place == history.branches()[main].acts[0].place);
+    CHECK(parting.position == history.branches()[what_if].fork);
+    CHECK(parting.position == history.branches()[main].actions[0].position);
     CHECK(TextOf(parting.left) == "put x 1");
     CHECK(TextOf(parting.right) == "put y 2");
 
-    const Parting other = PartingOf(history, what_if, main);
-    CHECK(other.place == parting.place);
+    const Divergence other = DivergenceOf(history, what_if, main);
+    CHECK(other.position == parting.position);
     CHECK(TextOf(other.left) == "put y 2");
     CHECK(TextOf(other.right) == "put x 1");
 }
@@ -81,23 +81,23 @@ TEST_CASE("branch diff: a branch and one that leaves it") {
     const History history = Branched();
     const BranchId what_if = Named(history, "what-if");
     const BranchId third = Named(history, "third");
-    const Parting parting = PartingOf(history, what_if, third);
+    const Divergence parting = DivergenceOf(history, what_if, third);
     CHECK(parting.on == what_if);
-    CHECK(parting.place == history.branches()[third].fork);
+    CHECK(parting.position == history.branches()[third].fork);
     CHECK(TextOf(parting.left) == "crash S5");
     CHECK(parting.right.empty());
 
-    const Parting far = PartingOf(history, Named(history, "main"), third);
-    CHECK(far.place == history.branches()[what_if].fork);
+    const Divergence far = DivergenceOf(history, Named(history, "main"), third);
+    CHECK(far.position == history.branches()[what_if].fork);
     CHECK(TextOf(far.right) == "put y 2");
 }
 
 TEST_CASE("branch diff: a branch parts from itself at its end") {
     const History history = Branched();
     const BranchId third = Named(history, "third");
-    const Parting parting = PartingOf(history, third, third);
+    const Divergence parting = DivergenceOf(history, third, third);
     CHECK(parting.on == third);
-    CHECK(parting.place == history.branches()[third].end);
+    CHECK(parting.position == history.branches()[third].end);
     CHECK(parting.left.empty());
 }
 

@@ -116,7 +116,7 @@ constexpr Row kHistory[] = {
     {"crash S1", "expect leader", "应为“leader”，但是没有领导者"},
 };
 
-std::vector<std::string> LinesOf(std::string_view text) {
+std::vector<std::string> ParaphraseMessage(std::string_view text) {
     std::vector<std::string> lines;
     while (!text.empty()) {
         lines.emplace_back(text.substr(0, text.find('\n')));
@@ -160,7 +160,7 @@ TEST_CASE("chinese: every refusal of a cluster") {
     for (const Row& row : kByHand) {
         CAPTURE(row.line);
         Cluster cluster = ByHand(5);
-        for (const std::string& line : LinesOf(row.before)) Do(cluster, {line});
+        for (const std::string& line : ParaphraseMessage(row.before)) Do(cluster, {line});
         const Outcome outcome = Try(cluster, row.line);
         REQUIRE(outcome.has_value());
         CHECK(outcome->error.In(kChinese) == row.chinese);
@@ -173,7 +173,7 @@ TEST_CASE("chinese: what no line can ask for") {
     CheckOutOfRange(RunFor{3601 * kSecond});
     CheckOutOfRange(StepOnce{.count = 1'000'000});
     CheckOutOfRange(TickServer{kS1, 1'000'000});
-    CheckOutOfRange(FixTimer{kS1, 0});
+    CheckOutOfRange(SetFixedTimeout{kS1, 0});
     CheckOutOfRange(SetClockRate{kS1, -1});
     CheckOutOfRange(Partition{{{kS1, kS2}, {kS2, kS3}}});
     CheckOutOfRange(Cut{kS1, kS1, false});
@@ -183,7 +183,7 @@ TEST_CASE("chinese: what no line can ask for") {
     CheckOutOfRange(SetOption{.name = OptionName::kElectionTimeout, .range = {0, 4}});
     CheckOutOfRange(SetOption{.name = OptionName::kLease, .range = {3, 4}});
     CheckOutOfRange(SetOption{.name = OptionName::kHeartbeat, .range = {0, 0}});
-    CheckOutOfRange(SetOption{.name = OptionName::kLoss, .share = 2 * kWhole});
+    CheckOutOfRange(SetOption{.name = OptionName::kLoss, .share = 2 * kRatioOne});
     CheckOutOfRange(SetOption{.name = OptionName::kClockDriftBound, .share = 0});
     CheckOutOfRange(Undo{});
 }
@@ -192,7 +192,7 @@ TEST_CASE("chinese: every refusal of a history") {
     for (const Row& row : kHistory) {
         CAPTURE(std::string(row.line));
         History history;
-        Do(history, LinesOf(row.before));
+        Do(history, ParaphraseMessage(row.before));
         const Outcome outcome = Try(history, row.line);
         REQUIRE(outcome.has_value());
         CHECK(outcome->error.In(kChinese).substr(0, std::string_view(row.chinese).size()) ==
@@ -230,7 +230,7 @@ TEST_CASE("chinese: what a leader refuses, of members, transfers and snapshots")
 }
 
 TEST_CASE("chinese: every command with a word left out, changed or added") {
-    for (const std::string& line : LinesOf(kEveryCommand)) {
+    for (const std::string& line : ParaphraseMessage(kEveryCommand)) {
         CAPTURE(line);
         REQUIRE(std::holds_alternative<Command>(*ParseLine(line, {.servers = 7})));
         for (std::size_t at = 0; at < line.size();
@@ -269,7 +269,7 @@ TEST_CASE("chinese: what stands in an error") {
 TEST_CASE("chinese: the help explains every command and every option") {
     const std::string all = Help(kChinese);
     CHECK(all.starts_with("设置\n"));
-    for (const CommandRow& row : CommandRows()) {
+    for (const CommandSpec& row : CommandSpecs()) {
         CAPTURE(row.word);
         const auto help = Help(row.word, kChinese);
         REQUIRE(help.has_value());
@@ -282,7 +282,7 @@ TEST_CASE("chinese: the help explains every command and every option") {
         if (!row.parts.empty()) CheckChinese(row.parts);
         CHECK(help->find(std::string("示例：") + row.example) != std::string::npos);
     }
-    for (const OptionRow& row : kOptions) {
+    for (const OptionSpec& row : kOptions) {
         CAPTURE(row.name);
         const auto help = Help(row.name, kChinese);
         REQUIRE(help.has_value());

@@ -230,7 +230,7 @@ TEST_CASE("time: run, step and at move it exactly, and refuse when nothing is le
     CHECK(AllNoted<CommitAdvanced>(cluster).size() == 1);
     Do(cluster, {"step 10", "at 5s crash S1", "run 10s"});
     CHECK_FALSE(cluster.server(kS1).up());
-    CHECK(All<LifeEvent>(cluster).size() == 1);
+    CHECK(All<LifecycleEvent>(cluster).size() == 1);
     Cluster still = ByHand(3);
     CHECK(RefusalOf(still, "step") == "nothing is due");
     CHECK(RefusalOf(still, "step stage") == "nothing is due");

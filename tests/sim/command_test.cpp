@@ -38,7 +38,7 @@ Message Snapshot() {
                             1}};
 }
 
-Given State() {
+SetInitialState State() {
     return {{.server = S1, .term = 3, .vote = S2, .log = {Put(1, "1"), Put(2, "2")}, .commit = 1}};
 }
 
@@ -62,22 +62,22 @@ void CheckMessagesDiffer(Message (*make)(), const Changes<Message>& changes) {
 }  // namespace
 
 TEST_CASE("commands: a given state is compared field by field, its log by content") {
-    const Changes<Given> changes = {
-        [](Given& given) { given.server = S2; },
-        [](Given& given) { given.term = 4; },
-        [](Given& given) { given.vote = {}; },
-        [](Given& given) { given.commit = 2; },
-        [](Given& given) { given.snapshot = 1; },
-        [](Given& given) { given.role = Role::kLeader; },
-        [](Given& given) { given.log.pop_back(); },
-        [](Given& given) { given.log[0] = Put(1, "2"); },
-        [](Given& given) { given.log[0] = Put(2, "1"); },
-        [](Given& given) { given.log[0].payload = nullptr; },
+    const Changes<SetInitialState> changes = {
+        [](SetInitialState& given) { given.server = S2; },
+        [](SetInitialState& given) { given.term = 4; },
+        [](SetInitialState& given) { given.vote = {}; },
+        [](SetInitialState& given) { given.commit = 2; },
+        [](SetInitialState& given) { given.snapshot = 1; },
+        [](SetInitialState& given) { given.role = Role::kLeader; },
+        [](SetInitialState& given) { given.log.pop_back(); },
+        [](SetInitialState& given) { given.log[0] = Put(1, "2"); },
+        [](SetInitialState& given) { given.log[0] = Put(2, "1"); },
+        [](SetInitialState& given) { given.log[0].payload = nullptr; },
     };
     CHECK(State() == State());
     for (std::size_t i = 0; i < changes.size(); ++i) {
         CAPTURE(i);
-        Given changed = State();
+        SetInitialState changed = State();
         changes[i](changed);
         CHECK_FALSE(changed == State());
     }

@@ -86,7 +86,7 @@ std::vector<Row> ElectionRows() {
 }
 
 std::vector<Row> SnapshotRows() {
-    const SnapshotJudged out{S1, 2, SnapshotVerdict::kOutOfPlace, {1, 5}, 128, 64, 64};
+    const SnapshotJudged out{S1, 2, SnapshotVerdict::kWrongOffset, {1, 5}, 128, 64, 64};
     SnapshotJudged kept{S1, 2, SnapshotVerdict::kInstalled, {1, 5}, 0, 64, 64};
     kept.kept_log = true;
     ProgressJudged needs{S3, ProgressReason::kNeedsSnapshot, ProgressState::kSnapshot, 2, 0};
@@ -137,9 +137,9 @@ std::vector<Row> MembershipRows() {
         {Inside(S1, ChangeJudged{ChangeKind::kRemove, ChangeVerdict::kNoOwnCommit, S3}),
          "change-refused",
          "S1 refused to remove S3: it had committed no entry of its own term yet.", "", "§4.1"},
-        {Inside(S1, CatchUpNoted{S3, CatchUpReason::kRoundBegun, 1, 7, 0}), "catch-up",
+        {Inside(S1, CatchUpEvent{S3, CatchUpReason::kRoundBegun, 1, 7, 0}), "catch-up",
          "S1 began round 1 of bringing S3 up to date, up to index 7.", "§6", "§4.2.1"},
-        {Inside(S1, CatchUpNoted{S3, CatchUpReason::kRoundBegun, 2, 9, 200'000}), "catch-up",
+        {Inside(S1, CatchUpEvent{S3, CatchUpReason::kRoundBegun, 2, 9, 200'000}), "catch-up",
          "S1 began round 2 of bringing S3 up to date, up to index 9; the one before took 200ms.",
          "§6", "§4.2.1"},
         {Inside(S1, ConfigurationChanged{4, ConfigurationReason::kAppended, 3, 5, 0}), "config",
@@ -150,9 +150,9 @@ std::vector<Row> MembershipRows() {
          "S1 went back to the configuration that it had started with, since a later one was "
          "removed from its log: 1 voter, 2 learners.",
          "§6", "§4.1"},
-        {Inside(S1, TransferNoted{S3, TransferReason::kStarted, 4, 7}), "transfer",
+        {Inside(S1, TransferEvent{S3, TransferReason::kStarted, 4, 7}), "transfer",
          "S1 began to hand over to S3, which held its log up to index 4 of 7.", "", "§3.10"},
-        {Inside(S1, TransferNoted{S3, TransferReason::kNotAVoter, 0, 7}), "transfer-refused",
+        {Inside(S1, TransferEvent{S3, TransferReason::kNotAVoter, 0, 7}), "transfer-refused",
          "S1 did not hand over to S3, which was no voter.", "", "§3.10"},
         {Inside(S1, ProposalJudged{false, {}, {}, true}), "proposal",
          "S1 refused a client's command: it was handing over its leadership.", "", "§3.10"},
@@ -171,9 +171,9 @@ std::vector<Row> ReadRows() {
          "§8", "§6.4"},
         {Inside(S1, ReadJudged{9, ReadReason::kNoLease, 4, 0, {}, -5'000}), "read",
          "S1 could not answer read 9 by a lease: it held none for 5ms.", "§8", "§6.4.1"},
-        {Inside(S1, ReadJudged{9, ReadReason::kNoLease, 4, 0, {}, kLongAgo}), "read",
+        {Inside(S1, ReadJudged{9, ReadReason::kNoLease, 4, 0, {}, kDistantPast}), "read",
          "S1 could not answer read 9 by a lease: it held none.", "§8", "§6.4.1"},
-        {Inside(S3, ReadJudged{9, ReadReason::kFollowerHolds, 4, 0, {}, 20'000}), "read",
+        {Inside(S3, ReadJudged{9, ReadReason::kFollowerLeaseValid, 4, 0, {}, 20'000}), "read",
          "S3 could answer read 9 itself once it has applied index 4, the last of its log: its "
          "lease held for another 20ms.",
          "", ""},
@@ -202,7 +202,7 @@ std::vector<Row> ReadRows() {
          "C1 got the answer to get x (readindex) from S3: the value was 1, as of (term 2, index "
          "4).",
          "§8", "§6.4"},
-        {Outside(S3, Reading(ReadMode::kValidated, RequestStep::kRefusedOld)), "request",
+        {Outside(S3, Reading(ReadMode::kValidated, RequestStep::kRejectedStale)), "request",
          "C1 did not take S3's answer to get x: its state ended at (term 2, index 4), and C1 had "
          "seen a newer one.",
          "", ""},
@@ -256,11 +256,11 @@ std::vector<Row> MessageRows() {
 }
 
 std::vector<Row> FaultRows() {
-    ViolationEvent clash{"Election Safety",
-                         Written("S1 and S3 both lead term 2.", "S1 和 S3 都是任期 2 的领导者。"),
-                         41};
+    ViolationEvent conflicting_event{
+        "Election Safety", Written("S1 and S3 both lead term 2.", "S1 和 S3 都是任期 2 的领导者。"),
+        41};
     return {
-        {Outside(S1, clash), "violation",
+        {Outside(S1, conflicting_event), "violation",
          "Election Safety was violated: S1 and S3 both lead term 2. (It clashes with event 41.)",
          "Fig. 3", "Fig. 3.2"},
         {Outside(S1, ViolationEvent{"Linearizability",
@@ -323,7 +323,7 @@ std::vector<Row> BrokenRows() {
          "S3 refused its vote to S5, whose log was shorter: S5's log ended at (term 2, index 2), "
          "its own ended at (term 1, index 3).",
          "§5.4.1", "§3.6.1"},
-        {Inside(S3, TimerRestarted{200'000, TimerReason::kVoteRefused}), "timer",
+        {Inside(S3, TimerRestarted{200'000, TimerReason::kVoteRejected}), "timer",
          "S3 set its election timer to 200ms, though it had refused its vote.", "§5.2", "§3.4"},
         {Inside(S3, obeyed), "append",
          "S3 took 2 entries of S1 after (term 1, index 3), though S1 led term 1, which was over.",
@@ -344,7 +344,7 @@ std::vector<Row> AllRows() {
 
 TEST_CASE("describe: the later chapters have their sentences, kinds and sources") {
     for (const Row& row : AllRows()) {
-        const Sentence sentence = Describe(row.event);
+        const EventDescription sentence = Describe(row.event);
         CHECK(sentence.text == std::string(row.text));
         CHECK(std::string(KindName(row.event)) == row.kind);
         CHECK(IsListed(row.kind));
@@ -357,7 +357,7 @@ TEST_CASE("describe: the later chapters have their sentences, kinds and sources"
 TEST_CASE("describe: the later chapters fill every gap and name the same servers in Chinese") {
     for (const Row& row : AllRows()) {
         CAPTURE(row.text);
-        const Sentence chinese = Describe(row.event, kChinese);
+        const EventDescription chinese = Describe(row.event, kChinese);
         CAPTURE(chinese.text);
         CHECK(chinese.text.find('{') == std::string::npos);
         CHECK_FALSE(chinese.rule.empty());
@@ -376,27 +376,31 @@ TEST_CASE("describe: what breaks a rule on purpose says which one, and is bad ne
                               Inside(S3, Asked(true, false, {}))};
     for (const Row& row : BrokenRows()) events.push_back(row.event);
     for (const Event& event : events) {
-        const Sentence sentence = Describe(event);
+        const EventDescription sentence = Describe(event);
         CHECK(sentence.rule.rfind("Rule G", 0) == 0);
         CHECK(sentence.tone == Tone::kBad);
-        const Sentence chinese = Describe(event, kChinese);
+        const EventDescription chinese = Describe(event, kChinese);
         CHECK(chinese.rule.rfind("规则 G", 0) == 0);
     }
 }
 
 TEST_CASE("describe: standstills are headlines, chunks and renewals are details") {
-    CHECK(WeightOf(Outside({}, StallEvent{})) == Weight::kHeadline);
-    CHECK(WeightOf(Inside(S1, SnapshotTaken{})) == Weight::kNormal);
-    CHECK(WeightOf(Inside(S1, SnapshotJudged{})) == Weight::kNormal);
-    CHECK(WeightOf(Inside(S1, SnapshotJudged{.verdict = SnapshotVerdict::kStored})) ==
-          Weight::kDetail);
-    CHECK(WeightOf(Inside(S1, LeaseTaken{})) == Weight::kNormal);
-    CHECK(WeightOf(Inside(S1, LeaseTaken{.reason = LeaseReason::kRenewed})) == Weight::kDetail);
-    CHECK(WeightOf(Inside(S1, ReadJudged{.reason = ReadReason::kForwarded})) == Weight::kDetail);
-    CHECK(WeightOf(Inside(S1, ReadJudged{.reason = ReadReason::kConfirmed})) == Weight::kNormal);
-    CHECK(WeightOf(Inside(S1, ProgressJudged{S3, ProgressReason::kChunkStored})) ==
-          Weight::kDetail);
-    CHECK(WeightOf(Outside(S1, FateOf(MessageFate::kSent, InstallSnapshot{}))) == Weight::kNormal);
+    CHECK(ImportanceOf(Outside({}, StallEvent{})) == EventImportance::kHeadline);
+    CHECK(ImportanceOf(Inside(S1, SnapshotTaken{})) == EventImportance::kNormal);
+    CHECK(ImportanceOf(Inside(S1, SnapshotJudged{})) == EventImportance::kNormal);
+    CHECK(ImportanceOf(Inside(S1, SnapshotJudged{.verdict = SnapshotVerdict::kStored})) ==
+          EventImportance::kDetail);
+    CHECK(ImportanceOf(Inside(S1, LeaseTaken{})) == EventImportance::kNormal);
+    CHECK(ImportanceOf(Inside(S1, LeaseTaken{.reason = LeaseReason::kRenewed})) ==
+          EventImportance::kDetail);
+    CHECK(ImportanceOf(Inside(S1, ReadJudged{.reason = ReadReason::kForwarded})) ==
+          EventImportance::kDetail);
+    CHECK(ImportanceOf(Inside(S1, ReadJudged{.reason = ReadReason::kConfirmed})) ==
+          EventImportance::kNormal);
+    CHECK(ImportanceOf(Inside(S1, ProgressJudged{S3, ProgressReason::kChunkStored})) ==
+          EventImportance::kDetail);
+    CHECK(ImportanceOf(Outside(S1, FateOf(MessageFate::kSent, InstallSnapshot{}))) ==
+          EventImportance::kNormal);
 }
 
 }  // namespace raft::sim::describe_protocol_test

@@ -21,7 +21,7 @@ void CheckAll(Reason last, Make make) {
         std::set<std::string> texts;
         for (int i = 0; i <= static_cast<int>(last); ++i) {
             CAPTURE(i);
-            const Sentence sentence = Describe(make(static_cast<Reason>(i)), language);
+            const EventDescription sentence = Describe(make(static_cast<Reason>(i)), language);
             CHECK(sentence.text.size() > 3);
             CHECK(sentence.text.find('{') == std::string::npos);
             CHECK(texts.insert(sentence.text).second);
@@ -91,10 +91,10 @@ TEST_CASE("describe: every reason of the later chapters has words of its own") {
         return Inside(S1, ChangeJudged{ChangeKind::kAdd, verdict, S3});
     });
     CheckAll(CatchUpReason::kTooSlow, [](CatchUpReason reason) {
-        return Inside(S1, CatchUpNoted{S3, reason, 2, 7, 12'000});
+        return Inside(S1, CatchUpEvent{S3, reason, 2, 7, 12'000});
     });
-    CheckAll(TransferReason::kUnderWay, [](TransferReason reason) {
-        return Inside(S1, TransferNoted{S3, reason, 4, 7});
+    CheckAll(TransferReason::kInProgress, [](TransferReason reason) {
+        return Inside(S1, TransferEvent{S3, reason, 4, 7});
     });
     CheckAll(ReadReason::kLeaderLost, [](ReadReason reason) {
         return Inside(S1, ReadJudged{9, reason, 4, 6, S3, 12'000});
@@ -111,16 +111,17 @@ TEST_CASE("describe: every fate, loss, change, step and status has words of its 
         return Outside(S1, FateOf(MessageFate::kLost, AppendEntries{}, loss));
     });
     CheckAll(Stage::kAdvance, [](Stage stage) {
-        return Outside(S1, LifeEvent{LifeChange::kCrashed, stage});
+        return Outside(S1, LifecycleEvent{LifecycleChange::kCrashed, stage});
     });
-    CheckAll(LifeChange::kWiped, [](LifeChange change) {
-        return Outside(S1, LifeEvent{change, {}});
+    CheckAll(LifecycleChange::kWiped, [](LifecycleChange change) {
+        return Outside(S1, LifecycleEvent{change, {}});
     });
-    CheckAll(RequestStep::kRefusedOld, [](RequestStep step) { return Outside(S1, Asking(step)); });
+    CheckAll(RequestStep::kRejectedStale,
+             [](RequestStep step) { return Outside(S1, Asking(step)); });
     CheckAll(RequestStatus::kExpired, [](RequestStatus status) {
         return Outside(S1, Asking(RequestStep::kAnswered, status));
     });
-    CheckAll(RequestStep::kRefusedOld,
+    CheckAll(RequestStep::kRejectedStale,
              [](RequestStep step) { return Outside(S1, Reading(ReadMode::kLocal, step)); });
     CheckAll(RequestStatus::kExpired, [](RequestStatus status) {
         return Outside(S1, Reading(ReadMode::kLocal, RequestStep::kAnswered, status));

@@ -140,7 +140,7 @@ std::vector<Row> LogRows() {
         {Inside(S1, CommitAdvanced{CommitReason::kMajority, 2, 4, 2}), "commit",
          "S1 committed indices 3 to 4: a majority had confirmed the entry of its own term 2 there.",
          "§5.3, §5.4.2", "§3.5, §3.6.2"},
-        {Inside(S3, CommitAdvanced{CommitReason::kLeaderSaid, 3, 4, 2}), "commit",
+        {Inside(S3, CommitAdvanced{CommitReason::kLeaderCommit, 3, 4, 2}), "commit",
          "S3 committed index 4, as the leader had said.", "§5.3", "§3.5"},
         {Inside(S1, CommitHeldBack{2, 2, 4}), "commit-held",
          "S1 did not commit index 2, though a majority held it: that entry was of term 2, not of "
@@ -210,17 +210,18 @@ std::vector<Row> WorldRows() {
          "§10.2.1"},
         {Outside(S1, AppliedEvent{4, 2}), "applied",
          "S1 applied index 4, an entry of term 2, to its state machine.", "§5.3", "§3.5"},
-        {Outside(S1, LifeEvent{LifeChange::kCrashed, {}}), "crash", "S1 crashed.", "§5.5, Fig. 2",
-         "§3.7, §3.8"},
-        {Outside(S1, LifeEvent{LifeChange::kCrashed, Stage::kPersist}), "crash",
+        {Outside(S1, LifecycleEvent{LifecycleChange::kCrashed, {}}), "crash", "S1 crashed.",
+         "§5.5, Fig. 2", "§3.7, §3.8"},
+        {Outside(S1, LifecycleEvent{LifecycleChange::kCrashed, Stage::kPersist}), "crash",
          "S1 crashed at its stage persist.", "§5.5, Fig. 2", "§3.7, §3.8"},
-        {Outside(S1, LifeEvent{LifeChange::kRestarted, {}}), "restart",
+        {Outside(S1, LifecycleEvent{LifecycleChange::kRestarted, {}}), "restart",
          "S1 restarted from its disk.", "§5.5, Fig. 2", "§3.7, §3.8"},
-        {Outside(S1, LifeEvent{LifeChange::kPaused, {}}), "pause",
+        {Outside(S1, LifecycleEvent{LifecycleChange::kPaused, {}}), "pause",
          "S1 paused: its process stood still.", "§5.5", "§3.7"},
-        {Outside(S1, LifeEvent{LifeChange::kResumed, {}}), "resume", "S1 went on.", "", ""},
-        {Outside(S1, LifeEvent{LifeChange::kWiped, {}}), "wipe", "S1 lost everything on its disk.",
-         "Fig. 2", "§3.8"},
+        {Outside(S1, LifecycleEvent{LifecycleChange::kResumed, {}}), "resume", "S1 went on.", "",
+         ""},
+        {Outside(S1, LifecycleEvent{LifecycleChange::kWiped, {}}), "wipe",
+         "S1 lost everything on its disk.", "Fig. 2", "§3.8"},
         {Outside(S3, Asking(RequestStep::kAsked)), "request", "C1 asked S3: put x 1.", "§8",
          "§6.2"},
         {Outside(S1, Asking(RequestStep::kAppended)), "request",
@@ -247,7 +248,7 @@ std::vector<Row> WorldRows() {
                                                                "S1 和 S3 都是任期 2 的领导者。")}),
          "violation", "Election Safety was violated: S1 and S3 both lead term 2.", "Fig. 3",
          "Fig. 3.2"},
-        {Outside({}, SayEvent{Phrase("Watch S1.")}), "say", "Watch S1.", "", ""},
+        {Outside({}, SayEvent{LocalizedText("Watch S1.")}), "say", "Watch S1.", "", ""},
     };
 }
 
@@ -263,7 +264,7 @@ std::vector<Row> AllRows() {
 
 TEST_CASE("describe: every kind of event has its sentence, its kind and its sources") {
     for (const Row& row : AllRows()) {
-        const Sentence sentence = Describe(row.event);
+        const EventDescription sentence = Describe(row.event);
         CHECK(sentence.text == std::string(row.text));
         CHECK(std::string(KindName(row.event)) == row.kind);
         CHECK(IsListed(row.kind));
@@ -277,7 +278,7 @@ TEST_CASE("describe: every kind of event has its sentence, its kind and its sour
 TEST_CASE("describe: both languages fill every gap and name the same servers") {
     for (const Row& row : AllRows()) {
         CAPTURE(row.text);
-        const Sentence chinese = Describe(row.event, kChinese);
+        const EventDescription chinese = Describe(row.event, kChinese);
         CAPTURE(chinese.text);
         CHECK(chinese.text.find('{') == std::string::npos);
         CHECK_FALSE(chinese.text.empty());
@@ -298,7 +299,7 @@ TEST_CASE("describe: what is said is said in Chinese where it was given so, else
     const Event both = Outside({}, SayEvent{Written("Watch {S1}.", "注意 {S1}。")});
     CHECK(Describe(both).text == "Watch {S1}.");
     CHECK(Describe(both, kChinese).text == "注意 {S1}。");
-    const Event plain = Outside({}, SayEvent{Phrase("Watch S1.")});
+    const Event plain = Outside({}, SayEvent{LocalizedText("Watch S1.")});
     CHECK(Describe(plain, kChinese).text == "Watch S1.");
 }
 
@@ -306,29 +307,37 @@ TEST_CASE("describe: heartbeats are details, elections are headlines") {
     const Event won =
         Inside(S1, RoleChanged{Role::kCandidate, Role::kLeader, 2, RoleReason::kWonElection});
     const Event granted = Inside(S3, Vote(VoteVerdict::kGranted, {1, 1}, {}));
-    CHECK(WeightOf(won) == Weight::kHeadline);
-    CHECK(WeightOf(Outside(S1, LifeEvent{LifeChange::kCrashed, {}})) == Weight::kHeadline);
-    CHECK(WeightOf(granted) == Weight::kNormal);
-    CHECK(WeightOf(Outside(S1, FateOf(MessageFate::kSent, TwoEntries()))) == Weight::kNormal);
-    CHECK(WeightOf(Outside(S1, FateOf(MessageFate::kLost, AppendEntries{}))) == Weight::kNormal);
-    CHECK(WeightOf(Outside(S1, FateOf(MessageFate::kSent, AppendEntries{}))) == Weight::kDetail);
-    CHECK(WeightOf(Outside(S1, FateOf(MessageFate::kDelivered, TwoEntries()))) == Weight::kDetail);
-    CHECK(WeightOf(Inside(S3, TimerRestarted{})) == Weight::kDetail);
-    CHECK(WeightOf(Inside(S3, LogChanged{LogReason::kReplicated})) == Weight::kNormal);
-    CHECK(WeightOf(Inside(S1, LogChanged{LogReason::kProposed})) == Weight::kDetail);
-    CHECK(WeightOf(Inside(S1, CommitAdvanced{})) == Weight::kNormal);
-    CHECK(WeightOf(Outside(S1, AppliedEvent{})) == Weight::kDetail);
-    CHECK(WeightOf(Outside(S1, LinkEvent{})) == Weight::kDetail);
-    CHECK(WeightOf(Outside({}, CommandEvent{"partition {S1} {S2}"})) == Weight::kNormal);
-    CHECK(WeightOf(Inside(S3, LeaderChanged{S1, 2})) == Weight::kNormal);
-    CHECK(WeightOf(Inside(S1, LeaderChanged{S1, 2})) == Weight::kDetail);
-    CHECK(WeightOf(Inside(S3, TermChanged{1, 2, S1})) == Weight::kNormal);
-    CHECK(WeightOf(Inside(S3, TermChanged{1, 2, {}})) == Weight::kDetail);
-    CHECK(WeightOf(Inside(S3, AppendJudged{.entries = 0})) == Weight::kDetail);
-    CHECK(WeightOf(Inside(S3, AppendJudged{.entries = 1, .appended = 1})) == Weight::kDetail);
-    CHECK(WeightOf(Inside(S3, AppendJudged{.entries = 1, .appended = 0})) == Weight::kNormal);
-    CHECK(WeightOf(Inside(S3, AppendJudged{.verdict = AppendVerdict::kConflict})) ==
-          Weight::kNormal);
+    CHECK(ImportanceOf(won) == EventImportance::kHeadline);
+    CHECK(ImportanceOf(Outside(S1, LifecycleEvent{LifecycleChange::kCrashed, {}})) ==
+          EventImportance::kHeadline);
+    CHECK(ImportanceOf(granted) == EventImportance::kNormal);
+    CHECK(ImportanceOf(Outside(S1, FateOf(MessageFate::kSent, TwoEntries()))) ==
+          EventImportance::kNormal);
+    CHECK(ImportanceOf(Outside(S1, FateOf(MessageFate::kLost, AppendEntries{}))) ==
+          EventImportance::kNormal);
+    CHECK(ImportanceOf(Outside(S1, FateOf(MessageFate::kSent, AppendEntries{}))) ==
+          EventImportance::kDetail);
+    CHECK(ImportanceOf(Outside(S1, FateOf(MessageFate::kDelivered, TwoEntries()))) ==
+          EventImportance::kDetail);
+    CHECK(ImportanceOf(Inside(S3, TimerRestarted{})) == EventImportance::kDetail);
+    CHECK(ImportanceOf(Inside(S3, LogChanged{LogReason::kReplicated})) == EventImportance::kNormal);
+    CHECK(ImportanceOf(Inside(S1, LogChanged{LogReason::kProposed})) == EventImportance::kDetail);
+    CHECK(ImportanceOf(Inside(S1, CommitAdvanced{})) == EventImportance::kNormal);
+    CHECK(ImportanceOf(Outside(S1, AppliedEvent{})) == EventImportance::kDetail);
+    CHECK(ImportanceOf(Outside(S1, LinkEvent{})) == EventImportance::kDetail);
+    CHECK(ImportanceOf(Outside({}, CommandEvent{"partition {S1} {S2}"})) ==
+          EventImportance::kNormal);
+    CHECK(ImportanceOf(Inside(S3, LeaderChanged{S1, 2})) == EventImportance::kNormal);
+    CHECK(ImportanceOf(Inside(S1, LeaderChanged{S1, 2})) == EventImportance::kDetail);
+    CHECK(ImportanceOf(Inside(S3, TermChanged{1, 2, S1})) == EventImportance::kNormal);
+    CHECK(ImportanceOf(Inside(S3, TermChanged{1, 2, {}})) == EventImportance::kDetail);
+    CHECK(ImportanceOf(Inside(S3, AppendJudged{.entries = 0})) == EventImportance::kDetail);
+    CHECK(ImportanceOf(Inside(S3, AppendJudged{.entries = 1, .appended = 1})) ==
+          EventImportance::kDetail);
+    CHECK(ImportanceOf(Inside(S3, AppendJudged{.entries = 1, .appended = 0})) ==
+          EventImportance::kNormal);
+    CHECK(ImportanceOf(Inside(S3, AppendJudged{.verdict = AppendVerdict::kConflict})) ==
+          EventImportance::kNormal);
 }
 
 }  // namespace raft::sim::describe_test

@@ -39,7 +39,7 @@ TEST_CASE("disk: a write is durable when its fsync is done, not when it is hande
     CHECK(disk.done_at() == 150);
     CHECK(disk.under_way());
     CHECK(disk.durable().hard.term == 0);
-    CHECK(disk.HardAfter().term == 3);
+    CHECK(disk.HardStateAfterWrites().term == 3);
 
     CHECK(disk.Finish().number == 1);
     CHECK(disk.durable().hard == HardState{3, kS2});
@@ -76,7 +76,7 @@ TEST_CASE("disk: a crash loses what is not durable, an fsync under way included"
     disk.LoseWaiting();
     CHECK_FALSE(disk.under_way());
     CHECK(disk.durable().log.last() == EntryId{1, 2});
-    CHECK(disk.HardAfter().term == 0);
+    CHECK(disk.HardStateAfterWrites().term == 0);
     disk.Wipe();
     CHECK(disk.durable().log.last_index() == 0);
 }

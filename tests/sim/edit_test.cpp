@@ -236,7 +236,7 @@ TEST_CASE("edit: an act like any other: given for later, taken back, written dow
                  "at 500ms pause S2", "at 600ms edit S2 term 5 log []", "run 1s", "crash S3",
                  "edit S3 vote S2 log [1:a=1@C1/1 1:noop]", "run 100ms"});
     CHECK(history.cluster().server(kS2).node().current_term() == 5);
-    const History again = Rebuilt(WholeTree(history));
+    const History again = Rebuilt(ScriptForTree(history));
     CHECK(Difference(StateText(history.cluster()), StateText(again.cluster())) == "");
 }
 

@@ -12,8 +12,8 @@ namespace raft::sim::experiment_test {
 
 namespace {
 
-Study Finished(const std::string& line) {
-    Study study(PlanOf(line));
+ExperimentRunner Finished(const std::string& line) {
+    ExperimentRunner study(ParseValidPlan(line));
     study.Finish();
     return study;
 }
@@ -28,7 +28,7 @@ TEST_CASE("experiment: with a fixed latency, times and counts are those of arith
     const std::string fixed = " latency 10ms fsync 3ms runs 3";
     CHECK(Median("commit-latency" + fixed) == 43'000);
     CHECK(Median("commit-latency servers 1" + fixed) == 23'000);
-    CHECK(Median("commit-latency down 3" + fixed) == kGivenUp);
+    CHECK(Median("commit-latency down 3" + fixed) == kTimedOutValue);
     CHECK(Median("commit-latency stall 100ms every 10ms" + fixed) >= 140'000);
     CHECK(Median("read-latency read readindex" + fixed) == 40'000);
     for (const char* const mode : {"lease", "follower-lease", "validated", "snapshot", "local"}) {
@@ -41,11 +41,11 @@ TEST_CASE("experiment: with a fixed latency, times and counts are those of arith
 }
 
 TEST_CASE("experiment: a failover is the earliest of four timeouts, less half a heartbeat") {
-    const Study study = Finished("failover latency 0ms fsync 0ms runs 400");
+    const ExperimentRunner study = Finished("failover latency 0ms fsync 0ms runs 400");
     double sum = 0;
     for (const TrialResult& run : study.series().front().runs) sum += run.value;
     CHECK(sum / 400 == doctest::Approx(150'000 + 150'000 / 5.0 - 25'000).epsilon(0.025));
-    CHECK(study.series().front().ShareWithFailedElection() == 0);
+    CHECK(study.series().front().FractionWithSplitVote() == 0);
     CHECK(Median("split-votes election-timeout 150ms..152ms latency 5ms runs 9") > 1);
     CHECK(Finished("failover servers 2").series().front().runs.size() == 100);
 }
@@ -59,7 +59,7 @@ TEST_CASE("experiment: the script of a run is that very run") {
           "read-latency read follower-lease loss 20%", "throughput load 100/s",
           "advice servers 3 loss 0%,20%"}) {
         CAPTURE(line);
-        const Study study = Finished(std::string(line) + " runs 2");
+        const ExperimentRunner study = Finished(std::string(line) + " runs 2");
         const Series& series = study.series().back();
         const TrialResult& run = WorstRun(study.plan().measure, series);
         const Script script = std::get<Script>(ParseScript(ScriptOfRun(study, series, run)));
@@ -79,21 +79,21 @@ TEST_CASE("experiment: the script of a run is that very run") {
 
 TEST_CASE("experiment: piece by piece gives the same, and what is pinned is not run again") {
     const std::string line = "failover loss 0%,10% runs 30";
-    Study pieces(PlanOf(line));
+    ExperimentRunner pieces(ParseValidPlan(line));
     while (pieces.missing() > 0) pieces.Work(1000);
     CHECK(CsvOf(pieces) == CsvOf(Finished(line)));
-    CHECK(Study(PlanOf(line + " vs servers 3"), &pieces).missing() == 2 * 29);
+    CHECK(ExperimentRunner(ParseValidPlan(line + " vs servers 3"), &pieces).missing() == 2 * 29);
 }
 
 TEST_CASE("experiment: advice is the shortest timeout that outlasts the pauses") {
-    const Study study = Finished("advice servers 3 pause 500ms every 10s runs 2");
-    REQUIRE(study.Advised(0) != nullptr);
-    CHECK(study.Advised(0)->value == "600ms..1.2s");
-    CHECK(ForecastOf(study.series().front()).elections_a_day > 8640 / 2);
+    const ExperimentRunner study = Finished("advice servers 3 pause 500ms every 10s runs 2");
+    REQUIRE(study.Recommended(0) != nullptr);
+    CHECK(study.Recommended(0)->value == "600ms..1.2s");
+    CHECK(ForecastOf(study.series().front()).elections_per_day > 8640 / 2);
     // A leader that stays is paused for a twentieth of the time.
-    CHECK(ForecastOf(*study.Advised(0)).seconds_a_month ==
+    CHECK(ForecastOf(*study.Recommended(0)).leaderless_seconds_per_month ==
           doctest::Approx(30 * 86'400 / 20.0).epsilon(0.1));
-    CHECK(Finished("advice servers 2 runs 1").Advised(0) == nullptr);
+    CHECK(Finished("advice servers 2 runs 1").Recommended(0) == nullptr);
 }
 
 TEST_CASE("experiment: a line is printed so that it reads the same, or refused with its reason") {
@@ -102,7 +102,7 @@ TEST_CASE("experiment: a line is printed so that it reads the same, or refused w
           "messages load default vs",
           "failover loss 1%,2% prevote on vs servers 3,5 prevote default medians",
           "failover down 6 servers 9"}) {
-        CHECK_MESSAGE(PlanOf(PlanOf(line).Text()) == PlanOf(line), line);
+        CHECK_MESSAGE(ParseValidPlan(ParseValidPlan(line).Text()) == ParseValidPlan(line), line);
     }
     for (const auto& [line, says] : {std::pair{"failure", "figure-16"},
                                      {"failover losss 1%", "did you mean \"loss\""},
@@ -114,7 +114,7 @@ TEST_CASE("experiment: a line is printed so that it reads the same, or refused w
                                      {"failover loss 0,1% servers 3,5", "only one"},
                                      {"failover vs vs vs", "at most 3"},
                                      {"failover heartbeat 1/0", "heartbeat 1/0"}}) {
-        Reader reader(line, {});
+        TokenReader reader(line, {});
         (void)ReadPlan(reader);
         REQUIRE_MESSAGE(reader.failed(), std::string(reader.line()));
         CHECK_MESSAGE(reader.error()->text.english().find(says) != std::string::npos,
@@ -123,7 +123,7 @@ TEST_CASE("experiment: a line is printed so that it reads the same, or refused w
 }
 
 TEST_CASE("experiment: a run ends, whatever is set") {
-    const Study study =
+    const ExperimentRunner study =
         Finished("advice heartbeat 100us election-timeout 3600s load 100000/s servers 1,2 runs 1");
     for (const Series& series : study.series()) {
         CHECK(series.runs.front().events < 1'300'000);

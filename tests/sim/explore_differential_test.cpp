@@ -20,7 +20,7 @@ namespace raft::sim::explore_differential_test {
 namespace {
 
 using Answer = Inquiry::Answer;
-using Names = std::set<std::string>;
+using ParseContext = std::set<std::string>;
 
 // Lines of a script; "S?" is a random server, and " / " separates lines that belong together.
 const ScriptLines kShapes{"cluster 3", "cluster 3", "cluster 3", "cluster 3",
@@ -142,9 +142,9 @@ Run RandomStart(std::uint64_t seed) {
 
 // The kinds of state that the cluster has, judged without the code under test. They include the
 // name of every omission that an answer may give for it.
-Names KindsOf(const Cluster& cluster) {
+ParseContext KindsOf(const Cluster& cluster) {
     const ClusterOptions& options = cluster.options();
-    Names kinds;
+    ParseContext kinds;
     const auto add = [&](const char* kind, bool present) {
         if (present) kinds.insert(kind);
     };
@@ -176,7 +176,7 @@ Names KindsOf(const Cluster& cluster) {
             node.leading() != nullptr && (node.leading()->transfer || node.leading()->change));
     }
     std::set<std::uint64_t> messages;
-    for (const Flight* flight : cluster.network().InFlight()) {
+    for (const InFlightMessage* flight : cluster.network().InFlight()) {
         add("held message", flight->held);
         add("duplicates", !messages.insert(Fingerprint().Add(flight->message).value()).second);
     }
@@ -251,11 +251,11 @@ Bounds BoundsOf(const Cluster& start, const Cluster& later) {
 }
 
 // The kinds of state of `start`, less those that provably played no part on the way to `later`.
-Names ExcusesOf(const Cluster& start, const Cluster& later) {
+ParseContext ExcusesOf(const Cluster& start, const Cluster& later) {
     const auto changed = [&](const auto& part) {
         return !std::ranges::equal(start.servers(), later.servers(), {}, part, part);
     };
-    Names kinds = KindsOf(start);
+    ParseContext kinds = KindsOf(start);
     if (later.simulation().scheduled.size() == start.simulation().scheduled.size())
         kinds.erase("scheduled");
     if (!changed([](const Server& one) { return one.node().log().last(); })) kinds.erase("load");
@@ -282,7 +282,7 @@ bool Compare(const Cluster& start, const Cluster& later, const std::string& goal
     Inquiry inquiry({.cluster = start, .sought = goal, .bounds = bounds});
     while (inquiry.Work(8) == Answer::kSearching) continue;
     INFO(goal, "\n", BoundsText(bounds, Language::kEnglish), "\n", inquiry.Headline().english());
-    const Names kinds = KindsOf(start);
+    const ParseContext kinds = KindsOf(start);
     if (inquiry.answer() == Answer::kRefused) {
         CHECK((kinds.contains("armed crash") || start.network().size() > 40));
         tally.refused += 1;
@@ -316,7 +316,7 @@ void CompareContinuation(std::uint64_t seed, Tally& tally) {
     Run run = RandomStart(seed);
     const Cluster start = run.cluster;
     run.script += "# The search begins here.\n";
-    Names reached;
+    ParseContext reached;
     for (int i = 0; i < kEventsMax; ++i) {
         const std::size_t writes = run.cluster.servers().front().disk().waiting().size();
         run.Below(8) == 0 ? run.DoOneOf(kInterventions) : run.Do("step");

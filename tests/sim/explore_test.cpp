@@ -87,7 +87,7 @@ void BruteForce(const Cluster& cluster, const Bounds& left, std::size_t steps, L
         if (!DoLines(next, lines) && next.highest_term() <= left.terms)
             BruteForce(next, rest, steps + 1, looks);
     };
-    for (const Flight* flight : cluster.network().InFlight())
+    for (const InFlightMessage* flight : cluster.network().InFlight())
         attempt({"deliver #" + std::to_string(flight->id)});
     for (const Server& server : cluster.servers()) {
         const std::string name = PrintServer(server.id());
@@ -400,12 +400,12 @@ TEST_CASE("can this happen: without enough memory it does not say no") {
 TEST_CASE("when was it lost: a search moves both marks to before what chance has seen") {
     Cluster cluster =
         After({"cluster 3", "isolate S3", "timeout S1", "run 50ms", "put y 1", "run 100ms"});
-    std::map<Micros, Prospect> moments;
+    std::map<Micros, RiskSample> moments;
     for (const char* line : {"crash S1", "wipe S2", "drop all", "wipe S1", "heal"}) {
         REQUIRE_FALSE(DoLines(cluster, {"drop all", line}));
-        moments.emplace(std::ssize(moments), Prospect{cluster});
+        moments.emplace(std::ssize(moments), RiskSample{cluster});
     }
-    moments.at(4).lost = 1;
+    moments.at(4).failures = 1;
     LossMarks marks;
     while (!marks.Work(moments)) continue;
     CHECK(marks.can_be_lost() == 1);

@@ -114,8 +114,8 @@ inline std::string Trace(const Cluster& cluster) {
 // A cluster in which nothing happens by itself.
 inline Cluster ByHand(std::uint32_t voters) {
     ClusterOptions options;
-    options.clock = Drive::kManual;
-    options.delivery = Drive::kManual;
+    options.clock = DriveMode::kManual;
+    options.delivery = DriveMode::kManual;
     return Cluster({.voters = voters, .learners = 0, .spare = 0}, 1, options);
 }
 

@@ -9,10 +9,10 @@ namespace raft::sim {
 namespace {
 
 // Without the number of acts: those that set a cluster up may be counted or not.
-std::string PlaceText(const Place& place) {
-    return std::to_string(place.steps) + " " + std::to_string(place.stages) + " " +
-           std::to_string(place.at) + " " + std::to_string(place.here) + " " +
-           (place.resting ? "rests" : "works");
+std::string PlaceText(const Position& position) {
+    return std::to_string(position.steps) + " " + std::to_string(position.stages) + " " +
+           std::to_string(position.at) + " " + std::to_string(position.here) + " " +
+           (position.quiescent ? "rests" : "works");
 }
 
 std::vector<BranchId> Kept(const History& history) {
@@ -29,11 +29,11 @@ std::string BranchText(const History& history, BranchId id) {
     if (branch.parent.has_value()) text += history.branches()[*branch.parent].name;
     text += " at " + PlaceText(branch.fork) + " event " + std::to_string(branch.fork_event) +
             " to " + PlaceText(branch.end) + " event " + std::to_string(branch.end_event) + "\n";
-    for (const struct Act& act : branch.acts) {
-        text += PlaceText(act.place) + ": " + Print(act.command) + "\n";
+    for (const struct HistoryAction& act : branch.actions) {
+        text += PlaceText(act.position) + ": " + Print(act.command) + "\n";
     }
     for (const Bookmark& bookmark : branch.bookmarks) {
-        text += PlaceText(bookmark.place) + ": " + bookmark.text + " " +
+        text += PlaceText(bookmark.position) + ": " + bookmark.text + " " +
                 std::to_string(bookmark.event) + "\n";
     }
     // Where a switch would lead; of the branch that one is on it means nothing yet.
@@ -99,12 +99,12 @@ void CheckSameTree(History& one, History& other, bool briefly) {
     REQUIRE(ours.size() == theirs.size());
     for (std::size_t i = 0; i < ours.size(); ++i) {
         CHECK(Difference(BranchText(one, ours[i]), BranchText(other, theirs[i])) == "");
-        const Spot end{ours[i], one.branches()[ours[i]].end};
-        const Spot same_end{theirs[i], other.branches()[theirs[i]].end};
+        const HistoryCursor end{ours[i], one.branches()[ours[i]].end};
+        const HistoryCursor same_end{theirs[i], other.branches()[theirs[i]].end};
         CHECK(Difference(text(one.At(end)), text(other.At(same_end))) == "");
     }
     CHECK(one.branches()[one.branch()].name == other.branches()[other.branch()].name);
-    CHECK(PlaceText(one.place()) == PlaceText(other.place()));
+    CHECK(PlaceText(one.position()) == PlaceText(other.position()));
     CHECK(Difference(text(one.cluster()), text(other.cluster())) == "");
 }
 

@@ -19,7 +19,7 @@ namespace raft::sim::history_limits_test {
 namespace {
 
 struct Seen {
-    Spot spot{};
+    HistoryCursor cursor{};
     std::string picture{};
 };
 
@@ -113,26 +113,26 @@ TEST_CASE("history limits: memory stays within bounds, and everything is still f
     while (history.cluster().last_event() < 400'000) {
         history.RunUntil(history.now() + 500 * kMillisecond);
         history.ClearEvents();
-        seen.push_back({history.spot(), StateText(history.cluster())});
+        seen.push_back({history.cursor(), StateText(history.cluster())});
         CHECK(history.checkpoints() <= limits.checkpoints);
-        CHECK(history.noted() <= limits.notes + (limits.fresh_pages + 1) * Chronicle::kPageSize);
+        CHECK(history.noted() <= limits.notes + (limits.fresh_pages + 1) * EventIndex::kPageSize);
     }
-    const Chronicle& chronicle = history.branches()[0].chronicle;
-    CHECK(chronicle.pages().front().notes.empty());
+    const EventIndex& event_index = history.branches()[0].event_index;
+    CHECK(event_index.pages().front().notes.empty());
     for (const Seen& one : seen) {
-        history.Go(one.spot);
+        history.Go(one.cursor);
         CHECK(StateText(history.cluster()) == one.picture);
     }
     // Notes that were let go come back when they are asked for, and the bound holds.
     const std::vector<Event> events = history.Events(0, 1, 20'000);
     REQUIRE(events.size() == 20'000);
     for (EventId id = 1; id <= 20'000; id += 50) {
-        const auto noted = history.Noted(0, id);
+        const auto noted = history.FindIndexed(0, id);
         REQUIRE(noted.has_value());
         CHECK(noted->cause == events[id - 1].cause);
         CHECK(noted->at == events[id - 1].at);
     }
-    CHECK(history.noted() <= limits.notes + (limits.fresh_pages + 1) * Chronicle::kPageSize);
+    CHECK(history.noted() <= limits.notes + (limits.fresh_pages + 1) * EventIndex::kPageSize);
 }
 
 }  // namespace raft::sim::history_limits_test

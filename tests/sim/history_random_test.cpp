@@ -233,16 +233,16 @@ bool Done(History& history, const std::string& line) {
 
 // Goes about, and compares the places that it comes to again with how they were.
 void GoAbout(History& history, Drawn& drawn, int jumps) {
-    std::vector<std::pair<Spot, std::string>> seen;
+    std::vector<std::pair<HistoryCursor, std::string>> seen;
     for (int i = 0; i < jumps; ++i) {
         const std::string line = drawn.Jump(history);
         CAPTURE(line);
         if (Done(history, line) && seen.size() < 10) {
-            seen.emplace_back(history.spot(), StateText(history.cluster()));
+            seen.emplace_back(history.cursor(), StateText(history.cluster()));
         }
         if (seen.empty() || i % 4 != 0) continue;
-        const auto& [spot, text] = seen[static_cast<std::size_t>(i) % seen.size()];
-        history.Go(spot);
+        const auto& [cursor, text] = seen[static_cast<std::size_t>(i) % seen.size()];
+        history.Go(cursor);
         CHECK(Difference(StateText(history.cluster()), text) == "");
     }
 }
@@ -266,7 +266,7 @@ void CheckSession(std::uint64_t seed) {
         static_cast<void>(Done(history, said.back()));
         history.ClearEvents();
     }
-    const std::vector<std::string> tree = WholeTree(history);
+    const std::vector<std::string> tree = ScriptForTree(history);
     const std::string session = Joined(said);
     const std::string journal = Joined(tree);
     CAPTURE(session);
@@ -274,15 +274,15 @@ void CheckSession(std::uint64_t seed) {
     History again = Rebuilt(tree);
     CheckSameTree(history, again, seed % 10 != 0);
     const std::vector<std::string> before = Ends(history);
-    const Spot here = history.spot();
+    const HistoryCursor here = history.cursor();
     GoAbout(history, drawn, 100);
     history.Go(here);
     CHECK(Difference(StateText(history.cluster()), StateText(again.cluster())) == "");
     const std::vector<std::string> after = Ends(history);
     REQUIRE(before.size() == after.size());
     for (std::size_t i = 0; i < before.size(); ++i) CHECK(Difference(before[i], after[i]) == "");
-    const Spot end{history.branches().size() - 1, history.branches().back().end};
-    const History linear = Rebuilt(WayTo(history, end));
+    const HistoryCursor end{history.branches().size() - 1, history.branches().back().end};
+    const History linear = Rebuilt(ScriptTo(history, end));
     CHECK(Difference(StateText(linear.cluster()), StateText(history.At(end))) == "");
 }
 

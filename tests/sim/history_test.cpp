@@ -36,8 +36,9 @@ TEST_CASE("history: a stale read is a violation that names what it clashes with 
     REQUIRE(events.size() == 1);
     CHECK(events[0].name == "Linearizability");
     // The answer to C2's put.
-    const Event& clash = cluster.events()[events[0].clash - cluster.events()[0].id];
-    const auto* const answer = std::get_if<RequestEvent>(&clash.body);
+    const Event& conflicting_event =
+        cluster.events()[events[0].conflicting_event - cluster.events()[0].id];
+    const auto* const answer = std::get_if<RequestEvent>(&conflicting_event.body);
     REQUIRE(answer != nullptr);
     CHECK(answer->command == "put x 2");
     CHECK(answer->step == RequestStep::kAnswered);

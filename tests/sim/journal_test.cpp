@@ -15,21 +15,21 @@ using Lines = std::vector<std::string>;
 
 // Writes, rebuilds, compares; and the way to every end alone.
 void CheckRebuilds(History& history) {
-    const Lines tree = WholeTree(history);
+    const Lines tree = ScriptForTree(history);
     std::string all;
     for (const std::string& line : tree) all += line + "\n";
     CAPTURE(all);
     History again = Rebuilt(tree);
     CheckSameTree(history, again);
-    CHECK(WholeTree(again) == tree);
+    CHECK(ScriptForTree(again) == tree);
     for (BranchId id = 0; id < history.branches().size(); ++id) {
         if (history.branches()[id].pruned) continue;
-        const Spot end{id, history.branches()[id].end};
-        History linear = Rebuilt(WayTo(history, end));
+        const HistoryCursor end{id, history.branches()[id].end};
+        History linear = Rebuilt(ScriptTo(history, end));
         CHECK(linear.branches().size() == 1);
         CHECK(Difference(WholeText(linear.cluster()), WholeText(history.At(end))) == "");
     }
-    History here = Rebuilt(WayTo(history, history.spot()));
+    History here = Rebuilt(ScriptTo(history, history.cursor()));
     CHECK(Difference(WholeText(here.cluster()), WholeText(history.cluster())) == "");
 }
 
@@ -37,8 +37,8 @@ void CheckRebuilds(History& history) {
 
 TEST_CASE("journal: a history in which nothing happened needs no line") {
     const History history;
-    CHECK(WholeTree(history).empty());
-    CHECK(WayTo(history, history.spot()).empty());
+    CHECK(ScriptForTree(history).empty());
+    CHECK(ScriptTo(history, history.cursor()).empty());
 }
 
 TEST_CASE("journal: it reads as a person would have written it") {
@@ -46,8 +46,8 @@ TEST_CASE("journal: it reads as a person would have written it") {
     Do(history, {"seed 7", "cluster 3", "set loss 5%", "run until leader", "run 300ms", "put x 1",
                  "bookmark \"asked\"", "run 100ms", "goto 500ms", "branch what-if", "crash S1",
                  "run 50ms", "switch main"});
-    CHECK(WayTo(history, {1, history.branches()[1].end}).back() == "run 50ms");
-    const Lines tree = WholeTree(history);
+    CHECK(ScriptTo(history, {1, history.branches()[1].end}).back() == "run 50ms");
+    const Lines tree = ScriptForTree(history);
     CHECK(Lines(tree.begin(), tree.begin() + 3) == Lines{"seed 7", "cluster 3", "set loss 5%"});
     // One stood at the fork: switching leads there.
     CHECK(Lines(tree.end() - 6, tree.end()) == Lines{"goto \"fork 2\"", "unmark \"fork 2\"",
@@ -61,7 +61,7 @@ TEST_CASE("journal: what was said in two languages is kept in both") {
     History history;
     const std::string line = "say \"S1 waits.\" zh \"S1 在\\\"等待\\\"。\"";
     Do(history, {"run 10ms", line, "run 10ms"});
-    const Lines tree = WholeTree(history);
+    const Lines tree = ScriptForTree(history);
     CHECK(std::count(tree.begin(), tree.end(), line) == 1);
     CheckRebuilds(history);
 }
@@ -69,7 +69,7 @@ TEST_CASE("journal: what was said in two languages is kept in both") {
 TEST_CASE("journal: what one command may not do at once is done by several") {
     History history;
     Do(history, {"set clock manual", "run 3600s", "run 3600s", "run 1ms", "put x 1"});
-    CHECK(WholeTree(history) ==
+    CHECK(ScriptForTree(history) ==
           Lines{"set clock manual", "run 3600s", "run 3600s", "run 1ms", "put x 1"});
 }
 
@@ -77,7 +77,7 @@ TEST_CASE("journal: a seed for the next cluster is kept where it was set, and go
     History history;
     Do(history, {"run 300ms", "seed 9", "run 100ms"});
     CheckRebuilds(history);
-    History again = Rebuilt(WholeTree(history));
+    History again = Rebuilt(ScriptForTree(history));
     Do(again, {"cluster 3"});
     Do(history, {"goto 200ms", "cluster 3"});
     CHECK(again.cluster().seed() == 9);
@@ -87,8 +87,8 @@ TEST_CASE("journal: a seed for the next cluster is kept where it was set, and go
 TEST_CASE("journal: other servers, seeds and options to begin with") {
     History seeded(Cluster({.voters = 3, .learners = 1, .spare = 1}, 99));
     Do(seeded, {"run 700ms", "add S5 learner", "run 500ms"});
-    CHECK(WholeTree(seeded)[0] == "seed 99");
-    CHECK(WholeTree(seeded)[1] == "cluster 3 learners 1 spare 1");
+    CHECK(ScriptForTree(seeded)[0] == "seed 99");
+    CHECK(ScriptForTree(seeded)[1] == "cluster 3 learners 1 spare 1");
     History made;
     Do(made, {"seed 5", "cluster 7", "seed 6", "run 700ms", "put x 1", "run 1s"});
     CheckRebuilds(made);
@@ -98,9 +98,9 @@ TEST_CASE("journal: other servers, seeds and options to begin with") {
     options.node.rules.Set(Rule::kRandomTimeouts, true);
     History optioned(Cluster({.voters = 3}, 4, options));
     Do(optioned, {"run 2s"});
-    const History again = Rebuilt(WholeTree(optioned));
+    const History again = Rebuilt(ScriptForTree(optioned));
     CHECK(again.cluster().options() == options);
-    CHECK(again.place().steps == optioned.place().steps);
+    CHECK(again.position().steps == optioned.position().steps);
 }
 
 TEST_CASE(
@@ -133,7 +133,7 @@ TEST_CASE("journal: what is due a microsecond after an act, or at its very momen
         Do(history, timers);
         Do(history, rest);
         CHECK(history.now() >= 9'000);
-        CHECK(history.branches()[0].acts.back().place.at <= 9'001);
+        CHECK(history.branches()[0].actions.back().position.at <= 9'001);
         CheckRebuilds(history);
     }
 }

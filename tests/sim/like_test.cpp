@@ -39,7 +39,7 @@ TEST_CASE("like: stop hands over to who answers, and ends even if nobody does") 
     Cluster cluster = Led("like etcd");
     Do(cluster, {"crash S2", "run 1s", "stop S1", "run 100ms", "expect leader S3 and S1 crashed",
                  "stop S3", "expect not S3 crashed", "run 1100ms", "expect S3 crashed"});
-    CHECK(All<LifeEvent>(cluster).back().orderly);
+    CHECK(All<LifecycleEvent>(cluster).back().graceful);
 }
 
 TEST_CASE("like: nothing is forwarded over a cut link, and a step-down is an error") {
@@ -78,16 +78,16 @@ TEST_CASE("like: a dead leader's last heartbeat does not hide its closed connect
 }
 
 TEST_CASE("like: random runs find nothing but what the real system does wrong") {
-    for (std::uint8_t place = 1; place < Profiles().size(); ++place) {
+    for (std::uint8_t position = 1; position < Profiles().size(); ++position) {
         bool failed = false;
         for (std::uint64_t seed = 1; seed <= std::max<std::uint64_t>(Scaled(30), 10); ++seed) {
-            CAPTURE(place);
+            CAPTURE(position);
             CAPTURE(seed);
-            const SwarmResult result = RunSwarm(seed, {.like = place});
+            const FuzzResult result = RunFuzzer(seed, {.like = position});
             failed = failed || result.failure.has_value();
-            if (result.failure) CHECK_FALSE(RealFaultBehind(result.script).empty());
+            if (result.failure) CHECK_FALSE(KnownDeviationBehind(result.script).empty());
         }
-        if (OptionsLike(place).restart_fresh) CHECK(failed);
+        if (OptionsLike(position).restart_fresh) CHECK(failed);
     }
 }
 

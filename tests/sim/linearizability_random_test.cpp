@@ -40,7 +40,7 @@ bool Explained(const std::vector<Asked>& history, std::vector<bool>& placed, con
     for (std::size_t i = 0; i < history.size(); ++i) {
         const Asked& next = history[i];
         if (placed[i] || next.failed || next.from > first_end) continue;
-        const Value after = next.operation.has_value() ? After(now, *next.operation) : now;
+        const Value after = next.operation.has_value() ? ValueAfter(now, *next.operation) : now;
         if (next.until.has_value() && next.answer != after) continue;
         placed[i] = true;
         const bool explained = Explained(history, placed, after);
@@ -130,9 +130,9 @@ class Story {
             Ask();
         }
         const auto last = static_cast<std::int64_t>(under_way_.size()) - 1;
-        const auto place = static_cast<std::size_t>(Draw(0, last));
-        drawn_ = under_way_[place];
-        under_way_.erase(under_way_.begin() + static_cast<std::ptrdiff_t>(place));
+        const auto position = static_cast<std::size_t>(Draw(0, last));
+        drawn_ = under_way_[position];
+        under_way_.erase(under_way_.begin() + static_cast<std::ptrdiff_t>(position));
         return true;
     }
 
@@ -181,7 +181,7 @@ class Story {
     void Execute(std::size_t which) {
         if (done_[which].has_value()) return;
         const std::optional<Operation>& operation = history_[which].operation;
-        if (operation.has_value()) machine_ = After(machine_, *operation);
+        if (operation.has_value()) machine_ = ValueAfter(machine_, *operation);
         done_[which] = machine_;
     }
 

@@ -30,8 +30,8 @@ class History {
     }
     OperationId Read(std::uint32_t client, Micros at) { return Ask(client, std::nullopt, at); }
 
-    std::optional<Clash> Return(OperationId id, const Value& value, Micros at,
-                                std::uint32_t server = 1) {
+    std::optional<LinearizabilityViolation> Return(OperationId id, const Value& value, Micros at,
+                                                   std::uint32_t server = 1) {
         return monitor.Return(id, value, at * kMillisecond, static_cast<EventId>(at),
                               NodeId{server});
     }
@@ -66,10 +66,10 @@ History AfterPut(const std::string& value) {
     return history;
 }
 
-std::string Detail(const std::optional<Clash>& clash) {
-    if (!clash.has_value()) return "no clash";
-    CheckChinese(clash->detail);
-    return clash->detail.english();
+std::string Detail(const std::optional<LinearizabilityViolation>& conflicting_event) {
+    if (!conflicting_event.has_value()) return "no clash";
+    CheckChinese(conflicting_event->detail);
+    return conflicting_event->detail.english();
 }
 
 }  // namespace
@@ -80,13 +80,13 @@ TEST_CASE("linearizability: a stale read clashes with the put that it missed") {
     CHECK(history.Fits(put, "2", 250));
 
     const OperationId read = history.Read(2, 300);
-    const auto clash = history.Return(read, "1", 310, 5);
+    const auto conflicting_event = history.Return(read, "1", 310, 5);
 
-    REQUIRE(clash.has_value());
-    CHECK(clash->detail.english() ==
+    REQUIRE(conflicting_event.has_value());
+    CHECK(conflicting_event->detail.english() ==
           "C2 read x=1 from S5 (asked at 300ms), but C1's put x 2 had been answered at 250ms.");
-    CHECK(clash->event == 310);
-    CHECK(clash->other == 250);
+    CHECK(conflicting_event->event == 310);
+    CHECK(conflicting_event->other == 250);
 }
 
 TEST_CASE("linearizability: a read that overlaps a put may say either, and then not go back") {
@@ -131,9 +131,10 @@ TEST_CASE("linearizability: a command that is executed twice shows in a later re
     const OperationId increment = history.Increment(1, 5, 10);
     CHECK(history.Fits(increment, "5", 20));
     const OperationId read = history.Read(2, 30);
-    const auto clash = history.Return(read, "10", 40, 3);
-    CHECK(Detail(clash) == "C2 read x=10 from S3 (asked at 30ms), but only 5 was added in all.");
-    CHECK(clash->other == 20);
+    const auto conflicting_event = history.Return(read, "10", 40, 3);
+    CHECK(Detail(conflicting_event) ==
+          "C2 read x=10 from S3 (asked at 30ms), but only 5 was added in all.");
+    CHECK(conflicting_event->other == 20);
 }
 
 TEST_CASE("linearizability: increments that overlap are answered in one order") {
@@ -236,8 +237,8 @@ TEST_CASE("linearizability: what is not under way is passed over") {
 
 TEST_CASE("linearizability: after a clash the key starts anew, and is watched again") {
     History history = AfterPut("1");
-    const OperationId clash = history.Read(2, 30);
-    CHECK_FALSE(history.Fits(clash, "7", 40));
+    const OperationId conflicting_event = history.Read(2, 30);
+    CHECK_FALSE(history.Fits(conflicting_event, "7", 40));
     const OperationId said_once = history.Read(2, 50);
     CHECK(history.Fits(said_once, "7", 60));
 
@@ -316,7 +317,7 @@ TEST_CASE("linearizability: a million operations leave no more behind than a few
                 open[history.Put(client, text, now)] = value;
                 break;
             case 1:
-                value = After(value, {Operation::Kind::kIncrement, "x", {}, 1});
+                value = ValueAfter(value, {Operation::Kind::kIncrement, "x", {}, 1});
                 open[history.Increment(client, 1, now)] = value;
                 break;
             default:

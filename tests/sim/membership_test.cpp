@@ -160,7 +160,7 @@ TEST_CASE(
     CHECK(node.clock_drift_bound == 1'500'000);
     SetOption slow;
     slow.name = OptionName::kClockDriftBound;
-    slow.share = kWhole / 2;
+    slow.share = kRatioOne / 2;
     CHECK(cluster.Do(slow).has_value());
     Do(cluster, {"set lease 0ms", "set prevote off"});
     CHECK(cluster.server(kS2).node().options().lease == 0);

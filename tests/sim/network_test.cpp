@@ -72,30 +72,30 @@ TEST_CASE("network: the share of messages lost by chance is the one that was ask
     ClusterOptions options = Fixed(1000);
     options.loss = 100'000;  // 10 %.
     Network network(3, 3);
-    int doomed = 0;
+    int will_be_lost = 0;
     for (int i = 0; i < 10'000; ++i) {
         const Network::Slot slot = network.Send(Heartbeat(kS1, kS2), 0, options);
-        if (network.at(slot).doomed) {
-            doomed += 1;
+        if (network.at(slot).will_be_lost) {
+            will_be_lost += 1;
             CHECK(network.at(slot).next() == 500);  // It dies half-way.
         }
         network.Remove(slot);
     }
-    CHECK(doomed > 900);
-    CHECK(doomed < 1100);
+    CHECK(will_be_lost > 900);
+    CHECK(will_be_lost < 1100);
     CHECK(network.empty());
 }
 
 TEST_CASE("network: a link's own latency and loss hold for it alone, until set again") {
     Network network(3, 1);
     network.SetLatency(kS1, kS2, {7000, 7000});
-    network.SetLoss(kS1, kS3, kWhole);
+    network.SetLoss(kS1, kS3, kRatioOne);
     const ClusterOptions options = Fixed(1000);
     CHECK(network.at(network.Send(Heartbeat(kS1, kS2), 0, options)).due() == 7000);
     CHECK(network.at(network.Send(Heartbeat(kS2, kS1), 0, options)).due() == 1000);
-    CHECK(network.at(network.Send(Heartbeat(kS1, kS3), 0, options)).doomed);
+    CHECK(network.at(network.Send(Heartbeat(kS1, kS3), 0, options)).will_be_lost);
     network.SetLoss(kS1, kS3, 0);
-    CHECK_FALSE(network.at(network.Send(Heartbeat(kS1, kS3), 0, options)).doomed);
+    CHECK_FALSE(network.at(network.Send(Heartbeat(kS1, kS3), 0, options)).will_be_lost);
     CHECK(network.settings().size() == 2);
 }
 
@@ -128,15 +128,15 @@ TEST_CASE(
     Network network(3, 1);
     ClusterOptions options = Fixed(1000);
     const Network::Slot before = network.Send(Heartbeat(kS1, kS2), 0, options);
-    options.delivery = Drive::kManual;
-    CHECK(network.SetDelivery(Drive::kManual, 10, options).size() == 1);
+    options.delivery = DriveMode::kManual;
+    CHECK(network.SetDelivery(DriveMode::kManual, 10, options).size() == 1);
     const Network::Slot during = network.Send(Heartbeat(kS1, kS3), 20, options);
     const Network::Slot made_up = network.Inject(Heartbeat(NodeId{9}, kS1), 30);
     CHECK_FALSE(network.at(before).due().has_value());
     CHECK_FALSE(network.at(during).due().has_value());
 
-    options.delivery = Drive::kAuto;
-    CHECK(network.SetDelivery(Drive::kAuto, 100, options).size() == 2);
+    options.delivery = DriveMode::kAuto;
+    CHECK(network.SetDelivery(DriveMode::kAuto, 100, options).size() == 2);
     CHECK(network.at(before).due() == 1100);
     CHECK(network.at(during).due() == 1100);
     CHECK_FALSE(network.at(made_up).due().has_value());  // Waits for "deliver" always.

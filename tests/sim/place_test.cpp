@@ -45,7 +45,7 @@ Cluster Stirred(std::uint64_t seed) {
 std::uint64_t StepByStages(Cluster& cluster) {
     std::uint64_t stages = 0;
     REQUIRE(cluster.StepStage());
-    while (!cluster.place().resting) {
+    while (!cluster.position().quiescent) {
         REQUIRE(cluster.StepStage());
         stages += 1;
     }
@@ -64,7 +64,7 @@ TEST_CASE("place: an event gone through by stages leaves what it leaves otherwis
             StepByStages(parts);
             if (StateText(whole) != StateText(parts)) wrong = StateText(whole) + StateText(parts);
             // What cannot be seen shows later.
-            if (whole.place().steps % 500 != 0) continue;
+            if (whole.position().steps % 500 != 0) continue;
             Cluster one = whole;
             Cluster other = parts;
             one.RunUntil(whole.now() + 300 * kMillisecond);
@@ -73,7 +73,7 @@ TEST_CASE("place: an event gone through by stages leaves what it leaves otherwis
             CHECK(StoryText(one) == StoryText(other));
         }
         CHECK(wrong == "");
-        CHECK(whole.place().steps > 2000);
+        CHECK(whole.position().steps > 2000);
         CHECK(StoryText(whole) == StoryText(parts));
     }
 }
@@ -86,14 +86,14 @@ TEST_CASE("place: left in the middle of an event, running or stepping goes throu
         Cluster whole = cluster;
         whole.StepEvent();
         cluster.StepStage();
-        if (!cluster.place().resting) {
+        if (!cluster.position().quiescent) {
             Cluster run = cluster;
             run.RunUntil(run.now());
-            CHECK(run.place().resting);
+            CHECK(run.position().quiescent);
             cluster.StepStage();
-            if (!cluster.place().resting) cluster.StepEvent();
+            if (!cluster.position().quiescent) cluster.StepEvent();
             // Running goes through what else is due now, too.
-            if (run.place().steps == cluster.place().steps) {
+            if (run.position().steps == cluster.position().steps) {
                 CHECK(StateText(run) == StateText(cluster));
                 alone += 1;
             }
@@ -116,75 +116,76 @@ TEST_CASE("place: counts steps, those of this moment, and stages") {
         stages += part;
         here = cluster.now() == before ? here + 1 : 1;
         several_here = several_here || here > 1;
-        const Place place = cluster.place();
-        const bool right = place.steps == steps && place.stages == stages && place.here == here &&
-                           place.part == part && place.at == cluster.now() && place.acts == 0;
+        const Position position = cluster.position();
+        const bool right = position.steps == steps && position.stages == stages &&
+                           position.here == here && position.part == part &&
+                           position.at == cluster.now() && position.actions == 0;
         CHECK(right);
     }
     CHECK(several_here);
     CHECK(stages > steps);
     // Time alone is no step; but behind the last one nothing has happened at this moment.
-    const Place last = cluster.place();
+    const Position last = cluster.position();
     cluster.RunUntil(*cluster.NextDue() - 1);
-    CHECK(cluster.place().steps == last.steps);
-    CHECK(cluster.place().here == 0);
-    CHECK(cluster.place().part == last.part);
-    CHECK(cluster.place() > last);
+    CHECK(cluster.position().steps == last.steps);
+    CHECK(cluster.position().here == 0);
+    CHECK(cluster.position().part == last.part);
+    CHECK(cluster.position() > last);
 }
 
 TEST_CASE("place: says how far into an event it is") {
     Cluster cluster({.voters = 3, .learners = 0, .spare = 0});
-    CHECK(cluster.place().resting);
+    CHECK(cluster.position().quiescent);
     Do(cluster, {"step stage"});
-    CHECK_FALSE(cluster.place().resting);
-    CHECK(cluster.place().steps == 1);
-    CHECK(cluster.place().part == 0);
+    CHECK_FALSE(cluster.position().quiescent);
+    CHECK(cluster.position().steps == 1);
+    CHECK(cluster.position().part == 0);
     for (std::uint32_t part = 1; part <= 6; ++part) {
-        CHECK_FALSE(cluster.place().resting);
+        CHECK_FALSE(cluster.position().quiescent);
         Do(cluster, {"step stage"});
-        CHECK(cluster.place().part == part);
-        CHECK(cluster.place().stages == part);
+        CHECK(cluster.position().part == part);
+        CHECK(cluster.position().stages == part);
     }
     // The timer, with all of its stages; the write it began is still under way.
-    CHECK(cluster.place().resting);
+    CHECK(cluster.position().quiescent);
     Cluster again({.voters = 3, .learners = 0, .spare = 0});
     Do(again, {"step"});
-    CHECK(again.place() == cluster.place());
-    CHECK(again.place().part == 6);
+    CHECK(again.position() == cluster.position());
+    CHECK(again.position().part == 6);
 }
 
 TEST_CASE("place: what a command makes servers do are stages, and no steps") {
     Cluster cluster = ByHand(3);
     Do(cluster, {"timeout S2"});
     // The timer, and the write of the own vote, which takes no time here.
-    CHECK(cluster.place().stages == 12);
-    CHECK(cluster.place().part == 12);
+    CHECK(cluster.position().stages == 12);
+    CHECK(cluster.position().part == 12);
     Do(cluster, {"deliver RequestVote S2 -> S1"});
-    CHECK(cluster.place().stages == 24);
-    CHECK(cluster.place().steps == 0);
-    CHECK(cluster.place().here == 0);
+    CHECK(cluster.position().stages == 24);
+    CHECK(cluster.position().steps == 0);
+    CHECK(cluster.position().here == 0);
     // What is refused leaves no trace of its way.
-    const Place before = cluster.place();
+    const Position before = cluster.position();
     CHECK(RefusalOf(cluster, "restart S1") != "");
     CHECK(RefusalOf(cluster, "run until S3 leader within 1s") != "");
-    CHECK(cluster.place() == before);
-    CHECK(cluster.place().part == before.part);
+    CHECK(cluster.position() == before);
+    CHECK(cluster.position().part == before.part);
 }
 
 TEST_CASE("place: in the middle of an event a command's stages wait to be gone through, too") {
     Cluster cluster({.voters = 3, .learners = 0, .spare = 0});
     Do(cluster, {"step stage", "step stage"});
-    const Place before = cluster.place();
+    const Position before = cluster.position();
     Do(cluster, {"timeout S3"});
-    CHECK(cluster.place() == before);
-    CHECK_FALSE(cluster.place().resting);
+    CHECK(cluster.position() == before);
+    CHECK_FALSE(cluster.position().quiescent);
     Cluster stepped = cluster;
     std::uint64_t stages = 0;
-    while (!stepped.place().resting) {
+    while (!stepped.position().quiescent) {
         stepped.StepStage();
         stages += 1;
     }
-    CHECK(stepped.place().stages == before.stages + stages);
+    CHECK(stepped.position().stages == before.stages + stages);
     cluster.StepEvent();
     CHECK(StateText(stepped) == StateText(cluster));
 }
@@ -198,14 +199,14 @@ TEST_CASE("place: in random runs, too, inputs that skip the queue do what their 
         Cluster whole;
         Cluster parts;
         for (const TimedCommand& one :
-             RunSwarm(seed, {.faults_last = kSecond, .like = like}).script.commands) {
+             RunFuzzer(seed, {.fault_duration = kSecond, .like = like}).script.commands) {
             whole.RunUntil(one.at);
             while (parts.NextDue().value_or(one.at + 1) <= one.at) parts.StepStage();
             parts.RunUntil(one.at);
             REQUIRE_FALSE(whole.Do(one.command));
             REQUIRE_FALSE(parts.Do(one.command));
         }
-        CHECK(whole.place() == parts.place());
+        CHECK(whole.position() == parts.position());
         CHECK(StateText(whole) == StateText(parts));
         CHECK(StoryText(whole) == StoryText(parts));
     }

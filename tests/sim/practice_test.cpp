@@ -66,7 +66,7 @@ struct Played {
 std::string RunIn(const std::vector<Script::Line>& lines) {
     std::string run;
     for (const Script::Line& line : lines) {
-        if (KindOf(line.command) != CommandKind::kQuiet &&
+        if (KindOf(line.command) != CommandKind::kSilentAction &&
             KindOf(line.command) != CommandKind::kLesson)
             run += line.text + "\n";
     }
@@ -135,8 +135,8 @@ void CheckChoices(const Played& played) {
 }
 
 // What was pointed at last before the question.
-Things PointedAt(const Played& played) {
-    Things things;
+ScreenTargets PointedAt(const Played& played) {
+    ScreenTargets things;
     for (std::size_t i = 0; i < played.question; ++i) {
         if (const auto* focus = played.script.lines[i].command.As<Focus>()) things = focus->things;
     }
@@ -359,11 +359,12 @@ TEST_CASE("can this log exist: only the right one clashes with no other") {
             const Choice& choice = played.choices[i];
             const PlainLog log = FromTerms(choice.text.english());
             const auto& servers = played.asked.servers();
-            const bool clash = std::any_of(servers.begin(), servers.end(), [&](const auto& other) {
-                return other.up() && Clash(log, PlainOf(played.asked, other.id()));
-            });
+            const bool conflicting_event =
+                std::any_of(servers.begin(), servers.end(), [&](const auto& other) {
+                    return other.up() && Clash(log, PlainOf(played.asked, other.id()));
+                });
             const bool right = choice.verdict == Choice::Verdict::kRight;
-            CHECK(clash == !right);
+            CHECK(conflicting_event == !right);
             if (right) places.Count(std::to_string(i));
         }
     }
@@ -373,7 +374,7 @@ TEST_CASE("can this log exist: only the right one clashes with no other") {
 // Fig. 3.1, AppendEntries, receiver: steps 2 to 4.
 std::string Expected(const Cluster& cluster, NodeId leader, NodeId follower) {
     PlainLog log = PlainOf(cluster, follower);
-    for (const Flight* const flight : cluster.network().InFlight()) {
+    for (const InFlightMessage* const flight : cluster.network().InFlight()) {
         if (flight->message.from != leader || flight->message.to != follower) continue;
         const auto& append = std::get<AppendEntries>(flight->message.body);
         const std::size_t prev = append.prev.index;
@@ -480,7 +481,7 @@ TEST_CASE("whose timer: who gives its vote waits afresh, and nobody else") {
         const auto requests = played.asked.network().InFlight();
         REQUIRE(requests.size() + 1 == played.asked.servers().size());
         std::vector<NodeId> right;
-        for (const Flight* const flight : requests) {
+        for (const InFlightMessage* const flight : requests) {
             if (Votes(played.asked, flight->message)) right.push_back(flight->message.to);
         }
         std::sort(right.begin(), right.end());
@@ -565,7 +566,7 @@ TEST_CASE("what survives: what all have that could win next, however many copies
             agreed.push_back(static_cast<std::size_t>(end - own.begin()));
             if (CouldWin(played.asked, server.id())) safe = std::min(safe, agreed.back());
         }
-        CHECK(played.right().things.entries.at(0) == Things::EntryOf{leader, safe});
+        CHECK(played.right().things.entries.at(0) == ScreenTargets::EntryOf{leader, safe});
         std::sort(agreed.begin(), agreed.end());
         traps.Count(agreed[agreed.size() / 2] > safe ? "a majority is not enough" : "it is");
         entries.Count(std::to_string(safe));
@@ -654,7 +655,7 @@ TEST_CASE("exercises: every sentence stands in both languages") {
                 lines.insert(lines.end(), scene.lines.begin(), scene.lines.end());
             }
             for (const Script::Line& line : lines) {
-                Phrase said;
+                LocalizedText said;
                 if (const auto* say = line.command.As<Say>()) said = say->text;
                 if (const auto* ask = line.command.As<Question>()) said = ask->text;
                 if (const auto* task = line.command.As<Task>()) said = task->text;

@@ -33,7 +33,7 @@ void CheckServer(Cluster& cluster, NodeId id) {
     for (Index index = 1; index <= node.log().last_index(); ++index) {
         entries.push_back(node.log().At(index));
     }
-    const Given given{{.server = id, .term = node.current_term(), .log = entries}};
+    const SetInitialState given{{.server = id, .term = node.current_term(), .log = entries}};
     const auto again = ParseLine(Print(given), {.servers = 5});
     REQUIRE(again);
     REQUIRE_MESSAGE(std::holds_alternative<Command>(*again), Print(given));

@@ -23,59 +23,61 @@ History Played(const std::vector<const char*>& lines) {
 TEST_CASE("prospects: the jump is traced to the lost disk, and a future before it goes well") {
     History history = Played({"isolate S3", "timeout S1", "run 100ms", "crash S1", "heal",
                               "run 21ms", "wipe S2", "run 9ms"});
-    Prospects curve;
+    RiskCurve curve;
     int pieces = 0;
-    while (!curve.Work(history, Hazard::kViolation, {0, 1000 * kMillisecond}, 5000)) pieces += 1;
+    while (!curve.Work(history, FailureKind::kViolation, {0, 1000 * kMillisecond}, 5000))
+        pieces += 1;
     CHECK(pieces > 20);
-    const Prospect& first = curve.moments().begin()->second;
-    const Prospect& last = curve.moments().rbegin()->second;
-    CHECK(first.lost == 0);
-    REQUIRE(IsLeap(first, last));
-    TurnSearch turn(first, last, Hazard::kViolation);
+    const RiskSample& first = curve.moments().begin()->second;
+    const RiskSample& last = curve.moments().rbegin()->second;
+    CHECK(first.failures == 0);
+    REQUIRE(IsSignificantChange(first, last));
+    TurningPointSearch turn(first, last, FailureKind::kViolation);
     while (!turn.Work(history, 5000)) continue;
     REQUIRE(turn.event());
-    CHECK(std::get<LifeEvent>(turn.event()->body).change == LifeChange::kWiped);
+    CHECK(std::get<LifecycleEvent>(turn.event()->body).change == LifecycleChange::kWiped);
 
     // In one piece, and from its commands, each future is the same.
-    std::uint32_t lost = 0;
-    for (std::uint32_t number = 0; number < kFuturesEach; ++number) {
-        RandomFuture future(last.cluster, Hazard::kViolation, number);
+    std::uint32_t failures = 0;
+    for (std::uint32_t number = 0; number < kRolloutsPerSample; ++number) {
+        Rollout future(last.cluster, FailureKind::kViolation, number);
         std::int64_t events = 1'000'000;
-        const bool wrong = future.Live(events).value();
+        const bool wrong = future.Simulate(events).value();
         Cluster again = last.cluster;
-        for (const Command& command : future.Way()) CHECK_FALSE(again.Do(command));
+        for (const Command& command : future.Commands()) CHECK_FALSE(again.Do(command));
         CHECK(again.violations().empty() != wrong);
-        lost += wrong ? 1 : 0;
+        failures += wrong ? 1 : 0;
     }
-    CHECK(lost == last.lost);
+    CHECK(failures == last.failures);
 }
 
 TEST_CASE("prospects: leaders and clients have curves of their own, which follow the branch") {
     History history = Played({"timeout S1", "run 100ms"});
-    Prospects curve;
-    const auto lost = [&](Hazard hazard) {
-        REQUIRE(curve.Work(history, hazard, {history.now(), history.now()}, 10'000'000));
-        return curve.moments().at(history.now()).lost;
+    RiskCurve curve;
+    const auto failures = [&](FailureKind failure_kind) {
+        REQUIRE(curve.Work(history, failure_kind, {history.now(), history.now()}, 10'000'000));
+        return curve.moments().at(history.now()).failures;
     };
-    CHECK(lost(Hazard::kWaiting) == 0);
+    CHECK(failures(FailureKind::kWaiting) == 0);
     for (const char* line : {"set loss 100%", "put x 1"})
         history.Do(std::get<Command>(*ParseLine(line)));
-    CHECK(lost(Hazard::kWaiting) == kFuturesEach);
-    CHECK(lost(Hazard::kNoLeader) == 0);
+    CHECK(failures(FailureKind::kWaiting) == kRolloutsPerSample);
+    CHECK(failures(FailureKind::kNoLeader) == 0);
     history.Do(std::get<Command>(*ParseLine("crash S1")));
-    CHECK(lost(Hazard::kNoLeader) == kFuturesEach);
+    CHECK(failures(FailureKind::kNoLeader) == kRolloutsPerSample);
 }
 
 TEST_CASE("prospects: while no rule is broken, no future violates a property") {
     for (std::uint32_t seed = 1; seed <= Scaled(1000); ++seed) {
         Cluster cluster;
-        for (const TimedCommand& one : RunSwarm(seed).script.commands) {
+        for (const TimedCommand& one : RunFuzzer(seed).script.commands) {
             if (one.at > kSecond) break;
             cluster.RunUntil(one.at);
             cluster.Do(one.command);
         }
         std::int64_t events = 10'000'000;
-        CHECK_MESSAGE(RandomFuture(cluster, Hazard::kViolation, seed).Live(events) == false, seed);
+        CHECK_MESSAGE(Rollout(cluster, FailureKind::kViolation, seed).Simulate(events) == false,
+                      seed);
     }
 }
 

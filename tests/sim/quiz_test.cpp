@@ -390,9 +390,9 @@ TEST_CASE("what is called right is right by the paper, whatever happens") {
     CHECK(seen.commits > runs);
     CHECK(seen.heard > 0);
     const std::size_t four = seen.places[0] + seen.places[1] + seen.places[2] + seen.places[3];
-    for (const std::size_t place : seen.places) {
-        CHECK(place * 5 > four);
-        CHECK(place * 3 < four);
+    for (const std::size_t position : seen.places) {
+        CHECK(position * 5 > four);
+        CHECK(position * 3 < four);
     }
 }
 
@@ -499,7 +499,7 @@ TEST_CASE("of a long log the end is shown; what the server leaves for later is n
                  // NOLINTNEXTLINE(bugprone-suspicious-missing-comma)
                  "inject AppendEntries S1 -> S3 term=2 prev_index=1 prev_term=1 commit=3 "
                  "entries=[1:b=1 1:c=1]"});
-    const std::vector<const Flight*> flights = cluster.network().InFlight();
+    const std::vector<const InFlightMessage*> flights = cluster.network().InFlight();
     REQUIRE(flights.size() == 4);
     const auto answer = [&](std::size_t i) {
         return Answer(QuizAbout(cluster, flights[i]->id), kLog).value_or("");

@@ -22,7 +22,7 @@ std::string Draw::Text() {
 }
 
 std::string Draw::Title() {
-    if (In(0, 9) == 0) return std::string(kTitleMax - 1, 'y').append("é");
+    if (In(0, 9) == 0) return std::string(kNameLengthMax - 1, 'y').append("é");
     return Maybe() ? "branch-" + std::to_string(In(1, 99)) : Text() + "x";
 }
 
@@ -138,8 +138,8 @@ std::vector<LogItem> Draw::LogItems() {
     return items;
 }
 
-sim::Things Draw::SomeThings() {
-    sim::Things things;
+sim::ScreenTargets Draw::SomeThings() {
+    sim::ScreenTargets things;
     if (Maybe()) {
         things.servers = Set(1, kServers);
     } else if (Maybe()) {
@@ -250,7 +250,7 @@ SetOption Draw::Option() {
             option.count = static_cast<std::uint32_t>(OneOf(PreVote::kLogOnly));
             break;
         case OptionName::kClockDriftBound:
-            option.share = kWhole + In(0, Maybe() ? 9 : 3'000'000);
+            option.share = kRatioOne + In(0, Maybe() ? 9 : 3'000'000);
             break;
         default:
             option.on = Maybe();

@@ -50,7 +50,7 @@ class Draw {
         const Micros low = Length(min);
         return {low, Maybe() ? low : std::min(low + Length(), 3'600 * kSecond)};
     }
-    Millionths Share() { return Maybe() ? In(0, 100) * kWhole / 100 : In(0, kWhole); }
+    PartsPerMillion Share() { return Maybe() ? In(0, 100) * kRatioOne / 100 : In(0, kRatioOne); }
     NodeId Server() { return NodeId{static_cast<std::uint32_t>(In(1, kServers))}; }
     NodeId Anybody() {
         return NodeId{static_cast<std::uint32_t>(In(1, Maybe() ? 9 : 4'000'000'000))};
@@ -75,7 +75,7 @@ class Draw {
     MessageFilter Filter();
     MessageSelector Selector();
     std::vector<LogItem> LogItems();
-    sim::Things SomeThings();
+    sim::ScreenTargets SomeThings();
     sim::Condition Facts();
     SetOption Option();
 

@@ -120,7 +120,7 @@ TEST_CASE("lease: a leader that holds one answers at once, and refuses none when
     Do(cluster, {"get x from S1 mode lease", "run 30ms", "expect read C1 x=1"});
     bool held = false;
     for (const ReadJudged& read : AllNoted<ReadJudged>(cluster)) {
-        held = held || read.reason == ReadReason::kLeaseHolds;
+        held = held || read.reason == ReadReason::kLeaderLeaseValid;
     }
     CHECK(held);
 }
@@ -150,7 +150,7 @@ TEST_CASE("validated: a client refuses what is older than what it has seen") {
     CHECK(Last(cluster).status == RequestStatus::kRefused);
     const auto events = All<RequestEvent>(cluster);
     REQUIRE(events.size() >= 2);
-    CHECK(events[events.size() - 2].step == RequestStep::kRefusedOld);
+    CHECK(events[events.size() - 2].step == RequestStep::kRejectedStale);
     CHECK(events[events.size() - 2].state == EntryId{1, 2});
     CHECK(RefusalOf(cluster, "expect read C1 x=1") == "C1 has had no answer to a read of x");
 

@@ -11,7 +11,7 @@ namespace raft::sim::recorded_why_not_test {
 Cluster RecordingOf(std::initializer_list<std::string> lines) {
     Cluster cluster({.voters = 3});
     for (const std::string& line : lines) {
-        Reader reader(line, {.servers = 3});
+        TokenReader reader(line, {.servers = 3});
         const Command command = ParseCommand(reader);
         REQUIRE(Print(command) == line);
         REQUIRE(!cluster.Do(command));
@@ -20,8 +20,8 @@ Cluster RecordingOf(std::initializer_list<std::string> lines) {
 }
 
 bool AnswerHas(const Cluster& cluster, const Goal& goal, const char* part) {
-    const Absence absence = ExplainAbsence(cluster, goal);
-    return AbsenceText(absence, RemedySearch(cluster, goal, absence), Language::kEnglish)
+    const WhyNotResult absence = ExplainWhyNot(cluster, goal);
+    return FormatWhyNotResult(absence, FixSearch(cluster, goal, absence), Language::kEnglish)
                .find(part) != std::string::npos;
 }
 

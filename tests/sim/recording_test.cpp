@@ -17,17 +17,17 @@
 #include "raft/sim/language/script.h"
 #include "tests/seeds.h"
 
-namespace raft::recording::recording_test {
+namespace raft::logs::recording_test {
 
 namespace {
 
 constexpr Micros kNewYear = 1'767'225'600 * kSecond;  // Of 2026.
 
 std::string At(Micros ms, const std::string& text) {
-    return StampText(kNewYear + ms * kMillisecond) + "Z " + text + "\n";
+    return FormatTimestamp(kNewYear + ms * kMillisecond) + "Z " + text + "\n";
 }
 
-Reading Read(const std::vector<std::string>& files, std::size_t piece = 1000) {
+LogImport Read(const std::vector<std::string>& files, std::size_t piece = 1000) {
     LogReader reader(kNewYear);
     for (const std::string& file : files) {
         reader.BeginFile(std::to_string(&file - files.data() + 1) + ".log");
@@ -50,8 +50,8 @@ std::vector<std::string> Failover(const std::string& rest_of_aa) {
             At(11001, "cc [logterm: 1] cast MsgVote for bb [logterm: 1] at term 3")};
 }
 
-Finding FindingOf(const std::vector<std::string>& files) {
-    return AccountOf(Read(files).recordings.at(0)).changes.back().reason.finding;
+ChangeCause FindingOf(const std::vector<std::string>& files) {
+    return AnalyzeTrace(Read(files).traces.at(0)).changes.back().reason.cause;
 }
 
 sim::Cluster Played(const std::string& text) {
@@ -63,9 +63,9 @@ sim::Cluster Played(const std::string& text) {
     return cluster;
 }
 
-sim::Cluster Played(const Recording& recording) {
+sim::Cluster Played(const ClusterTrace& trace) {
     return Played(
-        RecordedScript(recording, AccountOf(recording), kLongAgo, recording.remarks.back().at));
+        ReplayScript(trace, AnalyzeTrace(trace), kDistantPast, trace.log_events.back().at));
 }
 
 std::string Own(int server, const std::string& fields) {
@@ -91,10 +91,10 @@ std::string LineLike(const LinePattern& row, std::mt19937& rng) {
 }  // namespace
 
 TEST_CASE("recording: every row of every table finds its line, wherever that begins") {
-    const Patterns patterns;
+    const PatternMatcher patterns;
     std::mt19937 rng;
     std::vector<LineMatch> matches;
-    for (const System* system : kSystems) {
+    for (const LogFormat* system : kLogFormats) {
         for (const LinePattern& row : system->lines) {
             for (std::size_t blanks = 0; blanks < 4; ++blanks) {
                 patterns.Match(std::string(blanks, ' ') + LineLike(row, rng), matches);
@@ -107,45 +107,46 @@ TEST_CASE("recording: every row of every table finds its line, wherever that beg
 
 TEST_CASE("recording: stamps of zones, leap years and syslog") {
     const auto read = [](const char* line) {
-        return StampText(HeadOf(line, kNewYear).stamp.value().at);
+        return FormatTimestamp(ParseLinePrefix(line, kNewYear).timestamp.value().at);
     };
     CHECK(read("2024-03-01T01:30:00.250+08:00 x") == "2024-02-29T17:30:00.250");
     CHECK(read("raft2026/12/23 06:33:51 INFO") == "2026-12-23T06:33:51.000");
     CHECK(read("Dec 31 23:59:59 db1 etcd[7]: x") == "2025-12-31T23:59:59.000");
     CHECK(read("Jan  1 08:00:01 db1 vault[7]: 2026-01-01T00:00:01.500Z") ==
           "2026-01-01T08:00:01.500");
-    CHECK(HeadOf("[pod/db1/etcd] x", 0).host == "db1");
+    CHECK(ParseLinePrefix("[pod/db1/etcd] x", 0).host == "db1");
 }
 
 TEST_CASE("recording: votes find a clock again that is seconds wrong, in pieces of any size") {
     for (const std::size_t piece : {1U, 7U, 1000U}) {
-        const Clock clock = Read(Failover(""), piece).recordings.at(0).servers.at(1).clock;
-        CHECK(clock.basis == Clock::Basis::kProved);
+        const ClockOffset clock = Read(Failover(""), piece).traces.at(0).servers.at(1).clock;
+        CHECK(clock.basis == ClockOffset::Basis::kProved);
         CHECK(clock.ahead == 9400 * kMillisecond);
-        CHECK(clock.doubt == 2 * kMillisecond);
+        CHECK(clock.uncertainty == 2 * kMillisecond);
     }
 }
 
 TEST_CASE("recording: the old leader's own lines decide, and a short silence proves nothing") {
     const std::string deposed =
         "aa [term: 2] received a MsgApp message with higher term from bb [term: 3]";
-    CHECK(FindingOf(Failover("")) == Finding::kLogEnds);
-    CHECK(FindingOf(Failover(At(11500, deposed))) == Finding::kPauseOrCut);
-    CHECK(FindingOf(Failover(At(16000, deposed))) == Finding::kFellSilent);
+    CHECK(FindingOf(Failover("")) == ChangeCause::kLogEnds);
+    CHECK(FindingOf(Failover(At(11500, deposed))) == ChangeCause::kPauseOrPartition);
+    CHECK(FindingOf(Failover(At(16000, deposed))) == ChangeCause::kFellSilent);
     CHECK(FindingOf(Failover(At(11400, "wal: sync duration of 1.6s") + At(11500, deposed))) ==
-          Finding::kStalledOnDisk);
+          ChangeCause::kStalledOnDisk);
     CHECK(
         FindingOf(Failover(At(11500, "aa stepped down to follower since quorum is not active"))) ==
-        Finding::kCutOff);
-    CHECK(FindingOf(Failover(At(16000, "restarting member aa in cluster 1"))) == Finding::kEnded);
+        ChangeCause::kCutOff);
+    CHECK(FindingOf(Failover(At(16000, "restarting member aa in cluster 1"))) ==
+          ChangeCause::kProcessEnded);
 }
 
 TEST_CASE("recording: without stamps, terms give the order") {
-    const Reading reading =
+    const LogImport reading =
         Read({"bb became leader at term 3\n",
               "aa became leader at term 2\naa stepped down to follower since quorum\n"});
-    const Recording& recording = reading.recordings.at(0);
-    const std::string text = Reporter(recording).Text(AccountOf(recording), Language::kEnglish);
+    const ClusterTrace& trace = reading.traces.at(0);
+    const std::string text = AnalysisReporter(trace).Text(AnalyzeTrace(trace), Language::kEnglish);
     CHECK_MESSAGE(
         text.find("\nbb leads term 3, since aa had heard no majority") != std::string::npos, text);
 }
@@ -153,10 +154,10 @@ TEST_CASE("recording: without stamps, terms give the order") {
 TEST_CASE("recording: as a run it knows no more than the logs, and cannot be changed") {
     std::vector<std::string> files = Failover("");
     files.pop_back();
-    sim::Cluster cluster = Played(Read(files).recordings.at(0));
+    sim::Cluster cluster = Played(Read(files).traces.at(0));
     CHECK(cluster.leader() == NodeId{2});
-    CHECK(BandOf(cluster.server(NodeId{1}), 0, 0).state == sim::Band::State::kUnknown);
-    CHECK(BandOf(cluster.server(NodeId{3}), 0, 0).state == sim::Band::State::kUnknown);
+    CHECK(BandOf(cluster.server(NodeId{1}), 0, 0).state == sim::StateBand::State::kUnknown);
+    CHECK(BandOf(cluster.server(NodeId{3}), 0, 0).state == sim::StateBand::State::kUnknown);
     CHECK(cluster.delivered() == 2);
     CHECK(cluster.Do(sim::Crash{NodeId{2}}).has_value());
     CHECK_FALSE(cluster.NextDue().has_value());
@@ -166,7 +167,7 @@ TEST_CASE("recording: each of the five properties is judged on one's own log, wi
     const std::string good =
         Own(1, R"("term": 1, "role": "leader", "log": [[1, "a"], [1, "b"]], "commit": 1)") +
         Own(3, R"("term": 1, "snapshot": 1, "log": [[1, "b"]], "commit": 1)");
-    CHECK(BreachesOf(Read({good}).recordings.at(0)).empty());
+    CHECK(FindTraceViolations(Read({good}).traces.at(0)).empty());
     const std::pair<Property, std::string> wrong[] = {
         {Property::kElectionSafety, Own(2, R"("term": 1, "role": "leader")")},
         {Property::kLeaderAppendOnly, Own(1, R"("log": [[1, "a"]])")},
@@ -174,12 +175,12 @@ TEST_CASE("recording: each of the five properties is judged on one's own log, wi
         {Property::kLeaderCompleteness, Own(2, R"("term": 2, "role": "leader")")},
         {Property::kStateMachineSafety, Own(3, R"("term": 2, "log": [[2, "c"]])")}};
     for (const auto& [property, line] : wrong) {
-        const Reading reading = Read({good + line});
-        const auto breaches = BreachesOf(reading.recordings.at(0));
-        REQUIRE(breaches.size() == 1);
-        CHECK(breaches[0].violation.property == property);
-        CHECK(breaches[0].line->line == 3);
-        CHECK(Played(reading.recordings[0]).violations().at(0).property == property);
+        const LogImport reading = Read({good + line});
+        const auto trace_violations = FindTraceViolations(reading.traces.at(0));
+        REQUIRE(trace_violations.size() == 1);
+        CHECK(trace_violations[0].violation.property == property);
+        CHECK(trace_violations[0].line->line == 3);
+        CHECK(Played(reading.traces[0]).violations().at(0).property == property);
     }
     CHECK(Read({good + Own(1, R"("term": -1)")}).caveats.at(0).english() ==
           "1.log: line 3: \"term\" must be a whole number from 0 on");
@@ -189,7 +190,7 @@ TEST_CASE("recording: a complaint without end takes no room") {
     std::vector<std::string> files = Failover("");
     for (Micros i = 0; i < 2000; ++i)
         files[1] += At(21000 + i * 500, "health check for peer aa could not connect: refused");
-    CHECK(Read(files).recordings.at(0).remarks.size() < 15);
+    CHECK(Read(files).traces.at(0).log_events.size() < 15);
 }
 
 TEST_CASE("recording: damaged and mixed logs give an account, and a script that plays") {
@@ -200,12 +201,12 @@ TEST_CASE("recording: damaged and mixed logs give an account, and a script that 
         std::vector<std::string> files(1 + rng() % 3);
         for (std::string& file : files) {
             const std::size_t kind =
-                (seed + (rng() % 8 == 0 ? 1U : 0U)) % (std::size(kSystems) + 1);
+                (seed + (rng() % 8 == 0 ? 1U : 0U)) % (std::size(kLogFormats) + 1);
             for (Micros ms = 0; ms < 20'000; ms += static_cast<Micros>(rng() % 1500) - 100) {
-                const auto rows = kSystems[kind % std::size(kSystems)]->lines;
+                const auto rows = kLogFormats[kind % std::size(kLogFormats)]->lines;
                 const char* const role =
                     std::array{"leader", "candidate", "down", "follower"}[rng() % 4];
-                file += kind < std::size(kSystems)
+                file += kind < std::size(kLogFormats)
                             ? At(ms, LineLike(rows[rng() % rows.size()], rng))
                             : Own(static_cast<int>(rng() % 3),
                                   "\"term\":" + digit(5) + ",\"role\":\"" + role +
@@ -215,14 +216,14 @@ TEST_CASE("recording: damaged and mixed logs give an account, and a script that 
             for (auto left = rng() % 12; left > 0; --left)
                 file[rng() % file.size()] = static_cast<char>(rng());
         }
-        for (const Recording& recording : Read(files).recordings) {
-            const Account account = AccountOf(recording);
-            CHECK_FALSE(Reporter(recording).Text(account, Language::kEnglish).empty());
-            (void)BreachesOf(recording);
-            Played(recording);
-            if (seed % 25 == 0) Played(PlayableScript(recording, account, Language::kEnglish));
+        for (const ClusterTrace& trace : Read(files).traces) {
+            const LogAnalysis analysis = AnalyzeTrace(trace);
+            CHECK_FALSE(AnalysisReporter(trace).Text(analysis, Language::kEnglish).empty());
+            (void)FindTraceViolations(trace);
+            Played(trace);
+            if (seed % 25 == 0) Played(SimulationScript(trace, analysis, Language::kEnglish));
         }
     }
 }
 
-}  // namespace raft::recording::recording_test
+}  // namespace raft::logs::recording_test

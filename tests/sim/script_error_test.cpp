@@ -257,7 +257,7 @@ void CheckRows(const Row (&rows)[kCount]) {
     }
 }
 
-SyntaxError ErrorOf(std::string_view script) {
+SyntaxError ToSyntaxError(std::string_view script) {
     const auto parsed = ParseScript(script);
     REQUIRE(std::holds_alternative<SyntaxError>(parsed));
     const SyntaxError& error = std::get<SyntaxError>(parsed);
@@ -282,17 +282,17 @@ TEST_CASE("script errors: a sentence must be whole") {
 
 TEST_CASE("script errors: in a script the line is named, too") {
     const SyntaxError error =
-        ErrorOf("cluster 5\n\n# a comment\nrun 1s\n\n\npartition {S9 S1}\nrun 1s");
+        ToSyntaxError("cluster 5\n\n# a comment\nrun 1s\n\n\npartition {S9 S1}\nrun 1s");
     CHECK(error.error.english() == "line 7, column 12: no server S9; this cluster has S1 to S5");
     CHECK(error.line == 7);
     CHECK(error.column == 12);
     CHECK(error.code == SyntaxError::Code::kUnknown);
 
-    CHECK(ErrorOf("seed 1\nrun 1s\n    cras S3").error.english() ==
+    CHECK(ToSyntaxError("seed 1\nrun 1s\n    cras S3").error.english() ==
           "line 3, column 5: \"cras\" is no command; did you mean \"crash\"?");
-    CHECK(ErrorOf("crash S6").error.english() ==
+    CHECK(ToSyntaxError("crash S6").error.english() ==
           "line 1, column 7: no server S6; this cluster has S1 to S5");
-    CHECK(ErrorOf("cluster 1\r\ncrash S2\r\n").error.english() ==
+    CHECK(ToSyntaxError("cluster 1\r\ncrash S2\r\n").error.english() ==
           "line 2, column 7: no server S2; this cluster has S1");
 }
 

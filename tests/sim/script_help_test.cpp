@@ -29,7 +29,7 @@ bool Offers(std::string_view prefix, const std::string& line) {
 
 TEST_CASE("help: every command is listed, explained, and shown in an example that parses") {
     const std::string all = Help();
-    for (const CommandRow& row : CommandRows()) {
+    for (const CommandSpec& row : CommandSpecs()) {
         const std::string word = row.word;
         CAPTURE(word);
         CHECK(Contains(all, "  " + word + "  "));
@@ -50,7 +50,7 @@ TEST_CASE("help: every command is listed, explained, and shown in an example tha
 }
 
 TEST_CASE("help: every option names its default, and setting that changes nothing") {
-    for (const OptionRow& row : kOptions) {
+    for (const OptionSpec& row : kOptions) {
         const std::string name = row.name;
         CAPTURE(name);
         const auto help = Help(name);
@@ -166,8 +166,8 @@ TEST_CASE("suggestions: the lines of the completion, ready to be typed on, each 
     CHECK(Suggest("set backoff ")[1].line == "set backoff fast");
 
     CHECK(Suggest("break G1")[0].line == "break G10");
-    CHECK(Suggest("break ")[0].about == BeliefOf(Rule::kCommitOwnTermOnly));
-    CHECK(Suggest("mend forg")[0].about == BeliefOf(Rule::kVoteOnDisk));
+    CHECK(Suggest("break ")[0].about == BugDescription(Rule::kCommitOwnTermOnly));
+    CHECK(Suggest("mend forg")[0].about == BugDescription(Rule::kVoteOnDisk));
 
     const auto later = Suggest("at 5ms cra");
     REQUIRE(later.size() >= 1);
@@ -193,7 +193,7 @@ TEST_CASE("suggestions: what is typed is looked for in the sentences as well, af
 }
 
 TEST_CASE("suggestions: they begin with the completion's lines, whatever was typed") {
-    for (const CommandRow& row : CommandRows()) {
+    for (const CommandSpec& row : CommandSpecs()) {
         for (const std::string& prefix :
              {std::string(row.word).substr(0, 2), std::string(row.word),
               std::string(row.word) + " ", "at 5ms " + std::string(row.word) + " "}) {
@@ -236,7 +236,7 @@ TEST_CASE("help: every rule that can be broken is named") {
 }
 
 TEST_CASE("completion: no offered line is refused at its last word's beginning") {
-    for (const CommandRow& row : CommandRows()) {
+    for (const CommandSpec& row : CommandSpecs()) {
         if (row.parse == nullptr) continue;
         const std::string head = std::string(row.word) + " ";
         for (const std::string& line : Complete(head)) {

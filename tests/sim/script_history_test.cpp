@@ -146,9 +146,9 @@ TEST_CASE("script of history: every command is read, printed in one form, and re
 TEST_CASE("script of history: a bookmark with the name of a place is not that place") {
     const auto parsed = ParseLine("goto \"end\"");
     REQUIRE(parsed);
-    const auto& place = *std::get<Command>(*parsed).As<GoTo>();
-    CHECK(place.kind == GoTo::Kind::kBookmark);
-    CHECK(place.bookmark == "end");
+    const auto& position = *std::get<Command>(*parsed).As<GoTo>();
+    CHECK(position.kind == GoTo::Kind::kBookmark);
+    CHECK(position.bookmark == "end");
 }
 
 TEST_CASE(
@@ -164,7 +164,7 @@ TEST_CASE(
         CHECK(error.column == row.column);
         CheckChinese(error.error);
     }
-    const std::string longest(kTitleMax, 'x');
+    const std::string longest(kNameLengthMax, 'x');
     const auto parsed = ParseLine("branch " + longest);
     REQUIRE(parsed);
     CHECK(std::holds_alternative<Command>(*parsed));
@@ -179,7 +179,7 @@ TEST_CASE("completion: what is counted, where one can go, and one's own names") 
 
     const std::vector<std::string> branches = {"main", "what if", "Main-2"};
     const std::vector<std::string> bookmarks = {"split vote", "say \"x\""};
-    const Names names{.servers = 5, .branches = branches, .bookmarks = bookmarks};
+    const ParseContext names{.servers = 5, .branches = branches, .bookmarks = bookmarks};
     using Lines = std::vector<std::string>;
     CHECK(Complete("switch ", names) ==
           Lines{"switch main", "switch \"what if\"", "switch Main-2"});

@@ -64,9 +64,9 @@ Command AnyOfProtocol(Draw& draw) {
         case 0:
             return FireTimeout{draw.Server()};
         case 1:
-            return BeatHeart{draw.Server()};
+            return SendHeartbeats{draw.Server()};
         case 2:
-            return HandOver{draw.Server(), draw.Perhaps(draw.Server())};
+            return TransferLeadershipCommand{draw.Server(), draw.Perhaps(draw.Server())};
         case 3:
             return TakeSnapshot{draw.Server(), draw.Perhaps(draw.Number())};
         case 4:
@@ -91,8 +91,8 @@ Command AnyCheck(Draw& draw) {
         case 3:
             return ExpectMembers{draw.Server(), draw.Members(true)};
         case 4:
-            return ExpectRefused{draw.Server(), draw.Anybody(),
-                                 static_cast<VoteVerdict>(draw.In(1, 6))};
+            return ExpectVoteRejected{draw.Server(), draw.Anybody(),
+                                      static_cast<VoteVerdict>(draw.In(1, 6))};
         case 5:
             return Say{Written(draw.Text(), draw.Text())};
         case 6:
@@ -103,11 +103,11 @@ Command AnyCheck(Draw& draw) {
 }
 
 GoTo AnyPlace(Draw& draw) {
-    GoTo place{.kind = draw.OneOf(GoTo::Kind::kEvent)};
-    if (place.kind == GoTo::Kind::kMoment) place.at = draw.In(0, 1'000'000 * kSecond);
-    if (place.kind == GoTo::Kind::kBookmark) place.bookmark = draw.Title();
-    if (place.kind == GoTo::Kind::kEvent) place.event = draw.Number();
-    return place;
+    GoTo position{.kind = draw.OneOf(GoTo::Kind::kEvent)};
+    if (position.kind == GoTo::Kind::kTime) position.at = draw.In(0, 1'000'000 * kSecond);
+    if (position.kind == GoTo::Kind::kBookmark) position.bookmark = draw.Title();
+    if (position.kind == GoTo::Kind::kEvent) position.event = draw.Number();
+    return position;
 }
 
 Command AnyOfHistory(Draw& draw) {
@@ -135,7 +135,7 @@ Command AnyOfHistory(Draw& draw) {
     }
 }
 
-Phrase AnyPhrase(Draw& draw) {
+LocalizedText AnyPhrase(Draw& draw) {
     return Written(draw.Text() + "x", draw.Text() + "x");
 }
 
@@ -168,20 +168,20 @@ Command AnyOfLesson(Draw& draw) {
         case 5:
             return Hint{AnyPhrase(draw)};
         case 6:
-            return BeServer{draw.Server()};
+            return PlayAsServer{draw.Server()};
         case 7:
             return EndOfTask{};
         case 8:
-            return Offer{AnyPhrase(draw), draw.Option()};
+            return OptionButton{AnyPhrase(draw), draw.Option()};
         case 9:
-            return Picture{draw.Title()};
+            return RenderCommand{draw.Title()};
         case 10:
             return Annotation{.at = draw.SomeThings(), .text = AnyPhrase(draw)};
         case 11:
             return Annotation{draw.SomeThings(), draw.SomeThings(),
-                              draw.Maybe() ? AnyPhrase(draw) : Phrase()};
+                              draw.Maybe() ? AnyPhrase(draw) : LocalizedText()};
         case 12:
-            return PageLink{AnyPhrase(draw), draw.Title()};
+            return LessonLink{AnyPhrase(draw), draw.Title()};
         default:
             return Scene{draw.Title()};
     }
@@ -211,8 +211,9 @@ Command Any(Draw& draw) {
         case 2:
             return draw.Option();
         case 3:
-            return Given{draw.Server(), draw.Number(), draw.Perhaps(draw.Server()), draw.Entries(),
-                         draw.Number(), draw.Number(), draw.OneOf(Role::kLeader)};
+            return SetInitialState{
+                draw.Server(), draw.Number(), draw.Perhaps(draw.Server()), draw.Entries(),
+                draw.Number(), draw.Number(), draw.OneOf(Role::kLeader)};
         case 4:
             return RunFor{draw.Length()};
         case 5:
@@ -222,7 +223,7 @@ Command Any(Draw& draw) {
         case 7:
             return TickServer{draw.Server(), draw.Count()};
         case 8:
-            return FixTimer{draw.Server(), draw.Perhaps(draw.Length(100))};
+            return SetFixedTimeout{draw.Server(), draw.Perhaps(draw.Length(100))};
         case 9:
             return PersistNow{draw.Server()};
         case 10:
@@ -292,7 +293,7 @@ TEST_CASE("script: whatever is printed parses to the same, and prints the same a
     }
     // What has no generator above is tried by the example of its row alone.
     CHECK(kinds.size() >= 73);
-    for (const CommandRow& row : CommandRows()) {
+    for (const CommandSpec& row : CommandSpecs()) {
         if (row.parse == nullptr) continue;
         const Command example = std::get<Command>(*ParseLine(row.example));
         CHECK_MESSAGE(std::get<Command>(*ParseLine(Print(example))) == example, row.example);

@@ -310,7 +310,7 @@ constexpr Row kRows[] = {
     {"pause-here", nullptr},
 };
 
-std::string ErrorOf(const Parsed& parsed) {
+std::string ToSyntaxError(const ParseResult& parsed) {
     const auto* error = std::get_if<SyntaxError>(&parsed);
     return error == nullptr ? "" : error->error.english();
 }
@@ -320,10 +320,10 @@ std::string ErrorOf(const Parsed& parsed) {
 TEST_CASE("script: every command is read, printed in one form, and read again as the same") {
     for (const Row& row : kRows) {
         CAPTURE(row.typed);
-        const std::optional<Parsed> parsed = ParseLine(row.typed, {.servers = 7});
+        const std::optional<ParseResult> parsed = ParseLine(row.typed, {.servers = 7});
         REQUIRE(parsed);
         const bool good = row.printed == nullptr || *row.printed != '\0';
-        CAPTURE(ErrorOf(*parsed));
+        CAPTURE(ToSyntaxError(*parsed));
         REQUIRE(std::holds_alternative<Command>(*parsed) == good);
         if (!good) continue;
 
@@ -331,7 +331,7 @@ TEST_CASE("script: every command is read, printed in one form, and read again as
         const std::string printed = Print(command);
         CHECK(printed == (row.printed == nullptr ? row.typed : row.printed));
 
-        const std::optional<Parsed> again = ParseLine(printed, {.servers = 7});
+        const std::optional<ParseResult> again = ParseLine(printed, {.servers = 7});
         REQUIRE(again);
         REQUIRE(std::holds_alternative<Command>(*again));
         CHECK(command == std::get<Command>(*again));

@@ -53,12 +53,12 @@ TEST_CASE("clock: however often it is looked at and set, it loses no fraction of
 
 TEST_CASE("clock: standing, it moves only when told") {
     LocalClock clock;
-    clock.SetStanding(500, true);
+    clock.SetManual(500, true);
     CHECK(clock.At(9000) == 500);
     CHECK_FALSE(clock.When(501).has_value());
     clock.Advance(100);
     CHECK(clock.At(9000) == 600);
-    clock.SetStanding(10'000, false);
+    clock.SetManual(10'000, false);
     CHECK(clock.At(10'001) == 601);
 }
 

@@ -58,10 +58,10 @@ TEST_CASE("stall: two seconds without a leader are said at that moment, once") {
     CHECK(stall.cause == StallCause::kTooFewRunning);
     CHECK(stall.count == 1);
     CHECK(stall.needed == 2);
-    CHECK(stall.lasted == kStallAfter);
+    CHECK(stall.lasted == kMinStallDuration);
     for (const Event& event : cluster.events()) {
         if (std::holds_alternative<StallEvent>(event.body)) {
-            CHECK(event.at == began + kStallAfter);
+            CHECK(event.at == began + kMinStallDuration);
         }
     }
     Do(cluster, {"expect violation \"Liveness\"", "expect not violation"});
@@ -96,9 +96,9 @@ TEST_CASE("stall: one leader after the other is deposed (rule G6 broken)") {
     Do(cluster, {"break G6", "run until violation \"Liveness\" within 20s"});
 
     REQUIRE(cluster.stalls().size() == 1);
-    CHECK(cluster.stalls()[0].stall == Stall::kLeadersChange);
+    CHECK(cluster.stalls()[0].stall == Stall::kLeaderChurn);
     CHECK(cluster.stalls()[0].cause == StallCause::kDeposed);
-    CHECK(cluster.stalls()[0].lasted <= 2 * kStallAfter);
+    CHECK(cluster.stalls()[0].lasted <= 2 * kMinStallDuration);
     Do(cluster, {"run 10s"});
     CHECK(cluster.stalls().size() == 1);
 }
@@ -134,7 +134,7 @@ TEST_CASE("stall: entries of an earlier term are not committed without one of th
     REQUIRE(cluster.stalls().size() == 1);
     CHECK(cluster.stalls()[0].stall == Stall::kNoCommit);
     CHECK(cluster.stalls()[0].cause == StallCause::kNoOwnEntry);
-    CHECK(cluster.stalls()[0].lasted == kStallAfter);
+    CHECK(cluster.stalls()[0].lasted == kMinStallDuration);
     CHECK(cluster.stalls()[0].count == 1);
     Do(cluster, {"put x 2", "run 1s", "expect S1 commit 3", "run 5s"});
     CHECK(cluster.stalls().size() == 1);
@@ -157,7 +157,7 @@ TEST_CASE("stall: a leader without a majority commits nothing, which is said onc
     CHECK(cluster.stalls()[0].cause == StallCause::kTooFewRunning);
     CHECK(cluster.stalls()[0].count == 1);
     CHECK(cluster.stalls()[0].needed == 2);
-    CHECK(cluster.stalls()[0].lasted >= kStallAfter);
+    CHECK(cluster.stalls()[0].lasted >= kMinStallDuration);
     Do(cluster, {"run 20s"});
     CHECK(cluster.stalls().size() == 1);
 }
@@ -178,7 +178,7 @@ TEST_CASE("stall: reads wait for an entry of the leader's own term (rule G8)") {
     REQUIRE(cluster.stalls().size() == 1);
     CHECK(cluster.stalls()[0].stall == Stall::kNoCommit);
     CHECK(cluster.stalls()[0].cause == StallCause::kNoOwnEntry);
-    CHECK(cluster.stalls()[0].lasted == kStallAfter);
+    CHECK(cluster.stalls()[0].lasted == kMinStallDuration);
     Do(cluster, {"put x 1", "run 5s"});
     CHECK(cluster.stalls().size() == 1);
 }
@@ -279,8 +279,8 @@ TEST_CASE("stall: none is reported after a random run has recovered, even under 
         CAPTURE(seed);
         const auto like =
             static_cast<std::uint8_t>(seed % 2 == 0 ? 0 : seed / 2 % Profiles().size());
-        const SwarmScript script = RunSwarm(seed, {.like = like}).script;
-        if (!script.calm_from) continue;
+        const FuzzScript script = RunFuzzer(seed, {.like = like}).script;
+        if (!script.recovery_start) continue;
         Cluster cluster;
         for (const TimedCommand& one : script.commands) {
             cluster.SetRecording(false);

@@ -64,13 +64,13 @@ void ShowServer(std::ostringstream& out, const Server& server, Micros now) {
 }
 
 void ShowNetwork(std::ostringstream& out, const Network& network) {
-    for (const Flight* flight : network.InFlight()) {
+    for (const InFlightMessage* flight : network.InFlight()) {
         out << "#" << flight->id << " " << NameOf(TypeOf(flight->message)) << " "
             << PrintServer(flight->message.from) << PrintServer(flight->message.to) << " term "
             << flight->message.term << " sent " << flight->sent_at << " due " << Or(flight->due())
             << " next " << Or(flight->next()) << (flight->held ? " held" : "")
-            << (flight->waits ? " waits" : "") << (flight->doomed ? " doomed" : "") << " because "
-            << flight->cause << "\n";
+            << (flight->waits ? " waits" : "") << (flight->will_be_lost ? " doomed" : "")
+            << " because " << flight->cause << "\n";
     }
     for (const Network::Direction& cut : network.cuts()) {
         out << "cut " << PrintServer(cut.from) << PrintServer(cut.to) << " "
@@ -100,12 +100,12 @@ void ShowClients(std::ostringstream& out, const Cluster& cluster) {
 
 std::string StateText(const Cluster& cluster) {
     std::ostringstream out;
-    const Place place = cluster.place();
+    const Position position = cluster.position();
     out << "now " << cluster.now() << " next " << Or(cluster.NextDue()) << " event "
         << cluster.last_event() << " delivered " << cluster.delivered() << " violations "
         << cluster.violations().size() << " stalls " << cluster.stalls().size() << "\nplace "
-        << place.steps << " " << place.stages << " " << place.at << " " << place.here << " "
-        << place.part << " " << place.resting << "\n";
+        << position.steps << " " << position.stages << " " << position.at << " " << position.here
+        << " " << position.part << " " << position.quiescent << "\n";
     for (const Server& server : cluster.servers()) ShowServer(out, server, cluster.now());
     ShowNetwork(out, cluster.network());
     ShowClients(out, cluster);

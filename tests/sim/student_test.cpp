@@ -18,7 +18,7 @@ namespace raft::sim::student_test {
 namespace {
 
 bool Tests(Exercise exercise, std::string_view belief) {
-    const auto beliefs = WordsIn(RowOf(exercise).beliefs);
+    const auto beliefs = SplitWords(RowOf(exercise).beliefs);
     return std::find(beliefs.begin(), beliefs.end(), belief) != beliefs.end();
 }
 
@@ -27,7 +27,7 @@ std::vector<Exercise> Practise(Answers& answers, std::size_t turns, std::string_
     std::vector<Exercise> given;
     for (std::size_t i = 0; i < turns; ++i) {
         given.push_back(NextExercise(answers));
-        NoteAnswer(answers, RowOf(given.back()).id, !Tests(given.back(), belief));
+        RecordAnswer(answers, RowOf(given.back()).id, !Tests(given.back(), belief));
     }
     return given;
 }
@@ -68,14 +68,14 @@ TEST_CASE("student: what one knows gets harder, and does not come again soon") {
         CHECK(std::set(first, first + kExercises).size() == kExercises);
     }
     for (const Exercise exercise : given) CHECK(LevelOf(answers, exercise) == kLevels);
-    NoteAnswer(answers, RowOf(Exercise::kIsItDone).id, false);
+    RecordAnswer(answers, RowOf(Exercise::kIsItDone).id, false);
     CHECK(LevelOf(answers, Exercise::kIsItDone) == kLevels - 1);
 }
 
 TEST_CASE("student: what was wrong in a lesson is practised next, until it is right") {
     Answers answers;
     Practise(answers, 25);
-    NoteAnswer(answers, "M25 E1", false);
+    RecordAnswer(answers, "M25 E1", false);
     CHECK(Practise(answers, 1).front() == Exercise::kWhoMustAgree);
     CHECK(NextExercise(answers) != Exercise::kWhoMustAgree);
 }

@@ -39,9 +39,10 @@ std::string RefusalOf(History& history, std::string_view line) {
 std::string PictureOf(const Cluster& original) {
     Cluster cluster = original;
     cluster.ClearEvents();
-    std::string picture =
-        std::to_string(cluster.now()) + "/" + std::to_string(cluster.last_event()) + "/" +
-        std::to_string(cluster.place().steps) + "/" + std::to_string(cluster.place().stages) + "\n";
+    std::string picture = std::to_string(cluster.now()) + "/" +
+                          std::to_string(cluster.last_event()) + "/" +
+                          std::to_string(cluster.position().steps) + "/" +
+                          std::to_string(cluster.position().stages) + "\n";
     for (const Server& server : cluster.servers()) {
         picture += PrintServer(server.id()) + (server.up() ? " up " : " down ") +
                    std::to_string(server.node().current_term()) + " " +
@@ -50,7 +51,7 @@ std::string PictureOf(const Cluster& original) {
                    std::to_string(server.machine().last_applied()) + " " +
                    std::to_string(server.queued()) + "\n";
     }
-    for (const Flight* flight : cluster.network().InFlight()) {
+    for (const InFlightMessage* flight : cluster.network().InFlight()) {
         picture += "#" + std::to_string(flight->id) + "@" + std::to_string(flight->due_at) + " ";
     }
     cluster.RunUntil(cluster.now() + kSecond);
@@ -76,7 +77,7 @@ const std::vector<std::string_view>& Busy() {
 }
 
 struct Seen {
-    Spot spot{};
+    HistoryCursor cursor{};
     std::string picture{};
 };
 
@@ -85,7 +86,7 @@ struct Seen {
 TEST_CASE("time travel: every place that was lived is found again, bit for bit, in any order") {
     History history;
     std::vector<Seen> seen;
-    const auto look = [&] { seen.push_back({history.spot(), PictureOf(history.cluster())}); };
+    const auto look = [&] { seen.push_back({history.cursor(), PictureOf(history.cluster())}); };
     look();
     for (const std::string_view line : Busy()) {
         Live(history, {std::string(line)});
@@ -98,12 +99,12 @@ TEST_CASE("time travel: every place that was lived is found again, bit for bit, 
         look();
     }
     CHECK(history.cluster().last_event() > 5'000);
-    const Place end = history.place();
+    const Position end = history.position();
     std::uint64_t random = 5;
     for (int i = 0; i < 200; ++i) {
         const Seen& one = seen[NextRandom(random) % seen.size()];
-        history.Go(one.spot);
-        CHECK(history.place() == one.spot.place);
+        history.Go(one.cursor);
+        CHECK(history.position() == one.cursor.position);
         CHECK(PictureOf(history.cluster()) == one.picture);
     }
     CHECK(history.branches().size() == 1);
@@ -121,10 +122,10 @@ TEST_CASE("time travel: time that passes in the past lives the same future, then
         wandering.RunUntil(straight.now() / 2);
         CHECK(!wandering.at_end());
         wandering.RunUntil(straight.now() - 1);
-        const std::uint64_t moves = straight.place().moves();
-        while (wandering.place().moves() < moves) REQUIRE(wandering.StepEvent());
+        const std::uint64_t moves = straight.position().moves();
+        while (wandering.position().moves() < moves) REQUIRE(wandering.StepEvent());
         Live(wandering, {"goto end"});
-        REQUIRE(wandering.place() == straight.place());
+        REQUIRE(wandering.position() == straight.position());
     }
     CHECK(PictureOf(wandering.cluster()) == PictureOf(straight.cluster()));
     CHECK(wandering.branches().size() == 1);
@@ -134,7 +135,7 @@ TEST_CASE("time travel: acting in the past begins a branch, and the old future s
     History history;
     Live(history, {"run until leader", "run 300ms", "put x 1", "run 300ms"});
     const std::string future = PictureOf(history.cluster());
-    const Spot end = history.spot();
+    const HistoryCursor end = history.cursor();
     Live(history, {"goto 400ms"});
     CHECK(!history.at_end());
     CHECK(history.now() == 400 * kMillisecond);
@@ -147,7 +148,7 @@ TEST_CASE("time travel: acting in the past begins a branch, and the old future s
     Live(history, {"run 500ms"});
     const std::string other = PictureOf(history.cluster());
     Live(history, {"switch main", "goto end"});
-    CHECK(history.spot().place == end.place);
+    CHECK(history.cursor().position == end.position);
     CHECK(PictureOf(history.cluster()) == future);
     Live(history, {"switch branch-2"});
     CHECK(PictureOf(history.cluster()) == other);
@@ -183,13 +184,13 @@ TEST_CASE("time travel: a branch of a branch, and one that leaves its grandparen
 TEST_CASE("time travel: back by events, stages, roles, commits, terms, messages") {
     History history;
     Live(history, {"run until leader", "put x 1", "run until commit 2", "run 100ms"});
-    const std::uint64_t moves = history.place().moves();
+    const std::uint64_t moves = history.position().moves();
     Live(history, {"back"});
-    CHECK(history.place().moves() == moves - 1);
+    CHECK(history.position().moves() == moves - 1);
     Live(history, {"back 10"});
-    CHECK(history.place().moves() == moves - 11);
+    CHECK(history.position().moves() == moves - 11);
     Live(history, {"step 11"});
-    CHECK(history.place().moves() == moves);
+    CHECK(history.position().moves() == moves);
 
     // Right before a change of role: the next event brings it.
     Live(history, {"goto end", "back role", "step"});
@@ -220,12 +221,12 @@ TEST_CASE("time travel: back by events, stages, roles, commits, terms, messages"
 
     // Into the middle of a step, and out of it again.
     Live(history, {"goto end", "back 5"});
-    const Place whole = history.place();
+    const Position whole = history.position();
     const std::string picture = PictureOf(history.cluster());
     Live(history, {"back stage"});
-    CHECK(history.place().stages == whole.stages - 1);
+    CHECK(history.position().stages == whole.stages - 1);
     Live(history, {"step stage"});
-    CHECK(history.place() == whole);
+    CHECK(history.position() == whole);
     CHECK(PictureOf(history.cluster()) == picture);
 }
 
@@ -283,7 +284,7 @@ TEST_CASE("time travel: a command for later that fails while time flows is taken
     CHECK(failure->error.english().find("S1 is running") != std::string::npos);
     CHECK(!history.TakeFailure().has_value());
     CHECK(history.branches().size() == 1);
-    CHECK(history.branches()[0].acts.back().command.Is<Cancel>());
+    CHECK(history.branches()[0].actions.back().command.Is<Cancel>());
     CHECK(!history.cluster().server(NodeId{2}).up());
     const std::string picture = PictureOf(history.cluster());
     Live(history, {"goto 200ms", "run 100ms"});
@@ -303,15 +304,15 @@ TEST_CASE("time travel: what waits in vain was never lived") {
     History history;
     Live(history, {"run until leader", "run 50ms"});
     const std::string picture = PictureOf(history.cluster());
-    const Place end = history.place();
+    const Position end = history.position();
     CHECK(RefusalOf(history, "run until term 99 within 2s").find("did not come true") !=
           std::string::npos);
-    CHECK(history.place() == end);
+    CHECK(history.position() == end);
     CHECK(history.branches()[0].end == end);
-    CHECK(history.branches()[0].chronicle.last() == history.cluster().last_event());
+    CHECK(history.branches()[0].event_index.last() == history.cluster().last_event());
     CHECK(PictureOf(history.cluster()) == picture);
     Live(history, {"run 300ms", "goto start", "goto end"});
-    CHECK(history.branches()[0].chronicle.last() == history.cluster().last_event());
+    CHECK(history.branches()[0].event_index.last() == history.cluster().last_event());
 }
 
 TEST_CASE("time travel: events come again as they were, and the notes agree with them") {
@@ -330,26 +331,26 @@ TEST_CASE("time travel: events come again as they were, and the notes agree with
     for (std::size_t i = 0; i < lived.size(); ++i) {
         CHECK(again[i].id == lived[i].id);
         CHECK(Describe(again[i]).text == Describe(lived[i]).text);
-        const auto noted = history.Noted(0, lived[i].id);
+        const auto noted = history.FindIndexed(0, lived[i].id);
         REQUIRE(noted.has_value());
         CHECK(noted->at == lived[i].at);
         CHECK(noted->cause == lived[i].cause);
         const auto* message = std::get_if<MessageEvent>(&lived[i].body);
         if (message == nullptr || message->fate != MessageFate::kDelivered) continue;
-        const auto sent = history.Noted(0, noted->origin);
+        const auto sent = history.FindIndexed(0, noted->origin);
         REQUIRE(sent.has_value());
-        CHECK(sent->note.kind == NoteKind::kSent);
+        CHECK(sent->note.kind == SummaryKind::kSent);
         CHECK(sent->at == message->sent_at);
     }
-    CHECK(!history.Noted(0, last + 1).has_value());
+    CHECK(!history.FindIndexed(0, last + 1).has_value());
     // Notes that were let go are made again, the same.
-    const Chronicle& chronicle = history.branches()[0].chronicle;
-    const auto before = chronicle.Find(chronicle.pages()[0].first + 77);
-    Chronicle copy = chronicle;
-    copy.DropNotes(0);
-    CHECK(!copy.Find(chronicle.pages()[0].first + 77).has_value());
-    copy.RestoreNotes(0, lived, {});
-    const auto after = copy.Find(chronicle.pages()[0].first + 77);
+    const EventIndex& event_index = history.branches()[0].event_index;
+    const auto before = event_index.Find(event_index.pages()[0].first + 77);
+    EventIndex copy = event_index;
+    copy.DropSummaries(0);
+    CHECK(!copy.Find(event_index.pages()[0].first + 77).has_value());
+    copy.RestoreSummaries(0, lived, {});
+    const auto after = copy.Find(event_index.pages()[0].first + 77);
     REQUIRE(before.has_value());
     REQUIRE(after.has_value());
     CHECK(after->origin == before->origin);

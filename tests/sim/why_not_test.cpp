@@ -29,10 +29,10 @@ Goal GoalOf(const std::string& text) {
 }
 
 std::string Told(const Cluster& cluster, const Goal& goal) {
-    const Absence absence = ExplainAbsence(cluster, goal);
-    RemedySearch search(cluster, goal, absence);
+    const WhyNotResult absence = ExplainWhyNot(cluster, goal);
+    FixSearch search(cluster, goal, absence);
     search.Finish();
-    return AbsenceText(absence, search, Language::kEnglish);
+    return FormatWhyNotResult(absence, search, Language::kEnglish);
 }
 
 Cluster Led(const std::vector<std::string_view>& lines) {
@@ -69,7 +69,7 @@ bool IsSo(const Cluster& cluster, const Goal& goal, const Obstacle& said) {
         case kDown:
         case kPaused:
         case kHeld:
-            return !Cluster(cluster).Do(said.mends.at(0));  // Else there is nothing to mend.
+            return !Cluster(cluster).Do(said.repairs.at(0));  // Else there is nothing to mend.
         case kCut:
             return !Canvass(cluster, said.other, said.server, true);
         case kRefuses:
@@ -114,9 +114,9 @@ Goal DrawGoal(const Cluster& cluster, std::uint64_t& random) {
 // How many answers it takes: a leader that comes can meet what the first one could not name yet.
 int AnswersUntil(Cluster copy, const Goal& goal, int most) {
     for (int answers = 1; answers <= most; ++answers) {
-        for (const Need& need : ExplainAbsence(copy, goal).needs) {
+        for (const Precondition& need : ExplainWhyNot(copy, goal).needs) {
             for (const Obstacle& obstacle : need.obstacles) {
-                for (const Command& mend : obstacle.mends) copy.Do(mend);
+                for (const Command& repair : obstacle.repairs) copy.Do(repair);
             }
         }
         GoalWatch watch(copy, goal);
@@ -136,12 +136,12 @@ struct Proofs {
     std::uint64_t votes = 0;
 
     void Add(const Cluster& cluster, const Goal& goal) {
-        const Absence absence = ExplainAbsence(cluster, goal);
+        const WhyNotResult absence = ExplainWhyNot(cluster, goal);
         if (absence.refusal || absence.reached) return;
         INFO(Print(AskWhyNot{goal}) << " at " << cluster.now());
         states += 1;
         std::map<Obstacle::Kind, int> here;
-        for (const Need& need : absence.needs) {
+        for (const Precondition& need : absence.needs) {
             for (const Obstacle& obstacle : need.obstacles) {
                 CHECK_MESSAGE(IsSo(cluster, goal, obstacle), obstacle.text.english());
                 named[obstacle.kind] += 1;
@@ -169,8 +169,8 @@ struct EventOracle {
 
     void Read(const Cluster& cluster) {
         for (const Event& event : cluster.events()) {
-            const auto* const life = std::get_if<LifeEvent>(&event.body);
-            if (life && life->change == LifeChange::kResumed && event.server == winner)
+            const auto* const life = std::get_if<LifecycleEvent>(&event.body);
+            if (life && life->change == LifecycleChange::kResumed && event.server == winner)
                 won_at = event.at;
             const auto* const inside = std::get_if<raft::Event>(&event.body);
             const auto* const role = inside ? std::get_if<RoleChanged>(inside) : nullptr;
@@ -208,17 +208,17 @@ struct EventOracle {
 };
 
 // Types each suggested fix into a copy, as a user would. Returns how many there were.
-std::size_t FollowFixes(const Cluster& cluster, const Goal& goal, const Absence& absence) {
-    RemedySearch search(cluster, goal, absence);
+std::size_t FollowFixes(const Cluster& cluster, const Goal& goal, const WhyNotResult& absence) {
+    FixSearch search(cluster, goal, absence);
     search.Finish();
-    for (const Remedy& remedy : search.found()) {
+    for (const SuggestedFix& remedy : search.found()) {
         INFO(remedy.Text());
         Cluster copy = cluster;
-        if (!remedy.acts.empty()) DoAll(copy, remedy.Text());
+        if (!remedy.actions.empty()) DoAll(copy, remedy.Text());
         const GoalWatch watch(copy, goal);
         copy.RunUntil(copy.now() + remedy.after);
         CHECK(GoalWatch(watch).Reached(copy));
-        if (!remedy.acts.empty()) CHECK(copy.violations().size() == cluster.violations().size());
+        if (!remedy.actions.empty()) CHECK(copy.violations().size() == cluster.violations().size());
     }
     return search.found().size();
 }
@@ -228,7 +228,7 @@ std::string AnswerAfter(std::string_view script, const std::string& goal) {
     Cluster cluster(ClusterShape{.voters = 3, .learners = 0, .spare = 1});
     DoAll(cluster, "timeout S1; run until leader S1; run until commit 1");
     DoAll(cluster, script);
-    FollowFixes(cluster, GoalOf(goal), ExplainAbsence(cluster, GoalOf(goal)));
+    FollowFixes(cluster, GoalOf(goal), ExplainWhyNot(cluster, GoalOf(goal)));
     return Told(cluster, GoalOf(goal));
 }
 
@@ -257,12 +257,12 @@ TEST_CASE("why not: on random states it names what is missing, and that is all i
     for (std::uint64_t seed = 1; proofs.states < std::max<std::uint64_t>(Scaled(10'000), 500);
          ++seed) {
         INFO("seed " << seed);
-        const SwarmScript script = RunSwarm(seed).script;
+        const FuzzScript script = RunFuzzer(seed).script;
         std::uint64_t random = seed;
         Cluster cluster;
         Micros next = RandomIn(random, 1, 300 * kMillisecond);
         for (const TimedCommand& one : script.commands) {
-            for (; next < one.at && next < script.calm_from;
+            for (; next < one.at && next < script.recovery_start;
                  next += RandomIn(random, 1, 300 * kMillisecond)) {
                 cluster.SetRecording(false);
                 cluster.ClearEvents();
@@ -306,10 +306,11 @@ TEST_CASE("why not: with random faults, nothing is missing iff the goal holds, a
             Goal goal = DrawGoal(cluster, random);
             if (goal.kind == Goal::Kind::kLeader && step % 3 != 0) goal.server = goal.candidate;
             INFO("step " << step << ": " << Print(AskWhyNot{goal}));
-            const Absence absence = ExplainAbsence(cluster, goal);
+            const WhyNotResult absence = ExplainWhyNot(cluster, goal);
             if (absence.refusal) continue;
             CHECK(absence.reached == oracle.Holds(cluster, goal).value_or(absence.reached));
-            CHECK(absence.reached == std::ranges::all_of(absence.needs, [](const Need& need) {
+            CHECK(absence.reached ==
+                  std::ranges::all_of(absence.needs, [](const Precondition& need) {
                       return need.obstacles.empty();
                   }));
             held[goal.kind] += absence.reached ? 1 : 0;
@@ -375,9 +376,9 @@ TEST_CASE("why not: a follower that never catches up") {
         {"hold InstallSnapshot; hold TimeoutNow; put x 1", "S3 commit 2", {}, {"are held"}},
     });
     Cluster cluster = Led({"set prevote on", "cut S1 -> S3", "put x 1", "run 5s"});
-    CHECK(Overdue(cluster) == GoalOf("S3 commit 3"));
+    CHECK(OverdueGoal(cluster) == GoalOf("S3 commit 3"));
     Do(cluster, {"heal", "run 100ms"});
-    CHECK_FALSE(Overdue(cluster));
+    CHECK_FALSE(OverdueGoal(cluster));
 }
 
 TEST_CASE("why not: state from an earlier term, or lost in a crash, does not decide the answer") {
@@ -450,16 +451,16 @@ TEST_CASE("why not: it is read as it is written, completed, and refused with one
 
 TEST_CASE("why not: a goal is overdue by the cluster's own timeouts, and no longer than it waits") {
     Cluster cluster = Led({"crash S1", "crash S2", "crash S3", "run 1s"});
-    CHECK_FALSE(Overdue(cluster));
+    CHECK_FALSE(OverdueGoal(cluster));
     Do(cluster, {"run 2s"});
-    CHECK(Overdue(cluster) == Goal{});
+    CHECK(OverdueGoal(cluster) == Goal{});
     Do(cluster, {"restart S1", "run until leader"});
-    CHECK_FALSE(Overdue(cluster));
+    CHECK_FALSE(OverdueGoal(cluster));
     cluster = Led({"set election-timeout 2s..4s", "run 100ms", "hold AppendEntriesReply", "put x 1",
                    "run 19s"});
-    CHECK_FALSE(Overdue(cluster));
+    CHECK_FALSE(OverdueGoal(cluster));
     Do(cluster, {"run 2s"});
-    CHECK(Overdue(cluster) == GoalOf("answered C1"));
+    CHECK(OverdueGoal(cluster) == GoalOf("answered C1"));
 }
 
 }  // namespace raft::sim::why_not_test

@@ -27,14 +27,14 @@ constexpr std::size_t kLinesMax = 25;
 constexpr std::size_t kFailures = 3;
 
 // The first failures that are of the kind which the rule prevents.
-std::vector<SwarmResult> FirstFailures(Rule rule) {
-    SwarmOptions options;
+std::vector<FuzzResult> FirstFailures(Rule rule) {
+    FuzzOptions options;
     options.broken.Set(rule, true);
     const auto kind =
-        GuardsLiveness(rule) ? SwarmFailure::Kind::kLiveness : SwarmFailure::Kind::kSafety;
-    std::vector<SwarmResult> failures;
+        GuardsLiveness(rule) ? FuzzFailure::Kind::kLiveness : FuzzFailure::Kind::kSafety;
+    std::vector<FuzzResult> failures;
     for (std::uint64_t seed = 1; seed <= kSeedsMax && failures.size() < kFailures; ++seed) {
-        SwarmResult result = RunSwarm(seed, options);
+        FuzzResult result = RunFuzzer(seed, options);
         if (!result.failure.has_value()) continue;
         CHECK(result.failure->kind == kind);
         failures.push_back(std::move(result));
@@ -50,10 +50,10 @@ bool ScriptFails(const std::vector<Command>& commands) {
 }
 
 // The same without the broken rule.
-bool FailsMended(SwarmScript script) {
+bool FailsMended(FuzzScript script) {
     std::erase_if(script.commands,
                   [](const TimedCommand& timed) { return timed.command.Is<BreakRule>(); });
-    return Replay(script).has_value();
+    return ReplayFuzzScript(script).has_value();
 }
 
 }  // namespace
@@ -64,12 +64,12 @@ TEST_CASE("broken rules: random runs find each, by a short script that only its 
     for (std::size_t i = 0; i < kRules; ++i) {
         const Rule rule = static_cast<Rule>(i);
         CAPTURE(std::string(RowOf(rule)));
-        const std::vector<SwarmResult> failures = FirstFailures(rule);
+        const std::vector<FuzzResult> failures = FirstFailures(rule);
         REQUIRE(failures.size() == kFailures);
 
         std::vector<std::size_t> lines;
-        for (const SwarmResult& result : failures) {
-            const Shrunk shrunk = Shrink(result.script, *result.failure);
+        for (const FuzzResult& result : failures) {
+            const ShrinkResult shrunk = Shrink(result.script, *result.failure);
             std::string text;
             for (const Command& command : shrunk.commands) text += Print(command) + "\n";
             CAPTURE(text);

@@ -21,12 +21,12 @@ std::uint64_t Seeds() {
     return AskedSeeds().value_or(2000);
 }
 
-std::string Text(const SwarmResult& result) {
+std::string Text(const FuzzResult& result) {
     std::string text;
     if (result.failure.has_value()) {
         text = "# " + result.failure->name + ": " + result.failure->detail + "\n";
     }
-    for (const Command& command : CommandsOf(result.script, result.failure)) {
+    for (const Command& command : ToScriptCommands(result.script, result.failure)) {
         text.append(Print(command)).append("\n");
     }
     return text;
@@ -39,7 +39,7 @@ TEST_CASE("swarm: random runs with faults stay safe, and calm brings a leader an
     std::uint64_t committed = 0;
     Term terms = 0;
     for (std::uint64_t seed = 1; seed <= Seeds(); ++seed) {
-        const SwarmResult result = RunSwarm(seed);
+        const FuzzResult result = RunFuzzer(seed);
         delivered += result.delivered;
         committed += result.committed;
         terms += result.highest_term;
@@ -57,8 +57,8 @@ TEST_CASE("swarm: random runs with faults stay safe, and calm brings a leader an
 
 TEST_CASE("swarm: the same seed gives the same run, to the last event") {
     for (std::uint64_t seed = 1; seed <= 20; ++seed) {
-        const SwarmResult first = RunSwarm(seed);
-        const SwarmResult second = RunSwarm(seed);
+        const FuzzResult first = RunFuzzer(seed);
+        const FuzzResult second = RunFuzzer(seed);
 
         CHECK(first.events == second.events);
         CHECK(Text(first) == Text(second));
@@ -66,12 +66,13 @@ TEST_CASE("swarm: the same seed gives the same run, to the last event") {
 }
 
 TEST_CASE("swarm: without its script a run is the same, and one that fails has it") {
-    SwarmOptions options;
+    FuzzOptions options;
     options.broken.Set(Rule::kVoteForUpToDateLog, true);
     int failed = 0;
     for (std::uint64_t seed = 1; seed <= 40; ++seed) {
-        const SwarmResult kept = RunSwarm(seed, options);
-        const SwarmResult quick = RunSwarm(seed, {.broken = options.broken, .scripted = false});
+        const FuzzResult kept = RunFuzzer(seed, options);
+        const FuzzResult quick =
+            RunFuzzer(seed, {.broken = options.broken, .record_script = false});
 
         CHECK(quick.events == kept.events);
         CHECK((kept.failure ? Text(quick) == Text(kept) : quick.script.commands.empty()));
@@ -83,11 +84,11 @@ TEST_CASE("swarm: without its script a run is the same, and one that fails has i
 
 TEST_CASE("swarm: the script of a run repeats it on a fresh cluster") {
     for (std::uint64_t seed = 1; seed <= 20; ++seed) {
-        const SwarmResult result = RunSwarm(seed);
+        const FuzzResult result = RunFuzzer(seed);
         Cluster again;
         again.SetRecording(false);
 
-        for (const Command& command : CommandsOf(result.script, result.failure)) {
+        for (const Command& command : ToScriptCommands(result.script, result.failure)) {
             CAPTURE(Print(command));
             REQUIRE_FALSE(again.Do(command).has_value());
         }

@@ -10,7 +10,7 @@
 #include "app/values.h"
 #include "raft/sim/cluster/print.h"
 
-namespace app::storm {
+namespace app::blackbox {
 
 namespace {
 
@@ -47,8 +47,9 @@ class OutputReader {
             const std::string& key = field.key();
             if (key == "role" || key == "term" || key == "keep" || key == "send" || key == "apply")
                 continue;
-            return Error{Fill(_("an answer has role, term, keep, send and apply, but no \"{key}\""),
-                              {{"key", key}})};
+            return Error{
+                FormatText(_("an answer has role, term, keep, send and apply, but no \"{key}\""),
+                           {{"key", key}})};
         }
         ServerOutput output;
         const std::string role = Text(json, "role");
@@ -71,10 +72,10 @@ class OutputReader {
     }
 
   private:
-    void Want(const Json& object, const char* key, const Words& wanted) {
+    void Want(const Json& object, const char* key, const MsgId& wanted) {
         if (!problem_.empty()) return;
-        problem_ = Fill(_("\"{key}\" must be {wanted} in {object}"),
-                        {{"key", key}, {"wanted", wanted}, {"object", Line(object)}});
+        problem_ = FormatText(_("\"{key}\" must be {wanted} in {object}"),
+                              {{"key", key}, {"wanted", wanted}, {"object", Line(object)}});
     }
 
     std::uint64_t Whole(const Json& object, const char* key) {
@@ -109,7 +110,8 @@ class OutputReader {
 
     std::string Command(const Json& object) {
         std::string text = Under(object, "command").is_null() ? "" : Text(object, "command");
-        if (text.empty() || (text.starts_with("x=") && ParseWhole<std::uint32_t>(text.substr(2))))
+        if (text.empty() ||
+            (text.starts_with("x=") && ParseExactNumber<std::uint32_t>(text.substr(2))))
             return text;
         Want(object, "command", _("as a client gave it, or null for a no-op"));
         return {};
@@ -137,17 +139,17 @@ class OutputReader {
     void ReadKeep(const Json& keep, ServerOutput& output) {
         for (auto field = keep.begin(); field != keep.end(); ++field)
             output.keep[field.key()] = Line(*field);
-        if (keep.contains("currentTerm")) output.kept_term = Whole(keep, "currentTerm");
+        if (keep.contains("currentTerm")) output.persisted_term = Whole(keep, "currentTerm");
         if (keep.contains("votedFor")) {
             const bool nobody =
                 Under(keep, "votedFor").is_null() || output.keep["votedFor"] == "-1";
-            output.kept_vote = static_cast<NodeId>(nobody ? 0 : Whole(keep, "votedFor"));
+            output.persisted_vote = static_cast<NodeId>(nobody ? 0 : Whole(keep, "votedFor"));
         }
-        if (keep.contains("log")) output.kept_log = ReadEntries(keep, "log");
-        if (keep.contains("snapshot")) output.kept_snapshot.emplace();
+        if (keep.contains("log")) output.persisted_log = ReadEntries(keep, "log");
+        if (keep.contains("snapshot")) output.persisted_snapshot.emplace();
         if (const Json& snapshot = Under(keep, "snapshot"); !snapshot.is_null()) {
-            output.kept_snapshot = LastIncluded(snapshot);
-            if (output.kept_snapshot->index > 0) output.kept_data = Text(snapshot, "data");
+            output.persisted_snapshot = LastIncluded(snapshot);
+            if (output.persisted_snapshot->index > 0) output.snapshot_data = Text(snapshot, "data");
         }
     }
 
@@ -191,7 +193,7 @@ class OutputReader {
 
     NodeId from_;
     std::uint32_t servers_;
-    Phrase problem_{};
+    LocalizedText problem_{};
 };
 
 bool SameJson(const Json& one, const Json& other) {
@@ -209,8 +211,9 @@ bool SameJson(const Json& one, const Json& other) {
 Result<ServerOutput> ReadOutput(std::string_view line, NodeId from, std::uint32_t servers) {
     const Json json = ParseShallow(line);
     if (json.is_object()) return OutputReader(from, servers).Read(json);
-    return Error{Fill(_("\"{line}\" is no JSON object; print your own notes on standard error"),
-                      {{"line", line}})};
+    return Error{
+        FormatText(_("\"{line}\" is no JSON object; print your own notes on standard error"),
+                   {{"line", line}})};
 }
 
 bool SameOutput(std::string_view one, std::string_view other) {
@@ -246,7 +249,7 @@ std::string CommandIn(const raft::Entry& entry) {
 }
 
 std::string StartInput(NodeId id, std::uint32_t servers, std::uint32_t seed,
-                       const KeptValues& disk) {
+                       const PersistedValues& disk) {
     Json input{{"type", "start"},
                {"id", Number(id)},
                {"peers", Json::array()},
@@ -271,4 +274,4 @@ std::string SnapshotInput(Index index, const std::string& data) {
     return Line({{"type", "snapshot"}, {"index", index}, {"data", data}});
 }
 
-}  // namespace app::storm
+}  // namespace app::blackbox

@@ -13,17 +13,17 @@
 #include "raft/log.h"
 #include "raft/message.h"
 
-namespace app::storm {
+namespace app::blackbox {
 
-using raft::Fill;
+using raft::FormatText;
 using raft::Index;
+using raft::LocalizedText;
 using raft::NodeId;
-using raft::Phrase;
 using raft::Role;
 using raft::Term;
 
 // A server's simulated disk: JSON text by key. A server may persist any keys.
-using KeptValues = std::map<std::string, std::string>;
+using PersistedValues = std::map<std::string, std::string>;
 
 // A message from one server under test to another.
 struct SentMessage {
@@ -45,15 +45,15 @@ struct AppliedItem {
 struct ServerOutput {
     Role role = Role::kFollower;
     Term term = 0;
-    KeptValues keep{};
+    PersistedValues keep{};
     std::vector<SentMessage> send{};
     std::vector<AppliedItem> apply{};
     // The decoded Raft fields of `keep`; nullopt if this response does not write the field.
-    std::optional<Term> kept_term{};
-    std::optional<NodeId> kept_vote{};  // `NodeId{0}`: no vote.
-    std::optional<raft::Entries> kept_log{};
-    std::optional<raft::EntryId> kept_snapshot{};
-    std::string kept_data{};  // The data of `persisted_snapshot`.
+    std::optional<Term> persisted_term{};
+    std::optional<NodeId> persisted_vote{};  // `NodeId{0}`: no vote.
+    std::optional<raft::Entries> persisted_log{};
+    std::optional<raft::EntryId> persisted_snapshot{};
+    std::string snapshot_data{};  // The data of `persisted_snapshot`.
 };
 
 // Parses a response of server `from` in a cluster of size `servers`. The error names the invalid
@@ -78,9 +78,9 @@ constexpr int kTickMs = 20;
 
 // These build the input lines, without the newline.
 [[nodiscard]] std::string StartInput(NodeId id, std::uint32_t servers, std::uint32_t seed,
-                                     const KeptValues& disk);
+                                     const PersistedValues& disk);
 [[nodiscard]] std::string TickInput();
 [[nodiscard]] std::string CommandInput(const std::string& command);
 [[nodiscard]] std::string SnapshotInput(Index index, const std::string& data);
 
-}  // namespace app::storm
+}  // namespace app::blackbox

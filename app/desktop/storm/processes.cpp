@@ -17,17 +17,17 @@
 
 #include "app/files.h"
 
-namespace app::storm {
+namespace app::blackbox {
 
 namespace {
 
-constexpr std::chrono::seconds kAnswerPatience{10};
+constexpr std::chrono::seconds kAnswerTimeout{10};
 constexpr std::size_t kAnswerBytesMax = 100'000;
-constexpr std::size_t kSaidBytesMax = 4000;
+constexpr std::size_t kStderrBytesMax = 4000;
 
 // Indexed by server id; 0: not running. Each server leads a process group, so that a wrapper's
 // children are killed with it. Read by the signal handler.
-std::array<volatile pid_t, kStormServersMax + 1> server_pids{};
+std::array<volatile pid_t, kTestServersMax + 1> server_pids{};
 
 void EndWithServers(int signal) {
     for (const pid_t pid : server_pids) {
@@ -38,7 +38,7 @@ void EndWithServers(int signal) {
 }
 
 // Appends the available bytes to `text`, and closes the pipe at end of file.
-void ReadSome(OpenFile& pipe, std::string& text) {
+void ReadSome(UniqueFd& pipe, std::string& text) {
     std::array<char, 65536> buffer;  // NOLINT(cppcoreguidelines-pro-type-member-init)
     const ssize_t count = read(pipe.number(), buffer.data(), buffer.size());
     if (count > 0) text.append(buffer.data(), static_cast<std::size_t>(count));
@@ -51,13 +51,13 @@ class ServerProcesses {
     ServerProcesses(const ServerProcesses&) = delete;
     ServerProcesses& operator=(const ServerProcesses&) = delete;
     ~ServerProcesses() {
-        for (std::uint32_t id = 1; id <= kStormServersMax; ++id) End(id);
+        for (std::uint32_t id = 1; id <= kTestServersMax; ++id) End(id);
     }
 
     // Starts the server unless it is running. Returns an error message, empty on success.
-    Phrase Start(std::uint32_t id) {
+    LocalizedText Start(std::uint32_t id) {
         if (server_pids[id] != 0) return {};
-        std::vector<OpenFile> theirs;
+        std::vector<UniqueFd> theirs;
         pipes_[id].clear();
         for (const int stream : {STDIN_FILENO, STDOUT_FILENO, STDERR_FILENO}) {
             std::array<int, 2> ends{};
@@ -70,7 +70,7 @@ class ServerProcesses {
         }
         posix_spawn_file_actions_t actions;
         posix_spawn_file_actions_init(&actions);
-        for (int stream = 0; const OpenFile& end : theirs)
+        for (int stream = 0; const UniqueFd& end : theirs)
             posix_spawn_file_actions_adddup2(&actions, end.number(), stream++);
         posix_spawnattr_t attributes;
         posix_spawnattr_init(&attributes);
@@ -108,25 +108,25 @@ class ServerProcesses {
     }
 
   private:
-    [[nodiscard]] Phrase CannotStart(int error) const {
-        return Fill(_("cannot start {program}: {why}; name it as a shell would take it, like "
-                      "./my-raft or python3 server.py"),
-                    {{"program", program_[0]}, {"why", std::strerror(error)}});
+    [[nodiscard]] LocalizedText CannotStart(int error) const {
+        return FormatText(_("cannot start {program}: {why}; name it as a shell would take it, like "
+                            "./my-raft or python3 server.py"),
+                          {{"program", program_[0]}, {"why", std::strerror(error)}});
     }
 
-    Phrase Exchange(std::uint32_t id, std::string_view unsent, RawAnswer& answer) {
-        const auto deadline = std::chrono::steady_clock::now() + kAnswerPatience;
-        OpenFile& in = pipes_[id][STDIN_FILENO];
-        OpenFile& out = pipes_[id][STDOUT_FILENO];
-        OpenFile& err = pipes_[id][STDERR_FILENO];
+    LocalizedText Exchange(std::uint32_t id, std::string_view unsent, RawAnswer& answer) {
+        const auto deadline = std::chrono::steady_clock::now() + kAnswerTimeout;
+        UniqueFd& in = pipes_[id][STDIN_FILENO];
+        UniqueFd& out = pipes_[id][STDOUT_FILENO];
+        UniqueFd& err = pipes_[id][STDERR_FILENO];
         while (answer.line.find('\n') == std::string::npos) {
             if (!out.ok() && !err.ok()) {
                 const int status = End(id);
                 if (WIFEXITED(status))
-                    return Fill(_("its process ended with exit code {code}"),
-                                {{"code", WEXITSTATUS(status)}});
-                return Fill(_("its process ended by signal {signal}"),
-                            {{"signal", WTERMSIG(status)}});
+                    return FormatText(_("its process ended with exit code {code}"),
+                                      {{"code", WEXITSTATUS(status)}});
+                return FormatText(_("its process ended by signal {signal}"),
+                                  {{"signal", WTERMSIG(status)}});
             }
             answer.hung = std::chrono::steady_clock::now() > deadline;
             if (answer.hung)
@@ -142,8 +142,9 @@ class ServerProcesses {
                                          {unsent.empty() ? -1 : in.number(), POLLOUT, 0}}};
             poll(waits.data(), waits.size(), 1000);
             if (waits[0].revents != 0) ReadSome(out, answer.line);
-            if (waits[1].revents != 0) ReadSome(err, answer.said);
-            answer.said.erase(0, answer.said.size() - std::min(answer.said.size(), kSaidBytesMax));
+            if (waits[1].revents != 0) ReadSome(err, answer.stderr_text);
+            answer.stderr_text.erase(0, answer.stderr_text.size() -
+                                            std::min(answer.stderr_text.size(), kStderrBytesMax));
         }
         const std::size_t end = answer.line.find('\n');
         const bool more = end + 1 < answer.line.size();
@@ -154,7 +155,7 @@ class ServerProcesses {
     }
 
     std::vector<std::string> program_;
-    std::array<std::vector<OpenFile>, kStormServersMax + 1> pipes_{};  // Indexed by stream.
+    std::array<std::vector<UniqueFd>, kTestServersMax + 1> pipes_{};  // Indexed by stream.
 };
 
 }  // namespace
@@ -164,10 +165,10 @@ Result<ServerPool> ProcessPool(const std::vector<std::string>& program) {
     std::signal(SIGTERM, EndWithServers);
     std::signal(SIGHUP, EndWithServers);
     const auto all = std::make_shared<ServerProcesses>(program);
-    if (Phrase problem = all->Start(1); !problem.empty()) return Error{std::move(problem)};
+    if (LocalizedText problem = all->Start(1); !problem.empty()) return Error{std::move(problem)};
     return ServerPool{
         [all](NodeId id, const std::string& input) { return all->Ask(Number(id), input); },
         [all](NodeId id) { all->End(Number(id)); }};
 }
 
-}  // namespace app::storm
+}  // namespace app::blackbox

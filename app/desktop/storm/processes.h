@@ -8,16 +8,16 @@
 
 #include "app/desktop/storm/lines.h"
 
-namespace app::storm {
+namespace app::blackbox {
 
-constexpr std::uint32_t kStormServersMax = 9;
+constexpr std::uint32_t kTestServersMax = 9;
 
 // A server's unparsed response to one input.
 struct RawAnswer {
     std::string line{};
-    std::string said{};  // The last 4,000 bytes that it wrote to standard error meanwhile.
-    Phrase problem{};    // Why there is no usable line; empty on success.
-    bool hung = false;   // The response timed out.
+    std::string stderr_text{};  // The last 4,000 bytes that it wrote to standard error meanwhile.
+    LocalizedText problem{};    // Why there is no usable line; empty on success.
+    bool hung = false;          // The response timed out.
 };
 
 // The interface to the servers under test. `ask` sends one input and returns the response, starting
@@ -32,4 +32,4 @@ struct ServerPool {
 // SIGTERM or SIGHUP. REQUIRES: no other process pool exists.
 [[nodiscard]] Result<ServerPool> ProcessPool(const std::vector<std::string>& program);
 
-}  // namespace app::storm
+}  // namespace app::blackbox

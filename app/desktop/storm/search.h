@@ -7,27 +7,27 @@
 
 #include "app/desktop/storm/storm_trial.h"
 
-namespace app::storm {
+namespace app::blackbox {
 
 // Runs the random faults of `seed`, followed by a recovery phase. If that finds a deviation but no
 // failure, also tries other continuations from the deviation. `servers` defaults to 3 or 5.
-[[nodiscard]] Trial RandomTrial(const ServerPool& pool, LabStage stage, std::uint64_t seed,
-                                std::optional<std::uint32_t> servers);
+[[nodiscard]] TestRun RandomTestRun(const ServerPool& pool, TestLevel stage, std::uint64_t seed,
+                                    std::optional<std::uint32_t> servers);
 
 // A failing run, ready to be reported.
-struct StormFinding {
-    Trial trial;
+struct TestFinding {
+    TestRun test_run;
     // The number of steps before shrinking.
-    std::size_t steps_at_first = 0;
+    std::size_t original_steps = 0;
     // Not empty if the servers were nondeterministic: the first response that differed on a rerun.
     // The run is then reported as it happened.
-    Phrase unrepeatable{};
+    LocalizedText unrepeatable{};
 };
 
 // Reruns a failed run in fresh processes and compares every response.
-[[nodiscard]] StormFinding Repeated(const ServerPool& pool, Trial failed);
+[[nodiscard]] TestFinding CheckRepeatable(const ServerPool& pool, TestRun failed);
 
 // Like `CheckRepeatable`, and also removes steps and servers while the same failure occurs.
-[[nodiscard]] StormFinding Shortened(const ServerPool& pool, Trial failed);
+[[nodiscard]] TestFinding ShrinkFailure(const ServerPool& pool, TestRun failed);
 
-}  // namespace app::storm
+}  // namespace app::blackbox

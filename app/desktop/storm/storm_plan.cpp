@@ -7,50 +7,50 @@
 
 #include "app/desktop/storm/processes.h"
 
-namespace app::storm {
+namespace app::blackbox {
 
 namespace {
 
-constexpr std::array<std::string_view, 6> kStormStepWords = {"wait",  "deliver",  "command",
-                                                             "crash", "snapshot", "calm"};
+constexpr std::array<std::string_view, 6> kTestStepWords = {"wait",  "deliver",  "command",
+                                                            "crash", "snapshot", "calm"};
 
-bool ReadPlanHead(std::istream& words, StormPlan& plan) {
+bool ReadPlanHead(std::istream& words, TestPlan& plan) {
     std::string name;
     words >> name >> plan.seed >> plan.servers;
-    plan.stage = LabStageNamed(name).value_or(plan.stage);
-    return words && LabStageNamed(name) && plan.servers >= 1 && plan.servers <= kStormServersMax;
+    plan.stage = ParseTestLevel(name).value_or(plan.stage);
+    return words && ParseTestLevel(name) && plan.servers >= 1 && plan.servers <= kTestServersMax;
 }
 
-bool ReadPlanStep(std::istream& words, StormPlan& plan) {
-    StormStep& step = plan.steps.emplace_back();
+bool ReadPlanStep(std::istream& words, TestPlan& plan) {
+    TestStep& step = plan.steps.emplace_back();
     std::string word;
     std::uint32_t server = 0;
     std::uint32_t from = 0;
     words >> step.number >> word >> server;
     if (word == "deliver") words >> from >> step.type >> step.sent_in >> step.nth;
-    const auto known = std::ranges::find(kStormStepWords, word);
-    step.kind = static_cast<StormStep::Kind>(known - kStormStepWords.begin());
+    const auto known = std::ranges::find(kTestStepWords, word);
+    step.kind = static_cast<TestStep::Kind>(known - kTestStepWords.begin());
     step.server = NodeId{server};
     step.from = NodeId{from};
-    return words && known != kStormStepWords.end() && server <= plan.servers &&
+    return words && known != kTestStepWords.end() && server <= plan.servers &&
            (server > 0 || word == "calm");
 }
 
 }  // namespace
 
-std::optional<LabStage> LabStageNamed(std::string_view name) {
-    const auto found = std::ranges::find(kLabStageNames, name);
-    if (found == kLabStageNames.end()) return std::nullopt;
-    return static_cast<LabStage>(found - kLabStageNames.begin());
+std::optional<TestLevel> ParseTestLevel(std::string_view name) {
+    const auto found = std::ranges::find(kTestLevelNames, name);
+    if (found == kTestLevelNames.end()) return std::nullopt;
+    return static_cast<TestLevel>(found - kTestLevelNames.begin());
 }
 
-std::string PlanText(const StormPlan& plan) {
+std::string PlanText(const TestPlan& plan) {
     std::ostringstream text;
     text << "# storm: " << NameOf(plan.stage) << ' ' << plan.seed << ' ' << plan.servers << '\n';
-    for (const StormStep& step : plan.steps) {
+    for (const TestStep& step : plan.steps) {
         text << "# step: " << step.number << ' '
-             << kStormStepWords[static_cast<std::size_t>(step.kind)] << ' ' << Number(step.server);
-        if (step.kind == StormStep::Kind::kDeliver) {
+             << kTestStepWords[static_cast<std::size_t>(step.kind)] << ' ' << Number(step.server);
+        if (step.kind == TestStep::Kind::kDeliver) {
             text << ' ' << Number(step.from) << ' ' << step.type << ' ' << step.sent_in << ' '
                  << step.nth;
         }
@@ -59,8 +59,8 @@ std::string PlanText(const StormPlan& plan) {
     return text.str();
 }
 
-Result<StormPlan> ReadPlan(const std::string& script) {
-    std::optional<StormPlan> plan;
+Result<TestPlan> ReadPlan(const std::string& script) {
+    std::optional<TestPlan> plan;
     std::istringstream lines(script);
     std::string line;
     for (int number = 1; std::getline(lines, line); ++number) {
@@ -69,10 +69,10 @@ Result<StormPlan> ReadPlan(const std::string& script) {
         std::istringstream words(line.substr(line.find(':') + 1));
         if (head ? ReadPlanHead(words, plan.emplace()) : plan && ReadPlanStep(words, *plan))
             continue;
-        return Error{Fill(_("line {line} of the storm is damaged"), {{"line", number}})};
+        return Error{FormatText(_("line {line} of the storm is damaged"), {{"line", number}})};
     }
     if (!plan) return Error{_("--replay takes a file that raftarium storm has written")};
     return *plan;
 }
 
-}  // namespace app::storm
+}  // namespace app::blackbox

@@ -14,28 +14,28 @@
 #include "app/result.h"
 #include "raft/types.h"
 
-namespace app::storm {
+namespace app::blackbox {
 
 // How much of Raft is tested. Each level after the first adds one kind of step: client commands,
 // crashes, snapshots.
-enum class LabStage : std::uint8_t { kElections, kLog, kDisk, kSnapshots };
-constexpr std::array<const char*, 4> kLabStageNames = {"elections", "log", "disk", "snapshots"};
+enum class TestLevel : std::uint8_t { kElections, kLog, kDisk, kSnapshots };
+constexpr std::array<const char*, 4> kTestLevelNames = {"elections", "log", "disk", "snapshots"};
 
 // Returns the level called `name` in `kTestLevelNames`, or nullopt.
-[[nodiscard]] std::optional<LabStage> LabStageNamed(std::string_view name);
-[[nodiscard]] inline const char* NameOf(LabStage stage) {
-    return kLabStageNames[static_cast<std::size_t>(stage)];
+[[nodiscard]] std::optional<TestLevel> ParseTestLevel(std::string_view name);
+[[nodiscard]] inline const char* NameOf(TestLevel stage) {
+    return kTestLevelNames[static_cast<std::size_t>(stage)];
 }
 
 // One step of a plan, applied to `server`.
-struct StormStep {
+struct TestStep {
     enum class Kind : std::uint8_t {
         kWait,      // Tick the server until it does something, for at most one second.
         kDeliver,   // Deliver a message. A message that no step delivers is lost.
         kCommand,   // Submit a client command.
         kCrash,     // Crash the server and restart it from its disk.
         kSnapshot,  // Snapshot everything that the server has applied.
-        kCalm,      // Run without faults to the end, with `server` cut off unless it is 0.
+        kRecovery,  // Run without faults to the end, with `server` cut off unless it is 0.
     };
 
     Kind kind = Kind::kWait;
@@ -51,16 +51,16 @@ struct StormStep {
 };
 
 // Everything needed to repeat a run.
-struct StormPlan {
-    LabStage stage = LabStage::kElections;
+struct TestPlan {
+    TestLevel stage = TestLevel::kElections;
     std::uint64_t seed = 0;  // Determines the random seeds given to the servers.
     std::uint32_t servers = 3;
-    std::vector<StormStep> steps{};
+    std::vector<TestStep> steps{};
 };
 
 // Serializes `plan` as script comments, so that one file can both show a run and replay it.
-[[nodiscard]] std::string PlanText(const StormPlan& plan);
+[[nodiscard]] std::string PlanText(const TestPlan& plan);
 // Parses the plan in such a file. Returns an error if it is missing or malformed.
-[[nodiscard]] Result<StormPlan> ReadPlan(const std::string& script);
+[[nodiscard]] Result<TestPlan> ReadPlan(const std::string& script);
 
-}  // namespace app::storm
+}  // namespace app::blackbox

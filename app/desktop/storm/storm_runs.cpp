@@ -15,45 +15,45 @@
 
 namespace app {
 
-namespace storm {
+namespace blackbox {
 
 namespace {
 
-volatile std::sig_atomic_t storms_interrupted = 0;
+volatile std::sig_atomic_t test_interrupted = 0;
 
-Json FindingJson(const StormFinding& finding, Language language) {
+Json FindingJson(const TestFinding& finding, Language language) {
     constexpr const char* kPromises[] = {"safety", "liveness", "program"};
-    const Trial& trial = finding.trial;
-    const ServerTurn* const departed = trial.FirstDeparture();
+    const TestRun& test_run = finding.test_run;
+    const ServerTurn* const deviating = test_run.FirstDeviation();
     return {{"kind", "failure"},
-            {"stage", NameOf(trial.plan().stage)},
-            {"seed", trial.plan().seed},
-            {"promise", kPromises[static_cast<int>(trial.failure()->kind)]},
-            {"name", trial.failure()->name.english()},
-            {"detail", trial.failure()->detail.In(language)},
-            {"rule", departed == nullptr ? Json() : Json(departed->departure->section)},
-            {"steps", trial.plan().steps.size()},
+            {"stage", NameOf(test_run.plan().stage)},
+            {"seed", test_run.plan().seed},
+            {"promise", kPromises[static_cast<int>(test_run.failure()->kind)]},
+            {"name", test_run.failure()->name.english()},
+            {"detail", test_run.failure()->detail.In(language)},
+            {"rule", deviating == nullptr ? Json() : Json(deviating->deviation->section)},
+            {"steps", test_run.plan().steps.size()},
             {"repeats", finding.unrepeatable.empty()},
             {"text", FindingText(finding, language)},
-            {"script", TrialScript(trial, language)}};
+            {"script", TestRunScript(test_run, language)}};
 }
 
 // The statistics that a worker reports after each run.
-Json TrialJson(const Trial& trial, Language language) {
-    const auto count = [&](auto what) { return std::ranges::count_if(trial.turns(), what); };
+Json TestRunJson(const TestRun& test_run, Language language) {
+    const auto count = [&](auto what) { return std::ranges::count_if(test_run.turns(), what); };
     Json json{{"kind", "run"},
-              {"seed", trial.plan().seed},
+              {"seed", test_run.plan().seed},
               {"runs", 1},
-              {"inputs", trial.turns().size()},
+              {"inputs", test_run.turns().size()},
               {"leaders", count([](const ServerTurn& turn) {
                    return turn.after.role == Role::kLeader && turn.before.role != Role::kLeader;
                })},
-              {"commits", trial.committed().last_index()},
+              {"commits", test_run.committed().last_index()},
               {"crashes", count([](const ServerTurn& turn) {
-                   return turn.step > 0 && turn.kind == StormStep::Kind::kCrash;
+                   return turn.step > 0 && turn.kind == TestStep::Kind::kCrash;
                })}};
-    if (!trial.failure() && trial.FirstDeparture() != nullptr)
-        json["departure"] = DepartureText(*trial.FirstDeparture(), language);
+    if (!test_run.failure() && test_run.FirstDeviation() != nullptr)
+        json["departure"] = DeviationText(*test_run.FirstDeviation(), language);
     return json;
 }
 
@@ -69,34 +69,34 @@ std::string ProgramWords(const std::vector<std::string>& program) {
 }
 
 // Runs all seeds of one level, or replays one plan.
-class StageRun {
+class LevelRunner {
   public:
-    StageRun(const StormOptions& options, LabStage stage, const StormPlan* replay)
+    LevelRunner(const TestCommandOptions& options, TestLevel stage, const TestPlan* replay)
         : options_(options), stage_(stage), replay_(replay) {}
 
     // Returns the exit status.
     int Run() {
         const std::uint32_t cores = std::max(1U, std::thread::hardware_concurrency());
         const std::uint32_t jobs = replay_ != nullptr ? 1 : runs_.jobs == 0 ? cores : runs_.jobs;
-        (void)Printed();
-        Workers workers;
-        if (!workers.Start(jobs, [&](std::uint32_t number, const Reporter& reporter) {
+        (void)FlushStdout();
+        WorkerPool workers;
+        if (!workers.Start(jobs, [&](std::uint32_t number, const WorkerChannel& reporter) {
                 Work(number, jobs, reporter);
             })) {
-            return Complain(
-                Fill(_("cannot start {jobs} processes; try fewer --jobs"), {{"jobs", jobs}}),
+            return ReportError(
+                FormatText(_("cannot start {jobs} processes; try fewer --jobs"), {{"jobs", jobs}}),
                 language_);
         }
         while (workers.Listen([&](const std::string& line) { Take(Json::parse(line)); })) {
-            if (storms_interrupted != 0 || Enough()) workers.Stop();
+            if (test_interrupted != 0 || Enough()) workers.Stop();
         }
-        for (const std::uint64_t seed : workers.Died()) {
-            problem_ = Fill(_("Raftarium itself stopped in storm {seed}"), {{"seed", seed}});
+        for (const std::uint64_t seed : workers.CrashedSeeds()) {
+            problem_ = FormatText(_("Raftarium itself stopped in storm {seed}"), {{"seed", seed}});
         }
         ShowProgress("");
-        if (!problem_.empty()) return Complain(problem_, language_);
+        if (!problem_.empty()) return ReportError(problem_, language_);
         Summarize();
-        return failures_ > 0 ? 1 : storms_interrupted != 0 ? kInterrupted : 0;
+        return failures_ > 0 ? 1 : test_interrupted != 0 ? kExitInterrupted : 0;
     }
 
   private:
@@ -108,26 +108,27 @@ class StageRun {
     }
 
     // Runs in a worker process.
-    void Work(std::uint32_t number, std::uint32_t jobs, const Reporter& reporter) {
+    void Work(std::uint32_t number, std::uint32_t jobs, const WorkerChannel& reporter) {
         const auto started = ProcessPool(options_.program);
         if (!started.ok())
             return reporter.Say(
                 Line({{"kind", "problem"}, {"text", started.error().In(language_)}}));
         const ServerPool& pool = started.value();
-        const auto report = [&](Trial trial, auto examine) {
-            reporter.Say(Line(TrialJson(trial, language_)));
-            if (!trial.failure()) return;
+        const auto report = [&](TestRun test_run, auto examine) {
+            reporter.Say(Line(TestRunJson(test_run, language_)));
+            if (!test_run.failure()) return;
             failures_ += 1;
-            reporter.Say(Line(FindingJson(examine(pool, std::move(trial)), language_)));
+            reporter.Say(Line(FindingJson(examine(pool, std::move(test_run)), language_)));
         };
-        if (replay_ != nullptr) return report(Trial(pool, *replay_, Crashes::kKill), Repeated);
+        if (replay_ != nullptr)
+            return report(TestRun(pool, *replay_, CrashMode::kKill), CheckRepeatable);
         const pid_t parent = getppid();
         std::uint64_t seed = 0;
         for (std::uint64_t n = number; NthSeed(runs_, n, seed) && !Enough() && getppid() == parent;
              n += jobs) {
             if (IsOutOfTime(runs_, n, Seconds())) break;
             reporter.Begin(seed);
-            report(RandomTrial(pool, stage_, seed, runs_.servers), Shortened);
+            report(RandomTestRun(pool, stage_, seed, runs_.servers), ShrinkFailure);
         }
     }
 
@@ -139,12 +140,12 @@ class StageRun {
         if (Enough()) return;
         if (said["kind"] == "failure") return Found(said);
         if (said["kind"] == "problem") {
-            problem_ = Phrase(said.value("text", ""));
+            problem_ = LocalizedText(said.value("text", ""));
             return;
         }
         for (auto& [name, sum] : sums_) sum += said[name].get<std::uint64_t>();
-        if (said.contains("departure") && departures_++ == 0) departed_ = said;
-        ShowProgress(std::string(NameOf(stage_)) + ": " + render::Grouped(sums_["runs"]));
+        if (said.contains("departure") && deviations_++ == 0) first_deviation_ = said;
+        ShowProgress(std::string(NameOf(stage_)) + ": " + render::GroupDigits(sums_["runs"]));
     }
 
     void Found(const Json& failure) {
@@ -155,13 +156,14 @@ class StageRun {
         const std::string name =
             std::string("storm-") + NameOf(stage_) + "-" + Line(failure["seed"]) + ".raft";
         const std::string path = std::filesystem::path(runs_.out) / name;
-        if (const auto written = WriteWhole(path, failure.value("script", "")); !written.ok())
+        if (const auto written = WriteFileAtomically(path, failure.value("script", ""));
+            !written.ok())
             problem_ = written.error();
         if (runs_.json || !problem_.empty()) return;
         Print("\n" +
-              InColumns({{_("See it:").In(language_), "raftarium " + path},
-                         {_("After a fix:").In(language_),
-                          "raftarium storm --replay " + path + ProgramWords(options_.program)}}));
+              FormatTable({{_("See it:").In(language_), "raftarium " + path},
+                           {_("After a fix:").In(language_),
+                            "raftarium storm --replay " + path + ProgramWords(options_.program)}}));
     }
 
     void Summarize() {
@@ -170,77 +172,81 @@ class StageRun {
                       {"shard", std::to_string(runs_.shard) + "/" + std::to_string(runs_.shards)},
                       {"stage", NameOf(stage_)}};
             for (const auto& [name, sum] : sums_) json[name] = sum;
-            json.update({{"departures", departures_},
+            json.update({{"departures", deviations_},
                          {"failures", failures_},
                          {"seconds", Seconds()},
-                         {"interrupted", storms_interrupted != 0}});
+                         {"interrupted", test_interrupted != 0}});
             return Print(Line(json) + "\n");
         }
         if (failures_ > 0) return;
         const auto sum = [&](const char* name) {
-            return raft::Gap(name, render::Grouped(sums_[name]));
+            return raft::FormatArg(name, render::GroupDigits(sums_[name]));
         };
-        const Words passed =
+        const MsgId passed =
             replay_ != nullptr ? _("{stage}: these steps break nothing now. Try all storms again.")
                                : _("{stage}: passed. Storms {runs}, leaders {leaders}, commits "
                                    "{commits}, crashes {crashes}; {rate} inputs a second.");
-        const Words stopped = _("{stage}: interrupted after {runs} storms.");
+        const MsgId stopped = _("{stage}: interrupted after {runs} storms.");
         const auto rate =
             static_cast<std::uint64_t>(static_cast<double>(sums_["inputs"]) / Seconds());
-        Print(Fill(storms_interrupted != 0 ? stopped : passed, {{"stage", NameOf(stage_)},
-                                                                sum("runs"),
-                                                                sum("leaders"),
-                                                                sum("commits"),
-                                                                sum("crashes"),
-                                                                {"rate", render::Grouped(rate)}})
+        Print(FormatText(test_interrupted != 0 ? stopped : passed,
+                         {{"stage", NameOf(stage_)},
+                          sum("runs"),
+                          sum("leaders"),
+                          sum("commits"),
+                          sum("crashes"),
+                          {"rate", render::GroupDigits(rate)}})
                   .In(language_) +
               "\n");
-        if (departures_ == 0) return;
-        Print(Fill(_("But in {count} of them it departed from a rule, so far without harm. In "
-                     "storm {seed}:"),
-                   {{"count", departures_}, {"seed", Line(departed_["seed"])}})
-                  .In(language_) +
-              "\n" + departed_.value("departure", ""));
+        if (deviations_ == 0) return;
+        Print(
+            FormatText(_("But in {count} of them it departed from a rule, so far without harm. In "
+                         "storm {seed}:"),
+                       {{"count", deviations_}, {"seed", Line(first_deviation_["seed"])}})
+                .In(language_) +
+            "\n" + first_deviation_.value("departure", ""));
     }
 
-    const StormOptions& options_;
-    const CheckOptions& runs_ = options_.runs;
+    const TestCommandOptions& options_;
+    const FuzzCommandOptions& runs_ = options_.runs;
     Language language_ = runs_.language;
-    LabStage stage_;
-    const StormPlan* replay_;
+    TestLevel stage_;
+    const TestPlan* replay_;
     std::chrono::steady_clock::time_point begin_ = std::chrono::steady_clock::now();
     std::map<std::string, std::uint64_t> sums_{
         {"runs", 0}, {"inputs", 0}, {"leaders", 0}, {"commits", 0}, {"crashes", 0}};
     std::uint64_t failures_ = 0;
-    std::uint64_t departures_ = 0;  // Runs that passed despite a deviation.
-    Json departed_{};               // The first of those runs.
-    Phrase problem_{};
+    std::uint64_t deviations_ = 0;  // Runs that passed despite a deviation.
+    Json first_deviation_{};        // The first of those runs.
+    LocalizedText problem_{};
 };
 
 }  // namespace
 
-}  // namespace storm
+}  // namespace blackbox
 
-int RunStorm(const StormOptions& options) {
+int RunTestCommand(const TestCommandOptions& options) {
     const Language language = options.runs.language;
     std::error_code problem;
     if (!options.runs.out.empty()) std::filesystem::create_directories(options.runs.out, problem);
     if (problem)
-        return Complain(raft::Fill(_("cannot make the folder {out}"), {{"out", options.runs.out}}),
-                        language);
+        return ReportError(
+            raft::FormatText(_("cannot make the folder {out}"), {{"out", options.runs.out}}),
+            language);
     for (const int signal : {SIGINT, SIGTERM})
-        std::signal(signal, [](int) { storm::storms_interrupted = 1; });
+        std::signal(signal, [](int) { blackbox::test_interrupted = 1; });
     if (!options.replay.empty()) {
-        const auto text = ReadWhole(options.replay);
-        if (!text.ok()) return Complain(text.error(), language);
-        const auto plan = storm::ReadPlan(text.value());
-        if (!plan.ok()) return Complain(plan.error(), language);
-        return storm::StageRun(options, plan.value().stage, &plan.value()).Run();
+        const auto text = ReadWholeFile(options.replay);
+        if (!text.ok()) return ReportError(text.error(), language);
+        const auto plan = blackbox::ReadPlan(text.value());
+        if (!plan.ok()) return ReportError(plan.error(), language);
+        return blackbox::LevelRunner(options, plan.value().stage, &plan.value()).Run();
     }
-    for (std::size_t i = 0; i < storm::kLabStageNames.size(); ++i) {
-        const auto stage = static_cast<storm::LabStage>(i);
+    for (std::size_t i = 0; i < blackbox::kTestLevelNames.size(); ++i) {
+        const auto stage = static_cast<blackbox::TestLevel>(i);
         if (options.stage && stage != options.stage) continue;
-        if (const int code = storm::StageRun(options, stage, nullptr).Run(); code != 0) return code;
+        if (const int code = blackbox::LevelRunner(options, stage, nullptr).Run(); code != 0)
+            return code;
     }
     return 0;
 }

@@ -8,24 +8,25 @@
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/cluster/rng.h"
 
-namespace app::storm {
+namespace app::blackbox {
 
 using raft::sim::PrintServer;
 
 namespace {
 
 constexpr int kWaitMsMax = 1000;
-constexpr int kCalmMsMax = 5000;
+constexpr int kRecoveryMsMax = 5000;
 constexpr int kSteadyMs = 400;  // Longer than any election timeout.
 constexpr std::size_t kPostedMax = 20'000;
-constexpr std::size_t kTrialBytesMax = 30'000'000;
+constexpr std::size_t kRunBytesMax = 30'000'000;
 
-constexpr Words kAppliedWrongly = _("Wrongly applied");
-constexpr Words kSnapshotWrong = _("Wrong snapshot");
+constexpr MsgId kAppliedWrongly = _("Wrongly applied");
+constexpr MsgId kSnapshotWrong = _("Wrong snapshot");
 
 }  // namespace
 
-raft::Node NodeLike(NodeId id, std::uint32_t servers, const ToldState& state, Index commit) {
+raft::Node MakeReferenceNode(NodeId id, std::uint32_t servers, const InferredState& state,
+                             Index commit) {
     auto all = std::make_shared<raft::Configuration>();
     for (std::uint32_t number = 1; number <= servers; ++number)
         all->voters.push_back(NodeId{number});
@@ -41,20 +42,20 @@ bool ServerTurn::idle() const {
            before.role == after.role && before.term == after.term;
 }
 
-Trial::Trial(const ServerPool& pool, const StormPlan& plan, Crashes crashes)
+TestRun::TestRun(const ServerPool& pool, const TestPlan& plan, CrashMode crashes)
     : pool_(&pool), crashes_(crashes), plan_{plan.stage, plan.seed, plan.servers} {
     for (std::uint32_t number = 1; number <= plan.servers; ++number) {
         ids_.push_back(NodeId{number});
-        servers_.push_back({.node = NodeLike(ids_.back(), plan.servers, {}, 0),
-                            .random = SeedOf(plan.seed, raft::sim::Stream::kServers, number)});
+        servers_.push_back({.node = MakeReferenceNode(ids_.back(), plan.servers, {}, 0),
+                            .random = SeedOf(plan.seed, raft::sim::RngStream::kServers, number)});
     }
     for (const NodeId id : ids_) Start(id);
-    for (const StormStep& step : plan.steps) Do(step);
+    for (const TestStep& step : plan.steps) Do(step);
 }
 
-void Trial::Do(StormStep step) {
-    using enum StormStep::Kind;
-    if (failure_ || calm_ms_) return;
+void TestRun::Do(TestStep step) {
+    using enum TestStep::Kind;
+    if (failure_ || recovery_ms_) return;
     const NodeId id = step.server;
     const std::size_t message = step.kind == kDeliver ? MessageFor(step) : 0;
     if (step.kind == kDeliver && message == posted_.size()) return;
@@ -74,18 +75,18 @@ void Trial::Do(StormStep step) {
         case kCommand:
             return Command(id);
         case kCrash:
-            if (crashes_ == Crashes::kKill) pool_->end(id);
+            if (crashes_ == CrashMode::kKill) pool_->end(id);
             return Start(id);
         case kSnapshot:
             return Snapshot(id);
-        case kCalm:
-            return Calm(id);
+        case kRecovery:
+            return RunRecovery(id);
     }
 }
 
-StormStep Trial::DeliveryOf(std::size_t message) const {
+TestStep TestRun::DeliveryOf(std::size_t message) const {
     const SentMessage& sent = posted_[message].message;
-    StormStep step{StormStep::Kind::kDeliver, sent.to, sent.from, sent.type, posted_[message].step};
+    TestStep step{TestStep::Kind::kDeliver, sent.to, sent.from, sent.type, posted_[message].step};
     while (message > 0 && posted_[--message].step == step.sent_in) {
         const SentMessage& other = posted_[message].message;
         if (other.from == sent.from && other.to == sent.to && other.type == sent.type)
@@ -94,19 +95,19 @@ StormStep Trial::DeliveryOf(std::size_t message) const {
     return step;
 }
 
-const ServerTurn* Trial::FirstDeparture() const {
-    const bool stuck = failure_ && failure_->kind == StormFailure::Kind::kLiveness;
+const ServerTurn* TestRun::FirstDeviation() const {
+    const bool stuck = failure_ && failure_->kind == TestFailure::Kind::kLiveness;
     const ServerTurn* hindering = nullptr;
     for (const ServerTurn& turn : turns_) {
-        if (turn.departure && turn.departure->unsafe) return &turn;
-        if (turn.departure && stuck && hindering == nullptr) hindering = &turn;
+        if (turn.deviation && turn.deviation->unsafe) return &turn;
+        if (turn.deviation && stuck && hindering == nullptr) hindering = &turn;
     }
     return hindering;
 }
 
 // ---- Steps ----
 
-std::size_t Trial::MessageFor(const StormStep& step) const {
+std::size_t TestRun::MessageFor(const TestStep& step) const {
     const auto sent_in = renumbered_.find(step.sent_in);
     std::size_t latest = posted_.size();
     std::uint32_t nth = 0;
@@ -120,47 +121,47 @@ std::size_t Trial::MessageFor(const StormStep& step) const {
     return latest;
 }
 
-void Trial::Start(NodeId id) {
-    Tried& server = servers_[Number(id) - 1];
+void TestRun::Start(NodeId id) {
+    ServerUnderTest& server = servers_[Number(id) - 1];
     // The seed fits a signed 32-bit integer, which every language can parse.
     const auto seed = static_cast<std::uint32_t>(raft::RandomIn(server.random, 1, 2'000'000'000));
     Ask({.server = id, .input = StartInput(id, plan_.servers, seed, server.disk)});
 }
 
-void Trial::Tick(NodeId id) {
-    Ask({.kind = StormStep::Kind::kWait, .server = id, .input = TickInput()});
+void TestRun::Tick(NodeId id) {
+    Ask({.kind = TestStep::Kind::kWait, .server = id, .input = TickInput()});
 }
 
-void Trial::Deliver(std::size_t message) {
+void TestRun::Deliver(std::size_t message) {
     const SentMessage& sent = posted_[message].message;
-    Ask({.kind = StormStep::Kind::kDeliver,
+    Ask({.kind = TestStep::Kind::kDeliver,
          .server = sent.to,
          .input = sent.line,
          .message = message});
 }
 
-void Trial::Command(NodeId id) {
+void TestRun::Command(NodeId id) {
     const std::string command = "x=" + std::to_string(++commands_);
-    Ask({.kind = StormStep::Kind::kCommand,
+    Ask({.kind = TestStep::Kind::kCommand,
          .server = id,
          .input = CommandInput(command),
          .command = command});
 }
 
-void Trial::Snapshot(NodeId id) {
+void TestRun::Snapshot(NodeId id) {
     const Index index = state(id).applied;
-    Ask({.kind = StormStep::Kind::kSnapshot,
+    Ask({.kind = TestStep::Kind::kSnapshot,
          .server = id,
          .input = SnapshotInput(index, MachineAt(index))});
     if (state(id).log.base().index >= index) return;
-    Fail(StormFailure::Kind::kSafety, kSnapshotWrong,
-         Fill(_("{server} did not keep the snapshot up to index {index} (§7)"),
-              {{"server", PrintServer(id)}, {"index", index}}));
+    Fail(TestFailure::Kind::kSafety, kSnapshotWrong,
+         FormatText(_("{server} did not keep the snapshot up to index {index} (§7)"),
+                    {{"server", PrintServer(id)}, {"index", index}}));
 }
 
 // The recovery phase: all clocks tick together and messages arrive in order. Fails unless a stable
 // leader emerges within five seconds and, above the elections level, its command is applied.
-void Trial::Calm(NodeId absent) {
+void TestRun::RunRecovery(NodeId absent) {
     const std::size_t first_turn = turns_.size();
     std::size_t next = posted_.size();
     std::optional<Term> led;  // The term in which all follow one leader.
@@ -169,8 +170,8 @@ void Trial::Calm(NodeId absent) {
     const auto lags = [&](NodeId id) {
         return id != absent && MachineAt(state(id).applied) != command;
     };
-    for (int ms = kTickMs; ms <= kCalmMsMax; ms += kTickMs) {
-        calm_ms_ = ms;
+    for (int ms = kTickMs; ms <= kRecoveryMsMax; ms += kTickMs) {
+        recovery_ms_ = ms;
         for (const NodeId id : ids_) {
             if (id != absent) Tick(id);
         }
@@ -186,25 +187,26 @@ void Trial::Calm(NodeId absent) {
         } else if (led != state(*leader).term) {
             led = state(*leader).term;
             since = ms;
-            if (plan_.stage == LabStage::kElections) continue;
+            if (plan_.stage == TestLevel::kElections) continue;
             Command(*leader);
             command = turns_.back().command;
         } else if (ms - since >= kSteadyMs && std::ranges::none_of(ids_, lags)) {
             return;
         }
     }
-    if (!led || kCalmMsMax - since < kSteadyMs) return FailWithoutLeader(first_turn);
+    if (!led || kRecoveryMsMax - since < kSteadyMs) return FailWithoutLeader(first_turn);
     const NodeId leader = *AgreedLeader(absent);
     const NodeId last = lags(leader) ? leader : *std::ranges::find_if(ids_, lags);
-    Fail(StormFailure::Kind::kLiveness, _("No progress"),
-         Fill(_("the leader {leader} was given {command}, and after 5 calm seconds {server} has "
-                "not applied it (§5.3)"),
-              {{"leader", PrintServer(leader)},
-               {"command", command},
-               {"server", PrintServer(last)}}));
+    Fail(TestFailure::Kind::kLiveness, _("No progress"),
+         FormatText(
+             _("the leader {leader} was given {command}, and after 5 calm seconds {server} has "
+               "not applied it (§5.3)"),
+             {{"leader", PrintServer(leader)},
+              {"command", command},
+              {"server", PrintServer(last)}}));
 }
 
-std::optional<NodeId> Trial::AgreedLeader(NodeId absent) const {
+std::optional<NodeId> TestRun::AgreedLeader(NodeId absent) const {
     const auto leader = std::ranges::find_if(
         ids_, [&](NodeId id) { return id != absent && state(id).role == Role::kLeader; });
     if (leader == ids_.end()) return std::nullopt;
@@ -216,11 +218,11 @@ std::optional<NodeId> Trial::AgreedLeader(NodeId absent) const {
     return *leader;
 }
 
-void Trial::FailWithoutLeader(std::size_t first_turn) {
+void TestRun::FailWithoutLeader(std::size_t first_turn) {
     Role highest = Role::kFollower;
     for (std::size_t i = first_turn; i < turns_.size(); ++i)
         highest = std::max(highest, turns_[i].after.role);
-    constexpr auto kKind = StormFailure::Kind::kLiveness;
+    constexpr auto kKind = TestFailure::Kind::kLiveness;
     if (highest == Role::kFollower) {
         Fail(kKind, _("No candidate"),
              _("in 5 calm seconds nobody started an election; a follower does when it has heard no "
@@ -238,18 +240,18 @@ void Trial::FailWithoutLeader(std::size_t first_turn) {
 
 // ---- Responses ----
 
-void Trial::Ask(ServerTurn begun) {
+void TestRun::Ask(ServerTurn begun) {
     if (failure_) return;
     ServerTurn& turn = turns_.emplace_back(std::move(begun));
-    Tried& server = servers_[Number(turn.server) - 1];
+    ServerUnderTest& server = servers_[Number(turn.server) - 1];
     turn.step = static_cast<std::uint32_t>(plan_.steps.size());
-    turn.calm_ms = calm_ms_;
+    turn.recovery_ms = recovery_ms_;
     turn.before = turn.after = server.state;
-    if (const Phrase problem = Read(turn); !problem.empty()) {
+    if (const LocalizedText problem = Read(turn); !problem.empty()) {
         pool_->end(turn.server);  // The rest of the response may still be in the pipe.
-        return Fail(StormFailure::Kind::kProgram, _("No valid answer"),
-                    Fill(_("at {server}, {problem}"),
-                         {{"server", PrintServer(turn.server)}, {"problem", problem}}));
+        return Fail(TestFailure::Kind::kProgram, _("No valid answer"),
+                    FormatText(_("at {server}, {problem}"),
+                               {{"server", PrintServer(turn.server)}, {"problem", problem}}));
     }
     const ServerOutput& output = *turn.output;
     for (const auto& [key, value] : output.keep) server.disk[key] = value;
@@ -258,19 +260,19 @@ void Trial::Ask(ServerTurn begun) {
     TakeState(turn);
     TakeApplied(turn);
     server.state = turn.after;
-    turn.departure = JudgeTurn(*this);
+    turn.deviation = JudgeTurn(*this);
     Monitor(turn);
-    if (output.kept_snapshot)
-        CheckSnapshot(turn.server, output.kept_snapshot->index, output.kept_data);
-    if (posted_.size() > kPostedMax || answer_bytes_ > kTrialBytesMax) {
-        Fail(StormFailure::Kind::kLiveness, _("A flood"),
+    if (output.persisted_snapshot)
+        CheckSnapshot(turn.server, output.persisted_snapshot->index, output.snapshot_data);
+    if (posted_.size() > kPostedMax || answer_bytes_ > kRunBytesMax) {
+        Fail(TestFailure::Kind::kLiveness, _("A flood"),
              _("the servers sent 20,000 messages or wrote 30 MB in one storm; perhaps every reply "
                "causes new requests"));
     }
 }
 
-Phrase Trial::Read(ServerTurn& turn) {
-    Tried& server = servers_[Number(turn.server) - 1];
+LocalizedText TestRun::Read(ServerTurn& turn) {
+    ServerUnderTest& server = servers_[Number(turn.server) - 1];
     turn.answer = pool_->ask(turn.server, turn.input);
     if (!turn.answer.problem.empty()) return turn.answer.problem;
     answer_bytes_ += turn.answer.line.size();
@@ -281,28 +283,28 @@ Phrase Trial::Read(ServerTurn& turn) {
         server.last_output = std::make_shared<ServerOutput>(std::move(output.value()));
     }
     const ServerOutput& output = *server.last_output;
-    if (output.kept_snapshot && *output.kept_snapshot != server.state.log.base() &&
-        !output.kept_log) {
+    if (output.persisted_snapshot && *output.persisted_snapshot != server.state.log.base() &&
+        !output.persisted_log) {
         return _("a new \"snapshot\" must be kept together with the \"log\" that follows it");
     }
     turn.output = server.last_output;
     return {};
 }
 
-void Trial::TakeState(ServerTurn& turn) const {
+void TestRun::TakeState(ServerTurn& turn) const {
     const ServerOutput& output = *turn.output;
-    ToldState& state = turn.after;
+    InferredState& state = turn.after;
     if (output.term != state.term) {
         state.vote.reset();
         state.votes = 0;
     }
     state.role = output.role;
     state.term = output.term;
-    state.kept_term = output.kept_term.value_or(state.kept_term);
-    state.kept_vote = output.kept_vote.value_or(state.kept_vote);
-    if (output.kept_log) {
-        state.log.ResetTo(output.kept_snapshot.value_or(state.log.base()));
-        for (const raft::Entry& entry : *output.kept_log) state.log.Append(entry);
+    state.persisted_term = output.persisted_term.value_or(state.persisted_term);
+    state.persisted_vote = output.persisted_vote.value_or(state.persisted_vote);
+    if (output.persisted_log) {
+        state.log.ResetTo(output.persisted_snapshot.value_or(state.log.base()));
+        for (const raft::Entry& entry : *output.persisted_log) state.log.Append(entry);
     }
     const auto grants = [&](const SentMessage& sent) {
         const auto* const reply =
@@ -315,15 +317,15 @@ void Trial::TakeState(ServerTurn& turn) const {
     }
     if (turn.message && grants(posted_[*turn.message].message))
         state.votes |= 1U << Number(posted_[*turn.message].message.from);
-    if (turn.kind == StormStep::Kind::kCrash) state.applied = state.log.base().index;
+    if (turn.kind == TestStep::Kind::kCrash) state.applied = state.log.base().index;
 }
 
-void Trial::TakeApplied(ServerTurn& turn) {
-    ToldState& state = turn.after;
+void TestRun::TakeApplied(ServerTurn& turn) {
+    InferredState& state = turn.after;
     for (const AppliedItem& item : turn.output->apply) {
         // The same response may both apply an entry and compact it into a snapshot.
         const raft::Log& log = item.index < state.log.first_index() ? committed() : state.log;
-        Words wrong;
+        MsgId wrong;
         if (item.restores) {
             CheckSnapshot(turn.server, item.index, item.text);
             if (item.index < state.applied)
@@ -341,34 +343,35 @@ void Trial::TakeApplied(ServerTurn& turn) {
                   "kept; keep \"log\" whenever it changes");
         }
         if (!wrong.empty()) {
-            Fail(StormFailure::Kind::kSafety, kAppliedWrongly,
-                 Fill(wrong, {{"server", PrintServer(turn.server)},
-                              {"index", item.index},
-                              {"last", state.applied}}));
+            Fail(TestFailure::Kind::kSafety, kAppliedWrongly,
+                 FormatText(wrong, {{"server", PrintServer(turn.server)},
+                                    {"index", item.index},
+                                    {"last", state.applied}}));
         }
         if (failure_) return;
         state.applied = item.index;
     }
 }
 
-void Trial::CheckSnapshot(NodeId id, Index index, const std::string& data) {
+void TestRun::CheckSnapshot(NodeId id, Index index, const std::string& data) {
     if (index <= committed().last_index() && data == MachineAt(index)) return;
-    Fail(StormFailure::Kind::kSafety, kSnapshotWrong,
-         Fill(_("{server} has a snapshot up to index {index} with the data \"{data}\", which no "
-                "state machine held there (§7)"),
-              {{"server", PrintServer(id)}, {"index", index}, {"data", data}}));
+    Fail(TestFailure::Kind::kSafety, kSnapshotWrong,
+         FormatText(
+             _("{server} has a snapshot up to index {index} with the data \"{data}\", which no "
+               "state machine held there (§7)"),
+             {{"server", PrintServer(id)}, {"index", index}, {"data", data}}));
 }
 
-void Trial::Monitor(const ServerTurn& turn) {
-    const ToldState& before = turn.before;
-    const ToldState& after = turn.after;
+void TestRun::Monitor(const ServerTurn& turn) {
+    const InferredState& before = turn.before;
+    const InferredState& after = turn.after;
     const bool same_office = before.role == after.role && before.term == after.term;
-    const bool same_log = !turn.output->kept_log || after.log.SameAs(before.log);
+    const bool same_log = !turn.output->persisted_log || after.log.SameAs(before.log);
     if (same_office && same_log && after.applied == before.applied) return;
     servers_[Number(turn.server) - 1].node =
-        NodeLike(turn.server, plan_.servers, after, after.applied);
+        MakeReferenceNode(turn.server, plan_.servers, after, after.applied);
     std::vector<const raft::Node*> nodes;
-    for (const Tried& server : servers_) nodes.push_back(&server.node);
+    for (const ServerUnderTest& server : servers_) nodes.push_back(&server.node);
     const auto check = [&](const raft::Event& event) {
         monitor_.Check(turn.server, event, turns_.size(), nodes);
     };
@@ -384,14 +387,14 @@ void Trial::Monitor(const ServerTurn& turn) {
     if (after.log.base() != before.log.base())
         check(raft::CommitAdvanced{raft::CommitReason::kSnapshot, 0, after.log.base().index});
     if (!turn.output->apply.empty()) {
-        const Index from = turn.kind == StormStep::Kind::kCrash ? 0 : before.applied;
+        const Index from = turn.kind == TestStep::Kind::kCrash ? 0 : before.applied;
         check(raft::CommitAdvanced{raft::CommitReason::kGiven, from, after.applied});
     }
     for (const raft::Violation& violation : monitor_.violations())
-        Fail(StormFailure::Kind::kSafety, raft::NamesOf(violation.property), violation.detail);
+        Fail(TestFailure::Kind::kSafety, raft::NamesOf(violation.property), violation.detail);
 }
 
-std::string Trial::MachineAt(Index index) const {
+std::string TestRun::MachineAt(Index index) const {
     for (index = std::min(index, committed().last_index()); index >= committed().first_index();
          --index) {
         if (!committed().At(index).noop()) return CommandIn(committed().At(index));
@@ -399,8 +402,8 @@ std::string Trial::MachineAt(Index index) const {
     return {};
 }
 
-void Trial::Fail(StormFailure::Kind kind, const Words& name, Phrase detail) {
+void TestRun::Fail(TestFailure::Kind kind, const MsgId& name, LocalizedText detail) {
     if (!failure_) failure_ = {kind, name, std::move(detail)};
 }
 
-}  // namespace app::storm
+}  // namespace app::blackbox

@@ -12,7 +12,7 @@
 #include "raft/sim/language/seen_commands.h"
 #include "raft/sim/story/describe.h"
 
-namespace app::storm {
+namespace app::blackbox {
 
 using raft::sim::PrintServer;
 
@@ -27,71 +27,73 @@ std::string LinesBehind(const std::string& lead, const std::string& text) {
 }
 
 // Returns the indices of all turns except ticks and initial starts that had no effect.
-std::vector<std::size_t> TurnsToTell(const Trial& trial) {
+std::vector<std::size_t> TurnsToReport(const TestRun& test_run) {
     std::vector<std::size_t> told;
-    for (std::size_t i = 0; i < trial.turns().size(); ++i) {
-        const ServerTurn& turn = trial.turns()[i];
-        const bool routine = turn.step == 0 || turn.kind == StormStep::Kind::kWait;
+    for (std::size_t i = 0; i < test_run.turns().size(); ++i) {
+        const ServerTurn& turn = test_run.turns()[i];
+        const bool routine = turn.step == 0 || turn.kind == TestStep::Kind::kWait;
         if (!routine || !turn.idle() || !turn.after.log.SameAs(turn.before.log)) told.push_back(i);
     }
     return told;
 }
 
-Phrase ArrivalSentence(const Trial& trial, const ServerTurn& turn) {
-    const PostedMessage& posted = trial.posted()[*turn.message];
+LocalizedText ArrivalSentence(const TestRun& test_run, const ServerTurn& turn) {
+    const PostedMessage& posted = test_run.posted()[*turn.message];
     const bool first =
-        &*std::ranges::find(trial.turns(), turn.message, &ServerTurn::message) == &turn;
-    const Words words =
-        turn.calm_ms ? _("{server} gets {type} from {sender}: {fields}.")
-        : first      ? _("{server} gets {type} from {sender}, sent in step {step}: {fields}.")
+        &*std::ranges::find(test_run.turns(), turn.message, &ServerTurn::message) == &turn;
+    const MsgId words =
+        turn.recovery_ms ? _("{server} gets {type} from {sender}: {fields}.")
+        : first          ? _("{server} gets {type} from {sender}, sent in step {step}: {fields}.")
                 : _("{server} gets once more {type} from {sender}, sent in step {step}: {fields}.");
-    return Fill(words, {{"server", PrintServer(turn.server)},
-                        {"type", posted.message.type},
-                        {"sender", PrintServer(posted.message.from)},
-                        {"step", posted.step},
-                        {"fields", Phrase(FieldsText(posted.message))}});
+    return FormatText(words, {{"server", PrintServer(turn.server)},
+                              {"type", posted.message.type},
+                              {"sender", PrintServer(posted.message.from)},
+                              {"step", posted.step},
+                              {"fields", LocalizedText(FieldsText(posted.message))}});
 }
 
-Phrase InputSentence(const Trial& trial, const ServerTurn& turn) {
-    const raft::Gap server("server", PrintServer(turn.server));
+LocalizedText InputSentence(const TestRun& test_run, const ServerTurn& turn) {
+    const raft::FormatArg server("server", PrintServer(turn.server));
     switch (turn.kind) {
-        case StormStep::Kind::kDeliver:
-            return ArrivalSentence(trial, turn);
-        case StormStep::Kind::kCommand:
-            return Fill(_("A client gives {server} the command {command}."),
-                        {server, {"command", turn.command}});
-        case StormStep::Kind::kSnapshot:
-            return Fill(_("{server} is given a snapshot up to index {index}."),
-                        {server, {"index", turn.before.applied}});
-        case StormStep::Kind::kCrash:
-            if (turn.step == 0) return Fill(_("{server} starts with an empty disk."), {server});
-            return Fill(
+        case TestStep::Kind::kDeliver:
+            return ArrivalSentence(test_run, turn);
+        case TestStep::Kind::kCommand:
+            return FormatText(_("A client gives {server} the command {command}."),
+                              {server, {"command", turn.command}});
+        case TestStep::Kind::kSnapshot:
+            return FormatText(_("{server} is given a snapshot up to index {index}."),
+                              {server, {"index", turn.before.applied}});
+        case TestStep::Kind::kCrash:
+            if (turn.step == 0)
+                return FormatText(_("{server} starts with an empty disk."), {server});
+            return FormatText(
                 _("{server} crashes, and starts from its disk: currentTerm {term}, votedFor "
                   "{vote}, log {log}."),
                 {server,
-                 {"term", turn.before.kept_term},
-                 {"vote",
-                  turn.before.kept_vote == NodeId{} ? "null" : PrintServer(turn.before.kept_vote)},
-                 {"log", Phrase(LogText(turn.before.log))}});
-        case StormStep::Kind::kWait:
-        case StormStep::Kind::kCalm:
+                 {"term", turn.before.persisted_term},
+                 {"vote", turn.before.persisted_vote == NodeId{}
+                              ? "null"
+                              : PrintServer(turn.before.persisted_vote)},
+                 {"log", LocalizedText(LogText(turn.before.log))}});
+        case TestStep::Kind::kWait:
+        case TestStep::Kind::kRecovery:
             break;
     }
-    if (turn.calm_ms) return Fill(_("The clock of {server} ticks."), {server});
-    return Fill(
+    if (turn.recovery_ms) return FormatText(_("The clock of {server} ticks."), {server});
+    return FormatText(
         _("{ms} ms pass for {server}."),
         {server,
-         {"ms", kTickMs * std::ranges::count(trial.turns(), turn.step, &ServerTurn::step)}});
+         {"ms", kTickMs * std::ranges::count(test_run.turns(), turn.step, &ServerTurn::step)}});
 }
 
 // Shows a reply with its fields. Groups requests by type; their fields are shown on delivery.
-void AddSendSentences(const std::vector<SentMessage>& send, std::vector<Phrase>& sentences) {
+void AddSendSentences(const std::vector<SentMessage>& send, std::vector<LocalizedText>& sentences) {
     std::set<std::string> told;
     for (const SentMessage& sent : send) {
         if (!told.insert(sent.type).second) continue;
         if (sent.type.ends_with("Reply")) {
-            sentences.push_back(
-                Fill(_("It replies: {fields}."), {{"fields", Phrase(FieldsText(sent))}}));
+            sentences.push_back(FormatText(_("It replies: {fields}."),
+                                           {{"fields", LocalizedText(FieldsText(sent))}}));
             continue;
         }
         std::string receivers;
@@ -99,118 +101,122 @@ void AddSendSentences(const std::vector<SentMessage>& send, std::vector<Phrase>&
             if (other.type == sent.type)
                 receivers += (receivers.empty() ? "" : ", ") + PrintServer(other.to);
         }
-        sentences.push_back(Fill(_("It sends {type} to {servers}."),
-                                 {{"type", sent.type}, {"servers", receivers}}));
+        sentences.push_back(FormatText(_("It sends {type} to {servers}."),
+                                       {{"type", sent.type}, {"servers", receivers}}));
     }
 }
 
 // Returns "" if the server did nothing.
 std::string OutputSentences(const ServerTurn& turn, Language language) {
     if (turn.output == nullptr)
-        return Fill(_("The input was {line}"), {{"line", Phrase(turn.input)}}).In(language);
-    std::vector<Phrase> sentences;
-    const ToldState& after = turn.after;
+        return FormatText(_("The input was {line}"), {{"line", LocalizedText(turn.input)}})
+            .In(language);
+    std::vector<LocalizedText> sentences;
+    const InferredState& after = turn.after;
     if (after.role != turn.before.role || after.term != turn.before.term) {
-        const Words is = after.role == Role::kLeader      ? _("It is now leader of term {term}.")
+        const MsgId is = after.role == Role::kLeader      ? _("It is now leader of term {term}.")
                          : after.role == Role::kCandidate ? _("It is now candidate in term {term}.")
                                                           : _("It is now follower in term {term}.");
-        sentences.push_back(Fill(is, {{"term", after.term}}));
+        sentences.push_back(FormatText(is, {{"term", after.term}}));
     }
     if (!after.log.SameAs(turn.before.log))
         sentences.push_back(
-            Fill(_("Its log is now {log}."), {{"log", Phrase(LogText(after.log))}}));
+            FormatText(_("Its log is now {log}."), {{"log", LocalizedText(LogText(after.log))}}));
     for (const AppliedItem& item : turn.output->apply) {
-        const Words does = item.restores ? _("It applies a snapshot up to index {index}.")
+        const MsgId does = item.restores ? _("It applies a snapshot up to index {index}.")
                                          : _("It applies {command} at index {index}.");
-        sentences.push_back(Fill(
+        sentences.push_back(FormatText(
             does, {{"index", item.index}, {"command", item.text.empty() ? "noop" : item.text}}));
     }
     AddSendSentences(turn.output->send, sentences);
     std::string text;
-    for (const Phrase& sentence : sentences)
+    for (const LocalizedText& sentence : sentences)
         text += (text.ends_with('.') ? " " : "") + sentence.In(language);
     return text;
 }
 
-std::string TurnText(const Trial& trial, const ServerTurn& turn, Language language) {
+std::string TurnText(const TestRun& test_run, const ServerTurn& turn, Language language) {
     const std::string margin(9, ' ');
     const std::string label =
-        (turn.calm_ms ? std::to_string(*turn.calm_ms) + " ms" : std::to_string(turn.step)) + "  ";
+        (turn.recovery_ms ? std::to_string(*turn.recovery_ms) + " ms" : std::to_string(turn.step)) +
+        "  ";
     std::string text = margin.substr(std::min(label.size(), margin.size())) + label +
-                       InputSentence(trial, turn).In(language) + "\n";
+                       InputSentence(test_run, turn).In(language) + "\n";
     text += LinesBehind(margin + "  ", OutputSentences(turn, language));
-    text += LinesBehind(margin + "  | ", turn.answer.said);
-    if (&turn == trial.FirstDeparture())
-        text += LinesBehind("     >>  ", DepartureText(turn, language));
+    text += LinesBehind(margin + "  | ", turn.answer.stderr_text);
+    if (&turn == test_run.FirstDeviation())
+        text += LinesBehind("     >>  ", DeviationText(turn, language));
     return text;
 }
 
-Phrase CalmSentence(NodeId absent) {
-    return Fill(absent == NodeId{}
-                    ? _("It is calm: all clocks run alike, and every new message arrives.")
-                    : _("{server} is cut off. For the others it is calm: their clocks run alike, "
-                        "and every new message arrives."),
-                {{"server", PrintServer(absent)}});
+LocalizedText RecoverySentence(NodeId absent) {
+    return FormatText(
+        absent == NodeId{}
+            ? _("It is calm: all clocks run alike, and every new message arrives.")
+            : _("{server} is cut off. For the others it is calm: their clocks run alike, "
+                "and every new message arrives."),
+        {{"server", PrintServer(absent)}});
 }
 
 // Describes all turns. Of a long recovery phase, shows only the beginning and the end.
-std::string TurnsText(const Trial& trial, Language language) {
-    constexpr std::size_t kFirstOfCalm = 18;
-    constexpr std::size_t kLastOfCalm = 6;
-    const std::vector<std::size_t> told = TurnsToTell(trial);
-    std::string storm;
-    std::string calm;
-    for (std::size_t i = 0, in_calm = 0; i < told.size(); ++i) {
-        const ServerTurn& turn = trial.turns()[told[i]];
-        if (!turn.calm_ms) {
-            storm += TurnText(trial, turn, language);
-        } else if (++in_calm <= kFirstOfCalm || i + kLastOfCalm >= told.size() ||
-                   &turn == trial.FirstDeparture()) {
-            calm += TurnText(trial, turn, language);
-        } else if (!calm.ends_with("...\n")) {
-            calm += "    ...\n";
+std::string TurnsText(const TestRun& test_run, Language language) {
+    constexpr std::size_t kFirstRecoveryTurns = 18;
+    constexpr std::size_t kLastRecoveryTurns = 6;
+    const std::vector<std::size_t> told = TurnsToReport(test_run);
+    std::string blackbox;
+    std::string recovery;
+    for (std::size_t i = 0, in_recovery = 0; i < told.size(); ++i) {
+        const ServerTurn& turn = test_run.turns()[told[i]];
+        if (!turn.recovery_ms) {
+            blackbox += TurnText(test_run, turn, language);
+        } else if (++in_recovery <= kFirstRecoveryTurns || i + kLastRecoveryTurns >= told.size() ||
+                   &turn == test_run.FirstDeviation()) {
+            recovery += TurnText(test_run, turn, language);
+        } else if (!recovery.ends_with("...\n")) {
+            recovery += "    ...\n";
         }
     }
-    if (!trial.turns().back().calm_ms) return storm;
-    return storm + (storm.empty() ? "" : "\n") +
-           CalmSentence(trial.plan().steps.back().server).In(language) + "\n" + calm;
+    if (!test_run.turns().back().recovery_ms) return blackbox;
+    return blackbox + (blackbox.empty() ? "" : "\n") +
+           RecoverySentence(test_run.plan().steps.back().server).In(language) + "\n" + recovery;
 }
 
-Phrase FailureSentence(const StormFailure& failure) {
-    return Fill(_("FAILED. {name}: {detail}."),
-                {{"name", failure.name}, {"detail", failure.detail}});
+LocalizedText FailureSentence(const TestFailure& failure) {
+    return FormatText(_("FAILED. {name}: {detail}."),
+                      {{"name", failure.name}, {"detail", failure.detail}});
 }
 
 // Writes one `seen` line per turn. Turns are evenly spaced, since a run has no global clock.
-class TrialRecorder {
+class TraceWriter {
   public:
-    TrialRecorder(const Trial& trial, Language language)
-        : trial_(trial), language_(language), told_(TurnsToTell(trial)) {
+    TraceWriter(const TestRun& test_run, Language language)
+        : test_run_(test_run), language_(language), told_(TurnsToReport(test_run)) {
         // A stalled recovery phase only repeats itself, so truncate it.
-        constexpr std::size_t kTurnsOfStuckCalm = 60;
-        if (trial.failure()->kind != StormFailure::Kind::kLiveness) return;
-        told_.resize(std::min(told_.size(), trial.plan().steps.size() + kTurnsOfStuckCalm));
+        constexpr std::size_t kStalledRecoveryTurnsMax = 60;
+        if (test_run.failure()->kind != TestFailure::Kind::kLiveness) return;
+        told_.resize(
+            std::min(told_.size(), test_run.plan().steps.size() + kStalledRecoveryTurnsMax));
     }
 
     std::string Write() {
-        text_ = "cluster " + std::to_string(trial_.ids().size()) + "\nrecorded logs\n";
-        for (const NodeId id : trial_.ids()) {
+        text_ = "cluster " + std::to_string(test_run_.ids().size()) + "\nrecorded logs\n";
+        for (const NodeId id : test_run_.ids()) {
             Add({.server = id,
-                 .state = SeenAs::kFollower,
-                 .text = Phrase(InputSentence(trial_, {.server = id}).In(language_))});
+                 .state = ObservedServerState::kFollower,
+                 .text = LocalizedText(InputSentence(test_run_, {.server = id}).In(language_))});
         }
         Say(_("A storm of your server, with the messages that arrived. Its steps are drawn 10 ms "
               "apart, however long they took.")
                 .In(language_));
-        for (std::size_t place = 0; place < told_.size(); ++place) WriteTurn(place);
+        for (std::size_t position = 0; position < told_.size(); ++position) WriteTurn(position);
         text_ += "run " + raft::sim::PrintDuration(kApart) + "\n";
-        Say(FailureSentence(*trial_.failure()).In(language_));
+        Say(FailureSentence(*test_run_.failure()).In(language_));
         return text_ + "pause-here\n";
     }
 
   private:
-    using Seen = raft::sim::Seen;
-    using SeenAs = raft::sim::SeenAs;
+    using Observation = raft::sim::Observation;
+    using ObservedServerState = raft::sim::ObservedServerState;
     static constexpr raft::Micros kApart = 10 * raft::kMillisecond;
 
     // Sanitizes server output: a script text must be one line of UTF-8 of bounded length.
@@ -226,7 +232,7 @@ class TrialRecorder {
         text_ += "say " + raft::sim::PrintText(OneLine(text)) + "\n";
     }
 
-    void Add(const Seen& seen) {
+    void Add(const Observation& seen) {
         text_ += seen.Text() + "\n";
         lines_ += 1;
     }
@@ -235,20 +241,20 @@ class TrialRecorder {
     [[nodiscard]] std::vector<raft::Entry> WholeLog(const raft::Log& log) const {
         std::vector<raft::Entry> all;
         for (Index index = 1; index <= log.last_index(); ++index) {
-            const raft::Log& holder = index < log.first_index() ? trial_.committed() : log;
+            const raft::Log& holder = index < log.first_index() ? test_run_.committed() : log;
             if (index < holder.first_index() || index > holder.last_index()) break;
             all.push_back(holder.At(index));
         }
         return all;
     }
 
-    [[nodiscard]] Seen ChangesOf(const ServerTurn& turn) const {
-        const ToldState& before = turn.before;
-        const ToldState& after = turn.after;
-        const bool starts = turn.kind == StormStep::Kind::kCrash;
-        Seen seen{.server = turn.server};
+    [[nodiscard]] Observation ChangesOf(const ServerTurn& turn) const {
+        const InferredState& before = turn.before;
+        const InferredState& after = turn.after;
+        const bool starts = turn.kind == TestStep::Kind::kCrash;
+        Observation seen{.server = turn.server};
         if (starts || after.role != before.role || after.term != before.term) {
-            seen.state = static_cast<SeenAs>(after.role);
+            seen.state = static_cast<ObservedServerState>(after.role);
             seen.term = after.term;
         }
         if (after.vote != before.vote || after.term != before.term) seen.vote = after.vote;
@@ -261,44 +267,44 @@ class TrialRecorder {
         return seen;
     }
 
-    void WriteTurn(std::size_t place) {
-        const ServerTurn& turn = trial_.turns()[told_[place]];
-        const bool crashes = turn.step > 0 && turn.kind == StormStep::Kind::kCrash;
+    void WriteTurn(std::size_t position) {
+        const ServerTurn& turn = test_run_.turns()[told_[position]];
+        const bool crashes = turn.step > 0 && turn.kind == TestStep::Kind::kCrash;
         const std::string pause =
             "run " + raft::sim::PrintDuration(crashes ? kApart / 2 : kApart) + "\n";
         text_ += pause;
         if (crashes) {
             Add({.server = turn.server,
-                 .state = SeenAs::kDown,
-                 .text = Phrase(Fill(_("The process of {server} is killed."),
-                                     {{"server", PrintServer(turn.server)}})
-                                    .In(language_))});
+                 .state = ObservedServerState::kDown,
+                 .text = LocalizedText(FormatText(_("The process of {server} is killed."),
+                                                  {{"server", PrintServer(turn.server)}})
+                                           .In(language_))});
             text_ += pause;
         }
-        Seen seen = ChangesOf(turn);
-        for (std::size_t later = place + 1; later < told_.size(); ++later) {
-            const auto message = trial_.turns()[told_[later]].message;
-            if (!message || trial_.posted()[*message].turn != told_[place]) continue;
-            const auto& known = trial_.posted()[*message].message.known;
+        Observation seen = ChangesOf(turn);
+        for (std::size_t later = position + 1; later < told_.size(); ++later) {
+            const auto message = test_run_.turns()[told_[later]].message;
+            if (!message || test_run_.posted()[*message].turn != told_[position]) continue;
+            const auto& known = test_run_.posted()[*message].message.known;
             if (known)
                 seen.sent.push_back({TypeOf(*known), known->to,
-                                     static_cast<raft::Micros>(later - place) * kApart,
+                                     static_cast<raft::Micros>(later - position) * kApart,
                                      raft::sim::Inject{*known}});
         }
         if (turn.message)
-            seen.because = lines_ - line_of_turn_[trial_.posted()[*turn.message].turn];
-        if (seen.because > Seen::kBecauseMax) seen.because = 0;
-        const std::string number = turn.calm_ms ? "" : "(" + std::to_string(turn.step) + ") ";
-        seen.text = Phrase(OneLine(number + InputSentence(trial_, turn).In(language_) + " " +
-                                   OutputSentences(turn, language_) +
-                                   LinesBehind(" | ", turn.answer.said)));
-        line_of_turn_[told_[place]] = lines_;
+            seen.because = lines_ - line_of_turn_[test_run_.posted()[*turn.message].turn];
+        if (seen.because > Observation::kBecauseMax) seen.because = 0;
+        const std::string number = turn.recovery_ms ? "" : "(" + std::to_string(turn.step) + ") ";
+        seen.text = LocalizedText(OneLine(number + InputSentence(test_run_, turn).In(language_) +
+                                          " " + OutputSentences(turn, language_) +
+                                          LinesBehind(" | ", turn.answer.stderr_text)));
+        line_of_turn_[told_[position]] = lines_;
         Add(seen);
-        if (&turn != trial_.FirstDeparture()) return;
-        Say(PrintServer(turn.server) + ": " + DepartureText(turn, language_));
+        if (&turn != test_run_.FirstDeviation()) return;
+        Say(PrintServer(turn.server) + ": " + DeviationText(turn, language_));
     }
 
-    const Trial& trial_;
+    const TestRun& test_run_;
     Language language_;
     std::vector<std::size_t> told_;
     std::string text_{};
@@ -308,28 +314,29 @@ class TrialRecorder {
 
 }  // namespace
 
-std::string FindingText(const StormFinding& finding, Language language) {
-    const Trial& trial = finding.trial;
-    const StormPlan& plan = trial.plan();
+std::string FindingText(const TestFinding& finding, Language language) {
+    const TestRun& test_run = finding.test_run;
+    const TestPlan& plan = test_run.plan();
     std::string text;
-    const auto say = [&](const Phrase& line) { text += line.In(language) + "\n"; };
-    say(Fill(_("{stage}: storm {seed} fails, with {servers} servers."),
-             {{"stage", NameOf(plan.stage)}, {"seed", plan.seed}, {"servers", plan.servers}}));
+    const auto say = [&](const LocalizedText& line) { text += line.In(language) + "\n"; };
+    say(FormatText(
+        _("{stage}: storm {seed} fails, with {servers} servers."),
+        {{"stage", NameOf(plan.stage)}, {"seed", plan.seed}, {"servers", plan.servers}}));
     if (plan.steps.size() > 1) {
-        if (plan.steps.size() < finding.steps_at_first) {
-            say(Fill(_("Of its {all} steps these {needed} are enough to break it."),
-                     {{"all", finding.steps_at_first}, {"needed", plan.steps.size()}}));
+        if (plan.steps.size() < finding.original_steps) {
+            say(FormatText(_("Of its {all} steps these {needed} are enough to break it."),
+                           {{"all", finding.original_steps}, {"needed", plan.steps.size()}}));
         }
         say(_(
             "Messages that are not shown to arrive were lost. [2:x=1] is a log with one entry, of "
             "term 2."));
     }
-    text += "\n" + TurnsText(trial, language) + "\n";
-    say(FailureSentence(*trial.failure()));
-    if (const ServerTurn* const turn = trial.FirstDeparture()) {
-        say(Fill(
+    text += "\n" + TurnsText(test_run, language) + "\n";
+    say(FailureSentence(*test_run.failure()));
+    if (const ServerTurn* const turn = test_run.FirstDeviation()) {
+        say(FormatText(
             _("Look first at >>, where {server} decided otherwise than the rule of {section}."),
-            {{"server", PrintServer(turn->server)}, {"section", turn->departure->section}}));
+            {{"server", PrintServer(turn->server)}, {"section", turn->deviation->section}}));
     }
     if (finding.unrepeatable.empty()) {
         say(_("It was run again in new processes, and gave the same answers."));
@@ -345,30 +352,31 @@ std::string FindingText(const StormFinding& finding, Language language) {
     return text;
 }
 
-std::string DepartureText(const ServerTurn& turn, Language language) {
-    const Departure& departure = *turn.departure;
-    std::string text = departure.yours.In(language) + "\n";
-    if (departure.ours) {
+std::string DeviationText(const ServerTurn& turn, Language language) {
+    const Deviation& deviation = *turn.deviation;
+    std::string text = deviation.yours.In(language) + "\n";
+    if (deviation.ours) {
         const auto ours =
-            raft::sim::Describe({.server = turn.server, .body = *departure.ours}, language);
-        text += Fill(_("What a right server would have done there: {sentence}"),
-                     {{"sentence", Phrase(ours.text)}})
+            raft::sim::Describe({.server = turn.server, .body = *deviation.ours}, language);
+        text += FormatText(_("What a right server would have done there: {sentence}"),
+                           {{"sentence", LocalizedText(ours.text)}})
                     .In(language) +
                 "\n";
     }
     return text +
-           Fill(_("The rule ({section}): {rule}"),
-                {{"section", departure.section}, {"rule", departure.rule}})
+           FormatText(_("The rule ({section}): {rule}"),
+                      {{"section", deviation.section}, {"rule", deviation.rule}})
                .In(language) +
            "\n";
 }
 
-std::string TrialScript(const Trial& trial, Language language) {
-    const Phrase title = Fill(_("Storm {seed}: {name}"),
-                              {{"seed", trial.plan().seed}, {"name", trial.failure()->name}});
+std::string TestRunScript(const TestRun& test_run, Language language) {
+    const LocalizedText title =
+        FormatText(_("Storm {seed}: {name}"),
+                   {{"seed", test_run.plan().seed}, {"name", test_run.failure()->name}});
     return "# title: " + title.In(language) + "\n# view: diagram\n" +
-           TrialRecorder(trial, language).Write() + "\n# For raftarium storm --replay:\n" +
-           PlanText(trial.plan());
+           TraceWriter(test_run, language).Write() + "\n# For raftarium storm --replay:\n" +
+           PlanText(test_run.plan());
 }
 
-}  // namespace app::storm
+}  // namespace app::blackbox

@@ -5,17 +5,17 @@
 
 #include "app/desktop/storm/search.h"
 
-namespace app::storm {
+namespace app::blackbox {
 
 // Describes the run step by step, then the failure and the first deviation. REQUIRES: the run has
 // failed.
-[[nodiscard]] std::string FindingText(const StormFinding& finding, Language language);
+[[nodiscard]] std::string FindingText(const TestFinding& finding, Language language);
 
 // Returns a line each for what the server did, what the reference did (if known), and the rule.
 // REQUIRES: `turn` has a deviation.
-[[nodiscard]] std::string DepartureText(const ServerTurn& turn, Language language);
+[[nodiscard]] std::string DeviationText(const ServerTurn& turn, Language language);
 
 // Returns a script that shows the run, with its plan in comments. REQUIRES: the run has failed.
-[[nodiscard]] std::string TrialScript(const Trial& trial, Language language);
+[[nodiscard]] std::string TestRunScript(const TestRun& test_run, Language language);
 
-}  // namespace app::storm
+}  // namespace app::blackbox

@@ -24,16 +24,16 @@ constexpr Micros kArrival = 40;  // Milliseconds until the replies have arrived.
 
 // Delivers the entries in flight and delays the replies, until the markers of messages lost on
 // other links have faded from the screen. The leader appends `entries` more, which are held back.
-void SendReceipts(Draft& draft, NodeId leader, std::size_t entries) {
+void SendReplies(ScriptDraft& draft, NodeId leader, std::size_t entries) {
     draft.Do("set latency 80ms").Run(12).Do("set latency 10ms");
-    LetWrite(draft, leader, entries);
+    ProposeWrites(draft, leader, entries);
     draft.Do("set latency 10s").Run(45);
 }
 
 // Returns whether the replies will bring the leader new matchIndex values that agree with the logs
 // on screen.
-bool ReceiptsTellAll(const Draft& draft, NodeId leader) {
-    Draft later = draft.GoOn();
+bool RepliesRevealAllLogs(const ScriptDraft& draft, NodeId leader) {
+    ScriptDraft later = draft.Fork();
     later.Run(kArrival);
     if (!draft.Leads(leader) || !later.Leads(leader)) return false;
     bool news = false;
@@ -41,7 +41,7 @@ bool ReceiptsTellAll(const Draft& draft, NodeId leader) {
     const std::vector<Progress>& after = later.Of(leader).leading()->progress;
     for (std::size_t i = 0; i < after.size(); ++i) {
         const Log& log = draft.LogOf(after[i].id);
-        const Index agreed = AgreementOf(draft.LogOf(leader), log);
+        const Index agreed = CommonPrefixLength(draft.LogOf(leader), log);
         if (!later.LogOf(after[i].id).SameAs(log)) return false;
         if (after[i].match != agreed && agreed > draft.Of(leader).commit_index()) return false;
         news = news || after[i].match > before[i].match;
@@ -51,12 +51,13 @@ bool ReceiptsTellAll(const Draft& draft, NodeId leader) {
 
 // Extends the scene: the leader crashes, and a server wins that has `entry` or lacks it, per
 // `has_it`. Returns nullopt if no such server can win.
-std::optional<Draft> Succeed(const Draft& scene, NodeId leader, EntryId entry, bool has_it) {
+std::optional<ScriptDraft> Succeed(const ScriptDraft& scene, NodeId leader, EntryId entry,
+                                   bool has_it) {
     for (const NodeId heir : scene.Ids()) {
         if (heir == leader) continue;
-        Draft next = scene;
+        ScriptDraft next = scene;
         next.Do("crash {S}", {{"S", leader}}).Do("heal").Do("set latency 10ms");
-        if (!StandsAndWins(next, heir) || next.LogOf(heir).Matches(entry) != has_it) continue;
+        if (!CampaignAndWin(next, heir) || next.LogOf(heir).Matches(entry) != has_it) continue;
         next.Do("expect {S} leader", {{"S", heir}}).Do("focus {S}", {{"S", heir}});
         return next;
     }
@@ -74,13 +75,14 @@ struct Counting {
     std::size_t copies = 0;          // Replicas of the entry at `right`.
     std::size_t copies_of_next = 0;  // Replicas of the following entry.
 
-    Counting(const Draft& asked, NodeId id) : leader(id), before(asked.Of(id).commit_index()) {
-        Draft rule = asked.GoOn();
+    Counting(const ScriptDraft& asked, NodeId id)
+        : leader(id), before(asked.Of(id).commit_index()) {
+        ScriptDraft rule = asked.Fork();
         rule.Run(kArrival);
         right = rule.Of(leader).commit_index();
         copies = CopiesOf(rule, right);
         copies_of_next = CopiesOf(rule, right + 1);
-        Draft belief = asked.GoOn();
+        ScriptDraft belief = asked.Fork();
         belief.Do("break G1").Run(kArrival);
         copied = belief.Of(leader).commit_index();
     }
@@ -92,7 +94,7 @@ struct Counting {
 
   private:
     // Counts the replicas known to the leader, including its own.
-    [[nodiscard]] std::size_t CopiesOf(const Draft& draft, Index index) const {
+    [[nodiscard]] std::size_t CopiesOf(const ScriptDraft& draft, Index index) const {
         const auto& progress = draft.Of(leader).leading()->progress;
         const auto has_it = [&](const Progress& each) { return each.match >= index; };
         return 1 +
@@ -101,97 +103,100 @@ struct Counting {
 };
 
 // The scene for an answer that is too low.
-std::optional<Draft> PlayTooLittle(const Draft& asked, const Counting& counting) {
+std::optional<ScriptDraft> PlayTooLittle(const ScriptDraft& asked, const Counting& counting) {
     const EntryId entry = {*asked.LogOf(counting.leader).TermAt(counting.right), counting.right};
-    const Blanks blanks = {{"L", counting.leader},
-                           {"k", counting.right},
-                           {"e", Spoken(asked.LogOf(counting.leader).At(counting.right))},
-                           {"c", counting.copies},
-                           {"n", asked.servers().size()}};
-    Draft scene = asked.GoOn();
-    scene.Run(kArrival).Do("expect {L} commit {k}", blanks).Do("focus log {L} {k}", blanks);
+    const DraftArgs args = {{"L", counting.leader},
+                            {"k", counting.right},
+                            {"e", EntryAsProse(asked.LogOf(counting.leader).At(counting.right))},
+                            {"c", counting.copies},
+                            {"n", asked.servers().size()}};
+    ScriptDraft scene = asked.Fork();
+    scene.Run(kArrival).Do("expect {L} commit {k}", args).Do("focus log {L} {k}", args);
     if (counting.right > counting.before) {
-        scene.Do(Says(_("{L} goes on to {e}: {c} of {n} have it.")), blanks);
+        scene.Do(SayScriptLine(_("{L} goes on to {e}: {c} of {n} have it.")), args);
     } else {
-        scene.Do(Says(_("{L} has committed {e} already.")), blanks);
+        scene.Do(SayScriptLine(_("{L} has committed {e} already.")), args);
     }
-    std::optional<Draft> next = Succeed(scene, counting.leader, entry, true);
+    std::optional<ScriptDraft> next = Succeed(scene, counting.leader, entry, true);
     if (!next) return std::nullopt;
-    next->Do(Says(_("Even if {L} crashes: {H} wins, and has {e}.")),
+    next->Do(SayScriptLine(_("Even if {L} crashes: {H} wins, and has {e}.")),
              {{"L", counting.leader},
               {"H", *next->cluster().leader()},
-              {"e", Spoken(asked.LogOf(counting.leader).At(counting.right))}});
+              {"e", EntryAsProse(asked.LogOf(counting.leader).At(counting.right))}});
     return next;
 }
 
 // The scene for an answer that is too high, from counting replicas (`copies`) or the leader's log.
-std::optional<Draft> PlayTooMuch(const Draft& asked, const Counting& counting, bool copies) {
+std::optional<ScriptDraft> PlayTooMuch(const ScriptDraft& asked, const Counting& counting,
+                                       bool copies) {
     const Index first = (copies ? counting.right : counting.copied) + 1;
     const Log& log = asked.LogOf(counting.leader);
     const Index shown = copies ? counting.copied : first;
-    const Blanks blanks = {{"L", counting.leader}, {"i", shown}, {"e", Spoken(log.At(shown))}};
-    Draft scene = asked.GoOn();
+    const DraftArgs args = {
+        {"L", counting.leader}, {"i", shown}, {"e", EntryAsProse(log.At(shown))}};
+    ScriptDraft scene = asked.Fork();
     if (copies) scene.Do("break G1");
-    scene.Run(kArrival).Do("focus log {L} {i}", blanks);
+    scene.Run(kArrival).Do("focus log {L} {i}", args);
     if (copies) {
-        scene.Do("expect {L} commit {i}", blanks)
-            .Do(Says(_("Suppose copies are enough. {L} commits {e}.")), blanks);
+        scene.Do("expect {L} commit {i}", args)
+            .Do(SayScriptLine(_("Suppose copies are enough. {L} commits {e}.")), args);
     } else {
-        scene.Do("expect not {L} commit {i}", blanks)
-            .Do(Says(_("Suppose {L} calls {e} done, and crashes.")), blanks);
+        scene.Do("expect not {L} commit {i}", args)
+            .Do(SayScriptLine(_("Suppose {L} calls {e} done, and crashes.")), args);
     }
     auto next = Succeed(scene, counting.leader, {*log.TermAt(first), first}, false);
     if (!next) return std::nullopt;
     if (copies) next->Do("expect violation \"Leader Completeness\"");
-    next->Do(Says(_("Now {H} leads, and does not have {e}.")),
-             {{"H", *next->cluster().leader()}, {"e", Spoken(log.At(shown))}});
+    next->Do(SayScriptLine(_("Now {H} leads, and does not have {e}.")),
+             {{"H", *next->cluster().leader()}, {"e", EntryAsProse(log.At(shown))}});
     return next;
 }
 
 // Explains the correct commit index, and why the next entry is not committed.
-void SayHowFar(Draft& draft, const Counting& counting) {
+void SayHowFar(ScriptDraft& draft, const Counting& counting) {
     const Log& log = draft.LogOf(counting.leader);
     const Index next = counting.right + 1;
     const bool more = next <= log.last_index();
-    const Blanks blanks = {{"L", counting.leader},
-                           {"k", counting.right},
-                           {"e", Spoken(log.At(counting.right))},
-                           {"c", counting.copies},
-                           {"n", draft.servers().size()},
-                           {"next", next},
-                           {"f", more ? Spoken(log.At(next)) : ""},
-                           {"t", log.TermAt(next).value_or(0)},
-                           {"d", counting.copies_of_next}};
+    const DraftArgs args = {{"L", counting.leader},
+                            {"k", counting.right},
+                            {"e", EntryAsProse(log.At(counting.right))},
+                            {"c", counting.copies},
+                            {"n", draft.servers().size()},
+                            {"next", next},
+                            {"f", more ? EntryAsProse(log.At(next)) : ""},
+                            {"t", log.TermAt(next).value_or(0)},
+                            {"d", counting.copies_of_next}};
     draft.Run(kArrival)
-        .Do("expect {L} commit {k}", blanks)
-        .Do("expect not {L} commit {next}", blanks)
-        .Do("focus log {L} {k}", blanks);
+        .Do("expect {L} commit {k}", args)
+        .Do("expect not {L} commit {next}", args)
+        .Do("focus log {L} {k}", args);
     if (counting.right > counting.before) {
-        draft.Do(Says(_("{L} goes on to {e}: {c} of {n} have it.")), blanks);
+        draft.Do(SayScriptLine(_("{L} goes on to {e}: {c} of {n} have it.")), args);
     } else {
-        draft.Do(Says(_("{L} stays at {e}.")), blanks);
+        draft.Do(SayScriptLine(_("{L} stays at {e}.")), args);
     }
     if (!more) return;
-    draft.Do("focus log {L} {next}", blanks);
+    draft.Do("focus log {L} {next}", args);
     if (counting.copied > counting.right) {
-        draft.Do(Says(_("{d} of {n} have {f}, but it is of an older term, {t}.")), blanks);
+        draft.Do(SayScriptLine(_("{d} of {n} have {f}, but it is of an older term, {t}.")), args);
     } else {
-        draft.Do(Says(_("{f} is on only {d} of {n} servers.")), blanks);
+        draft.Do(SayScriptLine(_("{f} is on only {d} of {n} servers.")), args);
     }
 }
 
-std::optional<Draft> WriteHowFar(Draft draft, NodeId leader) {
+std::optional<ScriptDraft> WriteHowFar(ScriptDraft draft, NodeId leader) {
     const Counting counting(draft, leader);
     // Three entries to choose from, and something to decide.
     const Index last = draft.LogOf(leader).last_index();
     if (counting.right == 0 || counting.before == last || last < 3) return std::nullopt;
     draft.Do("show ring logs links terms commit")
         .Do("focus {L}", {{"L", leader}})
-        .Do(Says(_("{L} leads term {t}. Receipts are on their way to it.")),
+        .Do(SayScriptLine(_("{L} leads term {t}. Receipts are on their way to it.")),
             {{"L", leader}, {"t", draft.Of(leader).current_term()}})
-        .Do(Asks(_("They arrive. How far is {L} committed then? Click its last committed entry.")),
+        .Do(AskScriptLine(
+                _("They arrive. How far is {L} committed then? Click its last committed entry.")),
             {{"L", leader}});
-    const Draft asked = draft;
+    const ScriptDraft asked = draft;
     for (Index index = 1; index <= last; ++index) {
         const char* const verdict = index < counting.right     ? "wrong shows \"stop there\""
                                     : index == counting.right  ? "right"
@@ -200,9 +205,9 @@ std::optional<Draft> WriteHowFar(Draft draft, NodeId leader) {
         draft.Do("choice log {L} {i} {verdict}",
                  {{"L", leader}, {"i", index}, {"verdict", verdict}});
     }
-    draft.Do(Worded("choice other wrong says {text}", _("Click in the log of {L}.")),
+    draft.Do(LocalizedLine("choice other wrong says {text}", _("Click in the log of {L}.")),
              {{"L", leader}});
-    const auto add = [&](bool needed, const char* name, const std::optional<Draft>& scene) {
+    const auto add = [&](bool needed, const char* name, const std::optional<ScriptDraft>& scene) {
         if (needed && scene) draft.Scene(name, *scene);
         return !needed || scene.has_value();
     };
@@ -217,59 +222,59 @@ std::optional<Draft> WriteHowFar(Draft draft, NodeId leader) {
 }
 
 struct Returned {
-    Draft draft{};
+    ScriptDraft draft{};
     NodeId leader{};
 };
 
 // Two successive leaders append entries that nobody else gets. The first is then re-elected and
 // replicates its old entries one at a time, as in Figure 8. Returns nullopt if it cannot win.
-std::optional<Returned> BringBack(Luck& luck, Wish wish, bool without_other) {
-    Draft past = LiveThrough(luck, wish.servers(), wish.level);
+std::optional<Returned> BringBack(ExerciseRng& rng, ExerciseParams params, bool without_other) {
+    ScriptDraft past = SimulatePast(rng, params.servers(), params.level);
     std::vector<NodeId> ids = past.Ids();
-    luck.Shuffle(ids);
+    rng.Shuffle(ids);
     const NodeId leader = ids.front();
-    LiveThroughTerm(past, luck, leader, true);
-    LiveThroughTerm(past, luck, ids.back(), true);
+    SimulateTerm(past, rng, leader, true);
+    SimulateTerm(past, rng, ids.back(), true);
 
-    Draft draft = BeginAfter(std::move(past));
+    ScriptDraft draft = BeginAfter(std::move(past));
     draft.Do("set heartbeat 10s");
     draft.Do("set max-entries 1");  // So that followers get different parts of the log.
-    std::size_t away = luck.Below(ids.size() - MajorityOf(ids.size()) + 1);
+    std::size_t away = rng.Below(ids.size() - MajorityOf(ids.size()) + 1);
     if (without_other && away == 0) away = 1;
     for (; away > 0; --away) {
         draft.Do("isolate {S}", {{"S", ids.back()}});
         ids.pop_back();
     }
-    if (!StandsAndWins(draft, leader)) return std::nullopt;
-    LetWrite(draft, leader, luck.Below(3));
+    if (!CampaignAndWin(draft, leader)) return std::nullopt;
+    ProposeWrites(draft, leader, rng.Below(3));
     return Returned{std::move(draft), leader};
 }
 
 }  // namespace
 
-std::optional<Draft> AskWhatMayBeApplied(Luck& luck, Wish wish) {
+std::optional<ScriptDraft> AskWhatMayBeApplied(ExerciseRng& rng, ExerciseParams params) {
     using enum Counting::Outcome;
     constexpr std::array kWanted = {kMisleads, kGoesOn, kMisleads, kGoesOn, kStays};
-    const Counting::Outcome wanted = kWanted.at(wish.outcome % kWanted.size());
+    const Counting::Outcome wanted = kWanted.at(params.outcome % kWanted.size());
     // Only the other leader can overwrite a replicated entry.
-    auto returned = BringBack(luck, wish, wanted == kMisleads);
+    auto returned = BringBack(rng, params, wanted == kMisleads);
     if (!returned) return std::nullopt;
     auto& [draft, leader] = *returned;
 
     constexpr Index kLongest = 6;
-    const std::size_t more = draft.LogOf(leader).last_index() < kLongest ? luck.Below(3) : 0;
+    const std::size_t more = draft.LogOf(leader).last_index() < kLongest ? rng.Below(3) : 0;
     std::vector<Micros> moments;
-    Draft ahead = draft.GoOn();
+    ScriptDraft ahead = draft.Fork();
     for (Micros length = 5; length <= 75; length += 5) {
         ahead.Run(5);
-        Draft then = ahead.GoOn();
-        SendReceipts(then, leader, more);
-        if (!ReceiptsTellAll(then, leader)) continue;
+        ScriptDraft then = ahead.Fork();
+        SendReplies(then, leader, more);
+        if (!RepliesRevealAllLogs(then, leader)) continue;
         if (Counting(then, leader).outcome() == wanted) moments.push_back(length);
     }
     if (moments.empty()) return std::nullopt;
-    draft.Run(luck.Pick(moments));
-    SendReceipts(draft, leader, more);
+    draft.Run(rng.Pick(moments));
+    SendReplies(draft, leader, more);
     return WriteHowFar(std::move(draft), leader);
 }
 
@@ -285,17 +290,18 @@ struct Survival {
     Index copied = 0;        // The last one stored on a majority.
     std::size_t copies = 0;  // Replicas of the first entry that can be lost.
 
-    Survival(const Draft& draft, NodeId old) : leader(old), safe(draft.LogOf(old).last_index()) {
+    Survival(const ScriptDraft& draft, NodeId old)
+        : leader(old), safe(draft.LogOf(old).last_index()) {
         const std::vector<NodeId> ids = draft.Ids();
         const auto copies_of = [&](Index index) {
             return static_cast<std::size_t>(std::count_if(ids.begin(), ids.end(), [&](NodeId id) {
-                return AgreementOf(draft.LogOf(old), draft.LogOf(id)) >= index;
+                return CommonPrefixLength(draft.LogOf(old), draft.LogOf(id)) >= index;
             }));
         };
         for (const NodeId id : ids) {
-            Draft next = draft.GoOn();
-            const Index agreed = AgreementOf(draft.LogOf(old), draft.LogOf(id));
-            if (id == old || agreed >= safe || !StandsAndWins(next, id)) continue;
+            ScriptDraft next = draft.Fork();
+            const Index agreed = CommonPrefixLength(draft.LogOf(old), draft.LogOf(id));
+            if (id == old || agreed >= safe || !CampaignAndWin(next, id)) continue;
             heir = id;
             safe = agreed;
         }
@@ -306,39 +312,42 @@ struct Survival {
 };
 
 // Elects `survival.heir` and describes which entries it has.
-void ElectHeir(Draft& scene, const Survival& survival, const char* expect, const Worded& say) {
+void ElectHeir(ScriptDraft& scene, const Survival& survival, const char* expect,
+               const LocalizedLine& say) {
     const Log& log = scene.LogOf(survival.leader);
     const Entry safe = log.At(survival.safe);
     const Entry lost = log.At(survival.safe + 1);
-    StandsAndWins(scene, survival.heir);
-    const Blanks blanks = {{"H", survival.heir},       {"i", survival.safe},
-                           {"safe", PrintEntry(safe)}, {"lost", PrintEntry(lost)},
-                           {"e", Spoken(safe)},        {"f", Spoken(lost)}};
-    scene.Do(expect, blanks).Do("focus log {H} {i}", blanks).Do(say, blanks);
+    CampaignAndWin(scene, survival.heir);
+    const DraftArgs args = {{"H", survival.heir},       {"i", survival.safe},
+                            {"safe", PrintEntry(safe)}, {"lost", PrintEntry(lost)},
+                            {"e", EntryAsProse(safe)},  {"f", EntryAsProse(lost)}};
+    scene.Do(expect, args).Do("focus log {H} {i}", args).Do(say, args);
 }
 
 // Why the next entry is not safe.
-void SayWhyLost(Draft& scene, const Survival& survival) {
-    const Blanks blanks = {
-        {"L", survival.leader},   {"H", survival.heir},
-        {"i", survival.safe + 1}, {"f", Spoken(scene.LogOf(survival.leader).At(survival.safe + 1))},
-        {"d", survival.copies},   {"n", scene.servers().size()}};
-    scene.Do("focus log {L} {i}", blanks)
+void SayWhyLost(ScriptDraft& scene, const Survival& survival) {
+    const DraftArgs args = {{"L", survival.leader},
+                            {"H", survival.heir},
+                            {"i", survival.safe + 1},
+                            {"f", EntryAsProse(scene.LogOf(survival.leader).At(survival.safe + 1))},
+                            {"d", survival.copies},
+                            {"n", scene.servers().size()}};
+    scene.Do("focus log {L} {i}", args)
         .Do(survival.misleads()
-                ? Says(_("{f} is on {d} of {n}. But {H}'s log ends in a later term."))
-                : Says(_("{f} is on only {d} of {n} servers.")),
-            blanks);
+                ? SayScriptLine(_("{f} is on {d} of {n}. But {H}'s log ends in a later term."))
+                : SayScriptLine(_("{f} is on only {d} of {n} servers.")),
+            args);
 }
 
 }  // namespace
 
-std::optional<Draft> AskWhatSurvives(Luck& luck, Wish wish) {
-    const bool misleads = wish.outcome % 2 == 0;
-    auto returned = BringBack(luck, wish, misleads);
+std::optional<ScriptDraft> AskWhatSurvives(ExerciseRng& rng, ExerciseParams params) {
+    const bool misleads = params.outcome % 2 == 0;
+    auto returned = BringBack(rng, params, misleads);
     if (!returned) return std::nullopt;
     auto& [draft, leader] = *returned;
     const Term term = draft.Of(leader).current_term();
-    draft.Run(5 + 5 * static_cast<Micros>(luck.Below(15))).Do(Crash{leader}).Do("heal").Run(60);
+    draft.Run(5 + 5 * static_cast<Micros>(rng.Below(15))).Do(Crash{leader}).Do("heal").Run(60);
     const Survival survival(draft, leader);
     const Index last = draft.LogOf(leader).last_index();
     if (survival.safe == 0 || survival.safe == last || last < 3) return std::nullopt;
@@ -346,10 +355,11 @@ std::optional<Draft> AskWhatSurvives(Luck& luck, Wish wish) {
 
     draft.Do("show ring logs links terms")
         .Do("focus {L}", {{"L", leader}})
-        .Do(Says(_("{L} led term {t}, and has just crashed.")), {{"L", leader}, {"t", term}})
-        .Do(Asks(_(
+        .Do(SayScriptLine(_("{L} led term {t}, and has just crashed.")),
+            {{"L", leader}, {"t", term}})
+        .Do(AskScriptLine(_(
             "Which of its entries will the next leader have, whoever wins? Click the last one.")));
-    const Draft asked = draft;
+    const ScriptDraft asked = draft;
     for (Index index = 1; index <= last; ++index) {
         draft.Do("choice log {L} {i} {verdict}",
                  {{"L", leader},
@@ -358,52 +368,52 @@ std::optional<Draft> AskWhatSurvives(Luck& luck, Wish wish) {
                               : index == survival.safe ? "right"
                                                        : "wrong shows \"it gets lost\""}});
     }
-    draft.Do(Worded("choice other wrong says {text}", _("Click in the log of {L}.")),
+    draft.Do(LocalizedLine("choice other wrong says {text}", _("Click in the log of {L}.")),
              {{"L", leader}});
     if (survival.safe > 1) {
-        Draft more = asked.GoOn();
+        ScriptDraft more = asked.Fork();
         ElectHeir(more, survival, "expect {H} leader and {H} holds {safe}",
-                  Says(_("Without {e}, nobody can win. {H} has it.")));
+                  SayScriptLine(_("Without {e}, nobody can win. {H} has it.")));
         draft.Scene("more is safe", more);
     }
-    Draft less = asked.GoOn();
+    ScriptDraft less = asked.Fork();
     ElectHeir(less, survival, "expect {H} leader and not {H} holds {lost}",
-              Says(_("{H} can win, and has no {f}.")));
+              SayScriptLine(_("{H} can win, and has no {f}.")));
     SayWhyLost(less, survival);
     draft.Scene("it gets lost", less);
     ElectHeir(draft, survival, "expect {H} leader and {H} holds {safe} and not {H} holds {lost}",
-              Says(_("{H} can win. It has {e}, but not {f}.")));
+              SayScriptLine(_("{H} can win. It has {e}, but not {f}.")));
     SayWhyLost(draft, survival);
     return draft;
 }
 
 // ---- The old leader's commit ----
 
-std::optional<Draft> AskForOldLeadersCommit(Luck& luck, Wish wish) {
-    const std::size_t servers = wish.servers();
-    Draft draft = BeginAfter(LiveThrough(luck, servers, wish.level));
+std::optional<ScriptDraft> AskForOldLeadersCommit(ExerciseRng& rng, ExerciseParams params) {
+    const std::size_t servers = params.servers();
+    ScriptDraft draft = BeginAfter(SimulatePast(rng, servers, params.level));
     std::vector<NodeId> others = draft.Ids();
-    luck.Shuffle(others);
+    rng.Shuffle(others);
     const NodeId leader = others.back();
     others.pop_back();
-    if (!StandsAndWins(draft, leader)) return std::nullopt;
+    if (!CampaignAndWin(draft, leader)) return std::nullopt;
     draft.Run(150).Do("set heartbeat 200ms");
 
     // A majority gets the entry, but not everybody.
     const std::size_t copies =
-        MajorityOf(draft.servers().size()) - 1 + (servers == 5 ? luck.Below(2) : 0);
-    LetWrite(draft, leader, 1);
+        MajorityOf(draft.servers().size()) - 1 + (servers == 5 ? rng.Below(2) : 0);
+    ProposeWrites(draft, leader, 1);
     draft.Do("run until sent AppendEntries {L} {S}", {{"L", leader}, {"S", others.front()}});
     for (std::size_t i = copies; i < others.size(); ++i) {
         draft.Do("drop AppendEntries {L} -> {S} all", {{"L", leader}, {"S", others[i]}});
     }
     const Entry entry = draft.LogOf(leader).At(draft.LogOf(leader).last_index());
-    const Blanks blanks = {{"L", leader},
-                           {"H", others.front()},
-                           {"N", others.back()},
-                           {"k", draft.LogOf(leader).last_index()},
-                           {"entry", PrintEntry(entry)},
-                           {"e", Spoken(entry)}};
+    const DraftArgs args = {{"L", leader},
+                            {"H", others.front()},
+                            {"N", others.back()},
+                            {"k", draft.LogOf(leader).last_index()},
+                            {"entry", PrintEntry(entry)},
+                            {"e", EntryAsProse(entry)}};
     for (std::size_t i = 0; i < copies; ++i) {
         draft.Do("run until {S} holds {entry}", {{"S", others[i]}, {"entry", PrintEntry(entry)}});
     }
@@ -411,24 +421,24 @@ std::optional<Draft> AskForOldLeadersCommit(Luck& luck, Wish wish) {
         draft.Do("latency {L} {S} 200ms", {{"L", leader}, {"S", id}});
     }
     draft.Run(5)
-        .Do("expect not {L} commit {k}", blanks)
+        .Do("expect not {L} commit {k}", args)
         .Do("show ring logs links terms commit")
-        .Do("focus AppendEntriesReply -> {L}", blanks)
-        .Do(Says(_("{L} writes {e}. The receipts are slow.")), blanks)
-        .Do(Worded("task {text} until leaders 2 and {L} commit {k} and not answered",
-                   _("Let {L} commit {e}, but elect a new leader first.")),
-            blanks)
-        .Do(Worded("hint {text}", _("Who can win? Look at the logs.")))
-        .Do(Worded("hint {text}", _("Be quicker than the receipts. Too late? Go back.")))
-        .Do("timeout {H}", blanks)
-        .Do("run until {H} leader", blanks)
-        .Do("expect not {L} commit {k}", blanks)
-        .Do("run until {L} commit {k}", blanks)
-        .Do("expect leaders 2 and {L} commit {k} and not answered", blanks)
+        .Do("focus AppendEntriesReply -> {L}", args)
+        .Do(SayScriptLine(_("{L} writes {e}. The receipts are slow.")), args)
+        .Do(LocalizedLine("task {text} until leaders 2 and {L} commit {k} and not answered",
+                          _("Let {L} commit {e}, but elect a new leader first.")),
+            args)
+        .Do(LocalizedLine("hint {text}", _("Who can win? Look at the logs.")))
+        .Do(LocalizedLine("hint {text}", _("Be quicker than the receipts. Too late? Go back.")))
+        .Do("timeout {H}", args)
+        .Do("run until {H} leader", args)
+        .Do("expect not {L} commit {k}", args)
+        .Do("run until {L} commit {k}", args)
+        .Do("expect leaders 2 and {L} commit {k} and not answered", args)
         .Do("done")
-        .Do("# other way: timeout {N}; run 50ms; timeout {H}; run until {L} commit {k}", blanks)
-        .Do("expect leader holds {entry}", blanks)
-        .Do(Says(_("The new leader has {e} as well.")), blanks);
+        .Do("# other way: timeout {N}; run 50ms; timeout {H}; run until {L} commit {k}", args)
+        .Do("expect leader holds {entry}", args)
+        .Do(SayScriptLine(_("The new leader has {e} as well.")), args);
     return draft;
 }
 
@@ -447,20 +457,20 @@ constexpr Index kAwaited = 4;  // The index of that entry.
 
 // Each of the five servers is in at least one configuration. Level 2 adds configurations of
 // different sizes, and level 3 a leader that is removed.
-Change DrawChange(Luck& luck, std::vector<NodeId> ids, std::size_t level) {
-    luck.Shuffle(ids);
+Change DrawChange(ExerciseRng& rng, std::vector<NodeId> ids, std::size_t level) {
+    rng.Shuffle(ids);
     Change change{.leader = ids.front()};
-    const auto old = static_cast<std::ptrdiff_t>(level == 1 ? 3 : 3 + luck.Below(2));
+    const auto old = static_cast<std::ptrdiff_t>(level == 1 ? 3 : 3 + rng.Below(2));
     change.old.assign(ids.begin(), ids.begin() + old);
     change.next.assign(ids.begin() + old, ids.end());
     if (level < 3) change.next.push_back(change.leader);
     for (auto id = ids.begin() + 1; id != ids.begin() + old; ++id) {
-        const bool more = level > 1 && luck.Below(3) == 0;
+        const bool more = level > 1 && rng.Below(3) == 0;
         if (change.next.size() < 3 || more) change.next.push_back(*id);
     }
     change.holders = {change.leader};
     for (auto id = ids.begin() + 1; id != ids.end(); ++id) {
-        if (luck.Below(2) == 0) change.holders.push_back(*id);
+        if (rng.Below(2) == 0) change.holders.push_back(*id);
     }
     for (auto* const list : {&change.old, &change.next, &change.holders}) {
         std::sort(list->begin(), list->end());
@@ -469,13 +479,13 @@ Change DrawChange(Luck& luck, std::vector<NodeId> ids, std::size_t level) {
 }
 
 // Servers that lack the last two entries are cut off from the leader.
-Draft BeginChange(const Change& change) {
-    Draft draft;
+ScriptDraft BeginChange(const Change& change) {
+    ScriptDraft draft;
     BeginWith(draft, 5);
     draft.Do("set heartbeat 200ms");
-    const Blanks blanks = {{"old", PrintSet(change.old)}, {"new", PrintSet(change.next)}};
-    const std::string before = Filled("1:config{old} 1:x=1", blanks);
-    const std::string joint = Filled(" 2:config{old}->{new} 2:x=2", blanks);
+    const DraftArgs args = {{"old", PrintSet(change.old)}, {"new", PrintSet(change.next)}};
+    const std::string before = FormatLine("1:config{old} 1:x=1", args);
+    const std::string joint = FormatLine(" 2:config{old}->{new} 2:x=2", args);
     for (const NodeId id : draft.Ids()) {
         const bool leads = id == change.leader;
         const std::string state = " vote " + PrintServer(change.leader) + " role leader";
@@ -487,7 +497,7 @@ Draft BeginChange(const Change& change) {
     for (const NodeId id : draft.Ids()) {
         if (!Contains(change.holders, id)) draft.Do(Cut{change.leader, id});
     }
-    return draft.Do(BeatHeart{change.leader}).Run(100);
+    return draft.Do(SendHeartbeats{change.leader}).Run(100);
 }
 
 // "S123", as logs show it.
@@ -498,27 +508,29 @@ std::string Listed(const std::vector<NodeId>& list) {
 }
 
 // Connects the leader to `server` too. Returns whether the entry is then committed.
-bool Reach(Draft& scene, const Change& change, NodeId server) {
-    const Blanks blanks = {{"L", change.leader}, {"S", server}, {"k", kAwaited}};
+bool Reach(ScriptDraft& scene, const Change& change, NodeId server) {
+    const DraftArgs args = {{"L", change.leader}, {"S", server}, {"k", kAwaited}};
     if (Contains(change.holders, server)) {
         scene.Run(20)
-            .Do("expect {S} holds 2:x=2 and not {L} commit {k}", blanks)
-            .Do("focus {S}", blanks)
-            .Do(Says(_("{S} has x = 2 already.")), blanks);
+            .Do("expect {S} holds 2:x=2 and not {L} commit {k}", args)
+            .Do("focus {S}", args)
+            .Do(SayScriptLine(_("{S} has x = 2 already.")), args);
         return false;
     }
-    scene.Do("heal {L} {S}", blanks).Do(BeatHeart{change.leader}).Run(100);
-    const bool done = scene.Obeys("expect {L} commit {k}", blanks);
+    scene.Do("heal {L} {S}", args).Do(SendHeartbeats{change.leader}).Run(100);
+    const bool done = scene.Succeeds("expect {L} commit {k}", args);
     std::vector<NodeId> holders = change.holders;
     holders.push_back(server);
     const auto count = [&](const std::vector<NodeId>& list) {
         return std::count_if(holders.begin(), holders.end(),
                              [&](NodeId id) { return Contains(list, id); });
     };
-    scene.Do(done ? "expect {L} commit {k}" : "expect not {L} commit {k}", blanks)
-        .Do("focus {L} {S}", blanks)
-        .Do(done ? Says(_("It is on {a} of {old}, and on {b} of {new}: a majority of both."))
-                 : Says(_("It is on {a} of {old}, and on {b} of {new}. Both need a majority.")),
+    scene.Do(done ? "expect {L} commit {k}" : "expect not {L} commit {k}", args)
+        .Do("focus {L} {S}", args)
+        .Do(done ? SayScriptLine(
+                       _("It is on {a} of {old}, and on {b} of {new}: a majority of both."))
+                 : SayScriptLine(
+                       _("It is on {a} of {old}, and on {b} of {new}. Both need a majority.")),
             {{"a", count(change.old)},
              {"b", count(change.next)},
              {"old", Listed(change.old)},
@@ -528,19 +540,19 @@ bool Reach(Draft& scene, const Change& change, NodeId server) {
 
 }  // namespace
 
-std::optional<Draft> AskWhoMustAgree(Luck& luck, Wish wish) {
-    const Change change = DrawChange(luck, Draft().Ids(), wish.level);
+std::optional<ScriptDraft> AskWhoMustAgree(ExerciseRng& rng, ExerciseParams params) {
+    const Change change = DrawChange(rng, ScriptDraft().Ids(), params.level);
     if (change.holders.size() < 2) return std::nullopt;
-    Draft draft = BeginChange(change);
-    std::vector<Part> parts;
+    ScriptDraft draft = BeginChange(change);
+    std::vector<ServerChoice> parts;
     for (const NodeId id : draft.Ids()) {
-        Part part{.server = id, .scene = draft.GoOn()};
+        ServerChoice part{.server = id, .scene = draft.Fork()};
         part.belongs = Reach(part.scene, change, id);
         parts.push_back(std::move(part));
     }
-    const std::vector<NodeId> enough = Belonging(parts);
+    const std::vector<NodeId> enough = CorrectServers(parts);
     // At level 1, there are always two such servers.
-    if (wish.level > 1 && (enough.size() > 1) != (wish.outcome % 2 > 0)) return std::nullopt;
+    if (params.level > 1 && (enough.size() > 1) != (params.outcome % 2 > 0)) return std::nullopt;
     // There must be a plausible wrong answer.
     if (enough.empty() || enough.size() + change.holders.size() == parts.size()) {
         return std::nullopt;
@@ -548,20 +560,21 @@ std::optional<Draft> AskWhoMustAgree(Luck& luck, Wish wish) {
 
     std::vector<NodeId> near = change.holders;
     std::erase(near, change.leader);
-    const Blanks blanks = {{"L", change.leader},
-                           {"old", Listed(change.old)},
-                           {"new", Listed(change.next)},
-                           {"near", near}};
+    const DraftArgs args = {{"L", change.leader},
+                            {"old", Listed(change.old)},
+                            {"new", Listed(change.next)},
+                            {"near", near}};
     draft.Do("show ring logs links")
-        .Do("focus {L}", blanks)
-        .Do(Says(_("{L} changes the list from {old} to {new}. It reaches only {near}.")), blanks)
-        .Do(Asks(
+        .Do("focus {L}", args)
+        .Do(SayScriptLine(_("{L} changes the list from {old} to {new}. It reaches only {near}.")),
+            args)
+        .Do(AskScriptLine(
             _("One more link is mended. To whom, so that x = 2 is done? Click all who would do.")));
-    WriteChoicesOfSets(draft, luck, parts);
-    Reach(draft, change, luck.Pick(enough));
+    WriteChoicesOfSets(draft, rng, parts);
+    Reach(draft, change, rng.Pick(enough));
     if (Contains(change.next, change.leader)) return draft;
-    draft.Do("focus {L}", blanks)
-        .Do(Says(_("{L} is not on the new list. There, it does not count itself.")), blanks);
+    draft.Do("focus {L}", args)
+        .Do(SayScriptLine(_("{L} is not on the new list. There, it does not count itself.")), args);
     return draft;
 }
 }  // namespace raft::sim::practice

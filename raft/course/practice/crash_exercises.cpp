@@ -28,11 +28,11 @@ struct Remembered {
     std::vector<Entry> log{};
 };
 
-Remembered MemoryOf(const Draft& draft, NodeId id) {
+Remembered MemoryOf(const ScriptDraft& draft, NodeId id) {
     return {draft.Of(id).voted_for(), draft.Of(id).commit_index(), EntriesOf(draft.LogOf(id))};
 }
 
-void CrashAndReturn(Draft& draft, NodeId server) {
+void CrashAndReturn(ScriptDraft& draft, NodeId server) {
     draft.Do(Crash{server})
         .Run(20)
         .Do(SetServerFsync{server, {kMillisecond, kMillisecond}})
@@ -40,22 +40,23 @@ void CrashAndReturn(Draft& draft, NodeId server) {
 }
 
 // Scene: the server forgets its vote and a rival wins the same term. nullopt if no rival can.
-std::optional<Draft> PlayVoteForgotten(const Draft& asked, NodeId server, NodeId leader,
-                                       const std::vector<NodeId>& far) {
+std::optional<ScriptDraft> PlayVoteForgotten(const ScriptDraft& asked, NodeId server, NodeId leader,
+                                             const std::vector<NodeId>& far) {
     const Term term = asked.Of(leader).current_term();
-    Draft scene = asked.GoOn();
+    ScriptDraft scene = asked.Fork();
     CrashAndReturn(scene, server);
     scene.Do(Pause{server}).Do("edit {F} vote none", {{"F", server}}).Do(Resume{server});
     std::vector<NodeId> side = far;
     side.push_back(server);
-    PartFrom(scene, side);
+    PartitionOff(scene, side);
     for (const NodeId rival : far) {
-        Draft next = scene;
+        ScriptDraft next = scene;
         while (next.Of(rival).current_term() < term) next.Do(FireTimeout{rival}).Run(30);
         if (!next.Leads(rival) || next.Of(rival).current_term() != term) continue;
         next.Do("expect violation \"Election Safety\"")
             .Do("focus {L} {C}", {{"L", leader}, {"C", rival}})
-            .Do(Says(_("Suppose {F} forgets its vote, and votes again: two leaders in term {t}.")),
+            .Do(SayScriptLine(
+                    _("Suppose {F} forgets its vote, and votes again: two leaders in term {t}.")),
                 {{"F", server}, {"t", term}});
         return next;
     }
@@ -63,47 +64,48 @@ std::optional<Draft> PlayVoteForgotten(const Draft& asked, NodeId server, NodeId
 }
 
 // Scene: the server loses commitIndex and learns it again from the leader.
-Draft PlayCommitForgotten(const Draft& asked, NodeId server, NodeId leader) {
-    Draft scene = asked.GoOn();
-    const Blanks blanks = {
+ScriptDraft PlayCommitForgotten(const ScriptDraft& asked, NodeId server, NodeId leader) {
+    ScriptDraft scene = asked.Fork();
+    const DraftArgs args = {
         {"F", server}, {"L", leader}, {"c", asked.Of(leader).commit_index()}, {"none", 1}};
     CrashAndReturn(scene, server);
-    scene.Do("expect not {F} commit {none}", blanks)
-        .Do("focus {F}", blanks)
-        .Do(Says(_("{F} is back. What is committed was never on its disk.")), blanks)
-        .Do("run until {F} commit {c}", blanks)
-        .Do(Says(_("No harm: {L} tells it again.")), blanks);
+    scene.Do("expect not {F} commit {none}", args)
+        .Do("focus {F}", args)
+        .Do(SayScriptLine(_("{F} is back. What is committed was never on its disk.")), args)
+        .Do("run until {F} commit {c}", args)
+        .Do(SayScriptLine(_("No harm: {L} tells it again.")), args);
     return scene;
 }
 
 // Scene: the server restarts with exactly the persisted entries, committed or not.
-Draft PlayLogKept(const Draft& asked, NodeId server) {
-    Draft scene = asked.GoOn();
+ScriptDraft PlayLogKept(const ScriptDraft& asked, NodeId server) {
+    ScriptDraft scene = asked.Fork();
     const Log& log = asked.LogOf(server);
     CrashAndReturn(scene, server);
     const bool lost = scene.LogOf(server).last_index() < log.last_index();
-    const Blanks blanks = {{"F", server},
-                           {"log", TermsOf(EntriesOf(scene.LogOf(server)))},
-                           {"e", Spoken(log.At(log.last_index()))}};
-    scene.Do("expect log {F} {log}", blanks)
-        .Do("focus {F}", blanks)
-        .Do(lost ? Says(_("{e} never reached the disk. {F} comes back without it."))
-                 : Says(_("{F} still has {e}. A disk keeps entries, committed or not.")),
-            blanks);
+    const DraftArgs args = {{"F", server},
+                            {"log", TermsOf(EntriesOf(scene.LogOf(server)))},
+                            {"e", EntryAsProse(log.At(log.last_index()))}};
+    scene.Do("expect log {F} {log}", args)
+        .Do("focus {F}", args)
+        .Do(lost ? SayScriptLine(_("{e} never reached the disk. {F} comes back without it."))
+                 : SayScriptLine(_("{F} still has {e}. A disk keeps entries, committed or not.")),
+            args);
     return scene;
 }
 
 // Each of the three fields is right in two choices, so the answer cannot be guessed by counting.
-void WriteMemories(Draft& draft, Luck& luck, const Remembered& back, const Remembered& believed) {
+void WriteMemories(ScriptDraft& draft, ExerciseRng& rng, const Remembered& back,
+                   const Remembered& believed) {
     const auto choice = [](const Remembered& each, std::string_view verdict) {
-        const Blanks blanks = {{"V", each.vote ? PrintServer(*each.vote) : ""},
-                               {"c", each.commit},
-                               {"log", TermsOf(each.log)},
-                               {"verdict", std::string(verdict)}};
-        return Filled(each.vote
-                          ? Worded("choice {text} {verdict}", _("Voted {V}, commit {c}, {log}"))
-                          : Worded("choice {text} {verdict}", _("No vote, commit {c}, {log}")),
-                      blanks);
+        const DraftArgs args = {{"V", each.vote ? PrintServer(*each.vote) : ""},
+                                {"c", each.commit},
+                                {"log", TermsOf(each.log)},
+                                {"verdict", std::string(verdict)}};
+        return FormatLine(
+            each.vote ? LocalizedLine("choice {text} {verdict}", _("Voted {V}, commit {c}, {log}"))
+                      : LocalizedLine("choice {text} {verdict}", _("No vote, commit {c}, {log}")),
+            args);
     };
     std::vector<std::string> lines = {
         choice(back, "right"),
@@ -111,32 +113,32 @@ void WriteMemories(Draft& draft, Luck& luck, const Remembered& back, const Remem
         choice({back.vote, believed.commit, believed.log}, "wrong shows \"the log\""),
         choice({std::nullopt, back.commit, believed.log}, "wrong shows \"the vote\""),
     };
-    luck.Shuffle(lines);
+    rng.Shuffle(lines);
     for (const std::string& line : lines) draft.Do(line);
 }
 
 }  // namespace
 
-std::optional<Draft> AskWhatACrashLoses(Luck& luck, Wish wish) {
-    Draft draft = BeginAfter(LiveThrough(luck, wish.servers(), 1 + wish.level));
+std::optional<ScriptDraft> AskWhatACrashLoses(ExerciseRng& rng, ExerciseParams params) {
+    ScriptDraft draft = BeginAfter(SimulatePast(rng, params.servers(), 1 + params.level));
     std::vector<NodeId> near = draft.Ids();
-    luck.Shuffle(near);
+    rng.Shuffle(near);
     const auto majority = static_cast<std::ptrdiff_t>(MajorityOf(near.size()));
     const std::vector<NodeId> far(near.begin() + majority, near.end());
     near.resize(static_cast<std::size_t>(majority));
     const NodeId leader = near[0];
     const NodeId server = near[1];
-    PartFrom(draft, near);
-    if (!StandsAndWins(draft, leader)) return std::nullopt;
+    PartitionOff(draft, near);
+    if (!CampaignAndWin(draft, leader)) return std::nullopt;
     draft.Run(150);
-    const bool slow = wish.outcome % 2 == 0;  // The entry has not reached the disk yet.
+    const bool slow = params.outcome % 2 == 0;  // The entry has not reached the disk yet.
     if (slow) {
         draft.Do(SetServerFsync{server, {60 * kSecond, 60 * kSecond}});
-        LetWrite(draft, leader, 1);
+        ProposeWrites(draft, leader, 1);
         draft.Run(40);
     }
     const Remembered now = MemoryOf(draft, server);
-    Draft later = draft.GoOn();
+    ScriptDraft later = draft.Fork();
     CrashAndReturn(later, server);
     const Remembered back = MemoryOf(later, server);
     Remembered believed = now;
@@ -146,30 +148,33 @@ std::optional<Draft> AskWhatACrashLoses(Luck& luck, Wish wish) {
     const auto vote = PlayVoteForgotten(draft, server, leader, far);
     if (!worth || !vote) return std::nullopt;
 
-    const Blanks blanks = {{"F", server},
-                           {"L", leader},
-                           {"c", now.commit},
-                           {"e", Spoken(now.log.back())},
-                           {"log", TermsOf(back.log)},
-                           {"none", 1}};
+    const DraftArgs args = {{"F", server},
+                            {"L", leader},
+                            {"c", now.commit},
+                            {"e", EntryAsProse(now.log.back())},
+                            {"log", TermsOf(back.log)},
+                            {"none", 1}};
     draft.Do("show ring logs links terms commit")
-        .Do("focus {F}", blanks)
-        .Do(slow ? Says(_("{F} voted for {L}, and has committed up to {c}. {e} is not on its disk "
-                          "yet."))
-                 : Says(_("{F} voted for {L}, and has committed up to {c}. Its disk has nothing "
-                          "left to do.")),
-            blanks)
-        .Do(Asks(_("{F} crashes now, and restarts. What does it still know?")), blanks);
+        .Do("focus {F}", args)
+        .Do(slow ? SayScriptLine(
+                       _("{F} voted for {L}, and has committed up to {c}. {e} is not on its disk "
+                         "yet."))
+                 : SayScriptLine(
+                       _("{F} voted for {L}, and has committed up to {c}. Its disk has nothing "
+                         "left to do.")),
+            args)
+        .Do(AskScriptLine(_("{F} crashes now, and restarts. What does it still know?")), args);
     draft.Scene("what is committed", PlayCommitForgotten(draft, server, leader));
     draft.Scene("the log", PlayLogKept(draft, server));
     draft.Scene("the vote", *vote);
-    WriteMemories(draft, luck, back, believed);
+    WriteMemories(draft, rng, back, believed);
     CrashAndReturn(draft, server);
-    draft.Do("expect log {F} {log}", blanks)
-        .Do("expect {F} voted {L}", blanks)
-        .Do("expect not {F} commit {none}", blanks)
-        .Do("focus {F}", blanks)
-        .Do(Says(_("Its vote, and what had reached its disk. {L} tells it the rest.")), blanks);
+    draft.Do("expect log {F} {log}", args)
+        .Do("expect {F} voted {L}", args)
+        .Do("expect not {F} commit {none}", args)
+        .Do("focus {F}", args)
+        .Do(SayScriptLine(_("Its vote, and what had reached its disk. {L} tells it the rest.")),
+            args);
     return draft;
 }
 
@@ -189,56 +194,57 @@ struct Heirs {
     std::vector<NodeId> without{};
 };
 
-bool HasOrder(const Draft& draft, NodeId id, const Order& order) {
+bool HasOrder(const ScriptDraft& draft, NodeId id, const Order& order) {
     return draft.LogOf(id).Matches({order.entry.term, order.index});
 }
 
-Heirs HeirsIn(const Draft& asked, const Order& order) {
+Heirs HeirsIn(const ScriptDraft& asked, const Order& order) {
     Heirs heirs;
     for (const NodeId id : asked.Ids()) {
-        Draft next = asked.GoOn();
-        if (!asked.Up(id) || !StandsAndWins(next, id)) continue;
+        ScriptDraft next = asked.Fork();
+        if (!asked.Up(id) || !CampaignAndWin(next, id)) continue;
         (HasOrder(asked, id, order) ? heirs.with : heirs.without).push_back(id);
     }
     return heirs;
 }
 
-void Elect(Draft& draft, NodeId heir, const Order& order) {
+void Elect(ScriptDraft& draft, NodeId heir, const Order& order) {
     const bool has_it = HasOrder(draft, heir, order);
-    const Blanks blanks = {{"H", heir},
-                           {"k", order.index},
-                           {"entry", PrintEntry(order.entry)},
-                           {"e", Spoken(order.entry)}};
-    StandsAndWins(draft, heir);
-    draft.Run(60).Do("expect {H} leader", blanks).Do("focus {H}", blanks);
+    const DraftArgs args = {{"H", heir},
+                            {"k", order.index},
+                            {"entry", PrintEntry(order.entry)},
+                            {"e", EntryAsProse(order.entry)}};
+    CampaignAndWin(draft, heir);
+    draft.Run(60).Do("expect {H} leader", args).Do("focus {H}", args);
     if (has_it) {
-        draft.Do("expect {H} holds {entry} and {H} commit {k}", blanks)
-            .Do(Says(_("{H} wins, and has {e}. It is done, and C1 never heard so.")), blanks);
+        draft.Do("expect {H} holds {entry} and {H} commit {k}", args)
+            .Do(SayScriptLine(_("{H} wins, and has {e}. It is done, and C1 never heard so.")),
+                args);
     } else {
-        draft.Do("expect not {H} holds {entry}", blanks)
-            .Do(Says(_("{H} wins, and does not have {e}. It is lost.")), blanks);
+        draft.Do("expect not {H} holds {entry}", args)
+            .Do(SayScriptLine(_("{H} wins, and does not have {e}. It is lost.")), args);
     }
 }
 
 // Scene: a server without the entry campaigns and loses.
-Draft PlayVainAttempt(const Draft& asked, NodeId server, const Order& order) {
-    Draft scene = asked.GoOn();
-    const Blanks blanks = {{"S", server}, {"e", Spoken(order.entry)}};
-    StandsAndWins(scene, server);
-    scene.Do("expect not {S} leader", blanks)
-        .Do("focus {S}", blanks)
-        .Do(Says(_("{S} has no {e}, and cannot win: those who have it say no.")), blanks);
+ScriptDraft PlayVainAttempt(const ScriptDraft& asked, NodeId server, const Order& order) {
+    ScriptDraft scene = asked.Fork();
+    const DraftArgs args = {{"S", server}, {"e", EntryAsProse(order.entry)}};
+    CampaignAndWin(scene, server);
+    scene.Do("expect not {S} leader", args)
+        .Do("focus {S}", args)
+        .Do(SayScriptLine(_("{S} has no {e}, and cannot win: those who have it say no.")), args);
     return scene;
 }
 
 // The leader replicates a command to some followers and crashes before their replies arrive.
-Order LoseTheAnswer(Draft& draft, Luck& luck, NodeId leader) {
+Order LoseTheAnswer(ScriptDraft& draft, ExerciseRng& rng, NodeId leader) {
     std::vector<NodeId> others = draft.Ids();
     std::erase(others, leader);
-    luck.Shuffle(others);
-    LetWrite(draft, leader, 1);
+    rng.Shuffle(others);
+    ProposeWrites(draft, leader, 1);
     draft.Do("run until sent AppendEntries {L}", {{"L", leader}});
-    others.resize(luck.Below(others.size() + 1));
+    others.resize(rng.Below(others.size() + 1));
     for (const NodeId id : others) {
         if (!draft.Up(id)) continue;
         draft.Do("drop AppendEntries {L} -> {S} all", {{"L", leader}, {"S", id}});
@@ -249,11 +255,11 @@ Order LoseTheAnswer(Draft& draft, Luck& luck, NodeId leader) {
     return order;
 }
 
-void WriteFates(Draft& draft, const Order& order, const Heirs& heirs) {
-    const Draft asked = draft;
+void WriteFates(ScriptDraft& draft, const Order& order, const Heirs& heirs) {
+    const ScriptDraft asked = draft;
     const auto play = [&](const std::vector<NodeId>& some, const char* name) {
         if (some.empty()) return;
-        Draft scene = asked.GoOn();
+        ScriptDraft scene = asked.Fork();
         Elect(scene, some.front(), order);
         draft.Scene(name, scene);
     };
@@ -272,43 +278,44 @@ void WriteFates(Draft& draft, const Order& order, const Heirs& heirs) {
     }
     play(heirs.with, "with it");
     play(heirs.without, "without it");
-    draft.Do(Worded("choice {text} {verdict}", _("Yes")), {{"verdict", verdicts[0]}})
-        .Do(Worded("choice {text} {verdict}", _("No")), {{"verdict", verdicts[1]}})
-        .Do(Worded("choice {text} {verdict}", _("It depends on who wins")),
+    draft.Do(LocalizedLine("choice {text} {verdict}", _("Yes")), {{"verdict", verdicts[0]}})
+        .Do(LocalizedLine("choice {text} {verdict}", _("No")), {{"verdict", verdicts[1]}})
+        .Do(LocalizedLine("choice {text} {verdict}", _("It depends on who wins")),
             {{"verdict", verdicts[2]}});
 }
 
 }  // namespace
 
-std::optional<Draft> AskWhetherItIsDone(Luck& luck, Wish wish) {
-    Draft draft = BeginAfter(LiveThrough(luck, 5, wish.level));
-    const NodeId leader = luck.Pick(draft.Ids());
-    if (!StandsAndWins(draft, leader)) return std::nullopt;
+std::optional<ScriptDraft> AskWhetherItIsDone(ExerciseRng& rng, ExerciseParams params) {
+    ScriptDraft draft = BeginAfter(SimulatePast(rng, 5, params.level));
+    const NodeId leader = rng.Pick(draft.Ids());
+    if (!CampaignAndWin(draft, leader)) return std::nullopt;
     // So that the next leader commits the entries it has.
     draft.Run(150).Do("set noop on");
     // With three servers left, the vote must be unanimous, so only one outcome is possible.
-    if (wish.level == 3 && wish.outcome % 3 < 2) {
+    if (params.level == 3 && params.outcome % 3 < 2) {
         std::vector<NodeId> others = draft.Ids();
         std::erase(others, leader);
-        draft.Do(Crash{luck.Pick(others)});
+        draft.Do(Crash{rng.Pick(others)});
     }
-    const Order order = LoseTheAnswer(draft, luck, leader);
+    const Order order = LoseTheAnswer(draft, rng, leader);
     const Heirs heirs = HeirsIn(draft, order);
     const std::size_t outcome = heirs.with.empty() ? 0 : heirs.without.empty() ? 1 : 2;
-    if (outcome != wish.outcome % 3 || heirs.with.size() + heirs.without.size() == 0) return {};
+    if (outcome != params.outcome % 3 || heirs.with.size() + heirs.without.size() == 0) return {};
 
-    const Blanks blanks = {{"L", leader}, {"e", Spoken(order.entry)}};
+    const DraftArgs args = {{"L", leader}, {"e", EntryAsProse(order.entry)}};
     draft.Do("show ring logs links terms clients")
-        .Do("focus {L}", blanks)
-        .Do(Says(_("C1 wants {L} to write {e}. {L} crashes before it can answer.")), blanks)
-        .Do(Asks(_("{L} stays off, and another one is elected. Will {e} be done then?")), blanks);
+        .Do("focus {L}", args)
+        .Do(SayScriptLine(_("C1 wants {L} to write {e}. {L} crashes before it can answer.")), args)
+        .Do(AskScriptLine(_("{L} stays off, and another one is elected. Will {e} be done then?")),
+            args);
     WriteFates(draft, order, heirs);
     const bool open = outcome == 2;
     Elect(draft, heirs.with.empty() ? heirs.without.front() : heirs.with.front(), order);
     if (!open) return draft;
     draft.Do("focus {K}", {{"K", heirs.without.front()}})
-        .Do(Says(_("{K} could have won as well. Then {e} would be lost.")),
-            {{"K", heirs.without.front()}, {"e", Spoken(order.entry)}});
+        .Do(SayScriptLine(_("{K} could have won as well. Then {e} would be lost.")),
+            {{"K", heirs.without.front()}, {"e", EntryAsProse(order.entry)}});
     return draft;
 }
 
@@ -317,38 +324,39 @@ std::optional<Draft> AskWhetherItIsDone(Luck& luck, Wish wish) {
 namespace {
 
 // Returns the value of x, the only key used here, in the server's state machine.
-std::string ValueIn(const Draft& draft, NodeId id) {
+std::string ValueIn(const ScriptDraft& draft, NodeId id) {
     const Index commit = draft.Of(id).commit_index();
     const std::string content = commit == 0 ? "=" : PrintEntryContent(draft.LogOf(id).At(commit));
     return content.substr(content.find('=') + 1);
 }
 
 // Sends the leader's commitIndex to a random subset of the followers.
-void TellSome(Draft& draft, Luck& luck, NodeId leader) {
-    draft.Do(BeatHeart{leader});
+void TellSome(ScriptDraft& draft, ExerciseRng& rng, NodeId leader) {
+    draft.Do(SendHeartbeats{leader});
     for (const NodeId id : draft.Ids()) {
         const bool heard = id == leader || draft.cluster().network().IsCut(leader, id);
-        if (heard || luck.Below(2) == 0) continue;
+        if (heard || rng.Below(2) == 0) continue;
         draft.Do("drop AppendEntries {L} -> {S} all", {{"L", leader}, {"S", id}});
     }
     draft.Run(60);
 }
 
 // Reads x from the server's local state.
-void Ask(Draft& scene, NodeId server, const std::string& done) {
+void Ask(ScriptDraft& scene, NodeId server, const std::string& done) {
     const std::string value = ValueIn(scene, server);
-    const Blanks blanks = {{"S", server}, {"u", value}, {"v", done}};
-    scene.Do("get x from {S} as C2 mode local", blanks)
+    const DraftArgs args = {{"S", server}, {"u", value}, {"v", done}};
+    scene.Do("get x from {S} as C2 mode local", args)
         .Run(30)
-        .Do("expect read C2 x={u}", blanks)
-        .Do("focus {S}", blanks)
-        .Do(value == done ? Says(_("{S} says {u}: it knows that x = {v} is committed."))
-                          : Says(_("{S} says {u}. It does not know that x = {v} is committed.")),
-            blanks);
+        .Do("expect read C2 x={u}", args)
+        .Do("focus {S}", args)
+        .Do(value == done
+                ? SayScriptLine(_("{S} says {u}: it knows that x = {v} is committed."))
+                : SayScriptLine(_("{S} says {u}. It does not know that x = {v} is committed.")),
+            args);
 }
 
 // Returns the most plausible stale server: a leader, or else the one with the most up-to-date log.
-NodeId MostTempting(const Draft& draft, const std::vector<NodeId>& old) {
+NodeId MostTempting(const ScriptDraft& draft, const std::vector<NodeId>& old) {
     return *std::max_element(old.begin(), old.end(), [&](NodeId a, NodeId b) {
         const auto trust = [&](NodeId id) {
             return std::pair(draft.Leads(id), draft.LogOf(id).last());
@@ -359,59 +367,61 @@ NodeId MostTempting(const Draft& draft, const std::vector<NodeId>& old) {
 
 }  // namespace
 
-std::optional<Draft> AskWhoAnswersOld(Luck& luck, Wish wish) {
-    Draft draft = BeginAfter(LiveThrough(luck, wish.servers(), wish.level));
+std::optional<ScriptDraft> AskWhoAnswersOld(ExerciseRng& rng, ExerciseParams params) {
+    ScriptDraft draft = BeginAfter(SimulatePast(rng, params.servers(), params.level));
     std::vector<NodeId> order = draft.Ids();
-    luck.Shuffle(order);
+    rng.Shuffle(order);
     const NodeId first = order.back();
     order.pop_back();
     const NodeId second = order.front();
-    if (!StandsAndWins(draft, first)) return std::nullopt;
-    LetWrite(draft, first, 1);
+    if (!CampaignAndWin(draft, first)) return std::nullopt;
+    ProposeWrites(draft, first, 1);
     draft.Run(200).Do("set heartbeat 10s").Run(100);
     // Either the new leader writes, or the old one has just committed a write and the new one does
     // not know that yet.
-    const bool replaced = wish.outcome % 3 > 0;
+    const bool replaced = params.outcome % 3 > 0;
     if (!replaced) {
-        LetWrite(draft, first, 1);
+        ProposeWrites(draft, first, 1);
         draft.Run(60);
-        TellSome(draft, luck, first);
+        TellSome(draft, rng, first);
     }
     order.resize(MajorityOf(draft.servers().size()));
-    PartFrom(draft, order);
-    if (!StandsAndWins(draft, second)) return std::nullopt;
+    PartitionOff(draft, order);
+    if (!CampaignAndWin(draft, second)) return std::nullopt;
     if (replaced) {
-        if (wish.level > 1) LetWrite(draft, first, 1);  // Is never replicated.
-        LetWrite(draft, second, 1 + luck.Below(2));
+        if (params.level > 1) ProposeWrites(draft, first, 1);  // Is never replicated.
+        ProposeWrites(draft, second, 1 + rng.Below(2));
         draft.Run(60);
-        TellSome(draft, luck, second);
+        TellSome(draft, rng, second);
     }
     draft.Run(60);
 
     const NodeId writer = replaced ? second : first;
     const std::string done = ValueIn(draft, writer);
-    std::vector<Part> parts;
+    std::vector<ServerChoice> parts;
     for (const NodeId id : draft.Ids()) {
         if (ValueIn(draft, id).empty()) return std::nullopt;
-        Part part{.server = id, .belongs = ValueIn(draft, id) != done, .scene = draft.GoOn()};
+        ServerChoice part{
+            .server = id, .belongs = ValueIn(draft, id) != done, .scene = draft.Fork()};
         Ask(part.scene, id, done);
         parts.push_back(std::move(part));
     }
-    const std::vector<NodeId> old = Belonging(parts);
+    const std::vector<NodeId> old = CorrectServers(parts);
     if (old.empty()) return std::nullopt;
 
-    const Blanks blanks = {{"W", writer}, {"N", second}, {"v", done}, {"old", old}};
+    const DraftArgs args = {{"W", writer}, {"N", second}, {"v", done}, {"old", old}};
     draft.Do("show ring logs links terms commit")
-        .Do("focus {W}", blanks)
-        .Do(replaced ? Says(_("{N} leads now. It has told a client that x = {v} is done."))
-                     : Says(_("{W} told a client that x = {v} is done. Then {N} took over.")),
-            blanks)
-        .Do(Asks(
+        .Do("focus {W}", args)
+        .Do(replaced
+                ? SayScriptLine(_("{N} leads now. It has told a client that x = {v} is done."))
+                : SayScriptLine(_("{W} told a client that x = {v} is done. Then {N} took over.")),
+            args)
+        .Do(AskScriptLine(
             _("Each one is asked for x, and answers at once. Who says an old value? Click all.")));
-    WriteChoicesOfSets(draft, luck, parts);
+    WriteChoicesOfSets(draft, rng, parts);
     Ask(draft, MostTempting(draft, old), done);
-    draft.Do("focus {all}", {{"all", PrintThings({.servers = old})}})
-        .Do(Says(_("Whoever has not heard of the commit is behind: {old}.")), blanks);
+    draft.Do("focus {all}", {{"all", PrintScreenTargets({.servers = old})}})
+        .Do(SayScriptLine(_("Whoever has not heard of the commit is behind: {old}.")), args);
     return draft;
 }
 

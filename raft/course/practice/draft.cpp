@@ -18,8 +18,8 @@ namespace raft::sim::practice {
 // ---- Building a script ----
 
 static std::string Listed(const std::vector<NodeId>& servers, Language language) {
-    constexpr Words kComma = _(", ", "between servers");
-    constexpr Words kAnd = _(" and ", "between servers");
+    constexpr MsgId kComma = _(", ", "between servers");
+    constexpr MsgId kAnd = _(" and ", "between servers");
     std::string text;
     for (std::size_t i = 0; i < servers.size(); ++i) {
         if (i > 0) text += (i + 1 == servers.size() ? kAnd : kComma).In(language);
@@ -28,14 +28,14 @@ static std::string Listed(const std::vector<NodeId>& servers, Language language)
     return text;
 }
 
-std::string Filled(std::string_view pattern, Blanks blanks, Language language) {
+std::string FormatLine(std::string_view pattern, DraftArgs args, Language language) {
     std::string text;
     while (!pattern.empty()) {
-        const auto blank = std::find_if(blanks.begin(), blanks.end(), [&](const Blank& each) {
+        const auto blank = std::find_if(args.begin(), args.end(), [&](const DraftArg& each) {
             return pattern.front() == '{' && pattern.substr(1).starts_with(each.name) &&
                    pattern.substr(each.name.size() + 1).starts_with('}');
         });
-        if (blank == blanks.end()) {
+        if (blank == args.end()) {
             text += pattern.front();
             pattern.remove_prefix(1);
         } else {
@@ -46,49 +46,49 @@ std::string Filled(std::string_view pattern, Blanks blanks, Language language) {
     return text;
 }
 
-std::string Filled(const Worded& line, Blanks blanks) {
-    Phrase text;
+std::string FormatLine(const LocalizedLine& line, DraftArgs args) {
+    LocalizedText text;
     for (const std::string_view code : Languages()) {
         const Language language = *LanguageOf(code);
-        text.Write(language, Filled(line.words.In(language), blanks, language));
+        text.Write(language, FormatLine(line.words.In(language), args, language));
     }
-    return Filled(Filled(line.pattern, blanks), {{"text", PrintPhrase(text)}});
+    return FormatLine(FormatLine(line.pattern, args), {{"text", PrintPhrase(text)}});
 }
 
-Draft Draft::GoOn() const {
-    Draft next(*this);
+ScriptDraft ScriptDraft::Fork() const {
+    ScriptDraft next(*this);
     next.text_.clear();
     return next;
 }
 
-Draft& Draft::Do(std::string_view pattern, Blanks blanks) {
-    const std::string line = Filled(pattern, blanks);
-    sound_ = Obeys(line) && sound_;
+ScriptDraft& ScriptDraft::Do(std::string_view pattern, DraftArgs args) {
+    const std::string line = FormatLine(pattern, args);
+    valid_ = Succeeds(line) && valid_;
     text_ += line;
     text_ += '\n';
     return *this;
 }
 
-Draft& Draft::Do(const Command& command) {
-    sound_ = !cluster_.Do(command).has_value() && sound_;
+ScriptDraft& ScriptDraft::Do(const Command& command) {
+    valid_ = !cluster_.Do(command).has_value() && valid_;
     text_ += Print(command);
     text_ += '\n';
     return *this;
 }
 
-bool Draft::Obeys(std::string_view line) {
+bool ScriptDraft::Succeeds(std::string_view line) {
     const auto parsed = ParseLine(line, {static_cast<std::uint32_t>(servers().size())});
     if (!parsed) return true;
     RAFT_CHECK(std::holds_alternative<Command>(*parsed));
     return !cluster_.Do(std::get<Command>(*parsed)).has_value();
 }
 
-void Draft::Scene(std::string_view name, const Draft& scene) {
-    scenes_ += Filled("\nscene \"{name}\"\n", {{"name", std::string(name)}}) + scene.text_;
-    sound_ = sound_ && scene.sound_;
+void ScriptDraft::Scene(std::string_view name, const ScriptDraft& scene) {
+    scenes_ += FormatLine("\nscene \"{name}\"\n", {{"name", std::string(name)}}) + scene.text_;
+    valid_ = valid_ && scene.valid_;
 }
 
-std::vector<NodeId> Draft::Ids() const {
+std::vector<NodeId> ScriptDraft::Ids() const {
     std::vector<NodeId> ids;
     for (const Server& server : servers()) ids.push_back(server.id());
     return ids;
@@ -110,13 +110,13 @@ std::string TermsOf(const std::vector<Entry>& entries) {
     return "[" + terms + "]";
 }
 
-std::string Written(const std::vector<Entry>& entries) {
+std::string LogAsScript(const std::vector<Entry>& entries) {
     std::string text;
     for (const Entry& entry : entries) text += (text.empty() ? "" : " ") + PrintEntry(entry);
     return "[" + text + "]";
 }
 
-std::string Spoken(const Entry& entry) {
+std::string EntryAsProse(const Entry& entry) {
     std::string text = PrintEntryContent(entry);
     if (const std::size_t sign = text.find('='); sign != std::string::npos) {
         text.replace(sign, 1, " = ");
@@ -124,34 +124,34 @@ std::string Spoken(const Entry& entry) {
     return text;
 }
 
-Index AgreementOf(const Log& a, const Log& b) {
+Index CommonPrefixLength(const Log& a, const Log& b) {
     Index index = std::min(a.last_index(), b.last_index());
     while (index > 0 && a.TermAt(index) != b.TermAt(index)) --index;
     return index;
 }
 
-bool AnyLogEmpty(const Draft& draft) {
+bool AnyLogEmpty(const ScriptDraft& draft) {
     const std::vector<NodeId> ids = draft.Ids();
     return std::any_of(ids.begin(), ids.end(), [&](NodeId id) { return draft.LogOf(id).empty(); });
 }
 
 // ---- Random histories ----
 
-void BeginWith(Draft& draft, std::size_t servers) {
+void BeginWith(ScriptDraft& draft, std::size_t servers) {
     draft.Do("cluster {n}", {{"n", servers}})
         .Do("set noop off")
         .Do("set election-timeout 20s..30s")
         .Do("set latency 10ms");
 }
 
-bool StandsAndWins(Draft& draft, NodeId candidate) {
+bool CampaignAndWin(ScriptDraft& draft, NodeId candidate) {
     for (int i = 0; i < 2 && !draft.Leads(candidate); ++i) {
         draft.Do(FireTimeout{candidate}).Run(30);
     }
     return draft.Leads(candidate);
 }
 
-void PartFrom(Draft& draft, const std::vector<NodeId>& near) {
+void PartitionOff(ScriptDraft& draft, const std::vector<NodeId>& near) {
     std::vector<NodeId> far = draft.Ids();
     std::erase_if(far,
                   [&](NodeId id) { return std::find(near.begin(), near.end(), id) != near.end(); });
@@ -162,52 +162,53 @@ void PartFrom(Draft& draft, const std::vector<NodeId>& near) {
     draft.Do("partition {near} {far}", {{"near", PrintSet(sorted)}, {"far", PrintSet(far)}});
 }
 
-void LetWrite(Draft& draft, NodeId leader, std::size_t entries) {
+void ProposeWrites(ScriptDraft& draft, NodeId leader, std::size_t entries) {
     for (std::size_t i = 0; i < entries; ++i) {
         draft.Do("put x {v} to {S} no-session", {{"v", draft.NewValue()}, {"S", leader}});
     }
 }
 
-void LiveThroughTerm(Draft& draft, Luck& luck, NodeId leader, bool alone) {
+void SimulateTerm(ScriptDraft& draft, ExerciseRng& rng, NodeId leader, bool alone) {
     constexpr Index kLongest = 4;
     std::vector<NodeId> near = draft.Ids();
-    luck.Shuffle(near);
+    rng.Shuffle(near);
     std::iter_swap(near.begin(), std::find(near.begin(), near.end(), leader));
     const std::size_t majority = MajorityOf(draft.servers().size());
-    near.resize(majority + luck.Below(near.size() - majority + 1));
-    PartFrom(draft, near);
+    near.resize(majority + rng.Below(near.size() - majority + 1));
+    PartitionOff(draft, near);
     const Index before = draft.LogOf(leader).last_index();
-    if (!StandsAndWins(draft, leader)) return;
-    if (!alone && before < kLongest) LetWrite(draft, leader, luck.Below(3) + (before == 0 ? 1 : 0));
+    if (!CampaignAndWin(draft, leader)) return;
+    if (!alone && before < kLongest)
+        ProposeWrites(draft, leader, rng.Below(3) + (before == 0 ? 1 : 0));
     draft.Run(45);
-    if ((alone || luck.Below(3) > 0) && draft.LogOf(leader).last_index() < kLongest) {
-        near.resize(alone ? 1 : 1 + luck.Below(majority - 1));
-        PartFrom(draft, near);
-        LetWrite(draft, leader, 1 + luck.Below(2));
+    if ((alone || rng.Below(3) > 0) && draft.LogOf(leader).last_index() < kLongest) {
+        near.resize(alone ? 1 : 1 + rng.Below(majority - 1));
+        PartitionOff(draft, near);
+        ProposeWrites(draft, leader, 1 + rng.Below(2));
         draft.Run(45);
     }
 }
 
-Draft LiveThrough(Luck& luck, std::size_t servers, std::size_t terms) {
-    Draft past;
+ScriptDraft SimulatePast(ExerciseRng& rng, std::size_t servers, std::size_t terms) {
+    ScriptDraft past;
     BeginWith(past, servers);
     for (std::size_t i = 0; i < terms; ++i) {
         std::vector<NodeId> others = past.Ids();
         std::erase_if(others, [&](NodeId id) { return past.Leads(id); });
-        LiveThroughTerm(past, luck, luck.Pick(others), false);
+        SimulateTerm(past, rng, rng.Pick(others), false);
     }
     return past;
 }
 
-void Calm(Draft& past) {
+void RestartNonFollowers(ScriptDraft& past) {
     for (const NodeId id : past.Ids()) {
         if (past.Of(id).role() == Role::kFollower) continue;
         past.Do("crash {S}", {{"S", id}}).Do("restart {S}", {{"S", id}});
     }
 }
 
-void WriteGiven(Draft& draft, const Draft& past, NodeId id, const std::vector<Entry>& log,
-                bool leads) {
+void WriteGiven(ScriptDraft& draft, const ScriptDraft& past, NodeId id,
+                const std::vector<Entry>& log, bool leads) {
     const Node& node = past.Of(id);
     Term term = std::max(node.current_term(), log.empty() ? 0 : log.back().term);
     std::string vote = node.voted_for() ? PrintServer(*node.voted_for()) : "none";
@@ -217,14 +218,16 @@ void WriteGiven(Draft& draft, const Draft& past, NodeId id, const std::vector<En
         }
         vote = PrintServer(id) + " role leader";
     }
-    draft.Do(
-        "given {S} term {t} vote {V} log {log} commit {c}",
-        {{"S", id}, {"t", term}, {"V", vote}, {"log", Written(log)}, {"c", node.commit_index()}});
+    draft.Do("given {S} term {t} vote {V} log {log} commit {c}", {{"S", id},
+                                                                  {"t", term},
+                                                                  {"V", vote},
+                                                                  {"log", LogAsScript(log)},
+                                                                  {"c", node.commit_index()}});
 }
 
-Draft BeginAfter(Draft past) {
-    Calm(past);
-    Draft draft;
+ScriptDraft BeginAfter(ScriptDraft past) {
+    RestartNonFollowers(past);
+    ScriptDraft draft;
     draft.TakeValuesOf(past);
     BeginWith(draft, past.servers().size());
     for (const NodeId id : past.Ids()) WriteGiven(draft, past, id, EntriesOf(past.LogOf(id)));
@@ -233,9 +236,9 @@ Draft BeginAfter(Draft past) {
 
 // ---- Questions whose answer is a set of servers ----
 
-std::vector<NodeId> Belonging(const std::vector<Part>& parts) {
+std::vector<NodeId> CorrectServers(const std::vector<ServerChoice>& parts) {
     std::vector<NodeId> servers;
-    for (const Part& part : parts) {
+    for (const ServerChoice& part : parts) {
         if (part.belongs) servers.push_back(part.server);
     }
     return servers;
@@ -243,13 +246,14 @@ std::vector<NodeId> Belonging(const std::vector<Part>& parts) {
 
 namespace {
 
-std::string SceneAbout(const Part& part) {
+std::string SceneAbout(const ServerChoice& part) {
     return "what about " + PrintServer(part.server);
 }
 
 }  // namespace
 
-void WriteChoicesOfSets(Draft& draft, Luck& luck, const std::vector<Part>& parts) {
+void WriteChoicesOfSets(ScriptDraft& draft, ExerciseRng& rng,
+                        const std::vector<ServerChoice>& parts) {
     const std::size_t count = parts.size();
     std::vector<std::vector<std::string>> sets(count);  // Indexed by the scene that they show.
     std::string right;
@@ -273,15 +277,15 @@ void WriteChoicesOfSets(Draft& draft, Luck& luck, const std::vector<Part>& parts
     // The most common scene is covered by `choice other`.
     const auto most = std::max_element(
         sets.begin(), sets.end(), [](const auto& a, const auto& b) { return a.size() < b.size(); });
-    std::vector<std::string> lines = {Filled("choice {names}right", {{"names", right}})};
+    std::vector<std::string> lines = {FormatLine("choice {names}right", {{"names", right}})};
     for (std::size_t i = 0; i < count; ++i) {
         if (&sets[i] == &*most) continue;
         for (const std::string& names : sets[i]) {
-            lines.push_back(Filled("choice {names}wrong shows \"{scene}\"",
-                                   {{"names", names}, {"scene", SceneAbout(parts[i])}}));
+            lines.push_back(FormatLine("choice {names}wrong shows \"{scene}\"",
+                                       {{"names", names}, {"scene", SceneAbout(parts[i])}}));
         }
     }
-    luck.Shuffle(lines);
+    rng.Shuffle(lines);
     for (const std::string& line : lines) draft.Do(line);
     draft.Do("choice other wrong shows \"{scene}\"",
              {{"scene", SceneAbout(parts[static_cast<std::size_t>(most - sets.begin())])}});

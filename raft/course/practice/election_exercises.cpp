@@ -20,58 +20,58 @@ namespace raft::sim::practice {
 namespace {
 
 // Returns a server that rejected the candidate because its log was not up-to-date.
-std::optional<NodeId> RefuserOf(Draft& scene, NodeId candidate) {
+std::optional<NodeId> RefuserOf(ScriptDraft& scene, NodeId candidate) {
     for (const NodeId voter : scene.Ids()) {
-        const Blanks blanks = {{"V", voter}, {"S", candidate}};
-        if (scene.Obeys("expect refused {V} {S} because log", blanks)) return voter;
+        const DraftArgs args = {{"V", voter}, {"S", candidate}};
+        if (scene.Succeeds("expect refused {V} {S} because log", args)) return voter;
     }
     return std::nullopt;
 }
 
-void SayWhyRefused(Draft& scene, NodeId candidate, NodeId voter) {
+void SayWhyRefused(ScriptDraft& scene, NodeId candidate, NodeId voter) {
     const EntryId last = scene.LogOf(candidate).last();
     const EntryId better = scene.LogOf(voter).last();
-    const Blanks blanks = {{"V", voter},        {"S", candidate}, {"i", last.index},
-                           {"j", better.index}, {"s", last.term}, {"t", better.term}};
-    scene.Do("expect refused {V} {S} because log", blanks)
-        .Do("focus log {S} {i} log {V} {j}", blanks);
+    const DraftArgs args = {{"V", voter},        {"S", candidate}, {"i", last.index},
+                            {"j", better.index}, {"s", last.term}, {"t", better.term}};
+    scene.Do("expect refused {V} {S} because log", args).Do("focus log {S} {i} log {V} {j}", args);
     if (better.term > last.term) {
-        scene.Do(Says(_("{V} says no to {S}: last term {t} beats {s}.")), blanks);
+        scene.Do(SayScriptLine(_("{V} says no to {S}: last term {t} beats {s}.")), args);
     } else {
-        scene.Do(Says(_("{V} says no to {S}: same last term, but {V}'s log is longer.")), blanks);
+        scene.Do(SayScriptLine(_("{V} says no to {S}: same last term, but {V}'s log is longer.")),
+                 args);
     }
 }
 
 // Starts an election, and a second one if the first term was stale or its votes were taken.
-void AskForVotes(Draft& scene, NodeId server, bool wins) {
-    const Blanks blanks = {{"S", server}, {"t", scene.Of(server).current_term() + 1}};
-    scene.Do("timeout {S}", blanks).Run(30);
+void AskForVotes(ScriptDraft& scene, NodeId server, bool wins) {
+    const DraftArgs args = {{"S", server}, {"t", scene.Of(server).current_term() + 1}};
+    scene.Do("timeout {S}", args).Run(30);
     if (wins ? scene.Leads(server) : RefuserOf(scene, server).has_value()) return;
-    scene.Do("focus {S}", blanks)
-        .Do(Says(_("Term {t} is over. {S} asks again.")), blanks)
-        .Do("timeout {S}", blanks)
+    scene.Do("focus {S}", args)
+        .Do(SayScriptLine(_("Term {t} is over. {S} asks again.")), args)
+        .Do("timeout {S}", args)
         .Run(30);
 }
 
 // Lets one server campaign and records the outcome as its scene.
-Part AttemptOf(const Draft& asked, NodeId server) {
-    Part attempt{.server = server, .scene = asked.GoOn()};
-    Draft& scene = attempt.scene;
-    const Blank name = {"S", server};
+ServerChoice AttemptOf(const ScriptDraft& asked, NodeId server) {
+    ServerChoice attempt{.server = server, .scene = asked.Fork()};
+    ScriptDraft& scene = attempt.scene;
+    const DraftArg name = {"S", server};
     if (!asked.Up(server)) {
         scene.Do("focus {S}", {name})
             .Run(20)
             .Do("expect {S} crashed", {name})
-            .Do(Says(_("{S} is off. It cannot ask for votes.")), {name});
+            .Do(SayScriptLine(_("{S} is off. It cannot ask for votes.")), {name});
         return attempt;
     }
-    Draft judge = asked.GoOn();
-    attempt.belongs = StandsAndWins(judge, server);
+    ScriptDraft judge = asked.Fork();
+    attempt.belongs = CampaignAndWin(judge, server);
     AskForVotes(scene, server, attempt.belongs);
     if (attempt.belongs) {
         scene.Do("expect {S} leader", {name})
             .Do("focus {S}", {name})
-            .Do(Says(_("{S} asks, and wins, too.")), {name});
+            .Do(SayScriptLine(_("{S} asks, and wins, too.")), {name});
     } else {
         scene.Do("expect not {S} leader", {name});
         // Nobody loses for another reason.
@@ -83,67 +83,72 @@ Part AttemptOf(const Draft& asked, NodeId server) {
 }
 
 // Explains who wins, who else could, and why the longest losing log loses.
-void SayWhoWins(Draft& draft, const std::vector<Part>& attempts, NodeId winner, NodeId loser) {
+void SayWhoWins(ScriptDraft& draft, const std::vector<ServerChoice>& attempts, NodeId winner,
+                NodeId loser) {
     const EntryId last = draft.LogOf(winner).last();
     std::vector<NodeId> others;
     bool as_good = true;
-    for (const Part& each : attempts) {
+    for (const ServerChoice& each : attempts) {
         if (!each.belongs || each.server == winner) continue;
         others.push_back(each.server);
         as_good = as_good && draft.LogOf(each.server).last() >= last;
     }
-    const Blanks blanks = {{"W", winner},
-                           {"L", loser},
-                           {"w", last.index},
-                           {"l", draft.LogOf(loser).last_index()},
-                           {"all", PrintThings({.servers = others})},
-                           {"others", others}};
+    const DraftArgs args = {{"W", winner},
+                            {"L", loser},
+                            {"w", last.index},
+                            {"l", draft.LogOf(loser).last_index()},
+                            {"all", PrintScreenTargets({.servers = others})},
+                            {"others", others}};
     AskForVotes(draft, winner, true);
-    draft.Do("expect {W} leader", blanks)
-        .Do("focus {W}", blanks)
-        .Do(Says(_("{W} asks, and a majority says yes.")), blanks);
+    draft.Do("expect {W} leader", args)
+        .Do("focus {W}", args)
+        .Do(SayScriptLine(_("{W} asks, and a majority says yes.")), args);
     if (!others.empty()) {
-        draft.Do("focus {all}", blanks)
+        draft.Do("focus {all}", args)
             .Do(as_good
-                    ? Says(others.size() > 1 ? _("{others} could, too: their logs are as good.")
-                                             : _("{others} could, too: its log is as good."))
-                    : Says(
+                    ? SayScriptLine(others.size() > 1
+                                        ? _("{others} could, too: their logs are as good.")
+                                        : _("{others} could, too: its log is as good."))
+                    : SayScriptLine(
                           others.size() > 1
                               ? _("{others} could, too: their logs are good enough for a majority.")
                               : _("{others} could, too: its log is good enough for a majority.")),
-                blanks);
+                args);
     }
-    draft.Do("focus log {W} {w} log {L} {l}", blanks)
-        .Do(Says(_("Last terms are compared first, then lengths: {W} beats {L}.")), blanks);
+    draft.Do("focus log {W} {w} log {L} {l}", args)
+        .Do(SayScriptLine(_("Last terms are compared first, then lengths: {W} beats {L}.")), args);
 }
 
 }  // namespace
 
-std::optional<Draft> AskWhoCanWin(Luck& luck, Wish wish) {
-    const std::size_t servers = wish.servers();
-    Draft draft = BeginAfter(LiveThrough(luck, servers, 1 + wish.level + luck.Below(2)));
+std::optional<ScriptDraft> AskWhoCanWin(ExerciseRng& rng, ExerciseParams params) {
+    const std::size_t servers = params.servers();
+    ScriptDraft draft = BeginAfter(SimulatePast(rng, servers, 1 + params.level + rng.Below(2)));
     if (AnyLogEmpty(draft)) return std::nullopt;
     std::vector<NodeId> order = draft.Ids();
-    luck.Shuffle(order);
-    const std::size_t off = luck.Below(servers - MajorityOf(draft.servers().size()) + 1);
+    rng.Shuffle(order);
+    const std::size_t off = rng.Below(servers - MajorityOf(draft.servers().size()) + 1);
     for (std::size_t i = 0; i < off; ++i) draft.Do(Crash{order[i]});
 
-    std::vector<Part> attempts;
+    std::vector<ServerChoice> attempts;
     for (const NodeId id : draft.Ids()) attempts.push_back(AttemptOf(draft, id));
-    const auto length = [&](const Part& each) { return draft.LogOf(each.server).last_index(); };
-    const Part* winner = nullptr;  // The one with the shortest log.
-    const Part* loser = nullptr;   // The one with the longest.
-    for (const Part& each : attempts) {
+    const auto length = [&](const ServerChoice& each) {
+        return draft.LogOf(each.server).last_index();
+    };
+    const ServerChoice* winner = nullptr;  // The one with the shortest log.
+    const ServerChoice* loser = nullptr;   // The one with the longest.
+    for (const ServerChoice& each : attempts) {
         if (each.belongs && (winner == nullptr || length(each) < length(*winner))) winner = &each;
         if (each.belongs || !draft.Up(each.server)) continue;
         if (loser == nullptr || length(each) > length(*loser)) loser = &each;
     }
     if (winner == nullptr || loser == nullptr) return std::nullopt;
     // Prefer cases in which the log length is misleading.
-    if (length(*loser) <= length(*winner) && wish.outcome % 4 > 0) return std::nullopt;
+    if (length(*loser) <= length(*winner) && params.outcome % 4 > 0) return std::nullopt;
 
-    draft.Do("show ring logs terms").Do(Asks(_("Who can be the next leader? Click all who can.")));
-    WriteChoicesOfSets(draft, luck, attempts);
+    draft.Do("show ring logs terms")
+        .Do(AskScriptLine(_("Who can be the next leader? Click all who can.")));
+    WriteChoicesOfSets(draft, rng, attempts);
     SayWhoWins(draft, attempts, winner->server, loser->server);
     return draft;
 }
@@ -152,48 +157,51 @@ std::optional<Draft> AskWhoCanWin(Luck& luck, Wish wish) {
 
 namespace {
 
-struct Appeal {
+struct VoteCampaign {
     NodeId candidate{};
     Term term = 0;
 };
 
 // Describes the voter's reply to the RequestVote and the effect on its election timer.
-void SayReaction(Draft& scene, const Appeal& appeal, NodeId voter) {
-    const Blanks blanks = {{"V", voter},
-                           {"C", appeal.candidate},
-                           {"t", appeal.term},
-                           {"u", scene.Of(voter).current_term()}};
-    scene.Do("focus {V}", blanks);
+void SayReaction(ScriptDraft& scene, const VoteCampaign& appeal, NodeId voter) {
+    const DraftArgs args = {{"V", voter},
+                            {"C", appeal.candidate},
+                            {"t", appeal.term},
+                            {"u", scene.Of(voter).current_term()}};
+    scene.Do("focus {V}", args);
     if (voter == appeal.candidate) {
-        scene.Do("expect {V} timer 900ms", blanks)
-            .Do(Says(_("{C} started its timer when it asked.")), blanks);
+        scene.Do("expect {V} timer 900ms", args)
+            .Do(SayScriptLine(_("{C} started its timer when it asked.")), args);
         return;
     }
-    if (scene.Obeys("expect {V} voted {C}", blanks)) {
-        scene.Do("expect {V} timer 900ms", blanks)
-            .Do(Says(_("{V} votes for {C}, and waits afresh: {C} gets time to win.")), blanks);
+    if (scene.Succeeds("expect {V} voted {C}", args)) {
+        scene.Do("expect {V} timer 900ms", args)
+            .Do(SayScriptLine(_("{V} votes for {C}, and waits afresh: {C} gets time to win.")),
+                args);
         return;
     }
-    scene.Do("expect not {V} timer 900ms", blanks);
-    if (scene.Obeys("expect refused {V} {C} because log", blanks)) {
+    scene.Do("expect not {V} timer 900ms", args);
+    if (scene.Succeeds("expect refused {V} {C} because log", args)) {
         SayWhyRefused(scene, appeal.candidate, voter);
-        scene.Do("focus {V}", blanks).Do(Says(_("So {V}'s timer runs on.")), blanks);
-    } else if (scene.Obeys("expect refused {V} {C} because vote", blanks)) {
-        scene.Do(Says(_("{V} has voted in term {t} before. It says no, and its timer runs on.")),
-                 blanks);
+        scene.Do("focus {V}", args).Do(SayScriptLine(_("So {V}'s timer runs on.")), args);
+    } else if (scene.Succeeds("expect refused {V} {C} because vote", args)) {
+        scene.Do(SayScriptLine(
+                     _("{V} has voted in term {t} before. It says no, and its timer runs on.")),
+                 args);
     } else {
-        scene.Do(Says(_("{V} is in term {u} already. It says no, and its timer runs on.")), blanks);
+        scene.Do(SayScriptLine(_("{V} is in term {u} already. It says no, and its timer runs on.")),
+                 args);
     }
 }
 
 // Lets an earlier candidate collect the votes of a minority.
-void SpendVotes(Draft& draft, const std::vector<NodeId>& near) {
-    PartFrom(draft, near);
+void SpendVotes(ScriptDraft& draft, const std::vector<NodeId>& near) {
+    PartitionOff(draft, near);
     draft.Do(FireTimeout{near.front()}).Run(30).Do("heal");
 }
 
 // Returns the servers other than the candidate that have already voted in its term.
-std::vector<NodeId> SpentIn(const Draft& draft, const Appeal& appeal) {
+std::vector<NodeId> SpentIn(const ScriptDraft& draft, const VoteCampaign& appeal) {
     std::vector<NodeId> spent = draft.Ids();
     std::erase_if(spent, [&](NodeId id) {
         const Node& node = draft.Of(id);
@@ -203,64 +211,69 @@ std::vector<NodeId> SpentIn(const Draft& draft, const Appeal& appeal) {
     return spent;
 }
 
-void AskWhoElseWaits(Draft& draft, const Appeal& appeal) {
+void AskWhoElseWaits(ScriptDraft& draft, const VoteCampaign& appeal) {
     const std::vector<NodeId> spent = SpentIn(draft, appeal);
-    const Blanks blanks = {{"C", appeal.candidate}, {"t", appeal.term}, {"spent", spent}};
-    draft.Do("show ring logs timers links terms").Do("focus {C}", blanks);
+    const DraftArgs args = {{"C", appeal.candidate}, {"t", appeal.term}, {"spent", spent}};
+    draft.Do("show ring logs timers links terms").Do("focus {C}", args);
     if (spent.empty()) {
-        draft.Do(Says(_("{C} asks for votes in term {t}. Nobody has voted in it yet.")), blanks);
+        draft.Do(SayScriptLine(_("{C} asks for votes in term {t}. Nobody has voted in it yet.")),
+                 args);
     } else {
-        draft.Do(Says(_("{C} asks for votes in term {t}. {spent} voted in it before.")), blanks);
+        draft.Do(SayScriptLine(_("{C} asks for votes in term {t}. {spent} voted in it before.")),
+                 args);
     }
-    draft.Do(Asks(_("{C} starts its timer afresh. Who else will? Click all who will.")), blanks);
+    draft.Do(AskScriptLine(_("{C} starts its timer afresh. Who else will? Click all who will.")),
+             args);
 }
 
 }  // namespace
 
-std::optional<Draft> AskWhoseTimer(Luck& luck, Wish wish) {
-    Draft draft = BeginAfter(LiveThrough(luck, wish.servers(), 1 + wish.level));
+std::optional<ScriptDraft> AskWhoseTimer(ExerciseRng& rng, ExerciseParams params) {
+    ScriptDraft draft = BeginAfter(SimulatePast(rng, params.servers(), 1 + params.level));
     if (AnyLogEmpty(draft)) return std::nullopt;
     std::vector<NodeId> order = draft.Ids();
-    for (const NodeId id : order) draft.Do(FixTimer{id, kSecond});
-    luck.Shuffle(order);
+    for (const NodeId id : order) draft.Do(SetFixedTimeout{id, kSecond});
+    rng.Shuffle(order);
     const NodeId candidate = order.back();
     order.pop_back();
     order.resize(MajorityOf(draft.servers().size()) - 1);
-    if (wish.outcome % 3 > 0) SpendVotes(draft, order);
+    if (params.outcome % 3 > 0) SpendVotes(draft, order);
     draft.Run(500).Do(FireTimeout{candidate}).Run(6);
-    const Appeal appeal{candidate, draft.Of(candidate).current_term()};
+    const VoteCampaign appeal{candidate, draft.Of(candidate).current_term()};
 
-    std::vector<Part> parts;
+    std::vector<ServerChoice> parts;
     for (const NodeId id : draft.Ids()) {
-        Part part{.server = id, .scene = draft.GoOn()};
+        ServerChoice part{.server = id, .scene = draft.Fork()};
         part.scene.Run(15);
-        part.belongs = id != candidate && part.scene.Obeys("expect {V} timer 900ms", {{"V", id}});
+        part.belongs =
+            id != candidate && part.scene.Succeeds("expect {V} timer 900ms", {{"V", id}});
         SayReaction(part.scene, appeal, id);
         parts.push_back(std::move(part));
     }
-    const std::vector<NodeId> waiting = Belonging(parts);
+    const std::vector<NodeId> waiting = CorrectServers(parts);
     if (waiting.empty() || waiting.size() + 1 == parts.size()) return std::nullopt;
     // Servers named as having voted are easy. Higher levels need one that rejects for another
     // reason.
     const std::vector<NodeId> spent = SpentIn(draft, appeal);
-    const auto refuses = [&](const Part& part) {
+    const auto refuses = [&](const ServerChoice& part) {
         return !part.belongs && part.server != candidate && !Contains(spent, part.server);
     };
     auto refuser = std::find_if(parts.begin(), parts.end(), refuses);
-    if (refuser == parts.end() && wish.level > 1) return std::nullopt;
+    if (refuser == parts.end() && params.level > 1) return std::nullopt;
     if (refuser == parts.end()) {
-        refuser = std::find_if(parts.begin(), parts.end(),
-                               [&](const Part& part) { return part.server == spent.front(); });
+        refuser = std::find_if(parts.begin(), parts.end(), [&](const ServerChoice& part) {
+            return part.server == spent.front();
+        });
     }
 
     AskWhoElseWaits(draft, appeal);
-    WriteChoicesOfSets(draft, luck, parts);
+    WriteChoicesOfSets(draft, rng, parts);
     draft.Run(15);
     for (const NodeId id : waiting) draft.Do("expect {V} timer 900ms", {{"V", id}});
     const bool one = waiting.size() == 1;
-    draft.Do("focus {all}", {{"all", PrintThings({.servers = waiting})}})
-        .Do(Says(one ? _("{names} votes for {C}, and waits afresh.")
-                     : _("{names} vote for {C}, and wait afresh.")),
+    draft.Do("focus {all}", {{"all", PrintScreenTargets({.servers = waiting})}})
+        .Do(SayScriptLine(one ? _("{names} votes for {C}, and waits afresh.")
+                              : _("{names} vote for {C}, and wait afresh.")),
             {{"names", waiting}, {"C", candidate}});
     SayReaction(draft, appeal, refuser->server);
     return draft;

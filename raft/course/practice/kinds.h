@@ -10,26 +10,26 @@
 namespace raft::sim::practice {
 
 // ---- election_exercises.cpp ----
-std::optional<Draft> AskWhoCanWin(Luck& luck, Wish wish);
+std::optional<ScriptDraft> AskWhoCanWin(ExerciseRng& rng, ExerciseParams params);
 // Whose election timer is reset by a RequestVote.
-std::optional<Draft> AskWhoseTimer(Luck& luck, Wish wish);
+std::optional<ScriptDraft> AskWhoseTimer(ExerciseRng& rng, ExerciseParams params);
 
 // ---- commit_exercises.cpp ----
-std::optional<Draft> AskWhatMayBeApplied(Luck& luck, Wish wish);
-std::optional<Draft> AskWhatSurvives(Luck& luck, Wish wish);
-std::optional<Draft> AskForOldLeadersCommit(Luck& luck, Wish wish);
+std::optional<ScriptDraft> AskWhatMayBeApplied(ExerciseRng& rng, ExerciseParams params);
+std::optional<ScriptDraft> AskWhatSurvives(ExerciseRng& rng, ExerciseParams params);
+std::optional<ScriptDraft> AskForOldLeadersCommit(ExerciseRng& rng, ExerciseParams params);
 // During joint consensus, whose replica of an entry would complete its commit.
-std::optional<Draft> AskWhoMustAgree(Luck& luck, Wish wish);
+std::optional<ScriptDraft> AskWhoMustAgree(ExerciseRng& rng, ExerciseParams params);
 
 // ---- log_exercises.cpp ----
-std::optional<Draft> AskWhichLogCanExist(Luck& luck, Wish wish);
+std::optional<ScriptDraft> AskWhichLogCanExist(ExerciseRng& rng, ExerciseParams params);
 // What a follower replies to an AppendEntries.
-std::optional<Draft> AskWhatItAnswers(Luck& luck, Wish wish);
+std::optional<ScriptDraft> AskWhatItAnswers(ExerciseRng& rng, ExerciseParams params);
 
 // ---- crash_exercises.cpp ----
-std::optional<Draft> AskWhatACrashLoses(Luck& luck, Wish wish);
-std::optional<Draft> AskWhetherItIsDone(Luck& luck, Wish wish);
+std::optional<ScriptDraft> AskWhatACrashLoses(ExerciseRng& rng, ExerciseParams params);
+std::optional<ScriptDraft> AskWhetherItIsDone(ExerciseRng& rng, ExerciseParams params);
 // Which servers would serve a stale read.
-std::optional<Draft> AskWhoAnswersOld(Luck& luck, Wish wish);
+std::optional<ScriptDraft> AskWhoAnswersOld(ExerciseRng& rng, ExerciseParams params);
 
 }  // namespace raft::sim::practice

@@ -21,7 +21,7 @@ namespace raft::sim::practice {
 namespace {
 
 // Returns the entry with this index and term from any log, or a new one that writes `value`.
-Entry EntryThere(const Draft& past, Index index, Term term, std::uint64_t value) {
+Entry EntryThere(const ScriptDraft& past, Index index, Term term, std::uint64_t value) {
     for (const NodeId id : past.Ids()) {
         if (past.LogOf(id).Matches({term, index})) return past.LogOf(id).At(index);
     }
@@ -30,14 +30,15 @@ Entry EntryThere(const Draft& past, Index index, Term term, std::uint64_t value)
 }
 
 // Returns a prefix of a real log in which one entry may have a different term.
-std::vector<Entry> Forged(Draft& past, Luck& luck) {
-    std::vector<Entry> log = EntriesOf(past.LogOf(luck.Pick(past.Ids())));
+std::vector<Entry> Forged(ScriptDraft& past, ExerciseRng& rng) {
+    std::vector<Entry> log = EntriesOf(past.LogOf(rng.Pick(past.Ids())));
     if (log.size() < 2) return log;
-    log.resize(2 + luck.Below(log.size() - 1));
-    const std::size_t place = luck.Below(log.size() - 1);
-    const Term least = place == 0 ? 1 : log[place - 1].term;
-    const Term term = least + luck.Below(log[place + 1].term - least + 1);
-    if (term != log[place].term) log[place] = EntryThere(past, place + 1, term, past.NewValue());
+    log.resize(2 + rng.Below(log.size() - 1));
+    const std::size_t position = rng.Below(log.size() - 1);
+    const Term least = position == 0 ? 1 : log[position - 1].term;
+    const Term term = least + rng.Below(log[position + 1].term - least + 1);
+    if (term != log[position].term)
+        log[position] = EntryThere(past, position + 1, term, past.NewValue());
     return log;
 }
 
@@ -48,7 +49,7 @@ struct Clashing {
     Index different = 0;
 };
 
-std::optional<Clashing> ClashIn(const Draft& draft, NodeId lost) {
+std::optional<Clashing> ClashIn(const ScriptDraft& draft, NodeId lost) {
     const Log& log = draft.LogOf(lost);
     for (const NodeId other : draft.Ids()) {
         const Log& theirs = draft.LogOf(other);
@@ -62,8 +63,8 @@ std::optional<Clashing> ClashIn(const Draft& draft, NodeId lost) {
 }
 
 // Recreates the servers of `past`, giving `log` to `lost`. `leader`, if any, becomes leader.
-void BeginWithLog(Draft& draft, const Draft& past, NodeId lost, const std::vector<Entry>& log,
-                  std::optional<NodeId> leader = {}) {
+void BeginWithLog(ScriptDraft& draft, const ScriptDraft& past, NodeId lost,
+                  const std::vector<Entry>& log, std::optional<NodeId> leader = {}) {
     BeginWith(draft, past.servers().size());
     for (const NodeId id : past.Ids()) {
         WriteGiven(draft, past, id, id == lost ? log : EntriesOf(past.LogOf(id)), id == leader);
@@ -73,87 +74,90 @@ void BeginWithLog(Draft& draft, const Draft& past, NodeId lost, const std::vecto
 // An impossible log, offered as a wrong answer.
 struct Forgery {
     std::vector<Entry> log{};
-    Clashing clash{};
-    Draft scene{};
+    Clashing mismatch{};
+    ScriptDraft scene{};
 };
 
 // Scene: with this log, the cluster never repairs the difference. Returns nullopt if no State
 // Machine Safety violation results.
-std::optional<Forgery> PlayForged(const Draft& past, NodeId lost, const std::vector<Entry>& log) {
-    Draft beginning;
+std::optional<Forgery> PlayForged(const ScriptDraft& past, NodeId lost,
+                                  const std::vector<Entry>& log) {
+    ScriptDraft beginning;
     BeginWithLog(beginning, past, lost, log);
-    const auto clash = ClashIn(beginning, lost);
-    if (!beginning.Obeys("expect violation \"Log Matching\"") || !clash) return std::nullopt;
+    const auto mismatch = ClashIn(beginning, lost);
+    if (!beginning.Succeeds("expect violation \"Log Matching\"") || !mismatch) return std::nullopt;
     for (const NodeId leader : past.Ids()) {
-        if (Draft trial = beginning; !StandsAndWins(trial, leader)) continue;
-        const Blanks blanks = {{"S", lost},
-                               {"T", clash->other},
-                               {"L", leader},
-                               {"i", clash->same},
-                               {"j", clash->different}};
-        Draft scene;
+        if (ScriptDraft trial = beginning; !CampaignAndWin(trial, leader)) continue;
+        const DraftArgs args = {{"S", lost},
+                                {"T", mismatch->other},
+                                {"L", leader},
+                                {"i", mismatch->same},
+                                {"j", mismatch->different}};
+        ScriptDraft scene;
         scene.TakeValuesOf(past);
         BeginWithLog(scene, past, lost, log, leader);
         scene.Do("show logs terms")
             .Do("expect violation \"Log Matching\"")
-            .Do("focus log {S} {i} log {T} {i}", blanks)
-            .Do(Says(_("Suppose so. {S} and {T} share entry {i}, but not entry {j}.")), blanks);
-        LetWrite(scene, leader, 1);
+            .Do("focus log {S} {i} log {T} {i}", args)
+            .Do(SayScriptLine(_("Suppose so. {S} and {T} share entry {i}, but not entry {j}.")),
+                args);
+        ProposeWrites(scene, leader, 1);
         scene.Run(100);
-        if (!scene.Obeys("expect violation \"State Machine Safety\"")) continue;
-        if (scene.LogOf(lost).TermAt(clash->different) ==
-            scene.LogOf(clash->other).TermAt(clash->different)) {
+        if (!scene.Succeeds("expect violation \"State Machine Safety\"")) continue;
+        if (scene.LogOf(lost).TermAt(mismatch->different) ==
+            scene.LogOf(mismatch->other).TermAt(mismatch->different)) {
             continue;
         }
         scene.Do("expect violation \"State Machine Safety\"")
-            .Do("focus log {S} {j} log {T} {j}", blanks)
-            .Do(Says(_("{L} leads, and looks no further back. Entry {j} stays different.")),
-                blanks);
-        return Forgery{log, *clash, scene};
+            .Do("focus log {S} {j} log {T} {j}", args)
+            .Do(SayScriptLine(
+                    _("{L} leads, and looks no further back. Entry {j} stays different.")),
+                args);
+        return Forgery{log, *mismatch, scene};
     }
     return std::nullopt;
 }
 
 // Shows the real log and refutes the longest, and so most plausible, wrong answer.
-void SayWhyItExists(Draft& draft, const Draft& past, NodeId lost,
+void SayWhyItExists(ScriptDraft& draft, const ScriptDraft& past, NodeId lost,
                     const std::vector<Forgery>& forgeries) {
     const std::vector<Entry> real = EntriesOf(past.LogOf(lost));
     const Forgery& tempting = *std::max_element(
         forgeries.begin(), forgeries.end(),
         [](const Forgery& a, const Forgery& b) { return a.log.size() < b.log.size(); });
-    const Blanks blanks = {{"S", lost},
-                           {"T", tempting.clash.other},
-                           {"i", tempting.clash.same},
-                           {"j", tempting.clash.different},
-                           {"real", TermsOf(real)},
-                           {"wrong", TermsOf(tempting.log)}};
+    const DraftArgs args = {{"S", lost},
+                            {"T", tempting.mismatch.other},
+                            {"i", tempting.mismatch.same},
+                            {"j", tempting.mismatch.different},
+                            {"real", TermsOf(real)},
+                            {"wrong", TermsOf(tempting.log)}};
     BeginWithLog(draft, past, lost, real);
     draft.Do("show logs terms")
-        .Do("expect log {S} {real}", blanks)
-        .Do("focus {S}", blanks)
-        .Do(Says(_("After their first difference, two logs share no entry.")))
-        .Do("focus log {T} {j} log {T} {i}", blanks)
-        .Do(Says(_("{wrong} would share entry {i} with {T}, but not entry {j}.")), blanks);
+        .Do("expect log {S} {real}", args)
+        .Do("focus {S}", args)
+        .Do(SayScriptLine(_("After their first difference, two logs share no entry.")))
+        .Do("focus log {T} {j} log {T} {i}", args)
+        .Do(SayScriptLine(_("{wrong} would share entry {i} with {T}, but not entry {j}.")), args);
 }
 
 }  // namespace
 
-std::optional<Draft> AskWhichLogCanExist(Luck& luck, Wish wish) {
-    Draft past = LiveThrough(luck, 3, 2 + wish.level);
-    const NodeId lost = luck.Pick(past.Ids());
+std::optional<ScriptDraft> AskWhichLogCanExist(ExerciseRng& rng, ExerciseParams params) {
+    ScriptDraft past = SimulatePast(rng, 3, 2 + params.level);
+    const NodeId lost = rng.Pick(past.Ids());
     const std::vector<Entry> real = EntriesOf(past.LogOf(lost));
     if (AnyLogEmpty(past) || real.size() < 2) return std::nullopt;
     for (const NodeId id : past.Ids()) {
         // A prefix of another log would be too easy.
-        const bool like = AgreementOf(past.LogOf(id), past.LogOf(lost)) == real.size();
+        const bool like = CommonPrefixLength(past.LogOf(id), past.LogOf(lost)) == real.size();
         if (id != lost && like) return std::nullopt;
     }
-    Calm(past);
+    RestartNonFollowers(past);
 
     std::vector<std::string> texts = {TermsOf(real)};
     std::vector<Forgery> forgeries;
     for (int tries = 0; tries < 8 && forgeries.size() < 3; ++tries) {
-        const std::vector<Entry> log = Forged(past, luck);
+        const std::vector<Entry> log = Forged(past, rng);
         const bool known = std::find(texts.begin(), texts.end(), TermsOf(log)) != texts.end();
         if (log.size() < 2 || known) continue;
         auto forgery = PlayForged(past, lost, log);
@@ -163,18 +167,18 @@ std::optional<Draft> AskWhichLogCanExist(Luck& luck, Wish wish) {
     }
     if (forgeries.size() < 2) return std::nullopt;
 
-    Draft draft;
+    ScriptDraft draft;
     BeginWith(draft, past.servers().size());
     for (const NodeId id : past.Ids()) {
         if (id != lost) WriteGiven(draft, past, id, EntriesOf(past.LogOf(id)));
     }
-    const Blank name = {"S", lost};
+    const DraftArg name = {"S", lost};
     draft.Do("crash {S}", {name})
         .Do("show logs terms")
         .Do("focus {S}", {name})
-        .Do(Says(_("{S} is off, and its disk is lost.")), {name})
-        .Do(Asks(_("Which of these can its log have been?")));
-    luck.Shuffle(texts);
+        .Do(SayScriptLine(_("{S} is off, and its disk is lost.")), {name})
+        .Do(AskScriptLine(_("Which of these can its log have been?")));
+    rng.Shuffle(texts);
     for (const std::string& text : texts) {
         const bool right = text == TermsOf(real);
         draft.Do(
@@ -193,7 +197,7 @@ std::optional<Draft> AskWhichLogCanExist(Luck& luck, Wish wish) {
 namespace {
 
 // An AppendEntries in flight.
-struct Post {
+struct InFlightAppend {
     NodeId from{};
     NodeId to{};
     Term term = 0;
@@ -207,29 +211,30 @@ struct Response {
 };
 
 // Returns the AppendEntries in flight, or nullopt unless it is the only message between the two.
-std::optional<Post> PostBetween(const Draft& draft, NodeId leader, NodeId follower) {
-    std::optional<Post> post;
-    for (const Flight* const flight : draft.cluster().network().InFlight()) {
+std::optional<InFlightAppend> PostBetween(const ScriptDraft& draft, NodeId leader,
+                                          NodeId follower) {
+    std::optional<InFlightAppend> post;
+    for (const InFlightMessage* const flight : draft.cluster().network().InFlight()) {
         const Message& message = flight->message;
         const bool there = message.from == leader && message.to == follower;
         if (!there && (message.from != follower || message.to != leader)) continue;
         const auto* const append = std::get_if<AppendEntries>(&message.body);
         if (!there || post || append == nullptr) return std::nullopt;
-        post = Post{leader, follower, message.term, *append};
+        post = InFlightAppend{leader, follower, message.term, *append};
     }
     // With prevLogIndex 0 there is no consistency check to ask about.
     return post && post->append.prev.index > 0 ? post : std::nullopt;
 }
 
-void LetArrive(Draft& draft, const Post& post) {
+void LetArrive(ScriptDraft& draft, const InFlightAppend& post) {
     draft.Do("run until delivered AppendEntries {L} {F}", {{"L", post.from}, {"F", post.to}})
         .Run(3);  // Its disk write takes 1 ms.
 }
 
-std::optional<Response> ResponseTo(const Draft& draft, const Post& post) {
-    Draft later = draft.GoOn();
+std::optional<Response> ResponseTo(const ScriptDraft& draft, const InFlightAppend& post) {
+    ScriptDraft later = draft.Fork();
     LetArrive(later, post);
-    for (const Flight* const flight : later.cluster().network().InFlight()) {
+    for (const InFlightMessage* const flight : later.cluster().network().InFlight()) {
         const auto* const reply = std::get_if<AppendEntriesReply>(&flight->message.body);
         if (reply == nullptr || flight->message.from != post.to) continue;
         return Response{reply->success, EntriesOf(later.LogOf(post.to))};
@@ -238,10 +243,11 @@ std::optional<Response> ResponseTo(const Draft& draft, const Post& post) {
 }
 
 // Returns the responses that common misconceptions predict.
-std::vector<Response> BeliefsAbout(const Draft& draft, const Post& post, bool refused) {
+std::vector<Response> BeliefsAbout(const ScriptDraft& draft, const InFlightAppend& post,
+                                   bool refused) {
     const std::vector<Entry> own = EntriesOf(draft.LogOf(post.to));
     const std::size_t prev = std::min<std::size_t>(post.append.prev.index, own.size());
-    const auto [cut, replaced, added] = BelieveAppend(own, prev, post.append.entries);
+    const auto [cut, replaced, added] = MisconceivedAppends(own, prev, post.append.entries);
     std::vector<Response> beliefs = {
         {false, own},  // It rejects anything unexpected.
         {true, own},   // It accepts but keeps its log unchanged.
@@ -256,15 +262,16 @@ std::vector<Response> BeliefsAbout(const Draft& draft, const Post& post, bool re
 }
 
 // Scene: the follower accepts and has the log of `belief`. Returns nullopt if nothing goes wrong.
-std::optional<Draft> PlayYes(const Draft& asked, const Post& post, const Response& belief) {
-    const Blanks blanks = {{"L", post.from},
-                           {"F", post.to},
-                           {"log", Written(belief.log)},
-                           {"terms", TermsOf(belief.log)}};
-    Draft scene = asked.GoOn();
-    scene.Do("drop AppendEntries {L} -> {F} all", blanks);
+std::optional<ScriptDraft> PlayYes(const ScriptDraft& asked, const InFlightAppend& post,
+                                   const Response& belief) {
+    const DraftArgs args = {{"L", post.from},
+                            {"F", post.to},
+                            {"log", LogAsScript(belief.log)},
+                            {"terms", TermsOf(belief.log)}};
+    ScriptDraft scene = asked.Fork();
+    scene.Do("drop AppendEntries {L} -> {F} all", args);
     if (TermsOf(belief.log) != TermsOf(EntriesOf(asked.LogOf(post.to)))) {
-        scene.Do("pause {F}", blanks).Do("edit {F} log {log}", blanks).Do("resume {F}", blanks);
+        scene.Do("pause {F}", args).Do("edit {F} log {log}", args).Do("resume {F}", args);
     }
     AppendEntriesReply reply;
     reply.success = true;
@@ -273,99 +280,108 @@ std::optional<Draft> PlayYes(const Draft& asked, const Post& post, const Respons
     reply.last_index = belief.log.size();
     reply.round = post.append.round;
     scene.Do(Print(Inject{Message{post.to, post.from, post.term, reply}}))
-        .Do("focus {F}", blanks)
-        .Do(Says(_("Suppose {F} says yes, and its log is {terms}.")), blanks)
-        .Do("deliver AppendEntriesReply {F} -> {L}", blanks);
-    LetWrite(scene, post.from, 1);
-    scene.Run(50).Do("heartbeat {L}", blanks).Run(20);
-    if (!scene.sound()) return std::nullopt;
-    if (scene.Obeys("expect violation \"State Machine Safety\"")) {
+        .Do("focus {F}", args)
+        .Do(SayScriptLine(_("Suppose {F} says yes, and its log is {terms}.")), args)
+        .Do("deliver AppendEntriesReply {F} -> {L}", args);
+    ProposeWrites(scene, post.from, 1);
+    scene.Run(50).Do("heartbeat {L}", args).Run(20);
+    if (!scene.valid()) return std::nullopt;
+    if (scene.Succeeds("expect violation \"State Machine Safety\"")) {
         scene.Do("expect violation \"State Machine Safety\"")
-            .Do("focus {L} {F}", blanks)
-            .Do(Says(_("{L} believes that they agree. Now they apply different entries.")), blanks);
+            .Do("focus {L} {F}", args)
+            .Do(SayScriptLine(_("{L} believes that they agree. Now they apply different entries.")),
+                args);
         return scene;
     }
     const std::string terms = TermsOf(EntriesOf(scene.LogOf(post.to)));
-    Draft later = scene.GoOn();
+    ScriptDraft later = scene.Fork();
     later.Run(200);
     if (TermsOf(EntriesOf(later.LogOf(post.to))) != terms) return std::nullopt;
     if (TermsOf(EntriesOf(later.LogOf(post.from))) == terms) return std::nullopt;
     scene.Do("expect log {F} {terms}", {{"F", post.to}, {"terms", terms}})
-        .Do("focus {L} {F}", blanks)
-        .Do(Says(_("{L} believes that they agree. {F} never gets what it lacks.")), blanks);
+        .Do("focus {L} {F}", args)
+        .Do(SayScriptLine(_("{L} believes that they agree. {F} never gets what it lacks.")), args);
     return scene;
 }
 
 // Scene: the message arrives, and the follower does not reject it in the way that was claimed.
-Draft PlayNo(const Draft& asked, const Post& post, const Response& right) {
-    Draft scene = asked.GoOn();
-    const Blanks blanks = {
+ScriptDraft PlayNo(const ScriptDraft& asked, const InFlightAppend& post, const Response& right) {
+    ScriptDraft scene = asked.Fork();
+    const DraftArgs args = {
         {"F", post.to}, {"p", post.append.prev.index}, {"terms", TermsOf(right.log)}};
     LetArrive(scene, post);
-    scene.Do("expect log {F} {terms}", blanks).Do("focus {F}", blanks);
+    scene.Do("expect log {F} {terms}", args).Do("focus {F}", args);
     if (right.yes) {
-        scene.Do(Says(_("Up to entry {p} both logs agree. There is nothing to refuse.")), blanks);
+        scene.Do(SayScriptLine(_("Up to entry {p} both logs agree. There is nothing to refuse.")),
+                 args);
     } else {
-        scene.Do(Says(_("{F} removes nothing yet. It does not know what is wrong.")), blanks);
+        scene.Do(SayScriptLine(_("{F} removes nothing yet. It does not know what is wrong.")),
+                 args);
     }
     return scene;
 }
 
 // What the message says, and the question.
-void AskForResponse(Draft& draft, const Post& post) {
-    const Blanks blanks = {
+void AskForResponse(ScriptDraft& draft, const InFlightAppend& post) {
+    const DraftArgs args = {
         {"L", post.from},
         {"F", post.to},
         {"p", post.append.prev.index},
         {"t", post.append.prev.term},
         {"sent", TermsOf({post.append.entries.begin(), post.append.entries.end()})}};
-    draft.Do("show ring logs links terms").Do("focus AppendEntries {L} -> {F}", blanks);
+    draft.Do("show ring logs links terms").Do("focus AppendEntries {L} -> {F}", args);
     if (post.append.entries.empty()) {
-        draft.Do(Says(_("{L} asks {F}: “Is your entry {p} of term {t}?”")), blanks);
+        draft.Do(SayScriptLine(_("{L} asks {F}: “Is your entry {p} of term {t}?”")), args);
     } else {
-        draft.Do(Says(_("{L} tells {F}: “After entry {p} (term {t}) comes {sent}.”")), blanks);
+        draft.Do(SayScriptLine(_("{L} tells {F}: “After entry {p} (term {t}) comes {sent}.”")),
+                 args);
     }
-    draft.Do(Asks(_("How does {F} react?")), blanks);
+    draft.Do(AskScriptLine(_("How does {F} react?")), args);
 }
 
-void SayResponse(Draft& draft, const Post& post, const Response& right) {
+void SayResponse(ScriptDraft& draft, const InFlightAppend& post, const Response& right) {
     const Log own = draft.LogOf(post.to);
     const EntryId prev = post.append.prev;
     LetArrive(draft, post);
-    const Index agreed = AgreementOf(own, draft.LogOf(post.to));
-    const Blanks blanks = {{"F", post.to},
-                           {"p", prev.index},
-                           {"t", own.TermAt(prev.index).value_or(0)},
-                           {"a", agreed},
-                           {"more", draft.LogOf(post.to).last_index() - agreed},
-                           {"log", TermsOf(right.log)}};
-    draft.Do("expect log {F} {log}", blanks).Do("focus {F}", blanks);
+    const Index agreed = CommonPrefixLength(own, draft.LogOf(post.to));
+    const DraftArgs args = {{"F", post.to},
+                            {"p", prev.index},
+                            {"t", own.TermAt(prev.index).value_or(0)},
+                            {"a", agreed},
+                            {"more", draft.LogOf(post.to).last_index() - agreed},
+                            {"log", TermsOf(right.log)}};
+    draft.Do("expect log {F} {log}", args).Do("focus {F}", args);
     if (!right.yes && own.last_index() < prev.index) {
-        draft.Do(Says(_("{F} says no: it has no entry {p}. Its log stays.")), blanks);
+        draft.Do(SayScriptLine(_("{F} says no: it has no entry {p}. Its log stays.")), args);
     } else if (!right.yes) {
-        draft.Do(Says(_("{F} says no: its entry {p} is of term {t}. Its log stays.")), blanks);
+        draft.Do(SayScriptLine(_("{F} says no: its entry {p} is of term {t}. Its log stays.")),
+                 args);
     } else if (agreed < own.last_index()) {
-        draft.Do(Says(_("{F} says yes: up to entry {a} both agree. The rest is replaced.")),
-                 blanks);
+        draft.Do(
+            SayScriptLine(_("{F} says yes: up to entry {a} both agree. The rest is replaced.")),
+            args);
     } else if (agreed < draft.LogOf(post.to).last_index()) {
-        draft.Do(Says(_("{F} says yes: entry {p} matches. Its log grows by {more}.")), blanks);
+        draft.Do(SayScriptLine(_("{F} says yes: entry {p} matches. Its log grows by {more}.")),
+                 args);
     } else {
-        draft.Do(Says(_("{F} says yes: it has all of that already. Its log stays.")), blanks);
+        draft.Do(SayScriptLine(_("{F} says yes: it has all of that already. Its log stays.")),
+                 args);
     }
 }
 
-std::optional<Draft> WriteResponses(Draft draft, Luck& luck, const Post& post) {
+std::optional<ScriptDraft> WriteResponses(ScriptDraft draft, ExerciseRng& rng,
+                                          const InFlightAppend& post) {
     const auto right = ResponseTo(draft, post);
     if (!right || right->log.empty() || post.append.entries.size() > 2) return std::nullopt;
     AskForResponse(draft, post);
-    const Draft asked = draft;
+    const ScriptDraft asked = draft;
     const auto said = [](const Response& each) {
-        return Filled(each.yes ? Worded("{text}", _("Yes. Log: {log}"))
-                               : Worded("{text}", _("No. Log: {log}")),
-                      {{"log", TermsOf(each.log)}});
+        return FormatLine(each.yes ? LocalizedLine("{text}", _("Yes. Log: {log}"))
+                                   : LocalizedLine("{text}", _("No. Log: {log}")),
+                          {{"log", TermsOf(each.log)}});
     };
     std::vector<Response> beliefs = BeliefsAbout(draft, post, !right->yes);
-    luck.Shuffle(beliefs);
+    rng.Shuffle(beliefs);
     std::vector<std::string> texts = {said(*right)};
     std::vector<std::string> lines = {texts.front() + " right"};
     for (const Response& belief : beliefs) {
@@ -381,53 +397,53 @@ std::optional<Draft> WriteResponses(Draft draft, Luck& luck, const Post& post) {
         draft.Scene(name, *scene);
     }
     if (lines.size() < 3) return std::nullopt;
-    luck.Shuffle(lines);
+    rng.Shuffle(lines);
     for (const std::string& line : lines) draft.Do("choice " + line);
     SayResponse(draft, post, *right);
     return draft;
 }
 
 // Delays a duplicate AppendEntries until the follower has later entries.
-void LetOneComeLate(Draft& draft, Luck& luck, NodeId leader, NodeId follower) {
-    const Blanks blanks = {{"L", leader}, {"F", follower}};
+void LetOneComeLate(ScriptDraft& draft, ExerciseRng& rng, NodeId leader, NodeId follower) {
+    const DraftArgs args = {{"L", leader}, {"F", follower}};
     draft.Run(150);
-    LetWrite(draft, leader, 1);
-    draft.Do("run until sent AppendEntries {L} {F}", blanks)
-        .Do("duplicate AppendEntries {L} -> {F}", blanks)
-        .Do("delay AppendEntries {L} -> {F} last 100ms", blanks);
-    LetWrite(draft, leader, 1 + luck.Below(2));
+    ProposeWrites(draft, leader, 1);
+    draft.Do("run until sent AppendEntries {L} {F}", args)
+        .Do("duplicate AppendEntries {L} -> {F}", args)
+        .Do("delay AppendEntries {L} -> {F} last 100ms", args);
+    ProposeWrites(draft, leader, 1 + rng.Below(2));
     draft.Run(70);
 }
 
 }  // namespace
 
-std::optional<Draft> AskWhatItAnswers(Luck& luck, Wish wish) {
+std::optional<ScriptDraft> AskWhatItAnswers(ExerciseRng& rng, ExerciseParams params) {
     enum class Wanted : std::uint8_t { kTooShort, kConflict, kAdded, kReplaced, kLate };
-    const auto wanted = static_cast<Wanted>(wish.outcome % 5);
-    Draft draft = BeginAfter(LiveThrough(luck, 3, 1 + wish.level));
+    const auto wanted = static_cast<Wanted>(params.outcome % 5);
+    ScriptDraft draft = BeginAfter(SimulatePast(rng, 3, 1 + params.level));
     draft.Do("set heartbeat 10s").Do("set reorder on");
-    const NodeId leader = luck.Pick(draft.Ids());
-    if (!StandsAndWins(draft, leader)) return std::nullopt;
+    const NodeId leader = rng.Pick(draft.Ids());
+    if (!CampaignAndWin(draft, leader)) return std::nullopt;
     std::vector<NodeId> followers = draft.Ids();
     std::erase(followers, leader);
-    luck.Shuffle(followers);
+    rng.Shuffle(followers);
     if (wanted == Wanted::kLate) {
-        LetOneComeLate(draft, luck, leader, followers.front());
+        LetOneComeLate(draft, rng, leader, followers.front());
         const auto post = PostBetween(draft, leader, followers.front());
-        return post ? WriteResponses(std::move(draft), luck, *post) : std::nullopt;
+        return post ? WriteResponses(std::move(draft), rng, *post) : std::nullopt;
     }
-    LetWrite(draft, leader, luck.Below(3));
-    Draft ahead = draft.GoOn();
+    ProposeWrites(draft, leader, rng.Below(3));
+    ScriptDraft ahead = draft.Fork();
     for (Micros length = 0; length <= 60; length += 6) {
         for (const NodeId follower : followers) {
             const auto post = PostBetween(ahead, leader, follower);
             const auto response = post ? ResponseTo(ahead, *post) : std::nullopt;
             if (!response) continue;
             const Log& own = ahead.LogOf(follower);
-            Draft then = ahead.GoOn();
+            ScriptDraft then = ahead.Fork();
             LetArrive(then, *post);
             const Log& log = then.LogOf(follower);
-            const bool keeps = AgreementOf(own, log) == own.last_index();
+            const bool keeps = CommonPrefixLength(own, log) == own.last_index();
             if (response->yes && log.last_index() == own.last_index() && keeps) continue;  // Easy.
             Wanted found = keeps ? Wanted::kAdded : Wanted::kReplaced;
             if (!response->yes) {
@@ -436,7 +452,7 @@ std::optional<Draft> AskWhatItAnswers(Luck& luck, Wish wish) {
             }
             if (found != wanted) continue;
             if (length > 0) draft.Run(length);
-            return WriteResponses(std::move(draft), luck, *post);
+            return WriteResponses(std::move(draft), rng, *post);
         }
         ahead.Run(6);
     }

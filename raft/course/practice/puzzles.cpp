@@ -22,14 +22,14 @@ namespace practice {
 // and {u} are the terms before and after it, and {v} is a value. "; " separates commands.
 class Puzzle {
   public:
-    explicit Puzzle(std::uint64_t seed) : luck(seed) {}
+    explicit Puzzle(std::uint64_t seed) : rng(seed) {}
 
     // Creates a cluster with fixed latency and timeouts too long to expire.
     void Begin(std::uint32_t voters, std::uint32_t spare = 0) {
-        term = 3 + luck.Below(4);
-        value_ = 2 + luck.Below(8);
+        term = 3 + rng.Below(4);
+        value_ = 2 + rng.Below(8);
         for (std::uint32_t i = 1; i <= voters; ++i) cast.push_back(NodeId{i});
-        luck.Shuffle(cast);
+        rng.Shuffle(cast);
         while (cast.size() < std::max(voters + spare, 5U))
             cast.push_back(NodeId{static_cast<std::uint32_t>(cast.size()) + 1});
         Do("cluster {n} spare {m}; set noop off; set election-timeout 1000s..2000s; set latency "
@@ -45,19 +45,21 @@ class Puzzle {
         }
         Do("show ring logs links terms votes commit clients");
     }
-    void Do(std::string_view commands, Blanks blanks = {}) {
-        for (const std::string& line : Lines(commands, blanks)) text_ += line + "\n";
+    void Do(std::string_view commands, DraftArgs args = {}) {
+        for (const std::string& line : Lines(commands, args)) text_ += line + "\n";
     }
-    void Do(const Worded& line, Blanks blanks = {}) { text_ += Cast(Filled(line, blanks)) + "\n"; }
-    void Break(Rule rule, const Words& suppose) {
+    void Do(const LocalizedLine& line, DraftArgs args = {}) {
+        text_ += Cast(FormatLine(line, args)) + "\n";
+    }
+    void Break(Rule rule, const MsgId& suppose) {
         Do("break {G}", {{"G", RowOf(rule)}});
-        Do(Says(suppose));
+        Do(SayScriptLine(suppose));
     }
 
     // Adds a piece: a step that the student can choose, which runs `commands`.
-    void Offer(const Words& text, std::string_view commands, Blanks blanks = {}) {
-        std::string line = Cast(Filled(Worded("piece {text} does", text), blanks));
-        for (const std::string& command : Lines(commands, blanks)) line += " " + PrintText(command);
+    void Offer(const MsgId& text, std::string_view commands, DraftArgs args = {}) {
+        std::string line = Cast(FormatLine(LocalizedLine("piece {text} does", text), args));
+        for (const std::string& command : Lines(commands, args)) line += " " + PrintText(command);
         pieces_.push_back(line);
     }
     // The pieces below connect only the named servers and then let the cluster settle.
@@ -83,38 +85,38 @@ class Puzzle {
 
     // Writes the question. The first `needed` pieces, in order, are the solution. If there are no
     // others, the student orders them; otherwise the student looks for the shortest sequence.
-    void Ask(const Words& goal, std::size_t needed, std::string_view until) {
+    void Ask(const MsgId& goal, std::size_t needed, std::string_view until) {
         std::vector<std::size_t> shown(pieces_.size());
         for (std::size_t i = 0; i < shown.size(); ++i) shown[i] = i;
-        while (std::ranges::is_sorted(shown)) luck.Shuffle(shown);
+        while (std::ranges::is_sorted(shown)) rng.Shuffle(shown);
         std::string line = needed == shown.size() ? "build order like" : "build steps like";
         for (std::size_t i = 0; i < needed; ++i)
             line += " " + std::to_string(std::ranges::find(shown, i) - shown.begin() + 1);
-        Do(Asks(goal));
+        Do(AskScriptLine(goal));
         Do(line + " until " + std::string(until));
         for (const std::size_t i : shown) text_ += pieces_[i] + "\n";
     }
 
     [[nodiscard]] const std::string& text() const { return text_; }
 
-    Luck luck;
+    ExerciseRng rng;
     std::vector<NodeId> cast{};  // {A} first.
     Term term = 0;
 
   private:
     [[nodiscard]] std::string Cast(std::string_view line) const {
-        return Filled(line, {{"A", cast[0]},
-                             {"B", cast[1]},
-                             {"C", cast[2]},
-                             {"D", cast[3]},
-                             {"E", cast[4]},
-                             {"s", term - 1},
-                             {"t", term},
-                             {"u", term + 1},
-                             {"v", value_}});
+        return FormatLine(line, {{"A", cast[0]},
+                                 {"B", cast[1]},
+                                 {"C", cast[2]},
+                                 {"D", cast[3]},
+                                 {"E", cast[4]},
+                                 {"s", term - 1},
+                                 {"t", term},
+                                 {"u", term + 1},
+                                 {"v", value_}});
     }
-    [[nodiscard]] std::vector<std::string> Lines(std::string_view commands, Blanks blanks) const {
-        const std::string all = Cast(Filled(commands, blanks)) + "; ";
+    [[nodiscard]] std::vector<std::string> Lines(std::string_view commands, DraftArgs args) const {
+        const std::string all = Cast(FormatLine(commands, args)) + "; ";
         std::vector<std::string> lines;
         for (std::size_t from = 0, to = 0; (to = all.find("; ", from)) != all.npos; from = to + 2)
             lines.push_back(all.substr(from, to - from));
@@ -128,17 +130,17 @@ class Puzzle {
 
 namespace {
 
-constexpr Words kLoseEntry = _("Get a leader that lacks a committed entry.");
+constexpr MsgId kLoseEntry = _("Get a leader that lacks a committed entry.");
 constexpr std::string_view kEntryLost = "violation \"Leader Completeness\"";
-constexpr Words kGetTwoLeaders = _("Get two leaders in one term.");
+constexpr MsgId kGetTwoLeaders = _("Get two leaders in one term.");
 constexpr std::string_view kTwoLed = "violation \"Election Safety\"";
-constexpr Words kGetOldValue = _("Let a client read an old value.");
+constexpr MsgId kGetOldValue = _("Let a client read an old value.");
 constexpr std::string_view kWrongAnswer = "violation \"Linearizability\"";
-constexpr Words kClientWrites = _("A client asks {A} to write x = {v}");
+constexpr MsgId kClientWrites = _("A client asks {A} to write x = {v}");
 constexpr std::string_view kWriteAtA = "expect {A} leader; put x {v} to {A} no-session; run 120ms";
-constexpr Words kClientAsksA = _("A client asks {A} for x");
-constexpr Words kTimeRunsOut = _("The time of {S} runs out");
-constexpr Words kSwitchOff = _("{S} crashes");
+constexpr MsgId kClientAsksA = _("A client asks {A} for x");
+constexpr MsgId kTimeRunsOut = _("The time of {S} runs out");
+constexpr MsgId kSwitchOff = _("{S} crashes");
 
 using LogTerms = std::vector<Term>;
 
@@ -146,8 +148,8 @@ using LogTerms = std::vector<Term>;
 std::string LogOfTerms(const LogTerms& terms) {
     std::string text;
     for (std::size_t i = 0; i < terms.size(); ++i) {
-        text += Filled(" {t}:{key}={t}",
-                       {{"t", terms[i]}, {"key", std::string(1, static_cast<char>('a' + i))}});
+        text += FormatLine(" {t}:{key}={t}",
+                           {{"t", terms[i]}, {"key", std::string(1, static_cast<char>('a' + i))}});
     }
     return "[" + text + "]";
 }
@@ -164,26 +166,26 @@ LogTerms Continued(LogTerms terms, std::size_t kept, std::size_t more = 0, Term 
 void AskLeadersLine(Puzzle& p, std::size_t old, bool late) {
     p.Begin(5);
     const LogTerms log = Continued(LogTerms(old, p.term - 2), old,
-                                   old > 0 ? 1 + p.luck.Below(2) : 5 + p.luck.Below(3), p.term);
+                                   old > 0 ? 1 + p.rng.Below(2) : 5 + p.rng.Below(3), p.term);
     p.Do("given {A} term {t} role leader log {log}", {{"log", LogOfTerms(log)}});
     std::string receipts = "isolate {A}";
     for (std::size_t i = 1; i < 5; ++i) {
         // The last one has led in between, as in Figure 8.
         const bool led = old > 0 && i == 4;
-        const std::size_t has = led ? 1 : log.size() - p.luck.Below(old > 0 ? 3 : log.size());
-        const Blanks blanks = {
+        const std::size_t has = led ? 1 : log.size() - p.rng.Below(old > 0 ? 3 : log.size());
+        const DraftArgs args = {
             {"S", p.cast[i]},
             {"log", LogOfTerms(Continued(log, has, led ? 1 : 0, p.term - 1))},
-            {"match", late ? has - p.luck.Below(std::min<std::size_t>(has, 4)) : has}};
-        p.Do("given {S} term {t} log {log}", blanks);
-        receipts += Filled(
+            {"match", late ? has - p.rng.Below(std::min<std::size_t>(has, 4)) : has}};
+        p.Do("given {S} term {t} log {log}", args);
+        receipts += FormatLine(
             "; heal {S} -> {A}; inject AppendEntriesReply {S} -> {A} term={t} success=true "
             "match={match}; deliver {S} -> {A}",
-            blanks);
+            args);
     }
     p.Do(receipts + "; drop all; show logs terms progress");
-    p.Do(Says(_("{A} leads term {t}. A tick marks what a follower has confirmed to it.")));
-    p.Do(Asks(_("How far may {A} commit? Drag the line.")));
+    p.Do(SayScriptLine(_("{A} leads term {t}. A tick marks what a follower has confirmed to it.")));
+    p.Do(AskScriptLine(_("How far may {A} commit? Drag the line.")));
     p.Do("build commit {A}");
 }
 
@@ -192,7 +194,7 @@ void AskLeadersLine(Puzzle& p, std::size_t old, bool late) {
 // ---- Elections ----
 
 void ElectionPuzzle(Puzzle& p) {
-    constexpr Words kStarts = _("{S} starts again");
+    constexpr MsgId kStarts = _("{S} starts again");
     p.BeginAlike(5, false);
     p.Do("crash {C}; crash {D}; crash {E}");
     p.Offer(kStarts, "restart {S}", {{"S", "{C}"}});
@@ -205,7 +207,7 @@ void ElectionPuzzle(Puzzle& p) {
 
 void OneVotePuzzle(Puzzle& p) {
     p.BeginAlike(3, false);
-    p.Break(Rule::kOneVoteATerm, _("Suppose a server may vote twice in a term."));
+    p.Break(Rule::kOneVotePerTerm, _("Suppose a server may vote twice in a term."));
     p.OfferElection("{A}", "{C}");
     p.OfferElection("{B}", "{C}");
     p.OfferElection("{C}", "{A}");
@@ -215,14 +217,14 @@ void OneVotePuzzle(Puzzle& p) {
 }
 
 void TimingPuzzle(Puzzle& p) {
-    const std::size_t trip = 100 * (1 + p.luck.Below(4));
+    const std::size_t trip = 100 * (1 + p.rng.Below(4));
     const auto wait = [&](std::size_t least) {
         p.Offer(_("Wait {least} to {most} ms"), "set election-timeout {least}ms..{most}ms",
                 {{"least", least}, {"most", 2 * least}});
     };
     p.BeginAlike(3, false);
     p.Do("set latency {n}ms; set heartbeat {n}ms; crash S1; crash S2; crash S3", {{"n", trip / 2}});
-    p.Do(Says(_("A question and its answer take {n} ms.")), {{"n", trip}});
+    p.Do(SayScriptLine(_("A question and its answer take {n} ms.")), {{"n", trip}});
     wait(10 * trip);
     p.Offer(_("All start, and {n} s pass"), "restart S1; restart S2; restart S3; run {n}s",
             {{"n", trip / 20}});
@@ -241,7 +243,7 @@ void TermsPuzzle(Puzzle& p) {
 }
 
 void QuorumPuzzle(Puzzle& p) {
-    const auto servers = static_cast<std::uint32_t>(4 + p.luck.Below(3));
+    const auto servers = static_cast<std::uint32_t>(4 + p.rng.Below(3));
     const std::uint32_t needed = (servers + 1) / 2;
     p.BeginAlike(servers, true);
     for (std::uint32_t i = 1; i < servers; ++i) {
@@ -284,20 +286,21 @@ void ProgressPuzzle(Puzzle& p) {
 }
 
 void NoOpPuzzle(Puzzle& p) {
-    AskLeadersLine(p, 3 + p.luck.Below(3), false);
+    AskLeadersLine(p, 3 + p.rng.Below(3), false);
 }
 
 void MatchingPuzzle(Puzzle& p) {
     p.Begin(3);
-    const std::size_t shared = 1 + p.luck.Below(3);
-    const Term later = 3 + p.luck.Below(2);
+    const std::size_t shared = 1 + p.rng.Below(3);
+    const Term later = 3 + p.rng.Below(2);
     const LogTerms first(shared, 1);
-    const std::array logs{Continued(first, shared, 1 + p.luck.Below(3), later),
-                          Continued(first, shared, 1 + p.luck.Below(3), 2)};
-    const std::size_t upper = p.luck.Below(2);
+    const std::array logs{Continued(first, shared, 1 + p.rng.Below(3), later),
+                          Continued(first, shared, 1 + p.rng.Below(3), 2)};
+    const std::size_t upper = p.rng.Below(2);
     p.Do("given S1 term 4 log {one}; given S2 term 4 log {other}; crash S3; show logs terms",
          {{"one", LogOfTerms(logs[upper])}, {"other", LogOfTerms(logs[1 - upper])}});
-    p.Do(Asks(_("Give S3 a log whose terms never fall, but that cannot stand beside these two.")));
+    p.Do(AskScriptLine(
+        _("Give S3 a log whose terms never fall, but that cannot stand beside these two.")));
     std::string line = "build log S3 like";
     for (const Term term : Continued(first, shared - 1, 2, later))
         line += " " + std::to_string(term);
@@ -334,23 +337,24 @@ void OwnTermPuzzle(Puzzle& p) {
 
 void FollowPuzzle(Puzzle& p) {
     p.Begin(3);
-    const std::size_t shared = 2 + p.luck.Below(4);
+    const std::size_t shared = 2 + p.rng.Below(4);
     const LogTerms log = Continued(LogTerms(shared, p.term - 2), shared, 2, p.term);
-    const std::size_t compared = shared - p.luck.Below(2);
-    const Blanks blanks = {{"log", LogOfTerms(log)},
-                           {"own", LogOfTerms(Continued(log, shared, 2, p.term - 1))},
-                           {"prev", compared},
-                           {"r", p.term - 2},
-                           {"commit", 1 + p.luck.Below(log.size())}};
+    const std::size_t compared = shared - p.rng.Below(2);
+    const DraftArgs args = {{"log", LogOfTerms(log)},
+                            {"own", LogOfTerms(Continued(log, shared, 2, p.term - 1))},
+                            {"prev", compared},
+                            {"r", p.term - 2},
+                            {"commit", 1 + p.rng.Below(log.size())}};
     p.Do(
         "given {A} term {t} role leader log {log} commit {commit}; given {C} term {t} log {log}; "
         "given {B} term {t} log {own}; inject AppendEntries {A} -> {B} term={t} prev_index={prev} "
         "prev_term={r} commit={commit}; deliver; show logs terms",
-        blanks);
-    p.Do(Says(_("A heartbeat tells {B}: “My entry {prev} is of term {r}. I have committed up to "
-                "{commit}.”")),
-         blanks);
-    p.Do(Asks(_("How far may {B} commit? Drag the line.")));
+        args);
+    p.Do(SayScriptLine(
+             _("A heartbeat tells {B}: “My entry {prev} is of term {r}. I have committed up to "
+               "{commit}.”")),
+         args);
+    p.Do(AskScriptLine(_("How far may {B} commit? Drag the line.")));
     p.Do("build commit {B}");
 }
 
@@ -383,7 +387,7 @@ void VoteOnDiskPuzzle(Puzzle& p) {
 void LogOnDiskPuzzle(Puzzle& p) {
     p.BeginAlike(3, true);
     p.Do("fsync {B} 100s");
-    p.Break(Rule::kAnswerAfterDisk,
+    p.Break(Rule::kReplyAfterPersist,
             _("Suppose {B} confirms entries before its slow disk has them."));
     p.OfferWrite("{A}", "{B}", "y");
     p.Offer(_("{one} crashes and restarts"), "crash {one}; fsync {one} 1ms; restart {one}",
@@ -407,7 +411,7 @@ void OncePuzzle(Puzzle& p) {
 }
 
 void SnapshotPuzzle(Puzzle& p) {
-    constexpr Words kCompacts = _("{S} keeps the result, and drops its entries");
+    constexpr MsgId kCompacts = _("{S} keeps the result, and drops its entries");
     p.BeginAlike(3, true);
     p.OfferWrite("{A}", "{B}", "y");
     p.Offer(kCompacts, "snapshot {S}; run 2ms", {{"S", "{A}"}});
@@ -439,7 +443,7 @@ void LeasePuzzle(Puzzle& p) {
     p.Do(
         "set checkquorum on; set election-timeout 200ms..400ms; timer {B} 250ms; timer {C} 400ms; "
         "run 105ms");
-    p.Do(Says(_("{A} answers reads alone while its lease lasts.")));
+    p.Do(SayScriptLine(_("{A} answers reads alone while its lease lasts.")));
     p.Offer(_("The clock of {A} nearly stops"), "clock {A} 0.01");
     p.Offer(_("{A} is cut off, and half a second passes"), "isolate {A}; run 500ms");
     p.OfferWrite("{B}", "{C}", "x");
@@ -456,7 +460,7 @@ void JointPuzzle(Puzzle& p) {
         "120ms");
     p.Break(Rule::kJointConsensus,
             _("Suppose the list of voters changes at once, from {1, 2, 3} to all five."));
-    constexpr Words kChanges = _("{A} writes the new list, and reaches {near}");
+    constexpr MsgId kChanges = _("{A} writes the new list, and reaches {near}");
     constexpr std::string_view kChange =
         "partition {{A} {one} S5}; change {S1 S2 S3 S4 S5} via {A}; run 120ms";
     p.Offer(kChanges, kChange, {{"one", "S4"}, {"near", std::vector{p.cast[3], p.cast[4]}}});
@@ -467,7 +471,7 @@ void JointPuzzle(Puzzle& p) {
 }
 
 void OneChangePuzzle(Puzzle& p) {
-    constexpr Words kAsksTwo = _("{one} asks {other} and {D} for their votes");
+    constexpr MsgId kAsksTwo = _("{one} asks {other} and {D} for their votes");
     constexpr std::string_view kAskTwo =
         "partition {{one} {other} {D}}; run 120ms; timeout {one}; run 120ms";
     p.BeginAlike(4, true, 1);
@@ -495,7 +499,7 @@ void LeavingPuzzle(Puzzle& p) {
 }
 
 void DisruptionPuzzle(Puzzle& p) {
-    constexpr Words kAsksAll = _("{S} reaches all, and asks for votes");
+    constexpr MsgId kAsksAll = _("{S} reaches all, and asks for votes");
     p.BeginAlike(3, true);
     p.Offer(_("{A} removes {C}, which is cut off"), "isolate {C}; remove {C} via {A}; run 120ms");
     p.Offer(kAsksAll, "heal; timeout {S}; run 120ms", {{"S", "{C}"}});
@@ -509,7 +513,8 @@ void DisruptionPuzzle(Puzzle& p) {
 std::string MakePuzzle(const RuleCard& card, std::uint64_t seed) {
     practice::Puzzle puzzle(seed);
     card.puzzle(puzzle);
-    return HeadLines("title", card.name) + HeadLines("learned", card.rule) + puzzle.text();
+    return HeaderComments("title", card.name) + HeaderComments("learned", card.rule) +
+           puzzle.text();
 }
 
 }  // namespace raft::sim

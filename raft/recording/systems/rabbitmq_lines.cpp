@@ -1,25 +1,25 @@
 // Log patterns for RabbitMQ 4.2.5. Each quorum queue and the metadata store is a Raft group.
 #include "raft/recording/system.h"
 
-namespace raft::recording {
+namespace raft::logs {
 
 constexpr Product kRabbitMqProducts[] = {{"RabbitMQ", 5 * kSecond}};
 
 constexpr LinePattern kRabbitMqLines[] = {
-    {Says::kStarts, "starting Ra system: coordination"},
-    {Says::kNames, "node           : {self}"},
-    {Says::kStops, "SIGTERM received - shutting down"},
-    {Says::kStops, "RabbitMQ is asked to stop"},
-    {Says::kTimesOut, "setting election timeout|Leader monitor down"},
-    {Says::kTimesOut, "may be down, setting pre-vote timeout"},
-    {Says::kWins, "candidate -> leader in term: {term}"},
-    {Says::kHandsOver, "leader -> await_condition in term: {term}"},
-    {Says::kHigherTerm, "leader -> follower in term: {term}"},
-    {Says::kSeesLeader, "detected a new leader |,{peer}|in term {term}"},
-    {Says::kVotes, "granting vote for |,{peer}|for term {term}"},
-    {Says::kClosed, " down: connection_closed|node {peer}"},
-    {Says::kUnheard, " down: net_tick_timeout|node {peer}"},
-    {Says::kReaches, "rabbit on node {peer}| up"},
+    {LogEventKind::kStarts, "starting Ra system: coordination"},
+    {LogEventKind::kNamesServer, "node           : {self}"},
+    {LogEventKind::kStops, "SIGTERM received - shutting down"},
+    {LogEventKind::kStops, "RabbitMQ is asked to stop"},
+    {LogEventKind::kTimesOut, "setting election timeout|Leader monitor down"},
+    {LogEventKind::kTimesOut, "may be down, setting pre-vote timeout"},
+    {LogEventKind::kWins, "candidate -> leader in term: {term}"},
+    {LogEventKind::kTransfersLeadership, "leader -> await_condition in term: {term}"},
+    {LogEventKind::kHigherTerm, "leader -> follower in term: {term}"},
+    {LogEventKind::kSeesLeader, "detected a new leader |,{peer}|in term {term}"},
+    {LogEventKind::kVotes, "granting vote for |,{peer}|for term {term}"},
+    {LogEventKind::kConnectionClosed, " down: connection_closed|node {peer}"},
+    {LogEventKind::kUnresponsive, " down: net_tick_timeout|node {peer}"},
+    {LogEventKind::kReaches, "rabbit on node {peer}| up"},
 };
 
 static std::string_view RabbitMqGroupOf(std::string_view line) {
@@ -31,18 +31,19 @@ static std::string_view RabbitMqGroupOf(std::string_view line) {
 }
 
 // Before joining the cluster, each server leads a metadata store of its own and then discards it.
-static void ReadBetweenRabbitMqLines(std::vector<Remark>& remarks, Micros /*election_timeout*/) {
+static void InferRabbitMqEvents(std::vector<LogEvent>& log_events, Micros /*election_timeout*/) {
     Term later = kNumberMax;
-    for (auto remark = remarks.rbegin(); remark != remarks.rend(); ++remark) {
-        if (remark->Is(Says::kWins) && remark->term >= later) remark->says = Says::kFounds;
-        if (remark->Is(Says::kWins, Says::kSeesLeader)) later = remark->term;
+    for (auto log_event = log_events.rbegin(); log_event != log_events.rend(); ++log_event) {
+        if (log_event->Is(LogEventKind::kWins) && log_event->term >= later)
+            log_event->event_kind = LogEventKind::kBootstraps;
+        if (log_event->Is(LogEventKind::kWins, LogEventKind::kSeesLeader)) later = log_event->term;
     }
 }
 
-constexpr System kRabbitMq{.products = kRabbitMqProducts,
-                           .lines = kRabbitMqLines,
-                           .keeps_leader = false,
-                           .read_between_lines = ReadBetweenRabbitMqLines,
-                           .group_of = RabbitMqGroupOf};
+constexpr LogFormat kRabbitMq{.products = kRabbitMqProducts,
+                              .lines = kRabbitMqLines,
+                              .sticky_leader = false,
+                              .infer_events = InferRabbitMqEvents,
+                              .group_of = RabbitMqGroupOf};
 
-}  // namespace raft::recording
+}  // namespace raft::logs

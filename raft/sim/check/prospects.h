@@ -16,96 +16,96 @@
 namespace raft::sim {
 
 // What counts as a failed rollout.
-enum class Hazard : std::uint8_t {
+enum class FailureKind : std::uint8_t {
     kViolation,  // A safety property is violated during or before the rollout.
     kNoLeader,   // There is no leader at any time in the rollout.
     kWaiting,    // The longest-waiting client request is still incomplete at the end.
 };
 
 // Number of rollouts per sampled point.
-inline constexpr std::uint32_t kFuturesEach = 100;
+inline constexpr std::uint32_t kRolloutsPerSample = 100;
 
 // One rollout: a copy of a cluster under random faults, repairs and client requests. It injects
 // only faults that Raft tolerates. Deterministic for a given `start` and `number`.
-class RandomFuture {
+class Rollout {
   public:
-    RandomFuture(const Cluster& start, Hazard hazard, std::uint32_t number);
+    Rollout(const Cluster& start, FailureKind failure_kind, std::uint32_t number);
 
     // Continues the rollout and subtracts its cost from `events`. Returns true if it failed, false
     // if it succeeded, or nullopt if the budget ran out first.
-    std::optional<bool> Live(std::int64_t& events);
+    std::optional<bool> Simulate(std::int64_t& events);
     // Returns the commands that lead from the start to the current state.
-    [[nodiscard]] std::vector<Command> Way() const;
+    [[nodiscard]] std::vector<Command> Commands() const;
     // Returns the maximum duration of a rollout, which depends on the cluster's timeouts.
-    [[nodiscard]] static Micros LengthIn(const Cluster& cluster);
+    [[nodiscard]] static Micros DurationFor(const Cluster& cluster);
 
   private:
     void Do(const Command& act);
-    void Strike();
+    void InjectRandomFault();
 
     Cluster cluster_;
-    Hazard hazard_;
+    FailureKind failure_kind_;
     std::optional<GoalWatch> watch_{};
     std::uint64_t random_;
     Micros acted_at_;
-    Micros strikes_at_;
+    Micros next_fault_at_;
     Micros ends_at_;
-    std::vector<Command> way_{};
+    std::vector<Command> commands_{};
 };
 
 // One point of a run and the results of its rollouts so far: the number completed, how many of
 // those failed, and the one in progress.
-struct Prospect {
+struct RiskSample {
     Cluster cluster;
-    std::uint32_t lived = 0;
-    std::uint32_t lost = 0;
+    std::uint32_t completed = 0;
+    std::uint32_t failures = 0;
     // Commands of the first successful rollout; empty if there is none.
-    std::vector<Command> saved{};
-    std::optional<RandomFuture> living{};
+    std::vector<Command> passing_commands{};
+    std::optional<Rollout> in_progress{};
 
-    // Runs rollouts until `futures` of them are complete or the budget `events` is used up.
-    void Live(Hazard hazard, std::uint32_t futures, std::int64_t& events);
+    // Runs rollouts until `rollouts` of them are complete or the budget `events` is used up.
+    void Simulate(FailureKind failure_kind, std::uint32_t rollouts, std::int64_t& events);
 };
 
 // Returns true if the two failure rates differ by more than three standard deviations.
-[[nodiscard]] bool IsLeap(const Prospect& before, const Prospect& after);
+[[nodiscard]] bool IsSignificantChange(const RiskSample& before, const RiskSample& after);
 
 // The failure rate over time on one branch of a history.
-class Prospects {
+class RiskCurve {
   public:
     // Samples some forty points in `range` on the current branch, adding a few rollouts to each in
     // turn, for about `events` events. Discards samples that are stale or out of range. Returns
     // true when all samples are complete.
-    bool Work(History& history, Hazard hazard, Range range, std::int64_t events);
+    bool Work(History& history, FailureKind failure_kind, Range range, std::int64_t events);
 
-    [[nodiscard]] const std::map<Micros, Prospect>& moments() const { return moments_; }
+    [[nodiscard]] const std::map<Micros, RiskSample>& moments() const { return moments_; }
 
   private:
-    std::map<Micros, Prospect> moments_{};
+    std::map<Micros, RiskSample> moments_{};
     std::vector<std::uint64_t> made_of_{};
 };
 
 // Bisects between two points to find the single step at which the failure rate changes most.
-class TurnSearch {
+class TurningPointSearch {
   public:
-    TurnSearch(const Prospect& before, const Prospect& after, Hazard hazard);
+    TurningPointSearch(const RiskSample& before, const RiskSample& after, FailureKind failure_kind);
 
     // Works for about `events` events. Returns true when the search is finished. REQUIRES: both
     // points are on the history's current branch.
     bool Work(History& history, std::int64_t events);
 
     // The current bounds. When finished, the samples just before and just after the step.
-    [[nodiscard]] const Prospect& before() const { return before_; }
-    [[nodiscard]] const Prospect& after() const { return after_; }
+    [[nodiscard]] const RiskSample& before() const { return before_; }
+    [[nodiscard]] const RiskSample& after() const { return after_; }
     // The step's most important event; nullopt while searching, or if only time passed.
     [[nodiscard]] const std::optional<Event>& event() const { return event_; }
 
   private:
-    Prospect before_;
-    Prospect after_;
-    Hazard hazard_;
+    RiskSample before_;
+    RiskSample after_;
+    FailureKind failure_kind_;
     EventId top_;  // The earliest event known to belong to the step that led to `after_`.
-    std::optional<Prospect> middle_{};
+    std::optional<RiskSample> middle_{};
     std::optional<Event> event_{};
 };
 

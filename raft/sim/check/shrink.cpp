@@ -20,10 +20,10 @@ namespace {
 
 // Counts the commands that must not be removed, or the run would fail for a different reason: the
 // clock drift bound and the system profile.
-std::size_t Premises(const SwarmScript& script) {
+std::size_t CountRequiredCommands(const FuzzScript& script) {
     return static_cast<std::size_t>(std::count_if(
         script.commands.begin(), script.commands.end(), [](const TimedCommand& timed) {
-            if (timed.command.Is<Like>()) return true;
+            if (timed.command.Is<UseProfile>()) return true;
             const auto* set = timed.command.As<SetOption>();
             return set != nullptr && set->name == OptionName::kClockDriftBound;
         }));
@@ -31,42 +31,43 @@ std::size_t Premises(const SwarmScript& script) {
 
 class Shrinker {
   public:
-    Shrinker(SwarmScript script, SwarmFailure failure, const ShrinkOptions& options)
+    Shrinker(FuzzScript script, FuzzFailure failure, const ShrinkOptions& options)
         : options_(options), best_{std::move(script), std::move(failure), {}, 0} {
         // A safety violation needs no recovery phase, even if it happened in one.
-        if (Safety()) best_.script.calm_from.reset();
+        if (Safety()) best_.script.recovery_start.reset();
         (void)Try(best_.script);  // Truncates the script at the failure.
     }
 
-    Shrunk Run() {
+    ShrinkResult Run() {
         std::size_t before = 0;
         do {
             before = best_.replays;
             changed_ = false;
-            LeaveOut();
+            RemoveChunks();
             FewerServers();
             LessTime();
             SimplerCommands();
-            if (!changed_ && Lines() > options_.lines_wanted) LeaveOutPairs();
-            while (!changed_ && !Spent() && Lines() > Wanted()) OtherSeeds();
-        } while (changed_ && !Spent() && best_.replays > before);
+            if (!changed_ && Lines() > options_.lines_wanted) RemovePairs();
+            while (!changed_ && !OutOfBudget() && Lines() > Wanted()) OtherSeeds();
+        } while (changed_ && !OutOfBudget() && best_.replays > before);
         Write();
         return std::move(best_);
     }
 
   private:
-    [[nodiscard]] bool Safety() const { return best_.failure.kind == SwarmFailure::Kind::kSafety; }
-    [[nodiscard]] bool Spent() const { return best_.replays >= options_.replays_max; }
+    [[nodiscard]] bool Safety() const { return best_.failure.kind == FuzzFailure::Kind::kSafety; }
+    [[nodiscard]] bool OutOfBudget() const { return best_.replays >= options_.replays_max; }
     [[nodiscard]] std::size_t Lines() const {
-        return CommandsOf(best_.script, best_.failure).size();
+        return ToScriptCommands(best_.script, best_.failure).size();
     }
     [[nodiscard]] std::vector<TimedCommand>& commands() { return best_.script.commands; }
 
     // Replays `script` and makes it the best so far if it fails in the same way.
-    bool Try(SwarmScript script) {
-        if (Spent() || Premises(script) != Premises(best_.script)) return false;
+    bool Try(FuzzScript script) {
+        if (OutOfBudget() || CountRequiredCommands(script) != CountRequiredCommands(best_.script))
+            return false;
         best_.replays += 1;
-        auto failure = Replay(script);
+        auto failure = ReplayFuzzScript(script);
         if (!failure.has_value() || failure->kind != best_.failure.kind ||
             failure->name != best_.failure.name) {
             return false;
@@ -77,8 +78,8 @@ class Shrinker {
         return true;
     }
 
-    [[nodiscard]] SwarmScript Without(std::size_t from, std::size_t count) const {
-        SwarmScript script = best_.script;
+    [[nodiscard]] FuzzScript Without(std::size_t from, std::size_t count) const {
+        FuzzScript script = best_.script;
         const auto first = script.commands.begin() + static_cast<std::ptrdiff_t>(from);
         script.commands.erase(first, first + static_cast<std::ptrdiff_t>(count));
         return script;
@@ -86,10 +87,10 @@ class Shrinker {
 
     // Removes halves first and single commands last. Works backward, because late commands matter
     // least.
-    void LeaveOut() {
+    void RemoveChunks() {
         for (std::size_t size = std::max<std::size_t>(commands().size() / 2, 1);; size /= 2) {
             std::size_t end = commands().size();
-            while (end > 0 && !Spent()) {
+            while (end > 0 && !OutOfBudget()) {
                 const std::size_t from = end > size ? end - size : 0;
                 (void)Try(Without(from, end - from));
                 end = std::min(from, commands().size());
@@ -99,10 +100,10 @@ class Shrinker {
     }
 
     // Removes pairs that cannot be removed separately, such as a crash and its restart.
-    void LeaveOutPairs() {
+    void RemovePairs() {
         for (std::size_t j = commands().size(); j-- > 1;) {
-            for (std::size_t i = 0; i < j && j < commands().size() && !Spent(); ++i) {
-                SwarmScript script = Without(j, 1);
+            for (std::size_t i = 0; i < j && j < commands().size() && !OutOfBudget(); ++i) {
+                FuzzScript script = Without(j, 1);
                 script.commands.erase(script.commands.begin() + static_cast<std::ptrdiff_t>(i));
                 if (Try(std::move(script))) break;
             }
@@ -110,8 +111,8 @@ class Shrinker {
     }
 
     void FewerServers() {
-        while (!Spent()) {
-            SwarmScript script = best_.script;
+        while (!OutOfBudget()) {
+            FuzzScript script = best_.script;
             if (script.commands.empty()) return;
             const auto* make = script.commands.front().command.As<MakeCluster>();
             if (make == nullptr) return;
@@ -131,19 +132,19 @@ class Shrinker {
     }
 
     // Returns the script with everything from command `i` on moved earlier by `by`.
-    [[nodiscard]] SwarmScript Earlier(std::size_t i, Micros by) const {
-        SwarmScript script = best_.script;
+    [[nodiscard]] FuzzScript Earlier(std::size_t i, Micros by) const {
+        FuzzScript script = best_.script;
         for (; i < script.commands.size(); ++i) script.commands[i].at -= by;
-        if (script.calm_from.has_value()) *script.calm_from -= by;
+        if (script.recovery_start.has_value()) *script.recovery_start -= by;
         script.ends_at -= by;
         return script;
     }
 
     void LessTime() {
-        for (std::size_t i = 0; i < commands().size() && !Spent(); ++i) {
+        for (std::size_t i = 0; i < commands().size() && !OutOfBudget(); ++i) {
             const Micros at = commands()[i].at;
             const Micros gap = at - (i == 0 ? 0 : commands()[i - 1].at);
-            if (gap == 0 || at > best_.script.calm_from.value_or(at)) continue;
+            if (gap == 0 || at > best_.script.recovery_start.value_or(at)) continue;
             if (Try(Earlier(i, gap))) continue;
             if (i + 1 < commands().size() && TryAt(i, commands()[i + 1].at)) continue;
             if (TryAt(i, at - gap)) continue;
@@ -154,7 +155,7 @@ class Shrinker {
         const Micros last = commands().empty() ? 0 : commands().back().at;
         constexpr std::array<Micros, 8> kWaits{10, 20, 50, 100, 200, 500, 1000, 2000};
         for (const Micros wait : kWaits) {
-            SwarmScript script = best_.script;
+            FuzzScript script = best_.script;
             script.ends_at = last + wait * kMillisecond;
             if (script.ends_at >= best_.script.ends_at || Try(std::move(script))) return;
         }
@@ -162,9 +163,9 @@ class Shrinker {
 
     // Tries moving command `i` to time `at`, if that saves a line.
     bool TryAt(std::size_t i, Micros at) {
-        SwarmScript script = best_.script;
+        FuzzScript script = best_.script;
         script.commands[i].at = at;
-        if (CommandsOf(script, best_.failure).size() >= Lines()) return false;
+        if (ToScriptCommands(script, best_.failure).size() >= Lines()) return false;
         return Try(std::move(script));
     }
 
@@ -180,13 +181,13 @@ class Shrinker {
 
     void TryCommand(std::size_t i, const Command& command) {
         if (i >= commands().size()) return;
-        SwarmScript script = best_.script;
+        FuzzScript script = best_.script;
         script.commands[i].command = command;
         (void)Try(std::move(script));
     }
 
     void SimplerCommands() {
-        for (std::size_t i = 0; i < commands().size() && !Spent(); ++i) {
+        for (std::size_t i = 0; i < commands().size() && !OutOfBudget(); ++i) {
             const Command command = commands()[i].command;
             if (const auto* crash = command.As<Crash>(); crash && crash->at.has_value()) {
                 TryCommand(i, Crash{crash->server, std::nullopt});
@@ -230,7 +231,7 @@ class Shrinker {
             for (std::size_t end = commands().size(); end > 0;) {
                 const std::size_t from = end > size ? end - size : 0;
                 for (std::uint64_t seed = 1; seed <= kSeeds; ++seed) {
-                    if (Spent()) return;
+                    if (OutOfBudget()) return;
                     if (TryWithSeed(Without(from, end - from), seeds_tried_ + seed)) break;
                 }
                 end = std::min(from, commands().size());
@@ -240,7 +241,7 @@ class Shrinker {
         seeds_tried_ += kSeeds;
     }
 
-    bool TryWithSeed(SwarmScript script, std::uint64_t seed) {
+    bool TryWithSeed(FuzzScript script, std::uint64_t seed) {
         for (TimedCommand& timed : script.commands) {
             if (timed.command.Is<SetSeed>()) timed.command = SetSeed{seed};
         }
@@ -248,7 +249,7 @@ class Shrinker {
     }
 
     // Writes `at 250ms crash S1` instead of a `run` line and a command line.
-    [[nodiscard]] std::vector<Command> WithMoments() const {
+    [[nodiscard]] std::vector<Command> WithAtCommands() const {
         std::vector<Command> commands;
         for (const TimedCommand& timed : best_.script.commands) {
             if (timed.at == 0) {
@@ -267,11 +268,11 @@ class Shrinker {
     }
 
     void Write() {
-        best_.commands = CommandsOf(best_.script, best_.failure);
+        best_.commands = ToScriptCommands(best_.script, best_.failure);
         if (best_.commands.size() <= options_.lines_max) return;
         // `at` can reorder things that happen at the same time, so verify that the script still
         // fails.
-        std::vector<Command> shorter = WithMoments();
+        std::vector<Command> shorter = WithAtCommands();
         Cluster cluster;
         cluster.SetRecording(false);
         const bool fails = std::none_of(shorter.begin(), shorter.end(), [&](const Command& c) {
@@ -281,14 +282,14 @@ class Shrinker {
     }
 
     ShrinkOptions options_;
-    Shrunk best_;
+    ShrinkResult best_;
     bool changed_ = false;
     std::uint64_t seeds_tried_ = 0;
 };
 
 }  // namespace
 
-Shrunk Shrink(SwarmScript script, SwarmFailure failure, const ShrinkOptions& options) {
+ShrinkResult Shrink(FuzzScript script, FuzzFailure failure, const ShrinkOptions& options) {
     return Shrinker(std::move(script), std::move(failure), options).Run();
 }
 

@@ -25,16 +25,16 @@ namespace raft::sim {
 //
 // Dissertation Figure 3.2 (safety) and §3.9 (progress once timing is back within bounds).
 
-struct SwarmOptions {
+struct FuzzOptions {
     std::optional<std::uint32_t>
         servers{};  // Exactly this many voters and no other servers; nullopt: random.
-    Micros faults_last = 3 * kSecond;  // Virtual duration of the fault phase.
-    Micros calm_lasts = 2 * kSecond;   // Time allowed to elect a leader and commit a command.
+    Micros fault_duration = 3 * kSecond;     // Virtual duration of the fault phase.
+    Micros recovery_duration = 2 * kSecond;  // Time allowed to elect a leader and commit a command.
     Rules broken{};  // Bugs injected from the start. The run is biased toward exposing them.
     // Index into `Profiles()`. If nonzero, the profile replaces the random protocol options, and
     // all durations are scaled to its timeouts.
     std::uint8_t like = 0;
-    bool scripted = true;  // If false (faster), only a failing run records its script.
+    bool record_script = true;  // If false (faster), only a failing run records its script.
 };
 
 // A command and the virtual time at which it runs.
@@ -44,15 +44,15 @@ struct TimedCommand {
 };
 
 // The commands that reproduce one run, in nondecreasing order of time.
-struct SwarmScript {
+struct FuzzScript {
     std::vector<TimedCommand> commands{};
     // Start of the recovery phase; nullopt if only safety is checked.
-    std::optional<Micros> calm_from{};
+    std::optional<Micros> recovery_start{};
     Micros ends_at = 0;
 };
 
 // A safety violation or liveness failure that a run found.
-struct SwarmFailure {
+struct FuzzFailure {
     enum class Kind : std::uint8_t { kSafety, kLiveness };
 
     Kind kind = Kind::kSafety;
@@ -65,9 +65,9 @@ struct SwarmFailure {
 
 // The outcome of one run, with counts of events and delivered messages and the highest term and
 // commit index of any server.
-struct SwarmResult {
-    std::optional<SwarmFailure> failure{};  // nullopt if the run passed.
-    SwarmScript script{};                   // Reproduces the run; see `FuzzOptions::record_script`.
+struct FuzzResult {
+    std::optional<FuzzFailure> failure{};  // nullopt if the run passed.
+    FuzzScript script{};                   // Reproduces the run; see `FuzzOptions::record_script`.
     std::uint64_t events = 0;
     std::uint64_t delivered = 0;
     Term highest_term = 0;
@@ -75,22 +75,22 @@ struct SwarmResult {
 };
 
 // Generates, executes and checks the run for `seed`.
-[[nodiscard]] SwarmResult RunSwarm(std::uint64_t seed, const SwarmOptions& options = {});
+[[nodiscard]] FuzzResult RunFuzzer(std::uint64_t seed, const FuzzOptions& options = {});
 
 // Replays `script` on a new cluster and returns its failure, if any. Modifies `script`: commands of
 // the fault phase that are now rejected are removed, and a violation in that phase truncates it. If
 // recovery is incomplete or one of its commands is rejected, no liveness failure is reported.
-[[nodiscard]] std::optional<SwarmFailure> Replay(SwarmScript& script);
+[[nodiscard]] std::optional<FuzzFailure> ReplayFuzzScript(FuzzScript& script);
 
 // If the failing `script` uses the profile of a real system, and passes once that system's known
 // deviation from Raft is disabled, returns a sentence that names the deviation. Otherwise returns
 // "".
-[[nodiscard]] std::string RealFaultBehind(const SwarmScript& script);
+[[nodiscard]] std::string KnownDeviationBehind(const FuzzScript& script);
 
 // Converts `script` to ordinary commands, with `run` for the time between them. If there is a
 // `failure`, the last command is an `expect` that demonstrates it.
-[[nodiscard]] std::vector<Command> CommandsOf(const SwarmScript& script,
-                                              const std::optional<SwarmFailure>& failure);
+[[nodiscard]] std::vector<Command> ToScriptCommands(const FuzzScript& script,
+                                                    const std::optional<FuzzFailure>& failure);
 
 // ---- Shrinking ----
 //
@@ -105,9 +105,9 @@ struct ShrinkOptions {
     std::size_t lines_max = 25;      // Above this many lines, waits are folded into `at` commands.
 };
 
-struct Shrunk {
-    SwarmScript script{};
-    SwarmFailure failure{};
+struct ShrinkResult {
+    FuzzScript script{};
+    FuzzFailure failure{};
     // `script` in its final written form. The last command expects the failure.
     std::vector<Command> commands{};
     std::size_t replays = 0;
@@ -115,7 +115,7 @@ struct Shrunk {
 
 // Returns the smallest script found that fails in the same way. REQUIRES: `script` fails with
 // `failure`.
-[[nodiscard]] Shrunk Shrink(SwarmScript script, SwarmFailure failure,
-                            const ShrinkOptions& options = {});
+[[nodiscard]] ShrinkResult Shrink(FuzzScript script, FuzzFailure failure,
+                                  const ShrinkOptions& options = {});
 
 }  // namespace raft::sim

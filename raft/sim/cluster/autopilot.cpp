@@ -18,7 +18,7 @@ bool GossipPasses(const Simulation& sim, NodeId from, NodeId to) {
            !sim.network.IsCut(to, from);
 }
 
-bool SomebodyVouchesFor(const Simulation& sim, NodeId leader, NodeId id) {
+bool ReachableViaThirdServer(const Simulation& sim, NodeId leader, NodeId id) {
     return std::any_of(sim.servers.begin(), sim.servers.end(), [&](const Server& third) {
         return third.id() != leader && third.id() != id && GossipPasses(sim, leader, third.id()) &&
                GossipPasses(sim, third.id(), id);
@@ -27,17 +27,17 @@ bool SomebodyVouchesFor(const Simulation& sim, NodeId leader, NodeId id) {
 
 }  // namespace
 
-ChangeKind KindOfAdding(const ClusterOptions& options) {
+ChangeKind DefaultAddKind(const ClusterOptions& options) {
     if (options.admit_after != 0) return ChangeKind::kAddLearner;
     return options.catch_up ? ChangeKind::kAdd : ChangeKind::kAddNow;
 }
 
-std::optional<MembershipChange> Autopilot::Look(const Simulation& sim, const Node& leader) {
+std::optional<MembershipChange> Autopilot::NextChange(const Simulation& sim, const Node& leader) {
     const ClusterOptions& options = sim.options;
     const bool on = options.evict_after != 0 || options.rejoin_after != 0 ||
                     options.admit_after != 0 || options.auto_join;
     if (!on) return std::nullopt;
-    fit_since_.resize(sim.servers.size());
+    healthy_since_.resize(sim.servers.size());
     std::optional<MembershipChange> first;
     for (const Server& server : sim.servers) {
         if (server.id() == leader.id()) continue;
@@ -46,7 +46,7 @@ std::optional<MembershipChange> Autopilot::Look(const Simulation& sim, const Nod
         const MembershipChange change{.kind = *kind, .server = server.id(), .unasked = true};
         if (leader.JudgeChange(change) != ChangeVerdict::kAccepted) continue;
         first = change;
-        fit_since_[Number(server.id()) - 1].reset();
+        healthy_since_[Number(server.id()) - 1].reset();
     }
     return first;
 }
@@ -56,7 +56,7 @@ std::optional<ChangeKind> Autopilot::WantedFor(const Simulation& sim, const Node
     const ClusterOptions& options = sim.options;
     const Micros now = leader.clock();
     const auto has_been = [&](bool fit, Micros length) {
-        std::optional<Micros>& since = fit_since_[Number(id) - 1];
+        std::optional<Micros>& since = healthy_since_[Number(id) - 1];
         since = fit ? std::optional(since.value_or(now)) : std::nullopt;
         return fit && length != 0 && now - *since >= length;
     };
@@ -66,7 +66,7 @@ std::optional<ChangeKind> Autopilot::WantedFor(const Simulation& sim, const Node
         const bool spare = sim.servers[id].node().configuration().voters.empty();
         const bool joins =
             spare ? reached && options.auto_join : has_been(reached, options.rejoin_after);
-        return joins ? std::optional(KindOfAdding(options)) : std::nullopt;
+        return joins ? std::optional(DefaultAddKind(options)) : std::nullopt;
     }
     const Micros lately = now - options.node.heartbeat - options.node.election_timeout_min;
     const bool answers = member->match > 0 && member->heard_at > lately;
@@ -78,7 +78,7 @@ std::optional<ChangeKind> Autopilot::WantedFor(const Simulation& sim, const Node
     const bool silent =
         member->heard_at <= long_ago && leader.HeardMajorityAt() > std::max(lately, long_ago);
     const bool gone =
-        options.evict_after != 0 && silent && !SomebodyVouchesFor(sim, leader.id(), id);
+        options.evict_after != 0 && silent && !ReachableViaThirdServer(sim, leader.id(), id);
     return gone ? std::optional(ChangeKind::kRemove) : std::nullopt;
 }
 

@@ -28,14 +28,14 @@ Client& Clients::ClientOf(ClientId id) {
     // Fast path: clients are usually C1, C2, ... without gaps.
     const std::size_t guess = Number(id) - std::size_t{1};
     if (guess < clients_.size() && clients_[guess].id == id) return clients_[guess];
-    MakeRoom(clients_, 5);
-    const auto place =
+    EnsureCapacity(clients_, 5);
+    const auto slot =
         std::lower_bound(clients_.begin(), clients_.end(), id,
                          [](const Client& client, ClientId wanted) { return client.id < wanted; });
-    if (place != clients_.end() && place->id == id) return *place;
+    if (slot != clients_.end() && slot->id == id) return *slot;
     Client client;
     client.id = id;
-    return *clients_.insert(place, std::move(client));
+    return *clients_.insert(slot, std::move(client));
 }
 
 const Request* Clients::RequestOf(RequestId id) const {
@@ -45,10 +45,10 @@ const Request* Clients::RequestOf(RequestId id) const {
         const Request& guess = requests_[requests_.size() - 1 - static_cast<std::size_t>(later)];
         if (guess.id == id) return &guess;
     }
-    const auto place = std::lower_bound(
+    const auto slot = std::lower_bound(
         requests_.begin(), requests_.end(), id,
         [](const Request& request, RequestId wanted) { return request.id < wanted; });
-    return place != requests_.end() && place->id == id ? &*place : nullptr;
+    return slot != requests_.end() && slot->id == id ? &*slot : nullptr;
 }
 
 Request* Clients::RequestOf(RequestId id) {
@@ -61,7 +61,7 @@ RequestId Clients::NewRequest(Simulation& sim, Request&& request) {
     request.id = last_request_;
     request.asked_at = sim.now;
     request.cause = sim.root;
-    MakeRoom(requests_, 32).push_back(std::move(request));
+    EnsureCapacity(requests_, 32).push_back(std::move(request));
     return last_request_;
 }
 
@@ -108,7 +108,7 @@ void Clients::ForgetOldRequests() {
 
 // ---- Sending requests ----
 
-NodeId Clients::WhomToAsk(const Simulation& sim, const Client& client) const {
+NodeId Clients::ChooseServer(const Simulation& sim, const Client& client) const {
     if (client.leader.has_value()) return *client.leader;
     if (const auto leads = sim.servers.leader()) return *leads;
     for (const Server& server : sim.servers) {
@@ -117,7 +117,7 @@ NodeId Clients::WhomToAsk(const Simulation& sim, const Client& client) const {
     return sim.servers.all().front().id();
 }
 
-NodeId Clients::NextInTurn(const Simulation& sim, NodeId server) const {
+NodeId Clients::NextRoundRobin(const Simulation& sim, NodeId server) const {
     return NodeId{Number(server) % static_cast<std::uint32_t>(sim.servers.size()) + 1};
 }
 
@@ -127,41 +127,42 @@ void Clients::StartNext(Simulation& sim, Client& client, EventId cause) {
     if (RequestOf(first)->asked) return;
     if (cause != 0) RequestOf(first)->cause = cause;
     if (client.session == Client::Session::kOpen) {
-        return Ask(sim, first, WhomToAsk(sim, client), RequestStep::kAsked);
+        return SendRequest(sim, first, ChooseServer(sim, client), RequestStep::kAsked);
     }
     if (client.session == Client::Session::kOpening) return;
     client.session = Client::Session::kOpening;
-    const NodeId whom = WhomToAsk(sim, client);
+    const NodeId whom = ChooseServer(sim, client);
     const RequestId opening = NewOpening(sim, client);
     RequestOf(opening)->inner = true;
     RequestOf(opening)->cause = RequestOf(first)->cause;
-    Ask(sim, opening, whom, RequestStep::kAsked);
+    SendRequest(sim, opening, whom, RequestStep::kAsked);
 }
 
-void Clients::Ask(Simulation& sim, RequestId id, NodeId server, RequestStep step) {
+void Clients::SendRequest(Simulation& sim, RequestId id, NodeId server, RequestStep step) {
     Request& request = *RequestOf(id);
     request.server = server;
     request.asked = true;
     request.attempt += 1;
-    request.cause = NoteRequest(sim, request, step, request.cause);
-    KeepAsking(sim, request);
+    request.cause = EmitRequestEvent(sim, request, step, request.cause);
+    RecordInvocation(sim, request);
     if (!request.once) {
-        sim.agenda.Add(sim.now + sim.options.node.election_timeout_max, Due::Kind::kRetry,
-                       request.attempt, id);
+        sim.event_queue.Add(sim.now + sim.options.node.election_timeout_max,
+                            QueueItem::Kind::kRetry, request.attempt, id);
     }
-    Travel(sim, server, id);
-}
-
-void Clients::Travel(Simulation& sim, NodeId server, RequestId id) {
-    if (sim.options.requests == Drive::kManual) return held_.push_back({id, server});
-    if (sim.options.clock == Drive::kManual) return Reach(sim, server, id, Stepping::kByStages);
     ScheduleArrival(sim, server, id);
 }
 
 void Clients::ScheduleArrival(Simulation& sim, NodeId server, RequestId id) {
-    travelling_ += 1;
-    sim.agenda.Add(sim.now + client_rng_.In(sim.options.latency), Due::Kind::kAsk, Number(server),
-                   id);
+    if (sim.options.requests == DriveMode::kManual) return held_.push_back({id, server});
+    if (sim.options.clock == DriveMode::kManual)
+        return DeliverRequest(sim, server, id, Stepping::kByStages);
+    ScheduleArrival(sim, server, id);
+}
+
+void Clients::ScheduleArrival(Simulation& sim, NodeId server, RequestId id) {
+    in_transit_ += 1;
+    sim.event_queue.Add(sim.now + client_rng_.In(sim.options.latency), QueueItem::Kind::kAsk,
+                        Number(server), id);
 }
 
 void Clients::OnRetry(Simulation& sim, RequestId id) {
@@ -171,13 +172,14 @@ void Clients::OnRetry(Simulation& sim, RequestId id) {
     if (client.leader == request.server) client.leader.reset();
     // Try all servers round-robin, ignoring redirects: servers that were removed from the cluster
     // can redirect to each other forever.
-    request.turn = NextInTurn(sim, sim.servers.Has(request.turn) ? request.turn : request.server);
-    Ask(sim, id, request.turn, RequestStep::kRetried);
+    request.turn =
+        NextRoundRobin(sim, sim.servers.Has(request.turn) ? request.turn : request.server);
+    SendRequest(sim, id, request.turn, RequestStep::kRetried);
 }
 
-EventId Clients::NoteRequest(Simulation& sim, const Request& request, RequestStep step,
-                             EventId cause, std::optional<NodeId> leader, EntryId state) {
-    return sim.Note(request.server, cause, [&] {
+EventId Clients::EmitRequestEvent(Simulation& sim, const Request& request, RequestStep step,
+                                  EventId cause, std::optional<NodeId> leader, EntryId state) {
+    return sim.Emit(request.server, cause, [&] {
         return RequestEvent{request.id,        step,          request.client, request.status,
                             request.command(), request.entry, leader,         request.value,
                             request.read,      state,         request.inner};
@@ -192,24 +194,24 @@ void Clients::OnReply(Simulation& sim, const Reply& reply) {
     switch (reply.status) {
         case RequestStatus::kRefused:
             if (request->attempt != reply.attempt) return;
-            if (request->once) return End(sim, *request, reply);
-            return OnRefused(sim, *request, reply);
+            if (request->once) return FinishRequest(sim, *request, reply);
+            return OnRejected(sim, *request, reply);
         case RequestStatus::kLost:
         case RequestStatus::kFailed:
             // Otherwise the request stays pending, and the retry timer resends it.
-            if (request->once) End(sim, *request, reply);
+            if (request->once) FinishRequest(sim, *request, reply);
             return;
         default:
             if (request->read == ReadMode::kValidated &&
                 reply.state < ClientOf(request->client).seen) {
-                if (request->attempt == reply.attempt) OnRefusedOld(sim, *request, reply);
+                if (request->attempt == reply.attempt) OnStaleRead(sim, *request, reply);
                 return;
             }
-            return End(sim, *request, reply);
+            return FinishRequest(sim, *request, reply);
     }
 }
 
-void Clients::OnRefused(Simulation& sim, Request& request, const Reply& reply) {
+void Clients::OnRejected(Simulation& sim, Request& request, const Reply& reply) {
     Client& client = ClientOf(request.client);
     // An injected message can name a leader that does not exist.
     const bool known = reply.leader.has_value() && sim.servers.Has(*reply.leader);
@@ -217,21 +219,22 @@ void Clients::OnRefused(Simulation& sim, Request& request, const Reply& reply) {
     // Redirects can form a cycle; after one round the client waits for its retry timer.
     if (!known || request.hops >= sim.servers.size()) return;
     request.hops += 1;
-    request.cause = NoteRequest(sim, request, RequestStep::kRedirected, reply.cause, reply.leader);
-    Ask(sim, request.id, *reply.leader, RequestStep::kAsked);
+    request.cause =
+        EmitRequestEvent(sim, request, RequestStep::kRedirected, reply.cause, reply.leader);
+    SendRequest(sim, request.id, *reply.leader, RequestStep::kAsked);
 }
 
-void Clients::End(Simulation& sim, Request& request, const Reply& reply) {
+void Clients::FinishRequest(Simulation& sim, Request& request, const Reply& reply) {
     request.status = reply.status;
     request.value = reply.value;
     if (reply.entry.index != 0) request.entry = reply.entry;
     request.server = reply.server;
     ended_ += 1;
     if (request.load) load_waiting_ -= 1;
-    request.cause =
-        NoteRequest(sim, request, RequestStep::kAnswered, reply.cause, reply.leader, reply.state);
+    request.cause = EmitRequestEvent(sim, request, RequestStep::kAnswered, reply.cause,
+                                     reply.leader, reply.state);
 
-    KeepAnswer(sim, request, reply);
+    RecordResponse(sim, request, reply);
 
     Client& client = ClientOf(request.client);
     client.answered_at = sim.now;
@@ -243,7 +246,7 @@ void Clients::End(Simulation& sim, Request& request, const Reply& reply) {
     }
     const bool opening = std::holds_alternative<OpenSession>(*request.payload);
     if (done) client.leader = reply.server;
-    if (done && (opening || request.opens)) client.session = Client::Session::kOpen;
+    if (done && (opening || request.opens_session)) client.session = Client::Session::kOpen;
     if (!done && opening && client.session == Client::Session::kOpening) {
         client.session = Client::Session::kNone;
     }
@@ -278,33 +281,33 @@ void Clients::OnLoad(Simulation& sim) {
         client.last = last;  // `retry` refers to the user's last command.
         RequestOf(id)->load = true;
         RequestOf(id)->cause = load_.cause;
-        Ask(sim, id, WhomToAsk(sim, client), RequestStep::kAsked);
+        SendRequest(sim, id, ChooseServer(sim, client), RequestStep::kAsked);
     }
     load_.ticks += 1;
     const auto next =
         static_cast<Micros>(load_.ticks * static_cast<std::uint64_t>(kSecond) / load_.per_second);
-    sim.agenda.Add(load_.began_at + next, Due::Kind::kLoad, 0, load_.generation);
+    sim.event_queue.Add(load_.began_at + next, QueueItem::Kind::kLoad, 0, load_.generation);
 }
 
 // ---- Commands ----
 
 Outcome Clients::Submit(Simulation& sim, const Operation& operation, std::optional<NodeId> to,
                         ClientId as, bool no_session) {
-    if (Outcome unknown = sim.servers.Unknown(to)) return unknown;
+    if (Outcome unknown = sim.servers.CheckExists(to)) return unknown;
     Client& client = ClientOf(as);
-    GiveUpOpen(client);
-    const Rules rules = OptionsOfNodes(sim.options).rules;
+    AbandonOpenOperation(client);
+    const Rules rules = EffectiveNodeOptions(sim.options).rules;
     const bool session = !no_session && !rules.Broken(Rule::kRetryInSession);
     const RequestId id = NewCommand(sim, client, operation, session);
     Request& request = *RequestOf(id);
-    request.exact = !no_session;
+    request.exactly_once = !no_session;
     if (to.has_value()) {
         request.once = true;
         // It is sent only once, so it must open the session itself if necessary.
-        request.opens = session && client.session != Client::Session::kOpen;
-        Ask(sim, id, *to, RequestStep::kAsked);
+        request.opens_session = session && client.session != Client::Session::kOpen;
+        SendRequest(sim, id, *to, RequestStep::kAsked);
     } else if (!session) {
-        Ask(sim, id, WhomToAsk(sim, client), RequestStep::kAsked);
+        SendRequest(sim, id, ChooseServer(sim, client), RequestStep::kAsked);
     } else {
         client.queue.push_back(id);
         StartNext(sim, client);
@@ -313,7 +316,7 @@ Outcome Clients::Submit(Simulation& sim, const Operation& operation, std::option
 }
 
 Outcome Clients::Open(Simulation& sim, ClientId as, std::optional<NodeId> to) {
-    if (Outcome unknown = sim.servers.Unknown(to)) return unknown;
+    if (Outcome unknown = sim.servers.CheckExists(to)) return unknown;
     Client& client = ClientOf(as);
     const RequestId id = NewOpening(sim, client);
     if (to.has_value()) {
@@ -321,18 +324,19 @@ Outcome Clients::Open(Simulation& sim, ClientId as, std::optional<NodeId> to) {
     } else {
         client.session = Client::Session::kOpening;
     }
-    const NodeId whom = to.value_or(WhomToAsk(sim, client));
-    Ask(sim, id, whom, RequestStep::kAsked);
+    const NodeId whom = to.value_or(ChooseServer(sim, client));
+    SendRequest(sim, id, whom, RequestStep::kAsked);
     return std::nullopt;
 }
 
 Outcome Clients::Repeat(Simulation& sim, ClientId as, std::optional<NodeId> to) {
-    if (Outcome unknown = sim.servers.Unknown(to)) return unknown;
+    if (Outcome unknown = sim.servers.CheckExists(to)) return unknown;
     Client& client = ClientOf(as);
     const Request* const last = RequestOf(client.last);
     if (last == nullptr) {
-        return Refused(Fill(_("{client} has sent no command yet, so there is none to send again"),
-                            {{"client", PrintClient(as)}}));
+        return Refused(
+            FormatText(_("{client} has sent no command yet, so there is none to send again"),
+                       {{"client", PrintClient(as)}}));
     }
     // The request is still pending and retries automatically: just retry it now.
     if (last->waiting() && !last->once && last->asked && !to.has_value()) {
@@ -341,16 +345,16 @@ Outcome Clients::Repeat(Simulation& sim, ClientId as, std::optional<NodeId> to) 
         return std::nullopt;
     }
     if (last->waiting() && !last->asked) {
-        return Refused(
-            Fill(_("{client} has not sent its last command yet: it waits for its session to open"),
-                 {{"client", PrintClient(as)}}));
+        return Refused(FormatText(
+            _("{client} has not sent its last command yet: it waits for its session to open"),
+            {{"client", PrintClient(as)}}));
     }
     Request again;
     again.client = last->client;
     again.payload = last->payload;
     again.serial = last->serial;
     again.once = to.has_value();
-    KeepRepetition(client, again);
+    RecordRetry(client, again);
     // Never reopen a session that a reply has shown to be open: if it has expired since, it must
     // not be reopened under an old serial number (§6.3). If it may have expired unnoticed, open it
     // only when the first attempt certainly had no effect, and only once, not with every retry.
@@ -358,8 +362,8 @@ Outcome Clients::Repeat(Simulation& sim, ClientId as, std::optional<NodeId> to) 
     const bool untouched = last->status == RequestStatus::kRefused && !last->shared;
     const bool may_open =
         again.serial != 0 && client.session == Client::Session::kNone && (for_ever || untouched);
-    again.opens = may_open && (for_ever || again.once);
-    const bool opens_first = may_open && !again.opens;
+    again.opens_session = may_open && (for_ever || again.once);
+    const bool opens_first = may_open && !again.opens_session;
     const bool in_turn = !again.once && again.serial != 0;
     const RequestId id = NewRequest(sim, std::move(again));
     client.last = id;
@@ -369,14 +373,15 @@ Outcome Clients::Repeat(Simulation& sim, ClientId as, std::optional<NodeId> to) 
         StartNext(sim, client);
         return std::nullopt;
     }
-    Ask(sim, id, to.value_or(WhomToAsk(sim, client)), RequestStep::kRetried);
+    SendRequest(sim, id, to.value_or(ChooseServer(sim, client)), RequestStep::kRetried);
     return std::nullopt;
 }
 
 Outcome Clients::SetLoad(Simulation& sim, std::uint32_t per_second, std::optional<Micros> length) {
     constexpr std::uint32_t kPerSecondMax = 100'000;
     if (per_second > kPerSecondMax) {
-        return Refused(Fill(_("at most {most} commands a second"), {{"most", kPerSecondMax}}));
+        return Refused(
+            FormatText(_("at most {most} commands a second"), {{"most", kPerSecondMax}}));
     }
     load_.per_second = per_second;
     load_.began_at = sim.now;
@@ -385,58 +390,60 @@ Outcome Clients::SetLoad(Simulation& sim, std::uint32_t per_second, std::optiona
     load_.generation += 1;
     load_.ticks = 0;
     load_.cause = sim.root;
-    if (load_.per_second != 0) sim.agenda.Add(sim.now, Due::Kind::kLoad, 0, load_.generation);
+    if (load_.per_second != 0)
+        sim.event_queue.Add(sim.now, QueueItem::Kind::kLoad, 0, load_.generation);
     return std::nullopt;
 }
 
 // ---- Manual delivery of requests ----
 
 Outcome Clients::Deliver(Simulation& sim, RequestId id, NodeId to) {
-    if (Outcome unknown = sim.servers.Unknown(to)) return unknown;
-    if (sim.options.requests != Drive::kManual)
+    if (Outcome unknown = sim.servers.CheckExists(to)) return unknown;
+    if (sim.options.requests != DriveMode::kManual)
         return Refused(_("requests arrive by themselves; use \"set requests manual\" first"));
     Request* const request = RequestOf(id);
     const auto find_held = [&] { return std::ranges::find(held_, HeldRequest{id, to}); };
     if (request == nullptr || !request->asked || (request->once && find_held() == held_.end())) {
         return Refusal{Refusal::Code::kUnknown,
-                       Fill(_("request {number} is not on its way to {server}"),
-                            {{"number", id}, {"server", PrintServer(to)}})};
+                       FormatText(_("request {number} is not on its way to {server}"),
+                                  {{"number", id}, {"server", PrintServer(to)}})};
     }
     if (find_held() == held_.end() && request->waiting()) {
         request->cause = sim.root;
-        Ask(sim, id, to, RequestStep::kRetried);
+        SendRequest(sim, id, to, RequestStep::kRetried);
     }
     if (const auto held = find_held(); held != held_.end()) {
         held_.erase(held);
     } else if (const auto* command = std::get_if<raft::Command>(request->payload.get())) {
         // Outside of a session the late retry executes again, which the monitor must allow for.
-        if (!request->exact && !LoadWrites(command->operation.key)) KeepMadeUp(sim, to, *command);
+        if (!request->exactly_once && !LoadWrites(command->operation.key))
+            RecordInjectedCommand(sim, to, *command);
     }
-    Reach(sim, to, id, Stepping::kByStages);
+    DeliverRequest(sim, to, id, Stepping::kByStages);
     return std::nullopt;
 }
 
-void Clients::FollowDrive(Simulation& sim) {
-    if (sim.options.requests == Drive::kAuto) {
+void Clients::OnDriveModeChanged(Simulation& sim) {
+    if (sim.options.requests == DriveMode::kAuto) {
         for (const HeldRequest& held : std::exchange(held_, {}))
             ScheduleArrival(sim, held.server, held.request);
         return;
     }
-    std::vector<Due> all;
-    for (; !sim.agenda.empty(); sim.agenda.Pop()) all.push_back(sim.agenda.next());
-    for (const Due& due : all) {
-        if (due.kind == Due::Kind::kAsk) {
-            travelling_ -= 1;
+    std::vector<QueueItem> all;
+    for (; !sim.event_queue.empty(); sim.event_queue.Pop()) all.push_back(sim.event_queue.next());
+    for (const QueueItem& due : all) {
+        if (due.kind == QueueItem::Kind::kAsk) {
+            in_transit_ -= 1;
             held_.push_back({due.number, NodeId{due.target}});
-        } else if (due.kind == Due::Kind::kReply) {
+        } else if (due.kind == QueueItem::Kind::kReply) {
             OnReplyDue(sim, due.target);
-        } else if (due.kind == Due::Kind::kRetry && !replies_.empty()) {
+        } else if (due.kind == QueueItem::Kind::kRetry && !replies_.empty()) {
             // The retry is due before an answer in flight, so that answer must not cancel it.
             const Request* const request = RequestOf(due.number);
             if (request != nullptr && request->waiting() && request->attempt == due.target)
                 OnRetry(sim, due.number);
         } else {
-            sim.agenda.Add(due.at, due.kind, due.target, due.number);
+            sim.event_queue.Add(due.at, due.kind, due.target, due.number);
         }
     }
 }
@@ -445,40 +452,41 @@ void Clients::FollowDrive(Simulation& sim) {
 //
 // Dissertation §6.4 (reply once applied), §6.3 (a duplicate gets the original result).
 
-void Clients::Reach(Simulation& sim, NodeId server, RequestId id, Stepping stepping) {
+void Clients::DeliverRequest(Simulation& sim, NodeId server, RequestId id, Stepping stepping) {
     const Request* const request = RequestOf(id);
     if (request == nullptr) return;
     if (sim.servers[server].up()) {
-        return sim.servers.GiveLast(sim, sim.servers[server], Input::Kind::kRequest, request->cause,
-                                    id, stepping);
+        return sim.servers.EnqueueOrRun(sim, sim.servers[server], Input::Kind::kRequest,
+                                        request->cause, id, stepping);
     }
     // The server is down.
     FailUnanswered(sim, server, {{id, {}}}, request->cause);
 }
 
-void Clients::OnAskDue(Simulation& sim, NodeId server, RequestId id, Stepping stepping) {
-    travelling_ -= 1;
-    Reach(sim, server, id, stepping);
+void Clients::OnRequestDue(Simulation& sim, NodeId server, RequestId id, Stepping stepping) {
+    in_transit_ -= 1;
+    DeliverRequest(sim, server, id, stepping);
 }
 
 void Clients::OnReplyDue(Simulation& sim, Slab<Reply>::Slot slot) {
-    travelling_ -= 1;
+    in_transit_ -= 1;
     OnReply(sim, replies_.Take(slot));
 }
 
-void Clients::Answer(Simulation& sim, const Reply& reply) {
-    if (sim.options.clock == Drive::kManual || sim.options.requests == Drive::kManual)
+void Clients::SendReply(Simulation& sim, const Reply& reply) {
+    if (sim.options.clock == DriveMode::kManual || sim.options.requests == DriveMode::kManual)
         return OnReply(sim, reply);
-    travelling_ += 1;
+    in_transit_ += 1;
     const auto slot = replies_.Claim();
     replies_[slot] = reply;
-    sim.agenda.Add(sim.now + client_rng_.In(sim.options.latency), Due::Kind::kReply, slot, 0);
+    sim.event_queue.Add(sim.now + client_rng_.In(sim.options.latency), QueueItem::Kind::kReply,
+                        slot, 0);
 }
 
 ProposeResult Clients::Propose(Server& server, RequestId id) {
     const Request* const request = RequestOf(id);
     if (request == nullptr) return {};
-    if (request->opens && server.node_.role() == Role::kLeader) {
+    if (request->opens_session && server.node_.role() == Role::kLeader) {
         server.node_.Propose(
             std::make_shared<const Payload>(OpenSession{request->client, request->serial - 1}));
     }
@@ -491,28 +499,28 @@ void Clients::AfterRequest(Simulation& sim, Server& server, RequestId id,
     if (request == nullptr) return;
     if (request->read.has_value()) return AfterRead(sim, server, *request, cause);
     if (result.accepted) {
-        MakeRoom(server.pending_).push_back({id, result.entry});
+        EnsureCapacity(server.pending_).push_back({id, result.entry});
         request->entry = result.entry;
-        request->cause = NoteRequest(sim, *request, RequestStep::kAppended, cause);
+        request->cause = EmitRequestEvent(sim, *request, RequestStep::kAppended, cause);
         return;
     }
-    TurnAway(sim, *request, server.id(), result.leader, server.causes.proposal);
+    ForwardOrReject(sim, *request, server.id(), result.leader, server.causes.proposal);
 }
 
-void Clients::TurnAway(Simulation& sim, Request& request, NodeId server,
-                       std::optional<NodeId> leader, EventId cause) {
+void Clients::ForwardOrReject(Simulation& sim, Request& request, NodeId server,
+                              std::optional<NodeId> leader, EventId cause) {
     const bool reaches = sim.options.forward && leader.has_value() && sim.servers.Has(*leader) &&
                          !sim.network.IsCut(server, *leader) && !sim.network.IsCut(*leader, server);
     const bool latest = request.waiting() && request.server == server;
     if (reaches && latest && request.hops < sim.servers.size()) {
         request.hops += 1;
-        request.cause = NoteRequest(sim, request, RequestStep::kForwarded, cause, leader);
+        request.cause = EmitRequestEvent(sim, request, RequestStep::kForwarded, cause, leader);
         request.server = *leader;
-        return Travel(sim, *leader, request.id);
+        return ScheduleArrival(sim, *leader, request.id);
     }
     Reply reply{request.id, request.attempt, server, RequestStatus::kRefused, leader};
     reply.cause = cause;
-    Answer(sim, reply);
+    SendReply(sim, reply);
 }
 
 void Clients::AnswerApplied(Simulation& sim, Server& server, EntryId entry,
@@ -535,7 +543,7 @@ void Clients::AnswerApplied(Simulation& sim, Server& server, EntryId entry,
         } else {
             reply.value = result.value;
         }
-        Answer(sim, reply);
+        SendReply(sim, reply);
     }
 }
 
@@ -550,7 +558,7 @@ void Clients::LosePending(Simulation& sim, Server& server, Index from, Index to,
         Reply reply{pending.request, 0, server.id(), RequestStatus::kLost};
         reply.entry = pending.entry;
         reply.cause = cause;
-        Answer(sim, reply);
+        SendReply(sim, reply);
     }
 }
 
@@ -559,7 +567,7 @@ void Clients::FailPending(Simulation& sim, Server& server, EventId cause) {
         Reply reply{pending.request, 0, server.id(), RequestStatus::kFailed, server.id()};
         reply.entry = pending.entry;
         reply.cause = cause;
-        Answer(sim, reply);
+        SendReply(sim, reply);
     }
 }
 
@@ -569,7 +577,7 @@ void Clients::FailUnanswered(Simulation& sim, NodeId server,
         Reply reply{pending.request, 0, server, RequestStatus::kFailed};
         reply.entry = pending.entry;
         reply.cause = cause;
-        Answer(sim, reply);
+        SendReply(sim, reply);
     }
 }
 
@@ -579,7 +587,7 @@ void Clients::FailUnanswered(Simulation& sim, NodeId server,
 // other modes are answered immediately from local state; a validated read also reports how recent
 // that state is.
 
-bool IsConfirmed(ReadMode mode) {
+bool NeedsConfirmation(ReadMode mode) {
     return mode == ReadMode::kReadIndex || mode == ReadMode::kLease ||
            mode == ReadMode::kFollowerLease;
 }
@@ -607,9 +615,9 @@ bool Clients::IsRead(RequestId id) const {
     return request != nullptr && request->read.has_value();
 }
 
-void Clients::TakeRead(Server& server, RequestId id) {
+void Clients::StartRead(Server& server, RequestId id) {
     const Request& request = *RequestOf(id);
-    if (!IsConfirmed(*request.read)) return;
+    if (!NeedsConfirmation(*request.read)) return;
     // A retry replaces the earlier attempt.
     std::erase_if(server.reads_, [&](const WaitingRead& read) { return read.request == id; });
     server.reads_.push_back({id, request.attempt, std::nullopt, request.cause});
@@ -617,16 +625,16 @@ void Clients::TakeRead(Server& server, RequestId id) {
 }
 
 void Clients::AfterRead(Simulation& sim, Server& server, Request& request, EventId cause) {
-    if (IsConfirmed(*request.read)) return;
+    if (NeedsConfirmation(*request.read)) return;
     const Node& node = server.node();
     if (request.at_leader && node.leading() == nullptr) {
-        return TurnAway(sim, request, server.id(), node.leader(), cause);
+        return ForwardOrReject(sim, request, server.id(), node.leader(), cause);
     }
     Reply reply{request.id, request.attempt, server.id(), RequestStatus::kDone};
     reply.cause = cause;
     const Snapshot* const snapshot = server.node().snapshot().get();
     if (request.read == ReadMode::kSnapshot && snapshot != nullptr) {
-        reply.value = ValueIn(MachineIn(snapshot), request.key);
+        reply.value = ValueIn(MachineFromSnapshot(snapshot), request.key);
         reply.state = snapshot->last_included;
     } else if (request.read == ReadMode::kLocal && sim.options.dirty_reads) {
         reply.state = node.log().last();
@@ -636,7 +644,7 @@ void Clients::AfterRead(Simulation& sim, Server& server, Request& request, Event
         reply.value = ValueIn(server.machine(), request.key);
         reply.state = StateOf(server);
     }
-    Answer(sim, reply);
+    SendReply(sim, reply);
 }
 
 void Clients::OnReadStates(Simulation& sim, Server& server, const std::vector<ReadState>& states) {
@@ -656,7 +664,7 @@ void Clients::OnReadStates(Simulation& sim, Server& server, const std::vector<Re
         failed.push_back(std::move(reply));
         server.reads_.erase(waiting);
     }
-    for (const Reply& reply : failed) Answer(sim, reply);
+    for (const Reply& reply : failed) SendReply(sim, reply);
 }
 
 void Clients::AnswerReads(Simulation& sim, Server& server, EventId cause) {
@@ -675,35 +683,35 @@ void Clients::AnswerReads(Simulation& sim, Server& server, EventId cause) {
         reply.state = StateOf(server);
         // The cause is whichever came last: confirmation or application.
         reply.cause = std::max(cause, read.cause);
-        Answer(sim, reply);
+        SendReply(sim, reply);
     }
 }
 
 // ---- Reads: client side ----
 
-void Clients::OnRefusedOld(Simulation& sim, Request& request, const Reply& reply) {
+void Clients::OnStaleRead(Simulation& sim, Request& request, const Reply& reply) {
     request.server = reply.server;
-    request.cause =
-        NoteRequest(sim, request, RequestStep::kRefusedOld, reply.cause, std::nullopt, reply.state);
+    request.cause = EmitRequestEvent(sim, request, RequestStep::kRejectedStale, reply.cause,
+                                     std::nullopt, reply.state);
     if (request.once) {
         Reply refused = reply;
         refused.status = RequestStatus::kRefused;
         refused.value.reset();
         refused.cause = request.cause;
-        return End(sim, request, refused);
+        return FinishRequest(sim, request, refused);
     }
     // Try each server in turn, then the presumed leader; after that, wait for the retry timer.
     if (request.hops >= sim.servers.size()) return;
     request.hops += 1;
     const bool last = request.hops == sim.servers.size();
     const NodeId next =
-        last ? WhomToAsk(sim, ClientOf(request.client)) : NextInTurn(sim, request.server);
-    Ask(sim, request.id, next, RequestStep::kAsked);
+        last ? ChooseServer(sim, ClientOf(request.client)) : NextRoundRobin(sim, request.server);
+    SendRequest(sim, request.id, next, RequestStep::kAsked);
 }
 
 Outcome Clients::Get(Simulation& sim, const std::string& key, std::optional<ReadMode> mode,
                      std::optional<NodeId> from, ClientId as) {
-    if (Outcome unknown = sim.servers.Unknown(from)) return unknown;
+    if (Outcome unknown = sim.servers.CheckExists(from)) return unknown;
     Client& client = ClientOf(as);
     Request request;
     request.client = client.id;
@@ -714,7 +722,7 @@ Outcome Clients::Get(Simulation& sim, const std::string& key, std::optional<Read
     request.key = key;
     request.once = from.has_value();
     const RequestId id = NewRequest(sim, std::move(request));
-    Ask(sim, id, from.value_or(WhomToAsk(sim, client)), RequestStep::kAsked);
+    SendRequest(sim, id, from.value_or(ChooseServer(sim, client)), RequestStep::kAsked);
     return std::nullopt;
 }
 
@@ -730,11 +738,11 @@ Outcome Clients::Get(Simulation& sim, const std::string& key, std::optional<Read
 namespace {
 
 // Retries and injected commands get operation ids beyond the range of request ids.
-constexpr OperationId kLaterAsking = OperationId{1} << 40U;
+constexpr OperationId kRetryIdStride = OperationId{1} << 40U;
 
-constexpr OperationId kMadeUp = OperationId{1} << 63U;
+constexpr OperationId kInjectedIdBase = OperationId{1} << 63U;
 
-bool PromisesNothing(const Request& request) {
+bool IsExemptFromLinearizability(const Request& request) {
     if (!request.read.has_value()) return std::holds_alternative<OpenSession>(*request.payload);
     return *request.read == ReadMode::kValidated || *request.read == ReadMode::kSnapshot ||
            *request.read == ReadMode::kLocal;
@@ -766,10 +774,11 @@ bool Clients::LoadWrites(const std::string& key) const {
            key[0] < kFirstLoadKey + kLoadKeys;
 }
 
-void Clients::KeepAsking(const Simulation& sim, Request& request) {
-    if (!history_known_ || request.load || PromisesNothing(request) || request.repeats) return;
+void Clients::RecordInvocation(const Simulation& sim, Request& request) {
+    if (!history_known_ || request.load || IsExemptFromLinearizability(request) || request.repeats)
+        return;
     if (LoadWrites(KeyOf(request))) return;
-    const bool one = request.exact || request.read.has_value();
+    const bool one = request.exactly_once || request.read.has_value();
     if (one) {
         if (request.attempt > 1 || request.operation != 0) return;
         request.operation = request.id;
@@ -778,13 +787,13 @@ void Clients::KeepAsking(const Simulation& sim, Request& request) {
     // A reply can no longer be attributed to one attempt, so all attempts are abandoned.
     if (request.attempt == 2) history_.Abandon(request.id);
     const OperationId id =
-        request.attempt == 1 ? request.id : request.id + request.attempt * kLaterAsking;
+        request.attempt == 1 ? request.id : request.id + request.attempt * kRetryIdStride;
     history_.Invoke(InvocationOf(request, id, sim.now));
     if (request.attempt > 1) history_.Abandon(id);
     request.operation = request.attempt == 1 ? id : 0;
 }
 
-void Clients::KeepAnswer(Simulation& sim, Request& request, const Reply& reply) {
+void Clients::RecordResponse(Simulation& sim, Request& request, const Reply& reply) {
     const OperationId operation = request.operation;
     if (!history_known_ || operation == 0) return;
     if (LoadWrites(KeyOf(request))) {
@@ -795,7 +804,7 @@ void Clients::KeepAnswer(Simulation& sim, Request& request, const Reply& reply) 
         // A request that was rejected, or whose session had expired, had no effect.
         const bool certain =
             reply.status == RequestStatus::kRefused || reply.status == RequestStatus::kExpired;
-        return KeepFailure(request, certain && request.attempt == 1 && !request.shared);
+        return RecordFailure(request, certain && request.attempt == 1 && !request.shared);
     }
     request.operation = 0;
     Client& client = ClientOf(request.client);
@@ -813,15 +822,16 @@ void Clients::KeepAnswer(Simulation& sim, Request& request, const Reply& reply) 
                       command->operation.kind == Operation::Kind::kDelete;
     // A late duplicate, whose result the state machine no longer stores.
     if (!told) return history_.Abandon(operation);
-    const auto clash =
+    const auto conflicting_event =
         history_.Return(operation, reply.value, sim.now, request.cause, reply.server);
-    if (!clash.has_value()) return;
+    if (!conflicting_event.has_value()) return;
     const std::size_t before = sim.safety.violations().size();
-    sim.safety.ReportNotLinearizable(reply.server, clash->detail, clash->other);
-    sim.NoteViolations(before, request.cause);
+    sim.safety.ReportNotLinearizable(reply.server, conflicting_event->detail,
+                                     conflicting_event->other);
+    sim.EmitViolations(before, request.cause);
 }
 
-void Clients::KeepFailure(Request& request, bool certain) {
+void Clients::RecordFailure(Request& request, bool certain) {
     const OperationId operation = std::exchange(request.operation, 0);
     if (certain || request.read.has_value()) return history_.Fail(operation);
     const bool asked_elsewhere =
@@ -830,17 +840,17 @@ void Clients::KeepFailure(Request& request, bool certain) {
         });
     if (asked_elsewhere) return;
     Client& client = ClientOf(request.client);
-    if (request.exact && client.last == request.id) {
+    if (request.exactly_once && client.last == request.id) {
         client.open = operation;
     } else {
         history_.Abandon(operation);
     }
 }
 
-void Clients::KeepRepetition(Client& client, Request& again) {
+void Clients::RecordRetry(Client& client, Request& again) {
     Request& last = *RequestOf(client.last);
-    again.exact = last.exact;
-    if (!last.exact) return;
+    again.exactly_once = last.exactly_once;
+    if (!last.exactly_once) return;
     if (last.operation != 0 || client.open != 0) {
         again.operation = last.operation != 0 ? last.operation : client.open;
         again.shared = true;
@@ -854,20 +864,21 @@ void Clients::KeepRepetition(Client& client, Request& again) {
     }
 }
 
-void Clients::GiveUpOpen(Client& client) {
+void Clients::AbandonOpenOperation(Client& client) {
     if (client.open != 0 && history_known_) history_.Abandon(client.open);
     client.open = 0;
 }
 
-void Clients::KeepMadeUp(const Simulation& sim, NodeId server, const raft::Command& command) {
-    made_up_ += 1;
-    const OperationId id = kMadeUp + made_up_;
+void Clients::RecordInjectedCommand(const Simulation& sim, NodeId server,
+                                    const raft::Command& command) {
+    injected_count_ += 1;
+    const OperationId id = kInjectedIdBase + injected_count_;
     history_.Invoke(
         {id, command.client, command.operation.key, command.operation, sim.now, sim.root, server});
     history_.Abandon(id);
 }
 
-void Clients::KeepGivens(const Simulation& sim) {
+void Clients::RecordGivenCommands(const Simulation& sim) {
     std::vector<EntryId> known;
     for (const GivenServer& given : sim.givens) {
         for (std::size_t i = 0; i < given.log.size(); ++i) {
@@ -876,7 +887,7 @@ void Clients::KeepGivens(const Simulation& sim) {
             if (command == nullptr) continue;
             if (std::find(known.begin(), known.end(), entry) != known.end()) continue;
             known.push_back(entry);
-            KeepMadeUp(sim, given.server, *command);
+            RecordInjectedCommand(sim, given.server, *command);
         }
     }
 }

@@ -9,17 +9,17 @@ namespace raft::sim {
 Cluster::Cluster(ClusterShape shape, std::uint64_t seed, ClusterOptions options)
     : sim_(shape, seed, options, 0, true) {}
 
-Place Cluster::place() const {
-    Place place = sim_.place;
-    place.at = sim_.now;
-    place.resting = !sim_.staging;
-    return place;
+Position Cluster::position() const {
+    Position position = sim_.position;
+    position.at = sim_.now;
+    position.quiescent = !sim_.stepping_by_stages;
+    return position;
 }
 
 std::optional<std::uint64_t> Cluster::next_command() const {
-    const bool next =
-        !sim_.staging && !sim_.agenda.empty() && sim_.agenda.next().kind == Due::Kind::kCommand;
-    return next ? std::optional(sim_.agenda.next().number) : std::nullopt;
+    const bool next = !sim_.stepping_by_stages && !sim_.event_queue.empty() &&
+                      sim_.event_queue.next().kind == QueueItem::Kind::kCommand;
+    return next ? std::optional(sim_.event_queue.next().number) : std::nullopt;
 }
 
 void Cluster::ClearEvents() {

@@ -39,15 +39,15 @@ class Cluster {
     [[nodiscard]] std::optional<Micros> NextDue() const { return sim_.NextDue(); }
     [[nodiscard]] Micros now() const { return sim_.now; }
     // The current position in the run. `Position::actions` is left for the caller to count.
-    [[nodiscard]] Place place() const;
+    [[nodiscard]] Position position() const;
     // Returns and clears the error of a command scheduled with `at`. `Do` returns that error itself
     // for `run` and `step`.
     Outcome TakeFailure() { return sim_.TakeFailure(); }
     // The number of the scheduled command that is due next; nullopt if something else is next.
     [[nodiscard]] std::optional<std::uint64_t> next_command() const;
     // Returns an error if `condition` names a server that does not exist.
-    [[nodiscard]] Outcome UnknownIn(const Condition& condition) const {
-        return sim::UnknownIn(sim_, condition);
+    [[nodiscard]] Outcome CheckServersExist(const Condition& condition) const {
+        return sim::CheckServersExist(sim_, condition);
     }
 
     // ---- Events ----
@@ -57,23 +57,23 @@ class Cluster {
     [[nodiscard]] const std::vector<Event>& events() const { return sim_.events; }
     void ClearEvents();
     // Returns a copy of the cluster without its events.
-    [[nodiscard]] Cluster Remember() { return Cluster(sim_.Remember()); }
+    [[nodiscard]] Cluster SaveState() { return Cluster(sim_.SaveState()); }
     // Restores a copy made by `SaveState` and discards later events, so that a command that failed
     // midway leaves no trace.
-    void GoBackTo(Cluster before) { sim_.GoBackTo(std::move(before.sim_)); }
+    void RollBackTo(Cluster before) { sim_.RollBackTo(std::move(before.sim_)); }
     [[nodiscard]] EventId last_event() const { return sim_.last_event; }
     // Saves memory by sharing log storage with `other` where the entries are equal.
     void ShareLogsWith(const Cluster& other) { sim_.ShareLogsWith(other.sim_); }
     // With recording off, events get ids but are not stored; for experiments and the fuzzer. Safety
     // is still checked.
-    void SetRecording(bool recording) { sim_.recording = recording; }
+    void SetRecording(bool record_events) { sim_.record_events = record_events; }
 
     // ---- State ----
 
     [[nodiscard]] const ClusterShape& shape() const { return sim_.shape; }
     [[nodiscard]] const ClusterOptions& options() const { return sim_.options; }
     // Set if the servers do not run but show a trace imported from the logs of a real cluster.
-    [[nodiscard]] const std::optional<Recorded>& recorded() const { return sim_.recorded; }
+    [[nodiscard]] const std::optional<TraceInfo>& recorded() const { return sim_.recorded; }
     [[nodiscard]] std::uint64_t seed() const { return sim_.seed; }
     [[nodiscard]] const std::vector<Server>& servers() const { return sim_.servers.all(); }
     [[nodiscard]] bool Has(NodeId id) const { return sim_.servers.Has(id); }

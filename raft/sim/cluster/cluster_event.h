@@ -69,12 +69,12 @@ struct AppliedEvent {
     bool restored = false;
 };
 
-enum class LifeChange : std::uint8_t { kCrashed, kRestarted, kPaused, kResumed, kWiped };
+enum class LifecycleChange : std::uint8_t { kCrashed, kRestarted, kPaused, kResumed, kWiped };
 
-struct LifeEvent {
-    LifeChange change = LifeChange::kCrashed;
+struct LifecycleEvent {
+    LifecycleChange change = LifecycleChange::kCrashed;
     std::optional<Stage> stage{};  // For `kCrashed`: the stage, if the crash was armed for one.
-    bool orderly = false;          // For `kCrashed`: a graceful shutdown by `stop`.
+    bool graceful = false;         // For `kCrashed`: a graceful shutdown by `stop`.
 };
 
 // A server's disk was edited by hand. Holds the new state, and which parts the command named.
@@ -92,13 +92,13 @@ struct EditEvent {
 enum class RequestStatus : std::uint8_t { kWaiting, kDone, kRefused, kLost, kFailed, kExpired };
 
 enum class RequestStep : std::uint8_t {
-    kAsked,       // The client sent it to `Event::server`.
-    kAppended,    // A leader appended it at `entry`.
-    kRedirected,  // The server is not the leader; the client tries `leader`.
-    kForwarded,   // The server is not the leader and forwards it to `leader`.
-    kRetried,     // The client sent it again.
-    kAnswered,    // It finished with `status`, and with `value` if it succeeded.
-    kRefusedOld,  // A validated read returned older state than the client has seen.
+    kAsked,          // The client sent it to `Event::server`.
+    kAppended,       // A leader appended it at `entry`.
+    kRedirected,     // The server is not the leader; the client tries `leader`.
+    kForwarded,      // The server is not the leader and forwards it to `leader`.
+    kRetried,        // The client sent it again.
+    kAnswered,       // It finished with `status`, and with `value` if it succeeded.
+    kRejectedStale,  // A validated read returned older state than the client has seen.
 };
 
 struct RequestEvent {
@@ -138,19 +138,20 @@ struct TimerFired {
 // A safety property was violated.
 struct ViolationEvent {
     std::string name{};  // "Election Safety", "Linearizability".
-    Phrase detail{};
-    EventId clash = 0;  // The earlier event that it conflicts with; 0 if no longer known.
+    LocalizedText detail{};
+    EventId conflicting_event =
+        0;  // The earlier event that it conflicts with; 0 if no longer known.
 };
 
 // Kinds of stall: a loss of liveness without a safety violation (dissertation §3.9). Each stall is
 // reported once.
 enum class Stall : std::uint8_t {
-    kNoLeader,       // No leader for longer than an election should take.
-    kLeadersChange,  // Leaders keep changing, although none has failed.
-    kNoCommit,       // The leader can neither commit majority-replicated entries nor serve reads.
-    kAlone,          // Work is pending, and the leader does not hear from a majority.
-    kNoProgress,     // The leader hears a majority, but an entry or a request keeps waiting.
-    kLagging,        // A running follower that reaches a majority does not catch up.
+    kNoLeader,     // No leader for longer than an election should take.
+    kLeaderChurn,  // Leaders keep changing, although none has failed.
+    kNoCommit,     // The leader can neither commit majority-replicated entries nor serve reads.
+    kAlone,        // Work is pending, and the leader does not hear from a majority.
+    kNoProgress,   // The leader hears a majority, but an entry or a request keeps waiting.
+    kLagging,      // A running follower that reaches a majority does not catch up.
 };
 
 // Why a stall happened. `count` and `needed` are fields of `StallEvent`.
@@ -181,11 +182,11 @@ struct StallEvent {
 
 // Text that a script shows to the reader.
 struct SayEvent {
-    Phrase text{};
+    LocalizedText text{};
 };
 
 // A server's new state according to an imported trace. The first four match `raft::Role`.
-enum class SeenAs : std::uint8_t {
+enum class ObservedServerState : std::uint8_t {
     kFollower,
     kPreCandidate,
     kCandidate,
@@ -199,9 +200,9 @@ enum class SeenAs : std::uint8_t {
 };
 
 // An event of an imported trace: stated by one real server's log, or inferred from several.
-struct SeenEvent {
-    Phrase text{};
-    std::optional<SeenAs> state{};
+struct ObservedEvent {
+    LocalizedText text{};
+    std::optional<ObservedServerState> state{};
     Term term = 0;  // The server's term afterwards; 0 if unknown.
     bool votes = false;
     bool commits = false;
@@ -210,9 +211,9 @@ struct SeenEvent {
 
 // The payload of an event. `EventBody` wraps the variant so that its copy and move operations are
 // compiled once, not in every translation unit.
-using AnyEventBody = std::variant<raft::Event, MessageEvent, PersistEvent, AppliedEvent, LifeEvent,
-                                  RequestEvent, LinkEvent, CommandEvent, TimerFired, ViolationEvent,
-                                  StallEvent, SayEvent, EditEvent, SeenEvent>;
+using AnyEventBody = std::variant<raft::Event, MessageEvent, PersistEvent, AppliedEvent,
+                                  LifecycleEvent, RequestEvent, LinkEvent, CommandEvent, TimerFired,
+                                  ViolationEvent, StallEvent, SayEvent, EditEvent, ObservedEvent>;
 struct EventBody : AnyEventBody {
     using AnyEventBody::AnyEventBody;
     EventBody();

@@ -19,13 +19,13 @@ struct Simulation;
 
 // Classifies commands. The order matters: kinds up to `kNewCluster` are actions (see `IsAction`).
 enum class CommandKind : std::uint8_t {
-    kAct,        // Changes the run and emits a `CommandEvent`, the root cause of its effects.
-    kQuiet,      // Changes the run without emitting a `CommandEvent`.
-    kLesson,     // Addresses the reader of a lesson; stored in the history.
-    kBeginning,  // Replaces the cluster with a new one.
-    kTime,       // Advances time.
-    kHistory,    // Moves within the history, or edits its branches or bookmarks.
-    kQuestion,   // A query; changes nothing.
+    kAction,        // Changes the run and emits a `CommandEvent`, the root cause of its effects.
+    kSilentAction,  // Changes the run without emitting a `CommandEvent`.
+    kLesson,        // Addresses the reader of a lesson; stored in the history.
+    kNewCluster,    // Replaces the cluster with a new one.
+    kTime,          // Advances time.
+    kHistory,       // Moves within the history, or edits its branches or bookmarks.
+    kQuestion,      // A query; changes nothing.
 };
 
 // Holds any one command, which is a struct with these members:
@@ -45,7 +45,7 @@ class Command {
     struct Type {
         CommandKind kind;
         bool disturbs;
-        bool of_recording;
+        bool allowed_on_trace;
         std::string (*text)(const void* one);
         Outcome (*act)(const void* one, Simulation& sim);
         bool (*equal)(const void* one, const void* other);
@@ -60,7 +60,7 @@ class Command {
     // Wraps `one` without allocating, for callers that execute millions of commands. REQUIRES:
     // `one` outlives the result and all its copies.
     template <class One>
-    [[nodiscard]] static Command Lent(const One& one) {
+    [[nodiscard]] static Command Borrowed(const One& one) {
         return Command(kTypeOf<One>, std::shared_ptr<const void>(std::shared_ptr<void>(), &one));
     }
     // There are no move operations, so a `Command` is never empty.
@@ -94,11 +94,11 @@ class Command {
 
     template <class One>
     struct Calls {
-        static constexpr bool kDisturbs = !requires { One::kOnlyAsks; };
-        static constexpr bool kOfRecording = requires { One::kOfRecording; };
+        static constexpr bool kDisturbs = !requires { One::kNotAFault; };
+        static constexpr bool kAllowedOnTrace = requires { One::kAllowedOnTrace; };
         static const One& Of(const void* one) { return *static_cast<const One*>(one); }
         static std::string Text(const void* one) { return Of(one).Text(); }
-        static Outcome Act([[maybe_unused]] const void* one, [[maybe_unused]] Simulation& sim) {
+        static Outcome Execute([[maybe_unused]] const void* one, [[maybe_unused]] Simulation& sim) {
             if constexpr (requires { &One::Do; }) return Of(one).Do(sim);
             return std::nullopt;
         }
@@ -107,8 +107,8 @@ class Command {
     };
     template <class One>
     static constexpr Type kTypeOf{
-        One::kKind,       Calls<One>::kDisturbs, Calls<One>::kOfRecording, &Calls<One>::Text,
-        &Calls<One>::Act, &Calls<One>::Equal,    &Calls<One>::Destroy};
+        One::kKind,           Calls<One>::kDisturbs, Calls<One>::kAllowedOnTrace, &Calls<One>::Text,
+        &Calls<One>::Execute, &Calls<One>::Equal,    &Calls<One>::Destroy};
 
     const Type* type_;
     std::shared_ptr<const void> one_;
@@ -121,8 +121,8 @@ class Command {
     return command.type().kind;
 }
 // Whether `command` is an action: a command that changes the course of the run.
-[[nodiscard]] inline bool IsAct(const Command& command) {
-    return KindOf(command) <= CommandKind::kBeginning;
+[[nodiscard]] inline bool IsAction(const Command& command) {
+    return KindOf(command) <= CommandKind::kNewCluster;
 }
 
 }  // namespace raft::sim

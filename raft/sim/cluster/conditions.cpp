@@ -41,7 +41,7 @@ const Progress* KnownBy(const Server& leader, NodeId follower) {
     return leading == nullptr ? nullptr : leading->Of(follower);
 }
 
-Words FoundRole(Fact::RoleWord word) {
+MsgId FoundRole(Fact::RoleWord word) {
     switch (word) {
         case Fact::RoleWord::kFollower:
             return _("{server} is a follower");
@@ -76,7 +76,7 @@ std::string TermsOf(const Log& log, bool contents) {
 
 }  // namespace
 
-bool IsAbout(const Fact& fact, const Event& event) {
+bool MatchesEvent(const Fact& fact, const Event& event) {
     if (fact.kind == Fact::Kind::kAnswered) {
         const auto* request = std::get_if<RequestEvent>(&event.body);
         return request != nullptr && request->step == RequestStep::kAnswered &&
@@ -113,7 +113,7 @@ bool EverHappened(const Simulation& sim, const Fact& fact) {
 }
 
 bool Idle(const Simulation& sim) {
-    if (!sim.network.empty() || sim.clients.travelling() > 0) return false;
+    if (!sim.network.empty() || sim.clients.in_transit() > 0) return false;
     return std::all_of(sim.servers.begin(), sim.servers.end(), [](const Server& server) {
         return !server.disk().outstanding() && !server.stage().has_value();
     });
@@ -232,78 +232,80 @@ bool FactHolds(const Simulation& sim, const Fact& fact) {
 
 namespace {
 
-Phrase FoundLog(const Simulation& sim, const Fact& fact) {
+LocalizedText FoundLog(const Simulation& sim, const Fact& fact) {
     const auto whose =
         sim.servers.Has(fact.server) ? std::optional(fact.server) : sim.servers.leader();
     if (!whose) return _("no server leads");
     const bool contents = std::any_of(fact.log.begin(), fact.log.end(),
                                       [](const LogItem& item) { return item.entry.has_value(); });
-    return Fill(_("the log of {server} is {log}"),
-                {{"server", PrintServer(*whose)},
-                 Typed("log", TermsOf(sim.servers[*whose].node().log(), contents))});
+    return FormatText(_("the log of {server} is {log}"),
+                      {{"server", PrintServer(*whose)},
+                       VerbatimArg("log", TermsOf(sim.servers[*whose].node().log(), contents))});
 }
 
-Phrase FoundServers(const Simulation& sim, const Fact& fact) {
+LocalizedText FoundServers(const Simulation& sim, const Fact& fact) {
     std::string found;
     for (const Server& one : sim.servers) {
         if (!one.up() || one.paused()) continue;
         if (fact.kind == Fact::Kind::kLeaders && one.node().leading() == nullptr) continue;
         found += (found.empty() ? "" : " ") + PrintServer(one.id());
     }
-    return found.empty() ? Phrase(_("there is none"))
-                         : Fill(_("there are {servers}"), {{"servers", found}});
+    return found.empty() ? LocalizedText(_("there is none"))
+                         : FormatText(_("there are {servers}"), {{"servers", found}});
 }
 
 // Handles facts about votes, follower progress and timers.
-Phrase FoundIn(const Server& server, const Fact& fact, Micros now) {
-    const Gap name = {"server", PrintServer(server.id())};
+LocalizedText FoundIn(const Server& server, const Fact& fact, Micros now) {
+    const FormatArg name = {"server", PrintServer(server.id())};
     if (fact.kind == Fact::Kind::kVoted) {
         const auto voted = server.node().voted_for();
-        if (!voted) return Fill(_("{server} has not voted in its term"), {name});
-        return Fill(_("{server} has voted for {candidate}"),
-                    {name, {"candidate", PrintServer(*voted)}});
+        if (!voted) return FormatText(_("{server} has not voted in its term"), {name});
+        return FormatText(_("{server} has voted for {candidate}"),
+                          {name, {"candidate", PrintServer(*voted)}});
     }
     if (fact.kind == Fact::Kind::kTimer) {
         const auto left = server.UntilTimer(now);
-        if (!left) return Fill(_("{server} runs no timer"), {name});
-        return Fill(_("{server}'s timer has {time} left"), {name, {"time", PrintDuration(*left)}});
+        if (!left) return FormatText(_("{server} runs no timer"), {name});
+        return FormatText(_("{server}'s timer has {time} left"),
+                          {name, {"time", PrintDuration(*left)}});
     }
     const Progress* const known = KnownBy(server, *fact.to);
     if (known == nullptr) {
-        return Fill(_("{server} keeps no progress of {follower}"),
-                    {name, {"follower", PrintServer(*fact.to)}});
+        return FormatText(_("{server} keeps no progress of {follower}"),
+                          {name, {"follower", PrintServer(*fact.to)}});
     }
-    return Fill(_("nextIndex is {next}, and matchIndex {match}"),
-                {{"next", known->next}, {"match", known->match}});
+    return FormatText(_("nextIndex is {next}, and matchIndex {match}"),
+                      {{"next", known->next}, {"match", known->match}});
 }
 
 }  // namespace
 
-Phrase FoundInstead(const Simulation& sim, const Fact& fact) {
-    const Gap name = {"server", PrintServer(fact.server)};
+LocalizedText DescribeActual(const Simulation& sim, const Fact& fact) {
+    const FormatArg name = {"server", PrintServer(fact.server)};
     const Server* const about = sim.servers.Has(fact.server) ? &sim.servers[fact.server] : nullptr;
     switch (fact.kind) {
         case Fact::Kind::kLeader:
         case Fact::Kind::kLeaderIs: {
             const auto leads = sim.servers.leader();
             if (!leads.has_value()) return _("no server leads");
-            return Fill(_("{leader} leads term {term}"),
-                        {{"leader", PrintServer(*leads)},
-                         {"term", sim.servers[*leads].node().current_term()}});
+            return FormatText(_("{leader} leads term {term}"),
+                              {{"leader", PrintServer(*leads)},
+                               {"term", sim.servers[*leads].node().current_term()}});
         }
         case Fact::Kind::kRole:
-            return Fill(FoundRole(RoleOf(*about)), {name});
+            return FormatText(FoundRole(RoleOf(*about)), {name});
         case Fact::Kind::kTerm:
-            return Fill(_("the highest term is {term}"), {{"term", sim.servers.highest_term()}});
+            return FormatText(_("the highest term is {term}"),
+                              {{"term", sim.servers.highest_term()}});
         case Fact::Kind::kServerTerm:
-            return Fill(_("{server} is in term {term}"),
-                        {name, {"term", about->node().current_term()}});
+            return FormatText(_("{server} is in term {term}"),
+                              {name, {"term", about->node().current_term()}});
         case Fact::Kind::kServerCommit:
-            return Fill(_("{server} has committed up to index {index}"),
-                        {name, {"index", about->node().commit_index()}});
+            return FormatText(_("{server} has committed up to index {index}"),
+                              {name, {"index", about->node().commit_index()}});
         case Fact::Kind::kServerApplied:
-            return Fill(_("{server} has applied up to index {index}"),
-                        {name, {"index", about->machine().last_applied()}});
+            return FormatText(_("{server} has applied up to index {index}"),
+                              {name, {"index", about->machine().last_applied()}});
         case Fact::Kind::kVoted:
         case Fact::Kind::kNext:
         case Fact::Kind::kMatch:
@@ -316,8 +318,9 @@ Phrase FoundInstead(const Simulation& sim, const Fact& fact) {
                 indices += (indices.empty() ? "" : " ") + PrintServer(one.id()) + " " +
                            std::to_string(one.node().commit_index());
             }
-            return indices.empty() ? Phrase(_("no server runs"))
-                                   : Fill(_("committed are {indices}"), {{"indices", indices}});
+            return indices.empty()
+                       ? LocalizedText(_("no server runs"))
+                       : FormatText(_("committed are {indices}"), {{"indices", indices}});
         }
         case Fact::Kind::kAnswered:
             return fact.negated ? _("a client was told so") : _("no client was told so");
@@ -330,7 +333,7 @@ Phrase FoundInstead(const Simulation& sim, const Fact& fact) {
         case Fact::Kind::kWaiting:
             return fact.negated ? _("a client waits") : _("no client waits that long");
         case Fact::Kind::kIdle:
-            return Fill(_("{count} messages are in flight"), {{"count", sim.network.size()}});
+            return FormatText(_("{count} messages are in flight"), {{"count", sim.network.size()}});
         case Fact::Kind::kSent:
         case Fact::Kind::kDelivered:
             return fact.negated ? _("there was one") : _("there was none");
@@ -341,13 +344,13 @@ Phrase FoundInstead(const Simulation& sim, const Fact& fact) {
             }
             if (sim.safety.violations().empty()) return _("nothing is violated");
             const Violation& first = sim.safety.violations().front();
-            return Fill(_("{name} is violated: {detail}"),
-                        {{"name", NamesOf(first.property)}, {"detail", first.detail}});
+            return FormatText(_("{name} is violated: {detail}"),
+                              {{"name", NamesOf(first.property)}, {"detail", first.detail}});
     }
     return {};
 }
 
-Outcome UnknownIn(const Simulation& sim, const Condition& condition) {
+Outcome CheckServersExist(const Simulation& sim, const Condition& condition) {
     using Kind = Fact::Kind;
     for (const Fact& fact : condition.facts) {
         const bool one = fact.kind == Kind::kLeaderIs || fact.kind == Kind::kRole ||
@@ -357,16 +360,16 @@ Outcome UnknownIn(const Simulation& sim, const Condition& condition) {
                          fact.kind == Kind::kTimer || fact.kind == Kind::kLog ||
                          (fact.kind == Kind::kHolds && fact.server != NodeId{});
         if (one) {
-            if (Outcome unknown = sim.servers.Unknown(fact.server)) return unknown;
+            if (Outcome unknown = sim.servers.CheckExists(fact.server)) return unknown;
         }
-        if (Outcome unknown = sim.servers.Unknown(fact.to)) return unknown;
+        if (Outcome unknown = sim.servers.CheckExists(fact.to)) return unknown;
     }
     return std::nullopt;
 }
 
 // ---- ConditionWatch ----
 
-bool IsHappening(const Fact& fact) {
+bool IsEventFact(const Fact& fact) {
     return fact.kind == Fact::Kind::kSent || fact.kind == Fact::Kind::kDelivered ||
            fact.kind == Fact::Kind::kViolation || fact.kind == Fact::Kind::kAnswered;
 }
@@ -379,7 +382,7 @@ bool ConditionWatch::Holds(const Simulation& sim) {
     for (auto event = sim.events.rbegin(); event != sim.events.rend(); ++event) {
         if (event->id <= looked_at_) break;
         for (std::size_t i = 0; i < facts.size(); ++i) {
-            if (IsHappening(facts[i]) && IsAbout(facts[i], *event)) seen_[i] = true;
+            if (IsEventFact(facts[i]) && MatchesEvent(facts[i], *event)) seen_[i] = true;
         }
     }
     looked_at_ = sim.last_event;
@@ -387,14 +390,14 @@ bool ConditionWatch::Holds(const Simulation& sim) {
     while (missing_ < facts.size()) {
         const Fact& fact = facts[missing_];
         const bool holds =
-            IsHappening(fact) ? seen_[missing_] != fact.negated : FactHolds(sim, fact);
+            IsEventFact(fact) ? seen_[missing_] != fact.negated : FactHolds(sim, fact);
         if (!holds) return false;
         missing_ += 1;
     }
     return true;
 }
 
-Condition ConditionWatch::Left() const {
+Condition ConditionWatch::Remaining() const {
     Condition left;
     for (std::size_t i = 0; i < seen_.size(); ++i) {
         const bool came_true = seen_[i] && !condition_.facts[i].negated;
@@ -403,15 +406,16 @@ Condition ConditionWatch::Left() const {
     return left;
 }
 
-Refusal NotWithin(const ConditionWatch& watch, Micros within, const Simulation& sim) {
+Refusal ConditionTimeoutError(const ConditionWatch& watch, Micros within, const Simulation& sim) {
     const bool quiet = !sim.NextDue().has_value();
-    const Words never =
+    const MsgId never =
         _("\"{condition}\" did not come true and nothing is left to happen: {found}");
-    const Words late = _("\"{condition}\" did not come true within {length}: {found}");
+    const MsgId late = _("\"{condition}\" did not come true within {length}: {found}");
     return {Refusal::Code::kExpect,
-            Fill(quiet ? never : late, {Typed("condition", PrintCondition(watch.condition())),
-                                        {"length", PrintDuration(within)},
-                                        {"found", FoundInstead(sim, *watch.missing())}})};
+            FormatText(quiet ? never : late,
+                       {VerbatimArg("condition", PrintCondition(watch.condition())),
+                        {"length", PrintDuration(within)},
+                        {"found", DescribeActual(sim, *watch.missing())}})};
 }
 
 // ---- MessageSightings ----
@@ -425,19 +429,19 @@ std::uint32_t BitOf(bool delivered, MessageType type) {
 
 }  // namespace
 
-void Sightings::Mark(bool delivered, MessageType type, std::size_t link) {
+void MessageSightings::Mark(bool delivered, MessageType type, std::size_t link) {
     if (link >= bits_.size()) [[unlikely]]
-        bits_.resize(std::max(link + 1, kFewLinks));
+        bits_.resize(std::max(link + 1, kInitialLinkCapacity));
     bits_[link] |= BitOf(delivered, type);
 }
 
-bool Sightings::Saw(const Fact& fact, std::size_t servers) const {
+bool MessageSightings::Saw(const Fact& fact, std::size_t servers) const {
     const bool delivered = fact.kind == Fact::Kind::kDelivered;
     for (std::uint32_t from = 1; from <= servers; ++from) {
         if (fact.from.has_value() && Number(*fact.from) != from) continue;
         for (std::uint32_t to = 1; to <= servers; ++to) {
             if (fact.to.has_value() && Number(*fact.to) != to) continue;
-            const std::size_t link = LinkOf(NodeId{from}, NodeId{to});
+            const std::size_t link = LinkIndex(NodeId{from}, NodeId{to});
             if (link < bits_.size() && (bits_[link] & BitOf(delivered, fact.type)) != 0)
                 return true;
         }
@@ -445,17 +449,17 @@ bool Sightings::Saw(const Fact& fact, std::size_t servers) const {
     return false;
 }
 
-void Sightings::MarkRefusal(NodeId voter, NodeId candidate, VoteVerdict verdict) {
-    for (RefusedVote& refusal : refusals_) {
+void MessageSightings::MarkVoteRejected(NodeId voter, NodeId candidate, VoteVerdict verdict) {
+    for (RejectedVote& refusal : refusals_) {
         if (refusal.voter != voter || refusal.candidate != candidate) continue;
         refusal.verdict = verdict;
         return;
     }
-    MakeRoom(refusals_).push_back({voter, candidate, verdict});
+    EnsureCapacity(refusals_).push_back({voter, candidate, verdict});
 }
 
-std::optional<VoteVerdict> Sightings::Refusal(NodeId voter, NodeId candidate) const {
-    for (const RefusedVote& refusal : refusals_) {
+std::optional<VoteVerdict> MessageSightings::Refusal(NodeId voter, NodeId candidate) const {
+    for (const RejectedVote& refusal : refusals_) {
         if (refusal.voter == voter && refusal.candidate == candidate) return refusal.verdict;
     }
     return std::nullopt;

@@ -22,11 +22,11 @@ struct Simulation;
 // Whether `fact` holds now or, for a fact about events (`IsEventFact`), whether one ever occurred.
 [[nodiscard]] bool FactHolds(const Simulation& sim, const Fact& fact);
 // Describes the actual state for an error message about `fact`: "S1 is a follower".
-[[nodiscard]] Phrase FoundInstead(const Simulation& sim, const Fact& fact);
+[[nodiscard]] LocalizedText DescribeActual(const Simulation& sim, const Fact& fact);
 // Returns an error if `condition` names a server that does not exist.
-[[nodiscard]] Outcome UnknownIn(const Simulation& sim, const Condition& condition);
+[[nodiscard]] Outcome CheckServersExist(const Simulation& sim, const Condition& condition);
 // Whether `event` is an occurrence of `fact`, ignoring negation. REQUIRES: `IsEventFact(fact)`.
-[[nodiscard]] bool IsAbout(const Fact& fact, const Event& event);
+[[nodiscard]] bool MatchesEvent(const Fact& fact, const Event& event);
 
 // Waits for a condition. A fact about events ("sent AppendEntries") is satisfied by any matching
 // event since the watch began, even if the cluster's events have been cleared since.
@@ -44,7 +44,7 @@ class ConditionWatch {
     }
     [[nodiscard]] const Condition& condition() const { return condition_; }
     // The condition without the event facts already satisfied, for a new watch that starts now.
-    [[nodiscard]] Condition Left() const;
+    [[nodiscard]] Condition Remaining() const;
 
   private:
     Condition condition_{};
@@ -55,15 +55,16 @@ class ConditionWatch {
 
 // Returns the error for a wait that timed out after `within`, with the actual state. REQUIRES: the
 // last call of `watch.Holds` returned false.
-[[nodiscard]] Refusal NotWithin(const ConditionWatch& watch, Micros within, const Simulation& sim);
+[[nodiscard]] Refusal ConditionTimeoutError(const ConditionWatch& watch, Micros within,
+                                            const Simulation& sim);
 
 // Whether `fact` is about an event (sent, delivered, violation, answered) rather than a state.
-[[nodiscard]] bool IsHappening(const Fact& fact);
+[[nodiscard]] bool IsEventFact(const Fact& fact);
 
 // Remembers which message types were ever sent or delivered on each link, and which votes were
 // rejected.
 
-class Sightings {
+class MessageSightings {
   public:
     // `link` is a `LinkIndex`.
     void Mark(bool delivered, MessageType type, std::size_t link);
@@ -71,12 +72,12 @@ class Sightings {
     // `kDelivered`.
     [[nodiscard]] bool Saw(const Fact& fact, std::size_t servers) const;
 
-    void MarkRefusal(NodeId voter, NodeId candidate, VoteVerdict verdict);
+    void MarkVoteRejected(NodeId voter, NodeId candidate, VoteVerdict verdict);
     // Why `voter` last rejected `candidate`; nullopt if it never did.
     [[nodiscard]] std::optional<VoteVerdict> Refusal(NodeId voter, NodeId candidate) const;
 
   private:
-    struct RefusedVote {
+    struct RejectedVote {
         NodeId voter{};
         NodeId candidate{};
         VoteVerdict verdict = VoteVerdict::kStaleTerm;
@@ -85,7 +86,7 @@ class Sightings {
     // Indexed by `LinkIndex`, grown on demand: one bit per message type for sent, one for
     // delivered.
     std::vector<std::uint32_t> bits_{};
-    std::vector<RefusedVote> refusals_{};
+    std::vector<RejectedVote> refusals_{};
 };
 
 }  // namespace raft::sim

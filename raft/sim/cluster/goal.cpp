@@ -55,7 +55,7 @@ Micros StableAfter(const Cluster& cluster) {
     return 10 * cluster.options().node.election_timeout_max;
 }
 
-const Request* RequestMeant(const Cluster& cluster, ClientId client) {
+const Request* CurrentRequestOf(const Cluster& cluster, ClientId client) {
     const Request* last = nullptr;
     for (const Request& request : cluster.requests()) {
         if (request.client != client || request.inner) continue;
@@ -73,7 +73,7 @@ const Request* LongestWaiting(const Cluster& cluster) {
 }
 
 GoalWatch::GoalWatch(const Cluster& cluster, const Goal& goal) : goal_(goal) {
-    const Request* const meant = RequestMeant(cluster, goal.client);
+    const Request* const meant = CurrentRequestOf(cluster, goal.client);
     if (meant == nullptr) return;
     for (const Request& one : cluster.requests()) {
         const bool again = meant->once && one.id > meant->id && one.client == goal.client &&
@@ -115,21 +115,21 @@ bool GoalWatch::Reached(const Cluster& cluster) const {
     RAFT_CHECK(false);
 }
 
-std::optional<Goal> Overdue(const Cluster& cluster) {
+std::optional<Goal> OverdueGoal(const Cluster& cluster) {
     const Simulation& sim = cluster.simulation();
     const auto leader = RunningLeader(cluster);
-    if (sim.stalls.LeadersStillChange(sim)) return Goal{.kind = Goal::Kind::kStable};
-    if (!leader) return sim.stalls.said_no_leader() ? std::optional(Goal{}) : std::nullopt;
+    if (sim.stalls.LeaderChurnContinues(sim)) return Goal{.kind = Goal::Kind::kStable};
+    if (!leader) return sim.stalls.reported_no_leader() ? std::optional(Goal{}) : std::nullopt;
     const Server& server = cluster.server(*leader);
     const bool stuck = sim.stalls.StillStuck(server);
     const Request* const request = LongestWaiting(cluster);
-    if (request != nullptr && (stuck || sim.stalls.IsLongAgo(sim, request->asked_at))) {
+    if (request != nullptr && (stuck || sim.stalls.ExceedsGracePeriod(sim, request->asked_at))) {
         return Goal{.kind = Goal::Kind::kAnswered, .client = request->client};
     }
     const Index last = server.node().log().last_index();
     const Index committed = server.node().commit_index();
     if (committed < last && (stuck || sim.stalls.StillHeldBack(server) ||
-                             sim.stalls.IsLongAgo(sim, server.HeardMajorityAt(sim.now))))
+                             sim.stalls.ExceedsGracePeriod(sim, server.HeardMajorityAt(sim.now))))
         return Goal{.kind = Goal::Kind::kCommit, .server = *leader, .index = last};
     for (const Server& follower : cluster.servers()) {
         const Index target = sim.stalls.LagsBehind(follower.id());

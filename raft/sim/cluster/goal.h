@@ -43,7 +43,7 @@ struct Goal {
 [[nodiscard]] Micros StableAfter(const Cluster& cluster);
 
 // What this client has waited for longest, else what it asked last; null: it has asked nothing.
-[[nodiscard]] const Request* RequestMeant(const Cluster& cluster, ClientId client);
+[[nodiscard]] const Request* CurrentRequestOf(const Cluster& cluster, ClientId client);
 // Of all clients; null: nobody waits.
 [[nodiscard]] const Request* LongestWaiting(const Cluster& cluster);
 
@@ -61,6 +61,6 @@ class GoalWatch {
 };
 
 // What the cluster has waited for longer than its own timeouts explain; nothing while it moves.
-[[nodiscard]] std::optional<Goal> Overdue(const Cluster& cluster);
+[[nodiscard]] std::optional<Goal> OverdueGoal(const Cluster& cluster);
 
 }  // namespace raft::sim

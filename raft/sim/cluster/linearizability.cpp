@@ -21,8 +21,8 @@ std::int64_t SumOf(std::int64_t a, std::int64_t b) {
     return static_cast<std::int64_t>(static_cast<std::uint64_t>(a) + static_cast<std::uint64_t>(b));
 }
 
-Words Naming(const Completed& operation) {
-    constexpr Words kRead = _("{client}'s read of {key}");
+MsgId Naming(const CompletedOperation& operation) {
+    constexpr MsgId kRead = _("{client}'s read of {key}");
     if (!operation.kind.has_value()) return kRead;
     switch (*operation.kind) {
         case Operation::Kind::kPut:
@@ -35,19 +35,19 @@ Words Naming(const Completed& operation) {
     return kRead;
 }
 
-Phrase OperationNamed(const std::string& key, const Completed& operation) {
-    return Fill(Naming(operation), {{"client", PrintClient(operation.client)},
-                                    {"key", key},
-                                    {"argument", operation.argument}});
+LocalizedText OperationNamed(const std::string& key, const CompletedOperation& operation) {
+    return FormatText(Naming(operation), {{"client", PrintClient(operation.client)},
+                                          {"key", key},
+                                          {"argument", operation.argument}});
 }
 
-Phrase Shown(const Value& value) {
+LocalizedText Shown(const Value& value) {
     if (!value.has_value()) return _("\"no such key\"");
-    return Phrase(*value);
+    return LocalizedText(*value);
 }
 
 // "C2 read x=1 from S5 (asked at 300ms)".
-Words Claiming(const Completed& answer) {
+MsgId Claiming(const CompletedOperation& answer) {
     if (answer.kind.has_value()) {
         return _("The answer {value} of {server} to {operation} (asked at {asked}) cannot be");
     }
@@ -57,13 +57,13 @@ Words Claiming(const Completed& answer) {
     return _("{client} read no {key} from {server} (asked at {asked})");
 }
 
-Phrase ClaimOf(const std::string& key, const Completed& answer) {
-    return Fill(Claiming(answer), {{"client", PrintClient(answer.client)},
-                                   {"key", key},
-                                   {"value", Shown(answer.value)},
-                                   {"server", PrintServer(answer.answered_by)},
-                                   {"operation", OperationNamed(key, answer)},
-                                   {"asked", PrintDuration(answer.asked_at)}});
+LocalizedText ClaimOf(const std::string& key, const CompletedOperation& answer) {
+    return FormatText(Claiming(answer), {{"client", PrintClient(answer.client)},
+                                         {"key", key},
+                                         {"value", Shown(answer.value)},
+                                         {"server", PrintServer(answer.answered_by)},
+                                         {"operation", OperationNamed(key, answer)},
+                                         {"asked", PrintDuration(answer.asked_at)}});
 }
 
 // Parses a value as an integer. A non-numeric or absent value counts as 0.
@@ -77,7 +77,7 @@ std::int64_t NumberIn(const Value& value) {
 
 }  // namespace
 
-Value After(const Value& value, const Operation& operation) {
+Value ValueAfter(const Value& value, const Operation& operation) {
     switch (operation.kind) {
         case Operation::Kind::kPut:
             return operation.value;
@@ -89,7 +89,7 @@ Value After(const Value& value, const Operation& operation) {
     return std::nullopt;
 }
 
-void RecentOperations::CountAsked(const Operation& operation) {
+void RecentOperations::CountInvoked(const Operation& operation) {
     const bool adds = operation.kind == Operation::Kind::kIncrement && operation.amount >= 0;
     if (!adds) total_ = std::nullopt;
     if (total_.has_value()) total_ = SumOf(*total_, operation.amount);
@@ -99,9 +99,9 @@ void RecentOperations::CountFailed(const Operation& operation) {
     if (total_.has_value()) total_ = SumOf(*total_, -operation.amount);
 }
 
-void RecentOperations::Add(Completed&& completed) {
+void RecentOperations::Add(CompletedOperation&& completed) {
     if (kept_.size() < kKept) {
-        MakeRoom(kept_).push_back(std::move(completed));
+        EnsureCapacity(kept_).push_back(std::move(completed));
         return;
     }
     kept_[oldest_] = std::move(completed);
@@ -110,10 +110,10 @@ void RecentOperations::Add(Completed&& completed) {
 
 // Returns the latest operation that completed before `answer` was invoked and, if `answer` is a
 // read, left a different value. Prefers writes to reads; null if there is none.
-const Completed* RecentOperations::Contradicting(const Completed& answer) const {
-    const Completed* best = nullptr;
+const CompletedOperation* RecentOperations::Contradicting(const CompletedOperation& answer) const {
+    const CompletedOperation* best = nullptr;
     for (std::size_t i = 0; i < kept_.size(); ++i) {
-        const Completed& other = kept_[(oldest_ + i) % kept_.size()];
+        const CompletedOperation& other = kept_[(oldest_ + i) % kept_.size()];
         if (other.answered_at > answer.asked_at) continue;
         if (!answer.kind.has_value() && other.value == answer.value) continue;
         if (best != nullptr && best->kind.has_value() && !other.kind.has_value()) continue;
@@ -122,37 +122,38 @@ const Completed* RecentOperations::Contradicting(const Completed& answer) const 
     return best;
 }
 
-Clash RecentOperations::Explain(const std::string& key, const Completed& answer) const {
+LinearizabilityViolation RecentOperations::Explain(const std::string& key,
+                                                   const CompletedOperation& answer) const {
     const bool command = answer.kind.has_value();
-    const auto clash_with = [&](const Phrase& why, EventId other) {
-        constexpr Words kJoin = _("{claim}, but {why}");
-        constexpr Words kExplain = _("{claim}: {why}");
-        Phrase sentence =
-            Fill(command ? kExplain : kJoin, {{"claim", ClaimOf(key, answer)}, {"why", why}});
-        return Clash{std::move(sentence), answer.event, other};
+    const auto clash_with = [&](const LocalizedText& why, EventId other) {
+        constexpr MsgId kJoin = _("{claim}, but {why}");
+        constexpr MsgId kExplain = _("{claim}: {why}");
+        LocalizedText sentence =
+            FormatText(command ? kExplain : kJoin, {{"claim", ClaimOf(key, answer)}, {"why", why}});
+        return LinearizabilityViolation{std::move(sentence), answer.event, other};
     };
     if (command && *answer.kind != Operation::Kind::kIncrement) {
         return clash_with(_("it is not what the command leaves behind."), 0);
     }
     // A value above the sum of all increments is best explained as a duplicate execution.
     if (total_.has_value() && NumberIn(answer.value) > *total_) {
-        const Completed* const last =
+        const CompletedOperation* const last =
             kept_.empty() ? nullptr : &kept_[(oldest_ + kept_.size() - 1) % kept_.size()];
-        return clash_with(Fill(_("only {total} was added in all."), {{"total", *total_}}),
+        return clash_with(FormatText(_("only {total} was added in all."), {{"total", *total_}}),
                           last == nullptr ? 0 : last->event);
     }
-    if (const Completed* const other = Contradicting(answer)) {
-        constexpr Words kAnswered = _("{operation} had been answered at {time}.");
-        constexpr Words kAnsweredWith = _("{operation} had been answered {value} at {time}.");
+    if (const CompletedOperation* const other = Contradicting(answer)) {
+        constexpr MsgId kAnswered = _("{operation} had been answered at {time}.");
+        constexpr MsgId kAnsweredWith = _("{operation} had been answered {value} at {time}.");
         const bool told = !other->kind.has_value() || other->kind == Operation::Kind::kIncrement;
-        return clash_with(
-            Fill(told ? kAnsweredWith : kAnswered, {{"operation", OperationNamed(key, *other)},
-                                                    {"value", Shown(other->value)},
-                                                    {"time", PrintDuration(other->answered_at)}}),
-            other->event);
+        return clash_with(FormatText(told ? kAnsweredWith : kAnswered,
+                                     {{"operation", OperationNamed(key, *other)},
+                                      {"value", Shown(other->value)},
+                                      {"time", PrintDuration(other->answered_at)}}),
+                          other->event);
     }
-    return clash_with(Fill(_("no order of the operations on {key} explains that."), {{"key", key}}),
-                      0);
+    return clash_with(
+        FormatText(_("no order of the operations on {key} explains that."), {{"key", key}}), 0);
 }
 
 // ---- The possible states of one key ----
@@ -161,23 +162,24 @@ namespace {
 
 constexpr std::uint16_t kCountedMax = std::numeric_limits<std::uint16_t>::max();
 
-bool Contains(const std::vector<Content>& contents, const Content& content) {
+bool Contains(const std::vector<MaybeKnownValue>& contents, const MaybeKnownValue& content) {
     return std::find(contents.begin(), contents.end(), content) != contents.end();
 }
 
 // Compares two possibilities with the same value.
 class Comparison {
   public:
-    Comparison(const Possibility& a, const Possibility& b, const std::vector<Abandoned>& abandoned)
+    Comparison(const Possibility& a, const Possibility& b,
+               const std::vector<AbandonedOperation>& abandoned)
         : a_(a), b_(b), abandoned_(abandoned) {}
 
     // Whether `a` allows everything that `b` allows. A default state means that nothing happened.
-    [[nodiscard]] bool NoteSurpasses(const Note& a, const Note& b) const {
+    [[nodiscard]] bool StateSubsumes(const OperationState& a, const OperationState& b) const {
         if (a.taken) return b.taken && a.values == b.values;
         // A hidden put can still be treated as having happened, or as happening later.
         if (b.taken) return a.hidden && b.values.empty();
         if (b.hidden && !a.hidden) return false;
-        return std::all_of(b.values.begin(), b.values.end(), [&](const Content& value) {
+        return std::all_of(b.values.begin(), b.values.end(), [&](const MaybeKnownValue& value) {
             return Contains(a.values, value) || (a.hidden && CanUse(value));
         });
     }
@@ -185,65 +187,65 @@ class Comparison {
   private:
     // Whether `content` is the result of an abandoned put that `a_` can still treat as having
     // happened unobserved.
-    [[nodiscard]] bool CanUse(const Content& content) const {
+    [[nodiscard]] bool CanUse(const MaybeKnownValue& content) const {
         for (std::size_t kind = 0; kind < abandoned_.size(); ++kind) {
-            const Abandoned& abandoned = abandoned_[kind];
+            const AbandonedOperation& abandoned = abandoned_[kind];
             if (a_.used[kind] >= b_.used[kind] || abandoned.adds() || !content.known) continue;
-            if (After({}, abandoned.operation) == content.value) return true;
+            if (ValueAfter({}, abandoned.operation) == content.value) return true;
         }
         return false;
     }
 
     const Possibility& a_;
     const Possibility& b_;
-    const std::vector<Abandoned>& abandoned_;
+    const std::vector<AbandonedOperation>& abandoned_;
 };
 
-const Note* FindNote(const Possibility& possibility, OperationId id) {
-    for (const Note& note : possibility.notes) {
+const OperationState* FindOperationState(const Possibility& possibility, OperationId id) {
+    for (const OperationState& note : possibility.notes) {
         if (note.id == id) return &note;
     }
     return nullptr;
 }
 
 // Returns the state of operation `id`, creating it if necessary.
-Note& NoteOf(Possibility& possibility, OperationId id) {
+OperationState& OperationStateOf(Possibility& possibility, OperationId id) {
     auto& notes = possibility.notes;
-    const auto place =
+    const auto found =
         std::lower_bound(notes.begin(), notes.end(), id,
-                         [](const Note& note, OperationId i) { return note.id < i; });
-    if (place != notes.end() && place->id == id) return *place;
-    Note note;
+                         [](const OperationState& note, OperationId i) { return note.id < i; });
+    if (found != notes.end() && found->id == id) return *found;
+    OperationState note;
     note.id = id;
-    return *notes.insert(place, std::move(note));
+    return *notes.insert(found, std::move(note));
 }
 
-void EraseNote(Possibility& possibility, OperationId id) {
+void EraseOperationState(Possibility& possibility, OperationId id) {
     auto& notes = possibility.notes;
-    const auto place =
-        std::find_if(notes.begin(), notes.end(), [id](const Note& note) { return note.id == id; });
-    if (place != notes.end()) notes.erase(place);
+    const auto found = std::find_if(notes.begin(), notes.end(),
+                                    [id](const OperationState& note) { return note.id == id; });
+    if (found != notes.end()) notes.erase(found);
 }
 
 // Whether `content` can be `value`.
-bool Fits(const Content& content, const Value& value) {
+bool Fits(const MaybeKnownValue& content, const Value& value) {
     return !content.known || content.value == value;
 }
 
-bool AnyFits(const std::vector<Content>& contents, const Value& value) {
+bool AnyFits(const std::vector<MaybeKnownValue>& contents, const Value& value) {
     return std::any_of(contents.begin(), contents.end(),
-                       [&value](const Content& content) { return Fits(content, value); });
+                       [&value](const MaybeKnownValue& content) { return Fits(content, value); });
 }
 
 // Whether `a` allows every future that `b` allows. `abandoned` lists the kinds that `used` counts.
-bool Surpasses(const Possibility& a, const Possibility& b,
-               const std::vector<Abandoned>& abandoned) {
+bool Subsumes(const Possibility& a, const Possibility& b,
+              const std::vector<AbandonedOperation>& abandoned) {
     if (a.now != b.now) return false;
     for (std::size_t kind = 0; kind < a.used.size(); ++kind) {
         if (a.used[kind] > b.used[kind]) return false;
     }
     const Comparison comparison(a, b, abandoned);
-    const Note nothing;
+    const OperationState nothing;
     std::size_t i = 0;
     std::size_t j = 0;
     while (i < a.notes.size() || j < b.notes.size()) {
@@ -251,7 +253,7 @@ bool Surpasses(const Possibility& a, const Possibility& b,
             j == b.notes.size() || (i < a.notes.size() && a.notes[i].id < b.notes[j].id);
         const bool second =
             i == a.notes.size() || (j < b.notes.size() && b.notes[j].id < a.notes[i].id);
-        if (!comparison.NoteSurpasses(second ? nothing : a.notes[i],
+        if (!comparison.StateSubsumes(second ? nothing : a.notes[i],
                                       first ? nothing : b.notes[j])) {
             return false;
         }
@@ -262,10 +264,10 @@ bool Surpasses(const Possibility& a, const Possibility& b,
 }
 
 // Adds `next` unless an existing possibility subsumes it.
-void AddUnlessSurpassed(std::vector<Possibility>& possible, Possibility next,
-                        const std::vector<Abandoned>& abandoned) {
+void AddUnlessSubsumed(std::vector<Possibility>& possible, Possibility next,
+                       const std::vector<AbandonedOperation>& abandoned) {
     const bool surpassed = std::any_of(possible.begin(), possible.end(), [&](const Possibility& p) {
-        return Surpasses(p, next, abandoned);
+        return Subsumes(p, next, abandoned);
     });
     if (!surpassed) possible.push_back(std::move(next));
 }
@@ -288,21 +290,21 @@ bool Grows(const Operation& operation) {
 class AnswerSearch {
   public:
     // REQUIRES: `goal` is pending in `before`, which does not change during the search.
-    AnswerSearch(const Possibilities& before, const Pending& goal, const Value& answer)
+    AnswerSearch(const Possibilities& before, const PendingOperation& goal, const Value& answer)
         : before_(before), goal_(goal), answer_(answer), open_(before.possible_) {
-        const bool exact = !goal.doubtful && (goal.read() || goal.adds());
+        const bool exact = !goal.unconstrained && (goal.read() || goal.adds());
         growing_ = exact && FitsSearch(NumberIn(answer));
         most_ = NumberIn(answer);
         if (goal.adds()) {
             growing_ = growing_ && FitsSearch(goal.call.operation->amount);
             if (growing_) most_ -= goal.call.operation->amount;
         }
-        for (const Pending& pending : before.pending_) {
+        for (const PendingOperation& pending : before.pending_) {
             if (pending.read() || pending.call.id == goal.call.id) continue;
             sums_ = sums_ || pending.adds();
             growing_ = growing_ && Grows(*pending.call.operation);
         }
-        for (const Abandoned& abandoned : before.abandoned_) {
+        for (const AbandonedOperation& abandoned : before.abandoned_) {
             sums_ = sums_ || abandoned.adds();
             growing_ = growing_ && Grows(abandoned.operation);
         }
@@ -325,15 +327,15 @@ class AnswerSearch {
 
   private:
     void Keep(Possibility possibility) {
-        EraseNote(possibility, goal_.call.id);
-        AddUnlessSurpassed(kept_, std::move(possibility), before_.abandoned_);
+        EraseOperationState(possibility, goal_.call.id);
+        AddUnlessSubsumed(kept_, std::move(possibility), before_.abandoned_);
     }
 
     // Keeps the variants of `from` that explain the read. Returns true if `from` need not be
     // extended.
     bool KeepRead(const Possibility& from) {
-        const Note* const note = FindNote(from, goal_.call.id);
-        if (goal_.doubtful || Fits(from.now, answer_) || AnyFits(goal_.values, answer_) ||
+        const OperationState* const note = FindOperationState(from, goal_.call.id);
+        if (goal_.unconstrained || Fits(from.now, answer_) || AnyFits(goal_.values, answer_) ||
             (note != nullptr && AnyFits(note->values, answer_))) {
             Possibility next = from;
             if (!from.now.known && Unambiguous(from)) next.now = {true, answer_};
@@ -346,19 +348,19 @@ class AnswerSearch {
 
     // The read may have observed a value that existed only just before the last put or delete.
     void KeepHidden(const Possibility& from) {
-        for (const Pending& other : before_.pending_) {
-            if (!other.overwrites() || After({}, *other.call.operation) != answer_) continue;
-            const Note* const note = FindNote(from, other.call.id);
+        for (const PendingOperation& other : before_.pending_) {
+            if (!other.overwrites() || ValueAfter({}, *other.call.operation) != answer_) continue;
+            const OperationState* const note = FindOperationState(from, other.call.id);
             if (note == nullptr || !note->hidden || note->taken) continue;
             Possibility next = from;
-            NoteOf(next, other.call.id) = {
+            OperationStateOf(next, other.call.id) = {
                 .id = other.call.id, .taken = true, .hidden = false, .values = {}};
             ShowHidden(next, answer_);
             Keep(std::move(next));
         }
         for (std::size_t kind = 0; kind < before_.abandoned_.size(); ++kind) {
-            const Abandoned& abandoned = before_.abandoned_[kind];
-            if (abandoned.adds() || After({}, abandoned.operation) != answer_) continue;
+            const AbandonedOperation& abandoned = before_.abandoned_[kind];
+            if (abandoned.adds() || ValueAfter({}, abandoned.operation) != answer_) continue;
             if (from.used[kind] == abandoned.count) continue;
             Possibility next = from;
             next.used[kind] += 1;
@@ -370,29 +372,30 @@ class AnswerSearch {
     // A put that is now linearized just before the last one may have been observed by every read
     // that was pending at that time.
     void ShowHidden(Possibility& next, const Value& value) const {
-        for (const Pending& read : before_.pending_) {
-            if (!read.read() || read.doubtful || read.call.id == goal_.call.id) continue;
-            const Note* const note = FindNote(next, read.call.id);
+        for (const PendingOperation& read : before_.pending_) {
+            if (!read.read() || read.unconstrained || read.call.id == goal_.call.id) continue;
+            const OperationState* const note = FindOperationState(next, read.call.id);
             if (note == nullptr || !note->hidden) continue;
             const bool listed = AnyFits(read.values, value) || AnyFits(note->values, value);
-            if (!listed) NoteOf(next, read.call.id).values.push_back({true, value});
+            if (!listed) OperationStateOf(next, read.call.id).values.push_back({true, value});
         }
     }
 
     bool KeepCommand(const Possibility& from) {
-        const Note* const note = FindNote(from, goal_.call.id);
+        const OperationState* const note = FindOperationState(from, goal_.call.id);
         if (note != nullptr && note->taken) {
-            const bool fits =
-                goal_.doubtful || (goal_.adds() ? AnyFits(note->values, answer_)
-                                                : After({}, *goal_.call.operation) == answer_);
+            const bool fits = goal_.unconstrained ||
+                              (goal_.adds() ? AnyFits(note->values, answer_)
+                                            : ValueAfter({}, *goal_.call.operation) == answer_);
             if (fits) Keep(from);
             return true;
         }
         Possibility next = Applied(from, *goal_.call.operation, goal_.call.id);
         const bool room = note != nullptr && note->hidden;
-        if (goal_.doubtful) {
+        if (goal_.unconstrained) {
             Possibility earlier = from;
-            if (room && goal_.overwrites()) ShowHidden(earlier, After({}, *goal_.call.operation));
+            if (room && goal_.overwrites())
+                ShowHidden(earlier, ValueAfter({}, *goal_.call.operation));
             Keep(std::move(earlier));
             Keep(std::move(next));
             return false;
@@ -412,30 +415,30 @@ class AnswerSearch {
 
     // Queues the successors of `from` in which one more operation takes effect before the goal.
     void Extend(const Possibility& from) {
-        for (const Pending& other : before_.pending_) {
+        for (const PendingOperation& other : before_.pending_) {
             if (other.read() || other.call.id == goal_.call.id) continue;
             const Operation& operation = *other.call.operation;
             if (!other.adds() && !sums_ && !Leads(operation)) continue;
-            const Note* const note = FindNote(from, other.call.id);
+            const OperationState* const note = FindOperationState(from, other.call.id);
             if (note != nullptr && note->taken) continue;
             Possibility next = Applied(from, operation, other.call.id);
             if (growing_ && Overshoots(next)) continue;
-            Note& taken = NoteOf(next, other.call.id);
+            OperationState& taken = OperationStateOf(next, other.call.id);
             taken = {.id = other.call.id, .taken = true, .hidden = false, .values = {}};
-            if (other.adds() && !other.doubtful) taken.values.push_back(next.now);
-            AddUnlessSurpassed(open_, std::move(next), before_.abandoned_);
+            if (other.adds() && !other.unconstrained) taken.values.push_back(next.now);
+            AddUnlessSubsumed(open_, std::move(next), before_.abandoned_);
             if (open_.size() > Possibilities::kBranchesMax) return;
         }
         // Abandoned operations make no difference to an unknown value.
         if (!from.now.known) return;
         for (std::size_t kind = 0; kind < before_.abandoned_.size(); ++kind) {
-            const Abandoned& abandoned = before_.abandoned_[kind];
+            const AbandonedOperation& abandoned = before_.abandoned_[kind];
             if (from.used[kind] == abandoned.count) continue;
             if (!abandoned.adds() && !sums_ && !Leads(abandoned.operation)) continue;
             Possibility next = Applied(from, abandoned.operation, 0);
             if (growing_ && Overshoots(next)) continue;
             next.used[kind] += 1;
-            AddUnlessSurpassed(open_, std::move(next), before_.abandoned_);
+            AddUnlessSubsumed(open_, std::move(next), before_.abandoned_);
             if (open_.size() > Possibilities::kBranchesMax) return;
         }
     }
@@ -443,13 +446,13 @@ class AnswerSearch {
     Possibility Applied(const Possibility& from, const Operation& operation, OperationId id) const {
         Possibility next = from;
         const bool overwrites = operation.kind != Operation::Kind::kIncrement;
-        if (overwrites || from.now.known) next.now = {true, After(from.now.value, operation)};
-        for (const Pending& other : before_.pending_) {
+        if (overwrites || from.now.known) next.now = {true, ValueAfter(from.now.value, operation)};
+        for (const PendingOperation& other : before_.pending_) {
             if (other.call.id == id) continue;
             if (other.read()) {
-                if (!other.doubtful) MarkPassed(next, other, from.now, overwrites);
-            } else if (overwrites && (other.overwrites() || other.doubtful)) {
-                Note& note = NoteOf(next, other.call.id);
+                if (!other.unconstrained) MarkPassed(next, other, from.now, overwrites);
+            } else if (overwrites && (other.overwrites() || other.unconstrained)) {
+                OperationState& note = OperationStateOf(next, other.call.id);
                 if (!note.taken) note.hidden = true;
             }
         }
@@ -457,23 +460,23 @@ class AnswerSearch {
     }
 
     // Records that the key had the value `old` while `read` was pending.
-    void MarkPassed(Possibility& next, const Pending& read, const Content& old,
+    void MarkPassed(Possibility& next, const PendingOperation& read, const MaybeKnownValue& old,
                     bool overwrites) const {
-        const Note* const note = FindNote(next, read.call.id);
-        const auto holds = [&old](const std::vector<Content>& values) {
+        const OperationState* const note = FindOperationState(next, read.call.id);
+        const auto holds = [&old](const std::vector<MaybeKnownValue>& values) {
             return std::find(values.begin(), values.end(), old) != values.end();
         };
         const bool listed = holds(read.values) || (note != nullptr && holds(note->values));
-        if (!listed) NoteOf(next, read.call.id).values.push_back(old);
-        if (overwrites) NoteOf(next, read.call.id).hidden = true;
+        if (!listed) OperationStateOf(next, read.call.id).values.push_back(old);
+        if (overwrites) OperationStateOf(next, read.call.id).hidden = true;
     }
 
     // Whether this put or delete, immediately followed by the goal, produces the response.
     bool Leads(const Operation& operation) const {
         if (goal_.overwrites()) return false;
-        if (goal_.doubtful) return true;
-        const Value left = After({}, operation);
-        return (goal_.read() ? left : After(left, *goal_.call.operation)) == answer_;
+        if (goal_.unconstrained) return true;
+        const Value left = ValueAfter({}, operation);
+        return (goal_.read() ? left : ValueAfter(left, *goal_.call.operation)) == answer_;
     }
 
     bool Overshoots(const Possibility& possibility) const {
@@ -484,18 +487,18 @@ class AnswerSearch {
 
     // Whether the goal must have read the current value.
     bool Unambiguous(const Possibility& possibility) const {
-        if (goal_.doubtful || !goal_.values.empty()) return false;
-        if (FindNote(possibility, goal_.call.id) != nullptr) return false;
+        if (goal_.unconstrained || !goal_.values.empty()) return false;
+        if (FindOperationState(possibility, goal_.call.id) != nullptr) return false;
         return std::all_of(before_.pending_.begin(), before_.pending_.end(),
-                           [this](const Pending& p) {
-                               if (p.call.id == goal_.call.id || (p.read() && p.doubtful))
+                           [this](const PendingOperation& p) {
+                               if (p.call.id == goal_.call.id || (p.read() && p.unconstrained))
                                    return true;
                                return p.read() && before_.abandoned_.empty();
                            });
     }
 
     const Possibilities& before_;
-    const Pending& goal_;
+    const PendingOperation& goal_;
     const Value& answer_;
     bool sums_ = false;     // There are increments other than the goal.
     bool growing_ = false;  // The value can only grow, so branches beyond `most_` are pruned.
@@ -505,27 +508,28 @@ class AnswerSearch {
 };
 
 void Possibilities::Invoke(Invocation&& call) {
-    MakeRoom(pending_, 4).push_back(Pending{std::move(call)});
+    EnsureCapacity(pending_, 4).push_back(PendingOperation{std::move(call)});
 }
 
-const Pending& Possibilities::At(OperationId id) const {
-    const auto place = std::find_if(pending_.begin(), pending_.end(),
-                                    [id](const Pending& p) { return p.call.id == id; });
-    RAFT_CHECK(place != pending_.end());
-    return *place;
+const PendingOperation& Possibilities::At(OperationId id) const {
+    const auto found = std::find_if(pending_.begin(), pending_.end(),
+                                    [id](const PendingOperation& p) { return p.call.id == id; });
+    RAFT_CHECK(found != pending_.end());
+    return *found;
 }
 
 void Possibilities::Remove(OperationId id) {
-    std::erase_if(pending_, [id](const Pending& p) { return p.call.id == id; });
+    std::erase_if(pending_, [id](const PendingOperation& p) { return p.call.id == id; });
 }
 
 bool Possibilities::Return(OperationId id, const Value& answer) {
-    const Pending& goal = At(id);
-    if (hopeless_) {
+    const PendingOperation& goal = At(id);
+    if (disabled_) {
         Remove(id);
         return true;
     }
-    if (pending_.size() == 1 && abandoned_.empty() && possible_.size() == 1 && !goal.doubtful) {
+    if (pending_.size() == 1 && abandoned_.empty() && possible_.size() == 1 &&
+        !goal.unconstrained) {
         if (possible_[0].now.known && possible_[0].notes.empty()) {
             return ReturnAlone(goal, answer);
         }
@@ -534,42 +538,42 @@ bool Possibilities::Return(OperationId id, const Value& answer) {
     const bool complete = search.Run();
     Remove(id);
     if (!complete) {
-        StartAnew();
+        ResetToUnknown();
         return true;
     }
     possible_ = std::move(search.kept());
     if (possible_.empty()) {
-        StartAnew();
+        ResetToUnknown();
         return false;
     }
-    Drop();
-    for (Pending& pending : pending_) {
-        if (pending.read() && !pending.doubtful) TidyRead(pending);
+    DropSubsumed();
+    for (PendingOperation& pending : pending_) {
+        if (pending.read() && !pending.unconstrained) TidyRead(pending);
     }
     TidyAbandoned();
     return true;
 }
 
 // Fast path for the common case: nothing else is pending and the value is known.
-bool Possibilities::ReturnAlone(const Pending& goal, const Value& answer) {
-    Content& now = possible_[0].now;
-    if (!goal.read()) now.value = After(now.value, *goal.call.operation);
+bool Possibilities::ReturnAlone(const PendingOperation& goal, const Value& answer) {
+    MaybeKnownValue& now = possible_[0].now;
+    if (!goal.read()) now.value = ValueAfter(now.value, *goal.call.operation);
     const bool fits = now.value == answer || (goal.read() && AnyFits(goal.values, answer));
     pending_.clear();
-    if (!fits) StartAnew();
+    if (!fits) ResetToUnknown();
     return fits;
 }
 
 void Possibilities::Fail(OperationId id) {
     const auto needed = [id](const Possibility& possibility) {
-        const Note* const note = FindNote(possibility, id);
+        const OperationState* const note = FindOperationState(possibility, id);
         return note != nullptr && note->taken;
     };
     if (std::all_of(possible_.begin(), possible_.end(), needed)) return Abandon(id);
     std::erase_if(possible_, needed);
-    for (Possibility& possibility : possible_) EraseNote(possibility, id);
+    for (Possibility& possibility : possible_) EraseOperationState(possibility, id);
     Remove(id);
-    Drop();
+    DropSubsumed();
 }
 
 // Returns the index of `operation` in `abandoned_`, adding it if necessary.
@@ -586,26 +590,26 @@ std::size_t Possibilities::KindOf(const Operation& operation) {
 void Possibilities::Abandon(OperationId id) {
     const std::optional<Operation> operation = At(id).call.operation;
     Remove(id);
-    if (hopeless_) return;
+    if (disabled_) return;
     std::size_t kind = 0;
     if (operation.has_value()) {
         kind = KindOf(*operation);
         abandoned_[kind].count += 1;
     }
     for (Possibility& possibility : possible_) {
-        const Note* const note = FindNote(possibility, id);
+        const OperationState* const note = FindOperationState(possibility, id);
         if (note == nullptr) continue;
         if (note->taken) possibility.used[kind] += 1;
-        EraseNote(possibility, id);
+        EraseOperationState(possibility, id);
     }
-    Drop();
+    DropSubsumed();
     TidyAbandoned();
 }
 
-void Possibilities::StartAnew() {
+void Possibilities::ResetToUnknown() {
     // An earlier response may have been wrong, so discard what was concluded from the responses.
-    for (const Abandoned& spent : spent_) {
-        Abandoned& again = abandoned_[KindOf(spent.operation)];
+    for (const AbandonedOperation& spent : spent_) {
+        AbandonedOperation& again = abandoned_[KindOf(spent.operation)];
         const int count = again.count + spent.count;
         again.count = static_cast<std::uint16_t>(std::min<int>(count, kCountedMax));
     }
@@ -614,21 +618,21 @@ void Possibilities::StartAnew() {
     anything.now.known = false;
     anything.used.assign(abandoned_.size(), 0);
     possible_.assign(1, anything);
-    for (Pending& pending : pending_) {
-        pending.doubtful = true;
+    for (PendingOperation& pending : pending_) {
+        pending.unconstrained = true;
         pending.values.clear();
     }
 }
 
-void Possibilities::Drop() {
+void Possibilities::DropSubsumed() {
     if (possible_.size() < 2) return;
     std::vector<Possibility> kept;
     for (std::size_t i = 0; i < possible_.size(); ++i) {
         bool surpassed = false;
         for (std::size_t j = 0; j < possible_.size() && !surpassed; ++j) {
             // Of two equivalent possibilities, keep the first.
-            surpassed = i != j && Surpasses(possible_[j], possible_[i], abandoned_) &&
-                        (j < i || !Surpasses(possible_[i], possible_[j], abandoned_));
+            surpassed = i != j && Subsumes(possible_[j], possible_[i], abandoned_) &&
+                        (j < i || !Subsumes(possible_[i], possible_[j], abandoned_));
         }
         if (!surpassed) kept.push_back(possible_[i]);
     }
@@ -636,29 +640,29 @@ void Possibilities::Drop() {
 }
 
 // Moves the values that `read` may have observed in every possibility into `read.values`.
-void Possibilities::TidyRead(Pending& read) {
+void Possibilities::TidyRead(PendingOperation& read) {
     const OperationId id = read.call.id;
-    const Note* const first = FindNote(possible_[0], id);
+    const OperationState* const first = FindOperationState(possible_[0], id);
     if (first == nullptr) return;
-    std::vector<Content> shared = first->values;
+    std::vector<MaybeKnownValue> shared = first->values;
     for (const Possibility& possibility : possible_) {
-        const Note* const note = FindNote(possibility, id);
+        const OperationState* const note = FindOperationState(possibility, id);
         if (note == nullptr) return;
-        std::erase_if(shared, [&](const Content& c) { return !Contains(note->values, c); });
+        std::erase_if(shared, [&](const MaybeKnownValue& c) { return !Contains(note->values, c); });
     }
     read.values.insert(read.values.end(), shared.begin(), shared.end());
-    read.doubtful = read.values.size() > kPassedMax;
+    read.unconstrained = read.values.size() > kPassedMax;
     for (Possibility& possibility : possible_) {
-        Note& note = NoteOf(possibility, id);
-        std::erase_if(note.values, [&](const Content& c) { return Contains(shared, c); });
+        OperationState& note = OperationStateOf(possibility, id);
+        std::erase_if(note.values, [&](const MaybeKnownValue& c) { return Contains(shared, c); });
         const bool said = !note.hidden && note.values.empty();
-        if (said || read.doubtful) EraseNote(possibility, id);
+        if (said || read.unconstrained) EraseOperationState(possibility, id);
     }
-    if (read.doubtful) read.values.clear();
+    if (read.unconstrained) read.values.clear();
 }
 
 void Possibilities::Spend(const Operation& operation, std::uint16_t count) {
-    for (Abandoned& spent : spent_) {
+    for (AbandonedOperation& spent : spent_) {
         if (spent.operation != operation) continue;
         spent.count = static_cast<std::uint16_t>(std::min<int>(spent.count + count, kCountedMax));
         return;
@@ -670,7 +674,7 @@ void Possibilities::Spend(const Operation& operation, std::uint16_t count) {
 // Moves abandoned operations that took effect in every possibility to `spent_`.
 void Possibilities::TidyAbandoned() {
     for (std::size_t kind = abandoned_.size(); kind-- > 0;) {
-        Abandoned& abandoned = abandoned_[kind];
+        AbandonedOperation& abandoned = abandoned_[kind];
         std::uint16_t least = abandoned.count;
         for (const Possibility& p : possible_) least = std::min(least, p.used[kind]);
         if (least != 0) Spend(abandoned.operation, least);
@@ -679,7 +683,7 @@ void Possibilities::TidyAbandoned() {
             p.used[kind] = static_cast<std::uint16_t>(p.used[kind] - least);
         }
         if (abandoned.count != 0) {
-            hopeless_ = hopeless_ || abandoned.count == kCountedMax;
+            disabled_ = disabled_ || abandoned.count == kCountedMax;
             continue;
         }
         for (Possibility& p : possible_) {
@@ -687,8 +691,8 @@ void Possibilities::TidyAbandoned() {
         }
         abandoned_.erase(abandoned_.begin() + static_cast<std::ptrdiff_t>(kind));
     }
-    hopeless_ = hopeless_ || abandoned_.size() > kAbandonedMax;
-    if (!hopeless_) return;
+    disabled_ = disabled_ || abandoned_.size() > kAbandonedMax;
+    if (!disabled_) return;
     abandoned_.clear();
     possible_.assign(1, Possibility{});
 }
@@ -698,16 +702,16 @@ void Possibilities::TidyAbandoned() {
 namespace {
 
 // Builds the record of a completed operation.
-Completed CompletedFrom(const Invocation& call, const Value& value, Micros at, EventId event,
-                        NodeId answered_by) {
-    Completed completed{.client = call.client,
-                        .kind = std::nullopt,
-                        .argument = {},
-                        .value = value,
-                        .answered_by = answered_by,
-                        .asked_at = call.at,
-                        .answered_at = at,
-                        .event = event};
+CompletedOperation CompletedFrom(const Invocation& call, const Value& value, Micros at,
+                                 EventId event, NodeId answered_by) {
+    CompletedOperation completed{.client = call.client,
+                                 .kind = std::nullopt,
+                                 .argument = {},
+                                 .value = value,
+                                 .answered_by = answered_by,
+                                 .asked_at = call.at,
+                                 .answered_at = at,
+                                 .event = event};
     if (call.operation.has_value()) {
         const Operation& operation = *call.operation;
         completed.kind = operation.kind;
@@ -720,52 +724,54 @@ Completed CompletedFrom(const Invocation& call, const Value& value, Micros at, E
 }  // namespace
 
 std::size_t LinearizabilityMonitor::KeyOf(const std::string& name) {
-    MakeRoom(by_name_);
-    const auto place = std::lower_bound(
+    EnsureCapacity(by_name_);
+    const auto found = std::lower_bound(
         by_name_.begin(), by_name_.end(), name,
         [this](std::size_t key, const std::string& n) { return keys_[key].name < n; });
-    if (place != by_name_.end() && keys_[*place].name == name) return *place;
-    by_name_.insert(place, keys_.size());
-    Key& key = MakeRoom(keys_, 4).emplace_back();
+    if (found != by_name_.end() && keys_[*found].name == name) return *found;
+    by_name_.insert(found, keys_.size());
+    Key& key = EnsureCapacity(keys_, 4).emplace_back();
     key.name = name;
     return keys_.size() - 1;
 }
 
-LinearizabilityMonitor::Key* LinearizabilityMonitor::TakePlace(OperationId id) {
-    const auto place =
-        std::find_if(pending_.begin(), pending_.end(), [id](const Place& p) { return p.id == id; });
-    if (place == pending_.end()) return nullptr;
-    Key* const key = &keys_[place->key];
-    *place = pending_.back();
+LinearizabilityMonitor::Key* LinearizabilityMonitor::TakePending(OperationId id) {
+    const auto found = std::find_if(pending_.begin(), pending_.end(),
+                                    [id](const PendingKey& p) { return p.id == id; });
+    if (found == pending_.end()) return nullptr;
+    Key* const key = &keys_[found->key];
+    *found = pending_.back();
     pending_.pop_back();
     return key;
 }
 
 void LinearizabilityMonitor::Invoke(Invocation call) {
-    const std::size_t place = KeyOf(call.key);
-    MakeRoom(pending_).push_back({call.id, place});
-    Key& key = keys_[place];
-    if (call.operation.has_value()) key.recent.CountAsked(*call.operation);
+    const std::size_t found = KeyOf(call.key);
+    EnsureCapacity(pending_).push_back({call.id, found});
+    Key& key = keys_[found];
+    if (call.operation.has_value()) key.recent.CountInvoked(*call.operation);
     key.possibilities.Invoke(std::move(call));
 }
 
-std::optional<Clash> LinearizabilityMonitor::Return(OperationId id, const Value& value, Micros at,
-                                                    EventId event, NodeId answered_by) {
-    Key* const key = TakePlace(id);
+std::optional<LinearizabilityViolation> LinearizabilityMonitor::Return(OperationId id,
+                                                                       const Value& value,
+                                                                       Micros at, EventId event,
+                                                                       NodeId answered_by) {
+    Key* const key = TakePending(id);
     if (key == nullptr) return std::nullopt;
-    Completed completed =
+    CompletedOperation completed =
         CompletedFrom(key->possibilities.At(id).call, value, at, event, answered_by);
-    std::optional<Clash> clash;
+    std::optional<LinearizabilityViolation> conflicting_event;
     if (!key->possibilities.Return(id, value)) {
-        clash = key->recent.Explain(key->name, completed);
+        conflicting_event = key->recent.Explain(key->name, completed);
         key->recent.LoseCount();
     }
     key->recent.Add(std::move(completed));
-    return clash;
+    return conflicting_event;
 }
 
 void LinearizabilityMonitor::Fail(OperationId id) {
-    Key* const key = TakePlace(id);
+    Key* const key = TakePending(id);
     if (key == nullptr) return;
     const auto& operation = key->possibilities.At(id).call.operation;
     if (operation.has_value()) key->recent.CountFailed(*operation);
@@ -773,14 +779,14 @@ void LinearizabilityMonitor::Fail(OperationId id) {
 }
 
 void LinearizabilityMonitor::Abandon(OperationId id) {
-    Key* const key = TakePlace(id);
+    Key* const key = TakePending(id);
     if (key != nullptr) key->possibilities.Abandon(id);
 }
 
 std::size_t LinearizabilityMonitor::possibilities(const std::string& key) const {
-    const auto place =
+    const auto found =
         std::find_if(keys_.begin(), keys_.end(), [&key](const Key& k) { return k.name == key; });
-    return place == keys_.end() ? 0 : place->possibilities.size();
+    return found == keys_.end() ? 0 : found->possibilities.size();
 }
 
 }  // namespace raft::sim

@@ -32,17 +32,17 @@ struct Invocation {
 };
 
 // A response that no ordering of the operations can explain.
-struct Clash {
-    Phrase detail{};    // One sentence that names the conflicting operations.
-    EventId event = 0;  // The offending response.
-    EventId other = 0;  // The response that it conflicts with, or 0.
+struct LinearizabilityViolation {
+    LocalizedText detail{};  // One sentence that names the conflicting operations.
+    EventId event = 0;       // The offending response.
+    EventId other = 0;       // The response that it conflicts with, or 0.
 };
 
 // Returns the key's value after `operation`, as the state machine would compute it.
-[[nodiscard]] Value After(const Value& value, const Operation& operation);
+[[nodiscard]] Value ValueAfter(const Value& value, const Operation& operation);
 
 // An operation that has received its response.
-struct Completed {
+struct CompletedOperation {
     ClientId client{};
     std::optional<Operation::Kind> kind{};  // nullopt for a read.
     std::string argument{};                 // "2" of `put x 2`, "5" of `increment n 5`.
@@ -59,20 +59,21 @@ class RecentOperations {
     static constexpr std::size_t kKept = 32;
 
     // Adds an invoked command to the running total, even if it never completes.
-    void CountAsked(const Operation& operation);
+    void CountInvoked(const Operation& operation);
     // Removes a command that certainly had no effect from the running total.
     void CountFailed(const Operation& operation);
-    void Add(Completed&& completed);
+    void Add(CompletedOperation&& completed);
     // Invalidates the running total; called after a violation.
     void LoseCount() { total_ = std::nullopt; }
 
     // Explains why `answer`, an operation on `key`, is not linearizable.
-    [[nodiscard]] Clash Explain(const std::string& key, const Completed& answer) const;
+    [[nodiscard]] LinearizabilityViolation Explain(const std::string& key,
+                                                   const CompletedOperation& answer) const;
 
   private:
-    [[nodiscard]] const Completed* Contradicting(const Completed& answer) const;
+    [[nodiscard]] const CompletedOperation* Contradicting(const CompletedOperation& answer) const;
 
-    std::vector<Completed> kept_{};  // A ring buffer once it is full.
+    std::vector<CompletedOperation> kept_{};  // A ring buffer once it is full.
     std::size_t oldest_ = 0;
     // Sum of all increments invoked; nullopt after a put, a delete or a negative increment.
     std::optional<std::int64_t> total_ = 0;
@@ -102,39 +103,39 @@ class RecentOperations {
 // and its response.
 
 // A key's value or, if `known` is false, any value.
-struct Content {
+struct MaybeKnownValue {
     bool known = true;
     Value value{};
 
-    bool operator==(const Content&) const = default;
+    bool operator==(const MaybeKnownValue&) const = default;
 };
 
 // The state of one pending operation in one possibility. A missing state equals the default one.
-struct Note {
+struct OperationState {
     OperationId id = 0;
     bool taken = false;   // It has taken effect.
     bool hidden = false;  // A put or delete took effect after its invocation and may mask it.
     // For an increment that took effect: its result. For a read: the values it may have observed.
-    std::vector<Content> values{};
+    std::vector<MaybeKnownValue> values{};
 
-    bool operator==(const Note&) const = default;
+    bool operator==(const OperationState&) const = default;
 };
 
 struct Possibility {
-    Content now{};
-    std::vector<Note> notes{};          // Sorted by id.
-    std::vector<std::uint16_t> used{};  // Per kind of abandoned operation: how many took effect.
+    MaybeKnownValue now{};
+    std::vector<OperationState> notes{};  // Sorted by id.
+    std::vector<std::uint16_t> used{};    // Per kind of abandoned operation: how many took effect.
 
     bool operator==(const Possibility&) const = default;
 };
 
 // An operation that has been invoked and has not returned.
-struct Pending {
+struct PendingOperation {
     Invocation call{};
     // Any response is accepted. Set if it was invoked before the key was reset, so it may already
     // have taken effect, and for reads that exceed `kPassedMax`.
-    bool doubtful = false;
-    std::vector<Content> values{};  // For a read: values observable in all possibilities.
+    bool unconstrained = false;
+    std::vector<MaybeKnownValue> values{};  // For a read: values observable in all possibilities.
 
     [[nodiscard]] bool read() const { return !call.operation.has_value(); }
     // Whether it is a put or delete, whose result does not depend on the old value.
@@ -145,7 +146,7 @@ struct Pending {
 };
 
 // `count` equal operations (one "kind") that may take effect at any time or never.
-struct Abandoned {
+struct AbandonedOperation {
     Operation operation{};
     std::uint16_t count = 0;
 
@@ -173,28 +174,28 @@ class Possibilities {
     void Fail(OperationId id);
     void Abandon(OperationId id);
 
-    [[nodiscard]] const Pending& At(OperationId id) const;
+    [[nodiscard]] const PendingOperation& At(OperationId id) const;
     [[nodiscard]] std::size_t size() const { return possible_.size(); }
 
   private:
     friend class AnswerSearch;
 
     void Remove(OperationId id);
-    void StartAnew();
-    void Drop();
-    void TidyRead(Pending& read);
+    void ResetToUnknown();
+    void DropSubsumed();
+    void TidyRead(PendingOperation& read);
     void TidyAbandoned();
     void Spend(const Operation& operation, std::uint16_t count);
     [[nodiscard]] std::size_t KindOf(const Operation& operation);
-    [[nodiscard]] bool ReturnAlone(const Pending& goal, const Value& answer);
+    [[nodiscard]] bool ReturnAlone(const PendingOperation& goal, const Value& answer);
 
     std::vector<Possibility> possible_{Possibility{}};
-    std::vector<Pending> pending_{};
-    std::vector<Abandoned> abandoned_{};
+    std::vector<PendingOperation> pending_{};
+    std::vector<AbandonedOperation> abandoned_{};
     // Abandoned operations that earlier responses showed to have taken effect. A reset makes them
     // available again.
-    std::vector<Abandoned> spent_{};
-    bool hopeless_ = false;  // Checking of this key has been given up.
+    std::vector<AbandonedOperation> spent_{};
+    bool disabled_ = false;  // Checking of this key has been given up.
 };
 
 // Checks that every operation appears to take effect at one instant between its invocation and its
@@ -216,8 +217,9 @@ class LinearizabilityMonitor {
     // command, or the result of a read (nullopt: absent). After a violation the key is reset to an
     // unknown value, so that one fault is reported once. Here and below, an `id` that is not
     // pending is ignored.
-    [[nodiscard]] std::optional<Clash> Return(OperationId id, const Value& value, Micros at,
-                                              EventId event, NodeId answered_by);
+    [[nodiscard]] std::optional<LinearizabilityViolation> Return(OperationId id, const Value& value,
+                                                                 Micros at, EventId event,
+                                                                 NodeId answered_by);
     // Ends an operation that certainly had no effect, such as a rejected one.
     void Fail(OperationId id);
     // Ends an operation with an unknown result: it may take effect at any time after its
@@ -234,18 +236,18 @@ class LinearizabilityMonitor {
         Possibilities possibilities{};
         RecentOperations recent{};
     };
-    struct Place {
+    struct PendingKey {
         OperationId id = 0;
         std::size_t key = 0;  // Index into `keys_`.
     };
 
     [[nodiscard]] std::size_t KeyOf(const std::string& name);
     // Removes the operation from `pending_` and returns its key; null if it was not pending.
-    [[nodiscard]] Key* TakePlace(OperationId id);
+    [[nodiscard]] Key* TakePending(OperationId id);
 
     std::vector<Key> keys_{};             // In order of first use.
     std::vector<std::size_t> by_name_{};  // Indices into `keys_`, sorted by name.
-    std::vector<Place> pending_{};
+    std::vector<PendingKey> pending_{};
 };
 
 }  // namespace raft::sim

@@ -16,6 +16,6 @@ void DeliverNow(Simulation& sim, Network::Slot slot, Stepping stepping = Steppin
 void LoseMessage(Simulation& sim, Network::Slot slot, LossReason reason, EventId cause);
 // If `lost` is the first message that its receiver has missed from its leader since the election
 // timer was reset, remembers `event` as the cause of a later election timeout.
-void NoteSilence(Simulation& sim, const Message& lost, EventId event);
+void RecordLostLeaderMessage(Simulation& sim, const Message& lost, EventId event);
 
 }  // namespace raft::sim

@@ -54,7 +54,7 @@ const char* NameOf(RoleReason reason) {
             return "started";
         case RoleReason::kElectionTimeout:
             return "election-timeout";
-        case RoleReason::kToldToCampaign:
+        case RoleReason::kManualCampaign:
             return "told";
         case RoleReason::kTransfer:
             return "transfer";
@@ -132,7 +132,7 @@ const char* NameOf(TimerReason reason) {
             return "leader-gone";
         case TimerReason::kVoteGranted:
             return "vote-granted";
-        case TimerReason::kVoteRefused:
+        case TimerReason::kVoteRejected:
             return "vote-refused";
         case TimerReason::kElection:
             return "election";
@@ -164,7 +164,7 @@ const char* NameOf(AppendVerdict verdict) {
             return "unchecked";
         case AppendVerdict::kCommitted:
             return "committed";
-        case AppendVerdict::kContradicts:
+        case AppendVerdict::kInvalidRequest:
             return "contradicts";
         case AppendVerdict::kFromOwnTerm:
             return "own-term";
@@ -206,13 +206,13 @@ const char* NameOf(ProgressReason reason) {
             return "backed-off";
         case ProgressReason::kAlreadyKnown:
             return "already-known";
-        case ProgressReason::kRefusalOutOfDate:
+        case ProgressReason::kOutdatedRejection:
             return "out-of-date";
-        case ProgressReason::kTermOver:
+        case ProgressReason::kOldTermRejection:
             return "term-over";
         case ProgressReason::kAcknowledgedSince:
             return "acknowledged-since";
-        case ProgressReason::kDoubted:
+        case ProgressReason::kRejectedInFlight:
             return "doubted";
         case ProgressReason::kLost:
             return "lost";
@@ -220,15 +220,15 @@ const char* NameOf(ProgressReason reason) {
             return "before-loss";
         case ProgressReason::kImplausible:
             return "implausible";
-        case ProgressReason::kStranger:
+        case ProgressReason::kUnknownPeer:
             return "stranger";
-        case ProgressReason::kSentAgain:
+        case ProgressReason::kResent:
             return "sent-again";
         case ProgressReason::kNeedsSnapshot:
             return "needs-snapshot";
         case ProgressReason::kChunkStored:
             return "chunk-stored";
-        case ProgressReason::kChunkSentAgain:
+        case ProgressReason::kChunkResent:
             return "chunk-sent-again";
         case ProgressReason::kInstalled:
             return "installed";
@@ -244,7 +244,7 @@ const char* NameOf(CommitReason reason) {
     switch (reason) {
         case CommitReason::kMajority:
             return "majority";
-        case CommitReason::kLeaderSaid:
+        case CommitReason::kLeaderCommit:
             return "leader-said";
         case CommitReason::kGiven:
             return "given";
@@ -264,7 +264,7 @@ const char* NameOf(HoldBackReason reason) {
             return "older-term";
         case HoldBackReason::kLeaseHolder:
             return "lease-holder";
-        case HoldBackReason::kLeftHolder:
+        case HoldBackReason::kRemovedHolder:
             return "left-holder";
         case HoldBackReason::kOlderLeases:
             return "older-leases";
@@ -296,7 +296,7 @@ const char* NameOf(IgnoreReason reason) {
             return "not-ignored";
         case IgnoreReason::kNotLeader:
             return "not-leader";
-        case IgnoreReason::kNotForMe:
+        case IgnoreReason::kMisaddressed:
             return "not-for-me";
         case IgnoreReason::kImplausible:
             return "implausible";
@@ -306,7 +306,7 @@ const char* NameOf(IgnoreReason reason) {
             return "candidate";
         case IgnoreReason::kNotAVoter:
             return "not-a-voter";
-        case IgnoreReason::kStranger:
+        case IgnoreReason::kUnknownPeer:
             return "stranger";
         case IgnoreReason::kUnknownRead:
             return "unknown-read";
@@ -322,7 +322,7 @@ const char* NameOf(SnapshotVerdict verdict) {
             return "installed";
         case SnapshotVerdict::kStored:
             return "stored";
-        case SnapshotVerdict::kOutOfPlace:
+        case SnapshotVerdict::kWrongOffset:
             return "out-of-place";
         case SnapshotVerdict::kOlder:
             return "older";
@@ -332,7 +332,7 @@ const char* NameOf(SnapshotVerdict verdict) {
             return "term";
         case SnapshotVerdict::kFromOwnTerm:
             return "own-term";
-        case SnapshotVerdict::kContradicts:
+        case SnapshotVerdict::kInvalidRequest:
             return "contradicts";
         case SnapshotVerdict::kUnreadable:
             return "unreadable";
@@ -368,7 +368,7 @@ const char* NameOf(ChangeVerdict verdict) {
             return "not-leader";
         case ChangeVerdict::kTransferring:
             return "transferring";
-        case ChangeVerdict::kUnderWay:
+        case ChangeVerdict::kInProgress:
             return "under-way";
         case ChangeVerdict::kNoOwnCommit:
             return "no-own-commit";
@@ -394,7 +394,7 @@ const char* NameOf(CatchUpReason reason) {
             return "round-begun";
         case CatchUpReason::kCaughtUp:
             return "caught-up";
-        case CatchUpReason::kHoldsAll:
+        case CatchUpReason::kHasWholeLog:
             return "holds-all";
         case CatchUpReason::kTooSlow:
             return "too-slow";
@@ -406,17 +406,17 @@ const char* NameOf(TransferReason reason) {
     switch (reason) {
         case TransferReason::kStarted:
             return "started";
-        case TransferReason::kToldToGo:
+        case TransferReason::kTimeoutNowSent:
             return "told-to-go";
         case TransferReason::kAborted:
             return "aborted";
         case TransferReason::kNotLeader:
             return "not-leader";
-        case TransferReason::kToItself:
+        case TransferReason::kTargetIsSelf:
             return "to-itself";
         case TransferReason::kNotAVoter:
             return "not-a-voter";
-        case TransferReason::kUnderWay:
+        case TransferReason::kInProgress:
             return "under-way";
     }
     return nullptr;
@@ -432,15 +432,15 @@ const char* NameOf(ReadReason reason) {
             return "waits-for-own-term";
         case ReadReason::kConfirmed:
             return "confirmed";
-        case ReadReason::kLeaseHolds:
+        case ReadReason::kLeaderLeaseValid:
             return "lease-holds";
         case ReadReason::kNoLease:
             return "no-lease";
-        case ReadReason::kLeaseGivenUp:
+        case ReadReason::kLeaseRevoked:
             return "lease-given-up";
         case ReadReason::kNoLeases:
             return "no-leases";
-        case ReadReason::kFollowerHolds:
+        case ReadReason::kFollowerLeaseValid:
             return "follower-holds";
         case ReadReason::kForwarded:
             return "forwarded";
@@ -520,7 +520,7 @@ const char* NameOf(RequestStep step) {
             return "retried";
         case RequestStep::kAnswered:
             return "answered";
-        case RequestStep::kRefusedOld:
+        case RequestStep::kRejectedStale:
             return "refused-old";
     }
     return nullptr;
@@ -530,7 +530,7 @@ const char* NameOf(Stall stall) {
     switch (stall) {
         case Stall::kNoLeader:
             return "no-leader";
-        case Stall::kLeadersChange:
+        case Stall::kLeaderChurn:
             return "leaders-change";
         case Stall::kNoCommit:
             return "no-commit";
@@ -596,27 +596,27 @@ const char* NameOf(RequestStatus status) {
     return nullptr;
 }
 
-const char* NameOf(SeenAs state) {
+const char* NameOf(ObservedServerState state) {
     switch (state) {
-        case SeenAs::kFollower:
+        case ObservedServerState::kFollower:
             return "follower";
-        case SeenAs::kPreCandidate:
+        case ObservedServerState::kPreCandidate:
             return "precandidate";
-        case SeenAs::kCandidate:
+        case ObservedServerState::kCandidate:
             return "candidate";
-        case SeenAs::kLeader:
+        case ObservedServerState::kLeader:
             return "leader";
-        case SeenAs::kDown:
+        case ObservedServerState::kDown:
             return "down";
-        case SeenAs::kUp:
+        case ObservedServerState::kUp:
             return "up";
-        case SeenAs::kPaused:
+        case ObservedServerState::kPaused:
             return "paused";
-        case SeenAs::kUnknown:
+        case ObservedServerState::kUnknown:
             return "unknown";
-        case SeenAs::kCut:
+        case ObservedServerState::kCut:
             return "cut";
-        case SeenAs::kHealed:
+        case ObservedServerState::kHealed:
             return "healed";
     }
     return nullptr;

@@ -36,7 +36,7 @@ namespace raft {
 
 // Returns the names of all enumerators of `Kind`, in order.
 template <class Kind>
-[[nodiscard]] std::vector<const char*> EveryName() {
+[[nodiscard]] std::vector<const char*> AllEnumNames() {
     std::vector<const char*> names;
     while (const char* const name = NameOf(static_cast<Kind>(names.size()))) names.push_back(name);
     return names;
@@ -50,7 +50,7 @@ namespace sim {
 [[nodiscard]] const char* NameOf(StallCause cause);
 [[nodiscard]] const char* NameOf(RequestStatus status);
 [[nodiscard]] const char* NameOf(Stage stage);
-[[nodiscard]] const char* NameOf(SeenAs state);
+[[nodiscard]] const char* NameOf(ObservedServerState state);
 [[nodiscard]] const char* NameOf(StepUnit unit);
 [[nodiscard]] const char* NameOf(Fact::RoleWord word);
 [[nodiscard]] const char* NameOf(ScreenPart part);

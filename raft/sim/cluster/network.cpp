@@ -13,33 +13,33 @@ bool Matches(const MessageFilter& filter, const Message& message) {
     return !filter.type.has_value() || *filter.type == TypeOf(message);
 }
 
-bool Inside(const MessageFilter& inner, const MessageFilter& outer) {
+bool IsSubsetOf(const MessageFilter& inner, const MessageFilter& outer) {
     return (!outer.type.has_value() || outer.type == inner.type) &&
            (!outer.from.has_value() || outer.from == inner.from) &&
            (!outer.to.has_value() || outer.to == inner.to);
 }
 
-std::optional<Micros> Flight::due() const {
+std::optional<Micros> InFlightMessage::due() const {
     if (held || waits) return std::nullopt;
     return due_at;
 }
 
-std::optional<Micros> Flight::next() const {
+std::optional<Micros> InFlightMessage::next() const {
     if (held || waits) return std::nullopt;
-    return doomed ? dies_at : due_at;
+    return will_be_lost ? lost_at : due_at;
 }
 
 Network::Network(std::uint32_t servers, std::uint64_t seed)
-    : servers_(servers), rng_(seed, Stream::kNetwork) {}
+    : servers_(servers), rng_(seed, RngStream::kNetwork) {}
 
 void Network::Reseed(std::uint64_t seed) {
-    rng_ = Rng(seed, Stream::kNetwork);
+    rng_ = Rng(seed, RngStream::kNetwork);
 }
 
 void Network::Grow() {
     servers_ += 1;
     for (const Slot slot : Matching({})) {
-        Flight& flight = flights_[slot];
+        InFlightMessage& flight = flights_[slot];
         flight.link = LinkBetween(flight.message.from, flight.message.to);
     }
 }
@@ -48,12 +48,12 @@ void Network::Grow() {
 
 Network::Slot Network::Put(Message&& message, std::uint32_t link, Micros now) {
     const Slot slot = flights_.Claim();
-    Flight& flight = flights_[slot];
+    InFlightMessage& flight = flights_[slot];
     last_id_ += 1;
     flight.id = last_id_;
     flight.sent_at = now;
     flight.due_at = now;
-    flight.doomed = false;
+    flight.will_be_lost = false;
     flight.waits = false;
     flight.injected = false;
     flight.held = Held(message);
@@ -65,18 +65,18 @@ Network::Slot Network::Put(Message&& message, std::uint32_t link, Micros now) {
 
 Network::Slot Network::Send(Message&& message, Micros now, const ClusterOptions& options) {
     const std::uint32_t link = LinkBetween(message.from, message.to);
-    const bool by_hand = options.delivery == Drive::kManual;
+    const bool by_hand = options.delivery == DriveMode::kManual;
     const Micros due_at = by_hand ? now : DrawDue(link, now, options);
     const Slot slot = Put(std::move(message), link, now);
-    Flight& flight = flights_[slot];
+    InFlightMessage& flight = flights_[slot];
     flight.due_at = due_at;
     flight.waits = by_hand;
     // There is no random loss under manual delivery.
     if (by_hand) return slot;
     const LinkSettings* const own = SettingsOf(link);
-    const Millionths loss = own == nullptr ? options.loss : own->loss.value_or(options.loss);
-    flight.doomed = rng_.Chance(loss) && !flight.held;
-    flight.dies_at = now + (due_at - now) / 2;
+    const PartsPerMillion loss = own == nullptr ? options.loss : own->loss.value_or(options.loss);
+    flight.will_be_lost = rng_.Chance(loss) && !flight.held;
+    flight.lost_at = now + (due_at - now) / 2;
     return slot;
 }
 
@@ -90,8 +90,8 @@ Network::Slot Network::Inject(Message message, Micros now) {
 
 Network::Slot Network::Duplicate(Slot original, Micros now, const ClusterOptions& options) {
     const Slot slot = Put(Message(flights_[original].message), flights_[original].link, now);
-    const Flight& from = flights_[original];
-    Flight& copy = flights_[slot];
+    const InFlightMessage& from = flights_[original];
+    InFlightMessage& copy = flights_[slot];
     copy.waits = from.waits;
     copy.injected = from.injected;
     copy.due_at = from.due_at;
@@ -99,12 +99,12 @@ Network::Slot Network::Duplicate(Slot original, Micros now, const ClusterOptions
     return slot;
 }
 
-bool Network::ChanceDuplicates(const ClusterOptions& options) {
-    return options.delivery == Drive::kAuto && rng_.Chance(options.duplicate);
+bool Network::ShouldDuplicate(const ClusterOptions& options) {
+    return options.delivery == DriveMode::kAuto && rng_.Chance(options.duplicate);
 }
 
 void Network::Remove(Slot slot) {
-    Flight& flight = flights_[slot];
+    InFlightMessage& flight = flights_[slot];
     flight.id = 0;
     // Release the message's entries now, not when the slot is reused: they can be large.
     flight.message.body.emplace<TimeoutNow>();
@@ -131,11 +131,12 @@ Micros Network::DrawDue(std::size_t link, Micros now, const ClusterOptions& opti
 // ---- Manual control ----
 
 template <class Test>
-std::vector<Network::Slot> Network::Those(const Test& test) const {
+std::vector<Network::Slot> Network::SlotsWhere(const Test& test) const {
     std::vector<Slot> slots;
-    const std::vector<Flight>& places = flights_.places();
+    const std::vector<InFlightMessage>& places = flights_.places();
     for (Slot slot = 0; slot < places.size(); ++slot) {
-        if (places[slot].id != 0 && test(places[slot])) MakeRoom(slots, size()).push_back(slot);
+        if (places[slot].id != 0 && test(places[slot]))
+            EnsureCapacity(slots, size()).push_back(slot);
     }
     std::sort(slots.begin(), slots.end(),
               [&](Slot a, Slot b) { return places[a].id < places[b].id; });
@@ -152,10 +153,10 @@ std::vector<Network::Slot> Network::Hold(const MessageFilter& filter) {
     if (std::find(holds_.begin(), holds_.end(), filter) == holds_.end()) holds_.push_back(filter);
     std::vector<Slot> changed;
     for (const Slot slot : Matching(filter)) {
-        Flight& flight = flights_[slot];
+        InFlightMessage& flight = flights_[slot];
         if (flight.held) continue;
         flight.held = true;
-        flight.doomed = false;  // A held message is not lost at random.
+        flight.will_be_lost = false;  // A held message is not lost at random.
         changed.push_back(slot);
     }
     return changed;
@@ -164,10 +165,10 @@ std::vector<Network::Slot> Network::Hold(const MessageFilter& filter) {
 std::optional<std::vector<Network::Slot>> Network::Release(const MessageFilter& filter,
                                                            Micros now) {
     const std::size_t ended =
-        std::erase_if(holds_, [&](const MessageFilter& hold) { return Inside(hold, filter); });
+        std::erase_if(holds_, [&](const MessageFilter& hold) { return IsSubsetOf(hold, filter); });
     if (ended == 0) return std::nullopt;
-    std::vector<Slot> changed =
-        Those([&](const Flight& flight) { return flight.held && !Held(flight.message); });
+    std::vector<Slot> changed = SlotsWhere(
+        [&](const InFlightMessage& flight) { return flight.held && !Held(flight.message); });
     for (const Slot slot : changed) {
         flights_[slot].held = false;
         flights_[slot].due_at = std::max(flights_[slot].due_at, now);
@@ -175,15 +176,15 @@ std::optional<std::vector<Network::Slot>> Network::Release(const MessageFilter& 
     return changed;
 }
 
-std::vector<Network::Slot> Network::SetDelivery(Drive delivery, Micros now,
+std::vector<Network::Slot> Network::SetDelivery(DriveMode delivery, Micros now,
                                                 const ClusterOptions& options) {
     std::vector<Slot> changed;
     for (const Slot slot : Matching({})) {
-        Flight& flight = flights_[slot];
-        const bool waits = delivery == Drive::kManual || flight.injected;
+        InFlightMessage& flight = flights_[slot];
+        const bool waits = delivery == DriveMode::kManual || flight.injected;
         if (flight.waits == waits) continue;
         flight.waits = waits;
-        flight.doomed = false;
+        flight.will_be_lost = false;
         if (!waits) {
             flight.due_at = DrawDue(flight.link, now, options);
         }
@@ -196,13 +197,13 @@ std::vector<Network::Slot> Network::SetDelivery(Drive delivery, Micros now,
 
 std::uint32_t Network::LinkBetween(NodeId from, NodeId to) const {
     const bool there = std::max(Number(from) - 1, Number(to) - 1) < servers_;
-    return there ? static_cast<std::uint32_t>(LinkOf(from, to)) : kNoLink;
+    return there ? static_cast<std::uint32_t>(LinkIndex(from, to)) : kNoLink;
 }
 
 bool Network::Cut(NodeId from, NodeId to) {
-    const std::size_t link = LinkOf(from, to);
+    const std::size_t link = LinkIndex(from, to);
     if (link >= cut_.size()) {
-        cut_.resize(std::max(link + 1, kFewLinks), 0);
+        cut_.resize(std::max(link + 1, kInitialLinkCapacity), 0);
         cut_events_.resize(cut_.size(), 0);
     }
     std::uint8_t& cut = cut_[link];
@@ -213,7 +214,7 @@ bool Network::Cut(NodeId from, NodeId to) {
 
 bool Network::Heal(NodeId from, NodeId to) {
     if (!IsCut(from, to)) return false;
-    cut_[LinkOf(from, to)] = 0;
+    cut_[LinkIndex(from, to)] = 0;
     return true;
 }
 
@@ -235,10 +236,10 @@ const LinkSettings* Network::SettingsOf(std::size_t link) const {
 }
 
 LinkSettings& Network::SettingsFor(NodeId from, NodeId to) {
-    const std::size_t link = LinkOf(from, to);
-    if (link >= setting_of_.size()) setting_of_.resize(std::max(link + 1, kFewLinks));
+    const std::size_t link = LinkIndex(from, to);
+    if (link >= setting_of_.size()) setting_of_.resize(std::max(link + 1, kInitialLinkCapacity));
     if (setting_of_[link] == 0) {
-        MakeRoom(settings_).push_back({from, to});
+        EnsureCapacity(settings_).push_back({from, to});
         setting_of_[link] = static_cast<std::uint16_t>(settings_.size());
     }
     return settings_[setting_of_[link] - 1];
@@ -248,21 +249,22 @@ void Network::SetLatency(NodeId from, NodeId to, Range latency) {
     SettingsFor(from, to).latency = latency;
 }
 
-void Network::SetLoss(NodeId from, NodeId to, Millionths loss) {
+void Network::SetLoss(NodeId from, NodeId to, PartsPerMillion loss) {
     SettingsFor(from, to).loss = loss;
 }
 
 // ---- Queries ----
 
 std::vector<Network::Slot> Network::Matching(const MessageFilter& filter) const {
-    return Those([&](const Flight& flight) { return Matches(filter, flight.message); });
+    return SlotsWhere(
+        [&](const InFlightMessage& flight) { return Matches(filter, flight.message); });
 }
 
 std::optional<Network::Slot> Network::Oldest(const MessageFilter& filter, bool held_too) const {
     std::optional<Slot> oldest;
-    const std::vector<Flight>& places = flights_.places();
+    const std::vector<InFlightMessage>& places = flights_.places();
     for (Slot slot = 0; slot < places.size(); ++slot) {
-        const Flight& flight = places[slot];
+        const InFlightMessage& flight = places[slot];
         if (flight.id == 0 || (flight.held && !held_too)) continue;
         if (!Matches(filter, flight.message)) continue;
         if (!oldest.has_value() || flight.id < places[*oldest].id) oldest = slot;
@@ -270,26 +272,26 @@ std::optional<Network::Slot> Network::Oldest(const MessageFilter& filter, bool h
     return oldest;
 }
 
-std::vector<const Flight*> Network::InFlight() const {
-    std::vector<const Flight*> flights;
+std::vector<const InFlightMessage*> Network::InFlight() const {
+    std::vector<const InFlightMessage*> flights;
     flights.reserve(size());
-    for (const Flight& flight : flights_.places()) {
+    for (const InFlightMessage& flight : flights_.places()) {
         if (flight.id != 0) flights.push_back(&flight);
     }
     std::sort(flights.begin(), flights.end(),
-              [](const Flight* a, const Flight* b) { return a->id < b->id; });
+              [](const InFlightMessage* a, const InFlightMessage* b) { return a->id < b->id; });
     return flights;
 }
 
 std::optional<Network::Slot> Network::SlotOf(MessageId id) const {
-    const std::vector<Flight>& places = flights_.places();
+    const std::vector<InFlightMessage>& places = flights_.places();
     for (Slot slot = 0; slot < places.size(); ++slot) {
         if (places[slot].id == id && id != 0) return slot;
     }
     return std::nullopt;
 }
 
-const Flight* Network::Find(MessageId id) const {
+const InFlightMessage* Network::Find(MessageId id) const {
     const auto slot = SlotOf(id);
     return slot.has_value() ? &flights_[*slot] : nullptr;
 }

@@ -20,7 +20,7 @@ namespace raft::sim {
 // An object pool addressed by slot number. Freed slots are reused, so it stops allocating once it
 // has reached its peak size.
 
-template <class Thing>
+template <class T>
 class Slab {
   public:
     using Slot = std::uint32_t;
@@ -28,9 +28,9 @@ class Slab {
     // Takes a slot. Its object keeps whatever value was left there; the caller fills it in.
     Slot Claim() {
         if (free_.empty()) {
-            MakeRoom(free_, kUsual);
-            MakeRoom(things_, kUsual).emplace_back();
-            return static_cast<Slot>(things_.size() - 1);
+            EnsureCapacity(free_, kInitialCapacity);
+            EnsureCapacity(items_, kInitialCapacity).emplace_back();
+            return static_cast<Slot>(items_.size() - 1);
         }
         const Slot slot = free_.back();
         free_.pop_back();
@@ -40,22 +40,22 @@ class Slab {
     void Free(Slot slot) { free_.push_back(slot); }
 
     // Moves the object out and releases the slot. REQUIRES: the slot is taken.
-    Thing Take(Slot slot) {
-        Thing thing = std::move(things_[slot]);
+    T Take(Slot slot) {
+        T thing = std::move(items_[slot]);
         free_.push_back(slot);
         return thing;
     }
 
-    [[nodiscard]] Thing& operator[](Slot slot) { return things_[slot]; }
-    [[nodiscard]] const Thing& operator[](Slot slot) const { return things_[slot]; }
+    [[nodiscard]] T& operator[](Slot slot) { return items_[slot]; }
+    [[nodiscard]] const T& operator[](Slot slot) const { return items_[slot]; }
     // All slots, including free ones with whatever `Free` or `Take` left there.
-    [[nodiscard]] const std::vector<Thing>& places() const { return things_; }
-    [[nodiscard]] std::size_t size() const { return things_.size() - free_.size(); }
+    [[nodiscard]] const std::vector<T>& places() const { return items_; }
+    [[nodiscard]] std::size_t size() const { return items_.size() - free_.size(); }
     [[nodiscard]] bool empty() const { return size() == 0; }
 
   private:
-    static constexpr std::size_t kUsual = 16;
-    std::vector<Thing> things_{};
+    static constexpr std::size_t kInitialCapacity = 16;
+    std::vector<T> items_{};
     std::vector<Slot> free_{};
 };
 
@@ -67,13 +67,13 @@ class Slab {
 // The link index of an injected message that names a nonexistent server.
 constexpr std::uint32_t kNoLink = ~0U;
 
-struct Flight {
+struct InFlightMessage {
     MessageId id = 0;  // 0 marks a free slot.
     Message message{};
     Micros sent_at = 0;
     Micros due_at = 0;             // Planned arrival time; meaningless while `waits` is set.
-    Micros dies_at = 0;            // If `will_be_lost`: the time of the loss, halfway to `due_at`.
-    bool doomed = false;           // Random loss, decided when it is sent.
+    Micros lost_at = 0;            // If `will_be_lost`: the time of the loss, halfway to `due_at`.
+    bool will_be_lost = false;     // Random loss, decided when it is sent.
     bool waits = false;            // Awaits a `deliver` command (manual delivery, or injected).
     bool injected = false;         // Injected by hand; waits even under automatic delivery.
     bool held = false;             // Matches a hold filter.
@@ -91,11 +91,11 @@ struct LinkSettings {
     NodeId from{};
     NodeId to{};
     std::optional<Range> latency{};
-    std::optional<Millionths> loss{};
+    std::optional<PartsPerMillion> loss{};
 };
 
 // Returns a dense, 0-based index for the directed link. Adding a server changes no existing index.
-[[nodiscard]] constexpr std::size_t LinkOf(NodeId from, NodeId to) {
+[[nodiscard]] constexpr std::size_t LinkIndex(NodeId from, NodeId to) {
     const std::size_t a = Number(from) - 1;
     const std::size_t b = Number(to) - 1;
     const std::size_t most = std::max(a, b);
@@ -103,12 +103,12 @@ struct LinkSettings {
 }
 
 // Per-link tables start with capacity for eight servers.
-constexpr std::size_t kFewLinks = 64;
+constexpr std::size_t kInitialLinkCapacity = 64;
 
 // Holds the messages in flight and the state of every directed link. Emits no events.
 class Network {
   public:
-    using Slot = Slab<Flight>::Slot;
+    using Slot = Slab<InFlightMessage>::Slot;
 
     Network() = default;
     Network(std::uint32_t servers, std::uint64_t seed);
@@ -126,7 +126,7 @@ class Network {
     // Adds a copy of a message, with its own id and latency.
     Slot Duplicate(Slot original, Micros now, const ClusterOptions& options);
     // Draws whether the message just sent is duplicated. Always false under manual delivery.
-    [[nodiscard]] bool ChanceDuplicates(const ClusterOptions& options);
+    [[nodiscard]] bool ShouldDuplicate(const ClusterOptions& options);
     // Removes a message from the network. Move out anything still needed first.
     void Remove(Slot slot);
 
@@ -142,14 +142,16 @@ class Network {
     std::optional<std::vector<Slot>> Release(const MessageFilter& filter, Micros now);
     // Switches the delivery mode. Manual: all messages in flight wait. Automatic: waiting messages,
     // except injected ones, get a new latency from `now`. Returns those that changed, oldest first.
-    std::vector<Slot> SetDelivery(Drive delivery, Micros now, const ClusterOptions& options);
+    std::vector<Slot> SetDelivery(DriveMode delivery, Micros now, const ClusterOptions& options);
 
     // ---- Links ----
 
     // Set and get the event that last cut the link. REQUIRES: the link is cut.
-    void NoteCut(NodeId from, NodeId to, EventId event) { cut_events_[LinkOf(from, to)] = event; }
+    void SetCutEvent(NodeId from, NodeId to, EventId event) {
+        cut_events_[LinkIndex(from, to)] = event;
+    }
     [[nodiscard]] EventId CutEvent(NodeId from, NodeId to) const {
-        return cut_events_[LinkOf(from, to)];
+        return cut_events_[LinkIndex(from, to)];
     }
     // Cut or heal one direction. Both return whether that changed anything.
     bool Cut(NodeId from, NodeId to);
@@ -168,22 +170,22 @@ class Network {
     [[nodiscard]] std::vector<Direction> cuts() const;
     // Override the options for one direction, until set again.
     void SetLatency(NodeId from, NodeId to, Range latency);
-    void SetLoss(NodeId from, NodeId to, Millionths loss);
+    void SetLoss(NodeId from, NodeId to, PartsPerMillion loss);
     [[nodiscard]] const std::vector<LinkSettings>& settings() const { return settings_; }
 
     // ---- Queries ----
 
     // All messages in flight, oldest first.
-    [[nodiscard]] std::vector<const Flight*> InFlight() const;
-    [[nodiscard]] const Flight* Find(MessageId id) const;
+    [[nodiscard]] std::vector<const InFlightMessage*> InFlight() const;
+    [[nodiscard]] const InFlightMessage* Find(MessageId id) const;
     [[nodiscard]] std::size_t size() const { return flights_.size(); }
     [[nodiscard]] bool empty() const { return flights_.empty(); }
     // The number of slots, which is the peak number of messages in flight.
     [[nodiscard]] std::size_t room() const { return flights_.places().size(); }
     [[nodiscard]] const std::vector<MessageFilter>& holds() const { return holds_; }
 
-    [[nodiscard]] Flight& at(Slot slot) { return flights_[slot]; }
-    [[nodiscard]] const Flight& at(Slot slot) const { return flights_[slot]; }
+    [[nodiscard]] InFlightMessage& at(Slot slot) { return flights_[slot]; }
+    [[nodiscard]] const InFlightMessage& at(Slot slot) const { return flights_[slot]; }
     [[nodiscard]] std::optional<Slot> SlotOf(MessageId id) const;
     // The messages that match `filter`, oldest first.
     [[nodiscard]] std::vector<Slot> Matching(const MessageFilter& filter) const;
@@ -201,13 +203,13 @@ class Network {
     Micros DrawDue(std::size_t link, Micros now, const ClusterOptions& options);
     // The messages that satisfy `test`, oldest first.
     template <class Test>
-    [[nodiscard]] std::vector<Slot> Those(const Test& test) const;
+    [[nodiscard]] std::vector<Slot> SlotsWhere(const Test& test) const;
     [[nodiscard]] bool Held(const Message& message) const;
 
     std::uint32_t servers_ = 0;
     Rng rng_{};
     MessageId last_id_ = 0;
-    Slab<Flight> flights_{};
+    Slab<InFlightMessage> flights_{};
     std::vector<MessageFilter> holds_{};
     std::vector<std::uint8_t> cut_{};       // By `LinkIndex`, grown on demand.
     std::vector<EventId> cut_events_{};     // Likewise.
@@ -221,6 +223,6 @@ class Network {
 // Whether `message` matches `filter`. The type AppendEntries includes heartbeats.
 [[nodiscard]] bool Matches(const MessageFilter& filter, const Message& message);
 // Whether every message that matches `inner` also matches `outer`.
-[[nodiscard]] bool Inside(const MessageFilter& inner, const MessageFilter& outer);
+[[nodiscard]] bool IsSubsetOf(const MessageFilter& inner, const MessageFilter& outer);
 
 }  // namespace raft::sim

@@ -7,14 +7,14 @@
 
 namespace raft::sim {
 
-const OptionRow& RowOf(OptionName name) {
-    for (const OptionRow& row : kOptions) {
+const OptionSpec& RowOf(OptionName name) {
+    for (const OptionSpec& row : kOptions) {
         if (row.which == name) return row;
     }
     RAFT_CHECK(false);
 }
 
-NodeOptions OptionsOfNodes(const ClusterOptions& options) {
+NodeOptions EffectiveNodeOptions(const ClusterOptions& options) {
     NodeOptions nodes = options.node;
     if (options.hidden_rule != 0) nodes.rules.Set(HiddenRule(options.hidden_rule), true);
     return nodes;

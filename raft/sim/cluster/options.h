@@ -11,7 +11,7 @@
 namespace raft::sim {
 
 // Whether something happens automatically as time passes, or only on command.
-enum class Drive : std::uint8_t { kAuto, kManual };
+enum class DriveMode : std::uint8_t { kAuto, kManual };
 
 // How a `get` without an explicit mode reads.
 enum class DefaultRead : std::uint8_t {
@@ -25,8 +25,8 @@ struct ClusterOptions {
     NodeOptions node{};  // The same for all servers; durations are on each server's own clock.
 
     Range latency{5 * kMillisecond, 15 * kMillisecond};  // One-way message latency.
-    Millionths loss = 0;
-    Millionths duplicate = 0;
+    PartsPerMillion loss = 0;
+    PartsPerMillion duplicate = 0;
     bool reorder = false;  // Whether a message may overtake an earlier one on its link.
     Range fsync{kMillisecond, kMillisecond};  // Duration of one disk write.
     Micros tick = kMillisecond;               // Duration of one manual tick, on the server's clock.
@@ -38,11 +38,11 @@ struct ClusterOptions {
     // `HiddenRule`).
     std::uint32_t hidden_rule = 0;
 
-    Drive clock = Drive::kAuto;
-    Drive delivery = Drive::kAuto;
-    Drive persist = Drive::kAuto;
-    Drive apply = Drive::kAuto;
-    Drive requests = Drive::kAuto;
+    DriveMode clock = DriveMode::kAuto;
+    DriveMode delivery = DriveMode::kAuto;
+    DriveMode persist = DriveMode::kAuto;
+    DriveMode apply = DriveMode::kAuto;
+    DriveMode requests = DriveMode::kAuto;
 
     // Features that real systems add around the protocol.
     Micros evict_after = 0;  // In these three, 0 means never.
@@ -64,7 +64,7 @@ struct ClusterOptions {
 
 // Returns the options that each node runs with: `options.node` plus the hidden bug, if any. The
 // user interface shows `options.node`, which does not reveal that bug.
-[[nodiscard]] NodeOptions OptionsOfNodes(const ClusterOptions& options);
+[[nodiscard]] NodeOptions EffectiveNodeOptions(const ClusterOptions& options);
 // Deterministically maps `number` to one of the rules that can be broken secretly.
 [[nodiscard]] Rule HiddenRule(std::uint32_t number);
 // Whether faults of servers, disks and messages suffice to reveal that `rule` is broken.
@@ -137,8 +137,8 @@ enum class OptionName : std::uint8_t {
 enum class OptionKind : std::uint8_t {
     kRange,
     kDuration,
-    kShare,  // A percentage, at most 100%.
-    kRatio,  // At least 1.
+    kFraction,  // A percentage, at most 100%.
+    kRatio,     // At least 1.
     kCount,
     kOnOff,
     kBackoff,     // naive|fast
@@ -154,196 +154,201 @@ enum class OptionKind : std::uint8_t {
 };
 
 // A range stored in two separate fields, as the election timeout is.
-struct Ends {
+struct RangeBounds {
     Micros* low;
     Micros* high;
 };
 // Points to an option's value. Durations, fractions and ratios all use `std::int64_t`; `OptionKind`
 // tells them apart.
-using OptionPlace =
-    std::variant<Range*, Ends, std::int64_t*, std::uint32_t*, bool*, Drive*, Backoff*, PreVote*,
-                 Membership*, Trust*, LeaderDisk*, DefaultRead*>;
+using OptionPointer =
+    std::variant<Range*, RangeBounds, std::int64_t*, std::uint32_t*, bool*, DriveMode*, Backoff*,
+                 PreVote*, Membership*, Trust*, LeaderDisk*, DefaultRead*>;
 
 // Describes one option: its script name, an accessor for its value, its syntax, an example value
 // (`form`) and its help text (`sentence`).
-struct OptionRow {
+struct OptionSpec {
     const char* name;
     OptionName which;
-    OptionPlace (*place)(ClusterOptions& options);
+    OptionPointer (*field)(ClusterOptions& options);
     OptionKind kind;
     const char* form;
-    Words sentence;
+    MsgId sentence;
     Micros least = 0;         // Minimum value, for durations.
     const char* source = "";  // A dissertation section or a real system.
 };
 
 template <auto kMember>
-OptionPlace OfAll(ClusterOptions& options) {
+OptionPointer ClusterField(ClusterOptions& options) {
     return &(options.*kMember);
 }
 template <auto kMember>
-OptionPlace OfNode(ClusterOptions& options) {
+OptionPointer NodeField(ClusterOptions& options) {
     return &(options.node.*kMember);
 }
-inline OptionPlace ElectionTimeout(ClusterOptions& options) {
-    return Ends{&options.node.election_timeout_min, &options.node.election_timeout_max};
+inline OptionPointer ElectionTimeoutField(ClusterOptions& options) {
+    return RangeBounds{&options.node.election_timeout_min, &options.node.election_timeout_max};
 }
 
 // The minimum timeout and heartbeat interval. Shorter timers would flood the simulation.
 constexpr Micros kTimerMin = 100;
 
 // One entry for each `OptionName`.
-inline constexpr OptionRow kOptions[] = {
-    {"election-timeout", OptionName::kElectionTimeout, &ElectionTimeout, OptionKind::kRange,
+inline constexpr OptionSpec kOptions[] = {
+    {"election-timeout", OptionName::kElectionTimeout, &ElectionTimeoutField, OptionKind::kRange,
      "150ms..300ms", _("How long a follower waits for a leader before it stands for election."),
      kTimerMin},
-    {"heartbeat", OptionName::kHeartbeat, &OfNode<&NodeOptions::heartbeat>, OptionKind::kDuration,
-     "50ms", _("How often a leader says that it is there."), kTimerMin},
-    {"latency", OptionName::kLatency, &OfAll<&ClusterOptions::latency>, OptionKind::kRange,
+    {"heartbeat", OptionName::kHeartbeat, &NodeField<&NodeOptions::heartbeat>,
+     OptionKind::kDuration, "50ms", _("How often a leader says that it is there."), kTimerMin},
+    {"latency", OptionName::kLatency, &ClusterField<&ClusterOptions::latency>, OptionKind::kRange,
      "5ms..15ms", _("How long a message takes, one way.")},
-    {"loss", OptionName::kLoss, &OfAll<&ClusterOptions::loss>, OptionKind::kShare, "5%",
+    {"loss", OptionName::kLoss, &ClusterField<&ClusterOptions::loss>, OptionKind::kFraction, "5%",
      _("How many messages are lost by chance.")},
-    {"duplicate", OptionName::kDuplicate, &OfAll<&ClusterOptions::duplicate>, OptionKind::kShare,
-     "5%", _("How many messages arrive twice.")},
-    {"reorder", OptionName::kReorder, &OfAll<&ClusterOptions::reorder>, OptionKind::kOnOff,
+    {"duplicate", OptionName::kDuplicate, &ClusterField<&ClusterOptions::duplicate>,
+     OptionKind::kFraction, "5%", _("How many messages arrive twice.")},
+    {"reorder", OptionName::kReorder, &ClusterField<&ClusterOptions::reorder>, OptionKind::kOnOff,
      "on|off", _("Whether a message may overtake an earlier one on its link.")},
-    {"fsync", OptionName::kFsync, &OfAll<&ClusterOptions::fsync>, OptionKind::kRange, "1ms..5ms",
-     _("How long a write takes to reach the disk.")},
-    {"prevote", OptionName::kPreVote, &OfNode<&NodeOptions::prevote>, OptionKind::kPreVote,
+    {"fsync", OptionName::kFsync, &ClusterField<&ClusterOptions::fsync>, OptionKind::kRange,
+     "1ms..5ms", _("How long a write takes to reach the disk.")},
+    {"prevote", OptionName::kPreVote, &NodeField<&NodeOptions::prevote>, OptionKind::kPreVote,
      "off|on|log-only",
      _("Whether a server asks if it could win before it raises its term; with on, voters also say "
        "no while they hear a leader, with log-only they look at term and log alone.")},
-    {"checkquorum", OptionName::kCheckQuorum, &OfNode<&NodeOptions::check_quorum>,
+    {"checkquorum", OptionName::kCheckQuorum, &NodeField<&NodeOptions::check_quorum>,
      OptionKind::kOnOff, "on|off",
      _("Whether a leader that hears no majority for an election timeout steps down, and voters "
        "refuse their vote for that long after they heard a leader, or restarted.")},
-    {"noop", OptionName::kNoop, &OfNode<&NodeOptions::noop>, OptionKind::kOnOff, "on|off",
+    {"noop", OptionName::kNoop, &NodeField<&NodeOptions::noop>, OptionKind::kOnOff, "on|off",
      _("Whether a new leader appends an empty entry of its term.")},
-    {"backoff", OptionName::kBackoff, &OfNode<&NodeOptions::backoff>, OptionKind::kBackoff,
+    {"backoff", OptionName::kBackoff, &NodeField<&NodeOptions::backoff>, OptionKind::kBackoff,
      "naive|fast",
      _("How a leader finds where a follower's log and its own meet: one index, or one term at a "
        "time.")},
-    {"membership", OptionName::kMembership, &OfNode<&NodeOptions::membership>,
+    {"membership", OptionName::kMembership, &NodeField<&NodeOptions::membership>,
      OptionKind::kMembership, "joint|single",
      _("How voters are changed: through a joint configuration, or one server at a time.")},
-    {"snapshot-every", OptionName::kSnapshotEvery, &OfAll<&ClusterOptions::snapshot_every>,
+    {"snapshot-every", OptionName::kSnapshotEvery, &ClusterField<&ClusterOptions::snapshot_every>,
      OptionKind::kCount, "20",
      _("After how many applied entries a server compacts its log by itself; 0 is never.")},
-    {"chunk", OptionName::kChunk, &OfNode<&NodeOptions::chunk>, OptionKind::kCount, "64",
+    {"chunk", OptionName::kChunk, &NodeField<&NodeOptions::chunk>, OptionKind::kCount, "64",
      _("The most bytes of a snapshot in one message; 0 sends it whole.")},
-    {"max-entries", OptionName::kMaxEntries, &OfNode<&NodeOptions::max_entries>, OptionKind::kCount,
-     "8", _("The most entries in one AppendEntries; 0 is no limit.")},
-    {"inflight", OptionName::kInflight, &OfNode<&NodeOptions::inflight>, OptionKind::kCount, "4",
+    {"max-entries", OptionName::kMaxEntries, &NodeField<&NodeOptions::max_entries>,
+     OptionKind::kCount, "8", _("The most entries in one AppendEntries; 0 is no limit.")},
+    {"inflight", OptionName::kInflight, &NodeField<&NodeOptions::inflight>, OptionKind::kCount, "4",
      _("The most unanswered AppendEntries to one follower; 0 is no limit.")},
-    {"lease", OptionName::kLease, &OfNode<&NodeOptions::lease>, OptionKind::kDuration, "50ms",
+    {"lease", OptionName::kLease, &NodeField<&NodeOptions::lease>, OptionKind::kDuration, "50ms",
      _("How long a follower's lease lasts; 0ms: none are granted. Needs checkquorum.")},
-    {"clock-drift-bound", OptionName::kClockDriftBound, &OfNode<&NodeOptions::clock_drift_bound>,
+    {"clock-drift-bound", OptionName::kClockDriftBound, &NodeField<&NodeOptions::clock_drift_bound>,
      OptionKind::kRatio, "1.25",
      _("How many times as fast one clock may run as another; a leader's lease is the election "
        "timeout divided by it, and needs checkquorum.")},
-    {"sessions", OptionName::kSessions, &OfAll<&ClusterOptions::sessions>, OptionKind::kCount, "2",
+    {"sessions", OptionName::kSessions, &ClusterField<&ClusterOptions::sessions>,
+     OptionKind::kCount, "2",
      _("How many client sessions stay open, the last used ones; 0 keeps all.")},
-    {"hidden-rule", OptionName::kHiddenRule, &OfAll<&ClusterOptions::hidden_rule>,
+    {"hidden-rule", OptionName::kHiddenRule, &ClusterField<&ClusterOptions::hidden_rule>,
      OptionKind::kCount, "7",
      _("One rule, drawn by this number, is broken and nowhere named; 0: none.")},
-    {"tick", OptionName::kTick, &OfAll<&ClusterOptions::tick>, OptionKind::kDuration, "1ms",
+    {"tick", OptionName::kTick, &ClusterField<&ClusterOptions::tick>, OptionKind::kDuration, "1ms",
      _("The length of one tick told by hand, on the server's own clock."), 1},
-    {"clock", OptionName::kClock, &OfAll<&ClusterOptions::clock>, OptionKind::kAutoManual,
+    {"clock", OptionName::kClock, &ClusterField<&ClusterOptions::clock>, OptionKind::kAutoManual,
      "auto|manual", _("Whether servers' clocks run, or move only when told (tick).")},
-    {"delivery", OptionName::kDelivery, &OfAll<&ClusterOptions::delivery>, OptionKind::kAutoManual,
-     "auto|manual", _("Whether messages arrive by themselves, or only when told (deliver).")},
-    {"persist", OptionName::kPersist, &OfAll<&ClusterOptions::persist>, OptionKind::kAutoManual,
-     "auto|manual", _("Whether writes reach the disk by themselves, or only when told (persist).")},
-    {"apply", OptionName::kApply, &OfAll<&ClusterOptions::apply>, OptionKind::kAutoManual,
+    {"delivery", OptionName::kDelivery, &ClusterField<&ClusterOptions::delivery>,
+     OptionKind::kAutoManual, "auto|manual",
+     _("Whether messages arrive by themselves, or only when told (deliver).")},
+    {"persist", OptionName::kPersist, &ClusterField<&ClusterOptions::persist>,
+     OptionKind::kAutoManual, "auto|manual",
+     _("Whether writes reach the disk by themselves, or only when told (persist).")},
+    {"apply", OptionName::kApply, &ClusterField<&ClusterOptions::apply>, OptionKind::kAutoManual,
      "auto|manual",
      _("Whether committed entries are applied by themselves, or only when told (apply).")},
-    {"requests", OptionName::kRequests, &OfAll<&ClusterOptions::requests>, OptionKind::kAutoManual,
-     "auto|manual",
+    {"requests", OptionName::kRequests, &ClusterField<&ClusterOptions::requests>,
+     OptionKind::kAutoManual, "auto|manual",
      _("Whether client requests reach servers by themselves, or only when told (deliver request); "
        "then answers reach clients at once.")},
-    {"trust", OptionName::kTrust, &OfNode<&NodeOptions::trust>, OptionKind::kTrust,
+    {"trust", OptionName::kTrust, &NodeField<&NodeOptions::trust>, OptionKind::kTrust,
      "minimum|own-timer|never",
      _("How long checkquorum and prevote refuse votes for a leader's sake: for the minimum "
        "election timeout, until the own timer has run out, or to a voter never (then there are no "
        "leases)."),
      0, "§4.2.3; hashicorp/raft: requestVote"},
-    {"election-timer", OptionName::kElectionTimer, &OfNode<&NodeOptions::timer_runs_on>,
+    {"election-timer", OptionName::kElectionTimer, &NodeField<&NodeOptions::timer_runs_on>,
      OptionKind::kElectionTimer, "restarts|runs-on",
      _("Whether a heartbeat restarts the election timer, or the timer runs on and looks only at "
        "its end whether the leader was heard lately."),
      0, "§3.4; hashicorp/raft: runFollower"},
-    {"suspect-after", OptionName::kSuspectAfter, &OfNode<&NodeOptions::suspect_after>,
+    {"suspect-after", OptionName::kSuspectAfter, &NodeField<&NodeOptions::suspect_after>,
      OptionKind::kDuration, "7s",
      _("How much longer a follower waits for a silent leader than for one whose process has ended "
        "and closed its connections."),
      0, "rabbitmq/ra: ra_server_proc.erl"},
-    {"quorum-timeout", OptionName::kQuorumTimeout, &OfNode<&NodeOptions::quorum_timeout>,
+    {"quorum-timeout", OptionName::kQuorumTimeout, &NodeField<&NodeOptions::quorum_timeout>,
      OptionKind::kDuration, "500ms",
      _("With checkquorum, how long a leader goes on that hears no majority; 0ms: an election "
        "timeout."),
      0, "§6.2; hashicorp/raft: checkLeaderLease"},
-    {"quorum-check", OptionName::kQuorumCheck, &OfNode<&NodeOptions::quorum_periodic>,
+    {"quorum-check", OptionName::kQuorumCheck, &NodeField<&NodeOptions::quorum_periodic>,
      OptionKind::kQuorumCheck, "always|periodic",
      _("Whether a leader looks for its majority always, or once in each quorum timeout, which can "
        "take twice as long."),
      0, "§6.2; etcd-io/raft: tickHeartbeat"},
-    {"vote", OptionName::kVote, &OfNode<&NodeOptions::vote_needs_both>, OptionKind::kVote,
+    {"vote", OptionName::kVote, &NodeField<&NodeOptions::vote_needs_both>, OptionKind::kVote,
      "last-term|both",
      _("Whether a later last term wins a vote, or the candidate's log must also be as long as the "
        "voter's."),
      0, "§3.6.1; nats-server 2.9.10: processVoteRequest"},
-    {"leader-disk", OptionName::kLeaderDisk, &OfNode<&NodeOptions::leader_disk>,
+    {"leader-disk", OptionName::kLeaderDisk, &NodeField<&NodeOptions::leader_disk>,
      OptionKind::kLeaderDisk, "with|first|blocks",
      _("Whether a leader sends entries while it writes them, writes them first, or sends them and "
        "then nothing, not even heartbeats, until they are written."),
      0, "§10.2.1"},
-    {"start-entries", OptionName::kStartEntries, &OfNode<&NodeOptions::start_entries>,
+    {"start-entries", OptionName::kStartEntries, &NodeField<&NodeOptions::start_entries>,
      OptionKind::kCount, "2",
      _("With noop, how many empty entries a new leader appends: 1 to 100."), 0, "§6.4"},
-    {"evict-after", OptionName::kEvictAfter, &OfAll<&ClusterOptions::evict_after>,
+    {"evict-after", OptionName::kEvictAfter, &ClusterField<&ClusterOptions::evict_after>,
      OptionKind::kDuration, "45s",
      _("After how long a silence a leader removes a member that no third server reaches either; "
        "0ms is never."),
      0, "§4.4; hashicorp/raft-autopilot"},
-    {"rejoin-after", OptionName::kRejoinAfter, &OfAll<&ClusterOptions::rejoin_after>,
+    {"rejoin-after", OptionName::kRejoinAfter, &ClusterField<&ClusterOptions::rejoin_after>,
      OptionKind::kDuration, "30s",
      _("How long a removed server must be within reach until the leader takes it in again; 0ms is "
        "never."),
      0, "§4.4"},
-    {"admit-after", OptionName::kAdmitAfter, &OfAll<&ClusterOptions::admit_after>,
+    {"admit-after", OptionName::kAdmitAfter, &ClusterField<&ClusterOptions::admit_after>,
      OptionKind::kDuration, "10s",
      _("Who is added is a learner, and the leader gives the vote to each learner that has answered "
        "for this long; 0ms: neither."),
      0, "§4.2.1; hashicorp/raft-autopilot"},
-    {"auto-join", OptionName::kAutoJoin, &OfAll<&ClusterOptions::auto_join>, OptionKind::kOnOff,
-     "on|off", _("Whether a leader adds every spare server that it reaches, unasked."), 0, "§4.4"},
-    {"catch-up", OptionName::kCatchUp, &OfAll<&ClusterOptions::catch_up>, OptionKind::kOnOff,
+    {"auto-join", OptionName::kAutoJoin, &ClusterField<&ClusterOptions::auto_join>,
+     OptionKind::kOnOff, "on|off",
+     _("Whether a leader adds every spare server that it reaches, unasked."), 0, "§4.4"},
+    {"catch-up", OptionName::kCatchUp, &ClusterField<&ClusterOptions::catch_up>, OptionKind::kOnOff,
      "on|off", _("Whether a server that is added gets the log before it votes."), 0, "§4.2.1"},
-    {"forward", OptionName::kForward, &OfAll<&ClusterOptions::forward>, OptionKind::kOnOff,
+    {"forward", OptionName::kForward, &ClusterField<&ClusterOptions::forward>, OptionKind::kOnOff,
      "on|off", _("Whether a follower passes a request on to its leader, instead of refusing it."),
      0, "§6.2"},
-    {"default-read", OptionName::kDefaultRead, &OfAll<&ClusterOptions::default_read>,
+    {"default-read", OptionName::kDefaultRead, &ClusterField<&ClusterOptions::default_read>,
      OptionKind::kDefaultRead, "readindex|leader|local",
      _("How get reads without a mode: by readIndex, from the state of whoever believes that it "
        "leads, or from any server's. The last two can be out of date."),
      0, "§6.4"},
-    {"dirty-reads", OptionName::kDirtyReads, &OfAll<&ClusterOptions::dirty_reads>,
+    {"dirty-reads", OptionName::kDirtyReads, &ClusterField<&ClusterOptions::dirty_reads>,
      OptionKind::kOnOff, "on|off",
      _("Whether a local read shows all that is in the log, also what is not committed and may be "
        "taken back."),
      0, "MongoDB: read concern local"},
     {"error-at-step-down", OptionName::kErrorAtStepDown,
-     &OfAll<&ClusterOptions::error_at_step_down>, OptionKind::kOnOff, "on|off",
+     &ClusterField<&ClusterOptions::error_at_step_down>, OptionKind::kOnOff, "on|off",
      _("Whether a leader that steps down answers all waiting commands with an error."), 0,
      "hashicorp/raft: ErrLeadershipLost"},
-    {"hand-over", OptionName::kHandOver, &OfAll<&ClusterOptions::hand_over>, OptionKind::kOnOff,
-     "on|off", _("Whether a leader that is told to stop hands leadership over first."), 0, "§3.10"},
-    {"restart-fresh", OptionName::kRestartFresh, &OfAll<&ClusterOptions::restart_fresh>,
+    {"hand-over", OptionName::kHandOver, &ClusterField<&ClusterOptions::hand_over>,
+     OptionKind::kOnOff, "on|off",
+     _("Whether a leader that is told to stop hands leadership over first."), 0, "§3.10"},
+    {"restart-fresh", OptionName::kRestartFresh, &ClusterField<&ClusterOptions::restart_fresh>,
      OptionKind::kOnOff, "on|off",
      _("Whether a server throws away log, term and vote when it starts again, which is not safe."),
      0, "§3.8; SeaweedFS: raft_server.go"},
 };
 
-[[nodiscard]] const OptionRow& RowOf(OptionName name);
+[[nodiscard]] const OptionSpec& RowOf(OptionName name);
 
 }  // namespace raft::sim

@@ -6,22 +6,22 @@
 
 namespace raft::sim {
 
-Phrase About(NodeId server, const Words& words) {
-    return Fill(words, {{"server", PrintServer(server)}});
+LocalizedText About(NodeId server, const MsgId& words) {
+    return FormatText(words, {{"server", PrintServer(server)}});
 }
 
-Gap Typed(std::string_view gap, std::string text) {
+FormatArg VerbatimArg(std::string_view gap, std::string text) {
     constexpr std::size_t kPage = 2000;
     if (text.size() > kPage) return {gap, text};
-    return {gap, Phrase(std::move(text))};
+    return {gap, LocalizedText(std::move(text))};
 }
 
-Refusal TooLong() {
+Refusal DurationTooLong() {
     return Refused(_("time moves by at most an hour at once"));
 }
 
 Refusal TooManySteps(std::uint32_t most) {
-    return Refused(Fill(_("at most {most} steps at once"), {{"most", most}}));
+    return Refused(FormatText(_("at most {most} steps at once"), {{"most", most}}));
 }
 
 Refusal NothingDue(bool moved) {
@@ -30,12 +30,13 @@ Refusal NothingDue(bool moved) {
 }
 
 Refusal NotReached(std::uint32_t events) {
-    return Refused(Fill(_("it did not happen within an hour, nor within {events} events"),
-                        {{"events", events}}));
+    return Refused(FormatText(_("it did not happen within an hour, nor within {events} events"),
+                              {{"events", events}}));
 }
 
 Refusal NoBookmark(const std::string& text) {
-    return {Refusal::Code::kUnknown, Fill(_("no bookmark {text}"), {{"text", PrintText(text)}})};
+    return {Refusal::Code::kUnknown,
+            FormatText(_("no bookmark {text}"), {{"text", PrintText(text)}})};
 }
 
 }  // namespace raft::sim

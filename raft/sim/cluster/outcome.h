@@ -19,23 +19,23 @@ struct Refusal {
     enum class Code : std::uint8_t { kUnknown, kRefused, kExpect };
 
     Code code = Code::kRefused;
-    Phrase error{};  // One sentence.
+    LocalizedText error{};  // One sentence.
 };
 
 // Returns an error with code `kRefused`.
-[[nodiscard]] inline Refusal Refused(Phrase why) {
+[[nodiscard]] inline Refusal Refused(LocalizedText why) {
     return {Refusal::Code::kRefused, std::move(why)};
 }
 
 // Formats `words`, replacing {server} with the server's name.
-[[nodiscard]] Phrase About(NodeId server, const Words& words);
+[[nodiscard]] LocalizedText About(NodeId server, const MsgId& words);
 // Returns a format argument for text that the user can type back in. The text appears in full, up
 // to 2,000 bytes.
-[[nodiscard]] Gap Typed(std::string_view gap, std::string text);
+[[nodiscard]] FormatArg VerbatimArg(std::string_view gap, std::string text);
 
 // ---- Errors of commands that advance time ----
 
-[[nodiscard]] Refusal TooLong();
+[[nodiscard]] Refusal DurationTooLong();
 [[nodiscard]] Refusal TooManySteps(std::uint32_t most);
 // The target of a `step` was not reached: the event queue is empty, or a limit was hit.
 [[nodiscard]] Refusal NothingDue(bool moved);

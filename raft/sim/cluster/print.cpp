@@ -60,12 +60,12 @@ std::string PrintRange(const Range& range) {
     return PrintDuration(range.low) + ".." + PrintDuration(range.high);
 }
 
-std::string PrintShare(Millionths share) {
-    return PrintDecimal(share, kWhole / 100) + "%";
+std::string PrintPercent(PartsPerMillion share) {
+    return PrintDecimal(share, kRatioOne / 100) + "%";
 }
 
-std::string PrintRate(Millionths rate) {
-    return PrintDecimal(rate, kWhole);
+std::string PrintRate(PartsPerMillion rate) {
+    return PrintDecimal(rate, kRatioOne);
 }
 
 std::string PrintText(std::string_view text) {
@@ -82,10 +82,10 @@ std::string PrintText(std::string_view text) {
 }
 
 std::string PrintName(std::string_view text) {
-    return IsPlain(text) ? std::string(text) : PrintText(text);
+    return IsBareWord(text) ? std::string(text) : PrintText(text);
 }
 
-std::string PrintHeld(const std::optional<std::string>& value) {
+std::string PrintStoredValue(const std::optional<std::string>& value) {
     if (!value) return "none";
     return *value == "none" ? PrintText(*value) : PrintName(*value);
 }
@@ -142,7 +142,7 @@ std::string PrintEntry(const Entry& entry) {
     return std::to_string(entry.term) + ":" + PrintEntryContent(entry);
 }
 
-std::string PrintOwnedEntry(const Entry& entry) {
+std::string PrintEntryWithClient(const Entry& entry) {
     std::string text = PrintEntry(entry);
     // "session@C1" names its client already.
     if (const OpenSession* session = entry.session()) return text + PrintSerial(session->after);
@@ -155,7 +155,7 @@ std::string PrintEntries(const std::vector<Entry>& entries) {
     std::string text = "[";
     for (const Entry& entry : entries) {
         if (text.size() > 1) text += " ";
-        text += PrintOwnedEntry(entry);
+        text += PrintEntryWithClient(entry);
     }
     return text + "]";
 }
@@ -164,12 +164,12 @@ std::string PrintLogItems(const std::vector<LogItem>& items) {
     std::string text = "[";
     for (const LogItem& item : items) {
         if (text.size() > 1) text += " ";
-        text += item.entry ? PrintOwnedEntry(*item.entry) : std::to_string(item.term);
+        text += item.entry ? PrintEntryWithClient(*item.entry) : std::to_string(item.term);
     }
     return text + "]";
 }
 
-std::string PrintThings(const Things& things) {
+std::string PrintScreenTargets(const ScreenTargets& things) {
     std::string text;
     const auto add = [&](const std::string& one) { text += (text.empty() ? "" : " ") + one; };
     for (const NodeId server : things.servers) add(PrintServer(server));
@@ -180,10 +180,10 @@ std::string PrintThings(const Things& things) {
     return text;
 }
 
-std::string PrintPhrase(const Phrase& phrase) {
+std::string PrintPhrase(const LocalizedText& phrase) {
     std::string text = PrintText(phrase.english());
     for (std::size_t i = 1; i < Languages().size(); ++i) {
-        const std::string* const own = phrase.WrittenIn(static_cast<Language>(i));
+        const std::string* const own = phrase.LiteralIn(static_cast<Language>(i));
         if (own != nullptr) text.append(" ").append(Languages()[i]).append(" " + PrintText(*own));
     }
     return text;
@@ -232,7 +232,7 @@ std::string PrintFact(const Fact& fact) {
             return "log " + PrintServer(fact.server) + " " + PrintLogItems(fact.log);
         case Fact::Kind::kHolds:
             return (fact.server == NodeId{} ? "leader" : PrintServer(fact.server)) + " holds " +
-                   PrintOwnedEntry(*fact.log.front().entry);
+                   PrintEntryWithClient(*fact.log.front().entry);
         case Fact::Kind::kLeaders:
             return "leaders " + number;
         case Fact::Kind::kRunning:
@@ -293,7 +293,7 @@ std::size_t WordLength(std::string_view text, std::size_t at) {
     return end - at;
 }
 
-bool IsPlain(std::string_view text) {
+bool IsBareWord(std::string_view text) {
     const auto readable = [](char c) { return static_cast<unsigned char>(c) > 0x20 && c != 0x7f; };
     return !text.empty() && WordLength(text, 0) == text.size() &&
            std::all_of(text.begin(), text.end(), readable);

@@ -14,26 +14,26 @@
 
 namespace raft::sim {
 
-[[nodiscard]] std::string PrintServer(NodeId id);            // "S3"
-[[nodiscard]] std::string PrintClient(ClientId id);          // "C1"
-[[nodiscard]] std::string PrintDuration(Micros length);      // "250us" "12.5ms" "2s"
-[[nodiscard]] std::string PrintRange(const Range& range);    // "150ms..300ms", or "20ms"
-[[nodiscard]] std::string PrintShare(Millionths share);      // "5%"
-[[nodiscard]] std::string PrintRate(Millionths rate);        // "1.5"
-[[nodiscard]] std::string PrintText(std::string_view text);  // In quotes.
-[[nodiscard]] std::string PrintName(std::string_view text);  // In quotes only if it must be.
+[[nodiscard]] std::string PrintServer(NodeId id);               // "S3"
+[[nodiscard]] std::string PrintClient(ClientId id);             // "C1"
+[[nodiscard]] std::string PrintDuration(Micros length);         // "250us" "12.5ms" "2s"
+[[nodiscard]] std::string PrintRange(const Range& range);       // "150ms..300ms", or "20ms"
+[[nodiscard]] std::string PrintPercent(PartsPerMillion share);  // "5%"
+[[nodiscard]] std::string PrintRate(PartsPerMillion rate);      // "1.5"
+[[nodiscard]] std::string PrintText(std::string_view text);     // In quotes.
+[[nodiscard]] std::string PrintName(std::string_view text);     // In quotes only if it must be.
 // Formats a key's value: "1", or "none" if the key is absent.
-[[nodiscard]] std::string PrintHeld(const std::optional<std::string>& value);
+[[nodiscard]] std::string PrintStoredValue(const std::optional<std::string>& value);
 [[nodiscard]] std::string PrintOperation(const Operation& operation);              // "put x 1"
 [[nodiscard]] std::string PrintConfiguration(const Configuration& configuration);  // "{S1 S2}+{S3}"
 [[nodiscard]] std::string PrintSet(const std::vector<NodeId>& servers);            // "{S1 S2}"
-[[nodiscard]] std::string PrintEntry(const Entry& entry);         // "1:x=1" "3:noop" "2:-x"
-[[nodiscard]] std::string PrintEntryContent(const Entry& entry);  // The same without its term.
-[[nodiscard]] std::string PrintOwnedEntry(const Entry& entry);    // "1:x=1@C1/7"
+[[nodiscard]] std::string PrintEntry(const Entry& entry);            // "1:x=1" "3:noop" "2:-x"
+[[nodiscard]] std::string PrintEntryContent(const Entry& entry);     // The same without its term.
+[[nodiscard]] std::string PrintEntryWithClient(const Entry& entry);  // "1:x=1@C1/7"
 [[nodiscard]] std::string PrintEntries(const std::vector<Entry>& entries);   // "[1:x=1 3:noop]"
 [[nodiscard]] std::string PrintLogItems(const std::vector<LogItem>& items);  // "[1:x=1 3]"
-[[nodiscard]] std::string PrintThings(const Things& things);                 // "S1 S3", "log S1 2"
-[[nodiscard]] std::string PrintPhrase(const Phrase& phrase);  // "\"Yes\" zh \"可以\""
+[[nodiscard]] std::string PrintScreenTargets(const ScreenTargets& things);   // "S1 S3", "log S1 2"
+[[nodiscard]] std::string PrintPhrase(const LocalizedText& phrase);  // "\"Yes\" zh \"可以\""
 [[nodiscard]] std::string PrintCondition(const Condition& condition);
 [[nodiscard]] std::string PrintFilter(const MessageFilter& filter);  // "AppendEntries S1 -> S3"
 [[nodiscard]] std::string PrintSelector(const MessageSelector& selector);  // "#17", or a filter.
@@ -44,12 +44,12 @@ namespace raft::sim {
 // Returns the length in bytes of the word that starts at `text[at]`; 0 if none starts there.
 [[nodiscard]] std::size_t WordLength(std::string_view text, std::size_t at);
 // Whether `text` can be used as a name or value without quotes.
-[[nodiscard]] bool IsPlain(std::string_view text);
+[[nodiscard]] bool IsBareWord(std::string_view text);
 
 // ---- Keywords ----
 
 // The keywords that `goto` accepts besides times and bookmarks.
-inline constexpr std::array<const char*, 3> kPlaceWords = {"start", "end", "event"};
+inline constexpr std::array<const char*, 3> kGotoKeywords = {"start", "end", "event"};
 
 // The event kinds, as named in JSON and by the `events` query.
 // clang-format off

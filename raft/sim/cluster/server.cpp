@@ -11,7 +11,7 @@ namespace raft::sim {
 
 // ---- Disk ----
 
-HardState Disk::HardAfter() const {
+HardState Disk::HardStateAfterWrites() const {
     for (auto write = waiting_.rbegin(); write != waiting_.rend(); ++write) {
         if (write->hard.has_value()) return *write->hard;
     }
@@ -40,9 +40,9 @@ std::optional<Term> Disk::TermAfter(std::size_t writes, Index index) const {
     for (; writes > 0; --writes) {
         const Write& write = waiting_[writes - 1];
         if (write.first_changed.has_value() && index >= *write.first_changed) {
-            const std::size_t place = index - *write.first_changed;
-            if (place >= write.entries.size()) return std::nullopt;
-            return write.entries[place].term;
+            const std::size_t offset = index - *write.first_changed;
+            if (offset >= write.entries.size()) return std::nullopt;
+            return write.entries[offset].term;
         }
         if (write.snapshot == nullptr) continue;
         const EntryId last = write.snapshot->last_included;
@@ -57,7 +57,7 @@ std::optional<Term> Disk::TermAfter(std::size_t writes, Index index) const {
 void Disk::Add(Write&& write) {
     RAFT_CHECK(write.number > last_number_);
     last_number_ = write.number;
-    MakeRoom(waiting_, 4).push_back(std::move(write));
+    EnsureCapacity(waiting_, 4).push_back(std::move(write));
 }
 
 void Disk::Begin(Micros now, Micros length) {
@@ -126,7 +126,7 @@ void Disk::Replace(DiskState durable) {
 // ---- Initial state ----
 
 // S1 to S<voters> are voters and the learners follow. Spares have an empty configuration.
-std::shared_ptr<const Configuration> FirstOf(const ClusterShape& shape, NodeId id) {
+std::shared_ptr<const Configuration> InitialConfiguration(const ClusterShape& shape, NodeId id) {
     Configuration configuration;
     if (Number(id) > shape.voters + shape.learners) {
         return std::make_shared<const Configuration>();
@@ -139,7 +139,7 @@ std::shared_ptr<const Configuration> FirstOf(const ClusterShape& shape, NodeId i
     return std::make_shared<const Configuration>(std::move(configuration));
 }
 
-StateMachine MachineIn(const Snapshot* snapshot) {
+StateMachine MachineFromSnapshot(const Snapshot* snapshot) {
     if (snapshot == nullptr) return {};
     // The snapshot was validated when it was accepted.
     auto machine = StateMachine::Restored(*snapshot->data, snapshot->last_included.index);
@@ -150,38 +150,38 @@ StateMachine MachineIn(const Snapshot* snapshot) {
 // ---- LocalClock ----
 
 Micros LocalClock::At(Micros now) const {
-    if (standing_ || now == since_) return shown_;
-    if (rate_ == kWhole) return shown_ + (now - since_);
-    return shown_ + ((now - since_) * rate_ + fraction_) / kWhole;
+    if (manual_ || now == since_) return shown_;
+    if (rate_ == kRatioOne) return shown_ + (now - since_);
+    return shown_ + ((now - since_) * rate_ + fraction_) / kRatioOne;
 }
 
 std::optional<Micros> LocalClock::When(Micros local) const {
     if (local <= shown_) return since_;
-    if (standing_ || rate_ == 0) return std::nullopt;
-    if (rate_ == kWhole) return since_ + (local - shown_);
-    const Micros missing = (local - shown_) * kWhole - fraction_;
+    if (manual_ || rate_ == 0) return std::nullopt;
+    if (rate_ == kRatioOne) return since_ + (local - shown_);
+    const Micros missing = (local - shown_) * kRatioOne - fraction_;
     return since_ + (missing + rate_ - 1) / rate_;
 }
 
 void LocalClock::Rebase(Micros now) {
     RAFT_CHECK(now >= since_);
-    if (!standing_) {
-        const Millionths passed = (now - since_) * rate_ + fraction_;
-        shown_ += passed / kWhole;
-        fraction_ = passed % kWhole;
+    if (!manual_) {
+        const PartsPerMillion passed = (now - since_) * rate_ + fraction_;
+        shown_ += passed / kRatioOne;
+        fraction_ = passed % kRatioOne;
     }
     since_ = now;
 }
 
-void LocalClock::SetRate(Micros now, Millionths rate) {
+void LocalClock::SetRate(Micros now, PartsPerMillion rate) {
     Rebase(now);
     rate_ = rate;
-    if (rate == kWhole) fraction_ = 0;
+    if (rate == kRatioOne) fraction_ = 0;
 }
 
-void LocalClock::SetStanding(Micros now, bool standing) {
+void LocalClock::SetManual(Micros now, bool standing) {
     Rebase(now);
-    standing_ = standing;
+    manual_ = standing;
 }
 
 // ---- Server ----
@@ -220,7 +220,7 @@ Micros Server::ElectionElapsed(Micros now) const {
 
 Micros Server::ElectionTimeoutMax() const {
     const Micros own = fixed_timer_.value_or(node_.options().LongestWait());
-    return clock_.rate() == 0 ? kLengthMax : own * kWhole / clock_.rate();
+    return clock_.rate() == 0 ? kMaxDuration : own * kRatioOne / clock_.rate();
 }
 
 Micros Server::HeardMajorityAt(Micros now) const {
@@ -228,7 +228,7 @@ Micros Server::HeardMajorityAt(Micros now) const {
     // The node's clock advances only with inputs, so add the time since the last one.
     if (heard == node_.clock() || clock_.rate() == 0) return now;
     const Micros silent = node_.clock() - heard + clock_.At(now) - node_clock_;
-    return now - silent * kWhole / clock_.rate();
+    return now - silent * kRatioOne / clock_.rate();
 }
 
 Input& Server::Take(bool timer_first) {
@@ -283,12 +283,12 @@ void Server::LoseVolatile() {
 }
 
 void Server::LoadMachine() {
-    machine_ = MachineIn(disk_.durable().snapshot.get());
+    machine_ = MachineFromSnapshot(disk_.durable().snapshot.get());
     apply_until_ = machine_.last_applied();
 }
 
 StateMachine Server::MachineAsOf(Index index, std::size_t sessions_max) const {
-    StateMachine machine = MachineIn(node_.snapshot().get());
+    StateMachine machine = MachineFromSnapshot(node_.snapshot().get());
     RAFT_CHECK(machine.last_applied() == node_.log().base().index);
     while (machine.last_applied() < index) {
         const Index next = machine.last_applied() + 1;
@@ -297,11 +297,12 @@ StateMachine Server::MachineAsOf(Index index, std::size_t sessions_max) const {
     return machine;
 }
 
-void Server::BeSeen(std::optional<SeenAs> as, const GivenState& state) {
-    if (as && *as < SeenAs::kCut) {
-        up_ = as != SeenAs::kDown;
-        paused_ = as == SeenAs::kPaused;
-        if (as != SeenAs::kPaused && as != SeenAs::kUp) known_ = as != SeenAs::kUnknown;
+void Server::SetObservedState(std::optional<ObservedServerState> as, const GivenState& state) {
+    if (as && *as < ObservedServerState::kCut) {
+        up_ = as != ObservedServerState::kDown;
+        paused_ = as == ObservedServerState::kPaused;
+        if (as != ObservedServerState::kPaused && as != ObservedServerState::kUp)
+            known_ = as != ObservedServerState::kUnknown;
     }
     disk_ = Disk(state.disk);
     node_.Become(state);

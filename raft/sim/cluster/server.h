@@ -45,7 +45,7 @@ class Disk {
     // The state that survives a crash.
     [[nodiscard]] const DiskState& durable() const { return durable_; }
     // What the disk will hold once all waiting writes are durable.
-    [[nodiscard]] HardState HardAfter() const;
+    [[nodiscard]] HardState HardStateAfterWrites() const;
     [[nodiscard]] Index LastIndexAfter() const;
 
     // Writes that were issued and are not durable yet, in order.
@@ -115,42 +115,42 @@ class LocalClock {
     // The earliest virtual time, not before the last change, at which the clock shows at least
     // `local`; nullopt if it is stopped short of that.
     [[nodiscard]] std::optional<Micros> When(Micros local) const;
-    [[nodiscard]] Millionths rate() const { return rate_; }
-    [[nodiscard]] bool standing() const { return standing_; }
+    [[nodiscard]] PartsPerMillion rate() const { return rate_; }
+    [[nodiscard]] bool standing() const { return manual_; }
 
-    void SetRate(Micros now, Millionths rate);
+    void SetRate(Micros now, PartsPerMillion rate);
     // While `standing` is true, the clock moves only by `Advance`.
-    void SetStanding(Micros now, bool standing);
+    void SetManual(Micros now, bool standing);
     void Advance(Micros length) { shown_ += length; }
     // Prevents overflow in `At`. Has no visible effect.
     void Settle(Micros now) {
-        if (rate_ != kWhole) Rebase(now);
+        if (rate_ != kRatioOne) Rebase(now);
     }
 
   private:
     void Rebase(Micros now);
 
-    Micros shown_ = 0;         // Local time at the virtual time `since_`,
-    Millionths fraction_ = 0;  // plus this many millionths of a microsecond.
+    Micros shown_ = 0;              // Local time at the virtual time `since_`,
+    PartsPerMillion fraction_ = 0;  // plus this many millionths of a microsecond.
     Micros since_ = 0;
-    Millionths rate_ = kWhole;
-    bool standing_ = false;
+    PartsPerMillion rate_ = kRatioOne;
+    bool manual_ = false;
 };
 
 // The small fields of a server's input. `Input` adds the message or membership change.
 struct InputHead {
     enum class Kind : std::uint8_t {
         kMessage,
-        kTimer,      // A timer is due; only advances the node's time.
-        kTick,       // One manual tick.
-        kRequest,    // A client request; `number` is its id.
-        kWritten,    // Writes up to `number` are durable.
-        kCampaign,   // Manual: start an election now.
-        kHeartbeat,  // Manual: send a round of heartbeats now.
-        kTransfer,   // Transfer leadership to server `number`.
-        kChange,     // Manual: the membership change `Input::change`.
-        kHungUp,     // The process of server `number` exited and closed its connection.
-        kSnapshot,   // Take a snapshot and compact the log up to index `number`.
+        kTimer,             // A timer is due; only advances the node's time.
+        kTick,              // One manual tick.
+        kRequest,           // A client request; `number` is its id.
+        kWritten,           // Writes up to `number` are durable.
+        kCampaign,          // Manual: start an election now.
+        kHeartbeat,         // Manual: send a round of heartbeats now.
+        kTransfer,          // Transfer leadership to server `number`.
+        kChange,            // Manual: the membership change `Input::change`.
+        kPeerDisconnected,  // The process of server `number` exited and closed its connection.
+        kSnapshot,          // Take a snapshot and compact the log up to index `number`.
     };
 
     Kind kind = Kind::kTimer;
@@ -165,7 +165,7 @@ struct Input : InputHead {
 };
 
 // A message that may be sent only once the write `write_number` is durable.
-struct Promise {
+struct DeferredMessage {
     std::uint64_t write_number = 0;
     Message message{};
 };
@@ -187,9 +187,10 @@ struct WaitingRead {
 };
 
 // Returns the configuration that server `id` starts with, before any entry; empty for a spare.
-[[nodiscard]] std::shared_ptr<const Configuration> FirstOf(const ClusterShape& shape, NodeId id);
+[[nodiscard]] std::shared_ptr<const Configuration> InitialConfiguration(const ClusterShape& shape,
+                                                                        NodeId id);
 // Returns the state machine stored in `snapshot`, or an empty one if `snapshot` is null.
-[[nodiscard]] StateMachine MachineIn(const Snapshot* snapshot);
+[[nodiscard]] StateMachine MachineFromSnapshot(const Snapshot* snapshot);
 
 // The state of one server. Only the simulation modifies it; most of the logic is in `Servers`.
 class Server {
@@ -224,7 +225,7 @@ class Server {
     [[nodiscard]] const Input& queued(std::size_t i) const {
         return queue_[queue_head_ + taken() + i];
     }
-    [[nodiscard]] const std::vector<Promise>& promises() const { return promises_; }
+    [[nodiscard]] const std::vector<DeferredMessage>& promises() const { return promises_; }
     [[nodiscard]] const std::vector<UnansweredRequest>& pending() const { return pending_; }
     // In order of arrival.
     [[nodiscard]] const std::vector<WaitingRead>& reads() const { return reads_; }
@@ -242,7 +243,9 @@ class Server {
     // Elapsed part of the election timeout at `now`, in [0, node().election_timeout()].
     [[nodiscard]] Micros ElectionElapsed(Micros now) const;
     // Local time that has passed since the node's time was last advanced.
-    [[nodiscard]] Micros Untold(Micros now) const { return clock_.At(now) - node_clock_; }
+    [[nodiscard]] Micros TimeSinceLastTick(Micros now) const {
+        return clock_.At(now) - node_clock_;
+    }
     // Its longest possible election timeout in virtual time; one hour if its clock rate is 0.
     [[nodiscard]] Micros ElectionTimeoutMax() const;
     // The virtual time at which it last heard from a majority. REQUIRES: it is the leader.
@@ -269,7 +272,7 @@ class Server {
     [[nodiscard]] StateMachine MachineAsOf(Index index, std::size_t sessions_max) const;
 
     // Sets the state according to an imported trace, without running the protocol.
-    void BeSeen(std::optional<SeenAs> as, const GivenState& state);
+    void SetObservedState(std::optional<ObservedServerState> as, const GivenState& state);
 
     // Makes the server crash when it next reaches `stage`.
     void ArmCrash(Stage stage) { crash_at_ = stage; }
@@ -316,7 +319,7 @@ class Server {
     bool timer_first_ = false;  // The current input is `timer_input_`, not the queue's head.
     Input timer_input_{};
     Ready ready_{};
-    std::vector<Promise> promises_{};           // Sorted by write number.
+    std::vector<DeferredMessage> promises_{};   // Sorted by write number.
     std::vector<UnansweredRequest> pending_{};  // In order of appending.
     std::vector<WaitingRead> reads_{};
     bool compacts_ = false;  // A `kSnapshot` input is already queued.

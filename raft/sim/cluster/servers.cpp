@@ -34,40 +34,41 @@ Term Servers::highest_term() const {
     return highest;
 }
 
-Outcome Servers::Unknown(std::optional<NodeId> id) const {
+Outcome Servers::CheckExists(std::optional<NodeId> id) const {
     if (!id.has_value() || Has(*id)) return std::nullopt;
-    const Words one = _("no server {server}; this cluster has only S1");
-    const Words more = _("no server {server}; this cluster has S1 to S{last}");
+    const MsgId one = _("no server {server}; this cluster has only S1");
+    const MsgId more = _("no server {server}; this cluster has S1 to S{last}");
     return Refusal{Refusal::Code::kUnknown,
-                   Fill(servers_.size() == 1 ? one : more,
-                        {{"server", PrintServer(*id)}, {"last", servers_.size()}})};
+                   FormatText(servers_.size() == 1 ? one : more,
+                              {{"server", PrintServer(*id)}, {"last", servers_.size()}})};
 }
 
-Outcome Servers::NotUp(NodeId id) const {
-    if (Outcome unknown = Unknown(id)) return unknown;
+Outcome Servers::CheckRunning(NodeId id) const {
+    if (Outcome unknown = CheckExists(id)) return unknown;
     if ((*this)[id].up()) return std::nullopt;
     return Refused(
-        Fill(_("{server} is not running; restart it first"), {{"server", PrintServer(id)}}));
+        FormatText(_("{server} is not running; restart it first"), {{"server", PrintServer(id)}}));
 }
 
 // ---- Setup ----
 
 void Servers::Make(Simulation& sim) {
-    disk_rng_ = Rng(sim.seed, Stream::kDisks);
-    const auto members = FirstOf(sim.shape, NodeId{1});
-    const auto nothing =
-        sim.shape.spare > 0 ? FirstOf(sim.shape, NodeId{sim.shape.servers()}) : nullptr;
-    const NodeOptions nodes = OptionsOfNodes(sim.options);
+    disk_rng_ = Rng(sim.seed, RngStream::kDisks);
+    const auto members = InitialConfiguration(sim.shape, NodeId{1});
+    const auto nothing = sim.shape.spare > 0
+                             ? InitialConfiguration(sim.shape, NodeId{sim.shape.servers()})
+                             : nullptr;
+    const NodeOptions nodes = EffectiveNodeOptions(sim.options);
     servers_.reserve(sim.shape.servers());
     for (std::uint32_t i = 1; i <= sim.shape.servers(); ++i) {
         const bool spare = i > sim.shape.voters + sim.shape.learners;
         servers_.emplace_back(NodeId{i}, spare ? nothing : members, nodes,
-                              SeedOf(sim.seed, Stream::kServers, i));
+                              SeedOf(sim.seed, RngStream::kServers, i));
     }
-    const bool standing = sim.options.clock == Drive::kManual;
+    const bool standing = sim.options.clock == DriveMode::kManual;
     for (Server& server : servers_) {
-        if (standing) server.clock_.SetStanding(0, true);
-        TakeSideEvents(sim, server, 0);
+        if (standing) server.clock_.SetManual(0, true);
+        FlushNodeEvents(sim, server, 0);
         ScheduleTimer(sim, server);
     }
 }
@@ -76,29 +77,30 @@ void Servers::MakeServersUpTo(Simulation& sim, NodeId last) {
     while (!Has(last)) {
         const NodeId id{static_cast<std::uint32_t>(servers_.size()) + 1};
         Server& server = servers_.emplace_back(id, std::make_shared<const Configuration>(),
-                                               OptionsOfNodes(sim.options),
-                                               SeedOf(sim.seed, Stream::kServers, Number(id)));
+                                               EffectiveNodeOptions(sim.options),
+                                               SeedOf(sim.seed, RngStream::kServers, Number(id)));
         sim.network.Grow();
-        if (sim.options.clock == Drive::kManual) server.clock_.SetStanding(sim.now, true);
+        if (sim.options.clock == DriveMode::kManual) server.clock_.SetManual(sim.now, true);
         server.node_clock_ = server.clock_.At(sim.now);
-        TakeSideEvents(sim, server, sim.root);
+        FlushNodeEvents(sim, server, sim.root);
         ScheduleTimer(sim, server);
     }
 }
 
-void Servers::Redraw(Simulation& sim) {
-    disk_rng_ = Rng(sim.seed, Stream::kDisks);
-    const auto members = FirstOf(sim.shape, NodeId{1});
-    const NodeOptions options = OptionsOfNodes(sim.options);
+void Servers::ReseedNodes(Simulation& sim) {
+    disk_rng_ = Rng(sim.seed, RngStream::kDisks);
+    const auto members = InitialConfiguration(sim.shape, NodeId{1});
+    const NodeOptions options = EffectiveNodeOptions(sim.options);
     for (Server& server : servers_) {
         const NodeId id = server.id();
-        server.node_ = Node(id, members->IsMember(id) ? members : FirstOf(sim.shape, id), options,
-                            SeedOf(sim.seed, Stream::kServers, Number(id)));
+        server.node_ =
+            Node(id, members->IsMember(id) ? members : InitialConfiguration(sim.shape, id), options,
+                 SeedOf(sim.seed, RngStream::kServers, Number(id)));
         server.node_.DiscardReady();  // Its start event was already emitted.
         if (server.fixed_timer_.has_value()) server.node_.FixElectionTimeout(server.fixed_timer_);
         server.timer_at_.reset();
         server.timer_generation_ += 1;
-        TakeSideEvents(sim, server, 0);
+        FlushNodeEvents(sim, server, 0);
         ScheduleTimer(sim, server);
     }
 }
@@ -124,7 +126,7 @@ std::shared_ptr<const Snapshot> SnapshotOf(const GivenServer& given, const State
 
 }  // namespace
 
-void Servers::PutInto(Simulation& sim, const GivenServer& given) {
+void Servers::ApplyGivenState(Simulation& sim, const GivenServer& given) {
     Server& server = (*this)[given.server];
     GivenState state;
     state.disk.hard = {given.term, given.vote};
@@ -139,19 +141,19 @@ void Servers::PutInto(Simulation& sim, const GivenServer& given) {
         server.machine_.Apply(index, state.disk.log.At(index), sim.options.sessions);
         if (index == given.snapshot) {
             state.disk.snapshot =
-                SnapshotOf(given, server.machine_, FirstOf(sim.shape, server.id()));
+                SnapshotOf(given, server.machine_, InitialConfiguration(sim.shape, server.id()));
         }
     }
     if (given.snapshot > 0) state.disk.log.CompactTo(given.snapshot);
     server.apply_until_ = state.commit;
     server.disk_ = Disk(state.disk);
     server.node_.Become(state);
-    TakeSideEvents(sim, server, 0);
+    FlushNodeEvents(sim, server, 0);
     ScheduleTimer(sim, server);
 }
 
 void Servers::SetNodeOptions(Simulation& sim) {
-    const NodeOptions options = OptionsOfNodes(sim.options);
+    const NodeOptions options = EffectiveNodeOptions(sim.options);
     for (Server& server : servers_) {
         if (server.node().options() == options) continue;
         server.node_.SetOptions(options);
@@ -159,37 +161,38 @@ void Servers::SetNodeOptions(Simulation& sim) {
     }
 }
 
-void Servers::ChangePace(Simulation& sim) {
+void Servers::ResetTimersForNewTimeouts(Simulation& sim) {
     for (Server& server : servers_) {
         if (!server.up()) continue;
         if (server.node().leading() != nullptr) {
-            Give(sim, server, Input::Kind::kHeartbeat, sim.root);
+            Enqueue(sim, server, Input::Kind::kHeartbeat, sim.root);
         } else {
             FixTimeout(sim, server, server.fixed_timer_);
         }
     }
 }
 
-void Servers::FollowDrive(Simulation& sim, OptionName name) {
-    if (name == OptionName::kClock) FollowClock(sim);
-    if (name == OptionName::kRequests) sim.clients.FollowDrive(sim);
-    if (name == OptionName::kPersist && sim.options.persist == Drive::kAuto) WriteWhatWaits(sim);
+void Servers::OnDriveModeChanged(Simulation& sim, OptionName name) {
+    if (name == OptionName::kClock) OnClockModeChanged(sim);
+    if (name == OptionName::kRequests) sim.clients.OnDriveModeChanged(sim);
+    if (name == OptionName::kPersist && sim.options.persist == DriveMode::kAuto)
+        StartPendingWrites(sim);
     if (name == OptionName::kDelivery) {
         for (const Network::Slot slot :
              sim.network.SetDelivery(sim.options.delivery, sim.now, sim.options)) {
             ScheduleMessage(sim, slot);
         }
     }
-    if (name != OptionName::kApply || sim.options.apply == Drive::kManual) return;
+    if (name != OptionName::kApply || sim.options.apply == DriveMode::kManual) return;
     for (Server& server : servers_) {
         const bool at_work = server.up() && !server.paused() && server.current() == nullptr;
         if (at_work) ApplyUpTo(sim, server, server.apply_until());
     }
 }
 
-void Servers::FollowClock(Simulation& sim) {
+void Servers::OnClockModeChanged(Simulation& sim) {
     for (Server& server : servers_) {
-        server.clock_.SetStanding(sim.now, sim.options.clock == Drive::kManual);
+        server.clock_.SetManual(sim.now, sim.options.clock == DriveMode::kManual);
         // Under a manual clock writes take no time, so outstanding ones complete now.
         if (WritesAtOnce(sim, server) && server.disk().outstanding()) {
             FinishWrites(sim, server);
@@ -198,7 +201,7 @@ void Servers::FollowClock(Simulation& sim) {
     }
 }
 
-void Servers::WriteWhatWaits(Simulation& sim) {
+void Servers::StartPendingWrites(Simulation& sim) {
     for (Server& server : servers_) {
         if (!server.disk().outstanding() || server.disk().under_way()) continue;
         if (WritesAtOnce(sim, server)) {
@@ -219,7 +222,7 @@ void Servers::ShareLogs(const Log& log) {
 // ---- Faults and manual control ----
 
 void Servers::CrashNow(Simulation& sim, Server& server, std::optional<Stage> stage, EventId cause) {
-    EndProcess(sim, server, {LifeChange::kCrashed, stage}, cause);
+    EndProcess(sim, server, {LifecycleChange::kCrashed, stage}, cause);
 }
 
 void Servers::Stop(Simulation& sim, Server& server) {
@@ -233,21 +236,23 @@ void Servers::Stop(Simulation& sim, Server& server) {
             if (better) heir = &one;
         }
     }
-    if (heir == nullptr) return EndProcess(sim, server, {.orderly = true}, sim.root);
+    if (heir == nullptr) return EndProcess(sim, server, {.graceful = true}, sim.root);
     server.stopping_ = sim.root;
-    Give(sim, server, Input::Kind::kTransfer, sim.root, Number(heir->id));
+    Enqueue(sim, server, Input::Kind::kTransfer, sim.root, Number(heir->id));
 }
 
 void Servers::StopIfHandedOver(Simulation& sim, Server& server) {
     const Leader* const leader = server.node().leading();
     // The successor may need this server's vote, which may still be waiting for the disk.
     const bool busy = leader != nullptr ? leader->transfer.has_value() : !server.promises().empty();
-    if (!busy && server.queued() == 0) EndProcess(sim, server, {.orderly = true}, server.stopping_);
+    if (!busy && server.queued() == 0)
+        EndProcess(sim, server, {.graceful = true}, server.stopping_);
 }
 
-void Servers::EndProcess(Simulation& sim, Server& server, const LifeEvent& how, EventId cause) {
+void Servers::EndProcess(Simulation& sim, Server& server, const LifecycleEvent& how,
+                         EventId cause) {
     sim.Begin();
-    const EventId crash = sim.Note(server.id(), cause, how);
+    const EventId crash = sim.Emit(server.id(), cause, how);
     server.stopping_ = 0;
     server.causes.stop = crash;
     // The requests that are pending at this server will fail.
@@ -269,7 +274,7 @@ void Servers::EndProcess(Simulation& sim, Server& server, const LifeEvent& how, 
     if (sim.options.node.suspect_after == 0) return;
     for (Server& other : servers_) {
         if (!other.up() || sim.network.IsCut(server.id(), other.id())) continue;
-        Give(sim, other, Input::Kind::kHungUp, crash, Number(server.id()));
+        Enqueue(sim, other, Input::Kind::kPeerDisconnected, crash, Number(server.id()));
     }
 }
 
@@ -279,21 +284,23 @@ void Servers::RestartNow(Simulation& sim, Server& server) {
     server.up_ = true;
     server.node_clock_ = server.clock_.At(sim.now);
     server.node_.Restart(server.disk_.durable());
-    const EventId id = sim.Note(server.id(), sim.root, LifeEvent{LifeChange::kRestarted, {}});
-    TakeSideEvents(sim, server, id);
+    const EventId id =
+        sim.Emit(server.id(), sim.root, LifecycleEvent{LifecycleChange::kRestarted, {}});
+    FlushNodeEvents(sim, server, id);
     ScheduleTimer(sim, server);
 }
 
 void Servers::PauseNow(Simulation& sim, Server& server) {
     sim.stalls.WatchFault(sim, server);
     server.paused_ = true;
-    server.causes.stop = sim.Note(server.id(), sim.root, LifeEvent{LifeChange::kPaused, {}});
+    server.causes.stop =
+        sim.Emit(server.id(), sim.root, LifecycleEvent{LifecycleChange::kPaused, {}});
 }
 
 void Servers::ResumeNow(Simulation& sim, Server& server) {
     server.paused_ = false;
     sim.stalls.WatchResume(sim, server);
-    sim.Note(server.id(), sim.root, LifeEvent{LifeChange::kResumed, {}});
+    sim.Emit(server.id(), sim.root, LifecycleEvent{LifecycleChange::kResumed, {}});
     Wake(server);
 }
 
@@ -304,19 +311,19 @@ void Servers::WipeDisk(Simulation& sim, Server& server) {
     server.LoadMachine();
     server.node_.Restart(server.disk_.durable());
     server.node_.DiscardReady();
-    sim.Note(server.id(), sim.root, LifeEvent{LifeChange::kWiped, {}});
+    sim.Emit(server.id(), sim.root, LifecycleEvent{LifecycleChange::kWiped, {}});
 }
 
 // Like a crash followed by a restart, except that the server stays up, paused or down as it was,
 // and messages in flight to it are not lost.
-void Servers::PutOnDisk(Simulation& sim, Server& server, DiskState disk, EventId cause) {
+void Servers::ReplaceDisk(Simulation& sim, Server& server, DiskState disk, EventId cause) {
     const std::vector<UnansweredRequest> unanswered = server.TakeUnanswered();
     server.disk_.Replace(std::move(disk));
     server.LoseVolatile();
     server.node_.Restart(server.disk_.durable());
     if (server.up()) {
         server.node_clock_ = server.clock_.At(sim.now);
-        TakeSideEvents(sim, server, cause);
+        FlushNodeEvents(sim, server, cause);
         ScheduleTimer(sim, server);
     } else {
         // A server that is down emits no events.
@@ -325,16 +332,16 @@ void Servers::PutOnDisk(Simulation& sim, Server& server, DiskState disk, EventId
     sim.clients.FailUnanswered(sim, server.id(), unanswered, cause);
 }
 
-void Servers::SetRate(Simulation& sim, Server& server, Millionths rate) {
+void Servers::SetRate(Simulation& sim, Server& server, PartsPerMillion rate) {
     server.clock_.SetRate(sim.now, rate);
     ScheduleTimer(sim, server);
 }
 
-void Servers::TickByHand(Simulation& sim, Server& server, std::uint32_t count) {
+void Servers::TickManually(Simulation& sim, Server& server, std::uint32_t count) {
     for (std::uint32_t i = 0; i < count; ++i) {
         server.clock_.Advance(sim.options.tick);
-        Give(sim, server, Input::Kind::kTick, sim.root);
-        if (!sim.staging) Drain(sim);  // Finish this tick's effects before the next.
+        Enqueue(sim, server, Input::Kind::kTick, sim.root);
+        if (!sim.stepping_by_stages) Drain(sim);  // Finish this tick's effects before the next.
         if (!server.up()) break;
     }
 }
@@ -342,23 +349,23 @@ void Servers::TickByHand(Simulation& sim, Server& server, std::uint32_t count) {
 void Servers::FixTimeout(Simulation& sim, Server& server, std::optional<Micros> length) {
     server.fixed_timer_ = length;
     server.node_.FixElectionTimeout(length);
-    TakeSideEvents(sim, server, sim.root);
+    FlushNodeEvents(sim, server, sim.root);
     ScheduleTimer(sim, server);
 }
 
 void Servers::FinishWrites(Simulation& sim, Server& server) {
     const Write last = server.disk_.FinishAll();
-    Give(sim, server, Input::Kind::kWritten, NoteWritten(sim, server, last), last.number);
+    Enqueue(sim, server, Input::Kind::kWritten, EmitWriteDurable(sim, server, last), last.number);
 }
 
 // ---- Event queue handlers ----
 
-bool Servers::TimerStands(Simulation& sim, const Due& due) {
+bool Servers::ValidateTimerItem(Simulation& sim, const QueueItem& due) {
     Server& server = (*this)[NodeId{due.target}];
     const bool latest = server.timer_generation_ == due.number && server.timer_at_.has_value();
     const auto real = latest ? server.TimerDue(sim.now) : std::nullopt;
     if (real.has_value() && *real <= due.at) return true;
-    sim.agenda.Pop();
+    sim.event_queue.Pop();
     if (latest) server.timer_at_.reset();
     if (real.has_value()) ScheduleTimer(sim, server);
     return false;
@@ -369,7 +376,7 @@ void Servers::ScheduleTimer(Simulation& sim, Server& server) {
     server.timer_moved_ = false;
     // Fast path: the timer has usually moved later. Only at normal rate, because at other rates
     // computing a distant time could overflow.
-    if (server.timer_at_.has_value() && server.clock_.rate() == kWhole &&
+    if (server.timer_at_.has_value() && server.clock_.rate() == kRatioOne &&
         server.clock_.At(*server.timer_at_) < server.node_clock_ + server.node_.SoonestTimer())
         return;
     const auto due = server.TimerDue(sim.now);
@@ -378,20 +385,21 @@ void Servers::ScheduleTimer(Simulation& sim, Server& server) {
     if (server.timer_at_.has_value() && *server.timer_at_ <= *due) return;
     server.timer_at_ = due;
     server.timer_generation_ += 1;
-    sim.agenda.Add(*due, Due::Kind::kTimer, Number(server.id()), server.timer_generation_);
+    sim.event_queue.Add(*due, QueueItem::Kind::kTimer, Number(server.id()),
+                        server.timer_generation_);
 }
 
 void Servers::OnTimerDue(Simulation& sim, Server& server, Stepping stepping) {
     server.timer_at_.reset();
-    GiveLast(sim, server, Input::Kind::kTimer, 0, 0, stepping);
+    EnqueueOrRun(sim, server, Input::Kind::kTimer, 0, 0, stepping);
 }
 
 void Servers::OnFsyncDone(Simulation& sim, Server& server, Stepping stepping) {
     const Write last = server.disk_.Finish();
-    const EventId written = NoteWritten(sim, server, last);
-    const bool more = server.disk_.outstanding() && sim.options.persist == Drive::kAuto;
+    const EventId written = EmitWriteDurable(sim, server, last);
+    const bool more = server.disk_.outstanding() && sim.options.persist == DriveMode::kAuto;
     if (more) StartWriting(sim, server);
-    GiveLast(sim, server, Input::Kind::kWritten, written, last.number, stepping);
+    EnqueueOrRun(sim, server, Input::Kind::kWritten, written, last.number, stepping);
 }
 
 // ---- Node events ----
@@ -402,10 +410,10 @@ static bool IsOneOf(const raft::Event& event) {
     return (kBits >> event.index() & 1U) != 0;
 }
 
-void Servers::NoteNodeEvents(Simulation& sim, Server& server,
+void Servers::EmitNodeEvents(Simulation& sim, Server& server,
                              const std::vector<raft::Event>& events, EventId cause) {
     for (const raft::Event& event : events) {
-        const EventId id = sim.NoteInside(server.id(), cause, event);
+        const EventId id = sim.EmitNodeEvent(server.id(), cause, event);
         if (const auto* timer = std::get_if<TimerRestarted>(&event)) {
             server.causes.timer = id;
             // Fixing the timeout by hand does not move the timer's start.
@@ -416,12 +424,13 @@ void Servers::NoteNodeEvents(Simulation& sim, Server& server,
         if (IsOneOf<AppendJudged, ProgressJudged, VoteCounted, LeaderChanged, MessageIgnored>(
                 event))
             continue;  // Frequent, and nothing tracks them.
-        Watch(sim, server, event, id);
-        if (SafetyMonitor::Cares(event)) sim.CheckSafety(server, event, id);
+        TrackNodeEvent(sim, server, event, id);
+        if (SafetyMonitor::IsRelevantEvent(event)) sim.CheckSafety(server, event, id);
     }
 }
 
-void Servers::Watch(Simulation& sim, Server& server, const raft::Event& event, EventId id) {
+void Servers::TrackNodeEvent(Simulation& sim, Server& server, const raft::Event& event,
+                             EventId id) {
     if (const auto* role = std::get_if<RoleChanged>(&event)) {
         sim.roles_changed += 1;
         server.timer_moved_ = true;
@@ -455,11 +464,11 @@ void Servers::Watch(Simulation& sim, Server& server, const raft::Event& event, E
         if (held->reason == HoldBackReason::kOlderTerm)
             sim.stalls.WatchHeldBack(sim, server, held->index);
     } else if (std::holds_alternative<ConfigurationChanged>(event) ||
-               std::holds_alternative<TransferNoted>(event)) {
+               std::holds_alternative<TransferEvent>(event)) {
         server.timer_moved_ = true;
     } else if (const auto* vote = std::get_if<VoteJudged>(&event)) {
         if (vote->verdict == VoteVerdict::kGranted) return;
-        sim.sightings.MarkRefusal(server.id(), vote->candidacy.candidate, vote->verdict);
+        sim.sightings.MarkVoteRejected(server.id(), vote->candidacy.candidate, vote->verdict);
     }
 }
 

@@ -44,9 +44,9 @@ class Servers {
     // The highest term of any server.
     [[nodiscard]] Term highest_term() const;
     // Returns an error if `id` is set and there is no such server.
-    [[nodiscard]] Outcome Unknown(std::optional<NodeId> id) const;
+    [[nodiscard]] Outcome CheckExists(std::optional<NodeId> id) const;
     // Returns an error if the server does not exist or is down.
-    [[nodiscard]] Outcome NotUp(NodeId id) const;
+    [[nodiscard]] Outcome CheckRunning(NodeId id) const;
 
     // ---- Setup ----
     // Creates the servers of `sim.shape`.
@@ -54,14 +54,14 @@ class Servers {
     // Adds servers with an empty configuration until `last` exists.
     void MakeServersUpTo(Simulation& sim, NodeId last);
     // Recreates the nodes from the current seed. REQUIRES: the run has not begun.
-    void Redraw(Simulation& sim);
-    void PutInto(Simulation& sim, const GivenServer& given);
+    void ReseedNodes(Simulation& sim);
+    void ApplyGivenState(Simulation& sim, const GivenServer& given);
     // Passes changed options on to all nodes.
     void SetNodeOptions(Simulation& sim);
     // Call after timeouts and heartbeat changed together, so that no timer keeps its old duration.
-    void ChangePace(Simulation& sim);
+    void ResetTimersForNewTimeouts(Simulation& sim);
     // Call after the option `name` changed. Reacts to clock, delivery, persist and apply.
-    void FollowDrive(Simulation& sim, OptionName name);
+    void OnDriveModeChanged(Simulation& sim, OptionName name);
     void ShareLogs(const Log& log);
 
     // ---- Faults and manual control ----
@@ -75,10 +75,10 @@ class Servers {
     void PauseNow(Simulation& sim, Server& server);
     void ResumeNow(Simulation& sim, Server& server);
     void WipeDisk(Simulation& sim, Server& server);
-    void PutOnDisk(Simulation& sim, Server& server, DiskState disk, EventId cause);
-    void SetRate(Simulation& sim, Server& server, Millionths rate);
+    void ReplaceDisk(Simulation& sim, Server& server, DiskState disk, EventId cause);
+    void SetRate(Simulation& sim, Server& server, PartsPerMillion rate);
     // Advances a manual clock by `count` ticks.
-    void TickByHand(Simulation& sim, Server& server, std::uint32_t count);
+    void TickManually(Simulation& sim, Server& server, std::uint32_t count);
     // Fixes the election timeout at `length`; nullopt makes it random again.
     void FixTimeout(Simulation& sim, Server& server, std::optional<Micros> length);
     // Makes all waiting writes durable now.
@@ -88,18 +88,18 @@ class Servers {
     // ---- Event queue handlers ----
     // Checks the timer item at the head of the queue. If it is stale or the timer has moved later,
     // pops it, reschedules the timer if necessary, and returns false.
-    bool TimerStands(Simulation& sim, const Due& due);
+    bool ValidateTimerItem(Simulation& sim, const QueueItem& due);
     void OnTimerDue(Simulation& sim, Server& server, Stepping stepping);
     void OnFsyncDone(Simulation& sim, Server& server, Stepping stepping);
 
     // ---- Stages ----
     // Appends an input, timestamped now, to the server's queue.
-    Input& Give(Simulation& sim, Server& server, Input::Kind kind, EventId cause,
-                std::uint64_t number = 0);
+    Input& Enqueue(Simulation& sim, Server& server, Input::Kind kind, EventId cause,
+                   std::uint64_t number = 0);
     // Like `Enqueue`, but may process the input immediately, so it must be the last call before
     // `Drain`. For a message, `number` is its network slot, which is freed.
-    void GiveLast(Simulation& sim, Server& server, Input::Kind kind, EventId cause,
-                  std::uint64_t number, Stepping stepping);
+    void EnqueueOrRun(Simulation& sim, Server& server, Input::Kind kind, EventId cause,
+                      std::uint64_t number, Stepping stepping);
     // Runs all stages of all servers that have work at the current time.
     void Drain(Simulation& sim);
     // The server that stage-by-stage stepping continues with; null if all are idle.
@@ -107,45 +107,46 @@ class Servers {
     void RunStage(Simulation& sim, Server& server);
 
   private:
-    void EndProcess(Simulation& sim, Server& server, const LifeEvent& how, EventId cause);
+    void EndProcess(Simulation& sim, Server& server, const LifecycleEvent& how, EventId cause);
     void StopIfHandedOver(Simulation& sim, Server& server);
-    void FollowClock(Simulation& sim);
-    void WriteWhatWaits(Simulation& sim);
+    void OnClockModeChanged(Simulation& sim);
+    void StartPendingWrites(Simulation& sim);
     void ScheduleTimer(Simulation& sim, Server& server);
-    void NoteNodeEvents(Simulation& sim, Server& server, const std::vector<raft::Event>& events,
+    void EmitNodeEvents(Simulation& sim, Server& server, const std::vector<raft::Event>& events,
                         EventId cause);
     // Updates causes, counters, clients and the stall detector for one node event.
-    void Watch(Simulation& sim, Server& server, const raft::Event& event, EventId id);
+    void TrackNodeEvent(Simulation& sim, Server& server, const raft::Event& event, EventId id);
     void Wake(Server& server);
     void RunStages(Simulation& sim, Server& server);
     // Fast path: runs all six stages, bypassing the input queue. Returns false and does nothing if
     // a timer must fire first. REQUIRES: all servers are idle, and this one is running with no
     // crash armed.
-    bool RunAtOnce(Simulation& sim, Server& server, Input::Kind kind, EventId cause,
-                   std::uint64_t number);
+    bool TryRunInline(Simulation& sim, Server& server, Input::Kind kind, EventId cause,
+                      std::uint64_t number);
     void AdvanceStage(Simulation& sim, Server& server);
     // Reschedules the timer and completes a pending graceful shutdown.
-    void ComeToRest(Simulation& sim, Server& server);
+    void AfterInput(Simulation& sim, Server& server);
     // Crashes the server, and returns true, if a crash is armed for `stage`.
     bool CrashesAt(Simulation& sim, Server& server, Stage stage);
     void TakeStage(Simulation& sim, Server& server);
     // Whether a timer has expired by the time `input` arrives.
     [[nodiscard]] static bool TimerFires(const Server& server, const InputHead& input);
-    EventId NoteTimer(Simulation& sim, Server& server);
+    EventId EmitTimerFired(Simulation& sim, Server& server);
     // The event that best explains why the server's election timer expired.
-    [[nodiscard]] EventId WhySilent(const Server& server) const;
+    [[nodiscard]] EventId ElectionTimeoutCause(const Server& server) const;
     void StepStageOf(Simulation& sim, Server& server);
     // Advances the node's time and passes it `input`, except for messages and membership changes,
     // which the caller passes.
     ProposeResult StepNode(Simulation& sim, Server& server, const InputHead& input);
-    ProposeResult TellNode(Simulation& sim, Server& server, Input::Kind kind, std::uint64_t number);
+    ProposeResult DispatchToNode(Simulation& sim, Server& server, Input::Kind kind,
+                                 std::uint64_t number);
     void AfterStep(Simulation& sim, Server& server, const InputHead& input, const Ready& ready,
                    const ProposeResult& proposal);
     [[nodiscard]] Range FsyncOf(const Simulation& sim, const Server& server) const;
     [[nodiscard]] bool WritesAtOnce(const Simulation& sim, const Server& server) const;
     void PersistStage(Simulation& sim, Server& server, const Ready& ready, EventId cause);
     void StartWriting(Simulation& sim, Server& server);
-    EventId NoteWritten(Simulation& sim, Server& server, const Write& last);
+    EventId EmitWriteDurable(Simulation& sim, Server& server, const Write& last);
     void SendStage(Simulation& sim, Server& server, Ready& ready, InputHead input);
     void ApplyStage(Simulation& sim, Server& server, const Ready& ready);
     void ApplyOne(Simulation& sim, Server& server, Index index);
@@ -154,7 +155,7 @@ class Servers {
     void CompactIfLong(Simulation& sim, Server& server, EventId cause);
     void CompactLog(Simulation& sim, Server& server, Index index);
     // Emits the events that the node produced outside any input.
-    void TakeSideEvents(Simulation& sim, Server& server, EventId cause);
+    void FlushNodeEvents(Simulation& sim, Server& server, EventId cause);
 
     std::vector<Server> servers_{};
     Rng disk_rng_{};

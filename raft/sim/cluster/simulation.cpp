@@ -19,7 +19,7 @@ Simulation::Simulation(ClusterShape first_shape, std::uint64_t first_seed,
       options(first_options),
       network(shape.servers(), seed),
       last_event(events_before),
-      recording(records) {
+      record_events(records) {
     RAFT_CHECK(shape.voters >= 1 && shape.servers() <= kServersMax);
     clients.Reseed(seed);
     servers.Make(*this);
@@ -38,34 +38,34 @@ Simulation::~Simulation() = default;
 
 void Simulation::RunUntil(Micros t) {
     if (t < now) return;
-    if (staging) {
+    if (stepping_by_stages) {
         servers.Drain(*this);
-        staging = false;
+        stepping_by_stages = false;
         Settle();
     }
     RunSteps(t, ~std::uint64_t{0});
     if (t > now) {
-        if (t >= stalls.look_at()) stalls.LookForStalls(*this, t);
+        if (t >= stalls.next_check_at()) stalls.CheckForStalls(*this, t);
         SetNow(t);
         Begin();
     }
 }
 
 bool Simulation::StepEvent() {
-    if (staging) {
+    if (stepping_by_stages) {
         const bool unfinished = servers.NextToStage() != nullptr;
         servers.Drain(*this);
-        staging = false;
+        stepping_by_stages = false;
         Settle();
         if (unfinished) return true;
     }
-    if (agenda.empty()) return false;
-    RunSteps(agenda.next().at, 1);
+    if (event_queue.empty()) return false;
+    RunSteps(event_queue.next().at, 1);
     return true;
 }
 
 void Simulation::RunSteps(Micros until, std::uint64_t most) {
-    for (; most > 0 && !agenda.empty() && agenda.next().at <= until; --most) {
+    for (; most > 0 && !event_queue.empty() && event_queue.next().at <= until; --most) {
         TakeNext(Stepping::kByEvents);
         servers.Drain(*this);
         Settle();
@@ -74,29 +74,29 @@ void Simulation::RunSteps(Micros until, std::uint64_t most) {
 
 bool Simulation::StepStage() {
     if (Server* const server = servers.NextToStage()) {
-        staging = true;
+        stepping_by_stages = true;
         servers.RunStage(*this, *server);
-        staging = servers.NextToStage() != nullptr;
+        stepping_by_stages = servers.NextToStage() != nullptr;
     } else {
-        if (agenda.empty()) return false;
+        if (event_queue.empty()) return false;
         TakeNext(Stepping::kByStages);
-        staging = servers.NextToStage() != nullptr;
+        stepping_by_stages = servers.NextToStage() != nullptr;
     }
     // Clear the list of awake servers, leaving the same state as stepping by events would.
-    if (!staging) servers.Drain(*this);
+    if (!stepping_by_stages) servers.Drain(*this);
     Settle();
     return true;
 }
 
 void Simulation::SetNow(Micros t) {
-    if (t != now) place.here = 0;
+    if (t != now) position.here = 0;
     now = t;
 }
 
 std::optional<Micros> Simulation::NextDue() const {
-    if (staging) return now;
-    if (agenda.empty()) return std::nullopt;
-    return agenda.next().at;
+    if (stepping_by_stages) return now;
+    if (event_queue.empty()) return std::nullopt;
+    return event_queue.next().at;
 }
 
 Outcome Simulation::TakeFailure() {
@@ -106,75 +106,75 @@ Outcome Simulation::TakeFailure() {
 void Simulation::Begin() {
     if (begun) return;
     begun = true;
-    clients.KeepGivens(*this);
+    clients.RecordGivenCommands(*this);
     givens.clear();
 }
 
 void Simulation::TakeNext(Stepping stepping) {
-    const Due& next = agenda.next();
+    const QueueItem& next = event_queue.next();
     const Micros at = next.at;
     const std::uint64_t number = next.number;
     const std::uint32_t target = next.target;
-    const Due::Kind kind = next.kind;
-    agenda.Pop();
+    const QueueItem::Kind kind = next.kind;
+    event_queue.Pop();
     RAFT_CHECK(at >= now);
-    if (at >= stalls.look_at()) stalls.LookForStalls(*this, at);
+    if (at >= stalls.next_check_at()) stalls.CheckForStalls(*this, at);
     SetNow(at);
-    place.steps += 1;
-    place.here += 1;
-    place.part = 0;
+    position.steps += 1;
+    position.here += 1;
+    position.part = 0;
     switch (kind) {
-        case Due::Kind::kMessage:
+        case QueueItem::Kind::kMessage:
             return OnMessageDue(*this, target, stepping);
-        case Due::Kind::kTimer:
+        case QueueItem::Kind::kTimer:
             return servers.OnTimerDue(*this, servers[NodeId{target}], stepping);
-        case Due::Kind::kWritten:
+        case QueueItem::Kind::kWritten:
             return servers.OnFsyncDone(*this, servers[NodeId{target}], stepping);
-        case Due::Kind::kAsk:
-            return clients.OnAskDue(*this, NodeId{target}, number, stepping);
-        case Due::Kind::kReply:
+        case QueueItem::Kind::kAsk:
+            return clients.OnRequestDue(*this, NodeId{target}, number, stepping);
+        case QueueItem::Kind::kReply:
             return clients.OnReplyDue(*this, target);
-        case Due::Kind::kRetry:
+        case QueueItem::Kind::kRetry:
             return clients.OnRetry(*this, number);
-        case Due::Kind::kLoad:
+        case QueueItem::Kind::kLoad:
             return clients.OnLoad(*this);
-        case Due::Kind::kCommand:
+        case QueueItem::Kind::kCommand:
             return DoScheduled(number);
     }
 }
 
-bool Simulation::IsVoid(const Due& due) const {
+bool Simulation::IsStale(const QueueItem& due) const {
     switch (due.kind) {
-        case Due::Kind::kMessage: {
-            const Flight& flight = network.at(due.target);
+        case QueueItem::Kind::kMessage: {
+            const InFlightMessage& flight = network.at(due.target);
             return flight.id != due.number || flight.next() != due.at;
         }
-        case Due::Kind::kWritten: {
+        case QueueItem::Kind::kWritten: {
             const Disk& disk = servers[NodeId{due.target}].disk();
             return !disk.under_way() || disk.generation() != due.number;
         }
-        case Due::Kind::kRetry: {
+        case QueueItem::Kind::kRetry: {
             const Request* const request = clients.RequestOf(due.number);
             return request == nullptr || !request->waiting() || request->attempt != due.target;
         }
-        case Due::Kind::kLoad:
+        case QueueItem::Kind::kLoad:
             return clients.load().per_second == 0 || clients.load().generation != due.number;
-        case Due::Kind::kCommand:
+        case QueueItem::Kind::kCommand:
             return std::none_of(scheduled.begin(), scheduled.end(),
-                                [&](const Scheduled& s) { return s.number == due.number; });
+                                [&](const ScheduledCommand& s) { return s.number == due.number; });
         default:
             return false;
     }
 }
 
 void Simulation::Settle() {
-    while (!agenda.empty()) {
-        const Due& due = agenda.next();
-        if (due.kind == Due::Kind::kTimer) {
-            if (servers.TimerStands(*this, due)) return;
+    while (!event_queue.empty()) {
+        const QueueItem& due = event_queue.next();
+        if (due.kind == QueueItem::Kind::kTimer) {
+            if (servers.ValidateTimerItem(*this, due)) return;
         } else {
-            if (!IsVoid(due)) return;
-            agenda.Pop();
+            if (!IsStale(due)) return;
+            event_queue.Pop();
         }
     }
 }
@@ -185,25 +185,25 @@ void Simulation::Record(std::optional<NodeId> server, EventId cause, EventBody b
     events.push_back({last_event, cause, now, server, std::move(body)});
 }
 
-EventId Simulation::NoteInside(NodeId server, EventId cause, const raft::Event& event) {
+EventId Simulation::EmitNodeEvent(NodeId server, EventId cause, const raft::Event& event) {
     last_event += 1;
-    if (recording) RecordInside(server, cause, event);
+    if (record_events) RecordNodeEvent(server, cause, event);
     return last_event;
 }
 
-void Simulation::RecordInside(NodeId server, EventId cause, const raft::Event& event) {
+void Simulation::RecordNodeEvent(NodeId server, EventId cause, const raft::Event& event) {
     events.push_back({last_event, cause, now, server, event, options.hidden_rule != 0});
 }
 
-EventId Simulation::NoteMessage(MessageFate fate, const Flight& flight, EventId cause,
-                                LossReason loss, MessageId original) {
+EventId Simulation::EmitMessageEvent(MessageFate fate, const InFlightMessage& flight, EventId cause,
+                                     LossReason loss, MessageId original) {
     last_event += 1;
-    if (recording) RecordMessage(fate, flight, cause, loss, original);
+    if (record_events) RecordMessage(fate, flight, cause, loss, original);
     return last_event;
 }
 
-void Simulation::RecordMessage(MessageFate fate, const Flight& flight, EventId cause,
-                                          LossReason loss, MessageId original) {
+void Simulation::RecordMessage(MessageFate fate, const InFlightMessage& flight, EventId cause,
+                               LossReason loss, MessageId original) {
     // A message event belongs to the sender, except for the delivery.
     const bool arrived = fate == MessageFate::kDelivered;
     const NodeId where = arrived ? flight.message.to : flight.message.from;
@@ -219,61 +219,64 @@ void Simulation::CheckSafety(Server& server, const raft::Event& event, EventId i
     for (std::size_t i = 0; i < servers.size(); ++i) nodes[i] = &servers.all()[i].node();
     const std::size_t before = safety.violations().size();
     safety.Check(server.id(), event, id, {nodes.data(), servers.size()});
-    if (safety.violations().size() > before) NoteViolations(before, id);
+    if (safety.violations().size() > before) EmitViolations(before, id);
 }
 
-void Simulation::NoteViolations(std::size_t before, EventId cause) {
+void Simulation::EmitViolations(std::size_t before, EventId cause) {
     for (std::size_t i = before; i < safety.violations().size(); ++i) {
         const Violation& violation = safety.violations()[i];
-        Note(violation.server, cause,
-             ViolationEvent{NameOf(violation.property), violation.detail, violation.clash});
+        Emit(violation.server, cause,
+             ViolationEvent{NameOf(violation.property), violation.detail,
+                            violation.conflicting_event});
     }
 }
 
 // ---- Executing commands ----
 
 Outcome Simulation::Do(const Command& command) {
-    if (recorded && KindOf(command) <= CommandKind::kQuiet && !command.type().of_recording) {
+    if (recorded && KindOf(command) <= CommandKind::kSilentAction &&
+        !command.type().allowed_on_trace) {
         return Refused(
             _("this is a recording, and stays as it was; raftarium explain --as-script makes a "
               "cluster to play with"));
     }
     const EventId outer = root;
-    const bool acts = KindOf(command) == CommandKind::kAct;
+    const bool actions = KindOf(command) == CommandKind::kAction;
     root = 0;
-    if (acts) {
-        root = Note(std::nullopt, 0, [&] { return CommandEvent{Print(command)}; });
+    if (actions) {
+        root = Emit(std::nullopt, 0, [&] { return CommandEvent{Print(command)}; });
     }
     Outcome outcome = command.DoOn(*this);
-    if (acts && outcome.has_value()) {
+    if (actions && outcome.has_value()) {
         // A refused command has done nothing, so retract its `CommandEvent` too.
         RAFT_CHECK(last_event == root);
         last_event -= 1;
-        if (recording) events.pop_back();
+        if (record_events) events.pop_back();
     }
-    if (acts && !outcome && command.type().disturbs) stalls.LeaveAloneFrom(now);
+    if (actions && !outcome && command.type().disturbs) stalls.MarkDisturbed(now);
     root = outer;
     // Run all stages that the command triggered, unless the user is stepping by stages. A command
     // such as a crash can also end an input that was in progress.
-    staging = staging && servers.NextToStage() != nullptr;
-    if (!staging) servers.Drain(*this);
+    stepping_by_stages = stepping_by_stages && servers.NextToStage() != nullptr;
+    if (!stepping_by_stages) servers.Drain(*this);
     Settle();
     return outcome;
 }
 
 void Simulation::DoScheduled(std::uint64_t number) {
     const auto found = std::find_if(scheduled.begin(), scheduled.end(),
-                                    [&](const Scheduled& s) { return s.number == number; });
-    const Scheduled due = *found;
+                                    [&](const ScheduledCommand& s) { return s.number == number; });
+    const ScheduledCommand due = *found;
     scheduled.erase(found);
     Outcome outcome = Do(due.command);
     if (!outcome.has_value() || failure.has_value()) return;
-    failure = Refusal{outcome->code, Fill(_("\"{command}\": {why}"), {{"command", Print(due.given)},
-                                                                      {"why", outcome->error}})};
+    failure = Refusal{outcome->code,
+                      FormatText(_("\"{command}\": {why}"),
+                                 {{"command", Print(due.given)}, {"why", outcome->error}})};
     failed = number;
 }
 
-Simulation Simulation::Remember() {
+Simulation Simulation::SaveState() {
     std::vector<Event> kept = std::move(events);
     events.clear();
     Simulation copy = *this;
@@ -287,7 +290,7 @@ void Simulation::ShareLogsWith(const Simulation& other) {
     servers.ShareLogs(log);
 }
 
-void Simulation::GoBackTo(Simulation before) {
+void Simulation::RollBackTo(Simulation before) {
     std::vector<Event> kept = std::move(events);
     while (!kept.empty() && kept.back().id > before.last_event) kept.pop_back();
     *this = std::move(before);

@@ -27,14 +27,14 @@
 namespace raft::sim {
 
 // A command scheduled with `at`.
-struct Scheduled {
+struct ScheduledCommand {
     std::uint64_t number = 0;
     Command given{};    // "at 250ms crash S3"
     Command command{};  // "crash S3"
 };
 
 // Metadata of a cluster that shows an imported trace instead of running the protocol.
-struct Recorded {
+struct TraceInfo {
     std::vector<std::string> names{};  // The real servers' names, S1 first; may be empty.
     bool logs = false;                 // Whether the trace includes entries and commits.
     std::vector<EventId> last_seen{};  // Recent events that later ones can cite as their cause.
@@ -57,8 +57,8 @@ struct Simulation {
     bool StepStage();
     [[nodiscard]] std::optional<Micros> NextDue() const;
     Outcome TakeFailure();
-    [[nodiscard]] Simulation Remember();
-    void GoBackTo(Simulation before);
+    [[nodiscard]] Simulation SaveState();
+    void RollBackTo(Simulation before);
     void ShareLogsWith(const Simulation& other);
 
     // ---- For components and commands ----
@@ -70,9 +70,9 @@ struct Simulation {
     // Emits an event and returns its id. `body` may be a function that builds the payload; it is
     // called only if events are recorded.
     template <class Body>
-    EventId Note(std::optional<NodeId> server, EventId cause, Body&& body) {
+    EventId Emit(std::optional<NodeId> server, EventId cause, Body&& body) {
         last_event += 1;
-        if (!recording) return last_event;
+        if (!record_events) return last_event;
         if constexpr (std::is_invocable_v<Body>) {
             Record(server, cause, body());
         } else {
@@ -80,32 +80,32 @@ struct Simulation {
         }
         return last_event;
     }
-    EventId NoteInside(NodeId server, EventId cause, const raft::Event& event);
-    EventId NoteMessage(MessageFate fate, const Flight& flight, EventId cause,
-                        LossReason loss = LossReason::kNone, MessageId original = 0);
+    EventId EmitNodeEvent(NodeId server, EventId cause, const raft::Event& event);
+    EventId EmitMessageEvent(MessageFate fate, const InFlightMessage& flight, EventId cause,
+                             LossReason loss = LossReason::kNone, MessageId original = 0);
     void CheckSafety(Server& server, const raft::Event& event, EventId id);
     // Emits an event for each safety violation from index `before` on.
-    void NoteViolations(std::size_t before, EventId cause);
+    void EmitViolations(std::size_t before, EventId cause);
 
     // Configuration.
     ClusterShape shape{};
     std::uint64_t seed = 1;  // If set after the run has begun, it applies to the next cluster.
     ClusterOptions options{};
-    std::optional<Recorded> recorded{};
+    std::optional<TraceInfo> recorded{};
 
     // Time. Invariant between steps: the head of the event queue is not stale.
     Micros now = 0;
-    Place place{};  // Only the counters; `Cluster::position` fills in the rest.
-    Agenda agenda{};
-    bool begun = false;    // The setup phase is over.
-    bool staging = false;  // Stepping by stages: a server may be in mid-input.
-    EventId root = 0;      // Event of the current command, the cause of its direct effects.
+    Position position{};  // Only the counters; `Cluster::position` fills in the rest.
+    EventQueue event_queue{};
+    bool begun = false;               // The setup phase is over.
+    bool stepping_by_stages = false;  // Stepping by stages: a server may be in mid-input.
+    EventId root = 0;  // Event of the current command, the cause of its direct effects.
 
     Servers servers{};
     Network network{};
     Clients clients{};
     SafetyMonitor safety{};
-    StallWatch stalls{};
+    StallDetector stalls{};
     // Occurrence counts, for stepping to the next occurrence.
     std::uint64_t delivered = 0;
     std::uint64_t roles_changed = 0;
@@ -114,7 +114,7 @@ struct Simulation {
     std::vector<GivenServer> givens{};  // Cleared when the run begins.
 
     // Commands scheduled with `at`.
-    std::vector<Scheduled> scheduled{};
+    std::vector<ScheduledCommand> scheduled{};
     std::uint64_t last_scheduled = 0;
     Outcome failure{};         // The first unreported error of a scheduled command,
     std::uint64_t failed = 0;  // and that command's number.
@@ -122,19 +122,19 @@ struct Simulation {
     // Emitted events.
     std::vector<Event> events{};
     EventId last_event = 0;
-    bool recording = true;
-    Sightings sightings{};
+    bool record_events = true;
+    MessageSightings sightings{};
 
   private:
     void Record(std::optional<NodeId> server, EventId cause, EventBody body);
-    void RecordInside(NodeId server, EventId cause, const raft::Event& event);
-    void RecordMessage(MessageFate fate, const Flight& flight, EventId cause, LossReason loss,
-                       MessageId original);
+    void RecordNodeEvent(NodeId server, EventId cause, const raft::Event& event);
+    void RecordMessage(MessageFate fate, const InFlightMessage& flight, EventId cause,
+                       LossReason loss, MessageId original);
     // Pops and handles the next queue item. The stages that it triggers may be left to run.
     void TakeNext(Stepping stepping);
     // Handles up to `most` queue items that are due by `until`, including all their stages.
     void RunSteps(Micros until, std::uint64_t most);
-    [[nodiscard]] bool IsVoid(const Due& due) const;
+    [[nodiscard]] bool IsStale(const QueueItem& due) const;
     void DoScheduled(std::uint64_t number);
 };
 

@@ -26,14 +26,14 @@ Index IndexOf(const std::shared_ptr<const Snapshot>& snapshot) {
     return snapshot == nullptr ? 0 : snapshot->last_included.index;
 }
 
-bool TellsTime(const InputHead& input) {
+bool IsTimeInput(const InputHead& input) {
     return input.kind == Input::Kind::kTimer || input.kind == Input::Kind::kTick;
 }
 
 }  // namespace
 
-Input& Servers::Give(Simulation& sim, Server& server, Input::Kind kind, EventId cause,
-                     std::uint64_t number) {
+Input& Servers::Enqueue(Simulation& sim, Server& server, Input::Kind kind, EventId cause,
+                        std::uint64_t number) {
     sim.Begin();
     Wake(server);
     Input& input = server.Push();
@@ -44,15 +44,15 @@ Input& Servers::Give(Simulation& sim, Server& server, Input::Kind kind, EventId 
     return input;
 }
 
-void Servers::GiveLast(Simulation& sim, Server& server, Input::Kind kind, EventId cause,
-                       std::uint64_t number, Stepping stepping) {
+void Servers::EnqueueOrRun(Simulation& sim, Server& server, Input::Kind kind, EventId cause,
+                           std::uint64_t number, Stepping stepping) {
     // No fast path under a manual clock: there a reply reaches its client, and the client's next
     // request another server, within one stage.
     const bool at_once = stepping == Stepping::kByEvents && sim.begun && awake_.empty() &&
                          server.up_ && !server.paused_ && server.queue_.empty() &&
                          !server.crash_at_ && !server.clock_.standing();
-    if (at_once && RunAtOnce(sim, server, kind, cause, number)) return;
-    Input& input = Give(sim, server, kind, cause, number);
+    if (at_once && TryRunInline(sim, server, kind, cause, number)) return;
+    Input& input = Enqueue(sim, server, kind, cause, number);
     if (kind != Input::Kind::kMessage) return;
     const auto slot = static_cast<Network::Slot>(number);
     input.number = sim.network.at(slot).id;
@@ -91,8 +91,8 @@ Server* Servers::NextToStage() {
 
 void Servers::RunStage(Simulation& sim, Server& server) {
     const Stage stage = server.next_stage_;
-    sim.place.stages += 1;
-    sim.place.part += 1;
+    sim.position.stages += 1;
+    sim.position.part += 1;
     switch (stage) {
         case Stage::kTake:
             TakeStage(sim, server);
@@ -115,15 +115,15 @@ void Servers::RunStage(Simulation& sim, Server& server) {
     if (server.busy_) server.next_stage_ = static_cast<Stage>(static_cast<int>(stage) + 1);
 }
 
-bool Servers::RunAtOnce(Simulation& sim, Server& server, Input::Kind kind, EventId cause,
-                        std::uint64_t number) {
+bool Servers::TryRunInline(Simulation& sim, Server& server, Input::Kind kind, EventId cause,
+                           std::uint64_t number) {
     InputHead input{kind, server.clock_.At(sim.now), cause, number};
     if (TimerFires(server, input)) {
         if (input.kind != Input::Kind::kTimer) return false;
-        input.cause = NoteTimer(sim, server);
+        input.cause = EmitTimerFired(sim, server);
     }
-    sim.place.stages += kStages;
-    sim.place.part += std::uint32_t{kStages};
+    sim.position.stages += kStages;
+    sim.position.part += std::uint32_t{kStages};
     const ProposeResult proposal = StepNode(sim, server, input);
     if (input.kind == Input::Kind::kMessage) {
         const auto slot = static_cast<Network::Slot>(input.number);
@@ -137,7 +137,7 @@ bool Servers::RunAtOnce(Simulation& sim, Server& server, Input::Kind kind, Event
     SendStage(sim, server, ready, input);
     ApplyStage(sim, server, ready);
     ready.Clear();
-    ComeToRest(sim, server);
+    AfterInput(sim, server);
     return true;
 }
 
@@ -145,10 +145,10 @@ void Servers::AdvanceStage(Simulation& sim, Server& server) {
     if (CrashesAt(sim, server, Stage::kAdvance)) return;
     server.ready_.Clear();
     server.Finish();
-    ComeToRest(sim, server);
+    AfterInput(sim, server);
 }
 
-void Servers::ComeToRest(Simulation& sim, Server& server) {
+void Servers::AfterInput(Simulation& sim, Server& server) {
     if (server.timer_moved_ || !server.timer_at_.has_value()) ScheduleTimer(sim, server);
     if (server.stopping_ != 0) StopIfHandedOver(sim, server);
 }
@@ -165,24 +165,25 @@ bool Servers::TimerFires(const Server& server, const InputHead& input) {
     const Micros elapsed = input.arrived - server.node_clock_;
     if (elapsed < server.node_.SoonestTimer()) return false;
     const auto until = server.node_.UntilTimer();
-    return until.has_value() && *until <= elapsed && (TellsTime(input) || elapsed > 0);
+    return until.has_value() && *until <= elapsed && (IsTimeInput(input) || elapsed > 0);
 }
 
 void Servers::TakeStage(Simulation& sim, Server& server) {
     if (CrashesAt(sim, server, Stage::kTake)) return;
     // If a timer expired before the input arrived, process the timer first, as a separate input.
     const bool fires = TimerFires(server, server.queued(0));
-    Input& taken = server.Take(fires && !TellsTime(server.queued(0)));
-    if (fires) taken.cause = NoteTimer(sim, server);
+    Input& taken = server.Take(fires && !IsTimeInput(server.queued(0)));
+    if (fires) taken.cause = EmitTimerFired(sim, server);
 }
 
-EventId Servers::NoteTimer(Simulation& sim, Server& server) {
+EventId Servers::EmitTimerFired(Simulation& sim, Server& server) {
     const Timer timer = server.node_.NextTimer()->timer;
-    const EventId why = timer == Timer::kElection ? WhySilent(server) : server.causes.role;
-    return sim.Note(server.id(), why, TimerFired{timer});
+    const EventId why =
+        timer == Timer::kElection ? ElectionTimeoutCause(server) : server.causes.role;
+    return sim.Emit(server.id(), why, TimerFired{timer});
 }
 
-EventId Servers::WhySilent(const Server& server) const {
+EventId Servers::ElectionTimeoutCause(const Server& server) const {
     // Blame a leader that is down or paused, or was so since the timer was reset, and otherwise a
     // lost message from the leader (§3.4).
     const auto leader = server.node().leader();
@@ -207,14 +208,15 @@ void Servers::StepStageOf(Simulation& sim, Server& server) {
 
 ProposeResult Servers::StepNode(Simulation& sim, Server& server, const InputHead& input) {
     const Micros elapsed = input.arrived - server.node_clock_;
-    if (elapsed > 0 || TellsTime(input)) server.node_.Tick(elapsed);
+    if (elapsed > 0 || IsTimeInput(input)) server.node_.Tick(elapsed);
     server.node_clock_ = input.arrived;
-    return input.kind == Input::Kind::kMessage ? ProposeResult{}
-                                               : TellNode(sim, server, input.kind, input.number);
+    return input.kind == Input::Kind::kMessage
+               ? ProposeResult{}
+               : DispatchToNode(sim, server, input.kind, input.number);
 }
 
-ProposeResult Servers::TellNode(Simulation& sim, Server& server, Input::Kind kind,
-                                std::uint64_t number) {
+ProposeResult Servers::DispatchToNode(Simulation& sim, Server& server, Input::Kind kind,
+                                      std::uint64_t number) {
     Node& node = server.node_;
     switch (kind) {
         case Input::Kind::kMessage:
@@ -222,13 +224,13 @@ ProposeResult Servers::TellNode(Simulation& sim, Server& server, Input::Kind kin
             break;
         case Input::Kind::kRequest:
             if (!sim.clients.IsRead(number)) return sim.clients.Propose(server, number);
-            sim.clients.TakeRead(server, number);
+            sim.clients.StartRead(server, number);
             break;
         case Input::Kind::kWritten:
             node.Saved(number);
             break;
         case Input::Kind::kCampaign:
-            node.Campaign(RoleReason::kToldToCampaign);
+            node.Campaign(RoleReason::kManualCampaign);
             break;
         case Input::Kind::kHeartbeat:
             node.Heartbeat();
@@ -239,13 +241,13 @@ ProposeResult Servers::TellNode(Simulation& sim, Server& server, Input::Kind kin
         case Input::Kind::kSnapshot:
             CompactLog(sim, server, number);
             break;
-        case Input::Kind::kHungUp:
+        case Input::Kind::kPeerDisconnected:
             node.LeaderGone(NodeId{static_cast<std::uint32_t>(number)});
             break;
         case Input::Kind::kTimer:
         case Input::Kind::kTick:
             if (node.leading() == nullptr) break;
-            if (const auto change = server.autopilot_.Look(sim, node))
+            if (const auto change = server.autopilot_.NextChange(sim, node))
                 node.ChangeMembership(*change);
             break;
     }
@@ -254,7 +256,7 @@ ProposeResult Servers::TellNode(Simulation& sim, Server& server, Input::Kind kin
 
 void Servers::AfterStep(Simulation& sim, Server& server, const InputHead& input, const Ready& ready,
                         const ProposeResult& proposal) {
-    NoteNodeEvents(sim, server, ready.events, input.cause);
+    EmitNodeEvents(sim, server, ready.events, input.cause);
     if (input.kind == Input::Kind::kRequest)
         sim.clients.AfterRequest(sim, server, input.number, proposal, input.cause);
 }
@@ -266,8 +268,8 @@ Range Servers::FsyncOf(const Simulation& sim, const Server& server) const {
 }
 
 bool Servers::WritesAtOnce(const Simulation& sim, const Server& server) const {
-    if (sim.options.persist == Drive::kManual) return false;
-    return sim.options.clock == Drive::kManual || FsyncOf(sim, server).high == 0;
+    if (sim.options.persist == DriveMode::kManual) return false;
+    return sim.options.clock == DriveMode::kManual || FsyncOf(sim, server).high == 0;
 }
 
 void Servers::PersistStage(Simulation& sim, Server& server, const Ready& ready, EventId cause) {
@@ -277,22 +279,22 @@ void Servers::PersistStage(Simulation& sim, Server& server, const Ready& ready, 
     disk.Add({ready.write_number, ready.hard_state, ready.snapshot, ready.first_changed,
               ready.entries, cause});
     if (WritesAtOnce(sim, server)) return FinishWrites(sim, server);
-    disk.SetLastCause(sim.Note(server.id(), cause, [&] {
-        return PersistEvent{ready.write_number, false, disk.HardAfter(), disk.LastIndexAfter(),
-                            IndexOf(ready.snapshot)};
+    disk.SetLastCause(sim.Emit(server.id(), cause, [&] {
+        return PersistEvent{ready.write_number, false, disk.HardStateAfterWrites(),
+                            disk.LastIndexAfter(), IndexOf(ready.snapshot)};
     }));
-    if (sim.options.persist == Drive::kAuto && !disk.under_way()) StartWriting(sim, server);
+    if (sim.options.persist == DriveMode::kAuto && !disk.under_way()) StartWriting(sim, server);
 }
 
 void Servers::StartWriting(Simulation& sim, Server& server) {
     server.disk_.Begin(sim.now, disk_rng_.In(FsyncOf(sim, server)));
-    sim.agenda.Add(server.disk_.done_at(), Due::Kind::kWritten, Number(server.id()),
-                   server.disk_.generation());
+    sim.event_queue.Add(server.disk_.done_at(), QueueItem::Kind::kWritten, Number(server.id()),
+                        server.disk_.generation());
 }
 
-EventId Servers::NoteWritten(Simulation& sim, Server& server, const Write& last) {
+EventId Servers::EmitWriteDurable(Simulation& sim, Server& server, const Write& last) {
     const DiskState& durable = server.disk_.durable();
-    return sim.Note(server.id(), last.cause,
+    return sim.Emit(server.id(), last.cause,
                     PersistEvent{last.number, true, durable.hard, durable.log.last_index(),
                                  IndexOf(last.snapshot)});
 }
@@ -300,7 +302,7 @@ EventId Servers::NoteWritten(Simulation& sim, Server& server, const Write& last)
 // ---- Send ----
 
 void Servers::SendStage(Simulation& sim, Server& server, Ready& ready, InputHead input) {
-    std::vector<Promise>& promises = server.promises_;
+    std::vector<DeferredMessage>& promises = server.promises_;
     const bool written = input.kind == Input::Kind::kWritten;
     if (!written && ready.messages.empty() && ready.messages_after_persist.empty()) return;
     std::size_t kept = 0;  // Number of leading deferred messages whose writes are now durable.
@@ -321,7 +323,7 @@ void Servers::SendStage(Simulation& sim, Server& server, Ready& ready, InputHead
     for (Message& message : ready.messages) SendMessage(sim, std::move(message), cause);
     for (Message& message : ready.messages_after_persist) {
         if (wait) {
-            MakeRoom(promises).push_back({server.disk_.last_number(), std::move(message)});
+            EnsureCapacity(promises).push_back({server.disk_.last_number(), std::move(message)});
         } else {
             SendMessage(sim, std::move(message), cause);
         }
@@ -338,7 +340,8 @@ void Servers::ApplyStage(Simulation& sim, Server& server, const Ready& ready) {
     if (ready.apply_last != 0) server.apply_until_ = ready.apply_last;
     if (!ready.reads.empty()) sim.clients.OnReadStates(sim, server, ready.reads);
     const bool behind = server.machine_.last_applied() < server.apply_until_;
-    if (behind && sim.options.apply == Drive::kAuto) ApplyUpTo(sim, server, server.apply_until_);
+    if (behind && sim.options.apply == DriveMode::kAuto)
+        ApplyUpTo(sim, server, server.apply_until_);
     if (!server.reads_.empty()) sim.clients.AnswerReads(sim, server, 0);
 }
 
@@ -359,12 +362,12 @@ void Servers::ApplyUpTo(Simulation& sim, Server& server, Index last) {
 void Servers::ApplyOne(Simulation& sim, Server& server, Index index) {
     const Entry& entry = server.node_.log().At(index);
     const ApplyResult result = server.machine_.Apply(index, entry, sim.options.sessions);
-    const EventId id = sim.Note(server.id(), server.causes.commit, AppliedEvent{index, entry.term});
+    const EventId id = sim.Emit(server.id(), server.causes.commit, AppliedEvent{index, entry.term});
     server.causes.applied = id;
     if (index > server.node_.commit_index()) {
         const std::size_t before = sim.safety.violations().size();
-        sim.safety.CheckEarly(server.id(), index, entry, id);
-        sim.NoteViolations(before, id);
+        sim.safety.CheckUncommittedApply(server.id(), index, entry, id);
+        sim.EmitViolations(before, id);
     }
     if (!server.pending_.empty())
         sim.clients.AnswerApplied(sim, server, {entry.term, index}, result, id);
@@ -372,11 +375,11 @@ void Servers::ApplyOne(Simulation& sim, Server& server, Index index) {
 }
 
 void Servers::RestoreMachine(Simulation& sim, Server& server, const Snapshot& snapshot) {
-    server.machine_ = MachineIn(&snapshot);
+    server.machine_ = MachineFromSnapshot(&snapshot);
     const EntryId last = snapshot.last_included;
     server.apply_until_ = last.index;
     const EventId id =
-        sim.Note(server.id(), server.causes.commit, AppliedEvent{last.index, last.term, true});
+        sim.Emit(server.id(), server.causes.commit, AppliedEvent{last.index, last.term, true});
     server.causes.applied = id;
     // The snapshot does not reveal whether it includes a pending request's entry, and entries after
     // it may have been discarded. Those requests fail with an unknown result.
@@ -395,7 +398,7 @@ void Servers::CompactIfLong(Simulation& sim, Server& server, EventId cause) {
     const Index last = std::min(server.machine().last_applied(), node.commit_index());
     if (server.compacts_ || last < node.log().base().index + sim.options.snapshot_every) return;
     server.compacts_ = true;
-    Give(sim, server, Input::Kind::kSnapshot, cause, last);
+    Enqueue(sim, server, Input::Kind::kSnapshot, cause, last);
 }
 
 void Servers::CompactLog(Simulation& sim, Server& server, Index index) {
@@ -410,10 +413,10 @@ void Servers::CompactLog(Simulation& sim, Server& server, Index index) {
                                 : server.MachineAsOf(index, sim.options.sessions).Save()));
 }
 
-void Servers::TakeSideEvents(Simulation& sim, Server& server, EventId cause) {
+void Servers::FlushNodeEvents(Simulation& sim, Server& server, EventId cause) {
     Ready ready;
     server.node_.TakeReady(ready);
-    NoteNodeEvents(sim, server, ready.events, cause);
+    EmitNodeEvents(sim, server, ready.events, cause);
 }
 
 }  // namespace raft::sim

@@ -40,7 +40,7 @@ bool ReachesCluster(const Simulation& sim, NodeId id, const Server& leader) {
 }
 
 // How far the voters of one set are from a majority.
-struct Nearness {
+struct QuorumReach {
     std::uint32_t running = 0;
     std::uint32_t reached = 0;  // The most that any running voter reaches, itself included.
     std::uint32_t needed = 0;
@@ -87,7 +87,7 @@ Micros MessageAndWrite(const Simulation& sim, Micros timeout) {
 }
 
 // How long the cluster may need to get over what was done to it.
-Micros Patience(const Simulation& sim) {
+Micros GracePeriod(const Simulation& sim) {
     const Configuration& members = LatestMembers(sim);
     std::optional<Micros> timeout;  // Of the first one that will win.
     for (const Server& server : sim.servers) {
@@ -96,24 +96,26 @@ Micros Patience(const Simulation& sim) {
         timeout = std::min(timeout.value_or(own), own);
     }
     const Micros delay = MessageAndWrite(sim, sim.options.node.election_timeout_max);
-    return std::max(kStallAfter, kTimeoutsToWait * std::max(timeout.value_or(0), delay));
+    return std::max(kMinStallDuration, kTimeoutsToWait * std::max(timeout.value_or(0), delay));
 }
 
 // How long replication may make no progress. It is shorter than Patience: it needs no election.
 Micros ProgressLimit(const Simulation& sim, const Server& leader) {
     const NodeOptions& options = sim.options.node;
-    const Millionths rate = std::clamp<Millionths>(leader.clock().rate(), 1, kWhole);
+    const PartsPerMillion rate = std::clamp<PartsPerMillion>(leader.clock().rate(), 1, kRatioOne);
     const Micros timers =
-        std::max({options.election_timeout_min, options.heartbeat, options.lease}) * kWhole / rate;
+        std::max({options.election_timeout_min, options.heartbeat, options.lease}) * kRatioOne /
+        rate;
     const Micros timeout = std::max(options.election_timeout_max, leader.ElectionTimeoutMax());
-    return std::max(kStallAfter, kTimeoutsToWait * std::max(timers, MessageAndWrite(sim, timeout)));
+    return std::max(kMinStallDuration,
+                    kTimeoutsToWait * std::max(timers, MessageAndWrite(sim, timeout)));
 }
 
 // With `disks`, a voter whose disk is slow counts as not running.
-Nearness NearnessToMajority(const Simulation& sim, bool disks) {
+QuorumReach NearnessToMajority(const Simulation& sim, bool disks) {
     const Configuration& members = LatestMembers(sim);
     const auto nearness_in = [&](const std::vector<NodeId>& voters) {
-        Nearness near;
+        QuorumReach near;
         near.needed = static_cast<std::uint32_t>(MajorityOf(voters.size()));
         const auto runs = [&](NodeId id) {
             return Connected(sim, id, id) && !(disks && HasSlowDisk(sim, sim.servers[id]));
@@ -129,9 +131,9 @@ Nearness NearnessToMajority(const Simulation& sim, bool disks) {
         return near;
     };
     // The half of a joint configuration that is worse off decides.
-    Nearness near = nearness_in(members.voters);
+    QuorumReach near = nearness_in(members.voters);
     if (members.joint()) {
-        const Nearness outgoing = nearness_in(members.outgoing);
+        const QuorumReach outgoing = nearness_in(members.outgoing);
         if (near.reached >= near.needed && outgoing.reached < outgoing.needed) near = outgoing;
     }
     return near;
@@ -141,20 +143,20 @@ Nearness NearnessToMajority(const Simulation& sim, bool disks) {
 bool NeedsSlowDisks(const Simulation& sim) {
     const auto slow = [&](const Server& server) { return HasSlowDisk(sim, server); };
     if (std::none_of(sim.servers.begin(), sim.servers.end(), slow)) return false;
-    const Nearness all = NearnessToMajority(sim, false);
-    const Nearness fast = NearnessToMajority(sim, true);
+    const QuorumReach all = NearnessToMajority(sim, false);
+    const QuorumReach fast = NearnessToMajority(sim, true);
     return all.reached >= all.needed && fast.reached < fast.needed;
 }
 
 StallEvent SlowDisks(const Simulation& sim, Stall stall) {
-    const Nearness fast = NearnessToMajority(sim, true);
+    const QuorumReach fast = NearnessToMajority(sim, true);
     return {stall, StallCause::kSlowDisks, 0, fast.reached, fast.needed};
 }
 
 StallEvent WhyNoLeader(const Simulation& sim) {
     if (NeedsSlowDisks(sim)) return SlowDisks(sim, Stall::kNoLeader);
     StallEvent stall{Stall::kNoLeader};
-    const Nearness near = NearnessToMajority(sim, false);
+    const QuorumReach near = NearnessToMajority(sim, false);
     stall.needed = near.needed;
     if (near.running < near.needed) {
         stall.cause = StallCause::kTooFewRunning;
@@ -193,7 +195,7 @@ StallEvent WhyAlone(const Simulation& sim, const Server& leader) {
 }
 
 bool WaitsForOwnDisk(const Simulation& sim, const Server& leader) {
-    return sim.options.node.leader_disk != LeaderDisk::kWith && leader.disk().outstanding() &&
+    return sim.options.node.leader_disk != LeaderDisk::kParallel && leader.disk().outstanding() &&
            HasSlowDisk(sim, leader);
 }
 
@@ -231,14 +233,14 @@ bool HasSlowDisk(const Simulation& sim, const Server& server) {
 
 // ---- What happens ----
 
-void StallWatch::WatchRole(Simulation& sim, const Server& server, const RoleChanged& change,
-                           EventId id) {
+void StallDetector::WatchRole(Simulation& sim, const Server& server, const RoleChanged& change,
+                              EventId id) {
     if (change.from == Role::kLeader) led_until_ = sim.now;
     if (held_back_ == server.id()) held_back_.reset();
     const bool stands = change.to == Role::kCandidate || change.to == Role::kPreCandidate;
     if (stands) {
         const bool asked =
-            change.reason == RoleReason::kToldToCampaign || change.reason == RoleReason::kTransfer;
+            change.reason == RoleReason::kManualCampaign || change.reason == RoleReason::kTransfer;
         if (asked) elected_ = 0;
         // Without a vote the term does not rise: every pre-candidacy counts by itself.
         if (change.to == Role::kPreCandidate || change.term > last_candidacy_) {
@@ -248,114 +250,115 @@ void StallWatch::WatchRole(Simulation& sim, const Server& server, const RoleChan
     }
     if (change.to != Role::kLeader) return;
     elections_ = 0;
-    if (said_no_leader_ || said_change_) stalled_at_ = sim.now;
-    said_no_leader_ = false;
+    if (reported_no_leader_ || reported_churn_) stalled_at_ = sim.now;
+    reported_no_leader_ = false;
     leader_since_ = sim.now;
     last_won_term_ = change.term;
 
     // The place of the oldest of the last few is the one for this one.
     Micros& oldest = elected_at_[elected_ % kLeadersInARow];
     const Micros previous = elected_at_[(elected_ + kLeadersInARow - 1) % kLeadersInARow];
-    if (said_change_ && (elected_ == 0 || sim.now - previous >= Patience(sim)))
-        said_change_ = false;
+    if (reported_churn_ && (elected_ == 0 || sim.now - previous >= GracePeriod(sim)))
+        reported_churn_ = false;
     oldest = sim.now;
     elected_ += 1;
     if (elected_ < kLeadersInARow) return;
     const Micros first = elected_at_[elected_ % kLeadersInARow];
-    if (said_change_ || sim.now - first > 2 * Patience(sim)) return;
-    said_change_ = true;
+    if (reported_churn_ || sim.now - first > 2 * GracePeriod(sim)) return;
+    reported_churn_ = true;
     const bool removed = !server.node().configuration().IsVoter(server.id());
     const StallCause cause = removed ? StallCause::kLeftEarly : StallCause::kDeposed;
-    SayStall(sim,
-             {Stall::kLeadersChange, cause, sim.now - first,
-              static_cast<std::uint32_t>(kLeadersInARow - 1)},
-             std::nullopt, id);
+    ReportStall(sim,
+                {Stall::kLeaderChurn, cause, sim.now - first,
+                 static_cast<std::uint32_t>(kLeadersInARow - 1)},
+                std::nullopt, id);
 }
 
-void StallWatch::WatchFault(const Simulation& sim, const Server& server) {
+void StallDetector::WatchFault(const Simulation& sim, const Server& server) {
     if (!Runs(server) || server.node().role() != Role::kLeader) return;
     led_until_ = sim.now;
     elected_ = 0;
 }
 
-void StallWatch::WatchCrash(const Simulation& sim, const Server& server) {
+void StallDetector::WatchCrash(const Simulation& sim, const Server& server) {
     WatchFault(sim, server);
     if (held_back_ == server.id()) held_back_.reset();
 }
 
-void StallWatch::WatchResume(const Simulation& sim, const Server& server) {
+void StallDetector::WatchResume(const Simulation& sim, const Server& server) {
     if (server.node().leading() != nullptr && server.node().current_term() >= last_won_term_)
         leader_since_ = sim.now;
 }
 
-void StallWatch::WatchHeldBack(const Simulation& sim, const Server& server, Index index) {
+void StallDetector::WatchHeldBack(const Simulation& sim, const Server& server, Index index) {
     if (server.node().log().last().term == server.node().current_term()) return;
     const bool known = held_back_ == server.id();
     if (known && server.node().commit_index() < held_index_) return;
     held_back_ = server.id();
     held_index_ = index;
     held_since_ = sim.now;
-    said_held_ = false;
+    reported_held_back_ = false;
 }
 
 // ---- What does not ----
 
-void StallWatch::LookForStalls(Simulation& sim, Micros until) {
-    while (look_at_ <= until) {
-        sim.SetNow(look_at_);  // Nothing has happened since, and nothing has changed.
-        look_at_ += kStallAfter;
+void StallDetector::CheckForStalls(Simulation& sim, Micros until) {
+    while (next_check_at_ <= until) {
+        sim.SetNow(next_check_at_);  // Nothing has happened since, and nothing has changed.
+        next_check_at_ += kMinStallDuration;
         // What waits for a person's hand may wait.
         const bool by_hand =
-            sim.options.clock == Drive::kManual || sim.options.delivery == Drive::kManual ||
-            sim.options.persist == Drive::kManual || sim.options.requests == Drive::kManual;
-        if (by_hand) left_alone_at_ = sim.now;
-        Micros patience = Patience(sim);
+            sim.options.clock == DriveMode::kManual || sim.options.delivery == DriveMode::kManual ||
+            sim.options.persist == DriveMode::kManual || sim.options.requests == DriveMode::kManual;
+        if (by_hand) disturbed_at_ = sim.now;
+        Micros grace_period = GracePeriod(sim);
         // Where disks are in the way, there is no need to wait for the slowest election timer.
         if (NeedsSlowDisks(sim))
-            patience = std::min(patience, ProgressLimit(sim, *sim.servers.begin()));
-        LookForNoLeader(sim, patience);
-        LookForHeldBack(sim);
-        LookForAlone(sim, patience);
-        LookForNoProgress(sim, patience);
+            grace_period = std::min(grace_period, ProgressLimit(sim, *sim.servers.begin()));
+        CheckNoLeader(sim, grace_period);
+        CheckCommitHeldBack(sim);
+        CheckLeaderIsolated(sim, grace_period);
+        LookForNoProgress(sim, grace_period);
     }
 }
 
-bool StallWatch::LastsTooLong(const Simulation& sim, Micros since, Micros patience) {
-    const Micros due = std::max(since, left_alone_at_) + patience;
-    if (due > sim.now) look_at_ = std::min(look_at_, due);
+bool StallDetector::LastsTooLong(const Simulation& sim, Micros since, Micros grace_period) {
+    const Micros due = std::max(since, disturbed_at_) + grace_period;
+    if (due > sim.now) next_check_at_ = std::min(next_check_at_, due);
     return due <= sim.now;
 }
 
-bool StallWatch::IsLongAgo(const Simulation& sim, Micros since) const {
-    const Micros lasted = sim.now - std::max(since, left_alone_at_);
-    return lasted >= kStallAfter && lasted >= Patience(sim);
+bool StallDetector::ExceedsGracePeriod(const Simulation& sim, Micros since) const {
+    const Micros lasted = sim.now - std::max(since, disturbed_at_);
+    return lasted >= kMinStallDuration && lasted >= GracePeriod(sim);
 }
 
-bool StallWatch::LeadersStillChange(const Simulation& sim) const {
-    return said_change_ && elected_ > 0 &&
-           sim.now - elected_at_[(elected_ - 1) % kLeadersInARow] < Patience(sim);
+bool StallDetector::LeaderChurnContinues(const Simulation& sim) const {
+    return reported_churn_ && elected_ > 0 &&
+           sim.now - elected_at_[(elected_ - 1) % kLeadersInARow] < GracePeriod(sim);
 }
 
-bool StallWatch::StillHeldBack(const Server& leader) const {
-    return said_held_ && held_back_ == leader.id() && leader.node().commit_index() < held_index_;
+bool StallDetector::StillHeldBack(const Server& leader) const {
+    return reported_held_back_ && held_back_ == leader.id() &&
+           leader.node().commit_index() < held_index_;
 }
 
-bool StallWatch::StillStuck(const Server& leader) const {
+bool StallDetector::StillStuck(const Server& leader) const {
     return stuck_at_ == EntryId{leader.node().current_term(), leader.node().commit_index()} &&
            stalled_at_ > stuck_since_;
 }
 
-Index StallWatch::LagsBehind(NodeId follower) const {
+Index StallDetector::LagsBehind(NodeId follower) const {
     const std::size_t i = Number(follower) - std::size_t{1};
     return i < lags_.size() && lags_[i].reported ? lags_[i].target : 0;
 }
 
-void StallWatch::LookForNoLeader(Simulation& sim, Micros patience) {
+void StallDetector::CheckNoLeader(Simulation& sim, Micros grace_period) {
     const bool led = std::any_of(sim.servers.begin(), sim.servers.end(), [](const Server& server) {
         return Runs(server) && server.node().role() == Role::kLeader;
     });
     if (led) led_until_ = sim.now;
-    if (led || said_no_leader_) return;
+    if (led || reported_no_leader_) return;
     // Where slow disks have ended the last leadership, the stall began with their writes.
     Micros since = led_until_;
     if (NeedsSlowDisks(sim)) {
@@ -363,31 +366,33 @@ void StallWatch::LookForNoLeader(Simulation& sim, Micros patience) {
             if (server.disk().under_way()) since = std::min(since, server.disk().began_at());
         }
     }
-    if (!LastsTooLong(sim, std::max(since, led_until_ + kStallAfter - patience), patience)) return;
-    said_no_leader_ = true;
+    if (!LastsTooLong(sim, std::max(since, led_until_ + kMinStallDuration - grace_period),
+                      grace_period))
+        return;
+    reported_no_leader_ = true;
     StallEvent stall = WhyNoLeader(sim);
     stall.lasted = sim.now - led_until_;
-    SayStall(sim, stall, std::nullopt, 0);
+    ReportStall(sim, stall, std::nullopt, 0);
 }
 
-void StallWatch::LookForHeldBack(Simulation& sim) {
-    if (!held_back_.has_value() || said_held_) return;
+void StallDetector::CheckCommitHeldBack(Simulation& sim) {
+    if (!held_back_.has_value() || reported_held_back_) return;
     const Server& leader = sim.servers[*held_back_];
     const Index committed = leader.node().commit_index();
     if (committed >= held_index_) {
         held_back_.reset();
     } else if (!Runs(leader)) {
         held_since_ = sim.now;  // A process that stands still is no fault of the rule.
-    } else if (LastsTooLong(sim, held_since_, kStallAfter)) {
-        said_held_ = true;
-        SayStall(sim,
-                 {Stall::kNoCommit, StallCause::kNoOwnEntry, sim.now - held_since_,
-                  static_cast<std::uint32_t>(held_index_ - committed)},
-                 leader.id(), leader.causes.role);
+    } else if (LastsTooLong(sim, held_since_, kMinStallDuration)) {
+        reported_held_back_ = true;
+        ReportStall(sim,
+                    {Stall::kNoCommit, StallCause::kNoOwnEntry, sim.now - held_since_,
+                     static_cast<std::uint32_t>(held_index_ - committed)},
+                    leader.id(), leader.causes.role);
     }
 }
 
-void StallWatch::LookForAlone(Simulation& sim, Micros patience) {
+void StallDetector::CheckLeaderIsolated(Simulation& sim, Micros grace_period) {
     const Server* leader = nullptr;  // Of several, who heard a majority last.
     Micros heard = 0;
     bool changes = false;  // Members wait for their change.
@@ -400,22 +405,22 @@ void StallWatch::LookForAlone(Simulation& sim, Micros patience) {
         heard = at;
     }
     // One silence is one standstill.
-    if (leader == nullptr || heard <= said_alone_at_) return;
+    if (leader == nullptr || heard <= reported_alone_at_) return;
     const auto first = std::find_if(sim.clients.requests().begin(), sim.clients.requests().end(),
                                     [](const Request& request) { return request.waiting(); });
     if (first == sim.clients.requests().end() && !changes) return;
-    const Micros asked = changes ? left_alone_at_ : first->asked_at;
+    const Micros asked = changes ? disturbed_at_ : first->asked_at;
     const Micros since = std::max(heard, asked);
-    if (!LastsTooLong(sim, since, patience)) return;
-    said_alone_at_ = sim.now;
+    if (!LastsTooLong(sim, since, grace_period)) return;
+    reported_alone_at_ = sim.now;
     StallEvent stall = WhyAlone(sim, *leader);
     stall.lasted = sim.now - since;
-    SayStall(sim, stall, leader->id(), leader->causes.role);
+    ReportStall(sim, stall, leader->id(), leader->causes.role);
 }
 
 // Progress is sampled rather than tracked, so that replication pays nothing for it. A stall can
-// therefore have begun up to kStallAfter before the time that is reported.
-void StallWatch::LookForNoProgress(Simulation& sim, Micros patience) {
+// therefore have begun up to kMinStallDuration before the time that is reported.
+void StallDetector::LookForNoProgress(Simulation& sim, Micros grace_period) {
     const Server* const leader = CurrentLeader(sim);
     if (leader == nullptr || sim.recorded) return;
     const Micros limit = ProgressLimit(sim, *leader);
@@ -427,13 +432,13 @@ void StallWatch::LookForNoProgress(Simulation& sim, Micros patience) {
         // A client may have to wait for an election, and then try one server after another.
         const auto servers = static_cast<Micros>(sim.servers.size());
         const Micros search = servers * sim.options.node.election_timeout_max;
-        LookAtClients(sim, *leader, std::max(patience, limit) + search);
+        LookAtClients(sim, *leader, std::max(grace_period, limit) + search);
     }
     lags_.resize(sim.servers.size());
     for (const Server& follower : sim.servers) LookAtFollower(sim, *leader, follower, limit);
 }
 
-void StallWatch::LookAtCommits(Simulation& sim, const Server& leader, Micros limit) {
+void StallDetector::LookAtCommits(Simulation& sim, const Server& leader, Micros limit) {
     const Node& node = leader.node();
     const EntryId last = node.log().last();
     if (last.index == node.commit_index() || last.term != node.current_term())
@@ -442,12 +447,12 @@ void StallWatch::LookAtCommits(Simulation& sim, const Server& leader, Micros lim
     if (stuck_at_ != at) stuck_since_ = sim.now;
     stuck_at_ = at;
     if (stalled_at_ >= stuck_since_ || !LastsTooLong(sim, stuck_since_, limit)) return;
-    SayStall(sim, WhyNoProgress(sim, leader, sim.now - stuck_since_), leader.id(),
-             leader.causes.role);
+    ReportStall(sim, WhyNoProgress(sim, leader, sim.now - stuck_since_), leader.id(),
+                leader.causes.role);
 }
 
-void StallWatch::LookAtClients(Simulation& sim, const Server& leader, Micros limit) {
-    if (sim.options.apply == Drive::kManual || StillStuck(leader)) return;
+void StallDetector::LookAtClients(Simulation& sim, const Server& leader, Micros limit) {
+    if (sim.options.apply == DriveMode::kManual || StillStuck(leader)) return;
     for (const Request& request : sim.clients.requests()) {
         if (!request.waiting()) continue;
         if (request.once && !ReachesCluster(sim, request.server, leader)) continue;
@@ -461,11 +466,11 @@ void StallWatch::LookAtClients(Simulation& sim, const Server& leader, Micros lim
         StallEvent stall = WhyNoProgress(sim, leader, sim.now - since);
         if (stall.cause == StallCause::kNotKnown && request.once && request.server != leader.id())
             stall.cause = StallCause::kNoRetry;
-        return SayStall(sim, stall, leader.id(), request.cause);
+        return ReportStall(sim, stall, leader.id(), request.cause);
     }
 }
 
-bool StallWatch::Lag::Advance(const Progress& progress, Index gap) {
+bool StallDetector::Lag::Advance(const Progress& progress, Index gap) {
     if (progress.state != ProgressState::kSnapshot) {
         const bool closer = gap < least_gap;
         least_gap = std::min(least_gap, gap);
@@ -479,8 +484,8 @@ bool StallWatch::Lag::Advance(const Progress& progress, Index gap) {
     return (another || grew) && snapshots <= 2;
 }
 
-void StallWatch::LookAtFollower(Simulation& sim, const Server& leader, const Server& follower,
-                                Micros limit) {
+void StallDetector::LookAtFollower(Simulation& sim, const Server& leader, const Server& follower,
+                                   Micros limit) {
     Lag& lag = lags_[Number(follower.id()) - 1];
     const Progress* const progress = leader.node().leading()->Of(follower.id());
     const Index committed = leader.node().commit_index();
@@ -499,7 +504,7 @@ void StallWatch::LookAtFollower(Simulation& sim, const Server& leader, const Ser
     if (lag.Advance(*progress, committed - has)) lag.since = sim.now;
     if (lag.reported) return;
     // Frequent samples tell a snapshot loop from snapshots that happen to coincide with samples.
-    if (installing) look_at_ = std::min(look_at_, sim.now + limit / 16);
+    if (installing) next_check_at_ = std::min(next_check_at_, sim.now + limit / 16);
     const Micros since = std::max({lag.since, leader_since_, stalled_at_});
     if (!LastsTooLong(sim, since, limit)) return;
     lag.reported = true;
@@ -512,12 +517,12 @@ void StallWatch::LookAtFollower(Simulation& sim, const Server& leader, const Ser
         stall.cause = StallCause::kSnapshots;
         stall.count = lag.snapshots;
     }
-    SayStall(sim, stall, follower.id(), 0);
+    ReportStall(sim, stall, follower.id(), 0);
 }
 
-void StallWatch::SayStall(Simulation& sim, const StallEvent& stall, std::optional<NodeId> server,
-                          EventId cause) {
-    sim.Note(server, cause, stall);
+void StallDetector::ReportStall(Simulation& sim, const StallEvent& stall,
+                                std::optional<NodeId> server, EventId cause) {
+    sim.Emit(server, cause, stall);
     if (stall.stall != Stall::kLagging) stalled_at_ = sim.now;
     if (stalls_.size() < kStallsMax) stalls_.push_back(stall);
 }

@@ -115,7 +115,7 @@ enum class StepUnit : std::uint8_t {
 constexpr std::size_t kStepUnits = 8;
 
 // Objects on the screen that a lesson points at or asks to click: servers, entries or messages.
-struct Things {
+struct ScreenTargets {
     struct EntryOf {
         NodeId server{};
         Index index = 0;
@@ -129,7 +129,7 @@ struct Things {
     [[nodiscard]] bool empty() const {
         return servers.empty() && entries.empty() && !messages.has_value();
     }
-    bool operator==(const Things&) const = default;
+    bool operator==(const ScreenTargets&) const = default;
 };
 
 // The parts of the screen that a lesson can show.

@@ -14,14 +14,14 @@
 namespace raft::sim {
 
 using raft::kMillisecond;
+using raft::kRatioOne;
 using raft::kSecond;
-using raft::kWhole;
-using raft::Micros;      // Also used for virtual timestamps, counted from 0.
-using raft::Millionths;  // Fractions and clock rates, in parts per million: 5% is 50'000.
+using raft::Micros;           // Also used for virtual timestamps, counted from 0.
+using raft::PartsPerMillion;  // Fractions and clock rates, in parts per million: 5% is 50'000.
 
 // The longest duration and the most steps that one command may specify. Both are more than any
 // lesson needs, and small enough that sums cannot overflow.
-constexpr Micros kLengthMax = 3600 * kSecond;
+constexpr Micros kMaxDuration = 3600 * kSecond;
 constexpr std::uint32_t kStepsMax = 100'000;
 
 // A range [low, high] from which durations are drawn uniformly. Invariant: 0 <= low <= high.
@@ -38,33 +38,33 @@ struct Range {
 // fields follow from these. They allow the way from one position to a later one to be written as
 // `run`, `step` and `step stage` commands without simulating it.
 
-struct Place {
-    std::uint64_t acts = 0;    // Actions executed; counted by `History`, not by the cluster.
-    std::uint64_t steps = 0;   // Event queue items processed.
-    std::uint64_t stages = 0;  // Server stages run.
+struct Position {
+    std::uint64_t actions = 0;  // Actions executed; counted by `History`, not by the cluster.
+    std::uint64_t steps = 0;    // Event queue items processed.
+    std::uint64_t stages = 0;   // Server stages run.
     Micros at = 0;
 
     std::uint64_t here = 0;  // How many of `steps` happened exactly at time `at`.
     std::uint32_t part = 0;  // Stages run since the last step.
-    bool resting = true;     // No server is in the middle of an input.
+    bool quiescent = true;   // No server is in the middle of an input.
 
-    bool operator==(const Place& other) const { return (*this <=> other) == 0; }
+    bool operator==(const Position& other) const { return (*this <=> other) == 0; }
     // REQUIRES: both positions are on the same path.
-    std::strong_ordering operator<=>(const Place& other) const {
-        if (const auto order = acts <=> other.acts; order != 0) return order;
+    std::strong_ordering operator<=>(const Position& other) const {
+        if (const auto order = actions <=> other.actions; order != 0) return order;
         if (const auto order = steps <=> other.steps; order != 0) return order;
         if (const auto order = stages <=> other.stages; order != 0) return order;
         return at <=> other.at;
     }
 
     // The number of moves, as the user steps through them. A move is an action or a step.
-    [[nodiscard]] std::uint64_t moves() const { return acts + steps; }
+    [[nodiscard]] std::uint64_t moves() const { return actions + steps; }
 };
 
 // An item of the event queue. Items are never cancelled: a stale one is recognized by its `number`
 // and skipped when it reaches the head.
 
-struct Due {
+struct QueueItem {
     // 32 bits wide to avoid padding, which would slow down the frequent copying of items.
     enum class Kind : std::uint32_t {
         kMessage,  // `target` is its network slot, `number` its id.
@@ -89,29 +89,30 @@ enum class Stepping : std::uint8_t { kByEvents, kByStages };
 
 // The simulation's priority queue. Items are ordered by time, then by insertion, which makes runs
 // deterministic. The earliest are kept in a small sorted array, the rest in a heap.
-class Agenda {
+class EventQueue {
   public:
-    Agenda() {
-        for (std::size_t i = 0; i < kWindow; ++i) soon_[i].at = std::numeric_limits<Micros>::max();
+    EventQueue() {
+        for (std::size_t i = 0; i < kWindow; ++i)
+            sorted_[i].at = std::numeric_limits<Micros>::max();
     }
-    void Add(Micros at, Due::Kind kind, std::uint32_t target, std::uint64_t number) {
+    void Add(Micros at, QueueItem::Kind kind, std::uint32_t target, std::uint64_t number) {
         last_order_ += 1;
         if (!heap_.empty() && at >= heap_.front().at) {
             return AddToHeap({at, last_order_, number, target, kind});
         }
-        Due* const place = MakePlaceFor(at);
+        QueueItem* const position = OpenGapFor(at);
         // Assign field by field: copying a freshly built struct would stall on store forwarding.
-        place->at = at;
-        place->order = last_order_;
-        place->number = number;
-        place->target = target;
-        place->kind = kind;
+        position->at = at;
+        position->order = last_order_;
+        position->number = number;
+        position->target = target;
+        position->kind = kind;
         if (++end_ > kWindow + kSoonMax) Spill();
     }
     [[nodiscard]] bool empty() const { return end_ == kWindow && heap_.empty(); }
     // REQUIRES (here and in `Pop`): not `empty()`.
-    [[nodiscard]] const Due& next() const {
-        return end_ == kWindow ? heap_.front() : soon_[end_ - 1];
+    [[nodiscard]] const QueueItem& next() const {
+        return end_ == kWindow ? heap_.front() : sorted_[end_ - 1];
     }
     void Pop() {
         if (end_ == kWindow) return PopHeap();
@@ -120,27 +121,27 @@ class Agenda {
 
   private:
     struct Later {
-        bool operator()(const Due& a, const Due& b) const {
+        bool operator()(const QueueItem& a, const QueueItem& b) const {
             return a.at != b.at ? a.at > b.at : a.order > b.order;
         }
     };
 
     // Shifts the items due at or before `at` up by one, and returns the gap.
-    Due* MakePlaceFor(Micros at) {
-        Due* place = &soon_[end_];
-        if ((place - kWindow)->at <= at) {
-            for (; (place - 1)->at <= at; --place) *place = *(place - 1);
-            return place;
+    QueueItem* OpenGapFor(Micros at) {
+        QueueItem* position = &sorted_[end_];
+        if ((position - kWindow)->at <= at) {
+            for (; (position - 1)->at <= at; --position) *position = *(position - 1);
+            return position;
         }
         // Most items belong among the next few, at an unpredictable index. To avoid branch
         // mispredictions, count the earlier items and always shift a whole window.
         std::size_t sooner = 0;
-        for (std::size_t i = 1; i < kWindow; ++i) sooner += (place - i)->at <= at ? 1 : 0;
-        place -= sooner;
-        for (std::size_t i = kWindow - 1; i > 0; --i) place[i] = place[i - 1];
-        return place;
+        for (std::size_t i = 1; i < kWindow; ++i) sooner += (position - i)->at <= at ? 1 : 0;
+        position -= sooner;
+        for (std::size_t i = kWindow - 1; i > 0; --i) position[i] = position[i - 1];
+        return position;
     }
-    void AddToHeap(const Due& due) {
+    void AddToHeap(const QueueItem& due) {
         heap_.push_back(due);
         std::push_heap(heap_.begin(), heap_.end(), Later());
     }
@@ -150,12 +151,12 @@ class Agenda {
         if (heap_.size() > kSoonMax / 2) return;
         // Few items are left: move them back to the sorted array.
         std::sort(heap_.begin(), heap_.end(), Later());
-        for (const Due& due : heap_) soon_[end_++] = due;
+        for (const QueueItem& due : heap_) sorted_[end_++] = due;
         heap_.clear();
     }
     void Spill() {
-        AddToHeap(soon_[kWindow]);
-        std::copy(&soon_[kWindow + 1], &soon_[end_], &soon_[kWindow]);
+        AddToHeap(sorted_[kWindow]);
+        std::copy(&sorted_[kWindow + 1], &sorted_[end_], &sorted_[kWindow]);
         end_ -= 1;
     }
 
@@ -164,9 +165,9 @@ class Agenda {
     static constexpr std::size_t kWindow = 8;
     // Items occupy [kWindow, end_), the earliest last. Sentinels that are never due precede them;
     // the space after them absorbs the extra items that `OpenGapFor` shifts.
-    std::array<Due, kWindow + kSoonMax + kWindow> soon_{};
+    std::array<QueueItem, kWindow + kSoonMax + kWindow> sorted_{};
     std::size_t end_ = kWindow;
-    std::vector<Due> heap_{};  // All come after the items in `sorted_`.
+    std::vector<QueueItem> heap_{};  // All come after the items in `sorted_`.
     std::uint64_t last_order_ = 0;
 };
 

@@ -32,28 +32,28 @@ class MeasuredRun {
         for (const Command& command : setup.commands) Do(command);
     }
 
-    TrialResult Take(Measure measure) {
-        if (measure == Measure::kReadLatency) AllowLeases();
+    TrialResult Take(Metric measure) {
+        if (measure == Metric::kReadLatency) AllowLeases();
         Begin();
         switch (measure) {
-            case Measure::kFailover:
-            case Measure::kSplitVotes:
+            case Metric::kFailover:
+            case Metric::kSplitVotes:
                 Prepare();
                 CrashLeader();
-                if (measure == Measure::kSplitVotes && result_.value != kGivenUp)
+                if (measure == Metric::kSplitVotes && result_.value != kTimedOutValue)
                     result_.value = result_.split_votes;
                 break;
-            case Measure::kCommitLatency:
-            case Measure::kReadLatency:
-                Ask(measure == Measure::kReadLatency);
+            case Metric::kCommitLatency:
+            case Metric::kReadLatency:
+                Ask(measure == Metric::kReadLatency);
                 break;
-            case Measure::kThroughput:
-            case Measure::kMessages:
-            case Measure::kTraffic:
+            case Metric::kThroughput:
+            case Metric::kMessages:
+            case Metric::kTraffic:
                 CountRate(measure);
                 break;
-            case Measure::kAdvice:
-                WatchCalm();
+            case Metric::kAdvice:
+                RunWithoutCrashes();
                 CrashLeader();
                 break;
         }
@@ -66,7 +66,7 @@ class MeasuredRun {
     static constexpr ClientId kClient{2};  // C1 generates the background load.
 
     // The recurring stalls of one disk or pauses of one process.
-    struct Hiccup {
+    struct RecurringStall {
         NodeId server{};
         bool of_disk = false;
         Micros at = 0;  // When it next begins or ends.
@@ -79,7 +79,7 @@ class MeasuredRun {
         if (!cluster_.Do(command) && script_ != nullptr) script_->push_back(command);
     }
 
-    void Tell(const Words& words) {
+    void Tell(const MsgId& words) {
         if (script_ != nullptr) script_->push_back(Say{words});
     }
 
@@ -96,7 +96,7 @@ class MeasuredRun {
     void Begin() {
         const std::uint32_t running = setup_.servers - setup_.down;
         for (std::uint32_t n = 1; n <= setup_.servers; ++n) {
-            Given given{{.server = NodeId{n}, .term = 1, .vote = kFirst, .commit = 1}};
+            SetInitialState given{{.server = NodeId{n}, .term = 1, .vote = kFirst, .commit = 1}};
             given.log.resize(setup_.unequal_logs ? setup_.servers + 1 - n : 1, {.term = 1});
             if (n == 1) given.role = Role::kLeader;
             Do(given);
@@ -106,14 +106,14 @@ class MeasuredRun {
             if (n > running) Do(Crash{id});
             if (n > 1 && setup_.leader_latency)
                 Do(SetLinkLatency{kFirst, id, *setup_.leader_latency});
-            if (const Millionths most = setup_.clock_drift; most > 0)
-                Do(SetClockRate{id, kWhole + RandomIn(random_, -most, most)});
+            if (const PartsPerMillion most = setup_.clock_drift; most > 0)
+                Do(SetClockRate{id, kRatioOne + RandomIn(random_, -most, most)});
             if (setup_.stall > 0)
-                hiccups_.push_back({id, true, RandomIn(random_, 0, setup_.every)});
+                recurring_stalls_.push_back({id, true, RandomIn(random_, 0, setup_.every)});
             if (setup_.pause > 0)
-                hiccups_.push_back({id, false, RandomIn(random_, 0, setup_.every)});
+                recurring_stalls_.push_back({id, false, RandomIn(random_, 0, setup_.every)});
         }
-        Do(BeatHeart{kFirst});
+        Do(SendHeartbeats{kFirst});
         if (setup_.load > 0) Do(Load{setup_.load});
     }
 
@@ -126,16 +126,18 @@ class MeasuredRun {
         constexpr EventId kEventsMax = 300'000;
         const EventId last_event = cluster_.last_event() + kEventsMax;
         // Limit steps too: unanswered load takes steps without producing events.
-        const std::uint64_t& steps = cluster_.simulation().place.steps;
+        const std::uint64_t& steps = cluster_.simulation().position.steps;
         const std::uint64_t last_step = steps + kEventsMax;
         const auto spent = [&] {
             return cluster_.last_event() >= last_event || steps >= last_step;
         };
-        const Micros end = cluster_.now() + std::min(length, kLengthMax);
+        const Micros end = cluster_.now() + std::min(length, kMaxDuration);
         for (;;) {
-            const auto hiccup = std::ranges::min_element(hiccups_, {}, &Hiccup::at);
+            const auto stall_state =
+                std::ranges::min_element(recurring_stalls_, {}, &RecurringStall::at);
             const Micros from = cluster_.now();
-            const Micros to = hiccup == hiccups_.end() ? end : std::min(end, hiccup->at);
+            const Micros to =
+                stall_state == recurring_stalls_.end() ? end : std::min(end, stall_state->at);
             bool reached = done();
             while (!reached && !spent() && cluster_.NextDue().value_or(to + 1) <= to) {
                 cluster_.StepEvent();
@@ -145,7 +147,7 @@ class MeasuredRun {
             cluster_.RunUntil(early ? cluster_.now() : to);
             if (script_ != nullptr) script_->push_back(RunFor{cluster_.now() - from});
             if (early || to == end) return reached;
-            Toggle(*hiccup);
+            Toggle(*stall_state);
         }
     }
 
@@ -153,23 +155,26 @@ class MeasuredRun {
         PassUntil(length, [] { return false; });
     }
 
-    void Toggle(Hiccup& hiccup) {
-        hiccup.on = !hiccup.on;
-        if (hiccup.of_disk) {
-            Do(SetServerFsync{hiccup.server, hiccup.on ? Range{setup_.stall, setup_.stall}
-                                                       : setup_.options.fsync});
+    void Toggle(RecurringStall& stall_state) {
+        stall_state.on = !stall_state.on;
+        if (stall_state.of_disk) {
+            Do(SetServerFsync{stall_state.server, stall_state.on ? Range{setup_.stall, setup_.stall}
+                                                                 : setup_.options.fsync});
         } else {
-            Do(hiccup.on ? Command(Pause{hiccup.server}) : Resume{hiccup.server});
+            Do(stall_state.on ? Command(Pause{stall_state.server}) : Resume{stall_state.server});
         }
-        if (hiccup.on) {
-            hiccup.at += hiccup.of_disk ? setup_.stall : setup_.pause;
+        if (stall_state.on) {
+            stall_state.at += stall_state.of_disk ? setup_.stall : setup_.pause;
         } else {
-            hiccup.period += setup_.every;
-            hiccup.at = std::max(hiccup.at, hiccup.period + RandomIn(random_, 0, setup_.every));
+            stall_state.period += setup_.every;
+            stall_state.at =
+                std::max(stall_state.at, stall_state.period + RandomIn(random_, 0, setup_.every));
         }
     }
 
-    [[nodiscard]] Micros Patience() const { return PatienceOf(setup_) * node_.LongestWait(); }
+    [[nodiscard]] Micros WaitLimit() const {
+        return MaxTimeoutsToWait(setup_) * node_.LongestWait();
+    }
     [[nodiscard]] Micros RoundTrip() const {
         return 2 * setup_.options.latency.high + setup_.options.fsync.high;
     }
@@ -189,8 +194,8 @@ class MeasuredRun {
 
     // Prepares for a leader crash within the interval after a heartbeat, as in §9.3 of the paper.
     void Prepare() {
-        const bool past_matters =
-            node_.timer_runs_on || setup_.options.loss > 0 || setup_.load > 0 || !hiccups_.empty();
+        const bool past_matters = node_.timer_runs_on || setup_.options.loss > 0 ||
+                                  setup_.load > 0 || !recurring_stalls_.empty();
         if (setup_.unequal_logs) {
             // Block the followers' replies, or the leader would repair their logs.
             for (std::uint32_t n = 2; n <= setup_.servers; ++n) Do(Cut{NodeId{n}, kFirst, true});
@@ -203,7 +208,7 @@ class MeasuredRun {
     void CrashLeader() {
         Pass(Phase());
         if (!cluster_.leader())
-            PassUntil(Patience(), [&] { return cluster_.leader().has_value(); });
+            PassUntil(WaitLimit(), [&] { return cluster_.leader().has_value(); });
         if (!cluster_.leader()) return;
         const auto term_led = [&] {
             const auto leader = cluster_.leader();
@@ -213,7 +218,7 @@ class MeasuredRun {
         const Micros crashed_at = cluster_.now();
         Do(Crash{*cluster_.leader()});
         Tell(_("The leader has crashed. From here on the time counts."));
-        const bool led = PassUntil(Patience(), [&] { return term_led() > term; });
+        const bool led = PassUntil(WaitLimit(), [&] { return term_led() > term; });
         result_.split_votes =
             static_cast<std::uint32_t>((led ? term_led() - 1 : cluster_.highest_term()) - term);
         result_.waited = cluster_.now() - crashed_at;
@@ -226,7 +231,7 @@ class MeasuredRun {
             GetValue get{.key = "x",
                          .as = kClient,
                          .mode = setup_.read,
-                         .insists = setup_.read == ReadMode::kReadIndex};
+                         .mode_is_explicit = setup_.read == ReadMode::kReadIndex};
             if (setup_.read == ReadMode::kFollowerLease && setup_.servers > 1) get.from = NodeId{2};
             Do(get);
         } else {
@@ -246,16 +251,16 @@ class MeasuredRun {
     }
 
     RequestStatus AwaitAnswer() {
-        const Request* const asked = RequestMeant(cluster_, kClient);
+        const Request* const asked = CurrentRequestOf(cluster_, kClient);
         const auto status = [&, id = asked != nullptr ? asked->id : 0] {
             const Request* const request = cluster_.simulation().clients.RequestOf(id);
             return request != nullptr ? request->status : RequestStatus::kFailed;
         };
-        PassUntil(Patience(), [&] { return status() != RequestStatus::kWaiting; });
+        PassUntil(WaitLimit(), [&] { return status() != RequestStatus::kWaiting; });
         return status();
     }
 
-    void CountRate(Measure measure) {
+    void CountRate(Metric measure) {
         const auto committed = [&] {
             return cluster_.simulation().safety.committed().last_index();
         };
@@ -268,13 +273,13 @@ class MeasuredRun {
                        setup_.load > 0 ? 30 * kSecond / setup_.load : 0}));
         const auto commits = static_cast<double>(committed() - committed_before);
         const auto messages = static_cast<double>(cluster_.delivered() - delivered_before);
-        const double per = measure == Measure::kMessages
+        const double per = measure == Metric::kMessages
                                ? commits
                                : static_cast<double>(cluster_.now() - from) / kSecond;
-        if (per > 0) result_.value = (measure == Measure::kThroughput ? commits : messages) / per;
+        if (per > 0) result_.value = (measure == Metric::kThroughput ? commits : messages) / per;
     }
 
-    void WatchCalm() {
+    void RunWithoutCrashes() {
         Tell(_("A long time follows in which no server crashes."));
         Micros looked_at = 0;
         bool led = true;
@@ -286,7 +291,7 @@ class MeasuredRun {
         };
         PassUntil(1000 * node_.heartbeat, look);
         look();
-        result_.calm = cluster_.now();
+        result_.crash_free_time = cluster_.now();
         result_.elections = static_cast<std::uint32_t>(cluster_.highest_term() - 1);
     }
 
@@ -295,13 +300,13 @@ class MeasuredRun {
     std::vector<Command>* script_;
     Cluster cluster_;
     std::uint64_t random_;
-    std::vector<Hiccup> hiccups_{};
+    std::vector<RecurringStall> recurring_stalls_{};
     TrialResult result_;
 };
 
 }  // namespace
 
-TrialResult RunTrial(Measure measure, const TrialSetup& setup, std::uint32_t seed,
+TrialResult RunTrial(Metric measure, const TrialSetup& setup, std::uint32_t seed,
                      std::vector<Command>* script) {
     return MeasuredRun(setup, seed, script).Take(measure);
 }

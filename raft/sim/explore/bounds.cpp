@@ -26,10 +26,10 @@ std::span<const BoundRow> BoundRows() {
 
 std::string BoundsText(const Bounds& bounds, Language language) {
     const auto add = [&](std::string& list, const std::string& more) {
-        list = list.empty()
-                   ? more
-                   : Fill(_("{list}, {more}"), {{"list", Phrase(list)}, {"more", Phrase(more)}})
-                         .In(language);
+        list = list.empty() ? more
+                            : FormatText(_("{list}, {more}"), {{"list", LocalizedText(list)},
+                                                               {"more", LocalizedText(more)}})
+                                  .In(language);
     };
     std::string some;
     std::string none;
@@ -45,7 +45,8 @@ std::string BoundsText(const Bounds& bounds, Language language) {
     add(none, _("new snapshots or transfers").In(language));
     if (bounds.crashes > 0)
         add(none, _("crashes that lose a write of an earlier step").In(language));
-    return Fill(_("{some}; no {none}"), {{"some", Phrase(some)}, {"none", Phrase(none)}})
+    return FormatText(_("{some}; no {none}"),
+                      {{"some", LocalizedText(some)}, {"none", LocalizedText(none)}})
         .In(language);
 }
 
@@ -55,17 +56,17 @@ static SearchCase CaseOfRule(Rule rule) {
             return {3, {"max-entries 1"}, {.terms = 4, .timeouts = 4}};
         case Rule::kVoteForUpToDateLog:
         case Rule::kVoteOnDisk:
-        case Rule::kAnswerAfterDisk:
+        case Rule::kReplyAfterPersist:
         case Rule::kApplyCommittedOnly:
-        case Rule::kAnswersOfThisTerm:
-        case Rule::kOneVoteATerm:
+        case Rule::kIgnoreStaleReplies:
+        case Rule::kOneVotePerTerm:
             return {.bounds = {.commands = 1, .crashes = 1}};
         case Rule::kTruncateOnConflict:
             return {.bounds = {.commands = 1, .duplicates = 1, .heartbeats = 1}};
         case Rule::kHeartbeatResetsTimer:
         case Rule::kRandomTimeouts:
         case Rule::kNoopIsAnEntry:
-        case Rule::kRefusalKeepsTimer:
+        case Rule::kRejectionKeepsTimer:
             return {.bounds = {.commands = 1, .steps = 6}};
         case Rule::kLeaveWhenCommitted:
             return {2, {"membership single"}, {.changes = 1, .steps = 8}};
@@ -87,7 +88,7 @@ static SearchCase CaseOfRule(Rule rule) {
             return {.bounds = {.commands = 1, .heartbeats = 1}};
         case Rule::kDropAfterConflict:
             return {5, {}, {.timeouts = 2, .commands = 1}};
-        case Rule::kObeyNoOldLeader:
+        case Rule::kRejectStaleLeader:
         case Rule::kLastTermFirst:
             return {.bounds = {.terms = 3, .commands = 1}};
     }

@@ -37,7 +37,7 @@ struct Bounds {
 struct BoundRow {
     const char* name;  // Of its flag.
     std::uint32_t Bounds::*bound;
-    Words counts;  // "new terms"
+    MsgId counts;  // "new terms"
     std::uint32_t most;
 };
 [[nodiscard]] std::span<const BoundRow> BoundRows();

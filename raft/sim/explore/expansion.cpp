@@ -184,14 +184,14 @@ class StateSpace::Expansion {
 
     // ---- The next row is made where it will stay ----
 
-    void MakeRoom(std::size_t length) {
+    void EnsureCapacity(std::size_t length) {
         if (out_.rows.size() < out_.used + length) out_.rows.resize(2 * (out_.used + length));
         next_ = &out_.rows[out_.used];
     }
 
     // All but its messages.
     void Begin(std::uint32_t cost) {
-        MakeRoom(row_[0]);
+        EnsureCapacity(row_[0]);
         next_[kSpent] = row_[kSpent] + cost;
         next_[kRecord] = row_[kRecord];
         for (std::size_t i = 0; i < space_.servers_; ++i) Put(i, row_[kServers + i]);
@@ -247,11 +247,11 @@ class StateSpace::Expansion {
 
     // In its place among those of a row this long, unless it is there. Returns the new length.
     std::uint32_t Insert(std::uint32_t message, std::uint32_t length) {
-        MakeRoom(length + 1);
-        std::uint32_t place = length;
-        while (place > head_ && next_[place - 1] > message) --place;
-        if (place > head_ && next_[place - 1] == message) return length;
-        for (; place <= length; ++place) std::swap(next_[place], message);
+        EnsureCapacity(length + 1);
+        std::uint32_t position = length;
+        while (position > head_ && next_[position - 1] > message) --position;
+        if (position > head_ && next_[position - 1] == message) return length;
+        for (; position <= length; ++position) std::swap(next_[position], message);
         return length + 1;
     }
 
@@ -278,7 +278,7 @@ class StateSpace::Expansion {
     void KeepEachChoice(std::size_t from, const Move& move, bool sought) {
         if (chosen_.size() == head_ + bounds_.in_flight) {
             chosen_[0] = head_ + bounds_.in_flight;
-            MakeRoom(chosen_.size());
+            EnsureCapacity(chosen_.size());
             std::ranges::copy(chosen_, next_);
             return Keep(move, sought);
         }

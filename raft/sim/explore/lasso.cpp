@@ -47,7 +47,7 @@ std::uint64_t PhaseOfCycle(const Cluster& cluster) {
                   server.UntilTimer(cluster.now()).value_or(-1),
                   node.commit_index() < node.log().last_index());
     }
-    for (const Flight* flight : cluster.network().InFlight()) {
+    for (const InFlightMessage* flight : cluster.network().InFlight()) {
         const Message& message = flight->message;
         print.Add(message.from, message.to, message.body.index(), flight->due_at - cluster.now());
     }

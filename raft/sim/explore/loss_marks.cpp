@@ -15,7 +15,7 @@ Bounds LossMarks::SavingBounds(const Cluster& cluster) {
     return {.commands = 1, .waits = LooksAtClocks(cluster.options().node) ? 2U : 0U};
 }
 
-std::optional<bool> LossMarks::Bears(const Prospect& moment) {
+std::optional<bool> LossMarks::Bears(const RiskSample& moment) {
     constexpr std::uint64_t kMemory = 24U << 20U;
     const Cluster& cluster = moment.cluster;
     const bool saving = walk_ == Walk::kSaved;
@@ -42,14 +42,14 @@ std::optional<bool> LossMarks::Bears(const Prospect& moment) {
     return status == Explorer::Status::kFound && WitnessOf(start, *done, done->space().sought());
 }
 
-bool LossMarks::Work(const std::map<Micros, Prospect>& moments) {
+bool LossMarks::Work(const std::map<Micros, RiskSample>& moments) {
     std::vector<Micros> made_of;
-    for (const auto& [at, moment] : moments) made_of.insert(made_of.end(), {at, moment.lost});
+    for (const auto& [at, moment] : moments) made_of.insert(made_of.end(), {at, moment.failures});
     if (made_of != made_of_) {
         *this = {};
         made_of_ = made_of;
         const auto first =
-            std::ranges::find_if(moments, [](const auto& one) { return one.second.lost > 0; });
+            std::ranges::find_if(moments, [](const auto& one) { return one.second.failures > 0; });
         if (first != moments.end()) can_be_lost_ = first->first;
     }
     if (walk_ == Walk::kOver || !can_be_lost_) return true;

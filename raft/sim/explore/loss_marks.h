@@ -17,7 +17,7 @@ class LossMarks {
     static constexpr std::uint32_t kSteps = 6;
 
     // One piece. True: nothing is left. REQUIRES: a finished curve of Hazard::kViolation.
-    bool Work(const std::map<Micros, Prospect>& moments);
+    bool Work(const std::map<Micros, RiskSample>& moments);
 
     // From this moment on a run to a violation is known: a random one, or one of kSteps steps.
     [[nodiscard]] std::optional<Micros> can_be_lost() const { return can_be_lost_; }
@@ -30,7 +30,7 @@ class LossMarks {
     enum class Walk : std::uint8_t { kLost, kSaved, kOver };
 
     // Nothing while it searches.
-    std::optional<bool> Bears(const Prospect& moment);
+    std::optional<bool> Bears(const RiskSample& moment);
 
     Walk walk_ = Walk::kLost;
     std::optional<Micros> can_be_lost_{};

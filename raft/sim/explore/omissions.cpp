@@ -10,7 +10,7 @@ namespace {
 
 bool HasScheduledAction(const Cluster& cluster) {
     return std::ranges::any_of(cluster.simulation().scheduled,
-                               [](const Scheduled& one) { return IsAct(one.command); });
+                               [](const ScheduledCommand& one) { return IsAction(one.command); });
 }
 
 bool HasRunningLoad(const Cluster& cluster) {
@@ -71,7 +71,7 @@ bool HasRunningTimer(const Cluster& cluster) {
         const Leader* const leader = server.node().leading();
         if (leader != nullptr && (leader->transfer || leader->change)) return true;
         return LooksAtClocks(options) &&
-               (cluster.now() > 0 || server.clock().rate() != kWhole ||
+               (cluster.now() > 0 || server.clock().rate() != kRatioOne ||
                 server.node().election_timeout() < options.election_timeout_min);
     });
 }

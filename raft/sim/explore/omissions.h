@@ -11,7 +11,7 @@ namespace raft::sim {
 
 struct Omission {
     const char* name;  // For programs: "load".
-    Words text;        // Completes "the search leaves out ...".
+    MsgId text;        // Completes "the search leaves out ...".
 };
 
 // What can lead `cluster` to states that `space` lacks, in a fixed order. `start` is `cluster`

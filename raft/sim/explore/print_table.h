@@ -42,9 +42,10 @@ class PrintTable {
 
     static std::uint64_t KeyOf(std::uint64_t print) { return print == 0 ? 1 : print; }
     [[nodiscard]] std::size_t PlaceOf(std::uint64_t key) const {
-        std::size_t place = static_cast<std::size_t>(key) & mask_;
-        while (cells_[place].key != key && cells_[place].key != 0) place = (place + 1) & mask_;
-        return place;
+        std::size_t position = static_cast<std::size_t>(key) & mask_;
+        while (cells_[position].key != key && cells_[position].key != 0)
+            position = (position + 1) & mask_;
+        return position;
     }
     void Grow() {
         const auto old = std::exchange(cells_, std::vector<Cell>(2 * cells_.size()));

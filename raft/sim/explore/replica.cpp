@@ -14,15 +14,15 @@ constexpr std::uint64_t kFirstExploredRead = std::uint64_t{1} << 40U;
 bool TimerCanFire(const Node& node) {
     const NodeOptions& options = node.options();
     if (!options.HasLeases() || options.rules.Broken(Rule::kHeartbeatResetsTimer)) return true;
-    return node.KeepsToLeader().value_or(VoteVerdict::kLeaderNamed) == VoteVerdict::kLeaderNamed;
+    return node.LeaderStickiness().value_or(VoteVerdict::kLeaderNamed) == VoteVerdict::kLeaderNamed;
 }
 
 Micros LeapOf(const NodeOptions& options, std::uint32_t bits) {
     const bool fast = (bits & 1U) != 0;
-    const Millionths drift = options.clock_drift_bound;
-    if ((bits & 2U) != 0) return fast ? options.lease * drift / kWhole : options.lease;
+    const PartsPerMillion drift = options.clock_drift_bound;
+    if ((bits & 2U) != 0) return fast ? options.lease * drift / kRatioOne : options.lease;
     const Micros timeout = options.election_timeout_min;
-    return fast ? timeout : (timeout * kWhole + drift - 1) / drift;
+    return fast ? timeout : (timeout * kRatioOne + drift - 1) / drift;
 }
 
 std::optional<MembershipChange> ChangeTo(const Node& leader, std::uint32_t voters) {
@@ -158,7 +158,8 @@ Replica::Replica(const Server& server, const Cluster& cluster, const Workload& w
       fails_at_step_down_(cluster.options().error_at_step_down),
       sessions_max_(cluster.options().sessions),
       apply_until_(server.apply_until()) {
-    if (up_ && server.Untold(cluster.now()) > 0) node_.Tick(server.Untold(cluster.now()));
+    if (up_ && server.TimeSinceLastTick(cluster.now()) > 0)
+        node_.Tick(server.TimeSinceLastTick(cluster.now()));
     for (const UnansweredRequest& pending : server.pending()) {
         if (const auto position = workload.BlockingPositionOf(pending.request))
             blocking_.push_back({pending.entry, *position});
@@ -179,7 +180,7 @@ void Replica::Restart() {
     if (restarts_fresh_) disk_.Wipe();
     node_.Restart(disk_.durable());
     node_.DiscardReady();  // As in Servers::RestartNow: a restart applies nothing, even with G13.
-    machine_ = MachineIn(disk_.durable().snapshot.get());
+    machine_ = MachineFromSnapshot(disk_.durable().snapshot.get());
     up_ = true;
     apply_until_ = machine_.last_applied();
     last_put_ = 0;
@@ -194,7 +195,7 @@ void Replica::Propose(raft::Command command) {
     if (result.accepted) pending_.push_back(result.entry);
 }
 
-// As Clients::Propose and Clients::TakeRead.
+// As Clients::Propose and Clients::StartRead.
 void Replica::Receive(const WaitingRequest& waiting, const Workload& workload) {
     const Request& request = waiting.request;
     if (request.read) {
@@ -217,7 +218,7 @@ void Replica::Feed(const Move& move, const Message* message, const Workload& wor
         case Move::Kind::kDeliver:
             return node_.Step(*message);
         case Move::Kind::kTimeout:
-            if (TimerCanFire(node_)) node_.Campaign(RoleReason::kToldToCampaign);
+            if (TimerCanFire(node_)) node_.Campaign(RoleReason::kManualCampaign);
             return;
         case Move::Kind::kHeartbeat:
             return node_.Heartbeat();
@@ -251,7 +252,8 @@ Deeds Replica::Take(const Move& move, const Message* message, const Workload& wo
     Ready ready;
     for (bool first = true;; first = false) {
         node_.TakeReady(ready);
-        std::ranges::copy_if(ready.events, std::back_inserter(deeds.events), &SafetyMonitor::Cares);
+        std::ranges::copy_if(ready.events, std::back_inserter(deeds.events),
+                             &SafetyMonitor::IsRelevantEvent);
         std::ranges::move(ready.messages, std::back_inserter(deeds.sent));
         for (const raft::Event& event : ready.events) {
             const auto* const role = std::get_if<RoleChanged>(&event);
@@ -276,7 +278,7 @@ void Replica::Apply(const Ready& ready, const Workload& workload, Deeds& deeds) 
     std::erase_if(pending_, [&](EntryId entry) { return !log.Matches(entry); });
     std::erase_if(blocking_, [&](const BlockingEntry& one) { return !log.Matches(one.entry); });
     if (ready.restore) {
-        machine_ = MachineIn(ready.snapshot.get());
+        machine_ = MachineFromSnapshot(ready.snapshot.get());
         apply_until_ = machine_.last_applied();
     }
     if (ready.apply_last != 0) apply_until_ = ready.apply_last;

@@ -60,7 +60,7 @@ std::optional<bool> BearsOut(const Fact& fact, const Node& node, bool up) {
 }
 
 // The committed one, else that of the most up-to-date log that reaches so far.
-std::variant<Sought, Phrase> LossOfEntry(Index index, const Cluster& cluster) {
+std::variant<Sought, LocalizedText> LossOfEntry(Index index, const Cluster& cluster) {
     const Log* best = nullptr;
     for (const Server& server : cluster.servers()) {
         const Log& log = server.node().log();
@@ -69,11 +69,11 @@ std::variant<Sought, Phrase> LossOfEntry(Index index, const Cluster& cluster) {
     const Log& committed = cluster.simulation().safety.committed();
     if (committed.TermAt(index)) best = &committed;
     if (best == nullptr || index == 0)
-        return Fill(_("no log has an entry {index} now"), {{"index", index}});
+        return FormatText(_("no log has an entry {index} now"), {{"index", index}});
     return Sought{.kind = Sought::Kind::kLost, .entry = {*best->TermAt(index), index}};
 }
 
-std::variant<Sought, Phrase> SoughtOf(const Condition& condition, const Cluster& cluster) {
+std::variant<Sought, LocalizedText> SoughtOf(const Condition& condition, const Cluster& cluster) {
     const Fact& first = condition.facts.front();
     if (condition.facts.size() == 1 && first.kind == Fact::Kind::kViolation && !first.negated) {
         if (first.name.empty()) return Sought{};
@@ -87,9 +87,10 @@ std::variant<Sought, Phrase> SoughtOf(const Condition& condition, const Cluster&
         if (i < kSoughtFactsMax &&
             BearsOut(fact, cluster.servers().front().node(), true).has_value())
             continue;
-        return Fill(_("a search cannot look for \"{fact}\" here; ask for a server's role, term, "
-                      "vote, log or commit, or for a violation alone"),
-                    {{"fact", PrintCondition({{fact}})}});
+        return FormatText(
+            _("a search cannot look for \"{fact}\" here; ask for a server's role, term, "
+              "vote, log or commit, or for a violation alone"),
+            {{"fact", PrintCondition({{fact}})}});
     }
     return Sought{.kind = Sought::Kind::kFacts, .facts = condition.facts};
 }
@@ -153,30 +154,32 @@ bool Sought::Mentions(NodeId server) const {
     });
 }
 
-std::variant<Sought, Phrase> ReadSought(std::string_view text, const Cluster& cluster) {
-    const std::vector<std::string_view> words = WordsIn(text);
+std::variant<Sought, LocalizedText> ReadSought(std::string_view text, const Cluster& cluster) {
+    const std::vector<std::string_view> words = SplitWords(text);
     const auto is = [&](std::string_view form) {
-        return std::ranges::equal(words, WordsIn(form),
+        return std::ranges::equal(words, SplitWords(form),
                                   [](std::string_view word, std::string_view wanted) {
-                                      return wanted == "*" || SameWord(word, wanted);
+                                      return wanted == "*" || EqualsIgnoreCase(word, wanted);
                                   });
     };
     if (is("two leaders in one term")) return Sought{.harms = HarmOf(Property::kElectionSafety)};
     if (is("entry * lost")) {
-        if (const auto index = ParseWhole<Index>(words[1])) return LossOfEntry(*index, cluster);
+        if (const auto index = ParseExactNumber<Index>(words[1]))
+            return LossOfEntry(*index, cluster);
     }
     const std::string plain = is("two leaders") ? "leaders 2"
                               : is("* leads")   ? "leader " + std::string(words[0])
                                                 : std::string(text);
-    Reader reader(plain, Names{});
+    TokenReader reader(plain, ParseContext{});
     const Condition condition = ReadCondition(reader);
     reader.TakeEnd();
     if (reader.failed()) {
-        return Fill(_("\"{text}\" is no condition; try two leaders, entry 2 lost, S3 leads, S1 "
-                      "commit 2, or violation"),
-                    {{"text", text}});
+        return FormatText(
+            _("\"{text}\" is no condition; try two leaders, entry 2 lost, S3 leads, S1 "
+              "commit 2, or violation"),
+            {{"text", text}});
     }
-    if (const Outcome unknown = cluster.UnknownIn(condition)) return unknown->error;
+    if (const Outcome unknown = cluster.CheckServersExist(condition)) return unknown->error;
     return SoughtOf(condition, cluster);
 }
 

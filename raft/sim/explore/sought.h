@@ -40,7 +40,7 @@ struct Sought {
 };
 
 // What the text asks of this cluster, or one sentence on why it cannot be searched for.
-[[nodiscard]] std::variant<Sought, Phrase> ReadSought(std::string_view text,
-                                                      const Cluster& cluster);
+[[nodiscard]] std::variant<Sought, LocalizedText> ReadSought(std::string_view text,
+                                                             const Cluster& cluster);
 
 }  // namespace raft::sim

@@ -39,7 +39,7 @@ StateSpace::StateSpace(const Cluster& start, const Bounds& bounds, Sought sought
     first_ = {0, 0, NumberOf(Record{monitor, HarmsIn(monitor)})};
     for (const Server& server : start.servers())
         first_.push_back(NumberOf(Replica(server, start, workload_)));
-    for (const Flight* flight : start.network().InFlight()) {
+    for (const InFlightMessage* flight : start.network().InFlight()) {
         const std::size_t known = messages_.size();
         if (!IsInside(flight->message)) continue;
         if (NumberOf(flight->message) == known) {
@@ -142,9 +142,9 @@ bool StateSpace::IsInside(const Message& message) const {
 StateSpace::MessageFacts StateSpace::FactsOf(const Message& message) const {
     MessageFacts facts{.to = static_cast<std::uint8_t>(Number(message.to) - 1)};
     const Rules& rules = options_.rules;
-    const bool terms_count = !rules.Broken(Rule::kAnswersOfThisTerm);
+    const bool terms_count = !rules.Broken(Rule::kIgnoreStaleReplies);
     // Under CheckQuorum even its refusal is a sign of life.
-    const bool old_appends_count = rules.Broken(Rule::kObeyNoOldLeader) || options_.check_quorum;
+    const bool old_appends_count = rules.Broken(Rule::kRejectStaleLeader) || options_.check_quorum;
     if (!reductions_.dead_messages || !terms_count || Number(message.from) - 1 >= servers_)
         return facts;
     facts.from = static_cast<std::uint8_t>(Number(message.from) - 1);
@@ -201,7 +201,7 @@ StateSpace::Effect StateSpace::EffectOf(std::uint32_t state, const Move& move) {
 StateSpace::Verdict StateSpace::RecordAfter(Record record, const Node& node, const Deeds& deeds) {
     for (const raft::Event& event : deeds.events) ShowMonitor(record.monitor, event, node);
     for (const Index index : deeds.early)
-        record.monitor.CheckEarly(node.id(), index, node.log().At(index), 0);
+        record.monitor.CheckUncommittedApply(node.id(), index, node.log().At(index), 0);
     record.harms |= HarmsIn(record.monitor);
     record.answered |= deeds.answered;
     if (const auto which = deeds.arrived;

@@ -13,10 +13,10 @@ namespace raft::sim {
 
 namespace {
 
-Phrase WhyNoSearch(const Cluster& cluster) {
+LocalizedText WhyNoSearch(const Cluster& cluster) {
     constexpr std::size_t kFlightsMax = 40;
     constexpr Index kEntriesMax = 500;
-    if (cluster.options().hidden_rule != 0) return kKeepsSecret;
+    if (cluster.options().hidden_rule != 0) return kHiddenBugText;
     if (cluster.recorded())
         return _(
             "this is a recording, and stays as it was; raftarium explain --as-script makes a "
@@ -29,7 +29,7 @@ Phrase WhyNoSearch(const Cluster& cluster) {
             return About(server.id(), _("{server} is about to crash; let that happen first"));
     }
     if (!large) return {};
-    return Fill(
+    return FormatText(
         _("a search begins with at most {servers} servers, {messages} messages in flight and "
           "{entries} entries"),
         {{"servers", kExploredServersMax}, {"messages", kFlightsMax}, {"entries", kEntriesMax}});
@@ -47,7 +47,7 @@ MessageId FlightLike(const Cluster& cluster, const StateSpace& space, std::uint3
         return Fingerprint().Add(space.Essence(std::move(message))).value();
     };
     const std::uint64_t wanted = print(space.message(number));
-    for (const Flight* flight : cluster.network().InFlight()) {
+    for (const InFlightMessage* flight : cluster.network().InFlight()) {
         if (print(flight->message) == wanted) return flight->id;
     }
     return 0;
@@ -110,7 +110,7 @@ std::optional<Witness> Tidied(const Cluster& start, Witness run,
     run.end = start;
     for (ScriptLines& step : run.steps) {
         ScriptLines before;
-        for (const Flight* flight : run.end.network().InFlight()) {
+        for (const InFlightMessage* flight : run.end.network().InFlight()) {
             if (std::ranges::count(delivered, flight->id) == 0)
                 before.push_back("drop #" + std::to_string(flight->id));
         }
@@ -125,7 +125,7 @@ std::optional<Witness> Tidied(const Cluster& start, Witness run,
 
 Outcome DoLines(Cluster& cluster, const ScriptLines& lines) {
     for (const std::string& line : lines) {
-        const std::optional<Parsed> parsed = ParseLine(line);
+        const std::optional<ParseResult> parsed = ParseLine(line);
         if (!parsed) continue;
         if (const auto* error = std::get_if<SyntaxError>(&*parsed)) return Refused(error->error);
         if (Outcome refused = cluster.Do(std::get<Command>(*parsed))) return refused;
@@ -133,8 +133,8 @@ Outcome DoLines(Cluster& cluster, const ScriptLines& lines) {
     return std::nullopt;
 }
 
-std::variant<InHand, Phrase> TakeInHand(const Cluster& cluster, const Bounds& bounds) {
-    if (Phrase why = WhyNoSearch(cluster); !why.empty()) return why;
+std::variant<InHand, LocalizedText> TakeInHand(const Cluster& cluster, const Bounds& bounds) {
+    if (LocalizedText why = WhyNoSearch(cluster); !why.empty()) return why;
     InHand hand{cluster};
     hand.cluster.SetRecording(true);
     Outcome refused;
@@ -146,18 +146,18 @@ std::variant<InHand, Phrase> TakeInHand(const Cluster& cluster, const Bounds& bo
     };
     const ClusterOptions& options = cluster.options();
     // First, so that no client reacts to what the following lines let the servers finish.
-    const bool clients_active = cluster.simulation().clients.travelling() > 0 ||
+    const bool clients_active = cluster.simulation().clients.in_transit() > 0 ||
                                 std::ranges::any_of(cluster.requests(), &Request::waiting);
-    take(clients_active && options.requests == Drive::kAuto, "set requests manual",
+    take(clients_active && options.requests == DriveMode::kAuto, "set requests manual",
          "set requests auto");
-    take(options.delivery == Drive::kAuto, "set delivery manual", "set delivery auto");
-    take(options.clock == Drive::kAuto, "set clock manual", "set clock auto");
-    take(options.persist == Drive::kManual, "set persist auto", "set persist manual");
-    take(options.apply == Drive::kManual, "set apply auto", "set apply manual");
+    take(options.delivery == DriveMode::kAuto, "set delivery manual", "set delivery auto");
+    take(options.clock == DriveMode::kAuto, "set clock manual", "set clock auto");
+    take(options.persist == DriveMode::kManual, "set persist auto", "set persist manual");
+    take(options.apply == DriveMode::kManual, "set apply auto", "set apply manual");
     take(options.snapshot_every != 0, "set snapshot-every 0",
          "set snapshot-every " + std::to_string(options.snapshot_every));
     take(!cluster.network().cuts().empty(), "heal");
-    take(cluster.simulation().staging, "run 0ms");
+    take(cluster.simulation().stepping_by_stages, "run 0ms");
     for (const Server& server : hand.cluster.servers()) {
         const std::string name = PrintServer(server.id());
         // A write that began before `set persist manual` is still under way.
@@ -168,7 +168,7 @@ std::variant<InHand, Phrase> TakeInHand(const Cluster& cluster, const Bounds& bo
         take(server.UntilTimer(cluster.now()) == 0, "tick " + name);
     }
     if (refused) return refused->error;
-    if (Phrase why = WhyNoSearch(hand.cluster); !why.empty()) return why;
+    if (LocalizedText why = WhyNoSearch(hand.cluster); !why.empty()) return why;
     hand.cluster.ClearEvents();
     return hand;
 }
@@ -186,7 +186,7 @@ std::optional<Witness> Enact(const Cluster& start, const StateSpace& space,
         ScriptLines lines = LinesOfInput(run.end, space.workload(), move, delivered.back());
         const bool new_request = move.kind == Move::Kind::kCommand ||
                                  move.kind == Move::Kind::kRetry || move.kind == Move::Kind::kRead;
-        if (new_request && run.end.options().requests == Drive::kManual) {
+        if (new_request && run.end.options().requests == DriveMode::kManual) {
             const RequestId next =
                 run.end.requests().empty() ? 1 : run.end.requests().back().id + 1;
             lines.push_back(DeliverRequest{next, NodeId{move.server + 1U}}.Text());

@@ -24,7 +24,8 @@ struct InHand {
     ScriptLines given_back{};  // and what lets it run again.
 };
 // Or one sentence on why no search can begin there.
-[[nodiscard]] std::variant<InHand, Phrase> TakeInHand(const Cluster& cluster, const Bounds& bounds);
+[[nodiscard]] std::variant<InHand, LocalizedText> TakeInHand(const Cluster& cluster,
+                                                             const Bounds& bounds);
 
 struct Witness {
     std::vector<Move> moves{};

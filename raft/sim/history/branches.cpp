@@ -17,8 +17,8 @@ namespace raft::sim {
 
 namespace {
 
-Phrase Named(const Words& words, const std::string& name) {
-    return Fill(words, {{"name", PrintName(name)}});
+LocalizedText Named(const MsgId& words, const std::string& name) {
+    return FormatText(words, {{"name", PrintName(name)}});
 }
 
 Refusal IsThere(const std::string& name) {
@@ -33,9 +33,10 @@ Outcome BadName(const std::string& name) {
     if (name.empty()) {
         return Refused(_("a name has at least one letter"));
     }
-    const auto letters = std::count_if(name.begin(), name.end(), BeginsCharacter);
-    if (static_cast<std::size_t>(letters) > kTitleMax) {
-        return Refused(Fill(_("a name has at most {most} letters"), {{"most", kTitleMax}}));
+    const auto letters = std::count_if(name.begin(), name.end(), IsUtf8LeadByte);
+    if (static_cast<std::size_t>(letters) > kNameLengthMax) {
+        return Refused(
+            FormatText(_("a name has at most {most} letters"), {{"most", kNameLengthMax}}));
     }
     return std::nullopt;
 }
@@ -60,15 +61,15 @@ std::vector<BranchId> History::PathTo(BranchId branch) const {
     return path;
 }
 
-BranchId History::OwnerOf(const Spot& spot) const {
-    BranchId on = spot.branch;
-    while (branches_[on].parent.has_value() && spot.place <= branches_[on].fork) {
+BranchId History::OwnerOf(const HistoryCursor& cursor) const {
+    BranchId on = cursor.branch;
+    while (branches_[on].parent.has_value() && cursor.position <= branches_[on].fork) {
         on = *branches_[on].parent;
     }
     return on;
 }
 
-Place History::EndOn(BranchId on, BranchId branch) const {
+Position History::EndOn(BranchId on, BranchId branch) const {
     if (on == branch) return branches_[on].end;
     while (branches_[branch].parent != on) branch = *branches_[branch].parent;
     return branches_[branch].fork;
@@ -94,12 +95,12 @@ BranchId History::Fork(std::string name) {
     const EventId last = here_.cluster.last_event();
     Branch branch;
     branch.name = std::move(name);
-    branch.parent = OwnerOf(spot());
-    branch.fork = branch.end = branch.visited = place();
+    branch.parent = OwnerOf(cursor());
+    branch.fork = branch.end = branch.visited = position();
     branch.fork_event = branch.end_event = last;
-    branch.chronicle.Begin(here_.cluster.servers(), last, now(),
-                           FlightsOf(here_.cluster.network()));
-    branches_[here_.branch].visited = place();
+    branch.event_index.Begin(here_.cluster.servers(), last, now(),
+                             SendEventsOf(here_.cluster.network()));
+    branches_[here_.branch].visited = position();
     branches_.push_back(std::move(branch));
     here_.branch = branches_.size() - 1;
     AddCheckpoint();
@@ -145,8 +146,9 @@ Outcome History::DoOne(const PruneBranch& command) {
     }
     for (const Branch& other : branches_) {
         if (other.pruned || other.parent != branch) continue;
-        return Refused(Fill(_("the branch {other} leaves {name}; prune that first"),
-                            {{"other", PrintName(other.name)}, {"name", PrintName(command.name)}}));
+        return Refused(
+            FormatText(_("the branch {other} leaves {name}; prune that first"),
+                       {{"other", PrintName(other.name)}, {"name", PrintName(command.name)}}));
     }
     Branch& pruned = branches_[*branch];
     pruned.pruned = true;
@@ -165,20 +167,20 @@ bool History::Unprune(BranchId branch) {
 
 // ---- Bookmarks ----
 
-std::optional<Spot> History::FindBookmark(const std::string& text) const {
-    const auto on_own = [&](BranchId own, BranchId branch) -> std::optional<Spot> {
+std::optional<HistoryCursor> History::FindBookmark(const std::string& text) const {
+    const auto on_own = [&](BranchId own, BranchId branch) -> std::optional<HistoryCursor> {
         for (const Bookmark& bookmark : branches_[own].bookmarks) {
-            const bool there = bookmark.place <= EndOn(own, branch);
-            if (there && bookmark.text == text) return Spot{branch, bookmark.place};
+            const bool there = bookmark.position <= EndOn(own, branch);
+            if (there && bookmark.text == text) return HistoryCursor{branch, bookmark.position};
         }
         return std::nullopt;
     };
     for (const BranchId own : PathTo(here_.branch)) {
-        if (const auto spot = on_own(own, here_.branch)) return spot;
+        if (const auto cursor = on_own(own, here_.branch)) return cursor;
     }
     for (BranchId own = 0; own < branches_.size(); ++own) {
         if (branches_[own].pruned) continue;
-        if (const auto spot = on_own(own, own)) return spot;
+        if (const auto cursor = on_own(own, own)) return cursor;
     }
     return std::nullopt;
 }
@@ -188,15 +190,15 @@ Outcome History::DoOne(const SetBookmark& command) {
         return Refused(_("a bookmark has at least one letter"));
     }
     if (const auto there = FindBookmark(command.text)) {
-        return Refused(
-            Fill(_("there is a bookmark {text} already, at {time}"),
-                 {{"text", PrintText(command.text)}, {"time", PrintDuration(there->place.at)}}));
+        return Refused(FormatText(
+            _("there is a bookmark {text} already, at {time}"),
+            {{"text", PrintText(command.text)}, {"time", PrintDuration(there->position.at)}}));
     }
-    std::vector<Bookmark>& marks = branches_[OwnerOf(spot())].bookmarks;
-    const auto behind =
-        std::upper_bound(marks.begin(), marks.end(), place(),
-                         [](const Place& place, const Bookmark& one) { return place < one.place; });
-    marks.insert(behind, {command.text, place(), here_.cluster.last_event()});
+    std::vector<Bookmark>& marks = branches_[OwnerOf(cursor())].bookmarks;
+    const auto behind = std::upper_bound(
+        marks.begin(), marks.end(), position(),
+        [](const Position& position, const Bookmark& one) { return position < one.position; });
+    marks.insert(behind, {command.text, position(), here_.cluster.last_event()});
     changes_ += 1;
     return std::nullopt;
 }
@@ -224,15 +226,15 @@ Outcome History::DoOne(const Redo& /*command*/) {
 
 namespace {
 
-bool ChangesBands(NoteKind kind) {
+bool ChangesBands(SummaryKind kind) {
     switch (kind) {
-        case NoteKind::kRole:
-        case NoteKind::kTerm:
-        case NoteKind::kCrash:
-        case NoteKind::kRestart:
-        case NoteKind::kPause:
-        case NoteKind::kResume:
-        case NoteKind::kLog:  // A configuration entry can promote a learner.
+        case SummaryKind::kRole:
+        case SummaryKind::kTerm:
+        case SummaryKind::kCrash:
+        case SummaryKind::kRestart:
+        case SummaryKind::kPause:
+        case SummaryKind::kResume:
+        case SummaryKind::kLog:  // A configuration entry can promote a learner.
             return true;
         default:
             return false;
@@ -247,7 +249,7 @@ History::History(Cluster start, HistoryLimits limits) : limits_(std::move(limits
     Restart(0);
 }
 
-void History::GiveWayTo(History other) {
+void History::ReplaceWith(History other) {
     other.jumps_ = std::max(jumps_, other.jumps_) + 1;
     other.changes_ = std::max(changes_, other.changes_) + 1;
     other.beginnings_ = std::max(beginnings_, other.beginnings_) + 1;
@@ -258,23 +260,24 @@ void History::GiveWayTo(History other) {
 // construction.
 void History::Restart(EventId last) {
     const Cluster& cluster = here_.cluster;
-    begun_with_.clear();
+    construction_events_.clear();
     for (const Event& event : cluster.events()) {
-        if (event.id > last) begun_with_.push_back(event);
+        if (event.id > last) construction_events_.push_back(event);
     }
     branches_.assign(1, Branch{});
     Branch& first = branches_.front();
     first.name = "main";
-    const EventId before = begun_with_.empty() ? cluster.last_event() : begun_with_.front().id - 1;
+    const EventId before =
+        construction_events_.empty() ? cluster.last_event() : construction_events_.front().id - 1;
     first.fork_event = before;
-    first.chronicle.Begin(cluster.servers(), before, 0, {});
-    here_.acts = 0;
+    first.event_index.Begin(cluster.servers(), before, 0, {});
+    here_.actions = 0;
     here_.branch = 0;
-    first.fork = place();  // Not time 0 if the history starts from a copy of a cluster.
+    first.fork = position();  // Not time 0 if the history starts from a copy of a cluster.
     loaded_.clear();
     undone_from_.reset();
-    gathered_ = counted_ = 0;
-    TakeDown();
+    event_bytes_ = counted_ = 0;
+    IndexNewEvents();
     MarkEnd();
     AddCheckpoint();
     jumps_ += 1;
@@ -282,51 +285,51 @@ void History::Restart(EventId last) {
     beginnings_ += 1;
 }
 
-void History::TakeDown() {
-    Chronicle& chronicle = branches_[here_.branch].chronicle;
+void History::IndexNewEvents() {
+    EventIndex& event_index = branches_[here_.branch].event_index;
     const std::vector<Event>& events = here_.cluster.events();
-    const EventId fresh = here_.cluster.last_event() - chronicle.last();
+    const EventId fresh = here_.cluster.last_event() - event_index.last();
     bool bands = false;
     for (std::size_t i = events.size() - fresh; i < events.size(); ++i) {
-        chronicle.Add(events[i]);
-        bands = bands || ChangesBands(chronicle.pages().back().notes.back().kind);
+        event_index.Add(events[i]);
+        bands = bands || ChangesBands(event_index.pages().back().notes.back().kind);
     }
-    if (bands) chronicle.MarkBands(here_.cluster.servers(), chronicle.last(), now());
+    if (bands) event_index.MarkBands(here_.cluster.servers(), event_index.last(), now());
     const Branch& branch = branches_[here_.branch];
     const EventId copied = branch.checkpoints.empty()
                                ? branch.fork_event
                                : branch.checkpoints.back().cluster->last_event();
     const bool due = here_.cluster.last_event() >= copied + limits_.checkpoint_every;
-    if (due && here_.cluster.place().resting) {
+    if (due && here_.cluster.position().quiescent) {
         MarkEnd();
         AddCheckpoint();
-        TrimNotes();
+        TrimSummaries();
     }
 }
 
 void History::MarkEnd() {
     Branch& branch = branches_[here_.branch];
-    branch.end = place();
+    branch.end = position();
     branch.end_event = here_.cluster.last_event();
 }
 
-void History::LiveUntil(Micros t) {
+void History::SimulateUntil(Micros t) {
     Cluster& cluster = here_.cluster;
     for (auto due = cluster.NextDue(); due.has_value() && *due <= t; due = cluster.NextDue()) {
-        if (!Gather(true)) return MarkEnd();
-        if (TakesBackNext()) continue;
+        if (!CheckMemoryBudget(true)) return MarkEnd();
+        if (CancelNextIfFailing()) continue;
         cluster.StepEvent();
-        TakeDown();
+        IndexNewEvents();
     }
     cluster.RunUntil(t);
-    TakeDown();
+    IndexNewEvents();
     MarkEnd();
 }
 
-bool History::TakesBackNext() {
+bool History::CancelNextIfFailing() {
     const auto number = here_.cluster.next_command();
     if (!number.has_value()) return false;
-    Cluster trial = here_.cluster.Remember();
+    Cluster trial = here_.cluster.SaveState();
     trial.StepEvent();
     Outcome failure = trial.TakeFailure();
     if (!failure.has_value()) return false;
@@ -337,12 +340,12 @@ bool History::TakesBackNext() {
     return true;
 }
 
-bool History::LiveStep(StepUnit unit) {
-    if (!Gather(true)) return false;
-    while (TakesBackNext()) continue;
+bool History::SimulateStep(StepUnit unit) {
+    if (!CheckMemoryBudget(true)) return false;
+    while (CancelNextIfFailing()) continue;
     const bool stepped =
         unit == StepUnit::kStage ? here_.cluster.StepStage() : here_.cluster.StepEvent();
-    TakeDown();
+    IndexNewEvents();
     MarkEnd();
     return stepped;
 }
@@ -351,24 +354,24 @@ bool History::LiveStep(StepUnit unit) {
 
 Outcome History::Perform(const Command& command) {
     if (!at_end()) {
-        Cluster trial = here_.cluster.Remember();
+        Cluster trial = here_.cluster.SaveState();
         if (Outcome refused = trial.Do(command)) return refused;
         if (AheadIsUndone()) {
-            CutBack(here_, here_.cluster.last_event());
+            TruncateBranch(here_, here_.cluster.last_event());
             branches_[here_.branch].cuts += 1;
-            branches_[here_.branch].cut = place();
+            branches_[here_.branch].cut = position();
             changes_ += 1;
         } else {
             Fork(FreshName());
         }
     }
-    const Place before = place();
+    const Position before = position();
     if (Outcome refused = here_.cluster.Do(command)) return refused;
     Branch& branch = branches_[here_.branch];
-    here_.acts += 1;
-    branch.acts.push_back({before, command, place()});
-    TakeDown();
-    branch.chronicle.MarkBands(here_.cluster.servers(), branch.chronicle.last(), now());
+    here_.actions += 1;
+    branch.actions.push_back({before, command, position()});
+    IndexNewEvents();
+    branch.event_index.MarkBands(here_.cluster.servers(), branch.event_index.last(), now());
     MarkEnd();
     return std::nullopt;
 }
@@ -376,39 +379,40 @@ Outcome History::Perform(const Command& command) {
 // ---- Truncation and rollback ----
 
 bool History::AheadIsUndone() const {
-    if (!undone_from_.has_value() || *undone_from_ != place()) return false;
+    if (!undone_from_.has_value() || *undone_from_ != position()) return false;
     // The part before the fork belongs to the parent.
-    if (place() < branches_[here_.branch].fork) return false;
-    const auto lies_ahead = [this](const Place& other) { return other > place(); };
+    if (position() < branches_[here_.branch].fork) return false;
+    const auto lies_ahead = [this](const Position& other) { return other > position(); };
     const auto& marks = branches_[here_.branch].bookmarks;
     return std::none_of(marks.begin(), marks.end(),
-                        [&](const Bookmark& one) { return lies_ahead(one.place); }) &&
+                        [&](const Bookmark& one) { return lies_ahead(one.position); }) &&
            std::none_of(branches_.begin(), branches_.end(), [&](const Branch& other) {
                return !other.pruned && other.parent == here_.branch && lies_ahead(other.fork);
            });
 }
 
-void History::CutBack(const Replay& end, EventId last) {
+void History::TruncateBranch(const Replay& end, EventId last) {
     Branch& branch = branches_[end.branch];
-    Chronicle& chronicle = branch.chronicle;
+    EventIndex& event_index = branch.event_index;
     // Truncating within a page requires its summaries.
-    if (last >= chronicle.first()) LoadNotes(end.branch, chronicle.PageOf(last));
-    branch.end = end.place();
+    if (last >= event_index.first()) LoadSummaries(end.branch, event_index.PageOf(last));
+    branch.end = end.position();
     branch.end_event = last;
     std::erase_if(branch.checkpoints,
-                  [&](const Checkpoint& one) { return one.place > branch.end; });
-    std::erase_if(branch.acts,
-                  [&](const struct Act& act) { return act.place.acts >= branch.end.acts; });
-    chronicle.Truncate(last, FlightsOf(end.cluster.network()));
-    CountKept();
+                  [&](const Checkpoint& one) { return one.position > branch.end; });
+    std::erase_if(branch.actions, [&](const struct HistoryAction& act) {
+        return act.position.actions >= branch.end.actions;
+    });
+    event_index.Truncate(last, SendEventsOf(end.cluster.network()));
+    RecountRetainedBytes();
 }
 
-History::Mark History::Remember() {
+History::Mark History::SaveState() {
     const Branch& branch = branches_[here_.branch];
-    return {{here_.cluster.Remember(), here_.acts, here_.branch}, branch.end, branch.end_event};
+    return {{here_.cluster.SaveState(), here_.actions, here_.branch}, branch.end, branch.end_event};
 }
 
-void History::GoBackTo(Mark mark) {
+void History::RollBackTo(Mark mark) {
     // An observer that has already consumed some of the discarded events must resynchronize.
     const EventId last = mark.here.cluster.last_event();
     const std::vector<Event>& events = here_.cluster.events();
@@ -416,29 +420,29 @@ void History::GoBackTo(Mark mark) {
     if (read > last) jumps_ += 1;
     if (branches_[mark.here.branch].end != mark.end) {
         // Replay from the mark to the branch's former end, and truncate there.
-        Replay end{mark.here.cluster, mark.here.acts, mark.here.branch};
+        Replay end{mark.here.cluster, mark.here.actions, mark.here.branch};
         end.cluster.SetRecording(false);
-        Travel(end, mark.end);
-        CutBack(end, mark.end_event);
+        ReplayTo(end, mark.end);
+        TruncateBranch(end, mark.end_event);
     }
-    here_.cluster.GoBackTo(std::move(mark.here.cluster));
-    here_.acts = mark.here.acts;
+    here_.cluster.RollBackTo(std::move(mark.here.cluster));
+    here_.actions = mark.here.actions;
     here_.branch = mark.here.branch;
-    gathered_ = counted_ = 0;
+    event_bytes_ = counted_ = 0;
 }
 
-Outcome History::OrGoBackTo(const Mark& mark) {
+Outcome History::RollBackOnFailure(const Mark& mark) {
     Outcome failure = TakeFailure();
     if (!failure.has_value()) return failure;
     const std::uint64_t number = failed_;
-    const Spot spot{mark.here.branch, mark.here.place()};
-    GoBackTo(mark);
+    const HistoryCursor cursor{mark.here.branch, mark.here.position()};
+    RollBackTo(mark);
     if (number == 0) return failure;
     // Cancel the failed command, or time could never pass it. The cancellation goes at the end of
     // the branch, because the earlier part was simulated with the command still scheduled.
-    if (!at_end()) Go({spot.branch, branches_[spot.branch].end});
+    if (!at_end()) Go({cursor.branch, branches_[cursor.branch].end});
     (void)Perform(Cancel{number});
-    if (spot.place != branches_[spot.branch].acts.back().place) Go(spot);
+    if (cursor.position != branches_[cursor.branch].actions.back().position) Go(cursor);
     return failure;
 }
 
@@ -465,7 +469,7 @@ std::size_t BytesOf(const Cluster& cluster) {
     constexpr std::size_t kInMachine = 128;
     std::size_t bytes = sizeof(Cluster) + cluster.requests().size() * sizeof(Request) +
                         cluster.clients().size() * sizeof(Client) +
-                        cluster.network().room() * sizeof(Flight);
+                        cluster.network().room() * sizeof(InFlightMessage);
     for (const Server& server : cluster.servers()) {
         const StateMachine& machine = server.machine();
         bytes += sizeof(Server) + kAround + server.queued() * sizeof(Input) +
@@ -496,11 +500,11 @@ Refusal TooMuchToHold() {
 void History::AddCheckpoint() {
     // Equal entries are stored once for all servers and all checkpoints.
     here_.cluster.ShareLogsWith(here_.cluster);
-    Replay copy{here_.cluster.Remember(), here_.acts, here_.branch};
+    Replay copy{here_.cluster.SaveState(), here_.actions, here_.branch};
     (void)copy.cluster.TakeFailure();
     const std::size_t bytes = BytesOf(copy.cluster);
     branches_[here_.branch].checkpoints.push_back(
-        {place(), std::make_shared<const Cluster>(std::move(copy.cluster)), bytes});
+        {position(), std::make_shared<const Cluster>(std::move(copy.cluster)), bytes});
     const auto too_many = [this] {
         std::size_t taken = 0;
         for (const Branch& branch : branches_) {
@@ -508,22 +512,23 @@ void History::AddCheckpoint() {
         }
         return checkpoints() > limits_.checkpoints || taken > limits_.checkpoint_bytes;
     };
-    while (too_many() && ThinOut()) continue;
-    CountKept();
+    while (too_many() && EvictCheckpoint()) continue;
+    RecountRetainedBytes();
 }
 
 const Checkpoint& History::BeforeFork(const Branch& branch) const {
     for (const Branch* on = &branch;; on = &branches_[*on->parent]) {
         const auto& all = branches_[*on->parent].checkpoints;
-        const auto after = std::partition_point(
-            all.begin(), all.end(), [&](const Checkpoint& one) { return one.place <= on->fork; });
+        const auto after = std::partition_point(all.begin(), all.end(), [&](const Checkpoint& one) {
+            return one.position <= on->fork;
+        });
         if (after != all.begin()) return *(after - 1);
     }
 }
 
 // Evicts the checkpoint whose removal leaves the smallest gap, tolerating longer gaps further in
 // the past. The very first checkpoint and the one just added are never evicted.
-bool History::ThinOut() {
+bool History::EvictCheckpoint() {
     Branch* thinned = nullptr;
     std::size_t least = 0;
     double least_missed = 0;
@@ -558,8 +563,8 @@ std::size_t History::checkpoints() const {
 
 // ---- Event summaries ----
 
-std::optional<std::size_t> History::PageToForget(BranchId branch) const {
-    const auto& pages = branches_[branch].chronicle.pages();
+std::optional<std::size_t> History::PageToEvict(BranchId branch) const {
+    const auto& pages = branches_[branch].event_index.pages();
     const std::size_t fresh = branch == here_.branch ? limits_.fresh_pages : 0;
     for (std::size_t number = 0; number + fresh < pages.size(); ++number) {
         if (pages[number].notes.empty()) continue;
@@ -569,39 +574,39 @@ std::optional<std::size_t> History::PageToForget(BranchId branch) const {
     return std::nullopt;
 }
 
-void History::TrimNotes() {
+void History::TrimSummaries() {
     // The most recently loaded pages are protected from eviction.
     while (loaded_.size() > limits_.fresh_pages) loaded_.pop_front();
     while (noted() > limits_.notes) {
         std::optional<std::pair<BranchId, std::size_t>> oldest;
         for (BranchId id = 0; id < branches_.size(); ++id) {
-            const bool fuller = !oldest || branches_[id].chronicle.noted() >
-                                               branches_[oldest->first].chronicle.noted();
+            const bool fuller = !oldest || branches_[id].event_index.noted() >
+                                               branches_[oldest->first].event_index.noted();
             if (!fuller) continue;
-            if (const auto page = PageToForget(id)) oldest = {id, *page};
+            if (const auto page = PageToEvict(id)) oldest = {id, *page};
         }
         if (!oldest) return;
-        branches_[oldest->first].chronicle.DropNotes(oldest->second);
+        branches_[oldest->first].event_index.DropSummaries(oldest->second);
     }
 }
 
 std::size_t History::noted() const {
     std::size_t count = 0;
-    for (const Branch& branch : branches_) count += branch.chronicle.noted();
+    for (const Branch& branch : branches_) count += branch.event_index.noted();
     return count;
 }
 
 // ---- Memory accounting ----
 
-void History::CountKept() {
-    kept_ = noted() * sizeof(EventNote);
+void History::RecountRetainedBytes() {
+    retained_bytes_ = noted() * sizeof(EventSummary);
     for (const Branch& branch : branches_) {
         if (branch.checkpoints.empty()) continue;
-        for (const Checkpoint& one : branch.checkpoints) kept_ += one.bytes;
+        for (const Checkpoint& one : branch.checkpoints) retained_bytes_ += one.bytes;
         const Index before =
             branch.parent.has_value() ? LongestLog(*BeforeFork(branch).cluster) : 0;
         const Index entries = LongestLog(*branch.checkpoints.back().cluster);
-        kept_ += (entries - std::min(before, entries)) * kBytesOfEntry;
+        retained_bytes_ += (entries - std::min(before, entries)) * kBytesOfEntry;
     }
 }
 
@@ -609,13 +614,13 @@ void History::CountSteps(std::uint64_t steps) const {
     if (limits_.steps != nullptr) *limits_.steps -= std::min(steps, *limits_.steps);
 }
 
-bool History::Gather(bool living) {
+bool History::CheckMemoryBudget(bool living) {
     const std::vector<Event>& events = here_.cluster.events();
     // Count twice: a growing vector temporarily holds two copies.
-    for (; counted_ < events.size(); ++counted_) gathered_ += 2 * BytesOf(events[counted_]);
-    const std::size_t left = limits_.bytes - std::min(kept_, limits_.bytes);
+    for (; counted_ < events.size(); ++counted_) event_bytes_ += 2 * BytesOf(events[counted_]);
+    const std::size_t left = limits_.bytes - std::min(retained_bytes_, limits_.bytes);
     // Replaying the past always gets at least a quarter of the budget.
-    const bool fits = gathered_ < (living ? left : std::max(left, limits_.bytes / 4));
+    const bool fits = event_bytes_ < (living ? left : std::max(left, limits_.bytes / 4));
     // If there is a step budget, exceeding the memory limit exhausts it.
     if (living || !fits) CountSteps(fits ? 1 : std::numeric_limits<std::uint64_t>::max());
     if (fits && !(living && full())) return true;
@@ -626,7 +631,7 @@ bool History::Gather(bool living) {
 
 void History::ClearEvents() {
     here_.cluster.ClearEvents();
-    gathered_ = counted_ = 0;
+    event_bytes_ = counted_ = 0;
 }
 
 }  // namespace raft::sim

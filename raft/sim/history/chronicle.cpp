@@ -14,16 +14,16 @@ namespace {
 
 constexpr Micros kPageLengthMax = std::numeric_limits<std::uint32_t>::max();
 
-std::uint8_t Small(NodeId id) {
+std::uint8_t NodeByte(NodeId id) {
     return Number(id) <= kServersMax ? static_cast<std::uint8_t>(Number(id)) : 0;
 }
 
-std::uint8_t Small(std::optional<NodeId> id) {
-    return id.has_value() ? Small(*id) : std::uint8_t{0};
+std::uint8_t NodeByte(std::optional<NodeId> id) {
+    return id.has_value() ? NodeByte(*id) : std::uint8_t{0};
 }
 
 // Returns `id - earlier`, or 0 if `earlier` is 0 or the distance does not fit.
-std::uint32_t Back(EventId id, EventId earlier) {
+std::uint32_t DistanceBack(EventId id, EventId earlier) {
     if (earlier == 0 || id - earlier > std::numeric_limits<std::uint32_t>::max()) return 0;
     return static_cast<std::uint32_t>(id - earlier);
 }
@@ -36,98 +36,98 @@ bool IsEmpty(const Message& message) {
     return false;
 }
 
-NoteKind NoteKindOf(LifeChange change) {
+SummaryKind SummaryKindOf(LifecycleChange change) {
     switch (change) {
-        case LifeChange::kCrashed:
-            return NoteKind::kCrash;
-        case LifeChange::kRestarted:
-            return NoteKind::kRestart;
-        case LifeChange::kPaused:
-            return NoteKind::kPause;
-        case LifeChange::kResumed:
-            return NoteKind::kResume;
-        case LifeChange::kWiped:
-            return NoteKind::kCrash;
+        case LifecycleChange::kCrashed:
+            return SummaryKind::kCrash;
+        case LifecycleChange::kRestarted:
+            return SummaryKind::kRestart;
+        case LifecycleChange::kPaused:
+            return SummaryKind::kPause;
+        case LifecycleChange::kResumed:
+            return SummaryKind::kResume;
+        case LifecycleChange::kWiped:
+            return SummaryKind::kCrash;
     }
     RAFT_CHECK(false);
 }
 
-NoteKind NoteKindOf(const SeenEvent& event) {
-    if (!event.state) return event.commits ? NoteKind::kCommit : NoteKind::kTimer;
+SummaryKind SummaryKindOf(const ObservedEvent& event) {
+    if (!event.state) return event.commits ? SummaryKind::kCommit : SummaryKind::kTimer;
     switch (*event.state) {
-        case SeenAs::kFollower:
-        case SeenAs::kPreCandidate:
-        case SeenAs::kCandidate:
-        case SeenAs::kLeader:
-            return event.was_down ? NoteKind::kRestart : NoteKind::kRole;
-        case SeenAs::kDown:
-            return NoteKind::kCrash;
-        case SeenAs::kUp:
-            return event.was_down ? NoteKind::kRestart : NoteKind::kResume;
-        case SeenAs::kPaused:
-            return NoteKind::kPause;
-        case SeenAs::kUnknown:
-            return NoteKind::kOther;
-        case SeenAs::kCut:
-            return NoteKind::kCut;
-        case SeenAs::kHealed:
-            return NoteKind::kHeal;
+        case ObservedServerState::kFollower:
+        case ObservedServerState::kPreCandidate:
+        case ObservedServerState::kCandidate:
+        case ObservedServerState::kLeader:
+            return event.was_down ? SummaryKind::kRestart : SummaryKind::kRole;
+        case ObservedServerState::kDown:
+            return SummaryKind::kCrash;
+        case ObservedServerState::kUp:
+            return event.was_down ? SummaryKind::kRestart : SummaryKind::kResume;
+        case ObservedServerState::kPaused:
+            return SummaryKind::kPause;
+        case ObservedServerState::kUnknown:
+            return SummaryKind::kOther;
+        case ObservedServerState::kCut:
+            return SummaryKind::kCut;
+        case ObservedServerState::kHealed:
+            return SummaryKind::kHeal;
     }
     RAFT_CHECK(false);
 }
 
-struct Noter {
-    EventNote& note;
+struct Summarizer {
+    EventSummary& note;
 
     void operator()(const raft::Event& inner) const { std::visit(*this, inner); }
     void operator()(const RoleChanged& event) const {
-        note.kind = NoteKind::kRole;
+        note.kind = SummaryKind::kRole;
         note.detail = static_cast<std::uint8_t>(event.to);
     }
-    void operator()(const TermChanged& /*event*/) const { note.kind = NoteKind::kTerm; }
+    void operator()(const TermChanged& /*event*/) const { note.kind = SummaryKind::kTerm; }
     void operator()(const VoteJudged& event) const {
-        note.kind = NoteKind::kVote;
+        note.kind = SummaryKind::kVote;
         note.detail = event.verdict == VoteVerdict::kGranted ? 1 : 0;
-        note.peer = Small(event.candidacy.candidate);
+        note.peer = NodeByte(event.candidacy.candidate);
     }
-    void operator()(const LogChanged& /*event*/) const { note.kind = NoteKind::kLog; }
-    void operator()(const CommitAdvanced& /*event*/) const { note.kind = NoteKind::kCommit; }
+    void operator()(const LogChanged& /*event*/) const { note.kind = SummaryKind::kLog; }
+    void operator()(const CommitAdvanced& /*event*/) const { note.kind = SummaryKind::kCommit; }
     void operator()(const MessageEvent& event) const {
         using Fate = MessageFate;
         const bool starts = event.fate == Fate::kSent || event.fate == Fate::kInjected ||
                             event.fate == Fate::kDuplicated;
         const bool dies = event.fate == Fate::kLost || event.fate == Fate::kDropped;
-        if (starts) note.kind = NoteKind::kSent;
-        if (dies) note.kind = NoteKind::kLost;
+        if (starts) note.kind = SummaryKind::kSent;
+        if (dies) note.kind = SummaryKind::kLost;
         const bool arrives = event.fate == Fate::kDelivered;
-        if (arrives) note.kind = NoteKind::kDelivered;
+        if (arrives) note.kind = SummaryKind::kDelivered;
         note.detail = static_cast<std::uint8_t>(TypeOf(event.message));
-        if (IsEmpty(event.message)) note.detail |= EventNote::kEmpty;
-        note.server = Small(arrives ? event.message.to : event.message.from);
-        note.peer = Small(arrives ? event.message.from : event.message.to);
+        if (IsEmpty(event.message)) note.detail |= EventSummary::kEmpty;
+        note.server = NodeByte(arrives ? event.message.to : event.message.from);
+        note.peer = NodeByte(arrives ? event.message.from : event.message.to);
     }
-    void operator()(const AppliedEvent& /*event*/) const { note.kind = NoteKind::kApplied; }
-    void operator()(const LifeEvent& event) const { note.kind = NoteKindOf(event.change); }
+    void operator()(const AppliedEvent& /*event*/) const { note.kind = SummaryKind::kApplied; }
+    void operator()(const LifecycleEvent& event) const { note.kind = SummaryKindOf(event.change); }
     void operator()(const RequestEvent& event) const {
-        note.kind = NoteKind::kRequest;
+        note.kind = SummaryKind::kRequest;
         note.detail = static_cast<std::uint8_t>(event.step);
     }
     void operator()(const LinkEvent& event) const {
-        note.kind = event.change == LinkChange::kCut ? NoteKind::kCut : NoteKind::kHeal;
-        note.server = Small(event.from);
-        note.peer = Small(event.to);
+        note.kind = event.change == LinkChange::kCut ? SummaryKind::kCut : SummaryKind::kHeal;
+        note.server = NodeByte(event.from);
+        note.peer = NodeByte(event.to);
     }
-    void operator()(const CommandEvent& /*event*/) const { note.kind = NoteKind::kCommand; }
-    void operator()(const TimerFired& /*event*/) const { note.kind = NoteKind::kTimer; }
-    void operator()(const SayEvent& /*event*/) const { note.kind = NoteKind::kSay; }
-    void operator()(const ViolationEvent& /*event*/) const { note.kind = NoteKind::kViolation; }
-    void operator()(const StallEvent& /*event*/) const { note.kind = NoteKind::kStall; }
-    void operator()(const EditEvent& /*event*/) const { note.kind = NoteKind::kEdit; }
-    void operator()(const SeenEvent& event) const {
-        note.kind = NoteKindOf(event);
-        if (note.kind == NoteKind::kRole) note.detail = static_cast<std::uint8_t>(*event.state);
+    void operator()(const CommandEvent& /*event*/) const { note.kind = SummaryKind::kCommand; }
+    void operator()(const TimerFired& /*event*/) const { note.kind = SummaryKind::kTimer; }
+    void operator()(const SayEvent& /*event*/) const { note.kind = SummaryKind::kSay; }
+    void operator()(const ViolationEvent& /*event*/) const { note.kind = SummaryKind::kViolation; }
+    void operator()(const StallEvent& /*event*/) const { note.kind = SummaryKind::kStall; }
+    void operator()(const EditEvent& /*event*/) const { note.kind = SummaryKind::kEdit; }
+    void operator()(const ObservedEvent& event) const {
+        note.kind = SummaryKindOf(event);
+        if (note.kind == SummaryKind::kRole) note.detail = static_cast<std::uint8_t>(*event.state);
         // Real logs rarely show when a term begins, so a new leader is marked as the term change.
-        if (event.state == SeenAs::kLeader) note.peer = note.server;
+        if (event.state == ObservedServerState::kLeader) note.peer = note.server;
     }
     template <class Other>
     void operator()(const Other& /*event*/) const {}
@@ -158,34 +158,34 @@ EventId OriginOf(const Event& event, InFlight& flights) {
     }
 }
 
-void Count(Chronicle::Page& page, NoteKind kind) {
+void Count(EventIndex::Page& page, SummaryKind kind) {
     page.count += 1;
-    if (kind == NoteKind::kDelivered) page.delivered += 1;
-    if (kind == NoteKind::kLost) page.lost += 1;
-    if (kind == NoteKind::kCommit) page.commits += 1;
+    if (kind == SummaryKind::kDelivered) page.delivered += 1;
+    if (kind == SummaryKind::kLost) page.lost += 1;
+    if (kind == SummaryKind::kCommit) page.commits += 1;
 }
 
 }  // namespace
 
-InFlight FlightsOf(const Network& network) {
+InFlight SendEventsOf(const Network& network) {
     InFlight flights;
-    for (const Flight* flight : network.InFlight()) flights[flight->id] = flight->cause;
+    for (const InFlightMessage* flight : network.InFlight()) flights[flight->id] = flight->cause;
     return flights;
 }
 
-EventNote NoteOf(const Event& event, Micros page_from, EventId origin) {
-    EventNote note;
+EventSummary SummarizeEvent(const Event& event, Micros page_from, EventId origin) {
+    EventSummary note;
     note.after = static_cast<std::uint32_t>(event.at - page_from);
-    note.cause = Back(event.id, event.cause);
-    note.origin = Back(event.id, origin);
-    note.server = Small(event.server);
-    std::visit(Noter{note}, event.body);
+    note.cause = DistanceBack(event.id, event.cause);
+    note.origin = DistanceBack(event.id, origin);
+    note.server = NodeByte(event.server);
+    std::visit(Summarizer{note}, event.body);
     return note;
 }
 
-Band BandOf(const Server& server, EventId last, Micros now) {
-    Band band{.at = now, .event = last, .term = server.node().current_term()};
-    using State = Band::State;
+StateBand BandOf(const Server& server, EventId last, Micros now) {
+    StateBand band{.at = now, .event = last, .term = server.node().current_term()};
+    using State = StateBand::State;
     const bool learner = server.node().configuration().IsLearner(server.id());
     if (!server.up()) {
         band.state = State::kDown;
@@ -205,39 +205,39 @@ Band BandOf(const Server& server, EventId last, Micros now) {
     return band;
 }
 
-void Chronicle::Begin(const std::vector<Server>& servers, EventId last, Micros now,
-                      InFlight in_flight) {
-    *this = Chronicle();
+void EventIndex::Begin(const std::vector<Server>& servers, EventId last, Micros now,
+                       InFlight in_flight) {
+    *this = EventIndex();
     first_ = last + 1;
     last_ = last;
     in_flight_ = std::move(in_flight);
     for (const Server& server : servers) bands_.push_back({BandOf(server, last, now)});
 }
 
-void Chronicle::Add(const Event& event) {
+void EventIndex::Add(const Event& event) {
     RAFT_CHECK(event.id == last_ + 1);
     const bool fresh = pages_.empty() || pages_.back().count >= kPageSize ||
                        pages_.back().notes.empty() ||
                        event.at - pages_.back().from > kPageLengthMax;
     if (fresh) pages_.push_back({.first = event.id, .from = event.at, .to = event.at});
     Page& page = pages_.back();
-    page.notes.push_back(NoteOf(event, page.from, OriginOf(event, in_flight_)));
+    page.notes.push_back(SummarizeEvent(event, page.from, OriginOf(event, in_flight_)));
     page.to = event.at;
     Count(page, page.notes.back().kind);
     last_ = event.id;
     noted_ += 1;
 }
 
-void Chronicle::MarkBands(const std::vector<Server>& servers, EventId last, Micros now) {
+void EventIndex::MarkBands(const std::vector<Server>& servers, EventId last, Micros now) {
     for (std::size_t i = 0; i < servers.size(); ++i) {
-        const Band band = BandOf(servers[i], last, now);
+        const StateBand band = BandOf(servers[i], last, now);
         if (i == bands_.size()) bands_.push_back({band});  // A newly added server.
-        const Band& before = bands_[i].back();
+        const StateBand& before = bands_[i].back();
         if (band.state != before.state || band.term != before.term) bands_[i].push_back(band);
     }
 }
 
-void Chronicle::Truncate(EventId last, InFlight in_flight) {
+void EventIndex::Truncate(EventId last, InFlight in_flight) {
     in_flight_ = std::move(in_flight);
     while (!pages_.empty() && pages_.back().first > last) {
         noted_ -= pages_.back().notes.size();
@@ -250,39 +250,39 @@ void Chronicle::Truncate(EventId last, InFlight in_flight) {
         noted_ -= page.notes.size() - std::min(kept, page.notes.size());
         if (page.notes.size() > kept) page.notes.resize(kept);
         Page sums{.first = page.first, .from = page.from};
-        for (const EventNote& note : page.notes) Count(sums, note.kind);
+        for (const EventSummary& note : page.notes) Count(sums, note.kind);
         sums.to = page.from + (page.notes.empty() ? 0 : page.notes.back().after);
         sums.notes = std::move(page.notes);
         page = std::move(sums);
     }
     last_ = std::min(last_, last);
-    for (std::vector<Band>& bands : bands_) {
+    for (std::vector<StateBand>& bands : bands_) {
         while (!bands.empty() && bands.back().event > last) bands.pop_back();
     }
     // Remove the servers that were added after `last`.
     while (!bands_.empty() && bands_.back().empty()) bands_.pop_back();
 }
 
-std::size_t Chronicle::PageOf(EventId id) const {
+std::size_t EventIndex::PageOf(EventId id) const {
     const auto after =
         std::upper_bound(pages_.begin(), pages_.end(), id,
                          [](EventId wanted, const Page& page) { return wanted < page.first; });
     return static_cast<std::size_t>(after - pages_.begin()) - 1;
 }
 
-std::optional<NotedEvent> Chronicle::Find(EventId id) const {
+std::optional<IndexedEvent> EventIndex::Find(EventId id) const {
     if (id < first_ || id > last_) return std::nullopt;
     const Page& page = pages_[PageOf(id)];
     if (page.notes.empty()) return std::nullopt;
-    const EventNote& note = page.notes[id - page.first];
-    return NotedEvent{.id = id,
-                      .at = page.from + note.after,
-                      .cause = note.cause == 0 ? 0 : id - note.cause,
-                      .origin = note.origin == 0 ? 0 : id - note.origin,
-                      .note = note};
+    const EventSummary& note = page.notes[id - page.first];
+    return IndexedEvent{.id = id,
+                        .at = page.from + note.after,
+                        .cause = note.cause == 0 ? 0 : id - note.cause,
+                        .origin = note.origin == 0 ? 0 : id - note.origin,
+                        .note = note};
 }
 
-EventId Chronicle::LastUntil(Micros at) const {
+EventId EventIndex::LastUntil(Micros at) const {
     const auto after =
         std::upper_bound(pages_.begin(), pages_.end(), at,
                          [](Micros wanted, const Page& page) { return wanted < page.from; });
@@ -291,17 +291,17 @@ EventId Chronicle::LastUntil(Micros at) const {
     if (page.notes.empty() || page.to <= at) return page.first + page.count - 1;
     const auto note = std::upper_bound(
         page.notes.begin(), page.notes.end(), at - page.from,
-        [](Micros wanted, const EventNote& one) { return wanted < Micros{one.after}; });
+        [](Micros wanted, const EventSummary& one) { return wanted < Micros{one.after}; });
     return page.first + static_cast<EventId>(note - page.notes.begin()) - 1;
 }
 
-void Chronicle::DropNotes(std::size_t page) {
+void EventIndex::DropSummaries(std::size_t page) {
     noted_ -= pages_[page].notes.size();
-    pages_[page].notes = std::vector<EventNote>();
+    pages_[page].notes = std::vector<EventSummary>();
 }
 
-void Chronicle::RestoreNotes(std::size_t number, std::span<const Event> events,
-                             InFlight in_flight) {
+void EventIndex::RestoreSummaries(std::size_t number, std::span<const Event> events,
+                                  InFlight in_flight) {
     Page& page = pages_[number];
     if (!page.notes.empty()) return;
     page.notes.reserve(page.count);
@@ -309,7 +309,7 @@ void Chronicle::RestoreNotes(std::size_t number, std::span<const Event> events,
         const EventId origin = OriginOf(event, in_flight);
         if (event.id < page.first) continue;
         if (event.id >= page.first + page.count) break;
-        page.notes.push_back(NoteOf(event, page.from, origin));
+        page.notes.push_back(SummarizeEvent(event, page.from, origin));
     }
     RAFT_CHECK(page.notes.size() == page.count);
     noted_ += page.notes.size();

@@ -20,7 +20,7 @@
 namespace raft::sim {
 
 // The kind of an `EventSummary`, which determines the meaning of its `detail` and `peer`.
-enum class NoteKind : std::uint8_t {
+enum class SummaryKind : std::uint8_t {
     kSent,       // Sent, injected or duplicated. `detail` is the `MessageType`.
     kDelivered,  // `detail` as for `kSent`.
     kLost,       // Lost or dropped. `detail` as for `kSent`.
@@ -47,12 +47,12 @@ enum class NoteKind : std::uint8_t {
 };
 
 // One event in 16 bytes. Its id is implied by its index in the page.
-struct EventNote {
+struct EventSummary {
     std::uint32_t after = 0;  // Microseconds since the start of its page.
     std::uint32_t cause = 0;  // Distance back to the cause, in events; 0 if none or too far.
     // For `kDelivered` and `kLost`: distance back to the event that sent the message.
     std::uint32_t origin = 0;
-    NoteKind kind = NoteKind::kOther;
+    SummaryKind kind = SummaryKind::kOther;
     std::uint8_t detail = 0;  // See `SummaryKind`.
     // Server number, or 0. For a message the sender, or the receiver on delivery.
     std::uint8_t server = 0;
@@ -63,16 +63,16 @@ struct EventNote {
 };
 
 // An `EventSummary` with its id, timestamp and references resolved to absolute values.
-struct NotedEvent {
+struct IndexedEvent {
     EventId id = 0;
     Micros at = 0;
     EventId cause = 0;
     EventId origin = 0;
-    EventNote note{};
+    EventSummary note{};
 };
 
 // A server's state and term from time `at` until its next band begins.
-struct Band {
+struct StateBand {
     enum class State : std::uint8_t {
         kFollower,
         kPreCandidate,
@@ -92,11 +92,11 @@ struct Band {
 
 // Maps each message in flight to the event that put it on its link.
 using InFlight = std::map<MessageId, EventId>;
-[[nodiscard]] InFlight FlightsOf(const Network& network);
+[[nodiscard]] InFlight SendEventsOf(const Network& network);
 
 // Stores event summaries in pages. In a very long run, old pages may drop their summaries, which
 // `History` regenerates on demand. Page totals and state bands are always available.
-class Chronicle {
+class EventIndex {
   public:
     static constexpr std::size_t kPageSize = 8192;
 
@@ -108,7 +108,7 @@ class Chronicle {
         std::uint32_t delivered = 0;
         std::uint32_t lost = 0;
         std::uint32_t commits = 0;
-        std::vector<EventNote> notes{};  // Empty if the summaries were dropped.
+        std::vector<EventSummary> notes{};  // Empty if the summaries were dropped.
     };
 
     // Resets the index to start after event `last`, with the servers in their current state.
@@ -125,11 +125,11 @@ class Chronicle {
     [[nodiscard]] EventId last() const { return last_; }    // `first() - 1` if empty.
     [[nodiscard]] const std::vector<Page>& pages() const { return pages_; }
     // Per server (S1 first), in time order.
-    [[nodiscard]] const std::vector<std::vector<Band>>& bands() const { return bands_; }
+    [[nodiscard]] const std::vector<std::vector<StateBand>>& bands() const { return bands_; }
     // The index of the page that holds event `id`. REQUIRES: first() <= id <= last().
     [[nodiscard]] std::size_t PageOf(EventId id) const;
     // Returns nullopt if the event is not in this index or its page has dropped its summaries.
-    [[nodiscard]] std::optional<NotedEvent> Find(EventId id) const;
+    [[nodiscard]] std::optional<IndexedEvent> Find(EventId id) const;
     // The last event at or before `at`; `first() - 1` if there is none. If `at` falls within a page
     // without summaries, returns that page's last event.
     [[nodiscard]] EventId LastUntil(Micros at) const;
@@ -137,23 +137,23 @@ class Chronicle {
     // ---- Memory ----
 
     [[nodiscard]] std::size_t noted() const { return noted_; }  // Summaries in memory.
-    void DropNotes(std::size_t page);
+    void DropSummaries(std::size_t page);
     // Rebuilds a page's summaries. REQUIRES: `events` is contiguous and covers the page (it may
     // start earlier), and `in_flight` is the state just before its first element.
-    void RestoreNotes(std::size_t page, std::span<const Event> events, InFlight in_flight);
+    void RestoreSummaries(std::size_t page, std::span<const Event> events, InFlight in_flight);
 
   private:
     EventId first_ = 1;
     EventId last_ = 0;
     std::size_t noted_ = 0;
     std::vector<Page> pages_{};
-    std::vector<std::vector<Band>> bands_{};
+    std::vector<std::vector<StateBand>> bands_{};
     InFlight in_flight_{};
 };
 
 // Summarizes `event` for a page that starts at `page_from`. `origin` is the event that put its
 // message on the link, or 0.
-[[nodiscard]] EventNote NoteOf(const Event& event, Micros page_from, EventId origin);
-[[nodiscard]] Band BandOf(const Server& server, EventId last, Micros now);
+[[nodiscard]] EventSummary SummarizeEvent(const Event& event, Micros page_from, EventId origin);
+[[nodiscard]] StateBand BandOf(const Server& server, EventId last, Micros now);
 
 }  // namespace raft::sim

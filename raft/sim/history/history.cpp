@@ -28,8 +28,8 @@ Outcome History::DoOneOf(const Command& command) {
 
 Outcome History::Do(const Command& command) {
     switch (KindOf(command)) {
-        case CommandKind::kAct:
-        case CommandKind::kQuiet:
+        case CommandKind::kAction:
+        case CommandKind::kSilentAction:
         case CommandKind::kLesson:
             return Perform(command);
         case CommandKind::kQuestion:
@@ -39,7 +39,7 @@ Outcome History::Do(const Command& command) {
         case CommandKind::kHistory:
             return DoOneOf<GoBack, GoTo, MakeBranch, SwitchBranch, RenameBranch, PruneBranch,
                            SetBookmark, RemoveBookmark, Undo, Redo>(command);
-        case CommandKind::kBeginning: {
+        case CommandKind::kNewCluster: {
             const EventId last = here_.cluster.last_event();
             if (Outcome refused = here_.cluster.Do(command)) return refused;
             Restart(last);
@@ -54,32 +54,32 @@ Outcome History::Do(const Command& command) {
 namespace {
 
 // The equivalent of `IsStep` for an event summary.
-bool Counts(const EventNote& note, StepUnit unit) {
-    const NoteKind kind = note.kind;
+bool Counts(const EventSummary& note, StepUnit unit) {
+    const SummaryKind kind = note.kind;
     switch (unit) {
         case StepUnit::kMessage:
-            return kind == NoteKind::kDelivered;
+            return kind == SummaryKind::kDelivered;
         case StepUnit::kRole:
-            return kind == NoteKind::kRole;
+            return kind == SummaryKind::kRole;
         case StepUnit::kCommit:
-            return kind == NoteKind::kCommit;
+            return kind == SummaryKind::kCommit;
         case StepUnit::kTerm:
-            return kind == NoteKind::kTerm || (kind == NoteKind::kRole && note.peer != 0);
+            return kind == SummaryKind::kTerm || (kind == SummaryKind::kRole && note.peer != 0);
         case StepUnit::kViolation:
-            return kind == NoteKind::kViolation || kind == NoteKind::kStall;
+            return kind == SummaryKind::kViolation || kind == SummaryKind::kStall;
         default:
             return false;
     }
 }
 
 bool SetsUp(const Command& command) {
-    return command.Is<SetSeed, SetOption, Given>();
+    return command.Is<SetSeed, SetOption, SetInitialState>();
 }
 
 // Greater than every event id.
-constexpr EventId kWithoutEnd = std::numeric_limits<EventId>::max();
+constexpr EventId kNoEventLimit = std::numeric_limits<EventId>::max();
 
-Words NoneBefore(StepUnit unit) {
+MsgId NoneBefore(StepUnit unit) {
     switch (unit) {
         case StepUnit::kEvent:
         case StepUnit::kStage:
@@ -109,33 +109,33 @@ void History::RunUntil(Micros t) {
     constexpr Micros kPiece = 100 * kMillisecond;
     if (t < now()) return;
     while (!at_end()) {
-        if (!Gather(false)) return;
-        TravelUntil(here_, std::min(t, now() + kPiece));
+        if (!CheckMemoryBudget(false)) return;
+        ReplayUntil(here_, std::min(t, now() + kPiece));
         // Replayed entries share storage with the checkpoints.
-        const auto& copies = branches_[OwnerOf(spot())].checkpoints;
+        const auto& copies = branches_[OwnerOf(cursor())].checkpoints;
         if (!copies.empty()) here_.cluster.ShareLogsWith(*copies.back().cluster);
         if (now() == t) break;
     }
-    if (at_end()) LiveUntil(t);
+    if (at_end()) SimulateUntil(t);
 }
 
 bool History::StepEvent() {
-    if (!at_end() && !Gather(false)) return false;
-    if (!at_end() && TravelMove(here_)) return true;
-    return LiveStep(StepUnit::kEvent);
+    if (!at_end() && !CheckMemoryBudget(false)) return false;
+    if (!at_end() && ReplayOneMove(here_)) return true;
+    return SimulateStep(StepUnit::kEvent);
 }
 
 bool History::StepStage() {
-    if (!at_end() && !Gather(false)) return false;
-    if (!at_end() && TravelStage(here_)) return true;
-    return LiveStep(StepUnit::kStage);
+    if (!at_end() && !CheckMemoryBudget(false)) return false;
+    if (!at_end() && ReplayOneStage(here_)) return true;
+    return SimulateStep(StepUnit::kStage);
 }
 
 std::optional<Micros> History::NextDue() const {
     const auto due = here_.cluster.NextDue();
-    const Act* const act = at_end() ? nullptr : NextAct(here_);
-    if (act == nullptr || (due.has_value() && *due < act->place.at)) return due;
-    return act->place.at;
+    const HistoryAction* const act = at_end() ? nullptr : NextAction(here_);
+    if (act == nullptr || (due.has_value() && *due < act->position.at)) return due;
+    return act->position.at;
 }
 
 bool History::RunTowards(Micros t, EventId last) {
@@ -143,7 +143,7 @@ bool History::RunTowards(Micros t, EventId last) {
     constexpr Micros kPiece = 100;
     for (;;) {
         const Micros next = std::max(NextDue().value_or(t), now() + kPiece);
-        RunUntil(last == kWithoutEnd ? t : std::min(t, next));
+        RunUntil(last == kNoEventLimit ? t : std::min(t, next));
         const bool stuck = failure_.has_value() && failed_ == 0;
         if (now() >= t || stuck) return true;
         if (here_.cluster.last_event() >= last) return false;
@@ -155,93 +155,98 @@ bool History::RunTowards(Micros t, EventId last) {
 bool TakesTime(const Command& command) {
     const auto* const go = command.As<GoTo>();
     return KindOf(command) == CommandKind::kTime ||
-           (go != nullptr && go->kind == GoTo::Kind::kMoment);
+           (go != nullptr && go->kind == GoTo::Kind::kTime);
 }
 
-History::Passage History::Begin(const Command& command) {
+History::IncrementalRun History::Begin(const Command& command) {
     failure_.reset();
     const auto refuse = [](Refusal refusal) {
-        return Passage{.go_on = [refusal = std::move(refusal)](History& history, EventId) {
-            return history.IsOver(refusal);
+        return IncrementalRun{.advance = [refusal = std::move(refusal)](History& history, EventId) {
+            return history.FinishWith(refusal);
         }};
     };
     if (const auto* run = command.As<RunFor>()) {
-        return run->length > kLengthMax ? refuse(TooLong()) : PassTo(now() + run->length);
+        return run->length > kMaxDuration ? refuse(DurationTooLong()) : PassTo(now() + run->length);
     }
     if (const auto* until = command.As<RunUntilHolds>()) {
-        if (Outcome unknown = here_.cluster.UnknownIn(until->condition)) return refuse(*unknown);
-        return until->within > kLengthMax ? refuse(TooLong()) : PassUntil(*until);
+        if (Outcome unknown = here_.cluster.CheckServersExist(until->condition))
+            return refuse(*unknown);
+        return until->within > kMaxDuration ? refuse(DurationTooLong()) : PassUntil(*until);
     }
     if (const auto* step = command.As<StepOnce>()) {
         return step->count > kStepsMax ? refuse(TooManySteps(kStepsMax)) : PassSteps(*step);
     }
-    const Place end = branches_[here_.branch].end;
+    const Position end = branches_[here_.branch].end;
     const Micros at = command.As<GoTo>()->at;
-    if (at > end.at + kLengthMax) return refuse(TooLong());
+    if (at > end.at + kMaxDuration) return refuse(DurationTooLong());
     if (at <= end.at) {
         GoUntil(at);
-        return {.go_on = [](History&, EventId) { return true; }};
+        return {.advance = [](History&, EventId) { return true; }};
     }
-    Passage passage = PassTo(at);
+    IncrementalRun passage = PassTo(at);
     Go({here_.branch, end});
     return passage;
 }
 
-Outcome History::DoAtOnce(const Passage& passage) {
-    while (!passage.go_on(*this, kWithoutEnd)) continue;
+Outcome History::DoAtOnce(const IncrementalRun& passage) {
+    while (!passage.advance(*this, kNoEventLimit)) continue;
     return TakeFailure();
 }
 
-void History::GiveUp(const Passage& passage) {
-    if (passage.before != nullptr) GoBackTo(*passage.before);
+void History::CancelRun(const IncrementalRun& passage) {
+    if (passage.before != nullptr) RollBackTo(*passage.before);
     failure_.reset();
 }
 
-bool History::IsOver(Outcome outcome) {
+bool History::FinishWith(Outcome outcome) {
     failure_ = std::move(outcome);
     return true;
 }
 
-History::Passage History::PassTo(Micros t) {
-    const auto before = std::make_shared<const Mark>(Remember());
+History::IncrementalRun History::PassTo(Micros t) {
+    const auto before = std::make_shared<const Mark>(SaveState());
     return {before, [before, t](History& history, EventId last) {
-                return history.RunTowards(t, last) && history.IsOver(history.OrGoBackTo(*before));
+                return history.RunTowards(t, last) &&
+                       history.FinishWith(history.RollBackOnFailure(*before));
             }};
 }
 
-History::Passage History::PassUntil(const RunUntilHolds& command) {
-    const auto before = std::make_shared<const Mark>(Remember());
-    const auto go_on = [before, deadline = now() + command.within, within = command.within,
-                        watch = ConditionWatch(command.condition, here_.cluster.last_event())](
-                           History& history, EventId last) mutable {
+History::IncrementalRun History::PassUntil(const RunUntilHolds& command) {
+    const auto before = std::make_shared<const Mark>(SaveState());
+    const auto advance = [before, deadline = now() + command.within, within = command.within,
+                          watch = ConditionWatch(command.condition, here_.cluster.last_event())](
+                             History& history, EventId last) mutable {
         while (!watch.Holds(history.cluster().simulation())) {
             if (history.cluster().last_event() >= last) return false;
             const auto due = history.NextDue();
             if (!due.has_value() || *due > deadline) {
-                Refusal refusal = NotWithin(watch, within, history.cluster().simulation());
-                history.GoBackTo(*before);
-                return history.IsOver(std::move(refusal));
+                Refusal refusal =
+                    ConditionTimeoutError(watch, within, history.cluster().simulation());
+                history.RollBackTo(*before);
+                return history.FinishWith(std::move(refusal));
             }
             history.StepEvent();
-            if (Outcome failure = history.OrGoBackTo(*before)) return history.IsOver(failure);
+            if (Outcome failure = history.RollBackOnFailure(*before))
+                return history.FinishWith(failure);
         }
         return true;
     };
-    return {before, go_on};
+    return {before, advance};
 }
 
-History::Passage History::PassSteps(const StepOnce& command) {
-    const auto before = std::make_shared<const Mark>(Remember());
-    const Steps begun{.unit = command.unit, .left = command.count, .deadline = now() + kLengthMax};
+History::IncrementalRun History::PassSteps(const StepOnce& command) {
+    const auto before = std::make_shared<const Mark>(SaveState());
+    const Steps begun{
+        .unit = command.unit, .left = command.count, .deadline = now() + kMaxDuration};
     return {before, [before, steps = begun](History& history, EventId last) mutable {
                 while (steps.left > 0) {
                     if (history.cluster().last_event() >= last) return false;
                     if (Outcome refused = history.StepTowards(steps)) {
-                        history.GoBackTo(*before);
-                        return history.IsOver(std::move(refused));
+                        history.RollBackTo(*before);
+                        return history.FinishWith(std::move(refused));
                     }
-                    if (Outcome failure = history.OrGoBackTo(*before)) {
-                        return history.IsOver(std::move(failure));
+                    if (Outcome failure = history.RollBackOnFailure(*before)) {
+                        return history.FinishWith(std::move(failure));
                     }
                 }
                 return true;
@@ -266,7 +271,7 @@ Outcome History::StepTowards(Steps& steps) {
         found = found || IsStep(*event, steps.unit);
     }
     if (found) {
-        steps = {.unit = steps.unit, .left = steps.left - 1, .deadline = now() + kLengthMax};
+        steps = {.unit = steps.unit, .left = steps.left - 1, .deadline = now() + kMaxDuration};
     }
     return std::nullopt;
 }
@@ -275,9 +280,9 @@ Outcome History::StepToBookmark() {
     for (const BranchId on : PathTo(here_.branch)) {
         for (const Bookmark& bookmark : branches_[on].bookmarks) {
             const bool ahead =
-                bookmark.place > place() && bookmark.place <= EndOn(on, here_.branch);
+                bookmark.position > position() && bookmark.position <= EndOn(on, here_.branch);
             if (!ahead) continue;
-            Go({here_.branch, bookmark.place});
+            Go({here_.branch, bookmark.position});
             return std::nullopt;
         }
     }
@@ -286,14 +291,14 @@ Outcome History::StepToBookmark() {
 
 // ---- Stepping backwards ----
 
-Place History::StartOf(BranchId branch) const {
-    const Place begun = branches_.front().fork;
-    Place start = begun;
-    for (const struct Act& act : branches_.front().acts) {
-        const bool early = act.place.steps == begun.steps && act.place.at == begun.at;
+Position History::StartOf(BranchId branch) const {
+    const Position begun = branches_.front().fork;
+    Position start = begun;
+    for (const struct HistoryAction& act : branches_.front().actions) {
+        const bool early = act.position.steps == begun.steps && act.position.at == begun.at;
         if (!early || !SetsUp(act.command)) break;
-        start.acts = act.place.acts + 1;
-        start.stages = act.place.stages;
+        start.actions = act.position.actions + 1;
+        start.stages = act.position.stages;
     }
     // A branch that forks during setup shares only the setup before its fork.
     const std::vector<BranchId> path = PathTo(branch);
@@ -302,14 +307,14 @@ Place History::StartOf(BranchId branch) const {
 
 std::optional<EventId> History::LastOf(StepUnit unit, EventId until) {
     for (BranchId on = here_.branch;; on = *branches_[on].parent) {
-        Chronicle& chronicle = branches_[on].chronicle;
+        EventIndex& event_index = branches_[on].event_index;
         EventId id = std::min(until, LastEventOn(on, here_.branch));
-        while (id >= chronicle.first()) {
-            const std::size_t number = chronicle.PageOf(id);
-            const Chronicle::Page& page = chronicle.pages()[number];
+        while (id >= event_index.first()) {
+            const std::size_t number = event_index.PageOf(id);
+            const EventIndex::Page& page = event_index.pages()[number];
             const bool none = (unit == StepUnit::kCommit && page.commits == 0) ||
                               (unit == StepUnit::kMessage && page.delivered == 0);
-            if (!none) LoadNotes(on, number);
+            if (!none) LoadSummaries(on, number);
             for (; !none && id >= page.first; --id) {
                 if (Counts(page.notes[id - page.first], unit)) return id;
             }
@@ -319,56 +324,57 @@ std::optional<EventId> History::LastOf(StepUnit unit, EventId until) {
     }
 }
 
-std::optional<Spot> History::BeforeMoves(std::uint32_t count, bool stage) {
-    const Place here = place();
-    const Place first = StartOf(here_.branch);
+std::optional<HistoryCursor> History::BeforeMoves(std::uint32_t count, bool stage) {
+    const Position here = position();
+    const Position first = StartOf(here_.branch);
     if (here <= first) return std::nullopt;
     const std::uint64_t wanted = here.moves() - std::min<std::uint64_t>(count, here.moves());
     if (wanted < first.moves() || here.moves() == first.moves()) {
-        return Spot{here_.branch, first};
+        return HistoryCursor{here_.branch, first};
     }
-    Replay replay = From(
-        here_.branch, [&](const Place& place, const Cluster&) { return place.moves() < wanted; });
-    if (replay.place() < first) Travel(replay, first);
-    while (replay.place().moves() < wanted && TravelMove(replay)) continue;
+    Replay replay = StartReplay(here_.branch, [&](const Position& position, const Cluster&) {
+        return position.moves() < wanted;
+    });
+    if (replay.position() < first) ReplayTo(replay, first);
+    while (replay.position().moves() < wanted && ReplayOneMove(replay)) continue;
     // Going back one stage lands inside the last step, unless the last move was an action.
-    if (stage && here.part > 0 && replay.place().steps < here.steps) {
+    if (stage && here.part > 0 && replay.position().steps < here.steps) {
         do {
             replay.cluster.StepStage();
-        } while (replay.place().stages + 1 < here.stages);
+        } while (replay.position().stages + 1 < here.stages);
     }
-    return Spot{here_.branch, replay.place()};
+    return HistoryCursor{here_.branch, replay.position()};
 }
 
-std::optional<Spot> History::Before(StepUnit unit, std::uint32_t count) {
+std::optional<HistoryCursor> History::Before(StepUnit unit, std::uint32_t count) {
     if (unit == StepUnit::kEvent) return BeforeMoves(count, false);
     if (unit == StepUnit::kStage) return BeforeMoves(1, true);
     if (unit == StepUnit::kBookmark) {
-        std::optional<Spot> last;
+        std::optional<HistoryCursor> last;
         for (const BranchId on : PathTo(here_.branch)) {
             for (const Bookmark& bookmark : branches_[on].bookmarks) {
                 const bool behind =
-                    bookmark.place < place() && bookmark.place <= EndOn(on, here_.branch);
-                if (behind) last = Spot{here_.branch, bookmark.place};
+                    bookmark.position < position() && bookmark.position <= EndOn(on, here_.branch);
+                if (behind) last = HistoryCursor{here_.branch, bookmark.position};
             }
         }
         return last;
     }
-    const Place first = StartOf(here_.branch);
+    const Position first = StartOf(here_.branch);
     const auto event = LastOf(unit, here_.cluster.last_event());
-    if (!event.has_value() || place() <= first) return std::nullopt;
-    Replay replay = FromBeforeEvent(here_.branch, *event);
-    if (replay.place() < first) Travel(replay, first);
-    return Spot{here_.branch, TravelPast(replay, *event)};
+    if (!event.has_value() || position() <= first) return std::nullopt;
+    Replay replay = StartReplayBeforeEvent(here_.branch, *event);
+    if (replay.position() < first) ReplayTo(replay, first);
+    return HistoryCursor{here_.branch, ReplayPastEvent(replay, *event)};
 }
 
 Outcome History::DoOne(const GoBack& command) {
     const bool at_once = command.unit == StepUnit::kEvent;
     const std::uint32_t times = at_once ? 1 : command.count;
     for (std::uint32_t i = 0; i < times; ++i) {
-        const auto spot = Before(command.unit, command.count);
-        if (spot.has_value()) {
-            Go(*spot);
+        const auto cursor = Before(command.unit, command.count);
+        if (cursor.has_value()) {
+            Go(*cursor);
         } else if (i == 0) {
             return Refused(NoneBefore(command.unit));
         } else {
@@ -382,7 +388,7 @@ Outcome History::DoOne(const GoBack& command) {
 
 Outcome History::DoOne(const GoTo& command) {
     switch (command.kind) {
-        case GoTo::Kind::kMoment:
+        case GoTo::Kind::kTime:
             return DoAtOnce(Begin(command));
         case GoTo::Kind::kStart:
             Go({here_.branch, StartOf(here_.branch)});
@@ -391,20 +397,21 @@ Outcome History::DoOne(const GoTo& command) {
             Go({here_.branch, branches_[here_.branch].end});
             return std::nullopt;
         case GoTo::Kind::kBookmark: {
-            const auto spot = FindBookmark(command.bookmark);
-            if (!spot.has_value()) return NoBookmark(command.bookmark);
-            Go(*spot);
+            const auto cursor = FindBookmark(command.bookmark);
+            if (!cursor.has_value()) return NoBookmark(command.bookmark);
+            Go(*cursor);
             return std::nullopt;
         }
         case GoTo::Kind::kEvent: {
-            const auto spot = SpotOf(here_.branch, command.event);
-            if (!spot.has_value()) {
+            const auto cursor = CursorOf(here_.branch, command.event);
+            if (!cursor.has_value()) {
                 return Refusal{
                     Refusal::Code::kUnknown,
-                    Fill(_("no event {event} on this branch; its last one is {last}"),
-                         {{"event", command.event}, {"last", branches_[here_.branch].end_event}})};
+                    FormatText(
+                        _("no event {event} on this branch; its last one is {last}"),
+                        {{"event", command.event}, {"last", branches_[here_.branch].end_event}})};
             }
-            Go(*spot);
+            Go(*cursor);
             return std::nullopt;
         }
     }
@@ -416,13 +423,13 @@ Outcome History::DoOne(const GoTo& command) {
 namespace {
 
 // Simulates up to `to`. REQUIRES: no action lies in between.
-void Pass(Cluster& cluster, const Place& to) {
-    if (cluster.place().steps < to.steps) cluster.RunUntil(to.at - 1);
-    while (cluster.place().steps < to.steps) {
-        const bool into_it = !to.resting && cluster.place().steps + 1 == to.steps;
+void Pass(Cluster& cluster, const Position& to) {
+    if (cluster.position().steps < to.steps) cluster.RunUntil(to.at - 1);
+    while (cluster.position().steps < to.steps) {
+        const bool into_it = !to.quiescent && cluster.position().steps + 1 == to.steps;
         RAFT_CHECK(into_it ? cluster.StepStage() : cluster.StepEvent());
     }
-    while (cluster.place().stages < to.stages) RAFT_CHECK(cluster.StepStage());
+    while (cluster.position().stages < to.stages) RAFT_CHECK(cluster.StepStage());
     if (cluster.now() < to.at) cluster.RunUntil(to.at);
 }
 
@@ -430,14 +437,14 @@ void Pass(Cluster& cluster, const Place& to) {
 
 // ---- Choosing the starting point ----
 
-History::Replay History::From(BranchId branch, const IsBefore& is_before) {
+History::Replay History::StartReplay(BranchId branch, const IsBefore& is_before) {
     // Find the latest checkpoint on the path that is not past the target, or else the very first.
     const Checkpoint* nearest = nullptr;
     for (BranchId on = branch; nearest == nullptr;) {
         const Branch& own = branches_[on];
         const auto first_after = std::partition_point(
             own.checkpoints.begin(), own.checkpoints.end(), [&](const Checkpoint& one) {
-                return one.place <= EndOn(on, branch) && is_before(one.place, *one.cluster);
+                return one.position <= EndOn(on, branch) && is_before(one.position, *one.cluster);
             });
         if (first_after != own.checkpoints.begin()) nearest = &*(first_after - 1);
         if (!own.parent.has_value()) break;
@@ -446,65 +453,67 @@ History::Replay History::From(BranchId branch, const IsBefore& is_before) {
     if (nearest == nullptr) nearest = &branches_.front().checkpoints.front();
     CountSteps(std::min(limits_.checkpoint_every, branches_[branch].end_event));
     // The cursor may be nearer.
-    const BranchId owner = OwnerOf(spot());
+    const BranchId owner = OwnerOf(cursor());
     const std::vector<BranchId> path = PathTo(branch);
-    const bool on_path =
-        std::find(path.begin(), path.end(), owner) != path.end() && place() <= EndOn(owner, branch);
-    const bool from_here = on_path && place() > nearest->place && is_before(place(), here_.cluster);
-    Replay replay{from_here ? here_.cluster.Remember() : *nearest->cluster,
-                  from_here ? here_.acts : nearest->place.acts, branch};
+    const bool on_path = std::find(path.begin(), path.end(), owner) != path.end() &&
+                         position() <= EndOn(owner, branch);
+    const bool from_here =
+        on_path && position() > nearest->position && is_before(position(), here_.cluster);
+    Replay replay{from_here ? here_.cluster.SaveState() : *nearest->cluster,
+                  from_here ? here_.actions : nearest->position.actions, branch};
     (void)replay.cluster.TakeFailure();
     replay.cluster.SetRecording(false);
     return replay;
 }
 
-History::Replay History::FromBeforeEvent(BranchId branch, EventId event) {
-    return From(branch,
-                [&](const Place&, const Cluster& cluster) { return cluster.last_event() < event; });
+History::Replay History::StartReplayBeforeEvent(BranchId branch, EventId event) {
+    return StartReplay(branch, [&](const Position&, const Cluster& cluster) {
+        return cluster.last_event() < event;
+    });
 }
 
 // ---- Replaying ----
 
-const Act* History::NextAct(const Replay& replay) const {
+const HistoryAction* History::NextAction(const Replay& replay) const {
     BranchId on = replay.branch;
-    while (replay.acts < branches_[on].fork.acts) on = *branches_[on].parent;
+    while (replay.actions < branches_[on].fork.actions) on = *branches_[on].parent;
     const Branch& own = branches_[on];
-    const std::size_t number = replay.acts - own.fork.acts;
-    return number < own.acts.size() ? &own.acts[number] : nullptr;
+    const std::size_t number = replay.actions - own.fork.actions;
+    return number < own.actions.size() ? &own.actions[number] : nullptr;
 }
 
-void History::DoAgain(Replay& replay, const Act& act) const {
-    Pass(replay.cluster, act.place);
+void History::ReplayAction(Replay& replay, const HistoryAction& act) const {
+    Pass(replay.cluster, act.position);
     RAFT_CHECK(!replay.cluster.Do(act.command).has_value());
-    replay.acts += 1;
+    replay.actions += 1;
     (void)replay.cluster.TakeFailure();
 }
 
-void History::Travel(Replay& replay, const Place& to) const {
-    while (replay.acts < to.acts) DoAgain(replay, *NextAct(replay));
+void History::ReplayTo(Replay& replay, const Position& to) const {
+    while (replay.actions < to.actions) ReplayAction(replay, *NextAction(replay));
     Pass(replay.cluster, to);
     (void)replay.cluster.TakeFailure();
-    RAFT_CHECK(replay.place() == to);
+    RAFT_CHECK(replay.position() == to);
 }
 
-void History::TravelUntil(Replay& replay, Micros at) const {
-    const Act* act = NextAct(replay);
-    for (; act != nullptr && act->place.at <= at; act = NextAct(replay)) {
-        DoAgain(replay, *act);
+void History::ReplayUntil(Replay& replay, Micros at) const {
+    const HistoryAction* act = NextAction(replay);
+    for (; act != nullptr && act->position.at <= at; act = NextAction(replay)) {
+        ReplayAction(replay, *act);
     }
-    const Place& end = branches_[replay.branch].end;
-    if (end.at <= at) return Travel(replay, end);
+    const Position& end = branches_[replay.branch].end;
+    if (end.at <= at) return ReplayTo(replay, end);
     replay.cluster.RunUntil(at);
     (void)replay.cluster.TakeFailure();
 }
 
-bool History::TravelMove(Replay& replay) const {
-    const Act* const act = NextAct(replay);
-    const Place& bound = act == nullptr ? branches_[replay.branch].end : act->place;
-    const Place here = replay.place();
+bool History::ReplayOneMove(Replay& replay) const {
+    const HistoryAction* const act = NextAction(replay);
+    const Position& bound = act == nullptr ? branches_[replay.branch].end : act->position;
+    const Position here = replay.position();
     if (here.steps == bound.steps && here.stages == bound.stages) {
         if (act != nullptr) {
-            DoAgain(replay, *act);
+            ReplayAction(replay, *act);
             return true;
         }
         Pass(replay.cluster, bound);
@@ -512,8 +521,8 @@ bool History::TravelMove(Replay& replay) const {
     }
     // The next action, or the end of the branch, can lie in the middle of a step.
     const bool in_this = bound.steps == here.steps;
-    const bool in_next = here.resting && bound.steps == here.steps + 1;
-    if (!bound.resting && (in_this || in_next)) {
+    const bool in_next = here.quiescent && bound.steps == here.steps + 1;
+    if (!bound.quiescent && (in_this || in_next)) {
         Pass(replay.cluster, bound);
     } else {
         replay.cluster.StepEvent();
@@ -522,28 +531,28 @@ bool History::TravelMove(Replay& replay) const {
     return true;
 }
 
-bool History::TravelStage(Replay& replay) const {
-    const Act* const act = NextAct(replay);
-    const Place& bound = act == nullptr ? branches_[replay.branch].end : act->place;
-    const Place here = replay.place();
-    if (here.steps == bound.steps && here.stages == bound.stages) return TravelMove(replay);
+bool History::ReplayOneStage(Replay& replay) const {
+    const HistoryAction* const act = NextAction(replay);
+    const Position& bound = act == nullptr ? branches_[replay.branch].end : act->position;
+    const Position here = replay.position();
+    if (here.steps == bound.steps && here.stages == bound.stages) return ReplayOneMove(replay);
     replay.cluster.StepStage();
     (void)replay.cluster.TakeFailure();
     return true;
 }
 
-Place History::TravelPast(Replay& replay, EventId event) const {
-    if (replay.cluster.last_event() >= event) return replay.place();
-    Place before = replay.place();
+Position History::ReplayPastEvent(Replay& replay, EventId event) const {
+    if (replay.cluster.last_event() >= event) return replay.position();
+    Position before = replay.position();
     while (replay.cluster.last_event() < event) {
-        before = replay.place();
-        if (!TravelMove(replay)) break;
+        before = replay.position();
+        if (!ReplayOneMove(replay)) break;
     }
     return before;
 }
 
 void History::Arrive(Replay replay) {
-    if (replay.branch != here_.branch) branches_[here_.branch].visited = place();
+    if (replay.branch != here_.branch) branches_[here_.branch].visited = position();
     here_ = std::move(replay);
     here_.cluster.SetRecording(true);
     ClearEvents();
@@ -551,10 +560,11 @@ void History::Arrive(Replay replay) {
     jumps_ += 1;
 }
 
-void History::Go(const Spot& spot) {
-    Replay replay =
-        From(spot.branch, [&](const Place& place, const Cluster&) { return place <= spot.place; });
-    Travel(replay, spot.place);
+void History::Go(const HistoryCursor& cursor) {
+    Replay replay = StartReplay(cursor.branch, [&](const Position& position, const Cluster&) {
+        return position <= cursor.position;
+    });
+    ReplayTo(replay, cursor.position);
     Arrive(std::move(replay));
 }
 
@@ -564,46 +574,48 @@ void History::GoUntil(Micros at) {
 
 // ---- Inspecting the past ----
 
-Cluster History::At(const Spot& spot) {
-    Replay replay =
-        From(spot.branch, [&](const Place& place, const Cluster&) { return place <= spot.place; });
-    Travel(replay, spot.place);
+Cluster History::At(const HistoryCursor& cursor) {
+    Replay replay = StartReplay(cursor.branch, [&](const Position& position, const Cluster&) {
+        return position <= cursor.position;
+    });
+    ReplayTo(replay, cursor.position);
     replay.cluster.SetRecording(true);
     return std::move(replay.cluster);
 }
 
 History::Replay History::At(BranchId branch, Micros at) {
-    const Place first = StartOf(branch);
-    Replay replay = From(branch, [&](const Place& place, const Cluster&) { return place.at < at; });
-    if (replay.place() < first) Travel(replay, first);
-    TravelUntil(replay, std::max(at, Micros{0}));
+    const Position first = StartOf(branch);
+    Replay replay = StartReplay(
+        branch, [&](const Position& position, const Cluster&) { return position.at < at; });
+    if (replay.position() < first) ReplayTo(replay, first);
+    ReplayUntil(replay, std::max(at, Micros{0}));
     return replay;
 }
 
-Spot History::SpotAt(BranchId branch, Micros at) {
-    return {branch, At(branch, at).place()};
+HistoryCursor History::CursorAt(BranchId branch, Micros at) {
+    return {branch, At(branch, at).position()};
 }
 
-std::optional<Spot> History::SpotOf(BranchId branch, EventId event) {
-    const auto noted = Noted(branch, event);
+std::optional<HistoryCursor> History::CursorOf(BranchId branch, EventId event) {
+    const auto noted = FindIndexed(branch, event);
     if (!noted.has_value()) return std::nullopt;
-    Replay replay = FromBeforeEvent(branch, event);
-    if (replay.place() < StartOf(branch)) Travel(replay, StartOf(branch));
-    TravelPast(replay, event);
-    return Spot{branch, replay.place()};
+    Replay replay = StartReplayBeforeEvent(branch, event);
+    if (replay.position() < StartOf(branch)) ReplayTo(replay, StartOf(branch));
+    ReplayPastEvent(replay, event);
+    return HistoryCursor{branch, replay.position()};
 }
 
 std::vector<Event> History::Events(BranchId branch, EventId first, EventId last) {
     std::vector<Event> found;
-    for (const Event& event : begun_with_) {
+    for (const Event& event : construction_events_) {
         if (event.id >= first && event.id <= last) found.push_back(event);
     }
-    Replay replay = FromBeforeEvent(branch, first);
+    Replay replay = StartReplayBeforeEvent(branch, first);
     replay.cluster.SetRecording(true);
     bool more = true;
     while (more && replay.cluster.last_event() < last) {
         if (replay.cluster.last_event() < first) replay.cluster.ClearEvents();
-        more = TravelMove(replay);
+        more = ReplayOneMove(replay);
     }
     for (const Event& event : replay.cluster.events()) {
         if (event.id >= first && event.id <= last) found.push_back(event);
@@ -611,40 +623,40 @@ std::vector<Event> History::Events(BranchId branch, EventId first, EventId last)
     return found;
 }
 
-std::optional<NotedEvent> History::Noted(BranchId branch, EventId event) {
+std::optional<IndexedEvent> History::FindIndexed(BranchId branch, EventId event) {
     for (BranchId on = branch;; on = *branches_[on].parent) {
-        Chronicle& chronicle = branches_[on].chronicle;
-        if (event >= chronicle.first()) {
+        EventIndex& event_index = branches_[on].event_index;
+        if (event >= event_index.first()) {
             if (event > LastEventOn(on, branch)) return std::nullopt;
-            LoadNotes(on, chronicle.PageOf(event));
-            return chronicle.Find(event);
+            LoadSummaries(on, event_index.PageOf(event));
+            return event_index.Find(event);
         }
         if (!branches_[on].parent.has_value()) return std::nullopt;
     }
 }
 
-void History::LoadNotes(BranchId own, std::size_t number) {
-    Chronicle& chronicle = branches_[own].chronicle;
-    const Chronicle::Page& page = chronicle.pages()[number];
+void History::LoadSummaries(BranchId own, std::size_t number) {
+    EventIndex& event_index = branches_[own].event_index;
+    const EventIndex::Page& page = event_index.pages()[number];
     if (!page.notes.empty()) return;
-    Replay replay = FromBeforeEvent(own, page.first);
+    Replay replay = StartReplayBeforeEvent(own, page.first);
     replay.cluster.SetRecording(true);
-    InFlight in_flight = FlightsOf(replay.cluster.network());
+    InFlight in_flight = SendEventsOf(replay.cluster.network());
     const EventId last = page.first + page.count - 1;
-    while (replay.cluster.last_event() < last && TravelMove(replay)) {
+    while (replay.cluster.last_event() < last && ReplayOneMove(replay)) {
         // If the page is far from the checkpoint, discard earlier events along the way.
         const bool before = replay.cluster.last_event() < page.first;
-        if (!before || replay.cluster.events().size() < Chronicle::kPageSize) continue;
+        if (!before || replay.cluster.events().size() < EventIndex::kPageSize) continue;
         replay.cluster.ClearEvents();
-        in_flight = FlightsOf(replay.cluster.network());
+        in_flight = SendEventsOf(replay.cluster.network());
     }
     std::vector<Event> events;
-    if (!branches_[own].parent.has_value()) events = begun_with_;
+    if (!branches_[own].parent.has_value()) events = construction_events_;
     const std::vector<Event>& again = replay.cluster.events();
     events.insert(events.end(), again.begin(), again.end());
-    chronicle.RestoreNotes(number, events, std::move(in_flight));
+    event_index.RestoreSummaries(number, events, std::move(in_flight));
     loaded_.emplace_back(own, number);
-    TrimNotes();
+    TrimSummaries();
 }
 
 // Defined out of line so that they are compiled only once.

@@ -41,21 +41,21 @@ struct Undo;
 using BranchId = std::size_t;
 
 // A command that changed the run, and where it was executed.
-struct Act {
-    Place place{};  // Where it was executed; `position.actions` counts the earlier actions.
+struct HistoryAction {
+    Position position{};  // Where it was executed; `position.actions` counts the earlier actions.
     Command command{};
-    Place after{};  // The position immediately afterwards.
+    Position after{};  // The position immediately afterwards.
 };
 
 struct Bookmark {
     std::string text{};
-    Place place{};
+    Position position{};
     EventId event = 0;  // The last event before it.
 };
 
 // A copy of the cluster at `position`. Seeking copies a checkpoint and replays from there.
 struct Checkpoint {
-    Place place{};
+    Position position{};
     std::shared_ptr<const Cluster> cluster{};
     std::size_t bytes = 0;  // Estimated memory that it does not share.
 };
@@ -64,26 +64,26 @@ struct Checkpoint {
 // its ancestors' parts up to their respective forks.
 struct Branch {
     std::string name{};
-    std::optional<BranchId> parent{};  // nullopt for the root branch.
-    Place fork{};                      // Where it leaves its parent, on the parent's own part.
-    EventId fork_event = 0;            // The last event before the fork.
-    std::vector<Act> acts{};           // Own part only, in order.
-    Place end{};                       // How far it has been simulated.
+    std::optional<BranchId> parent{};      // nullopt for the root branch.
+    Position fork{};                       // Where it leaves its parent, on the parent's own part.
+    EventId fork_event = 0;                // The last event before the fork.
+    std::vector<HistoryAction> actions{};  // Own part only, in order.
+    Position end{};                        // How far it has been simulated.
     EventId end_event = 0;
     std::vector<Bookmark> bookmarks{};      // Own part only, sorted by position.
     std::vector<Checkpoint> checkpoints{};  // Own part only, sorted; may be empty.
-    Chronicle chronicle{};                  // Own part only.
-    Place visited{};                        // The cursor's position when it last left this branch.
+    EventIndex event_index{};               // Own part only.
+    Position visited{};                     // The cursor's position when it last left this branch.
     bool pruned = false;
     // How often an undone future was overwritten, and the position where that last happened.
     std::uint32_t cuts = 0;
-    Place cut{};
+    Position cut{};
 };
 
 // A point in the tree: a position on the path to `branch`, possibly on an ancestor's part.
-struct Spot {
+struct HistoryCursor {
     BranchId branch = 0;
-    Place place{};
+    Position position{};
 };
 
 // Bounds on the memory and work of a history, independent of the length of the run.
@@ -117,20 +117,20 @@ class History {
     ~History();
 
     // Replaces this history with `other`, and raises all change counters so that observers refresh.
-    void GiveWayTo(History other);
+    void ReplaceWith(History other);
 
     // ---- The cursor ----
 
     [[nodiscard]] const Cluster& cluster() const { return here_.cluster; }
     [[nodiscard]] Micros now() const { return here_.cluster.now(); }
-    [[nodiscard]] Place place() const { return here_.place(); }
-    [[nodiscard]] Spot spot() const { return {here_.branch, place()}; }
+    [[nodiscard]] Position position() const { return here_.position(); }
+    [[nodiscard]] HistoryCursor cursor() const { return {here_.branch, position()}; }
     [[nodiscard]] BranchId branch() const { return here_.branch; }
     // Whether the rest of this branch was undone and no bookmark or child branch depends on it. The
     // next action then overwrites it instead of forking.
     [[nodiscard]] bool AheadIsUndone() const;
     // Whether the cursor is at the end of its branch, so that advancing simulates new events.
-    [[nodiscard]] bool at_end() const { return place() == branches_[here_.branch].end; }
+    [[nodiscard]] bool at_end() const { return position() == branches_[here_.branch].end; }
     // Clears `cluster().events()`, which accumulate as the cursor moves forward. The caller should
     // do so regularly.
     void ClearEvents();
@@ -148,17 +148,17 @@ class History {
     Outcome Do(const Command& command);
 
     // A long-running command that is executed in slices.
-    struct Passage {
+    struct IncrementalRun {
         std::shared_ptr<const Mark> before{};
         // Runs up to event `last` or slightly beyond. Returns true when the command has finished.
-        std::function<bool(History& history, EventId last)> go_on{};
+        std::function<bool(History& history, EventId last)> advance{};
     };
     // Starts `command` incrementally, so that the caller can draw and clear events between slices.
     // When it has finished, `TakeFailure` returns its error, if any. REQUIRES:
     // `TakesTime(command)`, and nothing else is executed until it has finished.
-    [[nodiscard]] Passage Begin(const Command& command);
+    [[nodiscard]] IncrementalRun Begin(const Command& command);
     // Rolls back an incremental run.
-    void GiveUp(const Passage& passage);
+    void CancelRun(const IncrementalRun& passage);
 
     // ---- Advancing time: replays up to the end of the branch, then simulates ----
 
@@ -177,10 +177,10 @@ class History {
     // ---- Seeking: never changes what happened ----
 
     // Moves the cursor. REQUIRES: `cursor` is in the tree.
-    void Go(const Spot& spot);
+    void Go(const HistoryCursor& cursor);
     // Marks the rest of this branch as undone: an action executed here, before any seek, overwrites
     // it.
-    void MarkUndone() { undone_from_ = place(); }
+    void MarkUndone() { undone_from_ = position(); }
     // Seeks past everything on this branch up to and including time `at`, at most to its end.
     void GoUntil(Micros at);
 
@@ -192,34 +192,34 @@ class History {
     // The branches from the root to `branch`, inclusive.
     [[nodiscard]] std::vector<BranchId> PathTo(BranchId branch) const;
     // The branch whose own part contains `cursor`.
-    [[nodiscard]] BranchId OwnerOf(const Spot& spot) const;
+    [[nodiscard]] BranchId OwnerOf(const HistoryCursor& cursor) const;
     // Where the path to `branch` leaves `on`: at a fork, or at the end if `on == branch`. REQUIRES:
     // `on` is in `PathTo(branch)`.
-    [[nodiscard]] Place EndOn(BranchId on, BranchId branch) const;
+    [[nodiscard]] Position EndOn(BranchId on, BranchId branch) const;
     // The last event before that position.
     [[nodiscard]] EventId LastEventOn(BranchId on, BranchId branch) const;
     // The position after the setup commands on the path to `branch`: the earliest the user can go
     // to.
-    [[nodiscard]] Place StartOf(BranchId branch) const;
+    [[nodiscard]] Position StartOf(BranchId branch) const;
     // Restores a pruned branch. Returns false if another branch has taken its name.
     bool Unprune(BranchId branch);
 
     // ---- Inspecting the past without moving the cursor ----
 
     // Returns the cluster as it was at `cursor`, without events.
-    [[nodiscard]] Cluster At(const Spot& spot);
+    [[nodiscard]] Cluster At(const HistoryCursor& cursor);
     // The point on the path to `branch` after everything up to and including time `at`.
-    [[nodiscard]] Spot SpotAt(BranchId branch, Micros at);
+    [[nodiscard]] HistoryCursor CursorAt(BranchId branch, Micros at);
     // The point just after the step or action that emitted `event`; nullopt if it is not on that
     // path.
-    [[nodiscard]] std::optional<Spot> SpotOf(BranchId branch, EventId event);
+    [[nodiscard]] std::optional<HistoryCursor> CursorOf(BranchId branch, EventId event);
     // Replays and returns the events [first, last] on the path to `branch`, omitting any that do
     // not exist.
     [[nodiscard]] std::vector<Event> Events(BranchId branch, EventId first, EventId last);
     // Returns the summary of `event`; nullopt if it is not on the path to `branch`.
-    [[nodiscard]] std::optional<NotedEvent> Noted(BranchId branch, EventId event);
+    [[nodiscard]] std::optional<IndexedEvent> FindIndexed(BranchId branch, EventId event);
     // Regenerates the summaries of a page of the branch `own` if they were dropped.
-    void LoadNotes(BranchId own, std::size_t page);
+    void LoadSummaries(BranchId own, std::size_t page);
 
     // The number of checkpoints, and of event summaries, in memory.
     [[nodiscard]] std::size_t checkpoints() const;
@@ -227,86 +227,87 @@ class History {
     // Whether the memory or step budget is exhausted. Simulating further then fails; see
     // `TakeFailure`.
     [[nodiscard]] bool full() const {
-        return kept_ >= limits_.bytes || (limits_.steps != nullptr && *limits_.steps == 0);
+        return retained_bytes_ >= limits_.bytes ||
+               (limits_.steps != nullptr && *limits_.steps == 0);
     }
 
   private:
     // A cluster that is being replayed along the path to `branch`.
     struct Replay {
         Cluster cluster{};
-        std::uint64_t acts = 0;
+        std::uint64_t actions = 0;
         BranchId branch = 0;
 
-        [[nodiscard]] Place place() const {
-            Place place = cluster.place();
-            place.acts = acts;
-            return place;
+        [[nodiscard]] Position position() const {
+            Position position = cluster.position();
+            position.actions = actions;
+            return position;
         }
     };
 
     // ---- Replay ----
     // `StartReplay` starts from the latest checkpoint that satisfies `is_before`, or from the
     // cursor if that is nearer. Event recording is off, because few callers need the events.
-    using IsBefore = std::function<bool(const Place&, const Cluster&)>;
-    [[nodiscard]] Replay From(BranchId branch, const IsBefore& is_before);
-    [[nodiscard]] Replay FromBeforeEvent(BranchId branch, EventId event);
+    using IsBefore = std::function<bool(const Position&, const Cluster&)>;
+    [[nodiscard]] Replay StartReplay(BranchId branch, const IsBefore& is_before);
+    [[nodiscard]] Replay StartReplayBeforeEvent(BranchId branch, EventId event);
     [[nodiscard]] Replay At(BranchId branch, Micros at);
     // The next action on the replay's path; null after the last one.
-    [[nodiscard]] const Act* NextAct(const Replay& replay) const;
-    void DoAgain(Replay& replay, const Act& act) const;
+    [[nodiscard]] const HistoryAction* NextAction(const Replay& replay) const;
+    void ReplayAction(Replay& replay, const HistoryAction& act) const;
     // REQUIRES: `to` lies ahead on the replay's path.
-    void Travel(Replay& replay, const Place& to) const;
-    void TravelUntil(Replay& replay, Micros at) const;
+    void ReplayTo(Replay& replay, const Position& to) const;
+    void ReplayUntil(Replay& replay, Micros at) const;
     // Replay one step or action, or one stage. Both return false at the end of the branch.
-    bool TravelMove(Replay& replay) const;
-    bool TravelStage(Replay& replay) const;
+    bool ReplayOneMove(Replay& replay) const;
+    bool ReplayOneStage(Replay& replay) const;
     // Replays until `event` has been emitted. Returns the position before the move that emitted it.
-    Place TravelPast(Replay& replay, EventId event) const;
+    Position ReplayPastEvent(Replay& replay, EventId event) const;
     void Arrive(Replay replay);
 
     // ---- Extending a branch ----
     void Restart(EventId last);
-    void LiveUntil(Micros t);
-    bool LiveStep(StepUnit unit);
+    void SimulateUntil(Micros t);
+    bool SimulateStep(StepUnit unit);
     // If the next queue item is a scheduled command that would fail, cancels it with an action, so
     // that the branch stays replayable, and returns true.
-    bool TakesBackNext();
+    bool CancelNextIfFailing();
     // Adds the latest events to the branch's event index, and takes a checkpoint if one is due.
-    void TakeDown();
+    void IndexNewEvents();
     void MarkEnd();
     Outcome Perform(const Command& command);
     // Makes the position of `end` the end of its branch, with `last` as its last event.
-    void CutBack(const Replay& end, EventId last);
+    void TruncateBranch(const Replay& end, EventId last);
     // A saved state. `RollBackTo` restores it and discards everything simulated since.
     struct Mark {
         Replay here;
-        Place end{};
+        Position end{};
         EventId end_event = 0;
     };
-    [[nodiscard]] Mark Remember();
-    void GoBackTo(Mark mark);
+    [[nodiscard]] Mark SaveState();
+    void RollBackTo(Mark mark);
     // If a failure is pending, rolls back to `mark`, cancels the scheduled command that failed (if
     // any) and returns the error.
-    Outcome OrGoBackTo(const Mark& mark);
+    Outcome RollBackOnFailure(const Mark& mark);
 
     // ---- Checkpoints and memory ----
     void AddCheckpoint();
     // Returns false if no checkpoint can be evicted.
-    bool ThinOut();
+    bool EvictCheckpoint();
     // The last checkpoint on the path to the branch's fork. REQUIRES: `branch` is not the root.
     [[nodiscard]] const Checkpoint& BeforeFork(const Branch& branch) const;
-    void TrimNotes();
+    void TrimSummaries();
     // The branch's first page whose summaries may be dropped.
-    [[nodiscard]] std::optional<std::size_t> PageToForget(BranchId branch) const;
-    void CountKept();
+    [[nodiscard]] std::optional<std::size_t> PageToEvict(BranchId branch) const;
+    void RecountRetainedBytes();
     void CountSteps(std::uint64_t steps) const;
     // Accounts for the events since the last call. Returns false and sets `failure_` if they exceed
     // the budget or if `living` (about to simulate new events) and the history is full.
-    bool Gather(bool living);
+    bool CheckMemoryBudget(bool living);
 
     // ---- Commands that move the cursor ----
-    [[nodiscard]] std::optional<Spot> Before(StepUnit unit, std::uint32_t count);
-    [[nodiscard]] std::optional<Spot> BeforeMoves(std::uint32_t count, bool stage);
+    [[nodiscard]] std::optional<HistoryCursor> Before(StepUnit unit, std::uint32_t count);
+    [[nodiscard]] std::optional<HistoryCursor> BeforeMoves(std::uint32_t count, bool stage);
     [[nodiscard]] std::optional<EventId> LastOf(StepUnit unit, EventId until);
     // The remainder of a command such as `step 5 commit`.
     struct Steps {
@@ -317,12 +318,12 @@ class History {
     };
     Outcome StepTowards(Steps& steps);
     Outcome StepToBookmark();
-    [[nodiscard]] Passage PassTo(Micros t);
-    [[nodiscard]] Passage PassUntil(const RunUntilHolds& command);
-    [[nodiscard]] Passage PassSteps(const StepOnce& command);
-    Outcome DoAtOnce(const Passage& passage);
+    [[nodiscard]] IncrementalRun PassTo(Micros t);
+    [[nodiscard]] IncrementalRun PassUntil(const RunUntilHolds& command);
+    [[nodiscard]] IncrementalRun PassSteps(const StepOnce& command);
+    Outcome DoAtOnce(const IncrementalRun& passage);
     // Stores `outcome` for `TakeFailure` and returns true.
-    bool IsOver(Outcome outcome);
+    bool FinishWith(Outcome outcome);
     template <class One, class... Others>
     Outcome DoOneOf(const Command& command);
     Outcome DoOne(const GoBack& command);
@@ -331,7 +332,7 @@ class History {
     // ---- Branches and bookmarks ----
     BranchId Fork(std::string name);
     [[nodiscard]] std::string FreshName() const;
-    [[nodiscard]] std::optional<Spot> FindBookmark(const std::string& text) const;
+    [[nodiscard]] std::optional<HistoryCursor> FindBookmark(const std::string& text) const;
     Outcome DoOne(const SwitchBranch& command);
     Outcome DoOne(const MakeBranch& command);
     Outcome DoOne(const RenameBranch& command);
@@ -345,13 +346,13 @@ class History {
     std::vector<Branch> branches_{};
     Replay here_{};
     // Emitted by the cluster's construction, so no replay reproduces them.
-    std::vector<Event> begun_with_{};
+    std::vector<Event> construction_events_{};
     std::deque<std::pair<BranchId, std::size_t>> loaded_{};  // Recently regenerated pages.
     Outcome failure_{};                                      // See `TakeFailure`.
     std::uint64_t failed_ = 0;  // The scheduled command that failed; 0 if a limit was hit.
-    std::optional<Place> undone_from_{};  // See `MarkUndone`.
-    std::size_t kept_ = 0;      // Estimated memory, excluding the current cluster's events.
-    std::size_t gathered_ = 0;  // Estimated memory of the first `counted_` of those events.
+    std::optional<Position> undone_from_{};  // See `MarkUndone`.
+    std::size_t retained_bytes_ = 0;  // Estimated memory, excluding the current cluster's events.
+    std::size_t event_bytes_ = 0;     // Estimated memory of the first `counted_` of those events.
     std::size_t counted_ = 0;
     std::uint64_t jumps_ = 0;
     std::uint64_t changes_ = 0;

@@ -32,14 +32,14 @@ std::string LineOf(const Command& command) {
 
 // A script line at a position: an action or a bookmark. At equal positions, bookmarks come first.
 struct Point {
-    Place place{};
-    bool acts = false;
+    Position position{};
+    bool actions = false;
     std::string line{};
-    Place after{};
+    Position after{};
 };
 
 bool Earlier(const Point& a, const Point& b) {
-    return a.place != b.place ? a.place < b.place : a.acts < b.acts;
+    return a.position != b.position ? a.position < b.position : a.actions < b.actions;
 }
 
 // Accumulates script lines and tracks the position that they lead to.
@@ -51,10 +51,10 @@ class Writer {
     explicit Writer(const Cluster& first);
 
     void Say(std::string line) { lines_.push_back(std::move(line)); }
-    void Move(const Place& to);
+    void Move(const Position& to);
     void Do(const Point& point);
     // Sets the position without writing a line, after another command has moved the cursor.
-    void Stand(const Place& place) { here_ = place; }
+    void Stand(const Position& position) { here_ = position; }
     [[nodiscard]] std::vector<std::string> Take() { return std::move(lines_); }
 
   private:
@@ -62,10 +62,10 @@ class Writer {
     void Run(Micros length);
     void Step(StepUnit unit, std::uint64_t count);
     // Writes `count` steps, the last of which may stop in mid-input.
-    void StepInto(std::uint64_t count, const Place& to);
+    void StepInto(std::uint64_t count, const Position& to);
 
     std::vector<std::string> lines_{};
-    Place here_{};
+    Position here_{};
 };
 
 Writer::Writer(const Cluster& first) {
@@ -84,9 +84,9 @@ Writer::Writer(const Cluster& first) {
 }
 
 void Writer::SayOptions(const ClusterOptions& options) {
-    if (options.like != 0) Say(Print(Like{options.like}));
+    if (options.like != 0) Say(Print(UseProfile{options.like}));
     const ClusterOptions said = OptionsLike(options.like);
-    for (const OptionRow& row : kOptions) {
+    for (const OptionSpec& row : kOptions) {
         const SetOption value = ValueOf(options, row.which);
         if (!(value == ValueOf(said, row.which))) Say(Print(value));
     }
@@ -97,7 +97,7 @@ void Writer::SayOptions(const ClusterOptions& options) {
 }
 
 void Writer::Run(Micros length) {
-    for (; length > kLengthMax; length -= kLengthMax) Say(Print(RunFor{kLengthMax}));
+    for (; length > kMaxDuration; length -= kMaxDuration) Say(Print(RunFor{kMaxDuration}));
     Say(Print(RunFor{length}));
 }
 
@@ -109,14 +109,14 @@ void Writer::Step(StepUnit unit, std::uint64_t count) {
     }
 }
 
-void Writer::StepInto(std::uint64_t count, const Place& to) {
-    if (to.resting) return Step(StepUnit::kEvent, count);
+void Writer::StepInto(std::uint64_t count, const Position& to) {
+    if (to.quiescent) return Step(StepUnit::kEvent, count);
     Step(StepUnit::kEvent, count - 1);
     Step(StepUnit::kStage, 1 + to.part);
 }
 
-void Writer::Move(const Place& to) {
-    const Place from = std::exchange(here_, to);
+void Writer::Move(const Position& to) {
+    const Position from = std::exchange(here_, to);
     const std::uint64_t steps = to.steps - from.steps;
     const std::uint64_t stages = to.stages - from.stages;
     const Micros length = to.at - from.at;
@@ -125,12 +125,12 @@ void Writer::Move(const Place& to) {
         // Run up to just before the target time, then step one event at a time.
         if (length > 1) {
             Run(length - 1);
-        } else if (steps > to.here || !from.resting) {
+        } else if (steps > to.here || !from.quiescent) {
             Run(0);
         }
         return StepInto(to.here, to);
     }
-    if (from.resting) {
+    if (from.quiescent) {
         if (steps > 0) StepInto(steps, to);
         return;
     }
@@ -141,7 +141,7 @@ void Writer::Move(const Place& to) {
 }
 
 void Writer::Do(const Point& point) {
-    Move(point.place);
+    Move(point.position);
     if (!point.line.empty()) Say(point.line);
     here_ = point.after;
 }
@@ -170,7 +170,7 @@ class TreeWriter {
     void CollectBookmarks();
     void Plan();
     // Returns a `goto` argument for `cursor`: "end", or a new temporary bookmark.
-    Where WordFor(const Spot& spot, const std::string& text);
+    Where WordFor(const HistoryCursor& cursor, const std::string& text);
     void Live(BranchId branch);
     void Begin(BranchId branch);
     void GoBack(BranchId branch);
@@ -186,7 +186,7 @@ class TreeWriter {
     std::vector<Where> fork_{};               // Per branch.
     // Last visited position; empty if the script ends up there anyway.
     std::vector<Where> stood_{};
-    std::vector<Place> left_at_;  // Where the script leaves each branch before returning to it.
+    std::vector<Position> left_at_;  // Where the script leaves each branch before returning to it.
 };
 
 void TreeWriter::CollectBookmarks() {
@@ -195,17 +195,17 @@ void TreeWriter::CollectBookmarks() {
         for (const Bookmark& bookmark : branches_[id].bookmarks) {
             if (!texts_.insert(bookmark.text).second) continue;
             points_[id].push_back(
-                {bookmark.place, false, Print(SetBookmark{bookmark.text}), bookmark.place});
+                {bookmark.position, false, Print(SetBookmark{bookmark.text}), bookmark.position});
         }
     }
 }
 
-TreeWriter::Where TreeWriter::WordFor(const Spot& spot, const std::string& text) {
-    if (spot.place == branches_[spot.branch].end) return "end";
+TreeWriter::Where TreeWriter::WordFor(const HistoryCursor& cursor, const std::string& text) {
+    if (cursor.position == branches_[cursor.branch].end) return "end";
     std::string free = text;
     while (!texts_.insert(free).second) free += "*";
-    points_[history_.OwnerOf(spot)].push_back(
-        {spot.place, false, Print(SetBookmark{free}), spot.place});
+    points_[history_.OwnerOf(cursor)].push_back(
+        {cursor.position, false, Print(SetBookmark{free}), cursor.position});
     return PrintText(free);
 }
 
@@ -227,13 +227,13 @@ void TreeWriter::Plan() {
     for (BranchId id = 0; id < branches_.size(); ++id) {
         const Branch& branch = branches_[id];
         const bool here = id == history_.branch();
-        const Place stood = here ? history_.place() : std::min(branch.visited, branch.end);
+        const Position stood = here ? history_.position() : std::min(branch.visited, branch.end);
         if (branch.pruned || stood == left_at_[id]) continue;
         stood_[id] = WordFor({id, stood}, here ? "here" : "left " + number[id]);
     }
     for (BranchId id = 0; id < branches_.size(); ++id) {
-        for (const struct Act& act : branches_[id].acts) {
-            points_[id].push_back({act.place, true, LineOf(act.command), act.after});
+        for (const struct HistoryAction& act : branches_[id].actions) {
+            points_[id].push_back({act.position, true, LineOf(act.command), act.after});
         }
         std::stable_sort(points_[id].begin(), points_[id].end(), Earlier);
     }
@@ -288,49 +288,53 @@ std::vector<std::string> TreeWriter::Write() {
 
 }  // namespace
 
-std::vector<const Act*> ActsTo(const History& history, const Spot& spot) {
-    std::vector<const Act*> acts;
-    for (const BranchId on : history.PathTo(spot.branch)) {
-        const Place end = std::min(history.EndOn(on, spot.branch), spot.place);
-        for (const struct Act& act : history.branches()[on].acts) {
-            const bool on_the_way = act.place.acts < spot.place.acts && act.place < end;
+std::vector<const HistoryAction*> ActionsTo(const History& history, const HistoryCursor& cursor) {
+    std::vector<const HistoryAction*> actions;
+    for (const BranchId on : history.PathTo(cursor.branch)) {
+        const Position end = std::min(history.EndOn(on, cursor.branch), cursor.position);
+        for (const struct HistoryAction& act : history.branches()[on].actions) {
+            const bool on_the_way =
+                act.position.actions < cursor.position.actions && act.position < end;
             if (!on_the_way) break;
-            acts.push_back(&act);
+            actions.push_back(&act);
         }
     }
-    RAFT_CHECK(acts.size() == spot.place.acts);
-    return acts;
+    RAFT_CHECK(actions.size() == cursor.position.actions);
+    return actions;
 }
 
-std::vector<std::string> WayTo(const History& history, const Spot& spot,
-                               const std::vector<Place>& pauses, const std::optional<Place>& from) {
-    const Place first = from.value_or(Place{});
+std::vector<std::string> ScriptTo(const History& history, const HistoryCursor& cursor,
+                                  const std::vector<Position>& pauses,
+                                  const std::optional<Position>& from) {
+    const Position first = from.value_or(Position{});
     std::vector<Point> points;
     std::set<std::string> texts;
-    for (const struct Act* act : ActsTo(history, spot)) {
-        if (act->place.acts < first.acts) continue;
+    for (const struct HistoryAction* act : ActionsTo(history, cursor)) {
+        if (act->position.actions < first.actions) continue;
         const std::string line = from ? Print(act->command) : LineOf(act->command);
-        points.push_back({act->place, true, line, act->after});
+        points.push_back({act->position, true, line, act->after});
     }
-    for (const BranchId on : history.PathTo(spot.branch)) {
-        const Place end = std::min(history.EndOn(on, spot.branch), spot.place);
+    for (const BranchId on : history.PathTo(cursor.branch)) {
+        const Position end = std::min(history.EndOn(on, cursor.branch), cursor.position);
         for (const Bookmark& mark : history.branches()[on].bookmarks) {
-            if (mark.place > end || mark.place < first || !texts.insert(mark.text).second) continue;
-            points.push_back({mark.place, false, Print(SetBookmark{mark.text}), mark.place});
+            if (mark.position > end || mark.position < first || !texts.insert(mark.text).second)
+                continue;
+            points.push_back({mark.position, false, Print(SetBookmark{mark.text}), mark.position});
         }
     }
-    for (const Place& place : pauses) {
-        if (place <= spot.place) points.push_back({place, false, Print(PauseHere{}), place});
+    for (const Position& position : pauses) {
+        if (position <= cursor.position)
+            points.push_back({position, false, Print(PauseHere{}), position});
     }
     std::stable_sort(points.begin(), points.end(), Earlier);
     Writer writer = from ? Writer() : Writer(Beginning(history));
     writer.Stand(first);
     for (const Point& point : points) writer.Do(point);
-    writer.Move(spot.place);
+    writer.Move(cursor.position);
     return writer.Take();
 }
 
-std::vector<std::string> WholeTree(const History& history) {
+std::vector<std::string> ScriptForTree(const History& history) {
     return TreeWriter(history).Write();
 }
 

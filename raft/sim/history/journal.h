@@ -14,18 +14,19 @@ namespace raft::sim {
 
 // Returns the actions on the path to `cursor`, in order. The pointers are valid until the history
 // changes. REQUIRES: `cursor` is in the tree.
-[[nodiscard]] std::vector<const Act*> ActsTo(const History& history, const Spot& spot);
+[[nodiscard]] std::vector<const HistoryAction*> ActionsTo(const History& history,
+                                                          const HistoryCursor& cursor);
 
 // Returns the lines of a linear script that leads to `cursor`, with its bookmarks and a
 // `pause-here` at each of `pauses`. With `from`, returns only the part after that position, and
 // keeps a lesson's questions and tasks. REQUIRES: `cursor` is in the tree, and `from` is on the
 // path to it.
-[[nodiscard]] std::vector<std::string> WayTo(const History& history, const Spot& spot,
-                                             const std::vector<Place>& pauses = {},
-                                             const std::optional<Place>& from = {});
+[[nodiscard]] std::vector<std::string> ScriptTo(const History& history, const HistoryCursor& cursor,
+                                                const std::vector<Position>& pauses = {},
+                                                const std::optional<Position>& from = {});
 
 // Returns the lines of a script that rebuilds, in a fresh `History`, all unpruned branches in
 // creation order, their bookmarks and the cursor. It uses temporary bookmarks such as "fork 2".
-[[nodiscard]] std::vector<std::string> WholeTree(const History& history);
+[[nodiscard]] std::vector<std::string> ScriptForTree(const History& history);
 
 }  // namespace raft::sim

@@ -21,10 +21,10 @@ bool IsStep(const Event& event, StepUnit unit) {
         std::holds_alternative<StallEvent>(event.body)) {
         return unit == StepUnit::kViolation;
     }
-    if (std::holds_alternative<SeenEvent>(event.body)) {
-        const EventNote note = NoteOf(event, event.at, 0);
-        if (note.kind == NoteKind::kCommit) return unit == StepUnit::kCommit;
-        return note.kind == NoteKind::kRole &&
+    if (std::holds_alternative<ObservedEvent>(event.body)) {
+        const EventSummary note = SummarizeEvent(event, event.at, 0);
+        if (note.kind == SummaryKind::kCommit) return unit == StepUnit::kCommit;
+        return note.kind == SummaryKind::kRole &&
                (unit == StepUnit::kRole || (unit == StepUnit::kTerm && note.peer != 0));
     }
     const auto* inner = std::get_if<raft::Event>(&event.body);
@@ -41,16 +41,16 @@ namespace {
 // A chain of at most this many events keeps its bookkeeping events.
 constexpr std::size_t kShort = 6;
 
-bool EndsFlight(const NotedEvent& event) {
-    return event.note.kind == NoteKind::kDelivered || event.note.kind == NoteKind::kLost;
+bool EndsFlight(const IndexedEvent& event) {
+    return event.note.kind == SummaryKind::kDelivered || event.note.kind == SummaryKind::kLost;
 }
 
 // Whether the event adds little to an explanation: disk writes, timer resets, log changes, applies.
-bool IsBookkeeping(const NotedEvent& event) {
+bool IsBookkeeping(const IndexedEvent& event) {
     switch (event.note.kind) {
-        case NoteKind::kOther:
-        case NoteKind::kApplied:
-        case NoteKind::kLog:
+        case SummaryKind::kOther:
+        case SummaryKind::kApplied:
+        case SummaryKind::kLog:
             return true;
         default:
             return false;
@@ -59,10 +59,10 @@ bool IsBookkeeping(const NotedEvent& event) {
 
 // Merges each message's arrival and sending into one step, except that the direct cause of the
 // chain's first event stays separate.
-std::vector<WhyStep> JoinMessages(const std::vector<NotedEvent>& chain) {
+std::vector<WhyStep> JoinMessages(const std::vector<IndexedEvent>& chain) {
     std::vector<WhyStep> steps;
-    for (const NotedEvent& event : chain) {
-        const bool joins = steps.size() > 1 && event.note.kind == NoteKind::kSent &&
+    for (const IndexedEvent& event : chain) {
+        const bool joins = steps.size() > 1 && event.note.kind == SummaryKind::kSent &&
                            EndsFlight(steps.back().event) && steps.back().event.origin == event.id;
         if (joins) {
             steps.back().sent = event.id;
@@ -76,10 +76,10 @@ std::vector<WhyStep> JoinMessages(const std::vector<NotedEvent>& chain) {
 
 }  // namespace
 
-std::vector<NotedEvent> ChainOf(History& history, BranchId branch, EventId event) {
-    std::vector<NotedEvent> chain;
+std::vector<IndexedEvent> CauseChainOf(History& history, BranchId branch, EventId event) {
+    std::vector<IndexedEvent> chain;
     while (event != 0) {
-        const std::optional<NotedEvent> noted = history.Noted(branch, event);
+        const std::optional<IndexedEvent> noted = history.FindIndexed(branch, event);
         if (!noted.has_value()) break;
         chain.push_back(*noted);
         event = noted->cause;
@@ -87,8 +87,9 @@ std::vector<NotedEvent> ChainOf(History& history, BranchId branch, EventId event
     return chain;
 }
 
-ToldChain TellChain(const std::vector<NotedEvent>& chain, std::size_t head, std::size_t tail) {
-    ToldChain told;
+CondensedChain CondenseChain(const std::vector<IndexedEvent>& chain, std::size_t head,
+                             std::size_t tail) {
+    CondensedChain told;
     std::vector<WhyStep> steps = JoinMessages(chain);
     const bool is_long = chain.size() > kShort;
     for (std::size_t i = 0; i < steps.size(); ++i) {
@@ -105,9 +106,9 @@ ToldChain TellChain(const std::vector<NotedEvent>& chain, std::size_t head, std:
 
 // ---- IndexedPath ----
 
-NotedPath::NotedPath(const History& history, BranchId branch) {
+IndexedPath::IndexedPath(const History& history, BranchId branch) {
     for (const BranchId member : history.PathTo(branch)) {
-        const Chronicle& own = history.branches()[member].chronicle;
+        const EventIndex& own = history.branches()[member].event_index;
         stretches_.push_back({.branch = member,
                               .own = &own,
                               .first = own.first(),
@@ -117,29 +118,29 @@ NotedPath::NotedPath(const History& history, BranchId branch) {
     }
 }
 
-bool NotedPath::Goes(BranchId branch) const {
+bool IndexedPath::IncludesBranch(BranchId branch) const {
     return std::any_of(stretches_.begin(), stretches_.end(),
-                       [&](const Stretch& stretch) { return stretch.branch == branch; });
+                       [&](const PathSegment& stretch) { return stretch.branch == branch; });
 }
 
-NotedPath::Found NotedPath::Find(EventId id) const {
+IndexedPath::Found IndexedPath::Find(EventId id) const {
     for (auto stretch = stretches_.rbegin(); stretch != stretches_.rend(); ++stretch) {
         if (id < stretch->first || id > stretch->last) continue;
         const auto& pages = stretch->own->pages();
         // Nearly all pages are full, so try to compute the page number before searching.
-        std::size_t number = (id - stretch->first) / Chronicle::kPageSize;
+        std::size_t number = (id - stretch->first) / EventIndex::kPageSize;
         const bool there = number < pages.size() && pages[number].first <= id &&
                            id < pages[number].first + pages[number].count;
         if (!there) number = stretch->own->PageOf(id);
-        const Chronicle::Page& page = pages[number];
+        const EventIndex::Page& page = pages[number];
         if (page.notes.empty()) return {};
-        const EventNote& note = page.notes[id - page.first];
+        const EventSummary& note = page.notes[id - page.first];
         return {page.from + note.after, &note};
     }
     return {};
 }
 
-EventId NotedPath::LastUntil(Micros at) const {
+EventId IndexedPath::LastUntil(Micros at) const {
     for (auto stretch = stretches_.rbegin(); stretch != stretches_.rend(); ++stretch) {
         if (stretch->first > stretch->last) continue;
         const EventId last = std::min(stretch->own->LastUntil(at), stretch->last);
@@ -148,13 +149,13 @@ EventId NotedPath::LastUntil(Micros at) const {
     return 0;
 }
 
-const Band* NotedPath::BandAt(std::size_t server, Micros at) const {
+const StateBand* IndexedPath::BandAt(std::size_t server, Micros at) const {
     for (auto stretch = stretches_.rbegin(); stretch != stretches_.rend(); ++stretch) {
         if (server >= stretch->own->bands().size()) continue;
-        const std::vector<Band>& bands = stretch->own->bands()[server];
+        const std::vector<StateBand>& bands = stretch->own->bands()[server];
         const auto after =
             std::upper_bound(bands.begin(), bands.end(), at,
-                             [](Micros wanted, const Band& band) { return wanted < band.at; });
+                             [](Micros wanted, const StateBand& band) { return wanted < band.at; });
         if (after == bands.begin()) continue;  // Look on the parent branch.
         return &*(after - 1);
     }
@@ -166,12 +167,14 @@ const Band* NotedPath::BandAt(std::size_t server, Micros at) const {
 namespace {
 
 // Returns the action with the 0-based index `number` on the path to `branch`.
-std::optional<Act> ActOn(const History& history, BranchId branch, std::uint64_t number) {
+std::optional<HistoryAction> ActionOn(const History& history, BranchId branch,
+                                      std::uint64_t number) {
     for (const BranchId member : history.PathTo(branch)) {
-        const std::vector<Act>& acts = history.branches()[member].acts;
-        const auto act = std::find_if(acts.begin(), acts.end(),
-                                      [&](const Act& one) { return one.place.acts == number; });
-        const bool on_path = act != acts.end() && act->place < history.EndOn(member, branch);
+        const std::vector<HistoryAction>& actions = history.branches()[member].actions;
+        const auto act =
+            std::find_if(actions.begin(), actions.end(),
+                         [&](const HistoryAction& one) { return one.position.actions == number; });
+        const bool on_path = act != actions.end() && act->position < history.EndOn(member, branch);
         if (on_path) return *act;
     }
     return std::nullopt;
@@ -198,24 +201,24 @@ ServerDiff Difference(NodeId id, const Server* left, const Server* right) {
 
 }  // namespace
 
-Parting PartingOf(const History& history, BranchId left, BranchId right) {
+Divergence DivergenceOf(const History& history, BranchId left, BranchId right) {
     const std::vector<BranchId> left_path = history.PathTo(left);
     const std::vector<BranchId> right_path = history.PathTo(right);
     const auto [left_rest, right_rest] =
         std::mismatch(left_path.begin(), left_path.end(), right_path.begin(), right_path.end());
-    Parting parting;
+    Divergence parting;
     parting.on = *(left_rest - 1);
-    parting.place = std::min(history.EndOn(parting.on, left), history.EndOn(parting.on, right));
+    parting.position = std::min(history.EndOn(parting.on, left), history.EndOn(parting.on, right));
     if (left == right) return parting;
     const auto done_on = [&](BranchId branch) {
         constexpr std::size_t kMost = 20;
-        std::vector<Act> acts;
-        while (acts.size() < kMost) {
-            const auto act = ActOn(history, branch, parting.place.acts + acts.size());
+        std::vector<HistoryAction> actions;
+        while (actions.size() < kMost) {
+            const auto act = ActionOn(history, branch, parting.position.actions + actions.size());
             if (!act) break;
-            acts.push_back(*act);
+            actions.push_back(*act);
         }
-        return acts;
+        return actions;
     };
     parting.left = done_on(left);
     parting.right = done_on(right);
@@ -248,15 +251,16 @@ std::vector<ServerDiff> Differences(const Cluster& left, const Cluster& right) {
 
 // ---- Parsing query arguments ----
 
-Compared ReadCompared(Reader& reader, const History& history) {
+BranchPair ReadBranchPair(TokenReader& reader, const History& history) {
     std::vector<BranchId> two;
     do {
-        const std::size_t at = reader.Here();
+        const std::size_t at = reader.Offset();
         const std::string name = reader.TakeName(_("the name of a branch"));
         const auto branch = history.Find(name);
         if (!branch) {
             reader.Fail(
-                at, Fill(_("no branch {name}; branches lists them"), {{"name", PrintName(name)}}),
+                at,
+                FormatText(_("no branch {name}; branches lists them"), {{"name", PrintName(name)}}),
                 SyntaxError::Code::kUnknown);
             return {};
         }
@@ -267,12 +271,12 @@ Compared ReadCompared(Reader& reader, const History& history) {
     return {two[0], two[1]};
 }
 
-EventId ReadEvent(Reader& reader, History& history) {
-    const std::size_t at = reader.Here();
+EventId ReadEvent(TokenReader& reader, History& history) {
+    const std::size_t at = reader.Offset();
     const EventId event = ReadNumber(reader, _("the number of an event"));
     reader.TakeEnd();
-    if (!reader.failed() && !history.Noted(history.branch(), event)) {
-        reader.Fail(at, Fill(_("no event {event} on this branch"), {{"event", event}}),
+    if (!reader.failed() && !history.FindIndexed(history.branch(), event)) {
+        reader.Fail(at, FormatText(_("no event {event} on this branch"), {{"event", event}}),
                     SyntaxError::Code::kUnknown);
     }
     return event;

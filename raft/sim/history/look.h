@@ -12,7 +12,7 @@
 
 namespace raft::sim {
 
-class Reader;
+class TokenReader;
 
 // ---- Step units ----
 
@@ -26,17 +26,18 @@ class Reader;
 
 // Returns the chain from `event` back to its root cause; empty if `event` is not on the path to
 // `branch`.
-[[nodiscard]] std::vector<NotedEvent> ChainOf(History& history, BranchId branch, EventId event);
+[[nodiscard]] std::vector<IndexedEvent> CauseChainOf(History& history, BranchId branch,
+                                                     EventId event);
 
 struct WhyStep {
-    NotedEvent event{};
+    IndexedEvent event{};
     EventId sent = 0;  // For a delivery or loss merged with its send event: that event; else 0.
     Micros sent_at = 0;
 };
 
 // A cause chain shortened for display. A message's sending and arrival form one step, and a long
 // chain omits bookkeeping events other than the event itself, its direct cause and the root.
-struct ToldChain {
+struct CondensedChain {
     std::vector<WhyStep> steps{};  // From the event back to its root.
     std::size_t gap = 0;           // Index in `steps` at which `left_out` steps were omitted.
     std::size_t left_out = 0;
@@ -44,38 +45,38 @@ struct ToldChain {
 
 // Condenses `chain`. If it is still too long, keeps only the first `head` and the last `tail`
 // steps. REQUIRES: both are positive.
-[[nodiscard]] ToldChain TellChain(const std::vector<NotedEvent>& chain, std::size_t head = 7,
-                                  std::size_t tail = 3);
+[[nodiscard]] CondensedChain CondenseChain(const std::vector<IndexedEvent>& chain,
+                                           std::size_t head = 7, std::size_t tail = 3);
 
 // A view of the event indices along the path to a branch, as one sequence. Cheap to construct;
 // valid until the history moves or grows.
 
-class NotedPath {
+class IndexedPath {
   public:
     // The portion of one branch's own part that lies on the path.
-    struct Stretch {
+    struct PathSegment {
         BranchId branch = 0;
-        const Chronicle* own = nullptr;
+        const EventIndex* own = nullptr;
         EventId first = 1;
         EventId last = 0;  // Less than `first` if the segment has no events.
         Micros until = 0;  // Time of the next fork, or of the end.
     };
     struct Found {
         Micros at = 0;
-        const EventNote* note = nullptr;
+        const EventSummary* note = nullptr;
     };
 
-    NotedPath(const History& history, BranchId branch);
+    IndexedPath(const History& history, BranchId branch);
 
-    [[nodiscard]] const std::vector<Stretch>& stretches() const { return stretches_; }
-    [[nodiscard]] bool Goes(BranchId branch) const;
+    [[nodiscard]] const std::vector<PathSegment>& stretches() const { return stretches_; }
+    [[nodiscard]] bool IncludesBranch(BranchId branch) const;
     [[nodiscard]] EventId last() const { return last_; }
     // The result's `note` is null if the event is not on the path or its page has no summaries.
     [[nodiscard]] Found Find(EventId id) const;
     // The last event at or before `at`; 0 if there is none.
     [[nodiscard]] EventId LastUntil(Micros at) const;
     // The state of a server (0 is S1) at time `at`; null if it has no band then.
-    [[nodiscard]] const Band* BandAt(std::size_t server, Micros at) const;
+    [[nodiscard]] const StateBand* BandAt(std::size_t server, Micros at) const;
 
     // Calls `look(stretch, number, page)` for every page that overlaps the events [first, last].
     template <class Look>
@@ -86,13 +87,13 @@ class NotedPath {
     void Each(EventId first, EventId last, Look&& look) const;
 
   private:
-    std::vector<Stretch> stretches_{};
+    std::vector<PathSegment> stretches_{};
     EventId last_ = 0;
 };
 
 template <class Look>
-void NotedPath::EachPage(EventId first, EventId last, Look&& look) const {
-    for (const Stretch& stretch : stretches_) {
+void IndexedPath::EachPage(EventId first, EventId last, Look&& look) const {
+    for (const PathSegment& stretch : stretches_) {
         const EventId from = std::max(first, stretch.first);
         const EventId to = std::min(last, stretch.last);
         if (from > to) continue;
@@ -103,31 +104,32 @@ void NotedPath::EachPage(EventId first, EventId last, Look&& look) const {
 }
 
 template <class Look>
-void NotedPath::Each(EventId first, EventId last, Look&& look) const {
-    EachPage(first, last, [&](const Stretch& stretch, std::size_t /*number*/, const auto& page) {
-        if (page.notes.empty()) return;
-        const EventId from = std::max({first, stretch.first, page.first});
-        const EventId to = std::min({last, stretch.last, page.first + page.notes.size() - 1});
-        for (EventId id = from; id <= to; ++id) {
-            const EventNote& note = page.notes[id - page.first];
-            look(id, page.from + note.after, note);
-        }
-    });
+void IndexedPath::Each(EventId first, EventId last, Look&& look) const {
+    EachPage(
+        first, last, [&](const PathSegment& stretch, std::size_t /*number*/, const auto& page) {
+            if (page.notes.empty()) return;
+            const EventId from = std::max({first, stretch.first, page.first});
+            const EventId to = std::min({last, stretch.last, page.first + page.notes.size() - 1});
+            for (EventId id = from; id <= to; ++id) {
+                const EventSummary& note = page.notes[id - page.first];
+                look(id, page.from + note.after, note);
+            }
+        });
 }
 
 // ---- Comparing two branches ----
 
 // The last position that the paths to two branches share.
-struct Parting {
+struct Divergence {
     BranchId on = 0;  // The branch whose own part contains it.
-    Place place{};
+    Position position{};
     // The first 20 actions after that position on each path, in order.
-    std::vector<Act> left{};
-    std::vector<Act> right{};
+    std::vector<HistoryAction> left{};
+    std::vector<HistoryAction> right{};
 };
 
 // REQUIRES: both branches exist. A branch diverges from itself at its end.
-[[nodiscard]] Parting PartingOf(const History& history, BranchId left, BranchId right);
+[[nodiscard]] Divergence DivergenceOf(const History& history, BranchId left, BranchId right);
 
 // How one server differs between two clusters. A pointer is null where the server does not exist.
 struct ServerDiff {
@@ -154,13 +156,13 @@ struct ServerDiff {
 
 // The two branches to compare.
 
-struct Compared {
+struct BranchPair {
     BranchId left = 0;  // The current branch if only one was named.
     BranchId right = 0;
 };
 // Parses the arguments of `compare`. An unknown branch is reported through `reader`.
-[[nodiscard]] Compared ReadCompared(Reader& reader, const History& history);
+[[nodiscard]] BranchPair ReadBranchPair(TokenReader& reader, const History& history);
 // Parses the argument of `why`. An event not on the current branch is reported through `reader`.
-[[nodiscard]] EventId ReadEvent(Reader& reader, History& history);
+[[nodiscard]] EventId ReadEvent(TokenReader& reader, History& history);
 
 }  // namespace raft::sim

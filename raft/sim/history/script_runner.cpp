@@ -19,12 +19,12 @@ namespace {
 
 using Unit = StepUnit;
 
-bool Tells(const Script::Line& line) {
-    return line.command.Is<Say, Question, Task, BeServer, EndOfTask, AskWhyNot>();
+bool IsNarration(const Script::Line& line) {
+    return line.command.Is<Say, Question, Task, PlayAsServer, EndOfTask, AskWhyNot>();
 }
 
 // Whether the command moves the cursor by a jump, which discards unread events.
-bool LeavesHere(const Command& command) {
+bool JumpsInHistory(const Command& command) {
     if (const auto* step = command.As<StepOnce>()) {
         return step->unit == Unit::kBookmark;
     }
@@ -34,18 +34,18 @@ bool LeavesHere(const Command& command) {
 }  // namespace
 
 // Returns the target time of a `goto` beyond the end of the branch; otherwise nullopt.
-static std::optional<Micros> LeapBy(const Command& command, const History& history) {
+static std::optional<Micros> SeekTarget(const Command& command, const History& history) {
     const auto* const go = command.As<GoTo>();
-    if (go == nullptr || go->kind != GoTo::Kind::kMoment) return std::nullopt;
+    if (go == nullptr || go->kind != GoTo::Kind::kTime) return std::nullopt;
     const Micros end = history.branches()[history.branch()].end.at;
-    const bool beyond = go->at > end && go->at <= end + kLengthMax;
+    const bool beyond = go->at > end && go->at <= end + kMaxDuration;
     return beyond ? std::optional(go->at) : std::nullopt;
 }
 
 ScriptRunner::ScriptRunner(Script script) {
     Track track;
     track.state.script = std::make_shared<const Script>(std::move(script));
-    track.marks.push_back({Place{}, track.state});
+    track.marks.push_back({Position{}, track.state});
     tracks_.push_back(std::move(track));
 }
 
@@ -53,41 +53,41 @@ ScriptRunner::Stop ScriptRunner::GoOn(History& history, Micros limit, bool tells
     Follow(history, std::nullopt);
     while (!problem_) {
         if (finished(history)) return Stop::kFinished;
-        if (!Stands(history)) PassAlong(history, limit);
-        if (!Stands(history)) return Stop::kWaits;
+        if (!IsAtScript(history)) PassAlong(history, limit);
+        if (!IsAtScript(history)) return Stop::kWaits;
         State& state = Here(history).state;
         if (!state.idle()) {
-            const Script::Line& line = state.at_work();
+            const Script::Line& line = state.current_line();
             const bool done = PassTime(history, limit);
             Settle(history);
             // A command scheduled with `at` failed in the meantime.
             if (const auto failure = history.TakeFailure()) Fail(history, line, failure->error);
             if (!done && !problem_) return Stop::kWaits;
             Here(history).state.wait = std::monostate{};
-            if (LeavesHere(line.command) && !problem_) return Stop::kArrives;
+            if (JumpsInHistory(line.command) && !problem_) return Stop::kArrives;
             continue;
         }
         if (!state.has_line()) return Stop::kFinished;
         const Script::Line& line = state.script->lines[state.next];
         // A narrating caller needs a chance to save the history before a new cluster replaces it.
-        const bool anew =
-            tells && state.next > 0 && history.place() != Place{} && line.command.Is<MakeCluster>();
-        const bool leaves = anew || LeavesHere(line.command);
-        if (leaves && !std::exchange(state.leaving, true)) return Stop::kLeavesHere;
+        const bool new_cluster = tells && state.next > 0 && history.position() != Position{} &&
+                                 line.command.Is<MakeCluster>();
+        const bool leaves = new_cluster || JumpsInHistory(line.command);
+        if (leaves && !std::exchange(state.leaving, true)) return Stop::kAboutToJump;
         state.leaving = false;
         state.next += 1;
         Begin(history, line);
         if (leaves && !problem_ && Here(history).state.idle()) return Stop::kArrives;
         if (line.command.Is<PauseHere>()) return Stop::kPauseHere;
-        if (tells && !problem_ && Tells(line)) return Stop::kTells;
+        if (tells && !problem_ && IsNarration(line)) return Stop::kNarrated;
     }
     return Stop::kProblem;
 }
 
-ScriptRunner::Stop ScriptRunner::GoOnAWhile(History& history, bool tells) {
+ScriptRunner::Stop ScriptRunner::RunSlice(History& history, bool tells) {
     constexpr Micros kPiece = 100;
     auto stop = Stop::kWaits;
-    const EventId last = history.cluster().last_event() + kEventsOfPiece;
+    const EventId last = history.cluster().last_event() + kEventsPerSlice;
     while (stop == Stop::kWaits && history.cluster().last_event() < last) {
         const Micros next = history.now() + kPiece;
         stop = GoOn(history, std::max(next, history.NextDue().value_or(next + kSecond)), tells);
@@ -102,22 +102,22 @@ void ScriptRunner::Begin(History& history, const Script::Line& line) {
     if (const auto* run = line.command.As<RunFor>()) {
         state.wait = history.now() + run->length;
     } else if (const auto* until = line.command.As<RunUntilHolds>()) {
-        if (const auto unknown = history.cluster().UnknownIn(until->condition)) {
+        if (const auto unknown = history.cluster().CheckServersExist(until->condition)) {
             return Fail(history, line, unknown->error);
         }
         state.wait = Until{.watch = {until->condition, history.cluster().last_event()},
                            .deadline = history.now() + until->within,
                            .within = until->within};
-    } else if (const auto leap = LeapBy(line.command, history)) {
+    } else if (const auto leap = SeekTarget(line.command, history)) {
         history.Go({history.branch(), history.branches()[history.branch()].end});
         Settle(history);
-        state.wait = Leap{*leap};
-    } else if (LeavesHere(line.command)) {  // NOLINT(bugprone-branch-clone): precedes StepOnce.
+        state.wait = Seek{*leap};
+    } else if (JumpsInHistory(line.command)) {  // NOLINT(bugprone-branch-clone): precedes StepOnce.
         DoLine(history, line);
     } else if (const auto* step = line.command.As<StepOnce>()) {
-        state.wait = Steps{step->unit, step->count, history.place().steps};
+        state.wait = Steps{step->unit, step->count, history.position().steps};
     } else if (line.command.Is<PauseHere>()) {
-        Here(history).pauses.push_back(history.place());
+        Here(history).pauses.push_back(history.position());
     } else {
         DoLine(history, line);
     }
@@ -136,7 +136,7 @@ void ScriptRunner::DoLine(History& history, const Script::Line& line) {
     if (line.command.Is<MakeCluster>()) {
         // The history has started over, so the old tracks are obsolete.
         Track track{.state = std::move(tracks_[before].state)};
-        track.marks.push_back({Place{}, track.state});
+        track.marks.push_back({Position{}, track.state});
         tracks_.clear();
         tracks_.push_back(std::move(track));
         return;
@@ -150,20 +150,21 @@ void ScriptRunner::DoLine(History& history, const Script::Line& line) {
     Settle(history);
 }
 
-void ScriptRunner::Fail(const History& history, const Script::Line& line, const Phrase& sentence) {
-    if (Here(history).state.forgiving && !history.full()) return;
-    Phrase there = line.line > 0 ? Fill(_("line {line}: {sentence}"),
-                                        {{"line", line.line}, {"sentence", sentence}})
-                                 : sentence;
+void ScriptRunner::Fail(const History& history, const Script::Line& line,
+                        const LocalizedText& sentence) {
+    if (Here(history).state.ignore_failures && !history.full()) return;
+    LocalizedText there = line.line > 0 ? FormatText(_("line {line}: {sentence}"),
+                                                     {{"line", line.line}, {"sentence", sentence}})
+                                        : sentence;
     problem_ = ScriptProblem{line.line, line.text, std::move(there)};
     Abandon(history.branch());
 }
 
 const Task* ScriptRunner::TaskThatEnds(const State& state) {
-    if (!state.at_work().command.Is<EndOfTask>()) return nullptr;
+    if (!state.current_line().command.Is<EndOfTask>()) return nullptr;
     for (std::size_t i = state.next - 1; i > 0; --i) {
         const Script::Line& line = state.script->lines[i - 1];
-        if (line.command.Is<BeServer>()) return nullptr;
+        if (line.command.Is<PlayAsServer>()) return nullptr;
         if (const auto* task = line.command.As<Task>()) return task;
     }
     return nullptr;
@@ -177,7 +178,7 @@ std::optional<Micros> ScriptRunner::Deadline(const State& state) {
 
 bool ScriptRunner::StepOne(History& history) {
     Follow(history, std::nullopt);
-    if (finished(history) || !Stands(history)) return StepAlong(history);
+    if (finished(history) || !IsAtScript(history)) return StepAlong(history);
     State& state = Here(history).state;
     if (state.idle()) {
         GoOn(history, history.now());
@@ -210,8 +211,8 @@ bool ScriptRunner::PassTime(History& history, Micros limit) {
         history.RunUntil(std::min(*end, limit));
         return *end <= limit;
     }
-    if (const auto* leap = std::get_if<Leap>(&wait)) {
-        return history.RunTowards(leap->to, history.cluster().last_event() + kEventsOfPiece);
+    if (const auto* leap = std::get_if<Seek>(&wait)) {
+        return history.RunTowards(leap->to, history.cluster().last_event() + kEventsPerSlice);
     }
     if (std::holds_alternative<Steps>(wait)) return PassSteps(history, limit);
     return PassUntil(history, limit);
@@ -233,8 +234,9 @@ bool ScriptRunner::PassUntil(History& history, Micros limit) {
         // A stall is detected between events, and its event may be cleared before the next call.
         until.between = until.watch.Holds(history.cluster().simulation());
         if (until.deadline > limit) return false;
-        const auto refusal = NotWithin(until.watch, until.within, history.cluster().simulation());
-        Fail(history, state.at_work(), refusal.error);
+        const auto refusal =
+            ConditionTimeoutError(until.watch, until.within, history.cluster().simulation());
+        Fail(history, state.current_line(), refusal.error);
         return true;
     }
     return true;
@@ -264,7 +266,7 @@ bool ScriptRunner::PassSteps(History& history, Micros limit) {
         }
         if (due && limit <= history.now()) return false;
         if (PassStep(history, steps)) continue;
-        Fail(history, state.at_work(), _("nothing is left to happen"));
+        Fail(history, state.current_line(), _("nothing is left to happen"));
         return true;
     }
     return true;
@@ -278,50 +280,51 @@ bool ScriptRunner::finished(const History& history) const {
     return state.idle() && !state.has_line();
 }
 
-bool ScriptRunner::leaps(const History& history) const {
-    return Stands(history) && std::holds_alternative<Leap>(tracks_[history.branch()].state.wait);
+bool ScriptRunner::is_seeking(const History& history) const {
+    return IsAtScript(history) &&
+           std::holds_alternative<Seek>(tracks_[history.branch()].state.wait);
 }
 
 std::optional<Micros> ScriptRunner::EndOfLine(const History& history) const {
-    if (!Stands(history)) return std::nullopt;
+    if (!IsAtScript(history)) return std::nullopt;
     const State& state = tracks_[history.branch()].state;
-    if (const auto* leap = std::get_if<Leap>(&state.wait)) return leap->to;
+    if (const auto* leap = std::get_if<Seek>(&state.wait)) return leap->to;
     return Deadline(state);
 }
 
-bool ScriptRunner::Stands(const History& history) const {
+bool ScriptRunner::IsAtScript(const History& history) const {
     if (history.branch() >= tracks_.size()) return false;
     const auto& at = tracks_[history.branch()].at;
-    return at ? *at == history.place() : history.at_end();
+    return at ? *at == history.position() : history.at_end();
 }
 
-std::optional<BranchId> ScriptRunner::Standing(const History& history) const {
-    if (!Stands(history)) return std::nullopt;
+std::optional<BranchId> ScriptRunner::BranchAtScript(const History& history) const {
+    if (!IsAtScript(history)) return std::nullopt;
     return history.branch();
 }
 
-Place ScriptRunner::PlaceOf(const History& history, BranchId branch) const {
-    const Place& end = history.branches()[branch].end;
+Position ScriptRunner::PositionOf(const History& history, BranchId branch) const {
+    const Position& end = history.branches()[branch].end;
     return branch < tracks_.size() ? tracks_[branch].at.value_or(end) : end;
 }
 
-Spot ScriptRunner::Where(const History& history) const {
-    return {history.branch(), PlaceOf(history, history.branch())};
+HistoryCursor ScriptRunner::ScriptCursor(const History& history) const {
+    return {history.branch(), PositionOf(history, history.branch())};
 }
 
 void ScriptRunner::Settle(const History& history) {
     Track& track = Here(history);
     track.at.reset();
-    if (!history.at_end()) track.at = history.place();
+    if (!history.at_end()) track.at = history.position();
 }
 
 // ---- Replaying towards the script's position ----
 
-std::optional<Place> ScriptRunner::Ahead(const History& history) const {
+std::optional<Position> ScriptRunner::Ahead(const History& history) const {
     if (finished(history)) return std::nullopt;
-    const Place place = PlaceOf(history, history.branch());
-    if (place <= history.place()) return std::nullopt;
-    return place;
+    const Position position = PositionOf(history, history.branch());
+    if (position <= history.position()) return std::nullopt;
+    return position;
 }
 
 bool ScriptRunner::StepAlong(History& history) {
@@ -338,7 +341,7 @@ void ScriptRunner::PassAlong(History& history, Micros limit) {
     if (!to || limit < to->at) return history.RunUntil(limit);
     // Stop exactly there: other events can be due at the same time, and the script comes first.
     if (history.now() + 1 < to->at) history.RunUntil(to->at - 1);
-    while (!Stands(history) && Ahead(history) && StepAlong(history)) continue;
+    while (!IsAtScript(history) && Ahead(history) && StepAlong(history)) continue;
 }
 
 // ---- Branches ----
@@ -362,21 +365,21 @@ void ScriptRunner::Follow(const History& history, std::optional<BranchId> stood)
     Track& track = Here(history);
     if (track.cuts == here.cuts) return;
     track.state = StateAt(history.branch(), here.cut);
-    std::erase_if(track.marks, [&](const Mark& mark) { return mark.place > here.cut; });
-    std::erase_if(track.pauses, [&](const Place& place) { return place > here.cut; });
+    std::erase_if(track.marks, [&](const Mark& mark) { return mark.position > here.cut; });
+    std::erase_if(track.pauses, [&](const Position& position) { return position > here.cut; });
     track.at.reset();
     track.cuts = here.cuts;
 }
 
-ScriptRunner::State ScriptRunner::StateAt(BranchId branch, const Place& place) const {
+ScriptRunner::State ScriptRunner::StateAt(BranchId branch, const Position& position) const {
     const auto& marks = tracks_[branch].marks;
-    const auto after = std::partition_point(marks.begin(), marks.end(),
-                                            [&](const Mark& mark) { return mark.place <= place; });
+    const auto after = std::partition_point(
+        marks.begin(), marks.end(), [&](const Mark& mark) { return mark.position <= position; });
     if (after == marks.begin()) return {};
     State state = (after - 1)->state;
     if (auto* steps = std::get_if<Steps>(&state.wait)) {
         // Progress is known only for event steps; for other units the line counts as finished.
-        const std::uint64_t done = place.steps - steps->from;
+        const std::uint64_t done = position.steps - steps->from;
         const bool left = steps->unit == StepUnit::kEvent && done < steps->left;
         steps->left -= left ? static_cast<std::uint32_t>(done) : 0;
         if (!left) state.wait = std::monostate{};
@@ -388,9 +391,9 @@ void ScriptRunner::MakeMark(const History& history) {
     // Marks are recorded only at the end of the branch, not after the script has gone back.
     Track& track = Here(history);
     if (track.at || problem_) return;
-    const Place place = history.place();
-    if (!track.marks.empty() && track.marks.back().place == place) track.marks.pop_back();
-    track.marks.push_back({place, track.state});
+    const Position position = history.position();
+    if (!track.marks.empty() && track.marks.back().position == position) track.marks.pop_back();
+    track.marks.push_back({position, track.state});
 }
 
 void ScriptRunner::Jump(const History& history, std::size_t line) {
@@ -407,8 +410,8 @@ std::size_t ScriptRunner::next_line(const History& history) const {
     return history.branch() < tracks_.size() ? tracks_[history.branch()].state.next : 0;
 }
 
-void ScriptRunner::Forgive(BranchId branch) {
-    if (branch < tracks_.size()) tracks_[branch].state.forgiving = true;
+void ScriptRunner::IgnoreFailures(BranchId branch) {
+    if (branch < tracks_.size()) tracks_[branch].state.ignore_failures = true;
 }
 
 void ScriptRunner::Abandon(BranchId branch) {
@@ -423,13 +426,14 @@ std::optional<ScriptProblem> ScriptRunner::TakeProblem() {
     return std::exchange(problem_, std::nullopt);
 }
 
-std::vector<Place> ScriptRunner::Pauses(const History& history, const Spot& spot) const {
-    std::vector<Place> pauses;
-    for (const BranchId on : history.PathTo(spot.branch)) {
+std::vector<Position> ScriptRunner::Pauses(const History& history,
+                                           const HistoryCursor& cursor) const {
+    std::vector<Position> pauses;
+    for (const BranchId on : history.PathTo(cursor.branch)) {
         if (on >= tracks_.size()) break;
-        const Place end = std::min(history.EndOn(on, spot.branch), spot.place);
-        for (const Place& place : tracks_[on].pauses) {
-            if (place <= end) pauses.push_back(place);
+        const Position end = std::min(history.EndOn(on, cursor.branch), cursor.position);
+        for (const Position& position : tracks_[on].pauses) {
+            if (position <= end) pauses.push_back(position);
         }
     }
     return pauses;
@@ -437,28 +441,30 @@ std::vector<Place> ScriptRunner::Pauses(const History& history, const Spot& spot
 
 // ---- Remaining lines ----
 
-void ScriptRunner::Resume(const History& history, BranchId branch, Script rest, bool forgiving) {
+void ScriptRunner::Resume(const History& history, BranchId branch, Script rest,
+                          bool ignore_failures) {
     Follow(history, std::nullopt);
     Track& track = tracks_[branch];
-    track.state =
-        State{.script = std::make_shared<const Script>(std::move(rest)), .forgiving = forgiving};
+    track.state = State{.script = std::make_shared<const Script>(std::move(rest)),
+                        .ignore_failures = ignore_failures};
     track.at.reset();
     track.marks.push_back({history.branches()[branch].end, track.state});
 }
 
-std::vector<std::string> ScriptRunner::Rest(const History& history, BranchId branch) const {
+std::vector<std::string> ScriptRunner::RemainingLines(const History& history,
+                                                      BranchId branch) const {
     std::vector<std::string> lines;
     if (branch >= tracks_.size()) return lines;
     const State& state = tracks_[branch].state;
-    const Micros now = PlaceOf(history, branch).at;
+    const Micros now = PositionOf(history, branch).at;
     if (const auto* end = std::get_if<Micros>(&state.wait); end != nullptr && *end > now) {
         lines.push_back(Print(RunFor{*end - now}));
     } else if (const auto* until = std::get_if<Until>(&state.wait)) {
-        lines.push_back(
-            Print(RunUntilHolds{until->watch.Left(), std::max<Micros>(until->deadline - now, 0)}));
+        lines.push_back(Print(
+            RunUntilHolds{until->watch.Remaining(), std::max<Micros>(until->deadline - now, 0)}));
     } else if (const auto* steps = std::get_if<Steps>(&state.wait)) {
         lines.push_back(Print(StepOnce{steps->unit, steps->left}));
-    } else if (const auto* leap = std::get_if<Leap>(&state.wait)) {
+    } else if (const auto* leap = std::get_if<Seek>(&state.wait)) {
         lines.push_back(Print(GoTo{.at = leap->to}));
     }
     for (std::size_t i = state.next; state.script != nullptr && i < state.script->lines.size();
@@ -475,7 +481,7 @@ std::optional<ScriptProblem> CheckScript(const Script& script, EventId events_ma
     ScriptRunner runner(script);
     auto stop = ScriptRunner::Stop::kWaits;
     while (stop != ScriptRunner::Stop::kFinished && stop != ScriptRunner::Stop::kProblem) {
-        stop = runner.GoOnAWhile(history);
+        stop = runner.RunSlice(history);
         history.ClearEvents();
         if (events_max > 0 && history.cluster().last_event() > events_max) break;
     }

@@ -26,12 +26,12 @@ struct Task;
 // A line that failed, or an `expect` that does not hold.
 struct ScriptProblem {
     int line = 0;
-    std::string text{};  // The source line.
-    Phrase sentence{};   // "line 7: S1 does not lead; it is a follower in term 3".
+    std::string text{};        // The source line.
+    LocalizedText sentence{};  // "line 7: S1 does not lead; it is a follower in term 3".
 };
 
 // The size of one slice of an incremental job: a few milliseconds of simulation.
-constexpr EventId kEventsOfPiece = 2000;
+constexpr EventId kEventsPerSlice = 2000;
 
 class ScriptRunner {
   public:
@@ -45,9 +45,9 @@ class ScriptRunner {
         kPauseHere,  // The script asks to pause; the next call continues.
         // The next line jumps in the history, so read the events now. The next call executes only
         // that line.
-        kLeavesHere,
+        kAboutToJump,
         kArrives,   // That jump has happened.
-        kTells,     // The last line was narration, a question or part of a task.
+        kNarrated,  // The last line was narration, a question or part of a task.
         kFinished,  // All lines are done; the clock is where the last one left it.
         kProblem,   // See `problem()`. The rest of the script is skipped.
     };
@@ -57,7 +57,7 @@ class ScriptRunner {
     Stop GoOn(History& history, Micros limit, bool tells = false);
     // Like `GoOn` without a time limit, but returns `kWaits` after about `kEventsPerSlice` events,
     // so that the caller stays responsive.
-    Stop GoOnAWhile(History& history, bool tells = false);
+    Stop RunSlice(History& history, bool tells = false);
 
     // Advances by one event, or executes the lines that come before it. Returns false if neither an
     // event nor a line is left.
@@ -66,18 +66,18 @@ class ScriptRunner {
     // ---- Interleaving with the user's actions ----
 
     // The current branch if the cursor is at its script's position; otherwise nullopt.
-    [[nodiscard]] std::optional<BranchId> Standing(const History& history) const;
+    [[nodiscard]] std::optional<BranchId> BranchAtScript(const History& history) const;
     // Call after a user action. Gives new branches their script state, and rewinds the script if
     // the action overwrote an undone future. `stood` is `BranchAtScript()` from before the action.
     void Follow(const History& history, std::optional<BranchId> stood);
     // From now on, skips the lines on `branch` that fail, because the user's actions may have
     // invalidated the script's expectations.
-    void Forgive(BranchId branch);
+    void IgnoreFailures(BranchId branch);
     // Skips the rest of the script on `branch`.
     void Abandon(BranchId branch);
     // Makes `rest` the script that continues from the end of `branch`. With `ignore_failures`,
     // failing lines are skipped.
-    void Resume(const History& history, BranchId branch, Script rest, bool forgiving);
+    void Resume(const History& history, BranchId branch, Script rest, bool ignore_failures);
 
     // Continues the script at the cursor with the 0-based line `line`.
     void Jump(const History& history, std::size_t line);
@@ -88,19 +88,21 @@ class ScriptRunner {
     [[nodiscard]] std::size_t next_line(const History& history) const;
 
     // The positions of the `pause-here` lines on the path to `cursor`.
-    [[nodiscard]] std::vector<Place> Pauses(const History& history, const Spot& spot) const;
+    [[nodiscard]] std::vector<Position> Pauses(const History& history,
+                                               const HistoryCursor& cursor) const;
     [[nodiscard]] bool finished(const History& history) const;
     // Whether a `goto` beyond the branch's end is being simulated. That ignores the time limit.
-    [[nodiscard]] bool leaps(const History& history) const;
+    [[nodiscard]] bool is_seeking(const History& history) const;
     // The virtual time at which the current line ends or times out, if it has one.
     [[nodiscard]] std::optional<Micros> EndOfLine(const History& history) const;
     // The lines still to run on `branch`, starting with the remainder of the current line.
-    [[nodiscard]] std::vector<std::string> Rest(const History& history, BranchId branch) const;
+    [[nodiscard]] std::vector<std::string> RemainingLines(const History& history,
+                                                          BranchId branch) const;
     [[nodiscard]] const std::optional<ScriptProblem>& problem() const { return problem_; }
     // Returns and clears the problem, after which time can advance again.
     std::optional<ScriptProblem> TakeProblem();
     // The position of the current branch's script.
-    [[nodiscard]] Spot Where(const History& history) const;
+    [[nodiscard]] HistoryCursor ScriptCursor(const History& history) const;
 
   private:
     // `Wait` is what the current line waits for: nothing, a time, a condition, steps or a seek.
@@ -116,10 +118,10 @@ class ScriptRunner {
         std::uint32_t left = 0;
         std::uint64_t from = 0;  // `Position::steps` when the line began.
     };
-    struct Leap {
+    struct Seek {
         Micros to = 0;
     };
-    using Wait = std::variant<std::monostate, Micros, Until, Steps, Leap>;
+    using Wait = std::variant<std::monostate, Micros, Until, Steps, Seek>;
 
     // The execution state of a script.
     struct State {
@@ -127,33 +129,33 @@ class ScriptRunner {
         std::size_t next = 0;  // Index of the line after the current one.
         Wait wait{};
         bool leaving = false;  // `kAboutToJump` has been returned for the next line.
-        bool forgiving = false;
+        bool ignore_failures = false;
 
         [[nodiscard]] bool idle() const { return std::holds_alternative<std::monostate>(wait); }
         [[nodiscard]] bool has_line() const {
             return script != nullptr && next < script->lines.size();
         }
-        [[nodiscard]] const Script::Line& at_work() const { return script->lines[next - 1]; }
+        [[nodiscard]] const Script::Line& current_line() const { return script->lines[next - 1]; }
     };
     // The script's state just after a line began, from which forks resume.
     struct Mark {
-        Place place{};
+        Position position{};
         State state{};
     };
     // The script state of one branch.
     struct Track {
         State state{};
-        std::optional<Place> at{};  // The script's position; nullopt at the branch's end.
-        std::vector<Mark> marks{};  // Sorted by position.
-        std::vector<Place> pauses{};
+        std::optional<Position> at{};  // The script's position; nullopt at the branch's end.
+        std::vector<Mark> marks{};     // Sorted by position.
+        std::vector<Position> pauses{};
         std::uint32_t cuts = 0;  // The last value of `Branch::cuts` that was handled.
     };
 
     [[nodiscard]] Track& Here(const History& history) { return tracks_[history.branch()]; }
-    [[nodiscard]] bool Stands(const History& history) const;
-    [[nodiscard]] Place PlaceOf(const History& history, BranchId branch) const;
+    [[nodiscard]] bool IsAtScript(const History& history) const;
+    [[nodiscard]] Position PositionOf(const History& history, BranchId branch) const;
     // The script's state at an earlier position of `branch`.
-    [[nodiscard]] State StateAt(BranchId branch, const Place& place) const;
+    [[nodiscard]] State StateAt(BranchId branch, const Position& position) const;
     // Sets the script's position to the cursor.
     void Settle(const History& history);
     void MakeMark(const History& history);
@@ -161,7 +163,7 @@ class ScriptRunner {
     // Replays towards the script's position, if that lies ahead of the cursor.
     void PassAlong(History& history, Micros limit);
     bool StepAlong(History& history);
-    [[nodiscard]] std::optional<Place> Ahead(const History& history) const;
+    [[nodiscard]] std::optional<Position> Ahead(const History& history) const;
 
     // Return true when the line is done or has failed (see `problem_`), false if `limit` came
     // first.
@@ -177,14 +179,14 @@ class ScriptRunner {
     static const Task* TaskThatEnds(const State& state);
     // The virtual time at which the current `run` line ends or times out.
     static std::optional<Micros> Deadline(const State& state);
-    void Fail(const History& history, const Script::Line& line, const Phrase& sentence);
+    void Fail(const History& history, const Script::Line& line, const LocalizedText& sentence);
 
     std::vector<Track> tracks_{};  // Indexed by branch; branches beyond its size have no script.
     std::optional<ScriptProblem> problem_{};
 };
 
 // An event limit for checks that the user waits for.
-constexpr EventId kSoonChecked = 50'000;
+constexpr EventId kQuickCheckEvents = 50'000;
 
 // Runs `script` to its end or, if `events_max` is nonzero, for about that many events. Returns the
 // line that failed, if any.

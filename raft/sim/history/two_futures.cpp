@@ -6,41 +6,42 @@
 
 namespace raft::sim {
 
-Outcome TwoFutures::Do(const Command& command) {
+Outcome WhatIfRun::Do(const Command& command) {
     Cluster changed = second();
     if (Outcome refused = changed.Do(command)) return refused;
-    if (acts_.empty()) {
-        parted_ = first_.spot();
-        for (const BranchId on : first_.PathTo(parted_.branch)) {
-            const Place end = first_.EndOn(on, parted_.branch);
-            for (const Act& act : first_.branches()[on].acts) {
-                if (act.place >= parted_.place && act.after <= end) later_.push_back(act);
+    if (actions_.empty()) {
+        fork_ = first_.cursor();
+        for (const BranchId on : first_.PathTo(fork_.branch)) {
+            const Position end = first_.EndOn(on, fork_.branch);
+            for (const HistoryAction& act : first_.branches()[on].actions) {
+                if (act.position >= fork_.position && act.after <= end) later_.push_back(act);
             }
         }
     }
     second_ = std::move(changed);
-    acts_.push_back(command);
+    actions_.push_back(command);
     return std::nullopt;
 }
 
-void TwoFutures::RunUntil(Micros t) {
-    while (!later_.empty() && later_.front().place.at <= t) RepeatActsAt(later_.front().place.at);
+void WhatIfRun::RunUntil(Micros t) {
+    while (!later_.empty() && later_.front().position.at <= t)
+        RepeatActionsAt(later_.front().position.at);
     first_.RunUntil(t);
     second_->RunUntil(t);
     first_.ClearEvents();
     second_->ClearEvents();
 }
 
-void TwoFutures::RepeatActsAt(Micros at) {
+void WhatIfRun::RepeatActionsAt(Micros at) {
     if (first_.now() < at) {
         first_.RunUntil(at - 1);
         second_->RunUntil(at - 1);
     }
     // Several events can be due in one microsecond; keep the action's order among them.
-    std::uint64_t steps = first_.place().steps;
-    for (; !later_.empty() && later_.front().place.at == at; later_.pop_front()) {
-        const Act& act = later_.front();
-        for (; steps < act.place.steps; ++steps) {
+    std::uint64_t steps = first_.position().steps;
+    for (; !later_.empty() && later_.front().position.at == at; later_.pop_front()) {
+        const HistoryAction& act = later_.front();
+        for (; steps < act.position.steps; ++steps) {
             if (second_->NextDue() == at) second_->StepEvent();
         }
         if (second_->now() < at) second_->RunUntil(at);
@@ -50,10 +51,10 @@ void TwoFutures::RepeatActsAt(Micros at) {
     }
 }
 
-void TwoFutures::TakeBack() {
-    first_.Go(parted_);
+void WhatIfRun::TakeBack() {
+    first_.Go(fork_);
     second_.reset();
-    acts_.clear();
+    actions_.clear();
     later_.clear();
 }
 

@@ -11,17 +11,17 @@
 
 namespace raft::sim {
 
-class TwoFutures {
+class WhatIfRun {
   public:
     // Both runs start at the cursor of `history`.
-    explicit TwoFutures(const History& history) : first_(history) {}
+    explicit WhatIfRun(const History& history) : first_(history) {}
 
     // The original run. Until the first action, moving its cursor chooses where the runs diverge.
     [[nodiscard]] History& first() { return first_; }
     // The alternative run, at the same time.
     [[nodiscard]] const Cluster& second() const { return second_ ? *second_ : first_.cluster(); }
     // The actions executed only in the alternative run, in order.
-    [[nodiscard]] const std::vector<Command>& acts() const { return acts_; }
+    [[nodiscard]] const std::vector<Command>& actions() const { return actions_; }
 
     // Executes an action in the alternative run. A refused action changes nothing.
     Outcome Do(const Command& command);
@@ -35,13 +35,13 @@ class TwoFutures {
 
   private:
     // Repeats the actions in `later_` that were executed at time `at`.
-    void RepeatActsAt(Micros at);
+    void RepeatActionsAt(Micros at);
 
     History first_;
     std::optional<Cluster> second_{};
-    Spot parted_{};
-    std::vector<Command> acts_{};
-    std::deque<Act> later_{};  // Actions of the original run that are still to come.
+    HistoryCursor fork_{};
+    std::vector<Command> actions_{};
+    std::deque<HistoryAction> later_{};  // Actions of the original run that are still to come.
 };
 
 }  // namespace raft::sim

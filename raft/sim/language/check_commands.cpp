@@ -22,9 +22,9 @@ struct ExpectedValue {
     std::optional<std::string> value{};
 };
 
-ExpectedValue ReadKeyAndValue(Reader& reader) {
+ExpectedValue ReadKeyAndValue(TokenReader& reader) {
     ExpectedValue read{.key = reader.TakeName(_("a key and its value, like x=1 or x=none"))};
-    if (!reader.TakeGlued('=')) {
+    if (!reader.TakeAdjacent('=')) {
         reader.FailExpected(_("= and a value, or =none for no value"));
     }
     const bool quoted = reader.NextIs('"');
@@ -35,41 +35,41 @@ ExpectedValue ReadKeyAndValue(Reader& reader) {
 
 // "x=1", "x=none".
 std::string KeyAndValue(const std::string& key, const std::optional<std::string>& value) {
-    return PrintName(key) + "=" + PrintHeld(value);
+    return PrintName(key) + "=" + PrintStoredValue(value);
 }
 
-ExpectState ReadExpectState(Reader& reader) {
+ExpectState ReadExpectState(TokenReader& reader) {
     const NodeId server = ReadServer(reader);
     auto [key, value] = ReadKeyAndValue(reader);
     return {server, std::move(key), std::move(value)};
 }
 
-ExpectRead ReadExpectRead(Reader& reader) {
+ExpectRead ReadExpectRead(TokenReader& reader) {
     const ClientId client = ReadClient(reader);
     auto [key, value] = ReadKeyAndValue(reader);
     return {client, std::move(key), std::move(value)};
 }
 
-ExpectRefused ReadExpectRefused(Reader& reader) {
-    ExpectRefused expect;
+ExpectVoteRejected ReadExpectVoteRejected(TokenReader& reader) {
+    ExpectVoteRejected expect;
     expect.voter = ReadServer(reader);
     expect.candidate = ReadAnyServer(reader);
     if (!reader.TakeWord("because")) {
         reader.FailExpected(_("because term, vote, log, lease, leads or restart"));
     }
     static_assert(VoteVerdict{} == VoteVerdict::kGranted);
-    const std::vector<const char*> verdicts = EveryName<VoteVerdict>();
+    const std::vector<const char*> verdicts = AllEnumNames<VoteVerdict>();
     expect.because = static_cast<VoteVerdict>(1 + reader.TakeOneOf(std::span(verdicts).subspan(1)));
     return expect;
 }
 
-Command ParseExpect(Reader& reader) {
+Command ParseExpect(TokenReader& reader) {
     if (reader.TakeWord("state")) return ReadExpectState(reader);
     if (reader.TakeWord("members")) {
         const NodeId server = ReadServer(reader);
         return ExpectMembers{server, ReadConfiguration(reader, true)};
     }
-    if (reader.TakeWord("refused")) return ReadExpectRefused(reader);
+    if (reader.TakeWord("refused")) return ReadExpectVoteRejected(reader);
     if (reader.TakeWord("read")) return ReadExpectRead(reader);
     if (reader.AtEnd()) {
         reader.FailExpected(_("log, state, members, refused, read or a condition like S1 leader"));
@@ -77,7 +77,7 @@ Command ParseExpect(Reader& reader) {
     return ExpectCondition{ReadCondition(reader)};
 }
 
-Words FoundRefusal(VoteVerdict verdict) {
+MsgId FoundRefusal(VoteVerdict verdict) {
     switch (verdict) {
         case VoteVerdict::kGranted:
             return {};
@@ -102,15 +102,15 @@ Words FoundRefusal(VoteVerdict verdict) {
     RAFT_CHECK(false);
 }
 
-Refusal NotExpected(Phrase found) {
+Refusal NotExpected(LocalizedText found) {
     return {Refusal::Code::kExpect, std::move(found)};
 }
 
 }  // namespace
 
-constexpr CommandRow kExpectCommand{
+constexpr CommandSpec kExpectCommand{
     .word = "expect",
-    .chapter = Chapter::kChecks,
+    .category = CommandCategory::kChecks,
     .usage = "expect CONDITION | expect log|state|members|refused|read ...",
     .sentence = _("Checks that something is so; if not, it says what is so instead."),
     .example = "expect log S1 [1 2 4]",
@@ -134,14 +134,14 @@ std::string ExpectCondition::Text() const {
 }
 
 Outcome ExpectCondition::Do(Simulation& sim) const {
-    if (Outcome unknown = UnknownIn(sim, condition)) return unknown;
+    if (Outcome unknown = CheckServersExist(sim, condition)) return unknown;
     for (const Fact& fact : condition.facts) {
         if (FactHolds(sim, fact)) continue;
         if (fact.kind == Fact::Kind::kLog && !fact.negated)
-            return NotExpected(FoundInstead(sim, fact));
-        return NotExpected(Fill(
-            _("expected \"{condition}\", but {found}"),
-            {Typed("condition", PrintCondition({{fact}})), {"found", FoundInstead(sim, fact)}}));
+            return NotExpected(DescribeActual(sim, fact));
+        return NotExpected(FormatText(_("expected \"{condition}\", but {found}"),
+                                      {VerbatimArg("condition", PrintCondition({{fact}})),
+                                       {"found", DescribeActual(sim, fact)}}));
     }
     return std::nullopt;
 }
@@ -151,16 +151,16 @@ std::string ExpectState::Text() const {
 }
 
 Outcome ExpectState::Do(Simulation& sim) const {
-    if (Outcome unknown = sim.servers.Unknown(server)) return unknown;
+    if (Outcome unknown = sim.servers.CheckExists(server)) return unknown;
     const auto& values = sim.servers[server].machine().values();
     const auto found = values.find(key);
     const bool absent = found == values.end();
     const auto held = absent ? std::nullopt : std::optional(found->second);
     if (held == value) return std::nullopt;
-    return NotExpected(
-        Fill(_("in the state of {server}, {key} is {value}"), {{"server", PrintServer(server)},
-                                                               Typed("key", PrintName(key)),
-                                                               Typed("value", PrintHeld(held))}));
+    return NotExpected(FormatText(_("in the state of {server}, {key} is {value}"),
+                                  {{"server", PrintServer(server)},
+                                   VerbatimArg("key", PrintName(key)),
+                                   VerbatimArg("value", PrintStoredValue(held))}));
 }
 
 std::string ExpectMembers::Text() const {
@@ -168,31 +168,32 @@ std::string ExpectMembers::Text() const {
 }
 
 Outcome ExpectMembers::Do(Simulation& sim) const {
-    if (Outcome unknown = sim.servers.Unknown(server)) return unknown;
+    if (Outcome unknown = sim.servers.CheckExists(server)) return unknown;
     const Configuration& found = sim.servers[server].node().configuration();
     if (found == configuration) return std::nullopt;
-    return NotExpected(
-        Fill(_("the members known to {server} are {members}"),
-             {{"server", PrintServer(server)}, Typed("members", PrintConfiguration(found))}));
+    return NotExpected(FormatText(
+        _("the members known to {server} are {members}"),
+        {{"server", PrintServer(server)}, VerbatimArg("members", PrintConfiguration(found))}));
 }
 
-std::string ExpectRefused::Text() const {
+std::string ExpectVoteRejected::Text() const {
     return "expect refused " + PrintLink(voter, candidate, false) + " because " + NameOf(because);
 }
 
-Outcome ExpectRefused::Do(Simulation& sim) const {
-    if (Outcome unknown = sim.servers.Unknown(voter)) return unknown;
-    const Gap who = {"voter", PrintServer(voter)};
-    const Gap whom = {"candidate", PrintServer(candidate)};
+Outcome ExpectVoteRejected::Do(Simulation& sim) const {
+    if (Outcome unknown = sim.servers.CheckExists(voter)) return unknown;
+    const FormatArg who = {"voter", PrintServer(voter)};
+    const FormatArg whom = {"candidate", PrintServer(candidate)};
     const auto refused = sim.sightings.Refusal(voter, candidate);
     if (!refused.has_value()) {
-        return NotExpected(Fill(_("never has {voter} refused {candidate} a vote"), {who, whom}));
+        return NotExpected(
+            FormatText(_("never has {voter} refused {candidate} a vote"), {who, whom}));
     }
     const bool for_leader =
         because == VoteVerdict::kLeaderHeard &&
         (*refused == VoteVerdict::kLeads || *refused == VoteVerdict::kRestarted);
     if (*refused == because || for_leader) return std::nullopt;
-    return NotExpected(Fill(FoundRefusal(*refused), {who, whom}));
+    return NotExpected(FormatText(FoundRefusal(*refused), {who, whom}));
 }
 
 std::string ExpectRead::Text() const {
@@ -200,10 +201,11 @@ std::string ExpectRead::Text() const {
 }
 
 Outcome ExpectRead::Do(Simulation& sim) const {
-    const auto unexpected = [&](const Words& words, const std::string& held) {
-        return Refusal{Refusal::Code::kExpect, Fill(words, {{"client", PrintClient(client)},
-                                                            Typed("key", PrintName(key)),
-                                                            Typed("value", held)})};
+    const auto unexpected = [&](const MsgId& words, const std::string& held) {
+        return Refusal{Refusal::Code::kExpect,
+                       FormatText(words, {{"client", PrintClient(client)},
+                                          VerbatimArg("key", PrintName(key)),
+                                          VerbatimArg("value", held)})};
     };
     const auto reader = std::find_if(sim.clients.all().begin(), sim.clients.all().end(),
                                      [&](const Client& c) { return c.id == client; });
@@ -212,12 +214,12 @@ Outcome ExpectRead::Do(Simulation& sim) const {
     }
     const std::optional<std::string>& found = reader->reads.at(key);
     if (found == value) return std::nullopt;
-    return unexpected(_("{client} read last that {key} is {value}"), PrintHeld(found));
+    return unexpected(_("{client} read last that {key} is {value}"), PrintStoredValue(found));
 }
 
 // ---- Command table entries ----
 
-std::vector<CommandRow> CheckCommandRows() {
+std::vector<CommandSpec> ExpectCommandSpecs() {
     return {kExpectCommand};
 }
 

@@ -48,7 +48,7 @@ struct ExpectMembers {
 
 // `expect refused S1 S2 because log`: asserts why `voter` last rejected a vote request from
 // `candidate`. Fails if it never rejected one.
-struct ExpectRefused {
+struct ExpectVoteRejected {
     NodeId voter{};
     NodeId candidate{};
     // Never `kGranted`. `kLeaderHeard` ("lease") also matches a voter that was itself the leader or
@@ -58,7 +58,7 @@ struct ExpectRefused {
     static constexpr CommandKind kKind = CommandKind::kQuestion;
     [[nodiscard]] std::string Text() const;
     Outcome Do(Simulation& sim) const;
-    bool operator==(const ExpectRefused&) const = default;
+    bool operator==(const ExpectVoteRejected&) const = default;
 };
 
 // `expect read C1 x=1`: asserts the result of the client's last completed read of `key`. A `value`

@@ -15,12 +15,12 @@ namespace raft::sim {
 
 // ---- put, increment, delete ----
 
-constexpr Words kClientParts = _(
+constexpr MsgId kClientParts = _(
     "With to S2 that server is asked once: no redirect, no retry. With no-session the command is\n"
     "no part of a session, so that a retry of it executes twice. Without as it is C1's.");
 
 // "[to S2] [as C1] [no-session]", in any order.
-static ClientCommand ReadManner(Reader& reader, Operation operation) {
+static ClientCommand ReadRequestOptions(TokenReader& reader, Operation operation) {
     ClientCommand command{.operation = std::move(operation)};
     bool to = false;
     bool as = false;
@@ -36,29 +36,29 @@ static ClientCommand ReadManner(Reader& reader, Operation operation) {
     return command;
 }
 
-static Command ParsePut(Reader& reader) {
+static Command ParsePut(TokenReader& reader) {
     Operation operation{.kind = Operation::Kind::kPut};
     operation.key = reader.TakeName(kAKey);
     operation.value = reader.TakeName(kAValue);
-    return ReadManner(reader, std::move(operation));
+    return ReadRequestOptions(reader, std::move(operation));
 }
 
-static Command ParseIncrement(Reader& reader) {
+static Command ParseIncrement(TokenReader& reader) {
     Operation operation{.kind = Operation::Kind::kIncrement};
     operation.key = reader.TakeName(kAKey);
-    operation.amount = ReadAmount(reader);
-    return ReadManner(reader, std::move(operation));
+    operation.amount = ReadSignedInteger(reader);
+    return ReadRequestOptions(reader, std::move(operation));
 }
 
-static Command ParseDelete(Reader& reader) {
+static Command ParseDelete(TokenReader& reader) {
     Operation operation{.kind = Operation::Kind::kDelete};
     operation.key = reader.TakeName(kAKey);
-    return ReadManner(reader, std::move(operation));
+    return ReadRequestOptions(reader, std::move(operation));
 }
 
-constexpr CommandRow kPutCommand{
+constexpr CommandSpec kPutCommand{
     .word = "put",
-    .chapter = Chapter::kClients,
+    .category = CommandCategory::kClients,
     .usage = "put KEY VALUE [to SERVER] [as CLIENT] [no-session]",
     .sentence = _("Lets a client set a key to a value."),
     .example = "put x 1",
@@ -66,9 +66,9 @@ constexpr CommandRow kPutCommand{
     .parse = &ParsePut,
 };
 
-constexpr CommandRow kIncrementCommand{
+constexpr CommandSpec kIncrementCommand{
     .word = "increment",
-    .chapter = Chapter::kClients,
+    .category = CommandCategory::kClients,
     .usage = "increment KEY N [to SERVER] [as CLIENT] [no-session]",
     .sentence = _("Lets a client add to a number, which shows whether it was executed twice."),
     .example = "increment n 5",
@@ -76,9 +76,9 @@ constexpr CommandRow kIncrementCommand{
     .parse = &ParseIncrement,
 };
 
-constexpr CommandRow kDeleteCommand{
+constexpr CommandSpec kDeleteCommand{
     .word = "delete",
-    .chapter = Chapter::kClients,
+    .category = CommandCategory::kClients,
     .usage = "delete KEY [to SERVER] [as CLIENT] [no-session]",
     .sentence = _("Lets a client remove a key."),
     .example = "delete x",
@@ -87,7 +87,7 @@ constexpr CommandRow kDeleteCommand{
 };
 
 std::string ClientCommand::Text() const {
-    std::string line = PrintOperation(operation) + PrintWhom("to", to);
+    std::string line = PrintOperation(operation) + PrintOptionalServer("to", to);
     if (as) line += " as " + PrintClient(*as);
     return no_session ? line + " no-session" : line;
 }
@@ -99,7 +99,7 @@ Outcome ClientCommand::Do(Simulation& sim) const {
 // ---- get ----
 
 // "[from S2] [as C1] [mode lease]", in any order.
-static Command ParseGet(Reader& reader) {
+static Command ParseGet(TokenReader& reader) {
     GetValue get{.key = reader.TakeName(kAKey)};
     bool from = false;
     bool as = false;
@@ -110,8 +110,8 @@ static Command ParseGet(Reader& reader) {
         } else if (reader.TakeOnce("as", as)) {
             get.as = ReadClient(reader);
         } else if (reader.TakeOnce("mode", mode)) {
-            get.mode = reader.TakeNameOf<ReadMode>(_("a mode of reading"));
-            get.insists = get.mode == ReadMode::kReadIndex;
+            get.mode = reader.TakeEnum<ReadMode>(_("a mode of reading"));
+            get.mode_is_explicit = get.mode == ReadMode::kReadIndex;
         } else {
             reader.FailExpected(_("from S2, as C1, mode MODE or the end of the line"));
         }
@@ -119,9 +119,9 @@ static Command ParseGet(Reader& reader) {
     return get;
 }
 
-constexpr CommandRow kGetCommand{
+constexpr CommandSpec kGetCommand{
     .word = "get",
-    .chapter = Chapter::kClients,
+    .category = CommandCategory::kClients,
     .usage = "get KEY [from SERVER] [as CLIENT] [mode MODE]",
     .sentence = _("Lets a client read a key."),
     .example = "get x mode lease",
@@ -137,34 +137,34 @@ constexpr CommandRow kGetCommand{
 };
 
 std::string GetValue::Text() const {
-    std::string line = "get " + PrintName(key) + PrintWhom("from", from);
+    std::string line = "get " + PrintName(key) + PrintOptionalServer("from", from);
     if (as) line += " as " + PrintClient(*as);
-    if (mode == ReadMode::kReadIndex && !insists) return line;
+    if (mode == ReadMode::kReadIndex && !mode_is_explicit) return line;
     return line + " mode " + NameOf(mode);
 }
 
 Outcome GetValue::Do(Simulation& sim) const {
-    const bool named = insists || mode != ReadMode::kReadIndex;
+    const bool named = mode_is_explicit || mode != ReadMode::kReadIndex;
     return sim.clients.Get(sim, key, named ? std::optional(mode) : std::nullopt, from,
                            as.value_or(ClientId{1}));
 }
 
 // ---- register, retry ----
 
-static std::optional<NodeId> ReadTo(Reader& reader) {
+static std::optional<NodeId> ReadTo(TokenReader& reader) {
     if (!reader.TakeWord("to")) return std::nullopt;
     return ReadServer(reader);
 }
 
 template <class OfClient>
-static Command ParseOfClient(Reader& reader) {
+static Command ParseOfClient(TokenReader& reader) {
     const ClientId client = ReadClient(reader);
     return OfClient{client, ReadTo(reader)};
 }
 
-constexpr CommandRow kRegisterCommand{
+constexpr CommandSpec kRegisterCommand{
     .word = "register",
-    .chapter = Chapter::kClients,
+    .category = CommandCategory::kClients,
     .usage = "register CLIENT [to SERVER]",
     .sentence = _("Opens a client's session."),
     .example = "register C1",
@@ -172,9 +172,9 @@ constexpr CommandRow kRegisterCommand{
     .parse = &ParseOfClient<Register>,
 };
 
-constexpr CommandRow kRetryCommand{
+constexpr CommandSpec kRetryCommand{
     .word = "retry",
-    .chapter = Chapter::kClients,
+    .category = CommandCategory::kClients,
     .usage = "retry CLIENT [to SERVER]",
     .sentence = _("Lets a client send its last command again."),
     .example = "retry C1 to S2",
@@ -182,7 +182,7 @@ constexpr CommandRow kRetryCommand{
 };
 
 std::string Register::Text() const {
-    return "register " + PrintClient(client) + PrintWhom("to", to);
+    return "register " + PrintClient(client) + PrintOptionalServer("to", to);
 }
 
 Outcome Register::Do(Simulation& sim) const {
@@ -190,7 +190,7 @@ Outcome Register::Do(Simulation& sim) const {
 }
 
 std::string Retry::Text() const {
-    return "retry " + PrintClient(client) + PrintWhom("to", to);
+    return "retry " + PrintClient(client) + PrintOptionalServer("to", to);
 }
 
 Outcome Retry::Do(Simulation& sim) const {
@@ -199,16 +199,16 @@ Outcome Retry::Do(Simulation& sim) const {
 
 // ---- load ----
 
-static Command ParseLoad(Reader& reader) {
-    constexpr Words kForm = _("a rate like 200/s");
-    reader.Offer("200/s");
-    const std::size_t at = reader.Here();
-    const std::string_view word = reader.NextWord();
+static Command ParseLoad(TokenReader& reader) {
+    constexpr MsgId kForm = _("a rate like 200/s");
+    reader.AddCompletion("200/s");
+    const std::size_t at = reader.Offset();
+    const std::string_view word = reader.PeekWord();
     if (!word.ends_with("/s")) reader.FailExpected(kForm);
 
     Load load;
-    Reader digits(word.substr(0, word.size() - std::min(word.size(), std::size_t{2})),
-                  reader.names());
+    TokenReader digits(word.substr(0, word.size() - std::min(word.size(), std::size_t{2})),
+                       reader.names());
     load.per_second = ReadCount(digits, kForm, 0);
     digits.TakeEnd();
     if (digits.failed()) reader.Fail(at, digits.error()->text);
@@ -217,9 +217,9 @@ static Command ParseLoad(Reader& reader) {
     return load;
 }
 
-constexpr CommandRow kLoadCommand{
+constexpr CommandSpec kLoadCommand{
     .word = "load",
-    .chapter = Chapter::kClients,
+    .category = CommandCategory::kClients,
     .usage = "load RATE [for DURATION]",
     .sentence = _("Starts a steady stream of commands."),
     .example = "load 200/s for 2s",
@@ -238,7 +238,7 @@ Outcome Load::Do(Simulation& sim) const {
 
 // ---- Command table entries ----
 
-std::vector<CommandRow> ClientCommandRows() {
+std::vector<CommandSpec> ClientCommandSpecs() {
     return {kPutCommand,      kIncrementCommand, kDeleteCommand, kGetCommand,
             kRegisterCommand, kRetryCommand,     kLoadCommand};
 }

@@ -19,8 +19,8 @@ struct ClientCommand {
     std::optional<ClientId> as{};  // Default: C1.
     bool no_session = false;
 
-    static constexpr CommandKind kKind = CommandKind::kAct;
-    static constexpr bool kOnlyAsks = true;
+    static constexpr CommandKind kKind = CommandKind::kAction;
+    static constexpr bool kNotAFault = true;
     [[nodiscard]] std::string Text() const;
     Outcome Do(Simulation& sim) const;
     bool operator==(const ClientCommand&) const = default;
@@ -34,10 +34,10 @@ struct GetValue {
     std::optional<ClientId> as{};  // Default: C1.
     ReadMode mode = ReadMode::kReadIndex;
     // If false, a `mode` of `kReadIndex` means "use the default-read option".
-    bool insists = false;
+    bool mode_is_explicit = false;
 
-    static constexpr CommandKind kKind = CommandKind::kAct;
-    static constexpr bool kOnlyAsks = true;
+    static constexpr CommandKind kKind = CommandKind::kAction;
+    static constexpr bool kNotAFault = true;
     [[nodiscard]] std::string Text() const;
     Outcome Do(Simulation& sim) const;
     bool operator==(const GetValue&) const = default;
@@ -48,8 +48,8 @@ struct Register {
     ClientId client{};
     std::optional<NodeId> to{};
 
-    static constexpr CommandKind kKind = CommandKind::kAct;
-    static constexpr bool kOnlyAsks = true;
+    static constexpr CommandKind kKind = CommandKind::kAction;
+    static constexpr bool kNotAFault = true;
     [[nodiscard]] std::string Text() const;
     Outcome Do(Simulation& sim) const;
     bool operator==(const Register&) const = default;
@@ -60,8 +60,8 @@ struct Retry {
     ClientId client{};
     std::optional<NodeId> to{};
 
-    static constexpr CommandKind kKind = CommandKind::kAct;
-    static constexpr bool kOnlyAsks = true;
+    static constexpr CommandKind kKind = CommandKind::kAction;
+    static constexpr bool kNotAFault = true;
     [[nodiscard]] std::string Text() const;
     Outcome Do(Simulation& sim) const;
     bool operator==(const Retry&) const = default;
@@ -73,8 +73,8 @@ struct Load {
     std::uint32_t per_second = 0;
     std::optional<Micros> length{};
 
-    static constexpr CommandKind kKind = CommandKind::kAct;
-    static constexpr bool kOnlyAsks = true;
+    static constexpr CommandKind kKind = CommandKind::kAction;
+    static constexpr bool kNotAFault = true;
     [[nodiscard]] std::string Text() const;
     Outcome Do(Simulation& sim) const;
     bool operator==(const Load&) const = default;

@@ -12,9 +12,9 @@ namespace raft::sim {
 
 namespace {
 
-Outcome NoLink(const Simulation& sim, NodeId from, NodeId to) {
-    if (Outcome unknown = sim.servers.Unknown(from)) return unknown;
-    if (Outcome unknown = sim.servers.Unknown(to)) return unknown;
+Outcome ValidateLink(const Simulation& sim, NodeId from, NodeId to) {
+    if (Outcome unknown = sim.servers.CheckExists(from)) return unknown;
+    if (Outcome unknown = sim.servers.CheckExists(to)) return unknown;
     if (from == to) {
         return Refused(_("a server has no link to itself"));
     }
@@ -25,30 +25,30 @@ void CutOne(Simulation& sim, NodeId from, NodeId to) {
     if (from == to || !sim.network.Cut(from, to)) return;
     sim.stalls.WatchFault(sim, sim.servers[from]);
     sim.stalls.WatchFault(sim, sim.servers[to]);
-    sim.network.NoteCut(from, to,
-                        sim.Note(std::nullopt, sim.root, LinkEvent{LinkChange::kCut, from, to}));
+    sim.network.SetCutEvent(
+        from, to, sim.Emit(std::nullopt, sim.root, LinkEvent{LinkChange::kCut, from, to}));
 }
 
 void HealOne(Simulation& sim, NodeId from, NodeId to) {
     if (!sim.network.Heal(from, to)) return;
-    sim.Note(std::nullopt, sim.root, LinkEvent{LinkChange::kHealed, from, to});
+    sim.Emit(std::nullopt, sim.root, LinkEvent{LinkChange::kHealed, from, to});
 }
 
 }  // namespace
 
 // ---- crash ----
 
-static Command ParseCrash(Reader& reader) {
+static Command ParseCrash(TokenReader& reader) {
     Crash crash{.server = ReadServer(reader)};
     if (reader.TakeWord("at")) {
-        crash.at = reader.TakeNameOf<Stage>(_("a stage"));
+        crash.at = reader.TakeEnum<Stage>(_("a stage"));
     }
     return crash;
 }
 
-constexpr CommandRow kCrashCommand{
+constexpr CommandSpec kCrashCommand{
     .word = "crash",
-    .chapter = Chapter::kFaults,
+    .category = CommandCategory::kFaults,
     .usage = "crash SERVER [at STAGE]",
     .sentence = _(
         "Stops a server: what is not on its disk is lost, and so are messages on their way to it."),
@@ -65,7 +65,7 @@ std::string Crash::Text() const {
 }
 
 Outcome Crash::Do(Simulation& sim) const {
-    if (Outcome refused = sim.servers.NotUp(server)) return refused;
+    if (Outcome refused = sim.servers.CheckRunning(server)) return refused;
     Server& target = sim.servers[server];
     if (at.has_value()) {
         target.ArmCrash(*at);
@@ -77,14 +77,14 @@ Outcome Crash::Do(Simulation& sim) const {
 
 // ---- stop ----
 
-constexpr CommandRow kStopCommand{
+constexpr CommandSpec kStopCommand{
     .word = "stop",
-    .chapter = Chapter::kFaults,
+    .category = CommandCategory::kFaults,
     .usage = "stop SERVER",
     .sentence =
         _("Ends a server in good order, like SIGTERM: with hand-over a leader hands over first."),
     .example = "stop S1",
-    .parse = &ParseOneThing<StopServer>,
+    .parse = &ParseSingleArgument<StopServer>,
 };
 
 std::string StopServer::Text() const {
@@ -92,20 +92,20 @@ std::string StopServer::Text() const {
 }
 
 Outcome StopServer::Do(Simulation& sim) const {
-    if (Outcome refused = sim.servers.NotUp(server)) return refused;
+    if (Outcome refused = sim.servers.CheckRunning(server)) return refused;
     sim.servers.Stop(sim, sim.servers[server]);
     return std::nullopt;
 }
 
 // ---- restart ----
 
-constexpr CommandRow kRestartCommand{
+constexpr CommandSpec kRestartCommand{
     .word = "restart",
-    .chapter = Chapter::kFaults,
+    .category = CommandCategory::kFaults,
     .usage = "restart SERVER",
     .sentence = _("Starts a crashed server again from its disk."),
     .example = "restart S3",
-    .parse = &ParseOneThing<Restart>,
+    .parse = &ParseSingleArgument<Restart>,
 };
 
 std::string Restart::Text() const {
@@ -113,7 +113,7 @@ std::string Restart::Text() const {
 }
 
 Outcome Restart::Do(Simulation& sim) const {
-    if (Outcome unknown = sim.servers.Unknown(server)) return unknown;
+    if (Outcome unknown = sim.servers.CheckExists(server)) return unknown;
     Server& target = sim.servers[server];
     if (target.up()) {
         return Refused(About(server, _("{server} is running; crash it first")));
@@ -124,14 +124,14 @@ Outcome Restart::Do(Simulation& sim) const {
 
 // ---- pause ----
 
-constexpr CommandRow kPauseCommand{
+constexpr CommandSpec kPauseCommand{
     .word = "pause",
-    .chapter = Chapter::kFaults,
+    .category = CommandCategory::kFaults,
     .usage = "pause SERVER",
     .sentence = _(
         "Lets the process stand still, as in a long garbage collection; nothing is lost but time."),
     .example = "pause S2",
-    .parse = &ParseOneThing<Pause>,
+    .parse = &ParseSingleArgument<Pause>,
 };
 
 std::string Pause::Text() const {
@@ -139,7 +139,7 @@ std::string Pause::Text() const {
 }
 
 Outcome Pause::Do(Simulation& sim) const {
-    if (Outcome refused = sim.servers.NotUp(server)) return refused;
+    if (Outcome refused = sim.servers.CheckRunning(server)) return refused;
     Server& target = sim.servers[server];
     if (target.paused()) {
         return Refused(About(server, _("{server} is paused already")));
@@ -150,13 +150,13 @@ Outcome Pause::Do(Simulation& sim) const {
 
 // ---- resume ----
 
-constexpr CommandRow kResumeCommand{
+constexpr CommandSpec kResumeCommand{
     .word = "resume",
-    .chapter = Chapter::kFaults,
+    .category = CommandCategory::kFaults,
     .usage = "resume SERVER",
     .sentence = _("Lets a paused process go on."),
     .example = "resume S2",
-    .parse = &ParseOneThing<Resume>,
+    .parse = &ParseSingleArgument<Resume>,
 };
 
 std::string Resume::Text() const {
@@ -164,7 +164,7 @@ std::string Resume::Text() const {
 }
 
 Outcome Resume::Do(Simulation& sim) const {
-    if (Outcome refused = sim.servers.NotUp(server)) return refused;
+    if (Outcome refused = sim.servers.CheckRunning(server)) return refused;
     Server& target = sim.servers[server];
     if (!target.paused()) {
         return Refused(About(server, _("{server} is not paused")));
@@ -175,14 +175,14 @@ Outcome Resume::Do(Simulation& sim) const {
 
 // ---- cut ----
 
-static Command ParseCut(Reader& reader) {
-    const Pair pair = ReadPair(reader, true);
+static Command ParseCut(TokenReader& reader) {
+    const ServerPair pair = ReadPair(reader, true);
     return Cut{pair.from, pair.to, pair.one_way};
 }
 
-constexpr CommandRow kCutCommand{
+constexpr CommandSpec kCutCommand{
     .word = "cut",
-    .chapter = Chapter::kFaults,
+    .category = CommandCategory::kFaults,
     .usage = "cut S1 S2 | cut S1 -> S2",
     .sentence = _("Cuts a link, both ways or one way."),
     .example = "cut S1 -> S2",
@@ -195,7 +195,7 @@ std::string Cut::Text() const {
 }
 
 Outcome Cut::Do(Simulation& sim) const {
-    if (Outcome refused = NoLink(sim, from, to)) return refused;
+    if (Outcome refused = ValidateLink(sim, from, to)) return refused;
     CutOne(sim, from, to);
     if (!one_way) CutOne(sim, to, from);
     return std::nullopt;
@@ -203,15 +203,15 @@ Outcome Cut::Do(Simulation& sim) const {
 
 // ---- heal ----
 
-static Command ParseHeal(Reader& reader) {
+static Command ParseHeal(TokenReader& reader) {
     if (reader.AtEnd()) return Heal{};
-    const Pair pair = ReadPair(reader, true);
+    const ServerPair pair = ReadPair(reader, true);
     return Heal{Cut{pair.from, pair.to, pair.one_way}};
 }
 
-constexpr CommandRow kHealCommand{
+constexpr CommandSpec kHealCommand{
     .word = "heal",
-    .chapter = Chapter::kFaults,
+    .category = CommandCategory::kFaults,
     .usage = "heal [S1 S2 | S1 -> S2]",
     .sentence = _("Mends a link, one way of it, or all links."),
     .example = "heal S1 S2",
@@ -229,7 +229,7 @@ Outcome Heal::Do(Simulation& sim) const {
         return std::nullopt;
     }
     const Cut& one = *link;
-    if (Outcome refused = NoLink(sim, one.from, one.to)) return refused;
+    if (Outcome refused = ValidateLink(sim, one.from, one.to)) return refused;
     HealOne(sim, one.from, one.to);
     if (!one.one_way) HealOne(sim, one.to, one.from);
     return std::nullopt;
@@ -237,11 +237,11 @@ Outcome Heal::Do(Simulation& sim) const {
 
 // ---- partition ----
 
-static Command ParsePartition(Reader& reader) {
+static Command ParsePartition(TokenReader& reader) {
     Partition partition;
     std::vector<NodeId> seen;
     do {
-        const std::size_t at = reader.Here();
+        const std::size_t at = reader.Offset();
         partition.sides.push_back(ReadSet(reader));
         for (const NodeId id : partition.sides.back()) {
             if (std::find(seen.begin(), seen.end(), id) != seen.end()) {
@@ -253,9 +253,9 @@ static Command ParsePartition(Reader& reader) {
     return partition;
 }
 
-constexpr CommandRow kPartitionCommand{
+constexpr CommandSpec kPartitionCommand{
     .word = "partition",
-    .chapter = Chapter::kFaults,
+    .category = CommandCategory::kFaults,
     .usage = "partition {SERVER ...} {SERVER ...} ...",
     .sentence = _("Lets the servers of each side reach one another, and nobody else."),
     .example = "partition {S1 S2} {S3 S4 S5}",
@@ -279,7 +279,7 @@ Outcome Partition::Do(Simulation& sim) const {
     for (std::size_t i = 0; i < sim.servers.size(); ++i) side_of[i] = kAlone + i;
     for (std::size_t side = 0; side < sides.size(); ++side) {
         for (const NodeId id : sides[side]) {
-            if (Outcome unknown = sim.servers.Unknown(id)) return unknown;
+            if (Outcome unknown = sim.servers.CheckExists(id)) return unknown;
             std::size_t& known = side_of[Number(id) - 1];
             if (known < kAlone && known != side) {
                 return Refused(About(id, _("{server} cannot be on two sides of a partition")));
@@ -298,13 +298,13 @@ Outcome Partition::Do(Simulation& sim) const {
 
 // ---- isolate ----
 
-constexpr CommandRow kIsolateCommand{
+constexpr CommandSpec kIsolateCommand{
     .word = "isolate",
-    .chapter = Chapter::kFaults,
+    .category = CommandCategory::kFaults,
     .usage = "isolate SERVER",
     .sentence = _("Cuts every link of a server."),
     .example = "isolate S1",
-    .parse = &ParseOneThing<Isolate>,
+    .parse = &ParseSingleArgument<Isolate>,
 };
 
 std::string Isolate::Text() const {
@@ -312,7 +312,7 @@ std::string Isolate::Text() const {
 }
 
 Outcome Isolate::Do(Simulation& sim) const {
-    if (Outcome unknown = sim.servers.Unknown(server)) return unknown;
+    if (Outcome unknown = sim.servers.CheckExists(server)) return unknown;
     for (const Server& other : sim.servers) {
         CutOne(sim, server, other.id());
         CutOne(sim, other.id(), server);
@@ -322,14 +322,14 @@ Outcome Isolate::Do(Simulation& sim) const {
 
 // ---- latency ----
 
-static Command ParseLatency(Reader& reader) {
-    const Pair pair = ReadPair(reader, false);
+static Command ParseLatency(TokenReader& reader) {
+    const ServerPair pair = ReadPair(reader, false);
     return SetLinkLatency{pair.from, pair.to, ReadRange(reader)};
 }
 
-constexpr CommandRow kLatencyCommand{
+constexpr CommandSpec kLatencyCommand{
     .word = "latency",
-    .chapter = Chapter::kFaults,
+    .category = CommandCategory::kFaults,
     .usage = "latency S1 S2 DURATION[..DURATION]",
     .sentence = _("Sets how long messages take on one link, both ways."),
     .example = "latency S1 S2 20ms..40ms",
@@ -341,7 +341,7 @@ std::string SetLinkLatency::Text() const {
 }
 
 Outcome SetLinkLatency::Do(Simulation& sim) const {
-    if (Outcome refused = NoLink(sim, from, to)) return refused;
+    if (Outcome refused = ValidateLink(sim, from, to)) return refused;
     sim.network.SetLatency(from, to, latency);
     sim.network.SetLatency(to, from, latency);
     return std::nullopt;
@@ -349,14 +349,14 @@ Outcome SetLinkLatency::Do(Simulation& sim) const {
 
 // ---- loss ----
 
-static Command ParseLoss(Reader& reader) {
-    const Pair pair = ReadPair(reader, false);
-    return SetLinkLoss{pair.from, pair.to, ReadShare(reader)};
+static Command ParseLoss(TokenReader& reader) {
+    const ServerPair pair = ReadPair(reader, false);
+    return SetLinkLoss{pair.from, pair.to, ReadPercentage(reader)};
 }
 
-constexpr CommandRow kLossCommand{
+constexpr CommandSpec kLossCommand{
     .word = "loss",
-    .chapter = Chapter::kFaults,
+    .category = CommandCategory::kFaults,
     .usage = "loss S1 S2 PERCENT",
     .sentence = _("Sets how many messages are lost on one link, both ways."),
     .example = "loss S1 S2 10%",
@@ -364,11 +364,11 @@ constexpr CommandRow kLossCommand{
 };
 
 std::string SetLinkLoss::Text() const {
-    return "loss " + PrintLink(from, to, false) + " " + PrintShare(loss);
+    return "loss " + PrintLink(from, to, false) + " " + PrintPercent(loss);
 }
 
 Outcome SetLinkLoss::Do(Simulation& sim) const {
-    if (Outcome refused = NoLink(sim, from, to)) return refused;
+    if (Outcome refused = ValidateLink(sim, from, to)) return refused;
     sim.network.SetLoss(from, to, loss);
     sim.network.SetLoss(to, from, loss);
     return std::nullopt;
@@ -376,14 +376,14 @@ Outcome SetLinkLoss::Do(Simulation& sim) const {
 
 // ---- clock ----
 
-static Command ParseClock(Reader& reader) {
+static Command ParseClock(TokenReader& reader) {
     const NodeId server = ReadServer(reader);
     return SetClockRate{server, ReadRate(reader)};
 }
 
-constexpr CommandRow kClockCommand{
+constexpr CommandSpec kClockCommand{
     .word = "clock",
-    .chapter = Chapter::kFaults,
+    .category = CommandCategory::kFaults,
     .usage = "clock SERVER RATE",
     .sentence = _("Lets a server's clock run faster or slower."),
     .example = "clock S2 1.5",
@@ -396,7 +396,7 @@ std::string SetClockRate::Text() const {
 }
 
 Outcome SetClockRate::Do(Simulation& sim) const {
-    if (Outcome unknown = sim.servers.Unknown(server)) return unknown;
+    if (Outcome unknown = sim.servers.CheckExists(server)) return unknown;
     if (rate < 0 || rate > kRateMax) {
         return Refused(_("a clock runs at most 1000 times as fast as time, and not backwards"));
     }
@@ -407,14 +407,14 @@ Outcome SetClockRate::Do(Simulation& sim) const {
 
 // ---- fsync ----
 
-static Command ParseFsync(Reader& reader) {
+static Command ParseFsync(TokenReader& reader) {
     const NodeId server = ReadServer(reader);
     return SetServerFsync{server, ReadRange(reader)};
 }
 
-constexpr CommandRow kFsyncCommand{
+constexpr CommandSpec kFsyncCommand{
     .word = "fsync",
-    .chapter = Chapter::kFaults,
+    .category = CommandCategory::kFaults,
     .usage = "fsync SERVER DURATION[..DURATION]",
     .sentence = _("Sets how long one server's writes take."),
     .example = "fsync S2 20ms",
@@ -426,16 +426,16 @@ std::string SetServerFsync::Text() const {
 }
 
 Outcome SetServerFsync::Do(Simulation& sim) const {
-    if (Outcome unknown = sim.servers.Unknown(server)) return unknown;
+    if (Outcome unknown = sim.servers.CheckExists(server)) return unknown;
     sim.servers[server].SetFsync(fsync);
     return std::nullopt;
 }
 
 // ---- wipe ----
 
-constexpr CommandRow kWipeCommand{
+constexpr CommandSpec kWipeCommand{
     .word = "wipe",
-    .chapter = Chapter::kFaults,
+    .category = CommandCategory::kFaults,
     .usage = "wipe SERVER",
     .sentence = _("Loses everything on a server's disk."),
     .example = "wipe S2",
@@ -444,7 +444,7 @@ constexpr CommandRow kWipeCommand{
                "vote, too, and can vote twice in a term: \"remove\" "
                "it and \"add\" it anew, so that it votes\n"
                "again only when it has caught up."),
-    .parse = &ParseOneThing<Wipe>,
+    .parse = &ParseSingleArgument<Wipe>,
 };
 
 std::string Wipe::Text() const {
@@ -452,7 +452,7 @@ std::string Wipe::Text() const {
 }
 
 Outcome Wipe::Do(Simulation& sim) const {
-    if (Outcome unknown = sim.servers.Unknown(server)) return unknown;
+    if (Outcome unknown = sim.servers.CheckExists(server)) return unknown;
     Server& target = sim.servers[server];
     sim.servers.WipeDisk(sim, target);
     return std::nullopt;
@@ -460,7 +460,7 @@ Outcome Wipe::Do(Simulation& sim) const {
 
 // ---- Command table entries ----
 
-std::vector<CommandRow> FaultCommandRows() {
+std::vector<CommandSpec> FaultCommandSpecs() {
     return {kCrashCommand, kStopCommand,  kRestartCommand,   kPauseCommand,   kResumeCommand,
             kCutCommand,   kHealCommand,  kPartitionCommand, kIsolateCommand, kLatencyCommand,
             kLossCommand,  kClockCommand, kFsyncCommand,     kWipeCommand};

@@ -17,7 +17,7 @@ struct Crash {
     NodeId server{};
     std::optional<Stage> at{};
 
-    static constexpr CommandKind kKind = CommandKind::kAct;
+    static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] std::string Text() const;
     Outcome Do(Simulation& sim) const;
     bool operator==(const Crash&) const = default;
@@ -27,7 +27,7 @@ struct Crash {
 struct Restart {
     NodeId server{};
 
-    static constexpr CommandKind kKind = CommandKind::kAct;
+    static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] std::string Text() const;
     Outcome Do(Simulation& sim) const;
     bool operator==(const Restart&) const = default;
@@ -38,7 +38,7 @@ struct Restart {
 struct StopServer {
     NodeId server{};
 
-    static constexpr CommandKind kKind = CommandKind::kAct;
+    static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] std::string Text() const;
     Outcome Do(Simulation& sim) const;
     bool operator==(const StopServer&) const = default;
@@ -48,7 +48,7 @@ struct StopServer {
 struct Pause {
     NodeId server{};
 
-    static constexpr CommandKind kKind = CommandKind::kAct;
+    static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] std::string Text() const;
     Outcome Do(Simulation& sim) const;
     bool operator==(const Pause&) const = default;
@@ -58,7 +58,7 @@ struct Pause {
 struct Resume {
     NodeId server{};
 
-    static constexpr CommandKind kKind = CommandKind::kAct;
+    static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] std::string Text() const;
     Outcome Do(Simulation& sim) const;
     bool operator==(const Resume&) const = default;
@@ -71,7 +71,7 @@ struct Cut {
     NodeId to{};
     bool one_way = false;
 
-    static constexpr CommandKind kKind = CommandKind::kAct;
+    static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] std::string Text() const;
     Outcome Do(Simulation& sim) const;
     bool operator==(const Cut&) const = default;
@@ -81,7 +81,7 @@ struct Cut {
 struct Heal {
     std::optional<Cut> link{};
 
-    static constexpr CommandKind kKind = CommandKind::kAct;
+    static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] std::string Text() const;
     Outcome Do(Simulation& sim) const;
     bool operator==(const Heal&) const = default;
@@ -92,7 +92,7 @@ struct Heal {
 struct Partition {
     std::vector<std::vector<NodeId>> sides{};
 
-    static constexpr CommandKind kKind = CommandKind::kAct;
+    static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] std::string Text() const;
     Outcome Do(Simulation& sim) const;
     bool operator==(const Partition&) const = default;
@@ -102,7 +102,7 @@ struct Partition {
 struct Isolate {
     NodeId server{};
 
-    static constexpr CommandKind kKind = CommandKind::kAct;
+    static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] std::string Text() const;
     Outcome Do(Simulation& sim) const;
     bool operator==(const Isolate&) const = default;
@@ -114,7 +114,7 @@ struct SetLinkLatency {
     NodeId to{};
     Range latency{};
 
-    static constexpr CommandKind kKind = CommandKind::kAct;
+    static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] std::string Text() const;
     Outcome Do(Simulation& sim) const;
     bool operator==(const SetLinkLatency&) const = default;
@@ -124,9 +124,9 @@ struct SetLinkLatency {
 struct SetLinkLoss {
     NodeId from{};
     NodeId to{};
-    Millionths loss = 0;
+    PartsPerMillion loss = 0;
 
-    static constexpr CommandKind kKind = CommandKind::kAct;
+    static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] std::string Text() const;
     Outcome Do(Simulation& sim) const;
     bool operator==(const SetLinkLoss&) const = default;
@@ -135,9 +135,9 @@ struct SetLinkLoss {
 // `clock S2 1.5`: sets the speed of a server's clock relative to virtual time (clock drift).
 struct SetClockRate {
     NodeId server{};
-    Millionths rate = kWhole;
+    PartsPerMillion rate = kRatioOne;
 
-    static constexpr CommandKind kKind = CommandKind::kAct;
+    static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] std::string Text() const;
     Outcome Do(Simulation& sim) const;
     bool operator==(const SetClockRate&) const = default;
@@ -148,7 +148,7 @@ struct SetServerFsync {
     NodeId server{};
     Range fsync{};
 
-    static constexpr CommandKind kKind = CommandKind::kAct;
+    static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] std::string Text() const;
     Outcome Do(Simulation& sim) const;
     bool operator==(const SetServerFsync&) const = default;
@@ -159,7 +159,7 @@ struct SetServerFsync {
 struct Wipe {
     NodeId server{};
 
-    static constexpr CommandKind kKind = CommandKind::kAct;
+    static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] std::string Text() const;
     Outcome Do(Simulation& sim) const;
     bool operator==(const Wipe&) const = default;

@@ -17,7 +17,7 @@ namespace raft::sim {
 namespace {
 
 template <class Counted>
-Command ParseCounted(Reader& reader) {
+Command ParseCounted(TokenReader& reader) {
     const NodeId server = ReadServer(reader);
     return Counted{server, ReadCountOrOne(reader)};
 }
@@ -31,9 +31,9 @@ std::string Counted(const char* word, NodeId server, std::uint32_t count) {
 
 // ---- tick ----
 
-constexpr CommandRow kTickCommand{
+constexpr CommandSpec kTickCommand{
     .word = "tick",
-    .chapter = Chapter::kByHand,
+    .category = CommandCategory::kManualControl,
     .usage = "tick SERVER [N]",
     .sentence = _("Lets N ticks pass on the server's clock, under set clock manual."),
     .example = "tick S1 12",
@@ -47,22 +47,22 @@ std::string TickServer::Text() const {
 
 Outcome TickServer::Do(Simulation& sim) const {
     constexpr std::uint32_t kTicksMax = 100'000;
-    if (Outcome refused = sim.servers.NotUp(server)) return refused;
-    if (sim.options.clock != Drive::kManual) {
+    if (Outcome refused = sim.servers.CheckRunning(server)) return refused;
+    if (sim.options.clock != DriveMode::kManual) {
         return Refused(_("the clocks run by themselves; say \"set clock manual\" to tick by hand"));
     }
     if (count > kTicksMax) {
-        return Refused(Fill(_("at most {most} ticks at once"), {{"most", kTicksMax}}));
+        return Refused(FormatText(_("at most {most} ticks at once"), {{"most", kTicksMax}}));
     }
     Server& target = sim.servers[server];
-    sim.servers.TickByHand(sim, target, count);
+    sim.servers.TickManually(sim, target, count);
     return std::nullopt;
 }
 
 // ---- timer ----
 
-static Command ParseTimer(Reader& reader) {
-    FixTimer timer{.server = ReadServer(reader)};
+static Command ParseTimer(TokenReader& reader) {
+    SetFixedTimeout timer{.server = ReadServer(reader)};
     if (reader.TakeWord("random")) return timer;
     if (reader.AtEnd()) {
         reader.FailExpected(_("a length of time like 12ms, or random"));
@@ -71,9 +71,9 @@ static Command ParseTimer(Reader& reader) {
     return timer;
 }
 
-constexpr CommandRow kTimerCommand{
+constexpr CommandSpec kTimerCommand{
     .word = "timer",
-    .chapter = Chapter::kByHand,
+    .category = CommandCategory::kManualControl,
     .usage = "timer SERVER DURATION|random",
     .sentence =
         _("Fixes the length of a server's election timer, not its start; random undoes it."),
@@ -81,13 +81,13 @@ constexpr CommandRow kTimerCommand{
     .parse = &ParseTimer,
 };
 
-std::string FixTimer::Text() const {
+std::string SetFixedTimeout::Text() const {
     return "timer " + PrintServer(server) + " " + (length ? PrintDuration(*length) : "random");
 }
 
-Outcome FixTimer::Do(Simulation& sim) const {
-    if (Outcome unknown = sim.servers.Unknown(server)) return unknown;
-    if (length.has_value() && (*length < 1 || *length > kLengthMax)) {
+Outcome SetFixedTimeout::Do(Simulation& sim) const {
+    if (Outcome unknown = sim.servers.CheckExists(server)) return unknown;
+    if (length.has_value() && (*length < 1 || *length > kMaxDuration)) {
         return Refused(_("an election timeout lasts from 1us to an hour"));
     }
     Server& target = sim.servers[server];
@@ -97,13 +97,13 @@ Outcome FixTimer::Do(Simulation& sim) const {
 
 // ---- persist ----
 
-constexpr CommandRow kPersistCommand{
+constexpr CommandSpec kPersistCommand{
     .word = "persist",
-    .chapter = Chapter::kByHand,
+    .category = CommandCategory::kManualControl,
     .usage = "persist SERVER",
     .sentence = _("Finishes the writes that wait now, under set persist manual."),
     .example = "persist S1",
-    .parse = &ParseOneThing<PersistNow>,
+    .parse = &ParseSingleArgument<PersistNow>,
 };
 
 std::string PersistNow::Text() const {
@@ -111,7 +111,7 @@ std::string PersistNow::Text() const {
 }
 
 Outcome PersistNow::Do(Simulation& sim) const {
-    if (Outcome refused = sim.servers.NotUp(server)) return refused;
+    if (Outcome refused = sim.servers.CheckRunning(server)) return refused;
     Server& target = sim.servers[server];
     if (!target.disk().outstanding()) {
         return Refused(About(server, _("{server} has no write that waits")));
@@ -122,9 +122,9 @@ Outcome PersistNow::Do(Simulation& sim) const {
 
 // ---- apply ----
 
-constexpr CommandRow kApplyCommand{
+constexpr CommandSpec kApplyCommand{
     .word = "apply",
-    .chapter = Chapter::kByHand,
+    .category = CommandCategory::kManualControl,
     .usage = "apply SERVER [N]",
     .sentence = _("Applies N committed entries, under set apply manual."),
     .example = "apply S1 2",
@@ -136,7 +136,7 @@ std::string ApplyNow::Text() const {
 }
 
 Outcome ApplyNow::Do(Simulation& sim) const {
-    if (Outcome refused = sim.servers.NotUp(server)) return refused;
+    if (Outcome refused = sim.servers.CheckRunning(server)) return refused;
     Server& target = sim.servers[server];
     if (target.paused()) {
         return Refused(About(server, _("{server} is paused")));
@@ -156,7 +156,7 @@ Outcome ApplyNow::Do(Simulation& sim) const {
 //
 // Dissertation §3.8 (persistent state) and Figure 3.6 (possible logs).
 
-static Command ParseEdit(Reader& reader) {
+static Command ParseEdit(TokenReader& reader) {
     Edit edit{.server = ReadServer(reader)};
     bool term = false, vote = false;
     do {
@@ -189,22 +189,24 @@ static DiskState Edited(const DiskState& disk, const Edit& command) {
 }
 
 // Returns why `disk` is not a valid state, or an empty text if it is.
-static Phrase ImpossibleEdit(const DiskState& disk) {
+static LocalizedText ValidateEditedDisk(const DiskState& disk) {
     const Log& log = disk.log;
     Term before = log.base().term;
     for (Index index = log.first_index(); index <= log.last_index(); ++index) {
         const Term term = log.At(index).term;
         if (term == 0) return _("the terms of a log begin at 1");
         if (term < before) {
-            return Fill(_("terms never fall along a log, but at index {index} term {term} follows "
-                          "term {before}"),
-                        {{"index", index}, {"term", term}, {"before", before}});
+            return FormatText(
+                _("terms never fall along a log, but at index {index} term {term} follows "
+                  "term {before}"),
+                {{"index", index}, {"term", term}, {"before", before}});
         }
         before = term;
     }
     if (before > disk.hard.term) {
-        return Fill(_("the log holds term {last}, so the server has reached at least that term"),
-                    {{"last", before}});
+        return FormatText(
+            _("the log holds term {last}, so the server has reached at least that term"),
+            {{"last", before}});
     }
     if (disk.hard.term > kNumberMax) {
         return _("no run reaches so high a term", "an edit");
@@ -218,7 +220,7 @@ static bool IsIn(const Log& log, Index index, const Entry& entry) {
 }
 
 // Tells the clients' bookkeeping about commands in `log` that no server holds yet.
-static void KeepNewCommands(Simulation& sim, NodeId id, const Log& log) {
+static void RecordForgedCommands(Simulation& sim, NodeId id, const Log& log) {
     for (Index index = log.first_index(); index <= log.last_index(); ++index) {
         const Entry& entry = log.At(index);
         const bool known =
@@ -226,13 +228,13 @@ static void KeepNewCommands(Simulation& sim, NodeId id, const Log& log) {
             std::any_of(sim.servers.begin(), sim.servers.end(), [&](const Server& server) {
                 return IsIn(server.node().log(), index, entry);
             });
-        if (!known) sim.clients.KeepMadeUp(sim, id, *entry.command());
+        if (!known) sim.clients.RecordInjectedCommand(sim, id, *entry.command());
     }
 }
 
-constexpr CommandRow kEditCommand{
+constexpr CommandSpec kEditCommand{
     .word = "edit",
-    .chapter = Chapter::kByHand,
+    .category = CommandCategory::kManualControl,
     .usage = "edit SERVER [term N] [vote S1|none] [log [ENTRY ...]]",
     .sentence =
         _("Changes what is on the disk of a paused or crashed server, which forgets all else."),
@@ -255,30 +257,30 @@ std::string Edit::Text() const {
 }
 
 Outcome Edit::Do(Simulation& sim) const {
-    if (Outcome unknown = sim.servers.Unknown(server)) return unknown;
+    if (Outcome unknown = sim.servers.CheckExists(server)) return unknown;
     Server& target = sim.servers[server];
     const std::string name = PrintServer(server);
     if (target.up() && !target.paused()) {
-        return Refused(Fill(_("{server} runs; pause or crash it first"), {{"server", name}}));
+        return Refused(FormatText(_("{server} runs; pause or crash it first"), {{"server", name}}));
     }
     if (!term.has_value() && !vote.has_value() && !has_log) {
         return Refused(_("nothing is named: term, vote or log"));
     }
     const std::optional<NodeId> voted = vote.value_or(std::nullopt);
-    if (Outcome unknown = sim.servers.Unknown(voted)) return unknown;
+    if (Outcome unknown = sim.servers.CheckExists(voted)) return unknown;
     DiskState disk = Edited(target.disk().durable(), *this);
-    if (const Phrase why = ImpossibleEdit(disk); !why.empty()) {
-        return Refused(Fill(_("the disk of {server} cannot hold this: {why}"),
-                            {{"server", name}, {"why", why}}));
+    if (const LocalizedText why = ValidateEditedDisk(disk); !why.empty()) {
+        return Refused(FormatText(_("the disk of {server} cannot hold this: {why}"),
+                                  {{"server", name}, {"why", why}}));
     }
     sim.Begin();
     EditEvent event{.hard = disk.hard, .last = disk.log.last()};
     event.term = term.has_value();
     event.vote = vote.has_value();
     event.log = has_log;
-    const EventId edit = sim.Note(target.id(), sim.root, event);
-    KeepNewCommands(sim, target.id(), disk.log);
-    sim.servers.PutOnDisk(sim, target, std::move(disk), edit);
+    const EventId edit = sim.Emit(target.id(), sim.root, event);
+    RecordForgedCommands(sim, target.id(), disk.log);
+    sim.servers.ReplaceDisk(sim, target, std::move(disk), edit);
     if (!has_log || log.empty()) return std::nullopt;
     // Check the edited entries as if they had just been replicated: other logs may conflict.
     const Log& edited = target.node().log();
@@ -291,7 +293,7 @@ Outcome Edit::Do(Simulation& sim) const {
 
 // ---- inject ----
 
-static void ReadInto(Reader& reader, const MessageField& field) {
+static void ReadInto(TokenReader& reader, const MessageField& field) {
     constexpr std::array<const char*, 2> kTruth = {"false", "true"};
     if (auto* const* number = std::get_if<std::uint64_t*>(&field.value)) {
         **number = ReadNumber(reader, kANumber);
@@ -309,34 +311,34 @@ static void ReadInto(Reader& reader, const MessageField& field) {
     }
 }
 
-static void ReadField(Reader& reader, const std::vector<MessageField>& fields,
+static void ReadField(TokenReader& reader, const std::vector<MessageField>& fields,
                       std::vector<bool>& said) {
-    const std::size_t at = reader.Here();
+    const std::size_t at = reader.Offset();
     std::vector<const char*> names;
     for (const MessageField& field : fields) names.push_back(field.name);
     const std::size_t which = reader.TakeOneOf(names, _("a field of this message, like term=4"));
     if (reader.failed()) return;
-    if (said.at(which)) reader.FailSaidTwice(at, names.at(which));
+    if (said.at(which)) reader.FailDuplicate(at, names.at(which));
     said.at(which) = true;
-    if (!reader.TakeGlued('=')) {
+    if (!reader.TakeAdjacent('=')) {
         reader.FailExpected(_("= and a value right after the name"));
     }
     ReadInto(reader, fields.at(which));
 }
 
-void ReadFields(Reader& reader, Message& message, bool in_braces) {
+void ReadFields(TokenReader& reader, Message& message, bool in_braces) {
     const std::vector<MessageField> fields = FieldsOf(message);
     std::vector<bool> said(fields.size());
-    while (!reader.failed() && !(in_braces ? reader.TakeSign("}") : reader.AtEnd()))
+    while (!reader.failed() && !(in_braces ? reader.TakeSymbol("}") : reader.AtEnd()))
         ReadField(reader, fields, said);
 }
 
-static Command ParseInject(Reader& reader) {
+static Command ParseInject(TokenReader& reader) {
     Inject inject;
     Message& message = inject.message;
     message.body = EmptyBody(ReadMessageType(reader));
     message.from = ReadAnyServer(reader);
-    if (!reader.TakeSign("->")) reader.FailExpected(kAnArrow);
+    if (!reader.TakeSymbol("->")) reader.FailExpected(kAnArrow);
     message.to = ReadServer(reader);
     ReadFields(reader, message, false);
     return inject;
@@ -406,9 +408,9 @@ bool Inject::operator==(const Inject& other) const {
     return std::visit(same, a.body);
 }
 
-constexpr CommandRow kInjectCommand{
+constexpr CommandSpec kInjectCommand{
     .word = "inject",
-    .chapter = Chapter::kByHand,
+    .category = CommandCategory::kManualControl,
     .usage = "inject TYPE FROM -> TO [FIELD=VALUE ...]",
     .sentence = _("Puts a made-up message on a link."),
     .example = "inject AppendEntries S3 -> S1 term=2 prev_index=1 prev_term=1 entries=[2:x=1]",
@@ -425,7 +427,7 @@ std::string Inject::Text() const {
 }
 
 Outcome Inject::Do(Simulation& sim) const {
-    if (Outcome unknown = sim.servers.Unknown(message.to)) return unknown;
+    if (Outcome unknown = sim.servers.CheckExists(message.to)) return unknown;
     if (message.from == message.to) {
         return Refused(_("a server sends no message to itself"));
     }
@@ -433,20 +435,21 @@ Outcome Inject::Do(Simulation& sim) const {
     if (const auto* append = std::get_if<AppendEntries>(&message.body)) {
         for (const Entry& entry : append->entries) {
             if (entry.command() != nullptr)
-                sim.clients.KeepMadeUp(sim, message.to, *entry.command());
+                sim.clients.RecordInjectedCommand(sim, message.to, *entry.command());
         }
     }
     // A forged snapshot replaces the whole state machine, so replies can no longer be checked.
-    if (std::holds_alternative<InstallSnapshot>(message.body)) sim.clients.StopJudging();
+    if (std::holds_alternative<InstallSnapshot>(message.body))
+        sim.clients.DisableLinearizabilityCheck();
     const Network::Slot slot = sim.network.Inject(message, sim.now);
     sim.network.at(slot).cause =
-        sim.NoteMessage(MessageFate::kInjected, sim.network.at(slot), sim.root);
+        sim.EmitMessageEvent(MessageFate::kInjected, sim.network.at(slot), sim.root);
     return std::nullopt;
 }
 
 // ---- Command table entries ----
 
-std::vector<CommandRow> HandCommandRows() {
+std::vector<CommandSpec> ManualCommandSpecs() {
     return {kTickCommand,  kTimerCommand, kPersistCommand,
             kApplyCommand, kEditCommand,  kInjectCommand};
 }

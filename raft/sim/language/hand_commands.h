@@ -19,28 +19,28 @@ struct TickServer {
     NodeId server{};
     std::uint32_t count = 1;
 
-    static constexpr CommandKind kKind = CommandKind::kAct;
+    static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] std::string Text() const;
     Outcome Do(Simulation& sim) const;
     bool operator==(const TickServer&) const = default;
 };
 
 // `timer S1 12ms`: fixes the server's election timeout. nullopt ("random") randomizes it again.
-struct FixTimer {
+struct SetFixedTimeout {
     NodeId server{};
     std::optional<Micros> length{};
 
-    static constexpr CommandKind kKind = CommandKind::kAct;
+    static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] std::string Text() const;
     Outcome Do(Simulation& sim) const;
-    bool operator==(const FixTimer&) const = default;
+    bool operator==(const SetFixedTimeout&) const = default;
 };
 
 // `persist S1`: completes the server's pending disk writes. Fails if there are none.
 struct PersistNow {
     NodeId server{};
 
-    static constexpr CommandKind kKind = CommandKind::kAct;
+    static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] std::string Text() const;
     Outcome Do(Simulation& sim) const;
     bool operator==(const PersistNow&) const = default;
@@ -51,7 +51,7 @@ struct ApplyNow {
     NodeId server{};
     std::uint32_t count = 1;
 
-    static constexpr CommandKind kKind = CommandKind::kAct;
+    static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] std::string Text() const;
     Outcome Do(Simulation& sim) const;
     bool operator==(const ApplyNow&) const = default;
@@ -66,7 +66,7 @@ struct Edit {
     bool has_log = false;
     std::vector<Entry> log{};  // If `has_log`, replaces all entries after the snapshot.
 
-    static constexpr CommandKind kKind = CommandKind::kAct;
+    static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] std::string Text() const;
     Outcome Do(Simulation& sim) const;
     bool operator==(const Edit&) const = default;
@@ -77,17 +77,17 @@ struct Edit {
 struct Inject {
     Message message{};  // The sender need not exist.
 
-    static constexpr CommandKind kKind = CommandKind::kAct;
+    static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] std::string Text() const;
     Outcome Do(Simulation& sim) const;
     bool operator==(const Inject& other) const;
 };
 
-class Reader;
+class TokenReader;
 
 // Parses fields such as "term=4 granted=true" into `message`, whose body must already have the
 // right type. Reads to the end of the line or, if `in_braces`, through the closing "}".
-void ReadFields(Reader& reader, Message& message, bool in_braces);
+void ReadFields(TokenReader& reader, Message& message, bool in_braces);
 // Formats the fields that differ from their defaults, term first, each preceded by a space: "
 // transfer=true last_index=3".
 [[nodiscard]] std::string PrintFields(const Message& message);

@@ -11,30 +11,31 @@ namespace raft::sim {
 
 namespace {
 
-constexpr Words kABranch = _("the name of a branch");
+constexpr MsgId kABranch = _("the name of a branch");
 
-constexpr Words kTitleParts = _("A name has at most 60 characters.");
+constexpr MsgId kTitleParts = _("A name has at most 60 characters.");
 
 // Adds the branch names as completions, quoted where necessary.
-void OfferBranches(Reader& reader) {
-    for (const std::string& branch : reader.names().branches) reader.Offer(PrintName(branch));
+void OfferBranches(TokenReader& reader) {
+    for (const std::string& branch : reader.names().branches)
+        reader.AddCompletion(PrintName(branch));
 }
 
-void OfferBookmarks(Reader& reader) {
-    for (const std::string& text : reader.names().bookmarks) reader.Offer(PrintText(text));
+void OfferBookmarks(TokenReader& reader) {
+    for (const std::string& text : reader.names().bookmarks) reader.AddCompletion(PrintText(text));
 }
 
 }  // namespace
 
 // ---- back ----
 
-static Command ParseBack(Reader& reader) {
+static Command ParseBack(TokenReader& reader) {
     return ReadSteps<GoBack>(reader);
 }
 
-constexpr CommandRow kBackCommand{
+constexpr CommandSpec kBackCommand{
     .word = "back",
-    .chapter = Chapter::kHistory,
+    .category = CommandCategory::kHistory,
     .usage = "back [N] | back stage|message|role|commit|term|violation|bookmark [N]",
     .sentence = _("Goes back by one event, or N; or to where it was before the last such event."),
     .example = "back role",
@@ -48,7 +49,7 @@ std::string GoBack::Text() const {
 
 // ---- goto ----
 
-static Command ParseGoTo(Reader& reader) {
+static Command ParseGoTo(TokenReader& reader) {
     GoTo command;
     if (reader.NextIs('"')) {
         command.kind = GoTo::Kind::kBookmark;
@@ -60,19 +61,19 @@ static Command ParseGoTo(Reader& reader) {
     } else if (reader.TakeWord("event")) {
         command.kind = GoTo::Kind::kEvent;
         command.event = ReadNumber(reader, _("the number of an event"));
-    } else if (BeginsWithDigit(reader.NextWord())) {
-        command.at = ReadDuration(reader, 0, kMomentMax);
+    } else if (BeginsWithDigit(reader.PeekWord())) {
+        command.at = ReadDuration(reader, 0, kScriptTimeMax);
     } else {
         OfferBookmarks(reader);
         reader.FailExpected(_("a moment like 412.6ms, start, end, event N or a bookmark in quotes"),
-                            DidYouMean(NearestOf(kPlaceWords, reader.NextWord())));
+                            DidYouMean(ClosestMatch(kGotoKeywords, reader.PeekWord())));
     }
     return command;
 }
 
-constexpr CommandRow kGotoCommand{
+constexpr CommandSpec kGotoCommand{
     .word = "goto",
-    .chapter = Chapter::kHistory,
+    .category = CommandCategory::kHistory,
     .usage = "goto TIME | goto start|end | goto event N | goto \"BOOKMARK\"",
     .sentence =
         _("Goes to a moment of this branch, an event or a bookmark; nothing that happened is "
@@ -88,7 +89,7 @@ constexpr CommandRow kGotoCommand{
 
 std::string GoTo::Text() const {
     switch (kind) {
-        case Kind::kMoment:
+        case Kind::kTime:
             return "goto " + PrintDuration(at);
         case Kind::kStart:
             return "goto start";
@@ -104,13 +105,13 @@ std::string GoTo::Text() const {
 
 // ---- branch ----
 
-static Command ParseBranch(Reader& reader) {
+static Command ParseBranch(TokenReader& reader) {
     return MakeBranch{ReadBranchName(reader, _("a name for the branch"))};
 }
 
-constexpr CommandRow kBranchCommand{
+constexpr CommandSpec kBranchCommand{
     .word = "branch",
-    .chapter = Chapter::kHistory,
+    .category = CommandCategory::kHistory,
     .usage = "branch NAME",
     .sentence = _("Begins another future here, and goes on in it; the one that is there stays."),
     .example = "branch what-if",
@@ -126,14 +127,14 @@ std::string MakeBranch::Text() const {
 
 // ---- switch ----
 
-static Command ParseSwitch(Reader& reader) {
+static Command ParseSwitch(TokenReader& reader) {
     OfferBranches(reader);
     return SwitchBranch{ReadBranchName(reader, kABranch)};
 }
 
-constexpr CommandRow kSwitchCommand{
+constexpr CommandSpec kSwitchCommand{
     .word = "switch",
-    .chapter = Chapter::kHistory,
+    .category = CommandCategory::kHistory,
     .usage = "switch NAME",
     .sentence = _("Goes to another branch."),
     .example = "switch main",
@@ -147,13 +148,13 @@ std::string SwitchBranch::Text() const {
 
 // ---- rename ----
 
-static Command ParseRename(Reader& reader) {
+static Command ParseRename(TokenReader& reader) {
     return RenameBranch{ReadBranchName(reader, _("a new name for this branch"))};
 }
 
-constexpr CommandRow kRenameCommand{
+constexpr CommandSpec kRenameCommand{
     .word = "rename",
-    .chapter = Chapter::kHistory,
+    .category = CommandCategory::kHistory,
     .usage = "rename NAME",
     .sentence = _("Gives this branch another name."),
     .example = "rename no-heartbeats",
@@ -167,14 +168,14 @@ std::string RenameBranch::Text() const {
 
 // ---- prune ----
 
-static Command ParsePrune(Reader& reader) {
+static Command ParsePrune(TokenReader& reader) {
     OfferBranches(reader);
     return PruneBranch{ReadBranchName(reader, kABranch)};
 }
 
-constexpr CommandRow kPruneCommand{
+constexpr CommandSpec kPruneCommand{
     .word = "prune",
-    .chapter = Chapter::kHistory,
+    .category = CommandCategory::kHistory,
     .usage = "prune NAME",
     .sentence = _("Deletes a branch that has no branches of its own."),
     .example = "prune what-if",
@@ -187,13 +188,13 @@ std::string PruneBranch::Text() const {
 
 // ---- bookmark ----
 
-static Command ParseBookmark(Reader& reader) {
+static Command ParseBookmark(TokenReader& reader) {
     return SetBookmark{ReadBookmark(reader, _("a text in quotes"))};
 }
 
-constexpr CommandRow kBookmarkCommand{
+constexpr CommandSpec kBookmarkCommand{
     .word = "bookmark",
-    .chapter = Chapter::kHistory,
+    .category = CommandCategory::kHistory,
     .usage = "bookmark TEXT",
     .sentence = _("Marks this moment."),
     .example = "bookmark \"the split vote\"",
@@ -207,14 +208,14 @@ std::string SetBookmark::Text() const {
 
 // ---- unmark ----
 
-static Command ParseUnmark(Reader& reader) {
+static Command ParseUnmark(TokenReader& reader) {
     OfferBookmarks(reader);
     return RemoveBookmark{ReadBookmark(reader, _("a bookmark in quotes"))};
 }
 
-constexpr CommandRow kUnmarkCommand{
+constexpr CommandSpec kUnmarkCommand{
     .word = "unmark",
-    .chapter = Chapter::kHistory,
+    .category = CommandCategory::kHistory,
     .usage = "unmark TEXT",
     .sentence = _("Takes a bookmark away."),
     .example = "unmark \"the split vote\"",
@@ -227,26 +228,26 @@ std::string RemoveBookmark::Text() const {
 
 // ---- undo, redo ----
 
-static Command ParseUndo(Reader& /*reader*/) {
+static Command ParseUndo(TokenReader& /*reader*/) {
     return Undo{};
 }
 
-static Command ParseRedo(Reader& /*reader*/) {
+static Command ParseRedo(TokenReader& /*reader*/) {
     return Redo{};
 }
 
-constexpr CommandRow kUndoCommand{
+constexpr CommandSpec kUndoCommand{
     .word = "undo",
-    .chapter = Chapter::kHistory,
+    .category = CommandCategory::kHistory,
     .usage = "undo",
     .sentence = _("Takes back what was done last: goes to right before it."),
     .example = "undo",
     .parse = &ParseUndo,
 };
 
-constexpr CommandRow kRedoCommand{
+constexpr CommandSpec kRedoCommand{
     .word = "redo",
-    .chapter = Chapter::kHistory,
+    .category = CommandCategory::kHistory,
     .usage = "redo",
     .sentence = _("Takes the last undo back."),
     .example = "redo",
@@ -263,7 +264,7 @@ std::string Redo::Text() const {
 
 // ---- Command table entries ----
 
-std::vector<CommandRow> HistoryCommandRows() {
+std::vector<CommandSpec> HistoryCommandSpecs() {
     return {kBackCommand,  kGotoCommand,     kBranchCommand, kSwitchCommand, kRenameCommand,
             kPruneCommand, kBookmarkCommand, kUnmarkCommand, kUndoCommand,   kRedoCommand};
 }

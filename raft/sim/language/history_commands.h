@@ -26,14 +26,14 @@ struct GoBack {
 // the history without changing it.
 struct GoTo {
     enum class Kind : std::uint8_t {
-        kMoment,    // After everything due up to and including `at`.
+        kTime,      // After everything due up to and including `at`.
         kStart,     // Just after the setup commands, before anything else has happened.
         kEnd,       // The end of the current branch.
         kBookmark,  // Searches the current branch first; otherwise switches to the one that has it.
         kEvent,     // Just after the step in which `event` happened.
     };
 
-    Kind kind = Kind::kMoment;
+    Kind kind = Kind::kTime;
     Micros at = 0;
     std::string bookmark{};
     EventId event = 0;

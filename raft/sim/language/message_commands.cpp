@@ -14,11 +14,11 @@ namespace raft::sim {
 
 namespace {
 
-constexpr Words kMessageParts = _(
+constexpr MsgId kMessageParts = _(
     "MSG is an id like #17, or a filter: TYPE, S1 -> S3, -> S3, S1 ->, TYPE S1 -> S3, or nothing.\n"
     "Of several the first (the oldest) is meant, unless last or all is said.");
 
-constexpr Words kFilterParts =
+constexpr MsgId kFilterParts =
     _("FILTER is TYPE, S1 -> S3, -> S3, S1 ->, TYPE S1 -> S3, or nothing for every message.");
 
 // Returns `word`, followed by a space and `rest` unless that is empty.
@@ -33,7 +33,7 @@ Outcome SelectMessages(const Simulation& sim, const MessageSelector& which,
         const auto slot = sim.network.SlotOf(*which.id);
         if (!slot.has_value()) {
             return Refusal{Refusal::Code::kUnknown,
-                           Fill(_("no message #{id} is in flight"), {{"id", *which.id}})};
+                           FormatText(_("no message #{id} is in flight"), {{"id", *which.id}})};
         }
         slots.push_back(*slot);
         return std::nullopt;
@@ -46,8 +46,8 @@ Outcome SelectMessages(const Simulation& sim, const MessageSelector& which,
     // "all" succeeds even if nothing matches.
     if (slots.empty() && which.which != Which::kAll) {
         if (any) return Refused(_("no message is in flight"));
-        return Refused(
-            Fill(_("no message {filter} is in flight"), {{"filter", PrintFilter(which.filter)}}));
+        return Refused(FormatText(_("no message {filter} is in flight"),
+                                  {{"filter", PrintFilter(which.filter)}}));
     }
     if (slots.empty()) return std::nullopt;
     if (which.which == Which::kFirst) slots = {slots.front()};
@@ -63,29 +63,29 @@ static Outcome DeliverAll(Simulation& sim, const MessageFilter& filter) {
     // Deliveries cause replies, so a network that never goes idle would loop forever.
     constexpr int kDeliveriesMax = 100'000;
     const bool held_too = filter != MessageFilter{};
-    Simulation before = sim.Remember();
+    Simulation before = sim.SaveState();
     for (int delivered = 0; delivered < kDeliveriesMax; ++delivered) {
         const auto slot = sim.network.Oldest(filter, held_too);
         if (!slot.has_value()) return std::nullopt;
         DeliverNow(sim, *slot);
         sim.servers.Drain(sim);
     }
-    sim.GoBackTo(std::move(before));
-    return Refused(
-        Fill(_("after {count} deliveries there are still messages in flight; name fewer of them"),
-             {{"count", kDeliveriesMax}}));
+    sim.RollBackTo(std::move(before));
+    return Refused(FormatText(
+        _("after {count} deliveries there are still messages in flight; name fewer of them"),
+        {{"count", kDeliveriesMax}}));
 }
 
-static Command ParseDeliver(Reader& reader) {
-    if (!reader.TakeWord("request")) return ParseOneThing<Deliver>(reader);
+static Command ParseDeliver(TokenReader& reader) {
+    if (!reader.TakeWord("request")) return ParseSingleArgument<Deliver>(reader);
     const std::uint64_t request = ReadNumber(reader, _("the number of a client request"));
     if (!reader.TakeWord("to")) reader.FailExpected(_("to S2"));
     return DeliverRequest{request, ReadServer(reader)};
 }
 
-constexpr CommandRow kDeliverCommand{
+constexpr CommandSpec kDeliverCommand{
     .word = "deliver",
-    .chapter = Chapter::kMessages,
+    .category = CommandCategory::kMessages,
     .usage = "deliver [MSG] | deliver request N to SERVER",
     .sentence = _("Lets a message arrive now, also a held one; under set requests manual, the N-th "
                   "client request."),
@@ -117,14 +117,14 @@ Outcome DeliverRequest::Do(Simulation& sim) const {
 
 // ---- drop ----
 
-constexpr CommandRow kDropCommand{
+constexpr CommandSpec kDropCommand{
     .word = "drop",
-    .chapter = Chapter::kMessages,
+    .category = CommandCategory::kMessages,
     .usage = "drop [MSG]",
     .sentence = _("Takes a message off its link."),
     .example = "drop AppendEntries S1 -> S3 all",
     .parts = kMessageParts,
-    .parse = &ParseOneThing<Drop>,
+    .parse = &ParseSingleArgument<Drop>,
 };
 
 std::string Drop::Text() const {
@@ -135,8 +135,9 @@ Outcome Drop::Do(Simulation& sim) const {
     std::vector<Network::Slot> slots;
     if (Outcome refused = SelectMessages(sim, which, slots, true)) return refused;
     for (const Network::Slot slot : slots) {
-        NoteSilence(sim, sim.network.at(slot).message,
-                    sim.NoteMessage(MessageFate::kDropped, sim.network.at(slot), sim.root));
+        RecordLostLeaderMessage(
+            sim, sim.network.at(slot).message,
+            sim.EmitMessageEvent(MessageFate::kDropped, sim.network.at(slot), sim.root));
         sim.network.Remove(slot);
     }
     return std::nullopt;
@@ -144,14 +145,14 @@ Outcome Drop::Do(Simulation& sim) const {
 
 // ---- duplicate ----
 
-constexpr CommandRow kDuplicateCommand{
+constexpr CommandSpec kDuplicateCommand{
     .word = "duplicate",
-    .chapter = Chapter::kMessages,
+    .category = CommandCategory::kMessages,
     .usage = "duplicate [MSG]",
     .sentence = _("Puts a copy of a message on its link."),
     .example = "duplicate #17",
     .parts = kMessageParts,
-    .parse = &ParseOneThing<Duplicate>,
+    .parse = &ParseSingleArgument<Duplicate>,
 };
 
 std::string Duplicate::Text() const {
@@ -164,8 +165,8 @@ Outcome Duplicate::Do(Simulation& sim) const {
     for (const Network::Slot slot : slots) {
         const MessageId original = sim.network.at(slot).id;
         const Network::Slot copy = sim.network.Duplicate(slot, sim.now, sim.options);
-        sim.network.at(copy).cause = sim.NoteMessage(MessageFate::kDuplicated, sim.network.at(copy),
-                                                     sim.root, LossReason::kNone, original);
+        sim.network.at(copy).cause = sim.EmitMessageEvent(
+            MessageFate::kDuplicated, sim.network.at(copy), sim.root, LossReason::kNone, original);
         ScheduleMessage(sim, copy);
     }
     return std::nullopt;
@@ -173,14 +174,14 @@ Outcome Duplicate::Do(Simulation& sim) const {
 
 // ---- delay ----
 
-static Command ParseDelay(Reader& reader) {
+static Command ParseDelay(TokenReader& reader) {
     MessageSelector which = ReadSelector(reader);
     return Delay{which, ReadDuration(reader)};
 }
 
-constexpr CommandRow kDelayCommand{
+constexpr CommandSpec kDelayCommand{
     .word = "delay",
-    .chapter = Chapter::kMessages,
+    .category = CommandCategory::kMessages,
     .usage = "delay [MSG] DURATION",
     .sentence = _("Lets a message arrive this much later."),
     .example = "delay S1 -> S3 50ms",
@@ -197,7 +198,7 @@ Outcome Delay::Do(Simulation& sim) const {
     if (Outcome refused = SelectMessages(sim, which, slots, true)) return refused;
     for (const Network::Slot slot : slots) {
         sim.network.Delay(slot, by);
-        sim.NoteMessage(MessageFate::kDelayed, sim.network.at(slot), sim.root);
+        sim.EmitMessageEvent(MessageFate::kDelayed, sim.network.at(slot), sim.root);
         ScheduleMessage(sim, slot);
     }
     return std::nullopt;
@@ -205,14 +206,14 @@ Outcome Delay::Do(Simulation& sim) const {
 
 // ---- hold ----
 
-constexpr CommandRow kHoldCommand{
+constexpr CommandSpec kHoldCommand{
     .word = "hold",
-    .chapter = Chapter::kMessages,
+    .category = CommandCategory::kMessages,
     .usage = "hold [FILTER]",
     .sentence = _("Lets matching messages wait on the link, now and later."),
     .example = "hold AppendEntries S1 -> S3",
     .parts = kFilterParts,
-    .parse = &ParseOneThing<Hold>,
+    .parse = &ParseSingleArgument<Hold>,
 };
 
 std::string Hold::Text() const {
@@ -221,21 +222,21 @@ std::string Hold::Text() const {
 
 Outcome Hold::Do(Simulation& sim) const {
     for (const Network::Slot slot : sim.network.Hold(filter)) {
-        sim.NoteMessage(MessageFate::kHeld, sim.network.at(slot), sim.root);
+        sim.EmitMessageEvent(MessageFate::kHeld, sim.network.at(slot), sim.root);
     }
     return std::nullopt;
 }
 
 // ---- release ----
 
-constexpr CommandRow kReleaseCommand{
+constexpr CommandSpec kReleaseCommand{
     .word = "release",
-    .chapter = Chapter::kMessages,
+    .category = CommandCategory::kMessages,
     .usage = "release [FILTER]",
     .sentence = _("Ends every hold inside the filter."),
     .example = "release S1 -> S3",
     .parts = kFilterParts,
-    .parse = &ParseOneThing<Release>,
+    .parse = &ParseSingleArgument<Release>,
 };
 
 std::string Release::Text() const {
@@ -247,10 +248,11 @@ Outcome Release::Do(Simulation& sim) const {
     if (!released.has_value()) {
         const bool any = filter == MessageFilter{};
         if (any) return Refused(_("nothing is held", "an error"));
-        return Refused(Fill(_("no hold lies inside {filter}"), {{"filter", PrintFilter(filter)}}));
+        return Refused(
+            FormatText(_("no hold lies inside {filter}"), {{"filter", PrintFilter(filter)}}));
     }
     for (const Network::Slot slot : *released) {
-        sim.NoteMessage(MessageFate::kReleased, sim.network.at(slot), sim.root);
+        sim.EmitMessageEvent(MessageFate::kReleased, sim.network.at(slot), sim.root);
         ScheduleMessage(sim, slot);
     }
     return std::nullopt;
@@ -258,7 +260,7 @@ Outcome Release::Do(Simulation& sim) const {
 
 // ---- Command table entries ----
 
-std::vector<CommandRow> MessageCommandRows() {
+std::vector<CommandSpec> MessageCommandSpecs() {
     return {kDeliverCommand, kDropCommand, kDuplicateCommand,
             kDelayCommand,   kHoldCommand, kReleaseCommand};
 }

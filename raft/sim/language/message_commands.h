@@ -16,7 +16,7 @@ namespace raft::sim {
 struct Deliver {
     MessageSelector which{};
 
-    static constexpr CommandKind kKind = CommandKind::kAct;
+    static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] std::string Text() const;
     Outcome Do(Simulation& sim) const;
     bool operator==(const Deliver&) const = default;
@@ -27,7 +27,7 @@ struct DeliverRequest {
     std::uint64_t request = 0;
     NodeId to{};
 
-    static constexpr CommandKind kKind = CommandKind::kAct;
+    static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] std::string Text() const;
     Outcome Do(Simulation& sim) const;
     bool operator==(const DeliverRequest&) const = default;
@@ -37,7 +37,7 @@ struct DeliverRequest {
 struct Drop {
     MessageSelector which{};
 
-    static constexpr CommandKind kKind = CommandKind::kAct;
+    static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] std::string Text() const;
     Outcome Do(Simulation& sim) const;
     bool operator==(const Drop&) const = default;
@@ -47,7 +47,7 @@ struct Drop {
 struct Duplicate {
     MessageSelector which{};
 
-    static constexpr CommandKind kKind = CommandKind::kAct;
+    static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] std::string Text() const;
     Outcome Do(Simulation& sim) const;
     bool operator==(const Duplicate&) const = default;
@@ -58,7 +58,7 @@ struct Delay {
     MessageSelector which{};
     Micros by = 0;
 
-    static constexpr CommandKind kKind = CommandKind::kAct;
+    static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] std::string Text() const;
     Outcome Do(Simulation& sim) const;
     bool operator==(const Delay&) const = default;
@@ -68,7 +68,7 @@ struct Delay {
 struct Hold {
     MessageFilter filter{};
 
-    static constexpr CommandKind kKind = CommandKind::kAct;
+    static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] std::string Text() const;
     Outcome Do(Simulation& sim) const;
     bool operator==(const Hold&) const = default;
@@ -78,7 +78,7 @@ struct Hold {
 struct Release {
     MessageFilter filter{};
 
-    static constexpr CommandKind kKind = CommandKind::kAct;
+    static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] std::string Text() const;
     Outcome Do(Simulation& sim) const;
     bool operator==(const Release&) const = default;

@@ -15,7 +15,7 @@ namespace raft::sim {
 
 namespace {
 
-constexpr const char* kAssumedOfAll = "latency 200us..1ms, fsync 5ms";
+constexpr const char* kCommonAssumedOptions = "latency 200us..1ms, fsync 5ms";
 
 constexpr Profile kProfiles[] = {
     {.name = "paper", .title = "Raft", .speed = 50},
@@ -134,14 +134,14 @@ void PutSettings(ClusterOptions& options, std::string_view settings) {
     while (!settings.empty()) {
         const std::string_view one = settings.substr(0, settings.find(','));
         settings.remove_prefix(std::min(one.size() + 1, settings.size()));
-        Reader reader(one, {});
+        TokenReader reader(one, {});
         const Command set = ParseSet(reader);
         RAFT_CHECK(!reader.failed() && reader.AtEnd());
-        PutValue(options, *set.As<SetOption>());
+        StoreOptionValue(options, *set.As<SetOption>());
     }
 }
 
-bool ProfilesDecide(OptionName name) {
+bool IsSetByProfiles(OptionName name) {
     using enum OptionName;
     return name >= kTrust || name == kElectionTimeout || name == kHeartbeat || name == kLatency ||
            name == kFsync || name == kNoop || name == kPreVote || name == kCheckQuorum ||
@@ -156,40 +156,43 @@ std::span<const Profile> Profiles() {
 
 std::optional<std::uint8_t> FindProfile(std::string_view name) {
     for (std::uint8_t i = 0; i < Profiles().size(); ++i) {
-        if (SameWord(kProfiles[i].name, name)) return i;
+        if (EqualsIgnoreCase(kProfiles[i].name, name)) return i;
     }
     return std::nullopt;
 }
 
 ClusterOptions OptionsLike(std::uint8_t profile, ClusterOptions options) {
     RAFT_CHECK(profile < Profiles().size());
-    for (const OptionRow& row : kOptions) {
-        if (ProfilesDecide(row.which)) PutValue(options, ValueOf(ClusterOptions{}, row.which));
+    for (const OptionSpec& row : kOptions) {
+        if (IsSetByProfiles(row.which))
+            StoreOptionValue(options, ValueOf(ClusterOptions{}, row.which));
     }
     options.like = profile;
     if (profile == 0) return options;
     const Profile& real = kProfiles[profile];
-    for (const char* settings : {kAssumedOfAll, real.documented, real.measured, real.fitted}) {
+    for (const char* settings :
+         {kCommonAssumedOptions, real.documented, real.measured, real.fitted}) {
         PutSettings(options, settings);
     }
     return options;
 }
 
-std::vector<Phrase> GroundsOf(const Profile& profile) {
-    std::vector<Phrase> grounds;
-    const auto add = [&](const Words& words, const std::string& settings) {
-        if (!settings.empty()) grounds.push_back(Fill(words, {{"options", Phrase(settings)}}));
+std::vector<LocalizedText> DescribeProfileSources(const Profile& profile) {
+    std::vector<LocalizedText> grounds;
+    const auto add = [&](const MsgId& words, const std::string& settings) {
+        if (!settings.empty())
+            grounds.push_back(FormatText(words, {{"options", LocalizedText(settings)}}));
     };
     add(_("From code and documents: {options}."), profile.documented);
     add(_("Measured: {options}."), profile.measured);
     add(_("Fitted to the measured times, and not its real settings: {options}."), profile.fitted);
-    add(_("Assumed: {options}; all else as in the paper."), kAssumedOfAll);
-    grounds.push_back(Fill(_("Left out: {what}"), {{"what", profile.left_out}}));
+    add(_("Assumed: {options}; all else as in the paper."), kCommonAssumedOptions);
+    grounds.push_back(FormatText(_("Left out: {what}"), {{"what", profile.left_out}}));
     return grounds;
 }
 
-Phrase HeadingOf(const Profile& profile) {
-    return Fill(
+LocalizedText ProfileHeading(const Profile& profile) {
+    return FormatText(
         _("{system} {version}, three servers with default settings, measured on {day}."),
         {{"system", profile.title}, {"version", profile.version}, {"day", kProfilesMeasuredOn}});
 }

@@ -19,9 +19,9 @@ inline constexpr const char* kProfilesMeasuredOn = "2026-12-23";
 
 // Measured time from killing the leader of a three-server cluster until another server leads.
 struct MeasuredFailover {
-    int least_ms = 0;
+    int min_ms = 0;
     int median_ms = 0;
-    int most_ms = 0;
+    int max_ms = 0;
     int tries = 0;
     const char* day = kProfilesMeasuredOn;
 };
@@ -35,7 +35,7 @@ struct Profile {
     const char* documented = "";
     const char* measured = "";
     const char* fitted = "";  // Tuned to reproduce the measured times.
-    Words left_out{};         // Observed behavior that the profile does not model.
+    MsgId left_out{};         // Observed behavior that the profile does not model.
     MeasuredFailover failover{};
     std::int64_t speed = 0;  // Playback speed, in virtual microseconds per real millisecond.
 };
@@ -52,9 +52,9 @@ struct Profile {
 
 // Returns one paragraph each on what was documented, measured, fitted, assumed and not modeled. The
 // first three are omitted when empty.
-[[nodiscard]] std::vector<Phrase> GroundsOf(const Profile& profile);
+[[nodiscard]] std::vector<LocalizedText> DescribeProfileSources(const Profile& profile);
 // Returns a line that names the system, its version and the date of measurement.
-[[nodiscard]] Phrase HeadingOf(const Profile& profile);
+[[nodiscard]] LocalizedText ProfileHeading(const Profile& profile);
 
 // Simulates the experiment behind `Profile::failover` once. Gives up after about a virtual minute.
 [[nodiscard]] Micros SimulatedFailover(std::uint8_t profile, std::uint64_t seed);

@@ -16,11 +16,11 @@ namespace raft::sim {
 
 namespace {
 
-constexpr Words kViaParts =
+constexpr MsgId kViaParts =
     _("With via S1 that server is asked, else the leader of the highest term.");
 
 // "[via S1]", at the end of a line.
-std::optional<NodeId> ReadVia(Reader& reader) {
+std::optional<NodeId> ReadVia(TokenReader& reader) {
     if (reader.TakeWord("via")) return ReadServer(reader);
     if (!reader.AtEnd()) {
         reader.FailExpected(_("via S1 or the end of the line"));
@@ -30,24 +30,24 @@ std::optional<NodeId> ReadVia(Reader& reader) {
 
 // Sets `asked` to `via`, or else to the leader with the highest term. Fails if there is no such
 // server or it is down.
-Outcome WhoLeads(const Simulation& sim, const std::optional<NodeId>& via, NodeId& asked) {
+Outcome ResolveLeader(const Simulation& sim, const std::optional<NodeId>& via, NodeId& asked) {
     const auto leads = via.has_value() ? via : sim.servers.leader();
     if (!leads.has_value()) return Refused(_("no server leads now"));
     asked = *leads;
-    return sim.servers.NotUp(asked);
+    return sim.servers.CheckRunning(asked);
 }
 
 }  // namespace
 
 // ---- timeout ----
 
-constexpr CommandRow kTimeoutCommand{
+constexpr CommandSpec kTimeoutCommand{
     .word = "timeout",
-    .chapter = Chapter::kProtocol,
+    .category = CommandCategory::kProtocol,
     .usage = "timeout SERVER",
     .sentence = _("Lets a server's election timer fire now."),
     .example = "timeout S2",
-    .parse = &ParseOneThing<FireTimeout>,
+    .parse = &ParseSingleArgument<FireTimeout>,
 };
 
 std::string FireTimeout::Text() const {
@@ -55,7 +55,7 @@ std::string FireTimeout::Text() const {
 }
 
 Outcome FireTimeout::Do(Simulation& sim) const {
-    if (Outcome refused = sim.servers.NotUp(server)) return refused;
+    if (Outcome refused = sim.servers.CheckRunning(server)) return refused;
     Server& target = sim.servers[server];
     if (target.node().role() == Role::kLeader) {
         return Refused(About(server, _("{server} leads, so it has no election timer")));
@@ -63,32 +63,32 @@ Outcome FireTimeout::Do(Simulation& sim) const {
     if (!target.node().election_timer_runs()) {
         return Refused(About(server, _("{server} does not vote, so it has no election timer")));
     }
-    sim.servers.Give(sim, target, Input::Kind::kCampaign, sim.root);
+    sim.servers.Enqueue(sim, target, Input::Kind::kCampaign, sim.root);
     return std::nullopt;
 }
 
 // ---- heartbeat ----
 
-constexpr CommandRow kHeartbeatCommand{
+constexpr CommandSpec kHeartbeatCommand{
     .word = "heartbeat",
-    .chapter = Chapter::kProtocol,
+    .category = CommandCategory::kProtocol,
     .usage = "heartbeat SERVER",
     .sentence = _("Lets a leader send its heartbeats now."),
     .example = "heartbeat S1",
-    .parse = &ParseOneThing<BeatHeart>,
+    .parse = &ParseSingleArgument<SendHeartbeats>,
 };
 
-std::string BeatHeart::Text() const {
+std::string SendHeartbeats::Text() const {
     return "heartbeat " + PrintServer(server);
 }
 
-Outcome BeatHeart::Do(Simulation& sim) const {
-    if (Outcome refused = sim.servers.NotUp(server)) return refused;
+Outcome SendHeartbeats::Do(Simulation& sim) const {
+    if (Outcome refused = sim.servers.CheckRunning(server)) return refused;
     Server& target = sim.servers[server];
     if (target.node().role() != Role::kLeader) {
         return Refused(About(server, _("{server} does not lead, so it has no heartbeat")));
     }
-    sim.servers.Give(sim, target, Input::Kind::kHeartbeat, sim.root);
+    sim.servers.Enqueue(sim, target, Input::Kind::kHeartbeat, sim.root);
     return std::nullopt;
 }
 
@@ -98,38 +98,38 @@ Outcome BeatHeart::Do(Simulation& sim) const {
 // so that a rejection is reported immediately with its reason. An accepted request is then queued
 // like any other input.
 
-static Command ParseTransfer(Reader& reader) {
+static Command ParseTransfer(TokenReader& reader) {
     const NodeId target = ReadServer(reader);
-    return HandOver{target, ReadVia(reader)};
+    return TransferLeadershipCommand{target, ReadVia(reader)};
 }
 
 // Returns why `node` rejects the transfer, or an empty text if it accepts.
-static Phrase WhyNot(TransferReason reason, const Node& node, NodeId target) {
-    const Gap asked = {"asked", PrintServer(node.id())};
+static LocalizedText WhyNot(TransferReason reason, const Node& node, NodeId target) {
+    const FormatArg asked = {"asked", PrintServer(node.id())};
     switch (reason) {
         case TransferReason::kNotLeader:
-            return Fill(_("{asked} does not lead, so it has nothing to hand over"), {asked});
-        case TransferReason::kToItself:
-            return Fill(_("{asked} leads already"), {asked});
+            return FormatText(_("{asked} does not lead, so it has nothing to hand over"), {asked});
+        case TransferReason::kTargetIsSelf:
+            return FormatText(_("{asked} leads already"), {asked});
         case TransferReason::kNotAVoter:
-            return Fill(node.configuration().IsVoter(target)
-                            ? _("{target} is about to lose its vote, so it is not to lead")
-                            : _("{target} does not vote, so it cannot lead"),
-                        {{"target", PrintServer(target)}});
-        case TransferReason::kUnderWay:
-            return Fill(_("{asked} is handing over to {target} already"),
-                        {asked, {"target", PrintServer(node.leading()->transfer->target)}});
+            return FormatText(node.configuration().IsVoter(target)
+                                  ? _("{target} is about to lose its vote, so it is not to lead")
+                                  : _("{target} does not vote, so it cannot lead"),
+                              {{"target", PrintServer(target)}});
+        case TransferReason::kInProgress:
+            return FormatText(_("{asked} is handing over to {target} already"),
+                              {asked, {"target", PrintServer(node.leading()->transfer->target)}});
         case TransferReason::kStarted:
-        case TransferReason::kToldToGo:
+        case TransferReason::kTimeoutNowSent:
         case TransferReason::kAborted:
             break;
     }
     return {};
 }
 
-constexpr CommandRow kTransferCommand{
+constexpr CommandSpec kTransferCommand{
     .word = "transfer",
-    .chapter = Chapter::kProtocol,
+    .category = CommandCategory::kProtocol,
     .usage = "transfer SERVER [via SERVER]",
     .sentence = _("Lets the leader hand leadership over to a server."),
     .example = "transfer S3",
@@ -137,32 +137,32 @@ constexpr CommandRow kTransferCommand{
     .parse = &ParseTransfer,
 };
 
-std::string HandOver::Text() const {
-    return "transfer " + PrintServer(target) + PrintWhom("via", via);
+std::string TransferLeadershipCommand::Text() const {
+    return "transfer " + PrintServer(target) + PrintOptionalServer("via", via);
 }
 
-Outcome HandOver::Do(Simulation& sim) const {
-    if (Outcome unknown = sim.servers.Unknown(target)) return unknown;
+Outcome TransferLeadershipCommand::Do(Simulation& sim) const {
+    if (Outcome unknown = sim.servers.CheckExists(target)) return unknown;
     NodeId asked{};
-    if (Outcome refused = WhoLeads(sim, via, asked)) return refused;
+    if (Outcome refused = ResolveLeader(sim, via, asked)) return refused;
     const Node& node = sim.servers[asked].node();
-    Phrase why = WhyNot(node.JudgeTransfer(target), node, target);
+    LocalizedText why = WhyNot(node.JudgeTransfer(target), node, target);
     if (!why.empty()) return Refused(std::move(why));
-    sim.servers.Give(sim, sim.servers[asked], Input::Kind::kTransfer, sim.root, Number(target));
+    sim.servers.Enqueue(sim, sim.servers[asked], Input::Kind::kTransfer, sim.root, Number(target));
     return std::nullopt;
 }
 
 // ---- snapshot ----
 
-static Command ParseSnapshot(Reader& reader) {
+static Command ParseSnapshot(TokenReader& reader) {
     TakeSnapshot command{.server = ReadServer(reader)};
     if (!reader.AtEnd()) command.index = ReadNumber(reader, _("an index or the end of the line"));
     return command;
 }
 
-constexpr CommandRow kSnapshotCommand{
+constexpr CommandSpec kSnapshotCommand{
     .word = "snapshot",
-    .chapter = Chapter::kProtocol,
+    .category = CommandCategory::kProtocol,
     .usage = "snapshot SERVER [INDEX]",
     .sentence =
         _("Lets a server compact its log: a snapshot takes the place of its first entries."),
@@ -177,46 +177,46 @@ std::string TakeSnapshot::Text() const {
 }
 
 Outcome TakeSnapshot::Do(Simulation& sim) const {
-    if (Outcome refused = sim.servers.NotUp(server)) return refused;
+    if (Outcome refused = sim.servers.CheckRunning(server)) return refused;
     const Server& target = sim.servers[server];
     const Node& node = target.node();
-    const Gap name = {"server", PrintServer(server)};
+    const FormatArg name = {"server", PrintServer(server)};
     const Index applied = std::min(target.machine().last_applied(), node.last_applied());
     const Index ready = std::min(applied, node.commit_index());
     const Index last = index.value_or(ready);
     if (last > applied) {
-        return Refused(
-            Fill(_("{server} has applied only up to index {index}"), {name, {"index", applied}}));
+        return Refused(FormatText(_("{server} has applied only up to index {index}"),
+                                  {name, {"index", applied}}));
     }
     if (last > ready) {
-        return Refused(
-            Fill(_("{server} has committed only up to index {index}"), {name, {"index", ready}}));
+        return Refused(FormatText(_("{server} has committed only up to index {index}"),
+                                  {name, {"index", ready}}));
     }
     const Index base = node.log().base().index;
     if (last > base) {
-        sim.servers.Give(sim, sim.servers[server], Input::Kind::kSnapshot, sim.root, last);
+        sim.servers.Enqueue(sim, sim.servers[server], Input::Kind::kSnapshot, sim.root, last);
         return std::nullopt;
     }
     if (applied == 0) {
-        return Refused(Fill(_("{server} has applied nothing yet"), {name}));
+        return Refused(FormatText(_("{server} has applied nothing yet"), {name}));
     }
     if (base == 0) {
         return Refused(_("a snapshot holds at least one entry"));
     }
-    return Refused(
-        Fill(_("the log of {server} begins after index {index} already"), {name, {"index", base}}));
+    return Refused(FormatText(_("the log of {server} begins after index {index} already"),
+                              {name, {"index", base}}));
 }
 
 // ---- add, promote, demote, remove, change ----
 
-static Command ParseAdd(Reader& reader) {
-    ChangeMembers command{.change = {.server = ReadServer(reader, MayName::kTheNextToo)}};
+static Command ParseAdd(TokenReader& reader) {
+    ChangeMembers command{.change = {.server = ReadServer(reader, ServerScope::kExistingOrNext)}};
     if (reader.TakeWord("learner")) {
         command.change.kind = ChangeKind::kAddLearner;
     } else if (reader.TakeWord("now")) {
         command.change.kind = ChangeKind::kAddNow;
-    } else if (!reader.AtEnd() && !SameWord(reader.NextWord(), "via")) {
-        reader.Offer("via");
+    } else if (!reader.AtEnd() && !EqualsIgnoreCase(reader.PeekWord(), "via")) {
+        reader.AddCompletion("via");
         reader.FailExpected(_("learner, now, via S1 or the end of the line"));
     }
     command.via = ReadVia(reader);
@@ -224,23 +224,23 @@ static Command ParseAdd(Reader& reader) {
 }
 
 template <ChangeKind kChange>
-static Command ParseChangeOf(Reader& reader) {
+static Command ParseChangeOf(TokenReader& reader) {
     ChangeMembers command{.change = {.kind = kChange, .server = ReadServer(reader)}};
     command.via = ReadVia(reader);
     return command;
 }
 
-static Command ParseChange(Reader& reader) {
+static Command ParseChange(TokenReader& reader) {
     ChangeMembers command{.change = {
                               .kind = ChangeKind::kReplace,
                           }};
-    command.change.voters = ReadSet(reader, false, MayName::kTheNextToo);
+    command.change.voters = ReadSet(reader, false, ServerScope::kExistingOrNext);
     command.via = ReadVia(reader);
     return command;
 }
 
 // Returns why the server rejects the change, or an empty message if it accepts.
-static Words WhyNoChange(ChangeVerdict verdict) {
+static MsgId ChangeRejectionText(ChangeVerdict verdict) {
     switch (verdict) {
         case ChangeVerdict::kAccepted:
             return {};
@@ -248,7 +248,7 @@ static Words WhyNoChange(ChangeVerdict verdict) {
             return _("{asked} does not lead, and only a leader changes the members");
         case ChangeVerdict::kTransferring:
             return _("{asked} is handing over its leadership, and appends nothing meanwhile");
-        case ChangeVerdict::kUnderWay:
+        case ChangeVerdict::kInProgress:
             return _(
                 "another change of the members is under way on {asked}, and only one is made at a "
                 "time");
@@ -272,9 +272,9 @@ static Words WhyNoChange(ChangeVerdict verdict) {
     RAFT_CHECK(false);
 }
 
-constexpr CommandRow kAddCommand{
+constexpr CommandSpec kAddCommand{
     .word = "add",
-    .chapter = Chapter::kProtocol,
+    .category = CommandCategory::kProtocol,
     .usage = "add SERVER [learner|now] [via SERVER]",
     .sentence =
         _("Brings a server into the cluster, as a learner that becomes a voter once it has caught "
@@ -285,9 +285,9 @@ constexpr CommandRow kAddCommand{
     .parse = &ParseAdd,
 };
 
-constexpr CommandRow kPromoteCommand{
+constexpr CommandSpec kPromoteCommand{
     .word = "promote",
-    .chapter = Chapter::kProtocol,
+    .category = CommandCategory::kProtocol,
     .usage = "promote SERVER [via SERVER]",
     .sentence = _("Makes a learner a voter, once it has caught up."),
     .example = "promote S6",
@@ -295,9 +295,9 @@ constexpr CommandRow kPromoteCommand{
     .parse = &ParseChangeOf<ChangeKind::kPromote>,
 };
 
-constexpr CommandRow kDemoteCommand{
+constexpr CommandSpec kDemoteCommand{
     .word = "demote",
-    .chapter = Chapter::kProtocol,
+    .category = CommandCategory::kProtocol,
     .usage = "demote SERVER [via SERVER]",
     .sentence = _("Makes a voter a learner."),
     .example = "demote S6 via S1",
@@ -305,9 +305,9 @@ constexpr CommandRow kDemoteCommand{
     .parse = &ParseChangeOf<ChangeKind::kDemote>,
 };
 
-constexpr CommandRow kRemoveCommand{
+constexpr CommandSpec kRemoveCommand{
     .word = "remove",
-    .chapter = Chapter::kProtocol,
+    .category = CommandCategory::kProtocol,
     .usage = "remove SERVER [via SERVER]",
     .sentence = _("Takes a server out of the cluster."),
     .example = "remove S2",
@@ -315,9 +315,9 @@ constexpr CommandRow kRemoveCommand{
     .parse = &ParseChangeOf<ChangeKind::kRemove>,
 };
 
-constexpr CommandRow kChangeCommand{
+constexpr CommandSpec kChangeCommand{
     .word = "change",
-    .chapter = Chapter::kProtocol,
+    .category = CommandCategory::kProtocol,
     .usage = "change {SERVER ...} [via SERVER]",
     .sentence = _("Changes the voters to this set, through a joint configuration."),
     .example = "change {S1 S4 S5}",
@@ -349,7 +349,7 @@ std::string ChangeMembers::Text() const {
                        (replaces ? PrintSet(change.voters) : PrintServer(change.server));
     if (change.kind == ChangeKind::kAddLearner) line += " learner";
     if (change.kind == ChangeKind::kAddNow) line += " now";
-    return line + PrintWhom("via", via);
+    return line + PrintOptionalServer("via", via);
 }
 
 Outcome ChangeMembers::Do(Simulation& sim) const {
@@ -359,7 +359,7 @@ Outcome ChangeMembers::Do(Simulation& sim) const {
     NodeId last{static_cast<std::uint32_t>(sim.servers.size())};
     const auto unknown = [&](NodeId id) -> Outcome {
         const bool next = joins && Number(id) == Number(last) + 1 && Number(id) <= kServersMax;
-        if (!next) return Number(id) <= Number(last) ? std::nullopt : sim.servers.Unknown(id);
+        if (!next) return Number(id) <= Number(last) ? std::nullopt : sim.servers.CheckExists(id);
         last = id;
         return std::nullopt;
     };
@@ -370,23 +370,23 @@ Outcome ChangeMembers::Do(Simulation& sim) const {
         if (Outcome nobody = unknown(voter)) return nobody;
     }
     NodeId asked{};
-    if (Outcome refused = WhoLeads(sim, via, asked)) return refused;
+    if (Outcome refused = ResolveLeader(sim, via, asked)) return refused;
     const Node& node = sim.servers[asked].node();
     MembershipChange meant = change;
-    if (change.kind == ChangeKind::kAdd) meant.kind = KindOfAdding(sim.options);
-    if (const Words why = WhyNoChange(node.JudgeChange(meant)); !why.empty()) {
+    if (change.kind == ChangeKind::kAdd) meant.kind = DefaultAddKind(sim.options);
+    if (const MsgId why = ChangeRejectionText(node.JudgeChange(meant)); !why.empty()) {
         return Refused(
-            Fill(why, {{"asked", PrintServer(asked)}, {"whom", PrintServer(change.server)}}));
+            FormatText(why, {{"asked", PrintServer(asked)}, {"whom", PrintServer(change.server)}}));
     }
     sim.servers.MakeServersUpTo(sim, last);
-    sim.servers.Give(sim, sim.servers[asked], Input::Kind::kChange, sim.root).change =
+    sim.servers.Enqueue(sim, sim.servers[asked], Input::Kind::kChange, sim.root).change =
         std::make_shared<const MembershipChange>(meant);
     return std::nullopt;
 }
 
 // ---- `break`, `mend` ----
 
-constexpr Words kRuleParts = _(
+constexpr MsgId kRuleParts = _(
     "RULE: G1 count-old-terms, G2 vote-without-log-check, G3 forget-vote, G4 answer-before-disk,\n"
     "G5 always-truncate, G6 ignore-heartbeats, G7 equal-timeouts, G8 noop-as-heartbeat,\n"
     "G9 switch-at-once, G10 read-own-state, G11 lease-without-drift-bound,\n"
@@ -396,13 +396,13 @@ constexpr Words kRuleParts = _(
     "G22 longer-log-wins, G23 refusal-restarts-timer, G24 obey-old-leader.");
 
 template <bool kBroken>
-static Command ParseRule(Reader& reader) {
+static Command ParseRule(TokenReader& reader) {
     return BreakRule{ReadRule(reader), kBroken};
 }
 
-constexpr CommandRow kBreakCommand{
+constexpr CommandSpec kBreakCommand{
     .word = "break",
-    .chapter = Chapter::kRules,
+    .category = CommandCategory::kRules,
     .usage = "break RULE",
     .sentence = _("Breaks a rule of Raft on every server, to see what it is there for."),
     .example = "break G1",
@@ -410,9 +410,9 @@ constexpr CommandRow kBreakCommand{
     .parse = &ParseRule<true>,
 };
 
-constexpr CommandRow kMendCommand{
+constexpr CommandSpec kFixRuleCommand{
     .word = "mend",
-    .chapter = Chapter::kRules,
+    .category = CommandCategory::kRules,
     .usage = "mend RULE",
     .sentence = _("Mends a broken rule."),
     .example = "mend G1",
@@ -427,10 +427,10 @@ std::string BreakRule::Text() const {
 Outcome BreakRule::Do(Simulation& sim) const {
     Rules& rules = sim.options.node.rules;
     if (rules.Broken(rule) == broken) {
-        const Words already = _("{row} ({name}) is broken already");
-        const Words whole = _("{row} ({name}) is not broken");
-        return Refused(
-            Fill(broken ? already : whole, {{"row", RowOf(rule)}, {"name", raft::NameOf(rule)}}));
+        const MsgId already = _("{row} ({name}) is broken already");
+        const MsgId whole = _("{row} ({name}) is not broken");
+        return Refused(FormatText(broken ? already : whole,
+                                  {{"row", RowOf(rule)}, {"name", raft::NameOf(rule)}}));
     }
     rules.Set(rule, broken);
     sim.servers.SetNodeOptions(sim);
@@ -439,10 +439,10 @@ Outcome BreakRule::Do(Simulation& sim) const {
 
 // ---- Command table entries ----
 
-std::vector<CommandRow> ProtocolCommandRows() {
+std::vector<CommandSpec> ProtocolCommandSpecs() {
     return {kTimeoutCommand, kHeartbeatCommand, kTransferCommand, kSnapshotCommand,
             kAddCommand,     kPromoteCommand,   kDemoteCommand,   kRemoveCommand,
-            kChangeCommand,  kBreakCommand,     kMendCommand};
+            kChangeCommand,  kBreakCommand,     kFixRuleCommand};
 }
 
 }  // namespace raft::sim

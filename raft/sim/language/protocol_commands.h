@@ -14,32 +14,32 @@ namespace raft::sim {
 struct FireTimeout {
     NodeId server{};
 
-    static constexpr CommandKind kKind = CommandKind::kAct;
+    static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] std::string Text() const;
     Outcome Do(Simulation& sim) const;
     bool operator==(const FireTimeout&) const = default;
 };
 
 // `heartbeat S1`: makes a leader send heartbeats now. Fails if the server is not a leader.
-struct BeatHeart {
+struct SendHeartbeats {
     NodeId server{};
 
-    static constexpr CommandKind kKind = CommandKind::kAct;
+    static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] std::string Text() const;
     Outcome Do(Simulation& sim) const;
-    bool operator==(const BeatHeart&) const = default;
+    bool operator==(const SendHeartbeats&) const = default;
 };
 
 // `transfer S3 [via S1]`: transfers leadership to `target` (dissertation §3.10). The request goes
 // to `via`, by default the leader with the highest term.
-struct HandOver {
+struct TransferLeadershipCommand {
     NodeId target{};
     std::optional<NodeId> via{};
 
-    static constexpr CommandKind kKind = CommandKind::kAct;
+    static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] std::string Text() const;
     Outcome Do(Simulation& sim) const;
-    bool operator==(const HandOver&) const = default;
+    bool operator==(const TransferLeadershipCommand&) const = default;
 };
 
 // `snapshot S2 [5]`: compacts the log through `index`, by default through the last entry that is
@@ -48,7 +48,7 @@ struct TakeSnapshot {
     NodeId server{};
     std::optional<Index> index{};
 
-    static constexpr CommandKind kKind = CommandKind::kAct;
+    static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] std::string Text() const;
     Outcome Do(Simulation& sim) const;
     bool operator==(const TakeSnapshot&) const = default;
@@ -61,7 +61,7 @@ struct ChangeMembers {
     MembershipChange change{};
     std::optional<NodeId> via{};
 
-    static constexpr CommandKind kKind = CommandKind::kAct;
+    static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] std::string Text() const;
     Outcome Do(Simulation& sim) const;
     bool operator==(const ChangeMembers&) const = default;
@@ -73,7 +73,7 @@ struct BreakRule {
     Rule rule = Rule::kCommitOwnTermOnly;
     bool broken = true;
 
-    static constexpr CommandKind kKind = CommandKind::kAct;
+    static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] std::string Text() const;
     Outcome Do(Simulation& sim) const;
     bool operator==(const BreakRule&) const = default;

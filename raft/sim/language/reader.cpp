@@ -21,10 +21,10 @@ namespace raft::sim {
 
 namespace {
 
-constexpr Words kExpected = _("expected {what}, found {found}{hint}");
-constexpr Words kEndOfLine = _("the end of the line");
-constexpr Words kTextInQuotes = _("a text in quotes");
-constexpr Words kQuoted = _("\"{what}\"");
+constexpr MsgId kExpected = _("expected {what}, found {found}{hint}");
+constexpr MsgId kEndOfLine = _("the end of the line");
+constexpr MsgId kTextInQuotes = _("a text in quotes");
+constexpr MsgId kQuoted = _("\"{what}\"");
 
 bool IsDigit(char c) {
     return c >= '0' && c <= '9';
@@ -57,36 +57,36 @@ std::size_t EditDistance(std::string_view a, std::string_view b) {
 
 }  // namespace
 
-void Reader::Fail(std::size_t at, Phrase text, SyntaxError::Code code) {
+void TokenReader::Fail(std::size_t at, LocalizedText text, SyntaxError::Code code) {
     if (!failed()) error_ = Error{at, std::move(text), code};
 }
 
-void Reader::FailExpected(const Phrase& what, const Phrase& hint) {
+void TokenReader::FailExpected(const LocalizedText& what, const LocalizedText& hint) {
     if (failed()) return;
-    const std::size_t at = Here();
-    Phrase found = kEndOfLine;
+    const std::size_t at = Offset();
+    LocalizedText found = kEndOfLine;
     if (!AtEnd()) {
-        const std::string_view word = NextWord();
+        const std::string_view word = PeekWord();
         const std::size_t sign = line_.substr(at, 2) == "->" ? 2 : 1;
         const std::string_view next = word.empty() ? line_.substr(at, sign) : word;
-        found = Fill(kQuoted, {{"what", next}});
+        found = FormatText(kQuoted, {{"what", next}});
         if (line_[at] == '"') found = kTextInQuotes;
         if (line_[at] == '#') {
-            found = Fill(kQuoted, {{"what", "#" + std::string(TakeHashNumber())}});
+            found = FormatText(kQuoted, {{"what", "#" + std::string(TakeMessageId())}});
         }
     }
-    Fail(at, Fill(kExpected, {{"what", what}, {"found", found}, {"hint", hint}}));
+    Fail(at, FormatText(kExpected, {{"what", what}, {"found", found}, {"hint", hint}}));
 }
 
-void Reader::FailSaidTwice(std::size_t at, std::string_view word) {
-    Fail(at, Fill(_("\"{word}\" is said twice"), {{"word", word}}));
+void TokenReader::FailDuplicate(std::size_t at, std::string_view word) {
+    Fail(at, FormatText(_("\"{word}\" is said twice"), {{"word", word}}));
 }
 
-void Reader::SkipBlanks() {
+void TokenReader::SkipBlanks() {
     while (at_ < line_.size() && IsBlank(line_[at_])) ++at_;
 }
 
-bool Reader::AtEnd() {
+bool TokenReader::AtEnd() {
     SkipBlanks();
     if (failed() || at_ == line_.size()) return true;
     if (line_[at_] != '#') return false;
@@ -94,67 +94,68 @@ bool Reader::AtEnd() {
     return at_ + 1 == line_.size() || !IsDigit(line_[at_ + 1]);
 }
 
-std::size_t Reader::Here() {
+std::size_t TokenReader::Offset() {
     SkipBlanks();
     return at_;
 }
 
-std::string_view Reader::NextWord() {
+std::string_view TokenReader::PeekWord() {
     if (AtEnd()) return {};
     return line_.substr(at_, WordLength(line_, at_));
 }
 
-bool Reader::NextIs(char sign) {
+bool TokenReader::NextIs(char sign) {
     return !AtEnd() && line_[at_] == sign;
 }
 
-void Reader::Offer(std::string word) {
-    if (offers_ == nullptr || !NextIs(kCursor)) return;
-    const bool there = std::find(offers_->begin(), offers_->end(), word) != offers_->end();
-    if (!there) offers_->push_back(std::move(word));
+void TokenReader::AddCompletion(std::string word) {
+    if (completions_ == nullptr || !NextIs(kCursor)) return;
+    const bool there =
+        std::find(completions_->begin(), completions_->end(), word) != completions_->end();
+    if (!there) completions_->push_back(std::move(word));
 }
 
-bool Reader::TakeWord(std::string_view word) {
-    if (word.find(' ') == std::string_view::npos) Offer(std::string(word));
-    const std::string_view next = NextWord();
-    if (next.empty() || !SameWord(next, word)) return false;
+bool TokenReader::TakeWord(std::string_view word) {
+    if (word.find(' ') == std::string_view::npos) AddCompletion(std::string(word));
+    const std::string_view next = PeekWord();
+    if (next.empty() || !EqualsIgnoreCase(next, word)) return false;
     at_ += next.size();
     return true;
 }
 
-bool Reader::TakeOnce(std::string_view word, bool& said) {
-    const std::size_t at = Here();
+bool TokenReader::TakeOnce(std::string_view word, bool& said) {
+    const std::size_t at = Offset();
     if (said && NextIs(kCursor)) return false;
     if (!TakeWord(word)) return false;
-    if (said) FailSaidTwice(at, word);
+    if (said) FailDuplicate(at, word);
     said = true;
     return true;
 }
 
-std::string_view Reader::TakeAnyWord() {
-    const std::string_view next = NextWord();
+std::string_view TokenReader::TakeAnyWord() {
+    const std::string_view next = PeekWord();
     at_ += next.size();
     return next;
 }
 
-bool Reader::TakeSign(std::string_view sign) {
-    if (sign == "->" || sign == "{" || sign == "[") Offer(std::string(sign));
+bool TokenReader::TakeSymbol(std::string_view sign) {
+    if (sign == "->" || sign == "{" || sign == "[") AddCompletion(std::string(sign));
     if (AtEnd() || line_.substr(at_, sign.size()) != sign) return false;
     at_ += sign.size();
     return true;
 }
 
-bool Reader::GluedIs(char sign) const {
+bool TokenReader::AdjacentIs(char sign) const {
     return !failed() && at_ < line_.size() && line_[at_] == sign;
 }
 
-bool Reader::TakeGlued(char sign) {
-    if (!GluedIs(sign)) return false;
+bool TokenReader::TakeAdjacent(char sign) {
+    if (!AdjacentIs(sign)) return false;
     ++at_;
     return true;
 }
 
-std::string_view Reader::TakeHashNumber() {
+std::string_view TokenReader::TakeMessageId() {
     if (!NextIs('#')) return {};
     std::size_t end = at_ + 1;
     while (end < line_.size() && IsDigit(line_[end])) ++end;
@@ -163,7 +164,7 @@ std::string_view Reader::TakeHashNumber() {
     return digits;
 }
 
-std::string Reader::ReadQuoted() {
+std::string TokenReader::ReadQuoted() {
     const std::size_t begin = at_;
     std::string text;
     for (++at_; at_ < line_.size(); ++at_) {
@@ -189,54 +190,55 @@ std::string Reader::ReadQuoted() {
     return {};
 }
 
-std::string Reader::TakeText(const Words& what) {
+std::string TokenReader::TakeText(const MsgId& what) {
     if (NextIs('"')) return ReadQuoted();
     FailExpected(what);
     return {};
 }
 
-std::string Reader::TakeName(const Words& what) {
+std::string TokenReader::TakeName(const MsgId& what) {
     if (NextIs('"')) return ReadQuoted();
-    if (NextWord().empty()) FailExpected(what);
+    if (PeekWord().empty()) FailExpected(what);
     return std::string(TakeAnyWord());
 }
 
-std::size_t Reader::TakeOneOf(std::span<const char* const> words, const Words& what) {
+std::size_t TokenReader::TakeOneOf(std::span<const char* const> words, const MsgId& what) {
     for (std::size_t i = 0; i < words.size(); ++i) {
         if (TakeWord(words[i])) return i;
     }
-    Phrase expected = ListOf(words);
+    LocalizedText expected = JoinWithOr(words);
     if (!what.empty()) {
-        expected = Fill(_("{what} ({list})"), {{"what", what}, {"list", std::move(expected)}});
+        expected =
+            FormatText(_("{what} ({list})"), {{"what", what}, {"list", std::move(expected)}});
     }
-    FailExpected(expected, DidYouMean(NearestOf(words, NextWord())));
+    FailExpected(expected, DidYouMean(ClosestMatch(words, PeekWord())));
     return 0;
 }
 
-void Reader::TakeEnd() {
+void TokenReader::TakeEnd() {
     if (!AtEnd()) FailExpected(kEndOfLine);
 }
 
-std::string_view Reader::TakeRest() {
-    const std::size_t from = Here();
+std::string_view TokenReader::TakeRest() {
+    const std::size_t from = Offset();
     std::size_t to = from;
     while (!AtEnd()) {
         if (line_[at_] == '"') {
             ReadQuoted();
         } else {
-            at_ += std::max(NextWord().size(), std::size_t{1});
+            at_ += std::max(PeekWord().size(), std::size_t{1});
         }
         to = at_;
     }
     return line_.substr(from, to - from);
 }
 
-bool SameWord(std::string_view a, std::string_view b) {
+bool EqualsIgnoreCase(std::string_view a, std::string_view b) {
     const auto same = [](char x, char y) { return Lower(x) == Lower(y); };
     return std::equal(a.begin(), a.end(), b.begin(), b.end(), same);
 }
 
-std::optional<std::string> NearestOf(std::span<const char* const> words, std::string_view word) {
+std::optional<std::string> ClosestMatch(std::span<const char* const> words, std::string_view word) {
     constexpr std::size_t kLongestWord = 32;  // Longer words are not typos and are slow to compare.
     if (word.empty() || word.size() > kLongestWord) return std::nullopt;
 
@@ -252,20 +254,20 @@ std::optional<std::string> NearestOf(std::span<const char* const> words, std::st
     return nearest;
 }
 
-Phrase DidYouMean(const std::optional<std::string>& nearest) {
+LocalizedText DidYouMean(const std::optional<std::string>& nearest) {
     if (!nearest.has_value()) return {};
-    return Fill(_("; did you mean \"{word}\"?"), {{"word", *nearest}});
+    return FormatText(_("; did you mean \"{word}\"?"), {{"word", *nearest}});
 }
 
-Phrase ListOf(std::span<const char* const> words) {
-    Phrase list;
+LocalizedText JoinWithOr(std::span<const char* const> words) {
+    LocalizedText list;
     for (const char* const word : words) {
         if (list.empty()) {
-            list = Phrase(std::string(word));
+            list = LocalizedText(std::string(word));
         } else {
             const bool last = word == words.back();
-            list = Fill(last ? _("{first} or {last}") : _("{first}, {last}"),
-                        {{"first", std::move(list)}, {"last", word}});
+            list = FormatText(last ? _("{first} or {last}") : _("{first}, {last}"),
+                              {{"first", std::move(list)}, {"last", word}});
         }
     }
     return list;
@@ -278,7 +280,7 @@ std::optional<std::size_t> FindBadUtf8(std::string_view text) {
         const std::size_t length = first < 0x80 ? 1 : first < 0xE0 ? 2 : first < 0xF0 ? 3 : 4;
         if ((first >= 0x80 && first < 0xC2) || first > 0xF4 || at + length > text.size()) return at;
         for (std::size_t i = 1; i < length; ++i) {
-            if (BeginsCharacter(text[at + i])) return at;
+            if (IsUtf8LeadByte(text[at + i])) return at;
         }
         // Reject overlong encodings, surrogates and code points above U+10FFFF.
         const unsigned second = length > 1 ? byte(at + 1) : 0;
@@ -293,15 +295,15 @@ std::optional<std::size_t> FindBadUtf8(std::string_view text) {
 
 int ColumnAt(std::string_view line, std::size_t at) {
     const std::string_view before = line.substr(0, at);
-    return 1 + static_cast<int>(std::count_if(before.begin(), before.end(), BeginsCharacter));
+    return 1 + static_cast<int>(std::count_if(before.begin(), before.end(), IsUtf8LeadByte));
 }
 
 // ---- Numbers, durations, percentages and user-chosen names ----
 
 namespace {
 
-constexpr Words kDurationForm = _("a length of time like 250us, 12.5ms or 2s");
-constexpr Words kOverTheMost = _("{word} is too large; {most} is the most here");
+constexpr MsgId kDurationForm = _("a length of time like 250us, 12.5ms or 2s");
+constexpr MsgId kTooLargeMessage = _("{word} is too large; {most} is the most here");
 
 bool AllDigits(std::string_view text) {
     return !text.empty() && std::all_of(text.begin(), text.end(), IsDigit);
@@ -351,79 +353,81 @@ struct TimeUnit {
 constexpr std::array<TimeUnit, 3> kUnits = {{{"us", 1}, {"ms", kMillisecond}, {"s", kSecond}}};
 
 // Parses `word` as a duration. `at` is its byte offset, for errors.
-Micros DurationFrom(Reader& reader, std::string_view word, std::size_t at, Micros max) {
+Micros DurationFrom(TokenReader& reader, std::string_view word, std::size_t at, Micros max) {
     if (word == "0") return 0;
     for (const TimeUnit& unit : kUnits) {
         if (word.size() <= unit.name.size()) continue;
         const std::size_t split = word.size() - unit.name.size();
-        if (!SameWord(word.substr(split), unit.name)) continue;
+        if (!EqualsIgnoreCase(word.substr(split), unit.name)) continue;
         const Scaled scaled = Scale(word.substr(0, split), unit.length, max);
         if (scaled.fault == Scaled::Fault::kNone) return scaled.value;
         if (scaled.fault == Scaled::Fault::kTooFine) {
-            reader.Fail(at, Fill(_("{word} is finer than a microsecond"), {{"word", word}}));
+            reader.Fail(at, FormatText(_("{word} is finer than a microsecond"), {{"word", word}}));
         }
         if (scaled.fault == Scaled::Fault::kTooLarge) {
-            reader.Fail(at, Fill(_("{word} is too long; {most} is the most here"),
-                                 {{"word", word}, {"most", PrintDuration(max)}}));
+            reader.Fail(at, FormatText(_("{word} is too long; {most} is the most here"),
+                                       {{"word", word}, {"most", PrintDuration(max)}}));
         }
     }
-    reader.Fail(at, Fill(_("expected {form}, found \"{word}\""),
-                         {{"form", kDurationForm}, {"word", word}}));
+    reader.Fail(at, FormatText(_("expected {form}, found \"{word}\""),
+                               {{"form", kDurationForm}, {"word", word}}));
     return 0;
 }
 
 // The description and the minimum of a decimal factor.
 struct FactorForm {
-    Words what;
-    Words with_examples;
-    Millionths least;
+    MsgId what;
+    MsgId with_examples;
+    PartsPerMillion least;
 };
 
-Millionths ReadFactor(Reader& reader, const FactorForm& form) {
-    const std::size_t at = reader.Here();
-    const std::string_view word = reader.NextWord();
-    const Scaled scaled = Scale(word, kWhole, kRateMax);
+PartsPerMillion ReadFactor(TokenReader& reader, const FactorForm& form) {
+    const std::size_t at = reader.Offset();
+    const std::string_view word = reader.PeekWord();
+    const Scaled scaled = Scale(word, kRatioOne, kRateMax);
     if (scaled.fault == Scaled::Fault::kNoNumber) {
         reader.FailExpected(form.with_examples);
     } else if (scaled.fault == Scaled::Fault::kTooFine) {
-        reader.Fail(at, Fill(_("{word} is too fine; six decimals are the most"), {{"word", word}}));
+        reader.Fail(
+            at, FormatText(_("{word} is too fine; six decimals are the most"), {{"word", word}}));
     } else if (scaled.fault == Scaled::Fault::kTooLarge || scaled.value < form.least) {
-        reader.Fail(at, Fill(_("{word} is out of range; {what} is {least} to {most}"),
-                             {{"word", word},
-                              {"what", form.what},
-                              {"least", PrintRate(form.least)},
-                              {"most", PrintRate(kRateMax)}}));
+        reader.Fail(at, FormatText(_("{word} is out of range; {what} is {least} to {most}"),
+                                   {{"word", word},
+                                    {"what", form.what},
+                                    {"least", PrintRate(form.least)},
+                                    {"most", PrintRate(kRateMax)}}));
     }
     reader.TakeAnyWord();
-    return reader.failed() ? kWhole : scaled.value;
+    return reader.failed() ? kRatioOne : scaled.value;
 }
 
-void RequireAtLeast(Reader& reader, Micros value, Micros min, std::size_t at) {
+void RequireAtLeast(TokenReader& reader, Micros value, Micros min, std::size_t at) {
     if (value < min) {
-        reader.Fail(at, Fill(_("{value} is too short; {least} is the least here"),
-                             {{"value", PrintDuration(value)}, {"least", PrintDuration(min)}}));
+        reader.Fail(at,
+                    FormatText(_("{value} is too short; {least} is the least here"),
+                               {{"value", PrintDuration(value)}, {"least", PrintDuration(min)}}));
     }
 }
 
 // Returns `title`. Fails at offset `at` if it has no visible character or is too long.
-std::string Title(Reader& reader, std::string title, std::size_t at) {
+std::string ValidateName(TokenReader& reader, std::string title, std::size_t at) {
     const auto seen = [](char c) { return static_cast<unsigned char>(c) > 0x20 && c != 0x7f; };
     if (std::none_of(title.begin(), title.end(), seen)) {
         reader.Fail(at, _("a name needs at least one character that can be seen"));
     }
     const auto length = static_cast<std::size_t>(ColumnAt(title, title.size()) - 1);
-    if (length > kTitleMax) {
-        reader.Fail(at, Fill(_("this name has {length} characters; {most} are the most"),
-                             {{"length", length}, {"most", kTitleMax}}));
+    if (length > kNameLengthMax) {
+        reader.Fail(at, FormatText(_("this name has {length} characters; {most} are the most"),
+                                   {{"length", length}, {"most", kNameLengthMax}}));
     }
     return title;
 }
 
 }  // namespace
 
-std::uint64_t ReadNumber(Reader& reader, const Words& what, std::uint64_t max) {
-    const std::size_t at = reader.Here();
-    const std::string_view word = reader.NextWord();
+std::uint64_t ReadNumber(TokenReader& reader, const MsgId& what, std::uint64_t max) {
+    const std::size_t at = reader.Offset();
+    const std::string_view word = reader.PeekWord();
     if (!AllDigits(word)) {
         reader.FailExpected(what);
         return 0;
@@ -431,27 +435,27 @@ std::uint64_t ReadNumber(Reader& reader, const Words& what, std::uint64_t max) {
     reader.TakeAnyWord();
     const std::uint64_t value = DigitsValue(word, max);
     if (value <= max) return value;
-    reader.Fail(at, Fill(kOverTheMost, {{"word", word}, {"most", max}}));
+    reader.Fail(at, FormatText(kTooLargeMessage, {{"word", word}, {"most", max}}));
     return 0;
 }
 
-std::uint32_t ReadCount(Reader& reader, const Words& what, std::uint32_t min) {
-    const std::size_t at = reader.Here();
+std::uint32_t ReadCount(TokenReader& reader, const MsgId& what, std::uint32_t min) {
+    const std::size_t at = reader.Offset();
     const auto count = static_cast<std::uint32_t>(ReadNumber(reader, what, kCountMax));
     if (count < min) {
-        reader.Fail(at, Fill(_("{count} is too small; {least} is the least here"),
-                             {{"count", count}, {"least", min}}));
+        reader.Fail(at, FormatText(_("{count} is too small; {least} is the least here"),
+                                   {{"count", count}, {"least", min}}));
     }
     return count;
 }
 
-std::uint32_t ReadCountOrOne(Reader& reader) {
+std::uint32_t ReadCountOrOne(TokenReader& reader) {
     return reader.AtEnd() ? 1 : ReadCount(reader, kANumber);
 }
 
-std::int64_t ReadAmount(Reader& reader) {
-    const std::size_t at = reader.Here();
-    const std::string_view word = reader.NextWord();
+std::int64_t ReadSignedInteger(TokenReader& reader) {
+    const std::size_t at = reader.Offset();
+    const std::string_view word = reader.PeekWord();
     const bool minus = word.starts_with('-');
     const std::string_view digits = minus ? word.substr(1) : word;
     if (!AllDigits(digits)) {
@@ -461,16 +465,16 @@ std::int64_t ReadAmount(Reader& reader) {
     reader.TakeAnyWord();
     const std::uint64_t value = DigitsValue(digits, kNumberMax);
     if (value > kNumberMax) {
-        reader.Fail(at, Fill(kOverTheMost, {{"word", word}, {"most", kNumberMax}}));
+        reader.Fail(at, FormatText(kTooLargeMessage, {{"word", word}, {"most", kNumberMax}}));
         return 0;
     }
     const auto amount = static_cast<std::int64_t>(value);
     return minus ? -amount : amount;
 }
 
-Micros ReadDuration(Reader& reader, Micros min, Micros max) {
-    const std::size_t at = reader.Here();
-    std::string word(reader.NextWord());
+Micros ReadDuration(TokenReader& reader, Micros min, Micros max) {
+    const std::size_t at = reader.Offset();
+    std::string word(reader.PeekWord());
     if (word.empty()) {
         reader.FailExpected(kDurationForm);
         return 0;
@@ -479,7 +483,7 @@ Micros ReadDuration(Reader& reader, Micros min, Micros max) {
     // Also accept "412.6 ms", which is how the GUI displays times.
     if (word.find_first_not_of("0123456789.") == std::string::npos) {
         for (const TimeUnit& unit : kUnits) {
-            if (SameWord(reader.NextWord(), unit.name)) word += reader.TakeAnyWord();
+            if (EqualsIgnoreCase(reader.PeekWord(), unit.name)) word += reader.TakeAnyWord();
         }
     }
     const Micros value = DurationFrom(reader, word, at, max);
@@ -487,9 +491,9 @@ Micros ReadDuration(Reader& reader, Micros min, Micros max) {
     return value;
 }
 
-Range ReadRange(Reader& reader, Micros min) {
-    const std::size_t at = reader.Here();
-    const std::string_view word = reader.NextWord();
+Range ReadRange(TokenReader& reader, Micros min) {
+    const std::size_t at = reader.Offset();
+    const std::string_view word = reader.PeekWord();
     const std::size_t dots = word.find("..");
     if (word.empty() || dots == std::string_view::npos) {
         const Micros value = ReadDuration(reader, min);
@@ -501,19 +505,19 @@ Range ReadRange(Reader& reader, Micros min) {
     reader.TakeAnyWord();
     RequireAtLeast(reader, range.low, min, at);
     if (range.low > range.high) {
-        reader.Fail(
-            at, Fill(_("{word} runs backwards; the shorter length comes first"), {{"word", word}}));
+        reader.Fail(at, FormatText(_("{word} runs backwards; the shorter length comes first"),
+                                   {{"word", word}}));
         return {};
     }
     return range;
 }
 
-Millionths ReadShare(Reader& reader) {
-    constexpr Millionths kPercent = kWhole / 100;
-    const std::size_t at = reader.Here();
-    const std::string_view word = reader.NextWord();
+PartsPerMillion ReadPercentage(TokenReader& reader) {
+    constexpr PartsPerMillion kPercent = kRatioOne / 100;
+    const std::size_t at = reader.Offset();
+    const std::string_view word = reader.PeekWord();
     Scaled scaled{Scaled::Fault::kNoNumber, 0};
-    if (word.ends_with('%')) scaled = Scale(word.substr(0, word.size() - 1), kPercent, kWhole);
+    if (word.ends_with('%')) scaled = Scale(word.substr(0, word.size() - 1), kPercent, kRatioOne);
     if (word == "0") scaled = {};
     switch (scaled.fault) {
         case Scaled::Fault::kNone:
@@ -522,33 +526,33 @@ Millionths ReadShare(Reader& reader) {
             reader.FailExpected(_("a percentage like 5% or 0.1%"));
             break;
         case Scaled::Fault::kTooFine:
-            reader.Fail(
-                at, Fill(_("{word} is too fine; four decimals are the most"), {{"word", word}}));
+            reader.Fail(at, FormatText(_("{word} is too fine; four decimals are the most"),
+                                       {{"word", word}}));
             break;
         case Scaled::Fault::kTooLarge:
-            reader.Fail(at, Fill(_("{word} is more than 100%"), {{"word", word}}));
+            reader.Fail(at, FormatText(_("{word} is more than 100%"), {{"word", word}}));
             break;
     }
     reader.TakeAnyWord();
     return scaled.value;
 }
 
-Millionths ReadRate(Reader& reader) {
+PartsPerMillion ReadRate(TokenReader& reader) {
     return ReadFactor(reader, {_("a rate"), _("a rate like 1.5 or 0.9"), kRateMin});
 }
 
-Millionths ReadRatio(Reader& reader) {
-    return ReadFactor(reader, {_("a bound"), _("a bound like 4 or 1.25"), kWhole});
+PartsPerMillion ReadRatio(TokenReader& reader) {
+    return ReadFactor(reader, {_("a bound"), _("a bound like 4 or 1.25"), kRatioOne});
 }
 
-std::string ReadBranchName(Reader& reader, const Words& what) {
-    const std::size_t at = reader.Here();
-    return Title(reader, reader.TakeName(what), at);
+std::string ReadBranchName(TokenReader& reader, const MsgId& what) {
+    const std::size_t at = reader.Offset();
+    return ValidateName(reader, reader.TakeName(what), at);
 }
 
-std::string ReadBookmark(Reader& reader, const Words& what) {
-    const std::size_t at = reader.Here();
-    return Title(reader, reader.TakeText(what), at);
+std::string ReadBookmark(TokenReader& reader, const MsgId& what) {
+    const std::size_t at = reader.Offset();
+    return ValidateName(reader, reader.TakeText(what), at);
 }
 
 // ---- Servers, clients, sets and configurations ----
@@ -568,15 +572,15 @@ std::uint32_t IdFrom(std::string_view digits) {
     return value > kMost ? 0 : static_cast<std::uint32_t>(value);
 }
 
-void OfferServers(Reader& reader) {
+void OfferServers(TokenReader& reader) {
     for (std::uint32_t i = 1; i <= reader.names().servers; ++i) {
-        reader.Offer(PrintServer(NodeId{i}));
+        reader.AddCompletion(PrintServer(NodeId{i}));
     }
 }
 
-Phrase ServersThereAre(const Names& names) {
+LocalizedText DescribeServerRange(const ParseContext& names) {
     if (names.servers == 1) return _("S1");
-    return Fill(_("S1 to S{last}"), {{"last", names.servers}});
+    return FormatText(_("S1 to S{last}"), {{"last", names.servers}});
 }
 
 bool IsIn(const std::vector<NodeId>& set, NodeId id) {
@@ -585,21 +589,21 @@ bool IsIn(const std::vector<NodeId>& set, NodeId id) {
 
 }  // namespace
 
-bool NextIsServer(Reader& reader) {
+bool NextIsServer(TokenReader& reader) {
     OfferServers(reader);
-    return !DigitsIn(reader.NextWord(), 'S').empty();
+    return !DigitsIn(reader.PeekWord(), 'S').empty();
 }
 
-NodeId ReadServer(Reader& reader, MayName may) {
+NodeId ReadServer(TokenReader& reader, ServerScope may) {
     OfferServers(reader);
     const std::uint32_t next = reader.names().servers + 1;
-    const bool grows = may == MayName::kTheNextToo && next <= kServersMax;
-    if (grows) reader.Offer(PrintServer(NodeId{next}));
-    const std::size_t at = reader.Here();
-    const std::string_view digits = DigitsIn(reader.NextWord(), 'S');
+    const bool grows = may == ServerScope::kExistingOrNext && next <= kServersMax;
+    if (grows) reader.AddCompletion(PrintServer(NodeId{next}));
+    const std::size_t at = reader.Offset();
+    const std::string_view digits = DigitsIn(reader.PeekWord(), 'S');
     if (digits.empty()) {
-        reader.FailExpected(
-            Fill(_("a server ({servers})"), {{"servers", ServersThereAre(reader.names())}}));
+        reader.FailExpected(FormatText(_("a server ({servers})"),
+                                       {{"servers", DescribeServerRange(reader.names())}}));
         return {};
     }
     const std::string name = "S" + std::string(digits);
@@ -610,20 +614,21 @@ NodeId ReadServer(Reader& reader, MayName may) {
         return NodeId{number};
     }
     if (number == 0 || number >= next) {
-        reader.Fail(at,
-                    Fill(grows ? _("no server {name}; this cluster has {servers}, and a new one "
-                                   "gets the next number")
-                               : _("no server {name}; this cluster has {servers}"),
-                         {{"name", name}, {"servers", ServersThereAre(reader.names())}}),
-                    SyntaxError::Code::kUnknown);
+        reader.Fail(
+            at,
+            FormatText(grows ? _("no server {name}; this cluster has {servers}, and a new one "
+                                 "gets the next number")
+                             : _("no server {name}; this cluster has {servers}"),
+                       {{"name", name}, {"servers", DescribeServerRange(reader.names())}}),
+            SyntaxError::Code::kUnknown);
         return {};
     }
     return NodeId{number};
 }
 
-NodeId ReadAnyServer(Reader& reader) {
+NodeId ReadAnyServer(TokenReader& reader) {
     OfferServers(reader);
-    const std::uint32_t number = IdFrom(DigitsIn(reader.NextWord(), 'S'));
+    const std::uint32_t number = IdFrom(DigitsIn(reader.PeekWord(), 'S'));
     if (number == 0) {
         reader.FailExpected(_("a server like S3"));
         return {};
@@ -632,11 +637,11 @@ NodeId ReadAnyServer(Reader& reader) {
     return NodeId{number};
 }
 
-Pair ReadPair(Reader& reader, bool arrow_allowed) {
-    Pair pair;
+ServerPair ReadPair(TokenReader& reader, bool arrow_allowed) {
+    ServerPair pair;
     pair.from = ReadServer(reader);
-    pair.one_way = arrow_allowed && reader.TakeSign("->");
-    const std::size_t at = reader.Here();
+    pair.one_way = arrow_allowed && reader.TakeSymbol("->");
+    const std::size_t at = reader.Offset();
     pair.to = ReadServer(reader);
     if (pair.from == pair.to) {
         reader.Fail(
@@ -645,10 +650,10 @@ Pair ReadPair(Reader& reader, bool arrow_allowed) {
     return pair;
 }
 
-ClientId ReadClient(Reader& reader) {
-    for (const char* const usual : {"C1", "C2", "C3"}) reader.Offer(usual);
-    const std::size_t at = reader.Here();
-    const std::string_view digits = DigitsIn(reader.NextWord(), 'C');
+ClientId ReadClient(TokenReader& reader) {
+    for (const char* const usual : {"C1", "C2", "C3"}) reader.AddCompletion(usual);
+    const std::size_t at = reader.Offset();
+    const std::string_view digits = DigitsIn(reader.PeekWord(), 'C');
     if (digits.empty()) {
         reader.FailExpected(_("a client like C1"));
         return {};
@@ -657,14 +662,14 @@ ClientId ReadClient(Reader& reader) {
     const std::string name = "C" + std::string(digits);
     reader.TakeAnyWord();
     if (number == 0 || number > kClientsMax) {
-        reader.Fail(at, Fill(_("no client {name}; clients are C1 to C{last}"),
-                             {{"name", name}, {"last", kClientsMax}}));
+        reader.Fail(at, FormatText(_("no client {name}; clients are C1 to C{last}"),
+                                   {{"name", name}, {"last", kClientsMax}}));
     }
     return ClientId{number};
 }
 
-std::vector<NodeId> ReadSet(Reader& reader, bool may_be_empty, MayName may) {
-    if (!reader.TakeSign("{")) {
+std::vector<NodeId> ReadSet(TokenReader& reader, bool may_be_empty, ServerScope may) {
+    if (!reader.TakeSymbol("{")) {
         reader.FailExpected(_("a set of servers like {S1 S2}"));
         return {};
     }
@@ -673,32 +678,32 @@ std::vector<NodeId> ReadSet(Reader& reader, bool may_be_empty, MayName may) {
         if (!reader.AtEnd() && !NextIsServer(reader)) {
             reader.FailExpected(_("a server or }"));
         }
-        const std::size_t at = reader.Here();
+        const std::size_t at = reader.Offset();
         if (reader.AtEnd()) reader.FailExpected(_("}"));
         const NodeId id = ReadServer(reader, may);
         if (IsIn(set, id)) {
             reader.Fail(at, About(id, _("{server} is in this set already")));
         }
         set.push_back(id);
-        reader.TakeSign(",");
+        reader.TakeSymbol(",");
     }
     if (set.empty() && !may_be_empty) {
         reader.FailExpected(_("a server"));
     }
-    reader.TakeSign("}");
+    reader.TakeSymbol("}");
     std::sort(set.begin(), set.end());
     return set;
 }
 
-Configuration ReadConfiguration(Reader& reader, bool may_be_empty) {
+Configuration ReadConfiguration(TokenReader& reader, bool may_be_empty) {
     Configuration configuration;
     configuration.voters = ReadSet(reader, may_be_empty);
-    if (reader.TakeSign("->")) {  // Old to new.
+    if (reader.TakeSymbol("->")) {  // Old to new.
         configuration.outgoing = std::move(configuration.voters);
         configuration.voters = ReadSet(reader);
     }
-    if (reader.TakeSign("+")) {
-        const std::size_t at = reader.Here();
+    if (reader.TakeSymbol("+")) {
+        const std::size_t at = reader.Offset();
         configuration.learners = ReadSet(reader);
         for (const NodeId id : configuration.learners) {
             // A learner may still be among the outgoing voters, while it is being demoted.
@@ -714,7 +719,7 @@ Configuration ReadConfiguration(Reader& reader, bool may_be_empty) {
 
 namespace {
 
-constexpr Words kContentForm = _("what the entry holds, like x=1, n+=5, -x, noop or config{S1 S2}");
+constexpr MsgId kContentForm = _("what the entry holds, like x=1, n+=5, -x, noop or config{S1 S2}");
 
 // A client and a serial number in its session; 0 if omitted.
 struct Owner {
@@ -723,15 +728,15 @@ struct Owner {
 };
 
 // Reads "C1" or "C1/7" after an "@".
-Owner ReadOwner(Reader& reader) {
-    const std::size_t at = reader.Here();
+Owner ReadOwner(TokenReader& reader) {
+    const std::size_t at = reader.Offset();
     const std::string_view word = reader.TakeAnyWord();
     const std::size_t slash = std::min(word.find('/'), word.size());
-    Reader client(word.substr(0, slash), reader.names());
+    TokenReader client(word.substr(0, slash), reader.names());
     Owner owner{.client = ReadClient(client)};
     bool wrong = client.failed();
     if (slash < word.size()) {
-        Reader serial(word.substr(slash + 1), reader.names());
+        TokenReader serial(word.substr(slash + 1), reader.names());
         owner.serial = ReadNumber(serial, _("a serial number"));
         wrong = wrong || owner.serial == 0;
     }
@@ -742,14 +747,14 @@ Owner ReadOwner(Reader& reader) {
 }
 
 // Reads an optional "@C1/7" into `command`.
-void TakeOwner(Reader& reader, raft::Command& command) {
-    if (!reader.TakeGlued('@')) return;
+void TakeOwner(TokenReader& reader, raft::Command& command) {
+    if (!reader.TakeAdjacent('@')) return;
     const Owner owner = ReadOwner(reader);
     command.client = owner.client;
     command.serial = owner.serial;
 }
 
-Payload ReadDelete(Reader& reader) {
+Payload ReadDelete(TokenReader& reader) {
     raft::Command command;
     command.operation.kind = Operation::Kind::kDelete;
     const std::string_view word = reader.TakeAnyWord().substr(1);
@@ -758,16 +763,17 @@ Payload ReadDelete(Reader& reader) {
     return command;
 }
 
-Payload ReadContent(Reader& reader) {
-    if (reader.NextWord().starts_with('-')) return ReadDelete(reader);
+Payload ReadContent(TokenReader& reader) {
+    if (reader.PeekWord().starts_with('-')) return ReadDelete(reader);
 
     const bool quoted = reader.NextIs('"');
     std::string key = reader.TakeName(kContentForm);
-    const bool assigned = reader.GluedIs('=') || reader.GluedIs('+');
+    const bool assigned = reader.AdjacentIs('=') || reader.AdjacentIs('+');
     if (!quoted && !assigned) {
-        if (SameWord(key, "noop")) return Noop{};
-        if (SameWord(key, "config") && reader.GluedIs('{')) return ReadConfiguration(reader);
-        if (SameWord(key, "session") && reader.TakeGlued('@')) {
+        if (EqualsIgnoreCase(key, "noop")) return Noop{};
+        if (EqualsIgnoreCase(key, "config") && reader.AdjacentIs('{'))
+            return ReadConfiguration(reader);
+        if (EqualsIgnoreCase(key, "session") && reader.TakeAdjacent('@')) {
             const Owner owner = ReadOwner(reader);
             return OpenSession{owner.client, owner.serial};
         }
@@ -775,12 +781,12 @@ Payload ReadContent(Reader& reader) {
 
     raft::Command command;
     command.operation.key = std::move(key);
-    if (reader.TakeGlued('+')) command.operation.kind = Operation::Kind::kIncrement;
-    if (!reader.TakeGlued('=')) {
+    if (reader.TakeAdjacent('+')) command.operation.kind = Operation::Kind::kIncrement;
+    if (!reader.TakeAdjacent('=')) {
         reader.FailExpected(_("= and a value right after the key"));
     }
     if (command.operation.kind == Operation::Kind::kIncrement) {
-        command.operation.amount = ReadAmount(reader);
+        command.operation.amount = ReadSignedInteger(reader);
     } else {
         command.operation.value = reader.TakeName(kAValue);
     }
@@ -790,8 +796,8 @@ Payload ReadContent(Reader& reader) {
 
 }  // namespace
 
-Term ReadEntryTerm(Reader& reader) {
-    const std::size_t at = reader.Here();
+Term ReadEntryTerm(TokenReader& reader) {
+    const std::size_t at = reader.Offset();
     const Term term = ReadNumber(reader, _("an entry like 1:x=1"));
     if (term == 0) {
         reader.Fail(at, _("no entry is of term 0; terms of entries begin at 1"));
@@ -799,38 +805,39 @@ Term ReadEntryTerm(Reader& reader) {
     return term;
 }
 
-Entry ReadEntryAfterTerm(Reader& reader, Term term) {
+Entry ReadEntryAfterTerm(TokenReader& reader, Term term) {
     Payload payload = ReadContent(reader);
     if (std::holds_alternative<Noop>(payload)) return {term, nullptr};
     return {term, std::make_shared<const Payload>(std::move(payload))};
 }
 
-std::vector<Entry> ReadEntries(Reader& reader) {
-    if (!reader.TakeSign("[")) {
+std::vector<Entry> ReadEntries(TokenReader& reader) {
+    if (!reader.TakeSymbol("[")) {
         reader.FailExpected(_("entries like [1:x=1 2:noop]"));
     }
     std::vector<Entry> entries;
-    while (!reader.failed() && !reader.TakeSign("]")) {
+    while (!reader.failed() && !reader.TakeSymbol("]")) {
         if (reader.AtEnd()) reader.FailExpected(_("]"));
         const Term term = ReadEntryTerm(reader);
         // A bare term is a no-op, so that a log printed as terms can be parsed.
-        entries.push_back(reader.TakeGlued(':') ? ReadEntryAfterTerm(reader, term) : Entry{term});
-        reader.TakeSign(",");
+        entries.push_back(reader.TakeAdjacent(':') ? ReadEntryAfterTerm(reader, term)
+                                                   : Entry{term});
+        reader.TakeSymbol(",");
     }
     return entries;
 }
 
-std::vector<LogItem> ReadLogItems(Reader& reader) {
+std::vector<LogItem> ReadLogItems(TokenReader& reader) {
     std::vector<LogItem> items;
-    if (!reader.TakeSign("[")) {
+    if (!reader.TakeSymbol("[")) {
         reader.FailExpected(_("a log like [1 1 2] or [1:x=1 2:noop]"));
     }
-    while (!reader.failed() && !reader.TakeSign("]")) {
+    while (!reader.failed() && !reader.TakeSymbol("]")) {
         if (reader.AtEnd()) reader.FailExpected(_("]"));
         LogItem item{.term = ReadEntryTerm(reader)};
-        if (reader.TakeGlued(':')) item.entry = ReadEntryAfterTerm(reader, item.term);
+        if (reader.TakeAdjacent(':')) item.entry = ReadEntryAfterTerm(reader, item.term);
         items.push_back(std::move(item));
-        reader.TakeSign(",");
+        reader.TakeSymbol(",");
     }
     return items;
 }
@@ -841,43 +848,45 @@ namespace {
 
 // Reads the rest of "sent AppendEntries S1 S3". An arrow may precede the receiver, with or without
 // a sender.
-void ReadMessageFact(Reader& reader, Fact& fact) {
+void ReadMessageFact(TokenReader& reader, Fact& fact) {
     fact.type = ReadMessageType(reader);
     if (NextIsServer(reader)) fact.from = ReadAnyServer(reader);
-    if (reader.TakeSign("->") || NextIsServer(reader)) fact.to = ReadServer(reader);
+    if (reader.TakeSymbol("->") || NextIsServer(reader)) fact.to = ReadServer(reader);
 }
 
 // Reads an optional property name in any language and returns its English name. "Liveness" means a
 // stall.
-std::string ReadProperty(Reader& reader) {
+std::string ReadProperty(TokenReader& reader) {
     std::array<const char*, kProperties + 1> names{};
     names.back() = kLivenessName;
     for (std::size_t i = 0; i < kProperties; ++i) names.at(i) = NameOf(static_cast<Property>(i));
-    for (const char* const name : names) reader.Offer(PrintText(name));
+    for (const char* const name : names) reader.AddCompletion(PrintText(name));
 
     if (!reader.NextIs('"')) return {};
-    const std::size_t at = reader.Here();
+    const std::size_t at = reader.Offset();
     const std::string text = reader.TakeText(_("the name of a property"));
     for (std::size_t language = 0; language < Languages().size(); ++language) {
         for (std::size_t i = 0; i < kProperties; ++i) {
-            const Words said = NamesOf(static_cast<Property>(i));
-            if (SameWord(said.In(static_cast<Language>(language)), text)) return names.at(i);
+            const MsgId said = NamesOf(static_cast<Property>(i));
+            if (EqualsIgnoreCase(said.In(static_cast<Language>(language)), text))
+                return names.at(i);
         }
     }
-    if (text.empty() || SameWord(text, kLivenessName)) return text.empty() ? text : kLivenessName;
-    reader.Fail(at, Fill(_("no property is called {name}; there are {names}"),
-                         {{"name", PrintText(text)}, {"names", ListOf(names)}}));
+    if (text.empty() || EqualsIgnoreCase(text, kLivenessName))
+        return text.empty() ? text : kLivenessName;
+    reader.Fail(at, FormatText(_("no property is called {name}; there are {names}"),
+                               {{"name", PrintText(text)}, {"names", JoinWithOr(names)}}));
     return {};
 }
 
-void ReadHeldEntry(Reader& reader, Fact& fact) {
+void ReadHeldEntry(TokenReader& reader, Fact& fact) {
     fact.kind = Fact::Kind::kHolds;
     const Term term = ReadEntryTerm(reader);
-    if (!reader.TakeGlued(':')) reader.FailExpected(_("an entry like 2:x=2"));
+    if (!reader.TakeAdjacent(':')) reader.FailExpected(_("an entry like 2:x=2"));
     fact.log = {{term, ReadEntryAfterTerm(reader, term)}};
 }
 
-void ReadServerFact(Reader& reader, Fact& fact) {
+void ReadServerFact(TokenReader& reader, Fact& fact) {
     fact.server = ReadServer(reader);
     if (reader.TakeWord("holds")) {
         ReadHeldEntry(reader, fact);
@@ -905,7 +914,7 @@ void ReadServerFact(Reader& reader, Fact& fact) {
         fact.kind = Fact::Kind::kTimer;
         fact.number = static_cast<std::uint64_t>(ReadDuration(reader));
     } else {
-        std::vector<const char*> words = EveryName<Fact::RoleWord>();
+        std::vector<const char*> words = AllEnumNames<Fact::RoleWord>();
         // These never match; they are only listed in the error message.
         words.insert(words.end(), {"term N", "commit N", "applied N", "holds ENTRY", "voted S",
                                    "next S N", "match S N", "timer TIME"});
@@ -914,7 +923,7 @@ void ReadServerFact(Reader& reader, Fact& fact) {
     }
 }
 
-Fact ReadFact(Reader& reader) {
+Fact ReadFact(TokenReader& reader) {
     Fact fact;
     while (reader.TakeWord("not")) fact.negated = !fact.negated;
 
@@ -973,7 +982,7 @@ Fact ReadFact(Reader& reader) {
 
 }  // namespace
 
-std::optional<MessageType> TakeMessageType(Reader& reader) {
+std::optional<MessageType> TakeMessageType(TokenReader& reader) {
     for (std::size_t i = 0; i < kMessageTypes; ++i) {
         const auto type = static_cast<MessageType>(i);
         if (reader.TakeWord(NameOf(type))) return type;
@@ -981,7 +990,7 @@ std::optional<MessageType> TakeMessageType(Reader& reader) {
     return std::nullopt;
 }
 
-MessageType ReadMessageType(Reader& reader) {
+MessageType ReadMessageType(TokenReader& reader) {
     const std::optional<MessageType> type = TakeMessageType(reader);
     if (type) return *type;
 
@@ -993,35 +1002,35 @@ MessageType ReadMessageType(Reader& reader) {
 }
 
 // The sender need not exist, because messages can be injected.
-MessageFilter ReadFilter(Reader& reader) {
+MessageFilter ReadFilter(TokenReader& reader) {
     MessageFilter filter;
     filter.type = TakeMessageType(reader);
     if (NextIsServer(reader)) {
         filter.from = ReadAnyServer(reader);
-        if (!reader.TakeSign("->")) reader.FailExpected(kAnArrow);
+        if (!reader.TakeSymbol("->")) reader.FailExpected(kAnArrow);
         if (NextIsServer(reader)) filter.to = ReadServer(reader);
-    } else if (reader.TakeSign("->")) {
+    } else if (reader.TakeSymbol("->")) {
         filter.to = ReadServer(reader);
     }
     return filter;
 }
 
-MessageSelector ReadSelector(Reader& reader) {
+MessageSelector ReadSelector(TokenReader& reader) {
     MessageSelector selector;
     if (reader.NextIs('#')) {
-        const std::size_t at = reader.Here();
-        Reader digits(reader.TakeHashNumber(), reader.names());
+        const std::size_t at = reader.Offset();
+        TokenReader digits(reader.TakeMessageId(), reader.names());
         selector.id = ReadNumber(digits, _("a message like #17"));
         if (digits.failed()) reader.Fail(at, digits.error()->text);
         return selector;
     }
     selector.filter = ReadFilter(reader);
-    selector.which = reader.TakeIfNameOf<MessageSelector::Which>().value_or(selector.which);
+    selector.which = reader.TakeOptionalEnum<MessageSelector::Which>().value_or(selector.which);
     return selector;
 }
 
-Things ReadThings(Reader& reader) {
-    Things things;
+ScreenTargets ReadObjectRefs(TokenReader& reader) {
+    ScreenTargets things;
     while (NextIsServer(reader)) things.servers.push_back(ReadServer(reader));
     if (!things.servers.empty()) return things;
     while (reader.TakeWord("log")) {
@@ -1036,9 +1045,9 @@ Things ReadThings(Reader& reader) {
     return things;
 }
 
-Phrase ReadPhrase(Reader& reader) {
-    constexpr Words kText = _("a text in double quotes");
-    Phrase phrase(reader.TakeText(kText));
+LocalizedText ReadLocalizedText(TokenReader& reader) {
+    constexpr MsgId kText = _("a text in double quotes");
+    LocalizedText phrase(reader.TakeText(kText));
     for (std::size_t i = 1; i < Languages().size(); ++i) {
         if (!reader.TakeWord(Languages()[i])) continue;
         phrase.Write(static_cast<Language>(i), reader.TakeText(kText));
@@ -1046,7 +1055,7 @@ Phrase ReadPhrase(Reader& reader) {
     return phrase;
 }
 
-Condition ReadCondition(Reader& reader) {
+Condition ReadCondition(TokenReader& reader) {
     Condition condition;
     do {
         condition.facts.push_back(ReadFact(reader));
@@ -1054,7 +1063,7 @@ Condition ReadCondition(Reader& reader) {
     return condition;
 }
 
-std::vector<std::string_view> WordsIn(std::string_view text) {
+std::vector<std::string_view> SplitWords(std::string_view text) {
     constexpr std::string_view kBetweenWords = " \t\r\n";
     std::vector<std::string_view> words;
     for (std::size_t at = 0; (at = text.find_first_not_of(kBetweenWords, at)) != text.npos;) {

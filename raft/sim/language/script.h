@@ -29,13 +29,13 @@ namespace raft::sim {
 // Clients are C1 to C99.
 constexpr std::uint32_t kClientsMax = 99;
 // Maximum length of a branch or bookmark name, in characters.
-constexpr std::size_t kTitleMax = 60;
+constexpr std::size_t kNameLengthMax = 60;
 
 // ---- Parsing ----
 
 // The names that a line may use. Only the first `servers` server ids are valid.
 // `branches` and `bookmarks` are used only for completion and must stay valid during the call.
-struct Names {
+struct ParseContext {
     std::uint32_t servers = kServersMax;
     std::span<const std::string> branches{};
     std::span<const std::string> bookmarks{};
@@ -48,16 +48,16 @@ struct SyntaxError {
         kUnknown,  // The line names a server that does not exist.
     };
 
-    int line = 0;    // 1-based; 0 for a line outside a script.
-    int column = 0;  // 1-based, in characters rather than bytes.
-    Phrase error{};  // "line 7, column 12: no server S9; ...". Omits the line if it is 0.
+    int line = 0;           // 1-based; 0 for a line outside a script.
+    int column = 0;         // 1-based, in characters rather than bytes.
+    LocalizedText error{};  // "line 7, column 12: no server S9; ...". Omits the line if it is 0.
     Code code = Code::kSyntax;
 };
 
-using Parsed = std::variant<Command, SyntaxError>;
+using ParseResult = std::variant<Command, SyntaxError>;
 
 // Parses one line, given without its newline. Returns nullopt for a blank line or a comment.
-[[nodiscard]] std::optional<Parsed> ParseLine(std::string_view line, Names names = {});
+[[nodiscard]] std::optional<ParseResult> ParseLine(std::string_view line, ParseContext names = {});
 
 // A parsed script. Blank lines and comments are dropped.
 struct Script {
@@ -91,22 +91,22 @@ struct Script {
 // ---- Completion ----
 
 // Returns completions of `prefix`, best first. Each is the whole line through the completed word.
-[[nodiscard]] std::vector<std::string> Complete(std::string_view prefix, Names names = {5});
+[[nodiscard]] std::vector<std::string> Complete(std::string_view prefix, ParseContext names = {5});
 
 // A completion with its description, for the command palette.
 struct Completion {
-    std::string line{};   // Ends with a space if more can or must follow.
-    std::string shown{};  // Display text: the command's usage, or else the line itself.
-    Phrase about{};       // Description of the command, option or rule.
+    std::string line{};     // Ends with a space if more can or must follow.
+    std::string shown{};    // Display text: the command's usage, or else the line itself.
+    LocalizedText about{};  // Description of the command, option or rule.
 };
 // Returns the completions of `Complete`, with descriptions. While the name of a command, option or
 // rule is being typed, also appends those whose description contains the typed text in any
 // language.
-[[nodiscard]] std::vector<Completion> Suggest(std::string_view prefix, Names names = {5});
+[[nodiscard]] std::vector<Completion> Suggest(std::string_view prefix, ParseContext names = {5});
 
 // Returns the number that all of `text` spells, or nullopt.
 template <class Number>
-std::optional<Number> ParseWhole(std::string_view text) {
+std::optional<Number> ParseExactNumber(std::string_view text) {
     Number number{};
     const auto [end, problem] = std::from_chars(text.data(), text.data() + text.size(), number);
     if (problem != std::errc() || end != text.data() + text.size()) return std::nullopt;
@@ -114,6 +114,6 @@ std::optional<Number> ParseWhole(std::string_view text) {
 }
 
 // Splits `text` at whitespace. The results point into `text`.
-[[nodiscard]] std::vector<std::string_view> WordsIn(std::string_view text);
+[[nodiscard]] std::vector<std::string_view> SplitWords(std::string_view text);
 
 }  // namespace raft::sim

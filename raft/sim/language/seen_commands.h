@@ -16,21 +16,21 @@
 namespace raft::sim {
 
 // `recorded [logs] "db1" "db2"`: puts the cluster in trace mode. Must directly follow `cluster`.
-struct BeginRecording {
-    static constexpr CommandKind kKind = CommandKind::kQuiet;
+struct BeginTrace {
+    static constexpr CommandKind kKind = CommandKind::kSilentAction;
     bool logs = false;                 // The trace includes log entries and commit indexes.
     std::vector<std::string> names{};  // The real servers' names, S1 first.
 
     [[nodiscard]] std::string Text() const;
     Outcome Do(Simulation& sim) const;
-    bool operator==(const BeginRecording&) const = default;
+    bool operator==(const BeginTrace&) const = default;
 };
 
 // `seen S1 leader term 4 "TEXT"`: one observation of a server in a trace. Fields that are not set
 // keep their values. Fails outside trace mode.
-struct Seen {
-    static constexpr CommandKind kKind = CommandKind::kQuiet;
-    static constexpr bool kOfRecording = true;
+struct Observation {
+    static constexpr CommandKind kKind = CommandKind::kSilentAction;
+    static constexpr bool kAllowedOnTrace = true;
     static constexpr std::uint32_t kBecauseMax = 256;
 
     // A message that the server sent, which arrives after `takes`.
@@ -44,7 +44,7 @@ struct Seen {
     };
 
     NodeId server{};
-    std::optional<SeenAs> state{};
+    std::optional<ObservedServerState> state{};
     std::optional<Term> term{};  // 0 if unknown.
     std::optional<NodeId> vote{};
     Index first = 0;               // Index of the first of `entries`; 0 leaves the log unchanged.
@@ -52,11 +52,11 @@ struct Seen {
     std::optional<Index> commit{};
     std::vector<Sent> sent{};
     std::uint32_t because = 0;  // The cause is this many `seen` lines earlier; 0 if unknown.
-    Phrase text{};
+    LocalizedText text{};
 
     [[nodiscard]] std::string Text() const;
     Outcome Do(Simulation& sim) const;
-    bool operator==(const Seen&) const = default;
+    bool operator==(const Observation&) const = default;
 };
 
 }  // namespace raft::sim

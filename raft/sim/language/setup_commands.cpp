@@ -20,9 +20,9 @@ namespace raft::sim {
 
 // ---- cluster ----
 
-static Command ParseCluster(Reader& reader) {
+static Command ParseCluster(TokenReader& reader) {
     ClusterShape shape;
-    const std::size_t at = reader.Here();
+    const std::size_t at = reader.Offset();
     shape.voters = ReadCount(reader, _("the number of voting servers"));
     bool learners = false;
     bool spare = false;
@@ -36,15 +36,15 @@ static Command ParseCluster(Reader& reader) {
         }
     }
     if (shape.servers() > kServersMax) {
-        reader.Fail(at, Fill(_("{servers} servers are too many; {most} are the most"),
-                             {{"servers", shape.servers()}, {"most", kServersMax}}));
+        reader.Fail(at, FormatText(_("{servers} servers are too many; {most} are the most"),
+                                   {{"servers", shape.servers()}, {"most", kServersMax}}));
     }
     return MakeCluster{shape};
 }
 
-constexpr CommandRow kClusterCommand{
+constexpr CommandSpec kClusterCommand{
     .word = "cluster",
-    .chapter = Chapter::kSetUp,
+    .category = CommandCategory::kSetUp,
     .usage = "cluster VOTERS [learners N] [spare N]",
     .sentence = _("Starts anew with this many servers: S1 and on vote, then come learners, then "
                   "servers in no "
@@ -67,10 +67,11 @@ Outcome MakeCluster::Do(Simulation& sim) const {
     }
     if (shape.voters > kServersMax || shape.learners > kServersMax || shape.spare > kServersMax ||
         shape.servers() > kServersMax) {
-        return Refused(Fill(_("a cluster has at most {most} servers"), {{"most", kServersMax}}));
+        return Refused(
+            FormatText(_("a cluster has at most {most} servers"), {{"most", kServersMax}}));
     }
     // Reset everything except the caller's pending events. Event ids keep increasing.
-    Simulation fresh(shape, sim.seed, {}, sim.last_event, sim.recording);
+    Simulation fresh(shape, sim.seed, {}, sim.last_event, sim.record_events);
     std::move(fresh.events.begin(), fresh.events.end(), std::back_inserter(sim.events));
     fresh.events = std::move(sim.events);
     sim = std::move(fresh);
@@ -79,13 +80,13 @@ Outcome MakeCluster::Do(Simulation& sim) const {
 
 // ---- seed ----
 
-static Command ParseSeed(Reader& reader) {
+static Command ParseSeed(TokenReader& reader) {
     return SetSeed{ReadNumber(reader, _("a number, the seed"))};
 }
 
-constexpr CommandRow kSeedCommand{
+constexpr CommandSpec kSeedCommand{
     .word = "seed",
-    .chapter = Chapter::kSetUp,
+    .category = CommandCategory::kSetUp,
     .usage = "seed N",
     .sentence = _("Sets the one seed of all randomness."),
     .example = "seed 42",
@@ -104,8 +105,8 @@ Outcome SetSeed::Do(Simulation& sim) const {
     sim.network.Reseed(sim.seed);
     sim.clients.Reseed(sim.seed);
     sim.safety = {};
-    sim.servers.Redraw(sim);
-    for (const GivenServer& given : sim.givens) sim.servers.PutInto(sim, given);
+    sim.servers.ReseedNodes(sim);
+    for (const GivenServer& given : sim.givens) sim.servers.ApplyGivenState(sim, given);
     return std::nullopt;
 }
 
@@ -118,7 +119,7 @@ std::size_t ChoiceOf(const SetOption& option, OptionKind kind) {
     return ValueWords(kind).size() > 2 ? option.count : std::size_t{option.on};
 }
 
-void ReadOptionValue(Reader& reader, const OptionRow& row, SetOption& option) {
+void ReadOptionValue(TokenReader& reader, const OptionSpec& row, SetOption& option) {
     if (const auto words = ValueWords(row.kind); !words.empty()) {
         const std::size_t which = reader.TakeOneOf(words);
         if (words.size() > 2) {
@@ -131,8 +132,8 @@ void ReadOptionValue(Reader& reader, const OptionRow& row, SetOption& option) {
     } else if (row.kind == OptionKind::kDuration) {
         const Micros length = ReadDuration(reader, row.least);
         option.range = {length, length};
-    } else if (row.kind == OptionKind::kShare) {
-        option.share = ReadShare(reader);
+    } else if (row.kind == OptionKind::kFraction) {
+        option.share = ReadPercentage(reader);
     } else if (row.kind == OptionKind::kRatio) {
         option.share = ReadRatio(reader);
     } else {
@@ -147,48 +148,51 @@ struct Copy {
     SetOption& command;
     OptionKind kind;
 
-    void operator()(Range* place) const { Put(*place, command.range); }
-    void operator()(Ends place) const {
-        Put(*place.low, command.range.low);
-        Put(*place.high, command.range.high);
+    void operator()(Range* field) const { Put(*field, command.range); }
+    void operator()(RangeBounds field) const {
+        Put(*field.low, command.range.low);
+        Put(*field.high, command.range.high);
     }
-    void operator()(std::int64_t* place) const {
-        if (kind != OptionKind::kDuration) return Put(*place, command.share);
-        Put(*place, command.range.low);
+    void operator()(std::int64_t* field) const {
+        if (kind != OptionKind::kDuration) return Put(*field, command.share);
+        Put(*field, command.range.low);
         command.range.high = command.range.low;
     }
-    void operator()(std::uint32_t* place) const { Put(*place, command.count); }
-    void operator()(bool* place) const { Put(*place, command.on); }
-    void operator()(Drive* place) const { Choose(*place, Drive::kAuto, Drive::kManual); }
-    void operator()(Backoff* place) const { Choose(*place, Backoff::kFast, Backoff::kNaive); }
-    void operator()(Membership* place) const {
-        Choose(*place, Membership::kJoint, Membership::kSingle);
+    void operator()(std::uint32_t* field) const { Put(*field, command.count); }
+    void operator()(bool* field) const { Put(*field, command.on); }
+    void operator()(DriveMode* field) const {
+        Choose(*field, DriveMode::kAuto, DriveMode::kManual);
+    }
+    void operator()(Backoff* field) const { Choose(*field, Backoff::kFast, Backoff::kNaive); }
+    void operator()(Membership* field) const {
+        Choose(*field, Membership::kJoint, Membership::kSingle);
     }
     template <class OneOfThree>
-    void operator()(OneOfThree* place) const {
+    void operator()(OneOfThree* field) const {
         auto choice = static_cast<OneOfThree>(command.count);
-        Put(*place, choice);
+        Put(*field, choice);
         command.count = static_cast<std::uint32_t>(choice);
     }
 
   private:
     template <class Value>
-    static void Put(Value& place, Value& value) {
-        kWrite ? void(place = value) : void(value = place);
+    static void Put(Value& field, Value& value) {
+        kWrite ? void(field = value) : void(value = field);
     }
     template <class Choice>
-    void Choose(Choice& place, Choice on, Choice off) const {
-        kWrite ? void(place = command.on ? on : off) : void(command.on = place == on);
+    void Choose(Choice& field, Choice on, Choice off) const {
+        kWrite ? void(field = command.on ? on : off) : void(command.on = field == on);
     }
 };
 
 // Returns an error if the value is invalid for the option.
-Outcome WrongValue(const SetOption& command, const OptionRow& row) {
-    constexpr Millionths kBoundMax = 1000 * kWhole;
-    if (row.kind == OptionKind::kShare && (command.share < 0 || command.share > kWhole)) {
+Outcome ValidateOptionValue(const SetOption& command, const OptionSpec& row) {
+    constexpr PartsPerMillion kBoundMax = 1000 * kRatioOne;
+    if (row.kind == OptionKind::kFraction && (command.share < 0 || command.share > kRatioOne)) {
         return Refused(_("a share lies between 0% and 100%"));
     }
-    if (row.kind == OptionKind::kRatio && (command.share < kWhole || command.share > kBoundMax)) {
+    if (row.kind == OptionKind::kRatio &&
+        (command.share < kRatioOne || command.share > kBoundMax)) {
         return Refused(
             _("the bound on how much faster one clock runs than another is from 1 to 1000"));
     }
@@ -200,7 +204,7 @@ Outcome WrongValue(const SetOption& command, const OptionRow& row) {
     const bool one = row.kind == OptionKind::kDuration;
     if (!one && row.kind != OptionKind::kRange) return std::nullopt;
     const Range range = command.range;
-    if (range.low < 0 || range.high < range.low || range.high > kLengthMax) {
+    if (range.low < 0 || range.high < range.low || range.high > kMaxDuration) {
         return Refused(_("a length of time lies between 0us and an hour"));
     }
     if (!one && row.least > 0 && range.low < 1) {
@@ -217,9 +221,9 @@ Outcome WrongValue(const SetOption& command, const OptionRow& row) {
 
 }  // namespace
 
-const OptionRow* FindOption(std::string_view name) {
-    for (const OptionRow& row : kOptions) {
-        if (SameWord(row.name, name)) return &row;
+const OptionSpec* FindOption(std::string_view name) {
+    for (const OptionSpec& row : kOptions) {
+        if (EqualsIgnoreCase(row.name, name)) return &row;
     }
     return nullptr;
 }
@@ -259,7 +263,7 @@ std::string PrintOptionValue(const SetOption& option) {
         RAFT_CHECK(choice < words.size());
         return words[choice];
     }
-    if (kind == kShare) return PrintShare(option.share);
+    if (kind == kFraction) return PrintPercent(option.share);
     if (kind == kRatio) return PrintRate(option.share);
     if (kind == kCount) return std::to_string(option.count);
     return PrintRange(option.range);
@@ -268,44 +272,45 @@ std::string PrintOptionValue(const SetOption& option) {
 SetOption ValueOf(const ClusterOptions& options, OptionName name) {
     ClusterOptions copy = options;  // The option table's accessors need mutable options.
     SetOption value{.name = name};
-    const OptionRow& row = RowOf(name);
-    std::visit(Copy<false>{value, row.kind}, row.place(copy));
+    const OptionSpec& row = RowOf(name);
+    std::visit(Copy<false>{value, row.kind}, row.field(copy));
     return value;
 }
 
-void PutValue(ClusterOptions& options, SetOption value) {
-    const OptionRow& row = RowOf(value.name);
-    std::visit(Copy<true>{value, row.kind}, row.place(options));
+void StoreOptionValue(ClusterOptions& options, SetOption value) {
+    const OptionSpec& row = RowOf(value.name);
+    std::visit(Copy<true>{value, row.kind}, row.field(options));
 }
 
-Command ParseSet(Reader& reader) {
-    const std::size_t at = reader.Here();
-    for (const OptionRow& each : kOptions) reader.Offer(each.name);
-    const std::string name(reader.NextWord());
-    const OptionRow* row = FindOption(name);
+Command ParseSet(TokenReader& reader) {
+    const std::size_t at = reader.Offset();
+    for (const OptionSpec& each : kOptions) reader.AddCompletion(each.name);
+    const std::string name(reader.PeekWord());
+    const OptionSpec* row = FindOption(name);
     if (row == nullptr) {
         std::array<const char*, std::size(kOptions)> names{};
         for (std::size_t i = 0; i < names.size(); ++i) names.at(i) = kOptions[i].name;
-        const Gap all = {"names", ListOf(names)};
+        const FormatArg all = {"names", JoinWithOr(names)};
         if (name.empty()) {
-            reader.FailExpected(Fill(_("an option ({names})"), {all}));
+            reader.FailExpected(FormatText(_("an option ({names})"), {all}));
         }
-        const std::optional<std::string> nearest = NearestOf(names, name);
-        const Phrase hint =
-            nearest ? DidYouMean(nearest) : Fill(_("; an option is {names}"), {all});
-        reader.Fail(at, Fill(_("\"{name}\" is no option{hint}"), {{"name", name}, {"hint", hint}}));
+        const std::optional<std::string> nearest = ClosestMatch(names, name);
+        const LocalizedText hint =
+            nearest ? DidYouMean(nearest) : FormatText(_("; an option is {names}"), {all});
+        reader.Fail(
+            at, FormatText(_("\"{name}\" is no option{hint}"), {{"name", name}, {"hint", hint}}));
         return SetOption{};
     }
     reader.TakeAnyWord();
     SetOption option = ValueOf(ClusterOptions{}, row->which);
-    if (ValueWords(row->kind).empty()) reader.Offer(PrintOptionValue(option));
+    if (ValueWords(row->kind).empty()) reader.AddCompletion(PrintOptionValue(option));
     ReadOptionValue(reader, *row, option);
     return option;
 }
 
-constexpr CommandRow kSetCommand{
+constexpr CommandSpec kSetCommand{
     .word = "set",
-    .chapter = Chapter::kSetUp,
+    .category = CommandCategory::kSetUp,
     .usage = "set OPTION VALUE",
     .sentence = _("Sets an option; most can be set at any time."),
     .example = "set election-timeout 150ms..300ms",
@@ -317,10 +322,10 @@ std::string SetOption::Text() const {
 }
 
 Outcome SetOption::Do(Simulation& sim) const {
-    const OptionRow& row = RowOf(name);
-    if (Outcome wrong = WrongValue(*this, row)) return wrong;
-    PutValue(sim.options, *this);
-    if (row.kind == OptionKind::kAutoManual) sim.servers.FollowDrive(sim, name);
+    const OptionSpec& row = RowOf(name);
+    if (Outcome wrong = ValidateOptionValue(*this, row)) return wrong;
+    StoreOptionValue(sim.options, *this);
+    if (row.kind == OptionKind::kAutoManual) sim.servers.OnDriveModeChanged(sim, name);
     sim.servers.SetNodeOptions(sim);
     // Before the run begins, redraw the initial election timers from the new range.
     const bool redraw = name == OptionName::kElectionTimeout && !sim.begun;
@@ -329,15 +334,15 @@ Outcome SetOption::Do(Simulation& sim) const {
 
 // ---- like ----
 
-static Command ParseLike(Reader& reader) {
+static Command ParseLike(TokenReader& reader) {
     std::vector<const char*> names;
     for (const Profile& profile : Profiles()) names.push_back(profile.name);
-    return Like{static_cast<std::uint8_t>(reader.TakeOneOf(names, _("a system")))};
+    return UseProfile{static_cast<std::uint8_t>(reader.TakeOneOf(names, _("a system")))};
 }
 
-constexpr CommandRow kLikeCommand{
+constexpr CommandSpec kLikeCommand{
     .word = "like",
-    .chapter = Chapter::kSetUp,
+    .category = CommandCategory::kSetUp,
     .usage = "like SYSTEM",
     .sentence = _("Sets the options so that the cluster behaves as a real system was measured to."),
     .example = "like nomad",
@@ -347,22 +352,22 @@ constexpr CommandRow kLikeCommand{
     .parse = &ParseLike,
 };
 
-std::string Like::Text() const {
+std::string UseProfile::Text() const {
     return std::string("like ") + Profiles()[profile].name;
 }
 
-Outcome Like::Do(Simulation& sim) const {
+Outcome UseProfile::Do(Simulation& sim) const {
     sim.options = OptionsLike(profile, sim.options);
     sim.servers.SetNodeOptions(sim);
     if (!sim.begun) return SetSeed{sim.seed}.Do(sim);
-    sim.servers.ChangePace(sim);
+    sim.servers.ResetTimersForNewTimeouts(sim);
     return std::nullopt;
 }
 
 // ---- given ----
 
-static Command ParseGiven(Reader& reader) {
-    Given given;
+static Command ParseGiven(TokenReader& reader) {
+    SetInitialState given;
     bool term = false, vote = false, log = false, commit = false, role = false, snapshot = false;
     given.server = ReadServer(reader);
     while (!reader.AtEnd()) {
@@ -375,7 +380,7 @@ static Command ParseGiven(Reader& reader) {
         } else if (reader.TakeOnce("commit", commit)) {
             given.commit = ReadNumber(reader, kAnIndex);
         } else if (reader.TakeOnce("role", role)) {
-            given.role = reader.TakeNameOf<Role>();
+            given.role = reader.TakeEnum<Role>();
         } else if (reader.TakeOnce("snapshot", snapshot)) {
             given.snapshot = ReadNumber(reader, kAnIndex);
         } else {
@@ -388,26 +393,28 @@ static Command ParseGiven(Reader& reader) {
 }
 
 // Returns why `given` is not a valid state, or an empty text if it is.
-static Phrase Impossible(const GivenServer& given) {
+static LocalizedText ValidateInitialState(const GivenServer& given) {
     Term last = 1;
     for (const Entry& entry : given.log) {
         if (entry.term < last) {
-            return Fill(_("terms never fall along a log, and begin at 1, but term {term} follows"),
-                        {{"term", entry.term}});
+            return FormatText(
+                _("terms never fall along a log, and begin at 1, but term {term} follows"),
+                {{"term", entry.term}});
         }
         last = entry.term;
     }
     if (!given.log.empty() && last > given.term) {
-        return Fill(_("the log holds term {term}, so the server has reached at least that term"),
-                    {{"term", last}});
+        return FormatText(
+            _("the log holds term {term}, so the server has reached at least that term"),
+            {{"term", last}});
     }
     if (given.commit > given.log.size()) {
-        return Fill(_("commit {commit} lies beyond the log, which ends at {last}"),
-                    {{"commit", given.commit}, {"last", given.log.size()}});
+        return FormatText(_("commit {commit} lies beyond the log, which ends at {last}"),
+                          {{"commit", given.commit}, {"last", given.log.size()}});
     }
     if (given.snapshot > given.log.size()) {
-        return Fill(_("snapshot {snapshot} lies beyond the log, which ends at {last}"),
-                    {{"snapshot", given.snapshot}, {"last", given.log.size()}});
+        return FormatText(_("snapshot {snapshot} lies beyond the log, which ends at {last}"),
+                          {{"snapshot", given.snapshot}, {"last", given.log.size()}});
     }
     if (given.term == 0 && given.role != Role::kFollower) {
         return _("nobody leads or stands in term 0");
@@ -418,9 +425,9 @@ static Phrase Impossible(const GivenServer& given) {
     return {};
 }
 
-constexpr CommandRow kGivenCommand{
+constexpr CommandSpec kGivenCommand{
     .word = "given",
-    .chapter = Chapter::kSetUp,
+    .category = CommandCategory::kSetUp,
     .usage =
         "given SERVER [term N] [vote S1|none] [log [ENTRY ...]] [commit N] [snapshot N] [role "
         "ROLE]",
@@ -439,7 +446,7 @@ constexpr CommandRow kGivenCommand{
     .parse = &ParseGiven,
 };
 
-std::string Given::Text() const {
+std::string SetInitialState::Text() const {
     std::string line = "given " + PrintServer(server) + " term " + std::to_string(term);
     line += " vote " + (vote ? PrintServer(*vote) : "none");
     line += " log " + PrintEntries(log);
@@ -449,26 +456,26 @@ std::string Given::Text() const {
     return line + " role " + NameOf(role);
 }
 
-Outcome Given::Do(Simulation& sim) const {
-    if (Outcome unknown = sim.servers.Unknown(server)) return unknown;
+Outcome SetInitialState::Do(Simulation& sim) const {
+    if (Outcome unknown = sim.servers.CheckExists(server)) return unknown;
     if (sim.begun) {
         return Refused(
             _("a state is given before the first event; begin anew with \"cluster\" first"));
     }
-    const Phrase impossible = Impossible(*this);
+    const LocalizedText impossible = ValidateInitialState(*this);
     if (!impossible.empty()) {
-        return Refused(Fill(_("{server} cannot be in this state: {why}"),
-                            {{"server", PrintServer(server)}, {"why", impossible}}));
+        return Refused(FormatText(_("{server} cannot be in this state: {why}"),
+                                  {{"server", PrintServer(server)}, {"why", impossible}}));
     }
     std::erase_if(sim.givens, [&](const GivenServer& g) { return g.server == server; });
     sim.givens.push_back(*this);
-    sim.servers.PutInto(sim, *this);
+    sim.servers.ApplyGivenState(sim, *this);
     return std::nullopt;
 }
 
 // ---- Command table entries ----
 
-std::vector<CommandRow> SetUpCommandRows() {
+std::vector<CommandSpec> SetupCommandSpecs() {
     return {kClusterCommand, kSeedCommand, kSetCommand, kLikeCommand, kGivenCommand};
 }
 

@@ -15,7 +15,7 @@ namespace raft::sim {
 struct MakeCluster {
     ClusterShape shape{};
 
-    static constexpr CommandKind kKind = CommandKind::kBeginning;
+    static constexpr CommandKind kKind = CommandKind::kNewCluster;
     [[nodiscard]] std::string Text() const;
     Outcome Do(Simulation& sim) const;
     bool operator==(const MakeCluster&) const = default;
@@ -26,7 +26,7 @@ struct MakeCluster {
 struct SetSeed {
     std::uint64_t seed = 0;
 
-    static constexpr CommandKind kKind = CommandKind::kQuiet;
+    static constexpr CommandKind kKind = CommandKind::kSilentAction;
     [[nodiscard]] std::string Text() const;
     Outcome Do(Simulation& sim) const;
     bool operator==(const SetSeed&) const = default;
@@ -40,11 +40,11 @@ struct SetSeed {
 struct SetOption {
     OptionName name = OptionName::kLatency;
     Range range{};
-    Millionths share = 0;
+    PartsPerMillion share = 0;
     std::uint32_t count = 0;
     bool on = false;
 
-    static constexpr CommandKind kKind = CommandKind::kAct;
+    static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] std::string Text() const;
     Outcome Do(Simulation& sim) const;
     bool operator==(const SetOption&) const = default;
@@ -53,28 +53,28 @@ struct SetOption {
 // Returns the value of option `name` in `options`, as the command that would set it.
 [[nodiscard]] SetOption ValueOf(const ClusterOptions& options, OptionName name);
 // Stores `value` in `options`. REQUIRES: the value is valid for the option.
-void PutValue(ClusterOptions& options, SetOption value);
+void StoreOptionValue(ClusterOptions& options, SetOption value);
 
 // Formats only the value: "150ms..300ms", "on", "fast".
 [[nodiscard]] std::string PrintOptionValue(const SetOption& option);
 
 // `like nomad`: sets the options from the profile of a real system.
-struct Like {
+struct UseProfile {
     std::uint8_t profile = 0;  // Index into `Profiles()`; see `FindProfile`.
 
-    static constexpr CommandKind kKind = CommandKind::kAct;
+    static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] std::string Text() const;
     Outcome Do(Simulation& sim) const;
-    bool operator==(const Like&) const = default;
+    bool operator==(const UseProfile&) const = default;
 };
 
 // `given S1 term 4 log [...]`: sets a server's initial state. Fails once the run has begun, or if
 // the state is inconsistent (for example, terms decrease along the log).
-struct Given : GivenServer {
-    static constexpr CommandKind kKind = CommandKind::kQuiet;
+struct SetInitialState : GivenServer {
+    static constexpr CommandKind kKind = CommandKind::kSilentAction;
     [[nodiscard]] std::string Text() const;
     Outcome Do(Simulation& sim) const;
-    bool operator==(const Given&) const = default;
+    bool operator==(const SetInitialState&) const = default;
 };
 
 }  // namespace raft::sim

@@ -13,12 +13,12 @@ namespace raft::sim {
 
 namespace {
 
-constexpr Words kThingParts =
+constexpr MsgId kThingParts =
     _("THING: servers, like S1 S3; entries, like log S1 2; messages, like AppendEntries S1 -> S3.");
 
-// Like `ReadThings`, but fails if there are none.
-Things ReadSomeThings(Reader& reader) {
-    Things things = ReadThings(reader);
+// Like `ReadObjectRefs`, but fails if there are none.
+ScreenTargets ReadRequiredObjectRefs(TokenReader& reader) {
+    ScreenTargets things = ReadObjectRefs(reader);
     if (things.empty()) {
         reader.FailExpected(
             _("servers like S1 S3, entries like log S1 2, or messages like "
@@ -31,13 +31,13 @@ Things ReadSomeThings(Reader& reader) {
 
 // ---- say ----
 
-static Command ParseSay(Reader& reader) {
-    return Say{ReadPhrase(reader)};
+static Command ParseSay(TokenReader& reader) {
+    return Say{ReadLocalizedText(reader)};
 }
 
-constexpr CommandRow kSayCommand{
+constexpr CommandSpec kSayCommand{
     .word = "say",
-    .chapter = Chapter::kTeaching,
+    .category = CommandCategory::kTeaching,
     .usage = "say TEXT [zh TEXT]",
     .sentence = _("Shows a text."),
     .example = "say \"S1 will time out first.\"",
@@ -51,19 +51,19 @@ std::string Say::Text() const {
 }
 
 Outcome Say::Do(Simulation& sim) const {
-    sim.Note(std::nullopt, sim.root, SayEvent{text});
+    sim.Emit(std::nullopt, sim.root, SayEvent{text});
     return std::nullopt;
 }
 
 // ---- pause-here ----
 
-static Command ParsePauseHere(Reader&) {
+static Command ParsePauseHere(TokenReader&) {
     return PauseHere{};
 }
 
-constexpr CommandRow kPauseHereCommand{
+constexpr CommandSpec kPauseHereCommand{
     .word = "pause-here",
-    .chapter = Chapter::kTeaching,
+    .category = CommandCategory::kTeaching,
     .usage = "pause-here",
     .sentence = _("Stops playing, so that one can look."),
     .example = "pause-here",
@@ -76,24 +76,24 @@ std::string PauseHere::Text() const {
 
 // ---- show ----
 
-static Command ParseShow(Reader& reader) {
+static Command ParseShow(TokenReader& reader) {
     Show show;
     do {
-        const std::size_t at = reader.Here();
-        const auto part = reader.TakeNameOf<ScreenPart>(_("a part of the screen"));
+        const std::size_t at = reader.Offset();
+        const auto part = reader.TakeEnum<ScreenPart>(_("a part of the screen"));
         const auto& parts = show.parts;
         if (reader.failed()) break;
         if (std::find(parts.begin(), parts.end(), part) != parts.end()) {
-            reader.FailSaidTwice(at, NameOf(part));
+            reader.FailDuplicate(at, NameOf(part));
         }
         show.parts.push_back(part);
     } while (!reader.AtEnd());
     return show;
 }
 
-constexpr CommandRow kShowCommand{
+constexpr CommandSpec kShowCommand{
     .word = "show",
-    .chapter = Chapter::kTeaching,
+    .category = CommandCategory::kTeaching,
     .usage = "show PART ...",
     .sentence = _("Puts these parts on a lesson's screen, and takes all others off it."),
     .example = "show ring timers",
@@ -113,13 +113,13 @@ std::string Show::Text() const {
 
 // ---- focus ----
 
-static Command ParseFocus(Reader& reader) {
-    return Focus{ReadSomeThings(reader)};
+static Command ParseFocus(TokenReader& reader) {
+    return Focus{ReadRequiredObjectRefs(reader)};
 }
 
-constexpr CommandRow kFocusCommand{
+constexpr CommandSpec kFocusCommand{
     .word = "focus",
-    .chapter = Chapter::kTeaching,
+    .category = CommandCategory::kTeaching,
     .usage = "focus THING ...",
     .sentence = _("Draws the eye to servers, entries or messages, until the next text."),
     .example = "focus S3",
@@ -128,41 +128,41 @@ constexpr CommandRow kFocusCommand{
 };
 
 std::string Focus::Text() const {
-    return "focus " + PrintThings(things);
+    return "focus " + PrintScreenTargets(things);
 }
 
 // ---- link ----
 
-static Command ParsePageLink(Reader& reader) {
-    PageLink link{.text = ReadPhrase(reader)};
-    if (!reader.TakeWord("types")) reader.FailExpected(Phrase("types"));
+static Command ParseLessonLink(TokenReader& reader) {
+    LessonLink link{.text = ReadLocalizedText(reader)};
+    if (!reader.TakeWord("types")) reader.FailExpected(LocalizedText("types"));
     link.line = reader.TakeText(_("a command in quotes"));
     return link;
 }
 
-constexpr CommandRow kPageLinkCommand{
+constexpr CommandSpec kLessonLinkCommand{
     .word = "link",
-    .chapter = Chapter::kTeaching,
+    .category = CommandCategory::kTeaching,
     .usage = "link TEXT [zh TEXT] types \"LINE\"",
     .sentence =
         _("Puts a link below the text that follows; a click does what typing the line would."),
     .example = "link \"What is a crash?\" types \"help crash\"",
-    .parse = &ParsePageLink,
+    .parse = &ParseLessonLink,
 };
 
-std::string PageLink::Text() const {
+std::string LessonLink::Text() const {
     return "link " + PrintPhrase(text) + " types " + PrintText(line);
 }
 
 // ---- ask ----
 
-static Command ParseAsk(Reader& reader) {
-    return Question{ReadPhrase(reader)};
+static Command ParseAsk(TokenReader& reader) {
+    return Question{ReadLocalizedText(reader)};
 }
 
-constexpr CommandRow kAskCommand{
+constexpr CommandSpec kAskCommand{
     .word = "ask",
-    .chapter = Chapter::kTeaching,
+    .category = CommandCategory::kTeaching,
     .usage = "ask TEXT [zh TEXT]",
     .sentence = _("Asks a question; its choices follow."),
     .example = "ask \"Who wins?\"",
@@ -191,12 +191,12 @@ static const char* NameOf(Choice::Verdict verdict) {
     return nullptr;
 }
 
-static Command ParseChoice(Reader& reader) {
+static Command ParseChoice(TokenReader& reader) {
     Choice choice;
     if (reader.NextIs('"')) {
-        choice.text = ReadPhrase(reader);
+        choice.text = ReadLocalizedText(reader);
     } else if (!reader.TakeWord("other")) {
-        choice.things = ReadThings(reader);
+        choice.things = ReadObjectRefs(reader);
         if (choice.things.empty()) {
             reader.FailExpected(
                 _("a text in double quotes, servers, entries or messages to click, "
@@ -208,15 +208,15 @@ static Command ParseChoice(Reader& reader) {
         choice.verdict = Choice::Verdict::kWrong;
         return choice;
     }
-    choice.verdict = reader.TakeNameOf<Choice::Verdict>();
+    choice.verdict = reader.TakeEnum<Choice::Verdict>();
     if (reader.TakeWord("shows")) choice.scene = reader.TakeText(_("the name of a scene"));
-    if (reader.TakeWord("says")) choice.says = ReadPhrase(reader);
+    if (reader.TakeWord("says")) choice.says = ReadLocalizedText(reader);
     return choice;
 }
 
-constexpr CommandRow kChoiceCommand{
+constexpr CommandSpec kChoiceCommand{
     .word = "choice",
-    .chapter = Chapter::kTeaching,
+    .category = CommandCategory::kTeaching,
     .usage =
         "choice TEXT [zh TEXT]|THING ...|other right|half|wrong [shows SCENE] [says TEXT [zh "
         "TEXT]] | "
@@ -235,7 +235,9 @@ constexpr CommandRow kChoiceCommand{
 
 std::string Choice::Text() const {
     std::string line = "choice ";
-    line += !text.empty() ? PrintPhrase(text) : things.empty() ? "other" : PrintThings(things);
+    line += !text.empty()    ? PrintPhrase(text)
+            : things.empty() ? "other"
+                             : PrintScreenTargets(things);
     if (breaks) return line + " breaks " + RowOf(*breaks);
     line += std::string(" ") + NameOf(verdict);
     if (!scene.empty()) line += " shows " + PrintText(scene);
@@ -244,37 +246,37 @@ std::string Choice::Text() const {
 
 // ---- build ----
 
-static const char* NameOf(Build::Kind kind) {
+static const char* NameOf(BuildAnswer::Kind kind) {
     switch (kind) {
-        case Build::Kind::kOrder:
+        case BuildAnswer::Kind::kOrder:
             return "order";
-        case Build::Kind::kSteps:
+        case BuildAnswer::Kind::kSteps:
             return "steps";
-        case Build::Kind::kLog:
+        case BuildAnswer::Kind::kLog:
             return "log";
-        case Build::Kind::kCommit:
+        case BuildAnswer::Kind::kCommit:
             return "commit";
     }
     return nullptr;
 }
 
-static Command ParseBuild(Reader& reader) {
-    Build build{.kind = reader.TakeNameOf<Build::Kind>()};
-    if (!build.of_pieces()) build.server = ReadServer(reader);
-    if (build.kind == Build::Kind::kCommit) return build;
+static Command ParseBuild(TokenReader& reader) {
+    BuildAnswer build{.kind = reader.TakeEnum<BuildAnswer::Kind>()};
+    if (!build.uses_pieces()) build.server = ReadServer(reader);
+    if (build.kind == BuildAnswer::Kind::kCommit) return build;
     if (!reader.TakeWord("like")) reader.FailExpected(_("like, and a right answer"));
     do {
         build.answer.push_back(ReadCount(reader, kANumber));
-    } while (BeginsWithDigit(reader.NextWord()) && build.answer.size() < kBuiltMax);
-    if (!build.of_pieces()) return build;
+    } while (BeginsWithDigit(reader.PeekWord()) && build.answer.size() < kAnswerPartsMax);
+    if (!build.uses_pieces()) return build;
     if (!reader.TakeWord("until")) reader.FailExpected(_("until CONDITION"));
     build.until = ReadCondition(reader);
     return build;
 }
 
-constexpr CommandRow kBuildCommand{
+constexpr CommandSpec kBuildCommand{
     .word = "build",
-    .chapter = Chapter::kTeaching,
+    .category = CommandCategory::kTeaching,
     .usage =
         "build order|steps like N ... until CONDITION | build log SERVER like TERM ... | build "
         "commit SERVER",
@@ -287,27 +289,27 @@ constexpr CommandRow kBuildCommand{
     .parse = &ParseBuild,
 };
 
-std::string Build::Text() const {
+std::string BuildAnswer::Text() const {
     std::string line = std::string("build ") + NameOf(kind);
-    if (!of_pieces()) line += " " + PrintServer(server);
+    if (!uses_pieces()) line += " " + PrintServer(server);
     if (!answer.empty()) line += " like";
     for (const std::size_t number : answer) line += " " + std::to_string(number);
-    return of_pieces() ? line + " until " + PrintCondition(until) : line;
+    return uses_pieces() ? line + " until " + PrintCondition(until) : line;
 }
 
 // ---- piece ----
 
-static Command ParsePiece(Reader& reader) {
-    Piece piece{.text = ReadPhrase(reader)};
-    if (!reader.TakeWord("does")) reader.FailExpected(Phrase("does"));
+static Command ParsePiece(TokenReader& reader) {
+    AnswerPiece piece{.text = ReadLocalizedText(reader)};
+    if (!reader.TakeWord("does")) reader.FailExpected(LocalizedText("does"));
     do {
-        const std::size_t at = reader.Here();
+        const std::size_t at = reader.Offset();
         const std::string line = reader.TakeText(_("a command in quotes"));
-        Reader inner(line, reader.names());
+        TokenReader inner(line, reader.names());
         const CommandKind kind = KindOf(piece.does.emplace_back(ParseCommand(inner)));
         inner.TakeEnd();
         if (inner.failed()) reader.Fail(at, inner.error()->text);
-        if (kind != CommandKind::kAct && kind != CommandKind::kTime &&
+        if (kind != CommandKind::kAction && kind != CommandKind::kTime &&
             kind != CommandKind::kQuestion) {
             reader.Fail(at, _("a piece can act, let time pass, or expect something, and no more"));
         }
@@ -315,9 +317,9 @@ static Command ParsePiece(Reader& reader) {
     return piece;
 }
 
-constexpr CommandRow kPieceCommand{
+constexpr CommandSpec kPieceCommand{
     .word = "piece",
-    .chapter = Chapter::kTeaching,
+    .category = CommandCategory::kTeaching,
     .usage = "piece TEXT [zh TEXT] does \"COMMAND\" ...",
     .sentence =
         _("A button for the answer that is built above, and the commands that it stands for."),
@@ -325,7 +327,7 @@ constexpr CommandRow kPieceCommand{
     .parse = &ParsePiece,
 };
 
-std::string Piece::Text() const {
+std::string AnswerPiece::Text() const {
     std::string line = "piece " + PrintPhrase(text) + " does";
     for (const Command& command : does) line += " " + PrintText(Print(command));
     return line;
@@ -333,16 +335,16 @@ std::string Piece::Text() const {
 
 // ---- task ----
 
-static Command ParseTask(Reader& reader) {
-    Task task{.text = ReadPhrase(reader)};
+static Command ParseTask(TokenReader& reader) {
+    Task task{.text = ReadLocalizedText(reader)};
     if (!reader.TakeWord("until")) reader.FailExpected(_("until CONDITION"));
     task.until = ReadCondition(reader);
     return task;
 }
 
-constexpr CommandRow kTaskCommand{
+constexpr CommandSpec kTaskCommand{
     .word = "task",
-    .chapter = Chapter::kTeaching,
+    .category = CommandCategory::kTeaching,
     .usage = "task TEXT [zh TEXT] until CONDITION",
     .sentence = _(
         "Lets the reader act until a condition holds; the lines up to done are the author's way."),
@@ -361,13 +363,13 @@ Outcome Task::Do(Simulation& sim) const {
 
 // ---- hint ----
 
-static Command ParseHint(Reader& reader) {
-    return Hint{ReadPhrase(reader)};
+static Command ParseHint(TokenReader& reader) {
+    return Hint{ReadLocalizedText(reader)};
 }
 
-constexpr CommandRow kHintCommand{
+constexpr CommandSpec kHintCommand{
     .word = "hint",
-    .chapter = Chapter::kTeaching,
+    .category = CommandCategory::kTeaching,
     .usage = "hint TEXT [zh TEXT]",
     .sentence = _("Helps with the task above, when asked for."),
     .example = "hint \"Whose time runs out first?\"",
@@ -380,55 +382,55 @@ std::string Hint::Text() const {
 
 // ---- offer ----
 
-static Command ParseOffer(Reader& reader) {
-    Offer offer{.text = ReadPhrase(reader)};
+static Command ParseOffer(TokenReader& reader) {
+    OptionButton offer{.text = ReadLocalizedText(reader)};
     if (!reader.TakeWord("set")) reader.FailExpected(_("set NAME VALUE"));
     const Command set = ParseSet(reader);
     offer.option = *set.As<SetOption>();
     return offer;
 }
 
-constexpr CommandRow kOfferCommand{
+constexpr CommandSpec kOfferCommand{
     .word = "offer",
-    .chapter = Chapter::kTeaching,
+    .category = CommandCategory::kTeaching,
     .usage = "offer TEXT [zh TEXT] set NAME VALUE",
     .sentence = _("A button for the task above, which changes one setting."),
     .example = "offer \"Wait longer\" set election-timeout 1s..2s",
     .parse = &ParseOffer,
 };
 
-std::string Offer::Text() const {
+std::string OptionButton::Text() const {
     return "offer " + PrintPhrase(text) + " " + option.Text();
 }
 
 // ---- be ----
 
-static Command ParseBe(Reader& reader) {
-    return BeServer{ReadServer(reader)};
+static Command ParseBe(TokenReader& reader) {
+    return PlayAsServer{ReadServer(reader)};
 }
 
-constexpr CommandRow kBeCommand{
+constexpr CommandSpec kBeCommand{
     .word = "be",
-    .chapter = Chapter::kTeaching,
+    .category = CommandCategory::kTeaching,
     .usage = "be SERVER",
     .sentence = _("Lets the reader answer for a server, message by message, up to done."),
     .example = "be S3",
     .parse = &ParseBe,
 };
 
-std::string BeServer::Text() const {
+std::string PlayAsServer::Text() const {
     return "be " + PrintServer(server);
 }
 
 // ---- done ----
 
-static Command ParseDone(Reader& /*reader*/) {
+static Command ParseDone(TokenReader& /*reader*/) {
     return EndOfTask{};
 }
 
-constexpr CommandRow kDoneCommand{
+constexpr CommandSpec kDoneCommand{
     .word = "done",
-    .chapter = Chapter::kTeaching,
+    .category = CommandCategory::kTeaching,
     .usage = "done",
     .sentence = _("Ends what task or be began; the task's condition holds here."),
     .example = "done",
@@ -441,13 +443,13 @@ std::string EndOfTask::Text() const {
 
 // ---- render ----
 
-static Command ParsePicture(Reader& reader) {
-    return Picture{reader.TakeText(_("a file's name and options, in quotes"))};
+static Command ParseRender(TokenReader& reader) {
+    return RenderCommand{reader.TakeText(_("a file's name and options, in quotes"))};
 }
 
-constexpr CommandRow kRenderCommand{
+constexpr CommandSpec kRenderCommand{
     .word = "render",
-    .chapter = Chapter::kTeaching,
+    .category = CommandCategory::kTeaching,
     .usage = "render FILE-AND-OPTIONS",
     .sentence = _(
         "Makes a picture or a film of this moment, when the script is given to raftarium render."),
@@ -455,30 +457,30 @@ constexpr CommandRow kRenderCommand{
     .parts =
         _("The options are those of raftarium render --help, with 'single quotes' around several "
           "words; the file's name has no folder."),
-    .parse = &ParsePicture,
+    .parse = &ParseRender,
 };
 
-std::string Picture::Text() const {
+std::string RenderCommand::Text() const {
     return "render " + PrintText(call);
 }
 
 // ---- note, arrow ----
 
-static Command ParseNote(Reader& reader) {
-    return Annotation{.at = ReadSomeThings(reader), .text = ReadPhrase(reader)};
+static Command ParseNote(TokenReader& reader) {
+    return Annotation{.at = ReadRequiredObjectRefs(reader), .text = ReadLocalizedText(reader)};
 }
 
-static Command ParseArrow(Reader& reader) {
-    Annotation arrow{.at = ReadSomeThings(reader)};
-    if (!reader.TakeWord("to")) reader.FailExpected(Phrase("to"));
-    arrow.to = ReadSomeThings(reader);
-    if (!reader.AtEnd()) arrow.text = ReadPhrase(reader);
+static Command ParseArrow(TokenReader& reader) {
+    Annotation arrow{.at = ReadRequiredObjectRefs(reader)};
+    if (!reader.TakeWord("to")) reader.FailExpected(LocalizedText("to"));
+    arrow.to = ReadRequiredObjectRefs(reader);
+    if (!reader.AtEnd()) arrow.text = ReadLocalizedText(reader);
     return arrow;
 }
 
-constexpr CommandRow kNoteCommand{
+constexpr CommandSpec kNoteCommand{
     .word = "note",
-    .chapter = Chapter::kTeaching,
+    .category = CommandCategory::kTeaching,
     .usage = "note THING ... TEXT [zh TEXT]",
     .sentence =
         _("Writes beside something in a figure: that of the next bookmark, or of the next render."),
@@ -487,9 +489,9 @@ constexpr CommandRow kNoteCommand{
     .parse = &ParseNote,
 };
 
-constexpr CommandRow kArrowCommand{
+constexpr CommandSpec kArrowCommand{
     .word = "arrow",
-    .chapter = Chapter::kTeaching,
+    .category = CommandCategory::kTeaching,
     .usage = "arrow THING to THING ... [TEXT [zh TEXT]]",
     .sentence = _("Draws arrows in a figure: that of the next bookmark, or of the next render."),
     .example = "arrow log S1 2 to log S3 2",
@@ -498,20 +500,20 @@ constexpr CommandRow kArrowCommand{
 };
 
 std::string Annotation::Text() const {
-    if (to.empty()) return "note " + PrintThings(at) + " " + PrintPhrase(text);
-    return "arrow " + PrintThings(at) + " to " + PrintThings(to) +
+    if (to.empty()) return "note " + PrintScreenTargets(at) + " " + PrintPhrase(text);
+    return "arrow " + PrintScreenTargets(at) + " to " + PrintScreenTargets(to) +
            (text.empty() ? "" : " " + PrintPhrase(text));
 }
 
 // ---- scene ----
 
-static Command ParseScene(Reader& reader) {
+static Command ParseScene(TokenReader& reader) {
     return Scene{ReadBookmark(reader, _("the name of a scene, in quotes"))};
 }
 
-constexpr CommandRow kSceneCommand{
+constexpr CommandSpec kSceneCommand{
     .word = "scene",
-    .chapter = Chapter::kTeaching,
+    .category = CommandCategory::kTeaching,
     .usage = "scene NAME",
     .sentence =
         _("Begins a scene, which only a choice leads to; scenes stand at the end of a script."),
@@ -528,8 +530,8 @@ std::string Scene::Text() const {
 
 // ---- Command table entries ----
 
-std::vector<CommandRow> TeachingCommandRows() {
-    return {kSayCommand,  kPauseHereCommand, kShowCommand,  kFocusCommand, kPageLinkCommand,
+std::vector<CommandSpec> LessonCommandSpecs() {
+    return {kSayCommand,  kPauseHereCommand, kShowCommand,  kFocusCommand, kLessonLinkCommand,
             kAskCommand,  kChoiceCommand,    kBuildCommand, kPieceCommand, kTaskCommand,
             kHintCommand, kOfferCommand,     kBeCommand,    kDoneCommand,  kRenderCommand,
             kNoteCommand, kArrowCommand,     kSceneCommand};

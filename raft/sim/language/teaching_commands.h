@@ -16,10 +16,10 @@ namespace raft::sim {
 
 // `say "TEXT"`: shows a text and records it as an event.
 struct Say {
-    Phrase text{};
+    LocalizedText text{};
 
-    static constexpr CommandKind kKind = CommandKind::kQuiet;
-    static constexpr bool kOfRecording = true;
+    static constexpr CommandKind kKind = CommandKind::kSilentAction;
+    static constexpr bool kAllowedOnTrace = true;
     [[nodiscard]] std::string Text() const;
     Outcome Do(Simulation& sim) const;
     bool operator==(const Say&) const = default;
@@ -44,7 +44,7 @@ struct Show {
 
 // `focus S3`: highlights servers, entries or messages until the next text.
 struct Focus {
-    Things things{};
+    ScreenTargets things{};
 
     static constexpr CommandKind kKind = CommandKind::kLesson;
     [[nodiscard]] std::string Text() const;
@@ -53,18 +53,18 @@ struct Focus {
 
 // `link "TEXT" types "LINE"`: adds a link below the next `say`. Clicking it has the same effect as
 // typing `line`, which may be a query.
-struct PageLink {
-    Phrase text{};
+struct LessonLink {
+    LocalizedText text{};
     std::string line{};
 
     static constexpr CommandKind kKind = CommandKind::kLesson;
     [[nodiscard]] std::string Text() const;
-    bool operator==(const PageLink&) const = default;
+    bool operator==(const LessonLink&) const = default;
 };
 
-// `ask "TEXT"`: asks a question. It is followed by its `Choice` commands or by a `Build`.
+// `ask "TEXT"`: asks a question. It is followed by its `Choice` commands or by a `BuildAnswer`.
 struct Question {
-    Phrase text{};
+    LocalizedText text{};
 
     static constexpr CommandKind kKind = CommandKind::kLesson;
     [[nodiscard]] std::string Text() const;
@@ -77,11 +77,11 @@ struct Choice {
     enum class Verdict : std::uint8_t { kRight, kHalf, kWrong };
 
     // Either a text to select or objects to click. If both are empty, matches any other click.
-    Phrase text{};
-    Things things{};
+    LocalizedText text{};
+    ScreenTargets things{};
     Verdict verdict = Verdict::kRight;
-    std::string scene{};  // Name of the scene played when it is chosen; empty for none.
-    Phrase says{};        // Feedback shown when it is chosen; may be empty.
+    std::string scene{};   // Name of the scene played when it is chosen; empty for none.
+    LocalizedText says{};  // Feedback shown when it is chosen; may be empty.
     // If set, the choice is not graded. It injects this bug into the student's own version of Raft.
     std::optional<Rule> breaks{};
 
@@ -92,7 +92,7 @@ struct Choice {
 
 // `build ...`: instead of picking a choice, the student constructs the answer to the preceding
 // question. See raft/course/built_answer.h.
-struct Build {
+struct BuildAnswer {
     enum class Kind : std::uint8_t {
         kOrder,   // Order all pieces, each used once, so that `until` holds.
         kSteps,   // Pick pieces, no more than in `answer`, so that `until` holds.
@@ -105,29 +105,30 @@ struct Build {
     std::vector<std::size_t> answer{};  // The author's solution: 1-based piece numbers, or terms.
     Condition until{};                  // For `kOrder` and `kSteps`.
 
-    [[nodiscard]] bool of_pieces() const { return kind == Kind::kOrder || kind == Kind::kSteps; }
+    [[nodiscard]] bool uses_pieces() const { return kind == Kind::kOrder || kind == Kind::kSteps; }
 
     static constexpr CommandKind kKind = CommandKind::kLesson;
     [[nodiscard]] std::string Text() const;
-    bool operator==(const Build&) const = default;
+    bool operator==(const BuildAnswer&) const = default;
 };
 // Maximum length of a constructed answer, and maximum number of pieces to choose from.
-constexpr std::size_t kBuiltMax = 8;
+constexpr std::size_t kAnswerPartsMax = 8;
 
-// `piece "TEXT" does "COMMAND" ...`: a button for the preceding `Build`, and the commands it runs.
-struct Piece {
-    Phrase text{};
+// `piece "TEXT" does "COMMAND" ...`: a button for the preceding `BuildAnswer`, and the commands it
+// runs.
+struct AnswerPiece {
+    LocalizedText text{};
     std::vector<Command> does{};
 
     static constexpr CommandKind kKind = CommandKind::kLesson;
     [[nodiscard]] std::string Text() const;
-    bool operator==(const Piece&) const = default;
+    bool operator==(const AnswerPiece&) const = default;
 };
 
 // `task "TEXT" until CONDITION`: the student controls the cluster until the condition holds. The
 // lines up to `done` are the author's solution.
 struct Task {
-    Phrase text{};
+    LocalizedText text{};
     Condition until{};
 
     static constexpr CommandKind kKind = CommandKind::kLesson;
@@ -138,7 +139,7 @@ struct Task {
 
 // `hint "TEXT"`: a hint for the current task, shown on request.
 struct Hint {
-    Phrase text{};
+    LocalizedText text{};
 
     static constexpr CommandKind kKind = CommandKind::kLesson;
     [[nodiscard]] std::string Text() const;
@@ -146,22 +147,22 @@ struct Hint {
 };
 
 // `offer "TEXT" set NAME VALUE`: a button in the current task that sets one option.
-struct Offer {
-    Phrase text{};
+struct OptionButton {
+    LocalizedText text{};
     SetOption option{};
 
     static constexpr CommandKind kKind = CommandKind::kLesson;
     [[nodiscard]] std::string Text() const;
-    bool operator==(const Offer&) const = default;
+    bool operator==(const OptionButton&) const = default;
 };
 
 // `be S3`: up to `done`, the student decides how the server handles each message that it receives.
-struct BeServer {
+struct PlayAsServer {
     NodeId server{};
 
     static constexpr CommandKind kKind = CommandKind::kLesson;
     [[nodiscard]] std::string Text() const;
-    bool operator==(const BeServer&) const = default;
+    bool operator==(const PlayAsServer&) const = default;
 };
 
 // `done`: ends a `task` or `be` block.
@@ -173,20 +174,20 @@ struct EndOfTask {
 
 // `render "FILE OPTIONS"`: exports an image or video of this point when the script is passed to
 // `raftarium render`. `call` holds the command-line arguments.
-struct Picture {
+struct RenderCommand {
     std::string call{};
 
     static constexpr CommandKind kKind = CommandKind::kLesson;
     [[nodiscard]] std::string Text() const;
-    bool operator==(const Picture&) const = default;
+    bool operator==(const RenderCommand&) const = default;
 };
 
 // `note` or `arrow`: annotates the figure of the next bookmark or the next `render`, whichever
 // comes first.
 struct Annotation {
-    Things at{};
-    Things to{};    // Targets of arrows from `at`; empty for a note.
-    Phrase text{};  // May be empty for an arrow.
+    ScreenTargets at{};
+    ScreenTargets to{};    // Targets of arrows from `at`; empty for a note.
+    LocalizedText text{};  // May be empty for an arrow.
 
     static constexpr CommandKind kKind = CommandKind::kLesson;
     [[nodiscard]] std::string Text() const;

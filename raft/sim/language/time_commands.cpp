@@ -16,14 +16,14 @@ namespace raft::sim {
 namespace {
 
 // If a scheduled command failed, rolls back to `before` and returns the failure.
-Outcome OrGoBackTo(Simulation& sim, Simulation before) {
+Outcome RollBackOnFailure(Simulation& sim, Simulation before) {
     Outcome failure = sim.TakeFailure();
     if (!failure.has_value()) return failure;
     // Discard the failed command; otherwise time could never advance past it.
-    std::vector<Scheduled> left = std::move(before.scheduled);
-    std::erase_if(left, [&](const Scheduled& s) { return s.number == sim.failed; });
+    std::vector<ScheduledCommand> left = std::move(before.scheduled);
+    std::erase_if(left, [&](const ScheduledCommand& s) { return s.number == sim.failed; });
     before.scheduled = std::move(left);
-    sim.GoBackTo(std::move(before));
+    sim.RollBackTo(std::move(before));
     sim.Settle();
     return failure;
 }
@@ -32,7 +32,7 @@ Outcome OrGoBackTo(Simulation& sim, Simulation before) {
 
 // ---- run ----
 
-static Command ParseRun(Reader& reader) {
+static Command ParseRun(TokenReader& reader) {
     if (reader.TakeWord("until")) {
         RunUntilHolds run;
         run.condition = ReadCondition(reader);
@@ -45,9 +45,9 @@ static Command ParseRun(Reader& reader) {
     return RunFor{ReadDuration(reader)};
 }
 
-constexpr CommandRow kRunCommand{
+constexpr CommandSpec kRunCommand{
     .word = "run",
-    .chapter = Chapter::kTime,
+    .category = CommandCategory::kTime,
     .usage = "run DURATION | run until CONDITION [within DURATION]",
     .sentence =
         _("Advances virtual time, by a length or up to the first event after which a condition "
@@ -62,14 +62,14 @@ std::string RunFor::Text() const {
 }
 
 Outcome RunFor::Do(Simulation& sim) const {
-    if (length > kLengthMax) return TooLong();
+    if (length > kMaxDuration) return DurationTooLong();
     if (sim.scheduled.empty()) {
         sim.RunUntil(sim.now + length);
         return sim.TakeFailure();
     }
-    Simulation before = sim.Remember();
+    Simulation before = sim.SaveState();
     sim.RunUntil(sim.now + length);
-    return OrGoBackTo(sim, std::move(before));
+    return RollBackOnFailure(sim, std::move(before));
 }
 
 std::string RunUntilHolds::Text() const {
@@ -79,13 +79,13 @@ std::string RunUntilHolds::Text() const {
 }
 
 Outcome RunUntilHolds::Do(Simulation& sim) const {
-    if (Outcome unknown = UnknownIn(sim, condition)) return unknown;
-    if (within > kLengthMax) return TooLong();
+    if (Outcome unknown = CheckServersExist(sim, condition)) return unknown;
+    if (within > kMaxDuration) return DurationTooLong();
     const Micros deadline = sim.now + within;
-    const bool recorded = std::exchange(sim.recording, true);
+    const bool recorded = std::exchange(sim.record_events, true);
     const std::size_t kept = sim.events.size();
     ConditionWatch watch(condition, sim.last_event);
-    Simulation before = sim.Remember();
+    Simulation before = sim.SaveState();
     bool holds = watch.Holds(sim);
     while (!holds && !sim.failure.has_value()) {
         const auto due = sim.NextDue();
@@ -93,20 +93,20 @@ Outcome RunUntilHolds::Do(Simulation& sim) const {
         sim.StepEvent();
         holds = watch.Holds(sim);
     }
-    before.recording = recorded;
-    sim.recording = recorded;
+    before.record_events = recorded;
+    sim.record_events = recorded;
     if (!recorded) sim.events.resize(kept);
-    if (sim.failure.has_value()) return OrGoBackTo(sim, std::move(before));
+    if (sim.failure.has_value()) return RollBackOnFailure(sim, std::move(before));
     if (holds) return std::nullopt;
 
-    Refusal refusal = NotWithin(watch, within, sim);
-    sim.GoBackTo(std::move(before));
+    Refusal refusal = ConditionTimeoutError(watch, within, sim);
+    sim.RollBackTo(std::move(before));
     return refusal;
 }
 
 // ---- step ----
 
-static Command ParseStep(Reader& reader) {
+static Command ParseStep(TokenReader& reader) {
     return ReadSteps<StepOnce>(reader);
 }
 
@@ -146,9 +146,9 @@ static Outcome StepToNext(Simulation& sim, StepUnit unit, Micros deadline) {
     return NotReached(kStepsMax);
 }
 
-constexpr CommandRow kStepCommand{
+constexpr CommandSpec kStepCommand{
     .word = "step",
-    .chapter = Chapter::kTime,
+    .category = CommandCategory::kTime,
     .usage = "step [N] | step stage|message|role|commit|term|violation|bookmark [N]",
     .sentence =
         _("Lets one event happen, or N; or one stage inside a server; or all up to the next such "
@@ -164,40 +164,40 @@ std::string StepOnce::Text() const {
 
 Outcome StepOnce::Do(Simulation& sim) const {
     if (count > kStepsMax) return TooManySteps(kStepsMax);
-    Simulation before = sim.Remember();
+    Simulation before = sim.SaveState();
     for (std::uint32_t i = 0; i < count; ++i) {
-        Outcome outcome = StepToNext(sim, unit, sim.now + kLengthMax);
+        Outcome outcome = StepToNext(sim, unit, sim.now + kMaxDuration);
         if (!outcome.has_value()) outcome = sim.TakeFailure();
         if (!outcome.has_value()) continue;
         sim.failure = std::move(outcome);
-        return OrGoBackTo(sim, std::move(before));
+        return RollBackOnFailure(sim, std::move(before));
     }
     return std::nullopt;
 }
 
 // ---- at ----
 
-static Command ParseAt(Reader& reader) {
+static Command ParseAt(TokenReader& reader) {
     At at;
-    at.time = ReadDuration(reader, 0, kMomentMax);
-    const std::size_t where = reader.Here();
-    const CommandRow* const row = FindCommand(reader.NextWord());
-    const Words why_not = row == nullptr ? Words() : WhyNotLater(*row);
-    if (!why_not.empty()) reader.Fail(where, Fill(why_not, {{"word", row->word}}));
+    at.time = ReadDuration(reader, 0, kScriptTimeMax);
+    const std::size_t where = reader.Offset();
+    const CommandSpec* const row = FindCommand(reader.PeekWord());
+    const MsgId why_not = row == nullptr ? MsgId() : WhyNotSchedulable(*row);
+    if (!why_not.empty()) reader.Fail(where, FormatText(why_not, {{"word", row->word}}));
     at.command = ParseCommand(reader, true);
     return at;
 }
 
 // Returns true if `at` can schedule `command`. It must not advance time or reset the cluster.
-static bool MayWait(const Command& command) {
+static bool IsSchedulable(const Command& command) {
     const CommandKind kind = KindOf(command);
-    if (kind == CommandKind::kAct) return !command.Is<At>();
+    if (kind == CommandKind::kAction) return !command.Is<At>();
     return kind == CommandKind::kQuestion || command.Is<Cancel, Say>();
 }
 
-constexpr CommandRow kAtCommand{
+constexpr CommandSpec kAtCommand{
     .word = "at",
-    .chapter = Chapter::kTime,
+    .category = CommandCategory::kTime,
     .usage = "at TIME COMMAND",
     .sentence = _("Does the command at that moment of virtual time."),
     .example = "at 250ms crash S3",
@@ -212,28 +212,29 @@ std::string At::Text() const {
 
 Outcome At::Do(Simulation& sim) const {
     if (time < sim.now) {
-        return Refused(Fill(_("{time} has passed; it is {now}"),
-                            {{"time", PrintDuration(time)}, {"now", PrintDuration(sim.now)}}));
+        return Refused(
+            FormatText(_("{time} has passed; it is {now}"),
+                       {{"time", PrintDuration(time)}, {"now", PrintDuration(sim.now)}}));
     }
-    if (!MayWait(command)) {
-        return Refused(Fill(_("this command cannot wait for its time: \"{command}\""),
-                            {{"command", Print(command)}}));
+    if (!IsSchedulable(command)) {
+        return Refused(FormatText(_("this command cannot wait for its time: \"{command}\""),
+                                  {{"command", Print(command)}}));
     }
     sim.last_scheduled += 1;
     sim.scheduled.push_back({sim.last_scheduled, *this, command});
-    sim.agenda.Add(time, Due::Kind::kCommand, 0, sim.last_scheduled);
+    sim.event_queue.Add(time, QueueItem::Kind::kCommand, 0, sim.last_scheduled);
     return std::nullopt;
 }
 
 // ---- cancel ----
 
-static Command ParseCancel(Reader& reader) {
+static Command ParseCancel(TokenReader& reader) {
     return Cancel{ReadNumber(reader, _("the number of a command given with at"))};
 }
 
-constexpr CommandRow kCancelCommand{
+constexpr CommandSpec kCancelCommand{
     .word = "cancel",
-    .chapter = Chapter::kTime,
+    .category = CommandCategory::kTime,
     .usage = "cancel N",
     .sentence = _("Takes back the N-th command that was given with at."),
     .example = "cancel 1",
@@ -245,15 +246,16 @@ std::string Cancel::Text() const {
 }
 
 Outcome Cancel::Do(Simulation& sim) const {
-    const auto is_meant = [&](const Scheduled& s) { return s.number == number; };
+    const auto is_meant = [&](const ScheduledCommand& s) { return s.number == number; };
     if (std::erase_if(sim.scheduled, is_meant) > 0) return std::nullopt;
-    return Refusal{Refusal::Code::kUnknown,
-                   Fill(_("no command number {number} waits for its time"), {{"number", number}})};
+    return Refusal{
+        Refusal::Code::kUnknown,
+        FormatText(_("no command number {number} waits for its time"), {{"number", number}})};
 }
 
 // ---- Command table entries ----
 
-std::vector<CommandRow> TimeCommandRows() {
+std::vector<CommandSpec> TimeCommandSpecs() {
     return {kRunCommand, kStepCommand, kAtCommand, kCancelCommand};
 }
 

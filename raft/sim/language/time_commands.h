@@ -52,8 +52,8 @@ struct At {
     Micros time = 0;
     Command command{};
 
-    static constexpr CommandKind kKind = CommandKind::kAct;
-    static constexpr bool kOnlyAsks = true;
+    static constexpr CommandKind kKind = CommandKind::kAction;
+    static constexpr bool kNotAFault = true;
     [[nodiscard]] std::string Text() const;
     Outcome Do(Simulation& sim) const;
     bool operator==(const At&) const = default;
@@ -63,7 +63,7 @@ struct At {
 struct Cancel {
     std::uint64_t number = 0;
 
-    static constexpr CommandKind kKind = CommandKind::kQuiet;
+    static constexpr CommandKind kKind = CommandKind::kSilentAction;
     [[nodiscard]] std::string Text() const;
     Outcome Do(Simulation& sim) const;
     bool operator==(const Cancel&) const = default;

@@ -8,7 +8,7 @@
 
 namespace raft::sim {
 
-static Goal ReadGoalOfServer(Reader& reader) {
+static Goal ReadGoalOfServer(TokenReader& reader) {
     using enum Goal::Kind;
     const NodeId server = ReadServer(reader);
     if (reader.TakeWord("commit")) return {kCommit, server, ReadNumber(reader, kAnIndex)};
@@ -20,7 +20,7 @@ static Goal ReadGoalOfServer(Reader& reader) {
     return {kLeader, server};
 }
 
-Goal ReadGoal(Reader& reader) {
+Goal ReadGoal(TokenReader& reader) {
     Goal goal;
     if (reader.TakeWord("leader")) {
         if (NextIsServer(reader)) goal.server = ReadServer(reader);

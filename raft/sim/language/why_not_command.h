@@ -8,7 +8,7 @@
 
 namespace raft::sim {
 
-class Reader;
+class TokenReader;
 
 // Asks why `goal` has not been reached. It has no effect on the cluster; the caller computes the
 // answer with raft/sim/story/why_not.h.
@@ -21,6 +21,6 @@ struct AskWhyNot {
 };
 
 // Parses the rest of the line after "why not".
-[[nodiscard]] Goal ReadGoal(Reader& reader);
+[[nodiscard]] Goal ReadGoal(TokenReader& reader);
 
 }  // namespace raft::sim

@@ -15,22 +15,22 @@ namespace {
 
 // ---- Commands ----
 
-constexpr Source kAskTheLeader = {
+constexpr RuleCitation kAskTheLeader = {
     _("A client sends its commands to the leader; another server tells it whom it takes for the "
       "leader, and without an answer the client asks again."),
     "§8", "§6.2"};
-constexpr Source kAnswered = {
+constexpr RuleCitation kAnswered = {
     _("A leader answers a command once its entry is committed and applied."), "§5.3", "§3.5"};
-constexpr Source kSessions = {
+constexpr RuleCitation kSessions = {
     _("A session and serial numbers let the state machine execute a repeated command only once; a "
       "session that went unused for long is closed."),
     "§8", "§6.3"};
 
-constexpr Source kAppends = {
+constexpr RuleCitation kAppends = {
     _("The leader appends a command to its own log and sends it to all others."), "§5.3", "§3.5"};
 
 // The wording for `kAnswered` depends on the request's status.
-Wording WordingOf(RequestStep step) {
+DescriptionTemplate TemplateFor(RequestStep step) {
     switch (step) {
         case RequestStep::kAsked:
             return {_("{client} asked {server}: {command}."), kAskTheLeader, Tone::kPlain};
@@ -52,7 +52,7 @@ Wording WordingOf(RequestStep step) {
                     Tone::kNotable};
         case RequestStep::kAnswered:
             return {};
-        case RequestStep::kRefusedOld:
+        case RequestStep::kRejectedStale:
             return {_("{client} did not take {server}'s answer to {command}: its state ended at "
                       "{state}, and "
                       "{client} had seen a newer one."),
@@ -61,10 +61,10 @@ Wording WordingOf(RequestStep step) {
     RAFT_CHECK(false);
 }
 
-constexpr Words kRedirectedNowhere =
+constexpr MsgId kRedirectedNowhere =
     _("{server} did not lead and named no leader to {client}, which had to look elsewhere.");
 
-Wording WordingOf(RequestStatus status) {
+DescriptionTemplate TemplateFor(RequestStatus status) {
     switch (status) {
         case RequestStatus::kWaiting:
             return {_("{client} still waited for the answer to {command}."), kAskTheLeader,
@@ -92,16 +92,16 @@ Wording WordingOf(RequestStatus status) {
     RAFT_CHECK(false);
 }
 
-constexpr Words kValueNow = _(", and the value was {value}");
-constexpr Words kLeaderInstead = _(", {leader} did as far as it knew");
+constexpr MsgId kValueNow = _(", and the value was {value}");
+constexpr MsgId kLeaderInstead = _(", {leader} did as far as it knew");
 // The server may still be the leader: one that is transferring leadership also rejects commands.
-constexpr Words kRefusedNowhere =
+constexpr MsgId kRefusedNowhere =
     _("{client} was refused {command}: {server} did not take it, and named no leader.");
 
 // ---- Reads ----
 
 // Returns the rule that says how a read in `mode` is served and what it guarantees.
-Source SourceOf(ReadMode mode) {
+RuleCitation SourceOf(ReadMode mode) {
     switch (mode) {
         case ReadMode::kReadIndex:
             return {_("Like any operation, a read by readIndex sees all that was answered before "
@@ -135,7 +135,7 @@ Source SourceOf(ReadMode mode) {
 }
 
 // A read is never appended to the log.
-Wording ReadWordingOf(RequestStep step) {
+DescriptionTemplate ReadTemplateFor(RequestStep step) {
     switch (step) {
         case RequestStep::kAsked:
             return {_("{client} asked {server}: {command} ({mode})."), kNoRule, Tone::kPlain};
@@ -148,13 +148,13 @@ Wording ReadWordingOf(RequestStep step) {
                 _("{server} could not answer the read itself; it sent {client} on to {leader}."),
                 kNoRule, Tone::kPlain};
         case RequestStep::kForwarded:
-            return WordingOf(step);
+            return TemplateFor(step);
         case RequestStep::kRetried:
             return {_("{client} asked again, {server} this time: {command} ({mode})."), kNoRule,
                     Tone::kNotable};
         case RequestStep::kAnswered:
             return {};
-        case RequestStep::kRefusedOld:
+        case RequestStep::kRejectedStale:
             return {_("{client} did not take {server}'s answer to {command}: its state ended at "
                       "{state}, and "
                       "{client} had seen a newer one."),
@@ -163,10 +163,10 @@ Wording ReadWordingOf(RequestStep step) {
     RAFT_CHECK(false);
 }
 
-constexpr Words kReadNowhere =
+constexpr MsgId kReadNowhere =
     _("{server} could not answer the read itself and named no leader to {client}.");
 
-Wording ReadWordingOf(RequestStatus status) {
+DescriptionTemplate ReadTemplateFor(RequestStatus status) {
     switch (status) {
         case RequestStatus::kWaiting:
             return {_("{client} still waited for the answer to {command} ({mode})."), kNoRule,
@@ -191,13 +191,13 @@ Wording ReadWordingOf(RequestStatus status) {
     RAFT_CHECK(false);
 }
 
-constexpr Words kFound = _("the value was {value}");
-constexpr Words kNotFound = _("there was no such key");
-constexpr Words kEmptyState = _("the empty state");
+constexpr MsgId kFound = _("the value was {value}");
+constexpr MsgId kNotFound = _("there was no such key");
+constexpr MsgId kEmptyState = _("the empty state");
 
-Wording WordingOfCommand(const RequestEvent& event) {
-    Wording wording = WordingOf(event.step);
-    if (event.step == RequestStep::kAnswered) wording = WordingOf(event.status);
+DescriptionTemplate WordingOfCommand(const RequestEvent& event) {
+    DescriptionTemplate wording = TemplateFor(event.step);
+    if (event.step == RequestStep::kAnswered) wording = TemplateFor(event.status);
     if (event.step == RequestStep::kRedirected && !event.leader) wording.text = kRedirectedNowhere;
     const bool refused =
         event.step == RequestStep::kAnswered && event.status == RequestStatus::kRefused;
@@ -211,9 +211,9 @@ Wording WordingOfCommand(const RequestEvent& event) {
     return wording;
 }
 
-Wording WordingOfRead(const RequestEvent& event) {
-    Wording wording = ReadWordingOf(event.step);
-    if (event.step == RequestStep::kAnswered) wording = ReadWordingOf(event.status);
+DescriptionTemplate WordingOfRead(const RequestEvent& event) {
+    DescriptionTemplate wording = ReadTemplateFor(event.step);
+    if (event.step == RequestStep::kAnswered) wording = ReadTemplateFor(event.status);
     if (event.step == RequestStep::kRedirected && !event.leader) wording.text = kReadNowhere;
     wording.source = SourceOf(*event.read);
     return wording;
@@ -221,20 +221,23 @@ Wording WordingOfRead(const RequestEvent& event) {
 
 }  // namespace
 
-Sentence DescribeBody(const Speaker& speaker, const RequestEvent& event) {
-    const std::string leader = speaker.Server(event.leader);
-    const std::string value = event.value ? speaker.Fill(kValueNow, {{"value", *event.value}}) : "";
-    const std::string found = event.value ? speaker.Fill(kFound, {{"value", *event.value}})
-                                          : std::string(speaker.In(kNotFound));
-    return speaker.Say(
+EventDescription DescribeBody(const EventFormatter& formatter, const RequestEvent& event) {
+    const std::string leader = formatter.Server(event.leader);
+    const std::string value =
+        event.value ? formatter.FormatText(kValueNow, {{"value", *event.value}}) : "";
+    const std::string found = event.value ? formatter.FormatText(kFound, {{"value", *event.value}})
+                                          : std::string(formatter.In(kNotFound));
+    return formatter.Say(
         event.read ? WordingOfRead(event) : WordingOfCommand(event),
         {{"client", PrintClient(event.client)},
          {"command", event.command},
          {"mode", event.read ? NameOf(*event.read) : ""},
-         {"entry", speaker.Entry(event.entry)},
-         {"state", event.state.index == 0 ? speaker.In(kEmptyState) : speaker.Entry(event.state)},
+         {"entry", formatter.Entry(event.entry)},
+         {"state",
+          event.state.index == 0 ? formatter.In(kEmptyState) : formatter.Entry(event.state)},
          {"leader", leader},
-         {"instead", event.leader ? speaker.Fill(kLeaderInstead, {{"leader", leader}}) : ""},
+         {"instead",
+          event.leader ? formatter.FormatText(kLeaderInstead, {{"leader", leader}}) : ""},
          {"value", value},
          {"found", found}});
 }
@@ -243,13 +246,13 @@ Sentence DescribeBody(const Speaker& speaker, const RequestEvent& event) {
 
 namespace {
 
-constexpr Source kNoDelivery = {
+constexpr RuleCitation kNoDelivery = {
     _("Raft counts on no message to arrive: whoever gets no answer sends again, and a message that "
       "arrives twice, late or out of order does no harm."),
     "§5.5", "§3.7"};
 
 // For `kSent` the rule depends on the message type; for `kLost` the text depends on the reason.
-Wording WordingOf(MessageFate fate) {
+DescriptionTemplate TemplateFor(MessageFate fate) {
     switch (fate) {
         case MessageFate::kSent:
             return {_("{from} sent {message} to {to}{content}."), kNoRule, Tone::kPlain};
@@ -280,7 +283,7 @@ Wording WordingOf(MessageFate fate) {
     RAFT_CHECK(false);
 }
 
-Words WordsOf(LossReason reason) {
+MsgId WordsOf(LossReason reason) {
     switch (reason) {
         case LossReason::kNone:
             return _("{message} from {from} to {to} was lost.");
@@ -296,34 +299,38 @@ Words WordsOf(LossReason reason) {
     RAFT_CHECK(false);
 }
 
-constexpr Words kDueAt = _(" until {due_at}");
+constexpr MsgId kDueAt = _(" until {due_at}");
 
-constexpr Source kVoteRequests = {
+constexpr RuleCitation kVoteRequests = {
     _("A candidate asks all voters for their votes, in parallel, and says where its log ends."),
     "§5.2", "§3.4"};
-constexpr Source kAnswers = {_("An answer leaves only when what it promises is on disk."), "Fig. 2",
-                             "§3.8"};
-constexpr Source kHeartbeats = {_("A leader sends heartbeats, AppendEntries without entries, to "
-                                  "keep its followers from standing for election."),
-                                "§5.2", "§3.4"};
-constexpr Source kReplication = {_("The leader sends new entries to all others, and goes on until "
-                                   "each of them has stored them."),
-                                 "§5.3", "§3.5"};
+constexpr RuleCitation kAnswers = {_("An answer leaves only when what it promises is on disk."),
+                                   "Fig. 2", "§3.8"};
+constexpr RuleCitation kHeartbeats = {
+    _("A leader sends heartbeats, AppendEntries without entries, to "
+      "keep its followers from standing for election."),
+    "§5.2", "§3.4"};
+constexpr RuleCitation kReplication = {
+    _("The leader sends new entries to all others, and goes on until "
+      "each of them has stored them."),
+    "§5.3", "§3.5"};
 
-constexpr Source kPreVotes = {_("A pre-vote asks who would vote in the next term; no term rises, "
-                                "nothing is written, and the answer promises nothing."),
-                              "", "§9.6"};
-constexpr Source kSnapshots = {
+constexpr RuleCitation kPreVotes = {
+    _("A pre-vote asks who would vote in the next term; no term rises, "
+      "nothing is written, and the answer promises nothing."),
+    "", "§9.6"};
+constexpr RuleCitation kSnapshots = {
     _("A leader sends its snapshot to a follower that needs entries which are compacted away."),
     "§7", "§5.1"};
-constexpr Source kHandOver = {
+constexpr RuleCitation kHandOver = {
     _("TimeoutNow tells the target of a leadership transfer to stand for election at once."), "",
     "§3.10"};
-constexpr Source kFollowerReads = {_("A follower can serve a read once it has applied what was "
-                                     "committed when it asked its leader."),
-                                   "", "§6.4"};
+constexpr RuleCitation kFollowerReads = {
+    _("A follower can serve a read once it has applied what was "
+      "committed when it asked its leader."),
+    "", "§6.4"};
 
-Source SourceOf(MessageType type) {
+RuleCitation SourceOf(MessageType type) {
     switch (type) {
         case MessageType::kRequestVote:
             return kVoteRequests;
@@ -351,31 +358,31 @@ Source SourceOf(MessageType type) {
 
 // ---- Message contents ----
 
-constexpr Words kMessageName = _("{type} #{id} of term {term}");
-constexpr Words kHeartbeat = _("Heartbeat");
-constexpr Words kGranted = _(": vote granted");
-constexpr Words kRefused = _(": vote refused");
-constexpr Words kWouldGrant = _(": it would vote so");
-constexpr Words kWouldRefuse = _(": it would not vote so");
-constexpr Words kLogEnds = _(": its log {end}");
-constexpr Words kForLeader = _(", and its leader wants it to lead");
-constexpr Words kEntriesAfter = _(": {count} {after}");
-constexpr Words kLeaseAlone = _(": with a lease of {length}");
-constexpr Words kLeaseToo = _(", with a lease of {length}");
-constexpr Words kAgreed = _(": agreed up to index {index}");
-constexpr Words kNotAgreed = _(": refused after index {index}");
-constexpr Words kWholeSnapshot = _(": all {size} bytes of the snapshot up to {last}");
-constexpr Words kLastChunk =
+constexpr MsgId kMessageName = _("{type} #{id} of term {term}");
+constexpr MsgId kHeartbeat = _("Heartbeat");
+constexpr MsgId kGranted = _(": vote granted");
+constexpr MsgId kRefused = _(": vote refused");
+constexpr MsgId kWouldGrant = _(": it would vote so");
+constexpr MsgId kWouldRefuse = _(": it would not vote so");
+constexpr MsgId kLogEnds = _(": its log {end}");
+constexpr MsgId kForLeader = _(", and its leader wants it to lead");
+constexpr MsgId kEntriesAfter = _(": {count} {after}");
+constexpr MsgId kLeaseAlone = _(": with a lease of {length}");
+constexpr MsgId kLeaseToo = _(", with a lease of {length}");
+constexpr MsgId kAgreed = _(": agreed up to index {index}");
+constexpr MsgId kNotAgreed = _(": refused after index {index}");
+constexpr MsgId kWholeSnapshot = _(": all {size} bytes of the snapshot up to {last}");
+constexpr MsgId kLastChunk =
     _(": bytes {from} to {to}, the last ones, of the snapshot up to {last}");
-constexpr Words kChunk = _(": bytes {from} to {to} of the snapshot up to {last}");
-constexpr Words kInstalled = _(": the snapshot up to index {index} is done with");
-constexpr Words kStored = _(": {stored} bytes of the snapshot up to index {index} are stored");
-constexpr Words kGoOnFrom =
+constexpr MsgId kChunk = _(": bytes {from} to {to} of the snapshot up to {last}");
+constexpr MsgId kInstalled = _(": the snapshot up to index {index} is done with");
+constexpr MsgId kStored = _(": {stored} bytes of the snapshot up to index {index} are stored");
+constexpr MsgId kGoOnFrom =
     _(": refused, go on from byte {stored} of the snapshot up to index {index}");
-constexpr Words kTermIsOver = _(": refused, that term is over");
-constexpr Words kStandNow = _(": stand for election now");
-constexpr Words kAsksIndex = _(": asks which index read {read} must wait for");
-constexpr Words kTellsIndex = _(": read {read} must wait for index {index}");
+constexpr MsgId kTermIsOver = _(": refused, that term is over");
+constexpr MsgId kStandNow = _(": stand for election now");
+constexpr MsgId kAsksIndex = _(": asks which index read {read} must wait for");
+constexpr MsgId kTellsIndex = _(": read {read} must wait for index {index}");
 
 // A reply to a leader of an earlier term has zeros in its echoed fields.
 bool IsToOldLeader(const AppendEntriesReply& reply) {
@@ -387,61 +394,62 @@ bool IsToOldLeader(const InstallSnapshotReply& reply) {
 }
 
 struct ContentOf {
-    const Speaker& speaker;
+    const EventFormatter& formatter;
 
     std::string operator()(const RequestVote& request) const {
-        std::string text = speaker.Fill(kLogEnds, {{"end", speaker.LogEnd(request.last_entry)}});
-        if (request.transfer) text += speaker.In(kForLeader);
+        std::string text =
+            formatter.FormatText(kLogEnds, {{"end", formatter.LogEnd(request.last_entry)}});
+        if (request.transfer) text += formatter.In(kForLeader);
         return text;
     }
     std::string operator()(const RequestVoteReply& reply) const {
-        if (reply.pre) return speaker.In(reply.granted ? kWouldGrant : kWouldRefuse);
-        return speaker.In(reply.granted ? kGranted : kRefused);
+        if (reply.pre) return formatter.In(reply.granted ? kWouldGrant : kWouldRefuse);
+        return formatter.In(reply.granted ? kGranted : kRefused);
     }
     std::string operator()(const AppendEntries& append) const {
         std::string text;
         if (!append.entries.empty()) {
-            text =
-                speaker.Fill(kEntriesAfter, {{"count", speaker.EntryCount(append.entries.size())},
-                                             {"after", speaker.After(append.prev)}});
+            text = formatter.FormatText(kEntriesAfter,
+                                        {{"count", formatter.EntryCount(append.entries.size())},
+                                         {"after", formatter.After(append.prev)}});
         }
         if (append.lease > 0) {
-            text += speaker.Fill(text.empty() ? kLeaseAlone : kLeaseToo,
-                                 {{"length", PrintDuration(append.lease)}});
+            text += formatter.FormatText(text.empty() ? kLeaseAlone : kLeaseToo,
+                                         {{"length", PrintDuration(append.lease)}});
         }
         return text;
     }
     std::string operator()(const AppendEntriesReply& reply) const {
         if (reply.success) {
-            return speaker.Fill(kAgreed, {{"index", reply.match}});
+            return formatter.FormatText(kAgreed, {{"index", reply.match}});
         }
-        if (IsToOldLeader(reply)) return speaker.In(kTermIsOver);
-        return speaker.Fill(kNotAgreed, {{"index", reply.prev_index}});
+        if (IsToOldLeader(reply)) return formatter.In(kTermIsOver);
+        return formatter.FormatText(kNotAgreed, {{"index", reply.prev_index}});
     }
     std::string operator()(const InstallSnapshot& install) const {
         const std::uint64_t size = install.data == nullptr ? 0 : install.data->size();
         const bool whole = install.offset == 0 && install.done;
-        return speaker.Fill(whole          ? kWholeSnapshot
-                            : install.done ? kLastChunk
-                                           : kChunk,
-                            {{"size", size},
-                             {"from", install.offset},
-                             {"to", install.offset + size},
-                             {"last", speaker.Entry(install.last_included)}});
+        return formatter.FormatText(whole          ? kWholeSnapshot
+                                    : install.done ? kLastChunk
+                                                   : kChunk,
+                                    {{"size", size},
+                                     {"from", install.offset},
+                                     {"to", install.offset + size},
+                                     {"last", formatter.Entry(install.last_included)}});
     }
     std::string operator()(const InstallSnapshotReply& reply) const {
-        return speaker.Fill(IsToOldLeader(reply) ? kTermIsOver
-                            : reply.done         ? kInstalled
-                            : reply.success      ? kStored
-                                                 : kGoOnFrom,
-                            {{"stored", reply.stored}, {"index", reply.snapshot_index}});
+        return formatter.FormatText(IsToOldLeader(reply) ? kTermIsOver
+                                    : reply.done         ? kInstalled
+                                    : reply.success      ? kStored
+                                                         : kGoOnFrom,
+                                    {{"stored", reply.stored}, {"index", reply.snapshot_index}});
     }
-    std::string operator()(const TimeoutNow& /*told*/) const { return speaker.In(kStandNow); }
+    std::string operator()(const TimeoutNow& /*told*/) const { return formatter.In(kStandNow); }
     std::string operator()(const ReadIndex& asked) const {
-        return speaker.Fill(kAsksIndex, {{"read", asked.read}});
+        return formatter.FormatText(kAsksIndex, {{"read", asked.read}});
     }
     std::string operator()(const ReadIndexReply& reply) const {
-        return speaker.Fill(kTellsIndex, {{"read", reply.read}, {"index", reply.index}});
+        return formatter.FormatText(kTellsIndex, {{"read", reply.read}, {"index", reply.index}});
     }
 };
 
@@ -451,10 +459,10 @@ std::string Id(EntryId id) {
 }
 
 struct SaysItself {
-    using Lines = std::vector<Phrase>;
+    using Lines = std::vector<LocalizedText>;
 
     Lines operator()(const RequestVote& vote) const {
-        Lines lines{Fill(_("my log ends at {id}"), {{"id", Id(vote.last_entry)}})};
+        Lines lines{FormatText(_("my log ends at {id}"), {{"id", Id(vote.last_entry)}})};
         if (vote.pre) lines.emplace_back(_("would you vote for me? no term has risen yet"));
         if (vote.transfer) lines.emplace_back(_("our leader wants me to take over"));
         return lines;
@@ -466,11 +474,11 @@ struct SaysItself {
         return {reply.granted ? _("vote granted") : _("vote refused")};
     }
     Lines operator()(const AppendEntries& append) const {
-        Lines lines{Fill(_("prev {prev} · commit {commit}"),
-                         {{"prev", Id(append.prev)}, {"commit", append.leader_commit}})};
+        Lines lines{FormatText(_("prev {prev} · commit {commit}"),
+                               {{"prev", Id(append.prev)}, {"commit", append.leader_commit}})};
         if (append.lease > 0) {
-            lines.push_back(
-                Fill(_("with a lease of {length}"), {{"length", PrintDuration(append.lease)}}));
+            lines.push_back(FormatText(_("with a lease of {length}"),
+                                       {{"length", PrintDuration(append.lease)}}));
         }
         constexpr std::size_t kShown = 4;
         const std::size_t count = append.entries.size();
@@ -479,66 +487,70 @@ struct SaysItself {
             const raft::Entry& entry = append.entries[i];
             text += "  " + PrintEntryContent(entry) + " (t" + std::to_string(entry.term) + ")";
         }
-        lines.push_back(count == 0       ? Phrase(_("no entries: a heartbeat"))
-                        : count > kShown ? Fill(_("entries{entries}  and {n} more"),
-                                                {{"entries", text}, {"n", count - kShown}})
-                                         : Fill(_("entries{entries}"), {{"entries", text}}));
+        lines.push_back(count == 0       ? LocalizedText(_("no entries: a heartbeat"))
+                        : count > kShown ? FormatText(_("entries{entries}  and {n} more"),
+                                                      {{"entries", text}, {"n", count - kShown}})
+                                         : FormatText(_("entries{entries}"), {{"entries", text}}));
         return lines;
     }
     Lines operator()(const AppendEntriesReply& reply) const {
         if (reply.success) {
-            return {Fill(_("success · our logs agree up to {match}"), {{"match", reply.match}})};
+            return {
+                FormatText(_("success · our logs agree up to {match}"), {{"match", reply.match}})};
         }
         if (IsToOldLeader(reply)) return {_("refused · your term is over")};
-        return {Fill(_("refused at prev {prev} · my log ends at {last}"),
-                     {{"prev", reply.prev_index}, {"last", reply.last_index}})};
+        return {FormatText(_("refused at prev {prev} · my log ends at {last}"),
+                           {{"prev", reply.prev_index}, {"last", reply.last_index}})};
     }
     Lines operator()(const InstallSnapshot& install) const {
         const std::uint64_t size = install.data == nullptr ? 0 : install.data->size();
-        return {Fill(_("snapshot up to {id}"), {{"id", Id(install.last_included)}}),
-                Fill(install.done ? _("bytes {from} to {to}, the last") : _("bytes {from} to {to}"),
-                     {{"from", install.offset}, {"to", install.offset + size}})};
+        return {FormatText(_("snapshot up to {id}"), {{"id", Id(install.last_included)}}),
+                FormatText(
+                    install.done ? _("bytes {from} to {to}, the last") : _("bytes {from} to {to}"),
+                    {{"from", install.offset}, {"to", install.offset + size}})};
     }
     Lines operator()(const InstallSnapshotReply& reply) const {
         if (reply.done) {
-            return {Fill(_("snapshot up to index {index} done with"),
-                         {{"index", reply.snapshot_index}})};
+            return {FormatText(_("snapshot up to index {index} done with"),
+                               {{"index", reply.snapshot_index}})};
         }
         if (IsToOldLeader(reply)) return {_("refused · your term is over")};
-        return {Fill(reply.success ? _("bytes stored: {n}") : _("refused · bytes stored: {n}"),
-                     {{"n", reply.stored}})};
+        return {
+            FormatText(reply.success ? _("bytes stored: {n}") : _("refused · bytes stored: {n}"),
+                       {{"n", reply.stored}})};
     }
     Lines operator()(const TimeoutNow& /*told*/) const {
         return {_("stand for election now: I hand over to you")};
     }
     Lines operator()(const ReadIndex& asked) const {
-        return {Fill(_("which index must read {read} wait for?"), {{"read", asked.read}})};
+        return {FormatText(_("which index must read {read} wait for?"), {{"read", asked.read}})};
     }
     Lines operator()(const ReadIndexReply& reply) const {
-        return {Fill(_("read {read} must wait for index {index}"),
-                     {{"read", reply.read}, {"index", reply.index}})};
+        return {FormatText(_("read {read} must wait for index {index}"),
+                           {{"read", reply.read}, {"index", reply.index}})};
     }
 };
 
 }  // namespace
 
-std::vector<Phrase> LinesOf(const Message& message) {
+std::vector<LocalizedText> ParaphraseMessage(const Message& message) {
     return std::visit(SaysItself{}, message.body);
 }
 
-std::string Speaker::Named(const MessageEvent& message) const {
+std::string EventFormatter::Named(const MessageEvent& message) const {
     const char* type =
         IsHeartbeat(message.message) ? In(kHeartbeat) : NameOf(TypeOf(message.message));
-    return Fill(kMessageName, {{"type", type}, {"id", message.id}, {"term", message.message.term}});
+    return FormatText(kMessageName,
+                      {{"type", type}, {"id", message.id}, {"term", message.message.term}});
 }
 
-std::string Speaker::Content(const Message& message) const {
+std::string EventFormatter::Content(const Message& message) const {
     if (event_.plain) return {};
     return std::visit(ContentOf{*this}, message.body);
 }
 
-Sentence DescribeBody(const Speaker& speaker, const MessageEvent& event) {
-    Wording wording = WordingOf(event.fate);
+EventDescription DescribeBody(const EventFormatter& formatter, const MessageEvent& event) {
+    DescriptionTemplate wording = TemplateFor(event.fate);
     if (event.fate == MessageFate::kLost) {
         wording.text = WordsOf(event.loss);
     }
@@ -546,13 +558,14 @@ Sentence DescribeBody(const Speaker& speaker, const MessageEvent& event) {
         wording.source = IsHeartbeat(event.message) ? kHeartbeats : SourceOf(TypeOf(event.message));
     }
     const std::string due =
-        event.due_at ? speaker.Fill(kDueAt, {{"due_at", PrintDuration(*event.due_at)}}) : "";
-    return speaker.Say(wording, {{"from", PrintServer(event.message.from)},
-                                 {"to", PrintServer(event.message.to)},
-                                 {"message", speaker.Named(event)},
-                                 {"content", speaker.Content(event.message)},
-                                 {"original", event.original},
-                                 {"due", due}});
+        event.due_at ? formatter.FormatText(kDueAt, {{"due_at", PrintDuration(*event.due_at)}})
+                     : "";
+    return formatter.Say(wording, {{"from", PrintServer(event.message.from)},
+                                   {"to", PrintServer(event.message.to)},
+                                   {"message", formatter.Named(event)},
+                                   {"content", formatter.Content(event.message)},
+                                   {"original", event.original},
+                                   {"due", due}});
 }
 
 // ---- Disks, timers, servers, links, violations ----
@@ -561,38 +574,38 @@ namespace {
 
 // ---- Disk, state machine, timers ----
 
-constexpr Wording kDurable = {
+constexpr DescriptionTemplate kDurable = {
     _("{server}'s disk held term {term}, {vote} and the log up to index {last}{snapshot} from here "
       "on."),
     {_("Term, vote and log must be on disk before an answer that rests on them leaves: a restart "
        "must not make the server forget what it promised."),
      "Fig. 2", "§3.8"},
     Tone::kPlain};
-constexpr Wording kWriting = {
+constexpr DescriptionTemplate kWriting = {
     _("{server} began to write term {term}, {vote} and the log up to index {last}{snapshot} to its "
       "disk."),
     {_("A write takes time; answers that rest on it wait, a leader's AppendEntries need not."),
      "Fig. 2", "§10.2.1"},
     Tone::kPlain};
-constexpr Words kVoteFor = _("a vote for {voted}");
-constexpr Words kWithSnapshot = _(" (with the snapshot up to index {index})");
-constexpr Words kNoVote = _("no vote");
+constexpr MsgId kVoteFor = _("a vote for {voted}");
+constexpr MsgId kWithSnapshot = _(" (with the snapshot up to index {index})");
+constexpr MsgId kNoVote = _("no vote");
 
-constexpr Wording kApplied = {
+constexpr DescriptionTemplate kApplied = {
     _("{server} applied index {index}, an entry of term {term}, to its state machine."),
     {_("Committed entries are applied in the order of the log, so all state machines go through "
        "the same states."),
      "§5.3", "§3.5"},
     Tone::kGood};
 
-constexpr Wording kRestored = {
+constexpr DescriptionTemplate kRestored = {
     _("{server} took the state of the snapshot up to index {index}, an entry of term {term}, in "
       "place of its own."),
     {_("A snapshot holds the state that the entries before it lead to, client sessions included."),
      "§7", "§5.1"},
     Tone::kGood};
 
-Wording WordingOf(Timer timer) {
+DescriptionTemplate TemplateFor(Timer timer) {
     switch (timer) {
         case Timer::kElection:
             return {_("{server}'s election timer ran out."),
@@ -626,26 +639,26 @@ Wording WordingOf(Timer timer) {
 
 // ---- Servers and links ----
 
-constexpr Source kCrashes = {
+constexpr RuleCitation kCrashes = {
     _("A crash loses what is not on disk: role, commit index, what was applied, and what a leader "
       "knows of its followers. Term, vote and log stay."),
     "§5.5, Fig. 2", "§3.7, §3.8"};
 
-Wording WordingOf(LifeChange change) {
+DescriptionTemplate TemplateFor(LifecycleChange change) {
     switch (change) {
-        case LifeChange::kCrashed:
+        case LifecycleChange::kCrashed:
             return {_("{server} crashed."), kCrashes, Tone::kBad};
-        case LifeChange::kRestarted:
+        case LifecycleChange::kRestarted:
             return {_("{server} restarted from its disk."), kCrashes, Tone::kGood};
-        case LifeChange::kPaused:
+        case LifecycleChange::kPaused:
             return {_("{server} paused: its process stood still."),
                     {_("A process that stands still loses nothing but time; to the others it looks "
                        "crashed."),
                      "§5.5", "§3.7"},
                     Tone::kBad};
-        case LifeChange::kResumed:
+        case LifecycleChange::kResumed:
             return {_("{server} went on."), kNoRule, Tone::kGood};
-        case LifeChange::kWiped:
+        case LifecycleChange::kWiped:
             return {_("{server} lost everything on its disk."),
                     {_("Raft takes it that disks keep what they hold. A server that forgot its "
                        "vote and its log "
@@ -658,43 +671,45 @@ Wording WordingOf(LifeChange change) {
     RAFT_CHECK(false);
 }
 
-constexpr Words kCrashedAt = _("{server} crashed at its stage {stage}.");
+constexpr MsgId kCrashedAt = _("{server} crashed at its stage {stage}.");
 
-constexpr Wording kEdited = {
+constexpr DescriptionTemplate kEdited = {
     _("{server}'s disk was edited by hand: term {term}, {vote}; its log {end}."),
     {_("Raft takes it that disks keep what they hold. From here on its promises hold only as far "
        "as this server's past was not needed for them."),
      "Fig. 2", "§3.8"},
     Tone::kBad};
 
-constexpr Wording kCut = {_("The link from {from} to {to} was cut."),
-                          {_("A minority that is cut off can elect no leader and commit nothing: "
-                             "for both a majority is needed."),
-                           "§5.2", "§3.4"},
-                          Tone::kBad};
-constexpr Wording kHealed = {_("The link from {from} to {to} was mended."), kNoRule, Tone::kGood};
+constexpr DescriptionTemplate kCut = {
+    _("The link from {from} to {to} was cut."),
+    {_("A minority that is cut off can elect no leader and commit nothing: "
+       "for both a majority is needed."),
+     "§5.2", "§3.4"},
+    Tone::kBad};
+constexpr DescriptionTemplate kHealed = {_("The link from {from} to {to} was mended."), kNoRule,
+                                         Tone::kGood};
 
 // ---- Other events ----
 
-constexpr Wording kCommand = {_("Command: {text}"), kNoRule, Tone::kNotable};
-constexpr Wording kViolation = {
+constexpr DescriptionTemplate kCommand = {_("Command: {text}"), kNoRule, Tone::kNotable};
+constexpr DescriptionTemplate kViolation = {
     _("{name} was violated: {detail}{clash}"),
     {_("Raft guarantees this property as long as every server keeps to the rules; where it fails, "
        "a rule is broken on purpose, or a disk has lost what it held."),
      "Fig. 3", "Fig. 3.2"},
     Tone::kBad};
-constexpr Wording kNotLinearizable = {
+constexpr DescriptionTemplate kNotLinearizable = {
     _("Linearizability was violated: {detail}{clash}"),
     {_("To its clients the cluster looks like one machine: every operation takes effect at once, "
        "between its asking and its answer, and only once. Where this fails, a rule is broken on "
        "purpose, or a disk has lost what it held."),
      "§8", "§6.3"},
     Tone::kBad};
-constexpr Words kClash = _(" (It clashes with event {clash}.)");
+constexpr MsgId kClash = _(" (It clashes with event {clash}.)");
 
 // ---- Stalls ----
 
-Wording WordingOf(Stall stall) {
+DescriptionTemplate TemplateFor(Stall stall) {
     switch (stall) {
         case Stall::kNoLeader:
             return {_("There was no leader for {length}: {cause}."),
@@ -705,7 +720,7 @@ Wording WordingOf(Stall stall) {
                        "random enough."),
                      "§5.6", "§3.9"},
                     Tone::kBad};
-        case Stall::kLeadersChange:
+        case Stall::kLeaderChurn:
             return {
                 _("One leader followed the other for {length}, though none had failed: {cause}."),
                 {_("A leader keeps its place by its heartbeats; a cluster that elects without end "
@@ -746,7 +761,7 @@ Wording WordingOf(Stall stall) {
     RAFT_CHECK(false);
 }
 
-Words WordsOf(StallCause cause) {
+MsgId WordsOf(StallCause cause) {
     switch (cause) {
         case StallCause::kTooFewRunning:
             return _("only {count} of the voters ran, and {needed} are a majority");
@@ -790,94 +805,100 @@ Words WordsOf(StallCause cause) {
     RAFT_CHECK(false);
 }
 
-constexpr Wording kSaid = {_("{text}"), kNoRule, Tone::kNotable};
+constexpr DescriptionTemplate kSaid = {_("{text}"), kNoRule, Tone::kNotable};
 
-std::string PropertyName(const Speaker& speaker, const ViolationEvent& event) {
+std::string PropertyName(const EventFormatter& formatter, const ViolationEvent& event) {
     for (std::size_t i = 0; i < kProperties; ++i) {
-        const Words names = NamesOf(static_cast<Property>(i));
-        if (event.name == names.english()) return speaker.In(names);
+        const MsgId names = NamesOf(static_cast<Property>(i));
+        if (event.name == names.english()) return formatter.In(names);
     }
     return event.name;
 }
 
-std::string VoteOf(const Speaker& speaker, const HardState& hard) {
-    return hard.vote ? speaker.Fill(kVoteFor, {{"voted", PrintServer(*hard.vote)}})
-                     : speaker.In(kNoVote);
+std::string VoteOf(const EventFormatter& formatter, const HardState& hard) {
+    return hard.vote ? formatter.FormatText(kVoteFor, {{"voted", PrintServer(*hard.vote)}})
+                     : formatter.In(kNoVote);
 }
 
 }  // namespace
 
-Sentence DescribeBody(const Speaker& speaker, const PersistEvent& event) {
+EventDescription DescribeBody(const EventFormatter& formatter, const PersistEvent& event) {
     const std::string snapshot =
-        event.snapshot_index == 0 ? ""
-                                  : speaker.Fill(kWithSnapshot, {{"index", event.snapshot_index}});
-    return speaker.Say(event.durable ? kDurable : kWriting, {{"term", event.hard.term},
-                                                             {"vote", VoteOf(speaker, event.hard)},
-                                                             {"last", event.last_index},
-                                                             {"snapshot", snapshot}});
+        event.snapshot_index == 0
+            ? ""
+            : formatter.FormatText(kWithSnapshot, {{"index", event.snapshot_index}});
+    return formatter.Say(event.durable ? kDurable : kWriting,
+                         {{"term", event.hard.term},
+                          {"vote", VoteOf(formatter, event.hard)},
+                          {"last", event.last_index},
+                          {"snapshot", snapshot}});
 }
 
-Sentence DescribeBody(const Speaker& speaker, const AppliedEvent& event) {
-    return speaker.Say(event.restored ? kRestored : kApplied,
-                       {{"index", event.index}, {"term", event.term}});
+EventDescription DescribeBody(const EventFormatter& formatter, const AppliedEvent& event) {
+    return formatter.Say(event.restored ? kRestored : kApplied,
+                         {{"index", event.index}, {"term", event.term}});
 }
 
-Sentence DescribeBody(const Speaker& speaker, const LifeEvent& event) {
-    if (event.orderly)
-        return speaker.Say({_("{server} was stopped in good order."), kNoRule, Tone::kNotable}, {});
-    Wording wording = WordingOf(event.change);
-    if (event.change == LifeChange::kCrashed && event.stage) wording.text = kCrashedAt;
-    return speaker.Say(wording, {{"stage", event.stage ? NameOf(*event.stage) : ""}});
+EventDescription DescribeBody(const EventFormatter& formatter, const LifecycleEvent& event) {
+    if (event.graceful)
+        return formatter.Say({_("{server} was stopped in good order."), kNoRule, Tone::kNotable},
+                             {});
+    DescriptionTemplate wording = TemplateFor(event.change);
+    if (event.change == LifecycleChange::kCrashed && event.stage) wording.text = kCrashedAt;
+    return formatter.Say(wording, {{"stage", event.stage ? NameOf(*event.stage) : ""}});
 }
 
-Sentence DescribeBody(const Speaker& speaker, const EditEvent& event) {
-    return speaker.Say(kEdited, {{"term", event.hard.term},
-                                 {"vote", VoteOf(speaker, event.hard)},
-                                 {"end", speaker.LogEnd(event.last)}});
+EventDescription DescribeBody(const EventFormatter& formatter, const EditEvent& event) {
+    return formatter.Say(kEdited, {{"term", event.hard.term},
+                                   {"vote", VoteOf(formatter, event.hard)},
+                                   {"end", formatter.LogEnd(event.last)}});
 }
 
-Sentence DescribeBody(const Speaker& speaker, const LinkEvent& event) {
-    return speaker.Say(event.change == LinkChange::kCut ? kCut : kHealed,
-                       {{"from", PrintServer(event.from)}, {"to", PrintServer(event.to)}});
+EventDescription DescribeBody(const EventFormatter& formatter, const LinkEvent& event) {
+    return formatter.Say(event.change == LinkChange::kCut ? kCut : kHealed,
+                         {{"from", PrintServer(event.from)}, {"to", PrintServer(event.to)}});
 }
 
-Sentence DescribeBody(const Speaker& speaker, const CommandEvent& event) {
-    return speaker.Say(kCommand, {{"text", event.text}});
+EventDescription DescribeBody(const EventFormatter& formatter, const CommandEvent& event) {
+    return formatter.Say(kCommand, {{"text", event.text}});
 }
 
-Sentence DescribeBody(const Speaker& speaker, const TimerFired& event) {
-    return speaker.Say(WordingOf(event.timer), {});
+EventDescription DescribeBody(const EventFormatter& formatter, const TimerFired& event) {
+    return formatter.Say(TemplateFor(event.timer), {});
 }
 
-Sentence DescribeBody(const Speaker& speaker, const ViolationEvent& event) {
+EventDescription DescribeBody(const EventFormatter& formatter, const ViolationEvent& event) {
     const bool linearizability = event.name == NameOf(Property::kLinearizability);
-    const std::string clash =
-        event.clash == 0 ? "" : speaker.Fill(kClash, {{"clash", event.clash}});
-    return speaker.Say(linearizability ? kNotLinearizable : kViolation,
-                       {{"name", PropertyName(speaker, event)},
-                        {"detail", speaker.In(event.detail)},
-                        {"clash", clash}});
+    const std::string conflicting_event =
+        event.conflicting_event == 0
+            ? ""
+            : formatter.FormatText(kClash, {{"clash", event.conflicting_event}});
+    return formatter.Say(linearizability ? kNotLinearizable : kViolation,
+                         {{"name", PropertyName(formatter, event)},
+                          {"detail", formatter.In(event.detail)},
+                          {"clash", conflicting_event}});
 }
 
-Sentence DescribeBody(const Speaker& speaker, const StallEvent& event) {
-    const Words& cause = WordsOf(event.cause);
-    return speaker.Say(
-        WordingOf(event.stall),
-        {{"length", PrintDuration(event.lasted)},
-         {"cause", speaker.Fill(cause, {{"count", event.count}, {"needed", event.needed}})}});
+EventDescription DescribeBody(const EventFormatter& formatter, const StallEvent& event) {
+    const MsgId& cause = WordsOf(event.cause);
+    return formatter.Say(TemplateFor(event.stall),
+                         {{"length", PrintDuration(event.lasted)},
+                          {"cause", formatter.FormatText(cause, {{"count", event.count},
+                                                                 {"needed", event.needed}})}});
 }
 
-Sentence DescribeBody(const Speaker& speaker, const SayEvent& event) {
-    return speaker.Say(kSaid, {{"text", speaker.In(event.text)}});
+EventDescription DescribeBody(const EventFormatter& formatter, const SayEvent& event) {
+    return formatter.Say(kSaid, {{"text", formatter.In(event.text)}});
 }
 
-Sentence DescribeBody(const Speaker& speaker, const SeenEvent& event) {
-    const bool fault = event.state == SeenAs::kDown || event.state == SeenAs::kPaused ||
-                       event.state == SeenAs::kCut;
-    return {.text = speaker.In(event.text),
-            .tone = fault                            ? Tone::kBad
-                    : event.state == SeenAs::kLeader ? Tone::kGood
-                                                     : Tone::kPlain};
+EventDescription DescribeBody(const EventFormatter& formatter, const ObservedEvent& event) {
+    const bool fault = event.state == ObservedServerState::kDown ||
+                       event.state == ObservedServerState::kPaused ||
+                       event.state == ObservedServerState::kCut;
+    return {.text = formatter.In(event.text),
+            .tone = fault                                         ? Tone::kBad
+                    : event.state == ObservedServerState::kLeader ? Tone::kGood
+                                                                  : Tone::kPlain};
 }
 
 }  // namespace raft::sim

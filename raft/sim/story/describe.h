@@ -19,13 +19,13 @@
 namespace raft::sim {
 
 using raft::Language;
-using raft::Words;
+using raft::MsgId;
 
 // How a description is styled: neutral, good news, noteworthy, or a fault.
 enum class Tone : std::uint8_t { kPlain, kGood, kNotable, kBad };
 
 // The description of one event in one language.
-struct Sentence {
+struct EventDescription {
     std::string text{};          // What happened, as a complete past-tense sentence.
     std::string rule{};          // The Raft rule that explains it; empty if none applies.
     std::string paper{};         // Section of the paper, such as "§5.4.1"; may be empty.
@@ -34,22 +34,22 @@ struct Sentence {
 };
 
 // Describes `event`. If `event.plain` is set, omits reasons that would reveal a hidden bug.
-[[nodiscard]] Sentence Describe(const Event& event, Language language = Language::kEnglish);
+[[nodiscard]] EventDescription Describe(const Event& event, Language language = Language::kEnglish);
 // Returns the `text` of `Describe` in every language.
-[[nodiscard]] Phrase InAllLanguages(const Event& event);
+[[nodiscard]] LocalizedText DescribeInAllLanguages(const Event& event);
 
 // Paraphrases a message in the sender's voice, in a line or two.
-[[nodiscard]] std::vector<Phrase> LinesOf(const Message& message);
+[[nodiscard]] std::vector<LocalizedText> ParaphraseMessage(const Message& message);
 
 // How important an event is. Views filter by it so that heartbeats do not bury an election.
-enum class Weight : std::uint8_t {
+enum class EventImportance : std::uint8_t {
     kHeadline,  // Role changes, crashes, violations.
     kNormal,    // Terms, votes, logs, commits, losses, requests, commands.
     kDetail,    // Timers, heartbeats, deliveries, disk writes, applies, and events without effect.
 };
 
 // The icon shown beside an event's description.
-enum class Sign : std::uint8_t {
+enum class EventIcon : std::uint8_t {
     kMessage,
     kRole,
     kVote,
@@ -66,61 +66,63 @@ enum class Sign : std::uint8_t {
 };
 
 // The classification of an event.
-struct EventSort {
+struct EventClass {
     // Its name in JSON and in the `events` query: "sent", "vote-refused", "commit".
     const char* kind = "";
-    Weight weight = Weight::kNormal;
-    Sign sign = Sign::kMessage;
+    EventImportance weight = EventImportance::kNormal;
+    EventIcon sign = EventIcon::kMessage;
 };
-[[nodiscard]] EventSort SortOf(const Event& event);
+[[nodiscard]] EventClass ClassifyEvent(const Event& event);
 [[nodiscard]] inline const char* KindName(const Event& event) {
-    return SortOf(event).kind;
+    return ClassifyEvent(event).kind;
 }
-[[nodiscard]] inline Weight WeightOf(const Event& event) {
-    return SortOf(event).weight;
+[[nodiscard]] inline EventImportance ImportanceOf(const Event& event) {
+    return ClassifyEvent(event).weight;
 }
 
 // ---- Building descriptions ----
 
 // A Raft rule and the sections that state it.
-struct Source {
-    Words rule{};
+struct RuleCitation {
+    MsgId rule{};
     const char* paper = "";
     const char* dissertation = "";
 };
-constexpr Source kNoRule{};  // For events that no Raft rule explains.
+constexpr RuleCitation kNoRule{};  // For events that no Raft rule explains.
 
 // A description whose text still has {placeholders}.
-struct Wording {
-    Words text{};
-    Source source{};
+struct DescriptionTemplate {
+    MsgId text{};
+    RuleCitation source{};
     Tone tone = Tone::kPlain;
 };
 
 // Formats descriptions and their fragments for one event in one language. The event must outlive
 // this object.
-class Speaker {
+class EventFormatter {
   public:
     // A placeholder's name and value. Holds only one language, for speed: thousands of events are
     // described.
-    struct Gap {
+    struct FormatArg {
         std::string_view name;
         std::string text;
 
-        Gap(std::string_view gap, std::string filling) : name(gap), text(std::move(filling)) {}
-        Gap(std::string_view gap, std::integral auto number) : Gap(gap, std::to_string(number)) {}
+        FormatArg(std::string_view gap, std::string filling)
+            : name(gap), text(std::move(filling)) {}
+        FormatArg(std::string_view gap, std::integral auto number)
+            : FormatArg(gap, std::to_string(number)) {}
     };
-    using Gaps = std::initializer_list<Gap>;
+    using FormatArgs = std::initializer_list<FormatArg>;
 
-    Speaker(const Event& event, Language language) : event_(event), language_(language) {}
+    EventFormatter(const Event& event, Language language) : event_(event), language_(language) {}
 
     [[nodiscard]] const Event& event() const { return event_; }
-    [[nodiscard]] const char* In(const Words& words) const { return words.In(language_); }
-    [[nodiscard]] std::string In(const Phrase& phrase) const { return phrase.In(language_); }
+    [[nodiscard]] const char* In(const MsgId& words) const { return words.In(language_); }
+    [[nodiscard]] std::string In(const LocalizedText& phrase) const { return phrase.In(language_); }
 
     // Substitutes `gaps` for the placeholders in `text`. {server} defaults to the event's server.
-    [[nodiscard]] std::string Fill(const Words& text, Gaps gaps) const;
-    [[nodiscard]] Sentence Say(const Wording& wording, Gaps gaps) const;
+    [[nodiscard]] std::string FormatText(const MsgId& text, FormatArgs gaps) const;
+    [[nodiscard]] EventDescription Say(const DescriptionTemplate& wording, FormatArgs gaps) const;
 
     [[nodiscard]] std::string Server(std::optional<NodeId> id) const;  // "S1", or "nobody".
     [[nodiscard]] std::string Entry(EntryId id) const;                 // "(term 2, index 3)"
@@ -140,40 +142,40 @@ class Speaker {
 };
 
 // One overload per event type, defined by topic in the *_sentences.cpp files.
-Sentence DescribeBody(const Speaker& speaker, const RoleChanged& event);
-Sentence DescribeBody(const Speaker& speaker, const TermChanged& event);
-Sentence DescribeBody(const Speaker& speaker, const LeaderChanged& event);
-Sentence DescribeBody(const Speaker& speaker, const TimerRestarted& event);
-Sentence DescribeBody(const Speaker& speaker, const VoteJudged& event);
-Sentence DescribeBody(const Speaker& speaker, const VotedForSelf& event);
-Sentence DescribeBody(const Speaker& speaker, const VoteCounted& event);
-Sentence DescribeBody(const Speaker& speaker, const AppendJudged& event);
-Sentence DescribeBody(const Speaker& speaker, const LogChanged& event);
-Sentence DescribeBody(const Speaker& speaker, const MessageIgnored& event);
-Sentence DescribeBody(const Speaker& speaker, const ProposalJudged& event);
-Sentence DescribeBody(const Speaker& speaker, const ProgressJudged& event);
-Sentence DescribeBody(const Speaker& speaker, const CommitAdvanced& event);
-Sentence DescribeBody(const Speaker& speaker, const CommitHeldBack& event);
-Sentence DescribeBody(const Speaker& speaker, const SnapshotTaken& event);
-Sentence DescribeBody(const Speaker& speaker, const SnapshotJudged& event);
-Sentence DescribeBody(const Speaker& speaker, const ChangeJudged& event);
-Sentence DescribeBody(const Speaker& speaker, const CatchUpNoted& event);
-Sentence DescribeBody(const Speaker& speaker, const ConfigurationChanged& event);
-Sentence DescribeBody(const Speaker& speaker, const TransferNoted& event);
-Sentence DescribeBody(const Speaker& speaker, const ReadJudged& event);
-Sentence DescribeBody(const Speaker& speaker, const LeaseTaken& event);
-Sentence DescribeBody(const Speaker& speaker, const MessageEvent& event);
-Sentence DescribeBody(const Speaker& speaker, const RequestEvent& event);
-Sentence DescribeBody(const Speaker& speaker, const PersistEvent& event);
-Sentence DescribeBody(const Speaker& speaker, const AppliedEvent& event);
-Sentence DescribeBody(const Speaker& speaker, const LifeEvent& event);
-Sentence DescribeBody(const Speaker& speaker, const EditEvent& event);
-Sentence DescribeBody(const Speaker& speaker, const LinkEvent& event);
-Sentence DescribeBody(const Speaker& speaker, const CommandEvent& event);
-Sentence DescribeBody(const Speaker& speaker, const TimerFired& event);
-Sentence DescribeBody(const Speaker& speaker, const ViolationEvent& event);
-Sentence DescribeBody(const Speaker& speaker, const StallEvent& event);
-Sentence DescribeBody(const Speaker& speaker, const SayEvent& event);
-Sentence DescribeBody(const Speaker& speaker, const SeenEvent& event);
+EventDescription DescribeBody(const EventFormatter& formatter, const RoleChanged& event);
+EventDescription DescribeBody(const EventFormatter& formatter, const TermChanged& event);
+EventDescription DescribeBody(const EventFormatter& formatter, const LeaderChanged& event);
+EventDescription DescribeBody(const EventFormatter& formatter, const TimerRestarted& event);
+EventDescription DescribeBody(const EventFormatter& formatter, const VoteJudged& event);
+EventDescription DescribeBody(const EventFormatter& formatter, const VotedForSelf& event);
+EventDescription DescribeBody(const EventFormatter& formatter, const VoteCounted& event);
+EventDescription DescribeBody(const EventFormatter& formatter, const AppendJudged& event);
+EventDescription DescribeBody(const EventFormatter& formatter, const LogChanged& event);
+EventDescription DescribeBody(const EventFormatter& formatter, const MessageIgnored& event);
+EventDescription DescribeBody(const EventFormatter& formatter, const ProposalJudged& event);
+EventDescription DescribeBody(const EventFormatter& formatter, const ProgressJudged& event);
+EventDescription DescribeBody(const EventFormatter& formatter, const CommitAdvanced& event);
+EventDescription DescribeBody(const EventFormatter& formatter, const CommitHeldBack& event);
+EventDescription DescribeBody(const EventFormatter& formatter, const SnapshotTaken& event);
+EventDescription DescribeBody(const EventFormatter& formatter, const SnapshotJudged& event);
+EventDescription DescribeBody(const EventFormatter& formatter, const ChangeJudged& event);
+EventDescription DescribeBody(const EventFormatter& formatter, const CatchUpEvent& event);
+EventDescription DescribeBody(const EventFormatter& formatter, const ConfigurationChanged& event);
+EventDescription DescribeBody(const EventFormatter& formatter, const TransferEvent& event);
+EventDescription DescribeBody(const EventFormatter& formatter, const ReadJudged& event);
+EventDescription DescribeBody(const EventFormatter& formatter, const LeaseTaken& event);
+EventDescription DescribeBody(const EventFormatter& formatter, const MessageEvent& event);
+EventDescription DescribeBody(const EventFormatter& formatter, const RequestEvent& event);
+EventDescription DescribeBody(const EventFormatter& formatter, const PersistEvent& event);
+EventDescription DescribeBody(const EventFormatter& formatter, const AppliedEvent& event);
+EventDescription DescribeBody(const EventFormatter& formatter, const LifecycleEvent& event);
+EventDescription DescribeBody(const EventFormatter& formatter, const EditEvent& event);
+EventDescription DescribeBody(const EventFormatter& formatter, const LinkEvent& event);
+EventDescription DescribeBody(const EventFormatter& formatter, const CommandEvent& event);
+EventDescription DescribeBody(const EventFormatter& formatter, const TimerFired& event);
+EventDescription DescribeBody(const EventFormatter& formatter, const ViolationEvent& event);
+EventDescription DescribeBody(const EventFormatter& formatter, const StallEvent& event);
+EventDescription DescribeBody(const EventFormatter& formatter, const SayEvent& event);
+EventDescription DescribeBody(const EventFormatter& formatter, const ObservedEvent& event);
 
 }  // namespace raft::sim

@@ -12,19 +12,20 @@ namespace raft::sim {
 
 namespace {
 
-constexpr Source kStandForElection = {_("A server that hears from no leader for a whole election "
-                                        "timeout takes it that there is none: "
-                                        "it raises its term and stands for election."),
-                                      "§5.2", "§3.4"};
+constexpr RuleCitation kStandForElection = {
+    _("A server that hears from no leader for a whole election "
+      "timeout takes it that there is none: "
+      "it raises its term and stands for election."),
+    "§5.2", "§3.4"};
 
-constexpr Source kPreVoteRule = {
+constexpr RuleCitation kPreVoteRule = {
     _("With pre-votes a server first asks whether it could win an election, and raises its term "
       "only if a majority says yes: so a server that was cut off, or whose log lies behind, "
       "disturbs nobody."),
     "", "§9.6"};
 
 // NOLINTNEXTLINE(readability-function-size): a table.
-Wording WordingOf(RoleReason reason) {
+DescriptionTemplate TemplateFor(RoleReason reason) {
     switch (reason) {
         case RoleReason::kStarted:
             return {_("{server} started in term {term}, as a follower."),
@@ -36,7 +37,7 @@ Wording WordingOf(RoleReason reason) {
             return {_("{server} heard from no leader for an election timeout and became a {to} in "
                       "term {term}."),
                     kStandForElection, Tone::kNotable};
-        case RoleReason::kToldToCampaign:
+        case RoleReason::kManualCampaign:
             return {_("{server} was told to time out and became a {to} in term {term}."),
                     kStandForElection, Tone::kNotable};
         case RoleReason::kTransfer:
@@ -92,7 +93,7 @@ Wording WordingOf(RoleReason reason) {
         case RoleReason::kQuorumTimeout:
             return {_("{server} had heard from no majority of the voters for its quorum timeout, "
                       "so it gave up leading term {term} and became a {to}."),
-                    WordingOf(RoleReason::kNoQuorum).source, Tone::kNotable};
+                    TemplateFor(RoleReason::kNoQuorum).source, Tone::kNotable};
         case RoleReason::kRemoved:
             return {
                 _("{server} did not vote in the configuration that was now committed, so it gave "
@@ -120,48 +121,51 @@ Wording WordingOf(RoleReason reason) {
 }
 
 // A candidate starts another election after timing out.
-constexpr Wording kStoodAgain = {
+constexpr DescriptionTemplate kStoodAgain = {
     _("{server} had not won in time, so it stood again as a {to}, in term {term}."),
     {_("When votes are split, or lost, no candidate gets a majority; each times out and begins a "
        "new election. Random timeouts make it unlikely that votes are split again."),
      "§5.2", "§3.4"},
     Tone::kNotable};
 
-constexpr Wording kAsksFirst = {
+constexpr DescriptionTemplate kAsksFirst = {
     _("{server} heard from no leader for an election timeout and became "
       "a {to}: still in term {term}, it asked who would vote for it."),
     kPreVoteRule, Tone::kNotable};
-constexpr Wording kAskedAgain = {_("{server} had not learned in time whether a majority would vote "
-                                   "for it, so it asked again, as a {to} in term {term}."),
-                                 kPreVoteRule, Tone::kNotable};
+constexpr DescriptionTemplate kAskedAgain = {
+    _("{server} had not learned in time whether a majority would vote "
+      "for it, so it asked again, as a {to} in term {term}."),
+    kPreVoteRule, Tone::kNotable};
 
-constexpr Wording kTermMet = {
+constexpr DescriptionTemplate kTermMet = {
     _("{server} went from term {from} to term {to}, which it met in a message of {source}."),
     {_("Terms are a clock of logic: whoever meets a higher one adopts it at once, and has not "
        "voted in it yet."),
      "§5.1", "§3.3"},
     Tone::kPlain};
 
-constexpr Wording kTermBegun = {
+constexpr DescriptionTemplate kTermBegun = {
     _("{server} went from term {from} to term {to} to stand for election."),
     {_("Every election begins a new term."), "§5.1", "§3.3"},
     Tone::kPlain};
 
-constexpr Source kWhoLeads = {
+constexpr RuleCitation kWhoLeads = {
     _("A server learns who leads from the leader's own messages, and can send clients there."),
     "§8", "§6.2"};
-constexpr Wording kLeads = {_("{server} led term {term} from here on."), kWhoLeads, Tone::kGood};
-constexpr Wording kFollows = {_("{server} took {leader} for the leader of term {term}."), kWhoLeads,
-                              Tone::kPlain};
-constexpr Wording kNoLeader = {_("{server} knew of no leader in term {term}."), kWhoLeads,
-                               Tone::kPlain};
+constexpr DescriptionTemplate kLeads = {_("{server} led term {term} from here on."), kWhoLeads,
+                                        Tone::kGood};
+constexpr DescriptionTemplate kFollows = {
+    _("{server} took {leader} for the leader of term {term}."), kWhoLeads, Tone::kPlain};
+constexpr DescriptionTemplate kNoLeader = {_("{server} knew of no leader in term {term}."),
+                                           kWhoLeads, Tone::kPlain};
 
-constexpr Source kTimerRule = {_("The election timer starts over on hearing from the leader, on "
-                                 "granting a vote, and on standing for election; each time with a "
-                                 "new random length, so that servers seldom time out together."),
-                               "§5.2", "§3.4"};
+constexpr RuleCitation kTimerRule = {
+    _("The election timer starts over on hearing from the leader, on "
+      "granting a vote, and on standing for election; each time with a "
+      "new random length, so that servers seldom time out together."),
+    "§5.2", "§3.4"};
 
-Wording WordingOf(TimerReason reason) {
+DescriptionTemplate TemplateFor(TimerReason reason) {
     switch (reason) {
         case TimerReason::kStarted:
             return {_("{server} set its election timer to {length}, because it started."),
@@ -183,7 +187,7 @@ Wording WordingOf(TimerReason reason) {
         case TimerReason::kVoteGranted:
             return {_("{server} set its election timer to {length}, because it granted a vote."),
                     kTimerRule, Tone::kPlain};
-        case TimerReason::kVoteRefused:
+        case TimerReason::kVoteRejected:
             return {
                 _("{server} set its election timer to {length}, though it had refused its vote."),
                 {_("Rule G23 is broken on purpose: who refuses goes on waiting, or one that cannot "
@@ -213,90 +217,93 @@ Wording WordingOf(TimerReason reason) {
     RAFT_CHECK(false);
 }
 
-Wording RoleWording(const RoleChanged& event) {
-    if (event.reason != RoleReason::kElectionTimeout) return WordingOf(event.reason);
+DescriptionTemplate RoleWording(const RoleChanged& event) {
+    if (event.reason != RoleReason::kElectionTimeout) return TemplateFor(event.reason);
     if (event.to == Role::kPreCandidate) {
         return event.from == Role::kPreCandidate ? kAskedAgain : kAsksFirst;
     }
     const bool again = event.from == Role::kCandidate && event.to == Role::kCandidate;
-    return again ? kStoodAgain : WordingOf(event.reason);
+    return again ? kStoodAgain : TemplateFor(event.reason);
 }
 
 }  // namespace
 
-Sentence DescribeBody(const Speaker& speaker, const RoleChanged& event) {
-    return speaker.Say(RoleWording(event), {{"from", speaker.RoleName(event.from)},
-                                            {"to", speaker.RoleName(event.to)},
-                                            {"term", event.term}});
+EventDescription DescribeBody(const EventFormatter& formatter, const RoleChanged& event) {
+    return formatter.Say(RoleWording(event), {{"from", formatter.RoleName(event.from)},
+                                              {"to", formatter.RoleName(event.to)},
+                                              {"term", event.term}});
 }
 
-Sentence DescribeBody(const Speaker& speaker, const TermChanged& event) {
-    return speaker.Say(
+EventDescription DescribeBody(const EventFormatter& formatter, const TermChanged& event) {
+    return formatter.Say(
         event.source ? kTermMet : kTermBegun,
-        {{"from", event.from}, {"to", event.to}, {"source", speaker.Server(event.source)}});
+        {{"from", event.from}, {"to", event.to}, {"source", formatter.Server(event.source)}});
 }
 
-Sentence DescribeBody(const Speaker& speaker, const LeaderChanged& event) {
-    const Wording& wording = !event.leader                            ? kNoLeader
-                             : event.leader == speaker.event().server ? kLeads
-                                                                      : kFollows;
-    return speaker.Say(wording, {{"leader", speaker.Server(event.leader)}, {"term", event.term}});
+EventDescription DescribeBody(const EventFormatter& formatter, const LeaderChanged& event) {
+    const DescriptionTemplate& wording = !event.leader                              ? kNoLeader
+                                         : event.leader == formatter.event().server ? kLeads
+                                                                                    : kFollows;
+    return formatter.Say(wording,
+                         {{"leader", formatter.Server(event.leader)}, {"term", event.term}});
 }
 
-Sentence DescribeBody(const Speaker& speaker, const TimerRestarted& event) {
-    return speaker.Say(WordingOf(event.reason), {{"length", PrintDuration(event.length)}});
+EventDescription DescribeBody(const EventFormatter& formatter, const TimerRestarted& event) {
+    return formatter.Say(TemplateFor(event.reason), {{"length", PrintDuration(event.length)}});
 }
 
 // ---- Votes and pre-votes: granted, rejected and counted ----
 
 namespace {
 
-constexpr Source kOneVote = {_("A server votes for one candidate in a term at most, first come, "
-                               "first served, and keeps its vote on disk."),
-                             "§5.2", "§3.4"};
+constexpr RuleCitation kOneVote = {
+    _("A server votes for one candidate in a term at most, first come, "
+      "first served, and keeps its vote on disk."),
+    "§5.2", "§3.4"};
 
-constexpr Source kUpToDate = {_("A voter refuses a candidate whose log is less up-to-date than its "
-                                "own: the later last term wins, then the longer log."),
-                              "§5.4.1", "§3.6.1"};
+constexpr RuleCitation kUpToDate = {
+    _("A voter refuses a candidate whose log is less up-to-date than its "
+      "own: the later last term wins, then the longer log."),
+    "§5.4.1", "§3.6.1"};
 
-constexpr Source kHearsLeader = {
+constexpr RuleCitation kHearsLeader = {
     _("While a server hears its leader it takes part in no other election, and keeps its term: "
       "else a server that was removed or cut off could depose a leader that the others can reach."),
     "§6", "§4.2.3"};
 
-constexpr Source kKeepsLeading = {
+constexpr RuleCitation kKeepsLeading = {
     _("A leader that still hears a majority takes part in no other election, and keeps its term: "
       "else a server that was removed or cut off could depose it."),
     "§6", "§4.2.3"};
 
-constexpr Source kForgotPromise = {
+constexpr RuleCitation kForgotPromise = {
     _("With CheckQuorum a leader counts on it that whoever answered it votes for nobody else for "
       "an "
       "election timeout. A restart forgets such an answer, so whoever restarts refuses for that "
       "long."),
     "§8", "§6.4.1"};
 
-constexpr Source kPreVoteAsks = {
+constexpr RuleCitation kPreVoteAsks = {
     _("A pre-vote asks who would vote in the next term. It changes nothing and promises nothing; "
       "it is judged by term and log like a vote, and refused while a leader is heard."),
     "", "§9.6"};
 
-constexpr Source kRuleBroken = {
+constexpr RuleCitation kRuleBroken = {
     _("Rule G2 is broken on purpose: without the look at the candidate's log, a server that lacks "
       "committed entries can win, and they are lost."),
     "§5.4.1", "§3.6.1"};
 
-constexpr Source kTrustsToTheEnd = {
+constexpr RuleCitation kTrustsToTheEnd = {
     _("With trust own-timer a server believes in its leader until its own timer has run out; in "
       "the paper only for the minimum election timeout."),
     "§6", "§4.2.3"};
 
-constexpr Source kAsksForBoth = {
+constexpr RuleCitation kAsksForBoth = {
     _("With vote both a candidate needs a last term as late and a log as long as the voter's; in "
       "the paper the later last term is enough."),
     "§5.4.1", "§3.6.1"};
 
-Wording WordingOf(VoteVerdict verdict) {
+DescriptionTemplate TemplateFor(VoteVerdict verdict) {
     switch (verdict) {
         case VoteVerdict::kGranted:
             return {_("{server} granted its vote of term {term} to {candidate}: {logs}."),
@@ -346,7 +353,7 @@ Wording WordingOf(VoteVerdict verdict) {
     RAFT_CHECK(false);
 }
 
-Wording PreVoteWordingOf(VoteVerdict verdict) {
+DescriptionTemplate PreVoteWordingOf(VoteVerdict verdict) {
     switch (verdict) {
         case VoteVerdict::kGranted:
             return {_("{server} would vote for {candidate} in term {asked}: {logs}."), kPreVoteAsks,
@@ -387,7 +394,7 @@ Wording PreVoteWordingOf(VoteVerdict verdict) {
     RAFT_CHECK(false);
 }
 
-constexpr Wording kVoteOverridden = {
+constexpr DescriptionTemplate kVoteOverridden = {
     _("{server} granted its vote of term {term} to {candidate}, though it heard a leader: that "
       "leader had asked for this election itself, and {logs}."),
     {_("A candidate that was told to stand by its leader says so; such an election disturbs "
@@ -395,32 +402,33 @@ constexpr Wording kVoteOverridden = {
      "", "§3.10"},
     Tone::kGood};
 
-constexpr Wording kVoteUnchecked = {_("{server} granted its vote of term {term} to {candidate} "
-                                      "without a look at the logs: {logs}, which was {why}."),
-                                    kRuleBroken, Tone::kBad};
-constexpr Words kVoteUncheckedPre =
+constexpr DescriptionTemplate kVoteUnchecked = {
+    _("{server} granted its vote of term {term} to {candidate} "
+      "without a look at the logs: {logs}, which was {why}."),
+    kRuleBroken, Tone::kBad};
+constexpr MsgId kVoteUncheckedPre =
     _("{server} would vote for {candidate} in term {asked} without a look at the logs: {logs}, "
       "which was {why}.");
 
-constexpr Wording kVoteByLength = {
+constexpr DescriptionTemplate kVoteByLength = {
     _("{server} granted its vote of term {term} to {candidate}, whose log was no shorter: {logs}, "
       "which was {why}."),
     {_("Rule G22 or G2 is broken on purpose: the later last term wins, and length decides only "
        "between equals. Else a server that lacks committed entries can win, and they are lost."),
      "§5.4.1", "§3.6.1"},
     Tone::kBad};
-constexpr Words kVoteByLengthPre =
+constexpr MsgId kVoteByLengthPre =
     _("{server} would vote for {candidate} in term {asked}, whose log was no shorter: {logs}, "
       "which was {why}.");
-constexpr Wording kRefusedByLength = {
+constexpr DescriptionTemplate kRefusedByLength = {
     _("{server} refused its vote to {candidate}, whose log was shorter: {logs}."),
     {_("Rule G22 is broken on purpose: the later last term wins, however short the log is."),
      "§5.4.1", "§3.6.1"},
     Tone::kBad};
-constexpr Words kRefusedByLengthPre =
+constexpr MsgId kRefusedByLengthPre =
     _("{server} would not vote for {candidate}, whose log was shorter: {logs}.");
 
-constexpr Wording kSecondVote = {
+constexpr DescriptionTemplate kSecondVote = {
     _("{server} granted its vote of term {term} to {candidate}, though it had voted for {voted} in "
       "that term."),
     {_("Rule G21 is broken on purpose: a server that votes twice in a term can make two leaders of "
@@ -428,7 +436,7 @@ constexpr Wording kSecondVote = {
      "§5.2", "§3.4"},
     Tone::kBad};
 
-constexpr Wording kVoteAgain = {
+constexpr DescriptionTemplate kVoteAgain = {
     _("{server} granted its vote of term {term} to {candidate} again: it had voted for {candidate} "
       "already, and its first answer may have been lost."),
     {_("The same candidate may ask again, and gets the same answer: it is still one vote."), "§5.2",
@@ -436,24 +444,25 @@ constexpr Wording kVoteAgain = {
     Tone::kPlain};
 
 // How the two logs compare.
-constexpr Words kLogsDiffer = _("{candidate}'s log {theirs}, its own {own}");
-constexpr Words kLogsAlike = _("both logs ended at {entry}");
-constexpr Words kLogsEmpty = _("both logs were empty");
-constexpr Words kLaterTerm = _("of a later term");
-constexpr Words kLonger = _("longer in the same term");
+constexpr MsgId kLogsDiffer = _("{candidate}'s log {theirs}, its own {own}");
+constexpr MsgId kLogsAlike = _("both logs ended at {entry}");
+constexpr MsgId kLogsEmpty = _("both logs were empty");
+constexpr MsgId kLaterTerm = _("of a later term");
+constexpr MsgId kLonger = _("longer in the same term");
 
-constexpr Wording kOwnVote = {
+constexpr DescriptionTemplate kOwnVote = {
     _("{server} voted for itself in term {term}."),
     {_("A candidate votes for itself. Like any vote, its own counts only once it is on disk."),
      "§5.2", "§3.4"},
     Tone::kPlain};
 
-constexpr Source kMajority = {_("A candidate needs the votes of more than half of the voters, in "
-                                "one term; each voter counts once."),
-                              "§5.2", "§3.4"};
+constexpr RuleCitation kMajority = {
+    _("A candidate needs the votes of more than half of the voters, in "
+      "one term; each voter counts once."),
+    "§5.2", "§3.4"};
 
 // Wording for a reply that grants a vote.
-Wording VoteCountedAs(CountVerdict verdict) {
+DescriptionTemplate VoteCountedAs(CountVerdict verdict) {
     switch (verdict) {
         case CountVerdict::kCounted:
             return {_("{server} counted the vote of {voter} in term {term}: {votes} of the "
@@ -477,7 +486,7 @@ Wording VoteCountedAs(CountVerdict verdict) {
 }
 
 // Wording for a reply that rejects a vote request.
-Wording RefusalCountedAs(CountVerdict verdict) {
+DescriptionTemplate RefusalCountedAs(CountVerdict verdict) {
     switch (verdict) {
         case CountVerdict::kCounted:
             return {_("{server} was refused the vote of {voter} in term {term}: it had {votes} of "
@@ -502,18 +511,20 @@ Wording RefusalCountedAs(CountVerdict verdict) {
     RAFT_CHECK(false);
 }
 
-constexpr Wording kOwnVoteCounted = {_("{server} counted its own vote in term {term}, now that it "
-                                       "was on disk: {votes} of the {needed} that it needed{old}."),
-                                     kMajority, Tone::kGood};
+constexpr DescriptionTemplate kOwnVoteCounted = {
+    _("{server} counted its own vote in term {term}, now that it "
+      "was on disk: {votes} of the {needed} that it needed{old}."),
+    kMajority, Tone::kGood};
 
-constexpr Words kOldVoters = _(", and {votes} of {needed} of the old voters");
+constexpr MsgId kOldVoters = _(", and {votes} of {needed} of the old voters");
 
-constexpr Source kCountPreVotes = {_("A pre-candidate needs a majority that would vote for it "
-                                     "before it stands; a pre-vote is never counted as a vote."),
-                                   "", "§9.6"};
+constexpr RuleCitation kCountPreVotes = {
+    _("A pre-candidate needs a majority that would vote for it "
+      "before it stands; a pre-vote is never counted as a vote."),
+    "", "§9.6"};
 
 // Wording for a reply that grants a pre-vote.
-Wording PreVoteCountedAs(CountVerdict verdict) {
+DescriptionTemplate PreVoteCountedAs(CountVerdict verdict) {
     switch (verdict) {
         case CountVerdict::kCounted:
             return {_("{server} learned that {voter} would vote for it in term {term}: {votes} of "
@@ -538,7 +549,7 @@ Wording PreVoteCountedAs(CountVerdict verdict) {
 }
 
 // Wording for a reply that rejects a pre-vote request.
-Wording PreRefusalCountedAs(CountVerdict verdict) {
+DescriptionTemplate PreRefusalCountedAs(CountVerdict verdict) {
     switch (verdict) {
         case CountVerdict::kCounted:
             return {_("{server} learned that {voter} would not vote for it in term {term}: it had "
@@ -564,24 +575,25 @@ Wording PreRefusalCountedAs(CountVerdict verdict) {
     RAFT_CHECK(false);
 }
 
-constexpr Words kOwnPreVoteCounted = _(
+constexpr MsgId kOwnPreVoteCounted = _(
     "{server} would vote for itself in term {term}: {votes} of the {needed} that it needed{old}.");
 
-std::string LogsCompared(const Speaker& speaker, const VoteJudged& event) {
+std::string LogsCompared(const EventFormatter& formatter, const VoteJudged& event) {
     const EntryId theirs = event.candidacy.last_entry;
     const EntryId own = event.ballot.last_entry;
     const bool empty = own.index == 0;
-    return speaker.Fill(theirs != own ? kLogsDiffer
-                        : empty       ? kLogsEmpty
-                                      : kLogsAlike,
-                        {{"candidate", PrintServer(event.candidacy.candidate)},
-                         {"theirs", speaker.LogEnd(theirs)},
-                         {"own", speaker.LogEnd(own)},
-                         {"entry", speaker.Entry(own)}});
+    return formatter.FormatText(theirs != own ? kLogsDiffer
+                                : empty       ? kLogsEmpty
+                                              : kLogsAlike,
+                                {{"candidate", PrintServer(event.candidacy.candidate)},
+                                 {"theirs", formatter.LogEnd(theirs)},
+                                 {"own", formatter.LogEnd(own)},
+                                 {"entry", formatter.Entry(own)}});
 }
 
-Wording VoteWording(const VoteJudged& event) {
-    Wording wording = event.pre ? PreVoteWordingOf(event.verdict) : WordingOf(event.verdict);
+DescriptionTemplate VoteWording(const VoteJudged& event) {
+    DescriptionTemplate wording =
+        event.pre ? PreVoteWordingOf(event.verdict) : TemplateFor(event.verdict);
     const bool granted = event.verdict == VoteVerdict::kGranted;
     const EntryId theirs = event.candidacy.last_entry;
     const EntryId own = event.ballot.last_entry;
@@ -603,11 +615,11 @@ Wording VoteWording(const VoteJudged& event) {
     return event.overridden ? kVoteOverridden : wording;
 }
 
-Wording VoteWording(const VoteCounted& event, std::optional<NodeId> server) {
+DescriptionTemplate VoteWording(const VoteCounted& event, std::optional<NodeId> server) {
     const bool own =
         server == event.voter && event.verdict == CountVerdict::kCounted && event.granted;
     if (event.pre) {
-        Wording wording =
+        DescriptionTemplate wording =
             event.granted ? PreVoteCountedAs(event.verdict) : PreRefusalCountedAs(event.verdict);
         if (own) wording.text = kOwnPreVoteCounted;
         return wording;
@@ -619,34 +631,35 @@ Wording VoteWording(const VoteCounted& event, std::optional<NodeId> server) {
 
 }  // namespace
 
-Sentence DescribeBody(const Speaker& speaker, const VoteJudged& event) {
+EventDescription DescribeBody(const EventFormatter& formatter, const VoteJudged& event) {
     const EntryId theirs = event.candidacy.last_entry;
     const EntryId own = event.ballot.last_entry;
-    return speaker.Say(VoteWording(event),
-                       {{"candidate", PrintServer(event.candidacy.candidate)},
-                        {"term", event.ballot.current_term},
-                        {"asked", event.candidacy.term},
-                        {"voted", speaker.Server(event.ballot.voted_for)},
-                        {"logs", LogsCompared(speaker, event)},
-                        {"ago", PrintDuration(event.ago)},
-                        {"why", speaker.In(own.term > theirs.term ? kLaterTerm : kLonger)}});
+    return formatter.Say(VoteWording(event),
+                         {{"candidate", PrintServer(event.candidacy.candidate)},
+                          {"term", event.ballot.current_term},
+                          {"asked", event.candidacy.term},
+                          {"voted", formatter.Server(event.ballot.voted_for)},
+                          {"logs", LogsCompared(formatter, event)},
+                          {"ago", PrintDuration(event.ago)},
+                          {"why", formatter.In(own.term > theirs.term ? kLaterTerm : kLonger)}});
 }
 
-Sentence DescribeBody(const Speaker& speaker, const VotedForSelf& event) {
-    return speaker.Say(kOwnVote, {{"term", event.term}});
+EventDescription DescribeBody(const EventFormatter& formatter, const VotedForSelf& event) {
+    return formatter.Say(kOwnVote, {{"term", event.term}});
 }
 
-Sentence DescribeBody(const Speaker& speaker, const VoteCounted& event) {
-    const std::string old = event.needed_outgoing == 0
-                                ? ""
-                                : speaker.Fill(kOldVoters, {{"votes", event.votes_outgoing},
-                                                            {"needed", event.needed_outgoing}});
-    return speaker.Say(VoteWording(event, speaker.event().server),
-                       {{"voter", PrintServer(event.voter)},
-                        {"term", event.term},
-                        {"votes", event.votes},
-                        {"needed", event.needed},
-                        {"old", old}});
+EventDescription DescribeBody(const EventFormatter& formatter, const VoteCounted& event) {
+    const std::string old =
+        event.needed_outgoing == 0
+            ? ""
+            : formatter.FormatText(
+                  kOldVoters, {{"votes", event.votes_outgoing}, {"needed", event.needed_outgoing}});
+    return formatter.Say(VoteWording(event, formatter.event().server),
+                         {{"voter", PrintServer(event.voter)},
+                          {"term", event.term},
+                          {"votes", event.votes},
+                          {"needed", event.needed},
+                          {"old", old}});
 }
 
 }  // namespace raft::sim

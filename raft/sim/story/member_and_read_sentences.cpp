@@ -14,7 +14,7 @@ namespace {
 // ---- Changes ----
 
 // Describes the requested change.
-Words WordsOf(ChangeKind kind) {
+MsgId WordsOf(ChangeKind kind) {
     switch (kind) {
         case ChangeKind::kAdd:
             return _("to add {whom}");
@@ -34,24 +34,26 @@ Words WordsOf(ChangeKind kind) {
     RAFT_CHECK(false);
 }
 
-constexpr Source kOneAtATime = {_("Only one change at a time: majorities of two configurations in "
-                                  "a row share a server, of three in a row they need not."),
-                                "§6", "§4.1"};
-constexpr Source kLeaderChanges = {_("A change of the members is an entry of the log like any "
-                                     "other, so only a leader can make it."),
-                                   "§6", "§4.1"};
-constexpr Source kTransferStops = {
+constexpr RuleCitation kOneAtATime = {
+    _("Only one change at a time: majorities of two configurations in "
+      "a row share a server, of three in a row they need not."),
+    "§6", "§4.1"};
+constexpr RuleCitation kLeaderChanges = {
+    _("A change of the members is an entry of the log like any "
+      "other, so only a leader can make it."),
+    "§6", "§4.1"};
+constexpr RuleCitation kTransferStops = {
     _("A leader that hands over takes nothing new into its log, so that the target can catch up."),
     "", "§3.10"};
 
-constexpr Wording kTooEarly = {
+constexpr DescriptionTemplate kTooEarly = {
     _("{server} began {change}{first}, though no entry of its own term was committed."),
     {_("Rule G12 is broken on purpose: a change of an earlier leader that is not committed can "
        "come back, and the two can have disjoint majorities."),
      "", "§4.1"},
     Tone::kBad};
 
-Wording WordingOf(ChangeVerdict verdict) {
+DescriptionTemplate TemplateFor(ChangeVerdict verdict) {
     switch (verdict) {
         case ChangeVerdict::kAccepted:
             return {_("{server} began {change}{first}."),
@@ -66,7 +68,7 @@ Wording WordingOf(ChangeVerdict verdict) {
         case ChangeVerdict::kTransferring:
             return {_("{server} refused {change}: it was handing over its leadership."),
                     kTransferStops, Tone::kNotable};
-        case ChangeVerdict::kUnderWay:
+        case ChangeVerdict::kInProgress:
             return {_("{server} refused {change}: another change was not complete."), kOneAtATime,
                     Tone::kNotable};
         case ChangeVerdict::kNoOwnCommit:
@@ -98,17 +100,17 @@ Wording WordingOf(ChangeVerdict verdict) {
     RAFT_CHECK(false);
 }
 
-constexpr Words kCatchesUpFirst = _("; whoever is new catches up first, as a learner");
+constexpr MsgId kCatchesUpFirst = _("; whoever is new catches up first, as a learner");
 
 // ---- Catching up ----
 
-constexpr Source kRounds = {
+constexpr RuleCitation kRounds = {
     _("A new server gets the log in rounds before it votes; each round brings what came while the "
       "one before was sent. It votes once a round was shorter than an election timeout: else "
       "commits would have to wait for it."),
     "§6", "§4.2.1"};
 
-Wording WordingOf(CatchUpReason reason) {
+DescriptionTemplate TemplateFor(CatchUpReason reason) {
     switch (reason) {
         case CatchUpReason::kRoundBegun:
             return {_("{server} began round {round} of bringing {whom} up to date, up to index "
@@ -119,7 +121,7 @@ Wording WordingOf(CatchUpReason reason) {
                       "election "
                       "timeout."),
                     kRounds, Tone::kGood};
-        case CatchUpReason::kHoldsAll:
+        case CatchUpReason::kHasWholeLog:
             return {_("{server} found {whom} caught up: round {round} had taken {length}, but by "
                       "then {whom} held "
                       "all of the log."),
@@ -132,19 +134,19 @@ Wording WordingOf(CatchUpReason reason) {
     RAFT_CHECK(false);
 }
 
-constexpr Words kLasted = _("; the one before took {length}");
+constexpr MsgId kLasted = _("; the one before took {length}");
 
 // ---- Configurations ----
 
-constexpr Source kLatestConfiguration = {
+constexpr RuleCitation kLatestConfiguration = {
     _("A server uses the latest configuration in its log, committed or not.", "a rule"), "§6",
     "§4.1"};
-constexpr Source kJoint = {
+constexpr RuleCitation kJoint = {
     _("In between, every decision needs a majority of the old voters and a majority of the new "
       "ones; whoever leads when this is committed appends the new configuration."),
     "§6", "§4.3"};
 
-Wording WordingOf(ConfigurationReason reason) {
+DescriptionTemplate TemplateFor(ConfigurationReason reason) {
     switch (reason) {
         case ConfigurationReason::kStarted:
             return {_("{server} started with the latest configuration on its disk: {members}."),
@@ -168,46 +170,46 @@ Wording WordingOf(ConfigurationReason reason) {
     RAFT_CHECK(false);
 }
 
-constexpr Words kReturnedToFirst =
+constexpr MsgId kReturnedToFirst =
     _("{server} went back to the configuration that it had started with, since a later one was "
       "removed from its log: {members}.");
-constexpr Words kFirst = _("{server} used the configuration that it had started with: {members}.");
+constexpr MsgId kFirst = _("{server} used the configuration that it had started with: {members}.");
 
-constexpr Words kOneVoter = _("1 voter");
-constexpr Words kVoters = _("{count} voters");
-constexpr Words kOneLearner = _(", 1 learner");
-constexpr Words kLearners = _(", {count} learners");
-constexpr Words kOutgoing = _(", joint with the {count} of before");
+constexpr MsgId kOneVoter = _("1 voter");
+constexpr MsgId kVoters = _("{count} voters");
+constexpr MsgId kOneLearner = _(", 1 learner");
+constexpr MsgId kLearners = _(", {count} learners");
+constexpr MsgId kOutgoing = _(", joint with the {count} of before");
 
-std::string Members(const Speaker& speaker, const ConfigurationChanged& event) {
+std::string Members(const EventFormatter& formatter, const ConfigurationChanged& event) {
     std::string text =
-        speaker.Fill(event.voters == 1 ? kOneVoter : kVoters, {{"count", event.voters}});
+        formatter.FormatText(event.voters == 1 ? kOneVoter : kVoters, {{"count", event.voters}});
     if (event.outgoing != 0) {
-        text += speaker.Fill(kOutgoing, {{"count", event.outgoing}});
+        text += formatter.FormatText(kOutgoing, {{"count", event.outgoing}});
     }
     if (event.learners != 0) {
-        text += speaker.Fill(event.learners == 1 ? kOneLearner : kLearners,
-                             {{"count", event.learners}});
+        text += formatter.FormatText(event.learners == 1 ? kOneLearner : kLearners,
+                                     {{"count", event.learners}});
     }
     return text;
 }
 
 // ---- Leadership transfer ----
 
-constexpr Source kHandingOver = {
+constexpr RuleCitation kHandingOver = {
     _("To hand over, a leader takes no more proposals, brings the target's log up to its own, and "
       "tells it to stand for election at once. If that does not work out within an election "
       "timeout, it goes on as the leader."),
     "", "§3.10"};
 
-Wording WordingOf(TransferReason reason) {
+DescriptionTemplate TemplateFor(TransferReason reason) {
     switch (reason) {
         case TransferReason::kStarted:
             return {_("{server} began to hand over to {target}, which held its log up to index "
                       "{match} of "
                       "{last}."),
                     kHandingOver, Tone::kNotable};
-        case TransferReason::kToldToGo:
+        case TransferReason::kTimeoutNowSent:
             return {_("{server} told {target} to stand for election now: it held the log up to the "
                       "last index, "
                       "{last}."),
@@ -220,13 +222,13 @@ Wording WordingOf(TransferReason reason) {
         case TransferReason::kNotLeader:
             return {_("{server} could not hand over to {target}: it did not lead."), kHandingOver,
                     Tone::kNotable};
-        case TransferReason::kToItself:
+        case TransferReason::kTargetIsSelf:
             return {_("{server} had no need to hand over to {target}: it led already."),
                     kHandingOver, Tone::kNotable};
         case TransferReason::kNotAVoter:
             return {_("{server} did not hand over to {target}, which was no voter."), kHandingOver,
                     Tone::kNotable};
-        case TransferReason::kUnderWay:
+        case TransferReason::kInProgress:
             return {_("{server} did not begin to hand over to {target}: a transfer was under way "
                       "already."),
                     kHandingOver, Tone::kNotable};
@@ -234,12 +236,12 @@ Wording WordingOf(TransferReason reason) {
     RAFT_CHECK(false);
 }
 
-Wording UnaskedWording(ChangeKind kind) {
-    constexpr Source kAutopilot{
+DescriptionTemplate UnaskedWording(ChangeKind kind) {
+    constexpr RuleCitation kAutopilot{
         _("Raft leaves it to a person who is a member. With evict-after, rejoin-after, admit-after "
           "and auto-join the leader decides by itself."),
         "", "§4.4"};
-    Words text = _("{server} took {whom} in by itself, as a voter.");
+    MsgId text = _("{server} took {whom} in by itself, as a voter.");
     if (kind == ChangeKind::kAddLearner)
         text = _("{server} took {whom} in by itself, without a vote.");
     if (kind == ChangeKind::kPromote)
@@ -251,41 +253,42 @@ Wording UnaskedWording(ChangeKind kind) {
 
 }  // namespace
 
-Sentence DescribeBody(const Speaker& speaker, const ChangeJudged& event) {
+EventDescription DescribeBody(const EventFormatter& formatter, const ChangeJudged& event) {
     const std::string whom = PrintServer(event.server);
-    if (event.unasked) return speaker.Say(UnaskedWording(event.kind), {{"whom", whom}});
-    const Words& change = WordsOf(event.kind);
-    return speaker.Say(event.early ? kTooEarly : WordingOf(event.verdict),
-                       {{"change", speaker.Fill(change, {{"whom", whom}})},
-                        {"whom", whom},
-                        {"first", event.catch_up ? speaker.In(kCatchesUpFirst) : ""}});
+    if (event.unasked) return formatter.Say(UnaskedWording(event.kind), {{"whom", whom}});
+    const MsgId& change = WordsOf(event.kind);
+    return formatter.Say(event.early ? kTooEarly : TemplateFor(event.verdict),
+                         {{"change", formatter.FormatText(change, {{"whom", whom}})},
+                          {"whom", whom},
+                          {"first", event.catch_up ? formatter.In(kCatchesUpFirst) : ""}});
 }
 
-Sentence DescribeBody(const Speaker& speaker, const CatchUpNoted& event) {
+EventDescription DescribeBody(const EventFormatter& formatter, const CatchUpEvent& event) {
     const std::string length = PrintDuration(event.lasted);
     const bool again = event.reason == CatchUpReason::kRoundBegun && event.round > 1;
-    return speaker.Say(WordingOf(event.reason),
-                       {{"whom", PrintServer(event.server)},
-                        {"round", event.round},
-                        {"target", event.target},
-                        {"length", length},
-                        {"lasted", again ? speaker.Fill(kLasted, {{"length", length}}) : ""}});
+    return formatter.Say(
+        TemplateFor(event.reason),
+        {{"whom", PrintServer(event.server)},
+         {"round", event.round},
+         {"target", event.target},
+         {"length", length},
+         {"lasted", again ? formatter.FormatText(kLasted, {{"length", length}}) : ""}});
 }
 
-Sentence DescribeBody(const Speaker& speaker, const ConfigurationChanged& event) {
-    Wording wording = WordingOf(event.reason);
+EventDescription DescribeBody(const EventFormatter& formatter, const ConfigurationChanged& event) {
+    DescriptionTemplate wording = TemplateFor(event.reason);
     if (event.index == 0 && event.reason == ConfigurationReason::kReturned) {
         wording.text = kReturnedToFirst;
     } else if (event.index == 0) {
         wording.text = kFirst;
     }
     if (event.outgoing != 0) wording.source = kJoint;
-    return speaker.Say(wording, {{"index", event.index}, {"members", Members(speaker, event)}});
+    return formatter.Say(wording, {{"index", event.index}, {"members", Members(formatter, event)}});
 }
 
-Sentence DescribeBody(const Speaker& speaker, const TransferNoted& event) {
-    return speaker.Say(
-        WordingOf(event.reason),
+EventDescription DescribeBody(const EventFormatter& formatter, const TransferEvent& event) {
+    return formatter.Say(
+        TemplateFor(event.reason),
         {{"target", PrintServer(event.target)}, {"match", event.match}, {"last", event.last}});
 }
 
@@ -293,37 +296,38 @@ Sentence DescribeBody(const Speaker& speaker, const TransferNoted& event) {
 
 namespace {
 
-constexpr Source kReadIndex = {
+constexpr RuleCitation kReadIndex = {
     _("A leader answers a read without an entry like this: it notes its commit index, learns from "
       "a majority, in a round of heartbeats sent later, that it still leads, and waits until this "
       "much is applied."),
     "§8", "§6.4"};
-constexpr Source kOwnTermFirst = {
+constexpr RuleCitation kOwnTermFirst = {
     _("A new leader holds all that is committed, but does not know how far that goes until an "
       "entry of its own term is committed: its no-op."),
     "§8", "§6.4"};
-constexpr Source kLease = {_("While a majority has answered a round not longer than an election "
-                             "timeout ago, divided by the bound on clock drift, nobody else can "
-                             "have been elected: the leader may answer at once."),
-                           "§8", "§6.4.1"};
-constexpr Source kFollowerLease = {
+constexpr RuleCitation kLease = {
+    _("While a majority has answered a round not longer than an election "
+      "timeout ago, divided by the bound on clock drift, nobody else can "
+      "have been elected: the leader may answer at once."),
+    "§8", "§6.4.1"};
+constexpr RuleCitation kFollowerLease = {
     _("While a follower holds a lease, its leader commits nothing that this follower does not have "
       "in its log, so it may answer once all of that is applied. This is in neither text; quorum "
       "leases work in this manner."),
     "", ""};
-constexpr Source kAskLeader = {
+constexpr RuleCitation kAskLeader = {
     _("A follower can serve a read, too: it asks its leader for the index to wait for."), "",
     "§6.4"};
-constexpr Source kReadBroken = {_("Rule G10 is broken on purpose: a leader that was deposed "
-                                  "without knowing it answers from an old state."),
-                                "§8", "§6.4"};
-constexpr Source kReadTooEarly = {
+constexpr RuleCitation kReadBroken = {_("Rule G10 is broken on purpose: a leader that was deposed "
+                                        "without knowing it answers from an old state."),
+                                      "§8", "§6.4"};
+constexpr RuleCitation kReadTooEarly = {
     _("Rule G16 is broken on purpose: a new leader does not know yet how far its predecessor had "
       "committed, so its answer can be old."),
     "§8", "§6.4"};
 
 // NOLINTNEXTLINE(readability-function-size): a table.
-Wording WordingOf(ReadReason reason) {
+DescriptionTemplate TemplateFor(ReadReason reason) {
     switch (reason) {
         case ReadReason::kRoundBegun:
             return {_("{server} noted index {index} for read {read}{asker} and began round {round} "
@@ -345,7 +349,7 @@ Wording WordingOf(ReadReason reason) {
                       "heartbeats, so "
                       "read {read}{asker} may be answered as of index {index}."),
                     kReadIndex, Tone::kGood};
-        case ReadReason::kLeaseHolds:
+        case ReadReason::kLeaderLeaseValid:
             return {_("{server} could answer read {read}{asker} at once, as of index {index}: its "
                       "lease held for "
                       "another {left}."),
@@ -354,7 +358,7 @@ Wording WordingOf(ReadReason reason) {
             return {
                 _("{server} could not answer read {read}{asker} by a lease: it held none{since}."),
                 kLease, Tone::kNotable};
-        case ReadReason::kLeaseGivenUp:
+        case ReadReason::kLeaseRevoked:
             return {_("{server} could not answer read {read}{asker} by a lease: it had given its "
                       "own up to hand "
                       "over its leadership."),
@@ -372,7 +376,7 @@ Wording WordingOf(ReadReason reason) {
                        "timeout. Servers keep to that only with CheckQuorum."),
                      "", "§6.4.1"},
                     Tone::kNotable};
-        case ReadReason::kFollowerHolds:
+        case ReadReason::kFollowerLeaseValid:
             return {_("{server} could answer read {read} itself once it has applied index {index}, "
                       "the last of "
                       "its log: its lease held for another {left}."),
@@ -418,10 +422,10 @@ Wording WordingOf(ReadReason reason) {
     RAFT_CHECK(false);
 }
 
-constexpr Words kAsker = _(" of {other}");
-constexpr Words kSince = _(" for {length}");
+constexpr MsgId kAsker = _(" of {other}");
+constexpr MsgId kSince = _(" for {length}");
 
-Wording WordingOf(LeaseReason reason) {
+DescriptionTemplate TemplateFor(LeaseReason reason) {
     switch (reason) {
         case LeaseReason::kGranted:
             return {_("{server} took a lease from its leader of term {term}: for {left} it can "
@@ -440,24 +444,25 @@ constexpr Micros kNeverHeld = 3600 * kSecond;
 
 }  // namespace
 
-Sentence DescribeBody(const Speaker& speaker, const ReadJudged& event) {
+EventDescription DescribeBody(const EventFormatter& formatter, const ReadJudged& event) {
     const bool known = event.other != NodeId{};
     const std::string other = PrintServer(event.other);
     const bool since = event.left < 0 && event.left > -kNeverHeld;
-    return speaker.Say(
-        WordingOf(event.reason),
+    return formatter.Say(
+        TemplateFor(event.reason),
         {{"read", event.read},
          {"index", event.index},
          {"round", event.round},
          {"other", other},
-         {"asker", known ? speaker.Fill(kAsker, {{"other", other}}) : ""},
+         {"asker", known ? formatter.FormatText(kAsker, {{"other", other}}) : ""},
          {"left", PrintDuration(event.left)},
-         {"since", since ? speaker.Fill(kSince, {{"length", PrintDuration(-event.left)}}) : ""}});
+         {"since",
+          since ? formatter.FormatText(kSince, {{"length", PrintDuration(-event.left)}}) : ""}});
 }
 
-Sentence DescribeBody(const Speaker& speaker, const LeaseTaken& event) {
-    return speaker.Say(WordingOf(event.reason),
-                       {{"left", PrintDuration(event.left)}, {"term", event.term}});
+EventDescription DescribeBody(const EventFormatter& formatter, const LeaseTaken& event) {
+    return formatter.Say(TemplateFor(event.reason),
+                         {{"left", PrintDuration(event.left)}, {"term", event.term}});
 }
 
 }  // namespace raft::sim

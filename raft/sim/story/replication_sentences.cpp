@@ -11,15 +11,16 @@ namespace {
 
 // ---- AppendEntries at a follower ----
 
-constexpr Source kConsistency = {
+constexpr RuleCitation kConsistency = {
     _("AppendEntries names the entry right before the new ones; a follower that does not hold it "
       "refuses, so logs that agree at one entry agree in all before it."),
     "§5.3", "§3.5"};
-constexpr Source kStaleLeader = {_("A message of an earlier term is refused; the answer carries "
-                                   "the higher term, which makes an old leader step down."),
-                                 "§5.1", "§3.3"};
+constexpr RuleCitation kStaleLeader = {
+    _("A message of an earlier term is refused; the answer carries "
+      "the higher term, which makes an old leader step down."),
+    "§5.1", "§3.3"};
 
-Wording WordingOf(AppendVerdict verdict) {
+DescriptionTemplate TemplateFor(AppendVerdict verdict) {
     switch (verdict) {
         case AppendVerdict::kAccepted:
             return {_("{server} took {entries} of {leader} {after}, {new} of them new."),
@@ -73,7 +74,7 @@ Wording WordingOf(AppendVerdict verdict) {
                        "held."),
                      "§5.4", "§3.6"},
                     Tone::kBad};
-        case AppendVerdict::kContradicts:
+        case AppendVerdict::kInvalidRequest:
             return {_("{server} refused the AppendEntries of {leader} as a whole: no leader that "
                       "keeps to the "
                       "rules could have sent it."),
@@ -91,20 +92,20 @@ Wording WordingOf(AppendVerdict verdict) {
     RAFT_CHECK(false);
 }
 
-constexpr Wording kHeartbeatTaken = {
+constexpr DescriptionTemplate kHeartbeatTaken = {
     _("{server} accepted the heartbeat of {leader}: their logs agreed at {prev}."),
     {_("A heartbeat is an AppendEntries without entries: it shows that the leader is alive and "
        "passes the same consistency check."),
      "§5.2", "§3.4"},
     Tone::kPlain};
 
-constexpr Wording kFirstHeartbeatTaken = {_("{server} accepted the heartbeat of {leader}."),
-                                          kHeartbeatTaken.source, Tone::kPlain};
+constexpr DescriptionTemplate kFirstHeartbeatTaken = {
+    _("{server} accepted the heartbeat of {leader}."), kHeartbeatTaken.source, Tone::kPlain};
 
-constexpr Wording kAllTaken = {_("{server} took {entries} of {leader} {after}."), kConsistency,
-                               Tone::kGood};
+constexpr DescriptionTemplate kAllTaken = {_("{server} took {entries} of {leader} {after}."),
+                                           kConsistency, Tone::kGood};
 
-constexpr Wording kOldLeaderObeyed = {
+constexpr DescriptionTemplate kOldLeaderObeyed = {
     _("{server} took {entries} of {leader} {after}, though {leader} led term {term}, which was "
       "over."),
     {_("Rule G24 is broken on purpose: a message of an earlier term is refused, or an old leader "
@@ -115,7 +116,7 @@ constexpr Wording kOldLeaderObeyed = {
 // ---- Changes of a log ----
 
 // NOLINTNEXTLINE(readability-function-size): a table.
-Wording WordingOf(LogReason reason) {
+DescriptionTemplate TemplateFor(LogReason reason) {
     switch (reason) {
         case LogReason::kProposed:
             return {
@@ -192,16 +193,16 @@ Wording WordingOf(LogReason reason) {
 
 // ---- Ignored messages, proposals ----
 
-constexpr Source kTransferTarget = {
+constexpr RuleCitation kTransferTarget = {
     _("Only the leader that a server follows can hand over to it, and only to a voter."), "",
     "§3.10"};
 
-constexpr Source kOnlyMyLeader = {
+constexpr RuleCitation kOnlyMyLeader = {
     _("A server follows one leader in a term: only that one can hand over to it, or tell it which "
       "index a read must wait for."),
     "", "§3.10, §6.4"};
 
-Wording WordingOf(IgnoreReason reason) {
+DescriptionTemplate TemplateFor(IgnoreReason reason) {
     switch (reason) {
         case IgnoreReason::kStaleTerm:
             return {_("{server} took no notice of the {type} of {from}: it was of term {term}, "
@@ -224,7 +225,7 @@ Wording WordingOf(IgnoreReason reason) {
                 {_("Only the leader of a term keeps track of what followers hold."), "§5.3",
                  "§3.5"},
                 Tone::kPlain};
-        case IgnoreReason::kNotForMe:
+        case IgnoreReason::kMisaddressed:
             return {
                 _("{server} took no notice of the {type} of {from}: no other server had sent it to "
                   "{server}."),
@@ -247,7 +248,7 @@ Wording WordingOf(IgnoreReason reason) {
                       "it could not "
                       "stand."),
                     kTransferTarget, Tone::kNotable};
-        case IgnoreReason::kStranger:
+        case IgnoreReason::kUnknownPeer:
             return {_("{server} took no notice of the {type} of {from}, which was no member of its "
                       "configuration."),
                     kNoRule, Tone::kPlain};
@@ -267,67 +268,67 @@ Wording WordingOf(IgnoreReason reason) {
     RAFT_CHECK(false);
 }
 
-constexpr Source kClientsAskLeader = {
+constexpr RuleCitation kClientsAskLeader = {
     _("Only the leader takes commands; any other server sends the client there if it knows it."),
     "§8", "§6.2"};
-constexpr Wording kProposalAccepted = {
+constexpr DescriptionTemplate kProposalAccepted = {
     _("{server} accepted a client's command as the entry {entry}."), kClientsAskLeader,
     Tone::kPlain};
-constexpr Wording kProposalRedirected = {
+constexpr DescriptionTemplate kProposalRedirected = {
     _("{server} refused a client's command: it did not lead, {leader} did as far as it knew."),
     kClientsAskLeader, Tone::kNotable};
-constexpr Wording kProposalInTransfer = {
+constexpr DescriptionTemplate kProposalInTransfer = {
     _("{server} refused a client's command: it was handing over its leadership."),
     {_("A leader that hands over takes no proposals, so that the target can catch up."), "",
      "§3.10"},
     Tone::kNotable};
-constexpr Wording kProposalRefused = {
+constexpr DescriptionTemplate kProposalRefused = {
     _("{server} refused a client's command: it did not lead and knew of no leader."),
     kClientsAskLeader, Tone::kNotable};
 
-Wording AppendWording(const AppendJudged& event) {
-    if (event.verdict != AppendVerdict::kAccepted) return WordingOf(event.verdict);
+DescriptionTemplate AppendWording(const AppendJudged& event) {
+    if (event.verdict != AppendVerdict::kAccepted) return TemplateFor(event.verdict);
     if (event.outdated) return kOldLeaderObeyed;
     if (event.entries == 0) return event.prev.index == 0 ? kFirstHeartbeatTaken : kHeartbeatTaken;
-    return event.entries == event.appended ? kAllTaken : WordingOf(event.verdict);
+    return event.entries == event.appended ? kAllTaken : TemplateFor(event.verdict);
 }
 
 }  // namespace
 
-Sentence DescribeBody(const Speaker& speaker, const AppendJudged& event) {
-    return speaker.Say(AppendWording(event), {{"leader", PrintServer(event.leader)},
-                                              {"term", event.term},
-                                              {"prev", speaker.Entry(event.prev)},
-                                              {"after", speaker.After(event.prev)},
-                                              {"index", event.prev.index},
-                                              {"prev_term", event.prev.term},
-                                              {"own_term", event.own_term_at_prev},
-                                              {"last", event.own_last},
-                                              {"entries", speaker.EntryCount(event.entries)},
-                                              {"new", event.appended}});
+EventDescription DescribeBody(const EventFormatter& formatter, const AppendJudged& event) {
+    return formatter.Say(AppendWording(event), {{"leader", PrintServer(event.leader)},
+                                                {"term", event.term},
+                                                {"prev", formatter.Entry(event.prev)},
+                                                {"after", formatter.After(event.prev)},
+                                                {"index", event.prev.index},
+                                                {"prev_term", event.prev.term},
+                                                {"own_term", event.own_term_at_prev},
+                                                {"last", event.own_last},
+                                                {"entries", formatter.EntryCount(event.entries)},
+                                                {"new", event.appended}});
 }
 
-Sentence DescribeBody(const Speaker& speaker, const LogChanged& event) {
-    return speaker.Say(WordingOf(event.reason),
-                       {{"indices", speaker.Indices(event.first_changed, event.last_changed)},
-                        {"first", event.first_index},
-                        {"last", event.last_index},
-                        {"term", event.last_term}});
+EventDescription DescribeBody(const EventFormatter& formatter, const LogChanged& event) {
+    return formatter.Say(TemplateFor(event.reason),
+                         {{"indices", formatter.Indices(event.first_changed, event.last_changed)},
+                          {"first", event.first_index},
+                          {"last", event.last_index},
+                          {"term", event.last_term}});
 }
 
-Sentence DescribeBody(const Speaker& speaker, const MessageIgnored& event) {
-    return speaker.Say(
-        WordingOf(event.reason),
+EventDescription DescribeBody(const EventFormatter& formatter, const MessageIgnored& event) {
+    return formatter.Say(
+        TemplateFor(event.reason),
         {{"type", NameOf(event.type)}, {"from", PrintServer(event.from)}, {"term", event.term}});
 }
 
-Sentence DescribeBody(const Speaker& speaker, const ProposalJudged& event) {
-    const Wording& wording = event.accepted       ? kProposalAccepted
-                             : event.transferring ? kProposalInTransfer
-                             : event.leader       ? kProposalRedirected
-                                                  : kProposalRefused;
-    return speaker.Say(
-        wording, {{"entry", speaker.Entry(event.entry)}, {"leader", speaker.Server(event.leader)}});
+EventDescription DescribeBody(const EventFormatter& formatter, const ProposalJudged& event) {
+    const DescriptionTemplate& wording = event.accepted       ? kProposalAccepted
+                                         : event.transferring ? kProposalInTransfer
+                                         : event.leader       ? kProposalRedirected
+                                                              : kProposalRefused;
+    return formatter.Say(wording, {{"entry", formatter.Entry(event.entry)},
+                                   {"leader", formatter.Server(event.leader)}});
 }
 
 // ---- Follower progress and commitment ----
@@ -336,27 +337,28 @@ namespace {
 
 // ---- Follower progress ----
 
-constexpr Source kRepair = {_("After a refusal the leader tries an earlier index, until the logs "
-                              "meet; from there on it sends its own entries."),
-                            "§5.3", "§3.5"};
-constexpr Source kFastRepair = {
+constexpr RuleCitation kRepair = {
+    _("After a refusal the leader tries an earlier index, until the logs "
+      "meet; from there on it sends its own entries."),
+    "§5.3", "§3.5"};
+constexpr RuleCitation kFastRepair = {
     _("The refusal names the follower's conflicting term and its first index of that term, so the "
       "leader passes over a whole term at once."),
     "§5.3", "§3.5"};
-constexpr Source kMatch = {
+constexpr RuleCitation kMatch = {
     _("matchIndex is how far the follower is known to agree, on disk; it never falls, and an entry "
       "of the leader's own term is committed once a majority has reached it."),
     "§5.3", "§3.5"};
 
-constexpr Source kSendsSnapshot = {
+constexpr RuleCitation kSendsSnapshot = {
     _("What a follower needs next can be compacted away; then the leader sends its snapshot, in "
       "chunks if need be, and goes on with the entries behind it."),
     "§7", "§5.1"};
 
-constexpr Source kLateAnswer = {
+constexpr RuleCitation kLateAnswer = {
     _("An answer can come late: only a refusal of what the leader would try now moves it."), "§5.3",
     "§3.5"};
-constexpr Source kLostDisk = {
+constexpr RuleCitation kLostDisk = {
     _("What is acknowledged is on disk. Unless a rule is broken on purpose, this disk has lost it, "
       "and the server's vote as well: it can vote twice in a term, and for a leader that lacks "
       "what is committed. So remove it from the cluster and add it anew: then it votes again only "
@@ -364,7 +366,7 @@ constexpr Source kLostDisk = {
     "Fig. 2", "§3.8, §4.2.1"};
 
 // NOLINTNEXTLINE(readability-function-size): a table.
-Wording WordingOf(ProgressReason reason) {
+DescriptionTemplate TemplateFor(ProgressReason reason) {
     switch (reason) {
         case ProgressReason::kAccepted:
             return {_("{server} learned that {follower} agreed up to index {match}; next it would "
@@ -378,12 +380,12 @@ Wording WordingOf(ProgressReason reason) {
             return {_("{server} learned nothing new from {follower}: it was known to agree up to "
                       "index {match}."),
                     kMatch, Tone::kPlain};
-        case ProgressReason::kRefusalOutOfDate:
+        case ProgressReason::kOutdatedRejection:
             return {_("{server} took no notice of {follower}'s refusal: by now it was sending "
                       "something else than "
                       "what follows index {refused}."),
                     kLateAnswer, Tone::kPlain};
-        case ProgressReason::kTermOver:
+        case ProgressReason::kOldTermRejection:
             return {_("{server} took no notice of {follower}'s refusal: it answered a message that "
                       "{server} had "
                       "sent in an earlier term."),
@@ -393,7 +395,7 @@ Wording WordingOf(ProgressReason reason) {
                       "acknowledged index "
                       "{refused}, and this could be the older answer."),
                     kLateAnswer, Tone::kPlain};
-        case ProgressReason::kDoubted:
+        case ProgressReason::kRejectedInFlight:
             return {_("{server} had a doubt: {follower} had refused what came after index "
                       "{refused}, with more on "
                       "its way already. Unless some of it is accepted before the next round, all "
@@ -418,11 +420,11 @@ Wording WordingOf(ProgressReason reason) {
             return {_("{server} did not believe the answer of {follower}: it claimed what this log "
                       "cannot hold."),
                     kMatch, Tone::kBad};
-        case ProgressReason::kStranger:
+        case ProgressReason::kUnknownPeer:
             return {_("{server} took no notice of {follower}, which was no member of its "
                       "configuration."),
                     kNoRule, Tone::kPlain};
-        case ProgressReason::kSentAgain:
+        case ProgressReason::kResent:
             return {_("{server} sent {follower} everything from index {next} on again: some of it "
                       "had been "
                       "refused, and nothing was accepted since."),
@@ -439,7 +441,7 @@ Wording WordingOf(ProgressReason reason) {
                       "the snapshot up "
                       "to index {snapshot}."),
                     kSendsSnapshot, Tone::kPlain};
-        case ProgressReason::kChunkSentAgain:
+        case ProgressReason::kChunkResent:
             return {_("{server} had heard nothing of the chunk at byte {stored} of {total} for a "
                       "round, and sent "
                       "it to {follower} again."),
@@ -463,17 +465,18 @@ Wording WordingOf(ProgressReason reason) {
     RAFT_CHECK(false);
 }
 
-constexpr Wording kBackedOffByTerm = {
+constexpr DescriptionTemplate kBackedOffByTerm = {
     _("{server} went back to index {next} for {follower}, whose conflicting entries of term "
       "{conflict_term} began at index {conflict_index}."),
     kFastRepair, Tone::kNotable};
-constexpr Wording kBackedOffToEnd = {_("{server} went back to index {next} for {follower}, whose "
-                                       "log ended before index {conflict_index}."),
-                                     kFastRepair, Tone::kNotable};
+constexpr DescriptionTemplate kBackedOffToEnd = {
+    _("{server} went back to index {next} for {follower}, whose "
+      "log ended before index {conflict_index}."),
+    kFastRepair, Tone::kNotable};
 
 // ---- Commitment ----
 
-Wording WordingOf(CommitReason reason) {
+DescriptionTemplate TemplateFor(CommitReason reason) {
     switch (reason) {
         case CommitReason::kMajority:
             return {_("{server} committed {indices}: a majority had confirmed the entry of its own "
@@ -483,7 +486,7 @@ Wording WordingOf(CommitReason reason) {
                        "before it with it."),
                      "§5.3, §5.4.2", "§3.5, §3.6.2"},
                     Tone::kGood};
-        case CommitReason::kLeaderSaid:
+        case CommitReason::kLeaderCommit:
             return {_("{server} committed {indices}, as the leader had said."),
                     {_("A follower's commit index follows the leader's, as far as this message has "
                        "shown the logs "
@@ -519,17 +522,17 @@ Wording WordingOf(CommitReason reason) {
     RAFT_CHECK(false);
 }
 
-constexpr Words kCommittedJointly =
+constexpr MsgId kCommittedJointly =
     _("{server} committed {indices}: a majority of the old voters and a majority of the new ones "
       "held the entry of its own term {term} there on disk.");
 
-constexpr Source kFollowerLeases = {
+constexpr RuleCitation kFollowerLeases = {
     _("While a follower's lease is out it answers reads from its own log, so nothing is committed "
       "that is not in there, and a new leader waits until all leases of its predecessors are over. "
       "This is in neither text; quorum leases work in this manner."),
     "", ""};
 
-Wording WordingOf(HoldBackReason reason) {
+DescriptionTemplate TemplateFor(HoldBackReason reason) {
     switch (reason) {
         case HoldBackReason::kOlderTerm:
             return {_("{server} did not commit index {index}, though a majority held it: that "
@@ -547,7 +550,7 @@ Wording WordingOf(HoldBackReason reason) {
                       "{holder} did not, "
                       "and may answer reads by its lease for another {length} at most."),
                     kFollowerLeases, Tone::kNotable};
-        case HoldBackReason::kLeftHolder:
+        case HoldBackReason::kRemovedHolder:
             return {_("{server} did not commit index {index} yet, though a majority held it: "
                       "{holder} is no "
                       "member "
@@ -576,48 +579,49 @@ Wording WordingOf(HoldBackReason reason) {
 
 }  // namespace
 
-Sentence DescribeBody(const Speaker& speaker, const ProgressJudged& event) {
+EventDescription DescribeBody(const EventFormatter& formatter, const ProgressJudged& event) {
     const bool fast = event.reason == ProgressReason::kBackedOff && event.fast;
-    const Wording& wording = !fast                      ? WordingOf(event.reason)
-                             : event.conflict_term == 0 ? kBackedOffToEnd
-                                                        : kBackedOffByTerm;
-    return speaker.Say(wording, {{"follower", PrintServer(event.follower)},
-                                 {"match", event.match},
-                                 {"next", event.next},
-                                 {"conflict_term", event.conflict_term},
-                                 {"conflict_index", event.conflict_index},
-                                 {"snapshot", event.snapshot_index},
-                                 {"stored", event.stored},
-                                 {"total", event.total},
-                                 {"refused", event.rejected_index},
-                                 {"open", event.match + 1}});
+    const DescriptionTemplate& wording = !fast                      ? TemplateFor(event.reason)
+                                         : event.conflict_term == 0 ? kBackedOffToEnd
+                                                                    : kBackedOffByTerm;
+    return formatter.Say(wording, {{"follower", PrintServer(event.follower)},
+                                   {"match", event.match},
+                                   {"next", event.next},
+                                   {"conflict_term", event.conflict_term},
+                                   {"conflict_index", event.conflict_index},
+                                   {"snapshot", event.snapshot_index},
+                                   {"stored", event.stored},
+                                   {"total", event.total},
+                                   {"refused", event.rejected_index},
+                                   {"open", event.match + 1}});
 }
 
-Sentence DescribeBody(const Speaker& speaker, const CommitAdvanced& event) {
-    Wording wording = WordingOf(event.reason);
+EventDescription DescribeBody(const EventFormatter& formatter, const CommitAdvanced& event) {
+    DescriptionTemplate wording = TemplateFor(event.reason);
     if (event.joint) {
         wording.text = kCommittedJointly;
         wording.source.paper = "§5.3, §5.4.2, §6";
         wording.source.dissertation = "§3.5, §3.6.2, §4.3";
     }
-    return speaker.Say(wording, {{"indices", speaker.Indices(event.from + 1, event.to)},
-                                 {"term", event.entry_term}});
+    return formatter.Say(wording, {{"indices", formatter.Indices(event.from + 1, event.to)},
+                                   {"term", event.entry_term}});
 }
 
-Sentence DescribeBody(const Speaker& speaker, const CommitHeldBack& event) {
-    return speaker.Say(WordingOf(event.reason), {{"index", event.index},
-                                                 {"entry_term", event.entry_term},
-                                                 {"term", event.current_term},
-                                                 {"holder", PrintServer(event.holder)},
-                                                 {"matched", event.matched},
-                                                 {"length", PrintDuration(event.for_another)}});
+EventDescription DescribeBody(const EventFormatter& formatter, const CommitHeldBack& event) {
+    return formatter.Say(TemplateFor(event.reason),
+                         {{"index", event.index},
+                          {"entry_term", event.entry_term},
+                          {"term", event.current_term},
+                          {"holder", PrintServer(event.holder)},
+                          {"matched", event.matched},
+                          {"length", PrintDuration(event.lease_remaining)}});
 }
 
 // ---- Snapshots: taken, received in chunks, installed ----
 
 namespace {
 
-constexpr Wording kTaken = {
+constexpr DescriptionTemplate kTaken = {
     _("{server} took a snapshot of its state machine after {last}, {size} bytes, in place of the "
       "log up to there."),
     {_("A snapshot holds the state that the committed entries before it led to, the last of them "
@@ -625,15 +629,15 @@ constexpr Wording kTaken = {
      "§7", "§5.1"},
     Tone::kNotable};
 
-constexpr Source kInstalling = {
+constexpr RuleCitation kInstalling = {
     _("A follower that holds none of what a snapshot's last entry says drops its whole log for it; "
       "if it does hold that entry, what follows stays. Its term and its vote stay in any case."),
     "§7", "§5.1"};
-constexpr Source kChunks = {
+constexpr RuleCitation kChunks = {
     _("A snapshot can be sent in chunks. A chunk counts only right behind what is stored of the "
       "same transfer: the same leader, term and last entry."),
     "Fig. 13", "Fig. 5.3"};
-Wording WordingOf(SnapshotVerdict verdict) {
+DescriptionTemplate TemplateFor(SnapshotVerdict verdict) {
     switch (verdict) {
         case SnapshotVerdict::kInstalled:
             return {
@@ -644,7 +648,7 @@ Wording WordingOf(SnapshotVerdict verdict) {
                       "{stored} bytes "
                       "now."),
                     kChunks, Tone::kPlain};
-        case SnapshotVerdict::kOutOfPlace:
+        case SnapshotVerdict::kWrongOffset:
             return {_("{server} did not take the chunk of {leader}'s snapshot up to {last}: it "
                       "began at byte "
                       "{offset}, but {server} had {stored} bytes of it."),
@@ -672,7 +676,7 @@ Wording WordingOf(SnapshotVerdict verdict) {
                       "{server} itself led it."),
                     {_("A term has one leader at most (Election Safety)."), "§5.2", "§3.4"},
                     Tone::kBad};
-        case SnapshotVerdict::kContradicts:
+        case SnapshotVerdict::kInvalidRequest:
             return {_("{server} refused the snapshot of {leader} up to {last} as a whole: no "
                       "leader that keeps to "
                       "the rules could have sent it."),
@@ -690,26 +694,26 @@ Wording WordingOf(SnapshotVerdict verdict) {
     RAFT_CHECK(false);
 }
 
-constexpr Words kKeptLog =
+constexpr MsgId kKeptLog =
     _("{server} installed the snapshot of {leader} up to {last}; its log held that entry, so what "
       "follows it stayed, and was not committed by this.");
 
 }  // namespace
 
-Sentence DescribeBody(const Speaker& speaker, const SnapshotTaken& event) {
-    return speaker.Say(kTaken,
-                       {{"last", speaker.Entry(event.last_included)}, {"size", event.size}});
+EventDescription DescribeBody(const EventFormatter& formatter, const SnapshotTaken& event) {
+    return formatter.Say(kTaken,
+                         {{"last", formatter.Entry(event.last_included)}, {"size", event.size}});
 }
 
-Sentence DescribeBody(const Speaker& speaker, const SnapshotJudged& event) {
-    Wording wording = WordingOf(event.verdict);
+EventDescription DescribeBody(const EventFormatter& formatter, const SnapshotJudged& event) {
+    DescriptionTemplate wording = TemplateFor(event.verdict);
     if (event.verdict == SnapshotVerdict::kInstalled && event.kept_log) wording.text = kKeptLog;
-    return speaker.Say(wording, {{"leader", PrintServer(event.leader)},
-                                 {"term", event.term},
-                                 {"last", speaker.Entry(event.last_included)},
-                                 {"offset", event.offset},
-                                 {"size", event.size},
-                                 {"stored", event.stored}});
+    return formatter.Say(wording, {{"leader", PrintServer(event.leader)},
+                                   {"term", event.term},
+                                   {"last", formatter.Entry(event.last_included)},
+                                   {"offset", event.offset},
+                                   {"size", event.size},
+                                   {"stored", event.stored}});
 }
 
 }  // namespace raft::sim

@@ -21,43 +21,46 @@ namespace raft::sim {
 
 namespace {
 
-constexpr Source kNeedsVotes{_("A majority is counted among all voters, running or not."), "§5.2",
-                             "§3.4"};
-constexpr Source kNeedsTimeout{_("Only a voter that hears no leader stands for election."), "§5.2",
-                               "§3.4"};
-constexpr Source kNeedsBallot{_("One vote a term, and none for a log that is less up-to-date."),
-                              "§5.2, §5.4.1", "§3.4, §3.6.1"};
-constexpr Source kNeedsSilence{
+constexpr RuleCitation kNeedsVotes{_("A majority is counted among all voters, running or not."),
+                                   "§5.2", "§3.4"};
+constexpr RuleCitation kNeedsTimeout{_("Only a voter that hears no leader stands for election."),
+                                     "§5.2", "§3.4"};
+constexpr RuleCitation kNeedsBallot{
+    _("One vote a term, and none for a log that is less up-to-date."), "§5.2, §5.4.1",
+    "§3.4, §3.6.1"};
+constexpr RuleCitation kNeedsSilence{
     _("With PreVote or CheckQuorum, whoever hears a leader elects no other."), "§6",
     "§4.2.3, §9.6"};
-constexpr Source kNeedsTiming{
+constexpr RuleCitation kNeedsTiming{
     _("Messages and disks must be much faster than the election timeout."), "§5.6", "§3.9"};
-constexpr Source kNeedsDiskFirst{
+constexpr RuleCitation kNeedsDiskFirst{
     _("With leader-disk first, a leader sends entries only after saving them. Its heartbeats "
       "continue, so no follower starts an election."),
     "", "§10.2.1"};
-constexpr Source kNeedsDiskIdle{
+constexpr RuleCitation kNeedsDiskIdle{
     _("With leader-disk blocks, a leader sends nothing more until its write has finished."), "",
     "§10.2.1"};
-constexpr Source kNeedsCopies{_("A leader commits what a majority has acknowledged."), "§5.3",
-                              "§3.5"};
-constexpr Source kNeedsOwnTerm{
+constexpr RuleCitation kNeedsCopies{_("A leader commits what a majority has acknowledged."), "§5.3",
+                                    "§3.5"};
+constexpr RuleCitation kNeedsOwnTerm{
     _("Entries of earlier terms are committed only along with one of the leader's own."), "§5.4.2",
     "§3.6.2"};
-constexpr Source kNeedsLeader{_("Entries and commitIndex come from the leader alone."), "§5.3",
-                              "§3.5"};
-constexpr Source kNeedsDisks{
+constexpr RuleCitation kNeedsLeader{_("Entries and commitIndex come from the leader alone."),
+                                    "§5.3", "§3.5"};
+constexpr RuleCitation kNeedsDisks{
     _("Every leader has all that was committed, as long as rules and disks are kept."), "§5.4",
     "§3.6, §3.8"};
-constexpr Source kNeedsTerm{_("A leader that meets a higher term steps down."), "§5.1", "§3.3"};
-constexpr Source kNeedsRound{
+constexpr RuleCitation kNeedsTerm{_("A leader that meets a higher term steps down."), "§5.1",
+                                  "§3.3"};
+constexpr RuleCitation kNeedsRound{
     _("Before it answers a read, a leader makes sure that it still leads."), "§8", "§6.4"};
-constexpr Source kNeedsClient{_("A client finds the leader by asking again."), "§8", "§6.2"};
-constexpr Source kNeedsChange{
+constexpr RuleCitation kNeedsClient{_("A client finds the leader by asking again."), "§8", "§6.2"};
+constexpr RuleCitation kNeedsChange{
     _("A change of members is an entry like any other, and one comes at a time."), "§6", "§4.1"};
-constexpr Source kNeedsCatchUp{_("A new server gets the log before it votes."), "§6", "§4.2.1"};
+constexpr RuleCitation kNeedsCatchUp{_("A new server gets the log before it votes."), "§6",
+                                     "§4.2.1"};
 
-Words RefusalOfVote(VoteVerdict verdict) {
+MsgId RefusalOfVote(VoteVerdict verdict) {
     switch (verdict) {
         case VoteVerdict::kGranted:
             return {};
@@ -83,7 +86,7 @@ Words RefusalOfVote(VoteVerdict verdict) {
     RAFT_CHECK(false);
 }
 
-Words EndOfRequest(RequestStatus status) {
+MsgId EndOfRequest(RequestStatus status) {
     switch (status) {
         case RequestStatus::kWaiting:
             return _("The client asked {a} once, and tries nobody else.");
@@ -101,7 +104,7 @@ Words EndOfRequest(RequestStatus status) {
     RAFT_CHECK(false);
 }
 
-Words QuestionAbout(const Goal& goal) {
+MsgId QuestionAbout(const Goal& goal) {
     switch (goal.kind) {
         case Goal::Kind::kLeader:
             return goal.server == NodeId{} ? _("Why is there no leader?")
@@ -123,12 +126,12 @@ Words QuestionAbout(const Goal& goal) {
 }
 
 // Collects the needs of one goal. Obstacles go to the need that was named last.
-class AbsenceInquiry {
+class WhyNotAnalyzer {
   public:
-    AbsenceInquiry(const Cluster& cluster, History* history)
+    WhyNotAnalyzer(const Cluster& cluster, History* history)
         : cluster_(cluster), history_(history) {}
 
-    std::vector<Need> Into(const Goal& goal) {
+    std::vector<Precondition> Into(const Goal& goal) {
         switch (goal.kind) {
             case Goal::Kind::kLeader:
                 if (const auto old = RunningLeader(cluster_); old && goal.server == NodeId{})
@@ -156,11 +159,11 @@ class AbsenceInquiry {
                 break;
         }
         // Where terms keep rising, nothing else gets its time.
-        const StallWatch& stalls = cluster_.simulation().stalls;
+        const StallDetector& stalls = cluster_.simulation().stalls;
         // Elections that have not deposed the current leader are no reason.
-        const bool restless = stalls.LeadersStillChange(cluster_.simulation()) ||
+        const bool restless = stalls.LeaderChurnContinues(cluster_.simulation()) ||
                               (stalls.elections() > 2 && !RunningLeader(cluster_));
-        const bool explained = std::ranges::any_of(needs_, [](const Need& need) {
+        const bool explained = std::ranges::any_of(needs_, [](const Precondition& need) {
             return std::ranges::any_of(need.obstacles,
                                        [](const Obstacle& one) { return one.kind <= kRefuses; });
         });
@@ -173,7 +176,7 @@ class AbsenceInquiry {
 
     // Only by terms, votes and logs: a recording knows no timer, and nothing that a leader
     // believes.
-    std::vector<Need> IntoRecording(const Goal& goal) {
+    std::vector<Precondition> IntoRecording(const Goal& goal) {
         if (goal.kind == Goal::Kind::kVote) {
             RecordedVote(goal.server, goal.candidate);
         } else if (goal.kind == Goal::Kind::kLeader) {
@@ -181,7 +184,8 @@ class AbsenceInquiry {
         } else {
             RecordedCommit(goal.server, goal.index);
         }
-        if (std::ranges::all_of(needs_, [](const Need& need) { return need.obstacles.empty(); })) {
+        if (std::ranges::all_of(needs_,
+                                [](const Precondition& need) { return need.obstacles.empty(); })) {
             Needs(_("{a} must learn of it, and act on it."),
                   {A(goal.server == NodeId{} ? Favourite() : goal.server)});
             But({kTime},
@@ -198,38 +202,39 @@ class AbsenceInquiry {
 
     // ---- Wording ----
 
-    static Gap A(NodeId id) { return {"a", PrintServer(id)}; }
-    static Gap B(NodeId id) { return {"b", PrintServer(id)}; }
-    static Gap Time(std::string_view gap, Micros length) {
+    static FormatArg A(NodeId id) { return {"a", PrintServer(id)}; }
+    static FormatArg B(NodeId id) { return {"b", PrintServer(id)}; }
+    static FormatArg Time(std::string_view gap, Micros length) {
         return {gap,
                 PrintDuration(length < kMillisecond ? length : length - length % kMillisecond)};
     }
-    static Gap End(std::string_view gap, EntryId id) {
-        return {gap,
-                Fill(_("(term {term}, index {index})"), {{"term", id.term}, {"index", id.index}})};
+    static FormatArg End(std::string_view gap, EntryId id) {
+        return {gap, FormatText(_("(term {term}, index {index})"),
+                                {{"term", id.term}, {"index", id.index}})};
     }
-    static Gap Majority(const Configuration& members) {
+    static FormatArg Majority(const Configuration& members) {
         const auto of = [](const std::vector<NodeId>& voters) {
-            return Fill(_("{n} of {voters}"),
-                        {{"n", MajorityOf(voters.size())}, {"voters", PrintSet(voters)}});
+            return FormatText(_("{n} of {voters}"),
+                              {{"n", MajorityOf(voters.size())}, {"voters", PrintSet(voters)}});
         };
         if (!members.joint()) return {"majority", of(members.voters)};
-        return {"majority", Fill(_("{old} and {new}"),
-                                 {{"old", of(members.outgoing)}, {"new", of(members.voters)}})};
+        return {"majority", FormatText(_("{old} and {new}"), {{"old", of(members.outgoing)},
+                                                              {"new", of(members.voters)}})};
     }
-    [[nodiscard]] Gap Since(EventId event) const {
+    [[nodiscard]] FormatArg Since(EventId event) const {
         const auto noted = history_ == nullptr || event == 0
                                ? std::nullopt
-                               : history_->Noted(history_->branch(), event);
-        return {"since", noted ? Fill(_(" (since {time})"), {Time("time", noted->at)}) : Phrase()};
+                               : history_->FindIndexed(history_->branch(), event);
+        return {"since", noted ? FormatText(_(" (since {time})"), {Time("time", noted->at)})
+                               : LocalizedText()};
     }
 
-    void Needs(const Words& text, Gaps gaps, const Source& source = {}) {
-        needs_.push_back({Fill(text, gaps), source});
+    void Needs(const MsgId& text, FormatArgs gaps, const RuleCitation& source = {}) {
+        needs_.push_back({FormatText(text, gaps), source});
     }
-    void But(Obstacle what, const Words& text, Gaps gaps, std::vector<Command> mends = {}) {
-        what.text = Fill(text, gaps);
-        what.mends = std::move(mends);
+    void But(Obstacle what, const MsgId& text, FormatArgs gaps, std::vector<Command> repairs = {}) {
+        what.text = FormatText(text, gaps);
+        what.repairs = std::move(repairs);
         needs_.back().obstacles.push_back(std::move(what));
     }
     [[nodiscard]] bool Met() const { return needs_.back().obstacles.empty(); }
@@ -292,15 +297,15 @@ class AbsenceInquiry {
         const Range timeout{options_.node.election_timeout_min, options_.node.election_timeout_max};
         const bool all_slow = options_.fsync.high > timeout.high;
         const Range fast = all_slow ? ClusterOptions{}.fsync : options_.fsync;
-        std::vector<Command> mends;
+        std::vector<Command> repairs;
         if (server.fsync().value_or(options_.fsync).high > timeout.high) {
-            mends = {server.fsync() ? Command(SetServerFsync{id, fast})
-                                    : Command(SetOption{OptionName::kFsync, fast})};
+            repairs = {server.fsync() ? Command(SetServerFsync{id, fast})
+                                      : Command(SetOption{OptionName::kFsync, fast})};
         }
         const Disk& disk = server.disk();
         // A write in progress keeps its duration; only a crash abandons it.
         if (disk.under_way() && disk.done_at() - cluster_.now() > timeout.high)
-            mends.insert(mends.end(), {Crash{id}, Restart{id}});
+            repairs.insert(repairs.end(), {Crash{id}, Restart{id}});
         const bool waits = disk.under_way() && disk.done_at() - disk.began_at() > timeout.high;
         But({kSlowDisk, id},
             waits ? _("{a} has waited {waited} for a disk write that takes {time}; the election "
@@ -311,7 +316,7 @@ class AbsenceInquiry {
              Time("time", waits ? disk.done_at() - disk.began_at()
                                 : WriteTime(cluster_.simulation(), server)),
              {"timeout", PrintRange(timeout)}},
-            std::move(mends));
+            std::move(repairs));
     }
 
     // The requests that `from` needs to send to `to` now. Each type's reply is the next type.
@@ -387,10 +392,10 @@ class AbsenceInquiry {
     void Quality(NodeId from, NodeId to, bool votes) {
         const LinkSettings own = LinkOf(from, to);
         // Asking again makes up for smaller losses, but three heartbeats in a row are soon lost.
-        if (const Millionths loss = own.loss.value_or(options_.loss);
-            loss >= (staying_ ? kWhole / 50 : kWhole / 4)) {
+        if (const PartsPerMillion loss = own.loss.value_or(options_.loss);
+            loss >= (staying_ ? kRatioOne / 50 : kRatioOne / 4)) {
             But({kLossy, from, to}, _("The link {a} – {b} loses {share} of its messages."),
-                {A(from), B(to), {"share", PrintShare(loss)}},
+                {A(from), B(to), {"share", PrintPercent(loss)}},
                 {own.loss ? Command(SetLinkLoss{from, to, 0})
                           : Command(SetOption{.name = OptionName::kLoss})});
         }
@@ -403,16 +408,16 @@ class AbsenceInquiry {
         // A slow disk is an obstacle of its own (DiskOf), and no fault of the link.
         const bool slow_disk = SlowDisk(to) || (votes && SlowDisk(from));
         if (way + (slow_disk ? 0 : disks) < timeout.low) return;
-        const Micros enough = std::min(2 * (way + disks), kLengthMax / 2);
-        std::vector<Command> mends{
+        const Micros enough = std::min(2 * (way + disks), kMaxDuration / 2);
+        std::vector<Command> repairs{
             SetOption{.name = OptionName::kElectionTimeout, .range = {enough, 2 * enough}}};
         if (own.latency && own.latency->high > options_.latency.high)
-            mends.insert(mends.begin(), SetLinkLatency{from, to, options_.latency});
+            repairs.insert(repairs.begin(), SetLinkLatency{from, to, options_.latency});
         But({kSlow, from, to},
             _("An answer of {a} takes up to {way} on the way and {disks} for disks; the election "
               "timeout is {timeout}."),
             {A(to), Time("way", way), Time("disks", disks), {"timeout", PrintRange(timeout)}},
-            std::move(mends));
+            std::move(repairs));
         if (votes) needs_.back().source = kNeedsTiming;
     }
 
@@ -453,7 +458,7 @@ class AbsenceInquiry {
     [[nodiscard]] VoteJudged Asked(NodeId voter, NodeId candidate, Term term, bool pre) const {
         if (!Works(voter)) return ByBallot(voter, candidate, term);
         Node copy = NodeOf(voter);
-        copy.Tick(cluster_.server(voter).Untold(cluster_.now()));
+        copy.Tick(cluster_.server(voter).TimeSinceLastTick(cluster_.now()));
         copy.Step({candidate, voter, std::min(term, kNumberMax),
                    RequestVote{NodeOf(candidate).log().last(), pre}});
         Ready ready;
@@ -473,8 +478,8 @@ class AbsenceInquiry {
     void Refusing(NodeId voter, const VoteJudged& judged) {
         if (judged.verdict == VoteVerdict::kGranted) return;
         const Candidacy& asks = judged.candidacy;
-        std::vector<Command> mends;
-        if (judged.verdict == VoteVerdict::kLogShorter) mends = {SetOption{OptionName::kVote}};
+        std::vector<Command> repairs;
+        if (judged.verdict == VoteVerdict::kLogShorter) repairs = {SetOption{OptionName::kVote}};
         But({kRefuses, voter, asks.candidate}, RefusalOfVote(judged.verdict),
             {A(voter),
              B(asks.candidate),
@@ -485,7 +490,7 @@ class AbsenceInquiry {
              End("theirs", asks.last_entry),
              Time("ago", judged.ago),
              Time("least", options_.node.election_timeout_min)},
-            std::move(mends));
+            std::move(repairs));
         needs_.back().source =
             judged.verdict >= VoteVerdict::kLeaderHeard ? kNeedsSilence : kNeedsBallot;
     }
@@ -528,16 +533,16 @@ class AbsenceInquiry {
         const bool held = std::ranges::any_of(network_.holds(), [&](const MessageFilter& hold) {
             return Inside({MessageType::kAppendEntries, *leader, id}, hold);
         });
-        const bool lost = LinkOf(*leader, id).loss.value_or(options_.loss) == kWhole;
+        const bool lost = LinkOf(*leader, id).loss.value_or(options_.loss) == kRatioOne;
         const bool blocked =
             options_.node.leader_disk == LeaderDisk::kBlocks && WaitsForDisk(*leader);
         return held || lost || blocked ? std::nullopt : leader;
     }
 
-    void Following(NodeId id, NodeId leader, std::vector<Command> mends) {
+    void Following(NodeId id, NodeId leader, std::vector<Command> repairs) {
         But({kFollows, id, leader},
             _("The heartbeats of {b} keep restarting the election timer of {a}."),
-            {A(id), B(leader)}, std::move(mends));
+            {A(id), B(leader)}, std::move(repairs));
     }
 
     void Outside(NodeId id, NodeId judge) {
@@ -570,7 +575,8 @@ class AbsenceInquiry {
         if (node.leading() == nullptr) DiskOf(id);
         if (node.role() != Role::kFollower) return;
         if (!node.election_timer_runs()) return Outside(id, id);
-        if (const auto leader = Heard(id)) return Following(id, *leader, {HandOver{id}});
+        if (const auto leader = Heard(id))
+            return Following(id, *leader, {TransferLeadershipCommand{id}});
         if (!Works(id)) return;
         But({kTime, id}, _("The election timer of {a} has {time} to run."),
             {A(id), Time("time", cluster_.server(id).UntilTimer(cluster_.now()).value_or(0))},
@@ -627,7 +633,7 @@ class AbsenceInquiry {
             {{"n", elections}, {"timeout", PrintRange(timeout)}},
             {narrow ? Command(SetOption{.name = OptionName::kElectionTimeout,
                                         .range = {least, 2 * least}})
-                    : Command(FixTimer{id})});
+                    : Command(SetFixedTimeout{id})});
     }
 
     void Vote(NodeId voter, NodeId id) {
@@ -683,7 +689,7 @@ class AbsenceInquiry {
     }
 
     // Where leader-disk makes a leader wait for its own slow disk.
-    void OwnDisk(NodeId leader, const Source& source) {
+    void OwnDisk(NodeId leader, const RuleCitation& source) {
         if (!SlowDisk(leader) || std::exchange(own_disk_named_, true)) return;
         Needs(_("{a} must finish writing to its own disk."), {A(leader)}, source);
         DiskOf(leader);
@@ -781,8 +787,8 @@ class AbsenceInquiry {
         }
         for (const Server& server : cluster_.servers()) {
             const NodeId id = server.id();
-            if (const Millionths rate = server.clock().rate();
-                id == leader ? 3 * rate <= 2 * kWhole : 2 * rate >= 3 * kWhole) {
+            if (const PartsPerMillion rate = server.clock().rate();
+                id == leader ? 3 * rate <= 2 * kRatioOne : 2 * rate >= 3 * kRatioOne) {
                 But({kSetting, id}, _("The clock of {a} runs at {rate} times the speed."),
                     {A(id), {"rate", PrintRate(rate)}}, {SetClockRate{id}});
             }
@@ -798,7 +804,8 @@ class AbsenceInquiry {
                     {SetOption{.name = OptionName::kPreVote,
                                .count = static_cast<std::uint32_t>(PreVote::kOn)},
                      SetOption{.name = OptionName::kCheckQuorum, .on = true}});
-                if (!member && stable) needs_.back().obstacles.back().mends.emplace_back(Crash{id});
+                if (!member && stable)
+                    needs_.back().obstacles.back().repairs.emplace_back(Crash{id});
                 member ? Between(leader, id) : Outside(id, leader);
             }
         }
@@ -831,7 +838,7 @@ class AbsenceInquiry {
     }
 
     // `writes`: an entry must be saved, too; otherwise heartbeats are enough.
-    void Hearing(NodeId leader, const Source& source, bool writes = true) {
+    void Hearing(NodeId leader, const RuleCitation& source, bool writes = true) {
         if (writes && options_.node.leader_disk == LeaderDisk::kFirst)
             OwnDisk(leader, kNeedsDiskFirst);
         Needs(_("{a} must be able to hear {majority}."),
@@ -893,13 +900,14 @@ class AbsenceInquiry {
              {"total", progress.sending->data->size()}});
         const Index compacted = NodeOf(leader).log().base().index;
         if (compacted <= last) return;
-        std::vector<Command> mends;
-        if (options_.node.chunk != 0) mends.emplace_back(SetOption{OptionName::kChunk});
-        if (options_.snapshot_every != 0) mends.emplace_back(SetOption{OptionName::kSnapshotEvery});
+        std::vector<Command> repairs;
+        if (options_.node.chunk != 0) repairs.emplace_back(SetOption{OptionName::kChunk});
+        if (options_.snapshot_every != 0)
+            repairs.emplace_back(SetOption{OptionName::kSnapshotEvery});
         But({kSnapshot, id, leader, compacted},
             _("{b} has since compacted its log up to index {index}, so {a} will need another "
               "snapshot."),
-            {A(id), B(leader), {"index", compacted}}, std::move(mends));
+            {A(id), B(leader), {"index", compacted}}, std::move(repairs));
     }
 
     // It is no key that scenarios use, and no client whose answer somebody waits for.
@@ -920,7 +928,7 @@ class AbsenceInquiry {
         if (cluster_.simulation().safety.committed().last_index() < index || violations.empty())
             return;
         // Another write would fill the place, and bring nothing back.
-        needs_.back().obstacles.back().mends.clear();
+        needs_.back().obstacles.back().repairs.clear();
         needs_.back().source = kNeedsDisks;
         But({kNoEntry, id, {}, index}, _("It was committed once, and is lost: {detail}."),
             {{"detail", violations.front().detail}});
@@ -1094,7 +1102,7 @@ class AbsenceInquiry {
     }
 
     void Answering(ClientId client) {
-        const Request* request = RequestMeant(cluster_, client);
+        const Request* request = CurrentRequestOf(cluster_, client);
         if (!request->waiting()) {
             AskingAgain(*request);
             if (const auto leader = Leading()) Hearing(*leader, kNeedsCopies);
@@ -1112,7 +1120,8 @@ class AbsenceInquiry {
         const bool late = cluster_.now() - request->asked_at > options_.node.election_timeout_max;
         if (request->once && late && RunningLeader(cluster_) != request->server)
             AskingAgain(*request);
-        if (!std::ranges::all_of(needs_, [](const Need& need) { return need.obstacles.empty(); }))
+        if (!std::ranges::all_of(needs_,
+                                 [](const Precondition& need) { return need.obstacles.empty(); }))
             return;
         Needs(_("Request and answer must arrive."), {}, kNeedsClient);
         But({kTime}, _("\"{command}\" has been under way for {time}."),
@@ -1199,62 +1208,64 @@ class AbsenceInquiry {
     History* history_;
     bool staying_ = false;  // What is asked is whether a leader stays.
     bool own_disk_named_ = false;
-    std::vector<Need> needs_{};
+    std::vector<Precondition> needs_{};
 };
 
 Outcome WhyUnaskable(const Cluster& cluster, const Goal& goal) {
-    if (cluster.options().hidden_rule != 0) return Refused(kKeepsSecret);
+    if (cluster.options().hidden_rule != 0) return Refused(kHiddenBugText);
     const bool told = goal.kind != Goal::Kind::kStable && goal.kind <= Goal::Kind::kVote;
     if (cluster.recorded() && !(told && cluster.recorded()->logs))
         return Refused(_("a recording does not know enough to say why something did not happen"));
     for (const NodeId id : {goal.server, goal.candidate}) {
-        if (id != NodeId{} && !cluster.Has(id)) return cluster.simulation().servers.Unknown(id);
+        if (id != NodeId{} && !cluster.Has(id)) return cluster.simulation().servers.CheckExists(id);
     }
-    if (goal.kind != Goal::Kind::kAnswered || RequestMeant(cluster, goal.client) != nullptr)
+    if (goal.kind != Goal::Kind::kAnswered || CurrentRequestOf(cluster, goal.client) != nullptr)
         return std::nullopt;
     return Refused(
-        Fill(_("{client} has asked nothing yet."), {{"client", PrintClient(goal.client)}}));
+        FormatText(_("{client} has asked nothing yet."), {{"client", PrintClient(goal.client)}}));
 }
 
 }  // namespace
 
-Absence ExplainAbsence(const Cluster& cluster, const Goal& goal, History* history) {
-    Absence absence;
-    absence.question = Fill(QuestionAbout(goal), {{"a", PrintServer(goal.server)},
-                                                  {"b", PrintServer(goal.candidate)},
-                                                  {"index", goal.index},
-                                                  {"client", PrintClient(goal.client)}});
+WhyNotResult ExplainWhyNot(const Cluster& cluster, const Goal& goal, History* history) {
+    WhyNotResult absence;
+    absence.question = FormatText(QuestionAbout(goal), {{"a", PrintServer(goal.server)},
+                                                        {"b", PrintServer(goal.candidate)},
+                                                        {"index", goal.index},
+                                                        {"client", PrintClient(goal.client)}});
     absence.refusal = WhyUnaskable(cluster, goal);
     if (absence.refusal) return absence;
     absence.reached = GoalWatch(cluster, goal).Reached(cluster);
     if (absence.reached) return absence;
-    AbsenceInquiry inquiry(cluster, history);
+    WhyNotAnalyzer inquiry(cluster, history);
     absence.needs = cluster.recorded() ? inquiry.IntoRecording(goal) : inquiry.Into(goal);
     return absence;
 }
 
-Phrase InShort(const Absence& absence) {
-    for (const Need& need : absence.needs) {
+LocalizedText SummarizeWhyNot(const WhyNotResult& absence) {
+    for (const Precondition& need : absence.needs) {
         for (const Obstacle& obstacle : need.obstacles) {
-            if (obstacle.kind == Obstacle::Kind::kTime || obstacle.mends.empty()) continue;
+            if (obstacle.kind == Obstacle::Kind::kTime || obstacle.repairs.empty()) continue;
             const auto more =
                 std::ranges::count_if(need.obstacles,
-                                      [](const Obstacle& one) { return !one.mends.empty(); }) -
+                                      [](const Obstacle& one) { return !one.repairs.empty(); }) -
                 1;
-            return Fill(more > 0 ? _("{question} {reason} +{n} more") : _("{question} {reason}"),
-                        {{"question", absence.question}, {"reason", obstacle.text}, {"n", more}});
+            return FormatText(
+                more > 0 ? _("{question} {reason} +{n} more") : _("{question} {reason}"),
+                {{"question", absence.question}, {"reason", obstacle.text}, {"n", more}});
         }
     }
     return absence.question;
 }
 
-std::string WithSections(const std::string& rule, const Source& source, Language language) {
+std::string AppendCitation(const std::string& rule, const RuleCitation& source, Language language) {
     if (*source.dissertation == '\0') return rule;
-    return Fill(*source.paper == '\0' ? _("{rule} (dissertation {dissertation})")
-                                      : _("{rule} (paper {paper} · dissertation {dissertation})"),
-                {{"rule", Phrase(rule)},
-                 {"paper", source.paper},
-                 {"dissertation", source.dissertation}})
+    return FormatText(*source.paper == '\0'
+                          ? _("{rule} (dissertation {dissertation})")
+                          : _("{rule} (paper {paper} · dissertation {dissertation})"),
+                      {{"rule", LocalizedText(rule)},
+                       {"paper", source.paper},
+                       {"dissertation", source.dissertation}})
         .In(language);
 }
 

@@ -45,36 +45,36 @@ struct Obstacle {
     NodeId server{};
     NodeId other{};
     Index index = 0;
-    Phrase text{};
-    std::vector<Command> mends{};  // What takes it away; none where only time or other mends can.
+    LocalizedText text{};
+    std::vector<Command> repairs{};  // What takes it away; none where only time or other mends can.
 };
 
 // Something that has to be true. It is, if nothing stands in its way.
-struct Need {
-    Phrase text{};
-    Source source{};
+struct Precondition {
+    LocalizedText text{};
+    RuleCitation source{};
     std::vector<Obstacle> obstacles{};
 };
 
-struct Absence {
-    Phrase question{};
+struct WhyNotResult {
+    LocalizedText question{};
     Outcome refusal{};     // It cannot be asked here.
     bool reached = false;  // Nothing is absent.
-    std::vector<Need> needs{};
+    std::vector<Precondition> needs{};
 };
 
 // With the history that the cluster stands in, the answer says since when a fault has been there.
-[[nodiscard]] Absence ExplainAbsence(const Cluster& cluster, const Goal& goal,
-                                     History* history = nullptr);
+[[nodiscard]] WhyNotResult ExplainWhyNot(const Cluster& cluster, const Goal& goal,
+                                         History* history = nullptr);
 
 // The question with the first obstacle that does not pass by itself.
-[[nodiscard]] Phrase InShort(const Absence& absence);
+[[nodiscard]] LocalizedText SummarizeWhyNot(const WhyNotResult& absence);
 
 // "The rule. (paper §5.2 · dissertation §3.4)"
-[[nodiscard]] std::string WithSections(const std::string& rule, const Source& source,
-                                       Language language);
+[[nodiscard]] std::string AppendCitation(const std::string& rule, const RuleCitation& source,
+                                         Language language);
 
-inline constexpr Words kNothingAbsent = _("Nothing is missing: it is so now.");
-inline constexpr Words kKeepsSecret = _("While a rule is hidden, the answer would give it away.");
+inline constexpr MsgId kGoalReachedText = _("Nothing is missing: it is so now.");
+inline constexpr MsgId kHiddenBugText = _("While a rule is hidden, the answer would give it away.");
 
 }  // namespace raft::sim

@@ -14,7 +14,7 @@ namespace render {
 
 namespace {
 
-using raft::sim::Build;
+using raft::sim::BuildAnswer;
 
 // Draws wrapped text in the largest font that fits `box`.
 void WriteInBox(const View& view, const Rect& box, const std::string& text, Color ink) {
@@ -23,22 +23,22 @@ void WriteInBox(const View& view, const Rect& box, const std::string& text, Colo
         return WrappedHeight(view, text, FontKind::kSemiBold, size, box.width());
     };
     while (size > 8 && height() > box.height() - 2) size -= 1;
-    WrappedText(view, {box.min.x, box.center().y - height() / 2}, text, FontKind::kSemiBold, size,
-                ink, box.width());
+    DrawWrappedText(view, {box.min.x, box.center().y - height() / 2}, text, FontKind::kSemiBold,
+                    size, ink, box.width());
 }
 
 // Draws a heading and lays out the rows below it.
 class BuildColumn {
   public:
-    BuildColumn(const View& view, Canvas& canvas, const Rect& area, const Words& title,
+    BuildColumn(const View& view, Canvas& canvas, const Rect& area, const MsgId& title,
                 std::size_t rows)
         : area_(area) {
         const Theme& theme = view.theme;
         const float head = theme.type.body * 1.7F;
         pitch_ = std::min((area.height() - head) / static_cast<float>(rows), 62 * theme.scale);
         area_.min.y += (area.height() - head - pitch_ * static_cast<float>(rows)) / 2;
-        TextWithin(canvas, area_.min + Vec2{0, head * 0.4F}, view.Say(title),
-                   {theme.ink_soft, theme.type.body, FontKind::kSemiBold}, area.width());
+        DrawEllipsized(canvas, area_.min + Vec2{0, head * 0.4F}, view.Say(title),
+                       {theme.ink_soft, theme.type.body, FontKind::kSemiBold}, area.width());
         area_.min.y += head;
     }
     [[nodiscard]] Rect Row(std::size_t i) const {
@@ -52,11 +52,11 @@ class BuildColumn {
 };
 
 // Draws the selectable steps. With `numbered`, each button shows its positions in the answer.
-void DrawPieces(const View& view, const Build& build, const Rect& area, bool numbered) {
+void DrawPieces(const View& view, const BuildAnswer& build, const Rect& area, bool numbered) {
     const Theme& theme = view.theme;
-    const Narration& narration = view.program.narration;
+    const Narration& narration = view.app_state.narration;
     ImguiCanvas canvas = WindowCanvas(view);
-    const bool all = build.kind == Build::Kind::kOrder;
+    const bool all = build.kind == BuildAnswer::Kind::kOrder;
     const BuildColumn column(
         view, canvas, area,
         all ? _("Click all, in the right order") : _("Click as few steps as you can"),
@@ -69,7 +69,7 @@ void DrawPieces(const View& view, const Build& build, const Rect& area, bool num
                 steps += (steps.empty() ? "" : ",") + std::to_string(step + 1);
         }
         const bool spent = all && !steps.empty();
-        if (ItemAt(("###choice-" + std::to_string(i + 1)).c_str(), box)) Choose(view, i);
+        if (InvisibleButtonAt(("###choice-" + std::to_string(i + 1)).c_str(), box)) Choose(view, i);
         const bool hovered = ImGui::IsItemHovered() && !spent;
         FramedRect(canvas, box, theme.radius,
                    numbered && !steps.empty() ? theme.accent_soft
@@ -92,7 +92,7 @@ void DrawPieces(const View& view, const Build& build, const Rect& area, bool num
 
 void DrawStepsSoFar(const View& view, const Rect& area) {
     const Theme& theme = view.theme;
-    const Narration& narration = view.program.narration;
+    const Narration& narration = view.app_state.narration;
     ImguiCanvas canvas = WindowCanvas(view);
     const std::size_t rows = std::max(narration.built.size(), narration.choices.size());
     const BuildColumn column(view, canvas, area, _("Your steps"), rows);
@@ -116,9 +116,9 @@ void DrawStepsSoFar(const View& view, const Rect& area) {
 // All logs as in the Raft paper's figures: terms only, with no mark that reveals what is committed.
 class TermGrid {
   public:
-    TermGrid(const View& view, const Build& build, const Rect& area)
+    TermGrid(const View& view, const BuildAnswer& build, const Rect& area)
         : view_(view), theme_(view.theme), build_(build), canvas_(WindowCanvas(view)) {
-        columns_ = build.kind == Build::Kind::kLog ? raft::sim::kBuiltMax : 1;
+        columns_ = build.kind == BuildAnswer::Kind::kLog ? raft::sim::kAnswerPartsMax : 1;
         for (const auto& server : view.cluster.servers())
             columns_ = std::max(columns_, server.node().log().last_index());
         const Vec2 cells{static_cast<float>(columns_) + kNames + 0.3F,
@@ -133,7 +133,7 @@ class TermGrid {
                          std::to_string(index), Letters(theme_.ink_soft, 0.34F));
         }
         for (const auto& server : view_.cluster.servers()) DrawRow(server.node());
-        if (build_.kind == Build::Kind::kCommit) DrawCommitLine();
+        if (build_.kind == BuildAnswer::Kind::kCommit) DrawCommitLine();
     }
 
   private:
@@ -163,9 +163,9 @@ class TermGrid {
         if (node.leading() != nullptr)
             DrawIcon(canvas_, Icon::kCrown, name - Vec2{pitch_ * 0.62F, 0}, pitch_ * 0.4F,
                      theme_.ink);
-        if (asked && build_.kind == Build::Kind::kLog) {
+        if (asked && build_.kind == BuildAnswer::Kind::kLog) {
             raft::Index index = 1;
-            for (const std::size_t part : view_.program.narration.built)
+            for (const std::size_t part : view_.app_state.narration.built)
                 DrawTerm(Cell(slot, index++), part + 1);
             if (index > columns_) return;
             return canvas_.StrokeRect(
@@ -185,12 +185,13 @@ class TermGrid {
     }
 
     void DrawCommitLine() {
-        const Narration& narration = view_.program.narration;
+        const Narration& narration = view_.app_state.narration;
         const float bottom =
             corner_.y + pitch_ * (static_cast<float>(view_.cluster.servers().size()) + 0.4F);
-        ItemAt("###commit-line", {corner_ - Vec2{pitch_, pitch_ / 2},
-                                  {corner_.x + pitch_ * (static_cast<float>(columns_) + 0.3F),
-                                   bottom + pitch_ * 0.4F}});
+        InvisibleButtonAt(
+            "###commit-line",
+            {corner_ - Vec2{pitch_, pitch_ / 2},
+             {corner_.x + pitch_ * (static_cast<float>(columns_) + 0.3F), bottom + pitch_ * 0.4F}});
         if (ImGui::IsItemHovered()) ImGui::SetMouseCursor(ImGuiMouseCursor_ResizeEW);
         if (ImGui::IsItemActive()) {
             const float column = (ImGui::GetIO().MousePos.x - corner_.x) / pitch_ + 0.5F;
@@ -211,7 +212,7 @@ class TermGrid {
 
     const View& view_;
     const Theme& theme_;
-    const Build& build_;
+    const BuildAnswer& build_;
     ImguiCanvas canvas_;
     raft::Index columns_ = 0;
     float pitch_ = 0;
@@ -220,11 +221,11 @@ class TermGrid {
 
 }  // namespace
 
-void DrawBuilding(const View& view, const Rect& area) {
-    const Build& build = *view.program.narration.build->As<Build>();
+void DrawAnswerBuilder(const View& view, const Rect& area) {
+    const BuildAnswer& build = *view.app_state.narration.build->As<BuildAnswer>();
     const bool narrow = IsNarrow(area, view.theme);
     Rect own = area;
-    if (build.of_pieces()) {
+    if (build.uses_pieces()) {
         Rect ring = area;
         if (narrow) ring.max.y = own.min.y = area.min.y + area.height() * 0.42F;
         if (!narrow) ring.max.x = own.min.x = area.min.x + area.width() * 0.32F;
@@ -233,7 +234,7 @@ void DrawBuilding(const View& view, const Rect& area) {
     BeginPanel("###building", own, view.theme.stage);
     const float gap = view.theme.space.medium;
     own = own.Inset(gap);
-    if (!build.of_pieces()) {
+    if (!build.uses_pieces()) {
         if (view.cluster.Has(build.server)) TermGrid(view, build, own).Draw();
     } else if (narrow) {
         DrawPieces(view, build, own, true);

@@ -40,76 +40,80 @@ class FieldWriter {
           at_(FromImgui(ImGui::GetCursorScreenPos())),
           width_(ImGui::GetContentRegionAvail().x - theme_.space.medium) {}
 
-    void Page(std::uint8_t place) {
-        const raft::sim::Profile& profile = raft::sim::Profiles()[place];
-        if (place != 0) {
-            Text(HeadingOf(profile), theme_.ink_soft);
+    void Page(std::uint8_t position) {
+        const raft::sim::Profile& profile = raft::sim::Profiles()[position];
+        if (position != 0) {
+            Text(ProfileHeading(profile), theme_.ink_soft);
             PlayButton(profile);
-            Failovers(place);
+            Failovers(position);
             Text(_("Below stands what the real system did. A time without a count rests on few "
                    "tries, often one."),
                  theme_.ink_soft);
         }
-        if (view_.program.field_guide != nullptr) {
-            for (const auto& section : view_.program.field_guide()) Section(section, place);
+        if (view_.app_state.field_guide != nullptr) {
+            for (const auto& section : view_.app_state.field_guide()) Section(section, position);
         }
-        if (place != 0) {
+        if (position != 0) {
             Head(_("What the simulation rests on"));
             Text(_("The names are those of this program's options; help explains each."),
                  theme_.ink_soft);
-            for (const raft::Phrase& ground : GroundsOf(profile)) Text(ground, theme_.ink);
+            for (const raft::LocalizedText& ground : DescribeProfileSources(profile))
+                Text(ground, theme_.ink);
         }
         ImGui::SetCursorScreenPos(ToImgui(at_));
         ImGui::Dummy({1, theme_.space.huge});
     }
 
   private:
-    void Write(const raft::Phrase& phrase, const TextStyle& style, float left, float right) {
+    void Write(const raft::LocalizedText& phrase, const TextStyle& style, float left, float right) {
         const std::string text = phrase.In(view_.ui.language);
         const float room = std::max(width_ - left - right, 4 * style.size);
-        WrappedText(view_, at_ + Vec2{left, 0}, text, style.font, style.size, style.color, room);
+        DrawWrappedText(view_, at_ + Vec2{left, 0}, text, style.font, style.size, style.color,
+                        room);
         at_.y += WrappedHeight(view_, text, style.font, style.size, room) + theme_.space.small;
     }
-    void Text(const raft::Phrase& text, Color color) {
+    void Text(const raft::LocalizedText& text, Color color) {
         Write(text, {color, theme_.type.body}, 0, 0);
     }
-    void Head(const raft::Phrase& text) {
+    void Head(const raft::LocalizedText& text) {
         at_.y += theme_.space.large;
         Write(text, {theme_.ink, theme_.type.large, FontKind::kSemiBold}, 0, 0);
     }
 
     void Open(const std::string& id) const {
-        view_.Want(OpenScenario{id});
+        view_.PostIntent(OpenScenario{id});
         view_.ui.start_open = false;
     }
 
     void PlayButton(const raft::sim::Profile& profile) {
         const Vec2 size{std::min(width_, 280 * theme_.scale), 36 * theme_.scale};
-        const raft::Phrase text =
-            raft::Fill(_("Start a cluster like {system}"), {{"system", profile.title}});
+        const raft::LocalizedText text =
+            raft::FormatText(_("Start a cluster like {system}"), {{"system", profile.title}});
         if (TextButton(view_, "###start-like", text.In(view_.ui.language), {at_, at_ + size},
                        {.primary = true})) {
-            Open(std::string(raft::sim::kLikeId) + profile.name);
+            Open(std::string(raft::sim::kProfileScenarioPrefix) + profile.name);
         }
         at_.y += size.y + theme_.space.small;
     }
 
-    // Draws the rows of the system `place` (0: all) and of the paper. Skips a section without any.
-    void Section(const raft::sim::FieldSection& section, std::uint8_t place) {
+    // Draws the rows of the system `position` (0: all) and of the paper. Skips a section without
+    // any.
+    void Section(const raft::sim::SystemsGuideSection& section, std::uint8_t position) {
         const auto profiles = raft::sim::Profiles();
-        const auto meant = [&](const raft::sim::FieldRow& row) {
-            return place == 0 || row.system == profiles[place].title;
+        const auto meant = [&](const raft::sim::SystemsGuideRow& row) {
+            return position == 0 || row.system == profiles[position].title;
         };
-        if (place != 0 && std::ranges::none_of(section.rows, meant)) return;
+        if (position != 0 && std::ranges::none_of(section.rows, meant)) return;
         Head(section.title);
-        for (const raft::Phrase& paragraph : section.paragraphs) Text(paragraph, theme_.ink_soft);
-        for (const raft::sim::FieldRow& row : section.rows) {
+        for (const raft::LocalizedText& paragraph : section.paragraphs)
+            Text(paragraph, theme_.ink_soft);
+        for (const raft::sim::SystemsGuideRow& row : section.rows) {
             const bool paper = row.system == profiles[0].title;
             if (paper || meant(row)) Row(row, paper);
         }
     }
 
-    void Row(const raft::sim::FieldRow& row, bool paper) {
+    void Row(const raft::sim::SystemsGuideRow& row, bool paper) {
         const float size = theme_.type.body;
         const float link = 2.4F * size;
         const Color ink = paper ? theme_.ink_soft : theme_.ink;
@@ -132,36 +136,37 @@ class FieldWriter {
         Write(row.seen, {ink, size}, narrow ? 0 : 6 * size, narrow ? 0 : link + size);
     }
 
-    const std::vector<int>& Simulated(std::uint8_t place) const {
-        constexpr int kRunsAPicture = 20;
-        auto& runs = view_.Own<FieldFailovers>();
-        if (runs.profile != place) runs = {place};
+    const std::vector<int>& Simulated(std::uint8_t position) const {
+        constexpr int kRunsPerFrame = 20;
+        auto& runs = view_.ViewState<FieldFailovers>();
+        if (runs.profile != position) runs = {position};
         std::vector<int>& times = runs.times_ms;
-        for (int i = 0; i < kRunsAPicture && times.size() < kFieldRuns; ++i) {
-            const auto ms = static_cast<int>(raft::sim::SimulatedFailover(place, times.size() + 1) /
-                                             raft::kMillisecond);
+        for (int i = 0; i < kRunsPerFrame && times.size() < kFieldRuns; ++i) {
+            const auto ms = static_cast<int>(
+                raft::sim::SimulatedFailover(position, times.size() + 1) / raft::kMillisecond);
             times.insert(std::ranges::upper_bound(times, ms), ms);
             view_.ui.wants_frame = true;
         }
         return times;
     }
 
-    void Failovers(std::uint8_t place) {
-        const raft::sim::MeasuredFailover& real = raft::sim::Profiles()[place].failover;
-        const std::vector<int>& times = Simulated(place);
+    void Failovers(std::uint8_t position) {
+        const raft::sim::MeasuredFailover& real = raft::sim::Profiles()[position].failover;
+        const std::vector<int>& times = Simulated(position);
         Head(_("From the leader's death to a new leader"));
         Histogram(times, real);
-        Text(raft::Fill(_("Band and line: {n} real failovers on {day}, {least} to {most} s, median "
-                          "{median} s."),
-                        {{"day", real.day},
-                         {"n", real.tries},
-                         {"least", FieldSeconds(real.least_ms)},
-                         {"most", FieldSeconds(real.most_ms)},
-                         {"median", FieldSeconds(real.median_ms)}}),
+        Text(raft::FormatText(
+                 _("Band and line: {n} real failovers on {day}, {least} to {most} s, median "
+                   "{median} s."),
+                 {{"day", real.day},
+                  {"n", real.tries},
+                  {"least", FieldSeconds(real.min_ms)},
+                  {"most", FieldSeconds(real.max_ms)},
+                  {"median", FieldSeconds(real.median_ms)}}),
              theme_.good);
-        const auto inside = std::ranges::upper_bound(times, real.most_ms) -
-                            std::ranges::lower_bound(times, real.least_ms);
-        Text(raft::Fill(
+        const auto inside = std::ranges::upper_bound(times, real.max_ms) -
+                            std::ranges::lower_bound(times, real.min_ms);
+        Text(raft::FormatText(
                  _("Bars: {n} simulated ones, median {median} s; {inside} lie within the band."),
                  {{"n", times.size()},
                   {"median", FieldSeconds(std::midpoint(times[(times.size() - 1) / 2],
@@ -172,7 +177,7 @@ class FieldWriter {
 
     void Histogram(const std::vector<int>& times, const raft::sim::MeasuredFailover& real) {
         constexpr int kBars = 40;
-        const int most = std::max(times.back(), real.most_ms);
+        const int most = std::max(times.back(), real.max_ms);
         const int step = most < 5000 ? 1000 : most < 16'000 ? 2000 : 5000;
         const int end = (most / step + 1) * step;
         std::array<int, kBars> counts{};
@@ -183,7 +188,7 @@ class FieldWriter {
             return at_.x + width_ * static_cast<float>(ms) / static_cast<float>(end);
         };
         ImguiCanvas canvas = WindowCanvas(view_);
-        const Rect band{{x(real.least_ms), at_.y}, {x(real.most_ms), foot}};
+        const Rect band{{x(real.min_ms), at_.y}, {x(real.max_ms), foot}};
         canvas.FillRect(band, 0, theme_.good_soft);
         canvas.StrokeRect(band, 0, {theme_.good, theme_.thin});
         const float each = 0.85F * tall / static_cast<float>(std::ranges::max(counts));
@@ -216,8 +221,8 @@ class FieldWriter {
 float DrawFieldChoice(const View& view, Vec2 corner, float width) {
     const Theme& theme = view.theme;
     const auto profiles = raft::sim::Profiles();
-    std::size_t chosen = *view.ui.field_page;
-    if (!HasSheets(view.ui)) WalkColumns(chosen, profiles.size());
+    std::size_t chosen = *view.ui.real_systems_page;
+    if (!HasOpenDialog(view.ui)) NavigateColumns(chosen, profiles.size());
     ImguiCanvas canvas = WindowCanvas(view);
     const float tall = 32 * theme.scale;
     Vec2 at = corner;
@@ -233,13 +238,13 @@ float DrawFieldChoice(const View& view, Vec2 corner, float width) {
             chosen = i;
         at.x += wide + theme.space.tight;
     }
-    view.ui.field_page = static_cast<std::uint8_t>(chosen);
+    view.ui.real_systems_page = static_cast<std::uint8_t>(chosen);
     return at.y + tall;
 }
 
 }  // namespace
 
-void DrawFieldPage(const View& view, Vec2 screen) {
+void DrawRealSystemsPage(const View& view, Vec2 screen) {
     const Theme& theme = view.theme;
     const float width = std::min(screen.x - 2 * theme.space.large, 880 * theme.scale);
     const Vec2 head{(screen.x - width) / 2, theme.space.large + theme.type.title * 0.8F};
@@ -250,14 +255,14 @@ void DrawFieldPage(const View& view, Vec2 screen) {
         DrawFieldChoice(view, head + Vec2{0, theme.space.huge}, width) + theme.space.medium;
     if (top < screen.y && width > 0) {
         // A separate id gives each page its own scroll position.
-        const std::string id = "###field-" + std::to_string(*view.ui.field_page);
+        const std::string id = "###field-" + std::to_string(*view.ui.real_systems_page);
         BeginPanel(id.c_str(), {{head.x, top}, {head.x + width, screen.y}}, theme.panel, true);
         const int pages =
             int{ImGui::IsKeyPressed(ImGuiKey_PageDown)} - int{ImGui::IsKeyPressed(ImGuiKey_PageUp)};
         if (pages != 0)
             ImGui::SetScrollY(ImGui::GetScrollY() +
                               static_cast<float>(pages) * 0.9F * (screen.y - top));
-        FieldWriter(view).Page(*view.ui.field_page);
+        FieldWriter(view).Page(*view.ui.real_systems_page);
         EndPanel();
     }
     const TextStyle soft{theme.ink_soft, theme.type.body, FontKind::kSemiBold};
@@ -265,7 +270,7 @@ void DrawFieldPage(const View& view, Vec2 screen) {
     if (TextLink(view, "###lessons", back, head + Vec2{width - canvas.MeasureText(back, soft).x, 0},
                  soft)
             .clicked) {
-        view.ui.field_page.reset();
+        view.ui.real_systems_page.reset();
     }
 }
 

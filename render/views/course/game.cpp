@@ -15,12 +15,12 @@ namespace render {
 
 namespace {
 
-using raft::KeptOf;
-using raft::RightRule;
+using raft::CorrectRuleText;
 using raft::Rule;
 using raft::RuleGroup;
+using raft::StatementOf;
 
-Words TitleOf(RuleGroup group) {
+MsgId TitleOf(RuleGroup group) {
     switch (group) {
         case RuleGroup::kVotes:
             return _("Elections");
@@ -39,7 +39,7 @@ Words TitleOf(RuleGroup group) {
 // ---- Status strip text ----
 
 std::string DareLine(const View& view) {
-    const Game& game = view.program.game;
+    const Game& game = view.app_state.game;
     if (!view.cluster.violations().empty()) {
         return view.Say(
             _("You did it, and that cannot be: the fault is this program's. Please "
@@ -49,11 +49,11 @@ std::string DareLine(const View& view) {
         return view.Say(_("This is correct Raft. Crash, cut, lose and delay whatever you like."));
     }
     return view.translator.Say(_("Stopped by a rule: {rule}"),
-                               {{"rule", view.Say(RightRule(game.stopped.back().rule))}});
+                               {{"rule", view.Say(CorrectRuleText(game.stopped.back().rule))}});
 }
 
 std::string MissingLine(const View& view) {
-    const Game& game = view.program.game;
+    const Game& game = view.app_state.game;
     if (game.found) return ResultOf(game, view.translator);
     const std::string faults =
         view.translator.Say(_("Faults so far: {n}."), {{"n", std::to_string(game.faults)}});
@@ -61,12 +61,12 @@ std::string MissingLine(const View& view) {
         return faults + " " + view.Say(_("Mending and asking cost nothing."));
     }
     return view.translator.Say(_("They keep this one: {rule}"),
-                               {{"rule", view.Say(RightRule(game.kept.back()))}}) +
+                               {{"rule", view.Say(CorrectRuleText(game.kept.back()))}}) +
            " " + faults;
 }
 
 std::string ButtonOf(const View& view) {
-    const Game& game = view.program.game;
+    const Game& game = view.app_state.game;
     if (game.kind == Game::Kind::kMissing) {
         return view.Say(game.found ? _("What it is for") : _("Name the rule"));
     }
@@ -77,23 +77,24 @@ std::string ButtonOf(const View& view) {
 
 // ---- The dialog ----
 
-struct GameSheet {
+struct GameDialog {
     float height = 0;  // Content height in unscaled pixels; 0 until first drawn.
 };
 
 void DrawStopped(TextColumn& column, std::size_t number) {
     const View& view = column.view;
     const Theme& theme = view.theme;
-    const Game::Stopped& stopped = view.program.game.stopped[number];
-    column.Say(view.Say(RightRule(stopped.rule)), FontKind::kSemiBold, theme.type.body, theme.ink);
+    const Game::Stopped& stopped = view.app_state.game.stopped[number];
+    column.Say(view.Say(CorrectRuleText(stopped.rule)), FontKind::kSemiBold, theme.type.body,
+               theme.ink);
     column.Say(view.translator.Say(_("Without it: {harm}."),
-                                   {{"harm", view.translator.Say(stopped.harm)}}),
+                                   {{"harm", view.translator.Say(stopped.violation_detail)}}),
                FontKind::kRegular, theme.type.small, theme.ink_soft);
     const Vec2 middle = column.at + Vec2{0, theme.type.small * 0.8F};
     if (TextLink(view, ("###see-" + std::to_string(number)).c_str(), view.Say(_("see it")), middle,
                  {theme.accent, theme.type.small, FontKind::kSemiBold})
             .clicked) {
-        view.Want(SeeWithout{number});
+        view.PostIntent(ReplayWithoutRule{number});
         view.ui.game_open = false;
     }
     column.at.y += theme.type.small * 1.6F + theme.space.medium;
@@ -102,7 +103,7 @@ void DrawStopped(TextColumn& column, std::size_t number) {
 void DrawAllStopped(TextColumn& column) {
     const View& view = column.view;
     const Theme& theme = view.theme;
-    const Game& game = view.program.game;
+    const Game& game = view.app_state.game;
     column.Say(view.Say(_("All that you do is tried again without each rule, one at a time. Where "
                           "that makes a “done” a lie, it was this rule that stopped you.")),
                FontKind::kRegular, theme.type.small, theme.ink_soft);
@@ -114,9 +115,9 @@ void DrawAllStopped(TextColumn& column) {
 void DrawRuleToName(TextColumn& column, Rule rule) {
     const View& view = column.view;
     const Theme& theme = view.theme;
-    const auto& kept = view.program.game.kept;
+    const auto& kept = view.app_state.game.kept;
     const bool known = std::find(kept.begin(), kept.end(), rule) != kept.end();
-    const char* const text = view.Say(RightRule(rule));
+    const char* const text = view.Say(CorrectRuleText(rule));
     const float pad = theme.space.small;
     const float left = 2.5F * pad;
     const float room = column.width - left - pad;
@@ -124,11 +125,11 @@ void DrawRuleToName(TextColumn& column, Rule rule) {
         WrappedHeight(view, text, FontKind::kRegular, theme.type.body, room) + 1.5F * pad;
     const Rect box{column.at, column.at + Vec2{column.width, tall}};
     const std::string id = std::string("###name-") + raft::NameOf(rule);
-    if (ItemAt(id.c_str(), box) && !known) view.Want(NameRule{rule});
+    if (InvisibleButtonAt(id.c_str(), box) && !known) view.PostIntent(GuessMissingRule{rule});
     ImguiCanvas canvas = WindowCanvas(view);
     if (ImGui::IsItemHovered() && !known) canvas.FillRect(box, theme.radius, theme.hovered);
-    WrappedText(view, column.at + Vec2{left, 0.75F * pad}, text, FontKind::kRegular,
-                theme.type.body, known ? theme.ink_soft : theme.ink, room);
+    DrawWrappedText(view, column.at + Vec2{left, 0.75F * pad}, text, FontKind::kRegular,
+                    theme.type.body, known ? theme.ink_soft : theme.ink, room);
     if (known) {
         const float y = column.at.y + 0.75F * pad + theme.type.body * 0.6F;
         DrawIcon(canvas, Icon::kCheck, {column.at.x + left / 2, y}, theme.type.small, theme.good);
@@ -142,7 +143,7 @@ void DrawRulesToName(TextColumn& whole) {
     whole.Say(view.Say(_("All servers lack one of these rules. A wrong name costs as much as a "
                          "fault.")),
               FontKind::kRegular, theme.type.small, theme.ink_soft);
-    if (!view.program.game.kept.empty()) {
+    if (!view.app_state.game.kept.empty()) {
         whole.Say(MissingLine(view), FontKind::kSemiBold, theme.type.body, theme.accent);
     }
     whole.at.y += theme.space.small;
@@ -159,7 +160,7 @@ void DrawRulesToName(TextColumn& whole) {
         for (std::size_t i = 0; i < raft::kRules; ++i) {
             const auto rule = static_cast<Rule>(i);
             if (!raft::sim::CanBeHidden(rule)) continue;
-            if (KeptOf(rule).group == group) DrawRuleToName(column, rule);
+            if (StatementOf(rule).group == group) DrawRuleToName(column, rule);
         }
     }
     whole.at.y = std::max(columns[0].at.y, columns[1].at.y);
@@ -169,10 +170,11 @@ void DrawRulesToName(TextColumn& whole) {
 void DrawFoundRule(TextColumn& column) {
     const View& view = column.view;
     const Theme& theme = view.theme;
-    const Game& game = view.program.game;
-    column.Say(view.Say(RightRule(*game.found)), FontKind::kSemiBold, theme.type.title, theme.good);
+    const Game& game = view.app_state.game;
+    column.Say(view.Say(CorrectRuleText(*game.found)), FontKind::kSemiBold, theme.type.title,
+               theme.good);
     column.at.y += theme.space.small;
-    const auto& all = view.program.scenarios;
+    const auto& all = view.app_state.scenarios;
     const auto shown = std::find_if(all.begin(), all.end(), [&](const Scenario& one) {
         return one.lesson.empty() && !one.covers.empty() &&
                one.covers.front() == raft::RowOf(*game.found);
@@ -186,19 +188,19 @@ void DrawFoundRule(TextColumn& column) {
     column.at.y += theme.space.medium;
     const Vec2 size{(column.width - 2 * theme.space.medium) / 3, 34 * theme.scale};
     Vec2 at = column.at;
-    const auto button = [&](const char* id, const Words& words, bool primary) {
+    const auto button = [&](const char* id, const MsgId& words, bool primary) {
         const bool clicked =
             TextButton(view, id, view.Say(words), {at, at + size}, {.primary = primary});
         at.x += size.x + theme.space.medium;
         return clicked;
     };
-    if (button("###copy-result", _("Copy it, with the run"), true)) view.Want(CopyLink{});
+    if (button("###copy-result", _("Copy it, with the run"), true)) view.PostIntent(CopyLink{});
     if (shown != all.end() && button("###show-rule", _("See it shown"), false)) {
-        view.Want(OpenScenario{shown->id});
+        view.PostIntent(OpenScenario{shown->id});
         view.ui.game_open = false;
     }
     if (button("###another-rule", _("Another one"), false)) {
-        view.Want(OpenScenario{std::string(kMissingId) + "new"});
+        view.PostIntent(OpenScenario{std::string(kHiddenBugPrefix) + "new"});
         view.ui.game_open = false;
     }
     column.at.y += size.y;
@@ -216,9 +218,9 @@ std::string ResultOf(const Game& game, const Translator& translator) {
 
 void DrawGameStrip(const View& view, const Rect& area) {
     const Theme& theme = view.theme;
-    const Game& game = view.program.game;
-    const bool dare = game.kind == Game::Kind::kDare;
-    if (game.thinks) view.ui.wants_frame = true;
+    const Game& game = view.app_state.game;
+    const bool dare = game.kind == Game::Kind::kChallenge;
+    if (game.checking) view.ui.wants_frame = true;
     BeginPanel("###game", area, theme.panel);
     ImguiCanvas canvas = WindowCanvas(view);
     canvas.Line(area.min, {area.max.x, area.min.y}, {theme.border, theme.thin});
@@ -239,7 +241,7 @@ void DrawGameStrip(const View& view, const Rect& area) {
     }
     {
         const FontScope font(view, FontKind::kRegular, size);
-        for (const std::string_view part : BrokenLines(ImGui::GetFont(), size, line, room)) {
+        for (const std::string_view part : WrapLines(ImGui::GetFont(), size, line, room)) {
             canvas.Text(at + Vec2{0, size * 0.65F}, part,
                         {theme.ink_soft, size, FontKind::kRegular, Align::kCenter});
             at.y += size * 1.3F;
@@ -252,7 +254,7 @@ void DrawGameStrip(const View& view, const Rect& area) {
     const bool wrong = dare && !view.cluster.violations().empty();
     if (wrong &&
         TextButton(view, "###save-fault", view.Say(_("Save the run")), box, {.primary = true})) {
-        OpenSaveSheet(view);
+        OpenSaveDialog(view);
     }
     if (!wrong && TextButton(view, "###open-game", words, box, {.primary = !dare})) {
         view.ui.game_open = true;
@@ -260,23 +262,23 @@ void DrawGameStrip(const View& view, const Rect& area) {
     EndPanel();
 }
 
-void DrawGameSheet(const View& view, Vec2 screen) {
-    const Game& game = view.program.game;
+void DrawGameDialog(const View& view, Vec2 screen) {
+    const Game& game = view.app_state.game;
     if (game.kind == Game::Kind::kNone) view.ui.game_open = false;
     if (!view.ui.game_open) return;
     const Theme& theme = view.theme;
-    const bool dare = game.kind == Game::Kind::kDare;
-    float& height = view.Own<GameSheet>().height;
+    const bool dare = game.kind == Game::Kind::kChallenge;
+    float& height = view.ViewState<GameDialog>().height;
     const float wide = std::min((dare || game.found ? 620.0F : 900.0F) * theme.scale,
                                 screen.x - 2 * theme.space.large);
     const float most = screen.y - 2 * theme.space.large;
     const float tall = std::min(height > 0 ? height * theme.scale : most, most);
-    if (!BeginSheet(view, "###game-sheet", screen * 0.5F, {0.5F, 0.5F}, {wide, tall})) {
+    if (!BeginDialog(view, "###game-sheet", screen * 0.5F, {0.5F, 0.5F}, {wide, tall})) {
         view.ui.game_open = false;
     }
-    const Vec2 top = DrawSheetTitle(view, dare         ? ButtonOf(view)
-                                          : game.found ? view.Say(_("The missing rule"))
-                                                       : view.Say(_("Which rule is missing?")));
+    const Vec2 top = DrawDialogTitle(view, dare         ? ButtonOf(view)
+                                           : game.found ? view.Say(_("The missing rule"))
+                                                        : view.Say(_("Which rule is missing?")));
     const Vec2 corner = FromImgui(ImGui::GetWindowPos());
     BeginPanel("###game-body",
                {top, corner + Vec2{wide - theme.space.small, tall - theme.space.small}},
@@ -296,8 +298,8 @@ void DrawGameSheet(const View& view, Vec2 screen) {
     ImGui::Dummy({1, std::max(used, 1.0F)});
     EndPanel();
     height = (used + (top.y - corner.y) + theme.space.large) / theme.scale;
-    if (SheetCross(view)) view.ui.game_open = false;
-    EndSheet();
+    if (DialogCloseButton(view)) view.ui.game_open = false;
+    EndDialog();
 }
 
 }  // namespace render

@@ -23,7 +23,7 @@ namespace {
 
 using Part = raft::sim::ScreenPart;
 using State = Narration::State;
-using Wish = AskNarrator::Wish;
+using Wish = NarratorRequest::Wish;
 
 // ---- The narration strip ----
 
@@ -32,9 +32,10 @@ using Wish = AskNarrator::Wish;
 bool OffersChoices(const Narration& narration) {
     const bool open =
         narration.state == State::kAsks || narration.state == State::kTask || narration.shown;
-    const auto* const build = narration.build ? narration.build->As<raft::sim::Build>() : nullptr;
+    const auto* const build =
+        narration.build ? narration.build->As<raft::sim::BuildAnswer>() : nullptr;
     return open && !narration.choices.empty() &&
-           (build == nullptr || build->kind == raft::sim::Build::Kind::kLog);
+           (build == nullptr || build->kind == raft::sim::BuildAnswer::Kind::kLog);
 }
 
 // Returns the offered choices, or else those of the answer being explained.
@@ -44,12 +45,12 @@ const std::vector<Narration::Choice>& ChoicesOf(const Narration& narration) {
 
 // Returns whether the choices are stacked vertically.
 bool Stacked(const View& view, const Rect& across) {
-    return IsNarrow(across, view.theme) && !view.program.narration.build;
+    return IsNarrow(across, view.theme) && !view.app_state.narration.build;
 }
 
 // Returns the height of one choice. REQUIRES: there are choices.
 float ChoiceHeight(const View& view, bool narrow) {
-    const Narration& narration = view.program.narration;
+    const Narration& narration = view.app_state.narration;
     const bool details = !ChoicesOf(narration).front().detail.empty();
     const float height = !OffersChoices(narration) ? 38.0F : details ? 66.0F : 48.0F;
     return height * view.theme.scale * (narrow ? 0.8F : 1.0F);
@@ -57,7 +58,7 @@ float ChoiceHeight(const View& view, bool narrow) {
 
 // Returns whether the lesson is homework that has not been handed in yet.
 bool IsToBeHandedIn(const View& view) {
-    return view.program.narration.given && view.ui.handed_in.empty();
+    return view.app_state.narration.given && view.ui.handed_in.empty();
 }
 
 class NarrationStrip {
@@ -65,7 +66,7 @@ class NarrationStrip {
     NarrationStrip(const View& view, const Rect& area)
         : view_(view),
           theme_(view.theme),
-          narration_(view.program.narration),
+          narration_(view.app_state.narration),
           canvas_(WindowCanvas(view)),
           area_(area.Inset(view.theme.space.medium)),
           large_(view.InLesson()),
@@ -106,14 +107,14 @@ class NarrationStrip {
 
     [[nodiscard]] std::vector<Text> Texts() const {
         std::vector<Text> texts;
-        const auto add = [&](const raft::Phrase& phrase, Color color, float factor = 1) {
+        const auto add = [&](const raft::LocalizedText& phrase, Color color, float factor = 1) {
             const std::string words = view_.translator.Say(phrase);
             if (!words.empty()) texts.push_back({words, color, factor});
         };
         const bool moves = narration_.state == State::kMoves;
-        if (narration_.freely) {
+        if (narration_.in_sandbox) {
             add(narration_.experiment
-                    ? narration_.wants
+                    ? narration_.prompt
                     : _("Click a server, a link or a message, and see what follows."),
                 theme_.accent);
             return texts;
@@ -126,10 +127,10 @@ class NarrationStrip {
             0.72F);
         if (narration_.shown) {
             const bool passes = KindOf(narration_.shown->command) == raft::sim::CommandKind::kTime;
-            add(narration_.wants, theme_.accent);
-            add(passes                             ? _("Time passes.")
-                : IsAct(narration_.shown->command) ? _("Watch the pointer.")
-                                                   : _("That does it."),
+            add(narration_.prompt, theme_.accent);
+            add(passes                                ? _("Time passes.")
+                : IsAction(narration_.shown->command) ? _("Watch the pointer.")
+                                                      : _("That does it."),
                 theme_.ink, 0.72F);
             return texts;
         }
@@ -144,7 +145,7 @@ class NarrationStrip {
             return texts;
         }
         add(narration_.text, moves ? theme_.ink_soft : theme_.ink);
-        if (!moves) add(narration_.wants, theme_.accent);
+        if (!moves) add(narration_.prompt, theme_.accent);
         if (narration_.state == State::kDone) add(_("Done."), theme_.good);
         if (narration_.state == State::kTask) {
             add(narration_.was_shown && narration_.missing.empty() ? _("Now you.")
@@ -155,9 +156,9 @@ class NarrationStrip {
             add(_("Election timers stand here: click a server to let its time run out."),
                 theme_.ink_soft, 0.6F);
         }
-        for (const raft::Phrase& hint : narration_.hints) add(hint, theme_.ink_soft, 0.72F);
+        for (const raft::LocalizedText& hint : narration_.hints) add(hint, theme_.ink_soft, 0.72F);
         if (narration_.link && view_.controls) {
-            const auto& link = *narration_.link->As<raft::sim::PageLink>();
+            const auto& link = *narration_.link->As<raft::sim::LessonLink>();
             texts.push_back(
                 {view_.translator.Say(link.text) + " →", theme_.accent, 0.72F, link.line});
         }
@@ -184,7 +185,7 @@ class NarrationStrip {
         float all = 0;
         for (const Text& text : texts_) {
             ImFont* const font = FontOf(view_.fonts, FontKind::kSemiBold);
-            const auto lines = BrokenLines(font, SizeOf(text), text.words, width).size();
+            const auto lines = WrapLines(font, SizeOf(text), text.words, width).size();
             all += static_cast<float>(lines) * SizeOf(text) * kLine + theme_.space.small;
         }
         return all;
@@ -198,7 +199,7 @@ class NarrationStrip {
             const TextStyle style{text.color, size, FontKind::kSemiBold, Align::kCenter};
             const float line = size * kLine;
             for (const std::string_view part :
-                 BrokenLines(ImGui::GetFont(), size, text.words, room.width())) {
+                 WrapLines(ImGui::GetFont(), size, text.words, room.width())) {
                 const Vec2 middle{room.center().x, top + line / 2};
                 canvas_.Text(middle, part, style);
                 text.types.empty() ? Explain(part, middle, style)
@@ -215,10 +216,10 @@ class NarrationStrip {
                    const TextStyle& style) {
         const Vec2 half{canvas_.MeasureText(words, style).x / 2, style.size * kLine / 2};
         const std::string id = "###link-" + std::string(words);
-        if (ItemAt(id.c_str(), {middle - half, middle + half})) {
-            const Typed typed = ReadTyped(view_, line);
+        if (InvisibleButtonAt(id.c_str(), {middle - half, middle + half})) {
+            const TypedInput typed = ParseTypedInput(view_, line);
             if (typed.error) view_.ui.told = view_.translator.Say(typed.error->error);
-            if (typed.wish && !typed.error) view_.Want(*typed.wish);
+            if (typed.wish && !typed.error) view_.PostIntent(*typed.wish);
         }
         if (!ImGui::IsItemHovered()) return;
         ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
@@ -233,8 +234,8 @@ class NarrationStrip {
             const float from = left + canvas_.MeasureText(line.substr(0, begin), style).x;
             const std::string_view word = line.substr(begin, length);
             const float wide = canvas_.MeasureText(word, style).x;
-            GlossaryTip(view_, {Vec2{from, middle.y} - half, Vec2{from + wide, middle.y} + half},
-                        word);
+            GlossaryTooltip(
+                view_, {Vec2{from, middle.y} - half, Vec2{from + wide, middle.y} + half}, word);
         }
     }
 
@@ -259,13 +260,13 @@ class NarrationStrip {
             const Narration::Choice& choice = ChoicesOf(narration_)[i];
             const Rect box{corner, corner + Vec2{wide, tall}};
             corner = corner + (below ? Vec2{0, tall + theme_.space.small} : Vec2{wide + gap, 0});
-            view_.Own<LessonPlaces>().choices.push_back(box.center());
+            view_.ViewState<LessonLayout>().choices.push_back(box.center());
             if (!OffersChoices(narration_)) {
                 DrawJudged(choice, box);
                 continue;
             }
             const std::string id = "###choice-" + std::to_string(i + 1);
-            const bool clicked = ItemAt(id.c_str(), box);
+            const bool clicked = InvisibleButtonAt(id.c_str(), box);
             const bool hovered = ImGui::IsItemHovered();
             FramedRect(canvas_, box, theme_.radius, hovered ? theme_.hovered : theme_.raised,
                        {hovered ? theme_.accent : theme_.border, theme_.line});
@@ -318,12 +319,12 @@ class NarrationStrip {
         }
         const float lift = detail.empty() ? 0 : style.size * 0.6F;
         if (text.find('[') != text.npos) return DrawLogChoice(text, box, style);
-        canvas_.Text(box.center() - Vec2{0, lift}, Shortened(canvas_, text, style, room), style);
+        canvas_.Text(box.center() - Vec2{0, lift}, Ellipsize(canvas_, text, style, room), style);
         if (detail.empty()) return;
         const TextStyle soft{theme_.ink_soft, theme_.type.small, FontKind::kRegular,
                              Align::kCenter};
         canvas_.Text(box.center() + Vec2{0, style.size * 0.65F},
-                     Shortened(canvas_, detail, soft, room), soft);
+                     Ellipsize(canvas_, detail, soft, room), soft);
     }
 
     [[nodiscard]] bool Practices() const { return narration_.lesson == "practice"; }
@@ -338,7 +339,7 @@ class NarrationStrip {
         const std::string_view before = text.substr(0, open);
         std::vector<Cell> cells;
         const auto entries = text.substr(open + 1, text.find(']') - open - 1);
-        for (const std::string_view entry : raft::sim::WordsIn(entries)) {
+        for (const std::string_view entry : raft::sim::SplitWords(entries)) {
             const std::size_t colon = entry.find(':');
             const std::size_t hue = HueOf(std::strtoull(entry.data(), nullptr, 10));
             cells.push_back({std::string(entry.substr(colon + 1)), hue});
@@ -377,8 +378,8 @@ class NarrationStrip {
 
     [[nodiscard]] const char* BackWord() const {
         if (narration_.lesson == raft::sim::kFoundId) return view_.Say(_("Back to where you were"));
-        return view_.Say(narration_.lesson == kDareId ? _("Back to the dare")
-                                                      : _("Back to the question"));
+        return view_.Say(narration_.lesson == kChallengeId ? _("Back to the dare")
+                                                           : _("Back to the question"));
     }
 
     // Returns the label of the main button, or "" if there is none.
@@ -396,7 +397,8 @@ class NarrationStrip {
                     return view_.Say(_("Try it"));
                 if (narration_.build && Solved())
                     return view_.Say(_("Continue", "to the next text"));
-                if (narration_.closed && narration_.obeyed) return view_.Say(_("As Raft does"));
+                if (narration_.closed && narration_.chooses_rules)
+                    return view_.Say(_("As Raft does"));
                 if (narration_.closed) return view_.Say(_("Show the answer"));
                 return narration_.several && !narration_.clicked.empty() ? view_.Say(_("These"))
                                                                          : "";
@@ -405,12 +407,12 @@ class NarrationStrip {
                 if (narration_.yours) return view_.Say(_("Into the storms"));
                 if (IsToBeHandedIn(view_)) return view_.Say(_("Hand in"));
                 if (narration_.next_lesson.empty()) return view_.Say(_("All lessons"));
-                if (narration_.next_lesson == kDareId) return view_.Say(_("The last page"));
+                if (narration_.next_lesson == kChallengeId) return view_.Say(_("The last page"));
                 return view_.Say(Practices() ? _("Another one") : _("Next lesson"));
             case State::kNothing:
-                return view_.Say(narration_.experiment   ? _("Do it")
-                                 : view_.program.playing ? _("Hold the clock")
-                                                         : _("Let time run"));
+                return view_.Say(narration_.experiment     ? _("Do it")
+                                 : view_.app_state.playing ? _("Hold the clock")
+                                                           : _("Let time run"));
             case State::kMoves:
             case State::kTask:
                 return "";
@@ -424,16 +426,17 @@ class NarrationStrip {
         const TextStyle soft{theme_.ink_soft, large_ ? theme_.type.large : theme_.type.body,
                              FontKind::kSemiBold};
         Rect free = foot;  // The space between the links at both ends.
-        if (narration_.can_go_back || narration_.freely) {
-            const bool whole = narration_.freely && !IsNarrow(area_, theme_);
+        if (narration_.can_go_back || narration_.in_sandbox) {
+            const bool whole = narration_.in_sandbox && !IsNarrow(area_, theme_);
             const bool erases = !narration_.built.empty() && !Solved();
             const std::string back = std::string("◀ ") + view_.Say(whole ? _("Back to the lesson")
                                                                    : erases ? _("Take back")
                                                                             : _("Back"));
-            if (TextLink(view_, narration_.freely ? "###tell-return" : "###tell-back", back,
+            if (TextLink(view_, narration_.in_sandbox ? "###tell-return" : "###tell-back", back,
                          {foot.min.x, y}, soft)
                     .clicked) {
-                view_.Want(AskNarrator{narration_.freely ? Wish::kReturn : Wish::kBack});
+                view_.PostIntent(
+                    NarratorRequest{narration_.in_sandbox ? Wish::kReturn : Wish::kBack});
             }
             free.min.x += canvas_.MeasureText(back, soft).x + theme_.space.medium;
         }
@@ -451,7 +454,7 @@ class NarrationStrip {
         const float x = std::max(std::min(area_.center().x, free.max.x - half), free.min.x + half);
         const Rect button{{x - half, free.min.y}, {x + half, free.max.y}};
         style.size *= std::min((button.width() - 2 * theme_.space.small) / words, 1.0F);
-        if (ItemAt("###tell-on", button)) ReadOn(view_);
+        if (InvisibleButtonAt("###tell-on", button)) AdvanceNarration(view_);
         canvas_.FillRect(button, theme_.radius, theme_.accent);
         if (ImGui::IsItemHovered()) {
             canvas_.StrokeRect(button, theme_.radius, {theme_.ink, theme_.line});
@@ -466,59 +469,62 @@ class NarrationStrip {
     // Draws the links at the right end, such as hint, retry or all panels. Returns their left x.
     float DrawRightEnd(Vec2 end, const TextStyle& style) {
         float left = end.x;
-        const auto clicked = [&](const char* id, const Words& words) {
+        const auto clicked = [&](const char* id, const MsgId& words) {
             const char* const text = view_.Say(words);
             left = end.x - canvas_.MeasureText(text, style).x;
             end.x = left - theme_.space.large * 1.5F;
             return TextLink(view_, id, text, {left, end.y}, style).clicked;
         };
-        const auto link = [&](const char* id, const Words& words, const Intent& intent) {
-            if (clicked(id, words)) view_.Want(intent);
+        const auto link = [&](const char* id, const MsgId& words, const Intent& intent) {
+            if (clicked(id, words)) view_.PostIntent(intent);
         };
         const bool narrow = IsNarrow(area_, theme_);
-        if (narration_.freely) {
-            if (clicked("###tell-laboratory", _("all panels"))) view_.ui.laboratory = true;
+        if (narration_.in_sandbox) {
+            if (clicked("###tell-laboratory", _("all panels"))) view_.ui.sandbox = true;
             if (narrow) return left;
             if (!narration_.experiment)
-                link("###tell-again", _("start again"), AskNarrator{Wish::kAgain});
+                link("###tell-again", _("start again"), NarratorRequest{Wish::kAgain});
             if (narration_.experiment)
                 link("###tell-clock",
-                     view_.program.playing ? _("Hold the clock") : _("Let time run"),
-                     view_.program.playing ? Intent{Pause{}} : Intent{Play{}});
+                     view_.app_state.playing ? _("Hold the clock") : _("Let time run"),
+                     view_.app_state.playing ? Intent{Pause{}} : Intent{Play{}});
         } else if (narration_.build && narration_.state == State::kAsks && !Solved()) {
             if (!narration_.built.empty())
-                link("###tell-again", _("start again"), AskNarrator{Wish::kAgain});
-            if (*NextWord() == '\0') link("###tell-way", _("show me"), AskNarrator{Wish::kShow});
+                link("###tell-again", _("start again"), NarratorRequest{Wish::kAgain});
+            if (*NextWord() == '\0')
+                link("###tell-way", _("show me"), NarratorRequest{Wish::kShow});
             // The initial commitIndex of 0 may be the correct answer.
             if (*NextWord() == '\0' && narration_.built.empty() &&
-                narration_.build->As<raft::sim::Build>()->kind == raft::sim::Build::Kind::kCommit)
+                narration_.build->As<raft::sim::BuildAnswer>()->kind ==
+                    raft::sim::BuildAnswer::Kind::kCommit)
                 link("###tell-zero", _("leave it at 0"), GiveAnswer{0});
         } else if (narration_.state == State::kTask) {
-            if (narration_.was_shown) link("###tell-skip", _("skip"), AskNarrator{Wish::kOn});
+            if (narration_.was_shown) link("###tell-skip", _("skip"), NarratorRequest{Wish::kOn});
             if (!narration_.was_shown || !narrow)
-                link("###tell-way", _("show me"), AskNarrator{Wish::kShow});
-            link("###tell-again", _("start again"), AskNarrator{Wish::kAgain});
-            if (narration_.more_hints) link("###tell-hint", _("hint"), AskNarrator{Wish::kHint});
+                link("###tell-way", _("show me"), NarratorRequest{Wish::kShow});
+            link("###tell-again", _("start again"), NarratorRequest{Wish::kAgain});
+            if (narration_.more_hints)
+                link("###tell-hint", _("hint"), NarratorRequest{Wish::kHint});
             if (IsNarrow(area_, theme_)) return left;  // The "Back" link needs that space.
             if (clicked("###tell-command", _("type a command"))) view_.ui.palette_open = true;
-            const bool playing = view_.program.playing;
+            const bool playing = view_.app_state.playing;
             link("###tell-clock", playing ? _("Hold the clock (space)") : _("Let time run (space)"),
                  playing ? Intent{Pause{}} : Intent{Play{}});
         } else if (narration_.state == State::kEnds && narration_.scene) {
-            link("###tell-again", _("see it again"), AskNarrator{Wish::kAgain});
+            link("###tell-again", _("see it again"), NarratorRequest{Wish::kAgain});
         } else if (narration_.state == State::kEnds && Practices()) {
-            const std::string& source = view_.program.source;
+            const std::string& source = view_.app_state.source;
             link("###tell-more", _("more of this kind"),
-                 OpenScenario{source.substr(0, source.find(':', kPractice.size()))});
+                 OpenScenario{source.substr(0, source.find(':', kPracticePrefix.size()))});
         } else if (narration_.state == State::kEnds && !narration_.yours &&
                    !IsToBeHandedIn(view_)) {
             const bool ours = !narration_.given;
             if (ours && clicked("###tell-know", _("What I know")))
-                view_.ui.start_open = view_.ui.knowledge_open = true;
+                view_.ui.start_open = view_.ui.review_open = true;
             if (ours && narrow) return left;
             if (clicked("###tell-hand-in", _("hand in"))) view_.ui.hand_in_open = true;
         } else if (narration_.state == State::kWaits && large_ && !narration_.scene) {
-            link("###tell-try", _("try it yourself"), AskNarrator{Wish::kFreely});
+            link("###tell-try", _("try it yourself"), NarratorRequest{Wish::kFreely});
         }
         return left;
     }
@@ -537,18 +543,18 @@ class NarrationStrip {
 
 void DrawLessonBar(const View& view, const Rect& bar) {
     const Theme& theme = view.theme;
-    const Narration& narration = view.program.narration;
+    const Narration& narration = view.app_state.narration;
     BeginPanel("###lesson-bar", bar, theme.panel);
     ImguiCanvas canvas = WindowCanvas(view);
     const float y = bar.center().y;
     const float logo = 24 * theme.scale;
     const Vec2 at{bar.min.x + theme.space.large, y};
-    if (ItemAt("###home", {{at.x - 4, bar.min.y}, {at.x + logo + 4, bar.max.y}})) {
+    if (InvisibleButtonAt("###home", {{at.x - 4, bar.min.y}, {at.x + logo + 4, bar.max.y}})) {
         view.ui.start_open = true;
     }
-    TipForLastItem(view, view.Say(_("All lessons")));
+    TooltipForLastItem(view, view.Say(_("All lessons")));
     DrawIcon(canvas, Icon::kLogo, at + Vec2{logo / 2, 0}, logo, theme.accent);
-    std::string title = view.translator.Say(view.program.title);
+    std::string title = view.translator.Say(view.app_state.title);
     if (narration.lesson == "practice") title = view.Say(_("Practice")) + (" · " + title);
     if (std::atoi(narration.lesson.c_str()) > 0) title.insert(0, narration.lesson + " · ");
     if (view.ui.slide && !view.ui.slide->title.empty()) title = view.ui.slide->title;
@@ -556,7 +562,7 @@ void DrawLessonBar(const View& view, const Rect& bar) {
     // A narrow window shows the progress as numbers instead of dots.
     const bool narrow = IsNarrow(bar, theme);
     const float room = bar.width() * (!view.controls ? 0.85F : narrow ? 0.56F : 0.34F);
-    TextWithin(canvas, {at.x + logo + theme.space.medium, y}, title, style, room);
+    DrawEllipsized(canvas, {at.x + logo + theme.space.medium, y}, title, style, room);
     if (!view.controls) return EndPanel();
 
     const float pitch = std::min(
@@ -608,7 +614,7 @@ void DrawAsked(const View& view, const Rect& area) {
     for (std::size_t i = requests.size(); i-- > first;) {
         const raft::sim::Request& request = requests[i];
         const bool done = request.status == raft::sim::RequestStatus::kDone;
-        const Words text = request.waiting() ? _("{client}: {command} … waits")
+        const MsgId text = request.waiting() ? _("{client}: {command} … waits")
                            : !done           ? _("{client}: {command} – no answer")
                            : request.read    ? _("{client}: {command} – {value}")
                                              : _("{client}: {command} – “done”");
@@ -641,15 +647,15 @@ Vec2 DrawCard(const View& view, Canvas& canvas, const Rect& card, std::string_vi
     FramedRect(canvas, card, theme.radius_large, theme.panel, {theme.border, theme.thin});
     const Vec2 at = card.min + Vec2{theme.space.large, theme.space.small};
     const TextStyle style{theme.ink, line * 0.75F, FontKind::kSemiBold};
-    TextWithin(canvas, at + Vec2{0, line * 0.6F}, title, style,
-               card.width() - 2 * theme.space.large);
+    DrawEllipsized(canvas, at + Vec2{0, line * 0.6F}, title, style,
+                   card.width() - 2 * theme.space.large);
     return at + Vec2{0, line * 1.2F};
 }
 
 // When the student plays a server: draws the incoming message and that server's state.
 void DrawYou(const View& view, const Rect& area) {
     const Theme& theme = view.theme;
-    const Narration& narration = view.program.narration;
+    const Narration& narration = view.app_state.narration;
     const raft::sim::Server& server = view.cluster.server(*narration.you);
     const raft::Node& node = server.node();
     BeginPanel("###you", area, theme.stage);
@@ -657,18 +663,19 @@ void DrawYou(const View& view, const Rect& area) {
     const float gap = theme.space.medium;
     const Rect cards = area.Inset(gap);
     const Target target{TargetKind::kMessage, narration.message, 0};
-    const raft::sim::Flight* const flight = FlightAt(view.cluster, target);
-    std::vector<raft::Phrase> lines;
+    const raft::sim::InFlightMessage* const flight = FlightAt(view.cluster, target);
+    std::vector<raft::LocalizedText> lines;
     if (flight != nullptr) {
-        lines = raft::sim::LinesOf(flight->message);
-        lines.insert(lines.begin(), raft::Fill(_("term {term}"), {{"term", flight->message.term}}));
+        lines = raft::sim::ParaphraseMessage(flight->message);
+        lines.insert(lines.begin(),
+                     raft::FormatText(_("term {term}"), {{"term", flight->message.term}}));
     }
     // Two titles, the message's fields, the server's term and vote, and its log.
     const float rows = 2 * 1.2F + static_cast<float>(lines.size()) + 1 + 2.4F;
     const float line = std::min((cards.height() - 3 * gap) / rows, theme.type.large * 1.7F);
     const TextStyle text{theme.ink, line * 0.62F};
     const auto write = [&](Vec2& at, const std::string& words) {
-        TextWithin(canvas, at + Vec2{0, line / 2}, words, text, cards.max.x - at.x - gap);
+        DrawEllipsized(canvas, at + Vec2{0, line / 2}, words, text, cards.max.x - at.x - gap);
         at.y += line;
     };
     const float first = (1.2F + static_cast<float>(lines.size())) * line + gap;
@@ -679,7 +686,7 @@ void DrawYou(const View& view, const Rect& area) {
                                                {{"type", raft::NameOf(raft::TypeOf(message))},
                                                 {"server", view.translator.Server(message.from)}}),
                            line);
-        for (const raft::Phrase& one : lines) write(at, view.translator.Say(one));
+        for (const raft::LocalizedText& one : lines) write(at, view.translator.Say(one));
     }
     const auto vote = node.voted_for();
     const Rect second{{cards.min.x, cards.min.y + first + gap},
@@ -692,7 +699,7 @@ void DrawYou(const View& view, const Rect& area) {
                   vote ? _("term {term}, voted for {server}") : _("term {term}, no vote given"),
                   {{"term", std::to_string(node.current_term())},
                    {"server", vote ? view.translator.Server(*vote) : ""}}));
-    LogPlace row{.corner = at, .columns = std::max<raft::Index>(node.log().last_index(), 3)};
+    LogRowLayout row{.corner = at, .columns = std::max<raft::Index>(node.log().last_index(), 3)};
     row.height = line * 1.9F;
     row.row = row.height * 1.2F;
     FitColumns(row, cards.max.x - gap - at.x, theme.scale);
@@ -701,19 +708,21 @@ void DrawYou(const View& view, const Rect& area) {
 }
 
 void DrawPicture(const View& view, Rect area) {
-    const bool you = view.program.narration.you.has_value();
+    const bool you = view.app_state.narration.you.has_value();
     const bool ring = view.Shows(Part::kRing) || you;
     const bool logs = view.Shows(Part::kLogs) || you;
     BeginPanel("###lesson-stage", area, view.theme.stage);
     EndPanel();
-    if (view.program.narration.build) return DrawBuilding(view, area);
-    if (view.program.narration.parts && view.Shows(Part::kWaiting)) return DrawWaiting(view, area);
-    if (view.Shows(Part::kClients) && view.program.narration.parts) {
+    if (view.app_state.narration.build) return DrawAnswerBuilder(view, area);
+    if (view.app_state.narration.parts && view.Shows(Part::kWaiting))
+        return DrawTimeoutTradeoff(view, area);
+    if (view.Shows(Part::kClients) && view.app_state.narration.parts) {
         const float tall = 44 * view.theme.scale;
         DrawAsked(view, {{area.min.x, area.max.y - tall}, area.max});
         area.max.y -= tall;
     }
-    if (view.program.narration.parts && view.Shows(Part::kFutures)) return DrawFutures(view, area);
+    if (view.app_state.narration.parts && view.Shows(Part::kFutures))
+        return DrawFutures(view, area);
     Rect servers = area;
     Rect beside = area;
     if (ring && logs && area.height() > area.width() * 0.8F) {
@@ -764,49 +773,50 @@ std::vector<int> DigitsFor(const std::vector<Narration::Choice>& choices) {
 }
 
 void Choose(const View& view, std::size_t which) {
-    const Narration::Choice& choice = view.program.narration.choices[which];
-    if (!choice.sets) return view.Want(GiveAnswer{which});
+    const Narration::Choice& choice = view.app_state.narration.choices[which];
+    if (!choice.sets) return view.PostIntent(GiveAnswer{which});
     // Restart the task, so that each setting is tried from the same state.
-    view.Want(AskNarrator{Wish::kAgain});
+    view.PostIntent(NarratorRequest{Wish::kAgain});
     view.Do(*choice.sets);
 }
 
-void ReadOn(const View& view) {
+void AdvanceNarration(const View& view) {
     view.ui.told.clear();
     if (view.InLesson()) view.ui.selected = {};  // The selection belonged to the task.
-    const Narration& narration = view.program.narration;
-    if (narration.freely && view.InLesson()) {
+    const Narration& narration = view.app_state.narration;
+    if (narration.in_sandbox && view.InLesson()) {
         if (narration.experiment) view.Do(*narration.experiment);
-        view.Want(view.program.playing && !narration.experiment ? Intent{Pause{}} : Intent{Play{}});
+        view.PostIntent(view.app_state.playing && !narration.experiment ? Intent{Pause{}}
+                                                                        : Intent{Play{}});
     } else if (narration.state != State::kEnds || narration.scene) {
-        view.Want(AskNarrator{Wish::kOn});
+        view.PostIntent(NarratorRequest{Wish::kOn});
     } else if (narration.yours) {
-        constexpr std::uint32_t kStorms = 10'000;
-        view.Want(CheckRuns{kStorms, narration.yours});
+        constexpr std::uint32_t kFuzzRuns = 10'000;
+        view.PostIntent(StartFuzzing{kFuzzRuns, narration.yours});
     } else if (IsToBeHandedIn(view)) {
         view.ui.hand_in_open = true;
     } else if (narration.next_lesson.empty()) {
         view.ui.start_open = true;
     } else {
-        view.Want(OpenScenario{narration.next_lesson});
+        view.PostIntent(OpenScenario{narration.next_lesson});
     }
 }
 
 float NarrationHeight(const View& view) {
-    const Narration& narration = view.program.narration;
-    const bool plays = view.program.game.kind != Game::Kind::kNone;
-    if (narration.state == State::kNothing && !narration.freely && !plays) return 0;
+    const Narration& narration = view.app_state.narration;
+    const bool plays = view.app_state.game.kind != Game::Kind::kNone;
+    if (narration.state == State::kNothing && !narration.in_sandbox && !plays) return 0;
     // Enough for two lines in a lesson's font size.
     return (narration.state == State::kNothing ? 128.0F : 150.0F) * view.theme.scale;
 }
 
 void DrawNarration(const View& view, const Rect& area) {
-    if (view.program.game.kind != Game::Kind::kNone) return DrawGameStrip(view, area);
+    if (view.app_state.game.kind != Game::Kind::kNone) return DrawGameStrip(view, area);
     const Theme& theme = view.theme;
     BeginPanel("###telling", area, theme.panel);
     ImguiCanvas canvas = WindowCanvas(view);
     canvas.Line(area.min, {area.max.x, area.min.y}, {theme.border, theme.thin});
-    if (view.program.narration.freely && !view.InLesson()) {
+    if (view.app_state.narration.in_sandbox && !view.InLesson()) {
         const char* const text = view.Say(_("Back to the lesson"));
         const float half =
             canvas.MeasureText(text, {theme.ink, theme.type.body}).x / 2 + 2 * theme.space.large;
@@ -814,7 +824,7 @@ void DrawNarration(const View& view, const Rect& area) {
         if (TextButton(view, "###tell-return", text,
                        {at - Vec2{half, 20 * theme.scale}, at + Vec2{half, 20 * theme.scale}},
                        {.primary = true})) {
-            view.Want(AskNarrator{Wish::kReturn});
+            view.PostIntent(NarratorRequest{Wish::kReturn});
         }
     } else {
         NarrationStrip(view, area).Draw();
@@ -826,7 +836,7 @@ void DrawLesson(const View& view, Vec2 screen) {
     const float s = view.theme.scale;
     const float bar = 48 * s;
     const float wished = view.controls ? 216 : 164;  // A video has no row of buttons.
-    const auto& choices = ChoicesOf(view.program.narration);
+    const auto& choices = ChoicesOf(view.app_state.narration);
     float strip = Clamp(wished * s, screen.y * 0.28F, screen.y * 0.4F);
     if (Stacked(view, {{0, 0}, screen}) && !choices.empty()) {
         // Stacked choices need a taller strip.
@@ -835,20 +845,20 @@ void DrawLesson(const View& view, Vec2 screen) {
         const float needed = kTextAndFoot * s + each * static_cast<float>(choices.size());
         strip = Clamp(needed, screen.y * 0.4F, screen.y * 0.62F);
     } else if (IsNarrow({{0, 0}, screen}, view.theme) &&
-               (view.program.narration.state == State::kTask ||
-                view.program.narration.state == State::kDone || view.program.narration.shown)) {
+               (view.app_state.narration.state == State::kTask ||
+                view.app_state.narration.state == State::kDone || view.app_state.narration.shown)) {
         strip = std::max(strip, screen.y * 0.36F);  // Space for hints and task feedback.
     }
     DrawLessonBar(view, {{0, 0}, {screen.x, bar}});
     const Rect picture{{0, bar}, {screen.x, screen.y - strip}};
-    view.Own<LessonPlaces>() = {picture};
+    view.ViewState<LessonLayout>() = {picture};
     DrawPicture(view, picture);
-    DrawTold(view, picture);
+    DrawToast(view, picture);
     DrawNarration(view, {{0, screen.y - strip}, screen});
-    if (view.program.narration.shown) DrawShownStep(view);
+    if (view.app_state.narration.shown) DrawShownStep(view);
 }
 
-Words WordsOf(Narration::Verdict verdict) {
+MsgId WordsOf(Narration::Verdict verdict) {
     switch (verdict) {
         case Narration::Verdict::kNone:
             return {};

@@ -8,7 +8,7 @@
 namespace render {
 
 // Screen positions from the last frame, used to place menus and the "show me" pointer.
-struct LessonPlaces {
+struct LessonLayout {
     Rect picture{};
     std::vector<Vec2> servers{};  // Centers by slot; empty if no ring is shown.
     std::vector<Vec2> choices{};
@@ -20,11 +20,11 @@ struct LessonPlaces {
 }
 
 // Returns the verdict's label, such as "Right." or "Wrong."; empty for `kNone`.
-[[nodiscard]] Words WordsOf(Narration::Verdict verdict);
+[[nodiscard]] MsgId WordsOf(Narration::Verdict verdict);
 // Draws the editor for a question whose answer is constructed. REQUIRES: `Narration::build` is set.
-void DrawBuilding(const View& view, const Rect& area);
+void DrawAnswerBuilder(const View& view, const Rect& area);
 // Draws the trade-off of the election timeout (needless elections against downtime), with sliders.
-void DrawWaiting(const View& view, const Rect& area);
+void DrawTimeoutTradeoff(const View& view, const Rect& area);
 // Animates the pointer and the menu for "show me". REQUIRES: `Narration::shown` is set.
 void DrawShownStep(const View& view);
 

@@ -14,14 +14,14 @@ namespace render {
 
 namespace {
 
-using raft::sim::WaitingPrices;
+using raft::sim::TimeoutCosts;
 
 // Choices for the minimum election timeout in milliseconds; the maximum is twice that.
 constexpr std::array<raft::Micros, 8> kWaits{60, 100, 150, 300, 500, 1000, 2000, 5000};
 
 struct Route {
     raft::Micros round_trip;  // In milliseconds.
-    Words name;
+    MsgId name;
 };
 constexpr std::array<Route, 7> kRoutes{{{1, _("one room")},
                                         {10, _("one region")},
@@ -31,15 +31,15 @@ constexpr std::array<Route, 7> kRoutes{{{1, _("one room")},
                                         {400, _("five continents")},
                                         {600, _("by satellite")}}};
 
-struct PricesState {
+struct TradeoffState {
     // The cluster's {timeout, round trip} in ms. The sliders move to them when they change.
     std::pair<raft::Micros, raft::Micros> followed{};
     std::size_t wait = 0;
     std::size_t route = 0;
-    std::array<std::array<WaitingPrices, kWaits.size()>, kRoutes.size()> prices{};
+    std::array<std::array<TimeoutCosts, kWaits.size()>, kRoutes.size()> prices{};
 };
 
-void FollowCluster(PricesState& state, const raft::sim::ClusterOptions& options) {
+void FollowCluster(TradeoffState& state, const raft::sim::ClusterOptions& options) {
     const std::pair now{options.node.election_timeout_min / raft::kMillisecond,
                         (options.latency.low + options.latency.high) / raft::kMillisecond};
     if (std::exchange(state.followed, now) == now) return;
@@ -50,12 +50,12 @@ void FollowCluster(PricesState& state, const raft::sim::ClusterOptions& options)
 }
 
 // Simulates one frame's share of the runs. Returns false once all are done.
-bool CountOn(PricesState& state) {
+bool CountOn(TradeoffState& state) {
     constexpr std::uint32_t kRuns = 100;
     constexpr std::uint64_t kEventsAtOnce = 100'000;
     auto& prices = state.prices[state.route];
     for (std::uint64_t events = 0;;) {
-        const auto fewest = std::ranges::min_element(prices, {}, &WaitingPrices::runs);
+        const auto fewest = std::ranges::min_element(prices, {}, &TimeoutCosts::runs);
         if (fewest->runs == kRuns) return false;
         if (events >= kEventsAtOnce && fewest->runs > 0) return true;
         const raft::Micros wait = kWaits[static_cast<std::size_t>(fewest - prices.begin())];
@@ -71,18 +71,18 @@ std::string OneDecimal(float value) {
 }
 
 // Draws a bar for each timeout, labeled with its mean.
-void DrawPriceBars(const View& view, const Rect& area, const PricesState& state, const Words& title,
-                   float (*sum)(const WaitingPrices&), float size) {
+void DrawPriceBars(const View& view, const Rect& area, const TradeoffState& state,
+                   const MsgId& title, float (*sum)(const TimeoutCosts&), float size) {
     const Theme& theme = view.theme;
     ImguiCanvas canvas = WindowCanvas(view);
-    TextWithin(canvas, area.min + Vec2{0, size * 0.6F}, view.Say(title),
-               {theme.ink, size, FontKind::kSemiBold}, area.width());
+    DrawEllipsized(canvas, area.min + Vec2{0, size * 0.6F}, view.Say(title),
+                   {theme.ink, size, FontKind::kSemiBold}, area.width());
     const auto& prices = state.prices[state.route];
-    const auto mean = [&](const WaitingPrices& one) {
+    const auto mean = [&](const TimeoutCosts& one) {
         return sum(one) / static_cast<float>(one.runs);
     };
     float most = 1;
-    for (const WaitingPrices& one : prices) most = std::max(most, mean(one));
+    for (const TimeoutCosts& one : prices) most = std::max(most, mean(one));
     const float pitch = area.width() / static_cast<float>(kWaits.size());
     const float floor = area.max.y - size * 0.4F;
     for (std::size_t i = 0; i < prices.size(); ++i) {
@@ -111,14 +111,14 @@ void DrawStepSlider(const View& view, const char* id, const Rect& area, std::siz
     }
     ImguiCanvas canvas = WindowCanvas(view);
     canvas.Text({area.center().x, area.center().y + style.size * 0.55F},
-                Shortened(canvas, text, style, area.width()), style);
+                Ellipsize(canvas, text, style, area.width()), style);
 }
 
 }  // namespace
 
-void DrawWaiting(const View& view, const Rect& area) {
+void DrawTimeoutTradeoff(const View& view, const Rect& area) {
     const Theme& theme = view.theme;
-    auto& state = view.Own<PricesState>();
+    auto& state = view.ViewState<TradeoffState>();
     FollowCluster(state, view.cluster.options());
     if (CountOn(state)) view.ui.wants_frame = true;
     BeginPanel("###waiting", area, theme.stage);
@@ -133,10 +133,10 @@ void DrawWaiting(const View& view, const Rect& area) {
     const float bars = (area.height() - size * 7.6F) / 2;
     DrawPriceBars(
         view, row(bars), state, _("Needless elections"),
-        [](const WaitingPrices& one) { return static_cast<float>(one.needless_elections); }, size);
+        [](const TimeoutCosts& one) { return static_cast<float>(one.needless_elections); }, size);
     DrawPriceBars(
         view, row(bars), state, _("Seconds without a leader after a crash"),
-        [](const WaitingPrices& one) { return static_cast<float>(one.without_leader) / 1e6F; },
+        [](const TimeoutCosts& one) { return static_cast<float>(one.without_leader) / 1e6F; },
         size);
     const Translator& translator = view.translator;
     const std::uint32_t runs = state.prices[state.route][state.wait].runs;

@@ -54,16 +54,16 @@ constexpr const char* kKnowledgeId = "what-i-know:";
 constexpr const char* kExperimentsId = "experiments:";
 
 void OpenAndClose(const View& view, const std::string& path) {
-    if (path == kExperimentsId) return view.Want(ShowExperiment{"figure-16"});
-    if (path == raft::sim::kLikeId) {
-        view.ui.field_page = 0;
+    if (path == kExperimentsId) return view.PostIntent(ShowExperiment{"figure-16"});
+    if (path == raft::sim::kProfileScenarioPrefix) {
+        view.ui.real_systems_page = 0;
         return;
     }
     if (path == kKnowledgeId) {
-        view.ui.knowledge_open = true;
+        view.ui.review_open = true;
         return;
     }
-    view.Want(OpenScenario{path});
+    view.PostIntent(OpenScenario{path});
     view.ui.start_open = view.ui.scenarios_open = false;
 }
 
@@ -82,10 +82,10 @@ struct ScenarioText {
               float title_room) const {
         const Theme& theme = view.theme;
         ImguiCanvas canvas = WindowCanvas(view);
-        TextWithin(canvas, at + Vec2{0, line / 2}, scenario.title.In(view.ui.language),
-                   {color, theme.type.body, FontKind::kSemiBold}, title_room);
-        WrappedText(view, at + Vec2{0, line}, scenario.summary.In(view.ui.language),
-                    FontKind::kRegular, small, theme.ink_soft, room);
+        DrawEllipsized(canvas, at + Vec2{0, line / 2}, scenario.title.In(view.ui.language),
+                       {color, theme.type.body, FontKind::kSemiBold}, title_room);
+        DrawWrappedText(view, at + Vec2{0, line}, scenario.summary.In(view.ui.language),
+                        FontKind::kRegular, small, theme.ink_soft, room);
     }
 };
 
@@ -101,7 +101,7 @@ struct FileRow {
 struct Folder {
     std::string path{};  // Absolute.
     std::vector<FileRow> files{};
-    raft::Phrase problem{};  // Why the listing failed; empty on success.
+    raft::LocalizedText problem{};  // Why the listing failed; empty on success.
 };
 
 Folder ReadFolder(const std::string& name) {
@@ -113,8 +113,8 @@ Folder ReadFolder(const std::string& name) {
     files::directory_iterator entries(path, files::directory_options::skip_permission_denied,
                                       problem);
     if (problem) {
-        folder.problem = raft::Fill(_("cannot look into {folder}: {why}"),
-                                    {{"folder", folder.path}, {"why", problem.message()}});
+        folder.problem = raft::FormatText(_("cannot look into {folder}: {why}"),
+                                          {{"folder", folder.path}, {"why", problem.message()}});
         return folder;
     }
     for (const files::directory_iterator end; entries != end; entries.increment(problem)) {
@@ -192,15 +192,15 @@ void DrawStartHead(const View& view, const std::string& text) {
     const Vec2 corner = FromImgui(ImGui::GetCursorScreenPos());
     const float tall = theme.type.large * 1.5F + theme.space.small;
     ImguiCanvas canvas = WindowCanvas(view);
-    TextWithin(canvas, corner + Vec2{theme.space.medium, tall / 2}, text,
-               {theme.ink_soft, theme.type.large, FontKind::kSemiBold},
-               ImGui::GetContentRegionAvail().x - 2 * theme.space.medium);
+    DrawEllipsized(canvas, corner + Vec2{theme.space.medium, tall / 2}, text,
+                   {theme.ink_soft, theme.type.large, FontKind::kSemiBold},
+                   ImGui::GetContentRegionAvail().x - 2 * theme.space.medium);
     ImGui::Dummy({1, tall});
 }
 
 // Returns the first unfinished lesson, or null.
 const Scenario* NextLesson(const View& view) {
-    const auto& all = view.program.scenarios;
+    const auto& all = view.app_state.scenarios;
     const auto next = std::find_if(all.begin(), all.end(), [&](const Scenario& one) {
         return one.InCourse() && !WasOpened(view, one);
     });
@@ -212,7 +212,7 @@ void DrawPractice(const View& view, OpenList& list) {
     const Theme& theme = view.theme;
     DrawStartHead(view, view.Say(_("Practice without end")));
     DrawStartScenario(view, list,
-                      {.id = std::string(kPractice),
+                      {.id = std::string(kPracticePrefix),
                        .title = _("Practise"),
                        .summary = _("What was hard comes back, what you know can rest.")},
                       false, false);
@@ -222,36 +222,36 @@ void DrawPractice(const View& view, OpenList& list) {
     const float left = theme.space.medium + 26 * theme.scale;
     for (std::size_t i = 0; i < raft::sim::kExercises; ++i) {
         const auto& row = raft::sim::RowOf(static_cast<raft::sim::Exercise>(i));
-        const std::string id = std::string(kPractice) + row.id;
+        const std::string id = std::string(kPracticePrefix) + row.id;
         if (i % columns > 0) ImGui::SameLine(0, 0);
         Rect rect;
         ImGui::PushID(id.c_str());
         if (NextRow(view, list, "###item", size, rect, true)) OpenAndClose(view, id);
         ImGui::PopID();
         ImguiCanvas canvas = WindowCanvas(view);
-        TextWithin(canvas, {rect.min.x + left, rect.center().y}, view.Say(row.title),
-                   {theme.ink_soft, theme.type.small, FontKind::kSemiBold}, size.x - left);
+        DrawEllipsized(canvas, {rect.min.x + left, rect.center().y}, view.Say(row.title),
+                       {theme.ink_soft, theme.type.small, FontKind::kSemiBold}, size.x - left);
     }
 }
 
 void DrawGames(const View& view, OpenList& list) {
     DrawStartHead(view, view.Say(_("Games")));
-    for (const Scenario& scenario : view.program.scenarios) {
+    for (const Scenario& scenario : view.app_state.scenarios) {
         if (scenario.lesson != "yours") continue;
         DrawStartScenario(view, list, scenario, WasOpened(view, scenario), false);
     }
     const Scenario today{
-        .id = std::string(kMissingId) + "today",
+        .id = std::string(kHiddenBugPrefix) + "today",
         .title = _("One rule is missing: today's"),
         .summary = _("The same one for everybody. Find out which, with as few faults as you can.")};
-    const Scenario other{.id = std::string(kMissingId) + "new",
+    const Scenario other{.id = std::string(kHiddenBugPrefix) + "new",
                          .title = _("One rule is missing: another one"),
                          .summary = _("As often as you like.")};
     for (const Scenario& game : {today, other}) DrawStartScenario(view, list, game, false, false);
 }
 
 Scenario TheDare() {
-    return {.id = std::string(kDareId),
+    return {.id = std::string(kChallengeId),
             .title = _("Make one “done” a lie"),
             .summary = _("The last page: correct Raft, and every fault that you like. No hints.")};
 }
@@ -260,7 +260,7 @@ Scenario TheDare() {
 void DrawCourse(const View& view, OpenList& list) {
     struct CoursePart {
         int from;
-        Words title;
+        MsgId title;
     };
     constexpr std::array<CoursePart, 7> kParts{{{1, _("One leader")},
                                                 {4, _("The promise")},
@@ -277,7 +277,7 @@ void DrawCourse(const View& view, OpenList& list) {
             false, false);
     }
     std::size_t part = 0;
-    for (const Scenario& scenario : view.program.scenarios) {
+    for (const Scenario& scenario : view.app_state.scenarios) {
         const int number = std::atoi(scenario.lesson.c_str());
         if (number == 0) continue;
         if (part < kParts.size() && number >= kParts.at(part).from) {
@@ -286,9 +286,9 @@ void DrawCourse(const View& view, OpenList& list) {
         if (&scenario == next && ImGui::IsWindowAppearing()) list.row = list.rows;
         DrawStartScenario(view, list, scenario, WasOpened(view, scenario), &scenario == next);
     }
-    if (view.program.field_guide != nullptr) {
+    if (view.app_state.field_guide != nullptr) {
         DrawStartScenario(view, list,
-                          {.id = std::string(raft::sim::kLikeId),
+                          {.id = std::string(raft::sim::kProfileScenarioPrefix),
                            .title = _("Nine real systems, measured"),
                            .summary = _("What Vault, etcd and others do, beside the paper.")},
                           false, false);
@@ -310,10 +310,10 @@ void DrawCourse(const View& view, OpenList& list) {
 }
 
 void DrawDemonstrations(const View& view, OpenList& list) {
-    for (const Topic& chapter : view.program.course) {
+    for (const Topic& chapter : view.app_state.course) {
         DrawStartHead(view, std::string(1, chapter.letter) + " · " + view.Say(chapter.title));
-        for (const std::size_t place : chapter.scenarios) {
-            const Scenario& scenario = view.program.scenarios[place];
+        for (const std::size_t position : chapter.scenarios) {
+            const Scenario& scenario = view.app_state.scenarios[position];
             DrawStartScenario(view, list, scenario, WasOpened(view, scenario), false);
         }
         ImGui::Dummy({1, view.theme.space.medium});
@@ -341,7 +341,7 @@ bool FitsSearch(const Scenario& scenario, std::string_view search) {
 void DrawFound(const View& view, StartPage& page) {
     if (page.text[0] == '\0') return DrawDemonstrations(view, page.list);
     bool any = false;
-    for (const Scenario& scenario : view.program.scenarios) {
+    for (const Scenario& scenario : view.app_state.scenarios) {
         if (!FitsSearch(scenario, page.text.data())) continue;
         DrawStartScenario(view, page.list, scenario, WasOpened(view, scenario), false);
         any = true;
@@ -358,7 +358,7 @@ void DrawFiles(const View& view, StartPage& page) {
     if (!page.folder.problem.empty()) {
         const std::string problem = page.folder.problem.In(view.ui.language);
         const float room = width - 2 * theme.space.medium;
-        WrappedText(
+        DrawWrappedText(
             view,
             FromImgui(ImGui::GetCursorScreenPos()) + Vec2{theme.space.medium, theme.space.small},
             problem, FontKind::kRegular, theme.type.small, theme.alarm, room);
@@ -374,9 +374,9 @@ void DrawFiles(const View& view, StartPage& page) {
         const Vec2 sign{rect.min.x + theme.space.medium + 8 * theme.scale, rect.center().y};
         DrawIcon(canvas, file.folder ? Icon::kExport : Icon::kLog, sign, 15 * theme.scale,
                  theme.ink_soft);
-        TextWithin(canvas, sign + Vec2{20 * theme.scale, 0},
-                   file.name == ".." ? view.Say(_("one folder up")) : file.name.c_str(),
-                   {theme.ink, theme.type.body}, rect.max.x - sign.x - 30 * theme.scale);
+        DrawEllipsized(canvas, sign + Vec2{20 * theme.scale, 0},
+                       file.name == ".." ? view.Say(_("one folder up")) : file.name.c_str(),
+                       {theme.ink, theme.type.body}, rect.max.x - sign.x - 30 * theme.scale);
         if (chosen && !file.folder) OpenAndClose(view, file.path);
         if (!chosen || !file.folder) continue;
         page.wished_folder = file.path;
@@ -385,7 +385,7 @@ void DrawFiles(const View& view, StartPage& page) {
     }
 }
 
-Words TitleOf(StartTab tab) {
+MsgId TitleOf(StartTab tab) {
     switch (tab) {
         case StartTab::kLessons:
             return _("Course");
@@ -410,8 +410,8 @@ void DrawStartTabs(const View& view, StartPage& page, const Rect& rect) {
         ImGui::SetCursorScreenPos({x - theme.space.small, rect.min.y});
         if (ImGui::InvisibleButton(("###tab-" + std::to_string(static_cast<int>(tab))).c_str(),
                                    {width + 2 * theme.space.small, rect.height()})) {
-            if (tab == StartTab::kFiles && view.program.choose_file) {
-                view.program.choose_file();
+            if (tab == StartTab::kFiles && view.app_state.choose_file) {
+                view.app_state.choose_file();
                 continue;
             }
             page.tab = tab;
@@ -432,7 +432,7 @@ void DrawStartTabs(const View& view, StartPage& page, const Rect& rect) {
 bool DrawStartField(const View& view, StartPage& page, const Rect& rect) {
     const Theme& theme = view.theme;
     const FontScope font(view, FontKind::kRegular, theme.type.body);
-    PlaceField(rect, theme.type.body, theme.space.medium);
+    PositionNextField(rect, theme.type.body, theme.space.medium);
     const bool entered =
         ImGui::InputTextWithHint(
             "###start-field",
@@ -440,7 +440,7 @@ bool DrawStartField(const View& view, StartPage& page, const Rect& rect) {
                          ? _("a path to a .raft file; or drop the logs of a real cluster here")
                          : _("search: leader, snapshot, G4 …")),
             page.text.data(), page.text.size(), ImGuiInputTextFlags_EnterReturnsTrue) ||
-        EnterCameEarly();
+        FieldMissedEnter();
     if (ImGui::IsItemEdited()) page.list.row = 0;
     ImGui::PopStyleVar();
     return entered;
@@ -462,12 +462,12 @@ void DrawStartLists(const View& view, StartPage& page, const Rect& area) {
     }
     if (page.tab == StartTab::kFiles) {
         // Reread periodically, since files may change while the list is shown.
-        constexpr int kPictures = 60;
-        if (page.folder_shown++ % kPictures == 0) page.folder = ReadFolder(page.wished_folder);
+        constexpr int kRefreshFrames = 60;
+        if (page.folder_shown++ % kRefreshFrames == 0) page.folder = ReadFolder(page.wished_folder);
         ImguiCanvas canvas = WindowCanvas(view);
-        TextWithin(canvas, body.min + Vec2{theme.space.medium, theme.type.small * 0.7F},
-                   page.folder.path, {theme.ink_soft, theme.type.small, FontKind::kMono},
-                   body.width() - 2 * theme.space.medium);
+        DrawEllipsized(canvas, body.min + Vec2{theme.space.medium, theme.type.small * 0.7F},
+                       page.folder.path, {theme.ink_soft, theme.type.small, FontKind::kMono},
+                       body.width() - 2 * theme.space.medium);
         body.min.y += theme.type.small * 1.6F;
     }
     BeginPanel("###start-list", body, theme.panel, true);
@@ -483,7 +483,7 @@ void DrawStartLists(const View& view, StartPage& page, const Rect& area) {
 
 // Page Down starts the lesson, because a presentation remote has no other key.
 bool RemoteGoesOn(const View& view) {
-    return ImGui::IsKeyPressed(ImGuiKey_PageDown, false) && !HasSheets(view.ui) &&
+    return ImGui::IsKeyPressed(ImGuiKey_PageDown, false) && !HasOpenDialog(view.ui) &&
            !ImGui::GetIO().WantTextInput;
 }
 
@@ -491,7 +491,7 @@ bool RemoteGoesOn(const View& view) {
 bool BigButton(const View& view, const char* id, std::string_view title, std::string_view about,
                const Rect& rect) {
     const Theme& theme = view.theme;
-    const bool clicked = ItemAt(id, rect);
+    const bool clicked = InvisibleButtonAt(id, rect);
     ImguiCanvas canvas = WindowCanvas(view);
     canvas.FillRect(rect, theme.radius_large, theme.accent);
     if (ImGui::IsItemHovered()) {
@@ -501,18 +501,18 @@ bool BigButton(const View& view, const char* id, std::string_view title, std::st
     const float room = rect.width() - 2 * theme.space.large;
     const Vec2 apart{0, theme.type.body * 0.62F};
     const Vec2 middle{x, rect.center().y};
-    TextWithin(canvas, middle - apart, title,
-               {theme.ink_on_accent, theme.type.body, FontKind::kSemiBold}, room);
-    TextWithin(canvas, middle + apart, about, {theme.ink_on_accent, theme.type.small}, room);
+    DrawEllipsized(canvas, middle - apart, title,
+                   {theme.ink_on_accent, theme.type.body, FontKind::kSemiBold}, room);
+    DrawEllipsized(canvas, middle + apart, about, {theme.ink_on_accent, theme.type.small}, room);
     return clicked;
 }
 
 // Draws shortcuts to the end of the list, for users who have started the course.
 void DrawShortcuts(const View& view, Vec2 at, float width) {
     const Theme& theme = view.theme;
-    const std::array<std::pair<Words, std::string>, 2> shortcuts{
-        {{_("Practise"), std::string(kPractice)},
-         {_("One rule is missing: today's"), std::string(kMissingId) + "today"}}};
+    const std::array<std::pair<MsgId, std::string>, 2> shortcuts{
+        {{_("Practise"), std::string(kPracticePrefix)},
+         {_("One rule is missing: today's"), std::string(kHiddenBugPrefix) + "today"}}};
     const Vec2 button{width, 36 * theme.scale};
     for (const auto& [words, id] : shortcuts) {
         if (TextButton(view, ("###short-" + id).c_str(), view.Say(words), {at, at + button})) {
@@ -535,11 +535,11 @@ float DrawFreePlay(const View& view, Vec2 at, float width) {
     if (TextLink(view, "###like", real,
                  at + Vec2{width - canvas.MeasureText(real, link).x, line / 2}, link)
             .clicked) {
-        view.ui.field_page = std::max<std::uint8_t>(view.cluster.options().like, 1);
+        view.ui.real_systems_page = std::max<std::uint8_t>(view.cluster.options().like, 1);
     }
-    TextWithin(canvas, at + Vec2{0, line * 1.4F},
-               view.Say(_("A fresh cluster of this many servers")),
-               {theme.ink_soft, theme.type.small}, width);
+    DrawEllipsized(canvas, at + Vec2{0, line * 1.4F},
+                   view.Say(_("A fresh cluster of this many servers")),
+                   {theme.ink_soft, theme.type.small}, width);
     const float gap = theme.space.small;
     const float count = static_cast<float>(kSizes.size());
     const Vec2 button{(width - gap * (count - 1)) / count, 36 * theme.scale};
@@ -549,7 +549,7 @@ float DrawFreePlay(const View& view, Vec2 at, float width) {
         ImGui::PushID(name.c_str());
         if (TextButton(view, "###servers", name, {at, at + button})) {
             view.Do(raft::sim::MakeCluster{{.voters = size}});
-            view.Want(Play{});
+            view.PostIntent(Play{});
             view.ui.start_open = false;
         }
         ImGui::PopID();
@@ -558,7 +558,7 @@ float DrawFreePlay(const View& view, Vec2 at, float width) {
     return at.y + button.y;
 }
 
-Words TitleOf(ThemeKind kind) {
+MsgId TitleOf(ThemeKind kind) {
     switch (kind) {
         case ThemeKind::kLight:
             return _("Light");
@@ -581,24 +581,24 @@ void DrawStartFoot(const View& view, Vec2 corner, float width) {
     }
     const Vec2 next = corner + Vec2{button.x + theme.space.small, 0};
     if (TextButton(view, "###start-theme", view.Say(TitleOf(ui.theme)), {next, next + button})) {
-        view.Want(ToggleTheme{});
+        view.PostIntent(ToggleTheme{});
     }
     ImguiCanvas canvas = WindowCanvas(view);
     const float y = corner.y + button.y + theme.space.medium + theme.type.small / 2;
     const float box = 16 * theme.scale;
     ImGui::SetCursorScreenPos({corner.x, y - box * 0.7F});
     if (ImGui::InvisibleButton("###greet", {width, box * 1.4F})) {
-        ui.start_at_start = !ui.start_at_start;
+        ui.show_start_page = !ui.show_start_page;
     }
     const Rect mark{{corner.x, y - box / 2}, {corner.x + box, y + box / 2}};
-    canvas.FillRect(mark, theme.radius_small, ui.start_at_start ? theme.accent : theme.raised);
+    canvas.FillRect(mark, theme.radius_small, ui.show_start_page ? theme.accent : theme.raised);
     canvas.StrokeRect(mark, theme.radius_small, {theme.ink_soft, theme.thin});
-    if (ui.start_at_start) {
+    if (ui.show_start_page) {
         DrawIcon(canvas, Icon::kCheck, mark.center(), box * 0.7F, theme.ink_on_accent);
     }
-    TextWithin(canvas, {corner.x + box + theme.space.small, y},
-               view.Say(_("show this page at the start")), {theme.ink, theme.type.small},
-               width - box - theme.space.small);
+    DrawEllipsized(canvas, {corner.x + box + theme.space.small, y},
+                   view.Say(_("show this page at the start")), {theme.ink, theme.type.small},
+                   width - box - theme.space.small);
 }
 
 // Returns the bottom y, which is below `area` if the content does not fit.
@@ -613,32 +613,32 @@ float DrawStartLeft(const View& view, const Rect& area) {
                 {theme.ink, theme.type.title * 1.5F, FontKind::kSemiBold});
     at.y += logo + theme.space.medium;
     const char* claim = view.Say(_("See why every vote, entry and commit happened."));
-    WrappedText(view, at, claim, FontKind::kRegular, theme.type.body, theme.ink_soft, width);
+    DrawWrappedText(view, at, claim, FontKind::kRegular, theme.type.body, theme.ink_soft, width);
     at.y +=
         WrappedHeight(view, claim, FontKind::kRegular, theme.type.body, width) + theme.space.large;
 
     // The session behind the page is the restored one, or else the first scenario.
-    const Program& program = view.program;
+    const AppState& app_state = view.app_state;
     const Scenario* const next = NextLesson(view);
     std::string title = view.Say(_("Watch an election"));
     std::string about = view.Say(_("Five servers, and nobody leads yet"));
-    const auto& all = program.scenarios;
+    const auto& all = app_state.scenarios;
     const auto left = std::find_if(all.begin(), all.end(), [&](const Scenario& one) {
         return one.id == view.ui.reading && view.ui.reading_page > 1;
     });
-    const bool course = !program.continued && next != nullptr;
+    const bool course = !app_state.continued && next != nullptr;
     if (course) {
         title = next->lesson == "1" ? view.Say(_("Begin the course")) : view.Say(_("Next lesson"));
         about = next->lesson + " · " + next->title.In(view.ui.language);
     }
-    const bool dares = !program.continued && next == nullptr && !WasOpened(view, TheDare());
+    const bool dares = !app_state.continued && next == nullptr && !WasOpened(view, TheDare());
     if (dares) {
         title = view.Say(_("The last page"));
         about = TheDare().title.In(view.ui.language);
     }
-    if (program.continued) {
+    if (app_state.continued) {
         title = view.Say(_("Continue"));
-        about = program.title.In(view.ui.language) + " · " +
+        about = app_state.title.In(view.ui.language) + " · " +
                 view.translator.Say(_("at {time}", "a session"),
                                     {{"time", TimeText(view.cluster.now())}});
     }
@@ -649,14 +649,14 @@ float DrawStartLeft(const View& view, const Rect& area) {
     const Vec2 button{width, kStartButton * theme.scale};
     if (BigButton(view, "###continue", title, about, {at, at + button}) || RemoteGoesOn(view)) {
         view.ui.start_open = false;
-        if (program.continued && program.source == view.ui.reading) {
+        if (app_state.continued && app_state.source == view.ui.reading) {
             // That session is already open, with all its answers.
         } else if (left != all.end()) {
-            view.Want(OpenScenario{left->id, view.ui.reading_page});
+            view.PostIntent(OpenScenario{left->id, view.ui.reading_page});
         } else if (course) {
-            view.Want(OpenScenario{next->id});
+            view.PostIntent(OpenScenario{next->id});
         } else if (dares) {
-            view.Want(OpenScenario{std::string(kDareId)});
+            view.PostIntent(OpenScenario{std::string(kChallengeId)});
         }
     }
     at.y += button.y + theme.space.huge;
@@ -675,8 +675,8 @@ float DrawStartLeft(const View& view, const Rect& area) {
 }  // namespace
 
 void DrawStartPage(const View& view, Vec2 screen) {
-    view.ui.knowledge_open = view.ui.knowledge_open && view.ui.start_open;
-    if (!view.ui.start_open) return view.ui.field_page.reset();
+    view.ui.review_open = view.ui.review_open && view.ui.start_open;
+    if (!view.ui.start_open) return view.ui.real_systems_page.reset();
     const Theme& theme = view.theme;
     ImGui::SetNextWindowPos({0, 0});
     ImGui::SetNextWindowSize(ToImgui(screen));
@@ -687,16 +687,16 @@ void DrawStartPage(const View& view, Vec2 screen) {
     ImGui::PopStyleColor();
     ImGui::PopStyleVar();
 
-    if (view.ui.knowledge_open) {
-        DrawWhatIKnow(view, screen);
+    if (view.ui.review_open) {
+        DrawReviewPage(view, screen);
         return ImGui::End();
     }
-    if (view.ui.field_page) {
-        DrawFieldPage(view, screen);
+    if (view.ui.real_systems_page) {
+        DrawRealSystemsPage(view, screen);
         return ImGui::End();
     }
-    StartPage& page = view.Own<StartPage>();
-    page.list.moved = WalkRows(page.list.row, page.list.rows, false);
+    StartPage& page = view.ViewState<StartPage>();
+    page.list.moved = NavigateRows(page.list.row, page.list.rows, false);
     // In the path field, Enter opens the path rather than the selected row.
     page.list.entered = ImGui::IsKeyPressed(ImGuiKey_Enter, false) &&
                         (page.tab == StartTab::kDemonstrations || page.text[0] == '\0');
@@ -729,23 +729,23 @@ void DrawScenarioPicker(const View& view, float top, Vec2 screen) {
         wide - theme.space.large - 2 * theme.space.small - ImGui::GetStyle().ScrollbarSize;
     const ScenarioText text{theme.type.body, theme.type.tiny, row - 2 * theme.space.small};
     float tall = theme.type.title + 2 * theme.space.large + theme.space.medium;
-    for (const Scenario& scenario : view.program.scenarios) {
+    for (const Scenario& scenario : view.app_state.scenarios) {
         tall += text.Height(view, scenario) + theme.space.hair;
     }
     top += theme.space.tight;
     const Vec2 size{wide, std::min(tall, (screen.y - top) * 0.85F)};
     const Vec2 at{std::min(150 * theme.scale, screen.x - wide - theme.space.small), top};
-    if (!BeginSheet(view, "###scenario-sheet", at, {0, 0}, size)) view.ui.scenarios_open = false;
-    const Vec2 below = DrawSheetTitle(view, view.Say(_("Scenarios")));
+    if (!BeginDialog(view, "###scenario-sheet", at, {0, 0}, size)) view.ui.scenarios_open = false;
+    const Vec2 below = DrawDialogTitle(view, view.Say(_("Scenarios")));
     const Rect body{below, at + size - Vec2{theme.space.small, theme.space.small}};
     BeginPanel("###scenario-list", body, theme.raised, true);
     ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, {0, theme.space.hair});
-    auto& list = view.Own<OpenList>();
+    auto& list = view.ViewState<OpenList>();
     if (ImGui::IsWindowAppearing()) list.row = kNoRow;
-    list.moved = WalkRows(list.row, view.program.scenarios.size());
+    list.moved = NavigateRows(list.row, view.app_state.scenarios.size());
     list.entered = ImGui::IsKeyPressed(ImGuiKey_Enter, false);
     list.rows = 0;
-    for (const Scenario& scenario : view.program.scenarios) {
+    for (const Scenario& scenario : view.app_state.scenarios) {
         Rect rect;
         ImGui::PushID(scenario.id.c_str());
         if (NextRow(view, list, "###scenario", {row, text.Height(view, scenario)}, rect, false)) {
@@ -753,11 +753,11 @@ void DrawScenarioPicker(const View& view, float top, Vec2 screen) {
         }
         ImGui::PopID();
         text.Draw(view, scenario, rect.min + Vec2{theme.space.small, theme.space.small},
-                  scenario.id == view.program.source ? theme.accent : theme.ink, text.room);
+                  scenario.id == view.app_state.source ? theme.accent : theme.ink, text.room);
     }
     ImGui::PopStyleVar();
     EndPanel();
-    EndSheet();
+    EndDialog();
 }
 
 }  // namespace render

@@ -10,24 +10,24 @@
 namespace render {
 
 // A card that shows either a rule with its figure, or a misconception that a lesson refuted.
-struct KnownCard {
+struct ReviewCard {
     const raft::sim::RuleCard* rule = nullptr;  // Null for a misconception.
-    raft::sim::Knowledge::Standing standing{};
-    raft::sim::Refuted refuted{};
-    std::shared_ptr<const Sketch> picture{};  // Null until rendered.
+    raft::sim::ReviewState::ReviewSchedule standing{};
+    raft::sim::RefutedBelief refuted{};
+    std::shared_ptr<const DisplayList> picture{};  // Null until rendered.
 };
 
 // Returns the cards for everything that the student has met, in course order, without figures.
-[[nodiscard]] std::vector<KnownCard> KnownCards(const raft::sim::Knowledge& knowledge,
-                                                std::span<const Scenario> scenarios);
+[[nodiscard]] std::vector<ReviewCard> ReviewCards(const raft::sim::ReviewState& knowledge,
+                                                  std::span<const Scenario> scenarios);
 // Draws `card` with its top left at `corner` and returns its height. Only measures if `canvas` is
 // null.
-float DrawKnownCard(const Kit& kit, Canvas* canvas, const KnownCard& card, Language language,
-                    Vec2 corner, float width);
+float DrawReviewCard(const UiContext& ui_context, Canvas* canvas, const ReviewCard& card,
+                     Language language, Vec2 corner, float width);
 // Returns a progress line such as "7 of 25 rules, 2 due for practice".
-[[nodiscard]] raft::Phrase KnowledgeSummary(const UiState& ui);
+[[nodiscard]] raft::LocalizedText KnowledgeSummary(const UiState& ui);
 
 // Draws the review page into the start page's window.
-void DrawWhatIKnow(const View& view, Vec2 screen);
+void DrawReviewPage(const View& view, Vec2 screen);
 
 }  // namespace render

@@ -19,7 +19,7 @@ namespace {
 
 // Prefixes the title with the imitated system, so viewers know that this is not the paper's Raft.
 std::string TitleWithSystem(const View& view) {
-    const std::string title = view.program.title.In(view.ui.language);
+    const std::string title = view.app_state.title.In(view.ui.language);
     const std::uint8_t like = view.cluster.options().like;
     const std::string system = raft::sim::Profiles()[like].title;
     return like == 0 || title.find(system) != title.npos ? title : system + " · " + title;
@@ -29,7 +29,7 @@ std::string TitleWithSystem(const View& view) {
 
 // Returns a label such as "G1 broken: count-old-terms"; empty if no bug is injected.
 std::string BrokenText(const View& view) {
-    const std::vector<raft::Rule> broken = BrokenIn(view.cluster.options().node.rules);
+    const std::vector<raft::Rule> broken = BrokenRulesIn(view.cluster.options().node.rules);
     if (broken.empty()) return {};
     if (broken.size() == 1) {
         return view.translator.Say(_("{row} broken: {name}"), {{"row", raft::RowOf(broken[0])},
@@ -44,8 +44,8 @@ std::string BrokenText(const View& view) {
 
 // Keeps only the last part of an error such as "cannot write last.raft: No space left on device".
 std::string UnsavedText(const View& view) {
-    if (view.program.unsaved.empty()) return {};
-    const std::string text = view.translator.Say(view.program.unsaved);
+    if (view.app_state.unsaved.empty()) return {};
+    const std::string text = view.translator.Say(view.app_state.unsaved);
     const std::string colon = view.Say(_(": "));
     const std::size_t at = text.rfind(colon);
     return view.translator.Say(
@@ -76,7 +76,7 @@ std::vector<TopBadges> WaysToShow(const View& view) {
     for (std::size_t i = 0; i < judged; ++i) {
         const auto property = static_cast<raft::Property>(i);
         TopBadge badge{raft::NameOf(property), view.translator.Say(raft::NamesOf(property)),
-                       view.translator.Say(PromiseOf(property).text)};
+                       view.translator.Say(PropertyStatementOf(property).text)};
         for (const raft::Violation& violation : view.cluster.violations()) {
             if (violation.property != property || !badge.ok) continue;
             badge.ok = false;
@@ -90,7 +90,7 @@ std::vector<TopBadges> WaysToShow(const View& view) {
     if (violated.empty()) {
         const std::string id = all.front().id;
         if (judged == 1) return {std::move(all), {{id, "", names}}};
-        if (const auto still = StandstillOf(view)) {
+        if (const auto still = StallSummaryOf(view)) {
             const auto with = [&](const std::string& name) {
                 return TopBadges{{"standstill", name, still->text, false, still->goal},
                                  {id, "", names}};
@@ -166,7 +166,7 @@ class TopBar {
             return box;
         };
         menu_ = take(side);
-        dress_ = take(side);
+        theme_button_ = take(side);
         language_ = take(Measure(languages) + 2 * theme_.space.small);
         help_ = take(side);
         if (rect_.width() >= kWithLegend * theme_.scale) legend_ = take(side);
@@ -177,9 +177,9 @@ class TopBar {
         constexpr float kWithName = 980;
         x_ = rect_.min.x + theme_.space.large;
         const float y = rect_.center().y;
-        if (ItemAt("###home", {rect_.min, {x_ + 24 * theme_.scale, rect_.max.y}}))
+        if (InvisibleButtonAt("###home", {rect_.min, {x_ + 24 * theme_.scale, rect_.max.y}}))
             view_.ui.start_open = true;
-        TipForLastItem(view_, view_.Say(_("All lessons")));
+        TooltipForLastItem(view_, view_.Say(_("All lessons")));
         DrawIcon(canvas_, Icon::kLogo, {x_ + 9 * theme_.scale, y}, 22 * theme_.scale,
                  theme_.accent);
         x_ += 28 * theme_.scale;
@@ -205,9 +205,9 @@ class TopBar {
         };
         const std::string broken = BrokenText(view_);
         const std::string unsaved = UnsavedText(view_);
-        const std::string hint = view_.program.modified    ? view_.translator.Say(_("modified"))
-                                 : view_.program.continued ? view_.translator.Say(_("continued"))
-                                                           : "";
+        const std::string hint = view_.app_state.modified    ? view_.translator.Say(_("modified"))
+                                 : view_.app_state.continued ? view_.translator.Say(_("continued"))
+                                                             : "";
         const float room = right - x_;
         const float alarms = room * 0.34F;
         const float for_unsaved = std::min(wide(unsaved), broken.empty() ? alarms : alarms / 2);
@@ -239,7 +239,7 @@ class TopBar {
         DrawTitle(name, std::max(std::min(wish, rest - gap), 1.0F));
         if (with_hint) DrawPill("###hint", hint, hint, for_hint, theme_.accent, theme_.accent_soft);
         DrawPill("###broken", broken, broken, for_broken, theme_.alarm, theme_.alarm_soft);
-        DrawPill("###unsaved", unsaved, view_.translator.Say(view_.program.unsaved), for_unsaved,
+        DrawPill("###unsaved", unsaved, view_.translator.Say(view_.app_state.unsaved), for_unsaved,
                  theme_.alarm, theme_.alarm_soft);
         x_ = right - taken_by(badges);
         for (const TopBadge& badge : badges) DrawBadge(badge);
@@ -249,15 +249,15 @@ class TopBar {
     void DrawTitle(const std::string& name, float width) {
         const Rect box = At(x_, width, 30);
         x_ += width + theme_.space.small;
-        if (ItemAt("###scenarios", box)) Perform(view_, Action::kScenarios);
+        if (InvisibleButtonAt("###scenarios", box)) Perform(view_, Action::kScenarios);
         if (ImGui::IsItemHovered()) {
             canvas_.FillRect({box.min - Vec2{theme_.space.small, 0}, box.max}, theme_.radius,
                              theme_.hovered);
         }
-        TipForLastItem(view_, view_.Say(_("Open another scenario (o)")));
+        TooltipForLastItem(view_, view_.Say(_("Open another scenario (o)")));
         const float caret = kCaret * theme_.scale;
-        TextWithin(canvas_, {box.min.x, box.center().y}, name, {theme_.ink, theme_.type.body},
-                   box.width() - caret);
+        DrawEllipsized(canvas_, {box.min.x, box.center().y}, name, {theme_.ink, theme_.type.body},
+                       box.width() - caret);
         DrawIcon(canvas_, Icon::kCaretDown, {box.max.x - caret / 2, box.center().y},
                  10 * theme_.scale, theme_.ink_soft);
     }
@@ -267,12 +267,12 @@ class TopBar {
         if (width <= 0) return;
         const Rect box = At(x_, width, kPill);
         x_ = box.max.x + theme_.space.small;
-        ItemAt(id, box);
-        TipForLastItem(view_, tip.c_str());
+        InvisibleButtonAt(id, box);
+        TooltipForLastItem(view_, tip.c_str());
         canvas_.FillRect(box, box.height() / 2, ground);
-        TextWithin(canvas_, {box.min.x + theme_.space.small, box.center().y}, text,
-                   {ink, theme_.type.small, FontKind::kSemiBold},
-                   box.width() - 2 * theme_.space.small + 1);
+        DrawEllipsized(canvas_, {box.min.x + theme_.space.small, box.center().y}, text,
+                       {ink, theme_.type.small, FontKind::kSemiBold},
+                       box.width() - 2 * theme_.space.small + 1);
     }
 
     void DrawBadge(const TopBadge& badge) {
@@ -280,13 +280,13 @@ class TopBar {
         const Rect box = At(x_, WidthOf(badge), kPill);
         x_ = box.max.x + theme_.space.tight;
         ImGui::PushID(badge.id.c_str());
-        if (ItemAt("###badge", box)) {
+        if (InvisibleButtonAt("###badge", box)) {
             const bool open = ui.evidence_of != badge.id;
-            CloseSheets(ui);
+            CloseDialogs(ui);
             if (badge.overdue) OpenWhyNot(view_, *badge.overdue);
             if (open && !badge.overdue) ui.evidence_of = badge.id;
         }
-        TipForLastItem(view_, badge.tip.c_str());
+        TooltipForLastItem(view_, badge.tip.c_str());
         ImGui::PopID();
         const Color ink = badge.ok ? theme_.good : theme_.alarm;
         canvas_.FillRect(box, box.height() / 2, badge.ok ? theme_.good_soft : theme_.alarm_soft);
@@ -299,27 +299,27 @@ class TopBar {
 
     void DrawSwitches() {
         const auto button = [&](const char* id, Icon icon, const Rect& rect, Action action,
-                                const Words& tip) {
+                                const MsgId& tip) {
             if (rect.width() <= 0) return;
             const bool on = action != Action::kNextTheme && IsOn(view_.ui, action);
             if (IconButton(view_, id, icon, rect, {.on = on, .bare = true})) {
                 Perform(view_, action);
             }
-            TipForLastItem(view_, view_.Say(tip));
+            TooltipForLastItem(view_, view_.Say(tip));
         };
         button("###legend", Icon::kInfo, legend_, Action::kLegend, _("What the shapes mean (h)"));
         button("###help", Icon::kQuestion, help_, Action::kHelp, _("Keys and mouse (F1)"));
         DrawLanguages();
-        button("###theme", IconOf(view_.ui.theme), dress_, Action::kNextTheme,
+        button("###theme", IconOf(view_.ui.theme), theme_button_, Action::kNextTheme,
                _("Light, dark or projector"));
         button("###menu", Icon::kMenu, menu_, Action::kMenu, _("All that can be done (F10)"));
     }
 
     // Lists all languages and highlights the current one.
     void DrawLanguages() {
-        if (ItemAt("###language", language_)) Perform(view_, Action::kLanguage);
+        if (InvisibleButtonAt("###language", language_)) Perform(view_, Action::kLanguage);
         if (ImGui::IsItemHovered()) canvas_.FillRect(language_, theme_.radius, theme_.hovered);
-        TipForLastItem(view_, view_.Say(_("Another language (l)")));
+        TooltipForLastItem(view_, view_.Say(_("Another language (l)")));
         Vec2 at{language_.min.x + theme_.space.small, language_.center().y};
         const auto word = [&](const char* text, bool spoken) {
             const TextStyle style{spoken ? theme_.accent : theme_.ink_soft, theme_.type.small,
@@ -344,7 +344,7 @@ class TopBar {
     Rect legend_{};
     Rect help_{};
     Rect language_{};
-    Rect dress_{};
+    Rect theme_button_{};
     Rect menu_{};
 };
 
@@ -353,8 +353,8 @@ class TopBar {
 struct ClockGoal {
     StepUnit unit;
     const char* id;
-    Words name;
-    Words event;  // The long form of `name`.
+    MsgId name;
+    MsgId event;  // The long form of `name`.
 };
 // A narrow window drops these from the end.
 constexpr std::array<ClockGoal, 6> kClockGoals{
@@ -400,29 +400,29 @@ class ClockBar {
         x_ += width + gap;
         return rect;
     }
-    [[nodiscard]] float Measure(const Words& text, FontKind font = FontKind::kRegular) {
+    [[nodiscard]] float Measure(const MsgId& text, FontKind font = FontKind::kRegular) {
         return canvas_.MeasureText(view_.Say(text), {theme_.ink, theme_.type.small, font}).x;
     }
     // Draws a label for the following control.
-    void Word(const Words& text) {
+    void Word(const MsgId& text) {
         canvas_.Text(Take(Measure(text), 0, theme_.space.small).min, view_.Say(text),
                      {theme_.ink_soft, theme_.type.small});
     }
 
     void DrawButtons() {
         float gap = theme_.space.tight;
-        const auto button = [&](const char* id, Icon icon, const Words& tip,
-                                const ButtonLook& look = {}) {
+        const auto button = [&](const char* id, Icon icon, const MsgId& tip,
+                                const ButtonStyle& look = {}) {
             const float side = (look.bare ? 24 : 36) * theme_.scale;
             const Rect rect = Take(side, look.bare ? side : side * 0.9F, gap);
             const bool clicked = IconButton(view_, id, icon, rect, look);
             if (ImGui::IsItemHovered()) {
-                const std::string key = KeyOf(Action::kRestart, view_.ui.language);
-                TipForLastItem(view_, view_.translator.Say(tip, {{"anew", key}}).c_str());
+                const std::string key = ShortcutLabel(Action::kRestart, view_.ui.language);
+                TooltipForLastItem(view_, view_.translator.Say(tip, {{"anew", key}}).c_str());
             }
             return clicked;
         };
-        const bool playing = view_.program.playing;
+        const bool playing = view_.app_state.playing;
         if (button("###start", Icon::kToStart, _("To the beginning (home)"))) {
             view_.Do(raft::sim::GoTo{.kind = raft::sim::GoTo::Kind::kStart});
         }
@@ -432,10 +432,10 @@ class ClockBar {
         if (button("###play", playing ? Icon::kPause : Icon::kPlay,
                    playing ? _("Hold the clock (space)") : _("Let time run (space)"),
                    {.primary = true})) {
-            view_.Want(playing ? Intent{Pause{}} : Intent{Play{}});
+            view_.PostIntent(playing ? Intent{Pause{}} : Intent{Play{}});
         }
         if (button("###step", Icon::kStep, _("One event (right arrow)"))) {
-            view_.Want(StepEvents{1});
+            view_.PostIntent(StepEvents{1});
         }
         if (button("###end", Icon::kToEnd, _("To the end of this branch (end)"))) {
             view_.Do(raft::sim::GoTo{.kind = raft::sim::GoTo::Kind::kEnd});
@@ -443,7 +443,7 @@ class ClockBar {
         x_ += theme_.space.tight;
         if (button("###restart", Icon::kRestart,
                    _("The scenario anew, without what was done ({anew})"), {.bare = true})) {
-            view_.Want(Restart{});
+            view_.PostIntent(Restart{});
         }
         gap = theme_.space.medium;
         bool& timeline = view_.ui.timeline_open;
@@ -454,8 +454,8 @@ class ClockBar {
     }
 
     void DrawSpeed(float most) {
-        const double speed = ToDouble(view_.program.speed);
-        const std::string text = SpeedText(view_.program.speed);
+        const double speed = ToDouble(view_.app_state.speed);
+        const std::string text = SpeedText(view_.app_state.speed);
         const TextStyle style{theme_.ink, theme_.type.small, FontKind::kSemiBold};
         const float for_text = std::max(canvas_.MeasureText(text, style).x, 46 * theme_.scale);
         const float slider = 100 * theme_.scale;
@@ -463,9 +463,9 @@ class ClockBar {
         if (x_ + Measure(_("speed")) + theme_.space.small + without <= most) Word(_("speed"));
 
         const Rect rect = Take(slider, 22 * theme_.scale, theme_.space.small);
-        if (const auto share = Slider(view_, "###speed", rect, ShareOfSpeed(speed))) {
-            const double wish = SpeedAtShare(*share);
-            if (wish < speed || wish > speed) view_.Want(SetSpeed{wish});
+        if (const auto share = Slider(view_, "###speed", rect, SpeedToSlider(speed))) {
+            const double wish = SliderToSpeed(*share);
+            if (wish < speed || wish > speed) view_.PostIntent(SetSpeed{wish});
         }
         canvas_.Text(Take(for_text, 0, theme_.space.small).min, text, style);
     }
@@ -490,13 +490,13 @@ class ClockBar {
     void DrawGoal(const ClockGoal& goal, float arrow) {
         const float height = theme_.type.small * 1.5F;
         const TextStyle style{theme_.accent, theme_.type.small, FontKind::kSemiBold};
-        const auto part = [&](const char* id, const Rect& rect, const Words& where) {
-            const bool clicked = ItemAt(id, rect);
+        const auto part = [&](const char* id, const Rect& rect, const MsgId& where) {
+            const bool clicked = InvisibleButtonAt(id, rect);
             if (ImGui::IsItemHovered()) {
                 canvas_.FillRect(rect, theme_.radius_small, theme_.hovered);
             }
             const std::string tip = std::string(view_.Say(where)) + view_.Say(goal.event);
-            TipForLastItem(view_, tip.c_str());
+            TooltipForLastItem(view_, tip.c_str());
             return clicked;
         };
         ImGui::PushID(goal.id);
@@ -506,7 +506,7 @@ class ClockBar {
         }
         const float width = canvas_.MeasureText(view_.Say(goal.name), style).x + arrow;
         const Rect on = Take(width, height, theme_.space.tight);
-        if (part("###next", on, _("On to the next "))) view_.Want(StepToNext{goal.unit});
+        if (part("###next", on, _("On to the next "))) view_.PostIntent(StepToNext{goal.unit});
         ImGui::PopID();
         const float size = 9 * theme_.scale;
         DrawIcon(canvas_, Icon::kCaretLeft, back.center(), size, theme_.accent);
@@ -546,11 +546,11 @@ void SendCommand(const View& view) {
     const std::string text = ui.command_text.data();
     ui.command_text.fill('\0');
     ui.command_wants_focus = true;
-    view.Own<CommandLineState>().back = 0;
+    view.ViewState<CommandLineState>().back = 0;
     if (text.find_first_not_of(' ') == std::string::npos) return;
-    Typed typed = ReadTyped(view, text);
+    TypedInput typed = ParseTypedInput(view, text);
     if (typed.wish) {
-        view.Want(std::move(*typed.wish));
+        view.PostIntent(std::move(*typed.wish));
     } else if (typed.error) {
         ui.told = typed.error->error.In(ui.language);
     }
@@ -564,7 +564,7 @@ void SendCommand(const View& view) {
 void DrawCompletions(const View& view, const Rect& line) {
     constexpr std::size_t kMost = 8;
     const Theme& theme = view.theme;
-    const Nameable there(view);
+    const NamesInScope there(view);
     auto hints = raft::sim::Complete(view.ui.command_text.data(), there.names());
     if (hints.empty()) return;
     hints.resize(std::min(hints.size(), kMost));
@@ -583,7 +583,7 @@ void DrawCompletions(const View& view, const Rect& line) {
     canvas.StrokeRect(box, theme.radius, {theme.border, theme.thin});
     Vec2 at = box.min + Vec2{theme.space.medium, theme.space.medium / 2 + pitch / 2};
     for (const std::string& hint : hints) {
-        TextWithin(canvas, at, hint, style, width - 2 * theme.space.medium);
+        DrawEllipsized(canvas, at, hint, style, width - 2 * theme.space.medium);
         at.y += pitch;
     }
 }
@@ -592,7 +592,7 @@ void DrawCommandLine(const View& view, const Rect& rect) {
     const Theme& theme = view.theme;
     UiState& ui = view.ui;
     const FontScope font(view, FontKind::kMono, theme.type.small);
-    PlaceField(rect, theme.type.small, theme.space.medium);
+    PositionNextField(rect, theme.type.small, theme.space.medium);
     if (ui.command_wants_focus) {
         // An Escape right after Enter cancels the refocusing.
         if (!EscapePressed()) ImGui::SetKeyboardFocusHere();
@@ -605,7 +605,7 @@ void DrawCommandLine(const View& view, const Rect& rect) {
             ui.command_text.size(),
             ImGuiInputTextFlags_EnterReturnsTrue | ImGuiInputTextFlags_CallbackHistory,
             OnCommandHistory, &ui) ||
-        EnterCameEarly();
+        FieldMissedEnter();
     ui.command_open = ImGui::IsItemActive();
     ImGui::PopStyleVar();
     if (entered) SendCommand(view);

@@ -19,7 +19,7 @@ namespace sim = raft::sim;
 using raft::Node;
 using raft::NodeId;
 using sim::Cluster;
-using sim::Flight;
+using sim::InFlightMessage;
 using sim::Server;
 
 constexpr float kInspectorHead = 38;
@@ -27,9 +27,9 @@ constexpr float kInspectorRow = 22;
 constexpr float kInspectorLeastRows = 3;
 
 // Badges for persistent and volatile state.
-constexpr Words kDisk{_("disk")};
-constexpr Words kMemory{_("memory")};
-constexpr Words kTermNumber{_("term {term}")};
+constexpr MsgId kDisk{_("disk")};
+constexpr MsgId kMemory{_("memory")};
+constexpr MsgId kTermNumber{_("term {term}")};
 
 std::string Digits(std::uint64_t number) {
     return std::to_string(number);
@@ -71,9 +71,9 @@ struct FieldsState {
 // When the position changes, the current values become the previous ones. Playing or selecting
 // another item clears both.
 FieldsState& FieldsAt(const View& view) {
-    auto& state = view.OwnOfSession<FieldsState>();
+    auto& state = view.SessionViewState<FieldsState>();
     const std::pair moment{view.cluster.last_event(), view.cluster.now()};
-    if (state.of != view.ui.selected || view.program.playing) {
+    if (state.of != view.ui.selected || view.app_state.playing) {
         state = {view.ui.selected, moment, {}, {}};
     } else if (state.moment != moment) {
         state.moment = moment;
@@ -99,18 +99,18 @@ class Fields {
 
     // Adds a field whose name is not translated, such as currentTerm. `where` is shown as a badge.
     // A value changed by the last step is highlighted, next to its old value.
-    void Add(const std::string& name, const std::string& value, const Words& where = {}) {
+    void Add(const std::string& name, const std::string& value, const MsgId& where = {}) {
         state_.now[name] = value;
         const auto before = state_.before.find(name);
         const bool changed = before != state_.before.end() && before->second != value;
         Draw(name, value, where,
              changed ? view_.translator.Say(_("was {value}"), {{"value", before->second}}) : "");
     }
-    void Add(const Words& name, const std::string& value, const Words& where = {}) {
+    void Add(const MsgId& name, const std::string& value, const MsgId& where = {}) {
         Add(view_.translator.Say(name), value, where);
     }
     // Adds a countdown, whose changes are not highlighted.
-    void AddTime(const Words& name, const std::string& value, const Words& where = {}) {
+    void AddTime(const MsgId& name, const std::string& value, const MsgId& where = {}) {
         Draw(view_.translator.Say(name), value, where, "");
     }
 
@@ -121,7 +121,7 @@ class Fields {
     }
 
   private:
-    void Draw(const std::string& name, const std::string& value, const Words& where,
+    void Draw(const std::string& name, const std::string& value, const MsgId& where,
               const std::string& was) {
         const Theme& theme = view_.theme;
         const float named = std::min(half_ * 0.44F, 118 * theme.scale);
@@ -134,8 +134,8 @@ class Fields {
         const float old = was.empty() ? 0 : theme.space.small + canvas_.MeasureText(was, soft).x;
         const bool fits = wide + old <= half_ - named - badge_width;
         if (second_ && !fits) NextLine();
-        TextWithin(canvas_, at_, name, soft, named - theme.space.tight);
-        GlossaryTip(view_, {at_ - Vec2{0, pitch_ / 2}, at_ + Vec2{named, pitch_ / 2}}, name);
+        DrawEllipsized(canvas_, at_, name, soft, named - theme.space.tight);
+        GlossaryTooltip(view_, {at_ - Vec2{0, pitch_ / 2}, at_ + Vec2{named, pitch_ / 2}}, name);
         const Vec2 at = at_ + Vec2{named, 0};
         if (fits) {
             canvas_.Text(at, value, style);
@@ -154,7 +154,7 @@ class Fields {
     // Draws wrapped text and advances past it.
     void DrawLong(const std::string& text, FontKind font, Color ink, float left, float room) {
         const float size = view_.theme.type.small;
-        WrappedText(view_, at_ + Vec2{left, -size / 2}, text, font, size, ink, room);
+        DrawWrappedText(view_, at_ + Vec2{left, -size / 2}, text, font, size, ink, room);
         at_.y += pitch_ + WrappedHeight(view_, text, font, size, room) - size;
     }
     void NextLine() {
@@ -197,10 +197,10 @@ std::string NameOrNobody(std::optional<NodeId> id, const Translator& translator)
 
 std::string LogText(const raft::Log& log, const Translator& translator) {
     if (log.empty()) return translator.Say(_("empty"));
-    const Gaps gaps{{"n", Digits(log.last_index() - log.base().index)},
-                    {"base", Digits(log.base().index)},
-                    {"index", Digits(log.last().index)},
-                    {"term", Digits(log.last().term)}};
+    const FormatArgs gaps{{"n", Digits(log.last_index() - log.base().index)},
+                          {"base", Digits(log.base().index)},
+                          {"index", Digits(log.last().index)},
+                          {"term", Digits(log.last().term)}};
     const bool one = log.last_index() - log.base().index == 1;
     std::string text = translator.Say(one ? _("{n} entry") : _("{n} entries"), gaps);
     if (log.base().index != 0) text += translator.Say(_(" behind index {base}"), gaps);
@@ -208,7 +208,7 @@ std::string LogText(const raft::Log& log, const Translator& translator) {
 }
 
 // Returns the countdown message for a leader's next timer.
-Words WordsOf(raft::Timer timer) {
+MsgId WordsOf(raft::Timer timer) {
     switch (timer) {
         case raft::Timer::kElection:
             return _("election in {length}");
@@ -231,13 +231,13 @@ std::string TimerText(const View& view, const Server& server) {
         const auto left = server.UntilTimer(now);
         const auto next = node.NextTimer();
         if (!left || !next) return view.translator.Say(_("stands still"));
-        return view.translator.Say(WordsOf(next->timer), {{"length", LengthText(*left)}});
+        return view.translator.Say(WordsOf(next->timer), {{"length", DurationText(*left)}});
     }
     if (!node.election_timer_runs()) return view.translator.Say(_("stands still"));
     const sim::Micros all = node.election_timeout();
     return view.translator.Say(
         _("{left} left of {all}"),
-        {{"left", LengthText(all - server.ElectionElapsed(now))}, {"all", LengthText(all)}});
+        {{"left", DurationText(all - server.ElectionElapsed(now))}, {"all", DurationText(all)}});
 }
 
 std::string ValuesText(const Server& server, const Translator& translator) {
@@ -275,7 +275,7 @@ std::string ProgressText(const raft::Leader& leader, const Translator& translato
     return text;
 }
 
-std::string ChangeText(const raft::ChangeUnderWay& change, const Translator& translator) {
+std::string ChangeText(const raft::PendingChange& change, const Translator& translator) {
     std::string text =
         translator.Say(_("to ")) + translator.Relabel(sim::PrintConfiguration(change.target));
     for (const raft::CatchUp& newcomer : change.newcomers) {
@@ -291,23 +291,23 @@ std::string VotesText(const std::vector<NodeId>& votes, const Translator& transl
 }
 
 // `kPaused` does not occur, since the role comes from `RoleOf`.
-Words WordsOf(RoleMark mark) {
+MsgId WordsOf(DisplayRole mark) {
     switch (mark) {
-        case RoleMark::kFollower:
+        case DisplayRole::kFollower:
             return _("follower");
-        case RoleMark::kPreCandidate:
+        case DisplayRole::kPreCandidate:
             return _("pre-candidate");
-        case RoleMark::kCandidate:
+        case DisplayRole::kCandidate:
             return _("candidate");
-        case RoleMark::kLeader:
+        case DisplayRole::kLeader:
             return _("leader");
-        case RoleMark::kLearner:
+        case DisplayRole::kLearner:
             return _("learner");
-        case RoleMark::kPaused:
+        case DisplayRole::kPaused:
             return _("follower");
-        case RoleMark::kDown:
+        case DisplayRole::kDown:
             return _("crashed");
-        case RoleMark::kUnknown:
+        case DisplayRole::kUnknown:
             return _("not known");
     }
     RAFT_CHECK(false);
@@ -337,7 +337,7 @@ void AddChapters(const Node& node, const Translator& translator, Fields& fields)
     }
     if (const auto left = node.LeaseLeft()) {
         fields.AddTime(_("lease"),
-                       translator.Say(_("{length} left"), {{"length", LengthText(*left)}}),
+                       translator.Say(_("{length} left"), {{"length", DurationText(*left)}}),
                        kMemory);
     }
     const raft::Leader* leader = node.leading();
@@ -359,7 +359,7 @@ void AddTroubles(const Server& server, const Translator& translator, Fields& fie
             translator.Count(server.queued(), _("{n} input waiting"), _("{n} inputs waiting")),
             kMemory);
     }
-    if (server.clock().rate() != sim::kWhole) {
+    if (server.clock().rate() != sim::kRatioOne) {
         fields.Add(_("clock"), translator.Say(_("{rate} × time"),
                                               {{"rate", sim::PrintRate(server.clock().rate())}}));
     }
@@ -370,7 +370,7 @@ void AddTroubles(const Server& server, const Translator& translator, Fields& fie
 }
 
 void AddRecordedFields(const View& view, const Server& server, Fields& fields) {
-    const sim::Recorded& recorded = *view.cluster.recorded();
+    const sim::TraceInfo& recorded = *view.cluster.recorded();
     const Node& node = server.node();
     const std::string unknown = view.Say(_("not known"));
     fields.Add(_("in its logs"), recorded.names[SlotOf(view.cluster, server.id())]);
@@ -415,14 +415,14 @@ void AddServerFields(const View& view, const Server& server, Fields& fields) {
 
 // Returns the selected item's JSON fields after `last_said`; the earlier ones are in the title.
 std::vector<JsonField> FieldsBehind(const View& view, std::string_view last_said) {
-    std::vector<JsonField> fields = view.program.fields(view.ui.selected);
+    std::vector<JsonField> fields = view.app_state.fields(view.ui.selected);
     const auto said = std::find_if(fields.begin(), fields.end(),
                                    [&](const JsonField& field) { return field.name == last_said; });
     if (said != fields.end()) fields.erase(fields.begin(), said + 1);
     return fields;
 }
 
-void AddMessageFields(const View& view, const Flight& flight, Fields& fields) {
+void AddMessageFields(const View& view, const InFlightMessage& flight, Fields& fields) {
     const Translator& translator = view.translator;
     for (const JsonField& field : FieldsBehind(view, "to")) {
         const auto* append = std::get_if<raft::AppendEntries>(&flight.message.body);
@@ -430,10 +430,11 @@ void AddMessageFields(const View& view, const Flight& flight, Fields& fields) {
             fields.Add(_("sent"), TimeText(flight.sent_at));
         } else if (field.name == "due_us") {
             const auto due = flight.due();
-            fields.AddTime(_("arrives"),
-                           due ? translator.Say(_("in {length}"),
-                                                {{"length", LengthText(*due - view.cluster.now())}})
-                               : translator.Say(_("waits")));
+            fields.AddTime(
+                _("arrives"),
+                due ? translator.Say(_("in {length}"),
+                                     {{"length", DurationText(*due - view.cluster.now())}})
+                    : translator.Say(_("waits")));
         } else if (field.name == "entries" && append != nullptr) {
             std::string entries;
             for (const raft::Entry& entry : append->entries) {
@@ -482,7 +483,7 @@ std::string DirectionText(const View& view, NodeId from, NodeId to) {
     for (const auto& own : network.settings()) {
         if (own.from != from || own.to != to) continue;
         if (own.loss) {
-            text += translator.Say(_(", loses {share}"), {{"share", sim::PrintShare(*own.loss)}});
+            text += translator.Say(_(", loses {share}"), {{"share", sim::PrintPercent(*own.loss)}});
         }
         if (own.latency) {
             text +=
@@ -490,9 +491,10 @@ std::string DirectionText(const View& view, NodeId from, NodeId to) {
         }
     }
     const auto flights = network.InFlight();
-    const auto on_it = std::count_if(flights.begin(), flights.end(), [&](const Flight* flight) {
-        return flight->message.from == from && flight->message.to == to;
-    });
+    const auto on_it =
+        std::count_if(flights.begin(), flights.end(), [&](const InFlightMessage* flight) {
+            return flight->message.from == from && flight->message.to == to;
+        });
     return text + translator.Count(static_cast<std::size_t>(on_it), _(", {n} message"),
                                    _(", {n} messages"));
 }
@@ -503,7 +505,7 @@ void AddLinkFields(const View& view, NodeId a, NodeId b, Fields& fields) {
     fields.Add(one + " → " + two, DirectionText(view, a, b));
     fields.Add(two + " → " + one, DirectionText(view, b, a));
     fields.Add(_("latency"), sim::PrintRange(view.cluster.options().latency));
-    fields.Add(_("loss"), sim::PrintShare(view.cluster.options().loss));
+    fields.Add(_("loss"), sim::PrintPercent(view.cluster.options().loss));
 }
 
 // ---- The selected item ----
@@ -515,14 +517,14 @@ std::string TitleOfSelected(const View& view) {
     if (const Server* server = ServerAt(view.cluster, target)) {
         return ServerTitle(*server, translator);
     }
-    if (const Flight* flight = FlightAt(view.cluster, target)) {
+    if (const InFlightMessage* flight = FlightAt(view.cluster, target)) {
         return "#" + Digits(flight->id) + " · " + MessageName(translator, flight->message);
     }
     if (target.kind == TargetKind::kMessage) {
         return translator.Say(_("#{id} · no longer on its way"), {{"id", Digits(target.first)}});
     }
     if (target.kind == TargetKind::kEvent) {
-        const sim::Event* event = view.program.story.Find(target.first);
+        const sim::Event* event = view.app_state.story.Find(target.first);
         if (event == nullptr) return "";
         return translator.Say(_("event {id} · {kind}"),
                               {{"id", Digits(event->id)}, {"kind", sim::KindName(*event)}});
@@ -541,10 +543,10 @@ void AddFieldsOfSelected(const View& view, Fields& fields) {
     const Target& target = view.ui.selected;
     if (const Server* server = ServerAt(view.cluster, target)) {
         AddServerFields(view, *server, fields);
-    } else if (const Flight* flight = FlightAt(view.cluster, target)) {
+    } else if (const InFlightMessage* flight = FlightAt(view.cluster, target)) {
         AddMessageFields(view, *flight, fields);
     } else if (target.kind == TargetKind::kEvent) {
-        AddEventFields(view, *view.program.story.Find(target.first), fields);
+        AddEventFields(view, *view.app_state.story.Find(target.first), fields);
     } else if (const Server* holder = HolderOfEntry(view.cluster, target)) {
         AddEntryFields(view, *holder, fields);
     } else if (IsLink(view.cluster, target)) {
@@ -563,7 +565,7 @@ void DrawInspectorHead(const View& view, Canvas& canvas, const Rect& rect, const
     const TextStyle style{theme.accent, theme.type.small, FontKind::kSemiBold};
     float x = rect.max.x - theme.space.large;
     // Places links from right to left. Returns true when clicked.
-    const auto link = [&](const char* id, const Words& words) {
+    const auto link = [&](const char* id, const MsgId& words) {
         const char* text = view.Say(words);
         x -= canvas.MeasureText(text, style).x;
         const bool clicked = TextLink(view, id, text, {x, y}, style).clicked;
@@ -577,11 +579,11 @@ void DrawInspectorHead(const View& view, Canvas& canvas, const Rect& rect, const
     const Server* server = ServerAt(view.cluster, ui.selected);
     const bool still = server != nullptr && (!server->up() || server->paused());
     if (still && !view.cluster.recorded() && link("###edit-disk", _("Edit…")))
-        view.Want(EditDisk{static_cast<Slot>(ui.selected.first)});
+        view.PostIntent(EditDisk{static_cast<Slot>(ui.selected.first)});
     if (shows_json && link("###copy", _("copy"))) ImGui::SetClipboardText(json.c_str());
-    TextWithin(canvas, {rect.min.x + theme.space.large, y}, title,
-               {theme.ink, theme.type.large, FontKind::kSemiBold},
-               x - rect.min.x - theme.space.large);
+    DrawEllipsized(canvas, {rect.min.x + theme.space.large, y}, title,
+                   {theme.ink, theme.type.large, FontKind::kSemiBold},
+                   x - rect.min.x - theme.space.large);
 }
 
 // Places the "why?" card at the bottom. In a low panel it takes priority over the fields.
@@ -616,18 +618,18 @@ void DrawInspectorBody(const View& view, const Rect& body, std::string& json) {
 
 // ---- Hover tooltips ----
 
-std::vector<std::string> HintAbout(const View& view, const Flight& flight) {
+std::vector<std::string> HintAbout(const View& view, const InFlightMessage& flight) {
     const Translator& translator = view.translator;
     std::vector<std::string> lines{
         MessageName(translator, flight.message),
         "#" + Digits(flight.id) + " · " +
             translator.Say(kTermNumber, {{"term", Digits(flight.message.term)}})};
     if (view.cluster.recorded()) return lines;
-    for (const raft::Phrase& line : sim::LinesOf(flight.message)) {
+    for (const raft::LocalizedText& line : sim::ParaphraseMessage(flight.message)) {
         lines.push_back(translator.Say(line));
     }
     const auto due = flight.due();
-    const std::string left = due ? LengthText(*due - view.cluster.now()) : "";
+    const std::string left = due ? DurationText(*due - view.cluster.now()) : "";
     lines.push_back(flight.held ? translator.Say(_("held: release it to let it go on"))
                     : !due      ? translator.Say(_("waits for deliver"))
                                 : translator.Say(_("arrives in {length}"), {{"length", left}}));
@@ -643,7 +645,7 @@ std::vector<std::string> HintAbout(const View& view, const Server& server) {
     }
     const auto vote = node.voted_for();
     std::vector<std::string> lines{
-        translator.Server(server.id()) + " · " + RoleTitle(MarkOf(server), translator),
+        translator.Server(server.id()) + " · " + RoleTitle(DisplayRoleOf(server), translator),
         translator.Say(
             vote ? _("term {term}, voted for {server}") : _("term {term}, no vote given"),
             {{"term", Digits(node.current_term())},
@@ -657,8 +659,8 @@ std::vector<std::string> HintAbout(const View& view, const Server& server) {
 
 std::vector<std::string> HintAboutLink(const View& view, NodeId a, NodeId b) {
     const Translator& translator = view.translator;
-    const Gaps there{{"a", translator.Server(a)}, {"b", translator.Server(b)}};
-    const Gaps back{{"a", translator.Server(b)}, {"b", translator.Server(a)}};
+    const FormatArgs there{{"a", translator.Server(a)}, {"b", translator.Server(b)}};
+    const FormatArgs back{{"a", translator.Server(b)}, {"b", translator.Server(a)}};
     const bool ab = view.cluster.network().IsCut(a, b);
     const bool ba = view.cluster.network().IsCut(b, a);
     return {translator.Say(_("Link {a} – {b}"), there),
@@ -697,9 +699,9 @@ void DrawInspector(const View& view, const Rect& rect) {
     }
     if (title.empty()) {
         if (view.panel != nullptr)
-            view.panel->no_room =
+            view.panel->fit_error =
                 _("the inspector shows what is selected; select a server first, as by --select S3");
-        WrappedText(
+        DrawWrappedText(
             view, rect.min + Vec2{theme.space.large, theme.space.large},
             view.Say(!view.controls
                          ? _("Nothing is selected.")
@@ -709,7 +711,7 @@ void DrawInspector(const View& view, const Rect& rect) {
             rect.width() - 2 * theme.space.large);
         return EndPanel();
     }
-    std::string json = view.ui.inspector_json ? view.program.json(view.ui.selected) : "";
+    std::string json = view.ui.inspector_json ? view.app_state.json(view.ui.selected) : "";
     DrawInspectorHead(view, canvas, rect, title, json);
     const Rect body{{rect.min.x, rect.min.y + kInspectorHead * theme.scale},
                     {rect.max.x - 2, bottom}};
@@ -717,19 +719,19 @@ void DrawInspector(const View& view, const Rect& rect) {
     EndPanel();
 }
 
-void DrawHint(const View& view, const Target& hovered_before) {
+void DrawHoverTooltip(const View& view, const Target& hovered_before) {
     const UiState& ui = view.ui;
     const Target& target = ui.hovered;
     // Skip items that the pointer only passes over, and lessons, which have their own text.
     if (ui.cut || target != hovered_before || view.InLesson()) return;
     if (const Server* server = ServerAt(view.cluster, target)) {
-        DrawHintBubble(view, HintAbout(view, *server));
-    } else if (const Flight* flight = FlightAt(view.cluster, target)) {
-        DrawHintBubble(view, HintAbout(view, *flight));
+        DrawTooltip(view, HintAbout(view, *server));
+    } else if (const InFlightMessage* flight = FlightAt(view.cluster, target)) {
+        DrawTooltip(view, HintAbout(view, *flight));
     } else if (const Server* holder = HolderOfEntry(view.cluster, target)) {
-        DrawHintBubble(view, HintAboutEntry(view, holder->node(), target.second));
+        DrawTooltip(view, HintAboutEntry(view, holder->node(), target.second));
     } else if (IsLink(view.cluster, target)) {
-        DrawHintBubble(view, HintAboutLink(view, NodeAt(target.first), NodeAt(target.second)));
+        DrawTooltip(view, HintAboutLink(view, NodeAt(target.first), NodeAt(target.second)));
     }
 }
 

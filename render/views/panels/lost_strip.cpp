@@ -18,33 +18,34 @@ namespace render {
 
 namespace {
 
-using raft::sim::Hazard;
-using raft::sim::Prospect;
+using raft::sim::FailureKind;
+using raft::sim::RiskSample;
 
-struct LostState {
-    Hazard hazard = Hazard::kViolation;
-    raft::sim::Prospects curve{};
+struct RiskStripState {
+    FailureKind failure_kind = FailureKind::kViolation;
+    raft::sim::RiskCurve curve{};
     raft::sim::LossMarks marks{};
-    std::optional<raft::sim::TurnSearch> turn{};  // The search for the clicked jump's cause.
-    std::vector<std::uint64_t> turn_on{};         // Identifies the branch that it ran on.
-    int drawn_in = -2;                            // The last frame in which it was drawn.
+    std::optional<raft::sim::TurningPointSearch>
+        turn{};                            // The search for the clicked jump's cause.
+    std::vector<std::uint64_t> turn_on{};  // Identifies the branch that it ran on.
+    int drawn_in = -2;                     // The last frame in which it was drawn.
 };
 
-Words HazardName(Hazard hazard) {
-    switch (hazard) {
-        case Hazard::kViolation:
+MsgId HazardName(FailureKind failure_kind) {
+    switch (failure_kind) {
+        case FailureKind::kViolation:
             return _("a property is violated");
-        case Hazard::kNoLeader:
+        case FailureKind::kNoLeader:
             return _("no leader comes");
-        case Hazard::kWaiting:
+        case FailureKind::kWaiting:
             return _("the client waits in vain");
     }
     RAFT_CHECK(false);
 }
 
-class LostStrip {
+class RiskStrip {
   public:
-    LostStrip(const View& view, const Rect& area)
+    RiskStrip(const View& view, const Rect& area)
         : view_(view),
           area_(area),
           // Align with the timeline's lanes, and leave space above for markers.
@@ -53,16 +54,17 @@ class LostStrip {
     void Draw() {
         DrawHead();
         if (view_.cluster.options().hidden_rule != 0)
-            return Line(0, view_.Say(raft::sim::kKeepsSecret), theme_.ink);
+            return Line(0, view_.Say(raft::sim::kHiddenBugText), theme_.ink);
         const std::vector<std::uint64_t> on{history_.beginnings(), history_.branch(),
                                             history_.branches()[history_.branch()].cuts};
         if (std::exchange(state_.turn_on, on) != on) state_.turn.reset();
-        const bool searches = state_.turn && !state_.turn->Work(history_, EventsOfPicture(view_));
+        const bool searches =
+            state_.turn && !state_.turn->Work(history_, EventBudgetPerFrame(view_));
         raft::sim::Range range{static_cast<raft::Micros>(std::max(range_.from, 0.0)),
                                static_cast<raft::Micros>(range_.to)};
-        if (view_.program.narration.ran_ahead) range.high = std::min(range.high, history_.now());
-        const bool whole =
-            !searches && state_.curve.Work(history_, state_.hazard, range, EventsOfPicture(view_));
+        if (view_.app_state.narration.ran_ahead) range.high = std::min(range.high, history_.now());
+        const bool whole = !searches && state_.curve.Work(history_, state_.failure_kind, range,
+                                                          EventBudgetPerFrame(view_));
         if (!whole) view_.ui.wants_frame = true;
         if (searches) {
             Line(0, view_.Say(_("Looking for the event that made the difference…")),
@@ -71,8 +73,8 @@ class LostStrip {
             state_.turn ? DrawTurn(*state_.turn) : DrawMeaning();
         }
         DrawCurve();
-        if (whole && state_.hazard == Hazard::kViolation) DrawMarks();
-        if (!tip_.empty()) DrawHintBubble(view_, {&tip_, 1});
+        if (whole && state_.failure_kind == FailureKind::kViolation) DrawMarks();
+        if (!tip_.empty()) DrawTooltip(view_, {&tip_, 1});
     }
 
   private:
@@ -85,8 +87,8 @@ class LostStrip {
         return plot_.max.y + (10 + 15 * row) * theme_.scale;
     }
     void Line(float row, const std::string& text, Color ink, float taken = 0) {
-        TextWithin(canvas_, {plot_.min.x, LineY(row)}, text, {ink, theme_.type.tiny},
-                   plot_.width() - taken);
+        DrawEllipsized(canvas_, {plot_.min.x, LineY(row)}, text, {ink, theme_.type.tiny},
+                       plot_.width() - taken);
     }
 
     void DrawHead() {
@@ -97,13 +99,14 @@ class LostStrip {
         canvas_.Text(at, title, style);
         at.x += canvas_.MeasureText(title, style).x + theme_.space.large;
         const float half = 10 * theme_.scale;
-        for (const Hazard hazard : {Hazard::kViolation, Hazard::kNoLeader, Hazard::kWaiting}) {
-            const std::string name = view_.translator.Say(HazardName(hazard));
+        for (const FailureKind failure_kind :
+             {FailureKind::kViolation, FailureKind::kNoLeader, FailureKind::kWaiting}) {
+            const std::string name = view_.translator.Say(HazardName(failure_kind));
             const float wide = canvas_.MeasureText(name, style).x + 2 * theme_.space.medium;
-            const std::string id = std::string("###") + HazardName(hazard).english();
+            const std::string id = std::string("###") + HazardName(failure_kind).english();
             if (TextButton(view_, id.c_str(), name, {at - Vec2{0, half}, at + Vec2{wide, half}},
-                           {.on = hazard == state_.hazard, .bare = true})) {
-                state_.hazard = hazard;
+                           {.on = failure_kind == state_.failure_kind, .bare = true})) {
+                state_.failure_kind = failure_kind;
                 state_.turn.reset();
             }
             at.x += wide + theme_.space.tight;
@@ -111,7 +114,7 @@ class LostStrip {
         const Vec2 cross{plot_.max.x - half, at.y};
         if (IconButton(view_, "###lost-cross", Icon::kCross, Rect{cross, cross}.Inset(-half),
                        {.bare = true}))
-            view_.ui.lost_open = false;
+            view_.ui.risk_open = false;
     }
 
     void DrawMeaning() {
@@ -119,9 +122,9 @@ class LostStrip {
              view_.translator.Say(
                  _("From each moment, {n} futures of {time} with random faults and repairs; the "
                    "height is the share in which {hazard}."),
-                 {{"n", std::to_string(raft::sim::kFuturesEach)},
-                  {"time", LengthText(raft::sim::RandomFuture::LengthIn(view_.cluster))},
-                  {"hazard", view_.translator.Say(HazardName(state_.hazard))}}),
+                 {{"n", std::to_string(raft::sim::kRolloutsPerSample)},
+                  {"time", DurationText(raft::sim::Rollout::DurationFor(view_.cluster))},
+                  {"hazard", view_.translator.Say(HazardName(state_.failure_kind))}}),
              theme_.ink_soft);
         Line(1,
              view_.Say(_("It shows what is likely, not what is wrong: 0% proves nothing. A dot "
@@ -129,50 +132,50 @@ class LostStrip {
              theme_.ink_soft);
     }
 
-    void DrawTurn(const raft::sim::TurnSearch& turn) {
-        const Prospect& before = turn.before();
+    void DrawTurn(const raft::sim::TurningPointSearch& turn) {
+        const RiskSample& before = turn.before();
         float taken = 0;
-        const auto link = [&](const char* id, const Words& words) {
+        const auto link = [&](const char* id, const MsgId& words) {
             const TextStyle style{theme_.accent, theme_.type.small, FontKind::kSemiBold};
             taken += canvas_.MeasureText(view_.Say(words), style).x + theme_.space.large;
             return TextLink(view_, id, view_.Say(words),
                             {plot_.max.x - taken + theme_.space.large, LineY(0)}, style)
                 .clicked;
         };
-        if (turn.after().lost > before.lost && !before.saved.empty() &&
+        if (turn.after().failures > before.failures && !before.passing_commands.empty() &&
             link("###saved", _("play a future that goes well")))
             PlaySaved(before);
-        static_assert(raft::sim::kFuturesEach == 100, "counts are told as percent");
+        static_assert(raft::sim::kRolloutsPerSample == 100, "counts are told as percent");
         const std::string head =
-            std::to_string(before.lost) + "% → " + std::to_string(turn.after().lost) + "% · " +
-            TimeText(turn.event() ? turn.event()->at : turn.after().cluster.now()) + " · ";
-        if (!turn.event() || !IsLeap(before, turn.after())) {
+            std::to_string(before.failures) + "% → " + std::to_string(turn.after().failures) +
+            "% · " + TimeText(turn.event() ? turn.event()->at : turn.after().cluster.now()) + " · ";
+        if (!turn.event() || !IsSignificantChange(before, turn.after())) {
             return Line(
                 0, head + view_.Say(_("No single event makes this jump: it comes step by step.")),
                 theme_.ink, taken);
         }
-        if (link("###turn-why", _("why?"))) view_.Want(AskWhy{turn.event()->id});
-        const raft::sim::Sentence told = view_.translator.Tell(*turn.event());
+        if (link("###turn-why", _("why?"))) view_.PostIntent(AskWhy{turn.event()->id});
+        const raft::sim::EventDescription told = view_.translator.Tell(*turn.event());
         Line(0, head + told.text, theme_.ink, taken);
-        const raft::sim::Source source{{}, told.paper.c_str(), told.dissertation.c_str()};
-        Line(1, WithSections(told.rule, source, view_.ui.language), theme_.ink_soft);
+        const raft::sim::RuleCitation source{{}, told.paper.c_str(), told.dissertation.c_str()};
+        Line(1, AppendCitation(told.rule, source, view_.ui.language), theme_.ink_soft);
     }
 
-    void PlaySaved(const Prospect& from) {
+    void PlaySaved(const RiskSample& from) {
         // The rollout began either right after an event, or at a sampled time after all events of
         // that time.
         const raft::Micros at = from.cluster.now();
-        const bool whole = history_.At(history_.SpotAt(history_.branch(), at)).last_event() ==
+        const bool whole = history_.At(history_.CursorAt(history_.branch(), at)).last_event() ==
                            from.cluster.last_event();
         const Intent there =
-            whole ? Intent(GoToMoment{at}) : Intent(GoToEvent{from.cluster.last_event()});
+            whole ? Intent(GoToTime{at}) : Intent(GoToEvent{from.cluster.last_event()});
         // Leave the narration, which would pause playback and describes the other branch.
-        if (view_.program.narration.state != Narration::State::kNothing)
-            view_.Want(AskNarrator{AskNarrator::Wish::kFreely});
-        view_.Want(there);
-        DoInBranch(view_, "saved", from.saved);
-        view_.Want(there);
-        view_.Want(Play{});
+        if (view_.app_state.narration.state != Narration::State::kNothing)
+            view_.PostIntent(NarratorRequest{NarratorRequest::Wish::kFreely});
+        view_.PostIntent(there);
+        DoInBranch(view_, "saved", from.passing_commands);
+        view_.PostIntent(there);
+        view_.PostIntent(Play{});
     }
 
     void DrawCurve() {
@@ -183,30 +186,30 @@ class LostStrip {
         canvas_.Text({plot_.min.x - theme_.space.small, plot_.max.y - 3 * theme_.scale}, "0%",
                      label);
         const auto& moments = state_.curve.moments();
-        const Prospect* before = nullptr;
+        const RiskSample* before = nullptr;
         for (auto one = moments.begin(); one != moments.end(); ++one) {
-            const Prospect& here = one->second;
-            if (here.lived == 0) continue;
+            const RiskSample& here = one->second;
+            if (here.completed == 0) continue;
             const float x = XAt(one->first);
             const float right =
                 std::next(one) == moments.end() ? x + 3 * theme_.scale : XAt(std::next(one)->first);
-            const float y = plot_.max.y - plot_.height() * static_cast<float>(here.lost) /
-                                              static_cast<float>(here.lived);
+            const float y = plot_.max.y - plot_.height() * static_cast<float>(here.failures) /
+                                              static_cast<float>(here.completed);
             // Paler while few rollouts have finished.
-            const float sure = static_cast<float>(here.lived) / raft::sim::kFuturesEach;
+            const float sure = static_cast<float>(here.completed) / raft::sim::kRolloutsPerSample;
             canvas_.FillRect({{x, y}, {right, plot_.max.y}}, 0,
                              theme_.alarm.WithAlpha(0.12F + 0.25F * sure));
             canvas_.Line({x, y}, {right, y},
-                         {here.lost > 0 ? theme_.alarm : theme_.good, theme_.line});
+                         {here.failures > 0 ? theme_.alarm : theme_.good, theme_.line});
             ImGui::PushID(std::to_string(one->first).c_str());
-            if (before != nullptr && IsLeap(*before, here)) DrawJump(x, *before, here);
+            if (before != nullptr && IsSignificantChange(*before, here)) DrawJump(x, *before, here);
             ImGui::PopID();
             if (ImGui::IsWindowHovered() && Rect{{x, plot_.min.y}, {right, plot_.max.y}}.Contains(
                                                 FromImgui(ImGui::GetMousePos()))) {
                 tip_ = view_.translator.Say(_("{time}: {lost} of {n} futures go wrong"),
                                             {{"time", TimeText(one->first)},
-                                             {"lost", std::to_string(here.lost)},
-                                             {"n", std::to_string(here.lived)}});
+                                             {"lost", std::to_string(here.failures)},
+                                             {"n", std::to_string(here.completed)}});
             }
             before = &here;
         }
@@ -222,22 +225,25 @@ class LostStrip {
             if (!view_.ui.still) return;
         }
         if (const auto at = state_.marks.can_be_lost()) {
-            DrawMark(*at, 0, _("from here it can be lost"),
-                     raft::Fill(_("A run to a violation is known: a random one, or one of up to "
-                                  "{steps} steps."),
-                                {{"steps", LossMarks::kSteps}}));
+            DrawMark(
+                *at, 0, _("from here it can be lost"),
+                raft::FormatText(_("A run to a violation is known: a random one, or one of up to "
+                                   "{steps} steps."),
+                                 {{"steps", LossMarks::kSteps}}));
         }
         if (const auto at = state_.marks.cannot_be_saved()) {
             const raft::sim::Bounds bounds = LossMarks::SavingBounds(view_.cluster);
             DrawMark(*at, 1, _("from here it cannot be saved"),
-                     raft::Fill(_("No run of up to {terms} new terms commits anything more without "
-                                  "a violation."),
-                                {{"terms", bounds.terms}}));
+                     raft::FormatText(
+                         _("No run of up to {terms} new terms commits anything more without "
+                           "a violation."),
+                         {{"terms", bounds.terms}}));
         }
     }
 
     // Draws a flag in the upper (`row` 0) or lower half of the plot.
-    void DrawMark(raft::Micros at, float row, const Words& name, const raft::Phrase& meaning) {
+    void DrawMark(raft::Micros at, float row, const MsgId& name,
+                  const raft::LocalizedText& meaning) {
         const TextStyle style{theme_.panel, theme_.type.tiny, FontKind::kSemiBold, Align::kCenter};
         const Vec2 size{canvas_.MeasureText(view_.Say(name), style).x + theme_.space.medium,
                         plot_.height() / 2};
@@ -251,10 +257,11 @@ class LostStrip {
             tip_ = view_.translator.Say(meaning);
     }
 
-    void DrawJump(float x, const Prospect& before, const Prospect& after) {
+    void DrawJump(float x, const RiskSample& before, const RiskSample& after) {
         const float reach = 8 * theme_.scale;
-        if (ItemAt("###jump", {{x - reach, plot_.min.y - reach}, {x + reach, plot_.max.y}})) {
-            state_.turn.emplace(before, after, state_.hazard);
+        if (InvisibleButtonAt("###jump",
+                              {{x - reach, plot_.min.y - reach}, {x + reach, plot_.max.y}})) {
+            state_.turn.emplace(before, after, state_.failure_kind);
             view_.ui.wants_frame = true;
         }
         if (ImGui::IsItemHovered()) ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
@@ -264,8 +271,8 @@ class LostStrip {
 
     const View& view_;
     const Theme& theme_ = view_.theme;
-    raft::sim::History& history_ = view_.program.history;
-    LostState& state_ = view_.OwnOfSession<LostState>();
+    raft::sim::History& history_ = view_.app_state.history;
+    RiskStripState& state_ = view_.SessionViewState<RiskStripState>();
     const TimelineRange range_ = RangeInView(view_);
     ImguiCanvas canvas_ = WindowCanvas(view_);
     const Rect area_;
@@ -275,26 +282,27 @@ class LostStrip {
 
 }  // namespace
 
-float LostStripHeight(const View& view, Vec2 screen) {
+float RiskStripHeight(const View& view, Vec2 screen) {
     const float height = std::round(96 * view.theme.scale);
-    return view.ui.lost_open && !view.ui.alone && !view.InLesson() && screen.y >= 4 * height
+    return view.ui.risk_open && !view.ui.alone && !view.InLesson() && screen.y >= 4 * height
                ? height
                : 0;
 }
 
-void DrawLostStrip(const View& view, const Rect& area) {
-    auto& state = view.OwnOfSession<LostState>();
+void DrawRiskStrip(const View& view, const Rect& area) {
+    auto& state = view.SessionViewState<RiskStripState>();
     // When newly opened, show the whole run and select the kind of failure that it has.
     if (std::exchange(state.drawn_in, ImGui::GetFrameCount()) + 1 < ImGui::GetFrameCount()) {
         if (view.cluster.now() > 0) ShowWholeRun(view);
-        const auto overdue = Overdue(view.cluster);
+        const auto overdue = OverdueGoal(view.cluster);
         state.turn.reset();
-        state.hazard = !overdue || !view.cluster.violations().empty()      ? Hazard::kViolation
-                       : overdue->kind == raft::sim::Goal::Kind::kAnswered ? Hazard::kWaiting
-                                                                           : Hazard::kNoLeader;
+        state.failure_kind =
+            !overdue || !view.cluster.violations().empty()      ? FailureKind::kViolation
+            : overdue->kind == raft::sim::Goal::Kind::kAnswered ? FailureKind::kWaiting
+                                                                : FailureKind::kNoLeader;
     }
     BeginPanel("###lost", area, view.theme.panel);
-    LostStrip(view, area).Draw();
+    RiskStrip(view, area).Draw();
     EndPanel();
 }
 

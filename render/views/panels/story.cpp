@@ -40,13 +40,13 @@ struct StoryIconOf {
         const bool fault = event.fate == Fate::kLost || event.fate == Fate::kDropped;
         return fault ? Icon::kScissors : Icon::kEnvelope;
     }
-    Icon operator()(const sim::LifeEvent& event) const {
-        using Change = sim::LifeChange;
+    Icon operator()(const sim::LifecycleEvent& event) const {
+        using Change = sim::LifecycleChange;
         const bool back = event.change == Change::kRestarted || event.change == Change::kResumed;
         return back ? Icon::kBolt : Icon::kCross;
     }
-    Icon operator()(const sim::SeenEvent& event) const {
-        using enum sim::SeenAs;
+    Icon operator()(const sim::ObservedEvent& event) const {
+        using enum sim::ObservedServerState;
         if (event.votes || event.commits) return event.votes ? Icon::kBallot : Icon::kCheck;
         if (!event.state || event.state == kUnknown) return Icon::kLog;
         if (event.state == kDown || event.state == kPaused) return Icon::kCross;
@@ -64,13 +64,13 @@ struct StoryIconOf {
                                 raft::VoteCounted> auto& /*event*/) const {
         return Icon::kBallot;
     }
-    Icon operator()(const OneOf<raft::LeaderChanged, raft::TransferNoted,
+    Icon operator()(const OneOf<raft::LeaderChanged, raft::TransferEvent,
                                 raft::LeaseTaken> auto& /*event*/) const {
         return Icon::kCrown;
     }
     Icon operator()(const OneOf<raft::AppendJudged, raft::LogChanged, raft::ProgressJudged,
                                 raft::ConfigurationChanged, raft::ChangeJudged,
-                                raft::CatchUpNoted> auto& /*event*/) const {
+                                raft::CatchUpEvent> auto& /*event*/) const {
         return Icon::kLog;
     }
     Icon operator()(const OneOf<raft::CommitAdvanced, raft::CommitHeldBack,
@@ -92,7 +92,7 @@ struct StoryIconOf {
 
 // Returns the term that `event` concerns, or 0.
 raft::Term TermToldBy(const Event& event) {
-    if (const auto* seen = std::get_if<sim::SeenEvent>(&event.body)) return seen->term;
+    if (const auto* seen = std::get_if<sim::ObservedEvent>(&event.body)) return seen->term;
     const auto* inner = std::get_if<raft::Event>(&event.body);
     if (inner == nullptr) return 0;
     if (const auto* e = std::get_if<raft::RoleChanged>(inner)) return e->term;
@@ -108,14 +108,14 @@ raft::Term TermToldBy(const Event& event) {
 }
 
 // Returns whether `message` is a heartbeat, or a successful reply that acknowledges no new entry.
-bool IsPulse(const raft::Message& message) {
+bool IsHeartbeatOrReply(const raft::Message& message) {
     const auto* reply = std::get_if<raft::AppendEntriesReply>(&message.body);
     if (reply != nullptr) return reply->success && reply->match == reply->prev_index;
     return raft::IsHeartbeat(message);
 }
 
 StoryLine StoryLineOf(const Event& event, const Translator& translator) {
-    sim::Sentence sentence = translator.Tell(event);
+    sim::EventDescription sentence = translator.Tell(event);
     return {.event_id = event.id,
             .time = TimeText(event.at),
             .sentence = std::move(sentence.text),
@@ -141,11 +141,11 @@ void Limit(std::deque<T>& items, std::size_t max) {
 
 }  // namespace
 
-bool IsTurningPoint(const Event& event) {
-    if (sim::WeightOf(event) == sim::Weight::kDetail) return false;
+bool IsMajorEvent(const Event& event) {
+    if (sim::ImportanceOf(event) == sim::EventImportance::kDetail) return false;
     const auto* message = std::get_if<sim::MessageEvent>(&event.body);
     const bool swallowed =
-        message != nullptr && IsPulse(message->message) &&
+        message != nullptr && IsHeartbeatOrReply(message->message) &&
         (message->loss == sim::LossReason::kCut || message->loss == sim::LossReason::kReceiverDown);
     return !swallowed;
 }
@@ -154,8 +154,8 @@ void Story::Add(const std::vector<Event>& events) {
     for (const Event& event : events) {
         happened_ += 1;
         last_ = event.id;
-        if (IsTurningPoint(event)) {
-            told_.push_back(event);
+        if (IsMajorEvent(event)) {
+            major_events_.push_back(event);
         } else {
             details_.push_back(event);
         }
@@ -163,11 +163,11 @@ void Story::Add(const std::vector<Event>& events) {
         if (message == nullptr) continue;
         const bool died =
             message->fate == sim::MessageFate::kLost || message->fate == sim::MessageFate::kDropped;
-        if (died) deaths_.push_back({*message, event.at});
+        if (died) lost_messages_.push_back({*message, event.at});
     }
-    Limit(told_, kToldMax);
+    Limit(major_events_, kMaxMajorEvents);
     Limit(details_, kDetailsMax);
-    Limit(deaths_, kDeathsMax);
+    Limit(lost_messages_, kMaxLostMessages);
 }
 
 void Story::Clear() {
@@ -187,35 +187,35 @@ bool Story::GoBack(EventId last, sim::Micros now) {
                              [](EventId wanted, const Event& event) { return wanted < event.id; });
         return static_cast<std::size_t>(behind - events.begin());
     };
-    const std::size_t told = kept(told_);
+    const std::size_t told = kept(major_events_);
     const std::size_t details = kept(details_);
-    const bool all_there = left_out_ == 0 && happened_ == told_.size() + details_.size();
-    const bool enough = told >= kToldEnough && told + details >= kLinesMax;
+    const bool all_there = left_out_ == 0 && happened_ == major_events_.size() + details_.size();
+    const bool enough = told >= kMinMajorEvents && told + details >= kLinesMax;
     if (!all_there && !enough) return false;
     turning_points_ = {};
     everything_ = {};
-    happened_ -= (told_.size() - told) + (details_.size() - details);
-    told_.resize(told);
+    happened_ -= (major_events_.size() - told) + (details_.size() - details);
+    major_events_.resize(told);
     details_.resize(details);
-    while (!deaths_.empty() && deaths_.back().at > now) deaths_.pop_back();
+    while (!lost_messages_.empty() && lost_messages_.back().at > now) lost_messages_.pop_back();
     last_ = last;
     return true;
 }
 
 const Event* Story::Find(EventId id) const {
-    const Event* told = FindIn(told_, id);
+    const Event* told = FindIn(major_events_, id);
     return told != nullptr ? told : FindIn(details_, id);
 }
 
 const std::deque<StoryLine>& Story::Lines(bool all, const Translator& translator) {
-    Reading& reading = all ? everything_ : turning_points_;
+    LineCache& reading = all ? everything_ : turning_points_;
     if (reading.translator != translator) reading = {.translator = translator};
     // Collect unformatted events from the newest backwards, at most `kLinesMax`.
     std::vector<const Event*> fresh;
-    auto told = told_.rbegin();
+    auto told = major_events_.rbegin();
     auto detail = all ? details_.rbegin() : details_.rend();
     while (fresh.size() < kLinesMax) {
-        const bool has_told = told != told_.rend();
+        const bool has_told = told != major_events_.rend();
         const bool has_detail = detail != details_.rend();
         if (!has_told && !has_detail) break;
         const bool take_told = has_told && (!has_detail || told->id > detail->id);
@@ -252,7 +252,7 @@ const std::deque<StoryLine>& Story::Lines(bool all, const Translator& translator
 }
 
 std::size_t Story::Earlier(bool all) const {
-    const Reading& reading = all ? everything_ : turning_points_;
+    const LineCache& reading = all ? everything_ : turning_points_;
     // No line is missing.
     if (left_out_ == 0 && reading.lines.size() < kLinesMax) return 0;
     const std::size_t happened = left_out_ + happened_;
@@ -261,8 +261,8 @@ std::size_t Story::Earlier(bool all) const {
     return happened - std::min<std::size_t>(happened, since);
 }
 
-const Event* Story::last_told() const {
-    return told_.empty() ? nullptr : &told_.back();
+const Event* Story::last_major_event() const {
+    return major_events_.empty() ? nullptr : &major_events_.back();
 }
 
 // ---- The panel: a list that follows the newest line until the user scrolls up ----
@@ -329,9 +329,9 @@ void DrawStoryLine(const View& view, const StoryLine& line, const std::string& t
         canvas.Text({box.max.x - theme.space.small, time_y}, view.Say(_("why?")),
                     {theme.accent, theme.type.tiny, FontKind::kSemiBold, Align::kRight});
     }
-    WrappedText(view, {left, time_y + kStoryTimeRow * theme.scale / 2}, text, StoryFont(line),
-                theme.type.small, line.tone == Tone::kBad ? theme.alarm : theme.ink,
-                box.max.x - theme.space.small - left);
+    DrawWrappedText(view, {left, time_y + kStoryTimeRow * theme.scale / 2}, text, StoryFont(line),
+                    theme.type.small, line.tone == Tone::kBad ? theme.alarm : theme.ink,
+                    box.max.x - theme.space.small - left);
 }
 
 // Caches wrapped line heights. Recomputing them would take a quarter of each frame.
@@ -366,7 +366,7 @@ void DrawStoryLines(const View& view, const std::deque<StoryLine>& lines, const 
     const float width = ImGui::GetContentRegionAvail().x;
     const float room = width - theme.space.medium - theme.space.small;
     bool moved = false;
-    StoryHeights& heights = view.Own<StoryHeights>();
+    StoryHeights& heights = view.ViewState<StoryHeights>();
     ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, {0, 0});
     const auto draw = [&](const StoryLine& line, const std::string& text) {
         const float height = kStoryTimeRow * theme.scale + 2 * theme.space.tight +
@@ -385,7 +385,7 @@ void DrawStoryLines(const View& view, const std::deque<StoryLine>& lines, const 
         }
         const Target event{TargetKind::kEvent, line.event_id, 0};
         ImGui::PushID(static_cast<int>(line.event_id));
-        if (ImGui::InvisibleButton("###line", {width, height})) view.Want(Select{event});
+        if (ImGui::InvisibleButton("###line", {width, height})) view.PostIntent(Select{event});
         if (ImGui::IsItemClicked(ImGuiMouseButton_Right)) {
             ui.menu_target = event;
             ui.menu_at = FromImgui(ImGui::GetMousePos());
@@ -411,10 +411,10 @@ void DrawStoryLines(const View& view, const std::deque<StoryLine>& lines, const 
 }
 
 // Returns the lines for a figure: those in its range, or by default the last ten.
-std::deque<StoryLine> LinesOnPaper(const View& view, std::deque<StoryLine> lines) {
+std::deque<StoryLine> LinesInFigure(const View& view, std::deque<StoryLine> lines) {
     constexpr std::size_t kUsual = 10;
     std::erase_if(lines, [&](const StoryLine& line) {
-        const raft::sim::Event* const event = view.program.find(line.event_id);
+        const raft::sim::Event* const event = view.app_state.find(line.event_id);
         return event != nullptr && event->at < view.panel->from;
     });
     while (!view.panel->ranged && lines.size() > kUsual) lines.pop_front();
@@ -426,9 +426,9 @@ std::deque<StoryLine> LinesOnPaper(const View& view, std::deque<StoryLine> lines
 void DrawStory(const View& view, const Rect& rect) {
     const Theme& theme = view.theme;
     const bool all = view.ui.story_shows_all;
-    const std::deque<StoryLine>& known = view.program.story.Lines(all, view.translator);
+    const std::deque<StoryLine>& known = view.app_state.story.Lines(all, view.translator);
     std::optional<std::deque<StoryLine>> on_paper;
-    if (view.panel != nullptr) on_paper = LinesOnPaper(view, known);
+    if (view.panel != nullptr) on_paper = LinesInFigure(view, known);
     const std::deque<StoryLine>& lines = on_paper ? *on_paper : known;
     BeginPanel("###story", rect, theme.panel);
     ImguiCanvas canvas = WindowCanvas(view);
@@ -436,22 +436,23 @@ void DrawStory(const View& view, const Rect& rect) {
     Rect body{{rect.min.x, rect.min.y + kStoryHead * theme.scale}, rect.max - Vec2{2, 0}};
     const float margin = theme.space.medium;
     const float why =
-        Shows(view.ui, ViewCalled("inspector")) ? 0 : WhyHeight(view, rect.width() - 2 * margin);
+        Shows(view.ui, ViewById("inspector")) ? 0 : WhyHeight(view, rect.width() - 2 * margin);
     if (why > 0) {
         const float top = rect.max.y - margin - std::min(why, rect.height() * 0.55F);
         DrawWhy(view, {{rect.min.x + margin, top}, rect.max - Vec2{margin, margin}});
         body.max.y = top - theme.space.small;
     }
     if (lines.empty()) {
-        WrappedText(view, body.min + Vec2{theme.space.large, theme.space.medium},
-                    view.Say(view.program.playing || !view.controls
-                                 ? _("Nothing has happened yet.")
-                                 : _("Nothing has happened yet. Press space to start the clock.")),
-                    FontKind::kRegular, theme.type.small, theme.ink_soft,
-                    body.width() - 2 * theme.space.large);
+        DrawWrappedText(
+            view, body.min + Vec2{theme.space.large, theme.space.medium},
+            view.Say(view.app_state.playing || !view.controls
+                         ? _("Nothing has happened yet.")
+                         : _("Nothing has happened yet. Press space to start the clock.")),
+            FontKind::kRegular, theme.type.small, theme.ink_soft,
+            body.width() - 2 * theme.space.large);
     } else {
         if (const std::size_t earlier =
-                view.program.story.Earlier(all) + known.size() - lines.size();
+                view.app_state.story.Earlier(all) + known.size() - lines.size();
             earlier > 0) {
             canvas.Text({body.min.x + theme.space.large, body.min.y + 10 * theme.scale},
                         std::to_string(earlier) + " " + view.Say(_("earlier events")),
@@ -502,7 +503,7 @@ struct WhyAnswer {
     std::size_t left_out = 0;  // Links omitted before the last one.
 };
 
-std::string WhySource(const sim::Sentence& sentence, const Translator& translator) {
+std::string WhySource(const sim::EventDescription& sentence, const Translator& translator) {
     std::string source;
     if (!sentence.paper.empty()) {
         source = translator.Say(_("paper {section}"), {{"section", sentence.paper}});
@@ -515,14 +516,14 @@ std::string WhySource(const sim::Sentence& sentence, const Translator& translato
 void AddWhyChain(const View& view, WhyAnswer& answer) {
     // Keep this many links, plus the root.
     constexpr std::size_t kHead = 10;
-    sim::History& history = view.program.history;
+    sim::History& history = view.app_state.history;
     const auto told =
-        sim::TellChain(sim::ChainOf(history, history.branch(), answer.event), kHead, 1);
+        sim::CondenseChain(sim::CauseChainOf(history, history.branch(), answer.event), kHead, 1);
     answer.left_out = told.left_out;
     for (const sim::WhyStep& step : told.steps) {
         // The event itself is already the card's subject.
         if (step.event.id == answer.event) continue;
-        const Event* event = view.program.find(step.event.id);
+        const Event* event = view.app_state.find(step.event.id);
         if (event == nullptr) continue;
         answer.chain.push_back({event->id, TimeText(event->at), view.translator.Tell(*event).text,
                                 step.event.cause == 0});
@@ -532,15 +533,15 @@ void AddWhyChain(const View& view, WhyAnswer& answer) {
 // Returns null if no event is asked about, or it is not on this branch.
 const WhyAnswer* AnswerToWhy(const View& view) {
     const auto& asked = view.ui.asked_event;
-    const Event* event = asked ? view.program.find(*asked) : nullptr;
+    const Event* event = asked ? view.app_state.find(*asked) : nullptr;
     if (event == nullptr) return nullptr;
-    const sim::History& history = view.program.history;
-    auto& answer = view.OwnOfSession<WhyAnswer>();
+    const sim::History& history = view.app_state.history;
+    auto& answer = view.SessionViewState<WhyAnswer>();
     if (answer.event == event->id && answer.branch == history.branch() &&
         answer.changes == history.changes() && answer.translator == view.translator) {
         return &answer;
     }
-    const sim::Sentence sentence = view.translator.Tell(*event);
+    const sim::EventDescription sentence = view.translator.Tell(*event);
     // After the history has changed, the same id may name another event; close the card then.
     const bool same = answer.event != event->id || answer.translator != view.translator ||
                       (answer.at == event->at && answer.happened == sentence.text);
@@ -574,9 +575,9 @@ void DrawWhyLink(const View& view, const WhyLink& link, const Rect& line) {
     const float side = kWhySign * theme.scale;
     const Rect sign{{line.max.x - side, y - side / 2}, {line.max.x, y + side / 2}};
     if (IconButton(view, "###go", Icon::kGoThere, sign, {.bare = true})) {
-        view.Want(GoToEvent{link.event});
+        view.PostIntent(GoToEvent{link.event});
     }
-    TipForLastItem(view, view.Say(_("Go to this moment")));
+    TooltipForLastItem(view, view.Say(_("Go to this moment")));
     float x = line.min.x;
     DrawIcon(canvas, link.root ? Icon::kBranch : Icon::kCaretLeft, {x + 4 * theme.scale, y},
              (link.root ? 12 : 9) * theme.scale, theme.accent);
@@ -597,9 +598,9 @@ void DrawWhyLink(const View& view, const WhyLink& link, const Rect& line) {
         right -= width + theme.space.tight;
     }
     const TextStyle style{theme.accent, theme.type.small, FontKind::kSemiBold};
-    const std::string text = Shortened(canvas, link.text, style, std::max(right - x, 1.0F));
-    if (TextLink(view, "###ask", text, {x, y}, style).clicked) view.Want(AskWhy{link.event});
-    if (text != link.text) TipForLastItem(view, link.text.c_str());
+    const std::string text = Ellipsize(canvas, link.text, style, std::max(right - x, 1.0F));
+    if (TextLink(view, "###ask", text, {x, y}, style).clicked) view.PostIntent(AskWhy{link.event});
+    if (text != link.text) TooltipForLastItem(view, link.text.c_str());
     ImGui::PopID();
 }
 
@@ -633,11 +634,11 @@ void DrawWhyTitle(const View& view, const WhyAnswer& answer, Vec2 at, float widt
     }
     const char* there = view.Say(_("go there"));
     const float go = cross.min.x - theme.space.small - canvas.MeasureText(there, link).x;
-    TextWithin(canvas, at, answer.title, link, go - theme.space.medium - at.x);
+    DrawEllipsized(canvas, at, answer.title, link, go - theme.space.medium - at.x);
     if (TextLink(view, "###go-there", there, {go, at.y}, link).clicked) {
-        view.Want(GoToEvent{answer.event});
+        view.PostIntent(GoToEvent{answer.event});
     }
-    TipForLastItem(view, view.Say(_("Go to this moment")));
+    TooltipForLastItem(view, view.Say(_("Go to this moment")));
 }
 
 // Scrolls to the top when the card shows a different event.
@@ -679,7 +680,7 @@ void DrawWhy(const View& view, const Rect& box) {
     Vec2 at = corner + Vec2{0, theme.type.small / 2};
     DrawWhyTitle(view, *answer, at, width);
     at.y += theme.type.small / 2 + theme.space.tight;
-    WrappedText(view, at, answer->text, FontKind::kRegular, theme.type.small, theme.ink, width);
+    DrawWrappedText(view, at, answer->text, FontKind::kRegular, theme.type.small, theme.ink, width);
     at.y += WrappedHeight(view, answer->text, FontKind::kRegular, theme.type.small, width);
     if (!answer->source.empty()) {
         at.y += theme.type.tiny * 0.75F;

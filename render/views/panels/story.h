@@ -17,7 +17,7 @@ using raft::sim::Tone;
 
 // A status message for the user.
 struct Notice {
-    raft::Phrase text{};  // Empty if there is none.
+    raft::LocalizedText text{};  // Empty if there is none.
     Tone tone = Tone::kPlain;
     bool answers = false;  // True if it reports the result of a user request rather than an event.
 };
@@ -37,7 +37,7 @@ struct StoryLine {
 };
 
 // A message that was lost or dropped at time `at`, kept so that the ring can fade it out.
-struct Death {
+struct LostMessage {
     raft::sim::MessageEvent message{};
     raft::sim::Micros at = 0;
 };
@@ -47,13 +47,13 @@ struct Death {
 class Story {
   public:
     // Limits on the stored major and minor events, which bound memory in a long run.
-    static constexpr std::size_t kToldMax = 20'000;
+    static constexpr std::size_t kMaxMajorEvents = 20'000;
     static constexpr std::size_t kDetailsMax = 50'000;
     // The maximum number of lines that `Lines` returns.
     static constexpr std::size_t kLinesMax = 200;
-    static constexpr std::size_t kDeathsMax = 500;
+    static constexpr std::size_t kMaxLostMessages = 500;
     // `GoBack` fails if older events are missing and fewer major events than this would remain.
-    static constexpr std::size_t kToldEnough = 50;
+    static constexpr std::size_t kMinMajorEvents = 50;
 
     // Appends `events`, which are ordered oldest first.
     void Add(const std::vector<raft::sim::Event>& events);
@@ -68,7 +68,7 @@ class Story {
     // The id of the last event added, or 0.
     [[nodiscard]] raft::sim::EventId last() const { return last_; }
     // The stored major events (see `IsMajorEvent`), oldest first.
-    [[nodiscard]] const std::deque<raft::sim::Event>& told() const { return told_; }
+    [[nodiscard]] const std::deque<raft::sim::Event>& told() const { return major_events_; }
     // Returns the event with this id, or null if it is not stored.
     [[nodiscard]] const raft::sim::Event* Find(raft::sim::EventId id) const;
     // Returns the latest major events as sentences, and the minor ones too if `all` is set. Only
@@ -79,23 +79,23 @@ class Story {
     // no line is missing.
     [[nodiscard]] std::size_t Earlier(bool all) const;
     // Oldest first.
-    [[nodiscard]] const std::deque<Death>& deaths() const { return deaths_; }
+    [[nodiscard]] const std::deque<LostMessage>& lost_messages() const { return lost_messages_; }
     // The latest major event, or null.
-    [[nodiscard]] const raft::sim::Event* last_told() const;
+    [[nodiscard]] const raft::sim::Event* last_major_event() const;
 
   private:
     // The formatted lines for one level of detail.
-    struct Reading {
+    struct LineCache {
         std::deque<StoryLine> lines{};
         raft::sim::EventId worded = 0;  // The last event formatted.
         Translator translator{};
     };
 
-    std::deque<raft::sim::Event> told_{};     // By ascending id.
-    std::deque<raft::sim::Event> details_{};  // Minor events, by ascending id.
-    std::deque<Death> deaths_{};
-    Reading turning_points_{};
-    Reading everything_{};
+    std::deque<raft::sim::Event> major_events_{};  // By ascending id.
+    std::deque<raft::sim::Event> details_{};       // Minor events, by ascending id.
+    std::deque<LostMessage> lost_messages_{};
+    LineCache turning_points_{};
+    LineCache everything_{};
     raft::sim::EventId last_ = 0;
     std::size_t left_out_ = 0;  // Events before the last `Load`.
     std::size_t happened_ = 0;  // Events added since.
@@ -103,6 +103,6 @@ class Story {
 
 // Returns whether `event` is listed even when details are hidden. This follows the event's weight,
 // except that heartbeats lost to a cut link or a crashed receiver are minor: there are too many.
-[[nodiscard]] bool IsTurningPoint(const raft::sim::Event& event);
+[[nodiscard]] bool IsMajorEvent(const raft::sim::Event& event);
 
 }  // namespace render

@@ -19,7 +19,7 @@ namespace render {
 namespace {
 
 using raft::sim::EventId;
-using raft::sim::NoteKind;
+using raft::sim::SummaryKind;
 
 struct TimelineState {
     TimelineRange chosen{0, 0};  // Zero length until the user chooses a range.
@@ -42,13 +42,13 @@ struct TimelineState {
 };
 
 double PresentOf(const View& view) {
-    return static_cast<double>(view.program.history.now());
+    return static_cast<double>(view.app_state.history.now());
 }
 
 // Returns the last time to show on this branch.
 double EndOfRun(const View& view) {
-    if (view.program.narration.ran_ahead) return PresentOf(view);
-    const raft::sim::History& history = view.program.history;
+    if (view.app_state.narration.ran_ahead) return PresentOf(view);
+    const raft::sim::History& history = view.app_state.history;
     const auto end = static_cast<double>(history.branches()[history.branch()].end.at);
     return std::max(end, PresentOf(view));
 }
@@ -61,7 +61,7 @@ TimelineRange RangeInView(const View& view) {
     constexpr double kShortestLength = 10'000;
     // The playhead's position, as a fraction of the range, while the range follows it.
     constexpr double kPlayheadAt = 0.8;
-    const auto& state = view.Own<TimelineState>();
+    const auto& state = view.ViewState<TimelineState>();
     const bool is_chosen = state.chosen.length() > 0;
     // An imported trace has no heartbeats to crowd it.
     constexpr double kRecordedLength = 300'000'000;
@@ -80,33 +80,33 @@ namespace {
 
 // Sets the range and stops following the playhead.
 void ShowRange(const View& view, const TimelineRange& range) {
-    auto& state = view.Own<TimelineState>();
+    auto& state = view.ViewState<TimelineState>();
     state.chosen = range;
     state.follows = state.rests = false;
 }
 
 // A band's height as a fraction of the lane, and its maximum in pixels.
 struct BandHeight {
-    float share = 0;
+    float fraction = 0;
     float most = 0;
 };
 // The closer a role is to leader, the taller its band.
-BandHeight BandHeightOf(RoleMark mark) {
+BandHeight BandHeightOf(DisplayRole mark) {
     switch (mark) {
-        case RoleMark::kFollower:
+        case DisplayRole::kFollower:
             return {0.24F, 6};
-        case RoleMark::kPreCandidate:
+        case DisplayRole::kPreCandidate:
             return {0.36F, 8};
-        case RoleMark::kCandidate:
+        case DisplayRole::kCandidate:
             return {0.52F, 12};
-        case RoleMark::kLeader:
+        case DisplayRole::kLeader:
             return {0.68F, 17};
-        case RoleMark::kLearner:
+        case DisplayRole::kLearner:
             return {0.13F, 3};
-        case RoleMark::kUnknown:
-        case RoleMark::kPaused:
+        case DisplayRole::kUnknown:
+        case DisplayRole::kPaused:
             return {0.4F, 9};
-        case RoleMark::kDown:
+        case DisplayRole::kDown:
             return {0.1F, 1.5F};
     }
     RAFT_CHECK(false);
@@ -182,10 +182,10 @@ class TimelinePanel {
           canvas_(WindowCanvas(view)),
           batch_(*ImGui::GetWindowDrawList()) {
         LayOut(area);
-        picture_ = &view.OwnOfSession<TimelineMaker>().Look(
-            view.program.history, range_, lanes_.width(), state_.pointed, view.program.playing);
-        parts_.reserve(picture_->lines.size());
-        for (const TimelineLine& line : picture_->lines) parts_.push_back(PartOf(line));
+        data_ = &view.SessionViewState<TimelineBuilder>().Look(
+            view.app_state.history, range_, lanes_.width(), state_.pointed, view.app_state.playing);
+        parts_.reserve(data_->lines.size());
+        for (const TimelineLine& line : data_->lines) parts_.push_back(PartOf(line));
     }
 
     void Draw() {
@@ -198,7 +198,7 @@ class TimelinePanel {
         // Icons at either end of the range may stick out by half their size.
         const float half = 6 * theme_.scale;
         canvas_.PushClip({{lanes_.min.x - half, axis_.min.y}, {lanes_.max.x + half, below_.max.y}});
-        if (view_.program.narration.ran_ahead) {
+        if (view_.app_state.narration.ran_ahead) {
             canvas_.PushClip({{lanes_.min.x - half, axis_.min.y}, {XAt(now_), below_.max.y}});
         }
         DrawDensity();
@@ -208,7 +208,7 @@ class TimelinePanel {
         DrawStripBelow();
         DrawVeils();
         DrawWhatIsLit();
-        if (view_.program.narration.ran_ahead) canvas_.PopClip();
+        if (view_.app_state.narration.ran_ahead) canvas_.PopClip();
         DrawPlayhead();
         canvas_.PopClip();
         canvas_.Text({below_.min.x - theme_.space.small, below_.center().y},
@@ -222,14 +222,14 @@ class TimelinePanel {
         const Translator& translator = view_.translator;
         const EventId id = PickedEvent();
         if (id == 0 && picked_mark_ != nullptr) return {picked_mark_->name};
-        if (id == 0 || picture_->event != id) return {};
-        const raft::sim::Event* const event = view_.program.find(id);
+        if (id == 0 || data_->event != id) return {};
+        const raft::sim::Event* const event = view_.app_state.find(id);
         if (event == nullptr) return {};
         std::string time = TimeText(event->at);
-        if (picture_->effects > 0) {
-            time += " · " + translator.Say(picture_->effects == 1 ? _("{n} event follows from it")
-                                                                  : _("{n} events follow from it"),
-                                           {{"n", Grouped(picture_->effects)}});
+        if (data_->effects > 0) {
+            time += " · " + translator.Say(data_->effects == 1 ? _("{n} event follows from it")
+                                                               : _("{n} events follow from it"),
+                                           {{"n", GroupDigits(data_->effects)}});
         }
         return {translator.Tell(*event).text, std::move(time),
                 translator.Say(_("click: go there"))};
@@ -272,13 +272,13 @@ class TimelinePanel {
     }
 
     [[nodiscard]] float XAt(double moment) const {
-        const double share = (moment - range_.from) / range_.length();
-        return lanes_.min.x + static_cast<float>(share * static_cast<double>(lanes_.width()));
+        const double fraction = (moment - range_.from) / range_.length();
+        return lanes_.min.x + static_cast<float>(fraction * static_cast<double>(lanes_.width()));
     }
     [[nodiscard]] double MomentAt(float x) const {
-        const double share = static_cast<double>(x - lanes_.min.x) /
-                             std::max(static_cast<double>(lanes_.width()), 1.0);
-        return range_.from + share * range_.length();
+        const double fraction = static_cast<double>(x - lanes_.min.x) /
+                                std::max(static_cast<double>(lanes_.width()), 1.0);
+        return range_.from + fraction * range_.length();
     }
     // Returns the center y of a server's lane (S1 is 1). A non-server, 0, is above the first lane.
     [[nodiscard]] float LaneY(std::size_t server) const {
@@ -314,7 +314,7 @@ class TimelinePanel {
         if (pitch_ <= 0) return;
         const float every = std::max(std::ceil(11 * theme_.scale / pitch_), 1.0F);
         const float size = Clamp(pitch_ * every * 0.95F, 9 * theme_.scale, theme_.type.small);
-        for (std::size_t server = 1; server <= picture_->lanes.size();
+        for (std::size_t server = 1; server <= data_->lanes.size();
              server += static_cast<std::size_t>(every)) {
             canvas_.Text({bar_.min.x + theme_.space.large, LaneY(server)},
                          view_.translator.Server(static_cast<raft::NodeId>(server)),
@@ -325,11 +325,11 @@ class TimelinePanel {
     // Draws the histogram that replaces messages when there are too many.
     void DrawDensity() {
         const Color fill = theme_.message.WithAlpha(theme_.dark ? 0.2F : 0.14F);
-        for (std::size_t i = 0; i < picture_->density.size(); ++i) {
-            const double from = range_.from + picture_->density_step * static_cast<double>(i);
-            const double to = std::min(from + picture_->density_step, range_.to);
-            if (to <= from || picture_->density[i] <= 0) continue;
-            const float height = lanes_.height() * picture_->density[i];
+        for (std::size_t i = 0; i < data_->density.size(); ++i) {
+            const double from = range_.from + data_->density_step * static_cast<double>(i);
+            const double to = std::min(from + data_->density_step, range_.to);
+            if (to <= from || data_->density[i] <= 0) continue;
+            const float height = lanes_.height() * data_->density[i];
             canvas_.FillRect({{XAt(from), lanes_.max.y - height}, {XAt(to), lanes_.max.y}}, 0,
                              fill);
         }
@@ -355,15 +355,15 @@ class TimelinePanel {
 
     template <class Look>
     void EachBand(Look&& look) const {
-        for (std::size_t lane = 0; lane < picture_->lanes.size(); ++lane) {
-            for (const TimelineBand& band : picture_->lanes[lane]) look(band, LaneY(lane + 1));
+        for (std::size_t lane = 0; lane < data_->lanes.size(); ++lane) {
+            for (const TimelineBand& band : data_->lanes[lane]) look(band, LaneY(lane + 1));
         }
     }
 
     [[nodiscard]] Rect BoxOf(const TimelineBand& band, float y) const {
         const BandHeight& height = BandHeightOf(band.role);
         const float half =
-            std::max(std::min(pitch_ * height.share, height.most * theme_.scale), 1.0F) / 2;
+            std::max(std::min(pitch_ * height.fraction, height.most * theme_.scale), 1.0F) / 2;
         const float left = XAt(band.from);
         // At least one pixel wide, so that even a brief leadership is visible.
         return {{left, y - half}, {std::max(XAt(band.to), left + 1), y + half}};
@@ -375,24 +375,24 @@ class TimelinePanel {
         const TermHue& hue = theme_.Term(HueOf(band.term));
         const float corner = box.width() > 4 ? box.height() / 2 : 0;
         switch (band.role) {
-            case RoleMark::kLeader:
+            case DisplayRole::kLeader:
                 return DrawBox(hue, box, 0);
-            case RoleMark::kCandidate:
+            case DisplayRole::kCandidate:
                 return DrawBox(hue, box, 4 * theme_.scale);
-            case RoleMark::kPreCandidate:
+            case DisplayRole::kPreCandidate:
                 return DrawBox(hue, box, 2 * theme_.scale);
-            case RoleMark::kFollower:
+            case DisplayRole::kFollower:
                 return canvas_.FillRect(box, corner, hue.fill);
-            case RoleMark::kLearner:
+            case DisplayRole::kLearner:
                 return canvas_.FillRect(box, corner, hue.fill.WithAlpha(0.75F));
-            case RoleMark::kUnknown:
-                return DrawUnknownStretch(canvas_, theme_, box.min.x, box.max.x, y);
-            case RoleMark::kPaused:
+            case DisplayRole::kUnknown:
+                return DrawUnknownInterval(canvas_, theme_, box.min.x, box.max.x, y);
+            case DisplayRole::kPaused:
                 canvas_.FillRect(box, 0, hue.fill.WithAlpha(0.3F));
                 if (box.width() < 3 || box.height() < 3) return;
                 return Hatch(canvas_, box, 5 * theme_.scale,
                              {hue.rim.WithAlpha(0.6F), theme_.thin});
-            case RoleMark::kDown:
+            case DisplayRole::kDown:
                 return canvas_.Line({box.min.x, y}, {box.max.x, y},
                                     {theme_.ink_soft.WithAlpha(0.55F), std::max(box.height(), 1.0F),
                                      1.5F * theme_.scale, 3.5F * theme_.scale});
@@ -411,7 +411,7 @@ class TimelinePanel {
 
     // Labels a leader's or candidate's band if it fits, on a background that hides crossing lines.
     void DrawTerm(const TimelineBand& band, float y) {
-        if (band.role != RoleMark::kLeader && band.role != RoleMark::kCandidate) return;
+        if (band.role != DisplayRole::kLeader && band.role != DisplayRole::kCandidate) return;
         const Rect box = BoxOf(band, y);
         const TextStyle style{theme_.ink_on_term,
                               std::min(theme_.type.tiny, box.height() + 1.5F * theme_.scale),
@@ -453,9 +453,9 @@ class TimelinePanel {
         float down = LaneY(line.to) - from_y;
         if (line.lost) {
             const float lane = std::min(pitch_ / std::max(std::abs(down), 1.0F), 1.0F);
-            down *= Clamp(line.share, 1 - kLostFarthest * lane, 1 - kLostNearest * lane);
+            down *= Clamp(line.fraction, 1 - kLostFarthest * lane, 1 - kLostNearest * lane);
         } else {
-            down *= line.share;
+            down *= line.fraction;
         }
         const float to_y = from_y + down;
         // Clip in double precision: when zoomed in, a millisecond is many screens wide.
@@ -467,9 +467,9 @@ class TimelinePanel {
             first = Clamp((range_.from - margin - start) / length, 0.0, 1.0);
             last = Clamp((range_.to + margin - start) / length, 0.0, 1.0);
         }
-        const auto at = [&](double share) {
-            return Vec2{XAt(start + length * share),
-                        from_y + (to_y - from_y) * static_cast<float>(share)};
+        const auto at = [&](double fraction) {
+            return Vec2{XAt(start + length * fraction),
+                        from_y + (to_y - from_y) * static_cast<float>(fraction)};
         };
         return {at(first), at(last), end <= range_.to, true};
     }
@@ -480,7 +480,7 @@ class TimelinePanel {
         constexpr float kStrongCover = 0.16F;   // Lines are opaque up to this coverage.
         constexpr float kStrongLosses = 0.07F;  // Likewise for losses per pixel of width.
         constexpr std::size_t kRoundDots = 1500;
-        const auto& lines = picture_->lines;
+        const auto& lines = data_->lines;
         const float strength =
             lit ? 1 : std::sqrt(std::min(kStrongCover / std::max(cover, 0.001F), 1.0F));
         // Fade the loss markers when there are many.
@@ -529,8 +529,8 @@ class TimelinePanel {
     enum class Strip { kAbove, kLanes, kBelow };
 
     static Strip StripOf(const TimelineMark& mark) {
-        if (mark.kind == NoteKind::kRole) return Strip::kBelow;
-        const bool above = mark.server == 0 || mark.kind == NoteKind::kViolation;
+        if (mark.kind == SummaryKind::kRole) return Strip::kBelow;
+        const bool above = mark.server == 0 || mark.kind == SummaryKind::kViolation;
         return above ? Strip::kAbove : Strip::kLanes;
     }
 
@@ -548,12 +548,12 @@ class TimelinePanel {
 
     // Draws the highlighted or the other marks.
     void DrawSigns(bool lit) {
-        const auto& marks = picture_->marks;
+        const auto& marks = data_->marks;
         // Fade dense commit ticks, which would hide the bands.
-        const auto ticks = static_cast<float>(
-            std::count_if(marks.begin(), marks.end(),
-                          [](const TimelineMark& mark) { return mark.kind == NoteKind::kCommit; }));
-        const auto lanes = static_cast<float>(picture_->lanes.size());
+        const auto ticks = static_cast<float>(std::count_if(
+            marks.begin(), marks.end(),
+            [](const TimelineMark& mark) { return mark.kind == SummaryKind::kCommit; }));
+        const auto lanes = static_cast<float>(data_->lanes.size());
         const float apart = lanes_.width() * lanes / std::max(ticks, 1.0F);
         const float strength = lit ? 1 : Clamp(apart / (16 * theme_.scale), 0.3F, 1.0F);
         for (const TimelineMark& mark : marks) {
@@ -570,34 +570,34 @@ class TimelinePanel {
         if (mark.of == Of::kBookmark) return icon(Icon::kStar, theme_.accent, 1.2F);
         if (mark.of == Of::kBranch) return icon(Icon::kBranch, theme_.ink_soft, 1.2F);
         switch (mark.kind) {
-            case NoteKind::kRole: {
+            case SummaryKind::kRole: {
                 const float half = size * 0.55F;
                 return canvas_.Polygon(std::array{at + Vec2{0, -half}, at + Vec2{half, half * 0.8F},
                                                   at + Vec2{-half, half * 0.8F}},
                                        theme_.Term(HueOf(mark.term)).rim);
             }
-            case NoteKind::kCommit: {
+            case SummaryKind::kCommit: {
                 const Vec2 half{0, std::max(size * 0.5F, 2.0F)};
                 return canvas_.Line(at - half, at + half,
                                     {theme_.good.WithAlpha(tick_strength), theme_.line});
             }
-            case NoteKind::kCrash:
+            case SummaryKind::kCrash:
                 return icon(Icon::kCross, theme_.alarm);
-            case NoteKind::kRestart:
+            case SummaryKind::kRestart:
                 return icon(Icon::kUpArrow, theme_.ink);
-            case NoteKind::kPause:
+            case SummaryKind::kPause:
                 return icon(Icon::kPause, theme_.ink);
-            case NoteKind::kResume:
+            case SummaryKind::kResume:
                 return icon(Icon::kPlay, theme_.ink);
-            case NoteKind::kCut:
+            case SummaryKind::kCut:
                 return icon(Icon::kScissors, theme_.alarm);
-            case NoteKind::kHeal:
+            case SummaryKind::kHeal:
                 return icon(Icon::kCheck, theme_.good);
-            case NoteKind::kStall:
+            case SummaryKind::kStall:
                 return icon(Icon::kWarning, theme_.ink_soft);
-            case NoteKind::kCommand:
+            case SummaryKind::kCommand:
                 return DrawFlag(at, size, theme_.accent);
-            case NoteKind::kViolation:
+            case SummaryKind::kViolation:
                 canvas_.Line(at, {at.x, lanes_.max.y}, {theme_.alarm, theme_.line});
                 return DrawFlag(at, size * 1.2F, theme_.alarm);
             default:
@@ -618,7 +618,7 @@ class TimelinePanel {
     // Returns the strip's marks from left to right.
     [[nodiscard]] std::vector<const TimelineMark*> MarksOf(Strip strip) const {
         std::vector<const TimelineMark*> out;
-        for (const TimelineMark& mark : picture_->marks) {
+        for (const TimelineMark& mark : data_->marks) {
             if (StripOf(mark) == strip) out.push_back(&mark);
         }
         std::sort(out.begin(), out.end(),
@@ -650,15 +650,15 @@ class TimelinePanel {
     // Returns a note about loading or merged messages; empty if there is nothing to say.
     [[nodiscard]] std::string Note() const {
         const Translator& translator = view_.translator;
-        if (!picture_->complete) return translator.Say(_("looking up what happened …"));
-        const std::string messages = Grouped(picture_->messages);
-        if (!picture_->density.empty()) {
+        if (!data_->complete) return translator.Say(_("looking up what happened …"));
+        const std::string messages = GroupDigits(data_->messages);
+        if (!data_->density.empty()) {
             return translator.Say(_("{n} messages: zoom in to see them one by one"),
                                   {{"n", messages}});
         }
-        if (picture_->lines.size() == picture_->messages) return "";
+        if (data_->lines.size() == data_->messages) return "";
         return translator.Say(_("{n} messages in {lines} lines"),
-                              {{"n", messages}, {"lines", Grouped(picture_->lines.size())}});
+                              {{"n", messages}, {"lines", GroupDigits(data_->lines.size())}});
     }
 
     // Draws the note as far right as it can go without hiding a mark, then the election labels.
@@ -682,10 +682,10 @@ class TimelinePanel {
 
     // Dims everything if an event is highlighted, and otherwise the time after the playhead.
     void DrawVeils() {
-        const auto veil = [&](const Rect& rect, float share) {
-            if (rect.width() > 0) canvas_.FillRect(rect, 0, theme_.panel.WithAlpha(share));
+        const auto veil = [&](const Rect& rect, float fraction) {
+            if (rect.width() > 0) canvas_.FillRect(rect, 0, theme_.panel.WithAlpha(fraction));
         };
-        if (picture_->event != 0) {
+        if (data_->event != 0) {
             return veil({above_.min + Vec2{0, 1}, below_.max}, 0.68F);
         }
         const float now = std::max(XAt(now_) + theme_.line, lanes_.min.x);
@@ -738,10 +738,10 @@ class TimelinePanel {
     void Pick(Vec2 p) {
         const float reach = 6 * theme_.scale;
         float to_mark = reach;
-        for (const TimelineMark& mark : picture_->marks) {
+        for (const TimelineMark& mark : data_->marks) {
             Vec2 at = PlaceOf(mark);
             // A violation can be picked anywhere along its vertical line.
-            if (mark.kind == NoteKind::kViolation) at.y = Clamp(p.y, at.y, lanes_.max.y);
+            if (mark.kind == SummaryKind::kViolation) at.y = Clamp(p.y, at.y, lanes_.max.y);
             if (Distance(p, at) > to_mark) continue;
             to_mark = Distance(p, at);
             picked_mark_ = &mark;
@@ -754,7 +754,7 @@ class TimelinePanel {
             const float distance = DistanceToSegment(p, part.from, part.to);
             if (distance > to_line) continue;
             to_line = distance;
-            picked_line_ = &picture_->lines[i];
+            picked_line_ = &data_->lines[i];
         }
         if (picked_mark_ == nullptr || picked_line_ == nullptr) return;
         // Lines begin and end on the lanes, where the marks are, so favor the mark slightly.
@@ -803,7 +803,7 @@ class TimelinePanel {
         if (ImGui::IsItemActive()) Drag(p);
         if (ImGui::IsItemDeactivated()) Release();
         FinishClick();
-        if (state_.rests && state_.hold == Hold::kNone && view_.program.playing) {
+        if (state_.rests && state_.hold == Hold::kNone && view_.app_state.playing) {
             state_.rests = false;
             state_.follows = true;
         }
@@ -863,7 +863,7 @@ class TimelinePanel {
         if (hold != Hold::kRange || WasDragged()) return;
         LetRangeRest();
         if (state_.event != 0) {
-            view_.Want(GoToEvent{state_.event});
+            view_.PostIntent(GoToEvent{state_.event});
         } else if (state_.mark.of == Of::kBookmark) {
             view_.Do(raft::sim::GoTo{.kind = raft::sim::GoTo::Kind::kBookmark,
                                      .bookmark = state_.mark.name});
@@ -894,12 +894,12 @@ class TimelinePanel {
     // Seeks to `moment`, rounded to a microsecond and clamped to the run.
     void GoTo(double moment) {
         const double at = Clamp(std::round(moment), 0.0, end_);
-        view_.Want(GoToMoment{static_cast<std::int64_t>(at)});
+        view_.PostIntent(GoToTime{static_cast<std::int64_t>(at)});
     }
 
     const View& view_;
     const Theme& theme_ = view_.theme;
-    TimelineState& state_ = view_.Own<TimelineState>();
+    TimelineState& state_ = view_.ViewState<TimelineState>();
     const TextStyle label_{theme_.ink_soft, theme_.type.tiny * 0.92F};
     const TimelineRange range_;
     const double now_;
@@ -914,7 +914,7 @@ class TimelinePanel {
     Rect below_{};
     float pitch_ = 0;  // Distance between lanes.
 
-    const TimelinePicture* picture_ = nullptr;
+    const TimelineData* data_ = nullptr;
     std::vector<LinePart> parts_{};              // One for each of the data's lines.
     const TimelineLine* picked_line_ = nullptr;  // At most one of the two is set.
     const TimelineMark* picked_mark_ = nullptr;
@@ -923,7 +923,7 @@ class TimelinePanel {
 }  // namespace
 
 void DrawTimeline(const View& view, const Rect& area) {
-    EventId& pointed = view.Own<TimelineState>().pointed;
+    EventId& pointed = view.ViewState<TimelineState>().pointed;
     if (area.width() <= 0 || area.height() <= 0) {
         pointed = 0;
         return;
@@ -932,7 +932,7 @@ void DrawTimeline(const View& view, const Rect& area) {
     TimelinePanel panel(view, area);
     panel.Draw();
     EndPanel();
-    DrawHintBubble(view, panel.Hint());
+    DrawTooltip(view, panel.Hint());
     pointed = panel.PickedEvent();
 }
 
@@ -948,7 +948,7 @@ void ZoomTimeline(const View& view, double factor) {
 }
 
 bool& TimelineFollows(const View& view) {
-    return view.Own<TimelineState>().follows;
+    return view.ViewState<TimelineState>().follows;
 }
 
 }  // namespace render

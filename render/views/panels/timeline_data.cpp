@@ -17,15 +17,15 @@
 namespace render {
 
 // State cached between frames.
-struct TimelineKept {
+struct TimelineCache {
     // An event that is shown at every zoom level: an election, a fault or a command.
     struct Rare {
         raft::sim::EventId id = 0;
         raft::sim::Micros at = 0;
-        raft::sim::EventNote note{};
+        raft::sim::EventSummary note{};
     };
     // A summary of one full page of the event index. It survives eviction of the page's notes.
-    struct Sketch {
+    struct PageSummary {
         static constexpr std::size_t kBuckets = 32;
 
         raft::sim::Micros from = 0;
@@ -84,7 +84,7 @@ struct TimelineKept {
     struct Question {
         raft::sim::BranchId branch = 0;
         std::uint64_t changes = 0;
-        raft::sim::Place end{};
+        raft::sim::Position end{};
         TimelineRange range{};
         float pixels = 0;
         raft::sim::EventId event = 0;
@@ -93,12 +93,12 @@ struct TimelineKept {
     };
 
     std::optional<Question> answered{};  // Set if `picture` is complete for these inputs.
-    TimelinePicture picture{};
+    TimelineData picture{};
     std::uint32_t looks = 0;  // Call count, used to throttle slow work.
-    std::unordered_map<raft::sim::BranchId, std::vector<Sketch>> sketches{};
+    std::unordered_map<raft::sim::BranchId, std::vector<PageSummary>> summaries{};
 
     // Messages in flight at the end of a branch.
-    std::optional<raft::sim::Spot> under_way_at{};
+    std::optional<raft::sim::HistoryCursor> under_way_at{};
     std::vector<TimelineLine> under_way{};
 
     // Scratch buffers.
@@ -110,16 +110,16 @@ struct TimelineKept {
 namespace {
 
 using raft::MessageType;
-using raft::sim::Band;
 using raft::sim::Branch;
 using raft::sim::BranchId;
-using raft::sim::Chronicle;
 using raft::sim::EventId;
-using raft::sim::EventNote;
+using raft::sim::EventIndex;
+using raft::sim::EventSummary;
 using raft::sim::History;
+using raft::sim::IndexedPath;
 using raft::sim::Micros;
-using raft::sim::NotedPath;
-using raft::sim::NoteKind;
+using raft::sim::StateBand;
+using raft::sim::SummaryKind;
 
 constexpr double kTimelineMillisecond = 1'000;
 constexpr double kTimelineSecond = 1'000'000;
@@ -134,7 +134,7 @@ constexpr std::size_t kTimelineLinesMax = 6'000;
 // How many events after the range are scanned for messages sent within it.
 constexpr EventId kEventsBeyond = 20'000;
 // Pages summarized per frame, and frames between re-simulations of evicted pages.
-constexpr std::size_t kSketchesAtOnce = 32;
+constexpr std::size_t kSummariesPerFrame = 32;
 constexpr std::uint32_t kLooksBetweenLoads = 8;
 // Merge widths in pixels, tried in order until few enough lines remain.
 constexpr std::array<double, 4> kMergeWidths = {1, 2, 4, 8};
@@ -179,117 +179,119 @@ std::string ClockLabel(double moment, double step) {
 }
 
 // Returns whether the event is shown at every zoom level.
-bool IsRare(const EventNote& note) {
-    using enum NoteKind;
+bool IsRare(const EventSummary& note) {
+    using enum SummaryKind;
     if (note.kind == kRole) return note.detail == static_cast<std::uint8_t>(raft::Role::kLeader);
     const auto is = [&](auto... kinds) { return ((note.kind == kinds) || ...); };
     return is(kCrash, kRestart, kPause, kResume, kCut, kHeal, kCommand, kViolation, kStall);
 }
 
-bool IsMessageEnd(const EventNote& note) {
-    return note.kind == NoteKind::kDelivered || note.kind == NoteKind::kLost;
+bool IsMessageEnd(const EventSummary& note) {
+    return note.kind == SummaryKind::kDelivered || note.kind == SummaryKind::kLost;
 }
 
 void TakeType(std::uint8_t detail, TimelineLine& line) {
-    line.type = static_cast<MessageType>(detail & ~EventNote::kEmpty);
-    line.empty = (detail & EventNote::kEmpty) != 0;
+    line.type = static_cast<MessageType>(detail & ~EventSummary::kEmpty);
+    line.empty = (detail & EventSummary::kEmpty) != 0;
 }
 
 // If two bands share a pixel, the one with the higher rank is shown.
-int RankOf(RoleMark mark) {
+int RankOf(DisplayRole mark) {
     switch (mark) {
-        case RoleMark::kFollower:
+        case DisplayRole::kFollower:
             return 0;
-        case RoleMark::kPreCandidate:
+        case DisplayRole::kPreCandidate:
             return 1;
-        case RoleMark::kCandidate:
+        case DisplayRole::kCandidate:
             return 2;
-        case RoleMark::kLeader:
+        case DisplayRole::kLeader:
             return 4;
-        case RoleMark::kLearner:
-        case RoleMark::kUnknown:
+        case DisplayRole::kLearner:
+        case DisplayRole::kUnknown:
             return 0;
-        case RoleMark::kPaused:
-        case RoleMark::kDown:
+        case DisplayRole::kPaused:
+        case DisplayRole::kDown:
             return 3;
     }
     RAFT_CHECK(false);
 }
 
-TimelineKept::Sketch SketchOf(const Chronicle::Page& page) {
-    using Sketch = TimelineKept::Sketch;
-    Sketch sketch{
+TimelineCache::PageSummary SummarizePage(const EventIndex::Page& page) {
+    using PageSummary = TimelineCache::PageSummary;
+    PageSummary summary{
         .from = page.from, .to = page.to, .count = page.count, .ended = page.delivered + page.lost};
     const Micros length = page.to - page.from + 1;
     for (std::size_t i = 0; i < page.notes.size(); ++i) {
-        const EventNote& note = page.notes[i];
+        const EventSummary& note = page.notes[i];
         if (IsMessageEnd(note)) {
-            const auto kBuckets = static_cast<Micros>(Sketch::kBuckets);
-            sketch.buckets.at(static_cast<std::size_t>(note.after * kBuckets / length)) += 1;
+            const auto kBuckets = static_cast<Micros>(PageSummary::kBuckets);
+            summary.buckets.at(static_cast<std::size_t>(note.after * kBuckets / length)) += 1;
         } else if (IsRare(note)) {
-            sketch.rare.push_back({page.first + i, page.from + note.after, note});
+            summary.rare.push_back({page.first + i, page.from + note.after, note});
         }
     }
-    return sketch;
+    return summary;
 }
 
 // Returns null if the page has no up-to-date summary.
-const TimelineKept::Sketch* KeptSketch(const TimelineKept& kept, const NotedPath::Stretch& stretch,
-                                       std::size_t number) {
-    const auto found = kept.sketches.find(stretch.branch);
-    if (found == kept.sketches.end() || number >= found->second.size()) return nullptr;
-    const TimelineKept::Sketch& sketch = found->second[number];
-    const Chronicle::Page& page = stretch.own->pages()[number];
-    const bool fits = sketch.count != 0 && sketch.count == page.count && sketch.from == page.from &&
-                      sketch.to == page.to && sketch.ended == page.delivered + page.lost;
-    return fits ? &sketch : nullptr;
+const TimelineCache::PageSummary* CachedSummary(const TimelineCache& kept,
+                                                const IndexedPath::PathSegment& stretch,
+                                                std::size_t number) {
+    const auto found = kept.summaries.find(stretch.branch);
+    if (found == kept.summaries.end() || number >= found->second.size()) return nullptr;
+    const TimelineCache::PageSummary& summary = found->second[number];
+    const EventIndex::Page& page = stretch.own->pages()[number];
+    const bool fits = summary.count != 0 && summary.count == page.count &&
+                      summary.from == page.from && summary.to == page.to &&
+                      summary.ended == page.delivered + page.lost;
+    return fits ? &summary : nullptr;
 }
 
 // Summarizes a few full pages per frame, while their notes are still in memory.
-void SketchPages(const NotedPath& path, TimelineKept& kept) {
+void SummarizePages(const IndexedPath& path, TimelineCache& kept) {
     std::size_t made = 0;
     path.EachPage(1, path.last(), [&](const auto& stretch, std::size_t number, const auto& page) {
         const bool full =
-            number + 1 < stretch.own->pages().size() || page.count == Chronicle::kPageSize;
+            number + 1 < stretch.own->pages().size() || page.count == EventIndex::kPageSize;
         const bool has_notes = !page.notes.empty() && page.notes.size() >= page.count;
-        if (made == kSketchesAtOnce || !has_notes || !full) return;
-        if (KeptSketch(kept, stretch, number) != nullptr) return;
-        auto& sketches = kept.sketches[stretch.branch];
-        if (sketches.size() <= number) sketches.resize(number + 1);
-        sketches[number] = SketchOf(page);
+        if (made == kSummariesPerFrame || !has_notes || !full) return;
+        if (CachedSummary(kept, stretch, number) != nullptr) return;
+        auto& summaries = kept.summaries[stretch.branch];
+        if (summaries.size() <= number) summaries.resize(number + 1);
+        summaries[number] = SummarizePage(page);
         made += 1;
     });
 }
 
-TimelineLine LineUnderWay(const raft::sim::Flight& flight, Micros end) {
+TimelineLine LineUnderWay(const raft::sim::InFlightMessage& flight, Micros end) {
     // A message that waits for manual delivery is drawn near its sender.
     constexpr float kWaitsAt = 0.3F;
     raft::sim::Event sent{.id = flight.cause, .at = flight.sent_at};
     sent.body = raft::sim::MessageEvent{.id = flight.id, .message = flight.message};
-    const EventNote note = raft::sim::NoteOf(sent, flight.sent_at, 0);
+    const EventSummary note = raft::sim::SummarizeEvent(sent, flight.sent_at, 0);
     TimelineLine line{.event = flight.cause, .sent_at = flight.sent_at, .ends_at = end};
     TakeType(note.detail, line);
     line.from = note.server;
     line.to = note.peer;
     line.under_way = true;
-    line.share = kWaitsAt;
+    line.fraction = kWaitsAt;
     const bool moves = !flight.held && !flight.waits && flight.due_at > flight.sent_at;
     if (!moves) return line;
     const auto gone = static_cast<float>(end - flight.sent_at);
-    line.share = Clamp(gone / static_cast<float>(flight.due_at - flight.sent_at), 0.0F, 1.0F);
+    line.fraction = Clamp(gone / static_cast<float>(flight.due_at - flight.sent_at), 0.0F, 1.0F);
     return line;
 }
 
 // Caches the messages in flight at the end of the branch. Returns false if that was postponed.
-bool LookForUnderWay(History& history, const raft::sim::Spot& end, bool playing,
-                     TimelineKept& kept) {
+bool LookForUnderWay(History& history, const raft::sim::HistoryCursor& end, bool playing,
+                     TimelineCache& kept) {
     const auto& known = kept.under_way_at;
-    if (known && known->branch == end.branch && known->place == end.place) return true;
+    if (known && known->branch == end.branch && known->position == end.position) return true;
     kept.under_way.clear();
     kept.under_way_at.reset();
     const auto take = [&](const raft::sim::Cluster& cluster) {
-        for (const raft::sim::Flight* flight : cluster.network().InFlight()) {
-            kept.under_way.push_back(LineUnderWay(*flight, end.place.at));
+        for (const raft::sim::InFlightMessage* flight : cluster.network().InFlight()) {
+            kept.under_way.push_back(LineUnderWay(*flight, end.position.at));
         }
         kept.under_way_at = end;
     };
@@ -325,10 +327,10 @@ class TimelineColumns {
     double per_micro_ = 1;
 };
 
-class PictureMaker {
+class TimelineDataMaker {
   public:
-    PictureMaker(History& history, const NotedPath& path, const TimelineKept::Question& asked,
-                 TimelineKept& kept)
+    TimelineDataMaker(History& history, const IndexedPath& path,
+                      const TimelineCache::Question& asked, TimelineCache& kept)
         : history_(history),
           path_(path),
           range_(asked.range),
@@ -336,20 +338,20 @@ class PictureMaker {
           pixel_columns_(range_, pixels_, 1),
           tick_columns_(range_, pixels_, kTickWidth),
           mark_columns_(range_, pixels_, kMarkWidth),
-          kept_(kept) {
+          cache_(kept) {
         first_ = path.LastUntil(static_cast<Micros>(std::ceil(range_.from)) - 1) + 1;
         last_ = path.LastUntil(static_cast<Micros>(range_.to));
         beyond_ = std::min(path.last(), last_ + kEventsBeyond);
         dense_ = last_ + 1 - first_ > kTimelineEventsMax;
     }
 
-    TimelinePicture Make(EventId event, bool playing) {
-        picture_.complete = LoadOnePage(playing);
+    TimelineData Make(EventId event, bool playing) {
+        data_.complete = LoadOnePage(playing);
         LightUp(event);
         AddLanes();
         AddMessages();
         AddMarks();
-        return std::move(picture_);
+        return std::move(data_);
     }
 
   private:
@@ -360,23 +362,23 @@ class PictureMaker {
         path_.EachPage(first_, dense_ ? last_ : beyond_,
                        [&](const auto& stretch, std::size_t number, const auto& page) {
                            if (!page.notes.empty()) return;
-                           if (dense_ && KeptSketch(kept_, stretch, number) != nullptr) return;
+                           if (dense_ && CachedSummary(cache_, stretch, number) != nullptr) return;
                            if (!missing) missing = {stretch.branch, number};
                            count += 1;
                        });
         if (!missing) return true;
         // A long range can miss many pages, so load them gradually and only while paused.
-        const bool now = !dense_ || (!playing && kept_.looks % kLooksBetweenLoads == 0);
-        if (now) history_.LoadNotes(missing->first, missing->second);
+        const bool now = !dense_ || (!playing && cache_.looks % kLooksBetweenLoads == 0);
+        if (now) history_.LoadSummaries(missing->first, missing->second);
         return now && count == 1;
     }
 
     void LightUp(EventId event) {
         if (path_.Find(event).note == nullptr) return;
-        picture_.event = event;
+        data_.event = event;
         // Follow the causes to the first one before the range, where a message may have been sent.
         for (EventId id = event; id != 0;) {
-            const NotedPath::Found found = path_.Find(id);
+            const IndexedPath::Found found = path_.Find(id);
             if (found.note == nullptr || found.note->cause == 0) break;
             const bool before = id < first_;
             id -= found.note->cause;
@@ -388,37 +390,37 @@ class PictureMaker {
         if (last < event) return;
         effects_.assign(last - event + 1, false);
         effects_[0] = true;
-        path_.Each(event + 1, last, [&](EventId id, Micros /*at*/, const EventNote& note) {
+        path_.Each(event + 1, last, [&](EventId id, Micros /*at*/, const EventSummary& note) {
             if (note.cause == 0 || id - note.cause < event) return;
             if (!effects_[id - note.cause - event]) return;
             effects_[id - event] = true;
-            picture_.effects += 1;
+            data_.effects += 1;
         });
     }
 
     bool IsLit(EventId id) const {
-        if (picture_.event == 0) return false;
-        if (id < picture_.event) return std::binary_search(causes_.rbegin(), causes_.rend(), id);
-        return id - picture_.event < effects_.size() && effects_[id - picture_.event];
+        if (data_.event == 0) return false;
+        if (id < data_.event) return std::binary_search(causes_.rbegin(), causes_.rend(), id);
+        return id - data_.event < effects_.size() && effects_[id - data_.event];
     }
 
     template <class Look>
     void EachLit(Look&& look) const {
         for (const EventId id : causes_) look(id);
         for (std::size_t i = 0; i < effects_.size(); ++i) {
-            if (effects_[i]) look(picture_.event + i);
+            if (effects_[i]) look(data_.event + i);
         }
     }
 
     void AddLanes() {
-        const auto is_before = [](double moment, const Band& band) {
+        const auto is_before = [](double moment, const StateBand& band) {
             return moment < static_cast<double>(band.at);
         };
-        picture_.lanes.resize(history_.cluster().servers().size());
-        for (std::size_t server = 0; server < picture_.lanes.size(); ++server) {
-            for (const NotedPath::Stretch& stretch : path_.stretches()) {
+        data_.lanes.resize(history_.cluster().servers().size());
+        for (std::size_t server = 0; server < data_.lanes.size(); ++server) {
+            for (const IndexedPath::PathSegment& stretch : path_.stretches()) {
                 if (server >= stretch.own->bands().size()) continue;
-                const std::vector<Band>& bands = stretch.own->bands()[server];
+                const std::vector<StateBand>& bands = stretch.own->bands()[server];
                 auto band = std::upper_bound(bands.begin(), bands.end(), range_.from, is_before);
                 if (band != bands.begin()) --band;
                 const auto until = static_cast<double>(stretch.until);
@@ -428,13 +430,14 @@ class PictureMaker {
                     const auto next = band + 1;
                     const bool last = next == bands.end() || next->event > stretch.last;
                     const double to = last ? until : std::min(until, static_cast<double>(next->at));
-                    AddBand(from, to, *band, picture_.lanes[server]);
+                    AddBand(from, to, *band, data_.lanes[server]);
                 }
             }
         }
     }
 
-    void AddBand(double from, double to, const Band& band, std::vector<TimelineBand>& lane) const {
+    void AddBand(double from, double to, const StateBand& band,
+                 std::vector<TimelineBand>& lane) const {
         from = std::max(from, range_.from);
         to = std::min(to, range_.to);
         if (to < from || (to == from && to != range_.from)) return;
@@ -452,45 +455,45 @@ class PictureMaker {
     }
 
     void AddMessages() {
-        kept_.lines.clear();
+        cache_.lines.clear();
         if (!dense_) GatherLines();
-        picture_.messages = kept_.lines.size();
+        data_.messages = cache_.lines.size();
         if (dense_ || !MergeLines()) {
             AddDensity();
             // With too many lines, draw only the highlighted ones, and of those only the first if
             // they are too many as well.
-            kept_.lines.clear();
-            picture_.lines.clear();
+            cache_.lines.clear();
+            data_.lines.clear();
             EachLit([&](EventId id) {
                 const auto found = path_.Find(id);
                 if (found.note != nullptr && IsMessageEnd(*found.note)) {
                     GatherLine(id, found.at, *found.note);
                 }
             });
-            if (picture_.event != 0) (void)MergeLines();
+            if (data_.event != 0) (void)MergeLines();
         }
-        for (TimelineLine& line : picture_.lines) {
+        for (TimelineLine& line : data_.lines) {
             if (KindOf(line) < LineKind::kPreVote || line.from == 0) continue;
             // A vote message carries its sender's term.
-            const Band* band = path_.BandAt(line.from - std::size_t{1}, line.sent_at);
+            const StateBand* band = path_.BandAt(line.from - std::size_t{1}, line.sent_at);
             if (band != nullptr) line.term = band->term;
         }
     }
 
     void GatherLines() {
-        path_.Each(first_, beyond_, [&](EventId id, Micros at, const EventNote& note) {
+        path_.Each(first_, beyond_, [&](EventId id, Micros at, const EventSummary& note) {
             if (IsMessageEnd(note)) GatherLine(id, at, note);
         });
-        for (TimelineLine line : kept_.under_way) {
+        for (TimelineLine line : cache_.under_way) {
             const bool shows = static_cast<double>(line.sent_at) <= range_.to &&
                                static_cast<double>(line.ends_at) >= range_.from;
             line.lit = IsLit(line.event);
-            if (shows) kept_.lines.push_back(line);
+            if (shows) cache_.lines.push_back(line);
         }
     }
 
     // Adds the line that ends with this event, if it is visible in the range.
-    void GatherLine(EventId id, Micros at, const EventNote& note) {
+    void GatherLine(EventId id, Micros at, const EventSummary& note) {
         // The notes do not record how far a lost message got, so stop short of the receiver.
         constexpr float kLostAt = 0.72F;
         const auto sent = path_.Find(id - note.origin);
@@ -498,12 +501,12 @@ class PictureMaker {
         if (note.origin != 0 && sent.note != nullptr) line.sent_at = sent.at;
         if (static_cast<double>(line.sent_at) > range_.to) return;
         TakeType(note.detail, line);
-        line.lost = note.kind == NoteKind::kLost;
+        line.lost = note.kind == SummaryKind::kLost;
         line.from = line.lost ? note.server : note.peer;
         line.to = line.lost ? note.peer : note.server;
-        line.share = line.lost ? kLostAt : 1;
+        line.fraction = line.lost ? kLostAt : 1;
         line.lit = IsLit(id) || (note.origin != 0 && IsLit(id - note.origin));
-        kept_.lines.push_back(line);
+        cache_.lines.push_back(line);
     }
 
     // Returns false if too many lines remain even at the widest merge.
@@ -514,9 +517,9 @@ class PictureMaker {
 
     bool MergeOver(double width) {
         const TimelineColumns columns(range_, pixels_, width);
-        kept_.table.Clear();
-        picture_.lines.clear();
-        for (const TimelineLine& line : kept_.lines) {
+        cache_.table.Clear();
+        data_.lines.clear();
+        for (const TimelineLine& line : cache_.lines) {
             std::uint64_t key = columns.Of(line.sent_at);
             key = key << 16U | columns.Of(line.ends_at);
             key = key << 8U | line.from;
@@ -524,14 +527,14 @@ class PictureMaker {
             key = key << 1U | (line.lost ? 1U : 0U);
             key = key << 1U | (line.under_way ? 1U : 0U);
             key = key << 1U | (line.lit ? 1U : 0U);
-            const auto fresh = static_cast<std::uint32_t>(picture_.lines.size());
-            const std::uint32_t number = kept_.table.Put(key, fresh);
+            const auto fresh = static_cast<std::uint32_t>(data_.lines.size());
+            const std::uint32_t number = cache_.table.Put(key, fresh);
             if (number == fresh) {
                 if (fresh == kTimelineLinesMax) return false;
-                picture_.lines.push_back(line);
+                data_.lines.push_back(line);
                 continue;
             }
-            TimelineLine& merged = picture_.lines[number];
+            TimelineLine& merged = data_.lines[number];
             const std::uint32_t count = merged.count + 1;
             if (KindOf(line) > KindOf(merged)) merged = line;
             merged.count = count;
@@ -541,7 +544,7 @@ class PictureMaker {
 
     // Computes the histogram of delivered and lost messages.
     void AddDensity() {
-        picture_.density_step = range_.length() / pixels_ * kDensityWidth;
+        data_.density_step = range_.length() / pixels_ * kDensityWidth;
         std::vector<double> counts(static_cast<std::size_t>(pixels_ / kDensityWidth) + 1);
         path_.EachPage(first_, last_,
                        [&](const auto& stretch, std::size_t number, const auto& /*page*/) {
@@ -553,22 +556,22 @@ class PictureMaker {
             most = std::max(most, count);
             sum += count;
         }
-        picture_.messages = static_cast<std::size_t>(std::llround(sum));
+        data_.messages = static_cast<std::size_t>(std::llround(sum));
         if (most <= 0) return;
         for (const double count : counts) {
-            picture_.density.push_back(static_cast<float>(count / most));
+            data_.density.push_back(static_cast<float>(count / most));
         }
     }
 
-    void CountPage(const NotedPath::Stretch& stretch, std::size_t number,
+    void CountPage(const IndexedPath::PathSegment& stretch, std::size_t number,
                    std::vector<double>& counts) const {
-        using Sketch = TimelineKept::Sketch;
-        const Chronicle::Page& page = stretch.own->pages()[number];
-        const Sketch* const sketch = KeptSketch(kept_, stretch, number);
+        using PageSummary = TimelineCache::PageSummary;
+        const EventIndex::Page& page = stretch.own->pages()[number];
+        const PageSummary* const summary = CachedSummary(cache_, stretch, number);
         const bool cut = page.first + page.count - 1 > stretch.last;
-        if (cut || (sketch == nullptr && !page.notes.empty())) {
+        if (cut || (summary == nullptr && !page.notes.empty())) {
             path_.Each(page.first, page.first + page.count - 1,
-                       [&](EventId /*id*/, Micros at, const EventNote& note) {
+                       [&](EventId /*id*/, Micros at, const EventSummary& note) {
                            const auto moment = static_cast<double>(at);
                            if (IsMessageEnd(note)) Count(moment, moment, 1, counts);
                        });
@@ -576,30 +579,30 @@ class PictureMaker {
         }
         const auto from = static_cast<double>(page.from);
         const double length = static_cast<double>(page.to) - from + 1;
-        if (sketch == nullptr || length < picture_.density_step) {
+        if (summary == nullptr || length < data_.density_step) {
             return Count(from, from + length, page.delivered + page.lost, counts);
         }
-        for (std::size_t i = 0; i < Sketch::kBuckets; ++i) {
-            const double bucket = length / Sketch::kBuckets;
+        for (std::size_t i = 0; i < PageSummary::kBuckets; ++i) {
+            const double bucket = length / PageSummary::kBuckets;
             const double begins = from + bucket * static_cast<double>(i);
-            Count(begins, begins + bucket, sketch->buckets.at(i), counts);
+            Count(begins, begins + bucket, summary->buckets.at(i), counts);
         }
     }
 
     // Adds `count` messages, spread evenly from `from` to `to`.
     void Count(double from, double to, double count, std::vector<double>& counts) const {
         const double length = std::max(to - from, 1.0);
-        const double first = (from - range_.from) / picture_.density_step;
-        const double last = (from + length - range_.from) / picture_.density_step;
+        const double first = (from - range_.from) / data_.density_step;
+        const double last = (from + length - range_.from) / data_.density_step;
         const auto end = static_cast<double>(counts.size());
         for (double at = std::max(0.0, std::floor(first)); at < std::min(last, end); at += 1) {
-            const double share = std::min(last, at + 1) - std::max(first, at);
-            counts[static_cast<std::size_t>(at)] += count * share / (last - first);
+            const double fraction = std::min(last, at + 1) - std::max(first, at);
+            counts[static_cast<std::size_t>(at)] += count * fraction / (last - first);
         }
     }
 
     void AddMarks() {
-        kept_.table.Clear();
+        cache_.table.Clear();
         GatherRare();
         AddSmall();
         AddRare();
@@ -612,16 +615,16 @@ class PictureMaker {
     TimelineMark* Mark(TimelineMark mark) {
         if (!range_.Holds(mark.at)) return nullptr;
         const bool tick = mark.of == TimelineMark::Of::kEvent &&
-                          (mark.kind == NoteKind::kCommit || mark.kind == NoteKind::kOther);
+                          (mark.kind == SummaryKind::kCommit || mark.kind == SummaryKind::kOther);
         std::uint64_t key = (tick ? tick_columns_ : mark_columns_).Of(mark.at);
         key = key << 8U | static_cast<std::uint64_t>(mark.of);
         key = key << 8U | static_cast<std::uint64_t>(mark.kind);
         key = key << 8U | mark.server;
         mark.lit = mark.event != 0 && IsLit(mark.event);
-        const auto fresh = static_cast<std::uint32_t>(picture_.marks.size());
-        const std::uint32_t number = kept_.table.Put(key, fresh);
-        if (number == fresh) return &picture_.marks.emplace_back(std::move(mark));
-        TimelineMark& there = picture_.marks[number];
+        const auto fresh = static_cast<std::uint32_t>(data_.marks.size());
+        const std::uint32_t number = cache_.table.Put(key, fresh);
+        if (number == fresh) return &data_.marks.emplace_back(std::move(mark));
+        TimelineMark& there = data_.marks[number];
         there.count += 1;
         // A click on a merged mark goes to its highlighted event.
         if (mark.lit && !there.lit) there.event = mark.event;
@@ -630,21 +633,21 @@ class PictureMaker {
     }
 
     void GatherRare() {
-        kept_.rare.clear();
+        cache_.rare.clear();
         path_.EachPage(first_, last_,
                        [&](const auto& stretch, std::size_t number, const auto& page) {
                            const EventId last = std::min(last_, stretch.last);
-                           if (const auto* sketch = KeptSketch(kept_, stretch, number)) {
-                               for (const TimelineKept::Rare& rare : sketch->rare) {
+                           if (const auto* summary = CachedSummary(cache_, stretch, number)) {
+                               for (const TimelineCache::Rare& rare : summary->rare) {
                                    if (rare.id >= first_ && rare.id <= last)
-                                       kept_.rare.push_back(rare);
+                                       cache_.rare.push_back(rare);
                                }
                                return;
                            }
                            path_.Each(std::max(first_, page.first),
                                       std::min(last, page.first + page.count - 1),
-                                      [&](EventId id, Micros at, const EventNote& note) {
-                                          if (IsRare(note)) kept_.rare.push_back({id, at, note});
+                                      [&](EventId id, Micros at, const EventSummary& note) {
+                                          if (IsRare(note)) cache_.rare.push_back({id, at, note});
                                       });
                        });
     }
@@ -652,12 +655,12 @@ class PictureMaker {
     // Adds commits, and highlighted events that have no line or mark of their own.
     void AddSmall() {
         // When messages are too dense to draw, so are commits.
-        const bool all = picture_.density.empty();
-        const auto add = [&](EventId id, Micros at, const EventNote& note) {
-            const bool commit = note.kind == NoteKind::kCommit;
-            const bool message = note.kind == NoteKind::kSent || IsMessageEnd(note);
+        const bool all = data_.density.empty();
+        const auto add = [&](EventId id, Micros at, const EventSummary& note) {
+            const bool commit = note.kind == SummaryKind::kCommit;
+            const bool message = note.kind == SummaryKind::kSent || IsMessageEnd(note);
             if (message || IsRare(note) || (!(commit && all) && !IsLit(id))) return;
-            Mark({.kind = commit ? NoteKind::kCommit : NoteKind::kOther,
+            Mark({.kind = commit ? SummaryKind::kCommit : SummaryKind::kOther,
                   .server = note.server,
                   .at = static_cast<double>(at),
                   .event = id});
@@ -670,14 +673,14 @@ class PictureMaker {
     }
 
     void AddRare() {
-        for (const TimelineKept::Rare& rare : kept_.rare) {
-            if (rare.note.kind == NoteKind::kCommand) continue;
+        for (const TimelineCache::Rare& rare : cache_.rare) {
+            if (rare.note.kind == SummaryKind::kCommand) continue;
             TimelineMark* const mark = Mark({.kind = rare.note.kind,
                                              .server = rare.note.server,
                                              .at = static_cast<double>(rare.at),
                                              .event = rare.id});
-            if (mark == nullptr || mark->kind != NoteKind::kRole || mark->server == 0) continue;
-            const Band* band = path_.BandAt(mark->server - std::size_t{1}, rare.at);
+            if (mark == nullptr || mark->kind != SummaryKind::kRole || mark->server == 0) continue;
+            const StateBand* band = path_.BandAt(mark->server - std::size_t{1}, rare.at);
             if (band != nullptr) mark->term = band->term;
         }
     }
@@ -692,9 +695,9 @@ class PictureMaker {
         };
         for (BranchId id = 0; id < branches.size(); ++id) {
             const Branch& branch = branches[id];
-            if (branch.pruned || !branch.parent || !path_.Goes(*branch.parent)) continue;
+            if (branch.pruned || !branch.parent || !path_.IncludesBranch(*branch.parent)) continue;
             const Branch& parent = branches[*branch.parent];
-            if (path_.Goes(id)) {
+            if (path_.IncludesBranch(id)) {
                 if (!parent.pruned) add(parent, branch.fork.at);
             } else if (branch.fork <= history_.EndOn(*branch.parent, history_.branch())) {
                 add(branch, branch.fork.at);
@@ -703,37 +706,39 @@ class PictureMaker {
     }
 
     // Returns the path's commands within the range that also produce an event, in order.
-    std::vector<const raft::sim::Act*> Acts() const {
-        std::vector<const raft::sim::Act*> acts;
-        for (const NotedPath::Stretch& stretch : path_.stretches()) {
-            const auto& all = history_.branches()[stretch.branch].acts;
-            const raft::sim::Place end = history_.EndOn(stretch.branch, history_.branch());
-            auto act = std::partition_point(all.begin(), all.end(), [&](const raft::sim::Act& one) {
-                return static_cast<double>(one.place.at) < range_.from;
-            });
-            for (; act != all.end() && act->place < end; ++act) {
-                if (!range_.Holds(static_cast<double>(act->place.at))) break;
-                if (KindOf(act->command) == raft::sim::CommandKind::kAct) acts.push_back(&*act);
+    std::vector<const raft::sim::HistoryAction*> Acts() const {
+        std::vector<const raft::sim::HistoryAction*> actions;
+        for (const IndexedPath::PathSegment& stretch : path_.stretches()) {
+            const auto& all = history_.branches()[stretch.branch].actions;
+            const raft::sim::Position end = history_.EndOn(stretch.branch, history_.branch());
+            auto act = std::partition_point(
+                all.begin(), all.end(), [&](const raft::sim::HistoryAction& one) {
+                    return static_cast<double>(one.position.at) < range_.from;
+                });
+            for (; act != all.end() && act->position < end; ++act) {
+                if (!range_.Holds(static_cast<double>(act->position.at))) break;
+                if (KindOf(act->command) == raft::sim::CommandKind::kAction)
+                    actions.push_back(&*act);
             }
         }
-        return acts;
+        return actions;
     }
 
     // Scheduled commands produce events too. At equal times they precede the direct commands, so
     // match from the end.
     void AddActs() {
-        std::vector<std::pair<const TimelineKept::Rare*, const raft::sim::Act*>> pairs;
-        const std::vector<const raft::sim::Act*> acts = Acts();
-        auto act = acts.rbegin();
-        for (auto rare = kept_.rare.rbegin(); rare != kept_.rare.rend(); ++rare) {
-            if (rare->note.kind != NoteKind::kCommand) continue;
-            while (act != acts.rend() && (*act)->place.at > rare->at) ++act;
-            const bool fits = act != acts.rend() && (*act)->place.at == rare->at;
+        std::vector<std::pair<const TimelineCache::Rare*, const raft::sim::HistoryAction*>> pairs;
+        const std::vector<const raft::sim::HistoryAction*> actions = Acts();
+        auto act = actions.rbegin();
+        for (auto rare = cache_.rare.rbegin(); rare != cache_.rare.rend(); ++rare) {
+            if (rare->note.kind != SummaryKind::kCommand) continue;
+            while (act != actions.rend() && (*act)->position.at > rare->at) ++act;
+            const bool fits = act != actions.rend() && (*act)->position.at == rare->at;
             pairs.emplace_back(&*rare, fits ? *act : nullptr);
             if (fits) ++act;
         }
         for (auto pair = pairs.rbegin(); pair != pairs.rend(); ++pair) {
-            TimelineMark* const mark = Mark({.kind = NoteKind::kCommand,
+            TimelineMark* const mark = Mark({.kind = SummaryKind::kCommand,
                                              .at = static_cast<double>(pair->first->at),
                                              .event = pair->first->id});
             if (mark != nullptr && pair->second != nullptr) {
@@ -743,25 +748,25 @@ class PictureMaker {
     }
 
     void AddBookmarks() {
-        for (const NotedPath::Stretch& stretch : path_.stretches()) {
-            const raft::sim::Place end = history_.EndOn(stretch.branch, history_.branch());
+        for (const IndexedPath::PathSegment& stretch : path_.stretches()) {
+            const raft::sim::Position end = history_.EndOn(stretch.branch, history_.branch());
             for (const auto& bookmark : history_.branches()[stretch.branch].bookmarks) {
-                if (bookmark.place > end) break;
+                if (bookmark.position > end) break;
                 Mark({.of = TimelineMark::Of::kBookmark,
-                      .at = static_cast<double>(bookmark.place.at),
+                      .at = static_cast<double>(bookmark.position.at),
                       .name = bookmark.text});
             }
         }
     }
 
     History& history_;
-    const NotedPath& path_;
+    const IndexedPath& path_;
     const TimelineRange range_;
     const double pixels_;
     const TimelineColumns pixel_columns_;
     const TimelineColumns tick_columns_;
     const TimelineColumns mark_columns_;
-    TimelineKept& kept_;
+    TimelineCache& cache_;
     EventId first_ = 1;  // The events in the range; none if `last_` < `first_`.
     EventId last_ = 0;
     EventId beyond_ = 0;  // End of the scan for messages in flight across the range's end.
@@ -769,24 +774,24 @@ class PictureMaker {
 
     std::vector<EventId> causes_{};  // Causes of the highlighted event, nearest first.
     std::vector<bool> effects_{};    // Its effects, indexed by id minus its own id.
-    TimelinePicture picture_{};
+    TimelineData data_{};
 };
 
 }  // namespace
 
-const TimelinePicture& TimelineMaker::Look(History& history, const TimelineRange& range,
-                                           float pixels, EventId event, bool playing) {
-    if (!kept_) kept_ = std::make_shared<TimelineKept>();
-    TimelineKept& kept = *kept_;
+const TimelineData& TimelineBuilder::Look(History& history, const TimelineRange& range,
+                                          float pixels, EventId event, bool playing) {
+    if (!cache_) cache_ = std::make_shared<TimelineCache>();
+    TimelineCache& kept = *cache_;
     kept.looks += 1;
     const BranchId branch = history.branch();
-    const raft::sim::Place end = history.branches()[branch].end;
-    const NotedPath path(history, branch);
-    SketchPages(path, kept);
-    const TimelineKept::Question asked{branch, history.changes(), end, range, pixels, event};
+    const raft::sim::Position end = history.branches()[branch].end;
+    const IndexedPath path(history, branch);
+    SummarizePages(path, kept);
+    const TimelineCache::Question asked{branch, history.changes(), end, range, pixels, event};
     if (kept.answered == asked) return kept.picture;
     const bool known = LookForUnderWay(history, {branch, end}, playing, kept);
-    kept.picture = PictureMaker(history, path, asked, kept).Make(event, playing);
+    kept.picture = TimelineDataMaker(history, path, asked, kept).Make(event, playing);
     kept.answered = known && kept.picture.complete ? std::optional(asked) : std::nullopt;
     return kept.picture;
 }
@@ -802,8 +807,8 @@ TimelineRange Zoomed(const TimelineRange& range, double end, double moment, doub
     const double before = std::max(range.length(), 1.0);
     const double length = std::max(before * factor, kShortestRange);
     if (length >= whole.to) return whole;
-    const double share = (moment - range.from) / before;
-    const double from = std::max(moment - share * length, 0.0);
+    const double fraction = (moment - range.from) / before;
+    const double from = std::max(moment - fraction * length, 0.0);
     return {from, from + length};
 }
 

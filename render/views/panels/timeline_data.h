@@ -52,7 +52,7 @@ struct TimelineRange {
 struct TimelineBand {
     double from = 0;
     double to = 0;
-    RoleMark role = RoleMark::kFollower;
+    DisplayRole role = DisplayRole::kFollower;
     raft::Term term = 0;
 };
 
@@ -63,7 +63,7 @@ struct TimelineLine {
     raft::sim::Micros ends_at = 0;  // Time of delivery or loss, or the end of the run.
     raft::Term term = 0;            // Set only for vote and pre-vote messages.
     std::uint32_t count = 1;        // The number of merged messages.
-    float share = 1;                // How much of the distance it covered.
+    float fraction = 1;             // How much of the distance it covered.
     raft::MessageType type{};
     std::uint8_t from = 0;  // Server numbers (S1 is 1); 0 for a non-server.
     std::uint8_t to = 0;
@@ -84,7 +84,7 @@ struct TimelineMark {
     Of of = Of::kEvent;
     // `kRole` is a won election. `kOther` is an event without an icon, shown only while
     // highlighted.
-    raft::sim::NoteKind kind = raft::sim::NoteKind::kOther;
+    raft::sim::SummaryKind kind = raft::sim::SummaryKind::kOther;
     std::uint8_t server = 0;  // The lane's server number; 0 for no lane.
     double at = 0;
     raft::sim::EventId event = 0;  // 0 for a bookmark or a branch.
@@ -95,7 +95,7 @@ struct TimelineMark {
 };
 
 // Everything that the timeline draws for one range.
-struct TimelinePicture {
+struct TimelineData {
     std::vector<std::vector<TimelineBand>> lanes{};  // S1 first; sorted and disjoint.
     std::vector<TimelineLine> lines{};
     // Replaces the lines when there are too many: the message count in each interval of
@@ -109,20 +109,19 @@ struct TimelinePicture {
     bool complete = true;          // False while past events are still being loaded.
 };
 
-struct TimelineKept;
+struct TimelineCache;
 
 // Builds `TimelineData`, caching intermediate results between frames.
-class TimelineMaker {
+class TimelineBuilder {
   public:
     // Returns the data for `range` of the current branch at a width of `pixels`, highlighting
     // `event` unless it is 0. The result is valid until the next call. While `playing`, slow
     // re-simulation of the past is postponed.
-    [[nodiscard]] const TimelinePicture& Look(raft::sim::History& history,
-                                              const TimelineRange& range, float pixels,
-                                              raft::sim::EventId event, bool playing);
+    [[nodiscard]] const TimelineData& Look(raft::sim::History& history, const TimelineRange& range,
+                                           float pixels, raft::sim::EventId event, bool playing);
 
   private:
-    std::shared_ptr<TimelineKept> kept_{};
+    std::shared_ptr<TimelineCache> cache_{};
 };
 
 }  // namespace render

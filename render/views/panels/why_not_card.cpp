@@ -15,37 +15,38 @@ namespace render {
 namespace {
 
 // An answer that is made anew only when the cluster has moved.
-struct KeptAbsence {
+struct CachedWhyNot {
     raft::sim::Goal goal{};
     std::vector<std::uint64_t> where{};
-    int pictures = 0;  // Since it was made.
-    raft::sim::Absence absence{};
+    int frames = 0;  // Since it was made.
+    raft::sim::WhyNotResult absence{};
 
     // True: it is new.
     bool Refresh(const View& view, const raft::sim::Goal& wanted) {
         constexpr int kReadable = 20;  // While the clock runs, numbers would flicker.
-        raft::sim::History& history = view.program.history;
-        const raft::sim::Place place = history.place();
-        const std::vector<std::uint64_t> here{history.jumps(), history.branch(), place.moves(),
-                                              place.stages, static_cast<std::uint64_t>(place.at)};
+        raft::sim::History& history = view.app_state.history;
+        const raft::sim::Position position = history.position();
+        const std::vector<std::uint64_t> here{history.jumps(), history.branch(), position.moves(),
+                                              position.stages,
+                                              static_cast<std::uint64_t>(position.at)};
         const bool known = !where.empty() && goal == wanted;
-        if (known && (here == where || (view.program.playing && ++pictures < kReadable)))
+        if (known && (here == where || (view.app_state.playing && ++frames < kReadable)))
             return false;
-        *this = {wanted, here, 0, ExplainAbsence(view.cluster, wanted, &history)};
+        *this = {wanted, here, 0, ExplainWhyNot(view.cluster, wanted, &history)};
         return true;
     }
 };
 
 struct WhyNotState {
-    KeptAbsence card{};
-    KeptAbsence badge{};
-    std::optional<raft::sim::RemedySearch> search{};
+    CachedWhyNot card{};
+    CachedWhyNot badge{};
+    std::optional<raft::sim::FixSearch> search{};
     std::optional<raft::sim::Goal> told{};  // By the text that waits.
     bool begun = false;
     float helps = 0;  // How tall "what would help" was in the last picture.
 };
 
-void DrawNeed(TextColumn& column, const raft::sim::Need& need) {
+void DrawNeed(TextColumn& column, const raft::sim::Precondition& need) {
     constexpr std::size_t kObstaclesMax = 8;
     const View& view = column.view;
     const Theme& theme = view.theme;
@@ -67,52 +68,53 @@ void DrawNeed(TextColumn& column, const raft::sim::Need& need) {
     }
     if (!met && !need.source.rule.empty()) {
         column.Say(
-            WithSections(view.translator.Say(need.source.rule), need.source, view.ui.language),
+            AppendCitation(view.translator.Say(need.source.rule), need.source, view.ui.language),
             FontKind::kRegular, theme.type.tiny, theme.ink_soft);
     }
     column.at.y += theme.space.small;
 }
 
-void DrawRemedy(TextColumn& column, const raft::sim::Remedy& remedy) {
+void DrawFix(TextColumn& column, const raft::sim::SuggestedFix& fix) {
     const View& view = column.view;
     const Theme& theme = view.theme;
     ImguiCanvas canvas = WindowCanvas(view);
-    const std::string text = remedy.Text();
+    const std::string text = fix.Text();
     const std::string after =
-        view.translator.Say(raft::sim::kHelpsAfter, {{"time", LengthText(remedy.after)}});
+        view.translator.Say(raft::sim::kHelpsAfter, {{"time", DurationText(fix.after)}});
     const TextStyle aside{theme.ink_soft, theme.type.tiny, FontKind::kRegular, Align::kRight};
     const Vec2 pad{theme.space.small, theme.space.tight};
     const float room =
         std::max(column.width - canvas.MeasureText(after, aside).x - 3 * pad.x, 40.0F);
     const float tall = WrappedHeight(view, text, FontKind::kMono, theme.type.small, room);
     const Rect box{column.at, column.at + Vec2{column.width, tall + 2 * pad.y}};
-    if (ItemAt(("###" + text).c_str(), box)) {
-        std::vector<raft::sim::Command> way = remedy.acts;
-        way.emplace_back(raft::sim::RunFor{remedy.after});
+    if (InvisibleButtonAt(("###" + text).c_str(), box)) {
+        std::vector<raft::sim::Command> way = fix.actions;
+        way.emplace_back(raft::sim::RunFor{fix.after});
         DoInBranch(view, "helped", way);
     }
     canvas.FillRect(box, theme.radius_small,
                     ImGui::IsItemHovered() ? theme.hovered : theme.accent_soft);
-    TipForLastItem(view, view.Say(_("Do it in a new branch; this one stays as it is")));
-    WrappedText(view, box.min + pad, text, FontKind::kMono, theme.type.small, theme.accent, room);
+    TooltipForLastItem(view, view.Say(_("Do it in a new branch; this one stays as it is")));
+    DrawWrappedText(view, box.min + pad, text, FontKind::kMono, theme.type.small, theme.accent,
+                    room);
     canvas.Text({box.max.x - pad.x, box.center().y}, after, aside);
     column.at.y = box.max.y + theme.space.tight;
 }
 
-void DrawRemedies(TextColumn& column, WhyNotState& state) {
+void DrawFixes(TextColumn& column, WhyNotState& state) {
     const View& view = column.view;
     column.Say(view.Say(raft::sim::kWhatHelps), FontKind::kSemiBold, view.theme.type.body,
                view.theme.ink);
     // What helped a moment ago need not help now.
-    if (view.program.playing)
+    if (view.app_state.playing)
         return column.SaySoftly(view.Say(_("Hold the clock to have it tried.")));
     if (!state.search) state.search.emplace(view.cluster, state.card.goal, state.card.absence);
     if (!state.search->over()) view.ui.wants_frame = true;
-    state.search->Work(static_cast<raft::sim::EventId>(EventsOfPicture(view)));
+    state.search->Work(static_cast<raft::sim::EventId>(EventBudgetPerFrame(view)));
     column.SaySoftly(view.translator.Say(state.search->Summary()));
     if (!state.search->over()) return;
     column.at.y += view.theme.space.tight;
-    for (const raft::sim::Remedy& remedy : state.search->found()) DrawRemedy(column, remedy);
+    for (const raft::sim::SuggestedFix& fix : state.search->found()) DrawFix(column, fix);
 }
 
 // A part of the card that scrolls by itself. Returns how tall its content is.
@@ -140,8 +142,8 @@ void OpenWhyNot(const View& view, const raft::sim::Goal& goal) {
 }
 
 void FollowWhyNot(const View& view) {
-    auto& state = view.OwnOfSession<WhyNotState>();
-    const auto& told = view.program.narration.why_not;
+    auto& state = view.SessionViewState<WhyNotState>();
+    const auto& told = view.app_state.narration.why_not;
     // What was asked of another session is over.
     if ((!state.begun && !view.ui.still) || state.told != told) view.ui.why_not = told;
     if (view.InLesson()) view.ui.why_not.reset();
@@ -151,9 +153,9 @@ void FollowWhyNot(const View& view) {
 
 void DrawWhyNotCard(const View& view, const Rect& area) {
     const Theme& theme = view.theme;
-    auto& state = view.OwnOfSession<WhyNotState>();
+    auto& state = view.SessionViewState<WhyNotState>();
     if (state.card.Refresh(view, *view.ui.why_not)) state.search.reset();
-    const raft::sim::Absence& absence = state.card.absence;
+    const raft::sim::WhyNotResult& absence = state.card.absence;
     BeginPanel("###why-not", area, theme.panel);
     const float side = 26 * theme.scale;
     TextColumn head{view, area.min + Vec2{theme.space.large, theme.space.medium},
@@ -174,14 +176,15 @@ void DrawWhyNotCard(const View& view, const Rect& area) {
                  [&](TextColumn& column) {
                      if (absence.refusal)
                          column.SaySoftly(view.translator.Say(absence.refusal->error));
-                     if (absence.reached) DrawNeed(column, {raft::sim::kNothingAbsent});
-                     for (const raft::sim::Need& need : absence.needs) DrawNeed(column, need);
+                     if (absence.reached) DrawNeed(column, {raft::sim::kGoalReachedText});
+                     for (const raft::sim::Precondition& need : absence.needs)
+                         DrawNeed(column, need);
                  });
     if (foot > 0) {
         WindowCanvas(view).Line({area.min.x, edge + 1}, {area.max.x, edge + 1},
                                 {theme.border, theme.thin});
         state.helps = DrawCardPart(view, "###helps", {{area.min.x, edge + 2}, area.max}, 0,
-                                   [&](TextColumn& column) { DrawRemedies(column, state); });
+                                   [&](TextColumn& column) { DrawFixes(column, state); });
     }
     EndPanel();
 }
@@ -190,9 +193,9 @@ void DrawGreyCrown(const View& view, Vec2 corner) {
     if (!view.controls || RunningLeader(view.cluster)) return;
     const Theme& theme = view.theme;
     const Rect box{corner, corner + Vec2{38, 26} * theme.scale};
-    if (ItemAt("###grey-crown", box)) OpenWhyNot(view, {});
+    if (InvisibleButtonAt("###grey-crown", box)) OpenWhyNot(view, {});
     const Color ink = ImGui::IsItemHovered() ? theme.accent : theme.ink_soft;
-    TipForLastItem(view, view.translator.Say(_("Why is there no leader?")).c_str());
+    TooltipForLastItem(view, view.translator.Say(_("Why is there no leader?")).c_str());
     ImguiCanvas canvas = WindowCanvas(view);
     DrawIcon(canvas, Icon::kCrown, corner + Vec2{11, 13} * theme.scale, 20 * theme.scale,
              ink.WithAlpha(0.6F));
@@ -200,23 +203,23 @@ void DrawGreyCrown(const View& view, Vec2 corner) {
                 {theme.accent, theme.type.body, FontKind::kSemiBold});
 }
 
-std::optional<StandstillLine> StandstillOf(const View& view) {
-    const auto goal = Overdue(view.cluster);
+std::optional<StallSummary> StallSummaryOf(const View& view) {
+    const auto goal = OverdueGoal(view.cluster);
     if (!goal) return std::nullopt;
-    KeptAbsence& kept = view.OwnOfSession<WhyNotState>().badge;
+    CachedWhyNot& kept = view.SessionViewState<WhyNotState>().badge;
     kept.Refresh(view, *goal);
-    return StandstillLine{*goal, view.translator.Say(InShort(kept.absence))};
+    return StallSummary{*goal, view.translator.Say(SummarizeWhyNot(kept.absence))};
 }
 
 void DoInBranch(const View& view, const std::string& name,
                 std::span<const raft::sim::Command> way) {
     std::string free = name;
-    for (int n = 2; view.program.history.Find(free); ++n) free = name + "-" + std::to_string(n);
+    for (int n = 2; view.app_state.history.Find(free); ++n) free = name + "-" + std::to_string(n);
     view.Do(raft::sim::MakeBranch{free});
     for (const raft::sim::Command& command : way) view.Do(command);
 }
 
-std::int64_t EventsOfPicture(const View& view) {
+std::int64_t EventBudgetPerFrame(const View& view) {
     return view.ui.still ? 20'000'000 : 7'000;
 }
 

@@ -21,21 +21,21 @@ void DrawWhyNotCard(const View& view, const Rect& area);
 void DrawGreyCrown(const View& view, Vec2 corner);
 
 // An overdue goal and a one-line reason. `StallSummaryOf` returns nullopt unless there is a stall.
-struct StandstillLine {
+struct StallSummary {
     raft::sim::Goal goal{};
     std::string text{};
 };
-[[nodiscard]] std::optional<StandstillLine> StandstillOf(const View& view);
+[[nodiscard]] std::optional<StallSummary> StallSummaryOf(const View& view);
 
 // Creates a branch at the current position and runs the commands `way` on it. A number is appended
 // to `name` if it is taken.
 void DoInBranch(const View& view, const std::string& name, std::span<const raft::sim::Command> way);
 
 // Returns how many events a view may simulate speculatively in one frame.
-[[nodiscard]] std::int64_t EventsOfPicture(const View& view);
+[[nodiscard]] std::int64_t EventBudgetPerFrame(const View& view);
 
 // The risk strip ("When was it lost?") below the timeline. Its height is 0 while it is hidden.
-[[nodiscard]] float LostStripHeight(const View& view, Vec2 screen);
-void DrawLostStrip(const View& view, const Rect& area);
+[[nodiscard]] float RiskStripHeight(const View& view, Vec2 screen);
+void DrawRiskStrip(const View& view, const Rect& area);
 
 }  // namespace render

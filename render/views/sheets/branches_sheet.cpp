@@ -34,7 +34,7 @@ struct BranchState {
 };
 
 const Branch& BranchHere(const View& view) {
-    const History& history = view.program.history;
+    const History& history = view.app_state.history;
     return history.branches()[history.branch()];
 }
 
@@ -63,26 +63,26 @@ class HistoryBar {
         ChooseWords();
         DrawPresentBranch();
         if (InThePast(view_)) DrawPast();
-        DrawDone("###undo", Icon::kUndo, view_.program.undo, _("take back: {command}"),
+        DrawDone("###undo", Icon::kUndo, view_.app_state.undo, _("take back: {command}"),
                  _(" (ctrl Z)"), _("nothing to take back"), raft::sim::Undo{});
-        DrawDone("###redo", Icon::kRedo, view_.program.redo, _("do again: {command}"),
+        DrawDone("###redo", Icon::kRedo, view_.app_state.redo, _("do again: {command}"),
                  _(" (ctrl Y)"), _("nothing to do again"), raft::sim::Redo{});
         const Rect bookmark = Left(Width(Label(_("bookmark")), true));
-        view_.Own<BranchState>().bookmark_at = bookmark.min;
+        view_.ViewState<BranchState>().bookmark_at = bookmark.min;
         if (Item("###bookmark", Icon::kStar, Label(_("bookmark")), bookmark,
                  _("Give this moment a name (b)"))) {
-            OpenBookmarkSheet(view_);
+            OpenBookmarkDialog(view_);
         }
         if (Item("###export", Icon::kExport, Label(_("save as a script")),
                  Left(Width(Label(_("save as a script")), true)),
                  _("The way to here as a script that anyone can run"))) {
-            OpenSaveSheet(view_);
+            OpenSaveDialog(view_);
         }
         DrawRange(fit, follow, zoom_out, zoom_in);
         if (IconButton(view_, "###timeline-close", Icon::kCross, close, {.bare = true})) {
             view_.ui.timeline_open = false;
         }
-        TipForLastItem(view_, view_.Say(_("Close the timeline (g)")));
+        TooltipForLastItem(view_, view_.Say(_("Close the timeline (g)")));
     }
 
   private:
@@ -99,7 +99,7 @@ class HistoryBar {
             canvas_.MeasureText(view_.Say(_("branch: ")), BranchWordStyle(theme_)).x;
         return std::min(named, 190 * theme_.scale);
     }
-    [[nodiscard]] const char* Label(const Words& word) const {
+    [[nodiscard]] const char* Label(const MsgId& word) const {
         return labels_ ? view_.Say(word) : "";
     }
     Rect Left(float width) {
@@ -116,7 +116,7 @@ class HistoryBar {
     // Shortens or drops the labels until the bar fits; icons always stay.
     void ChooseWords() {
         for (const bool labels : {true, false}) {
-            for (const Words& past : {_("in the past: acting begins a branch"), _("in the past")}) {
+            for (const MsgId& past : {_("in the past: acting begins a branch"), _("in the past")}) {
                 labels_ = labels;
                 past_ = view_.Say(past);
                 float all = WidthOfBranch() + 2 * Width("", true) +
@@ -132,8 +132,8 @@ class HistoryBar {
 
     // Draws a flat button with an icon, a label or both. Returns true when clicked.
     bool Item(const char* id, std::optional<Icon> icon, std::string_view word, const Rect& rect,
-              const Words& tip, bool on = false) {
-        const bool clicked = ItemAt(id, rect);
+              const MsgId& tip, bool on = false) {
+        const bool clicked = InvisibleButtonAt(id, rect);
         if (on || ImGui::IsItemHovered()) {
             canvas_.FillRect(rect, theme_.radius_small, on ? theme_.accent_soft : theme_.hovered);
         }
@@ -146,14 +146,14 @@ class HistoryBar {
         TextStyle style = BranchWordStyle(theme_);
         style.color = icon || on ? theme_.accent : theme_.ink;
         if (!word.empty()) canvas_.Text({x, rect.center().y}, word, style);
-        TipForLastItem(view_, view_.Say(tip));
+        TooltipForLastItem(view_, view_.Say(tip));
         return clicked;
     }
 
     void DrawPresentBranch() {
         UiState& ui = view_.ui;
         const Rect rect = Left(WidthOfBranch());
-        view_.Own<BranchState>().menu_at = rect.min;
+        view_.ViewState<BranchState>().menu_at = rect.min;
         if (Item("###branch", std::nullopt, "", rect, _("Branches and bookmarks (m)"),
                  ui.branches_open)) {
             ui.branches_open = !ui.branches_open;
@@ -168,14 +168,14 @@ class HistoryBar {
         const float caret = rect.max.x - theme_.space.tight - size / 2;
         TextStyle name = BranchWordStyle(theme_);
         name.color = theme_.accent;
-        TextWithin(canvas_, {x, y}, BranchHere(view_).name, name, caret - size / 2 - x);
+        DrawEllipsized(canvas_, {x, y}, BranchHere(view_).name, name, caret - size / 2 - x);
         DrawIcon(canvas_, Icon::kCaretDown, {caret, y}, size * 0.75F, theme_.accent);
     }
 
     void DrawPast() {
         const Rect rect = Left(Width(past_, false) + theme_.space.small);
-        ItemAt("###past", rect);
-        TipForLastItem(
+        InvisibleButtonAt("###past", rect);
+        TooltipForLastItem(
             view_,
             view_.Say(_("What you do here begins another future; the one that is there stays.")));
         const Rect pill = rect.Inset(theme_.scale);
@@ -185,12 +185,12 @@ class HistoryBar {
     }
 
     // Draws the undo or redo button. `command` is the affected command; empty disables it.
-    void DrawDone(const char* id, Icon icon, const std::string& command, const Words& tip,
-                  const Words& key, const Words& none, const raft::sim::Command& does) {
-        const ButtonLook look{.bare = true, .enabled = !command.empty()};
+    void DrawDone(const char* id, Icon icon, const std::string& command, const MsgId& tip,
+                  const MsgId& key, const MsgId& none, const raft::sim::Command& does) {
+        const ButtonStyle look{.bare = true, .enabled = !command.empty()};
         if (IconButton(view_, id, icon, Left(Width("", true)), look)) view_.Do(does);
         const std::string text = view_.translator.Say(tip, {{"command", command}}) + view_.Say(key);
-        TipForLastItem(view_, command.empty() ? view_.Say(none) : text.c_str());
+        TooltipForLastItem(view_, command.empty() ? view_.Say(none) : text.c_str());
     }
 
     void DrawRange(const Rect& fit, const Rect& follow, const Rect& zoom_out, const Rect& zoom_in) {
@@ -206,11 +206,11 @@ class HistoryBar {
         if (IconButton(view_, "###zoom-out", Icon::kMinus, zoom_out, {.bare = true})) {
             ZoomTimeline(view_, kStep);
         }
-        TipForLastItem(view_, view_.Say(_("Further away (wheel)")));
+        TooltipForLastItem(view_, view_.Say(_("Further away (wheel)")));
         if (IconButton(view_, "###zoom-in", Icon::kPlus, zoom_in, {.bare = true})) {
             ZoomTimeline(view_, 1 / kStep);
         }
-        TipForLastItem(view_, view_.Say(_("Closer (wheel)")));
+        TooltipForLastItem(view_, view_.Say(_("Closer (wheel)")));
     }
 
     const View& view_;
@@ -244,7 +244,7 @@ struct BranchRow {
         const Rect rect{{right - 2 * half, box.center().y - half}, {right, box.center().y + half}};
         right -= 2 * half + view.theme.space.hair;
         const bool clicked = IconButton(view, id, icon, rect, {.bare = true, .enabled = enabled});
-        TipForLastItem(view, tip);
+        TooltipForLastItem(view, tip);
         return clicked;
     }
     void Mark(Icon icon, Color color) {
@@ -256,7 +256,7 @@ struct BranchRow {
     void Word(std::string_view text, const TextStyle& style) {
         if (text.empty() || right <= left) return;
         ImguiCanvas canvas = WindowCanvas(view);
-        const std::string shown = Shortened(canvas, text, style, right - left);
+        const std::string shown = Ellipsize(canvas, text, style, right - left);
         canvas.Text({left, box.center().y}, shown, style);
         left += canvas.MeasureText(shown, style).x + view.theme.space.small;
     }
@@ -264,7 +264,7 @@ struct BranchRow {
     [[nodiscard]] bool Face(const char* id, int signs) const {
         const float taken =
             static_cast<float>(signs) * (kSign * view.theme.scale + view.theme.space.hair);
-        const bool clicked = ItemAt(id, {box.min, {right - taken, box.max.y}});
+        const bool clicked = InvisibleButtonAt(id, {box.min, {right - taken, box.max.y}});
         if (ImGui::IsItemHovered()) {
             WindowCanvas(view).FillRect(box, view.theme.radius_small, view.theme.hovered);
         }
@@ -282,17 +282,17 @@ struct BranchPlace {
 };
 
 // Appends a branch and its descendants depth first, ordered by fork time.
-void AddBranch(const History& history, BranchPlace place, std::vector<BranchPlace>& all) {
+void AddBranch(const History& history, BranchPlace position, std::vector<BranchPlace>& all) {
     const std::vector<Branch>& branches = history.branches();
-    if (!branches[place.id].pruned) all.push_back(place);
+    if (!branches[position.id].pruned) all.push_back(position);
     std::vector<BranchId> children;
     for (BranchId one = 0; one < branches.size(); ++one) {
-        if (branches[one].parent == place.id) children.push_back(one);
+        if (branches[one].parent == position.id) children.push_back(one);
     }
     std::stable_sort(children.begin(), children.end(), [&](BranchId a, BranchId b) {
         return branches[a].fork.at < branches[b].fork.at;
     });
-    for (const BranchId child : children) AddBranch(history, {child, place.depth + 1}, all);
+    for (const BranchId child : children) AddBranch(history, {child, position.depth + 1}, all);
 }
 
 struct BookmarkPlace {
@@ -311,7 +311,7 @@ std::vector<BookmarkPlace> BookmarksOf(const History& history) {
         const bool member = std::find(path.begin(), path.end(), id) != path.end();
         for (const Bookmark& bookmark : branch.bookmarks) {
             all.push_back({&bookmark, &branch,
-                           member && bookmark.place <= history.EndOn(id, history.branch())});
+                           member && bookmark.position <= history.EndOn(id, history.branch())});
         }
     }
     std::stable_partition(all.begin(), all.end(), [](const auto& one) { return one.on_path; });
@@ -319,26 +319,28 @@ std::vector<BookmarkPlace> BookmarksOf(const History& history) {
 }
 
 // Returns why the branch cannot be deleted, or null if it can.
-const char* WhyNotPruned(const View& view, const BranchPlace& place) {
-    const History& history = view.program.history;
-    const auto leaves_it = [&](const Branch& one) { return !one.pruned && one.parent == place.id; };
-    if (place.id == history.branch()) {
+const char* WhyNotPruned(const View& view, const BranchPlace& position) {
+    const History& history = view.app_state.history;
+    const auto leaves_it = [&](const Branch& one) {
+        return !one.pruned && one.parent == position.id;
+    };
+    if (position.id == history.branch()) {
         return view.Say(_("You are on it: switch to another one first."));
     }
-    if (place.depth == 0) return view.Say(_("The first branch stays."));
+    if (position.depth == 0) return view.Say(_("The first branch stays."));
     const auto& branches = history.branches();
     if (std::none_of(branches.begin(), branches.end(), leaves_it)) return nullptr;
     return view.Say(_("Branches leave from it: delete those first."));
 }
 
 std::string SummaryOf(const View& view, const Branch& branch) {
-    const std::string length = LengthText(branch.end.at - branch.fork.at);
+    const std::string length = DurationText(branch.end.at - branch.fork.at);
     if (!branch.parent) {
         return view.translator.Say(_("where everything begins · {length} long"),
                                    {{"length", length}});
     }
     return view.translator.Say(_("leaves {parent} at {time} · {length} long"),
-                               {{"parent", view.program.history.branches()[*branch.parent].name},
+                               {{"parent", view.app_state.history.branches()[*branch.parent].name},
                                 {"time", TimeText(branch.fork.at)},
                                 {"length", length}});
 }
@@ -346,11 +348,12 @@ std::string SummaryOf(const View& view, const Branch& branch) {
 // Draws the text field that renames the current branch.
 void DrawRenaming(const View& view, const Branch& branch, const BranchRow& row) {
     const float inset = 2 * view.theme.scale;
-    BranchState& own = view.Own<BranchState>();
-    const bool entered = NameField(view,
-                                   {{row.left - view.theme.space.tight, row.box.min.y + inset},
-                                    {row.right, row.box.max.y - inset}},
-                                   own.name);
+    BranchState& own = view.ViewState<BranchState>();
+    const bool entered =
+        FocusedTextField(view,
+                         {{row.left - view.theme.space.tight, row.box.min.y + inset},
+                          {row.right, row.box.max.y - inset}},
+                         own.name);
     const std::string name = own.name.data();
     if (entered && name != branch.name && !IsBlank(name)) {
         view.Do(raft::sim::RenameBranch{name});
@@ -358,23 +361,23 @@ void DrawRenaming(const View& view, const Branch& branch, const BranchRow& row) 
     if (entered || ImGui::IsItemDeactivated()) own.renaming = false;
 }
 
-void DrawBranch(const View& view, const BranchPlace& place, float width) {
+void DrawBranch(const View& view, const BranchPlace& position, float width) {
     constexpr float kIndent = 16;
     constexpr std::size_t kMostIndent = 8;
     const Theme& theme = view.theme;
     UiState& ui = view.ui;
-    BranchState& own = view.Own<BranchState>();
-    const Branch& branch = view.program.history.branches()[place.id];
-    const bool current = place.id == view.program.history.branch();
+    BranchState& own = view.ViewState<BranchState>();
+    const Branch& branch = view.app_state.history.branches()[position.id];
+    const bool current = position.id == view.app_state.history.branch();
     ImGui::PushID(branch.name.c_str());
     BranchRow row(view, width);
-    row.left += static_cast<float>(std::min(place.depth, kMostIndent)) * kIndent * theme.scale;
+    row.left += static_cast<float>(std::min(position.depth, kMostIndent)) * kIndent * theme.scale;
     const bool renaming = own.renaming && current;
     if (!renaming && row.Face("###switch", 2)) {
         if (!current) view.Do(raft::sim::SwitchBranch{branch.name});
         ui.branches_open = false;
     }
-    const char* const stays = WhyNotPruned(view, place);
+    const char* const stays = WhyNotPruned(view, position);
     if (row.Sign(
             "###prune", Icon::kBin,
             stays != nullptr ? stays : view.Say(_("Delete it, with what happened on it alone")),
@@ -383,12 +386,12 @@ void DrawBranch(const View& view, const BranchPlace& place, float width) {
     }
     if (current) {
         if (row.Sign("###rename", Icon::kPencil, view.Say(_("Give it another name")))) {
-            FillNameField(own.name, branch.name);
+            SetFieldText(own.name, branch.name);
             own.renaming = true;
         }
     } else if (row.Sign("###compare", Icon::kCompare,
                         view.Say(_("Compare it with the branch you are on")))) {
-        view.Want(CompareBranches{.right = branch.name});
+        view.PostIntent(CompareBranches{.right = branch.name});
         ui.branches_open = false;
     }
     row.Mark(Icon::kBranch, current ? theme.accent : theme.ink_soft);
@@ -403,9 +406,9 @@ void DrawBranch(const View& view, const BranchPlace& place, float width) {
     ImGui::PopID();
 }
 
-void DrawBookmark(const View& view, const BookmarkPlace& place, float width) {
+void DrawBookmark(const View& view, const BookmarkPlace& position, float width) {
     const Theme& theme = view.theme;
-    const std::string& text = place.bookmark->text;
+    const std::string& text = position.bookmark->text;
     ImGui::PushID(text.c_str());
     BranchRow row(view, width);
     if (row.Face("###goto", 1)) {
@@ -417,9 +420,9 @@ void DrawBookmark(const View& view, const BookmarkPlace& place, float width) {
     }
     row.Mark(Icon::kStar, theme.accent);
     row.Word(text, {theme.ink, theme.type.small, FontKind::kSemiBold});
-    row.Word(TimeText(place.bookmark->place.at),
+    row.Word(TimeText(position.bookmark->position.at),
              {theme.ink_soft, theme.type.tiny, FontKind::kMono});
-    if (!place.on_path) row.Word(place.branch->name, {theme.ink_soft, theme.type.tiny});
+    if (!position.on_path) row.Word(position.branch->name, {theme.ink_soft, theme.type.tiny});
     row.End();
     ImGui::PopID();
 }
@@ -428,26 +431,26 @@ void DrawBranchMenu(const View& view, Vec2 screen) {
     const Theme& theme = view.theme;
     UiState& ui = view.ui;
     std::vector<BranchPlace> branches;
-    AddBranch(view.program.history, {}, branches);
-    const std::vector<BookmarkPlace> bookmarks = BookmarksOf(view.program.history);
+    AddBranch(view.app_state.history, {}, branches);
+    const std::vector<BookmarkPlace> bookmarks = BookmarksOf(view.app_state.history);
     const std::size_t rows = branches.size() + std::max<std::size_t>(bookmarks.size(), 1) + 1;
     const float title = theme.type.title + theme.space.medium;
     const float tall =
         static_cast<float>(rows) * kBranchRow * theme.scale + title + 2 * theme.space.large;
     const Vec2 size{std::min(500 * theme.scale, screen.x - 2 * theme.space.small),
                     std::min(tall, screen.y * 0.7F)};
-    const Vec2 anchor = ui.timeline_open ? view.Own<BranchState>().menu_at : Vec2{};
+    const Vec2 anchor = ui.timeline_open ? view.ViewState<BranchState>().menu_at : Vec2{};
     const Vec2 at = AboveAnchor(view, anchor, size, screen);
-    if (!BeginSheet(view, "###branch-sheet", at, {0, 1}, size)) ui.branches_open = false;
-    const Vec2 below = DrawSheetTitle(view, view.Say(_("Branches")));
-    if (SheetCross(view)) ui.branches_open = false;
+    if (!BeginDialog(view, "###branch-sheet", at, {0, 1}, size)) ui.branches_open = false;
+    const Vec2 below = DrawDialogTitle(view, view.Say(_("Branches")));
+    if (DialogCloseButton(view)) ui.branches_open = false;
     const Rect body{below - Vec2{theme.space.small, 0},
                     Vec2{at.x + size.x, at.y} - Vec2{theme.space.small, theme.space.small}};
     BeginPanel("###branch-list", body, theme.raised, true);
     const float width = ImGui::GetContentRegionAvail().x;
     ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, {0, 0});
     ImGui::PushID("branches");
-    for (const BranchPlace& place : branches) DrawBranch(view, place, width);
+    for (const BranchPlace& position : branches) DrawBranch(view, position, width);
     ImGui::PopID();
     const Vec2 heading = FromImgui(ImGui::GetCursorScreenPos()) +
                          Vec2{theme.space.small, kBranchRow * theme.scale * 0.6F};
@@ -455,7 +458,7 @@ void DrawBranchMenu(const View& view, Vec2 screen) {
                             {theme.ink_soft, theme.type.tiny, FontKind::kSemiBold});
     ImGui::Dummy({width, kBranchRow * theme.scale});
     ImGui::PushID("bookmarks");
-    for (const BookmarkPlace& place : bookmarks) DrawBookmark(view, place, width);
+    for (const BookmarkPlace& position : bookmarks) DrawBookmark(view, position, width);
     ImGui::PopID();
     if (bookmarks.empty()) {
         BranchRow row(view, width);
@@ -465,44 +468,45 @@ void DrawBranchMenu(const View& view, Vec2 screen) {
     }
     ImGui::PopStyleVar();
     EndPanel();
-    EndSheet();
+    EndDialog();
 }
 
 // ---- One-line text prompts ----
 
 // Draws a dialog with a text field and a Save button. Returns the text once it is confirmed.
-std::optional<std::string> AskForLine(const View& view, Vec2 screen, const Words& title, float wide,
+std::optional<std::string> AskForLine(const View& view, Vec2 screen, const MsgId& title, float wide,
                                       std::span<char> line, bool& open) {
     const Theme& theme = view.theme;
     const float tall = 30 * theme.scale;
     const Vec2 size{std::min(wide * theme.scale, screen.x - 2 * theme.space.large),
                     theme.type.title + theme.space.medium + tall + 2 * theme.space.large};
     if (view.InLesson()) {
-        open = BeginSheet(view, "###line-sheet", screen * 0.5F, {0.5F, 0.5F}, size);
+        open = BeginDialog(view, "###line-sheet", screen * 0.5F, {0.5F, 0.5F}, size);
     } else {
-        const Vec2 anchor = view.ui.timeline_open ? view.Own<BranchState>().bookmark_at : Vec2{};
+        const Vec2 anchor =
+            view.ui.timeline_open ? view.ViewState<BranchState>().bookmark_at : Vec2{};
         const Vec2 at_bar = AboveAnchor(view, anchor, size, screen);
-        open = BeginSheet(view, "###line-sheet", at_bar, {0, 1}, size);
+        open = BeginDialog(view, "###line-sheet", at_bar, {0, 1}, size);
     }
-    const Vec2 at = DrawSheetTitle(view, view.Say(title));
-    if (SheetCross(view) || EscapePressed()) open = false;
+    const Vec2 at = DrawDialogTitle(view, view.Say(title));
+    if (DialogCloseButton(view) || EscapePressed()) open = false;
     const float button = 62 * theme.scale;
     const float right = at.x + ImGui::GetContentRegionAvail().x;
     const bool entered =
-        NameField(view, {at, {right - button - theme.space.small, at.y + tall}}, line);
+        FocusedTextField(view, {at, {right - button - theme.space.small, at.y + tall}}, line);
     const bool saved =
         TextButton(view, "###save", view.Say(_("Save")),
                    {{right - button, at.y}, {right, at.y + tall}}, {.primary = true});
-    EndSheet();
+    EndDialog();
     std::string text = line.data();
     if ((!entered && !saved) || IsBlank(text)) return std::nullopt;
     open = false;
     return text;
 }
 
-void DrawLineSheets(const View& view, Vec2 screen) {
+void DrawPromptDialogs(const View& view, Vec2 screen) {
     UiState& ui = view.ui;
-    BranchState& own = view.Own<BranchState>();
+    BranchState& own = view.ViewState<BranchState>();
     if (ui.bookmark_open) {
         const auto text =
             AskForLine(view, screen, _("Name this moment"), 340, own.name, ui.bookmark_open);
@@ -511,12 +515,12 @@ void DrawLineSheets(const View& view, Vec2 screen) {
     if (ui.save_open) {
         const auto path =
             AskForLine(view, screen, _("Save the way to here as"), 620, own.path, ui.save_open);
-        if (path) view.Want(SaveScript{*path});
+        if (path) view.PostIntent(SaveScript{*path});
     }
     if (ui.hand_in_open) {
         const auto name =
             AskForLine(view, screen, _("Hand in: your name"), 340, own.reader, ui.hand_in_open);
-        if (name) view.Want(HandIn{*name});
+        if (name) view.PostIntent(HandIn{*name});
     }
 }
 
@@ -526,7 +530,8 @@ void DrawDamagedVeil(const View& view, Vec2 screen) {
     ImGui::SetNextWindowPos({0, 0});
     ImGui::SetNextWindowSize(ToImgui(screen));
     const Theme& theme = view.theme;
-    const Color veil = theme.dark ? theme.stage.WithAlpha(0.65F) : theme.hint_fill.WithAlpha(0.4F);
+    const Color veil =
+        theme.dark ? theme.stage.WithAlpha(0.65F) : theme.tooltip_fill.WithAlpha(0.4F);
     ImGui::PushStyleColor(ImGuiCol_WindowBg, ToImguiVec4(veil));
     // The backdrop is on top when it first appears; after that the focused dialog is.
     ImGui::Begin("###veil", nullptr, kBareWindow);
@@ -534,10 +539,10 @@ void DrawDamagedVeil(const View& view, Vec2 screen) {
     ImGui::PopStyleColor();
 }
 
-void DrawDamagedSheet(const View& view, Vec2 screen) {
+void DrawDamagedFileDialog(const View& view, Vec2 screen) {
     const Theme& theme = view.theme;
-    const std::string sentence = view.translator.Say(*view.program.damage);
-    const std::string good = view.translator.Say(*view.program.good_part);
+    const std::string sentence = view.translator.Say(*view.app_state.damage);
+    const std::string good = view.translator.Say(*view.app_state.good_part);
     const float line = 34 * theme.scale;
     const float wide = std::min(520 * theme.scale, screen.x - 2 * theme.space.large);
     const float width = wide - 2 * theme.space.large;
@@ -549,11 +554,11 @@ void DrawDamagedSheet(const View& view, Vec2 screen) {
     const float height = theme.type.title + theme.space.medium + tall(sentence) + line +
                          theme.space.small + 2 * theme.space.large + tall(good);
     DrawDamagedVeil(view, screen);
-    BeginSheet(view, "###damaged-sheet", screen * 0.5F, {0.5F, 0.5F}, {wide, height});
-    Vec2 at = DrawSheetTitle(view, view.Say(_("This file cannot be read to its end")));
+    BeginDialog(view, "###damaged-sheet", screen * 0.5F, {0.5F, 0.5F}, {wide, height});
+    Vec2 at = DrawDialogTitle(view, view.Say(_("This file cannot be read to its end")));
     const auto paragraph = [&](const std::string& text, Color color) {
         if (text.empty()) return;
-        WrappedText(view, at, text, FontKind::kRegular, theme.type.body, color, width);
+        DrawWrappedText(view, at, text, FontKind::kRegular, theme.type.body, color, width);
         at.y += tall(text);
     };
     paragraph(sentence, theme.ink);
@@ -563,22 +568,22 @@ void DrawDamagedSheet(const View& view, Vec2 screen) {
     if (!good.empty()) {
         if (TextButton(view, "###open-good", view.Say(_("Open the good part")),
                        {at, at + Vec2{button, line}}, {.primary = true})) {
-            view.Want(OpenGoodPart{true});
+            view.PostIntent(ResolveDamagedFile{true});
         }
         at.x += button + theme.space.small;
     }
     if (TextButton(view, "###leave-it", view.Say(_("Leave it")),
                    {at, at + Vec2{button * 0.6F, line}})) {
-        view.Want(OpenGoodPart{false});
+        view.PostIntent(ResolveDamagedFile{false});
     }
-    EndSheet();
+    EndDialog();
 }
 
 }  // namespace
 
 bool InThePast(const View& view) {
-    const History& history = view.program.history;
-    return !history.at_end() && !history.AheadIsUndone() && !view.program.narration.ran_ahead;
+    const History& history = view.app_state.history;
+    return !history.at_end() && !history.AheadIsUndone() && !view.app_state.narration.ran_ahead;
 }
 
 void DrawHistoryBar(const View& view, const Rect& rect) {
@@ -587,31 +592,31 @@ void DrawHistoryBar(const View& view, const Rect& rect) {
     EndPanel();
 }
 
-void OpenBookmarkSheet(const View& view) {
-    FillNameField(view.Own<BranchState>().name, TimeText(view.cluster.now()));
+void OpenBookmarkDialog(const View& view) {
+    SetFieldText(view.ViewState<BranchState>().name, TimeText(view.cluster.now()));
     view.ui.bookmark_open = true;
     view.ui.branches_open = false;
 }
 
-void OpenSaveSheet(const View& view) {
-    FillNameField(view.Own<BranchState>().path, view.program.save_as(".raft"));
+void OpenSaveDialog(const View& view) {
+    SetFieldText(view.ViewState<BranchState>().path, view.app_state.save_as(".raft"));
     view.ui.save_open = true;
     view.ui.bookmark_open = view.ui.branches_open = false;
 }
 
-void DrawHistorySheets(const View& view, Vec2 screen) {
+void DrawHistoryDialogs(const View& view, Vec2 screen) {
     UiState& ui = view.ui;
-    if (!ui.branches_open) view.Own<BranchState>().renaming = false;
-    if (view.program.damage != nullptr) return DrawDamagedSheet(view, screen);
+    if (!ui.branches_open) view.ViewState<BranchState>().renaming = false;
+    if (view.app_state.damage != nullptr) return DrawDamagedFileDialog(view, screen);
     DrawComparison(view, screen);
     if (ui.branches_open) DrawBranchMenu(view, screen);
-    DrawLineSheets(view, screen);
+    DrawPromptDialogs(view, screen);
 }
 
-bool CloseHistorySheet(const View& view) {
+bool CloseHistoryDialog(const View& view) {
     UiState& ui = view.ui;
-    if (view.program.damage != nullptr) {
-        view.Want(OpenGoodPart{false});
+    if (view.app_state.damage != nullptr) {
+        view.PostIntent(ResolveDamagedFile{false});
         return true;
     }
     return std::exchange(ui.bookmark_open, false) || std::exchange(ui.save_open, false) ||

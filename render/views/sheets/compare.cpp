@@ -34,20 +34,21 @@ struct OtherCluster {
     BranchId branch = 0;
     std::uint64_t changes = 0;  // `History::changes()` when the copy was made.
     raft::sim::Micros at = 0;
-    int pictures = 0;  // Frames since then.
+    int frames = 0;  // Frames since then.
 
     void BringUpTo(const View& view, BranchId other) {
         // During playback, refresh only every few frames.
-        constexpr int kPicturesShown = 10;
-        History& history = view.program.history;
+        constexpr int kRefreshInterval = 10;
+        History& history = view.app_state.history;
         const raft::sim::Micros now = std::min(history.now(), history.branches()[other].end.at);
         const bool same = cluster != nullptr && branch == other && changes == history.changes();
-        pictures += 1;
-        if (same && (at == now || (view.program.playing && pictures < kPicturesShown))) return;
-        *this = {.cluster = std::make_shared<const Cluster>(history.At(history.SpotAt(other, now))),
-                 .branch = other,
-                 .changes = history.changes(),
-                 .at = now};
+        frames += 1;
+        if (same && (at == now || (view.app_state.playing && frames < kRefreshInterval))) return;
+        *this = {
+            .cluster = std::make_shared<const Cluster>(history.At(history.CursorAt(other, now))),
+            .branch = other,
+            .changes = history.changes(),
+            .at = now};
     }
 };
 
@@ -59,24 +60,24 @@ struct ComparedClusters {
 
 // Returns a copy of `view` that draws another cluster.
 View ViewOf(const View& view, const Cluster& cluster) {
-    return {view, cluster, view.program, view.translator, view.ui, view.intents};
+    return {view, cluster, view.app_state, view.translator, view.ui, view.intents};
 }
 
 // ---- Summary text ----
 
 // Returns a sentence such as "They part at 250 ms: on what-if you did crash S3."
-std::string PartedText(const View& view, const raft::sim::Parting& parting, BranchId left,
+std::string PartedText(const View& view, const raft::sim::Divergence& parting, BranchId left,
                        BranchId right) {
-    const History& history = view.program.history;
+    const History& history = view.app_state.history;
     const Translator& translator = view.translator;
     std::string text =
-        translator.Say(_("They part at {time}"), {{"time", TimeText(parting.place.at)}});
-    const auto add = [&](BranchId branch, const auto& acts, const Words& before) {
-        if (acts.empty()) return;
+        translator.Say(_("They part at {time}"), {{"time", TimeText(parting.position.at)}});
+    const auto add = [&](BranchId branch, const auto& actions, const MsgId& before) {
+        if (actions.empty()) return;
         text += translator.Say(before) +
                 translator.Say(_("on {branch} you did {command}"),
                                {{"branch", history.branches()[branch].name},
-                                {"command", raft::sim::Print(acts[0].command)}});
+                                {"command", raft::sim::Print(actions[0].command)}});
     };
     add(left, parting.left, _(": "));
     add(right, parting.right, parting.left.empty() ? _(": ") : _(", "));
@@ -87,7 +88,7 @@ std::string PartedText(const View& view, const raft::sim::Parting& parting, Bran
 }
 
 // Returns the later commands that only the right branch has, such as "put x 2" or "crash S3".
-std::vector<raft::sim::Command> OnlyThere(const raft::sim::Parting& parting) {
+std::vector<raft::sim::Command> OnlyThere(const raft::sim::Divergence& parting) {
     std::vector<std::string> here;
     for (std::size_t i = 1; i < parting.left.size(); ++i) {
         here.push_back(raft::sim::Print(parting.left[i].command));
@@ -154,22 +155,22 @@ struct CompareColumns {
 
 void DrawCompareSign(Canvas& canvas, const Theme& theme, const Server* server, Vec2 at) {
     const float size = 13 * theme.scale;
-    const RoleMark role = server != nullptr ? MarkOf(*server) : RoleMark::kDown;
+    const DisplayRole role = server != nullptr ? DisplayRoleOf(*server) : DisplayRole::kDown;
     const TermHue& hue =
         theme.Term(server != nullptr ? HueOf(server->node().current_term()) : kNoTermHue);
     switch (role) {
-        case RoleMark::kLeader:
+        case DisplayRole::kLeader:
             return DrawIcon(canvas, Icon::kCrown, at, size, hue.rim);
-        case RoleMark::kDown:
+        case DisplayRole::kDown:
             return DrawIcon(canvas, Icon::kCross, at, size * 0.7F, theme.alarm);
-        case RoleMark::kPaused:
+        case DisplayRole::kPaused:
             return DrawIcon(canvas, Icon::kPause, at, size * 0.8F, theme.ink_soft);
-        case RoleMark::kCandidate:
-        case RoleMark::kPreCandidate:
+        case DisplayRole::kCandidate:
+        case DisplayRole::kPreCandidate:
             return canvas.Arc(at, size * 0.42F, {0, 1}, {hue.rim, theme.line * 1.5F, 3, 2});
-        case RoleMark::kFollower:
-        case RoleMark::kLearner:
-        case RoleMark::kUnknown:
+        case DisplayRole::kFollower:
+        case DisplayRole::kLearner:
+        case DisplayRole::kUnknown:
             return canvas.Disc(at, size * 0.38F, hue.fill);
     }
 }
@@ -185,7 +186,7 @@ void DrawCompareWords(const View& view, Canvas& canvas, const ServerDiff& row, c
         if (at.x >= end) return;
         const TextStyle style{theme.ink, theme.type.small,
                               differs ? FontKind::kSemiBold : FontKind::kRegular};
-        const std::string shown = Shortened(canvas, text, style, end - at.x);
+        const std::string shown = Ellipsize(canvas, text, style, end - at.x);
         const float length = canvas.MeasureText(shown, style).x;
         if (differs) {
             const float half = theme.type.small * 0.68F;
@@ -199,7 +200,7 @@ void DrawCompareWords(const View& view, Canvas& canvas, const ServerDiff& row, c
     };
     if (server == nullptr) return word(view.translator.Say(_("not there")), row.role_differs);
     const raft::Node& node = server->node();
-    word(RoleTitle(MarkOf(*server), view.translator), row.role_differs);
+    word(RoleTitle(DisplayRoleOf(*server), view.translator), row.role_differs);
     word(view.translator.Say(_("term {term}"), {{"term", std::to_string(node.current_term())}}),
          row.term_differs);
     word(view.translator.Say(_("commit {index}"), {{"index", std::to_string(node.commit_index())}}),
@@ -236,28 +237,28 @@ void DrawCompareLog(const View& view, Canvas& canvas, const ServerDiff& row, con
                     Vec2 corner, const CompareColumns& columns) {
     const Theme& theme = view.theme;
     const Index first = FirstCompared(row, columns.cells);
-    LogPlace place;
-    place.corner = corner + Vec2{kEarlier * theme.scale, 0};
-    place.first = first;
-    place.columns = columns.cells;
-    place.pitch = (columns.width - kEarlier * theme.scale) / static_cast<float>(columns.cells);
-    place.height = kCompareCell * theme.scale;
-    place.row = place.height + 4 * theme.scale;
+    LogRowLayout position;
+    position.corner = corner + Vec2{kEarlier * theme.scale, 0};
+    position.first = first;
+    position.columns = columns.cells;
+    position.pitch = (columns.width - kEarlier * theme.scale) / static_cast<float>(columns.cells);
+    position.height = kCompareCell * theme.scale;
+    position.row = position.height + 4 * theme.scale;
     if (server != nullptr) {
         const raft::Log& log = server->node().log();
         const Index begin = Clamp(first, FirstEntryShown(log), log.last_index() + 1);
         if (begin > 1) {
-            canvas.Text({place.corner.x - theme.space.tight, corner.y + place.height / 2},
+            canvas.Text({position.corner.x - theme.space.tight, corner.y + position.height / 2},
                         "+" + std::to_string(begin - 1),
                         {theme.ink_soft, theme.type.tiny, FontKind::kRegular, Align::kRight});
         }
-        DrawLog(view, canvas, server->node(), place);
+        DrawLog(view, canvas, server->node(), position);
     }
     // Underline everything from the first difference on.
     if (row.logs_differ_from >= first && row.logs_differ_from < first + columns.cells) {
-        const float x = ColumnOf(place, row.logs_differ_from);
-        const float right = ColumnOf(place, first + columns.cells);
-        const float base = corner.y + place.height + 3 * theme.scale;
+        const float x = ColumnLeftX(position, row.logs_differ_from);
+        const float right = ColumnLeftX(position, first + columns.cells);
+        const float base = corner.y + position.height + 3 * theme.scale;
         canvas.FillRect({{x, base}, {right, base + theme.thick}}, 1, theme.accent);
     }
 }
@@ -291,7 +292,7 @@ void DrawCompared(const View& view, const View& there, const ServerDiff& row,
 
 // Returns a label such as "at 412.6 ms": the current time, or the branch's end if earlier.
 std::string ComparedAt(const View& view, BranchId branch) {
-    const History& history = view.program.history;
+    const History& history = view.app_state.history;
     const raft::sim::Micros end = history.branches()[branch].end.at;
     const bool ended = branch != history.branch() && history.now() > end;
     return view.translator.Say(_("at {time}"), {{"time", TimeText(ended ? end : history.now())}}) +
@@ -303,18 +304,19 @@ void DrawCompareHead(const View& view, Canvas& canvas, const std::string& name,
                      const std::string& at, Vec2 where, float width) {
     const Theme& theme = view.theme;
     const TextStyle bold{theme.accent, theme.type.body, FontKind::kSemiBold};
-    const std::string shown = Shortened(canvas, name, bold, width * 0.55F);
+    const std::string shown = Ellipsize(canvas, name, bold, width * 0.55F);
     canvas.Text(where, shown, bold);
     const float used = canvas.MeasureText(shown, bold).x + theme.space.small;
-    TextWithin(canvas, where + Vec2{used, 0}, at, {theme.ink_soft, theme.type.small}, width - used);
+    DrawEllipsized(canvas, where + Vec2{used, 0}, at, {theme.ink_soft, theme.type.small},
+                   width - used);
 }
 
 }  // namespace
 
 void DrawComparison(const View& view, Vec2 screen) {
     UiState& ui = view.ui;
-    const History& history = view.program.history;
-    auto& kept = view.OwnOfSession<ComparedClusters>();
+    const History& history = view.app_state.history;
+    auto& kept = view.SessionViewState<ComparedClusters>();
     const auto other = ui.compare_with ? history.Find(*ui.compare_with) : std::nullopt;
     if (!other) {
         kept = {};
@@ -328,7 +330,7 @@ void DrawComparison(const View& view, Vec2 screen) {
         raft::sim::Differences(here ? view.cluster : *kept.left.cluster, *kept.right.cluster);
     const std::string& left = history.branches()[own].name;
     const std::string& right = history.branches()[*other].name;
-    const raft::sim::Parting parting = raft::sim::PartingOf(history, own, *other);
+    const raft::sim::Divergence parting = raft::sim::DivergenceOf(history, own, *other);
     const std::string parted = PartedText(view, parting, own, *other);
     const auto missing = here ? OnlyThere(parting) : std::vector<raft::sim::Command>();
     const std::string unfair = UnfairText(view, missing);
@@ -348,11 +350,11 @@ void DrawComparison(const View& view, Vec2 screen) {
     const float wish = above + static_cast<float>(rows.size()) * kCompareBlock * theme.scale +
                        2 * theme.space.large;
     const Vec2 size{wide, std::min(std::ceil(wish) + 2, screen.y - 4 * theme.space.large)};
-    bool open = BeginSheet(view, "###compare-sheet", screen * 0.5F, {0.5F, 0.5F}, size);
-    Vec2 at = DrawSheetTitle(view, left + " | " + right);
-    if (SheetCross(view)) open = false;
+    bool open = BeginDialog(view, "###compare-sheet", screen * 0.5F, {0.5F, 0.5F}, size);
+    Vec2 at = DrawDialogTitle(view, left + " | " + right);
+    if (DialogCloseButton(view)) open = false;
     const auto sentence = [&](const std::string& text, FontKind font) {
-        WrappedText(view, at, text, font, theme.type.small, theme.ink, width);
+        DrawWrappedText(view, at, text, font, theme.type.small, theme.ink, width);
         at.y += tall(text, font);
     };
     sentence(parted, FontKind::kRegular);
@@ -377,7 +379,7 @@ void DrawComparison(const View& view, Vec2 screen) {
     for (const ServerDiff& row : rows) DrawCompared(near, far, row, columns, inner);
     ImGui::PopStyleVar();
     EndPanel();
-    EndSheet();
+    EndDialog();
     if (!open) ui.compare_with.reset();
 }
 
@@ -396,7 +398,7 @@ void DrawFuture(const View& view, Canvas& canvas, const char* title, const Rect&
         last = std::max(last, server.node().log().last_index());
     }
     const float names = 84 * theme.scale;
-    LogPlace row{.columns = last};
+    LogRowLayout row{.columns = last};
     row.row = std::min((area.max.y - top) / static_cast<float>(cluster.servers().size()),
                        88 * theme.scale);
     row.height = row.row * 0.8F;
@@ -419,11 +421,11 @@ void DrawFuture(const View& view, Canvas& canvas, const char* title, const Rect&
 void DrawFutures(const View& view, const Rect& area) {
     struct First {
         std::shared_ptr<const Cluster> cluster{};
-        raft::sim::Place end{};
+        raft::sim::Position end{};
     };
-    History& history = view.program.history;
-    First& first = view.OwnOfSession<First>();
-    const raft::sim::Place end = history.branches().front().end;
+    History& history = view.app_state.history;
+    First& first = view.SessionViewState<First>();
+    const raft::sim::Position end = history.branches().front().end;
     if (first.cluster == nullptr || first.end != end) {
         first = {std::make_shared<const Cluster>(history.At({0, end})), end};
     }

@@ -122,11 +122,11 @@ Verdict Judge(const View& view, const sim::Server& server, const std::string& te
 
 // ---- The dialog ----
 
-void DrawEditLabel(const View& view, const Words& text, Vec2 at) {
+void DrawEditLabel(const View& view, const MsgId& text, Vec2 at) {
     ImguiCanvas canvas = WindowCanvas(view);
-    TextWithin(canvas, at, view.Say(text),
-               {view.theme.ink_soft, view.theme.type.small, FontKind::kSemiBold},
-               kEditLabel * view.theme.scale);
+    DrawEllipsized(canvas, at, view.Say(text),
+                   {view.theme.ink_soft, view.theme.type.small, FontKind::kSemiBold},
+                   kEditLabel * view.theme.scale);
 }
 
 // Draws a button for each possible vote, wrapping as needed. Returns the bottom y.
@@ -176,7 +176,7 @@ void DrawEditCells(const View& view, const std::vector<raft::Entry>& entries, co
         const auto line = [&](float share, const std::string& text, float size, FontKind font) {
             const TextStyle style{theme.ink_on_term, size, font, Align::kCenter};
             canvas.Text({box.center().x, box.min.y + box.height() * share},
-                        Shortened(canvas, text, style, box.width() - theme.space.tight), style);
+                        Ellipsize(canvas, text, style, box.width() - theme.space.tight), style);
         };
         line(0.34F, sim::PrintEntryContent(entries[i]), theme.type.small, FontKind::kSemiBold);
         line(0.74F, "t" + std::to_string(entries[i].term), theme.type.tiny, FontKind::kRegular);
@@ -232,13 +232,13 @@ float DrawEditFields(const View& view, EditState& state, Vec2 at, float width, b
 void BeginEditing(const raft::DiskState& disk, Slot server, EditState& state) {
     if (state.server == server) return;
     state = {.server = server, .vote = VoteOn(disk), .begun = true};
-    FillNameField(state.term, std::to_string(disk.hard.term));
-    FillNameField(state.log, LogOn(disk));
+    SetFieldText(state.term, std::to_string(disk.hard.term));
+    SetFieldText(state.log, LogOn(disk));
 }
 
 std::string AboutEditing(const sim::Server& server, const Translator& translator) {
     const raft::DiskState& disk = server.disk().durable();
-    const Words runs = _(
+    const MsgId runs = _(
         "It runs, and will be paused first. All but its disk is forgotten: role, commit index, and "
         "what waits to be written or sent.");
     std::string about =
@@ -253,8 +253,8 @@ std::string AboutEditing(const sim::Server& server, const Translator& translator
 
 }  // namespace
 
-void DrawEdit(const View& view, Vec2 screen) {
-    EditState& state = view.Own<EditState>();
+void DrawEditDiskDialog(const View& view, Vec2 screen) {
+    EditState& state = view.ViewState<EditState>();
     const auto close = [&] {
         view.ui.editing.reset();
         state.server.reset();
@@ -281,24 +281,24 @@ void DrawEdit(const View& view, Vec2 screen) {
     const float height = 2 * theme.space.large + theme.type.title + theme.space.medium + about +
                          (4 + votes) * kEditRow * s + 52 * s + said + 4 * theme.space.medium;
     const Vec2 size{width, std::min(height, screen.y - 2 * margin)};
-    if (!BeginSheet(view, "###edit-sheet", screen * 0.5F, {0.5F, 0.5F}, size)) close();
+    if (!BeginDialog(view, "###edit-sheet", screen * 0.5F, {0.5F, 0.5F}, size)) close();
     const std::string name = view.translator.Server(server->id());
-    Vec2 at = DrawSheetTitle(
+    Vec2 at = DrawDialogTitle(
         view, view.translator.Say(_("Edit the disk of {server}"), {{"server", name}}));
-    WrappedText(view, at, text, FontKind::kRegular, theme.type.small, theme.ink_soft, inner);
+    DrawWrappedText(view, at, text, FontKind::kRegular, theme.type.small, theme.ink_soft, inner);
     at.y += about + theme.space.medium;
     bool entered = false;
     at.y = DrawEditFields(view, state, at, inner, entered);
     const float right = at.x + inner;
     DrawEditCells(view, entries, {{at.x + kEditLabel * s, at.y}, {right, at.y + 42 * s}});
     at.y += 42 * s + theme.space.medium;
-    WrappedText(view, at, verdict.text, verdict.font, theme.type.small, verdict.ink, inner);
+    DrawWrappedText(view, at, verdict.text, verdict.font, theme.type.small, verdict.ink, inner);
     const float foot = ImGui::GetWindowPos().y + size.y - theme.space.large;
     const Rect buttons{{at.x, foot - kEditRow * s}, {right, foot}};
     if (!DrawEditButtons(view, *server, verdict.command, buttons, entered)) close();
     // Handle Escape here, because the global key handler ignores it while a field has focus.
-    if (SheetCross(view) || (EscapePressed() && !ImGui::IsWindowAppearing())) close();
-    EndSheet();
+    if (DialogCloseButton(view) || (EscapePressed() && !ImGui::IsWindowAppearing())) close();
+    EndDialog();
 }
 
 }  // namespace render

@@ -49,11 +49,11 @@ void DrawEventLinks(TextColumn& column, const std::string& id, raft::sim::EventI
     const Vec2 at = column.at + Vec2{0, theme.type.small * 0.7F};
     ImGui::PushID(id.c_str());
     const LinkResult there = TextLink(view, "###go-there", view.Say(_("go there")), at, style);
-    if (there.clicked) view.Want(GoToEvent{event});
-    TipForLastItem(view, view.Say(_("Go to this moment")));
+    if (there.clicked) view.PostIntent(GoToEvent{event});
+    TooltipForLastItem(view, view.Say(_("Go to this moment")));
     const Vec2 next = at + Vec2{there.width + theme.space.large, 0};
     if (TextLink(view, "###why", view.Say(_("why?")), next, style).clicked) {
-        view.Want(AskWhy{event});
+        view.PostIntent(AskWhy{event});
         view.ui.evidence_of.clear();
     }
     ImGui::PopID();
@@ -63,17 +63,19 @@ void DrawEventLinks(TextColumn& column, const std::string& id, raft::sim::EventI
 void DrawViolation(TextColumn& column, const raft::Violation& violation, std::size_t number) {
     const View& view = column.view;
     const Theme& theme = view.theme;
-    const Event* event = EventOf(view.program.story, violation);
+    const Event* event = EventOf(view.app_state.story, violation);
     column.Say((event == nullptr ? "" : TimeText(event->at) + "  ") +
                    view.translator.Say(violation.detail),
                FontKind::kSemiBold, theme.type.small, theme.alarm);
     if (event != nullptr) DrawEventLinks(column, "case" + std::to_string(number), event->id);
-    const Event* other = violation.clash == 0 ? nullptr : view.program.find(violation.clash);
+    const Event* other = violation.conflicting_event == 0
+                             ? nullptr
+                             : view.app_state.find(violation.conflicting_event);
     if (other == nullptr) return;
     column.SaySoftly(view.Say(_("clashes with")));
     column.Say(TimeText(other->at) + "  " + view.translator.Tell(*other).text, FontKind::kRegular,
                theme.type.small, theme.ink);
-    DrawEventLinks(column, "other" + std::to_string(number), violation.clash);
+    DrawEventLinks(column, "other" + std::to_string(number), violation.conflicting_event);
 }
 
 // Draws the first few violations of `property` and returns their total number.
@@ -131,7 +133,7 @@ void DrawClashingLogs(TextColumn& column) {
     const Index first = middle > kEvidenceColumns / 2 ? middle - kEvidenceColumns / 2 : 1;
     ImguiCanvas canvas = WindowCanvas(view);
     const float name = kEvidenceName * theme.scale;
-    LogPlace log;
+    LogRowLayout log;
     log.first = first;
     log.columns = kEvidenceColumns;
     log.pitch = (column.width - name) / static_cast<float>(kEvidenceColumns);
@@ -141,20 +143,21 @@ void DrawClashingLogs(TextColumn& column) {
     const float top = column.at.y;
     log.corner = {column.at.x + name, top + theme.type.small * 1.5F};
     for (Index i = first; i < first + kEvidenceColumns; ++i) {
-        canvas.Text({ColumnOf(log, i) + log.pitch / 2, top + theme.type.small / 2},
+        canvas.Text({ColumnLeftX(log, i) + log.pitch / 2, top + theme.type.small / 2},
                     std::to_string(i),
                     {theme.ink_soft, theme.type.small, FontKind::kSemiBold, Align::kCenter});
     }
     for (const auto& server : view.cluster.servers()) {
-        TextWithin(canvas, {column.at.x, log.corner.y + log.height / 2},
-                   view.translator.Server(server.id()),
-                   {theme.ink, theme.type.small, FontKind::kSemiBold}, name - theme.space.small);
+        DrawEllipsized(canvas, {column.at.x, log.corner.y + log.height / 2},
+                       view.translator.Server(server.id()),
+                       {theme.ink, theme.type.small, FontKind::kSemiBold},
+                       name - theme.space.small);
         DrawLog(view, canvas, server.node(), log);
         log.corner.y += log.row;
     }
     column.at.y = log.corner.y;
     if (differs >= first && differs < first + kEvidenceColumns) {
-        const float x = ColumnOf(log, differs);
+        const float x = ColumnLeftX(log, differs);
         canvas.StrokeRect({{x - theme.scale, top}, {x + log.pitch + theme.scale, column.at.y}},
                           theme.radius, {theme.alarm, theme.line * 1.4F});
     }
@@ -185,8 +188,9 @@ void DrawEvidenceVerdict(TextColumn& column, Property property) {
     const float y = box.center().y;
     DrawIcon(canvas, holds ? Icon::kCheck : Icon::kWarning, {box.min.x + theme.space.large, y},
              14 * theme.scale, ink);
-    TextWithin(canvas, {box.min.x + 2 * theme.space.large, y}, text,
-               {ink, theme.type.body, FontKind::kSemiBold}, box.width() - 3 * theme.space.large);
+    DrawEllipsized(canvas, {box.min.x + 2 * theme.space.large, y}, text,
+                   {ink, theme.type.body, FontKind::kSemiBold},
+                   box.width() - 3 * theme.space.large);
     column.at.y += tall + theme.space.medium;
 }
 
@@ -194,7 +198,7 @@ void DrawEvidenceVerdict(TextColumn& column, Property property) {
 void DrawBrokenRules(TextColumn& column, bool violated) {
     const View& view = column.view;
     const Theme& theme = view.theme;
-    const std::vector<raft::Rule> broken = BrokenIn(view.cluster.options().node.rules);
+    const std::vector<raft::Rule> broken = BrokenRulesIn(view.cluster.options().node.rules);
     if (broken.empty()) {
         if (violated) {
             column.SaySoftly(
@@ -222,7 +226,7 @@ void DrawBrokenRules(TextColumn& column, bool violated) {
 void DrawEvidenceContent(TextColumn& column, Property property) {
     const View& view = column.view;
     const Theme& theme = view.theme;
-    const Promise& promise = PromiseOf(property);
+    const PropertyStatement& promise = PropertyStatementOf(property);
     column.Say(view.translator.Say(promise.text), FontKind::kRegular, theme.type.body, theme.ink);
     column.SaySoftly(view.translator.Say(_("paper {section}"), {{"section", promise.source}}));
     if (property == Property::kLinearizability) {
@@ -236,7 +240,7 @@ void DrawEvidenceContent(TextColumn& column, Property property) {
     if (violated) {
         const Rect button{column.at, column.at + Vec2{170, 32} * theme.scale};
         if (TextButton(view, "###when-lost", view.Say(_("When was it lost?")), button)) {
-            view.ui.lost_open = true;
+            view.ui.risk_open = true;
             view.ui.evidence_of.clear();
         }
         column.at.y = button.max.y + theme.space.small;
@@ -249,7 +253,7 @@ void DrawEvidenceContent(TextColumn& column, Property property) {
 
 }  // namespace
 
-Promise PromiseOf(Property property) {
+PropertyStatement PropertyStatementOf(Property property) {
     switch (property) {
         case Property::kElectionSafety:
             return {_("At most one leader can be elected in a term."), "Fig. 3, §5.2"};
@@ -283,15 +287,15 @@ void DrawEvidence(const View& view, Vec2 screen) {
     }
     if (number == raft::kProperties) return;
     const auto property = static_cast<Property>(number);
-    float& height = view.Own<EvidenceState>().height;
+    float& height = view.ViewState<EvidenceState>().height;
     const float wide = std::min(kEvidenceWide * theme.scale, screen.x - 2 * theme.space.huge);
     // Size the dialog by the content's height in the previous frame.
     const float most = screen.y - 2 * theme.space.huge;
     const float tall = std::min(height > 0 ? height * theme.scale : most, most);
-    if (!BeginSheet(view, "###evidence-sheet", screen * 0.5F, {0.5F, 0.5F}, {wide, tall})) {
+    if (!BeginDialog(view, "###evidence-sheet", screen * 0.5F, {0.5F, 0.5F}, {wide, tall})) {
         open.clear();
     }
-    const Vec2 top = DrawSheetTitle(view, view.translator.Say(raft::NamesOf(property)));
+    const Vec2 top = DrawDialogTitle(view, view.translator.Say(raft::NamesOf(property)));
     const Vec2 corner = FromImgui(ImGui::GetWindowPos());
     const Rect body{top, corner + Vec2{wide - theme.space.small, tall - theme.space.small}};
     BeginPanel("###evidence-body", body, theme.raised, true);
@@ -304,8 +308,8 @@ void DrawEvidence(const View& view, Vec2 screen) {
     ImGui::Dummy({1, std::max(used, 1.0F)});
     EndPanel();
     height = (used + (top.y - corner.y) + theme.space.large) / theme.scale;
-    if (SheetCross(view)) open.clear();
-    EndSheet();
+    if (DialogCloseButton(view)) open.clear();
+    EndDialog();
 }
 
 }  // namespace render

@@ -43,10 +43,10 @@ double RoundNumber(int step) {
 
 // Returns an axis with round limits that contains `values`.
 ChartAxis AxisAround(const std::vector<double>& values, bool log) {
-    double least = sim::kGivenUp;
+    double least = sim::kTimedOutValue;
     double most = 0;
     for (const double value : values) {
-        if (value <= 0 || value == sim::kGivenUp) continue;
+        if (value <= 0 || value == sim::kTimedOutValue) continue;
         least = std::min(least, value);
         most = std::max(most, value);
     }
@@ -81,9 +81,9 @@ struct ChartContent {
     std::optional<std::size_t> group{};  // Nullopt for all groups.
 };
 
-std::vector<ChartContent> ChartsOf(const sim::Study& study) {
+std::vector<ChartContent> ChartsOf(const sim::ExperimentRunner& study) {
     const sim::ExperimentPlan& plan = study.plan();
-    if (plan.measure == sim::Measure::kAdvice)
+    if (plan.measure == sim::Metric::kAdvice)
         return {{ChartKind::kElections}, {ChartKind::kDowntime}};
     if (plan.medians) return {{ChartKind::kMedians}};
     if (study.series().size() == plan.settings.size()) return {{ChartKind::kDistribution}};
@@ -95,8 +95,8 @@ std::vector<ChartContent> ChartsOf(const sim::Study& study) {
 
 class StudyChart {
   public:
-    StudyChart(const Theme& theme, Canvas& canvas, const sim::Study& study, Language language,
-               ChartContent content, std::vector<PlottedRun>& plotted)
+    StudyChart(const Theme& theme, Canvas& canvas, const sim::ExperimentRunner& study,
+               Language language, ChartContent content, std::vector<PlottedRun>& plotted)
         : theme_(theme),
           canvas_(canvas),
           study_(study),
@@ -114,13 +114,13 @@ class StudyChart {
     void Draw(const Rect& area) {
         area_ = area;
         pen_ = area.min + Vec2{0, line_ / 2};
-        const Words title = content_.kind == ChartKind::kElections ? _("Needless elections a day")
+        const MsgId title = content_.kind == ChartKind::kElections ? _("Needless elections a day")
                                                                    : RowOf(measure_).axis;
         if (content_.kind == ChartKind::kDistribution) {
             DrawDistributions(title.In(language_));
         } else {
-            TextWithin(canvas_, pen_, title.In(language_),
-                       {theme_.ink, theme_.type.body, FontKind::kSemiBold}, area.width());
+            DrawEllipsized(canvas_, pen_, title.In(language_),
+                           {theme_.ink, theme_.type.body, FontKind::kSemiBold}, area.width());
             pen_.y += line_;
             DrawColumns();
         }
@@ -139,8 +139,9 @@ class StudyChart {
         if (pen_.x > area_.min.x && pen_.x + wide > area_.max.x)
             pen_ = {area_.min.x, pen_.y + line_};
         if (sample > 0) canvas_.Line(pen_, pen_ + Vec2{sample * 0.8F, 0}, stroke);
-        TextWithin(canvas_, pen_ + Vec2{sample, 0}, text,
-                   {sample > 0 ? theme_.ink : theme_.ink_soft, soft_.size}, area_.width() - sample);
+        DrawEllipsized(canvas_, pen_ + Vec2{sample, 0}, text,
+                       {sample > 0 ? theme_.ink : theme_.ink_soft, soft_.size},
+                       area_.width() - sample);
         pen_.x += wide + theme_.space.medium;
     }
 
@@ -149,8 +150,9 @@ class StudyChart {
         plot_ = {{area_.min.x + soft_.size * 3.9F, pen_.y + line_ * 1.2F},
                  area_.max - Vec2{line_, line_ * (1.3F + label_lines)}};
         if (plot_.width() < line_ || plot_.height() < line_) return false;
-        TextWithin(canvas_, {area_.center().x, area_.max.y - line_ / 2}, below,
-                   {theme_.ink, soft_.size, FontKind::kSemiBold, Align::kCenter}, area_.width());
+        DrawEllipsized(canvas_, {area_.center().x, area_.max.y - line_ / 2}, below,
+                       {theme_.ink, soft_.size, FontKind::kSemiBold, Align::kCenter},
+                       area_.width());
         return true;
     }
 
@@ -181,8 +183,8 @@ class StudyChart {
         // Compared settings share one axis; the two halves of the paper's figure do not.
         for (const sim::Series& series : study_.series()) {
             if (study_.plan().paper && std::ranges::count(series_, &series) == 0) continue;
-            const auto end =
-                std::ranges::lower_bound(series.runs, sim::kGivenUp, {}, &sim::TrialResult::value);
+            const auto end = std::ranges::lower_bound(series.runs, sim::kTimedOutValue, {},
+                                                      &sim::TrialResult::value);
             if (end != series.runs.begin())
                 values.insert(values.end(), {series.runs.front().value, (end - 1)->value});
             if (end != series.runs.end() && RowOf(measure_).is_time)
@@ -200,7 +202,7 @@ class StudyChart {
             const sim::Series& series = *series_[n];
             std::string label = content_.group ? sim::ShortValue(series.value)
                                                : GroupLabel(study_, series.group).In(language_);
-            if (series.runs.front().value == sim::kGivenUp)
+            if (series.runs.front().value == sim::kTimedOutValue)
                 label += std::string(" (") + _("given up").In(language_) + ")";
             AddToLegend(label, StrokeOf(n));
         }
@@ -236,10 +238,10 @@ class StudyChart {
         const auto all = static_cast<double>(series.runs.size());
         const float fine = 2 * theme_.scale;  // Runs closer than this share one point.
         std::vector<Vec2> points{At(axis.ShareOf(series.runs.front().value), 0)};
-        if (series.runs.front().value == sim::kGivenUp) points = {At(0, 0)};
+        if (series.runs.front().value == sim::kTimedOutValue) points = {At(0, 0)};
         for (std::size_t i = 0; i < series.runs.size(); ++i) {
             const sim::TrialResult& run = series.runs[i];
-            const bool given_up = run.value == sim::kGivenUp;
+            const bool given_up = run.value == sim::kTimedOutValue;
             const bool last = given_up || i + 1 == series.runs.size();
             // For a run that was cut off, only the time waited is known.
             const double value =
@@ -269,15 +271,15 @@ class StudyChart {
             // A click on the median opens the lower of the two middle runs.
             return {{series.Median(), &series.Quantile(0.5)}, at(0.05), at(0.95)};
         }
-        const sim::Forecast forecast = ForecastOf(series);
-        return {{content_.kind == ChartKind::kElections ? forecast.elections_a_day
-                                                        : forecast.seconds_a_month,
+        const sim::AvailabilityForecast forecast = ForecastOf(series);
+        return {{content_.kind == ChartKind::kElections ? forecast.elections_per_day
+                                                        : forecast.leaderless_seconds_per_month,
                  &WorstRun(measure_, series)}};
     }
 
     void DrawColumns() {
         const std::size_t groups = study_.plan().settings.size();
-        const bool advice = measure_ == sim::Measure::kAdvice;
+        const bool advice = measure_ == sim::Metric::kAdvice;
         for (std::size_t n = 0; n < groups; ++n)
             AddToLegend(GroupLabel(study_, n).In(language_), StrokeOf(n));
         if (!advice) AddToLegend(_("medians, with bars from 5% to 95% of the runs").In(language_));
@@ -312,7 +314,7 @@ class StudyChart {
         for (std::size_t group = 0; group < groups; ++group) {
             const float aside =
                 0.5F + 0.06F * (2 * static_cast<float>(group) + 1 - static_cast<float>(groups));
-            const sim::Series* const advised = advice ? study_.Advised(group) : nullptr;
+            const sim::Series* const advised = advice ? study_.Recommended(group) : nullptr;
             std::optional<Vec2> before;
             for (const sim::Series* series : series_) {
                 if (series->group != group) continue;
@@ -339,21 +341,21 @@ class StudyChart {
         const float half = theme_.space.tight;
         for (const auto& [value, run] : marks) {
             const Vec2 at = At(right, axis.ShareOf(value));
-            const float drop = value == sim::kGivenUp ? 2 * half : 0;
+            const float drop = value == sim::kTimedOutValue ? 2 * half : 0;
             const Vec2 cap[] = {at + Vec2{-half, drop}, at, at + Vec2{half, drop}};
             canvas_.Polyline(cap, stroke);
             if (at != middle) canvas_.Line(middle, at, stroke);
             plotted_.push_back({at, &series, run});
         }
-        if (marks.front().first == sim::kGivenUp) return std::nullopt;
+        if (marks.front().first == sim::kTimedOutValue) return std::nullopt;
         canvas_.Disc(middle, half * 1.1F, stroke.color);
         return middle;
     }
 
     const Theme& theme_;
     Canvas& canvas_;
-    const sim::Study& study_;
-    const sim::Measure measure_;
+    const sim::ExperimentRunner& study_;
+    const sim::Metric measure_;
     const Language language_;
     const ChartContent content_;
     std::vector<PlottedRun>& plotted_;
@@ -368,13 +370,14 @@ class StudyChart {
 // ---- All charts, with advice and caveats ----
 
 // Draws `texts` from the top of `area` and returns their height. Only measures if `canvas` is null.
-float DrawStudyTexts(const Kit& kit, Canvas* canvas, const std::vector<raft::Phrase>& texts,
-                     Language language, const Rect& area, const TextStyle& style) {
+float DrawStudyTexts(const UiContext& ui_context, Canvas* canvas,
+                     const std::vector<raft::LocalizedText>& texts, Language language,
+                     const Rect& area, const TextStyle& style) {
     float height = 0;
-    for (const raft::Phrase& phrase : texts) {
+    for (const raft::LocalizedText& phrase : texts) {
         const std::string text = phrase.In(language);
         for (const std::string_view line :
-             BrokenLines(FontOf(kit.fonts, style.font), style.size, text, area.width())) {
+             WrapLines(FontOf(ui_context.fonts, style.font), style.size, text, area.width())) {
             if (canvas != nullptr)
                 canvas->Text(area.min + Vec2{0, height + style.size * 0.65F}, line, style);
             height += style.size * 1.3F;
@@ -397,25 +400,30 @@ bool ChartsFitAbreast(const Theme& theme, float charts, float width) {
 
 }  // namespace
 
-float StudyHeight(const Kit& kit, const sim::Study& study, Language language, float width) {
-    const Theme& theme = kit.theme;
+float StudyHeight(const UiContext& ui_context, const sim::ExperimentRunner& study,
+                  Language language, float width) {
+    const Theme& theme = ui_context.theme;
     const Rect area{{}, {width, 0}};
     const auto charts = static_cast<float>(ChartsOf(study).size());
     return (ChartsFitAbreast(theme, charts, width) ? 1 : charts) * 300 * theme.scale +
-           DrawStudyTexts(kit, nullptr, AdviceOf(study), language, area, StudyAdviceStyle(theme)) +
-           DrawStudyTexts(kit, nullptr, CaveatsOf(study), language, area, StudyCaveatStyle(theme));
+           DrawStudyTexts(ui_context, nullptr, AdviceOf(study), language, area,
+                          StudyAdviceStyle(theme)) +
+           DrawStudyTexts(ui_context, nullptr, CaveatsOf(study), language, area,
+                          StudyCaveatStyle(theme));
 }
 
-std::vector<PlottedRun> DrawStudy(const Kit& kit, Canvas& canvas, const sim::Study& study,
-                                  Language language, Rect area) {
-    const Theme& theme = kit.theme;
+std::vector<PlottedRun> DrawStudy(const UiContext& ui_context, Canvas& canvas,
+                                  const sim::ExperimentRunner& study, Language language,
+                                  Rect area) {
+    const Theme& theme = ui_context.theme;
     const float gap = theme.space.medium;
-    const float advice =
-        DrawStudyTexts(kit, &canvas, AdviceOf(study), language, area, StudyAdviceStyle(theme));
+    const float advice = DrawStudyTexts(ui_context, &canvas, AdviceOf(study), language, area,
+                                        StudyAdviceStyle(theme));
     if (advice > 0) area.min.y += advice + gap;
-    const std::vector<raft::Phrase> caveats = CaveatsOf(study);
-    area.max.y -= DrawStudyTexts(kit, nullptr, caveats, language, area, StudyCaveatStyle(theme));
-    DrawStudyTexts(kit, &canvas, caveats, language, {{area.min.x, area.max.y}, area.max},
+    const std::vector<raft::LocalizedText> caveats = CaveatsOf(study);
+    area.max.y -=
+        DrawStudyTexts(ui_context, nullptr, caveats, language, area, StudyCaveatStyle(theme));
+    DrawStudyTexts(ui_context, &canvas, caveats, language, {{area.min.x, area.max.y}, area.max},
                    StudyCaveatStyle(theme));
 
     const std::vector<ChartContent> charts = ChartsOf(study);

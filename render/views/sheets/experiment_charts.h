@@ -16,11 +16,13 @@ struct PlottedRun {
 };
 
 // Returns the preferred height of `DrawStudy` at this width.
-[[nodiscard]] float StudyHeight(const Kit& kit, const raft::sim::Study& study,
-                                raft::Language language, float width);
+[[nodiscard]] float StudyHeight(const UiContext& ui_context,
+                                const raft::sim::ExperimentRunner& study, raft::Language language,
+                                float width);
 
 // Draws the charts, with advice above and caveats below. Returns the plotted runs for hit testing.
-std::vector<PlottedRun> DrawStudy(const Kit& kit, Canvas& canvas, const raft::sim::Study& study,
-                                  raft::Language language, Rect area);
+std::vector<PlottedRun> DrawStudy(const UiContext& ui_context, Canvas& canvas,
+                                  const raft::sim::ExperimentRunner& study, raft::Language language,
+                                  Rect area);
 
 }  // namespace render

@@ -21,9 +21,9 @@ namespace render {
 namespace {
 
 namespace sim = raft::sim;
-using sim::Measure;
+using sim::Metric;
 
-// The initial experiment of each tab, in the order of `Measure`.
+// The initial experiment of each tab, in the order of `Metric`.
 constexpr const char* kFirstExperiments[] = {
     "failover",
     "split-votes election-timeout 150ms..165ms,150ms..200ms,150ms..300ms",
@@ -37,19 +37,19 @@ constexpr const char* kFirstExperiments[] = {
 
 // ---- Sliders ----
 
-constexpr unsigned MeasureBit(Measure measure) {
+constexpr unsigned MeasureBit(Metric measure) {
     return 1U << static_cast<unsigned>(measure);
 }
-constexpr unsigned kOfElections = MeasureBit(Measure::kFailover) | MeasureBit(Measure::kSplitVotes);
+constexpr unsigned kOfElections = MeasureBit(Metric::kFailover) | MeasureBit(Metric::kSplitVotes);
 
 struct KnobSlider {
     // A range has two sliders: its lower end, and the percentage by which the upper end exceeds it.
-    enum class Part { kWhole, kLow, kSpread };
+    enum class Part { kRatioOne, kLow, kSpread };
 
     const char* knob;
-    Words name;
+    MsgId name;
     const char* steps;
-    Part part = Part::kWhole;
+    Part part = Part::kRatioOne;
     unsigned measures = ~0U;  // Bit mask of the measures that show this slider.
 };
 
@@ -59,7 +59,7 @@ constexpr KnobSlider kKnobSliders[] = {
      _("kind of read"),
      "readindex lease follower-lease validated snapshot local",
      {},
-     MeasureBit(Measure::kReadLatency)},
+     MeasureBit(Metric::kReadLatency)},
     {"election-timeout", _("election timeout"),
      "12ms 25ms 50ms 75ms 100ms 150ms 200ms 300ms 500ms 1s 2s 5s 10s", KnobSlider::Part::kLow},
     {"election-timeout", _("… and its spread"), "0% 1% 2% 3% 5% 10% 20% 33% 50% 75% 100% 150% 200%",
@@ -85,17 +85,17 @@ constexpr KnobSlider kKnobSliders[] = {
     {"stall", _("each disk stalls for"), "0ms 20ms 50ms 100ms 200ms 500ms 1s 2s 5s"},
     {"pause", _("each process pauses for"), "0ms 20ms 50ms 100ms 200ms 500ms 1s 2s 5s"},
     {"every", _("… once in"), "1s 10s 60s 600s 3600s"},
-    {"crashes", _("crashes a month"), "0 1 2 10 30", {}, MeasureBit(Measure::kAdvice)},
+    {"crashes", _("crashes a month"), "0 1 2 10 30", {}, MeasureBit(Metric::kAdvice)},
 };
 
 std::vector<std::string> SliderSteps(const KnobSlider& slider) {
-    const std::vector<std::string_view> words = sim::WordsIn(slider.steps);
+    const std::vector<std::string_view> words = sim::SplitWords(slider.steps);
     if (!words.empty()) return {words.begin(), words.end()};
     // Without listed steps, use the command's completions.
     const std::string head = std::string(slider.knob) + " ";
     std::vector<std::string> steps{"default"};
     for (const std::string& line : sim::Complete(head))
-        steps.emplace_back(sim::WordsIn(line).back());
+        steps.emplace_back(sim::SplitWords(line).back());
     return steps;
 }
 
@@ -111,7 +111,7 @@ sim::Range RangeOfKnob(const KnobSlider& slider, const sim::TrialSetup& setup) {
 }
 
 // Returns the slider's current value in the notation of its steps.
-std::string SliderValue(const KnobSlider& slider, const sim::Setting& setting,
+std::string SliderValue(const KnobSlider& slider, const sim::ExperimentConfig& setting,
                         const sim::TrialSetup& setup) {
     if (slider.part == KnobSlider::Part::kSpread) {
         const auto [low, high] = RangeOfKnob(slider, setup);
@@ -120,7 +120,7 @@ std::string SliderValue(const KnobSlider& slider, const sim::Setting& setting,
     const std::string_view name = slider.knob;
     if (const auto* const option = sim::FindOption(name))
         return PrintOptionValue(sim::ValueOf(setup.options, option->which));
-    if (const sim::Knob* const knob = setting.Find(name)) return knob->values.front();
+    if (const sim::ExperimentParam* const knob = setting.Find(name)) return knob->values.front();
     if (name == "servers") return std::to_string(setup.servers);
     if (name == "crashes") return std::to_string(setup.crashes);
     if (name == "every") return sim::PrintDuration(setup.every);
@@ -137,7 +137,7 @@ std::size_t NearestStep(const std::vector<std::string>& steps, const std::string
 // Returns the parameter value that results from moving the slider to `step`.
 std::string KnobValueAt(const KnobSlider& slider, const std::string& step,
                         const sim::TrialSetup& setup) {
-    if (slider.part == KnobSlider::Part::kWhole) return step;
+    if (slider.part == KnobSlider::Part::kRatioOne) return step;
     const auto [low, high] = RangeOfKnob(slider, setup);
     const raft::Micros number = std::llround(MagnitudeOf(step));
     if (slider.part == KnobSlider::Part::kSpread)
@@ -148,7 +148,7 @@ std::string KnobValueAt(const KnobSlider& slider, const std::string& step,
 // ---- The page ----
 
 struct ExperimentState {
-    std::shared_ptr<sim::Study> study{};
+    std::shared_ptr<sim::ExperimentRunner> study{};
     std::string line{};       // The line that `study` was built from.
     sim::TrialSetup setup{};  // For the setting that the sliders change.
     std::size_t told = 0;     // The series whose statistics are shown.
@@ -161,7 +161,7 @@ class ExperimentPage {
     explicit ExperimentPage(const View& view)
         : view_(view),
           theme_(view.theme),
-          state_(view.Own<ExperimentState>()),
+          state_(view.ViewState<ExperimentState>()),
           row_(28 * view.theme.scale) {}
 
     void Draw(Vec2 screen) {
@@ -197,29 +197,29 @@ class ExperimentPage {
     }
 
   private:
-    [[nodiscard]] const sim::Study& study() const { return *state_.study; }
+    [[nodiscard]] const sim::ExperimentRunner& study() const { return *state_.study; }
 
     // Rebuilds the study if the experiment line has changed, then simulates one frame's runs.
     void Follow() {
         constexpr std::uint64_t kEventsAtOnce = 120'000;
         UiState& ui = view_.ui;
         if (state_.study == nullptr || ui.experiment != state_.line) {
-            sim::Reader reader(ui.experiment, {});
+            sim::TokenReader reader(ui.experiment, {});
             sim::ExperimentPlan plan = sim::ReadPlan(reader);
             if (reader.failed()) {
                 ui.told = reader.error()->text.In(ui.language);
                 ui.experiment = state_.line;
-                plan = sim::PlanOf(state_.line);
+                plan = sim::ParseValidPlan(state_.line);
             }
-            state_ = {std::make_shared<sim::Study>(plan, state_.study.get()), ui.experiment,
-                      SetupOf(plan.settings.front())};
+            state_ = {std::make_shared<sim::ExperimentRunner>(plan, state_.study.get()),
+                      ui.experiment, TrialSetupOf(plan.settings.front())};
             state_.told = study().series().size() / plan.settings.size() / 2;
         }
         ui.still ? state_.study->Finish() : state_.study->Work(kEventsAtOnce);
         if (state_.saving.empty() || study().missing() > 0) return;
         const std::string name =
             study().plan().paper ? "figure-16" : NameOf(study().plan().measure);
-        view_.Want(SaveFigure{
+        view_.PostIntent(SaveFigure{
             {.width = 180, .study = state_.study}, name, {std::exchange(state_.saving, {})}});
         state_.saved = ui.wants_frame = true;
     }
@@ -246,7 +246,7 @@ class ExperimentPage {
     }
 
     // Draws a button after the previous one, wrapping if needed. Returns true when clicked.
-    bool NextButton(const Words& words, ButtonLook look = {}) {
+    bool NextButton(const MsgId& words, ButtonStyle look = {}) {
         const char* const text = view_.Say(words);
         const float wide =
             WindowCanvas(view_)
@@ -270,8 +270,8 @@ class ExperimentPage {
         if (back.clicked) view_.ui.experiment_open = false;
         ImguiCanvas canvas = WindowCanvas(view_);
         const float taken = back.width + theme_.space.huge;
-        TextWithin(canvas, at + Vec2{taken, 0}, view_.Say(_("Experiments: how often?")),
-                   {theme_.ink, theme_.type.title, FontKind::kSemiBold}, width_ - taken);
+        DrawEllipsized(canvas, at + Vec2{taken, 0}, view_.Say(_("Experiments: how often?")),
+                       {theme_.ink, theme_.type.title, FontKind::kSemiBold}, width_ - taken);
         if (width_ < 22 * row_) return;
         canvas.Text({head.max.x, at.y}, view_.Say(_("Each point is a run: click it to watch.")),
                     {theme_.ink_soft, theme_.type.small, FontKind::kRegular, Align::kRight});
@@ -279,11 +279,12 @@ class ExperimentPage {
 
     void DrawTabs() {
         const sim::ExperimentPlan& shown = study().plan();
-        if (NextButton(_("Figure 16"), {.on = shown.paper})) plan_ = sim::PlanOf("figure-16");
+        if (NextButton(_("Figure 16"), {.on = shown.paper}))
+            plan_ = sim::ParseValidPlan("figure-16");
         for (std::size_t i = 0; i < std::size(kFirstExperiments); ++i) {
-            const auto measure = static_cast<Measure>(i);
+            const auto measure = static_cast<Metric>(i);
             if (NextButton(RowOf(measure).name, {.on = !shown.paper && shown.measure == measure}))
-                plan_ = sim::PlanOf(kFirstExperiments[i]);
+                plan_ = sim::ParseValidPlan(kFirstExperiments[i]);
         }
         NextRow(theme_.space.small);
     }
@@ -292,7 +293,7 @@ class ExperimentPage {
         ImguiCanvas canvas = WindowCanvas(view_);
         const Language language = view_.ui.language;
         const std::vector<PlottedRun> plotted = DrawStudy(view_, canvas, study(), language, area);
-        const bool clicked = ItemAt("###charts", area);
+        const bool clicked = InvisibleButtonAt("###charts", area);
         if (plotted.empty() || !(clicked || ImGui::IsItemHovered())) return;
         const Vec2 pointer = FromImgui(ImGui::GetMousePos());
         const auto& [at, series, run] = *std::ranges::min_element(
@@ -303,20 +304,20 @@ class ExperimentPage {
         ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
         const std::string lines[] = {SummaryOfRun(study().plan().measure, *run).In(language),
                                      view_.Say(_("click: watch this very run"))};
-        DrawHintBubble({theme_, view_.fonts}, lines);
+        DrawTooltip({theme_, view_.fonts}, lines);
         if (!clicked) return;
-        view_.Want(
+        view_.PostIntent(
             OpenScenario{.path = "experiment.raft", .text = ScriptOfRun(study(), *series, *run)});
         view_.ui.experiment_open = false;
     }
 
     void DrawButtons() {
         NextRow(theme_.space.small);
-        std::vector<sim::Setting>& settings = plan_.settings;
+        std::vector<sim::ExperimentConfig>& settings = plan_.settings;
         if (NextButton(_("Pin this setting"), {.enabled = settings.size() < sim::kSettingsMax}))
             settings.push_back(settings.front());
         if (NextButton(_("Unpin"), {.enabled = settings.size() > 1})) settings.pop_back();
-        const bool advice = plan_.measure == Measure::kAdvice;
+        const bool advice = plan_.measure == Metric::kAdvice;
         if (!advice && NextButton(_("Medians"), {.on = plan_.medians}))
             plan_.medians = !plan_.medians;
         if ((advice || RowOf(plan_.measure).is_time) &&
@@ -325,31 +326,32 @@ class ExperimentPage {
         if (NextButton(_("More runs"), {.enabled = plan_.runs < sim::kCountMax}))
             plan_.runs = std::min(4 * plan_.runs, sim::kCountMax);
         if (NextButton(_("Save SVG"), {.on = state_.saving == ".svg"})) state_.saving = ".svg";
-        if (view_.program.writes_pdf && NextButton(_("Save PDF"), {.on = state_.saving == ".pdf"}))
+        if (view_.app_state.writes_pdf &&
+            NextButton(_("Save PDF"), {.on = state_.saving == ".pdf"}))
             state_.saving = ".pdf";
         if (NextButton(_("Save CSV"), {.on = state_.saving == ".csv"})) state_.saving = ".csv";
-        if (NextButton(_("Copy link"))) view_.Want(CopyLink{});
+        if (NextButton(_("Copy link"))) view_.PostIntent(CopyLink{});
 
         ImguiCanvas canvas = WindowCanvas(view_);
         const Vec2 at{left_, NextRow(row_).center().y};
         if (state_.saved)
-            return TextWithin(canvas, at, view_.program.notice.text.In(view_.ui.language),
-                              {theme_.ink, theme_.type.small}, width_);
+            return DrawEllipsized(canvas, at, view_.app_state.notice.text.In(view_.ui.language),
+                                  {theme_.ink, theme_.type.small}, width_);
         const TextStyle style{theme_.accent, theme_.type.small, FontKind::kMono};
-        if (TextLink(view_, "###experiment-line", Shortened(canvas, study().line(), style, width_),
+        if (TextLink(view_, "###experiment-line", Ellipsize(canvas, study().line(), style, width_),
                      at, style)
                 .clicked)
-            view_.Want(Explain{study().line()});
+            view_.PostIntent(Explain{study().line()});
     }
 
     // Draws a row with a name on the left and a value on the right.
-    void DrawPair(const Words& name, const std::string& value) {
+    void DrawPair(const MsgId& name, const std::string& value) {
         ImguiCanvas canvas = WindowCanvas(view_);
         const float y = NextRow(row_ * 0.7F).center().y;
         const TextStyle style{theme_.ink, theme_.type.small, FontKind::kSemiBold, Align::kRight};
         canvas.Text({left_ + width_, y}, value, style);
-        TextWithin(canvas, {left_, y}, view_.Say(name), {theme_.ink_soft, style.size},
-                   width_ - canvas.MeasureText(value, style).x - theme_.space.tight);
+        DrawEllipsized(canvas, {left_, y}, view_.Say(name), {theme_.ink_soft, style.size},
+                       width_ - canvas.MeasureText(value, style).x - theme_.space.tight);
     }
 
     void DrawNumbers() {
@@ -359,8 +361,8 @@ class ExperimentPage {
                                 ? GroupLabel(study(), series.group).In(view_.ui.language)
                                 : series.varied + " " + sim::ShortValue(series.value);
         if (title.empty()) title = view_.Say(RowOf(study().plan().measure).name);
-        TextWithin(canvas, {left_, NextRow(row_).center().y}, title,
-                   {theme_.ink, theme_.type.body, FontKind::kSemiBold}, width_);
+        DrawEllipsized(canvas, {left_, NextRow(row_).center().y}, title,
+                       {theme_.ink, theme_.type.body, FontKind::kSemiBold}, width_);
         // Use a fixed height, or the sliders below would move under the pointer.
         const float end = pen_.y + row_ * 0.7F * (study().plan().paper ? 7 : 6);
         for (const auto& [name, text] : StatisticsOf(study(), series)) DrawPair(name, text);
@@ -375,7 +377,7 @@ class ExperimentPage {
     }
 
     void DrawSlider(const KnobSlider& slider) {
-        const sim::Setting& shown = study().plan().settings.front();
+        const sim::ExperimentConfig& shown = study().plan().settings.front();
         const std::vector<std::string> steps = SliderSteps(slider);
         const std::string value = SliderValue(slider, shown, state_.setup);
         const bool varied = shown.varied() != nullptr && shown.varied()->name == slider.knob;
@@ -409,7 +411,7 @@ class ExperimentPage {
 
     // Sets the slider's parameter to `steps`. No steps restores its default.
     void Turn(const KnobSlider& slider, const std::vector<std::string>& steps) {
-        sim::Knob knob{slider.knob};
+        sim::ExperimentParam knob{slider.knob};
         for (const std::string& step : steps) {
             const bool too_many = knob.name == "down" && MagnitudeOf(step) >= state_.setup.servers;
             if (too_many && knob.values.empty()) return;
@@ -435,7 +437,7 @@ bool DrawExperimentPage(const View& view, Vec2 screen) {
     if (view.ui.start_open) view.ui.experiment_open = false;
     if (!view.ui.experiment_open) return false;
     ExperimentPage(view).Draw(screen);
-    DrawTold(view, {{}, screen});
+    DrawToast(view, {{}, screen});
     return true;
 }
 

@@ -21,15 +21,15 @@ constexpr std::array<std::pair<const char*, const char*>, 3> kFigureFiles{
     {{".svg", "SVG"}, {".pdf", "PDF"}, {".png", "PNG"}}};
 constexpr std::size_t kPdf = 1;
 
-struct FigureSheet {
+struct FigureDialog {
     std::array<char, 400> path{};
-    FigureWish wish{.width = kColumnWidth};
+    FigureRequest wish{.width = kColumnWidth};
     std::array<bool, kFigureFiles.size()> files{true, true, true};
     bool told = false;  // The current notice is about this figure.
 
     // The cached preview, and the request and time that it was rendered for.
     std::optional<FigurePreview> preview{};
-    FigureWish drawn{};
+    FigureRequest drawn{};
     raft::sim::Micros drawn_at = 0;
 };
 
@@ -43,7 +43,7 @@ class FigureChoices {
           area_(area),
           at_(area.min) {}
 
-    void Head(const Words& text) {
+    void Head(const MsgId& text) {
         if (at_ != area_.min) at_ = {area_.min.x, at_.y + tall_ + theme_.space.medium};
         canvas_.Text(at_ + Vec2{0, theme_.type.small / 2}, view_.Say(text),
                      {theme_.ink_soft, theme_.type.small, FontKind::kSemiBold});
@@ -73,25 +73,25 @@ class FigureChoices {
     Vec2 at_;
 };
 
-void ChooseFigure(const View& view, FigureSheet& sheet, const Rect& area) {
+void ChooseFigure(const View& view, FigureDialog& dialog, const Rect& area) {
     FigureChoices choices(view, area);
     choices.Head(_("View"));
-    for (const ViewRow& row : kViewRows) {
-        const auto kind = static_cast<ViewKind>(&row - kViewRows);
-        if (choices.Offer(row.id, view.Say(row.name), sheet.wish.view == kind)) {
-            sheet.wish.view = kind;
+    for (const ViewSpec& row : kViewSpecs) {
+        const auto kind = static_cast<ViewKind>(&row - kViewSpecs);
+        if (choices.Offer(row.id, view.Say(row.name), dialog.wish.view == kind)) {
+            dialog.wish.view = kind;
         }
     }
     choices.Head(_("Width on paper"));
     for (const auto& [name, width] :
          {std::pair(_("Column"), kColumnWidth), std::pair(_("Page"), kPageWidth)}) {
-        const bool on = sheet.wish.width == width;
-        if (choices.Offer(name.english(), view.Say(name), on)) sheet.wish.width = width;
+        const bool on = dialog.wish.width == width;
+        if (choices.Offer(name.english(), view.Say(name), on)) dialog.wish.width = width;
     }
     choices.Head(_("Files"));
     for (std::size_t i = 0; i < kFigureFiles.size(); ++i) {
-        bool& on = sheet.files.at(i);
-        if (i == kPdf && !view.program.writes_pdf) {
+        bool& on = dialog.files.at(i);
+        if (i == kPdf && !view.app_state.writes_pdf) {
             on = false;
             continue;
         }
@@ -100,29 +100,29 @@ void ChooseFigure(const View& view, FigureSheet& sheet, const Rect& area) {
 }
 
 // Draws the figure as it will be exported, so a column figure is narrower than a page figure.
-void DrawFigurePreview(const View& view, FigureSheet& sheet, const Rect& area) {
+void DrawFigurePreview(const View& view, FigureDialog& dialog, const Rect& area) {
     const Theme& theme = view.theme;
     const raft::sim::Micros now = view.cluster.now();
-    sheet.wish.from = sheet.wish.to = 0;
-    const std::array in_time{ViewCalled("diagram"), ViewCalled("clients"), ViewCalled("story")};
-    if (std::ranges::count(in_time, sheet.wish.view) > 0) {
+    dialog.wish.from = dialog.wish.to = 0;
+    const std::array in_time{ViewById("diagram"), ViewById("clients"), ViewById("story")};
+    if (std::ranges::count(in_time, dialog.wish.view) > 0) {
         const TimelineRange range = RangeInView(view);
-        sheet.wish.from = static_cast<std::int64_t>(range.from);
-        sheet.wish.to = std::min(static_cast<std::int64_t>(range.to), now);
+        dialog.wish.from = static_cast<std::int64_t>(range.from);
+        dialog.wish.to = std::min(static_cast<std::int64_t>(range.to), now);
     }
-    if (!sheet.preview || sheet.drawn != sheet.wish || sheet.drawn_at != now) {
-        sheet.told = sheet.told && sheet.drawn == sheet.wish;
-        sheet.preview = view.program.figure(sheet.wish);
-        sheet.drawn = sheet.wish;
-        sheet.drawn_at = now;
+    if (!dialog.preview || dialog.drawn != dialog.wish || dialog.drawn_at != now) {
+        dialog.told = dialog.told && dialog.drawn == dialog.wish;
+        dialog.preview = view.app_state.figure(dialog.wish);
+        dialog.drawn = dialog.wish;
+        dialog.drawn_at = now;
     }
     ImguiCanvas canvas = WindowCanvas(view);
     canvas.FillRect(area, theme.radius, theme.track);
-    const auto& [sketch, why_not] = *sheet.preview;
+    const auto& [sketch, why_not] = *dialog.preview;
     if (sketch == nullptr) {
         const Rect room = area.Inset(theme.space.large);
-        return WrappedText(view, room.min, view.translator.Say(why_not), FontKind::kSemiBold,
-                           theme.type.body, theme.alarm, room.width());
+        return DrawWrappedText(view, room.min, view.translator.Say(why_not), FontKind::kSemiBold,
+                               theme.type.body, theme.alarm, room.width());
     }
     const Rect& picture = sketch->area();
     const float margin = theme.space.small;
@@ -138,31 +138,32 @@ void DrawFigurePreview(const View& view, FigureSheet& sheet, const Rect& area) {
 }
 
 // Draws the path field and the Save button, and below them the result of the last save.
-void DrawFigureFoot(const View& view, FigureSheet& sheet, const Rect& area) {
+void DrawFigureFoot(const View& view, FigureDialog& dialog, const Rect& area) {
     const Theme& theme = view.theme;
     const float tall = 30 * theme.scale;
     const float button = 70 * theme.scale;
     const float right = area.max.x;
-    const bool entered = NameField(
-        view, {area.min, {right - button - theme.space.small, area.min.y + tall}}, sheet.path);
-    const bool any = std::find(sheet.files.begin(), sheet.files.end(), true) != sheet.files.end();
+    const bool entered = FocusedTextField(
+        view, {area.min, {right - button - theme.space.small, area.min.y + tall}}, dialog.path);
+    const bool any =
+        std::find(dialog.files.begin(), dialog.files.end(), true) != dialog.files.end();
     const bool saved = TextButton(view, "###save", view.Say(_("Save")),
                                   {{right - button, area.min.y}, {right, area.min.y + tall}},
                                   {.primary = true, .enabled = any});
-    const std::string path = sheet.path.data();
+    const std::string path = dialog.path.data();
     if ((entered || saved) && any && path.find_first_not_of(' ') != std::string::npos) {
-        SaveFigure wish{.figure = sheet.wish, .path = path};
+        SaveFigure wish{.figure = dialog.wish, .path = path};
         for (std::size_t i = 0; i < kFigureFiles.size(); ++i) {
-            if (sheet.files.at(i)) wish.endings.emplace_back(kFigureFiles.at(i).first);
+            if (dialog.files.at(i)) wish.endings.emplace_back(kFigureFiles.at(i).first);
         }
-        view.Want(std::move(wish));
-        sheet.told = true;
+        view.PostIntent(std::move(wish));
+        dialog.told = true;
     }
-    if (!sheet.told) return;
+    if (!dialog.told) return;
     ImguiCanvas canvas = WindowCanvas(view);
     const float y = area.max.y - theme.type.small / 2;
     float end = right;
-    const auto link = [&](const char* id, const Words& words) {
+    const auto link = [&](const char* id, const MsgId& words) {
         const TextStyle style{theme.accent, theme.type.small, FontKind::kSemiBold};
         const char* const text = view.Say(words);
         end -= canvas.MeasureText(text, style).x + theme.space.medium;
@@ -170,52 +171,52 @@ void DrawFigureFoot(const View& view, FigureSheet& sheet, const Rect& area) {
     };
     const std::string& file = view.ui.figure_file;
     if (!file.empty()) {
-        if (view.program.shows_folders && link("###folder", _("open the folder"))) {
-            view.Want(ShowFigureFolder{});
+        if (view.app_state.shows_folders && link("###folder", _("open the folder"))) {
+            view.PostIntent(ShowFigureFolder{});
         }
         if (link("###copy", _("copy the path"))) ImGui::SetClipboardText(file.c_str());
     }
-    const Notice& notice = view.program.notice;
-    TextWithin(canvas, {area.min.x, y}, view.translator.Say(notice.text),
-               {notice.tone == Tone::kBad ? theme.alarm : theme.good, theme.type.small,
-                FontKind::kSemiBold},
-               end - area.min.x);
+    const Notice& notice = view.app_state.notice;
+    DrawEllipsized(canvas, {area.min.x, y}, view.translator.Say(notice.text),
+                   {notice.tone == Tone::kBad ? theme.alarm : theme.good, theme.type.small,
+                    FontKind::kSemiBold},
+                   end - area.min.x);
 }
 
 }  // namespace
 
-void OpenFigureSheet(const View& view) {
-    FigureSheet& sheet = view.Own<FigureSheet>();
-    std::string path = view.program.save_as(".svg");
+void OpenFigureDialog(const View& view) {
+    FigureDialog& dialog = view.ViewState<FigureDialog>();
+    std::string path = view.app_state.save_as(".svg");
     if (path.ends_with(".svg")) path.resize(path.size() - 4);
-    FillNameField(sheet.path, path);
-    sheet.wish.view = view.ui.stage_view;
-    sheet.preview.reset();
-    sheet.told = false;
+    SetFieldText(dialog.path, path);
+    dialog.wish.view = view.ui.stage_view;
+    dialog.preview.reset();
+    dialog.told = false;
     view.ui.figure_open = true;
     // Pause, so that the figure shows the current time.
-    if (view.program.playing) view.Want(Pause{});
+    if (view.app_state.playing) view.PostIntent(Pause{});
 }
 
-void DrawFigureSheet(const View& view, Vec2 screen) {
+void DrawFigureDialog(const View& view, Vec2 screen) {
     if (!view.ui.figure_open) return;
     const Theme& theme = view.theme;
-    FigureSheet& sheet = view.Own<FigureSheet>();
+    FigureDialog& dialog = view.ViewState<FigureDialog>();
     const Vec2 size{std::min(940 * theme.scale, screen.x - 2 * theme.space.large),
                     std::min(600 * theme.scale, screen.y - 2 * theme.space.large)};
-    bool open = BeginSheet(view, "###figure-sheet", screen * 0.5F, {0.5F, 0.5F}, size);
-    const Vec2 corner = DrawSheetTitle(view, view.Say(_("Save a figure")));
-    if (SheetCross(view) || EscapePressed()) open = false;
+    bool open = BeginDialog(view, "###figure-sheet", screen * 0.5F, {0.5F, 0.5F}, size);
+    const Vec2 corner = DrawDialogTitle(view, view.Say(_("Save a figure")));
+    if (DialogCloseButton(view) || EscapePressed()) open = false;
     const Vec2 end =
         FromImgui(ImGui::GetWindowPos()) + size - Vec2{theme.space.large, theme.space.large};
     const float foot = 30 * theme.scale + theme.space.small + theme.type.small;
     const float choices = std::min(240 * theme.scale, size.x * 0.3F);
     const Rect body{corner, end - Vec2{0, foot + theme.space.medium}};
     const float middle = body.max.x - choices;
-    ChooseFigure(view, sheet, {{middle, body.min.y}, body.max});
-    DrawFigurePreview(view, sheet, {body.min, {middle - theme.space.large, body.max.y}});
-    DrawFigureFoot(view, sheet, {{corner.x, end.y - foot}, end});
-    EndSheet();
+    ChooseFigure(view, dialog, {{middle, body.min.y}, body.max});
+    DrawFigurePreview(view, dialog, {body.min, {middle - theme.space.large, body.max.y}});
+    DrawFigureFoot(view, dialog, {{corner.x, end.y - foot}, end});
+    EndDialog();
     if (!open) view.ui.figure_open = false;
 }
 

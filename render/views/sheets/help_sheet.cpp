@@ -114,14 +114,14 @@ std::span<const GlossaryEntry> Glossary() {
     return kGlossary;
 }
 
-std::vector<WordPlace> GlossaryWordsIn(std::string_view text) {
+std::vector<WordSpan> GlossaryWordsIn(std::string_view text) {
     const std::string lower = Lower(text);
     const auto letter = [&](std::size_t at) {
         return at < lower.size() && std::isalpha(static_cast<unsigned char>(lower[at])) != 0;
     };
-    std::vector<WordPlace> found;
+    std::vector<WordSpan> found;
     for (std::size_t at = 0; at < lower.size(); ++at) {
-        WordPlace longest{at, 0};
+        WordSpan longest{at, 0};
         for (const auto& entry : kGlossary) {
             for (std::size_t i = 0; i < raft::Languages().size(); ++i) {
                 const std::string word = Lower(entry.word.In(static_cast<Language>(i)));
@@ -141,7 +141,7 @@ std::vector<WordPlace> GlossaryWordsIn(std::string_view text) {
     return found;
 }
 
-void GlossaryTip(const View& view, const Rect& rect, std::string_view word) {
+void GlossaryTooltip(const View& view, const Rect& rect, std::string_view word) {
     if (!ImGui::IsWindowHovered() ||
         !ImGui::IsMouseHoveringRect(ToImgui(rect.min), ToImgui(rect.max))) {
         return;
@@ -153,7 +153,7 @@ void GlossaryTip(const View& view, const Rect& rect, std::string_view word) {
     if (*entry->source != '\0') {
         lines.push_back(view.Say(_("Ongaro's dissertation, ")) + std::string(entry->source));
     }
-    DrawHintBubble(view, lines);
+    DrawTooltip(view, lines);
 }
 
 // ---- The help dialog: all actions by group, then mouse gestures ----
@@ -166,8 +166,8 @@ struct HelpLine {
 };
 
 struct Gesture {
-    Words what;
-    Words does;
+    MsgId what;
+    MsgId does;
 };
 constexpr auto kGestures = std::to_array<Gesture>({
     {_("click"), _("look inside it")},
@@ -186,14 +186,14 @@ constexpr auto kGestures = std::to_array<Gesture>({
 
 std::vector<HelpLine> HelpLines(const View& view) {
     std::vector<HelpLine> lines;
-    const auto add = [&](const Words& what, const Words& does) {
+    const auto add = [&](const MsgId& what, const MsgId& does) {
         lines.push_back({view.Say(what), view.Say(does)});
     };
-    const ActionRow* last = nullptr;
-    for (const ActionRow& row : Actions()) {
+    const ActionSpec* last = nullptr;
+    for (const ActionSpec& row : Actions()) {
         if (last == nullptr || last->chapter != row.chapter) {
             add(NameOf(row.chapter), {});
-            if (row.chapter == ActionChapter::kCluster) {
+            if (row.chapter == ActionGroup::kCluster) {
                 add(_("1 … 9"), _("select a server by its number"));
             }
         }
@@ -205,7 +205,7 @@ std::vector<HelpLine> HelpLines(const View& view) {
         } else if (row.name == Action::kStage) {
             if (first) add(_("Alt 1 … 9"), _("a view onto the stage"));
         } else {
-            lines.push_back({KeyOf(row, view.ui.language), view.Say(row.title)});
+            lines.push_back({ShortcutLabel(row, view.ui.language), view.Say(row.title)});
         }
     }
     add(_("Esc"), _("close, deselect, leave full screen"));
@@ -217,20 +217,21 @@ std::vector<HelpLine> HelpLines(const View& view) {
 void DrawHelpLine(const View& view, Canvas& canvas, const HelpLine& line, Vec2 at, float width) {
     const Theme& theme = view.theme;
     if (line.does.empty()) {
-        TextWithin(canvas, at, line.what, {theme.ink, theme.type.small, FontKind::kSemiBold},
-                   width);
+        DrawEllipsized(canvas, at, line.what, {theme.ink, theme.type.small, FontKind::kSemiBold},
+                       width);
         return;
     }
     const float keys = 118 * theme.scale;
-    TextWithin(canvas, at, line.what, {theme.accent, theme.type.tiny, FontKind::kSemiBold},
-               keys - theme.space.tight);
-    TextWithin(canvas, at + Vec2{keys, 0}, line.does, {theme.ink, theme.type.tiny}, width - keys);
+    DrawEllipsized(canvas, at, line.what, {theme.accent, theme.type.tiny, FontKind::kSemiBold},
+                   keys - theme.space.tight);
+    DrawEllipsized(canvas, at + Vec2{keys, 0}, line.does, {theme.ink, theme.type.tiny},
+                   width - keys);
 }
 
 }  // namespace
 
 // Uses as many columns as fit on the screen.
-void DrawHelpSheet(const View& view, Vec2 screen) {
+void DrawHelpDialog(const View& view, Vec2 screen) {
     if (!view.ui.help_open) return;
     constexpr std::size_t kColumnsMax = 4;
     const Theme& theme = view.theme;
@@ -246,10 +247,10 @@ void DrawHelpSheet(const View& view, Vec2 screen) {
     const float height = list + theme.type.title + theme.space.medium + 2 * theme.space.large;
     const Vec2 size{static_cast<float>(columns) * column + 2 * theme.space.large,
                     std::min(height, screen.y - 2 * theme.space.small)};
-    if (!BeginSheet(view, "###help-sheet", screen * 0.5F, {0.5F, 0.5F}, size)) {
+    if (!BeginDialog(view, "###help-sheet", screen * 0.5F, {0.5F, 0.5F}, size)) {
         view.ui.help_open = false;
     }
-    const Vec2 corner = DrawSheetTitle(view, view.Say(_("Keys and mouse")));
+    const Vec2 corner = DrawDialogTitle(view, view.Say(_("Keys and mouse")));
     const Vec2 end = FromImgui(ImGui::GetWindowPos()) + size;
     BeginPanel("###help-lines", {corner, end - Vec2{theme.space.small, theme.space.small}},
                theme.raised, true);
@@ -263,8 +264,8 @@ void DrawHelpSheet(const View& view, Vec2 screen) {
     }
     ImGui::Dummy({1, list});
     EndPanel();
-    if (SheetCross(view)) view.ui.help_open = false;
-    EndSheet();
+    if (DialogCloseButton(view)) view.ui.help_open = false;
+    EndDialog();
 }
 
 }  // namespace render

@@ -42,17 +42,17 @@ class MenuRows {
   public:
     explicit MenuRows(const View& view) : view_(view) {}
 
-    void Add(const Words& label, const sim::Command& command, const Words& why_not = {}) {
+    void Add(const MsgId& label, const sim::Command& command, const MsgId& why_not = {}) {
         Add(label, {}, command, why_not);
     }
-    void Add(const Words& label, const Gaps& gaps, sim::Command command,
-             const Words& why_not = {}) {
+    void Add(const MsgId& label, const FormatArgs& gaps, sim::Command command,
+             const MsgId& why_not = {}) {
         std::string text = sim::Print(command);
         Push(label, gaps, std::move(command), std::move(text));
         rows_.back().why_not = view_.translator.Say(why_not);
     }
     // Adds a row that opens something instead of changing the cluster.
-    void AddOpening(const Words& label, Intent intent, std::string command = {}) {
+    void AddOpening(const MsgId& label, Intent intent, std::string command = {}) {
         Push(label, {}, std::move(intent), std::move(command));
     }
     // Puts a separator before the next row.
@@ -63,7 +63,7 @@ class MenuRows {
     [[nodiscard]] std::vector<MenuRow> Take() { return std::move(rows_); }
 
   private:
-    void Push(const Words& label, const Gaps& gaps, Intent does, std::string command) {
+    void Push(const MsgId& label, const FormatArgs& gaps, Intent does, std::string command) {
         rows_.push_back({view_.translator.Say(label, gaps),
                          std::move(does),
                          std::move(command),
@@ -76,30 +76,30 @@ class MenuRows {
     bool line_ = false;
 };
 
-constexpr Words kNobodyLeads{_("nobody leads now")};
-constexpr Words kHandsOver{_("the leader hands over now")};
-constexpr Words kIsDown{_("it is down")};
-constexpr Words kIsPaused{_("it is paused")};
-constexpr Words kIsCut{_("it is cut")};
-constexpr Words kNothingHeld{_("nothing is held")};
-constexpr Words kRelease{_("Release everything that is held")};
-constexpr Words kMendAll{_("Mend all links")};
+constexpr MsgId kNobodyLeads{_("nobody leads now")};
+constexpr MsgId kHandsOver{_("the leader hands over now")};
+constexpr MsgId kIsDown{_("it is down")};
+constexpr MsgId kIsPaused{_("it is paused")};
+constexpr MsgId kIsCut{_("it is cut")};
+constexpr MsgId kNothingHeld{_("nothing is held")};
+constexpr MsgId kRelease{_("Release everything that is held")};
+constexpr MsgId kHealAll{_("Mend all links")};
 
-Words Unless(bool possible, const Words& why_not) {
-    return possible ? Words() : why_not;
+MsgId Unless(bool possible, const MsgId& why_not) {
+    return possible ? MsgId() : why_not;
 }
 
 // Short reasons why a leader rejects a membership change; empty if it accepts.
-constexpr Words kNoChange{_("nothing would change")};
-Words WordsOf(raft::ChangeVerdict verdict) {
+constexpr MsgId kNoChange{_("nothing would change")};
+MsgId WordsOf(raft::ChangeVerdict verdict) {
     switch (verdict) {
         case raft::ChangeVerdict::kAccepted:
-            return Words();
+            return MsgId();
         case raft::ChangeVerdict::kNotLeader:
             return kNobodyLeads;
         case raft::ChangeVerdict::kTransferring:
             return kHandsOver;
-        case raft::ChangeVerdict::kUnderWay:
+        case raft::ChangeVerdict::kInProgress:
             return _("another change is under way");
         case raft::ChangeVerdict::kNoOwnCommit:
             return _("the leader has committed nothing of its term yet");
@@ -117,19 +117,19 @@ Words WordsOf(raft::ChangeVerdict verdict) {
 }
 
 // Returns why the server is not running; empty if it is.
-Words WhyIdle(const sim::Server& server) {
+MsgId WhyIdle(const sim::Server& server) {
     return !server.up() ? kIsDown : Unless(!server.paused(), kIsPaused);
 }
 
 // Returns why no leader can take a request; empty if one can.
-Words WhyNoLeader(const sim::Cluster& cluster) {
+MsgId WhyNoLeader(const sim::Cluster& cluster) {
     const auto leads = cluster.leader();
     if (!leads) return kNobodyLeads;
     return Unless(!cluster.server(*leads).paused(), _("the leader is paused"));
 }
 
-Words WhyNoChange(const sim::Cluster& cluster, const raft::MembershipChange& change) {
-    const Words nobody = WhyNoLeader(cluster);
+MsgId WhyNoChange(const sim::Cluster& cluster, const raft::MembershipChange& change) {
+    const MsgId nobody = WhyNoLeader(cluster);
     if (!nobody.empty()) return nobody;
     const auto verdict = cluster.server(*cluster.leader()).node().JudgeChange(change);
     if (verdict != raft::ChangeVerdict::kAccepted) {
@@ -138,11 +138,11 @@ Words WhyNoChange(const sim::Cluster& cluster, const raft::MembershipChange& cha
     // A future voter must be running in order to catch up.
     const bool votes =
         change.kind == raft::ChangeKind::kAdd || change.kind == raft::ChangeKind::kPromote;
-    return votes && cluster.Has(change.server) ? WhyIdle(cluster.server(change.server)) : Words();
+    return votes && cluster.Has(change.server) ? WhyIdle(cluster.server(change.server)) : MsgId();
 }
 
-Words WhyNoHandOver(const sim::Cluster& cluster, const sim::Server& to) {
-    const Words nobody = WhyNoLeader(cluster);
+MsgId WhyNoHandOver(const sim::Cluster& cluster, const sim::Server& to) {
+    const MsgId nobody = WhyNoLeader(cluster);
     if (!nobody.empty()) return nobody;
     const auto reason = cluster.server(*cluster.leader()).node().JudgeTransfer(to.id());
     return reason == raft::TransferReason::kStarted ? WhyIdle(to) : kHandsOver;
@@ -154,16 +154,16 @@ void AddMembership(const sim::Cluster& cluster, const sim::Server& server, MenuR
     const NodeId id = server.id();
     const auto leads = cluster.leader();
     const raft::Node* leader = leads ? &cluster.server(*leads).node() : nullptr;
-    const auto add = [&](Kind kind, const Words& label) {
+    const auto add = [&](Kind kind, const MsgId& label) {
         const raft::MembershipChange change{kind, id, {}};
         menu.Add(label, sim::ChangeMembers{change}, WhyNoChange(cluster, change));
     };
-    constexpr Words kRemove{_("Remove it from the members")};
+    constexpr MsgId kRemove{_("Remove it from the members")};
     const auto& members = (leader != nullptr ? *leader : server.node()).configuration();
     menu.Line();
     if (members.IsVoter(id)) {
         if (leads != id) {
-            menu.Add(_("Hand leadership over to it"), sim::HandOver{id},
+            menu.Add(_("Hand leadership over to it"), sim::TransferLeadershipCommand{id},
                      WhyNoHandOver(cluster, server));
         }
         add(Kind::kDemote, _("Make it a learner"));
@@ -188,7 +188,7 @@ std::ptrdiff_t CutsOf(const sim::Cluster& cluster, NodeId id) {
                          [&](const auto& one) { return one.from == id || one.to == id; });
 }
 
-void AddIsolation(const sim::Cluster& cluster, NodeId id, const Words& label, MenuRows& menu) {
+void AddIsolation(const sim::Cluster& cluster, NodeId id, const MsgId& label, MenuRows& menu) {
     const bool whole = CutsOf(cluster, id) < 2 * (std::ssize(cluster.servers()) - 1);
     menu.Add(label, sim::Isolate{id}, Unless(whole, _("it is isolated")));
 }
@@ -197,7 +197,7 @@ void AddIsolation(const sim::Cluster& cluster, NodeId id, const Words& label, Me
 void AddFaults(const sim::Cluster& cluster, const sim::Server& server, MenuRows& menu) {
     const NodeId id = server.id();
     AddIsolation(cluster, id, _("Isolate it"), menu.Line());
-    menu.Add(kMendAll, sim::Heal{}, Unless(CutsOf(cluster, id) > 0, _("no link of it is cut")));
+    menu.Add(kHealAll, sim::Heal{}, Unless(CutsOf(cluster, id) > 0, _("no link of it is cut")));
     constexpr sim::Range kSlow{50 * sim::kMillisecond, 50 * sim::kMillisecond};
     menu.Line();
     if (server.fsync() == kSlow) {
@@ -205,20 +205,20 @@ void AddFaults(const sim::Cluster& cluster, const sim::Server& server, MenuRows&
     } else {
         menu.Add(_("Slow disk: 50 ms a write"), sim::SetServerFsync{id, kSlow});
     }
-    if (server.clock().rate() == sim::kWhole) {
-        menu.Add(_("Fast clock: 1.5 times"), sim::SetClockRate{id, sim::kWhole * 3 / 2});
+    if (server.clock().rate() == sim::kRatioOne) {
+        menu.Add(_("Fast clock: 1.5 times"), sim::SetClockRate{id, sim::kRatioOne * 3 / 2});
     } else {
         menu.Add(_("Clock as it should be"), sim::SetClockRate{id});
     }
     const sim::ClusterOptions& options = cluster.options();
-    if (options.clock == sim::Drive::kManual) {
+    if (options.clock == sim::DriveMode::kManual) {
         menu.Line().Add(_("Tick its clock"), sim::TickServer{id});
     }
-    if (options.persist == sim::Drive::kManual) {
+    if (options.persist == sim::DriveMode::kManual) {
         menu.Line().Add(_("Finish its writes"), sim::PersistNow{id},
                         Unless(server.disk().outstanding(), _("it writes nothing")));
     }
-    if (options.apply == sim::Drive::kManual) {
+    if (options.apply == sim::DriveMode::kManual) {
         const bool waits = server.apply_until() > server.machine().last_applied();
         menu.Line().Add(_("Apply one entry"), sim::ApplyNow{id},
                         waits ? WhyIdle(server) : _("nothing is to be applied"));
@@ -248,7 +248,7 @@ void AddServer(const sim::Cluster& cluster, const sim::Server& server, MenuRows&
              leads                         ? _("a leader has no election timer")
              : !node.election_timer_runs() ? _("it does not vote")
                                            : WhyIdle(server));
-    menu.Add(_("Send heartbeats now"), sim::BeatHeart{id},
+    menu.Add(_("Send heartbeats now"), sim::SendHeartbeats{id},
              leads ? WhyIdle(server) : _("only a leader sends them"));
     sim::ClientCommand put = NextPut(cluster);
     const std::string asked = sim::PrintOperation(put.operation);
@@ -264,7 +264,7 @@ void AddServer(const sim::Cluster& cluster, const sim::Server& server, MenuRows&
     AddFaults(cluster, server, menu);
 }
 
-void AddMessage(const sim::Cluster& cluster, const sim::Flight& flight, MenuRows& menu) {
+void AddMessage(const sim::Cluster& cluster, const sim::InFlightMessage& flight, MenuRows& menu) {
     const raft::Message& message = flight.message;
     const sim::MessageSelector which{.id = flight.id};
     const bool cut = cluster.network().IsCut(message.from, message.to);
@@ -285,21 +285,21 @@ void AddMessage(const sim::Cluster& cluster, const sim::Flight& flight, MenuRows
 
 void AddLink(const View& view, NodeId a, NodeId b, MenuRows& menu) {
     const sim::Network& network = view.cluster.network();
-    const Gaps there{{"from", view.translator.Server(a)}, {"to", view.translator.Server(b)}};
-    const Gaps back{{"from", view.translator.Server(b)}, {"to", view.translator.Server(a)}};
+    const FormatArgs there{{"from", view.translator.Server(a)}, {"to", view.translator.Server(b)}};
+    const FormatArgs back{{"from", view.translator.Server(b)}, {"to", view.translator.Server(a)}};
     const bool ab = network.IsCut(a, b);
     const bool ba = network.IsCut(b, a);
-    constexpr Words kCutOnly{_("Cut only {from} → {to}")};
-    constexpr Words kHold{_("Hold {from} → {to}")};
+    constexpr MsgId kCutOnly{_("Cut only {from} → {to}")};
+    constexpr MsgId kHold{_("Hold {from} → {to}")};
     menu.Add(_("Cut"), sim::Cut{a, b}, Unless(!ab || !ba, kIsCut));
     menu.Add(_("Mend"), sim::Heal{sim::Cut{a, b}}, Unless(ab || ba, _("it is whole")));
     menu.Add(kCutOnly, there, sim::Cut{a, b, true}, Unless(!ab, kIsCut));
     menu.Add(kCutOnly, back, sim::Cut{b, a, true}, Unless(!ba, kIsCut));
-    menu.Line().Add(_("Lose 30% here"), sim::SetLinkLoss{a, b, sim::kWhole * 3 / 10});
+    menu.Line().Add(_("Lose 30% here"), sim::SetLinkLoss{a, b, sim::kRatioOne * 3 / 10});
     menu.Add(_("Slow: 40 to 80 ms"),
              sim::SetLinkLatency{a, b, {40 * sim::kMillisecond, 80 * sim::kMillisecond}});
     menu.Line();
-    const auto hold = [&](const Gaps& way, const raft::sim::MessageFilter& which) {
+    const auto hold = [&](const FormatArgs& way, const raft::sim::MessageFilter& which) {
         const auto& holds = network.holds();
         const bool held = std::find(holds.begin(), holds.end(), which) != holds.end();
         menu.Add(kHold, way, sim::Hold{which}, Unless(!held, _("it is held")));
@@ -319,7 +319,7 @@ void AddCluster(const sim::Cluster& cluster, MenuRows& menu) {
         menu.Add(_("End the stream of commands"), sim::Load{0});
     }
     menu.Line();
-    constexpr Words kIsolate{_("Isolate the leader")};
+    constexpr MsgId kIsolate{_("Isolate the leader")};
     if (const auto leader = cluster.leader()) {
         menu.Add(_("Crash the leader"), sim::Crash{*leader});
         AddIsolation(cluster, *leader, kIsolate, menu);
@@ -328,7 +328,7 @@ void AddCluster(const sim::Cluster& cluster, MenuRows& menu) {
         menu.Add(kIsolate, sim::Isolate{}, kNobodyLeads);
     }
     const sim::Network& network = cluster.network();
-    menu.Add(kMendAll, sim::Heal{}, Unless(!network.cuts().empty(), _("no link is cut")));
+    menu.Add(kHealAll, sim::Heal{}, Unless(!network.cuts().empty(), _("no link is cut")));
     menu.Add(kRelease, sim::Release{}, Unless(!network.holds().empty(), kNothingHeld));
     const NodeId next{static_cast<std::uint32_t>(cluster.servers().size()) + 1};
     if (raft::Number(next) > sim::kServersMax) return;
@@ -348,7 +348,8 @@ std::pair<std::string, std::vector<MenuRow>> MenuOf(const View& view, const Targ
         menu.AddOpening(_("Go to this moment", "an event"), GoToEvent{target.first});
         menu.AddOpening(_("Look inside"), Select{target});
     } else if (const auto* server = ServerAt(cluster, target)) {
-        title = translator.Server(server->id()) + " · " + RoleTitle(MarkOf(*server), translator);
+        title =
+            translator.Server(server->id()) + " · " + RoleTitle(DisplayRoleOf(*server), translator);
         AddServer(cluster, *server, menu);
     } else if (const auto* flight = FlightAt(cluster, target)) {
         title =
@@ -425,10 +426,10 @@ bool DrawMenuRow(const View& view, const MenuRow& row, bool chosen, float width)
                           enabled ? FontKind::kSemiBold : FontKind::kRegular};
     const float named = canvas.MeasureText(row.label, label).x;
     const float room = width - 2 * theme.space.small;
-    TextWithin(canvas, {box.min.x + theme.space.small, y}, row.label, label, room);
+    DrawEllipsized(canvas, {box.min.x + theme.space.small, y}, row.label, label, room);
     const auto [text, style] = AsideOf(theme, row);
     const std::string shown =
-        Shortened(canvas, text, style, std::max(room - named - theme.space.medium, 0.0F));
+        Ellipsize(canvas, text, style, std::max(room - named - theme.space.medium, 0.0F));
     canvas.Text({box.max.x - theme.space.small - canvas.MeasureText(shown, style).x, y}, shown,
                 style);
     return enabled && (clicked || (chosen && ImGui::IsKeyPressed(ImGuiKey_Enter, false)));
@@ -450,15 +451,15 @@ void HandleMenuArrows(std::size_t& chosen, const std::vector<MenuRow>& rows) {
 }
 
 // Slider steps, from a perfect network to a barely working one.
-constexpr std::array<sim::Millionths, 9> kLosses{0,
-                                                 sim::kWhole / 100,
-                                                 sim::kWhole / 50,
-                                                 sim::kWhole / 20,
-                                                 sim::kWhole / 10,
-                                                 sim::kWhole / 5,
-                                                 sim::kWhole * 3 / 10,
-                                                 sim::kWhole / 2,
-                                                 sim::kWhole * 3 / 4};
+constexpr std::array<sim::PartsPerMillion, 9> kLosses{0,
+                                                      sim::kRatioOne / 100,
+                                                      sim::kRatioOne / 50,
+                                                      sim::kRatioOne / 20,
+                                                      sim::kRatioOne / 10,
+                                                      sim::kRatioOne / 5,
+                                                      sim::kRatioOne * 3 / 10,
+                                                      sim::kRatioOne / 2,
+                                                      sim::kRatioOne * 3 / 4};
 constexpr std::array<sim::Range, 8> kLatencies{{{1'000, 2'000},
                                                 {2'000, 6'000},
                                                 {5'000, 15'000},
@@ -474,7 +475,7 @@ struct SliderState {
 
 // Draws a labeled slider over `steps`. Returns the chosen index when it is released.
 template <class Steps, class Print>
-std::optional<std::size_t> DrawSteps(const View& view, const Words& name, const Steps& steps,
+std::optional<std::size_t> DrawSteps(const View& view, const MsgId& name, const Steps& steps,
                                      std::size_t now, float width, const Print& print,
                                      SliderState& state) {
     const Theme& theme = view.theme;
@@ -483,8 +484,8 @@ std::optional<std::size_t> DrawSteps(const View& view, const Words& name, const 
     const Rect box{corner, corner + Vec2{width, kMenuRow * theme.scale}};
     const float y = box.center().y;
     const float named = width * 0.42F;
-    TextWithin(canvas, {box.min.x + theme.space.small, y}, view.Say(name),
-               {theme.ink, theme.type.small, FontKind::kSemiBold}, named - theme.space.medium);
+    DrawEllipsized(canvas, {box.min.x + theme.space.small, y}, view.Say(name),
+                   {theme.ink, theme.type.small, FontKind::kSemiBold}, named - theme.space.medium);
     const float most = static_cast<float>(steps.size() - 1);
     const std::size_t shown = state.wish.value_or(now);
     const std::string text = print(steps[shown]);
@@ -505,13 +506,14 @@ void DrawNetworkSliders(const View& view, float width) {
         SliderState loss{};
         SliderState latency{};
     };
-    auto& state = view.Own<Sliders>();
+    auto& state = view.ViewState<Sliders>();
     const sim::ClusterOptions& options = view.cluster.options();
     DrawMenuSeparator(view);
     const auto loss = std::lower_bound(kLosses.begin(), kLosses.end() - 1, options.loss);
     if (const auto chosen = DrawSteps(
             view, _("Messages lost"), kLosses, static_cast<std::size_t>(loss - kLosses.begin()),
-            width, [](sim::Millionths share) { return sim::PrintShare(share); }, state.loss)) {
+            width, [](sim::PartsPerMillion share) { return sim::PrintPercent(share); },
+            state.loss)) {
         view.Do(sim::SetOption{.name = sim::OptionName::kLoss, .share = kLosses.at(*chosen)});
     }
     const auto slower = [](const sim::Range& step, const sim::Range& now) {
@@ -531,20 +533,20 @@ void DrawMenuTitle(const View& view, const std::string& title, float width) {
     const Theme& theme = view.theme;
     const Vec2 corner = FromImgui(ImGui::GetCursorScreenPos());
     ImguiCanvas canvas = WindowCanvas(view);
-    TextWithin(canvas, corner + Vec2{theme.space.small, theme.type.small / 2}, title,
-               {theme.ink_soft, theme.type.tiny, FontKind::kSemiBold}, width);
+    DrawEllipsized(canvas, corner + Vec2{theme.space.small, theme.type.small / 2}, title,
+                   {theme.ink_soft, theme.type.tiny, FontKind::kSemiBold}, width);
     ImGui::Dummy({width, theme.type.small + theme.space.tight});
 }
 
 void DrawMenuRows(const View& view, const std::string& title, const std::vector<MenuRow>& rows) {
-    std::size_t& chosen = view.Own<MenuState>().chosen;
+    std::size_t& chosen = view.ViewState<MenuState>().chosen;
     if (ImGui::IsWindowAppearing()) chosen = 0;
     const float width = MenuWidthOf(view, rows);
     DrawMenuTitle(view, title, width);
     HandleMenuArrows(chosen, rows);
     for (std::size_t i = 0; i < rows.size(); ++i) {
         if (!DrawMenuRow(view, rows[i], chosen == i + 1, width)) continue;
-        view.Want(rows[i].does);
+        view.PostIntent(rows[i].does);
         ImGui::CloseCurrentPopup();
     }
     if (view.ui.menu_target.kind == TargetKind::kRing && !view.InLesson()) {
@@ -573,28 +575,28 @@ bool IsForLesson(const MenuRow& row, const Narration& narration) {
     if (command
             ->Is<sim::Restart, sim::Resume, sim::FireTimeout, sim::Heal, sim::Drop, sim::Deliver>())
         return true;
-    if (narration.freely) return command->Is<sim::Isolate, sim::ClientCommand, sim::GetValue>();
+    if (narration.in_sandbox) return command->Is<sim::Isolate, sim::ClientCommand, sim::GetValue>();
     return std::ranges::any_of(narration.way,
                                [&](const sim::Command& one) { return IsLike(one, *command); });
 }
 
 // Returns the label used in lessons; empty to keep the normal label.
-raft::Phrase InLessonsWords(const sim::Command& command) {
+raft::LocalizedText InLessonsWords(const sim::Command& command) {
     if (command.Is<sim::Crash>()) return _("Crash it: switch it off");
     if (command.Is<sim::FireTimeout>()) return _("Let its time run out");
     if (command.Is<sim::Isolate>()) return _("Cut it off");
     const auto* const put = command.As<sim::ClientCommand>();
     if (put == nullptr) return {};
-    return raft::Fill(_("Ask it to write {key} = {value}"),
-                      {{"key", put->operation.key}, {"value", put->operation.value}});
+    return raft::FormatText(_("Ask it to write {key} = {value}"),
+                            {{"key", put->operation.key}, {"value", put->operation.value}});
 }
 
 std::pair<std::string, std::vector<MenuRow>> LessonMenuOf(const View& view, const Target& target) {
     auto menu = MenuOf(view, target);
     std::erase_if(menu.second,
-                  [&](const MenuRow& row) { return !IsForLesson(row, view.program.narration); });
+                  [&](const MenuRow& row) { return !IsForLesson(row, view.app_state.narration); });
     for (MenuRow& row : menu.second) {
-        const raft::Phrase words = InLessonsWords(std::get<sim::Command>(row.does));
+        const raft::LocalizedText words = InLessonsWords(std::get<sim::Command>(row.does));
         if (!words.empty()) row.label = view.translator.Say(words);
         row.command.clear();
         row.line_before = false;
@@ -605,7 +607,7 @@ std::pair<std::string, std::vector<MenuRow>> LessonMenuOf(const View& view, cons
 // Places the menu as close to `at` as possible within the illustration, so the task stays visible.
 Rect LessonMenuBox(const View& view, const std::vector<MenuRow>& rows, Vec2 at) {
     const Theme& theme = view.theme;
-    const Rect& picture = view.Own<LessonPlaces>().picture;
+    const Rect& picture = view.ViewState<LessonLayout>().picture;
     const float each = kMenuRow * theme.scale + theme.space.hair;
     const Vec2 size = FromImgui(ImGui::GetStyle().WindowPadding) * 2 +
                       Vec2{MenuWidthOf(view, rows), theme.type.small + theme.space.tight +
@@ -631,7 +633,7 @@ struct ShownMenu {
 };
 
 ShownMenu MenuWith(const View& view, const sim::Command& command) {
-    const LessonPlaces& places = view.Own<LessonPlaces>();
+    const LessonLayout& places = view.ViewState<LessonLayout>();
     for (Slot a = 0; a < places.servers.size(); ++a) {
         for (Slot b = a; b < places.servers.size(); ++b) {
             auto [title, rows] = LessonMenuOf(
@@ -644,7 +646,7 @@ ShownMenu MenuWith(const View& view, const sim::Command& command) {
                 if (!asks && does != command) continue;
                 if (command.Is<sim::ClientCommand>())
                     rows[row].label = view.translator.Say(InLessonsWords(command));
-                return {Mix(places.servers[a], places.servers[b], 0.5F), title, rows, row};
+                return {Lerp(places.servers[a], places.servers[b], 0.5F), title, rows, row};
             }
         }
     }
@@ -695,10 +697,10 @@ void DrawMenu(const View& view) {
 
 void DrawShownStep(const View& view) {
     const Theme& theme = view.theme;
-    const Narration& narration = view.program.narration;
+    const Narration& narration = view.app_state.narration;
     const auto& [command, share] = *narration.shown;
-    if (!IsAct(command)) return;
-    const LessonPlaces& places = view.Own<LessonPlaces>();
+    if (!IsAction(command)) return;
+    const LessonLayout& places = view.ViewState<LessonLayout>();
     // The pointer arrives, clicks, moves to the row and clicks again, at these fractions of the
     // time.
     constexpr float kThere = 0.3F;
@@ -706,7 +708,7 @@ void DrawShownStep(const View& view) {
     constexpr float kOnRow = 0.7F;
     constexpr float kClick = 0.88F;
     const auto moved = [&](Vec2 from, Vec2 to, float part) {
-        return Mix(from, to, view.ui.reduced_motion ? 1 : std::min(part, 1.0F));
+        return Lerp(from, to, view.ui.reduced_motion ? 1 : std::min(part, 1.0F));
     };
     const Vec2 rest{places.picture.center().x, places.picture.max.y};
     for (std::size_t i = 0; i < places.choices.size(); ++i) {

@@ -31,7 +31,7 @@ enum class PaletteKind : std::uint8_t {
     kBranch,
     kWord  // A glossary term.
 };
-Words TitleOf(PaletteKind kind) {
+MsgId TitleOf(PaletteKind kind) {
     switch (kind) {
         case PaletteKind::kRun:
             return _("run");
@@ -59,7 +59,7 @@ struct PaletteRow {
     std::string about{};
     std::string fill{};  // The text after completing this row; empty if it has no completion.
     // Enter runs whichever of these is set. If neither is, Enter completes the row.
-    const ActionRow* action = nullptr;
+    const ActionSpec* action = nullptr;
     std::optional<Intent> intent{};
 
     [[nodiscard]] bool is_command() const {
@@ -112,17 +112,18 @@ class PaletteSearch {
         if (fit > 0) found_.push_back({fit, std::move(row)});
     }
     // Returns the best score over all languages. A blank query matches everything equally.
-    [[nodiscard]] int FitOf(const raft::Phrase& title, const raft::Phrase& about) const {
+    [[nodiscard]] int FitOf(const raft::LocalizedText& title,
+                            const raft::LocalizedText& about) const {
         if (IsBlank(text_)) return 1;
         int best = 0;
         for (std::size_t i = 0; i < raft::Languages().size(); ++i) {
             const auto language = static_cast<Language>(i);
-            best = std::max(best, Fit(text_, title.In(language), about.In(language)));
+            best = std::max(best, MatchScore(text_, title.In(language), about.In(language)));
         }
         return best;
     }
     [[nodiscard]] int FitOf(std::string_view title) const {
-        return IsBlank(text_) ? 1 : Fit(text_, title, "");
+        return IsBlank(text_) ? 1 : MatchScore(text_, title, "");
     }
 
     // Adds the most recently typed commands.
@@ -135,12 +136,12 @@ class PaletteSearch {
             Add(2, {.kind = PaletteKind::kRun,
                     .title = text,
                     .fill = text,
-                    .intent = ReadTyped(view_, text).wish});
+                    .intent = ParseTypedInput(view_, text).wish});
         }
     }
 
     void AddActions() {
-        for (const ActionRow& action : Actions()) {
+        for (const ActionSpec& action : Actions()) {
             if (action.name == Action::kPalette) continue;
             Add(FitOf(action.title, action.about), {.kind = PaletteKind::kAction,
                                                     .title = view_.translator.Say(action.title),
@@ -152,7 +153,7 @@ class PaletteSearch {
     void AddCommands() {
         const std::string text(text_);
         const Language language = view_.ui.language;
-        Typed typed = ReadTyped(view_, text);
+        TypedInput typed = ParseTypedInput(view_, text);
         const bool whole = typed.wish && !typed.error;
         if (whole && std::holds_alternative<Explain>(*typed.wish)) {
             AddExplained(text);
@@ -165,7 +166,7 @@ class PaletteSearch {
         for (const auto& completion : raft::sim::Suggest(text, there_.names())) {
             // Rank a completion of the typed prefix above an action with the same prefix.
             const bool goes_on = !IsBlank(text) && Lower(completion.line).starts_with(Lower(text));
-            const int fit = FitOf(raft::Phrase(completion.shown), completion.about);
+            const int fit = FitOf(raft::LocalizedText(completion.shown), completion.about);
             Add(std::max(fit, goes_on ? 16 : 1), {.kind = PaletteKind::kCommand,
                                                   .title = completion.shown,
                                                   .about = completion.about.In(language),
@@ -175,7 +176,7 @@ class PaletteSearch {
 
     // For `help X` the footer shows the help, and Enter starts typing X.
     void AddExplained(const std::string& text) {
-        const auto words = raft::sim::WordsIn(text);
+        const auto words = raft::sim::SplitWords(text);
         // All topics are already listed as completions.
         if (words.size() == 1 && text.ends_with(' ')) return;
         Add(1000, {.title = text, .fill = std::string(words.back()).append(" ")});
@@ -206,7 +207,7 @@ class PaletteSearch {
 
     void AddScenarios() {
         const Language language = view_.ui.language;
-        for (const Scenario& scenario : view_.program.scenarios) {
+        for (const Scenario& scenario : view_.app_state.scenarios) {
             Add(std::max(FitOf(scenario.title, scenario.summary), FitOf(scenario.id)),
                 {.kind = PaletteKind::kScenario,
                  .title = scenario.title.In(language),
@@ -232,7 +233,7 @@ class PaletteSearch {
 
     const View& view_;
     std::string_view text_;
-    Nameable there_;
+    NamesInScope there_;
     std::vector<Found> found_{};
 };
 
@@ -243,7 +244,7 @@ std::string PaletteHelp(const PaletteRow& row, Language language) {
     const std::string word = FirstWord(text);
     if (word == "set" || word == "help" || word == "like") {
         const std::string rest = text.substr(word.size());
-        raft::sim::Reader reader(rest, {});
+        raft::sim::TokenReader reader(rest, {});
         const std::string_view explained = raft::sim::ReadHelpTopic(reader);
         if (auto help = raft::sim::Help(explained, language)) return *help;
     }
@@ -268,9 +269,9 @@ void DoPaletteRow(const View& view, Palette& palette, const PaletteRow& row) {
     std::vector<std::string>& history = ui.command_history;
     if (!text.empty()) history.push_back(std::move(text));
     if (history.size() > kRememberedMax) history.erase(history.begin());
-    if (std::holds_alternative<OpenScenario>(*row.intent)) CloseSheets(ui);
+    if (std::holds_alternative<OpenScenario>(*row.intent)) CloseDialogs(ui);
     ui.start_open = false;
-    view.Want(*row.intent);
+    view.PostIntent(*row.intent);
 }
 
 // ---- The text field ----
@@ -307,7 +308,7 @@ int OnPaletteKey(ImGuiInputTextCallbackData* data) {
 bool DrawPaletteField(const View& view, PaletteTyping& typing, const Rect& rect) {
     const Theme& theme = view.theme;
     const FontScope font(view, FontKind::kMono, theme.type.body);
-    PlaceField(rect, theme.type.body, theme.space.medium);
+    PositionNextField(rect, theme.type.body, theme.space.medium);
     if (!ImGui::IsAnyItemActive() && !EscapePressed()) ImGui::SetKeyboardFocusHere();
     const bool entered =
         ImGui::InputTextWithHint(
@@ -317,7 +318,7 @@ bool DrawPaletteField(const View& view, PaletteTyping& typing, const Rect& rect)
                 ImGuiInputTextFlags_CallbackCompletion | ImGuiInputTextFlags_CallbackEdit |
                 ImGuiInputTextFlags_CallbackAlways,
             OnPaletteKey, &typing) ||
-        EnterCameEarly();
+        FieldMissedEnter();
     ImGui::PopStyleVar();
     return entered;
 }
@@ -327,7 +328,7 @@ void DrawPaletteError(const View& view, const Palette& palette, const Rect& fiel
     const Theme& theme = view.theme;
     ImguiCanvas canvas = WindowCanvas(view);
     const std::string_view text = palette.text.data();
-    const auto error = ReadTyped(view, text).error;
+    const auto error = ParseTypedInput(view, text).error;
     if (!error) {
         canvas.Text({field.min.x, field.max.y + kPaletteRow * theme.scale / 2},
                     view.Say(_("Nothing fits. Esc closes.")), {theme.ink_soft, theme.type.small});
@@ -344,30 +345,31 @@ void DrawPaletteError(const View& view, const Palette& palette, const Rect& fiel
     const float x = std::min(field.min.x + theme.space.medium + before, field.max.x - letter);
     const float y = field.max.y - theme.space.tight;
     canvas.FillRect({{x, y - theme.thick / 2}, {x + letter, y + theme.thick / 2}}, 1, theme.alarm);
-    WrappedText(view, {field.min.x, field.max.y + theme.space.small},
-                error->error.In(view.ui.language), FontKind::kRegular, theme.type.small,
-                theme.alarm, field.width());
+    DrawWrappedText(view, {field.min.x, field.max.y + theme.space.small},
+                    error->error.In(view.ui.language), FontKind::kRegular, theme.type.small,
+                    theme.alarm, field.width());
 }
 
 // ---- The rows ----
 
 // Returns true when clicked.
-bool DrawPaletteRow(const View& view, const PaletteRow& row, std::size_t place, bool chosen,
+bool DrawPaletteRow(const View& view, const PaletteRow& row, std::size_t position, bool chosen,
                     float width) {
     const Theme& theme = view.theme;
     ImguiCanvas canvas = WindowCanvas(view);
     const Vec2 corner = FromImgui(ImGui::GetCursorScreenPos());
     const Rect box{corner, corner + Vec2{width, kPaletteRow * theme.scale}};
-    ImGui::PushID(static_cast<int>(place));
+    ImGui::PushID(static_cast<int>(position));
     const bool clicked = ImGui::InvisibleButton("###row", {width, box.height()});
     ImGui::PopID();
     if (chosen || ImGui::IsItemHovered()) {
         canvas.FillRect(box, theme.radius_small, chosen ? theme.accent_soft : theme.hovered);
     }
-    const Words why_not = row.action != nullptr ? WhyNot(view, *row.action) : Words();
+    const MsgId why_not = row.action != nullptr ? DisabledReason(view, *row.action) : MsgId();
     const float y = box.center().y;
     float right = box.max.x - theme.space.small;
-    const std::string key = row.action != nullptr ? KeyOf(*row.action, view.ui.language) : "";
+    const std::string key =
+        row.action != nullptr ? ShortcutLabel(*row.action, view.ui.language) : "";
     const std::string aside = !key.empty() ? key : view.Say(TitleOf(row.kind));
     const TextStyle beside{key.empty() ? theme.ink_soft : theme.ink, theme.type.tiny,
                            key.empty() ? FontKind::kRegular : FontKind::kMono, Align::kRight};
@@ -377,10 +379,10 @@ bool DrawPaletteRow(const View& view, const PaletteRow& row, std::size_t place, 
                           row.is_command() ? FontKind::kMono : FontKind::kSemiBold};
     const float left = box.min.x + theme.space.small;
     const float named = std::min(canvas.MeasureText(row.title, title).x, (right - left) * 0.62F);
-    TextWithin(canvas, {left, y}, row.title, title, named + 1);
+    DrawEllipsized(canvas, {left, y}, row.title, title, named + 1);
     const float about = left + named + theme.space.medium;
-    TextWithin(canvas, {about, y}, why_not.empty() ? row.about : view.Say(why_not),
-               {theme.ink_soft, theme.type.tiny}, std::max(right - about, 0.0F));
+    DrawEllipsized(canvas, {about, y}, why_not.empty() ? row.about : view.Say(why_not),
+                   {theme.ink_soft, theme.type.tiny}, std::max(right - about, 0.0F));
     return clicked;
 }
 
@@ -435,8 +437,8 @@ float DrawPaletteHelp(const View& view, const PaletteRow* row, const Rect& rect)
     canvas.Line({rect.min.x, top}, {rect.max.x, top}, {theme.border, theme.thin});
     const Vec2 corner{rect.min.x, top + theme.space.tight};
     BeginPanel("###palette-help", {corner, {rect.max.x, corner.y + tall}}, theme.raised, true);
-    WrappedText(view, FromImgui(ImGui::GetCursorScreenPos()), text, FontKind::kRegular, size,
-                theme.ink_soft, width);
+    DrawWrappedText(view, FromImgui(ImGui::GetCursorScreenPos()), text, FontKind::kRegular, size,
+                    theme.ink_soft, width);
     ImGui::Dummy({1, whole});
     EndPanel();
     return top;
@@ -446,7 +448,7 @@ float DrawPaletteHelp(const View& view, const PaletteRow* row, const Rect& rect)
 
 void DrawPalette(const View& view, Vec2 screen) {
     UiState& ui = view.ui;
-    auto& palette = view.Own<Palette>();
+    auto& palette = view.ViewState<Palette>();
     if (palette.open != ui.palette_open) palette = {.open = ui.palette_open};
     if (!ui.palette_open) return;
     if (!ui.palette_text.empty()) palette.fill = std::exchange(ui.palette_text, {});
@@ -454,7 +456,7 @@ void DrawPalette(const View& view, Vec2 screen) {
     const Vec2 size{std::min(680 * theme.scale, screen.x - 2 * theme.space.large),
                     std::min(520 * theme.scale, screen.y * 0.82F)};
     const Vec2 at{screen.x / 2, screen.y * 0.08F};
-    bool open = BeginSheet(view, "###palette", at, {0.5F, 0}, size);
+    bool open = BeginDialog(view, "###palette", at, {0.5F, 0}, size);
     const Vec2 corner = FromImgui(ImGui::GetCursorScreenPos());
     const Rect inner{corner, corner + size - Vec2{2, 2} * theme.space.large};
     const Rect field{inner.min, {inner.max.x, inner.min.y + 38 * theme.scale}};
@@ -475,7 +477,7 @@ void DrawPalette(const View& view, Vec2 screen) {
         chosen = DrawPaletteRows(view, palette, rows, body) || chosen;
     }
     if (EscapePressed() && !ImGui::IsWindowAppearing()) open = false;
-    EndSheet();
+    EndDialog();
     if (!open) ui.palette_open = false;
     if (chosen && count > 0) DoPaletteRow(view, palette, rows[palette.row]);
 }

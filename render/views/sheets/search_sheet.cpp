@@ -31,14 +31,14 @@ struct SearchState {
     float height = 0;  // Of what was drawn last.
 };
 
-class SearchSheet {
+class ModelCheckerDialog {
   public:
-    explicit SearchSheet(const View& view) : view_(view) {}
+    explicit ModelCheckerDialog(const View& view) : view_(view) {}
 
     void Draw() {
         const Vec2 first = at_;
         if (!view_.ui.search_text.empty()) Ask(std::exchange(view_.ui.search_text, {}));
-        const std::vector<std::string_view> words = raft::sim::WordsIn(state_.asked);
+        const std::vector<std::string_view> words = raft::sim::SplitWords(state_.asked);
         OfRule() ? DrawRule(*raft::RuleNamed(words[1])) : DrawQuestion();
         if (state_.inquiry != nullptr) {
             Search();
@@ -63,19 +63,19 @@ class SearchSheet {
         state_.bounds = query.bounds;
         state_.asked = text;
         state_.asked_after = view_.cluster.last_event();
-        FillNameField(state_.typed, text);
+        SetFieldText(state_.typed, text);
         state_.inquiry = std::make_shared<Inquiry>(std::move(query));
         view_.ui.wants_frame = true;
-        view_.Want(Pause{});
+        view_.PostIntent(Pause{});
     }
 
     void Search() {
-        constexpr std::size_t kBlocksOfPicture = 24;
+        constexpr std::size_t kBlocksPerFrame = 24;
         if (!OfRule() && state_.asked_after != view_.cluster.last_event()) Ask(state_.asked, true);
         Inquiry& inquiry = *state_.inquiry;
         while (inquiry.answer() == Inquiry::Answer::kSearching) {
-            inquiry.Work(inquiry.query().cluster.servers().size() > 3 ? kBlocksOfPicture / 4
-                                                                      : kBlocksOfPicture);
+            inquiry.Work(inquiry.query().cluster.servers().size() > 3 ? kBlocksPerFrame / 4
+                                                                      : kBlocksPerFrame);
             view_.ui.wants_frame = true;
             if (!view_.ui.still) break;
         }
@@ -83,7 +83,7 @@ class SearchSheet {
 
     // ---- Things follow each other like words ----
 
-    Rect Place(float width) {
+    Rect Position(float width) {
         if (at_.x > left_ && at_.x + width > left_ + width_) EndRow();
         const Rect box{at_, at_ + Vec2{std::min(width, width_), tall_}};
         at_.x += width + theme_.space.small;
@@ -92,25 +92,25 @@ class SearchSheet {
     void EndRow() {
         if (at_.x > left_) at_ = {left_, at_.y + tall_ + theme_.space.small};
     }
-    bool Button(const std::string& id, const std::string& text, ButtonLook look = {}) {
+    bool Button(const std::string& id, const std::string& text, ButtonStyle look = {}) {
         const float width =
             canvas_.MeasureText(text, {theme_.ink, theme_.type.small, FontKind::kSemiBold}).x;
-        return TextButton(view_, ("###" + id).c_str(), text, Place(width + 2 * theme_.space.medium),
-                          look);
+        return TextButton(view_, ("###" + id).c_str(), text,
+                          Position(width + 2 * theme_.space.medium), look);
     }
     void Paragraph(const std::string& text, float size, Color ink,
                    FontKind font = FontKind::kRegular) {
         EndRow();
-        WrappedText(view_, at_, text, font, size, ink, width_);
+        DrawWrappedText(view_, at_, text, font, size, ink, width_);
         at_.y += WrappedHeight(view_, text, font, size, width_) + theme_.space.small;
     }
 
-    void Offer(const std::string& text, const raft::Phrase& label) {
+    void Offer(const std::string& text, const raft::LocalizedText& label) {
         if (Button(text, view_.translator.Say(label), {.on = text == state_.asked})) Ask(text);
     }
 
     void DrawRule(raft::Rule rule) {
-        Paragraph(view_.translator.Say(raft::RightRule(rule)), theme_.type.body, theme_.ink);
+        Paragraph(view_.translator.Say(raft::CorrectRuleText(rule)), theme_.type.body, theme_.ink);
         const std::string row = raft::RowOf(rule);
         Offer("break " + row, _("Harm without this rule?"));
         // That no cycle is found says little: where all may be lost, nothing makes progress.
@@ -123,7 +123,7 @@ class SearchSheet {
                                   "shortest first.")),
                       theme_.type.small, theme_.ink_soft);
         if (ImGui::IsWindowAppearing() && state_.inquiry == nullptr) ImGui::SetKeyboardFocusHere();
-        if (TextField(view_, "###sought", Place(width_), state_.typed, FontKind::kMono))
+        if (TextField(view_, "###sought", Position(width_), state_.typed, FontKind::kMono))
             Ask(state_.typed.data());
         Offer("two leaders", _("two leaders"));
         Offer("two leaders in one term", _("two leaders in one term"));
@@ -131,7 +131,7 @@ class SearchSheet {
         const auto last = [](const raft::sim::Server& one) { return one.node().log().last(); };
         if (const raft::Index index = last(*std::ranges::max_element(servers, {}, last)).index) {
             Offer("entry " + std::to_string(index) + " lost",
-                  raft::Fill(_("entry {index} lost"), {{"index", index}}));
+                  raft::FormatText(_("entry {index} lost"), {{"index", index}}));
         }
         Offer("violation", _("a property is violated"));
         EndRow();
@@ -177,13 +177,13 @@ class SearchSheet {
         };
         if (!found.steps.empty() &&
             Button("watch", view_.Say(_("Watch the run")), {.primary = true})) {
-            view_.Want(WatchRun{commands(true), !OfRule()});
+            view_.PostIntent(WatchRun{commands(true), !OfRule()});
             view_.ui.search_open = false;
         }
         if (OfRule() || view_.InLesson() || !Button("branch", view_.Say(_("Do it in a branch"))))
             return;
-        if (view_.program.narration.state != Narration::State::kNothing)
-            view_.Want(AskNarrator{AskNarrator::Wish::kFreely});
+        if (view_.app_state.narration.state != Narration::State::kNothing)
+            view_.PostIntent(NarratorRequest{NarratorRequest::Wish::kFreely});
         DoInBranch(view_, "found", commands(false));
         view_.ui.search_open = false;
     }
@@ -193,9 +193,9 @@ class SearchSheet {
         for (const raft::sim::BoundRow& row : raft::sim::BoundRows()) {
             std::uint32_t& most = state_.bounds.*row.bound;
             if (most == raft::sim::kNoBound) continue;
-            const Rect cell = Place(width_ / columns - theme_.space.small);
-            const auto button = [&](const char* sign, float place, bool enabled) {
-                const Vec2 corner = cell.min + Vec2{place * tall_, 0};
+            const Rect cell = Position(width_ / columns - theme_.space.small);
+            const auto button = [&](const char* sign, float position, bool enabled) {
+                const Vec2 corner = cell.min + Vec2{position * tall_, 0};
                 return TextButton(view_, (std::string("###") + sign + row.name).c_str(), sign,
                                   {corner, corner + Vec2{tall_, tall_}}, {.enabled = enabled});
             };
@@ -204,8 +204,8 @@ class SearchSheet {
             if (button("+", 2, most < row.most)) most += 1;
             canvas_.Text(cell.min + Vec2{1.5F, 0.5F} * tall_, std::to_string(most),
                          {theme_.ink, theme_.type.small, FontKind::kSemiBold, Align::kCenter});
-            TextWithin(canvas_, cell.min + Vec2{3.3F, 0.5F} * tall_, view_.Say(row.counts),
-                       {theme_.ink, theme_.type.small}, cell.width() - 3.3F * tall_);
+            DrawEllipsized(canvas_, cell.min + Vec2{3.3F, 0.5F} * tall_, view_.Say(row.counts),
+                           {theme_.ink, theme_.type.small}, cell.width() - 3.3F * tall_);
             if (most != before) Ask(state_.asked, true);
         }
         EndRow();
@@ -213,7 +213,7 @@ class SearchSheet {
 
     const View& view_;
     const Theme& theme_ = view_.theme;
-    SearchState& state_ = view_.OwnOfSession<SearchState>();
+    SearchState& state_ = view_.SessionViewState<SearchState>();
     ImguiCanvas canvas_ = WindowCanvas(view_);
     Vec2 at_ = FromImgui(ImGui::GetCursorScreenPos());
     const float left_ = at_.x;
@@ -223,8 +223,8 @@ class SearchSheet {
 
 }  // namespace
 
-void DrawSearchSheet(const View& view, Vec2 screen) {
-    auto& state = view.OwnOfSession<SearchState>();
+void DrawModelCheckerDialog(const View& view, Vec2 screen) {
+    auto& state = view.SessionViewState<SearchState>();
     if (!view.ui.search_open) {
         state = {};
         return;
@@ -236,15 +236,15 @@ void DrawSearchSheet(const View& view, Vec2 screen) {
                        theme.space.medium + 2 * margin;
     const Vec2 size{std::min(660 * theme.scale, screen.x - 2 * margin),
                     std::min(tall, screen.y - top - margin)};
-    bool open = BeginSheet(view, "###search", {screen.x / 2, top}, {0.5F, 0}, size);
-    const Vec2 corner = DrawSheetTitle(view, view.Say(_("Can this happen?")));
-    if (SheetCross(view)) open = false;
+    bool open = BeginDialog(view, "###search", {screen.x / 2, top}, {0.5F, 0}, size);
+    const Vec2 corner = DrawDialogTitle(view, view.Say(_("Can this happen?")));
+    if (DialogCloseButton(view)) open = false;
     const Vec2 end =
         FromImgui(ImGui::GetWindowPos()) + size - Vec2{theme.space.tight, theme.space.small};
     BeginPanel("###search-body", {corner, end}, theme.raised, true);
-    SearchSheet(view).Draw();
+    ModelCheckerDialog(view).Draw();
     EndPanel();
-    EndSheet();
+    EndDialog();
     if (!open) view.ui.search_open = false;
 }
 

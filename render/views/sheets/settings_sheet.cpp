@@ -15,13 +15,13 @@ constexpr float kSettingsRow = 40;
 
 // One option button: its label, its state and its click handler.
 struct Choice {
-    raft::Phrase name;
+    raft::LocalizedText name;
     bool on = false;
     std::function<void()> choose{};
 };
 
 struct Setting {
-    Words name;
+    MsgId name;
     std::vector<Choice> choices{};
 };
 
@@ -32,22 +32,22 @@ struct SettingsPlace {
 };
 
 std::vector<Setting> SettingsOf(UiState& ui) {
-    const auto pick = [](const Words& name, auto& what, auto value) {
+    const auto pick = [](const MsgId& name, auto& what, auto value) {
         return Choice{name, what == value, [=, &what] { what = value; }};
     };
-    const auto turn = [](const Words& name, bool& what) {
+    const auto turn = [](const MsgId& name, bool& what) {
         return Choice{name, what, [&what] { what = !what; }};
     };
     std::vector<Choice> languages;
     for (std::size_t i = 0; i < raft::Languages().size(); ++i) {
         const auto language = static_cast<Language>(i);
-        languages.push_back({raft::Phrase(std::string(kLanguageName.In(language))),
+        languages.push_back({raft::LocalizedText(std::string(kLanguageName.In(language))),
                              ui.language == language, [=, &ui] { ui.language = language; }});
     }
     std::vector<Choice> sizes;
     for (const int percent : {100, 125, 150, 200, 300}) {
         const float size = static_cast<float>(percent) / 100;
-        sizes.push_back({raft::Phrase(std::to_string(percent) + "%"),
+        sizes.push_back({raft::LocalizedText(std::to_string(percent) + "%"),
                          std::abs(ui.size_factor - size) < 0.04F,
                          [=, &ui] { ui.size_factor = size; }});
     }
@@ -70,8 +70,8 @@ std::vector<Setting> SettingsOf(UiState& ui) {
          {turn(_("Legend"), ui.legend_open), turn(_("Caption"), ui.caption_open),
           turn(_("Pointer trail"), ui.trail_open)}},
         {_("At the start"),
-         {pick(_("Start page"), ui.start_at_start, true),
-          pick(_("Last session"), ui.start_at_start, false)}},
+         {pick(_("Start page"), ui.show_start_page, true),
+          pick(_("Last session"), ui.show_start_page, false)}},
         {_("Hints"),
          {pick(_("On"), ui.hints_off, false),
           pick(_("Off"), ui.hints_off, true),
@@ -86,7 +86,7 @@ std::vector<Setting> SettingsOf(UiState& ui) {
 // Draws the setting's buttons from `at`, wrapping at `right`. Returns their height.
 float DrawChoices(const View& view, const Setting& setting, std::size_t row, Vec2 at, float right) {
     const Theme& theme = view.theme;
-    auto& place = view.Own<SettingsPlace>();
+    auto& position = view.ViewState<SettingsPlace>();
     ImguiCanvas canvas = WindowCanvas(view);
     const float tall = 28 * theme.scale;
     const Vec2 first = at;
@@ -102,11 +102,11 @@ float DrawChoices(const View& view, const Setting& setting, std::size_t row, Vec
         const Rect box{at, at + Vec2{width, tall}};
         ImGui::PushID(("setting " + std::to_string(row * 16 + i)).c_str());
         if (TextButton(view, "###choice", name, box, {.on = choice.on})) {
-            place = {row, i};
+            position = {row, i};
             choice.choose();
         }
         ImGui::PopID();
-        if (place.row == row && place.choice == i) {
+        if (position.row == row && position.choice == i) {
             canvas.StrokeRect(box.Inset(-2 * theme.scale), theme.radius,
                               {theme.accent, theme.line});
         }
@@ -117,7 +117,7 @@ float DrawChoices(const View& view, const Setting& setting, std::size_t row, Vec
 
 }  // namespace
 
-void DrawSettingsSheet(const View& view, Vec2 screen) {
+void DrawSettingsDialog(const View& view, Vec2 screen) {
     if (!view.ui.settings_open) return;
     const Theme& theme = view.theme;
     const std::vector<Setting> settings = SettingsOf(view.ui);
@@ -125,19 +125,19 @@ void DrawSettingsSheet(const View& view, Vec2 screen) {
                        theme.type.title + theme.space.medium + 2 * theme.space.large;
     const Vec2 size{std::min(560 * theme.scale, screen.x - 2 * theme.space.large),
                     std::min(tall, screen.y - 2 * theme.space.large)};
-    bool open = BeginSheet(view, "###settings", screen * 0.5F, {0.5F, 0.5F}, size);
+    bool open = BeginDialog(view, "###settings", screen * 0.5F, {0.5F, 0.5F}, size);
     const bool appearing = ImGui::IsWindowAppearing();
-    const Vec2 corner = DrawSheetTitle(view, view.Say(_("Settings")));
-    if (SheetCross(view)) open = false;
+    const Vec2 corner = DrawDialogTitle(view, view.Say(_("Settings")));
+    if (DialogCloseButton(view)) open = false;
     if (!appearing) {
-        auto& place = view.Own<SettingsPlace>();
-        WalkRows(place.row, settings.size());
-        const std::vector<Choice>& choices = settings[place.row].choices;
-        place.choice = std::min(place.choice, choices.size() - 1);
-        WalkColumns(place.choice, choices.size());
+        auto& position = view.ViewState<SettingsPlace>();
+        NavigateRows(position.row, settings.size());
+        const std::vector<Choice>& choices = settings[position.row].choices;
+        position.choice = std::min(position.choice, choices.size() - 1);
+        NavigateColumns(position.choice, choices.size());
         if (ImGui::IsKeyPressed(ImGuiKey_Enter, false) ||
             ImGui::IsKeyPressed(ImGuiKey_Space, false)) {
-            choices[place.choice].choose();
+            choices[position.choice].choose();
         }
     }
     const Vec2 end = FromImgui(ImGui::GetWindowPos()) + size;
@@ -151,15 +151,15 @@ void DrawSettingsSheet(const View& view, Vec2 screen) {
     Vec2 at = FromImgui(ImGui::GetCursorScreenPos()) + Vec2{theme.space.tight, 4 * theme.scale};
     const float right = at.x + width - theme.space.small;
     for (std::size_t i = 0; i < settings.size(); ++i) {
-        TextWithin(canvas, at + Vec2{0, 14 * theme.scale}, view.Say(settings[i].name),
-                   {theme.ink_soft, theme.type.small, FontKind::kSemiBold},
-                   label - 8 * theme.scale);
+        DrawEllipsized(canvas, at + Vec2{0, 14 * theme.scale}, view.Say(settings[i].name),
+                       {theme.ink_soft, theme.type.small, FontKind::kSemiBold},
+                       label - 8 * theme.scale);
         at.y += DrawChoices(view, settings[i], i, at + Vec2{label, 0}, right) + 12 * theme.scale;
     }
     ImGui::SetCursorScreenPos({body.min.x, first});
     ImGui::Dummy({1, at.y - first});
     EndPanel();
-    EndSheet();
+    EndDialog();
     if (!open) view.ui.settings_open = false;
 }
 

@@ -14,8 +14,8 @@ namespace render {
 
 namespace sim = raft::sim;
 
-Nameable::Nameable(const View& view) {
-    for (const auto& branch : view.program.history.branches()) {
+NamesInScope::NamesInScope(const View& view) {
+    for (const auto& branch : view.app_state.history.branches()) {
         if (branch.pruned) continue;
         branches.push_back(branch.name);
         for (const auto& bookmark : branch.bookmarks) bookmarks.push_back(bookmark.text);
@@ -26,9 +26,9 @@ Nameable::Nameable(const View& view) {
 namespace {
 
 // Parses the arguments of the query `word`. The result is valid only if `reader` has not failed.
-Intent ReadQuestion(const View& view, sim::Reader& reader, std::string_view word) {
-    sim::History& history = view.program.history;
-    if (word == "explore") return AskSearch{std::string(reader.TakeRest())};
+Intent ReadQuestion(const View& view, sim::TokenReader& reader, std::string_view word) {
+    sim::History& history = view.app_state.history;
+    if (word == "explore") return OpenModelChecker{std::string(reader.TakeRest())};
     if (word == "why" && reader.TakeWord("not")) {
         if (view.InLesson())
             reader.Fail(
@@ -37,7 +37,7 @@ Intent ReadQuestion(const View& view, sim::Reader& reader, std::string_view word
     }
     if (word == "why") return AskWhy{sim::ReadEvent(reader, history)};
     if (word == "compare") {
-        const auto [left, right] = sim::ReadCompared(reader, history);
+        const auto [left, right] = sim::ReadBranchPair(reader, history);
         const auto& branches = history.branches();
         return CompareBranches{left == history.branch() ? "" : branches[left].name,
                                branches[right].name};
@@ -47,36 +47,36 @@ Intent ReadQuestion(const View& view, sim::Reader& reader, std::string_view word
         reader.TakeEnd();
         return ShowBranches{};
     }
-    const std::size_t at = reader.Here();
+    const std::size_t at = reader.Offset();
     const std::string about(sim::ReadHelpTopic(reader));
     reader.TakeEnd();
     if (!about.empty() && !sim::Help(about)) {
-        reader.Fail(at, raft::Fill(_("there is no command \"{word}\"; help lists them all"),
-                                   {{"word", about}}));
+        reader.Fail(at, raft::FormatText(_("there is no command \"{word}\"; help lists them all"),
+                                         {{"word", about}}));
     }
     return Explain{"help " + about};
 }
 
 }  // namespace
 
-Typed ReadTyped(const View& view, std::string_view text) {
-    const Nameable there(view);
-    sim::Reader reader(text, there.names());
-    const std::size_t at = reader.Here();
-    const sim::CommandRow* const row = sim::FindCommand(reader.TakeAnyWord());
-    const Words why_not = row == nullptr ? Words() : sim::WhyNotTyped(*row);
+TypedInput ParseTypedInput(const View& view, std::string_view text) {
+    const NamesInScope there(view);
+    sim::TokenReader reader(text, there.names());
+    const std::size_t at = reader.Offset();
+    const sim::CommandSpec* const row = sim::FindCommand(reader.TakeAnyWord());
+    const MsgId why_not = row == nullptr ? MsgId() : sim::WhyNotInteractive(*row);
     if (!why_not.empty()) {
-        reader.Fail(at, raft::Fill(why_not, {{"word", row->word}}));
-        return {.error = sim::ErrorOf(reader)};
+        reader.Fail(at, raft::FormatText(why_not, {{"word", row->word}}));
+        return {.error = sim::ToSyntaxError(reader)};
     }
     if (row != nullptr && row->parse == nullptr) {
         Intent wish = ReadQuestion(view, reader, row->word);
-        if (reader.failed()) return {.error = sim::ErrorOf(reader)};
+        if (reader.failed()) return {.error = sim::ToSyntaxError(reader)};
         return {.wish = std::move(wish), .shown = std::string(text), .about = row->sentence};
     }
     const auto parsed = sim::ParseLine(text, there.names());
     if (!parsed) return {};
-    Typed typed{.wish = RunCommandText{std::string(text)}};
+    TypedInput typed{.wish = RunCommandText{std::string(text)}};
     if (const auto* error = std::get_if<sim::SyntaxError>(&*parsed)) {
         typed.error = *error;
     } else {

@@ -26,10 +26,10 @@ bool NobodyTimesOut(const raft::sim::Cluster& cluster) {
 
 // Returns the events at which the arrow keys stop: narration steps if there is a narration, else
 // role changes and commits.
-std::vector<raft::sim::Event> MomentsToAskAbout(const Program& program) {
-    const bool texts = program.narration.state != Narration::State::kNothing;
+std::vector<raft::sim::Event> MomentsToAskAbout(const AppState& app_state) {
+    const bool texts = app_state.narration.state != Narration::State::kNothing;
     std::vector<raft::sim::Event> moments;
-    for (const raft::sim::Event& event : program.story.told()) {
+    for (const raft::sim::Event& event : app_state.story.told()) {
         const bool turns = IsStep(event, StepUnit::kRole) || IsStep(event, StepUnit::kCommit);
         if (texts ? !std::holds_alternative<raft::sim::SayEvent>(event.body) : !turns) continue;
         // A text and the question after it are one step.
@@ -41,19 +41,19 @@ std::vector<raft::sim::Event> MomentsToAskAbout(const Program& program) {
 
 // ---- The fork point, and the clock shared by both futures ----
 
-struct Supposition {
-    raft::sim::TwoFutures futures;
-    raft::sim::Spot asked;  // The session's position.
+struct WhatIfState {
+    raft::sim::WhatIfRun futures;
+    raft::sim::HistoryCursor asked;  // The session's position.
     std::vector<raft::sim::Event> moments;
     Micros until = 0;   // Playback runs until this time.
     Micros length = 0;  // The duration of that playback.
 
-    explicit Supposition(const Program& program)
-        : futures(program.history),
-          asked(program.history.spot()),
-          moments(MomentsToAskAbout(program)) {}
+    explicit WhatIfState(const AppState& app_state)
+        : futures(app_state.history),
+          asked(app_state.history.cursor()),
+          moments(MomentsToAskAbout(app_state)) {}
 
-    [[nodiscard]] bool parted() const { return !futures.acts().empty(); }
+    [[nodiscard]] bool parted() const { return !futures.actions().empty(); }
     [[nodiscard]] Micros now() const { return futures.second().now(); }
     [[nodiscard]] bool plays() const { return parted() && now() < until; }
 
@@ -62,9 +62,9 @@ struct Supposition {
         raft::sim::History& history = futures.first();
         for (auto one = moments.rbegin(); one != moments.rend(); ++one) {
             if (one->id >= history.cluster().last_event()) continue;
-            const auto spot = history.SpotOf(asked.branch, one->id);
-            if (spot && spot->place < history.place())
-                return history.Go({asked.branch, spot->place});
+            const auto cursor = history.CursorOf(asked.branch, one->id);
+            if (cursor && cursor->position < history.position())
+                return history.Go({asked.branch, cursor->position});
         }
     }
 
@@ -78,8 +78,8 @@ struct Supposition {
         raft::sim::History& history = futures.first();
         for (const raft::sim::Event& one : moments) {
             if (one.id <= history.cluster().last_event()) continue;
-            const auto spot = history.SpotOf(asked.branch, one.id);
-            if (spot) return history.Go({asked.branch, spot->place});
+            const auto cursor = history.CursorOf(asked.branch, one.id);
+            if (cursor) return history.Go({asked.branch, cursor->position});
         }
         history.Go(asked);
     }
@@ -90,21 +90,21 @@ struct Supposition {
         const Micros enough = NobodyTimesOut(cluster)
                                   ? raft::sim::kSecond / 2
                                   : 3 * cluster.options().node.election_timeout_max;
-        length = std::max(enough, asked.place.at - now());
+        length = std::max(enough, asked.position.at - now());
         until = now() + length;
     }
 
     void Pass(float seconds) {
         constexpr double kSecondsOfAll = 3;  // Real duration, as between two lesson steps.
-        constexpr float kLongestPicture = 0.25F;
+        constexpr float kMaxFrameSeconds = 0.25F;
         // Limits the work per frame; a busy cluster plays more slowly.
         constexpr raft::sim::EventId kEventsMost = 10'000;
         const auto events = [&] {
             return futures.first().cluster().last_event() + futures.second().last_event();
         };
-        const double share = std::min(seconds, kLongestPicture) / kSecondsOfAll;
-        const Micros to =
-            std::min(until, now() + 1 + static_cast<Micros>(share * static_cast<double>(length)));
+        const double fraction = std::min(seconds, kMaxFrameSeconds) / kSecondsOfAll;
+        const Micros to = std::min(
+            until, now() + 1 + static_cast<Micros>(fraction * static_cast<double>(length)));
         const raft::sim::EventId last = events() + kEventsMost;
         for (Micros at = now(); at < to && events() < last;) {
             at = std::min(to, at + 10 * raft::sim::kMillisecond);
@@ -120,8 +120,8 @@ void SayLarge(const View& view, const std::string& text, const Rect& room, Color
     constexpr float kLineHeight = 1.15F;
     TextStyle style{color, view.theme.type.title * 1.5F, FontKind::kSemiBold, Align::kCenter};
     const auto lines = [&] {
-        return BrokenLines(FontOf(view.fonts, style.font), style.size, text,
-                           room.width() - 2 * view.theme.space.small);
+        return WrapLines(FontOf(view.fonts, style.font), style.size, text,
+                         room.width() - 2 * view.theme.space.small);
     };
     const auto tall = [&] { return static_cast<float>(lines().size()) * style.size * kLineHeight; };
     while (tall() > room.height() && style.size > view.theme.type.tiny) style.size *= 0.9F;
@@ -154,7 +154,7 @@ void DrawLogEnds(const View& view, const Rect& area) {
     const auto& servers = view.cluster.servers();
     ImguiCanvas canvas = WindowCanvas(view);
     const auto rows = static_cast<float>(servers.size() + 1);
-    LogPlace row{.row = std::min(area.height() / rows, 52 * theme.scale)};
+    LogRowLayout row{.row = std::min(area.height() / rows, 52 * theme.scale)};
     row.height = row.row * 0.8F;
     const TextStyle name{theme.ink, Clamp(row.height, 1.0F, theme.type.large), FontKind::kSemiBold};
     raft::Index last = kNewest - 1;
@@ -170,7 +170,7 @@ void DrawLogEnds(const View& view, const Rect& area) {
     FitColumns(row, area.width() - names, theme.scale);
     row.corner = {area.min.x + names, area.center().y - row.row * rows / 2};
     for (raft::Index index = row.first; index <= last; ++index) {
-        canvas.Text({ColumnOf(row, index) + row.pitch / 2, row.corner.y + row.row * 0.6F},
+        canvas.Text({ColumnLeftX(row, index) + row.pitch / 2, row.corner.y + row.row * 0.6F},
                     std::to_string(index),
                     {theme.ink_soft, name.size * 0.8F, FontKind::kRegular, Align::kCenter});
     }
@@ -203,16 +203,17 @@ void DrawOneFuture(const View& view, const char* id, const std::string& title, C
 // ---- Both futures and the controls ----
 
 // `view` holds the second future; `told` is the narration of the underlying session.
-void DrawBothFutures(const View& view, const Narration& told, Supposition& what, const Rect& area) {
+void DrawBothFutures(const View& view, const Narration& told, WhatIfState& what, const Rect& area) {
     using enum raft::sim::ScreenPart;
     // Draw them like a lesson's task: large, uncluttered, and a click opens a server's menu.
-    Program calm = view.program;
-    calm.narration.lesson = "what-if";
-    calm.narration.parts = {kRing, kLogs, kTimers, kLinks, kVotes, kTerms, kCommit};
-    if (told.parts && std::ranges::count(*told.parts, kRing) > 0) calm.narration.parts = told.parts;
-    const auto of = [&](const raft::sim::Cluster& cluster, bool acts) {
-        calm.narration.state = acts ? Narration::State::kTask : Narration::State::kWaits;
-        return View{view, cluster, calm, view.translator, view.ui, view.intents};
+    AppState as_lesson = view.app_state;
+    as_lesson.narration.lesson = "what-if";
+    as_lesson.narration.parts = {kRing, kLogs, kTimers, kLinks, kVotes, kTerms, kCommit};
+    if (told.parts && std::ranges::count(*told.parts, kRing) > 0)
+        as_lesson.narration.parts = told.parts;
+    const auto of = [&](const raft::sim::Cluster& cluster, bool actions) {
+        as_lesson.narration.state = actions ? Narration::State::kTask : Narration::State::kWaits;
+        return View{view, cluster, as_lesson, view.translator, view.ui, view.intents};
     };
     Rect first = area;
     Rect second = area;
@@ -221,18 +222,18 @@ void DrawBothFutures(const View& view, const Narration& told, Supposition& what,
     first.max.*along = area.center().*along - view.theme.thin;
     second.min.*along = area.center().*along + view.theme.thin;
     WindowCanvas(view).FillRect(area.Inset(-view.theme.thin), 0, view.theme.border);
-    std::string acts;
-    for (const raft::sim::Command& act : what.futures.acts()) {
-        acts += (acts.empty() ? "" : view.Say(_(", "))) + Print(act);
+    std::string actions;
+    for (const raft::sim::Command& act : what.futures.actions()) {
+        actions += (actions.empty() ? "" : view.Say(_(", "))) + Print(act);
     }
     const std::string title = view.translator.Say(
-        acts.empty() ? _("What if…?") : _("What if: {commands}"), {{"commands", acts}});
+        actions.empty() ? _("What if…?") : _("What if: {commands}"), {{"commands", actions}});
     DrawOneFuture(of(what.futures.first().cluster(), !what.parted()), "###as-it-was",
                   view.Say(_("Unchanged")), view.theme.ink_soft, first);
     DrawOneFuture(of(view.cluster, true), "###what-if", title, view.theme.accent, second);
 }
 
-std::string SentenceBelowFutures(const View& view, const Supposition& what) {
+std::string SentenceBelowFutures(const View& view, const WhatIfState& what) {
     if (what.parted()) {
         return view.Say(NobodyTimesOut(view.cluster) && !view.cluster.leader()
                             ? _("Election timers stand here: click a server to let its timer fire.")
@@ -245,33 +246,33 @@ std::string SentenceBelowFutures(const View& view, const Supposition& what) {
 }
 
 // Draws the clock, and a slider for choosing times between the arrow keys' stops.
-void DrawMomentChooser(const View& view, Supposition& what, const Rect& room) {
+void DrawMomentChooser(const View& view, WhatIfState& what, const Rect& room) {
     const Theme& theme = view.theme;
     const float clock = std::min(110 * theme.scale, room.width() / 2);
     WindowCanvas(view).Text({room.min.x, room.center().y}, TimeText(what.now()),
                             {theme.ink, theme.type.large, FontKind::kSemiBold});
     raft::sim::History& history = what.futures.first();
     const Micros start = history.StartOf(what.asked.branch).at;
-    const auto whole = static_cast<float>(what.asked.place.at - start);
+    const auto whole = static_cast<float>(what.asked.position.at - start);
     if (what.parted() || whole <= 0) return;
-    const auto share = Slider(view, "###what-if-when", {room.min + Vec2{clock, 0}, room.max},
-                              static_cast<float>(what.now() - start) / whole);
-    if (share) history.GoUntil(start + static_cast<Micros>(*share * whole));
+    const auto fraction = Slider(view, "###what-if-when", {room.min + Vec2{clock, 0}, room.max},
+                                 static_cast<float>(what.now() - start) / whole);
+    if (fraction) history.GoUntil(start + static_cast<Micros>(*fraction * whole));
 }
 
 // Draws the buttons and handles their keys, including those of a presentation remote.
-void SteerFutures(const View& view, Supposition& what, const Rect& row) {
+void SteerFutures(const View& view, WhatIfState& what, const Rect& row) {
     const float gap = view.theme.space.small;
     const Vec2 size{std::min(130 * view.theme.scale, row.width() / 4.4F), row.height()};
-    const auto wants = [&](const char* id, const Words& words, float x,
+    const auto wants = [&](const char* id, const MsgId& words, float x,
                            std::initializer_list<ImGuiKey> keys) {
         const Vec2 at{x, row.min.y};
         const auto pressed = [](ImGuiKey key) { return ImGui::IsKeyPressed(key, false); };
         return TextButton(view, id, view.Say(words), {at, at + size}) ||
                (!view.ui.menu_shown && std::ranges::any_of(keys, pressed));
     };
-    const Words back = what.parted() ? _("← Undo") : _("← Earlier");
-    const Words on = !what.parted() ? _("Later →") : what.plays() ? _("Hold →") : _("Run on →");
+    const MsgId back = what.parted() ? _("← Undo") : _("← Earlier");
+    const MsgId on = !what.parted() ? _("Later →") : what.plays() ? _("Hold →") : _("Run on →");
     if (wants("###what-if-back", back, row.min.x, {ImGuiKey_LeftArrow, ImGuiKey_PageUp}))
         what.Back();
     if (wants("###what-if-on", on, row.min.x + size.x + gap,
@@ -284,10 +285,10 @@ void SteerFutures(const View& view, Supposition& what, const Rect& row) {
 }
 
 // Applies commands to the second future, never to the session.
-void Suppose(const View& view, Supposition& what, const Intent& intent) {
-    if (std::holds_alternative<ToggleTheme>(intent)) return view.Want(intent);
+void Suppose(const View& view, WhatIfState& what, const Intent& intent) {
+    if (std::holds_alternative<ToggleTheme>(intent)) return view.PostIntent(intent);
     const auto* const command = std::get_if<raft::sim::Command>(&intent);
-    if (command == nullptr || KindOf(*command) > raft::sim::CommandKind::kQuiet) {
+    if (command == nullptr || KindOf(*command) > raft::sim::CommandKind::kSilentAction) {
         view.ui.told = view.Say(_("Not here: that belongs to the laboratory."));
     } else if (const auto refused = what.futures.Do(*command)) {
         view.ui.told = view.translator.Say(refused->error);
@@ -301,14 +302,14 @@ void Suppose(const View& view, Supposition& what, const Intent& intent) {
 
 bool DrawWhatIf(const View& view, Vec2 screen) {
     UiState& ui = view.ui;
-    auto& kept = view.OwnOfSession<std::shared_ptr<Supposition>>();
+    auto& kept = view.SessionViewState<std::shared_ptr<WhatIfState>>();
     if (!ui.what_if_open || ui.start_open) {
         if (kept != nullptr) ui.selected = {};  // The selection referred to a copy.
         kept.reset();
         return ui.what_if_open = false;
     }
-    if (kept == nullptr) kept = std::make_shared<Supposition>(view.program);
-    Supposition& what = *kept;
+    if (kept == nullptr) kept = std::make_shared<WhatIfState>(view.app_state);
+    WhatIfState& what = *kept;
     if (what.plays() && !ui.menu_shown) what.Pass(ImGui::GetIO().DeltaTime);
     const Theme& theme = view.theme;
     const float unit = std::min(theme.scale, screen.y / 400);
@@ -318,17 +319,17 @@ bool DrawWhatIf(const View& view, Vec2 screen) {
     SteerFutures(view, what, row.Inset(8 * unit));
 
     Story untold;
-    const Program program{.history = what.futures.first(), .story = untold};
+    const AppState app_state{.history = what.futures.first(), .story = untold};
     std::vector<Intent> intents;
-    const View second{view, what.futures.second(), program, view.translator, ui, intents};
+    const View second{view, what.futures.second(), app_state, view.translator, ui, intents};
     DrawMenu(second);
-    DrawBothFutures(second, view.program.narration, what, stage);
+    DrawBothFutures(second, view.app_state.narration, what, stage);
     SayLarge(view, SentenceBelowFutures(second, what), {{0, stage.max.y}, {screen.x, help.min.y}},
              what.parted() ? theme.ink_soft : theme.ink);
     if (!what.parted())
         SayLarge(view, view.Say(_("Click a server; or its digit, then C to crash it.")), help,
                  theme.accent);
-    DrawTold(second, stage);
+    DrawToast(second, stage);
     HandleWhatIfKeys(second);
     for (const Intent& intent : intents) Suppose(view, what, intent);
     ui.hovered = {};

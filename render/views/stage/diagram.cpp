@@ -42,41 +42,42 @@ struct Arrow {
 
 // Returns the messages in `range` in the order sent, at most the last `kArrowsMost`.
 std::vector<Arrow> ArrowsWithin(const View& view, const TimelineRange& range) {
-    const sim::History& history = view.program.history;
-    const sim::NotedPath path(history, history.branch());
+    const sim::History& history = view.app_state.history;
+    const sim::IndexedPath path(history, history.branch());
     const EventId last =
         std::min(path.LastUntil(static_cast<Micros>(range.to)), history.cluster().last_event());
     std::vector<Arrow> arrows;
-    const auto add = [&](EventId sent, Micros begin, Micros end, const sim::EventNote& note) {
-        const bool arrived = note.kind == sim::NoteKind::kDelivered;
+    const auto add = [&](EventId sent, Micros begin, Micros end, const sim::EventSummary& note) {
+        const bool arrived = note.kind == sim::SummaryKind::kDelivered;
         const std::size_t sender = arrived ? note.peer : note.server;
         const std::size_t receiver = arrived ? note.server : note.peer;
         if (sender == 0 || receiver == 0 || sender == receiver) return;
-        const auto type = static_cast<std::uint8_t>(note.detail & ~sim::EventNote::kEmpty);
-        arrows.push_back({sent, sender - 1, receiver - 1, begin, end,
-                          static_cast<MessageType>(type),
-                          (note.detail & sim::EventNote::kEmpty) != 0,
-                          note.kind == sim::NoteKind::kLost, note.kind == sim::NoteKind::kSent});
+        const auto type = static_cast<std::uint8_t>(note.detail & ~sim::EventSummary::kEmpty);
+        arrows.push_back(
+            {sent, sender - 1, receiver - 1, begin, end, static_cast<MessageType>(type),
+             (note.detail & sim::EventSummary::kEmpty) != 0, note.kind == sim::SummaryKind::kLost,
+             note.kind == sim::SummaryKind::kSent});
     };
-    path.Each(1, last, [&](EventId id, Micros at, const sim::EventNote& note) {
+    path.Each(1, last, [&](EventId id, Micros at, const sim::EventSummary& note) {
         const bool ends =
-            note.kind == sim::NoteKind::kDelivered || note.kind == sim::NoteKind::kLost;
+            note.kind == sim::SummaryKind::kDelivered || note.kind == sim::SummaryKind::kLost;
         if (!ends || note.origin == 0 || static_cast<double>(at) < range.from) return;
         add(id - note.origin, path.Find(id - note.origin).at, at, note);
     });
-    for (const sim::Flight* flight : view.cluster.network().InFlight()) {
+    for (const sim::InFlightMessage* flight : view.cluster.network().InFlight()) {
         const auto noted = path.Find(flight->cause);
         const bool seen = static_cast<double>(flight->sent_at) <= range.to;
-        if (noted.note == nullptr || noted.note->kind != sim::NoteKind::kSent || !seen) continue;
+        if (noted.note == nullptr || noted.note->kind != sim::SummaryKind::kSent || !seen) continue;
         add(flight->cause, flight->sent_at, flight->due_at, *noted.note);
     }
     std::sort(arrows.begin(), arrows.end(),
               [](const Arrow& a, const Arrow& b) { return a.sent < b.sent; });
     if (arrows.size() <= kArrowsMost) return arrows;
     if (view.panel != nullptr) {
-        view.panel->no_room = raft::Fill(_("the diagram would have {n} messages, and {most} are "
-                                           "the most; choose a shorter time"),
-                                         {{"n", arrows.size()}, {"most", kArrowsMost}});
+        view.panel->fit_error =
+            raft::FormatText(_("the diagram would have {n} messages, and {most} are "
+                               "the most; choose a shorter time"),
+                             {{"n", arrows.size()}, {"most", kArrowsMost}});
     }
     arrows.erase(arrows.begin(), arrows.end() - kArrowsMost);
     return arrows;
@@ -97,8 +98,8 @@ class Diagram {
         DrawAxis();
         for (std::size_t lane = 0; lane < view_.cluster.servers().size(); ++lane) {
             const std::string name = view_.translator.Server(view_.cluster.servers()[lane].id());
-            TextWithin(canvas_, {lanes_.min.x - 42 * theme_.scale, Y(lane)}, name,
-                       {theme_.ink, theme_.type.body, FontKind::kSemiBold}, 40 * theme_.scale);
+            DrawEllipsized(canvas_, {lanes_.min.x - 42 * theme_.scale, Y(lane)}, name,
+                           {theme_.ink, theme_.type.body, FontKind::kSemiBold}, 40 * theme_.scale);
             const Vec2 middle{lanes_.min.x - 32 * theme_.scale, Y(lane)};
             taken_.push_back(Rect{middle, middle}.Inset(-HalfBand()));
             view_.AnchorAt(taken_.back(), NodeAt(lane));
@@ -150,7 +151,7 @@ class Diagram {
     // Draws partitions as dashed lines below the lane, since an imported trace has no lost
     // messages.
     void DrawCuts() {
-        const sim::History& history = view_.program.history;
+        const sim::History& history = view_.app_state.history;
         std::map<std::size_t, Micros> since;
         const auto draw = [&](std::size_t lane, Micros from, Micros to) {
             const float y = Y(lane) + HalfBand() + theme_.space.tight;
@@ -162,11 +163,11 @@ class Diagram {
             const std::array middle{Vec2{(left + right) / 2, y + theme_.type.tiny * 0.7F}};
             Write(middle, view_.Say(_("cut off")));
         };
-        sim::NotedPath(history, history.branch())
+        sim::IndexedPath(history, history.branch())
             .Each(1, view_.cluster.last_event(),
-                  [&](EventId, Micros at, const sim::EventNote& note) {
-                      if (note.kind == sim::NoteKind::kCut) since.emplace(note.server - 1U, at);
-                      if (note.kind != sim::NoteKind::kHeal) return;
+                  [&](EventId, Micros at, const sim::EventSummary& note) {
+                      if (note.kind == sim::SummaryKind::kCut) since.emplace(note.server - 1U, at);
+                      if (note.kind != sim::SummaryKind::kHeal) return;
                       if (const auto cut = since.extract(note.server - 1U))
                           draw(cut.key(), cut.mapped(), at);
                   });
@@ -174,14 +175,14 @@ class Diagram {
     }
 
     void DrawBands() {
-        std::vector<std::vector<sim::Band>> bands(view_.cluster.servers().size());
-        BandReader().Read(view_.program.history, [&](std::size_t server, const sim::Band& band) {
-            bands[server].push_back(band);
-        });
+        std::vector<std::vector<sim::StateBand>> bands(view_.cluster.servers().size());
+        BandReader().Read(
+            view_.app_state.history,
+            [&](std::size_t server, const sim::StateBand& band) { bands[server].push_back(band); });
         const auto now = static_cast<double>(view_.cluster.now());
         for (std::size_t lane = 0; lane < bands.size(); ++lane) {
             for (std::size_t i = 0; i < bands[lane].size(); ++i) {
-                const sim::Band& band = bands[lane][i];
+                const sim::StateBand& band = bands[lane][i];
                 const double from = std::max(static_cast<double>(band.at), range_.from);
                 const double end =
                     i + 1 < bands[lane].size() ? static_cast<double>(bands[lane][i + 1].at) : now;
@@ -191,26 +192,26 @@ class Diagram {
         }
     }
 
-    void DrawBand(std::size_t lane, const sim::Band& band, float from, float to) {
+    void DrawBand(std::size_t lane, const sim::StateBand& band, float from, float to) {
         const float y = Y(lane);
         const bool begins = static_cast<double>(band.at) >= range_.from;
         const Stroke line{theme_.ink, theme_.line};
-        if (band.state == RoleMark::kUnknown)
-            return DrawUnknownStretch(canvas_, theme_, from, to, y);
+        if (band.state == DisplayRole::kUnknown)
+            return DrawUnknownInterval(canvas_, theme_, from, to, y);
         const bool recorded = view_.cluster.recorded().has_value();
-        if (band.state == RoleMark::kDown || band.state == RoleMark::kPaused) {
+        if (band.state == DisplayRole::kDown || band.state == DisplayRole::kPaused) {
             canvas_.Line({from, y}, {to, y}, {theme_.ink_soft, theme_.thin, 1.5F, 4.5F});
             if (!begins || band.at == 0) return;
-            const bool down = band.state == RoleMark::kDown;
+            const bool down = band.state == DisplayRole::kDown;
             if (down) DrawIcon(canvas_, Icon::kCross, {from, y}, 11 * theme_.scale, theme_.alarm);
             happenings_.emplace_back(Vec2{from, y}, view_.Say(!down      ? _("paused")
                                                               : recorded ? _("ended")
                                                                          : _("crash")));
             return;
         }
-        const bool leads = band.state == RoleMark::kLeader;
+        const bool leads = band.state == DisplayRole::kLeader;
         const bool stands =
-            band.state == RoleMark::kCandidate || band.state == RoleMark::kPreCandidate;
+            band.state == DisplayRole::kCandidate || band.state == DisplayRole::kPreCandidate;
         if (!leads && !stands) return canvas_.Line({from, y}, {to, y}, line);
         const Rect box{{from, y - HalfBand()}, {std::max(to, from + 2), y + HalfBand()}};
         const TermHue& hue = theme_.Term(HueOf(band.term));
@@ -226,10 +227,10 @@ class Diagram {
     }
 
     // Labels a leader's band with the longest text that fits.
-    void WriteTerm(const sim::Band& band, const Rect& box) {
-        const Gaps term{{"term", TermNumber(view_, band.term)}};
+    void WriteTerm(const sim::StateBand& band, const Rect& box) {
+        const FormatArgs term{{"term", TermNumber(view_, band.term)}};
         const TextStyle style{theme_.ink_on_term, theme_.type.tiny, FontKind::kSemiBold};
-        for (const Words& words : {_("term {term}, leader"), _("term {term}")}) {
+        for (const MsgId& words : {_("term {term}, leader"), _("term {term}")}) {
             const std::string text = view_.translator.Say(words, term);
             if (canvas_.MeasureText(text, style).x > box.width() - theme_.space.small) continue;
             return canvas_.Text({box.min.x + theme_.space.tight, box.center().y}, text, style);
@@ -253,7 +254,7 @@ class Diagram {
     [[nodiscard]] std::pair<Vec2, Vec2> LineOf(const Arrow& arrow) const {
         const Vec2 from = Foot(arrow.begin, arrow.from, arrow.to);
         const Vec2 whole = Foot(arrow.end, arrow.to, arrow.from);
-        return {from, arrow.lost ? Mix(from, whole, 0.6F) : whole};
+        return {from, arrow.lost ? Lerp(from, whole, 0.6F) : whole};
     }
 
     void DrawArrow(const Arrow& arrow) {
@@ -271,10 +272,10 @@ class Diagram {
         canvas_.PopClip();
         const float around = 4 * theme_.scale;
         for (const Vec2 end : {from, to}) taken_.push_back(Rect{end, end}.Inset(-around));
-        const auto seen = SegmentWithin(from, to, lanes_);
+        const auto seen = ClipSegment(from, to, lanes_);
         if (!seen) return;
         lines_.push_back(*seen);
-        const Vec2 middle = Mix(seen->first, seen->second, 0.6F);
+        const Vec2 middle = Lerp(seen->first, seen->second, 0.6F);
         view_.AnchorAt({middle, middle}, arrow.type, NodeAt(arrow.from), NodeAt(arrow.to));
     }
 
@@ -296,7 +297,7 @@ class Diagram {
             if (std::ranges::any_of(taken_, [&](const Rect& other) { return other.Overlaps(box); }))
                 continue;
             const auto hidden = std::ranges::count_if(lines_, [&](const auto& line) {
-                return SegmentWithin(line.first, line.second, box).has_value();
+                return ClipSegment(line.first, line.second, box).has_value();
             });
             if (best && hidden >= fewest) continue;
             best = box;
@@ -338,7 +339,7 @@ class Diagram {
             default:
                 return raft::NameOf(arrow.type);
         }
-        const sim::Event* const event = view_.program.find(arrow.sent);
+        const sim::Event* const event = view_.app_state.find(arrow.sent);
         const auto* const message =
             event == nullptr ? nullptr : std::get_if<sim::MessageEvent>(&event->body);
         const auto* const append =
@@ -354,7 +355,7 @@ class Diagram {
     // its replies are farthest apart. Returns false if there is no space.
     bool Label(const Arrow& arrow) {
         const auto [from, to] = LineOf(arrow);
-        auto seen = SegmentWithin(from, to, lanes_);
+        auto seen = ClipSegment(from, to, lanes_);
         const std::string text = seen ? WordsOf(arrow) : "";
         if (text.empty()) return true;
         if (!raft::IsReply(arrow.type)) std::swap(seen->first, seen->second);
@@ -362,7 +363,7 @@ class Diagram {
         const float clear = 1.4F * theme_.type.tiny;  // Distance from the arrow's ends.
         std::vector<Vec2> middles;
         for (float way = clear; way <= length - clear / 2; way += theme_.space.tight) {
-            middles.push_back(Mix(seen->first, seen->second, way / length));
+            middles.push_back(Lerp(seen->first, seen->second, way / length));
         }
         // An arrow that is barely visible at the edge needs no label.
         return middles.empty() || Write(middles, text);

@@ -31,10 +31,10 @@ constexpr std::size_t kInsideChipsMax = 24;
 
 // The texts for one `Stage`.
 struct InsideStage {
-    Words does;
-    Words why;  // Answers "Why this order?"
-    Words source;
-    Words crash;  // The label of the crash button.
+    MsgId does;
+    MsgId why;  // Answers "Why this order?"
+    MsgId source;
+    MsgId crash;  // The label of the crash button.
 };
 InsideStage WordsOf(Stage stage) {
     switch (stage) {
@@ -89,9 +89,9 @@ InsideStage WordsOf(Stage stage) {
 
 // The texts and colors for one kind of queued input.
 struct InsideInput {
-    Words chip;
-    Words name;
-    Words means;
+    MsgId chip;
+    MsgId name;
+    MsgId means;
     Color Theme::*ink = &Theme::ink_soft;
     Color Theme::*fill = &Theme::track;
 };
@@ -126,8 +126,8 @@ const Server& ServerToShow(const View& view) {
     const Cluster& cluster = view.cluster;
     if (const Server* selected = ServerAt(cluster, view.ui.selected)) return *selected;
     if (const Server* at_work = AtWork(cluster)) return *at_work;
-    if (!view.program.playing) {
-        const raft::sim::Event* last = view.program.find(cluster.last_event());
+    if (!view.app_state.playing) {
+        const raft::sim::Event* last = view.app_state.find(cluster.last_event());
         if (last != nullptr && last->server.has_value() && cluster.Has(*last->server)) {
             return cluster.server(*last->server);
         }
@@ -299,9 +299,9 @@ struct InsideLine {
 };
 
 struct InsideCard {
-    Words title{};
-    Words meaning{};
-    Words source{};
+    MsgId title{};
+    MsgId meaning{};
+    MsgId source{};
     bool lit = false;  // The current stage involves this card.
     std::string note{};
     std::vector<InsideLine> lines{};
@@ -364,7 +364,7 @@ class InsideServer {
     }
 
   private:
-    [[nodiscard]] std::string Say(const Words& words, const Gaps& gaps = {}) const {
+    [[nodiscard]] std::string Say(const MsgId& words, const FormatArgs& gaps = {}) const {
         return view_.translator.Say(words, gaps);
     }
     [[nodiscard]] std::string NameOf(std::optional<raft::NodeId> id) const {
@@ -382,12 +382,12 @@ class InsideServer {
         return nullptr;
     }
     [[nodiscard]] std::string Role() const {
-        RoleMark mark = RoleMark::kFollower;
-        if (node_.role() == raft::Role::kLeader) mark = RoleMark::kLeader;
-        if (node_.role() == raft::Role::kCandidate) mark = RoleMark::kCandidate;
-        if (node_.role() == raft::Role::kPreCandidate) mark = RoleMark::kPreCandidate;
-        if (mark == RoleMark::kFollower && node_.configuration().IsLearner(node_.id())) {
-            mark = RoleMark::kLearner;
+        DisplayRole mark = DisplayRole::kFollower;
+        if (node_.role() == raft::Role::kLeader) mark = DisplayRole::kLeader;
+        if (node_.role() == raft::Role::kCandidate) mark = DisplayRole::kCandidate;
+        if (node_.role() == raft::Role::kPreCandidate) mark = DisplayRole::kPreCandidate;
+        if (mark == DisplayRole::kFollower && node_.configuration().IsLearner(node_.id())) {
+            mark = DisplayRole::kLearner;
         }
         return RoleTitle(mark, view_.translator);
     }
@@ -417,7 +417,8 @@ class InsideServer {
         const float y = rect.center().y;
         canvas_.Text({rect.min.x, y}, title, style);
         const float x = rect.min.x + canvas_.MeasureText(title, style).x + theme_.space.medium;
-        TextWithin(canvas_, {x, y}, Status(), {theme_.ink_soft, theme_.type.small}, rect.max.x - x);
+        DrawEllipsized(canvas_, {x, y}, Status(), {theme_.ink_soft, theme_.type.small},
+                       rect.max.x - x);
     }
 
     void DrawStages() {
@@ -443,9 +444,9 @@ class InsideServer {
             const std::string name = raft::sim::NameOf(stage);
             const float room = pill.width() - theme_.space.tight;
             if (canvas_.MeasureText(name, style).x > room) style.size = theme_.type.tiny;
-            canvas_.Text(pill.center(), Shortened(canvas_, name, style, room), style);
-            HintOver(view_, "###stage-" + name, pill,
-                     {name, Say(WordsOf(stage).does), Say(WordsOf(stage).source)});
+            canvas_.Text(pill.center(), Ellipsize(canvas_, name, style, room), style);
+            TooltipOver(view_, "###stage-" + name, pill,
+                        {name, Say(WordsOf(stage).does), Say(WordsOf(stage).source)});
         }
     }
 
@@ -455,8 +456,8 @@ class InsideServer {
                    {theme_.accent_border, theme_.thin});
         const Rect in = rect.Inset(theme_.space.small + theme_.space.hair);
         const float line = theme_.type.small;
-        TextWithin(canvas_, {in.min.x, in.min.y + line / 2}, Say(_("Why this order?")),
-                   {theme_.accent, line, FontKind::kSemiBold}, in.width());
+        DrawEllipsized(canvas_, {in.min.x, in.min.y + line / 2}, Say(_("Why this order?")),
+                       {theme_.accent, line, FontKind::kSemiBold}, in.width());
         const auto stage = next_ ? std::optional(WordsOf(*next_)) : std::nullopt;
         const std::string text = Say(
             stage ? stage->why
@@ -471,9 +472,9 @@ class InsideServer {
         const float width = body.width() - 12 * theme_.scale;
         const float tall = WrappedHeight(view_, text, FontKind::kRegular, line, width);
         const float tiny = theme_.type.tiny;
-        WrappedText(view_, at, text, FontKind::kRegular, line, theme_.ink, width);
-        WrappedText(view_, at + Vec2{0, tall + theme_.space.tight}, source, FontKind::kSemiBold,
-                    tiny, theme_.ink_soft, width);
+        DrawWrappedText(view_, at, text, FontKind::kRegular, line, theme_.ink, width);
+        DrawWrappedText(view_, at + Vec2{0, tall + theme_.space.tight}, source, FontKind::kSemiBold,
+                        tiny, theme_.ink_soft, width);
         ImGui::Dummy({1, tall + WrappedHeight(view_, source, FontKind::kSemiBold, tiny, width) +
                              theme_.space.tight});
         EndPanel();
@@ -504,7 +505,8 @@ class InsideServer {
         float x = rect.min.x;
         if (places_.drawn) {
             const bool lit = next_ == Stage::kTake;
-            TextWithin(canvas_, {x, rect.min.y - 12 * theme_.scale}, title, label, rect.width());
+            DrawEllipsized(canvas_, {x, rect.min.y - 12 * theme_.scale}, title, label,
+                           rect.width());
             FramedRect(canvas_, rect, theme_.radius, theme_.card,
                        {lit ? theme_.accent : theme_.border, lit ? theme_.line : theme_.thin});
             x += theme_.space.small;
@@ -513,13 +515,14 @@ class InsideServer {
         const std::size_t all = taken + server_.queued();
         if (all == 0) {
             const std::string empty = Say(_("empty"));
-            TextWithin(canvas_, {x, middle}, places_.drawn ? empty : title + ": " + empty,
-                       {theme_.ink_soft, theme_.type.small}, rect.max.x - x);
-            return HintOver(view_, "###queue", rect,
-                            {title,
-                             Say(_("Everything that reaches a server waits here, and is worked off "
-                                   "one after the other.")),
-                             Say(_("One loop, as around etcd's RawNode"))});
+            DrawEllipsized(canvas_, {x, middle}, places_.drawn ? empty : title + ": " + empty,
+                           {theme_.ink_soft, theme_.type.small}, rect.max.x - x);
+            return TooltipOver(
+                view_, "###queue", rect,
+                {title,
+                 Say(_("Everything that reaches a server waits here, and is worked off "
+                       "one after the other.")),
+                 Say(_("One loop, as around etcd's RawNode"))});
         }
         const float tail = canvas_.MeasureText("+999", label).x + theme_.space.small;
         std::size_t drawn = 0;
@@ -549,7 +552,7 @@ class InsideServer {
         FramedRect(canvas_, box, theme_.radius, theme_.*kind.fill,
                    {ink, lit ? theme_.thick : theme_.thin});
         canvas_.Text(box.center(), label, style);
-        HintOver(view_, "###chip-" + Text(number), box, HintOf(input));
+        TooltipOver(view_, "###chip-" + Text(number), box, HintOf(input));
         return width;
     }
 
@@ -571,8 +574,8 @@ class InsideServer {
             if (y + pitch / 2 > rect.max.y) return;
             canvas_.Disc({rect.min.x + dot, y}, dot, theme_.*(kind->ink));
             canvas_.Text({x, y}, Say(kind->name), name);
-            TextWithin(canvas_, {text, y}, Say(kind->means), {theme_.ink_soft, theme_.type.small},
-                       rect.max.x - text);
+            DrawEllipsized(canvas_, {text, y}, Say(kind->means),
+                           {theme_.ink_soft, theme_.type.small}, rect.max.x - text);
             y += pitch;
         }
     }
@@ -608,13 +611,14 @@ class InsideServer {
         const raft::sim::Micros now = view_.cluster.now();
         if (node_.leading() != nullptr) {
             const auto left = server_.UntilTimer(now);
-            return left ? Say(_("next timer in {left}"), {{"left", LengthText(*left)}})
+            return left ? Say(_("next timer in {left}"), {{"left", DurationText(*left)}})
                         : Say(_("no timer runs"));
         }
         if (!server_.up() || !node_.election_timer_runs()) return Say(_("no timer runs"));
         if (Done<raft::TimerRestarted>() != nullptr) return Say(_("election timer begins anew"));
-        return Say(_("election timer: {left} left"),
-                   {{"left", LengthText(node_.election_timeout() - server_.ElectionElapsed(now))}});
+        return Say(
+            _("election timer: {left} left"),
+            {{"left", DurationText(node_.election_timeout() - server_.ElectionElapsed(now))}});
     }
 
     // Lines changed by the current step are highlighted.
@@ -714,7 +718,7 @@ class InsideServer {
             .foot = Say(_("Advance() when all is done")),
             .foot_lit = Before(Stage::kAdvance)};
         const auto add = [&](const char* label, Stage stage, const std::string& text,
-                             const Words& none = {}) {
+                             const MsgId& none = {}) {
             card.lines.push_back(
                 {.label = label,
                  .text = text.empty() ? Say(none.empty() ? _("none") : none) : text,
@@ -755,15 +759,15 @@ class InsideServer {
             .lit = disk.under_way() || (Before(Stage::kPersist) && ready_.must_save())};
         if (disk.under_way()) {
             const auto left = std::max<raft::Micros>(0, disk.done_at() - view_.cluster.now());
-            card.note = Say(_("writes: {left} left"), {{"left", LengthText(left)}});
+            card.note = Say(_("writes: {left} left"), {{"left", DurationText(left)}});
         } else if (disk.outstanding()) {
             card.note = Say(_("{n} wait for persist"), {{"n", Text(disk.waiting().size())}});
         } else {
             const auto [low, high] = server_.fsync().value_or(view_.cluster.options().fsync);
-            card.note =
-                Say(_("fsync {length}"), {{"length", (low < high ? "≤ " : "") + LengthText(high)}});
+            card.note = Say(_("fsync {length}"),
+                            {{"length", (low < high ? "≤ " : "") + DurationText(high)}});
         }
-        const auto add = [&](const Words& words, const Gaps& gaps) {
+        const auto add = [&](const MsgId& words, const FormatArgs& gaps) {
             card.lines.push_back({.text = Say(words, gaps)});
         };
         add(_("term {n}"), {{"n", Text(held.hard.term)}});
@@ -786,7 +790,7 @@ class InsideServer {
                    !(ready_.messages.empty() && ready_.messages_after_persist.empty()),
             .note = Say(held.empty() ? _("nothing is held", "messages")
                                      : _("held until the disk is done"))};
-        for (const raft::sim::Promise& promise : held) {
+        for (const raft::sim::DeferredMessage& promise : held) {
             if (card.lines.size() == kInsideLinesMax) break;
             card.lines.push_back({.text = MessageText(promise.message)});
         }
@@ -862,7 +866,7 @@ class InsideServer {
         const float pitch = theme_.type.small * 1.28F;
         float y = in.min.y;
         const auto write = [&](const std::string& text, const TextStyle& style) {
-            TextWithin(canvas_, {in.min.x, y + pitch / 2}, text, style, in.width());
+            DrawEllipsized(canvas_, {in.min.x, y + pitch / 2}, text, style, in.width());
             y += pitch;
         };
         write(Say(card.title),
@@ -895,7 +899,7 @@ class InsideServer {
                 hint.push_back(line.label.empty() ? line.text : line.label + ": " + line.text);
             }
         }
-        HintOver(view_, id, rect, hint);
+        TooltipOver(view_, id, rect, hint);
     }
 
     // Returns the width of the label column; 0 if there are no labels.
@@ -920,11 +924,11 @@ class InsideServer {
         }
         const TextStyle bold{ink, theme_.type.small, FontKind::kSemiBold};
         if (label > 0) {
-            TextWithin(canvas_, {row.min.x, y}, line.label, bold, label - theme_.space.tight);
+            DrawEllipsized(canvas_, {row.min.x, y}, line.label, bold, label - theme_.space.tight);
         }
         const TextStyle style = line.lit ? bold : TextStyle{ink, theme_.type.small};
         const float room = row.max.x - row.min.x - label;
-        TextWithin(canvas_, {row.min.x + label, y}, line.text, style, room);
+        DrawEllipsized(canvas_, {row.min.x + label, y}, line.text, style, room);
         return canvas_.MeasureText(line.text, style).x > room;
     }
 
@@ -933,7 +937,7 @@ class InsideServer {
         raft::sim::Command command{};
         std::string tip{};  // An explanation, or why it is disabled.
         bool enabled = true;
-        bool harm = false;
+        bool destructive = false;
         bool primary = false;
     };
 
@@ -989,7 +993,7 @@ class InsideServer {
     // Crashes the server at its current stage or, if it is idle, arms a crash at its next write.
     [[nodiscard]] Button CrashHere() const {
         const raft::NodeId id = server_.id();
-        const Gaps gaps{{"server", NameOf(id)}};
+        const FormatArgs gaps{{"server", NameOf(id)}};
         if (!server_.up()) {
             return {.label = Say(_("Restart {server}"), gaps), .command = raft::sim::Restart{id}};
         }
@@ -999,17 +1003,17 @@ class InsideServer {
         if (works_at_) {
             return {.label = Say(WordsOf(*works_at_).crash, gaps),
                     .command = raft::sim::Crash{id},
-                    .harm = true};
+                    .destructive = true};
         }
         return {.label = Say(_("Crash {server} at its next write"), gaps),
                 .command = raft::sim::Crash{id, Stage::kPersist},
-                .harm = true};
+                .destructive = true};
     }
 
     // Toggles the injectable bug that belongs to the current stage.
     [[nodiscard]] Button BreakRule() const {
-        Rule rule = Rule::kAnswerAfterDisk;
-        Words label = _("Break it: answer before the write");
+        Rule rule = Rule::kReplyAfterPersist;
+        MsgId label = _("Break it: answer before the write");
         if (Before(Stage::kStep)) {
             rule = Rule::kVoteForUpToDateLog;
             label = _("Break it: vote without a look at logs");
@@ -1024,7 +1028,7 @@ class InsideServer {
                 .tip = row + " " + raft::NameOf(rule) + "\n" +
                        Say(_("On every server, until it is mended. The monitors say what comes of "
                              "it.")),
-                .harm = !broken};
+                .destructive = !broken};
     }
 
     void DrawButton(const Button& button, const Rect& rect, std::size_t number) {
@@ -1034,7 +1038,7 @@ class InsideServer {
         Color fill = lit ? theme_.hovered : theme_.raised;
         Color ink = theme_.ink;
         Color rim = theme_.border;
-        if (button.harm) {
+        if (button.destructive) {
             fill = theme_.alarm_soft;
             ink = theme_.alarm;
             rim = lit ? theme_.alarm : theme_.alarm.WithAlpha(0.35F);
@@ -1048,12 +1052,12 @@ class InsideServer {
         TextStyle style{ink, theme_.type.small, FontKind::kSemiBold, Align::kCenter};
         const float room = rect.width() - theme_.space.medium;
         if (canvas_.MeasureText(button.label, style).x > room) style.size = theme_.type.tiny;
-        canvas_.Text(rect.center(), Shortened(canvas_, button.label, style, room), style);
+        canvas_.Text(rect.center(), Ellipsize(canvas_, button.label, style, room), style);
         if (hovered) {
             std::vector<std::string> lines{button.label};
             if (!button.tip.empty()) lines.push_back(button.tip);
             lines.push_back(raft::sim::Print(button.command));
-            DrawHintBubble(view_, lines);
+            DrawTooltip(view_, lines);
         }
         if (clicked && button.enabled) view_.Do(button.command);
     }

@@ -25,9 +25,9 @@ constexpr float kLogsNames = 68;
 constexpr float kLogsNamesInLesson = 84;
 constexpr float kLogsFirstRow = 3;  // Top margin for a selected entry's outline.
 constexpr float kRowMost = 43;
-constexpr float kRowOfFilm = 60;
+constexpr float kRowMaxInVideo = 60;
 constexpr float kRowLeast = 27;  // Minimum readable height; beyond that, rows scroll.
-constexpr MotionKind kCommitSweep{500, 0.6F};
+constexpr AnimationSpec kCommitSweep{500, 0.6F};
 
 struct LogsState {
     std::optional<Index> first{};  // Set by scrolling; otherwise the newest entries are shown.
@@ -48,7 +48,7 @@ void DrawNext(Canvas& canvas, const Theme& theme, Vec2 at, float size = 1) {
 
 void DrawLogsName(const View& view, Canvas& canvas, const Server& server, Vec2 at) {
     const Theme& theme = view.theme;
-    const RoleMark role = MarkOf(server);
+    const DisplayRole role = DisplayRoleOf(server);
     const std::string name = view.translator.Server(server.id());
     const TextStyle style{server.up() ? theme.ink : theme.ink_soft,
                           view.InLesson() ? theme.type.title : theme.type.body,
@@ -58,16 +58,16 @@ void DrawLogsName(const View& view, Canvas& canvas, const Server& server, Vec2 a
     const Vec2 sign = at + Vec2{canvas.MeasureText(name, style).x + apart, 0};
     const float size = 15 * theme.scale;
     const Color rim = theme.Term(view.HueFor(server.node().current_term())).rim;
-    if (role == RoleMark::kLeader) DrawIcon(canvas, Icon::kCrown, sign, size, rim);
-    if (role == RoleMark::kPaused) DrawIcon(canvas, Icon::kPause, sign, size * 0.7F, rim);
-    if (role == RoleMark::kDown) DrawIcon(canvas, Icon::kCross, sign, size * 0.6F, theme.alarm);
-    if (role == RoleMark::kCandidate || role == RoleMark::kPreCandidate) {
+    if (role == DisplayRole::kLeader) DrawIcon(canvas, Icon::kCrown, sign, size, rim);
+    if (role == DisplayRole::kPaused) DrawIcon(canvas, Icon::kPause, sign, size * 0.7F, rim);
+    if (role == DisplayRole::kDown) DrawIcon(canvas, Icon::kCross, sign, size * 0.6F, theme.alarm);
+    if (role == DisplayRole::kCandidate || role == DisplayRole::kPreCandidate) {
         canvas.Arc(sign, size * 0.4F, {0, 1}, {rim, theme.line * 1.5F, 3, 2});
     }
 }
 
 // Draws the leader's nextIndex and matchIndex for server `id`.
-void DrawProgress(const View& view, Canvas& canvas, raft::NodeId id, const LogPlace& row) {
+void DrawProgress(const View& view, Canvas& canvas, raft::NodeId id, const LogRowLayout& row) {
     const auto leader = view.cluster.leader();
     const auto* leading = leader ? view.cluster.server(*leader).node().leading() : nullptr;
     if (leading == nullptr) return;
@@ -78,12 +78,13 @@ void DrawProgress(const View& view, Canvas& canvas, raft::NodeId id, const LogPl
     for (const raft::Progress& progress : leading->progress) {
         if (progress.id != id) continue;
         if (progress.match > 0 && visible(progress.match)) {
-            DrawMatch(canvas, view.theme,
-                      {ColumnOf(row, progress.match) + row.pitch * 0.82F, below - view.theme.scale},
-                      row.letters);
+            DrawMatch(
+                canvas, view.theme,
+                {ColumnLeftX(row, progress.match) + row.pitch * 0.82F, below - view.theme.scale},
+                row.letters);
         }
         if (visible(progress.next)) {
-            DrawNext(canvas, view.theme, {ColumnOf(row, progress.next) + row.pitch / 2, below},
+            DrawNext(canvas, view.theme, {ColumnLeftX(row, progress.next) + row.pitch / 2, below},
                      row.letters);
         }
     }
@@ -97,7 +98,7 @@ void DrawMeanings(const View& view, Canvas& canvas, Vec2 start, float right,
     const TextStyle style{theme.ink_soft, theme.type.tiny};
     Vec2 at = start;
     // Writes a label `apart` pixels after its mark and returns the mark's position.
-    const auto write = [&](bool wanted, const Words& words, float apart) -> std::optional<Vec2> {
+    const auto write = [&](bool wanted, const MsgId& words, float apart) -> std::optional<Vec2> {
         if (!wanted) return std::nullopt;
         const float wide = canvas.MeasureText(view.Say(words), style).x;
         if (at != start && at.x + theme.space.medium + wide >= right) {
@@ -108,7 +109,7 @@ void DrawMeanings(const View& view, Canvas& canvas, Vec2 start, float right,
         canvas.Text(at + Vec2{apart, 0}, view.Say(words), style);
         return std::exchange(at, at + Vec2{apart + wide + theme.space.large, 0});
     };
-    write(used.terms_alone, _("in each entry: its term"), 0);
+    write(used.terms_only, _("in each entry: its term"), 0);
     if (const auto mark = write(used.commit, _("commitIndex", "short"), theme.space.small)) {
         const Vec2 half{0, 7 * theme.scale};
         canvas.FillRect({*mark - half, *mark + half + Vec2{theme.thick, 0}}, 1, theme.good);
@@ -142,7 +143,7 @@ void WidenColumns(const View& view, Canvas& canvas, LogColumns& all) {
         all.commit |= commits && node.commit_index() > 0;
         const Index last = std::min(log.last_index(), log.first_index() + kMeasuredMax);
         for (Index index = log.first_index(); index <= last; ++index) {
-            const CellView cell = CellOf(view, node, index);
+            const EntryCell cell = CellOf(view, node, index);
             all.label_width = std::max(all.label_width, canvas.MeasureText(cell.label, label).x);
             all.dashed |= commits && !cell.committed;
         }
@@ -150,7 +151,7 @@ void WidenColumns(const View& view, Canvas& canvas, LogColumns& all) {
 }
 
 // Lays out the first server's row in width `room`. Returns nullopt if not even the terms fit.
-std::optional<LogPlace> RowOnPaper(const View& view, Canvas& canvas, float room) {
+std::optional<LogRowLayout> FigureRowLayout(const View& view, Canvas& canvas, float room) {
     constexpr float kCommandLeast = 42;
     constexpr float kCommandMost = 110;  // Longer commands are truncated.
     constexpr float kTermRoomy = 17;
@@ -158,27 +159,27 @@ std::optional<LogPlace> RowOnPaper(const View& view, Canvas& canvas, float room)
     FigurePanel& panel = *view.panel;
     LogColumns& all = panel.logs;
     WidenColumns(view, canvas, all);
-    LogPlace row{.first = std::min(all.first, all.last)};
+    LogRowLayout row{.first = std::min(all.first, all.last)};
     row.columns = all.last - row.first + 1;
     const float each = room / static_cast<float>(row.columns);
     const float whole = Clamp(all.label_width + 10, kCommandLeast, kCommandMost);
-    all.terms_alone = row.terms_alone = each < whole;
-    row.pitch = row.terms_alone ? std::min(each, kTermMost) : whole;
-    row.height = row.terms_alone ? 18 : 30;
+    all.terms_only = row.terms_only = each < whole;
+    row.pitch = row.terms_only ? std::min(each, kTermMost) : whole;
+    row.height = row.terms_only ? 18 : 30;
     row.row = row.height + (all.progress ? 10 : 4);
     panel.crowded = each < kTermRoomy;
     const TextStyle style{{}, view.theme.type.small, FontKind::kSemiBold};
     const float least =
         canvas.MeasureText(std::to_string(view.cluster.highest_term()), style).x + 4;
     if (each >= least) return row;
-    panel.no_room = raft::Fill(
+    panel.fit_error = raft::FormatText(
         _("the logs need {needed} columns, and this width has room for {room}; choose a wider "
           "figure or an earlier moment"),
         {{"needed", row.columns}, {"room", static_cast<Index>(std::max(room / least, 0.0F))}});
     return std::nullopt;
 }
 
-void DrawLogsOnPaper(const View& view, const Rect& area) {
+void DrawLogsInFigure(const View& view, const Rect& area) {
     const Theme& theme = view.theme;
     ImguiCanvas canvas = WindowCanvas(view);
     float names = 0;
@@ -188,7 +189,7 @@ void DrawLogsOnPaper(const View& view, const Rect& area) {
         names =
             std::max(names, canvas.MeasureText(view.translator.Server(server.id()), style).x + 21);
     }
-    auto row = RowOnPaper(view, canvas, area.width() - names - theme.space.hair);
+    auto row = FigureRowLayout(view, canvas, area.width() - names - theme.space.hair);
     if (!row) return;
     const TextStyle style{theme.ink_soft, theme.type.tiny, FontKind::kRegular, Align::kCenter};
     row->corner = area.min + Vec2{names, style.size + theme.space.tight};
@@ -196,13 +197,13 @@ void DrawLogsOnPaper(const View& view, const Rect& area) {
     const bool each = canvas.MeasureText(std::to_string(end), style).x + 2 < row->pitch;
     for (Index index = row->first; index < end; ++index) {
         if (!each && index != 1 && index % 5 != 0) continue;
-        canvas.Text({ColumnOf(*row, index) + row->pitch / 2, area.min.y + style.size / 2},
+        canvas.Text({ColumnLeftX(*row, index) + row->pitch / 2, area.min.y + style.size / 2},
                     std::to_string(index), style);
     }
     for (const Server& server : view.cluster.servers()) {
         const Index behind = std::max(server.node().log().last_index() + 1, row->first);
         const Rect line{{area.min.x, row->corner.y},
-                        {ColumnOf(*row, behind), row->corner.y + row->height}};
+                        {ColumnLeftX(*row, behind), row->corner.y + row->height}};
         DrawLogsName(view, canvas, server, {line.min.x, line.center().y});
         DrawLog(view, canvas, server.node(), *row);
         if (view.Shows(Part::kProgress)) DrawProgress(view, canvas, server.id(), *row);
@@ -219,7 +220,7 @@ class LogsWindow {
     LogsWindow(const View& view, const Rect& area)
         : view_(view),
           theme_(view.theme),
-          state_(view.Own<LogsState>()),
+          state_(view.ViewState<LogsState>()),
           area_(area),
           names_((view.InLesson() ? kLogsNamesInLesson : kLogsNames) * view.theme.scale) {
         const float s = theme_.scale;
@@ -229,7 +230,7 @@ class LogsWindow {
         const float height = body_.height() - kLogsFirstRow * s;
         row_.row = view.controls
                        ? Clamp(height / servers, kRowLeast * s, kRowMost * s)
-                       : Clamp(std::floor(height / servers), kRowLeast / 2 * s, kRowOfFilm * s);
+                       : Clamp(std::floor(height / servers), kRowLeast / 2 * s, kRowMaxInVideo * s);
         row_.height = row_.row - std::min(row_.row * 0.28F, 12 * s);
         const float room = std::max(body_.width() - names_, 1.0F);
         const float wished = std::min(62 * s, std::max(52 * s, room / 8));
@@ -261,7 +262,7 @@ class LogsWindow {
         if (view_.InLesson()) return;
         DrawMeanings(
             view_, canvas, {area_.min.x + theme_.space.large, foot}, right,
-            {.terms_alone = row_.terms_alone, .commit = true, .progress = true, .dashed = true});
+            {.terms_only = row_.terms_only, .commit = true, .progress = true, .dashed = true});
         canvas.Line({area_.min.x, area_.max.y - 1}, {area_.max.x, area_.max.y - 1},
                     {theme_.border, theme_.thin});
     }
@@ -273,7 +274,7 @@ class LogsWindow {
         const float least = std::max(20.0F, 9 * digits) * theme_.scale;
         row_.columns = std::min(last_ + 1, static_cast<Index>(std::max(room / least, 1.0F)));
         row_.pitch = room / static_cast<float>(row_.columns);
-        row_.terms_alone = true;
+        row_.terms_only = true;
     }
 
     // Shows few, large entries, for lessons.
@@ -334,9 +335,9 @@ class LogsWindow {
         if (ImGui::IsItemHovered()) HandlePointer(tall <= body_.height());
 
         ImguiCanvas canvas = WindowCanvas(view_);
-        std::vector<std::pair<Slot, LogPlace>> rows;
+        std::vector<std::pair<Slot, LogRowLayout>> rows;
         for (Slot slot = 0; slot < servers.size(); ++slot) {
-            LogPlace row = row_;
+            LogRowLayout row = row_;
             row.corner.y += static_cast<float>(slot) * row_.row;
             const bool above = row.corner.y + row_.row < body_.min.y;
             if (!above && row.corner.y <= body_.max.y) rows.emplace_back(slot, row);
@@ -363,13 +364,14 @@ class LogsWindow {
     }
 
     // Animates the commit line moving to a new commitIndex.
-    void Sweep(const Server& server, LogPlace& row) const {
-        row.sweep = MotionOf(view_, server, kCommitSweep, [&](const raft::sim::Event& event) {
-            const auto* commit = ToldBy<raft::CommitAdvanced>(event);
-            if (commit == nullptr || commit->to != server.node().commit_index()) return false;
-            row.swept_from = commit->from;
-            return commit->from < commit->to;
-        });
+    void Sweep(const Server& server, LogRowLayout& row) const {
+        row.sweep =
+            AnimationProgress(view_, server, kCommitSweep, [&](const raft::sim::Event& event) {
+                const auto* commit = RaftEventAs<raft::CommitAdvanced>(event);
+                if (commit == nullptr || commit->to != server.node().commit_index()) return false;
+                row.swept_from = commit->from;
+                return commit->from < commit->to;
+            });
     }
 
     void HandlePointer(bool rows_fit) {
@@ -383,7 +385,8 @@ class LogsWindow {
 
         const Target target = TargetAt(FromImgui(ImGui::GetMousePos()));
         if (target.kind == TargetKind::kEntry) view_.ui.hovered = target;
-        if (ImGui::IsItemClicked() && target.kind != TargetKind::kNone) view_.Want(Select{target});
+        if (ImGui::IsItemClicked() && target.kind != TargetKind::kNone)
+            view_.PostIntent(Select{target});
         if (ImGui::IsItemClicked()) AskAbout(FromImgui(ImGui::GetMousePos()) - row_.corner);
     }
 
@@ -441,8 +444,8 @@ class LogsWindow {
     Rect area_;
     float names_;  // Width of the name column.
     Rect body_{};
-    LogPlace row_{};  // The first server's row.
-    Index last_ = 0;  // The highest index in any log.
+    LogRowLayout row_{};  // The first server's row.
+    Index last_ = 0;      // The highest index in any log.
 };
 
 }  // namespace
@@ -451,7 +454,7 @@ void DrawLogs(const View& view, const Rect& area) {
     if (view.cluster.recorded() && !view.cluster.recorded()->logs && DrawNotRecorded(view, area))
         return;
     BeginPanel("###logs", area, view.InLesson() ? view.theme.stage : view.theme.panel);
-    view.panel != nullptr ? DrawLogsOnPaper(view, area) : LogsWindow(view, area).Draw();
+    view.panel != nullptr ? DrawLogsInFigure(view, area) : LogsWindow(view, area).Draw();
     EndPanel();
 }
 

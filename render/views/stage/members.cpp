@@ -24,8 +24,8 @@ constexpr float kWideFrom = 640;  // From this width, notes are beside the boxes
 
 // A rule and its citation, shown in a tooltip.
 struct Fact {
-    Words text;
-    Words source;
+    MsgId text;
+    MsgId source;
 };
 constexpr Fact kMajority{
     _("Of the voters more than half must agree: to elect a leader, to commit an entry."),
@@ -90,9 +90,9 @@ const Node& HolderOf(const raft::sim::Cluster& cluster) {
 }
 
 std::string WhatIsCounted(const View& view, const Node& holder) {
-    const Gaps gaps{{"i", Text(holder.log().last_index())},
-                    {"server", view.translator.Server(holder.id())},
-                    {"t", Text(holder.current_term())}};
+    const FormatArgs gaps{{"i", Text(holder.log().last_index())},
+                          {"server", view.translator.Server(holder.id())},
+                          {"t", Text(holder.current_term())}};
     const bool leads = holder.leading() != nullptr;
     const bool done = holder.log().last_index() <= holder.commit_index();
     return view.translator.Say(
@@ -107,7 +107,7 @@ std::string WhatIsCounted(const View& view, const Node& holder) {
 
 std::string Title(const View& view, const Node& holder) {
     const Index index = holder.configuration_index();
-    const Gaps gaps{{"server", view.translator.Server(holder.id())}, {"i", Text(index)}};
+    const FormatArgs gaps{{"server", view.translator.Server(holder.id())}, {"i", Text(index)}};
     if (index == 0) {
         return view.translator.Say(_("{server}'s configuration, from the beginning"), gaps);
     }
@@ -184,16 +184,16 @@ void DrawServers(const View& view, Canvas& canvas, const std::vector<NodeId>& id
 }
 
 void ExplainOver(const View& view, const std::string& id, const Rect& rect,
-                 const std::string& title, const Fact& rule, const Words* more = nullptr) {
+                 const std::string& title, const Fact& rule, const MsgId* more = nullptr) {
     std::vector<std::string> lines{title, view.translator.Say(rule.text),
                                    view.translator.Say(rule.source)};
     if (more != nullptr) lines.push_back(view.translator.Say(*more));
-    HintOver(view, id, rect, lines);
+    TooltipOver(view, id, rect, lines);
 }
 
 // Draws the box of one voter set, with its name and count at the top or bottom edge.
 void DrawHull(const View& view, Canvas& canvas, const Node& holder,
-              const std::vector<NodeId>& voters, const Words& phrase, const Rect& hull, Color color,
+              const std::vector<NodeId>& voters, const MsgId& phrase, const Rect& hull, Color color,
               bool name_below) {
     const Theme& theme = view.theme;
     const auto have =
@@ -229,7 +229,7 @@ void DrawHull(const View& view, Canvas& canvas, const Node& holder,
     if (both) canvas.Text({line.min.x + pad, y}, name, named);
     const float x = both ? line.max.x - pad - count : line.min.x + pad + sign;
     if (full) DrawIcon(canvas, Icon::kCheck, {x - sign / 2, y}, 12 * theme.scale, theme.good);
-    TextWithin(canvas, {x, y}, text, counted, line.max.x - pad / 2 - x);
+    DrawEllipsized(canvas, {x, y}, text, counted, line.max.x - pad / 2 - x);
 }
 
 // Draws the voter set, or the two overlapping sets of joint consensus. Returns the bottom y.
@@ -283,7 +283,7 @@ float DrawHulls(const View& view, Canvas& canvas, const Node& holder, const Rect
 }
 
 // Draws a labeled group of non-voting servers. Returns the bottom y.
-float DrawGroup(const View& view, Canvas& canvas, const Words& phrase, const Fact& rule,
+float DrawGroup(const View& view, Canvas& canvas, const MsgId& phrase, const Fact& rule,
                 const std::vector<NodeId>& ids, const Rect& room) {
     if (ids.empty()) return room.min.y;
     const Theme& theme = view.theme;
@@ -314,15 +314,15 @@ class Notes {
         AboutLearners();
         for (const Server& server : view_.cluster.servers()) AboutOwnView(server);
         if (number_ > 0 || !view_.controls) return;
-        WrappedText(view_, at_,
-                    view_.translator.Say(_("Click a server: what can be done with it.")),
-                    FontKind::kRegular, view_.theme.type.tiny, view_.theme.ink_soft, width_);
+        DrawWrappedText(view_, at_,
+                        view_.translator.Say(_("Click a server: what can be done with it.")),
+                        FontKind::kRegular, view_.theme.type.tiny, view_.theme.ink_soft, width_);
     }
 
   private:
     // `fraction` fills a progress bar; if negative, there is no bar.
-    void Note(Tone tone, const Words& phrase, const Gaps& gaps, const Fact& rule, float share = -1,
-              const Words* more = nullptr) {
+    void Note(Tone tone, const MsgId& phrase, const FormatArgs& gaps, const Fact& rule,
+              float fraction = -1, const MsgId* more = nullptr) {
         const Theme& theme = view_.theme;
         ImguiCanvas canvas = WindowCanvas(view_);
         const std::string text = view_.translator.Say(phrase, gaps);
@@ -332,17 +332,17 @@ class Notes {
                             : tone == Tone::kNotable ? theme.accent
                                                      : theme.ink_soft;
         const float tall = WrappedHeight(view_, text, FontKind::kRegular, size, width_ - dot);
-        const float whole = tall + (share >= 0 ? 9 * theme.scale : 0) + theme.space.tight;
+        const float whole = tall + (fraction >= 0 ? 9 * theme.scale : 0) + theme.space.tight;
         ExplainOver(view_, "###note-" + Text(number_++), {at_, at_ + Vec2{width_, whole}}, text,
                     rule, more);
         canvas.Disc(at_ + Vec2{4 * theme.scale, size * 0.55F}, 3 * theme.scale, color);
-        WrappedText(view_, at_ + Vec2{dot, 0}, text, FontKind::kRegular, size,
-                    tone == Tone::kBad ? theme.alarm : theme.ink, width_ - dot);
-        if (share >= 0) {
+        DrawWrappedText(view_, at_ + Vec2{dot, 0}, text, FontKind::kRegular, size,
+                        tone == Tone::kBad ? theme.alarm : theme.ink, width_ - dot);
+        if (fraction >= 0) {
             const Rect track{at_ + Vec2{dot, tall + 2 * theme.scale},
                              at_ + Vec2{width_, tall + 6 * theme.scale}};
             canvas.FillRect(track, 2 * theme.scale, theme.track);
-            const float end = track.min.x + track.width() * std::min(share, 1.0F);
+            const float end = track.min.x + track.width() * std::min(fraction, 1.0F);
             canvas.FillRect({track.min, {end, track.max.y}}, 2 * theme.scale, theme.accent);
         }
         at_.y += whole;
@@ -430,7 +430,7 @@ class Notes {
                 }
             }
             const Index all = round != nullptr ? round->target : holder_.log().last_index();
-            const Words phrase =
+            const MsgId phrase =
                 round == nullptr    ? _("{server} learns without a vote: entry {n} of {all}")
                 : !round->caught_up ? _("{server} catches up: round {r}, entry {n} of {all}")
                                     : _("{server} has caught up, and waits for its vote");
@@ -449,14 +449,14 @@ class Notes {
         const Configuration& own = node.configuration();
         const Configuration& shown = holder_.configuration();
         if (!server.up() || own == shown) return;
-        const Gaps gaps{{"server", view_.translator.Server(server.id())},
-                        {"members", Set(own)},
-                        {"i", Text(node.configuration_index())}};
+        const FormatArgs gaps{{"server", view_.translator.Server(server.id())},
+                              {"members", Set(own)},
+                              {"i", Text(node.configuration_index())}};
         if (!shown.IsMember(server.id()) && own.IsVoter(server.id())) {
             const auto& options = view_.cluster.options().node;
             const bool asks = options.prevote != raft::PreVote::kOff;
             const bool kept_off = asks || options.check_quorum;
-            const Words more = asks ? _("PreVote: it asks first, and its term stays.")
+            const MsgId more = asks ? _("PreVote: it asks first, and its term stays.")
                                : options.check_quorum
                                    ? _("CheckQuorum: who hears a leader does not listen to it.")
                                    : _("It can depose leaders with higher terms.");
@@ -491,10 +491,10 @@ void DrawMembers(const View& view, const Rect& area) {
     Rect room = area.Inset(theme.space.medium);
     room.min.y = area.min.y + theme.space.small;
     const float line = theme.type.small * 1.3F;
-    TextWithin(canvas, room.min + Vec2{0, line / 2}, Title(view, holder),
-               {theme.ink, theme.type.small, FontKind::kSemiBold}, room.width());
-    TextWithin(canvas, room.min + Vec2{0, line * 1.45F}, WhatIsCounted(view, holder),
-               {theme.ink_soft, theme.type.tiny}, room.width());
+    DrawEllipsized(canvas, room.min + Vec2{0, line / 2}, Title(view, holder),
+                   {theme.ink, theme.type.small, FontKind::kSemiBold}, room.width());
+    DrawEllipsized(canvas, room.min + Vec2{0, line * 1.45F}, WhatIsCounted(view, holder),
+                   {theme.ink_soft, theme.type.tiny}, room.width());
     room.min.y += line * 2 + theme.space.tight;
     Rect notes = room;
     const bool wide = area.width() >= kWideFrom * theme.scale;

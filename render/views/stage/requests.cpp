@@ -35,8 +35,8 @@ constexpr double kSpanMost = 600'000'000;
 
 struct ClientsState {
     double span = sim::kSecond / 2.0;  // The visible duration in microseconds.
-    std::optional<double> to{};      // The right end; nullopt follows the clock.
-    sim::RequestId hovered = 0;      // The hovered operation, or 0.
+    std::optional<double> to{};        // The right end; nullopt follows the clock.
+    sim::RequestId hovered = 0;        // The hovered operation, or 0.
 };
 
 // ---- Operations, reconstructed from the story's events ----
@@ -66,10 +66,10 @@ struct ClientLane {
 };
 
 // Returns the label for an operation that has no value to show.
-Words WordsOf(raft::sim::RequestStatus status) {
+MsgId WordsOf(raft::sim::RequestStatus status) {
     switch (status) {
         case raft::sim::RequestStatus::kWaiting:
-            return Words();
+            return MsgId();
         case raft::sim::RequestStatus::kDone:
             return _("done");
         case raft::sim::RequestStatus::kRefused:
@@ -93,7 +93,7 @@ void TakeStep(const sim::Event& event, const sim::RequestEvent& step, const Tran
         operation.server = event.server;
         operation.asked_at = event.at;
     } else if (step.step == RequestStep::kRetried || step.step == RequestStep::kRedirected ||
-               step.step == RequestStep::kRefusedOld) {
+               step.step == RequestStep::kRejectedStale) {
         operation.asked_again.push_back(event.at);
     }
     if (step.read) operation.read = step.read;
@@ -102,7 +102,7 @@ void TakeStep(const sim::Event& event, const sim::RequestEvent& step, const Tran
     operation.status = step.status;
     operation.ended_at = event.at;
     const bool done = step.status == RequestStatus::kDone;
-    const Words& end = WordsOf(step.status);
+    const MsgId& end = WordsOf(step.status);
     operation.answer =
         done && step.value ? *step.value : translator.Say(done && step.read ? _("none") : end);
 }
@@ -110,10 +110,10 @@ void TakeStep(const sim::Event& event, const sim::RequestEvent& step, const Tran
 // Marks stale reads in the non-linearizable read modes. They are allowed, but worth pointing out. A
 // read is stale if a different value was written before it began, and no later or concurrent write
 // explains its result.
-void FindOldAnswers(std::map<sim::RequestId, Operation>& all) {
+void FindStaleReads(std::map<sim::RequestId, Operation>& all) {
     // Splits a command such as "put x 1" or "get x (local)".
     const auto words_of = [](const Operation& operation) {
-        const auto found = sim::WordsIn(operation.command);
+        const auto found = sim::SplitWords(operation.command);
         std::array<std::string, 3> words;
         std::copy_n(found.begin(), std::min(found.size(), words.size()), words.begin());
         return words;
@@ -151,7 +151,7 @@ void FindOldAnswers(std::map<sim::RequestId, Operation>& all) {
 std::map<sim::RequestId, Operation> AllOperations(const View& view) {
     std::map<sim::RequestId, Operation> all;
     std::vector<sim::EventId> clashing;
-    for (const sim::Event& event : view.program.story.told()) {
+    for (const sim::Event& event : view.app_state.story.told()) {
         if (const auto* step = std::get_if<sim::RequestEvent>(&event.body)) {
             TakeStep(event, *step, view.translator, all[step->request]);
         }
@@ -159,14 +159,14 @@ std::map<sim::RequestId, Operation> AllOperations(const View& view) {
         if (violation == nullptr) continue;
         if (violation->name != raft::NameOf(raft::Property::kLinearizability)) continue;
         clashing.push_back(event.cause);
-        clashing.push_back(violation->clash);
+        clashing.push_back(violation->conflicting_event);
     }
     for (auto& [id, operation] : all) {
         if (operation.status == RequestStatus::kWaiting) operation.ended_at = view.cluster.now();
         operation.clashes =
             std::find(clashing.begin(), clashing.end(), operation.event) != clashing.end();
     }
-    FindOldAnswers(all);
+    FindStaleReads(all);
     return all;
 }
 
@@ -208,7 +208,7 @@ std::vector<ClientLane> LanesWithin(const View& view, double from, double to) {
 
 // ---- Texts ----
 
-Words WordsOf(raft::sim::Client::Session session) {
+MsgId WordsOf(raft::sim::Client::Session session) {
     switch (session) {
         case raft::sim::Client::Session::kNone:
             return _("no session");
@@ -231,7 +231,7 @@ std::string SessionOf(const View& view, raft::ClientId id) {
 }
 
 std::vector<std::string> OperationHint(const View& view, const Operation& operation) {
-    const auto say = [&](const Words& text, const Gaps& gaps) {
+    const auto say = [&](const MsgId& text, const FormatArgs& gaps) {
         return view.translator.Say(text, gaps);
     };
     std::vector<std::string> lines{sim::PrintClient(operation.client) + "  " + operation.command};
@@ -247,7 +247,7 @@ std::vector<std::string> OperationHint(const View& view, const Operation& operat
     }
     if (operation.status == RequestStatus::kWaiting) {
         const Micros length = view.cluster.now() - operation.asked_at;
-        lines.push_back(say(_("waits for {length} so far"), {{"length", LengthText(length)}}));
+        lines.push_back(say(_("waits for {length} so far"), {{"length", DurationText(length)}}));
     } else {
         lines.push_back(say(_("ended at {time}: {answer}"), {{"time", TimeText(operation.ended_at)},
                                                              {"answer", operation.answer}}));
@@ -273,8 +273,8 @@ struct ClientsFrame {
     Rect lanes{};  // The plot area, right of the names.
 
     [[nodiscard]] float X(double at) const {
-        const double share = (at - from) / std::max(to - from, 1.0);
-        return lanes.min.x + static_cast<float>(share) * lanes.width();
+        const double fraction = (at - from) / std::max(to - from, 1.0);
+        return lanes.min.x + static_cast<float>(fraction) * lanes.width();
     }
     [[nodiscard]] float X(Micros at) const { return X(static_cast<double>(at)); }
 };
@@ -422,8 +422,8 @@ void DrawClientName(const ClientsFrame& frame, Canvas& canvas, const ClientLane&
     const std::string detail = lane.left_out > 0
                                    ? std::to_string(lane.left_out) + " " + frame.view.Say(_("more"))
                                    : SessionOf(frame.view, lane.client);
-    TextWithin(canvas, at + Vec2{0, theme.type.tiny * 1.25F}, detail,
-               {theme.ink_soft, theme.type.tiny}, frame.lanes.min.x - at.x - theme.space.small);
+    DrawEllipsized(canvas, at + Vec2{0, theme.type.tiny * 1.25F}, detail,
+                   {theme.ink_soft, theme.type.tiny}, frame.lanes.min.x - at.x - theme.space.small);
 }
 
 // The wheel zooms around the pointer, a drag pans, and a click opens "why?" or "why not?".
@@ -434,8 +434,8 @@ void HandleClientsPointer(const ClientsFrame& frame, const Operation* under) {
     const float width = std::max(frame.lanes.width(), 1.0F);
     if (ImGui::IsItemHovered() && !io.KeyCtrl && std::abs(io.MouseWheel) > 0 && under == nullptr) {
         const double wish = Clamp(span * std::pow(0.8, io.MouseWheel), kSpanLeast, kSpanMost);
-        const double share = Clamp((io.MousePos.x - frame.lanes.min.x) / width, 0.0F, 1.0F);
-        if (state.to) state.to = frame.from + span * share + wish * (1 - share);
+        const double fraction = Clamp((io.MousePos.x - frame.lanes.min.x) / width, 0.0F, 1.0F);
+        if (state.to) state.to = frame.from + span * fraction + wish * (1 - fraction);
         state.span = wish;
     }
     if (ImGui::IsItemActive() && ImGui::IsMouseDragging(ImGuiMouseButton_Left, 4)) {
@@ -450,7 +450,7 @@ void HandleClientsPointer(const ClientsFrame& frame, const Operation* under) {
         if (under->status == RequestStatus::kWaiting) {
             OpenWhyNot(frame.view, {.kind = sim::Goal::Kind::kAnswered, .client = under->client});
         } else {
-            frame.view.Want(AskWhy{under->event});
+            frame.view.PostIntent(AskWhy{under->event});
         }
     }
 }
@@ -493,14 +493,14 @@ void DrawClientLanes(const ClientsFrame& frame, const std::vector<ClientLane>& l
     const bool hovered = ImGui::IsItemHovered();
     HandleClientsPointer(frame, under);
     EndPanel();
-    if (hovered && !ImGui::IsMouseDown(ImGuiMouseButton_Left)) DrawHintBubble(frame.view, hint);
+    if (hovered && !ImGui::IsMouseDown(ImGuiMouseButton_Left)) DrawTooltip(frame.view, hint);
 }
 
 // Draws as much of the legend as fits.
 void DrawClientsFoot(const View& view, Canvas& canvas, Vec2 at, float right) {
     const Theme& theme = view.theme;
     const TextStyle style{theme.ink_soft, theme.type.tiny};
-    const auto sample = [&](const Words& words, bool read, RequestStatus status, bool again) {
+    const auto sample = [&](const MsgId& words, bool read, RequestStatus status, bool again) {
         const char* word = view.Say(words);
         const float wide = 26 * theme.scale;
         const float need = wide + theme.space.tight + canvas.MeasureText(word, style).x;
@@ -546,24 +546,25 @@ void DrawLeases(const ClientsFrame& frame, Canvas& canvas,
     for (const sim::Server* server : holders) {
         at.y += pitch;
         const float y = at.y + pitch / 2;
-        TextWithin(canvas, {at.x, y}, view.translator.Server(server->id()),
-                   {theme.ink, theme.type.small, FontKind::kSemiBold},
-                   frame.lanes.min.x - at.x - theme.space.tight);
+        DrawEllipsized(canvas, {at.x, y}, view.translator.Server(server->id()),
+                       {theme.ink, theme.type.small, FontKind::kSemiBold},
+                       frame.lanes.min.x - at.x - theme.space.tight);
         const raft::Node& node = server->node();
         const Micros left = *node.LeaseLeft();
         const bool granted = node.options().lease > 0 && node.leading() == nullptr;
         const Micros whole = granted ? node.options().lease : node.options().election_timeout_min;
-        const float share = whole > 0 ? static_cast<float>(left) / static_cast<float>(whole) : 0.0F;
+        const float fraction =
+            whole > 0 ? static_cast<float>(left) / static_cast<float>(whole) : 0.0F;
         const float width = std::max(right - 110 * theme.scale - frame.lanes.min.x, 1.0F);
         const Rect track{{frame.lanes.min.x, y - 4 * theme.scale},
                          {frame.lanes.min.x + width, y + 4 * theme.scale}};
         canvas.FillRect(track, 4 * theme.scale, theme.track);
         Rect full = track;
-        full.max.x = track.min.x + track.width() * Clamp(share, 0.0F, 1.0F);
+        full.max.x = track.min.x + track.width() * Clamp(fraction, 0.0F, 1.0F);
         canvas.FillRect(full, 4 * theme.scale, theme.accent);
         canvas.Text(
             {track.max.x + theme.space.small, y},
-            view.translator.Say(_("{length} left", "a lease"), {{"length", LengthText(left)}}),
+            view.translator.Say(_("{length} left", "a lease"), {{"length", DurationText(left)}}),
             {theme.ink_soft, theme.type.small});
     }
 }
@@ -588,11 +589,11 @@ std::vector<const sim::Request*> LastAsked(const sim::Cluster& cluster) {
 std::string WhatItWasTold(const View& view, const sim::Request& request) {
     if (request.waiting()) {
         const Micros length = view.cluster.now() - request.asked_at;
-        return view.translator.Say(_("waits {length}"), {{"length", LengthText(length)}});
+        return view.translator.Say(_("waits {length}"), {{"length", DurationText(length)}});
     }
     const bool read = request.read.has_value();
     const bool done = request.status == RequestStatus::kDone;
-    const Words& end = WordsOf(request.status);
+    const MsgId& end = WordsOf(request.status);
     return "→ " + (done && request.value ? *request.value
                                          : view.translator.Say(done && read ? _("none") : end));
 }
@@ -600,7 +601,7 @@ std::string WhatItWasTold(const View& view, const sim::Request& request) {
 // Returns the visible range: the user's choice, or else the recent past with a small margin ahead.
 ClientsFrame FrameOf(const View& view) {
     constexpr double kAhead = 0.06;
-    ClientsState& state = view.Own<ClientsState>();
+    ClientsState& state = view.ViewState<ClientsState>();
     if (const FigurePanel* const panel = view.panel) {
         const auto& requests = view.cluster.requests();
         const bool whole = !panel->ranged && !requests.empty();
@@ -636,21 +637,21 @@ void DrawClientsAside(const View& view, Canvas& canvas, const Rect& corner,
         const float room =
             line.width() - canvas.MeasureText(answer, told).x - 2 * theme.space.small;
         const std::string all = sim::PrintClient(request->client) + ": " + request->command();
-        const std::string shown = Shortened(canvas, all, asked, room);
+        const std::string shown = Ellipsize(canvas, all, asked, room);
         if (room < canvas.MeasureText("C1: put", asked).x) return;
         const float from = at.x - canvas.MeasureText(answer, told).x;
         const float left = from - theme.space.small - canvas.MeasureText(shown, asked).x;
         canvas.Text({left, at.y}, shown, asked);
         canvas.Text({from, at.y}, answer, told);
         const std::string id = "###client " + std::to_string(raft::Number(request->client));
-        if (ItemAt(id.c_str(), {{left, line.min.y}, line.max})) {
+        if (InvisibleButtonAt(id.c_str(), {{left, line.min.y}, line.max})) {
             if (request->waiting()) {
                 OpenWhyNot(view, {.kind = sim::Goal::Kind::kAnswered, .client = request->client});
             } else {
-                view.Want(AskWhy{request->cause});
+                view.PostIntent(AskWhy{request->cause});
             }
         }
-        TipForLastItem(view, view.Say(_("What this client asked last, and what it was told")));
+        TooltipForLastItem(view, view.Say(_("What this client asked last, and what it was told")));
         at.y += pitch;
     }
 }
@@ -673,13 +674,13 @@ void DrawClients(const View& view, const Rect& area) {
                    {area.max.x - theme.space.large, bottom}};
     const std::vector<ClientLane> lanes = LanesWithin(view, frame.from, frame.to);
     if (lanes.empty()) {
-        WrappedText(view, area.min + Vec2{theme.space.large, theme.space.large},
-                    view.Say(view.cluster.requests().empty() && view.controls
-                                 ? _("No client has asked anything yet. The key p proposes a "
-                                     "command.")
-                                 : _("In this time no client asked anything.")),
-                    FontKind::kRegular, theme.type.small, theme.ink_soft,
-                    area.width() - 2 * theme.space.large);
+        DrawWrappedText(view, area.min + Vec2{theme.space.large, theme.space.large},
+                        view.Say(view.cluster.requests().empty() && view.controls
+                                     ? _("No client has asked anything yet. The key p proposes a "
+                                         "command.")
+                                     : _("In this time no client asked anything.")),
+                        FontKind::kRegular, theme.type.small, theme.ink_soft,
+                        area.width() - 2 * theme.space.large);
     } else {
         DrawClientsAxis(frame, canvas, area.min.y + kClientsAxis * s / 2, bottom);
         if (foot > 0 && (view.panel == nullptr || view.panel->legend)) {

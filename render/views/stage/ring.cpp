@@ -28,7 +28,7 @@ constexpr float kDragStart = 6;
 constexpr float kOffTheWay = 3.5F;
 
 // The state of a mouse drag.
-struct RingHand {
+struct RingDrag {
     Target pressed{};                               // The item under the button press.
     std::optional<Slot> server{};                   // The dragged server, if any.
     std::optional<raft::sim::MessageId> message{};  // The dragged message, if any.
@@ -86,7 +86,7 @@ std::vector<ShownMessage> ShownMessagesOf(const View& view) {
     std::vector<ShownMessage> all;
     std::map<std::pair<NodeId, NodeId>, int> waiting;  // Held messages placed on each link.
     const std::size_t every = view.cluster.network().size() / kShownMost + 1;
-    for (const raft::sim::Flight* flight : view.cluster.network().InFlight()) {
+    for (const raft::sim::InFlightMessage* flight : view.cluster.network().InFlight()) {
         if (flight->id % every != 0) continue;
         ShownMessage one{.message = &flight->message, .id = flight->id};
         one.held = flight->held || flight->waits;
@@ -98,8 +98,8 @@ std::vector<ShownMessage> ShownMessagesOf(const View& view) {
         }
         all.push_back(one);
     }
-    const Micros fade = std::max<Micros>(kFadeMs * view.program.speed, 1);
-    for (const Death& death : view.program.story.deaths()) {
+    const Micros fade = std::max<Micros>(kFadeMs * view.app_state.speed, 1);
+    for (const LostMessage& death : view.app_state.story.lost_messages()) {
         if (now - death.at > fade) continue;
         const auto& event = death.message;
         const float at =
@@ -138,7 +138,7 @@ std::string LinkNote(const View& view, NodeId a, NodeId b) {
         std::string note;
         if (own.loss) {
             note = view.translator.Say(_("loss {share}"),
-                                       {{"share", raft::sim::PrintShare(*own.loss)}});
+                                       {{"share", raft::sim::PrintPercent(*own.loss)}});
         }
         if (own.latency) {
             if (!note.empty()) note += view.translator.Say(_(", "));
@@ -151,10 +151,10 @@ std::string LinkNote(const View& view, NodeId a, NodeId b) {
 
 // Returns the bounds of a server, including its rings and labels.
 Rect AroundServer(const Theme& theme, const RingLayout& ring, Slot slot) {
-    const float name = ring.detail == Detail::kSmall ? theme.type.tiny * 2 : 0;
+    const float name = ring.detail == DetailLevel::kSmall ? theme.type.tiny * 2 : 0;
     const Vec2 at = ring.nodes[slot];
     Rect around = Rect{at, at}.Inset(-(ring.node_radius * 1.4F + name));
-    if (ring.detail == Detail::kFull) {
+    if (ring.detail == DetailLevel::kFull) {
         around.min.x = std::min(around.min.x, at.x - 62 * theme.scale);
         around.max.x = std::max(around.max.x, at.x + 62 * theme.scale);
         around.max.y += 46 * theme.scale + (slot % 2 == 1 ? ring.caption_drop : 0);
@@ -168,7 +168,7 @@ class Stamp {
   public:
     Stamp(const View& view, Canvas& canvas) : theme_(view.theme), canvas_(canvas) {
         constexpr std::size_t kNamed = 3;
-        const std::vector<raft::Rule> broken = BrokenIn(view.cluster.options().node.rules);
+        const std::vector<raft::Rule> broken = BrokenRulesIn(view.cluster.options().node.rules);
         if (broken.empty()) return;
         title_ = view.translator.Say(_("RULE BROKEN"));
         for (std::size_t i = 0; i < std::min(broken.size(), kNamed); ++i) {
@@ -218,18 +218,18 @@ class Stamp {
                (wide() > room.width() || style.size * 1.3F > room.height())) {
             style.size = std::max(style.size - theme_.scale, theme_.type.tiny);
         }
-        const std::string shown = Shortened(canvas_, text, style, room.width() - 2 * margin);
+        const std::string shown = Ellipsize(canvas_, text, style, room.width() - 2 * margin);
         const Vec2 half{canvas_.MeasureText(shown, style).x / 2 + margin,
                         std::min(style.size * 0.65F, room.height() / 2)};
         const Vec2 at{room.max.x - half.x, room.center().y};
         // Tilt it as far as the height allows.
         const float rise = std::max(room.height() / 2 - half.y, 0.0F);
         const float angle = std::min(std::atan2(rise, half.x), kAngle);
-        canvas_.BeginTurn(at, -angle / (2 * kPi));
+        canvas_.BeginRotation(at, -angle / (2 * kPi));
         FramedRect(canvas_, {at - half, at + half}, theme_.radius_small,
                    theme_.stage.WithAlpha(0.9F), {theme_.stamp, theme_.line});
         canvas_.Text(at, shown, style);
-        canvas_.EndTurn();
+        canvas_.EndRotation();
     }
 
   private:
@@ -249,7 +249,7 @@ class Stamp {
     }
 
     void DrawAt(Vec2 at, Vec2 half, const TextStyle& title, const TextStyle& rules) {
-        canvas_.BeginTurn(at, kTurn);
+        canvas_.BeginRotation(at, kTurn);
         const Rect frame{at - half, at + half};
         FramedRect(canvas_, frame, theme_.radius, theme_.stage.WithAlpha(0.9F),
                    {theme_.stamp, theme_.thick * 0.8F});
@@ -258,7 +258,7 @@ class Stamp {
         const float top = at.y - (title.size + rules.size) / 2;
         canvas_.Text({at.x, top + title.size / 2}, title_, title);
         canvas_.Text({at.x, top + title.size + rules.size / 2}, rules_, rules);
-        canvas_.EndTurn();
+        canvas_.EndRotation();
     }
 
     const Theme& theme_;
@@ -270,7 +270,7 @@ class Stamp {
 // ---- The legend, drawn with the same functions as the ring ----
 
 struct Sample {
-    Words name{};
+    MsgId name{};
     std::variant<ServerFace, raft::Message> thing{};
     bool held = false;
     std::optional<float> lost{};
@@ -289,8 +289,8 @@ std::array<Sample, 10> LegendSamples() {
         {_("reply"), message(raft::AppendEntriesReply{.success = true, .match = 1})},
         {_("held"), message(raft::AppendEntries{}), true},
         {_("heartbeat"), message(raft::AppendEntries{})},
-        {_("candidate"), ServerFace{.role = RoleMark::kCandidate}},
-        {_("leader"), ServerFace{.role = RoleMark::kLeader}},
+        {_("candidate"), ServerFace{.role = DisplayRole::kCandidate}},
+        {_("leader"), ServerFace{.role = DisplayRole::kLeader}},
         {_("timer"), ServerFace{.timer = 0.7F}},
         {_("lost"), message(raft::AppendEntries{.entries = one}), false, 0.0F},
     }};
@@ -324,17 +324,17 @@ void DrawLegend(const View& view, Canvas& canvas, const Rect& area) {
         const Rect box{at, at + Vec2{widths.at(column), row}};
         const Vec2 middle{at.x + 15 * s, box.center().y};
         if (const auto* face = std::get_if<ServerFace>(&sample.thing)) {
-            DrawServerFace(canvas, theme, *face, middle, 9 * s, Detail::kSmall);
+            DrawServerFace(canvas, theme, *face, middle, 9 * s, DetailLevel::kSmall);
         } else {
             DrawMessage(canvas, theme, std::get<raft::Message>(sample.thing),
                         {.at = middle,
                          .size = 7.5F * s,
-                         .detail = Detail::kCompact,
+                         .detail = DetailLevel::kCompact,
                          .held = sample.held,
                          .lost = sample.lost});
         }
         canvas.Text({at.x + kBeforeText * s, middle.y}, view.translator.Say(sample.name), style);
-        GlossaryTip(view, box, view.Say(sample.name));
+        GlossaryTooltip(view, box, view.Say(sample.name));
         at.x += widths.at(column) + gap;
     }
 }
@@ -348,7 +348,7 @@ class Ring {
           network_(view.cluster.network()),
           servers_(view.cluster.servers()),
           canvas_(canvas),
-          hand_(view.Own<RingHand>()),
+          drag_(view.ViewState<RingDrag>()),
           parts_(PartsOf(view.cluster)),
           shown_messages_(ShownMessagesOf(view)),
           home_(RingOf(view, area)),
@@ -361,7 +361,7 @@ class Ring {
     void HandlePointer() {
         const Vec2 pointer = FromImgui(ImGui::GetIO().MousePos);
         if (view_.InLesson()) return HandleReader(pointer);
-        const bool dragging = ui_.cut || hand_.server || hand_.message;
+        const bool dragging = ui_.cut || drag_.server || drag_.message;
         if (ImGui::IsItemHovered() && !dragging) ui_.hovered = TargetAt(pointer);
         if (ImGui::IsItemHovered(ImGuiHoveredFlags_AllowWhenBlockedByPopup) &&
             ImGui::IsMouseClicked(ImGuiMouseButton_Right)) {
@@ -371,38 +371,38 @@ class Ring {
         }
         const Vec2 pressed = FromImgui(ImGui::GetIO().MouseClickedPos[0]);
         if (ImGui::IsItemActivated()) {
-            hand_.pressed = TargetAt(pressed);
-            if (hand_.pressed.kind != TargetKind::kRing) view_.Want(Select{hand_.pressed});
+            drag_.pressed = TargetAt(pressed);
+            if (drag_.pressed.kind != TargetKind::kRing) view_.PostIntent(Select{drag_.pressed});
         }
         const bool active = ImGui::IsItemActive();
         if (active && ImGui::IsMouseDragging(ImGuiMouseButton_Left, kDragStart)) {
-            hand_.at = pointer;
-            if (hand_.pressed.kind == TargetKind::kMessage) {
-                hand_.message = hand_.pressed.first;
-            } else if (hand_.pressed.kind == TargetKind::kServer) {
-                hand_.server = hand_.pressed.first;
+            drag_.at = pointer;
+            if (drag_.pressed.kind == TargetKind::kMessage) {
+                drag_.message = drag_.pressed.first;
+            } else if (drag_.pressed.kind == TargetKind::kServer) {
+                drag_.server = drag_.pressed.first;
             } else {
                 ui_.cut = {pressed, pointer};
             }
         }
-        if (hand_.message && Pulled() == nullptr) {
+        if (drag_.message && Pulled() == nullptr) {
             // It was delivered or lost during the drag.
-            hand_.message.reset();
-            hand_.pressed = {};
+            drag_.message.reset();
+            drag_.pressed = {};
         }
         if (ImGui::IsItemDeactivated()) LetGo(pointer);
         if (active) return;
         ui_.cut.reset();
-        hand_.server.reset();
-        hand_.message.reset();
+        drag_.server.reset();
+        drag_.message.reset();
     }
 
     // Draws from back to front.
     void Draw() {
-        if (hand_.server) {
+        if (drag_.server) {
             ring_ =
                 LayOutRing(home_.area, servers_.size(), theme_.scale,
-                           {ui_.arrangement, ui_.places, parts_, false, hand_.server, hand_.at});
+                           {ui_.arrangement, ui_.places, parts_, false, drag_.server, drag_.at});
         }
         const float s = theme_.scale;
         DrawSites();
@@ -416,18 +416,19 @@ class Ring {
         DrawPartition();
         DrawServers();
         for (const ShownMessage& one : shown_messages_) {
-            if (hand_.message == one.id) continue;
+            if (drag_.message == one.id) continue;
             raft::Message message = *one.message;
-            MessagePlace place = PlaceOf(one);
+            MessagePlacement position = PlaceOf(one);
             if (!view_.Shows(raft::sim::ScreenPart::kTerms)) {
                 message.term = 1;
                 // Hide the entries' labels, which are terms.
                 const auto* const append = std::get_if<raft::AppendEntries>(&message.body);
-                if (append != nullptr && !append->entries.empty()) place.detail = Detail::kSmall;
+                if (append != nullptr && !append->entries.empty())
+                    position.detail = DetailLevel::kSmall;
             }
-            DrawMessage(canvas_, theme_, message, place);
-            view_.AnchorAt(Rect{place.at, place.at}.Inset(-place.size), raft::TypeOf(message),
-                           message.from, message.to);
+            DrawMessage(canvas_, theme_, message, position);
+            view_.AnchorAt(Rect{position.at, position.at}.Inset(-position.size),
+                           raft::TypeOf(message), message.from, message.to);
         }
         if (ui_.cut) {
             canvas_.Line(ui_.cut->from, ui_.cut->to,
@@ -436,22 +437,22 @@ class Ring {
                      theme_.alarm);
         }
         if (const ShownMessage* one = Pulled()) DrawPulled(*one);
-        if (NewPart()) DrawPromise(_("let go: to this side"));
+        if (NewPart()) DrawDropHint(_("let go: to this side"));
     }
 
   private:
     // In a lesson, a click answers a question or opens the context menu.
     void HandleReader(Vec2 pointer) {
-        const Narration::State state = view_.program.narration.state;
-        const bool acts = view_.ReaderActs();
-        if (!acts && state != Narration::State::kAsks) return;
+        const Narration::State state = view_.app_state.narration.state;
+        const bool actions = view_.ReaderActs();
+        if (!actions && state != Narration::State::kAsks) return;
         if (!ImGui::IsItemHovered()) return;
         const Target target = TargetAt(pointer);
         if (target.kind == TargetKind::kRing) return;
         ui_.hovered = target;
         ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
         if (!ImGui::IsItemClicked() && !ImGui::IsMouseClicked(ImGuiMouseButton_Right)) return;
-        if (!acts) return view_.Want(Select{target});
+        if (!actions) return view_.PostIntent(Select{target});
         ui_.menu_target = target;
         ui_.menu_at = pointer;
         ui_.menu_shown = false;
@@ -485,30 +486,30 @@ class Ring {
     }
 
     void LetGo(Vec2 pointer) {
-        const bool dragged = ui_.cut || hand_.server || hand_.message;
+        const bool dragged = ui_.cut || drag_.server || drag_.message;
         if (ui_.cut) {
             for (const auto& [a, b] : LinksAcross(home_, {ui_.cut->from, pointer})) {
                 if (!IsCut(a, b) || !IsCut(b, a)) view_.Do(raft::sim::Cut{NodeAt(a), NodeAt(b)});
             }
         }
         if (const auto part = NewPart()) {
-            ChangeSides(*hand_.server, *part);
-        } else if (hand_.server && *hand_.server < servers_.size()) {
-            ui_.places = PlacesByHand(home_, *hand_.server, hand_.at);
-            ui_.arrangement = Arrangement::kByHand;
+            ChangeSides(*drag_.server, *part);
+        } else if (drag_.server && *drag_.server < servers_.size()) {
+            ui_.places = ManualPositions(home_, *drag_.server, drag_.at);
+            ui_.arrangement = Arrangement::kCustom;
         }
-        if (hand_.message && PulledOff()) view_.Do(raft::sim::Drop{{.id = hand_.message}});
+        if (drag_.message && PulledOff()) view_.Do(raft::sim::Drop{{.id = drag_.message}});
         if (!dragged && ui_.selected.kind != TargetKind::kNone &&
-            hand_.pressed.kind == TargetKind::kRing) {
-            view_.Want(Select{});
+            drag_.pressed.kind == TargetKind::kRing) {
+            view_.PostIntent(Select{});
         }
     }
 
     // Returns the partition that the dragged server would join on release; nullopt if unchanged.
     [[nodiscard]] std::optional<std::size_t> NewPart() const {
-        if (!hand_.server || *hand_.server >= parts_.size()) return {};
-        const std::size_t part = PartAt(home_, parts_, hand_.at);
-        return part == parts_[*hand_.server] ? std::nullopt : std::optional(part);
+        if (!drag_.server || *drag_.server >= parts_.size()) return {};
+        const std::size_t part = PartAt(home_, parts_, drag_.at);
+        return part == parts_[*drag_.server] ? std::nullopt : std::optional(part);
     }
 
     // Moves a server to partition `part` by cutting and healing only its own links.
@@ -528,7 +529,7 @@ class Ring {
     [[nodiscard]] const ShownMessage* Pulled() const {
         const auto found = std::find_if(
             shown_messages_.begin(), shown_messages_.end(),
-            [&](const ShownMessage& one) { return hand_.message == one.id && !one.lost; });
+            [&](const ShownMessage& one) { return drag_.message == one.id && !one.lost; });
         return found == shown_messages_.end() ? nullptr : &*found;
     }
 
@@ -536,7 +537,7 @@ class Ring {
     [[nodiscard]] bool PulledOff() const {
         const ShownMessage* one = Pulled();
         return one != nullptr &&
-               DistanceTo(LaneOf(*one), hand_.at) > std::max(MessageSize() * kOffTheWay, 24.0F);
+               DistanceTo(LaneOf(*one), drag_.at) > std::max(MessageSize() * kOffTheWay, 24.0F);
     }
 
     // Draws the backgrounds and names of the two sites.
@@ -567,7 +568,7 @@ class Ring {
 
     // Returns whether the server's links are drawn even in a large cluster, where most are hidden.
     [[nodiscard]] bool Speaks(Slot slot) const {
-        return MarkOf(servers_[slot]) == RoleMark::kLeader ||
+        return DisplayRoleOf(servers_[slot]) == DisplayRole::kLeader ||
                IsLookedAt({TargetKind::kServer, slot, 0});
     }
 
@@ -580,7 +581,7 @@ class Ring {
 
     [[nodiscard]] std::vector<ShownLink> ShownLinks() const {
         constexpr std::size_t kManyCuts = 9;
-        const bool crowd = ring_.detail == Detail::kSmall;
+        const bool crowd = ring_.detail == DetailLevel::kSmall;
         std::vector<ShownLink> links;
         for (Slot a = 0; a < servers_.size(); ++a) {
             for (Slot b = a + 1; b < servers_.size(); ++b) {
@@ -625,7 +626,7 @@ class Ring {
         const Lane lane = LinkOf(ring_, a, b);
         const Target target{TargetKind::kLink, a, b};
         const bool selected = ui_.selected == target;
-        const bool small = ring_.detail == Detail::kSmall;
+        const bool small = ring_.detail == DetailLevel::kSmall;
         const auto line = [&](const Stroke& stroke) {
             lane.bend == 0 ? canvas_.Line(lane.from, lane.to, stroke)
                            : canvas_.Polyline(PointsOf(lane), stroke);
@@ -657,7 +658,7 @@ class Ring {
         const bool there = IsCut(link.a, link.b);
         const bool back = IsCut(link.b, link.a);
         if (there || back) {
-            if (ring_.detail == Detail::kSmall) return;
+            if (ring_.detail == DetailLevel::kSmall) return;
             if (there != back) DrawOneWay(lane, there, sign);
             canvas_.Disc(middle, sign * 0.62F, theme_.stage);
             DrawIcon(canvas_, Icon::kCross, middle, sign * 0.85F, theme_.alarm);
@@ -669,19 +670,19 @@ class Ring {
 
     // Draws the link's latency and loss where they hide the least.
     void DrawLinkNote(const ShownLink& link, std::vector<Rect>& taken) {
-        if (link.note.empty() || ring_.detail == Detail::kSmall || view_.InLesson()) return;
+        if (link.note.empty() || ring_.detail == DetailLevel::kSmall || view_.InLesson()) return;
         const TextStyle style{theme_.ink_soft, theme_.type.tiny, FontKind::kRegular,
                               Align::kCenter};
         const Vec2 half =
             canvas_.MeasureText(link.note, style) * 0.5F + Vec2{theme_.space.tight, 0};
         const Lane lane = LinkOf(ring_, link.a, link.b);
-        const auto box_at = [&](float share) {
-            const Vec2 at = PointOn(lane, share);
+        const auto box_at = [&](float fraction) {
+            const Vec2 at = PointOn(lane, fraction);
             return Rect{at - half, at + half};
         };
         // The area of other labels that it would cover.
-        const auto hides = [&](float share) {
-            const Rect box = box_at(share);
+        const auto hides = [&](float fraction) {
+            const Rect box = box_at(fraction);
             float area = 0;
             for (const Rect& other : taken) {
                 const float wide =
@@ -730,7 +731,7 @@ class Ring {
             }
         }
         // Leave the space to the server names outside the discs.
-        if (ring_.detail == Detail::kSmall) return;
+        if (ring_.detail == DetailLevel::kSmall) return;
         const TextStyle style{theme_.alarm, theme_.type.tiny, FontKind::kSemiBold, Align::kCenter};
         const char* const name = view_.Say(_("partition"));
         const Vec2 half{canvas_.MeasureText(name, style).x / 2 + theme_.space.small,
@@ -746,31 +747,31 @@ class Ring {
     }
 
     void DrawServers() {
-        std::vector<ServerPlace> places;
+        std::vector<ServerPlacement> places;
         for (Slot slot = 0; slot < servers_.size(); ++slot) {
             places.push_back({.center = ring_.nodes[slot],
                               .radius = ring_.node_radius,
                               .detail = ring_.detail,
                               .outward = ring_.outward[slot],
-                              .named = ring_.detail != Detail::kSmall,
+                              .named = ring_.detail != DetailLevel::kSmall,
                               .caption_drop = slot % 2 == 1 ? ring_.caption_drop : 0});
         }
-        if (ring_.detail == Detail::kFull) NarrowCaptions(places);
-        if (ring_.detail == Detail::kSmall) ChooseNames(places);
+        if (ring_.detail == DetailLevel::kFull) NarrowCaptions(places);
+        if (ring_.detail == DetailLevel::kSmall) ChooseNames(places);
         for (Slot slot = 0; slot < places.size(); ++slot) {
-            if (hand_.server != slot) DrawServer(view_, canvas_, servers_[slot], places[slot]);
+            if (drag_.server != slot) DrawServer(view_, canvas_, servers_[slot], places[slot]);
         }
         // The dragged server is on top.
-        if (hand_.server && *hand_.server < places.size()) {
-            DrawServer(view_, canvas_, servers_[*hand_.server], places[*hand_.server]);
+        if (drag_.server && *drag_.server < places.size()) {
+            DrawServer(view_, canvas_, servers_[*drag_.server], places[*drag_.server]);
         }
     }
 
     // Limits caption widths so that neighbors at the same height do not touch.
-    void NarrowCaptions(std::vector<ServerPlace>& places) const {
+    void NarrowCaptions(std::vector<ServerPlacement>& places) const {
         const float row = 2.6F * theme_.type.small;
-        for (ServerPlace& one : places) {
-            for (const ServerPlace& other : places) {
+        for (ServerPlacement& one : places) {
+            for (const ServerPlacement& other : places) {
                 const float below = one.center.y + one.caption_drop;
                 if (&one == &other ||
                     std::abs(below - (other.center.y + other.caption_drop)) > row) {
@@ -787,19 +788,19 @@ class Ring {
     }
 
     // In a large cluster, shows the names that fit, starting with the most relevant servers.
-    void ChooseNames(std::vector<ServerPlace>& places) const {
+    void ChooseNames(std::vector<ServerPlacement>& places) const {
         std::vector<Rect> taken;
         for (const Vec2 node : ring_.nodes) {
             taken.push_back(Rect{node, node}.Inset(-ring_.node_radius));
         }
         const auto matters = [&](Slot slot) {
-            return Speaks(slot) || MarkOf(servers_[slot]) == RoleMark::kCandidate ||
+            return Speaks(slot) || DisplayRoleOf(servers_[slot]) == DisplayRole::kCandidate ||
                    IsViolating(view_.cluster, servers_[slot].id());
         };
         for (const bool first : {true, false}) {
             for (Slot slot = 0; slot < places.size(); ++slot) {
                 if (matters(slot) != first) continue;
-                const Rect box = OuterNameOf(view_, canvas_, servers_[slot], places[slot]);
+                const Rect box = OuterNameRect(view_, canvas_, servers_[slot], places[slot]);
                 places[slot].named =
                     std::none_of(taken.begin(), taken.end(),
                                  [&](const Rect& other) { return other.Overlaps(box); });
@@ -810,7 +811,7 @@ class Ring {
 
     // Returns half the height of a message's shape.
     [[nodiscard]] float MessageSize() const {
-        return Clamp(ring_.node_radius * 0.25F, ring_.detail == Detail::kSmall ? 3.0F : 6.0F,
+        return Clamp(ring_.node_radius * 0.25F, ring_.detail == DetailLevel::kSmall ? 3.0F : 6.0F,
                      std::max(ring_.node_radius * 0.5F, 3.0F));
     }
 
@@ -819,7 +820,7 @@ class Ring {
                               SlotOf(view_.cluster, one.message->to));
     }
 
-    [[nodiscard]] MessagePlace PlaceOf(const ShownMessage& one) const {
+    [[nodiscard]] MessagePlacement PlaceOf(const ShownMessage& one) const {
         const Lane lane = LaneOf(one);
         const Target target{TargetKind::kMessage, one.id, 0};
         return {.at = PositionOn(lane, one.progress),
@@ -834,27 +835,27 @@ class Ring {
 
     // Draws the dragged message, marked if releasing it would drop it.
     void DrawPulled(const ShownMessage& one) {
-        MessagePlace place = PlaceOf(one);
-        canvas_.Line(place.at, hand_.at,
+        MessagePlacement position = PlaceOf(one);
+        canvas_.Line(position.at, drag_.at,
                      {theme_.ink_soft, theme_.line, 4 * theme_.scale, 4 * theme_.scale});
-        place.at = hand_.at;
-        place.hovered = true;
-        DrawMessage(canvas_, theme_, *one.message, place);
+        position.at = drag_.at;
+        position.hovered = true;
+        DrawMessage(canvas_, theme_, *one.message, position);
         if (!PulledOff()) return;
-        DrawIcon(canvas_, Icon::kCross, hand_.at, place.size * 2.2F, theme_.alarm);
-        DrawPromise(_("let go: drop it"));
+        DrawIcon(canvas_, Icon::kCross, drag_.at, position.size * 2.2F, theme_.alarm);
+        DrawDropHint(_("let go: drop it"));
     }
 
     // Draws a label beside the pointer that says what releasing would do.
-    void DrawPromise(const Words& words) {
+    void DrawDropHint(const MsgId& words) {
         const char* const text = view_.Say(words);
-        const TextStyle style{theme_.hint_ink, theme_.type.small, FontKind::kSemiBold,
+        const TextStyle style{theme_.tooltip_ink, theme_.type.small, FontKind::kSemiBold,
                               Align::kCenter};
         const Vec2 half{canvas_.MeasureText(text, style).x / 2 + theme_.space.medium,
                         theme_.type.small * 0.85F};
-        Vec2 at{WithinWidth(hand_.at.x, half.x), hand_.at.y - (half.y + 24 * theme_.scale)};
-        if (at.y - half.y < home_.area.min.y) at.y = hand_.at.y + half.y + 30 * theme_.scale;
-        canvas_.FillRect({at - half, at + half}, half.y, theme_.hint_fill);
+        Vec2 at{WithinWidth(drag_.at.x, half.x), drag_.at.y - (half.y + 24 * theme_.scale)};
+        if (at.y - half.y < home_.area.min.y) at.y = drag_.at.y + half.y + 30 * theme_.scale;
+        canvas_.FillRect({at - half, at + half}, half.y, theme_.tooltip_fill);
         canvas_.Text(at, text, style);
     }
 
@@ -864,7 +865,7 @@ class Ring {
     const Network& network_;
     const std::vector<raft::sim::Server>& servers_;
     Canvas& canvas_;
-    RingHand& hand_;
+    RingDrag& drag_;
     const std::vector<std::size_t> parts_;
     const std::vector<ShownMessage> shown_messages_;
     const RingLayout home_;  // The layout without the drag.
@@ -875,8 +876,8 @@ class Ring {
 std::string RingStatus(const View& view) {
     if (view.cluster.recorded()) return view.Say(_("a recording: only what the logs say"));
     const raft::sim::ClusterOptions& options = view.cluster.options();
-    const auto by_hand = [&](raft::sim::Drive drive, const Words& words) {
-        return drive == raft::sim::Drive::kManual ? view.translator.Say(words) : std::string();
+    const auto by_hand = [&](raft::sim::DriveMode drive, const MsgId& words) {
+        return drive == raft::sim::DriveMode::kManual ? view.translator.Say(words) : std::string();
     };
     return view.translator.Count(view.cluster.network().size(), _("{n} message in flight"),
                                  _("{n} messages in flight")) +
@@ -895,15 +896,15 @@ void DrawWayBack(const View& view, Canvas& canvas, const Rect& stage) {
         view.ui.arrangement = Arrangement::kRing;
         view.ui.places.clear();
     }
-    TipForLastItem(view,
-                   view.Say(_("The servers stand where you put them; put them on a ring again")));
+    TooltipForLastItem(
+        view, view.Say(_("The servers stand where you put them; put them on a ring again")));
 }
 
 // Draws the current notice across the top of the stage.
 void DrawNotice(const View& view, Canvas& canvas, const Rect& stage) {
     const Theme& theme = view.theme;
-    const Tone tone = view.program.notice.tone;
-    const std::string text = view.translator.Say(view.program.notice.text);
+    const Tone tone = view.app_state.notice.tone;
+    const std::string text = view.translator.Say(view.app_state.notice.text);
     const bool plain = tone == Tone::kPlain || tone == Tone::kNotable;
     const bool bad = tone == Tone::kBad;
     const Color ink = plain ? theme.ink : bad ? theme.alarm : theme.good;
@@ -916,8 +917,8 @@ void DrawNotice(const View& view, Canvas& canvas, const Rect& stage) {
                    {stage.max.x - margin, top + tall + 2 * theme.space.tight}};
     FramedRect(canvas, box, theme.radius, fill,
                {plain ? theme.border : ink.WithAlpha(0.4F), theme.thin});
-    WrappedText(view, box.min + Vec2{margin, theme.space.tight}, text, FontKind::kSemiBold,
-                theme.type.small, ink, width);
+    DrawWrappedText(view, box.min + Vec2{margin, theme.space.tight}, text, FontKind::kSemiBold,
+                    theme.type.small, ink, width);
 }
 
 // Returns the center y of the text line below the ring, kept inside a low stage.
@@ -932,19 +933,19 @@ void DrawRingWords(const View& view, Canvas& canvas, const StageLayout& layout) 
     const Rect& stage = layout.stage;
     const float margin = theme.space.medium;
     const TextStyle soft{theme.ink_soft, theme.type.small};
-    if (!view.program.last_command.empty()) {
+    if (!view.app_state.last_command.empty()) {
         const char* const before = view.Say(_("you did: "));
         Vec2 at{stage.min.x + margin, BelowRing(theme, layout)};
         canvas.Text(at, before, soft);
         at.x += canvas.MeasureText(before, soft).x;
-        TextWithin(canvas, at, view.program.last_command,
-                   {theme.ink, theme.type.small, FontKind::kMono}, stage.center().x - at.x);
+        DrawEllipsized(canvas, at, view.app_state.last_command,
+                       {theme.ink, theme.type.small, FontKind::kMono}, stage.center().x - at.x);
     }
-    const bool told = view.program.notice.text == view.program.narration.text;
-    if (!view.program.notice.text.empty() && !told) return DrawNotice(view, canvas, stage);
-    const bool by_hand = view.ui.arrangement == Arrangement::kByHand;
-    TextWithin(canvas, {stage.min.x + margin, stage.min.y + 18 * theme.scale}, RingStatus(view),
-               soft, stage.width() * (by_hand ? 0.6F : 1) - 2 * margin);
+    const bool told = view.app_state.notice.text == view.app_state.narration.text;
+    if (!view.app_state.notice.text.empty() && !told) return DrawNotice(view, canvas, stage);
+    const bool by_hand = view.ui.arrangement == Arrangement::kCustom;
+    DrawEllipsized(canvas, {stage.min.x + margin, stage.min.y + 18 * theme.scale}, RingStatus(view),
+                   soft, stage.width() * (by_hand ? 0.6F : 1) - 2 * margin);
 }
 
 // Draws the client requests at the upper right, the gray crown, and the link to the cluster menu.
@@ -953,8 +954,8 @@ void DrawAroundRing(const View& view, Canvas& canvas, const RingLayout& ring,
     const Theme& theme = view.theme;
     const Rect& stage = layout.stage;
     const float margin = theme.space.medium;
-    if (view.program.notice.text.empty() || !view.controls) {
-        const bool by_hand = view.ui.arrangement == Arrangement::kByHand;
+    if (view.app_state.notice.text.empty() || !view.controls) {
+        const bool by_hand = view.ui.arrangement == Arrangement::kCustom;
         const float top = stage.min.y + (by_hand ? 30 : 9) * theme.scale;
         std::vector<Rect> taken;
         for (const Vec2 node : ring.nodes) {
@@ -982,23 +983,24 @@ RingLayout RingOf(const View& view, const Rect& area) {
     // On a projector, larger discs replace the captions.
     const bool large = view.ui.theme == ThemeKind::kProjector &&
                        view.ui.arrangement == Arrangement::kRing &&
-                       view.ui.stage_view == ViewCalled("ring");
+                       view.ui.stage_view == ViewById("ring");
     const std::vector<std::size_t> parts = PartsOf(view.cluster);
     RingLayout ring =
         LayOutRing(area, view.cluster.servers().size(), view.theme.scale,
                    {view.ui.arrangement, view.ui.places, parts, large || view.InLesson(), {}, {}});
-    if (large && !view.InLesson() && ring.detail == Detail::kFull) ring.detail = Detail::kCompact;
+    if (large && !view.InLesson() && ring.detail == DetailLevel::kFull)
+        ring.detail = DetailLevel::kCompact;
     return ring;
 }
 
-void DrawStamp(const View& view, Canvas& canvas, const Rect& room) {
+void DrawBugBanner(const View& view, Canvas& canvas, const Rect& room) {
     Stamp(view, canvas).DrawIn(room);
 }
 
 void DrawRing(const View& view, const Rect& area) {
     const Theme& theme = view.theme;
     // The dock has no space for the legend.
-    const bool on_stage = view.ui.stage_view == ViewCalled("ring") && !view.InLesson();
+    const bool on_stage = view.ui.stage_view == ViewById("ring") && !view.InLesson();
     StageLayout layout = LayOutStage(
         area, view.ui.legend_open && view.ui.legend_fits && on_stage && !view.cluster.recorded(),
         theme.scale);
@@ -1010,8 +1012,8 @@ void DrawRing(const View& view, const Rect& area) {
     BeginPanel("###stage", layout.stage, theme.stage);
     ImguiCanvas canvas = WindowCanvas(view);
     Ring ring(view, canvas, layout.ring);
-    if (view.InLesson()) view.Own<LessonPlaces>().servers = ring.home().nodes;
-    if (view.ui.arrangement == Arrangement::kByHand && view.program.notice.text.empty()) {
+    if (view.InLesson()) view.ViewState<LessonLayout>().servers = ring.home().nodes;
+    if (view.ui.arrangement == Arrangement::kCustom && view.app_state.notice.text.empty()) {
         DrawWayBack(view, canvas, layout.stage);
     }
     const bool figure = view.paper != nullptr;

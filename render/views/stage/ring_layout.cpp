@@ -42,17 +42,17 @@ struct Room {
     float below = 0;
 };
 
-Room RoomFor(Detail detail, float side) {
+Room RoomFor(DetailLevel detail, float side) {
     Room room;
-    if (detail == Detail::kFull) {
+    if (detail == DetailLevel::kFull) {
         room.node = Clamp(side * 0.08F, 30.0F, 56.0F);
         room.beside = std::max(kCaptionWidth / 2, room.node * 1.45F);
         room.above = room.node * 1.35F;
         room.below = room.node * 1.35F + kCaptionBelow;
         return room;
     }
-    room.node = detail == Detail::kCompact ? 28.0F : 15.0F;
-    const float around = detail == Detail::kCompact ? kRingsAround : kNameAround;
+    room.node = detail == DetailLevel::kCompact ? 28.0F : 15.0F;
+    const float around = detail == DetailLevel::kCompact ? kRingsAround : kNameAround;
     room.beside = room.above = room.below = room.node + around;
     return room;
 }
@@ -68,10 +68,10 @@ float LeastDistance(std::span<const Vec2> points) {
 }
 
 // Sets the disc radius in `group`, and returns whether the points have enough space for `detail`.
-bool Fits(Group& group, Detail detail, const Room& room, bool stretched) {
+bool Fits(Group& group, DetailLevel detail, const Room& room, bool stretched) {
     const float least = LeastDistance(group.points);
     group.node = room.node;
-    if (detail == Detail::kFull) {
+    if (detail == DetailLevel::kFull) {
         if (group.points.size() < 2) return true;
         if (!stretched) return least >= kCaptionWidth + kCaptionGap;
         // Neighbors must be far enough apart either horizontally or vertically.
@@ -83,8 +83,8 @@ bool Fits(Group& group, Detail detail, const Room& room, bool stretched) {
         }
         return true;
     }
-    group.node = std::min(room.node, least * (detail == Detail::kCompact ? 0.32F : 0.36F));
-    return detail == Detail::kSmall || group.node >= kCompactLeast;
+    group.node = std::min(room.node, least * (detail == DetailLevel::kCompact ? 0.32F : 0.36F));
+    return detail == DetailLevel::kSmall || group.node >= kCompactLeast;
 }
 
 // Places servers on the largest circle that fits. An odd number leaves six o'clock empty, and a
@@ -145,10 +145,10 @@ Group Ellipse(Vec2 size, std::size_t servers, const Room& room) {
     return group;
 }
 
-bool TryRing(Vec2 size, std::size_t servers, Detail detail, Group& group) {
+bool TryRing(Vec2 size, std::size_t servers, DetailLevel detail, Group& group) {
     const Room room = RoomFor(detail, std::min(size.x, size.y));
     const bool stretch = servers >= kStretchFrom;
-    if (detail == Detail::kFull || !stretch) {
+    if (detail == DetailLevel::kFull || !stretch) {
         group = Circle(size, servers, room);
         if (Fits(group, detail, room, false)) return true;
         if (!stretch) return false;
@@ -158,10 +158,10 @@ bool TryRing(Vec2 size, std::size_t servers, Detail detail, Group& group) {
 }
 
 // Places servers from left to right, wrapping into rows if there are too many.
-bool TryLine(Vec2 size, std::size_t servers, Detail detail, Group& group) {
+bool TryLine(Vec2 size, std::size_t servers, DetailLevel detail, Group& group) {
     const Room room = RoomFor(detail, std::min(size.x, size.y));
     constexpr std::size_t kRowsMost = 9;
-    const std::size_t most = detail == Detail::kFull ? 1 : std::min(kRowsMost, servers);
+    const std::size_t most = detail == DetailLevel::kFull ? 1 : std::min(kRowsMost, servers);
     group = {};
     for (std::size_t rows = 1; rows <= std::max<std::size_t>(most, 1); ++rows) {
         const std::size_t columns = (servers + rows - 1) / rows;
@@ -176,12 +176,12 @@ bool TryLine(Vec2 size, std::size_t servers, Detail detail, Group& group) {
         const float wide = columns > 1 ? across * static_cast<float>(columns - 1) : 0;
         const float tall = rows > 1 ? down * static_cast<float>(rows - 1) : 0;
         // A single row sits low, leaving space above for the curved links.
-        const float share = rows > 1 ? 0.5F : 0.78F;
-        const Vec2 first{(size.x - wide) / 2, room.above + (free.y - tall) * share};
+        const float fraction = rows > 1 ? 0.5F : 0.78F;
+        const Vec2 first{(size.x - wide) / 2, room.above + (free.y - tall) * fraction};
         group = {};
         group.node = node;
         group.drop =
-            detail == Detail::kFull && across < kCaptionWidth + kCaptionGap ? kCaptionRow : 0;
+            detail == DetailLevel::kFull && across < kCaptionWidth + kCaptionGap ? kCaptionRow : 0;
         for (std::size_t i = 0; i < servers; ++i) {
             const std::size_t row = i / columns;
             group.points.push_back(first +
@@ -191,12 +191,12 @@ bool TryLine(Vec2 size, std::size_t servers, Detail detail, Group& group) {
         }
     }
     group.center = size * 0.5F;
-    if (detail == Detail::kFull) return group.node >= room.node * 0.99F;
-    return detail == Detail::kSmall || group.node >= kCompactLeast;
+    if (detail == DetailLevel::kFull) return group.node >= room.node * 0.99F;
+    return detail == DetailLevel::kSmall || group.node >= kCompactLeast;
 }
 
 // From the most detailed to the least.
-constexpr std::array kDetails{Detail::kFull, Detail::kCompact, Detail::kSmall};
+constexpr std::array kDetails{DetailLevel::kFull, DetailLevel::kCompact, DetailLevel::kSmall};
 
 // Returns which servers are in the left site: S1's partition if there are two, else the first half.
 std::vector<bool> LeftSite(std::size_t servers, std::span<const std::size_t> parts) {
@@ -215,13 +215,13 @@ std::vector<bool> LeftSite(std::size_t servers, std::span<const std::size_t> par
 }
 
 void PlaceSites(RingLayout& out, Vec2 size, std::size_t servers, float scale,
-                const RingWishes& wishes) {
+                const RingOptions& layout_options) {
     constexpr float kGap = 20;  // Between the sites; half of it around them.
-    const std::vector<bool> left = LeftSite(servers, wishes.parts);
+    const std::vector<bool> left = LeftSite(servers, layout_options.parts);
     const auto in_left = static_cast<std::size_t>(std::count(left.begin(), left.end(), true));
     const Vec2 half{size.x / 2 - kGap, size.y - kGap / 2};
     std::array<Group, 2> groups{};
-    for (const Detail detail : kDetails) {
+    for (const DetailLevel detail : kDetails) {
         out.detail = detail;
         const bool first = TryRing(half, in_left, detail, groups[0]);
         const bool second = TryRing(half, servers - in_left, detail, groups[1]);
@@ -249,7 +249,7 @@ void PlaceSites(RingLayout& out, Vec2 size, std::size_t servers, float scale,
 // Clamps a server's center so that its disc and caption stay inside the area.
 Vec2 Clamped(const RingLayout& ring, Vec2 p) {
     const float side = ring.node_radius * 1.3F;
-    const float below = side + (ring.detail == Detail::kFull ? ring.node_radius * 0.9F : 0);
+    const float below = side + (ring.detail == DetailLevel::kFull ? ring.node_radius * 0.9F : 0);
     return {Clamp(p.x, ring.area.min.x + side,
                   std::max(ring.area.max.x - side, ring.area.min.x + side)),
             Clamp(p.y, ring.area.min.y + side,
@@ -260,14 +260,15 @@ Vec2 Clamped(const RingLayout& ring, Vec2 p) {
 RingLayout LargeRing(const Rect& area, std::size_t servers) {
     constexpr float kRim = 1.45F;  // The radius including the timer, relative to the disc.
     const float apart = std::sin(kPi / static_cast<float>(std::max<std::size_t>(servers, 2)));
-    const float share = std::min(0.36F, 2 * apart / 3);
+    const float fraction = std::min(0.36F, 2 * apart / 3);
     RingLayout out{.area = area, .center = area.center()};
-    out.radius = std::min(area.width(), area.height()) / 2 / (1 + kRim * share);
-    out.node_radius = out.radius * share;
+    out.radius = std::min(area.width(), area.height()) / 2 / (1 + kRim * fraction);
+    out.node_radius = out.radius * fraction;
     // With an odd number, the ring extends less far down than up.
     if (servers % 2 == 1 && servers > 1) {
         const float down = std::cos(kPi / static_cast<float>(servers));
-        out.radius *= 2 / (1 + down) * (1 + kRim * share) / (1 + kRim * share * 2 / (1 + down));
+        out.radius *=
+            2 / (1 + down) * (1 + kRim * fraction) / (1 + kRim * fraction * 2 / (1 + down));
         out.center.y += out.radius * (1 - down) / 2;
     }
     for (std::size_t i = 0; i < servers; ++i) {
@@ -282,20 +283,20 @@ RingLayout LargeRing(const Rect& area, std::size_t servers) {
 }  // namespace
 
 RingLayout LayOutRing(const Rect& area, std::size_t servers, float scale,
-                      const RingWishes& wishes) {
+                      const RingOptions& layout_options) {
     constexpr std::size_t kLargeMost = 9;
-    if (wishes.large && servers <= kLargeMost) return LargeRing(area, servers);
+    if (layout_options.large && servers <= kLargeMost) return LargeRing(area, servers);
     RingLayout out;
     out.area = area;
-    out.arrangement = wishes.arrangement;
+    out.arrangement = layout_options.arrangement;
     const Vec2 size{area.width() / scale, area.height() / scale};
-    if (wishes.arrangement == Arrangement::kSites && servers > 1) {
+    if (layout_options.arrangement == Arrangement::kSites && servers > 1) {
         out.center = area.center();
-        PlaceSites(out, size, servers, scale, wishes);
+        PlaceSites(out, size, servers, scale, layout_options);
     } else {
-        const bool line = wishes.arrangement == Arrangement::kLine && servers > 1;
+        const bool line = layout_options.arrangement == Arrangement::kLine && servers > 1;
         Group group;
-        out.detail = *std::find_if(kDetails.begin(), kDetails.end(), [&](Detail detail) {
+        out.detail = *std::find_if(kDetails.begin(), kDetails.end(), [&](DetailLevel detail) {
             return (line ? TryLine : TryRing)(size, servers, detail, group);
         });
         out.center = area.min + group.center * scale;
@@ -305,24 +306,24 @@ RingLayout LayOutRing(const Rect& area, std::size_t servers, float scale,
         for (const Vec2 p : group.points) out.nodes.push_back(area.min + p * scale);
         out.outward = std::move(group.outward);
     }
-    if (wishes.arrangement == Arrangement::kByHand) {
-        for (std::size_t i = 0; i < std::min(servers, wishes.places.size()); ++i) {
-            const Vec2 share = wishes.places[i];
-            out.nodes[i] =
-                Clamped(out, area.min + Vec2{share.x * area.width(), share.y * area.height()});
+    if (layout_options.arrangement == Arrangement::kCustom) {
+        for (std::size_t i = 0; i < std::min(servers, layout_options.places.size()); ++i) {
+            const Vec2 fraction = layout_options.places[i];
+            out.nodes[i] = Clamped(
+                out, area.min + Vec2{fraction.x * area.width(), fraction.y * area.height()});
             out.outward[i] = {0, 1};
         }
     }
-    if (wishes.dragged && *wishes.dragged < servers) {
-        out.nodes[*wishes.dragged] = Clamped(out, wishes.dragged_to);
+    if (layout_options.dragged && *layout_options.dragged < servers) {
+        out.nodes[*layout_options.dragged] = Clamped(out, layout_options.dragged_to);
     }
     // On a ring, no server lies between two others.
-    const bool moved = wishes.dragged || wishes.arrangement != Arrangement::kRing;
+    const bool moved = layout_options.dragged || layout_options.arrangement != Arrangement::kRing;
     out.bent = moved && servers >= 3 && servers <= kBentMost;
     return out;
 }
 
-std::vector<Vec2> PlacesByHand(const RingLayout& ring, Slot moved, Vec2 to) {
+std::vector<Vec2> ManualPositions(const RingLayout& ring, Slot moved, Vec2 to) {
     std::vector<Vec2> places;
     const Vec2 size{std::max(ring.area.width(), 1.0F), std::max(ring.area.height(), 1.0F)};
     for (Slot slot = 0; slot < ring.nodes.size(); ++slot) {
@@ -392,21 +393,21 @@ float BendOf(const RingLayout& ring, Slot from, Slot to) {
     const bool in_line = std::abs(side) < ring.node_radius * 0.1F;
     const bool upwards = right.y < -0.1F || (std::abs(right.y) <= 0.1F && right.x < 0);
     const float sign = (in_line ? upwards : side < 0) ? 1.0F : -1.0F;
-    const float peak = Mix(link.from, link.to, 0.5F).y + right.y * sign * height;
+    const float peak = Lerp(link.from, link.to, 0.5F).y + right.y * sign * height;
     const float over = ring.area.min.y + ring.node_radius * 0.3F - peak;
     return sign * (over > 0 ? std::max(height - over, ring.node_radius * 1.5F) : height);
 }
 
 }  // namespace
 
-Vec2 PointOn(const Lane& lane, float share) {
-    const Vec2 straight = Mix(lane.from, lane.to, share);
+Vec2 PointOn(const Lane& lane, float fraction) {
+    const Vec2 straight = Lerp(lane.from, lane.to, fraction);
     if (lane.bend == 0) return straight;
-    return straight + RightOf(lane) * (4 * lane.bend * share * (1 - share));
+    return straight + RightOf(lane) * (4 * lane.bend * fraction * (1 - fraction));
 }
 
-Vec2 DirectionOn(const Lane& lane, float share) {
-    const Vec2 along = lane.to - lane.from + RightOf(lane) * (4 * lane.bend * (1 - 2 * share));
+Vec2 DirectionOn(const Lane& lane, float fraction) {
+    const Vec2 along = lane.to - lane.from + RightOf(lane) * (4 * lane.bend * (1 - 2 * fraction));
     return along * (1 / std::max(Distance({}, along), 1.0F));
 }
 
@@ -439,8 +440,8 @@ Lane LaneOf(const RingLayout& ring, Slot from, Slot to) {
 Vec2 PositionOn(const Lane& lane, float progress) {
     // Eases in and out, and is monotonic: x - a sin(2 pi x) has positive slope for a < 1/(2 pi).
     constexpr float kTau = 6.2831853F;
-    const float share = Clamp(progress, 0.0F, 1.0F);
-    return PointOn(lane, share - 0.08F * std::sin(kTau * share));
+    const float fraction = Clamp(progress, 0.0F, 1.0F);
+    return PointOn(lane, fraction - 0.08F * std::sin(kTau * fraction));
 }
 
 float DistanceTo(const Lane& lane, Vec2 p) {
@@ -477,18 +478,18 @@ Vec2 Gate(const RingLayout& ring, std::size_t i) {
     const Vec2 outward{(b.y - a.y) / length, -(b.x - a.x) / length};
     // Go as far out as an arc through both servers. A ring of two needs a line through its center.
     const float arc = length / 2 * std::tan(kPi / (2 * static_cast<float>(count)));
-    return Mix(a, b, 0.5F) + outward * (arc + ring.node_radius * 1.05F);
+    return Lerp(a, b, 0.5F) + outward * (arc + ring.node_radius * 1.05F);
 }
 
 // Returns a curve between two gates, bent inwards to keep clear of the servers between them.
 std::vector<Vec2> BorderCurve(const RingLayout& ring, std::size_t first, std::size_t second) {
     const Vec2 a = Gate(ring, first);
     const Vec2 b = Gate(ring, second);
-    const Vec2 bend = Mix(ring.center, Mix(a, b, 0.5F), 0.25F);
+    const Vec2 bend = Lerp(ring.center, Lerp(a, b, 0.5F), 0.25F);
     std::vector<Vec2> points;
     for (std::size_t i = 0; i < kCurvePoints; ++i) {
         const float t = static_cast<float>(i) / static_cast<float>(kCurvePoints - 1);
-        points.push_back(Mix(Mix(a, bend, t), Mix(bend, b, t), t));
+        points.push_back(Lerp(Lerp(a, bend, t), Lerp(bend, b, t), t));
     }
     return points;
 }
@@ -523,7 +524,7 @@ void AddCurves(const RingLayout& ring, std::span<const std::size_t> parts,
 
 void AddRound(const RingLayout& ring, Slot slot, std::vector<Vec2>& points) {
     constexpr int kRound = 24;
-    const float reach = ring.node_radius * (ring.detail == Detail::kFull ? 1.75F : 1.6F);
+    const float reach = ring.node_radius * (ring.detail == DetailLevel::kFull ? 1.75F : 1.6F);
     for (int i = 0; i < kRound; ++i) {
         const float angle = 2 * kPi * static_cast<float>(i) / kRound;
         points.push_back(ring.nodes[slot] + Vec2{std::cos(angle), std::sin(angle)} * reach);

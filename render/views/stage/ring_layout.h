@@ -18,7 +18,7 @@ struct RingLayout {
     Vec2 center{};
     float radius = 0;  // The ring's radius; the shorter one if it is an ellipse.
     float node_radius = 0;
-    Detail detail = Detail::kFull;
+    DetailLevel detail = DetailLevel::kFull;
     std::vector<Vec2> nodes{};    // Centers by slot. On a ring, clockwise from S1 at the top.
     std::vector<Vec2> outward{};  // By slot: a unit vector pointing away from the others.
     float caption_drop = 0;       // Downward offset of every second caption, to avoid overlap.
@@ -27,7 +27,7 @@ struct RingLayout {
     std::vector<Rect> sites{};  // The backgrounds of the two sites, if so arranged.
 };
 
-struct RingWishes {
+struct RingOptions {
     Arrangement arrangement = Arrangement::kRing;
     std::span<const Vec2> places{};        // For `kCustom`: fractions of the area, by slot.
     std::span<const std::size_t> parts{};  // Partition ids by slot; two become the two sites.
@@ -38,13 +38,13 @@ struct RingWishes {
 
 // Positions `servers` servers in `area`, at the highest detail level that fits.
 [[nodiscard]] RingLayout LayOutRing(const Rect& area, std::size_t servers, float scale,
-                                    const RingWishes& wishes = {});
+                                    const RingOptions& layout_options = {});
 // Returns the layout of the view's cluster in the current arrangement, ignoring any drag.
 [[nodiscard]] RingLayout RingOf(const View& view, const Rect& area);
 
 // Returns `RingOptions::places` that keep every server where it is, except `moved`, which goes to
 // `to`.
-[[nodiscard]] std::vector<Vec2> PlacesByHand(const RingLayout& ring, Slot moved, Vec2 to);
+[[nodiscard]] std::vector<Vec2> ManualPositions(const RingLayout& ring, Slot moved, Vec2 to);
 
 // ---- Paths ----
 
@@ -56,9 +56,9 @@ struct Lane {
 };
 
 // Returns the point at `fraction`, in [0, 1], of the lane.
-[[nodiscard]] Vec2 PointOn(const Lane& lane, float share);
+[[nodiscard]] Vec2 PointOn(const Lane& lane, float fraction);
 // Returns the unit tangent at `fraction`, in [0, 1], of the lane.
-[[nodiscard]] Vec2 DirectionOn(const Lane& lane, float share);
+[[nodiscard]] Vec2 DirectionOn(const Lane& lane, float fraction);
 using LanePoints = std::array<Vec2, 17>;
 // Approximates the lane by a polyline.
 [[nodiscard]] LanePoints PointsOf(const Lane& lane);

@@ -14,10 +14,10 @@ namespace render {
 
 namespace {
 
-using raft::sim::Band;
 using raft::sim::EventId;
-using raft::sim::NoteKind;
 using raft::sim::Server;
+using raft::sim::StateBand;
+using raft::sim::SummaryKind;
 
 constexpr float kRolesStrip = 32;       // Height of a one-line state (down, learner).
 constexpr float kRolesHead = 24;        // Height of a state's name.
@@ -27,7 +27,7 @@ constexpr float kRolesBelowFrom = 290;  // From this height, the strips are stac
 // Decay rate per second: a token has almost arrived after a third of a second.
 constexpr float kRolesGlide = 9;
 
-enum class RoleWay : std::uint8_t {
+enum class RoleTransition : std::uint8_t {
     kTimeout,   // Follower to candidate.
     kAsk,       // Follower to pre-candidate.
     kPreWon,    // Pre-candidate to candidate.
@@ -41,17 +41,17 @@ enum class RoleWay : std::uint8_t {
     kPromote,   // Learner to follower.
     kDemote     // Follower to learner.
 };
-constexpr std::size_t kRoleWays = 12;
+constexpr std::size_t kRoleTransitions = 12;
 
-struct RoleWayWords {
-    Words text;
-    Words brief;  // Used if `text` does not fit.
-    Words rule;
-    Words source;
+struct RoleTransitionText {
+    MsgId text;
+    MsgId brief;  // Used if `text` does not fit.
+    MsgId rule;
+    MsgId source;
 };
-RoleWayWords WordsOf(RoleWay way) {
+RoleTransitionText WordsOf(RoleTransition way) {
     switch (way) {
-        case RoleWay::kTimeout:
+        case RoleTransition::kTimeout:
             return {_("times out, starts election"), _("timeout"),
                     _("A follower that hears from no leader for an election timeout becomes a "
                       "candidate: it "
@@ -60,57 +60,57 @@ RoleWayWords WordsOf(RoleWay way) {
                       "leader hands "
                       "over, makes it do so at once."),
                     _("paper §5.2, Fig. 4 · dissertation §3.4, Fig. 3.3")};
-        case RoleWay::kAsk:
+        case RoleTransition::kAsk:
             return {_("times out, asks first"), _("timeout"),
                     _("With PreVote a server first asks whether it could win. Its term stays as it "
                       "is."),
                     _("dissertation §9.6")};
-        case RoleWay::kPreWon:
+        case RoleTransition::kPreWon:
             return {_("a majority would vote for it"), _("majority"),
                     _("Only now does the term rise, and the election begins."),
                     _("dissertation §9.6")};
-        case RoleWay::kPreLost:
+        case RoleTransition::kPreLost:
             return {_("majority refuses, or a leader is heard"), _("refused, or leader"),
                     _("Who cannot win disturbs nobody: its term has not risen."),
                     _("dissertation §9.6")};
-        case RoleWay::kWin:
+        case RoleTransition::kWin:
             return {_("receives votes from a majority"), _("majority"),
                     _("Votes of a majority in one term make a leader. Each server votes once in a "
                       "term, so at "
                       "most one can win it."),
                     _("paper §5.2, Fig. 4 · dissertation §3.4, Fig. 3.3")};
-        case RoleWay::kAgain:
+        case RoleTransition::kAgain:
             return {_("times out, new election (split vote)"), _("split vote"),
                     _("When nobody gets a majority, the candidates time out and begin again in a "
                       "higher term. "
                       "Random timeouts make this rare."),
                     _("paper §5.2, Fig. 4 · dissertation §3.4, Fig. 3.3")};
-        case RoleWay::kStepBack:
+        case RoleTransition::kStepBack:
             return {_("discovers current leader or higher term"), _("leader or higher term"),
                     _("Another one has won this term, or a higher term has begun: the candidate "
                       "follows."),
                     _("paper §5.2, Fig. 4 · dissertation §3.4, Fig. 3.3")};
-        case RoleWay::kDepose:
+        case RoleTransition::kDepose:
             return {_("discovers server with higher term"), _("higher term"),
                     _("Who meets a higher term adopts it and becomes a follower. A leader also "
                       "steps down when it "
                       "hears no majority (CheckQuorum), or when it has been removed."),
                     _("paper §5.1, Fig. 4 · dissertation §3.3, §6.2, §4.2.2")};
-        case RoleWay::kCrash:
+        case RoleTransition::kCrash:
             return {_("crashes"), _("crashes"),
                     _("Only what is on its disk stays: term, vote and log."),
                     _("paper §5.5, Fig. 2 · dissertation §3.7, §3.8")};
-        case RoleWay::kRestart:
+        case RoleTransition::kRestart:
             return {_("restarts"), _("restarts"),
                     _("Every server starts as a follower, in the term that is on its disk."),
                     _("paper §5.2 · dissertation §3.4, §3.8")};
-        case RoleWay::kPromote:
+        case RoleTransition::kPromote:
             return {_("becomes a voter"), _("voter"),
                     _("A learner receives the log and counts for nothing, until a configuration "
                       "makes it a "
                       "voter."),
                     _("paper §6 · dissertation §4.2.1")};
-        case RoleWay::kDemote:
+        case RoleTransition::kDemote:
             return {_("becomes a learner"), _("learns"),
                     _("A newcomer learns before it may vote: it receives the log and counts for "
                       "nothing. A voter "
@@ -120,11 +120,11 @@ RoleWayWords WordsOf(RoleWay way) {
     RAFT_CHECK(false);
 }
 
-struct RoleWayCount {
+struct RoleTransitionCount {
     std::size_t times = 0;
     std::size_t same_term = 0;  // How many of them kept the term.
     std::size_t server = 0;     // The last server that took it; S1 is 0.
-    Band last{};                // The band that it led to.
+    StateBand last{};           // The band that it led to.
     EventId since = 0;          // The start of the band before that.
     EventId event = 0;          // The transition's event; 0 until looked up.
 };
@@ -133,43 +133,45 @@ struct RoleCounts {
     BandReader reader{};
     EventId given = 0;  // Events up to this one are initial setup and are not counted.
     // Each server's previous band, ignoring pauses.
-    std::vector<std::optional<Band>> before{};
-    std::array<RoleWayCount, kRoleWays> ways{};
+    std::vector<std::optional<StateBand>> before{};
+    std::array<RoleTransitionCount, kRoleTransitions> ways{};
 };
 
 // Returns the transition between two bands, or two if a state was passed through instantly.
-std::vector<RoleWay> WaysBetween(const Band& from, const Band& to) {
-    const RoleMark was = from.state;
-    const bool followed = was == RoleMark::kFollower || was == RoleMark::kLearner;
-    if (to.state == RoleMark::kDown) return {RoleWay::kCrash};
-    if (was == RoleMark::kDown) return {RoleWay::kRestart};
+std::vector<RoleTransition> TransitionsBetween(const StateBand& from, const StateBand& to) {
+    const DisplayRole was = from.state;
+    const bool followed = was == DisplayRole::kFollower || was == DisplayRole::kLearner;
+    if (to.state == DisplayRole::kDown) return {RoleTransition::kCrash};
+    if (was == DisplayRole::kDown) return {RoleTransition::kRestart};
     switch (to.state) {
-        case RoleMark::kPreCandidate:
-            return {followed ? RoleWay::kAsk : RoleWay::kAgain};
-        case RoleMark::kCandidate:
-            if (was == RoleMark::kPreCandidate) return {RoleWay::kPreWon};
-            return {followed ? RoleWay::kTimeout : RoleWay::kAgain};
-        case RoleMark::kLeader:
-            if (was == RoleMark::kCandidate) return {RoleWay::kWin};
-            return {was == RoleMark::kPreCandidate ? RoleWay::kPreWon : RoleWay::kTimeout,
-                    RoleWay::kWin};
+        case DisplayRole::kPreCandidate:
+            return {followed ? RoleTransition::kAsk : RoleTransition::kAgain};
+        case DisplayRole::kCandidate:
+            if (was == DisplayRole::kPreCandidate) return {RoleTransition::kPreWon};
+            return {followed ? RoleTransition::kTimeout : RoleTransition::kAgain};
+        case DisplayRole::kLeader:
+            if (was == DisplayRole::kCandidate) return {RoleTransition::kWin};
+            return {was == DisplayRole::kPreCandidate ? RoleTransition::kPreWon
+                                                      : RoleTransition::kTimeout,
+                    RoleTransition::kWin};
         default:
-            if (was == RoleMark::kLearner) return {RoleWay::kPromote};
-            if (was == RoleMark::kFollower) return {RoleWay::kDemote};
-            if (was == RoleMark::kPreCandidate) return {RoleWay::kPreLost};
-            return {was == RoleMark::kCandidate ? RoleWay::kStepBack : RoleWay::kDepose};
+            if (was == DisplayRole::kLearner) return {RoleTransition::kPromote};
+            if (was == DisplayRole::kFollower) return {RoleTransition::kDemote};
+            if (was == DisplayRole::kPreCandidate) return {RoleTransition::kPreLost};
+            return {was == DisplayRole::kCandidate ? RoleTransition::kStepBack
+                                                   : RoleTransition::kDepose};
     }
 }
 
-void CountBand(RoleCounts& counts, std::size_t server, const Band& band) {
+void CountBand(RoleCounts& counts, std::size_t server, const StateBand& band) {
     // Pausing is not a role change.
-    if (band.state == Band::State::kPaused) return;
-    const std::optional<Band> before = std::exchange(counts.before[server], band);
+    if (band.state == StateBand::State::kPaused) return;
+    const std::optional<StateBand> before = std::exchange(counts.before[server], band);
     if (!before || band.event <= counts.given) return;
-    const bool again = band.state == Band::State::kCandidate && band.term > before->term;
+    const bool again = band.state == StateBand::State::kCandidate && band.term > before->term;
     if (band.state == before->state && !again) return;
-    for (const RoleWay way : WaysBetween(*before, band)) {
-        RoleWayCount& count = counts.ways[static_cast<std::size_t>(way)];
+    for (const RoleTransition way : TransitionsBetween(*before, band)) {
+        RoleTransitionCount& count = counts.ways[static_cast<std::size_t>(way)];
         count.times += 1;
         if (band.term == before->term) count.same_term += 1;
         // Bands are read server by server, not in time order, so keep the latest explicitly.
@@ -182,13 +184,14 @@ void CountBand(RoleCounts& counts, std::size_t server, const Band& band) {
 }
 
 void CountRoles(RoleCounts& counts, raft::sim::History& history) {
-    if (!counts.reader.GoesOn(history)) {
+    if (!counts.reader.CanContinue(history)) {
         const raft::sim::BranchId branch = history.branch();
         counts = {.given = history.At({branch, history.StartOf(branch)}).last_event()};
     }
     counts.before.resize(history.cluster().servers().size());  // A server may have been added.
-    counts.reader.Read(
-        history, [&](std::size_t server, const Band& band) { CountBand(counts, server, band); });
+    counts.reader.Read(history, [&](std::size_t server, const StateBand& band) {
+        CountBand(counts, server, band);
+    });
 }
 
 // Returns a cubic Bézier curve from `from` to `to`, with both control points offset by `out`.
@@ -197,10 +200,10 @@ std::vector<Vec2> RolesArch(Vec2 from, Vec2 to, Vec2 out) {
     std::vector<Vec2> points;
     for (int i = 0; i <= kSteps; ++i) {
         const float t = static_cast<float>(i) / kSteps;
-        const Vec2 a = Mix(from, from + out, t);
-        const Vec2 b = Mix(from + out, to + out, t);
-        const Vec2 c = Mix(to + out, to, t);
-        points.push_back(Mix(Mix(a, b, t), Mix(b, c, t), t));
+        const Vec2 a = Lerp(from, from + out, t);
+        const Vec2 b = Lerp(from + out, to + out, t);
+        const Vec2 c = Lerp(to + out, to, t);
+        points.push_back(Lerp(Lerp(a, b, t), Lerp(b, c, t), t));
     }
     return points;
 }
@@ -214,15 +217,16 @@ class RoleMachine {
           canvas_(WindowCanvas(view)),
           panel_(area),
           area_(area.Inset(view.theme.space.small)),
-          counts_(view.OwnOfSession<RoleCounts>()) {
-        CountRoles(counts_, view.program.history);
+          counts_(view.SessionViewState<RoleCounts>()) {
+        CountRoles(counts_, view.app_state.history);
         asking_ = view.cluster.options().node.prevote != raft::PreVote::kOff ||
-                  CountOf(RoleWay::kAsk).times > 0;
-        learning_ = CountOf(RoleWay::kPromote).times > 0 || CountOf(RoleWay::kDemote).times > 0 ||
-                    !SlotsOn(RoleMark::kLearner).empty();
+                  CountOf(RoleTransition::kAsk).times > 0;
+        learning_ = CountOf(RoleTransition::kPromote).times > 0 ||
+                    CountOf(RoleTransition::kDemote).times > 0 ||
+                    !SlotsOn(DisplayRole::kLearner).empty();
         EventId newest = 0;
-        for (std::size_t i = 0; i < kRoleWays; ++i) {
-            const auto way = static_cast<RoleWay>(i);
+        for (std::size_t i = 0; i < kRoleTransitions; ++i) {
+            const auto way = static_cast<RoleTransition>(i);
             const EventId event = Has(way) ? EventOf(way) : 0;
             if (event <= newest) continue;
             newest = event;
@@ -239,7 +243,7 @@ class RoleMachine {
 
   private:
     struct Box {
-        RoleMark role{};
+        DisplayRole role{};
         Rect rect{};
         Rect tokens{};
     };
@@ -255,58 +259,59 @@ class RoleMachine {
 
     [[nodiscard]] float Px(float logical) const { return logical * theme_.scale; }
     [[nodiscard]] float LineHeight() const { return theme_.type.tiny * 1.2F; }
-    [[nodiscard]] RoleWayCount& CountOf(RoleWay way) const {
+    [[nodiscard]] RoleTransitionCount& CountOf(RoleTransition way) const {
         return counts_.ways[static_cast<std::size_t>(way)];
     }
     // Returns the event of the transition's latest occurrence, or 0.
-    [[nodiscard]] EventId EventOf(RoleWay way) const {
-        RoleWayCount& count = CountOf(way);
+    [[nodiscard]] EventId EventOf(RoleTransition way) const {
+        RoleTransitionCount& count = CountOf(way);
         if (count.times == 0 || count.event != 0) return count.event;
-        const bool membership = way == RoleWay::kPromote || way == RoleWay::kDemote;
-        const NoteKind kind = way == RoleWay::kCrash     ? NoteKind::kCrash
-                              : way == RoleWay::kRestart ? NoteKind::kRestart
-                              : membership               ? NoteKind::kLog
-                                                         : NoteKind::kRole;
+        const bool membership = way == RoleTransition::kPromote || way == RoleTransition::kDemote;
+        const SummaryKind kind = way == RoleTransition::kCrash     ? SummaryKind::kCrash
+                                 : way == RoleTransition::kRestart ? SummaryKind::kRestart
+                                 : membership                      ? SummaryKind::kLog
+                                                                   : SummaryKind::kRole;
         count.event =
-            EventBehind(view_.program.history, count.last, count.since, count.server, kind);
+            EventStartingBand(view_.app_state.history, count.last, count.since, count.server, kind);
         if (count.event == 0) count.event = count.last.event;
         return count.event;
     }
-    [[nodiscard]] std::string Say(const Words& words) const { return view_.translator.Say(words); }
+    [[nodiscard]] std::string Say(const MsgId& words) const { return view_.translator.Say(words); }
 
     // Returns whether the transition is shown. Those for pre-vote and learners are optional.
-    [[nodiscard]] bool Has(RoleWay way) const {
-        if (way == RoleWay::kTimeout) return !asking_ || CountOf(way).times > 0;
-        if (way == RoleWay::kPromote || way == RoleWay::kDemote) return learning_;
-        const bool asks = way >= RoleWay::kAsk && way <= RoleWay::kPreLost;
+    [[nodiscard]] bool Has(RoleTransition way) const {
+        if (way == RoleTransition::kTimeout) return !asking_ || CountOf(way).times > 0;
+        if (way == RoleTransition::kPromote || way == RoleTransition::kDemote) return learning_;
+        const bool asks = way >= RoleTransition::kAsk && way <= RoleTransition::kPreLost;
         return asking_ || !asks;
     }
-    [[nodiscard]] std::vector<Slot> SlotsOn(RoleMark role) const {
+    [[nodiscard]] std::vector<Slot> SlotsOn(DisplayRole role) const {
         std::vector<Slot> slots;
         for (const Server& server : view_.cluster.servers()) {
             if (RoleOf(server) == role) slots.push_back(raft::Number(server.id()) - 1);
         }
         return slots;
     }
-    [[nodiscard]] const Rect& At(RoleMark role) const {
+    [[nodiscard]] const Rect& At(DisplayRole role) const {
         return std::find_if(boxes_.begin(), boxes_.end(),
                             [&](const Box& box) { return box.role == role; })
             ->rect;
     }
 
     // As on the ring, the outline shows the role, so that color is not the only cue.
-    void DrawBorder(RoleMark role, const Rect& rect) {
+    void DrawBorder(DisplayRole role, const Rect& rect) {
         Stroke stroke{theme_.ink_soft, theme_.line};
-        if (role == RoleMark::kLeader) stroke.width = theme_.thick;
-        if (role == RoleMark::kCandidate) {
+        if (role == DisplayRole::kLeader) stroke.width = theme_.thick;
+        if (role == DisplayRole::kCandidate) {
             stroke = {theme_.ink_soft, theme_.line * 1.4F, Px(6), Px(4)};
         }
-        if (role == RoleMark::kPreCandidate) stroke = {theme_.ink_soft, theme_.line, Px(2), Px(3)};
-        if (role == RoleMark::kDown || role == RoleMark::kLearner) {
+        if (role == DisplayRole::kPreCandidate)
+            stroke = {theme_.ink_soft, theme_.line, Px(2), Px(3)};
+        if (role == DisplayRole::kDown || role == DisplayRole::kLearner) {
             stroke = {theme_.border, theme_.line};
         }
         FramedRect(canvas_, rect, theme_.radius_large, theme_.card, stroke);
-        if (role == RoleMark::kLearner) {
+        if (role == DisplayRole::kLearner) {
             canvas_.StrokeRect(rect.Inset(Px(3)), theme_.radius, {theme_.border, theme_.thin});
         }
     }
@@ -318,7 +323,8 @@ class RoleMachine {
         const bool beside = learning_ && area_.height() < Px(kRolesBelowFrom);
         Rect rect{{area_.min.x, area_.max.y - tall}, area_.max};
         if (beside) rect.min.x = area_.center().x + gap / 2;
-        DrawStrip(RoleMark::kDown, Say(_("Down")), {RoleWay::kCrash, RoleWay::kRestart}, rect);
+        DrawStrip(DisplayRole::kDown, Say(_("Down")),
+                  {RoleTransition::kCrash, RoleTransition::kRestart}, rect);
         if (learning_) {
             if (beside) {
                 rect.max.x = rect.min.x - gap;
@@ -326,14 +332,14 @@ class RoleMachine {
                 rect = {rect.min - Vec2{0, tall + gap}, rect.max - Vec2{0, tall + gap}};
             }
             rect.min.x = area_.min.x;
-            DrawStrip(RoleMark::kLearner, Say(_("Learner")), {RoleWay::kPromote, RoleWay::kDemote},
-                      rect);
+            DrawStrip(DisplayRole::kLearner, Say(_("Learner")),
+                      {RoleTransition::kPromote, RoleTransition::kDemote}, rect);
         }
         area_.max.y = rect.min.y - 2 * gap;
     }
 
     // Draws one strip: its name, its two transitions with their counts, and space for tokens.
-    void DrawStrip(RoleMark role, const std::string& name, std::array<RoleWay, 2> ways,
+    void DrawStrip(DisplayRole role, const std::string& name, std::array<RoleTransition, 2> ways,
                    const Rect& rect) {
         DrawBorder(role, rect);
         const TextStyle style{theme_.ink, theme_.type.small, FontKind::kSemiBold};
@@ -343,7 +349,7 @@ class RoleMachine {
         at.x += canvas_.MeasureText(name, style).x + gap;
         // Reserve space for the tokens before the labels.
         const float left = SlotsOn(role).empty() ? 0 : Px(34);
-        for (const RoleWay way : ways) {
+        for (const RoleTransition way : ways) {
             const bool lit = last_ == way;
             const std::string words = BriefOf(way);
             const TextStyle small{InkOf(way, false), theme_.type.tiny,
@@ -364,11 +370,11 @@ class RoleMachine {
     }
 
     void DrawRow() {
-        std::vector<RoleMark> row{RoleMark::kFollower};
-        if (asking_) row.push_back(RoleMark::kPreCandidate);
-        row.insert(row.end(), {RoleMark::kCandidate, RoleMark::kLeader});
+        std::vector<DisplayRole> row{DisplayRole::kFollower};
+        if (asking_) row.push_back(DisplayRole::kPreCandidate);
+        row.insert(row.end(), {DisplayRole::kCandidate, DisplayRole::kLeader});
         lines_ = area_.height() >= Px(kRolesRoomyFrom) ? 2 : 1;
-        const bool leaps = asking_ && Has(RoleWay::kTimeout);
+        const bool leaps = asking_ && Has(RoleTransition::kTimeout);
         const float top = static_cast<float>(lines_) * LineHeight() + Px(kRolesArc) +
                           (leaps ? LineHeight() + Px(kRolesArc) : 0);
         lane_ = std::max(Px(20), area_.height() * 0.09F);
@@ -385,8 +391,8 @@ class RoleMachine {
         const float gap = area_.width() * (asking_ ? 0.07F : 0.14F);
         const float unit = (area_.width() - gap * (count - 1)) / (count + 0.5F);
         float x = area_.min.x;
-        for (const RoleMark role : row) {
-            const float wide = role == RoleMark::kFollower ? unit * 1.5F : unit;
+        for (const DisplayRole role : row) {
+            const float wide = role == DisplayRole::kFollower ? unit * 1.5F : unit;
             const Rect rect{{x, y}, {x + wide, y + tall}};
             Rect tokens = rect.Inset(theme_.space.tight);
             tokens.min.y = rect.min.y + Px(kRolesHead);
@@ -396,51 +402,52 @@ class RoleMachine {
             const std::string text = RoleTitle(role, view_.translator);
             const float wide_enough = rect.width() - theme_.space.small;
             if (canvas_.MeasureText(text, name).x > wide_enough) name.size = theme_.type.tiny;
-            TextWithin(canvas_, {rect.center().x, rect.min.y + Px(13)}, text, name, wide_enough);
+            DrawEllipsized(canvas_, {rect.center().x, rect.min.y + Px(13)}, text, name,
+                           wide_enough);
             x += wide + gap;
         }
     }
 
-    static std::string IdOf(RoleWay way) {
+    static std::string IdOf(RoleTransition way) {
         return "###way-" + std::to_string(static_cast<int>(way));
     }
-    [[nodiscard]] std::string TimesOf(RoleWay way) const {
+    [[nodiscard]] std::string TimesOf(RoleTransition way) const {
         const std::size_t times = CountOf(way).times;
         return times == 0 ? "" : "×" + std::to_string(times);
     }
-    [[nodiscard]] std::string BriefOf(RoleWay way) const {
+    [[nodiscard]] std::string BriefOf(RoleTransition way) const {
         const std::string times = TimesOf(way);
         return Say(WordsOf(way).brief) + (times.empty() ? "" : " " + times);
     }
-    [[nodiscard]] Color InkOf(RoleWay way, bool hovered) const {
+    [[nodiscard]] Color InkOf(RoleTransition way, bool hovered) const {
         if (last_ == way || hovered) return theme_.accent;
         return CountOf(way).times == 0 ? theme_.ink_soft : theme_.ink;
     }
 
     // Handles the last ImGui item: a click asks "why?", and hovering explains the transition.
-    void Answer(RoleWay way, bool clicked) {
-        const RoleWayCount& count = CountOf(way);
-        if (clicked && count.times > 0) view_.Want(AskWhy{EventOf(way)});
+    void Answer(RoleTransition way, bool clicked) {
+        const RoleTransitionCount& count = CountOf(way);
+        if (clicked && count.times > 0) view_.PostIntent(AskWhy{EventOf(way)});
         if (!ImGui::IsItemHovered()) return;
-        const RoleWayWords& words = WordsOf(way);
+        const RoleTransitionText& words = WordsOf(way);
         std::vector<std::string> lines{Say(words.text), Say(words.rule), Say(words.source)};
-        const Gaps gaps{{"n", std::to_string(count.times)},
-                        {"server", view_.translator.Server(NodeAt(count.server))},
-                        {"time", TimeText(count.last.at)}};
+        const FormatArgs gaps{{"n", std::to_string(count.times)},
+                              {"server", view_.translator.Server(NodeAt(count.server))},
+                              {"time", TimeText(count.last.at)}};
         lines.push_back(view_.translator.Say(
             count.times == 0   ? _("It has not happened yet.")
             : count.times == 1 ? _("Once, {server} at {time}. Click: why?")
                                : _("{n} times, last {server} at {time}. Click: why?"),
             gaps));
-        if (way == RoleWay::kDepose && count.same_term > 0) {
+        if (way == RoleTransition::kDepose && count.same_term > 0) {
             lines.push_back(view_.translator.Say(_("{n} of them without a higher term."),
                                                  {{"n", std::to_string(count.same_term)}}));
         }
-        DrawHintBubble(view_, lines);
+        DrawTooltip(view_, lines);
     }
 
     // Returns the longest label that fits: description, count and time of the latest occurrence.
-    std::vector<std::string> LabelOf(RoleWay way, const Line& line, const TextStyle& style) {
+    std::vector<std::string> LabelOf(RoleTransition way, const Line& line, const TextStyle& style) {
         const auto fits = [&](const std::string& text) {
             return canvas_.MeasureText(text, style).x <= line.room;
         };
@@ -464,7 +471,7 @@ class RoleMachine {
     }
 
     // Draws a transition. Only its label is interactive, but hovering highlights the path too.
-    void DrawWay(RoleWay way, const Line& line) {
+    void DrawWay(RoleTransition way, const Line& line) {
         TextStyle style{theme_.ink, theme_.type.tiny, FontKind::kSemiBold, Align::kCenter};
         const std::vector<std::string> lines = LabelOf(way, line, style);
         const bool wordless = lines.empty() || lines.front().starts_with("×");
@@ -477,7 +484,8 @@ class RoleMachine {
         const float tall = pitch * static_cast<float>(std::max<std::size_t>(lines.size(), 1));
         // Left-align the loop's label, which would otherwise seem to belong to the leader's path.
         const float middle =
-            line.label.x - (way == RoleWay::kAgain ? std::max(line.room - wide, 0.0F) / 2 : 0);
+            line.label.x -
+            (way == RoleTransition::kAgain ? std::max(line.room - wide, 0.0F) / 2 : 0);
         const Rect label{{middle - wide / 2, line.label.y + pitch / 2 - tall},
                          {middle + wide / 2, line.label.y + pitch / 2}};
         const bool clicked = InvisibleItem(IdOf(way), label);
@@ -502,20 +510,20 @@ class RoleMachine {
 
     void DrawWays() {
         if (!asking_) {
-            Hop(RoleWay::kTimeout, RoleMark::kFollower, RoleMark::kCandidate);
+            Hop(RoleTransition::kTimeout, DisplayRole::kFollower, DisplayRole::kCandidate);
         } else {
-            Hop(RoleWay::kAsk, RoleMark::kFollower, RoleMark::kPreCandidate);
-            Hop(RoleWay::kPreWon, RoleMark::kPreCandidate, RoleMark::kCandidate);
+            Hop(RoleTransition::kAsk, DisplayRole::kFollower, DisplayRole::kPreCandidate);
+            Hop(RoleTransition::kPreWon, DisplayRole::kPreCandidate, DisplayRole::kCandidate);
         }
-        const Rect& follower = At(RoleMark::kFollower);
-        const Rect& candidate = At(RoleMark::kCandidate);
-        const Rect& leader = At(RoleMark::kLeader);
-        const auto on = [](const Rect& state, float share, float y) {
-            return Vec2{state.min.x + state.width() * share, y};
+        const Rect& follower = At(DisplayRole::kFollower);
+        const Rect& candidate = At(DisplayRole::kCandidate);
+        const Rect& leader = At(DisplayRole::kLeader);
+        const auto on = [](const Rect& state, float fraction, float y) {
+            return Vec2{state.min.x + state.width() * fraction, y};
         };
-        if (asking_ && Has(RoleWay::kTimeout)) {
+        if (asking_ && Has(RoleTransition::kTimeout)) {
             // Route it above the pre-candidate and all labels.
-            Bend(RoleWay::kTimeout, on(follower, 0.2F, follower.min.y),
+            Bend(RoleTransition::kTimeout, on(follower, 0.2F, follower.min.y),
                  {candidate.center().x, candidate.min.y}, area_.min.y + LineHeight() * 1.2F,
                  theme_.space.medium);
         } else if (view_.paper != nullptr) {
@@ -526,32 +534,33 @@ class RoleMachine {
             canvas_.Text({follower.min.x, tail.y - LineHeight() * 0.6F}, Say(_("starts up")),
                          {theme_.ink, theme_.type.tiny, FontKind::kSemiBold});
         }
-        Hop(RoleWay::kWin, RoleMark::kCandidate, RoleMark::kLeader);
+        Hop(RoleTransition::kWin, DisplayRole::kCandidate, DisplayRole::kLeader);
 
         // Each transition back to follower gets its own lane.
         const float foot = follower.max.y;
         float lane = 1;
-        const auto back = [&](RoleWay way, RoleMark from, float from_share, float to_share) {
+        const auto back = [&](RoleTransition way, DisplayRole from, float from_share,
+                              float to_share) {
             Bend(way, on(At(from), from_share, foot), on(follower, to_share, foot),
                  foot + lane_ * (lane - 0.3F), theme_.space.small);
             lane += 1;
         };
-        if (asking_) back(RoleWay::kPreLost, RoleMark::kPreCandidate, 0.5F, 0.85F);
-        back(RoleWay::kStepBack, RoleMark::kCandidate, 0.35F, asking_ ? 0.5F : 0.3F);
-        back(RoleWay::kDepose, RoleMark::kLeader, 0.75F, 0.15F);
+        if (asking_) back(RoleTransition::kPreLost, DisplayRole::kPreCandidate, 0.5F, 0.85F);
+        back(RoleTransition::kStepBack, DisplayRole::kCandidate, 0.35F, asking_ ? 0.5F : 0.3F);
+        back(RoleTransition::kDepose, DisplayRole::kLeader, 0.75F, 0.15F);
 
         // The candidate's self-loop. Its label is beside it, under the leader.
         const Vec2 right = on(candidate, 0.85F, foot);
         const float from = right.x + theme_.space.tight;
         const float to = on(leader, 0.75F, foot).x - theme_.space.tight;
-        DrawWay(RoleWay::kAgain,
+        DrawWay(RoleTransition::kAgain,
                 {.points = RolesArch(right, on(candidate, 0.5F, foot), {0, lane_ * 0.7F * 1.33F}),
                  .label = {(from + to) / 2, foot + lane_ * 0.45F},
                  .room = to - from});
     }
 
     // Draws an arc above two adjacent states.
-    void Hop(RoleWay way, RoleMark from, RoleMark to) {
+    void Hop(RoleTransition way, DisplayRole from, DisplayRole to) {
         const Rect& a = At(from);
         const Rect& b = At(to);
         const float rise = Px(kRolesArc) - Px(3);
@@ -566,7 +575,7 @@ class RoleMachine {
     }
 
     // Draws a right-angled path: vertically to `y`, horizontally, and back.
-    void Bend(RoleWay way, Vec2 from, Vec2 to, float y, float gap) {
+    void Bend(RoleTransition way, Vec2 from, Vec2 to, float y, float gap) {
         DrawWay(way, {.points = {from, {from.x, y}, {to.x, y}, to},
                       .label = {(from.x + to.x) / 2, y},
                       .room = std::abs(to.x - from.x) - 2 * gap,
@@ -581,7 +590,7 @@ class RoleMachine {
         struct RoleTokens {
             std::vector<Vec2> at{};
         };
-        std::vector<Vec2>& at = view_.Own<RoleTokens>().at;
+        std::vector<Vec2>& at = view_.ViewState<RoleTokens>().at;
         if (at.size() != servers.size()) at.clear();
         for (Slot slot = 0; slot < servers.size(); ++slot) {
             const Vec2 size = places[slot].max - places[slot].min;
@@ -639,14 +648,14 @@ class RoleMachine {
     Vec2 Glide(std::vector<Vec2>& tokens, Slot slot, Vec2 goal) const {
         const float wide = panel_.width();
         const float tall = panel_.height();
-        const Vec2 share{(goal.x - panel_.min.x) / wide, (goal.y - panel_.min.y) / tall};
-        if (slot >= tokens.size()) tokens.resize(slot + 1, share);
+        const Vec2 fraction{(goal.x - panel_.min.x) / wide, (goal.y - panel_.min.y) / tall};
+        if (slot >= tokens.size()) tokens.resize(slot + 1, fraction);
         Vec2& at = tokens[slot];
         const float left =
             view_.ui.reduced_motion ? 0 : std::exp(-kRolesGlide * ImGui::GetIO().DeltaTime);
-        at = share + (at - share) * left;
-        if (Distance({at.x * wide, at.y * tall}, {share.x * wide, share.y * tall}) < 0.5F) {
-            at = share;
+        at = fraction + (at - fraction) * left;
+        if (Distance({at.x * wide, at.y * tall}, {fraction.x * wide, fraction.y * tall}) < 0.5F) {
+            at = fraction;
         }
         return panel_.min + Vec2{at.x * wide, at.y * tall};
     }
@@ -657,9 +666,9 @@ class RoleMachine {
     Rect panel_;
     Rect area_;  // The part of the panel that is still free.
     RoleCounts& counts_;
-    bool asking_ = false;            // The pre-candidate state is shown.
-    bool learning_ = false;          // The learner state is shown.
-    std::optional<RoleWay> last_{};  // The most recent transition.
+    bool asking_ = false;                   // The pre-candidate state is shown.
+    bool learning_ = false;                 // The learner state is shown.
+    std::optional<RoleTransition> last_{};  // The most recent transition.
     std::vector<Box> boxes_{};
     int lines_ = 1;   // Lines per label above the states.
     float lane_ = 0;  // Spacing of the transitions below the states.

@@ -14,7 +14,7 @@ namespace render {
 
 namespace {
 
-using raft::sim::Band;
+using raft::sim::StateBand;
 
 // More terms never fit at a readable width.
 constexpr std::size_t kTermsMax = 48;
@@ -24,10 +24,10 @@ constexpr std::ptrdiff_t kTermPiecesMax = 20'000;
 constexpr float kTermDragStep = 48;
 
 struct TermPast {
-    Band began{};  // The first band of any server in this term.
+    StateBand began{};  // The first band of any server in this term.
     std::size_t candidates = 0;
     std::optional<std::size_t> leader{};  // The term's first leader; S1 is 0.
-    Band elected{};                       // That leader's band, if there is one.
+    StateBand elected{};                  // That leader's band, if there is one.
 };
 
 struct TermsPast {
@@ -36,7 +36,7 @@ struct TermsPast {
     std::vector<raft::Term> stood_last{};  // The term of each server's last candidacy.
 };
 
-void NoteTerm(TermsPast& past, std::size_t server, const Band& band) {
+void NoteTerm(TermsPast& past, std::size_t server, const StateBand& band) {
     auto term = std::lower_bound(
         past.terms.begin(), past.terms.end(), band.term,
         [](const TermPast& one, raft::Term wanted) { return one.began.term < wanted; });
@@ -44,23 +44,23 @@ void NoteTerm(TermsPast& past, std::size_t server, const Band& band) {
         term = past.terms.insert(term, {.began = band});
     }
     if (band.at < term->began.at) term->began = band;
-    if (band.state == Band::State::kCandidate && past.stood_last[server] != band.term) {
+    if (band.state == StateBand::State::kCandidate && past.stood_last[server] != band.term) {
         past.stood_last[server] = band.term;
         term->candidates += 1;
     }
     const bool first = !term->leader || band.at < term->elected.at;
-    if (band.state != Band::State::kLeader || !first) return;
+    if (band.state != StateBand::State::kLeader || !first) return;
     term->leader = server;
     term->elected = band;
 }
 
 const std::vector<TermPast>& TermsOf(const View& view) {
-    const raft::sim::History& history = view.program.history;
-    TermsPast& past = view.OwnOfSession<TermsPast>();
-    if (!past.reader.GoesOn(history)) past = {};
+    const raft::sim::History& history = view.app_state.history;
+    TermsPast& past = view.SessionViewState<TermsPast>();
+    if (!past.reader.CanContinue(history)) past = {};
     past.stood_last.resize(history.cluster().servers().size());
-    past.reader.Read(history,
-                     [&](std::size_t server, const Band& band) { NoteTerm(past, server, band); });
+    past.reader.Read(
+        history, [&](std::size_t server, const StateBand& band) { NoteTerm(past, server, band); });
     return past.terms;
 }
 
@@ -96,7 +96,7 @@ class TermStrip {
         : view_(view),
           theme_(view.theme),
           canvas_(WindowCanvas(view)),
-          looks_(view.Own<TermsLooks>()),
+          looks_(view.ViewState<TermsLooks>()),
           room_(area.Inset(view.theme.space.small)),
           terms_(HighestOf(TermsOf(view))) {
         const TextStyle style{theme_.ink, theme_.type.tiny, FontKind::kSemiBold};
@@ -147,7 +147,7 @@ class TermStrip {
     struct Piece {
         double from = 0;
         double to = 0;
-        Band band{};
+        StateBand band{};
     };
     // A phase of a term: its end time, its minimum width, and its weight for spare width.
     struct Part {
@@ -161,14 +161,14 @@ class TermStrip {
     };
 
     [[nodiscard]] float Px(float logical) const { return logical * theme_.scale; }
-    [[nodiscard]] std::string Say(const Words& words, const Gaps& gaps = {}) const {
+    [[nodiscard]] std::string Say(const MsgId& words, const FormatArgs& gaps = {}) const {
         return view_.translator.Say(words, gaps);
     }
 
     [[nodiscard]] Block BlockOf(std::size_t i) const {
         const TermPast& term = *terms_[i];
         const Micros to =
-            i + 1 < terms_.size() ? terms_[i + 1]->began.at : view_.program.history.now();
+            i + 1 < terms_.size() ? terms_[i + 1]->began.at : view_.app_state.history.now();
         return {.first = i,
                 .last = i,
                 .from = static_cast<double>(term.began.at),
@@ -205,8 +205,8 @@ class TermStrip {
             const Knot& a = knots_[i - 1];
             const Knot& b = knots_[i];
             if (moment > b.at) continue;
-            const double share = b.at > a.at ? (moment - a.at) / (b.at - a.at) : 1;
-            return a.x + (b.x - a.x) * static_cast<float>(share);
+            const double fraction = b.at > a.at ? (moment - a.at) / (b.at - a.at) : 1;
+            return a.x + (b.x - a.x) * static_cast<float>(fraction);
         }
         return knots_.back().x;
     }
@@ -214,7 +214,7 @@ class TermStrip {
     // Lays out all terms to scale, merging those that share a few pixels.
     void LayOutAll() {
         const auto from = static_cast<double>(terms_.front()->began.at);
-        const auto to = static_cast<double>(view_.program.history.now());
+        const auto to = static_cast<double>(view_.app_state.history.now());
         pixel_ = (to - from) / std::max(1.0F, strip_.width());
         const double narrow = 4 * std::max(pixel_, 1e-9);
         for (std::size_t i = 0; i < terms_.size(); ++i) {
@@ -317,16 +317,16 @@ class TermStrip {
             looks_.whole = !looks_.whole;
             looks_.until.reset();
         }
-        TipForLastItem(view_,
-                       view_.Say(looks_.whole ? _("The last terms, each wide enough to read")
-                                              : _("All terms at once, as long as they lasted")));
+        TooltipForLastItem(
+            view_, view_.Say(looks_.whole ? _("The last terms, each wide enough to read")
+                                          : _("All terms at once, as long as they lasted")));
         if (view_.controls) right -= wide + theme_.space.tight;
         if (!looks_.whole && blocks_.back().last + 1 < terms_.size()) {
             if (IconButton(view_, "###terms-later", Icon::kCaretRight,
                            {{right - side, y - side / 2}, {right, y + side / 2}}, {.bare = true})) {
                 LookBack(-1);
             }
-            TipForLastItem(view_, view_.Say(_("Later terms (wheel)")));
+            TooltipForLastItem(view_, view_.Say(_("Later terms (wheel)")));
             right -= side + theme_.space.tight;
         }
         float x = head.min.x;
@@ -352,7 +352,7 @@ class TermStrip {
                        {corner, corner + Vec2{side, side}}, {.bare = true})) {
             LookBack(1);
         }
-        TipForLastItem(view_, view_.Say(_("Earlier terms (wheel)")));
+        TooltipForLastItem(view_, view_.Say(_("Earlier terms (wheel)")));
     }
 
     // Scrolls back by `by` terms, or forward if negative. Reaching the newest resumes following it.
@@ -386,10 +386,10 @@ class TermStrip {
         }
         const bool moved = io.MouseDragMaxDistanceSqr[ImGuiMouseButton_Left] > 36;
         if (clicked && !moved && under != nullptr) {
-            view_.Want(GoToMoment{static_cast<std::int64_t>(under->from)});
+            view_.PostIntent(GoToTime{static_cast<std::int64_t>(under->from)});
         }
         const bool tells = hovered && !ImGui::IsMouseDown(ImGuiMouseButton_Left);
-        if (tells && told != nullptr) DrawHintBubble(view_, HintOf(*told));
+        if (tells && told != nullptr) DrawTooltip(view_, HintOf(*told));
     }
 
     [[nodiscard]] std::vector<std::string> HintOf(const Block& block) const {
@@ -412,7 +412,7 @@ class TermStrip {
             lines.push_back(
                 Say(over ? _("It was the highest term for {length}.")
                          : _("It has been the highest term for {length}."),
-                    {{"length", LengthText(static_cast<Micros>(block.to - block.from))}}));
+                    {{"length", DurationText(static_cast<Micros>(block.to - block.from))}}));
             lines.push_back(
                 Say(_("Terms are a logical clock: each begins with an election, and a "
                       "server that meets a higher one adopts it.")));
@@ -433,7 +433,7 @@ class TermStrip {
             lines.push_back(Say(_("{server} was elected at {time}, after {length}."),
                                 {{"server", view_.translator.Server(NodeAt(*term.leader))},
                                  {"time", TimeText(term.elected.at)},
-                                 {"length", LengthText(term.elected.at - term.began.at)}}));
+                                 {"length", DurationText(term.elected.at - term.began.at)}}));
             const std::string votes = VotesOf(term);
             if (!votes.empty()) lines.push_back(votes);
             if (static_cast<double>(term.elected.at) > block.to) {
@@ -449,11 +449,12 @@ class TermStrip {
 
     // Describes the vote count that elected the term's leader; empty if it is unavailable.
     [[nodiscard]] std::string VotesOf(const TermPast& term) const {
-        const raft::sim::EventId won = EventBehind(view_.program.history, term.elected, 0,
-                                                   *term.leader, raft::sim::NoteKind::kRole);
+        const raft::sim::EventId won = EventStartingBand(
+            view_.app_state.history, term.elected, 0, *term.leader, raft::sim::SummaryKind::kRole);
         // The deciding vote is the event just before the role change.
-        const raft::sim::Event* const event = won == 0 ? nullptr : view_.program.find(won - 1);
-        const auto* const counted = event == nullptr ? nullptr : ToldBy<raft::VoteCounted>(*event);
+        const raft::sim::Event* const event = won == 0 ? nullptr : view_.app_state.find(won - 1);
+        const auto* const counted =
+            event == nullptr ? nullptr : RaftEventAs<raft::VoteCounted>(*event);
         if (counted == nullptr) return {};
         return Say(counted->needed_outgoing > 0
                        ? _("Votes for it: {n} of the new members ({needed} needed), {m} of the old "
@@ -532,12 +533,13 @@ class TermStrip {
         ImguiCanvas canvas = WindowCanvas(view_);
         const Vec2 start = FromImgui(ImGui::GetCursorScreenPos());
         ImGui::Dummy({1, std::max(pitch * count - 1, 1.0F)});
-        const raft::sim::NotedPath path(view_.program.history, view_.program.history.branch());
+        const raft::sim::IndexedPath path(view_.app_state.history,
+                                          view_.app_state.history.branch());
         for (std::size_t slot = 0; slot < servers.size(); ++slot) {
             const float y = start.y + pitch * (static_cast<float>(slot) + 0.5F);
-            TextWithin(canvas, {start.x, y}, view_.translator.Server(NodeAt(slot)),
-                       {theme_.ink, theme_.type.tiny, FontKind::kSemiBold},
-                       names_ - theme_.space.tight);
+            DrawEllipsized(canvas, {start.x, y}, view_.translator.Server(NodeAt(slot)),
+                           {theme_.ink, theme_.type.tiny, FontKind::kSemiBold},
+                           names_ - theme_.space.tight);
             view_.AnchorAt({{start.x, y - Px(6)}, {start.x + names_, y + Px(6)}}, NodeAt(slot));
             std::optional<raft::Term> before;
             std::optional<raft::Term> written;
@@ -551,7 +553,7 @@ class TermStrip {
         EndPanel();
     }
 
-    [[nodiscard]] std::vector<Piece> PiecesOf(const raft::sim::NotedPath& path,
+    [[nodiscard]] std::vector<Piece> PiecesOf(const raft::sim::IndexedPath& path,
                                               std::size_t server) const {
         const double from = blocks_.front().from;
         const double to = blocks_.back().to;
@@ -559,12 +561,12 @@ class TermStrip {
         std::vector<Piece> pieces;
         for (const auto& stretch : path.stretches()) {
             if (server >= stretch.own->bands().size()) continue;
-            const std::vector<Band>& bands = stretch.own->bands()[server];
+            const std::vector<StateBand>& bands = stretch.own->bands()[server];
             const auto end = std::partition_point(
                 bands.begin(), bands.end(),
-                [&](const Band& band) { return band.event <= std::min(stretch.last, until); });
+                [&](const StateBand& band) { return band.event <= std::min(stretch.last, until); });
             const auto until_moment = [&](auto begin, double moment) {
-                return std::partition_point(begin, end, [&](const Band& band) {
+                return std::partition_point(begin, end, [&](const StateBand& band) {
                     return static_cast<double>(band.at) <= moment;
                 });
             };
@@ -588,7 +590,7 @@ class TermStrip {
     void AddPiece(std::vector<Piece>& pieces, Piece piece) const {
         if (piece.to < blocks_.front().from || piece.from > blocks_.back().to) return;
         if (!pieces.empty() && pieces.back().to - pieces.back().from < 2 * pixel_) {
-            if (pieces.back().band.state == Band::State::kLeader &&
+            if (pieces.back().band.state == StateBand::State::kLeader &&
                 piece.to - piece.from < 2 * pixel_) {
                 pieces.back().to = piece.to;
                 return;
@@ -606,17 +608,17 @@ class TermStrip {
         if (to < from || (to == from && piece.to > piece.from)) return;
         const Color rim = theme_.Term(HueOf(piece.band.term)).rim;
         switch (piece.band.state) {
-            case Band::State::kLeader:
+            case StateBand::State::kLeader:
                 canvas.FillRect({{from, y - Px(3.5F)}, {std::max(to, from + 1), y + Px(3.5F)}}, 0,
                                 rim);
                 break;
-            case Band::State::kCandidate:
-            case Band::State::kPreCandidate:
+            case StateBand::State::kCandidate:
+            case StateBand::State::kPreCandidate:
                 canvas.Line({from, y}, {to, y}, {rim, theme_.thick, Px(4), Px(3)});
                 break;
-            case Band::State::kUnknown:
-                return DrawUnknownStretch(canvas, theme_, from, to, y);
-            case Band::State::kDown:
+            case StateBand::State::kUnknown:
+                return DrawUnknownInterval(canvas, theme_, from, to, y);
+            case StateBand::State::kDown:
                 canvas.Line({from, y}, {to, y}, {theme_.ink_soft, theme_.thin, Px(2), Px(4)});
                 return;
             default:
@@ -632,10 +634,10 @@ class TermStrip {
     bool WriteTerm(Canvas& canvas, const Piece& piece, float y) const {
         const float from = std::max(XOf(piece.from), strip_.min.x);
         const TextStyle style{theme_.ink, theme_.type.tiny, FontKind::kSemiBold};
-        if (piece.band.state == Band::State::kUnknown) return false;
+        if (piece.band.state == StateBand::State::kUnknown) return false;
         const std::string term = TermNumber(view_, piece.band.term);
         const float wide = canvas.MeasureText(term, style).x;
-        if (piece.band.state == Band::State::kDown || wide + Px(10) > XOf(piece.to) - from)
+        if (piece.band.state == StateBand::State::kDown || wide + Px(10) > XOf(piece.to) - from)
             return false;
         const Vec2 corner{from + Px(3), y - theme_.type.tiny * 0.55F};
         canvas.FillRect({corner, corner + Vec2{wide + Px(4), theme_.type.tiny * 1.1F}}, 0,
