@@ -1,4 +1,4 @@
-# Raftarium: three libraries, one for each room (raft, render, app), the program, and their tests.
+# Raftarium: three libraries, one for each top-level folder (raft, render, app), the program, and their tests.
 cmake_minimum_required(VERSION 3.25)
 project(raftarium VERSION 0.1.0 LANGUAGES C CXX ASM)
 
@@ -44,22 +44,22 @@ if(RAFTARIUM_SMALL_UNITS AND CMAKE_SYSTEM_NAME STREQUAL "Linux")
 endif()
 
 # What our own code is held to; foreign code is compiled as it comes.
-add_library(house_rules INTERFACE)
-target_compile_options(house_rules INTERFACE -Wall -Wextra -Wpedantic -Wshadow -Wconversion)
+add_library(project_options INTERFACE)
+target_compile_options(project_options INTERFACE -Wall -Wextra -Wpedantic -Wshadow -Wconversion)
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 13)
     # GCC 12 sees an overlap in `"text" + std::string` where there is none (its bug 105651).
-    target_compile_options(house_rules INTERFACE -Wno-restrict)
+    target_compile_options(project_options INTERFACE -Wno-restrict)
 endif()
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
     # It would spend a tenth of its time collecting its own garbage; the number is in kilobytes.
-    target_compile_options(house_rules INTERFACE --param=ggc-min-heapsize=1000000)
+    target_compile_options(project_options INTERFACE --param=ggc-min-heapsize=1000000)
 endif()
 if(RAFTARIUM_WERROR)
     # What GCC only guesses of a copied std::variant stays a warning.
-    target_compile_options(house_rules INTERFACE
+    target_compile_options(project_options INTERFACE
         -Werror $<$<CXX_COMPILER_ID:GNU>:-Wno-error=maybe-uninitialized>)
 endif()
-target_include_directories(house_rules INTERFACE ${PROJECT_SOURCE_DIR})
+target_include_directories(project_options INTERFACE ${PROJECT_SOURCE_DIR})
 
 # Most of a source's time goes into headers and templates that its neighbours need, too. So all
 # sources of a target are compiled as one; with RAFTARIUM_SMALL_UNITS, UNIT of them at a time, after
@@ -87,7 +87,7 @@ function(raftarium_part name)
     list(FILTER sources EXCLUDE REGEX "/main\\.cpp$")
     set_property(GLOBAL APPEND PROPERTY RAFTARIUM_TAKEN ${sources})
     add_library(${name} OBJECT ${sources})
-    target_link_libraries(${name} PRIVATE house_rules ${part_USES})
+    target_link_libraries(${name} PRIVATE project_options ${part_USES})
     target_compile_options(${name} PRIVATE -fno-exceptions -ffp-contract=off
         $<$<CONFIG:Release>:${part_LEVEL}> $<$<CONFIG:MinSizeRel>:-Oz>)
     raftarium_units(${name} ${part_UNIT} "${part_HEADER}")
@@ -95,7 +95,7 @@ function(raftarium_part name)
         add_library(${part_OF} STATIC)
     endif()
     target_sources(${part_OF} PRIVATE $<TARGET_OBJECTS:${name}>)
-    target_link_libraries(${part_OF} PUBLIC house_rules ${part_USES})
+    target_link_libraries(${part_OF} PUBLIC project_options ${part_USES})
 endfunction()
 
 # Of an inline function that several parts have compiled, the linker keeps the first copy. These
@@ -121,20 +121,21 @@ endforeach()
 
 # The protocol and the simulation need nothing but the standard library. Where runs and frames spend
 # their time, the compiler does all that it can; the rest is compiled quickly.
-raftarium_part(raft_cluster OF raft SOURCES raft/* raft/sim/cluster/* LEVEL -O3 UNIT 22)
+raftarium_part(raft_cluster OF raft SOURCES raft/protocol/* raft/sim/cluster/* LEVEL -O3 UNIT 22)
 target_compile_options(raft_cluster PRIVATE
     $<$<CXX_COMPILER_ID:GNU>:--param=inline-unit-growth=100 --param=max-inline-insns-auto=50>)
-raftarium_part(raft_runs OF raft SOURCES raft/words/* raft/sim/history/* raft/sim/check/*
-    raft/sim/experiment/trial raft/sim/experiment/study LEVEL -O2 UNIT 12)
+raftarium_part(raft_runs OF raft SOURCES raft/base/* raft/sim/history/* raft/verify/fuzz/*
+    raft/verify/experiment/trial raft/verify/experiment/experiment_runner LEVEL -O2 UNIT 12)
 raftarium_part(raft_logs OF raft LEVEL -O2 UNIT 3
-    SOURCES raft/recording/log_reader raft/recording/patterns raft/recording/stamps)
-raftarium_part(raft_recording OF raft SOURCES raft/recording/* raft/recording/*/* LEVEL -Og UNIT 6)
+    SOURCES raft/logs/log_reader raft/logs/pattern_matcher raft/logs/timestamps)
+raftarium_part(raft_analysis OF raft SOURCES raft/logs/* raft/logs/*/* LEVEL -Og UNIT 6)
 raftarium_part(raft_search OF raft LEVEL -O3 UNIT 12
-    SOURCES raft/sim/explore/expansion raft/sim/explore/explorer raft/sim/explore/fingerprint)
+    SOURCES raft/verify/model_check/expansion raft/verify/model_check/explorer
+    raft/verify/model_check/fingerprint)
 raftarium_part(raft_texts OF raft SOURCES raft/*/* raft/*/*/* LEVEL -Og UNIT 12)
 raftarium_embed_words(raft)
 
-raftarium_part(render_kit OF render SOURCES render/kit/* USES imgui LEVEL -O2 UNIT 12)
+raftarium_part(render_widgets OF render SOURCES render/widgets/* USES imgui LEVEL -O2 UNIT 12)
 if(NOT RAFTARIUM_SMALL_UNITS)
     raftarium_part(render_crowds OF render USES imgui raft LEVEL -O2 UNIT 1
         SOURCES render/views/shapes render/views/stage/ring* render/views/panels/timeline*)
@@ -142,22 +143,24 @@ endif()
 raftarium_part(render_views OF render SOURCES render/views/* render/views/*/* USES imgui raft
     LEVEL -O1 UNIT 2 HEADER render/views/shapes.h)
 
-target_compile_definitions(house_rules INTERFACE RAFTARIUM_VERSION="${PROJECT_VERSION}")
+target_compile_definitions(project_options INTERFACE RAFTARIUM_VERSION="${PROJECT_VERSION}")
 if(EMSCRIPTEN)
     include(app/web/page.cmake)
     return()
 endif()
 
-raftarium_part(app_output OF app_core SOURCES app/json app/desktop/film_* app/desktop/storm/*
+raftarium_part(app_output OF app_core SOURCES app/session/json app/export/*_encoder
+    app/export/video_palette app/blackbox/*
     LEVEL -O1 UNIT 12 USES render gif_library webp_library nlohmann_json::nlohmann_json)
-raftarium_part(app_rest OF app_core SOURCES app/* app/desktop/* LEVEL -Og UNIT 8
+raftarium_part(app_rest OF app_core LEVEL -Og UNIT 8
+    SOURCES app/os/* app/session/* app/export/* app/cli/* app/desktop/*
     USES render imgui_backends glfw glad log_library nlohmann_json::nlohmann_json png_library
     cairo_library)
 raftarium_embed_assets(app_core "${RAFTARIUM_FONTS}")
 
 add_executable(raftarium app/desktop/main.cpp)
 target_link_libraries(raftarium PRIVATE app_core)
-raftarium_link_first(raftarium raft_cluster raft_runs raft_logs render_kit render_crowds render_views
+raftarium_link_first(raftarium raft_cluster raft_runs raft_logs render_widgets render_crowds render_views
     app_output)
 if(CMAKE_BUILD_TYPE STREQUAL "Release" AND NOT RAFTARIUM_SANITIZE AND NOT APPLE)
     # One file to carry about: it needs libc, libm and a graphics driver, no C++ library. The

@@ -5,7 +5,7 @@
 # Behaviour: where the first font of the list is not installed, it takes its own stand-in, though
 #            the second one is installed. Browsers and librsvg take the second one.
 # Seen:      "'Liberation Serif'" gives LiberationSerif, "Absent,'Liberation Serif'" gives DejaVuSans.
-# For us:    render/kit/svg_canvas.cpp puts the font that matters first, text by text.
+# For us:    render/widgets/svg_canvas.cpp puts the font that matters first, text by text.
 #
 # Needs apt-get's lists, pdffonts, and the libraries that these packages depend on.
 set -euo pipefail

@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-#include "raft/words/words.h"
+#include "raft/base/i18n.h"
 
 inline const raft::Language kChinese = raft::LanguageOf("zh").value();
 

@@ -18,12 +18,12 @@ jobs:
       - uses: mamba-org/setup-micromamba@v2  # By which the page's compiler is installed.
       - run: app/web/build
       - run: tests/run
-      - run: assets/take-home/pack
+      - run: app/packaging/pack
       - uses: actions/upload-artifact@v4
         with:
           name: raftarium
-          path: build/take-home
+          path: build/packages
       - if: github.ref_type == 'tag'
-        run: gh release create "$GITHUB_REF_NAME" --generate-notes build/take-home/*
+        run: gh release create "$GITHUB_REF_NAME" --generate-notes build/packages/*
         env:
           GH_TOKEN: ${{ github.token }}

@@ -1,4 +1,4 @@
-// The desktop entry point. `RunProgram` is in app/desktop/subcommands.cpp.
+// The desktop entry point. `RunProgram` is in app/cli/subcommands.cpp.
 
 namespace app {
 int RunProgram(int argc, char** argv);

@@ -15,14 +15,14 @@
 #include <system_error>
 #include <utility>
 
-#include "app/desktop/subcommands.h"
-#include "app/files.h"
-#include "app/loop.h"
-#include "app/scenarios.h"
-#include "app/session.h"
-#include "app/session_file.h"
-#include "app/settings.h"
-#include "app/terminal.h"
+#include "app/cli/subcommands.h"
+#include "app/os/files.h"
+#include "app/os/terminal.h"
+#include "app/session/main_loop.h"
+#include "app/session/scenarios.h"
+#include "app/session/session.h"
+#include "app/session/session_file.h"
+#include "app/session/settings.h"
 #include "imgui.h"
 #include "imgui_impl_glfw.h"
 #include "raft/sim/history/script_runner.h"

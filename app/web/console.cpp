@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "app/terminal.h"
+#include "app/os/terminal.h"
 
 namespace app {
 

@@ -6,10 +6,10 @@
 #include <string>
 #include <utility>
 
-#include "app/assets.h"
-#include "app/figure_files.h"
-#include "app/files.h"
-#include "app/session_file.h"
+#include "app/export/figure_files.h"
+#include "app/os/files.h"
+#include "app/session/assets.h"
+#include "app/session/session_file.h"
 
 namespace app {
 

@@ -10,14 +10,14 @@
 #include <string>
 #include <utility>
 
-#include "app/drive.h"
-#include "app/files.h"
-#include "app/link.h"
-#include "app/loop.h"
-#include "app/web/spoken.h"
+#include "app/os/files.h"
+#include "app/session/drive.h"
+#include "app/session/link.h"
+#include "app/session/main_loop.h"
+#include "app/web/screen_reader.h"
 #include "imgui.h"
 #include "imgui_internal.h"
-#include "raft/words/word_files.h"
+#include "raft/base/word_files.h"
 #include "render/views/actions.h"
 #include "render/views/translator.h"
 

@@ -40,7 +40,7 @@ def program():
     """Four lengths, and the four parts that load.js takes one by one."""
     scripts = build / "raftarium.js", sources / "kept.js", sources / "page.js"
     # The one Chinese word that an English first page has.
-    name = run("msggrep", "--msgctxt", "-e", "name of this language", root / "assets/words/zh.po")
+    name = run("msggrep", "--msgctxt", "-e", "name of this language", root / "assets/translations/zh.po")
     parts = [b"'use strict';" + b"\n".join(script.read_bytes() for script in scripts),
              run("msgfmt", "--no-hash", "--endianness=little", "-o", "-", "-", given=name),
              *split()]
@@ -53,11 +53,13 @@ def program():
 
 def chinese():
     """The words without those that only the desktop says."""
-    said = sorted(path for room in ("raft", "render", "app") for path in (root / room).rglob("*")
-                  if path.suffix in (".h", ".cpp") and root / "app/desktop" not in path.parents)
+    patterns = ("raft/**/*", "render/**/*", "app/session/*", "app/web/*", "app/os/files.*",
+                "app/export/figure.*")
+    said = sorted(path for pattern in patterns for path in root.glob(pattern)
+                  if path.suffix in (".h", ".cpp"))
     run("xgettext", "--language=C++", "--keyword", "--keyword=_:1", "--keyword=_:1,2c",
         "--from-code=UTF-8", "-o", "said.pot", *said)
-    words = run("msgcomm", root / "assets/words/zh.po", "said.pot")
+    words = run("msgcomm", root / "assets/translations/zh.po", "said.pot")
     return run("msgfmt", "--no-hash", "--endianness=little", "-o", "-", "-", given=words)
 
 
@@ -70,7 +72,7 @@ for name in "index.html", "load.js", "offline.js", "embed.js", "example.html":
     files[name] = (sources / name).read_bytes()
 xz = root / "build/third_party/xz/node_modules/xz-decompress/dist/package/xz-decompress.min.js"
 files["load.js"] = b"'use strict';" + xz.read_bytes() + b"\n" + files["load.js"]
-files["icon.svg"] = (root / "assets/take-home/raftarium.svg").read_bytes()
+files["icon.svg"] = (root / "app/packaging/raftarium.svg").read_bytes()
 digest = hashlib.sha256(b"".join(files.values())).hexdigest()[:12]
 files["offline.js"] = files["offline.js"].replace(b"@VERSION@", digest.encode())
 

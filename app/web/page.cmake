@@ -1,8 +1,9 @@
 # The program as a page: one folder of files that any web server can hold. Each byte is waited for.
 # Numbers of 64 bits that become sizes: a page holds less than 32 of them would count.
-target_compile_options(house_rules INTERFACE -Wno-shorten-64-to-32)
+target_compile_options(project_options INTERFACE -Wno-shorten-64-to-32)
 target_compile_options(imgui PRIVATE -Oz)
-raftarium_part(page_app OF page_core SOURCES app/* app/web/* UNIT 8
+raftarium_part(page_app OF page_core UNIT 8
+    SOURCES app/os/files app/session/* app/export/figure app/web/*
     USES render imgui_backends nlohmann_json::nlohmann_json)
 raftarium_embed_assets(page_core "${RAFTARIUM_FONTS}")
 if(RAFTARIUM_FONTS MATCHES "Inter-Regular")

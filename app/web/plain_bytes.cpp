@@ -2,8 +2,8 @@
 #include <unistd.h>
 #include <memory>
 
-#include "app/files.h"
-#include "app/log_files.h"
+#include "app/os/files.h"
+#include "app/session/log_files.h"
 
 namespace app {
 

@@ -7,8 +7,8 @@
 #include <variant>
 
 #include "raft/sim/cluster/print.h"
-#include "raft/sim/language/fault_commands.h"
-#include "raft/sim/language/protocol_commands.h"
+#include "raft/sim/script/fault_commands.h"
+#include "raft/sim/script/protocol_commands.h"
 
 namespace raft::sim {
 

@@ -10,10 +10,10 @@
 
 #include "raft/course/advice.h"
 #include "raft/course/grading.h"
-#include "raft/sim/language/fault_commands.h"
-#include "raft/sim/language/hand_commands.h"
-#include "raft/sim/language/protocol_commands.h"
-#include "raft/sim/language/time_commands.h"
+#include "raft/sim/script/fault_commands.h"
+#include "raft/sim/script/manual_commands.h"
+#include "raft/sim/script/protocol_commands.h"
+#include "raft/sim/script/time_commands.h"
 
 namespace raft::sim {
 

@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "raft/sim/cluster/cluster.h"
-#include "raft/sim/language/script.h"
-#include "raft/sim/language/teaching_commands.h"
+#include "raft/sim/script/lesson_commands.h"
+#include "raft/sim/script/script.h"
 
 namespace raft::sim {
 

@@ -9,7 +9,7 @@
 #include <variant>
 
 #include "raft/sim/history/script_runner.h"
-#include "raft/sim/language/teaching_commands.h"
+#include "raft/sim/script/lesson_commands.h"
 
 namespace raft::sim {
 

@@ -10,7 +10,7 @@
 
 #include "raft/course/homework.h"
 #include "raft/sim/history/history.h"
-#include "raft/sim/language/script.h"
+#include "raft/sim/script/script.h"
 
 namespace raft::sim {
 

@@ -7,7 +7,7 @@
 #include <charconv>
 #include <utility>
 
-#include "raft/sim/language/script.h"
+#include "raft/sim/script/script.h"
 
 namespace raft::sim {
 

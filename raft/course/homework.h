@@ -19,7 +19,7 @@
 #include <string_view>
 #include <vector>
 
-#include "raft/words/words.h"
+#include "raft/base/i18n.h"
 
 namespace raft::sim {
 

@@ -8,12 +8,12 @@
 #include <string_view>
 #include <vector>
 
+#include "raft/base/i18n.h"
 #include "raft/course/scenario.h"
-#include "raft/rules.h"
+#include "raft/protocol/rules.h"
 #include "raft/sim/cluster/command.h"
+#include "raft/sim/cluster/command_args.h"
 #include "raft/sim/cluster/goal.h"
-#include "raft/sim/cluster/subjects.h"
-#include "raft/words/words.h"
 
 namespace raft::sim {
 

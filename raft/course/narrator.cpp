@@ -8,14 +8,14 @@
 #include <variant>
 
 #include "raft/course/quiz.h"
-#include "raft/sim/history/journal.h"
-#include "raft/sim/language/history_commands.h"
-#include "raft/sim/language/profiles.h"
-#include "raft/sim/language/script.h"
-#include "raft/sim/language/setup_commands.h"
-#include "raft/sim/language/teaching_commands.h"
-#include "raft/sim/language/time_commands.h"
-#include "raft/sim/language/why_not_command.h"
+#include "raft/sim/history/history_script.h"
+#include "raft/sim/script/history_commands.h"
+#include "raft/sim/script/lesson_commands.h"
+#include "raft/sim/script/profiles.h"
+#include "raft/sim/script/script.h"
+#include "raft/sim/script/setup_commands.h"
+#include "raft/sim/script/time_commands.h"
+#include "raft/sim/script/why_not_command.h"
 
 namespace raft::sim {
 

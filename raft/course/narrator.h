@@ -16,13 +16,13 @@
 #include "raft/course/built_answer.h"
 #include "raft/course/homework.h"
 #include "raft/course/narration.h"
-#include "raft/rules.h"
+#include "raft/protocol/rules.h"
 #include "raft/sim/cluster/command.h"
 #include "raft/sim/cluster/conditions.h"
 #include "raft/sim/history/history.h"
 #include "raft/sim/history/script_runner.h"
-#include "raft/sim/language/script.h"
-#include "raft/sim/language/teaching_commands.h"
+#include "raft/sim/script/lesson_commands.h"
+#include "raft/sim/script/script.h"
 
 namespace raft::sim {
 

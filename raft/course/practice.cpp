@@ -8,8 +8,8 @@
 #include <string>
 #include <string_view>
 
-#include "raft/check.h"
-#include "raft/course/practice/kinds.h"
+#include "raft/base/check.h"
+#include "raft/course/practice/exercise_generators.h"
 #include "raft/course/scenario.h"
 
 namespace raft::sim {

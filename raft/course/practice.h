@@ -8,7 +8,7 @@
 #include <cstdint>
 #include <string>
 
-#include "raft/words/words.h"
+#include "raft/base/i18n.h"
 
 namespace raft::sim {
 

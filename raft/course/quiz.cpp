@@ -6,8 +6,8 @@
 #include <utility>
 #include <variant>
 
-#include "raft/random.h"
-#include "raft/sim/language/script.h"
+#include "raft/base/random.h"
+#include "raft/sim/script/script.h"
 
 namespace raft::sim {
 

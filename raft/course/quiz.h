@@ -7,9 +7,9 @@
 #include <string>
 #include <vector>
 
-#include "raft/entry.h"
+#include "raft/base/i18n.h"
+#include "raft/protocol/entry.h"
 #include "raft/sim/cluster/cluster.h"
-#include "raft/words/words.h"
 
 namespace raft::sim {
 

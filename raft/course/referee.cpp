@@ -7,16 +7,16 @@
 #include <utility>
 #include <variant>
 
-#include "raft/sim/history/journal.h"
-#include "raft/sim/language/client_commands.h"
-#include "raft/sim/language/fault_commands.h"
-#include "raft/sim/language/hand_commands.h"
-#include "raft/sim/language/message_commands.h"
-#include "raft/sim/language/protocol_commands.h"
-#include "raft/sim/language/setup_commands.h"
-#include "raft/sim/language/teaching_commands.h"
-#include "raft/sim/language/time_commands.h"
-#include "raft/sim/story/describe.h"
+#include "raft/sim/events/describe.h"
+#include "raft/sim/history/history_script.h"
+#include "raft/sim/script/client_commands.h"
+#include "raft/sim/script/fault_commands.h"
+#include "raft/sim/script/lesson_commands.h"
+#include "raft/sim/script/manual_commands.h"
+#include "raft/sim/script/message_commands.h"
+#include "raft/sim/script/protocol_commands.h"
+#include "raft/sim/script/setup_commands.h"
+#include "raft/sim/script/time_commands.h"
 
 namespace raft::sim {
 

@@ -11,12 +11,12 @@
 #include <vector>
 
 #include "raft/course/narration.h"
-#include "raft/rules.h"
-#include "raft/safety.h"
-#include "raft/sim/check/swarm.h"
+#include "raft/protocol/rules.h"
+#include "raft/protocol/safety.h"
 #include "raft/sim/cluster/cluster.h"
 #include "raft/sim/history/history.h"
-#include "raft/sim/language/script.h"
+#include "raft/sim/script/script.h"
+#include "raft/verify/fuzz/fuzzer.h"
 
 namespace raft::sim {
 

@@ -2,8 +2,8 @@
 
 #include <span>
 
-#include "raft/course/knowledge.h"
 #include "raft/course/practice/puzzles.h"
+#include "raft/course/review_state.h"
 
 namespace raft::sim {
 

@@ -5,7 +5,7 @@
 #include <optional>
 #include <utility>
 
-#include "raft/sim/language/script.h"
+#include "raft/sim/script/script.h"
 
 namespace raft::sim {
 

@@ -6,12 +6,12 @@
 #include <cstdlib>
 #include <utility>
 
-#include "raft/sim/language/client_commands.h"
-#include "raft/sim/language/fault_commands.h"
-#include "raft/sim/language/history_commands.h"
-#include "raft/sim/language/message_commands.h"
-#include "raft/sim/language/protocol_commands.h"
-#include "render/views/depiction.h"
+#include "raft/sim/script/client_commands.h"
+#include "raft/sim/script/fault_commands.h"
+#include "raft/sim/script/history_commands.h"
+#include "raft/sim/script/message_commands.h"
+#include "raft/sim/script/protocol_commands.h"
+#include "render/views/cluster_display.h"
 #include "render/views/screen.h"
 #include "render/views/views.h"
 

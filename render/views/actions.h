@@ -10,7 +10,7 @@
 #include <string_view>
 #include <vector>
 
-#include "raft/sim/language/script.h"
+#include "raft/sim/script/script.h"
 #include "render/views/view.h"
 
 namespace raft::sim {

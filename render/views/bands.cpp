@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "raft/sim/history/look.h"
+#include "raft/sim/history/history_queries.h"
 
 namespace render {
 

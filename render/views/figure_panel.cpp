@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <cmath>
 
-#include "raft/sim/language/teaching_commands.h"
+#include "raft/sim/script/lesson_commands.h"
 #include "render/views/shapes.h"
 
 namespace render {

@@ -5,11 +5,11 @@
 #include <span>
 #include <vector>
 
-#include "raft/sim/cluster/subjects.h"
+#include "raft/base/i18n.h"
+#include "raft/sim/cluster/command_args.h"
 #include "raft/sim/cluster/time.h"
-#include "raft/words/words.h"
-#include "render/kit/kit.h"
-#include "render/kit/sketch.h"
+#include "render/widgets/display_list.h"
+#include "render/widgets/widgets.h"
 
 namespace raft::sim {
 struct Annotation;

@@ -11,9 +11,9 @@
 #include <vector>
 
 #include "raft/course/narration.h"
-#include "raft/rules.h"
+#include "raft/protocol/rules.h"
 #include "raft/sim/cluster/command.h"
-#include "render/kit/theme.h"
+#include "render/widgets/theme.h"
 
 namespace raft::sim {
 class ExperimentRunner;

@@ -3,8 +3,8 @@
 
 #include <cstddef>
 
-#include "render/kit/geometry.h"
-#include "render/kit/theme.h"
+#include "render/widgets/geometry.h"
+#include "render/widgets/theme.h"
 
 namespace render {
 

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "render/views/actions.h"
-#include "render/views/depiction.h"
+#include "render/views/cluster_display.h"
 #include "render/views/stage/ring_layout.h"
 #include "render/views/views.h"
 

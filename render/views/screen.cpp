@@ -5,7 +5,7 @@
 #include <cmath>
 
 #include "render/views/actions.h"
-#include "render/views/depiction.h"
+#include "render/views/cluster_display.h"
 #include "render/views/panels/why_not_card.h"
 #include "render/views/views.h"
 

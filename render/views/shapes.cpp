@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "raft/sim/language/script.h"
-#include "render/views/depiction.h"
+#include "raft/sim/script/script.h"
+#include "render/views/cluster_display.h"
 
 namespace render {
 

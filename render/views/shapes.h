@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "render/views/depiction.h"
+#include "render/views/cluster_display.h"
 #include "render/views/view.h"
 
 namespace render {

@@ -5,9 +5,9 @@
 #include <array>
 #include <cmath>
 
-#include "raft/check.h"
+#include "raft/base/check.h"
 
-#include "render/kit/geometry.h"
+#include "render/widgets/geometry.h"
 
 namespace render {
 

@@ -8,8 +8,8 @@
 #include <variant>
 #include <vector>
 
-#include "raft/safety.h"
-#include "raft/sim/language/script.h"
+#include "raft/protocol/safety.h"
+#include "raft/sim/script/script.h"
 #include "render/views/ui_state.h"
 
 namespace render {

@@ -8,10 +8,10 @@
 #include <utility>
 #include <vector>
 
+#include "raft/base/i18n.h"
+#include "raft/protocol/types.h"
 #include "raft/sim/cluster/time.h"
-#include "raft/sim/story/describe.h"
-#include "raft/types.h"
-#include "raft/words/words.h"
+#include "raft/sim/events/describe.h"
 
 namespace render {
 

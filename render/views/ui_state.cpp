@@ -3,7 +3,7 @@
 
 #include <variant>
 
-#include "raft/sim/language/why_not_command.h"
+#include "raft/sim/script/why_not_command.h"
 #include "render/views/views.h"
 
 namespace render {

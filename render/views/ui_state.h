@@ -12,11 +12,11 @@
 #include <string>
 #include <vector>
 
-#include "raft/course/knowledge.h"
+#include "raft/base/i18n.h"
+#include "raft/course/review_state.h"
 #include "raft/sim/cluster/goal.h"
-#include "raft/words/words.h"
-#include "render/kit/theme.h"
 #include "render/views/intent.h"
+#include "render/widgets/theme.h"
 
 namespace render {
 
@@ -71,7 +71,7 @@ constexpr float kTooltipSeconds = 8;
 
 // All state of the UI that lasts longer than a frame. The app owns it.
 struct UiState {
-    // ---- Persisted across launches (app/settings.h) ----
+    // ---- Persisted across launches (app/session/settings.h) ----
 
     ThemeKind theme = ThemeKind::kLight;
     raft::Language language = raft::Language::kEnglish;
@@ -98,7 +98,7 @@ struct UiState {
     std::string reading{};
     std::size_t reading_page = 0;
     std::vector<std::string> opened{};  // Ids of finished lessons and opened scenarios.
-    // Answers to exercises, and wrong answers in lessons (raft/course/student.h).
+    // Answers to exercises, and wrong answers in lessons (raft/course/exercise_scheduler.h).
     std::vector<std::string> answers{};
     raft::sim::ReviewState knowledge{};
 

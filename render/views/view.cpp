@@ -3,8 +3,8 @@
 
 #include <algorithm>
 
-#include "raft/sim/language/script.h"
-#include "render/views/depiction.h"
+#include "raft/sim/script/script.h"
+#include "render/views/cluster_display.h"
 
 namespace render {
 

@@ -8,14 +8,14 @@
 #include <utility>
 #include <vector>
 
+#include "raft/base/i18n.h"
 #include "raft/sim/cluster/cluster.h"
-#include "raft/words/words.h"
-#include "render/kit/kit.h"
+#include "render/views/app_state.h"
 #include "render/views/figure_panel.h"
 #include "render/views/intent.h"
-#include "render/views/program.h"
 #include "render/views/translator.h"
 #include "render/views/ui_state.h"
+#include "render/widgets/widgets.h"
 
 namespace render {
 

@@ -2,7 +2,7 @@
 //
 // Goal:   a program that is carried elsewhere has the same scenarios and words as its source.
 // Method: compare the table with the folder, both ways; fonts are there where the build had them.
-#include "app/assets.h"
+#include "app/session/assets.h"
 
 #include <doctest/doctest.h>
 
@@ -27,7 +27,7 @@ TEST_CASE("assets: every file under assets/ but pictures and words is embedded u
     std::size_t files = 0;
     for (const auto& entry : std::filesystem::recursive_directory_iterator("assets")) {
         const auto kind = entry.path().extension();
-        // Words are compiled in as tables of their own (raft/words/word_files.h).
+        // Words are compiled in as tables of their own (raft/base/word_files.h).
         if (!entry.is_regular_file() || kind == ".png" || kind == ".po") continue;
         const std::string path = entry.path().lexically_relative("assets").generic_string();
         // What the program has drawn, and what packages hold beside it.
@@ -42,7 +42,7 @@ TEST_CASE("assets: every file under assets/ but pictures and words is embedded u
     const auto assets = Assets();
     const auto is_font = [](const Asset& asset) { return asset.path.starts_with("fonts/"); };
     const auto fonts = static_cast<std::size_t>(std::ranges::count_if(assets, is_font));
-    for (const char* guide : {"guides/in-the-field.md", "guides/in-the-field.zh.md"}) {
+    for (const char* guide : {"docs/in-the-field.md", "docs/in-the-field.zh.md"}) {
         CHECK(FindAsset(guide).value_or("") == BytesOf(guide));
         files += 1;
     }

@@ -14,9 +14,9 @@
 #include <string>
 #include <vector>
 
-#include "raft/course/knowledge.h"
-#include "raft/course/practice/draft.h"
-#include "raft/course/waiting.h"
+#include "raft/course/practice/script_draft.h"
+#include "raft/course/review_state.h"
+#include "raft/verify/experiment/timeout_costs.h"
 
 namespace raft::sim::built_answer_test {
 

@@ -8,7 +8,7 @@
 #include <set>
 #include <string>
 
-#include "app/drive.h"
+#include "app/session/drive.h"
 #include "tests/app/helpers.h"
 
 namespace app::drive_choice_test {

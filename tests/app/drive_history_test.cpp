@@ -6,7 +6,7 @@
 
 #include <string>
 
-#include "app/drive.h"
+#include "app/session/drive.h"
 #include "tests/app/helpers.h"
 
 namespace app::drive_history_test {

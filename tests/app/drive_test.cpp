@@ -2,7 +2,7 @@
 //
 // Goal:   a program outside can rely on the form of every answer, whatever it sends.
 // Method: lines and their answers; then thousands of random lines, of words and of bytes.
-#include "app/drive.h"
+#include "app/session/drive.h"
 
 #include <doctest/doctest.h>
 

@@ -2,7 +2,7 @@
 # raftarium explain on logs of real clusters that known harm was done to (logs/*/truth.txt).
 . "$(dirname "$0")/program.sh"
 logs=$PWD/tests/app/logs
-guide=$PWD/guides/explain.md
+guide=$PWD/docs/explain.md
 cd "$folder" || exit 1
 
 # Term, winner and reason of each change. The winner is named by the file of its own line.

@@ -1,6 +1,6 @@
 // The guide to real systems, and their speed.
 //
-// Goal:   each link of guides/in-the-field.md plays, and its translation has the same figures.
+// Goal:   each link of docs/in-the-field.md plays, and its translation has the same figures.
 // Method: read the guide as the window does, and live each row's script.
 #include <doctest/doctest.h>
 

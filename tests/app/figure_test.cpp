@@ -3,15 +3,15 @@
 // Goal:   a figure shows what its view shows and no control, is the same file each time, and
 //         whatever a run contains, it is a file that other programs can read.
 // Method: SVG files of known runs are read, and compared with those in tests/golden/figures.
-#include "app/figure.h"
+#include "app/export/figure.h"
 
 #include <doctest/doctest.h>
 
 #include <map>
 
-#include "app/assets.h"
-#include "app/files.h"
-#include "raft/random.h"
+#include "app/os/files.h"
+#include "app/session/assets.h"
+#include "raft/base/random.h"
 #include "render/views/screen.h"
 #include "tests/app/helpers.h"
 #include "tests/chinese.h"

@@ -13,8 +13,8 @@
 #include <string_view>
 #include <vector>
 
-#include "app/assets.h"
-#include "app/frame.h"
+#include "app/session/assets.h"
+#include "app/session/frame.h"
 #include "imgui.h"
 #include "tests/harness.h"
 

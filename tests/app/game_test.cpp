@@ -15,14 +15,14 @@
 #include <string>
 #include <vector>
 
-#include "app/link.h"
-#include "app/session_file.h"
-#include "raft/sim/history/journal.h"
-#include "raft/sim/language/protocol_commands.h"
-#include "raft/sim/language/script.h"
-#include "raft/sim/language/setup_commands.h"
-#include "raft/sim/language/teaching_commands.h"
-#include "raft/sim/story/describe.h"
+#include "app/session/link.h"
+#include "app/session/session_file.h"
+#include "raft/sim/events/describe.h"
+#include "raft/sim/history/history_script.h"
+#include "raft/sim/script/lesson_commands.h"
+#include "raft/sim/script/protocol_commands.h"
+#include "raft/sim/script/script.h"
+#include "raft/sim/script/setup_commands.h"
 #include "tests/app/helpers.h"
 
 namespace app::game_test {

@@ -11,9 +11,9 @@
 #include <string>
 #include <vector>
 
-#include "app/desktop/grade.h"
-#include "app/desktop/subcommands.h"
-#include "app/session_file.h"
+#include "app/cli/grade.h"
+#include "app/cli/subcommands.h"
+#include "app/session/session_file.h"
 #include "tests/app/kept_sessions.h"
 
 namespace app::grade_test {

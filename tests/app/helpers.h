@@ -8,9 +8,9 @@
 #include <string_view>
 #include <vector>
 
-#include "app/json.h"
-#include "app/scenarios.h"
-#include "app/session.h"
+#include "app/session/json.h"
+#include "app/session/scenarios.h"
+#include "app/session/session.h"
 #include "raft/sim/cluster/cluster.h"
 #include "raft/sim/history/history.h"
 #include "raft/sim/history/script_runner.h"

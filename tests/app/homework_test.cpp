@@ -11,8 +11,8 @@
 #include <string>
 #include <vector>
 
-#include "app/desktop/grade.h"
-#include "app/session_file.h"
+#include "app/cli/grade.h"
+#include "app/session/session_file.h"
 #include "tests/app/kept_sessions.h"
 
 namespace app::homework_test {

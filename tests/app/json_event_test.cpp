@@ -8,7 +8,7 @@
 #include <string>
 #include <utility>
 
-#include "app/json.h"
+#include "app/session/json.h"
 #include "tests/chinese.h"
 
 namespace app::json_event_test {

@@ -4,7 +4,7 @@
 // Method: two branches, brought there by commands as a person types them.
 #include <doctest/doctest.h>
 
-#include "app/json.h"
+#include "app/session/json.h"
 #include "tests/app/helpers.h"
 
 namespace app::json_history_test {

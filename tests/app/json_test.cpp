@@ -2,14 +2,14 @@
 //
 // Goal:   names, order and null-ness of every field are fixed.
 // Method: bring a cluster into a known state by hand, and compare its JSON with the exact text.
-#include "app/json.h"
+#include "app/session/json.h"
 
 #include <doctest/doctest.h>
 
 #include <string>
 
-#include "app/drive.h"
-#include "raft/sim/story/describe.h"
+#include "app/session/drive.h"
+#include "raft/sim/events/describe.h"
 #include "tests/app/helpers.h"
 
 namespace app::json_test {

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "app/session_file.h"
+#include "app/session/session_file.h"
 #include "tests/app/kept_sessions.h"
 
 namespace app::kept_sessions_test {

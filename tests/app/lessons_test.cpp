@@ -11,9 +11,9 @@
 #include <string>
 #include <vector>
 
-#include "raft/random.h"
-#include "raft/sim/language/script.h"
-#include "raft/sim/language/teaching_commands.h"
+#include "raft/base/random.h"
+#include "raft/sim/script/lesson_commands.h"
+#include "raft/sim/script/script.h"
 #include "tests/app/helpers.h"
 #include "tests/seeds.h"
 

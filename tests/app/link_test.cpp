@@ -11,8 +11,8 @@
 #include <string>
 #include <vector>
 
-#include "app/link.h"
-#include "raft/random.h"
+#include "app/session/link.h"
+#include "raft/base/random.h"
 #include "tests/app/helpers.h"
 #include "tests/seeds.h"
 

@@ -2,13 +2,13 @@
 //
 // Goal:   nothing blocks the window, and what is cancelled leaves the session as it was.
 // Method: slices of no length, so that each Advance does as little as it can.
-#include "app/session.h"
+#include "app/session/session.h"
 
 #include <filesystem>
 #include <fstream>
 
-#include "app/link.h"
-#include "app/session_file.h"
+#include "app/session/link.h"
+#include "app/session/session_file.h"
 #include "tests/app/helpers.h"
 
 namespace app::long_work_test {
@@ -245,7 +245,7 @@ TEST_CASE("session: under a heavy load a picture brings only so much, and time w
 
 TEST_CASE("long work: dropped logs become a recording, and what is no log changes nothing") {
     Session session = Lived("cluster 2\n");
-    session.OpenDropped({"guides/nothing.log"});
+    session.OpenDropped({"docs/nothing.log"});
     LookOn(session);
     CHECK(session.cluster().servers().size() == 2);
     session.OpenDropped({"tests/app/logs/etcd"});

@@ -2,7 +2,7 @@
 //
 // Goal:   every flag reaches its option; a wrong one is named, never ignored.
 // Method: parse calls as main gets them.
-#include "app/command_line.h"
+#include "app/cli/command_line.h"
 #include "tests/chinese.h"
 
 #include <doctest/doctest.h>
@@ -110,7 +110,7 @@ TEST_CASE("options: a picture says which views stand where, and whose names serv
 TEST_CASE("options: each call speaks the language that it asks for, and complains in it") {
     CHECK(ParseResult<RunOptions>({"run", "x", "--lang", "zh"}).language == kChinese);
     CHECK(ParseResult<ListOptions>({"list", "--lang", "zh"}).language == kChinese);
-    CHECK(ParseResult<FuzzCommandOptions>({"check", "--lang", "zh"}).language == kChinese);
+    CHECK(ParseResult<FuzzCommandOptions>({"fuzz", "--lang", "zh"}).language == kChinese);
     CHECK(ParseResult<RunOptions>({"run", "x"}).language == render::Language::kEnglish);
     CHECK(ToSyntaxError({"run", "x", "--lang", "fr"}).find("--lang") != std::string::npos);
     const auto help = ParseResult<PrintOptions>({"run", "--lang", "zh", "--help"});
@@ -217,11 +217,11 @@ TEST_CASE("options: whoever is refused learns what is allowed") {
         {{"render", "x", "-o", "x.svg", "--text", "x"}, "paths or text"},
         {{"render", "x", "-o", "x.svg", "--figure", "x"}, "ring, logs, inside"},
         {{"render", "x", "-o", "x.mp4", "--fps", "x"}, "1 to 60"},
-        {{"check", "--jobs", "1025"}, "1024 at most"},
-        {{"check", "--servers", "10"}, "1 to 9"},
-        {{"check", "--seeds", "9..1"}, "the first and the last"},
-        {{"check", "--shard", "4/3"}, "a part and how many"},
-        {{"check", "--failures", "-1"}, "0 for no limit"},
+        {{"fuzz", "--jobs", "1025"}, "1024 at most"},
+        {{"fuzz", "--servers", "10"}, "1 to 9"},
+        {{"fuzz", "--seeds", "9..1"}, "the first and the last"},
+        {{"fuzz", "--shard", "4/3"}, "a part and how many"},
+        {{"fuzz", "--failures", "-1"}, "0 for no limit"},
     };
     for (const auto& row : rows) {
         const std::string error = ToSyntaxError(row.words);

@@ -44,7 +44,7 @@ is_script piped || fail "nothing came through the pipe"
 # ---- Standard output cannot be written ----
 
 for call in "--help" "--version" "run --help" "list" "list --json" "run script.raft --all" \
-    "run script.raft --json" "run leader-crash --all" "drive" "check --seeds 1 --jobs 1"; do
+    "run script.raft --json" "run leader-crash --all" "drive" "fuzz --seeds 1 --jobs 1"; do
     # shellcheck disable=SC2086  # Several words.
     echo "run 1ms" | "$program" $call >/dev/full 2>err
     code=$?

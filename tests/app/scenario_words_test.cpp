@@ -12,9 +12,9 @@
 #include <string_view>
 #include <vector>
 
-#include "app/scenarios.h"
-#include "app/session_file.h"
-#include "raft/sim/language/teaching_commands.h"
+#include "app/session/scenarios.h"
+#include "app/session/session_file.h"
+#include "raft/sim/script/lesson_commands.h"
 #include "tests/app/helpers.h"
 #include "tests/chinese.h"
 

@@ -5,7 +5,7 @@
 //         rule itself prevents.
 // Method: play each of them to its end, as `raftarium run` does; those that break a rule also
 //         without the lines that break it.
-#include "app/scenarios.h"
+#include "app/session/scenarios.h"
 
 #include <doctest/doctest.h>
 
@@ -16,9 +16,9 @@
 #include <string>
 #include <vector>
 
-#include "raft/rules.h"
-#include "raft/sim/language/check_commands.h"
-#include "raft/sim/language/protocol_commands.h"
+#include "raft/protocol/rules.h"
+#include "raft/sim/script/expect_commands.h"
+#include "raft/sim/script/protocol_commands.h"
 #include "tests/app/helpers.h"
 #include "tests/chinese.h"
 

@@ -3,7 +3,7 @@
 // Goal:   whatever happens to the program or to the file, what was there is opened, or one sentence
 //         says what is wrong and the good part is offered.
 // Method: a folder of its own; sessions that are followed, cut off, spoiled and killed.
-#include "app/session_file.h"
+#include "app/session/session_file.h"
 
 #include <doctest/doctest.h>
 #include <sys/mman.h>
@@ -17,7 +17,7 @@
 #include <memory>
 #include <string>
 
-#include "app/files.h"
+#include "app/os/files.h"
 #include "render/views/translator.h"
 #include "tests/app/kept_sessions.h"
 

@@ -2,13 +2,13 @@
 //
 // Goal:   the clock that a person holds decides nothing but when they look.
 // Method: play the same session at 10, 60 and 240 frames a second, and compare events and state.
-#include "app/session.h"
+#include "app/session/session.h"
 
 #include <doctest/doctest.h>
 
 #include <string>
 
-#include "app/session_file.h"
+#include "app/session/session_file.h"
 #include "tests/app/helpers.h"
 
 namespace app::session_test {

@@ -1,5 +1,5 @@
 // What is remembered of the looks: every value there and back, and nothing believed that is wrong.
-#include "app/settings.h"
+#include "app/session/settings.h"
 #include "render/views/views.h"
 
 #include <doctest/doctest.h>

@@ -4,12 +4,12 @@
 
 #include <map>
 
-#include "app/drive.h"
-#include "app/frame.h"
-#include "app/link.h"
-#include "app/packed_text.h"
-#include "raft/random.h"
-#include "raft/sim/story/why_not.h"
+#include "app/session/drive.h"
+#include "app/session/frame.h"
+#include "app/session/link.h"
+#include "app/session/packed_text.h"
+#include "raft/base/random.h"
+#include "raft/sim/events/why_not.h"
 #include "tests/app/helpers.h"
 #include "tests/no_screen.h"
 

@@ -6,7 +6,7 @@
 
 #include <doctest/doctest.h>
 
-#include "raft/words/words.h"
+#include "raft/base/i18n.h"
 #include "render/views/translator.h"
 #include "tests/chinese.h"
 

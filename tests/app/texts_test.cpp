@@ -4,9 +4,9 @@
 #include <map>
 #include <string>
 
-#include "app/command_line.h"
-#include "app/json.h"
-#include "raft/sim/language/table.h"
+#include "app/cli/command_line.h"
+#include "app/session/json.h"
+#include "raft/sim/script/command_table.h"
 #include "render/views/panels/story.h"
 #include "render/views/translator.h"
 #include "tests/app/helpers.h"
@@ -90,7 +90,7 @@ TEST_CASE("golden: the JSON of a cluster, its branches and the causes of an even
 TEST_CASE("golden: the help of the subcommands") {
     std::string text;
     for (const char* word : {"", "run", "drive", "list", "render", "export", "experiment", "link",
-                             "explain", "explore", "check", "storm", "grade"}) {
+                             "explain", "explore", "fuzz", "test", "grade"}) {
         text += std::string("== raftarium ") + word + "\n" +
                 SubcommandHelp(word, Language::kEnglish) + "\n";
     }

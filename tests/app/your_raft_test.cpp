@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "raft/sim/cluster/command.h"
-#include "raft/sim/language/teaching_commands.h"
+#include "raft/sim/script/lesson_commands.h"
 #include "tests/app/helpers.h"
 
 namespace app::your_raft_test {

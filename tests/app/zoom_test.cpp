@@ -3,7 +3,7 @@
 //         screen finds the monitor that the window is on.
 // Method: the pure parts, and draw data as ImGui hands it over.
 #include "app/desktop/window.h"
-#include "app/loop.h"
+#include "app/session/main_loop.h"
 
 #include <doctest/doctest.h>
 

@@ -1,4 +1,4 @@
-// How many random runs `raftarium check` gets through on one core.
+// How many random runs `raftarium fuzz` gets through on one core.
 //
 // One iteration is one seed: a cluster drawn, three virtual seconds of faults and two of calm, with
 // safety and linearizability judged at every event.
@@ -6,7 +6,7 @@
 
 #include <cstdint>
 
-#include "raft/sim/check/swarm.h"
+#include "raft/verify/fuzz/fuzzer.h"
 
 namespace {
 

@@ -8,7 +8,7 @@
 #include <cstdint>
 
 #include "raft/sim/cluster/cluster.h"
-#include "raft/sim/language/client_commands.h"
+#include "raft/sim/script/client_commands.h"
 
 namespace {
 

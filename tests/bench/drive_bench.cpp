@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "app/drive.h"
+#include "app/session/drive.h"
 
 namespace app::drive_bench {
 

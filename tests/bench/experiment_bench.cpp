@@ -3,7 +3,7 @@
 
 #include <cstdint>
 
-#include "raft/sim/experiment/study.h"
+#include "raft/verify/experiment/experiment_runner.h"
 
 namespace {
 

@@ -3,7 +3,7 @@
 
 #include <cstdint>
 
-#include "raft/sim/explore/witness.h"
+#include "raft/verify/model_check/witness.h"
 
 namespace {
 

@@ -8,9 +8,9 @@
 #include <cstdint>
 #include <string>
 
-#include "app/frame.h"
-#include "app/scenarios.h"
-#include "app/session.h"
+#include "app/session/frame.h"
+#include "app/session/scenarios.h"
+#include "app/session/session.h"
 #include "imgui.h"
 #include "render/views/views.h"
 #include "tests/no_screen.h"

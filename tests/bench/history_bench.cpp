@@ -15,11 +15,11 @@
 #include <memory>
 #include <vector>
 
-#include "raft/random.h"
+#include "raft/base/random.h"
 #include "raft/sim/history/history.h"
-#include "raft/sim/language/client_commands.h"
-#include "raft/sim/language/fault_commands.h"
-#include "raft/sim/language/history_commands.h"
+#include "raft/sim/script/client_commands.h"
+#include "raft/sim/script/fault_commands.h"
+#include "raft/sim/script/history_commands.h"
 
 namespace {
 

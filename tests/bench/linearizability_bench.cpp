@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "raft/random.h"
+#include "raft/base/random.h"
 #include "raft/sim/cluster/linearizability.h"
 
 namespace {

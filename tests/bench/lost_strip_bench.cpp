@@ -7,9 +7,9 @@
 #include <ctime>
 #include <vector>
 
-#include "app/frame.h"
-#include "app/scenarios.h"
-#include "app/session.h"
+#include "app/session/frame.h"
+#include "app/session/scenarios.h"
+#include "app/session/session.h"
 #include "imgui.h"
 #include "tests/no_screen.h"
 

@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-#include "raft/node.h"
+#include "raft/protocol/node.h"
 
 namespace {
 

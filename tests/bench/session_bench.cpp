@@ -8,8 +8,8 @@
 #include <chrono>
 #include <cstdlib>
 
-#include "app/session.h"
-#include "app/session_file.h"
+#include "app/session/session.h"
+#include "app/session/session_file.h"
 
 namespace app::session_bench {
 

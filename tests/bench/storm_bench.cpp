@@ -5,7 +5,7 @@
 #include <benchmark/benchmark.h>
 #include <sys/resource.h>
 
-#include "app/desktop/storm/storm_trial.h"
+#include "app/blackbox/test_run.h"
 
 namespace storm_bench {
 

@@ -9,7 +9,7 @@
 #include <cstdint>
 #include <string>
 
-#include "raft/sim/language/script.h"
+#include "raft/sim/script/script.h"
 #include "render/views/panels/timeline_data.h"
 #include "render/views/views.h"
 #include "tests/no_screen.h"

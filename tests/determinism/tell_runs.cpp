@@ -9,10 +9,10 @@
 #include <string>
 #include <variant>
 
-#include "raft/sim/check/swarm.h"
 #include "raft/sim/cluster/cluster.h"
-#include "raft/sim/language/script.h"
-#include "raft/sim/story/describe.h"
+#include "raft/sim/events/describe.h"
+#include "raft/sim/script/script.h"
+#include "raft/verify/fuzz/fuzzer.h"
 
 namespace {
 

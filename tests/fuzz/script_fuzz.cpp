@@ -5,8 +5,8 @@
 #include <string_view>
 #include <variant>
 
-#include "raft/check.h"
-#include "raft/sim/language/script.h"
+#include "raft/base/check.h"
+#include "raft/sim/script/script.h"
 
 using raft::sim::Command;
 

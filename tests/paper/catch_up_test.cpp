@@ -4,7 +4,7 @@
 // Method: three servers and a spare; the test decides who can hear whom and when time passes.
 #include <doctest/doctest.h>
 
-#include "tests/raft/helpers.h"
+#include "tests/protocol/helpers.h"
 
 namespace raft::catch_up_test {
 

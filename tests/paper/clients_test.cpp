@@ -4,7 +4,7 @@
 // Method: a few servers that are asked by hand; a retry is the same entry proposed once more.
 #include <doctest/doctest.h>
 
-#include "tests/raft/helpers.h"
+#include "tests/protocol/helpers.h"
 
 namespace raft::clients_test {
 

@@ -4,8 +4,8 @@
 // Method: a few servers; the test decides whose timer runs out and which messages arrive.
 #include <doctest/doctest.h>
 
-#include "raft/random.h"
-#include "tests/raft/helpers.h"
+#include "raft/base/random.h"
+#include "tests/protocol/helpers.h"
 
 namespace raft::elections_test {
 

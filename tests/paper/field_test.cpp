@@ -1,6 +1,6 @@
 // That `like` behaves as the real systems were measured to.
 //
-// Goal:   the facts of field_facts.txt, and the times of failover (guides/in-the-field.md).
+// Goal:   the facts of field_facts.txt, and the times of failover (docs/in-the-field.md).
 // Method: each fact with five seeds; 200 failovers of each system. With -s it prints the figures.
 #include <doctest/doctest.h>
 
@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-#include "raft/sim/language/profiles.h"
+#include "raft/sim/script/profiles.h"
 #include "tests/sim/helpers.h"
 
 namespace raft::sim::field_test {

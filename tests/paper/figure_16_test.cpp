@@ -1,7 +1,7 @@
 // §9.3 of the paper: how long a cluster is without a leader, beside what was measured there.
 #include <doctest/doctest.h>
 
-#include "raft/sim/experiment/study_report.h"
+#include "raft/verify/experiment/experiment_report.h"
 
 namespace raft::sim::figure_16_test {
 

@@ -6,7 +6,7 @@
 
 #include <map>
 
-#include "tests/raft/helpers.h"
+#include "tests/protocol/helpers.h"
 
 namespace raft::figure_7_test {
 

@@ -4,7 +4,7 @@
 // Method: five servers, each step by hand; no server appends a no-op, as in the figure.
 #include <doctest/doctest.h>
 
-#include "tests/raft/helpers.h"
+#include "tests/protocol/helpers.h"
 
 namespace raft::figure_8_test {
 

@@ -5,7 +5,7 @@
 //         hear whom. What a change passes through is put into logs by hand where that is shorter.
 #include <doctest/doctest.h>
 
-#include "tests/raft/helpers.h"
+#include "tests/protocol/helpers.h"
 
 namespace raft::joint_consensus_test {
 

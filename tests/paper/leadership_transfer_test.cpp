@@ -4,7 +4,7 @@
 // Method: three servers; S1 leads and hands over to S2, with messages held back where it matters.
 #include <doctest/doctest.h>
 
-#include "tests/raft/helpers.h"
+#include "tests/protocol/helpers.h"
 
 namespace raft::leadership_transfer_test {
 

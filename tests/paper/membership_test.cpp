@@ -5,7 +5,7 @@
 // Method: a few servers and one spare; the test decides who can hear whom and when time passes.
 #include <doctest/doctest.h>
 
-#include "tests/raft/helpers.h"
+#include "tests/protocol/helpers.h"
 
 namespace raft::membership_test {
 

@@ -4,7 +4,7 @@
 // Method: a server whose writes become durable when told, and that restarts from its disk.
 #include <doctest/doctest.h>
 
-#include "tests/raft/helpers.h"
+#include "tests/protocol/helpers.h"
 
 namespace raft::persistence_test {
 

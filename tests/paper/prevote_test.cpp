@@ -4,7 +4,7 @@
 // Method: three or four servers; one is cut off while the others work, and then comes back.
 #include <doctest/doctest.h>
 
-#include "tests/raft/helpers.h"
+#include "tests/protocol/helpers.h"
 
 namespace raft::prevote_test {
 

@@ -4,7 +4,7 @@
 // Method: a few servers; the test decides when heartbeats and their answers arrive.
 #include <doctest/doctest.h>
 
-#include "tests/raft/helpers.h"
+#include "tests/protocol/helpers.h"
 
 namespace raft::reads_test {
 

@@ -4,8 +4,8 @@
 // Method: a few servers; the test decides which messages arrive and who crashes.
 #include <doctest/doctest.h>
 
-#include "raft/random.h"
-#include "tests/raft/helpers.h"
+#include "raft/base/random.h"
+#include "tests/protocol/helpers.h"
 
 namespace raft::replication_test {
 

@@ -5,7 +5,7 @@
 // Method: a few servers; the test cuts them off and lets them stand.
 #include <doctest/doctest.h>
 
-#include "tests/raft/helpers.h"
+#include "tests/protocol/helpers.h"
 
 namespace raft::safety_test {
 

@@ -4,7 +4,7 @@
 // Method: a few servers that compact when told; for the receiver, one server and chunks by hand.
 #include <doctest/doctest.h>
 
-#include "tests/raft/helpers.h"
+#include "tests/protocol/helpers.h"
 
 namespace raft::snapshots_test {
 

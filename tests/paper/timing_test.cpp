@@ -11,10 +11,10 @@
 #include <numeric>
 #include <vector>
 
-#include "raft/random.h"
+#include "raft/base/random.h"
 #include "raft/sim/cluster/cluster.h"
-#include "raft/sim/language/fault_commands.h"
-#include "raft/sim/language/setup_commands.h"
+#include "raft/sim/script/fault_commands.h"
+#include "raft/sim/script/setup_commands.h"
 
 namespace raft::sim::timing_test {
 

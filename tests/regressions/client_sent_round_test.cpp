@@ -3,14 +3,14 @@
 // The bug: after a while without an answer it asked the next server in turn; but the turn went on
 // from wherever it had been sent last. S3 knew of no leader, S4 named S2, S2 knew of none, then S3
 // was next again: S1, which alone was left in the cluster, was never asked. Found by random runs
-// (check --seeds 39926), shrunk.
+// (fuzz --seeds 39926), shrunk.
 //
 // Goal:   §6.2, a client finds the leader in the end, wherever it begins.
 // Method: the shrunk run; the command must be done.
 #include <doctest/doctest.h>
 
 #include "raft/sim/cluster/cluster.h"
-#include "raft/sim/language/script.h"
+#include "raft/sim/script/script.h"
 
 namespace raft::sim::client_sent_round_test {
 

@@ -2,14 +2,14 @@
 //
 // The bug: compacted before the first configuration in its log, the snapshot said that nobody votes
 // at all, since the server had begun without a configuration; the receiver refused that as a
-// contradiction, for ever. Found by random runs (check --seeds 94), shrunk.
+// contradiction, for ever. Found by random runs (fuzz --seeds 94), shrunk.
 //
 // Goal:   §5.1, a follower that is behind catches up through a snapshot, whoever took it.
 // Method: the shrunk run; S2, cut off until the log was compacted, must have applied everything.
 #include <doctest/doctest.h>
 
 #include "raft/sim/cluster/cluster.h"
-#include "raft/sim/language/script.h"
+#include "raft/sim/script/script.h"
 
 namespace raft::sim::early_snapshot_test {
 

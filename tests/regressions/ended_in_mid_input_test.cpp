@@ -11,7 +11,7 @@
 #include <string>
 
 #include "raft/sim/cluster/cluster.h"
-#include "raft/sim/language/script.h"
+#include "raft/sim/script/script.h"
 
 namespace raft::sim::ended_in_mid_input_test {
 

@@ -8,7 +8,7 @@
 #include <string>
 
 #include "raft/sim/cluster/cluster.h"
-#include "raft/sim/language/script.h"
+#include "raft/sim/script/script.h"
 
 namespace raft::sim::first_timers_test {
 

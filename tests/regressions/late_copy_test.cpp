@@ -3,7 +3,7 @@
 // The bug: with few sessions kept, a client's session expired while copies of its command were
 // still on their way; the client opened another one under its name, which knew of no serial number,
 // and a late copy was executed again. And a command that was asked for while an earlier one was
-// being repeated overtook it. Found by random runs (check --seeds 9423 --servers 5; seed 95928),
+// being repeated overtook it. Found by random runs (fuzz --seeds 9423 --servers 5; seed 95928),
 // shrunk.
 //
 // Goal:   §6.3, a command is executed at most once, and in the order in which its client sent them.
@@ -13,7 +13,7 @@
 #include <memory>
 
 #include "raft/sim/cluster/cluster.h"
-#include "raft/sim/language/script.h"
+#include "raft/sim/script/script.h"
 
 namespace raft::sim::late_copy_test {
 

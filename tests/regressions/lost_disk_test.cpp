@@ -8,7 +8,7 @@
 // snapshot.
 #include <algorithm>
 
-#include "raft/sim/story/describe.h"
+#include "raft/sim/events/describe.h"
 #include "tests/sim/helpers.h"
 
 namespace raft::sim::lost_disk_test {

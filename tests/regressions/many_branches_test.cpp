@@ -11,7 +11,7 @@
 #include <string>
 
 #include "raft/sim/history/history.h"
-#include "raft/sim/language/history_commands.h"
+#include "raft/sim/script/history_commands.h"
 
 namespace raft::sim::many_branches_test {
 

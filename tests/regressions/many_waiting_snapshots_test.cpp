@@ -1,6 +1,6 @@
 // Snapshots that waited for a slow disk doubled the work of every write, each of them.
 //
-// Goal:   a run ends in which sixty wait; found by raftarium check --like rabbitmq --seeds 8391.
+// Goal:   a run ends in which sixty wait; found by raftarium fuzz --like rabbitmq --seeds 8391.
 // Method: a leader whose disk stands still compacts its log entry by entry.
 #include <doctest/doctest.h>
 

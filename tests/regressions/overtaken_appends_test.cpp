@@ -8,8 +8,8 @@
 #include <doctest/doctest.h>
 
 #include "raft/sim/cluster/cluster.h"
-#include "raft/sim/language/client_commands.h"
-#include "raft/sim/language/setup_commands.h"
+#include "raft/sim/script/client_commands.h"
+#include "raft/sim/script/setup_commands.h"
 
 namespace raft::sim::overtaken_appends_test {
 

@@ -2,14 +2,14 @@
 //
 // The bug: asked of one server, a client's first command carries the opening of its session along;
 // so did its repetition. With few sessions kept, the first one had expired in between, unseen, and
-// with it the memory of the serial number. Found by `raftarium check` (seed 12529), shrunk.
+// with it the memory of the serial number. Found by `raftarium fuzz` (seed 12529), shrunk.
 //
 // Goal:   §6.3, a command is executed at most once, whatever became of its session.
 // Method: the shrunk run; the repetition must be answered as expired.
 #include <doctest/doctest.h>
 
 #include "raft/sim/cluster/cluster.h"
-#include "raft/sim/language/script.h"
+#include "raft/sim/script/script.h"
 
 namespace raft::sim::session_opened_twice_test {
 

@@ -11,8 +11,8 @@
 #include <string>
 #include <vector>
 
-#include "raft/sim/language/history_commands.h"
-#include "raft/sim/language/script.h"
+#include "raft/sim/script/history_commands.h"
+#include "raft/sim/script/script.h"
 #include "tests/chinese.h"
 #include "tests/render/find_item.h"
 

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "raft/sim/language/history_commands.h"
+#include "raft/sim/script/history_commands.h"
 #include "tests/chinese.h"
 #include "tests/render/find_item.h"
 

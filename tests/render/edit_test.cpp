@@ -5,9 +5,9 @@
 
 #include <string>
 
-#include "raft/sim/language/fault_commands.h"
-#include "raft/sim/language/script.h"
-#include "render/views/depiction.h"
+#include "raft/sim/script/fault_commands.h"
+#include "raft/sim/script/script.h"
+#include "render/views/cluster_display.h"
 #include "tests/render/find_item.h"
 
 namespace render::edit_test {

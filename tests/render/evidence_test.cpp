@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-#include "raft/sim/language/protocol_commands.h"
+#include "raft/sim/script/protocol_commands.h"
 #include "tests/render/find_item.h"
 
 namespace render::evidence_test {

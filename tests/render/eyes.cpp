@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <cmath>
 #include <numbers>
-#include "render/views/depiction.h"
+#include "render/views/cluster_display.h"
 
 namespace render {
 

@@ -5,7 +5,7 @@
 #include <span>
 #include <string_view>
 
-#include "render/kit/geometry.h"
+#include "render/widgets/geometry.h"
 
 namespace render {
 

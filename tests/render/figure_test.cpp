@@ -7,9 +7,9 @@
 
 #include <array>
 
-#include "render/kit/sketch.h"
-#include "render/kit/svg_canvas.h"
 #include "render/views/views.h"
+#include "render/widgets/display_list.h"
+#include "render/widgets/svg_canvas.h"
 #include "tests/render/find_item.h"
 #include "tests/render/headless.h"
 #include "tests/render/recording_canvas.h"

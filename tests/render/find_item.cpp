@@ -6,7 +6,7 @@
 #include <algorithm>
 
 #include "imgui_internal.h"
-#include "render/kit/imgui_canvas.h"
+#include "render/widgets/imgui_canvas.h"
 
 namespace render {
 

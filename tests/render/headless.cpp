@@ -5,9 +5,9 @@
 
 #include <cstring>
 
-#include "raft/sim/language/script.h"
-#include "render/kit/theme.h"
+#include "raft/sim/script/script.h"
 #include "render/views/screen.h"
+#include "render/widgets/theme.h"
 #include "tests/screen/picture_text.h"
 
 namespace render {

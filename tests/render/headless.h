@@ -6,13 +6,13 @@
 #include <vector>
 
 #include "imgui.h"
-#include "render/kit/theme.h"
 #include "render/views/intent.h"
 #include "render/views/layout.h"
 #include "render/views/stage/ring_layout.h"
 #include "render/views/ui_state.h"
 #include "render/views/view.h"
 #include "render/views/views.h"
+#include "render/widgets/theme.h"
 
 namespace render {
 

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <string>
 
-#include "raft/words/words.h"
+#include "raft/base/i18n.h"
 #include "tests/chinese.h"
 #include "tests/render/find_item.h"
 

@@ -7,10 +7,10 @@
 #include <string>
 #include <vector>
 
-#include "raft/sim/language/fault_commands.h"
-#include "raft/sim/language/protocol_commands.h"
-#include "raft/sim/language/time_commands.h"
-#include "render/views/depiction.h"
+#include "raft/sim/script/fault_commands.h"
+#include "raft/sim/script/protocol_commands.h"
+#include "raft/sim/script/time_commands.h"
+#include "render/views/cluster_display.h"
 #include "tests/render/find_item.h"
 #include "tests/screen/picture_text.h"
 

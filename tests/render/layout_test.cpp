@@ -8,8 +8,8 @@
 #include <utility>
 #include <vector>
 
-#include "render/kit/theme.h"
 #include "render/views/stage/ring_layout.h"
+#include "render/widgets/theme.h"
 
 namespace render::layout_test {
 

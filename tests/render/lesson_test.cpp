@@ -10,8 +10,8 @@
 #include <string>
 #include <vector>
 
-#include "raft/sim/language/fault_commands.h"
-#include "raft/sim/language/setup_commands.h"
+#include "raft/sim/script/fault_commands.h"
+#include "raft/sim/script/setup_commands.h"
 #include "render/views/views.h"
 #include "tests/chinese.h"
 #include "tests/render/find_item.h"

@@ -5,10 +5,10 @@
 
 #include <algorithm>
 
-#include "raft/sim/language/fault_commands.h"
-#include "raft/sim/language/protocol_commands.h"
-#include "raft/sim/language/setup_commands.h"
-#include "render/views/depiction.h"
+#include "raft/sim/script/fault_commands.h"
+#include "raft/sim/script/protocol_commands.h"
+#include "raft/sim/script/setup_commands.h"
+#include "render/views/cluster_display.h"
 #include "tests/render/find_item.h"
 
 namespace render::menu_test {

@@ -5,8 +5,8 @@
 
 #include <string>
 
-#include "raft/sim/language/script.h"
-#include "render/kit/match.h"
+#include "raft/sim/script/script.h"
+#include "render/widgets/fuzzy_match.h"
 #include "tests/chinese.h"
 #include "tests/render/find_item.h"
 

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "render/kit/canvas.h"
+#include "render/widgets/canvas.h"
 
 namespace render {
 

@@ -6,7 +6,7 @@
 
 #include <algorithm>
 
-#include "raft/sim/language/script.h"
+#include "raft/sim/script/script.h"
 #include "render/views/views.h"
 #include "tests/render/find_item.h"
 #include "tests/render/recording_canvas.h"

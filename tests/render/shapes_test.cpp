@@ -9,7 +9,7 @@
 #include <algorithm>
 #include <string>
 
-#include "render/views/depiction.h"
+#include "render/views/cluster_display.h"
 #include "tests/render/headless.h"
 #include "tests/render/recording_canvas.h"
 

@@ -7,8 +7,8 @@
 #include <filesystem>
 #include <fstream>
 
-#include "raft/sim/language/setup_commands.h"
-#include "raft/words/words.h"
+#include "raft/base/i18n.h"
+#include "raft/sim/script/setup_commands.h"
 #include "tests/chinese.h"
 #include "tests/render/find_item.h"
 

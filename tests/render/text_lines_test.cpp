@@ -1,6 +1,6 @@
 // Goal:   English breaks at blanks, Chinese between characters, and marks stay where they belong.
 // Method: known sentences, and random pieces in a row, broken at known widths.
-#include "render/kit/kit.h"
+#include "render/widgets/widgets.h"
 
 #include <doctest/doctest.h>
 

@@ -2,7 +2,7 @@
 //         meanings, and what is made for the last row is as large as it says.
 // Method: WCAG contrast of every pair of ink and ground; CIEDE2000 distances, also as people see
 //         who lack one kind of cone; hues, for red has one meaning only.
-#include "render/kit/theme.h"
+#include "render/widgets/theme.h"
 
 #include <doctest/doctest.h>
 

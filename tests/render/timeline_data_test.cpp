@@ -11,8 +11,8 @@
 #include <numeric>
 #include <set>
 
-#include "raft/sim/language/script.h"
-#include "render/views/depiction.h"
+#include "raft/sim/script/script.h"
+#include "render/views/cluster_display.h"
 
 namespace render::timeline_data_test {
 

@@ -7,7 +7,7 @@
 #include <optional>
 #include <string>
 
-#include "raft/sim/language/script.h"
+#include "raft/sim/script/script.h"
 #include "tests/render/find_item.h"
 #include "tests/screen/picture_text.h"
 

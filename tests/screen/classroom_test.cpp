@@ -4,11 +4,11 @@
 
 #include <string>
 
-#include "app/scenarios.h"
-#include "app/session_file.h"
-#include "raft/sim/history/look.h"
-#include "raft/sim/history/two_futures.h"
-#include "raft/sim/language/teaching_commands.h"
+#include "app/session/scenarios.h"
+#include "app/session/session_file.h"
+#include "raft/sim/history/history_queries.h"
+#include "raft/sim/history/what_if_run.h"
+#include "raft/sim/script/lesson_commands.h"
 #include "tests/screen/hand.h"
 #include "tests/screen/picture_text.h"
 

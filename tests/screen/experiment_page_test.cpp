@@ -4,9 +4,9 @@
 #include <string>
 #include <vector>
 
-#include "app/link.h"
-#include "raft/sim/experiment/plan.h"
-#include "raft/sim/language/teaching_commands.h"
+#include "app/session/link.h"
+#include "raft/sim/script/lesson_commands.h"
+#include "raft/verify/experiment/experiment_plan.h"
 #include "tests/screen/hand.h"
 #include "tests/screen/picture_text.h"
 

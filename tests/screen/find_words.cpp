@@ -9,8 +9,8 @@
 #include <cstdio>
 #include <string>
 
-#include "app/desktop/picture.h"
-#include "app/scenarios.h"
+#include "app/export/offscreen.h"
+#include "app/session/scenarios.h"
 #include "render/views/layout.h"
 #include "tests/screen/picture_text.h"
 

@@ -10,8 +10,8 @@
 #include <filesystem>
 #include <string>
 
-#include "app/desktop/picture.h"
-#include "app/scenarios.h"
+#include "app/export/offscreen.h"
+#include "app/session/scenarios.h"
 #include "imgui.h"
 #include "render/views/views.h"
 #include "tests/chinese.h"

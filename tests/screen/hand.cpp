@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <string>
 
-#include "app/frame.h"
+#include "app/session/frame.h"
 #include "render/views/layout.h"
 
 namespace app {

@@ -1,16 +1,16 @@
 // The program without its window, and a hand at its mouse and keyboard.
 //
-// What the hand does goes the way of the window's callbacks, through app/loop.h. How many
-// pictures pass meanwhile is the test's choice, none included: so slow is no machine.
+// What the hand does goes the way of the window's callbacks, through app/session/main_loop.h. How
+// many pictures pass meanwhile is the test's choice, none included: so slow is no machine.
 #pragma once
 
 #include <string_view>
 
-#include "app/loop.h"
-#include "app/session.h"
+#include "app/session/main_loop.h"
+#include "app/session/session.h"
 #include "imgui.h"
-#include "render/kit/geometry.h"
 #include "render/views/ui_state.h"
+#include "render/widgets/geometry.h"
 #include "tests/no_screen.h"
 
 namespace app {

@@ -1,15 +1,15 @@
 // Goal:   whatever is typed goes where it was going when it was typed, at any frame rate.
 // Method: a hand that is done with everything before the first picture comes; what it did is read
 //         from the session's own script.
-#include "app/loop.h"
+#include "app/session/main_loop.h"
 
 #include <doctest/doctest.h>
 
 #include <sstream>
 #include <string>
 
-#include "app/scenarios.h"
-#include "app/session_file.h"
+#include "app/session/scenarios.h"
+#include "app/session/session_file.h"
 #include "tests/screen/hand.h"
 
 namespace app::input_order_test {

@@ -2,7 +2,7 @@
 // Method: a hand opens a lesson after a scenario that wishes for another view.
 #include <doctest/doctest.h>
 
-#include "app/scenarios.h"
+#include "app/session/scenarios.h"
 #include "tests/screen/hand.h"
 
 namespace app::laboratory_test {

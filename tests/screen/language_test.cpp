@@ -11,11 +11,11 @@
 #include <string>
 #include <vector>
 
-#include "app/desktop/picture.h"
-#include "app/scenarios.h"
-#include "raft/rules.h"
-#include "raft/sim/language/profiles.h"
-#include "raft/sim/language/table.h"
+#include "app/export/offscreen.h"
+#include "app/session/scenarios.h"
+#include "raft/protocol/rules.h"
+#include "raft/sim/script/command_table.h"
+#include "raft/sim/script/profiles.h"
 #include "render/views/views.h"
 #include "tests/chinese.h"
 #include "tests/harness.h"

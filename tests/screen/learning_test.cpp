@@ -1,12 +1,12 @@
 // The course as a student meets it who makes mistakes: verdicts, help, and what stays.
-#include "app/learning.h"
+#include "app/session/learning.h"
 
 #include <doctest/doctest.h>
 
 #include <string>
 
-#include "app/figure.h"
-#include "app/figure_files.h"
+#include "app/export/figure.h"
+#include "app/export/figure_files.h"
 #include "render/views/course/lesson.h"
 #include "tests/screen/hand.h"
 #include "tests/screen/picture_text.h"

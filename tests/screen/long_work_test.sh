@@ -54,7 +54,7 @@ done
 echo 'say "x"' >"$folder/small.raft"
 for call in "run $folder/late.raft" "render $folder/late.raft -o $folder/a.png" \
     "render $folder/late.raft -o $folder/a.gif" "export $folder/late.raft -o $folder/b.raft" \
-    "export $folder/kept.raft -o $folder/b.raft" "check --seeds 1..99999999"; do
+    "export $folder/kept.raft -o $folder/b.raft" "fuzz --seeds 1..99999999"; do
     before=$(ls -A -I out "$folder")
     # Its own session, as a shell that waits for it gives it: with signals as they are by default.
     # shellcheck disable=SC2086  # Several words.

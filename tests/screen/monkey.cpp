@@ -33,13 +33,13 @@
 #include <variant>
 #include <vector>
 
-#include "app/scenarios.h"
-#include "app/session_file.h"
+#include "app/session/scenarios.h"
+#include "app/session/session_file.h"
 #include "imgui_internal.h"
+#include "raft/base/random.h"
 #include "raft/course/practice.h"
-#include "raft/random.h"
-#include "raft/sim/language/script.h"
-#include "raft/sim/language/table.h"
+#include "raft/sim/script/command_table.h"
+#include "raft/sim/script/script.h"
 #include "render/views/actions.h"
 #include "tests/screen/digest.h"
 #include "tests/screen/hand.h"

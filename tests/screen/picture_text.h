@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "render/kit/geometry.h"
+#include "render/widgets/geometry.h"
 
 namespace app {
 

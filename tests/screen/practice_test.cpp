@@ -6,10 +6,10 @@
 #include <string>
 #include <variant>
 
-#include "app/scenarios.h"
+#include "app/session/scenarios.h"
+#include "raft/course/exercise_scheduler.h"
 #include "raft/course/practice.h"
-#include "raft/course/student.h"
-#include "raft/sim/language/teaching_commands.h"
+#include "raft/sim/script/lesson_commands.h"
 #include "tests/screen/hand.h"
 
 namespace app::practice_test {

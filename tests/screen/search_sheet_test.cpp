@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
-#include "raft/course/inquiry.h"
-#include "raft/sim/language/teaching_commands.h"
+#include "raft/sim/script/lesson_commands.h"
+#include "raft/verify/model_check/inquiry.h"
 #include "tests/screen/hand.h"
 #include "tests/screen/picture_text.h"
 

@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "app/desktop/subcommands.h"
-#include "app/frame.h"
+#include "app/cli/subcommands.h"
+#include "app/session/frame.h"
 #include "render/views/screen.h"
 #include "tests/no_screen.h"
 #include "tests/screen/picture_text.h"

@@ -5,7 +5,7 @@
 #include <set>
 #include <utility>
 
-#include "raft/random.h"
+#include "raft/base/random.h"
 #include "raft/sim/cluster/time.h"
 
 namespace raft::sim::agenda_test {

@@ -1,6 +1,6 @@
 // Goal:   two futures of one past: where they part, what was done there, and how they differ now.
 // Method: branch a small history in known places; compare logs by hand.
-#include "raft/sim/history/look.h"
+#include "raft/sim/history/history_queries.h"
 
 #include <doctest/doctest.h>
 

@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <map>
 
-#include "raft/sim/story/describe.h"
+#include "raft/sim/events/describe.h"
 #include "tests/sim/helpers.h"
 
 namespace raft::sim::cause_test {

@@ -3,7 +3,7 @@
 // Method: a cluster of three with a known leader; conditions that hold, and that do not.
 #include <doctest/doctest.h>
 
-#include "raft/sim/language/check_commands.h"
+#include "raft/sim/script/expect_commands.h"
 #include "tests/sim/helpers.h"
 
 namespace raft::sim::check_test {

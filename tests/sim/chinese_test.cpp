@@ -7,14 +7,14 @@
 #include <string>
 #include <vector>
 
-#include "raft/sim/language/client_commands.h"
-#include "raft/sim/language/fault_commands.h"
-#include "raft/sim/language/hand_commands.h"
-#include "raft/sim/language/history_commands.h"
-#include "raft/sim/language/setup_commands.h"
-#include "raft/sim/language/table.h"
-#include "raft/sim/language/time_commands.h"
-#include "raft/sim/story/describe.h"
+#include "raft/sim/events/describe.h"
+#include "raft/sim/script/client_commands.h"
+#include "raft/sim/script/command_table.h"
+#include "raft/sim/script/fault_commands.h"
+#include "raft/sim/script/history_commands.h"
+#include "raft/sim/script/manual_commands.h"
+#include "raft/sim/script/setup_commands.h"
+#include "raft/sim/script/time_commands.h"
 #include "tests/sim/helpers.h"
 #include "tests/sim/history_helpers.h"
 

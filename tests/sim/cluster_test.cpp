@@ -8,7 +8,7 @@
 
 #include <map>
 
-#include "raft/sim/language/time_commands.h"
+#include "raft/sim/script/time_commands.h"
 #include "tests/sim/helpers.h"
 
 namespace raft::sim::cluster_test {

@@ -7,10 +7,10 @@
 #include <functional>
 #include <string>
 #include <vector>
-#include "raft/sim/language/fault_commands.h"
-#include "raft/sim/language/hand_commands.h"
-#include "raft/sim/language/setup_commands.h"
-#include "raft/sim/language/time_commands.h"
+#include "raft/sim/script/fault_commands.h"
+#include "raft/sim/script/manual_commands.h"
+#include "raft/sim/script/setup_commands.h"
+#include "raft/sim/script/time_commands.h"
 
 namespace raft::sim::command_test {
 

@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "raft/sim/cluster/print.h"
-#include "raft/sim/story/describe.h"
+#include "raft/sim/events/describe.h"
 
 namespace raft::sim {
 

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "raft/sim/story/describe.h"
+#include "raft/sim/events/describe.h"
 #include "tests/chinese.h"
 #include "tests/sim/describe_events.h"
 

@@ -1,6 +1,6 @@
 // Goal:   no reason is told in the words of another one, nor without words.
 // Method: every enumerator of every reason, in both languages.
-#include "raft/sim/story/describe.h"
+#include "raft/sim/events/describe.h"
 
 #include <doctest/doctest.h>
 

@@ -1,6 +1,6 @@
 // Goal:   every event has one whole, true sentence, with the rule behind it and where that stands.
 // Method: rows of (event, kind, sentence, sources), in English; the same filled in Chinese.
-#include "raft/sim/story/describe.h"
+#include "raft/sim/events/describe.h"
 
 #include <doctest/doctest.h>
 

@@ -8,13 +8,13 @@
 #include <string>
 #include <vector>
 
-#include "raft/sim/history/journal.h"
-#include "raft/sim/language/client_commands.h"
-#include "raft/sim/language/fault_commands.h"
-#include "raft/sim/language/hand_commands.h"
-#include "raft/sim/language/protocol_commands.h"
-#include "raft/sim/language/time_commands.h"
-#include "raft/sim/story/describe.h"
+#include "raft/sim/events/describe.h"
+#include "raft/sim/history/history_script.h"
+#include "raft/sim/script/client_commands.h"
+#include "raft/sim/script/fault_commands.h"
+#include "raft/sim/script/manual_commands.h"
+#include "raft/sim/script/protocol_commands.h"
+#include "raft/sim/script/time_commands.h"
 #include "tests/seeds.h"
 #include "tests/sim/helpers.h"
 #include "tests/sim/history_helpers.h"

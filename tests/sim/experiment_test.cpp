@@ -5,7 +5,7 @@
 #include <string>
 #include <utility>
 
-#include "raft/sim/experiment/study_report.h"
+#include "raft/verify/experiment/experiment_report.h"
 #include "tests/sim/helpers.h"
 
 namespace raft::sim::experiment_test {

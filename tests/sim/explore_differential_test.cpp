@@ -11,8 +11,8 @@
 #include <string>
 #include <vector>
 
-#include "raft/course/inquiry.h"
 #include "raft/sim/cluster/print.h"
+#include "raft/verify/model_check/inquiry.h"
 #include "tests/seeds.h"
 
 namespace raft::sim::explore_differential_test {

@@ -9,9 +9,9 @@
 #include <string>
 #include <vector>
 
-#include "raft/course/inquiry.h"
-#include "raft/sim/explore/loss_marks.h"
-#include "raft/sim/language/script.h"
+#include "raft/sim/script/script.h"
+#include "raft/verify/model_check/inquiry.h"
+#include "raft/verify/model_check/loss_marks.h"
 #include "tests/seeds.h"
 
 namespace raft::sim::explore_test {

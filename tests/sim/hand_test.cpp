@@ -4,7 +4,7 @@
 // Method: clusters in which nothing happens by itself; one command, then a look at what it did.
 #include <doctest/doctest.h>
 
-#include "raft/sim/language/hand_commands.h"
+#include "raft/sim/script/manual_commands.h"
 #include "tests/sim/helpers.h"
 
 namespace raft::sim::hand_test {

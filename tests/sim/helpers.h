@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "raft/sim/cluster/cluster.h"
-#include "raft/sim/language/script.h"
+#include "raft/sim/script/script.h"
 #include "tests/chinese.h"
 
 namespace raft::sim {

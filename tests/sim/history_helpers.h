@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "raft/sim/history/history.h"
-#include "raft/sim/language/script.h"
+#include "raft/sim/script/script.h"
 #include "tests/chinese.h"
 #include "tests/sim/state_text.h"
 

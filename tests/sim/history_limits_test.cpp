@@ -9,9 +9,9 @@
 #include <vector>
 
 #include "raft/sim/history/history.h"
-#include "raft/sim/language/client_commands.h"
-#include "raft/sim/language/fault_commands.h"
-#include "raft/sim/language/time_commands.h"
+#include "raft/sim/script/client_commands.h"
+#include "raft/sim/script/fault_commands.h"
+#include "raft/sim/script/time_commands.h"
 #include "tests/sim/state_text.h"
 
 namespace raft::sim::history_limits_test {

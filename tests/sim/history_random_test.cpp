@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-#include "raft/sim/history/journal.h"
+#include "raft/sim/history/history_script.h"
 #include "tests/seeds.h"
 #include "tests/sim/history_helpers.h"
 #include "tests/sim/random_values.h"

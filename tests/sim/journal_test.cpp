@@ -1,6 +1,6 @@
 // Goal:   what a history writes down rebuilds it, bit for bit, with all its branches.
 // Method: histories with acts in odd places are written, done again line by line, and compared.
-#include "raft/sim/history/journal.h"
+#include "raft/sim/history/history_script.h"
 
 #include <algorithm>
 

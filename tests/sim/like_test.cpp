@@ -6,8 +6,8 @@
 
 #include <algorithm>
 
-#include "raft/sim/check/swarm.h"
-#include "raft/sim/language/profiles.h"
+#include "raft/sim/script/profiles.h"
+#include "raft/verify/fuzz/fuzzer.h"
 #include "tests/seeds.h"
 #include "tests/sim/helpers.h"
 

@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-#include "raft/random.h"
+#include "raft/base/random.h"
 #include "raft/sim/cluster/linearizability.h"
 #include "tests/seeds.h"
 

@@ -8,7 +8,7 @@
 
 #include <map>
 
-#include "raft/random.h"
+#include "raft/base/random.h"
 #include "tests/chinese.h"
 #include "tests/seeds.h"
 

@@ -3,8 +3,8 @@
 // Method: small clusters; the commands by their text.
 #include <doctest/doctest.h>
 
-#include "raft/sim/language/protocol_commands.h"
-#include "raft/sim/language/setup_commands.h"
+#include "raft/sim/script/protocol_commands.h"
+#include "raft/sim/script/setup_commands.h"
 #include "tests/sim/helpers.h"
 
 namespace raft::sim::membership_test {

@@ -2,8 +2,8 @@
 // Method: three servers by hand with two vote requests on their way, #1 to S2 and #2 to S3.
 #include <doctest/doctest.h>
 
-#include "raft/sim/language/fault_commands.h"
-#include "raft/sim/language/message_commands.h"
+#include "raft/sim/script/fault_commands.h"
+#include "raft/sim/script/message_commands.h"
 #include "tests/sim/helpers.h"
 
 namespace raft::sim::message_hand_test {

@@ -5,8 +5,8 @@
 
 #include <doctest/doctest.h>
 
-#include "raft/sim/check/swarm.h"
-#include "raft/sim/language/profiles.h"
+#include "raft/sim/script/profiles.h"
+#include "raft/verify/fuzz/fuzzer.h"
 #include "tests/seeds.h"
 #include "tests/sim/helpers.h"
 #include "tests/sim/state_text.h"

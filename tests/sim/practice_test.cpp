@@ -17,11 +17,11 @@
 #include <vector>
 
 #include "raft/sim/cluster/cluster.h"
-#include "raft/sim/language/check_commands.h"
-#include "raft/sim/language/protocol_commands.h"
-#include "raft/sim/language/script.h"
-#include "raft/sim/language/teaching_commands.h"
-#include "raft/sim/language/time_commands.h"
+#include "raft/sim/script/expect_commands.h"
+#include "raft/sim/script/lesson_commands.h"
+#include "raft/sim/script/protocol_commands.h"
+#include "raft/sim/script/script.h"
+#include "raft/sim/script/time_commands.h"
 #include "tests/chinese.h"
 #include "tests/seeds.h"
 #include "tests/sim/helpers.h"

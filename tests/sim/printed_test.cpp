@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "raft/sim/language/setup_commands.h"
+#include "raft/sim/script/setup_commands.h"
 #include "tests/sim/helpers.h"
 #include "tests/sim/random_values.h"
 

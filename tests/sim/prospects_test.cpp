@@ -1,10 +1,10 @@
 // Goal:   the curve of random futures rises where a run was lost, and nowhere under Raft's rules.
 // Method: a disk that is lost at a known moment; the futures are lived again from their commands.
-#include "raft/sim/check/prospects.h"
+#include "raft/verify/fuzz/rollouts.h"
 
 #include <doctest/doctest.h>
 
-#include "raft/sim/check/swarm.h"
+#include "raft/verify/fuzz/fuzzer.h"
 #include "tests/seeds.h"
 #include "tests/sim/helpers.h"
 

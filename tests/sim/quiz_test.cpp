@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-#include "raft/random.h"
+#include "raft/base/random.h"
 #include "tests/seeds.h"
 #include "tests/sim/helpers.h"
 

@@ -4,8 +4,8 @@
 #include <iterator>
 #include <memory>
 
-#include "raft/safety.h"
-#include "raft/sim/language/setup_commands.h"
+#include "raft/protocol/safety.h"
+#include "raft/sim/script/setup_commands.h"
 
 namespace raft::sim {
 

@@ -11,9 +11,9 @@
 #include <utility>
 #include <vector>
 
-#include "raft/random.h"
-#include "raft/sim/language/script.h"
-#include "raft/sim/language/setup_commands.h"
+#include "raft/base/random.h"
+#include "raft/sim/script/script.h"
+#include "raft/sim/script/setup_commands.h"
 
 namespace raft::sim {
 

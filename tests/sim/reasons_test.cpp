@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <string>
 
-#include "raft/sim/story/describe.h"
+#include "raft/sim/events/describe.h"
 #include "tests/sim/helpers.h"
 
 namespace raft::sim::reasons_test {

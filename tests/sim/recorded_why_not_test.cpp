@@ -3,8 +3,8 @@
 
 #include <string>
 
-#include "raft/sim/check/remedies.h"
-#include "raft/sim/language/table.h"
+#include "raft/sim/script/command_table.h"
+#include "raft/verify/fuzz/fix_search.h"
 
 namespace raft::sim::recorded_why_not_test {
 

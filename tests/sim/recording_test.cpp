@@ -7,14 +7,14 @@
 #include <string>
 #include <vector>
 
-#include "raft/recording/log_reader.h"
-#include "raft/recording/report.h"
-#include "raft/recording/scripts.h"
-#include "raft/recording/stamps.h"
+#include "raft/logs/analysis_report.h"
+#include "raft/logs/log_reader.h"
+#include "raft/logs/timestamps.h"
+#include "raft/logs/trace_scripts.h"
 #include "raft/sim/cluster/cluster.h"
-#include "raft/sim/history/chronicle.h"
-#include "raft/sim/language/fault_commands.h"
-#include "raft/sim/language/script.h"
+#include "raft/sim/history/event_index.h"
+#include "raft/sim/script/fault_commands.h"
+#include "raft/sim/script/script.h"
 #include "tests/seeds.h"
 
 namespace raft::logs::recording_test {

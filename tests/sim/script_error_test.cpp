@@ -4,8 +4,8 @@
 
 #include <string>
 
-#include "raft/random.h"
-#include "raft/sim/language/script.h"
+#include "raft/base/random.h"
+#include "raft/sim/script/script.h"
 #include "tests/chinese.h"
 
 namespace raft::sim::script_error_test {

@@ -6,10 +6,10 @@
 #include <string>
 #include <vector>
 
-#include "raft/rules.h"
-#include "raft/sim/language/script.h"
-#include "raft/sim/language/setup_commands.h"
-#include "raft/sim/language/table.h"
+#include "raft/protocol/rules.h"
+#include "raft/sim/script/command_table.h"
+#include "raft/sim/script/script.h"
+#include "raft/sim/script/setup_commands.h"
 #include "tests/chinese.h"
 
 namespace raft::sim::script_help_test {

@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
-#include "raft/sim/language/history_commands.h"
-#include "raft/sim/language/script.h"
-#include "raft/sim/language/table.h"
+#include "raft/sim/script/command_table.h"
+#include "raft/sim/script/history_commands.h"
+#include "raft/sim/script/script.h"
 #include "tests/chinese.h"
 
 namespace raft::sim::script_history_test {

@@ -1,11 +1,11 @@
 // Goal:   every command of the language is understood, and printed in one canonical form.
 // Method: rows of (what a person types, what is printed); what is printed parses to the same again.
-#include "raft/sim/language/script.h"
+#include "raft/sim/script/script.h"
 
 #include <doctest/doctest.h>
 
 #include <string>
-#include "raft/sim/language/check_commands.h"
+#include "raft/sim/script/expect_commands.h"
 
 namespace raft::sim::script_test {
 

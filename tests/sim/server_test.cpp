@@ -5,7 +5,7 @@
 
 #include <doctest/doctest.h>
 
-#include "raft/sim/language/fault_commands.h"
+#include "raft/sim/script/fault_commands.h"
 #include "tests/sim/helpers.h"
 
 namespace raft::sim::server_test {

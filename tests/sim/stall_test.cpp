@@ -3,9 +3,9 @@
 // Method: make each standstill, and let time pass by the moment at which it counts.
 #include <doctest/doctest.h>
 
-#include "raft/sim/check/swarm.h"
-#include "raft/sim/cluster/names.h"
-#include "raft/sim/language/profiles.h"
+#include "raft/sim/cluster/enum_names.h"
+#include "raft/sim/script/profiles.h"
+#include "raft/verify/fuzz/fuzzer.h"
 #include "tests/seeds.h"
 #include "tests/sim/helpers.h"
 

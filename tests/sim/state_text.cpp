@@ -4,8 +4,8 @@
 #include <optional>
 #include <sstream>
 
-#include "raft/sim/language/script.h"
-#include "raft/sim/story/describe.h"
+#include "raft/sim/events/describe.h"
+#include "raft/sim/script/script.h"
 
 namespace raft::sim {
 

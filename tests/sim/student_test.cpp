@@ -1,6 +1,6 @@
 // Goal:   Exercises follow the student: what was refuted returns, what is known rests.
 // Method: students who are right, but for one belief, answer what they are given.
-#include "raft/course/student.h"
+#include "raft/course/exercise_scheduler.h"
 
 #include <doctest/doctest.h>
 
@@ -11,7 +11,7 @@
 #include <utility>
 #include <vector>
 
-#include "raft/sim/language/script.h"
+#include "raft/sim/script/script.h"
 
 namespace raft::sim::student_test {
 

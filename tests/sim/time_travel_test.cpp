@@ -12,10 +12,10 @@
 #include <string_view>
 #include <vector>
 
-#include "raft/random.h"
-#include "raft/sim/language/script.h"
-#include "raft/sim/language/time_commands.h"
-#include "raft/sim/story/describe.h"
+#include "raft/base/random.h"
+#include "raft/sim/events/describe.h"
+#include "raft/sim/script/script.h"
+#include "raft/sim/script/time_commands.h"
 #include "tests/chinese.h"
 #include "tests/sim/history_helpers.h"
 

@@ -4,7 +4,7 @@
 #include <doctest/doctest.h>
 
 #include "raft/sim/cluster/conditions.h"
-#include "raft/sim/language/time_commands.h"
+#include "raft/sim/script/time_commands.h"
 #include "tests/sim/helpers.h"
 
 namespace raft::sim::waiting_test {

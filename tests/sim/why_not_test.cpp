@@ -2,19 +2,19 @@
 // Method: states out of random runs with faults. Each obstacle is put to the proof on a copy, by
 //         real messages where it can be; then another copy gets the mends that are named, only
 //         those.
-#include "raft/sim/story/why_not.h"
+#include "raft/sim/events/why_not.h"
 
 #include <doctest/doctest.h>
 
 #include <map>
 
-#include "raft/sim/check/remedies.h"
-#include "raft/sim/check/swarm.h"
-#include "raft/sim/language/fault_commands.h"
-#include "raft/sim/language/hand_commands.h"
-#include "raft/sim/language/message_commands.h"
-#include "raft/sim/language/profiles.h"
-#include "raft/sim/language/why_not_command.h"
+#include "raft/sim/script/fault_commands.h"
+#include "raft/sim/script/manual_commands.h"
+#include "raft/sim/script/message_commands.h"
+#include "raft/sim/script/profiles.h"
+#include "raft/sim/script/why_not_command.h"
+#include "raft/verify/fuzz/fix_search.h"
+#include "raft/verify/fuzz/fuzzer.h"
 #include "tests/seeds.h"
 #include "tests/sim/helpers.h"
 

@@ -1,7 +1,7 @@
 // Goal:   from an election back through votes, requests and timers to what silenced the leader.
 // Method: five servers elect, their leader is silenced in each of the ways there are, another one
 //         is elected; the chain of its election must end at what was done.
-#include "raft/sim/history/look.h"
+#include "raft/sim/history/history_queries.h"
 
 #include <doctest/doctest.h>
 
@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "raft/sim/story/describe.h"
+#include "raft/sim/events/describe.h"
 #include "tests/sim/helpers.h"
 
 namespace raft::sim::why_test {

@@ -3,8 +3,8 @@
 #include <cstdio>
 #include <string>
 
-#include "app/json.h"
-#include "app/scenarios.h"
+#include "app/session/json.h"
+#include "app/session/scenarios.h"
 #include "raft/sim/history/history.h"
 #include "raft/sim/history/script_runner.h"
 

@@ -10,10 +10,10 @@
 #include <utility>
 #include <vector>
 
-#include "raft/configuration.h"
-#include "raft/course/practice/kinds.h"
-#include "raft/sim/language/fault_commands.h"
-#include "raft/sim/language/protocol_commands.h"
+#include "raft/course/practice/exercise_generators.h"
+#include "raft/protocol/configuration.h"
+#include "raft/sim/script/fault_commands.h"
+#include "raft/sim/script/protocol_commands.h"
 
 namespace raft::sim::practice {
 

@@ -6,12 +6,12 @@
 #include <string>
 #include <vector>
 
-#include "raft/check.h"
-#include "raft/configuration.h"
-#include "raft/course/practice/kinds.h"
-#include "raft/sim/language/fault_commands.h"
-#include "raft/sim/language/hand_commands.h"
-#include "raft/sim/language/protocol_commands.h"
+#include "raft/base/check.h"
+#include "raft/course/practice/exercise_generators.h"
+#include "raft/protocol/configuration.h"
+#include "raft/sim/script/fault_commands.h"
+#include "raft/sim/script/manual_commands.h"
+#include "raft/sim/script/protocol_commands.h"
 
 namespace raft::sim::practice {
 

@@ -10,9 +10,9 @@
 #include <variant>
 #include <vector>
 
-#include "raft/course/practice/kinds.h"
+#include "raft/course/practice/exercise_generators.h"
 #include "raft/course/quiz.h"
-#include "raft/sim/language/hand_commands.h"
+#include "raft/sim/script/manual_commands.h"
 
 namespace raft::sim::practice {
 

@@ -10,8 +10,8 @@
 #include <string_view>
 #include <vector>
 
-#include "raft/course/knowledge.h"
-#include "raft/course/practice/draft.h"
+#include "raft/course/practice/script_draft.h"
+#include "raft/course/review_state.h"
 #include "raft/course/scenario.h"
 
 namespace raft::sim {

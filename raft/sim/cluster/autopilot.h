@@ -7,7 +7,7 @@
 #include <optional>
 #include <vector>
 
-#include "raft/node.h"
+#include "raft/protocol/node.h"
 #include "raft/sim/cluster/options.h"
 
 namespace raft::sim {

@@ -6,7 +6,7 @@
 #include <utility>
 #include <variant>
 
-#include "raft/check.h"
+#include "raft/base/check.h"
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/cluster/simulation.h"
 

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "raft/entry.h"
+#include "raft/protocol/entry.h"
 #include "raft/sim/cluster/cluster_event.h"
 #include "raft/sim/cluster/linearizability.h"
 #include "raft/sim/cluster/network.h"

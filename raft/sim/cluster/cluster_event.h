@@ -7,13 +7,13 @@
 #include <type_traits>
 #include <variant>
 
-#include "raft/check.h"
-#include "raft/event.h"
-#include "raft/message.h"
-#include "raft/ready.h"
-#include "raft/sim/cluster/subjects.h"
+#include "raft/base/check.h"
+#include "raft/base/i18n.h"
+#include "raft/protocol/event.h"
+#include "raft/protocol/message.h"
+#include "raft/protocol/ready.h"
+#include "raft/sim/cluster/command_args.h"
 #include "raft/sim/cluster/time.h"
-#include "raft/words/words.h"
 
 namespace raft::sim {
 

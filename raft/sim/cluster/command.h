@@ -1,4 +1,4 @@
-// `Command`: a type-erased script command. The concrete commands are in raft/sim/language/.
+// `Command`: a type-erased script command. The concrete commands are in raft/sim/script/.
 //
 // Menu entries, keys, drags and script lines all produce a `Command` and pass it to `Cluster::Do`,
 // which is the only way to act on a cluster.

@@ -5,12 +5,12 @@
 #include <optional>
 #include <vector>
 
-#include "raft/node.h"
+#include "raft/protocol/node.h"
+#include "raft/protocol/vote.h"
 #include "raft/sim/cluster/cluster_event.h"
+#include "raft/sim/cluster/command_args.h"
 #include "raft/sim/cluster/outcome.h"
-#include "raft/sim/cluster/subjects.h"
 #include "raft/sim/cluster/time.h"
-#include "raft/vote.h"
 
 namespace raft::sim {
 

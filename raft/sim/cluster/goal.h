@@ -5,7 +5,7 @@
 #include <optional>
 #include <vector>
 
-#include "raft/types.h"
+#include "raft/protocol/types.h"
 
 namespace raft::sim {
 

@@ -7,7 +7,7 @@
 #include <limits>
 #include <utility>
 
-#include "raft/check.h"
+#include "raft/base/check.h"
 #include "raft/sim/cluster/print.h"
 
 namespace raft::sim {

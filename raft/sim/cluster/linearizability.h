@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "raft/entry.h"
+#include "raft/protocol/entry.h"
 #include "raft/sim/cluster/cluster_event.h"
 #include "raft/sim/cluster/time.h"
 

@@ -8,11 +8,11 @@
 #include <utility>
 #include <vector>
 
-#include "raft/message.h"
+#include "raft/protocol/message.h"
 #include "raft/sim/cluster/cluster_event.h"
+#include "raft/sim/cluster/command_args.h"
 #include "raft/sim/cluster/options.h"
 #include "raft/sim/cluster/rng.h"
-#include "raft/sim/cluster/subjects.h"
 #include "raft/sim/cluster/time.h"
 
 namespace raft::sim {

@@ -2,8 +2,8 @@
 
 #include "raft/sim/cluster/options.h"
 
-#include "raft/check.h"
-#include "raft/random.h"
+#include "raft/base/check.h"
+#include "raft/base/random.h"
 
 namespace raft::sim {
 

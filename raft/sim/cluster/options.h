@@ -4,9 +4,9 @@
 #include <cstdint>
 #include <variant>
 
-#include "raft/node_options.h"
+#include "raft/base/i18n.h"
+#include "raft/protocol/node_options.h"
 #include "raft/sim/cluster/time.h"
-#include "raft/words/words.h"
 
 namespace raft::sim {
 

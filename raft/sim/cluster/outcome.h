@@ -7,8 +7,8 @@
 #include <string_view>
 #include <utility>
 
-#include "raft/types.h"
-#include "raft/words/words.h"
+#include "raft/base/i18n.h"
+#include "raft/protocol/types.h"
 
 namespace raft::sim {
 

@@ -6,8 +6,8 @@
 #include <string>
 #include <variant>
 
-#include "raft/check.h"
-#include "raft/rules.h"
+#include "raft/base/check.h"
+#include "raft/protocol/rules.h"
 
 namespace raft::sim {
 

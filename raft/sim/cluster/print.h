@@ -8,9 +8,9 @@
 #include <vector>
 
 #include "raft/sim/cluster/cluster_event.h"
-#include "raft/sim/cluster/names.h"
+#include "raft/sim/cluster/command_args.h"
+#include "raft/sim/cluster/enum_names.h"
 #include "raft/sim/cluster/options.h"
-#include "raft/sim/cluster/subjects.h"
 
 namespace raft::sim {
 

@@ -6,7 +6,7 @@
 
 #include <cstdint>
 
-#include "raft/random.h"
+#include "raft/base/random.h"
 #include "raft/sim/cluster/time.h"
 
 namespace raft::sim {

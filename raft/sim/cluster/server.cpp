@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "raft/check.h"
+#include "raft/base/check.h"
 
 namespace raft::sim {
 

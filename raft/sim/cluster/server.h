@@ -8,14 +8,14 @@
 #include <utility>
 #include <vector>
 
-#include "raft/node.h"
-#include "raft/ready.h"
+#include "raft/protocol/node.h"
+#include "raft/protocol/ready.h"
+#include "raft/protocol/snapshot.h"
+#include "raft/protocol/state_machine.h"
 #include "raft/sim/cluster/autopilot.h"
 #include "raft/sim/cluster/cluster_event.h"
 #include "raft/sim/cluster/options.h"
 #include "raft/sim/cluster/time.h"
-#include "raft/snapshot.h"
-#include "raft/state_machine.h"
 
 namespace raft::sim {
 

@@ -8,7 +8,7 @@
 #include <utility>
 #include <variant>
 
-#include "raft/sim/cluster/links.h"
+#include "raft/sim/cluster/message_delivery.h"
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/cluster/simulation.h"
 

@@ -7,8 +7,8 @@
 #include <string>
 #include <utility>
 
-#include "raft/check.h"
-#include "raft/sim/cluster/links.h"
+#include "raft/base/check.h"
+#include "raft/sim/cluster/message_delivery.h"
 
 namespace raft::sim {
 

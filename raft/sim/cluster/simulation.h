@@ -12,7 +12,7 @@
 #include <utility>
 #include <vector>
 
-#include "raft/safety.h"
+#include "raft/protocol/safety.h"
 #include "raft/sim/cluster/clients.h"
 #include "raft/sim/cluster/cluster_event.h"
 #include "raft/sim/cluster/command.h"

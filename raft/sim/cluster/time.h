@@ -9,7 +9,7 @@
 #include <limits>
 #include <vector>
 
-#include "raft/types.h"
+#include "raft/protocol/types.h"
 
 namespace raft::sim {
 

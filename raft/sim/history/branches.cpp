@@ -7,9 +7,9 @@
 #include <utility>
 
 #include "raft/sim/history/history.h"
-#include "raft/sim/language/history_commands.h"
-#include "raft/sim/language/script.h"
-#include "raft/sim/language/time_commands.h"
+#include "raft/sim/script/history_commands.h"
+#include "raft/sim/script/script.h"
+#include "raft/sim/script/time_commands.h"
 
 namespace raft::sim {
 

@@ -7,13 +7,13 @@
 #include <memory>
 #include <utility>
 
-#include "raft/check.h"
+#include "raft/base/check.h"
 #include "raft/sim/cluster/conditions.h"
-#include "raft/sim/history/look.h"
-#include "raft/sim/language/history_commands.h"
-#include "raft/sim/language/script.h"
-#include "raft/sim/language/setup_commands.h"
-#include "raft/sim/language/time_commands.h"
+#include "raft/sim/history/history_queries.h"
+#include "raft/sim/script/history_commands.h"
+#include "raft/sim/script/script.h"
+#include "raft/sim/script/setup_commands.h"
+#include "raft/sim/script/time_commands.h"
 
 namespace raft::sim {
 

@@ -19,7 +19,7 @@
 #include "raft/sim/cluster/command.h"
 #include "raft/sim/cluster/outcome.h"
 #include "raft/sim/cluster/time.h"
-#include "raft/sim/history/chronicle.h"
+#include "raft/sim/history/event_index.h"
 
 namespace raft::sim {
 

@@ -5,13 +5,13 @@
 #include <algorithm>
 #include <utility>
 
-#include "raft/sim/history/look.h"
-#include "raft/sim/language/check_commands.h"
-#include "raft/sim/language/history_commands.h"
-#include "raft/sim/language/setup_commands.h"
-#include "raft/sim/language/teaching_commands.h"
-#include "raft/sim/language/time_commands.h"
-#include "raft/sim/language/why_not_command.h"
+#include "raft/sim/history/history_queries.h"
+#include "raft/sim/script/expect_commands.h"
+#include "raft/sim/script/history_commands.h"
+#include "raft/sim/script/lesson_commands.h"
+#include "raft/sim/script/setup_commands.h"
+#include "raft/sim/script/time_commands.h"
+#include "raft/sim/script/why_not_command.h"
 
 namespace raft::sim {
 

@@ -17,7 +17,7 @@
 
 #include "raft/sim/cluster/conditions.h"
 #include "raft/sim/history/history.h"
-#include "raft/sim/language/script.h"
+#include "raft/sim/script/script.h"
 
 namespace raft::sim {
 

@@ -7,13 +7,13 @@
 #include <string>
 #include <vector>
 
-#include "raft/sim/language/protocol_commands.h"
-#include "raft/sim/language/script.h"
-#include "raft/sim/language/setup_commands.h"
-#include "raft/sim/language/teaching_commands.h"
+#include "raft/sim/script/lesson_commands.h"
+#include "raft/sim/script/protocol_commands.h"
+#include "raft/sim/script/script.h"
+#include "raft/sim/script/setup_commands.h"
 #include "render/views/actions.h"
+#include "render/views/cluster_display.h"
 #include "render/views/course/lesson.h"
-#include "render/views/depiction.h"
 #include "render/views/stage/ring_layout.h"
 #include "render/views/views.h"
 

@@ -5,11 +5,11 @@
 #include <string>
 #include <vector>
 
-#include "raft/sim/language/history_commands.h"
-#include "raft/sim/language/profiles.h"
-#include "raft/sim/language/script.h"
+#include "raft/sim/script/history_commands.h"
+#include "raft/sim/script/profiles.h"
+#include "raft/sim/script/script.h"
 #include "render/views/actions.h"
-#include "render/views/depiction.h"
+#include "render/views/cluster_display.h"
 #include "render/views/panels/why_not_card.h"
 #include "render/views/views.h"
 

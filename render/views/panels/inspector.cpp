@@ -6,9 +6,9 @@
 #include <utility>
 #include <vector>
 
-#include "raft/sim/language/script.h"
-#include "raft/sim/story/describe.h"
-#include "render/views/depiction.h"
+#include "raft/sim/events/describe.h"
+#include "raft/sim/script/script.h"
+#include "render/views/cluster_display.h"
 #include "render/views/views.h"
 
 namespace render {

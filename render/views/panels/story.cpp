@@ -7,9 +7,9 @@
 #include <unordered_map>
 #include <vector>
 
-#include "raft/sim/history/look.h"
-#include "raft/sim/story/describe.h"
-#include "render/views/depiction.h"
+#include "raft/sim/events/describe.h"
+#include "raft/sim/history/history_queries.h"
+#include "render/views/cluster_display.h"
 #include "render/views/views.h"
 
 namespace render {

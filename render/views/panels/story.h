@@ -8,8 +8,8 @@
 
 #include "raft/sim/cluster/cluster_event.h"
 #include "raft/sim/cluster/time.h"
-#include "render/kit/icons.h"
 #include "render/views/translator.h"
+#include "render/widgets/icons.h"
 
 namespace render {
 

@@ -7,9 +7,9 @@
 #include <utility>
 #include <vector>
 
-#include "raft/sim/language/history_commands.h"
-#include "raft/sim/language/profiles.h"
-#include "render/views/depiction.h"
+#include "raft/sim/script/history_commands.h"
+#include "raft/sim/script/profiles.h"
+#include "render/views/cluster_display.h"
 #include "render/views/panels/timeline_data.h"
 #include "render/views/shapes.h"
 #include "render/views/views.h"

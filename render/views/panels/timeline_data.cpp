@@ -9,10 +9,10 @@
 #include <unordered_map>
 #include <utility>
 
-#include "raft/event.h"
-#include "raft/sim/history/look.h"
-#include "raft/sim/language/script.h"
-#include "render/views/depiction.h"
+#include "raft/protocol/event.h"
+#include "raft/sim/history/history_queries.h"
+#include "raft/sim/script/script.h"
+#include "render/views/cluster_display.h"
 
 namespace render {
 

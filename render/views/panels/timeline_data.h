@@ -9,9 +9,9 @@
 #include <string>
 #include <vector>
 
-#include "raft/message.h"
+#include "raft/protocol/message.h"
 #include "raft/sim/history/history.h"
-#include "render/views/depiction.h"
+#include "render/views/cluster_display.h"
 #include "render/views/shapes.h"
 #include "render/views/view.h"
 

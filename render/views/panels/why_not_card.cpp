@@ -5,9 +5,9 @@
 #include <utility>
 
 #include "imgui.h"
-#include "raft/sim/check/remedies.h"
-#include "raft/sim/language/history_commands.h"
-#include "raft/sim/language/time_commands.h"
+#include "raft/sim/script/history_commands.h"
+#include "raft/sim/script/time_commands.h"
+#include "raft/verify/fuzz/fix_search.h"
 #include "render/views/views.h"
 
 namespace render {

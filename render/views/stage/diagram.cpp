@@ -8,10 +8,10 @@
 #include <string>
 #include <vector>
 
-#include "raft/sim/history/look.h"
-#include "raft/sim/language/script.h"
+#include "raft/sim/history/history_queries.h"
+#include "raft/sim/script/script.h"
 #include "render/views/bands.h"
-#include "render/views/depiction.h"
+#include "render/views/cluster_display.h"
 #include "render/views/panels/timeline_data.h"
 #include "render/views/shapes.h"
 #include "render/views/views.h"

@@ -4,12 +4,12 @@
 #include <span>
 #include <string>
 
-#include "raft/rules.h"
-#include "raft/sim/language/fault_commands.h"
-#include "raft/sim/language/protocol_commands.h"
-#include "raft/sim/language/script.h"
-#include "raft/sim/language/time_commands.h"
-#include "render/views/depiction.h"
+#include "raft/protocol/rules.h"
+#include "raft/sim/script/fault_commands.h"
+#include "raft/sim/script/protocol_commands.h"
+#include "raft/sim/script/script.h"
+#include "raft/sim/script/time_commands.h"
+#include "render/views/cluster_display.h"
 #include "render/views/shapes.h"
 #include "render/views/views.h"
 

@@ -6,7 +6,7 @@
 #include <string>
 #include <utility>
 
-#include "render/views/depiction.h"
+#include "render/views/cluster_display.h"
 #include "render/views/panels/why_not_card.h"
 #include "render/views/shapes.h"
 #include "render/views/views.h"

@@ -2,7 +2,7 @@
 #include <algorithm>
 #include <string>
 
-#include "render/views/depiction.h"
+#include "render/views/cluster_display.h"
 #include "render/views/shapes.h"
 #include "render/views/views.h"
 

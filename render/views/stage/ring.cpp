@@ -6,11 +6,11 @@
 #include <string>
 #include <variant>
 
-#include "raft/sim/language/fault_commands.h"
-#include "raft/sim/language/message_commands.h"
-#include "raft/sim/language/script.h"
+#include "raft/sim/script/fault_commands.h"
+#include "raft/sim/script/message_commands.h"
+#include "raft/sim/script/script.h"
+#include "render/views/cluster_display.h"
 #include "render/views/course/lesson.h"
-#include "render/views/depiction.h"
 #include "render/views/layout.h"
 #include "render/views/panels/why_not_card.h"
 #include "render/views/stage/ring_layout.h"

@@ -7,8 +7,8 @@
 #include <span>
 #include <vector>
 
-#include "render/kit/geometry.h"
 #include "render/views/shapes.h"
+#include "render/widgets/geometry.h"
 
 namespace render {
 

@@ -6,7 +6,7 @@
 #include <string>
 
 #include "render/views/bands.h"
-#include "render/views/depiction.h"
+#include "render/views/cluster_display.h"
 #include "render/views/shapes.h"
 #include "render/views/views.h"
 

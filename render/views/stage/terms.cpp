@@ -4,9 +4,9 @@
 #include <cmath>
 #include <string>
 
-#include "raft/sim/history/look.h"
+#include "raft/sim/history/history_queries.h"
 #include "render/views/bands.h"
-#include "render/views/depiction.h"
+#include "render/views/cluster_display.h"
 #include "render/views/shapes.h"
 #include "render/views/views.h"
 

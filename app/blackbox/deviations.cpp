@@ -1,0 +1,332 @@
+// Finds deviations from Raft by differential testing: the reference node is put in the same state
+// as the server under test and given the same message.
+//
+// Choices that the paper leaves open are not deviations: when to send, how much, and when to apply.
+// Section numbers here refer to the Raft paper, which is what course labs use.
+#include <algorithm>
+#include <bit>
+#include <functional>
+
+#include "app/blackbox/test_run.h"
+#include "raft/protocol/commit.h"
+#include "raft/sim/cluster/print.h"
+
+namespace app::blackbox {
+
+namespace {
+
+constexpr MsgId kRuleOfStaleTerms =
+    _("A request of an earlier term is refused, and changes nothing.");
+constexpr MsgId kRuleOfTheDisk =
+    _("currentTerm, votedFor and the log are on disk before any message tells of them, and are "
+      "read again at the start.");
+constexpr MsgId kRuleOfOneVote =
+    _("A server votes for one candidate a term, the first that asks with a log that will do; only "
+      "a higher term clears votedFor.");
+constexpr MsgId kRuleOfPrev =
+    _("AppendEntries of the present term succeeds exactly when the log holds an entry of "
+      "prevLogTerm at prevLogIndex, also "
+      "when it carries no entries.");
+
+class TurnJudge {
+  public:
+    using Verdict = std::optional<Deviation>;
+
+    explicit TurnJudge(const TestRun& test_run) : test_run_(test_run) {
+        if (!turn_.message) return;
+        const auto& known = test_run.posted()[*turn_.message].message.known;
+        if (known) message_ = &*known;
+    }
+
+    [[nodiscard]] Verdict Judge() const {
+        Verdict hindering;
+        for (const auto rule :
+             {&TurnJudge::Terms, &TurnJudge::Vote, &TurnJudge::Election, &TurnJudge::Append,
+              &TurnJudge::Install, &TurnJudge::Commit, &TurnJudge::Requests, &TurnJudge::Disk}) {
+            Verdict verdict = (this->*rule)();
+            if (verdict && verdict->unsafe) return verdict;
+            if (verdict && !hindering) hindering = verdict;
+        }
+        return hindering;
+    }
+
+  private:
+    template <class Body>
+    [[nodiscard]] const Body* Got() const {
+        return message_ == nullptr ? nullptr : std::get_if<Body>(&message_->body);
+    }
+
+    template <class Body>
+    [[nodiscard]] const Body* Replied() const {
+        for (const SentMessage& sent : turn_.output->send) {
+            if (!sent.known || sent.to != message_->from) continue;
+            if (const auto* const body = std::get_if<Body>(&sent.known->body)) return body;
+        }
+        return nullptr;
+    }
+
+    // With commit index 0, the reference node takes no shortcuts and decides as Figure 2 does.
+    [[nodiscard]] raft::Node Ours() const {
+        return MakeReferenceNode(turn_.server, test_run_.plan().servers, before_, 0);
+    }
+
+    template <class Judged>
+    Judged StepOf(raft::Node& ours) const {
+        ours.Step(*message_);
+        raft::Ready ready;
+        ours.TakeReady(ready);
+        return std::get<Judged>(*std::ranges::find_if(ready.events, [](const raft::Event& event) {
+            return std::holds_alternative<Judged>(event);
+        }));
+    }
+
+    [[nodiscard]] Verdict Terms() const {
+        const auto went = [&] {
+            return FormatText(_("Yours went from term {from} back to term {to}."),
+                              {{"from", before_.term}, {"to", after_.term}});
+        };
+        if (after_.term < before_.term) {
+            if (turn_.kind == TestStep::Kind::kCrash)
+                return Deviation{"§5.2", kRuleOfTheDisk, went()};
+            return Deviation{"§5.1", _("currentTerm never falls."), went()};
+        }
+        if (message_ == nullptr || message_->term <= before_.term) return {};
+        if (after_.term >= message_->term && after_.role == Role::kFollower) return {};
+        // Ignoring a message entirely is as safe as losing it.
+        const auto* const vote = Replied<raft::RequestVoteReply>();
+        const auto* const append = Replied<raft::AppendEntriesReply>();
+        const bool actions = after_.term != before_.term || (vote != nullptr && vote->granted) ||
+                             (append != nullptr && append->success);
+        return Deviation{
+            "§5.1",
+            _("Whoever sees a higher term, in a request or a reply, takes it and becomes a "
+              "follower."),
+            FormatText(_("Yours saw term {term}, and is no follower of it."),
+                       {{"term", message_->term}}),
+            {},
+            actions};
+    }
+
+    [[nodiscard]] Verdict Vote() const {
+        if (Got<raft::RequestVote>() == nullptr) return {};
+        const auto* const reply = Replied<raft::RequestVoteReply>();
+        const bool granted = reply != nullptr && reply->granted;
+        raft::Node ours = Ours();
+        const auto judged = StepOf<raft::VoteJudged>(ours);
+        if (granted == (judged.verdict == raft::VoteVerdict::kGranted)) return {};
+        if (!granted)
+            return Deviation{"§5.2", kRuleOfOneVote, _("Yours did not grant its vote."), judged,
+                             false};
+        const MsgId yours = _("Yours granted its vote.");
+        if (judged.verdict == raft::VoteVerdict::kStaleTerm)
+            return Deviation{"§5.1", kRuleOfStaleTerms, yours, judged};
+        if (judged.verdict == raft::VoteVerdict::kAlreadyVoted)
+            return Deviation{"§5.2", kRuleOfOneVote, yours, judged};
+        return Deviation{"§5.4.1",
+                         _("A vote goes only to a log that is at least as up-to-date: the later "
+                           "last term wins, and only between equal terms the longer log."),
+                         yours, judged};
+    }
+
+    [[nodiscard]] Verdict Election() const {
+        const bool led = before_.role == Role::kLeader && before_.term == after_.term;
+        const auto votes = static_cast<std::size_t>(std::popcount(after_.votes)) + 1;
+        const bool wins = after_.role == Role::kLeader;
+        if (led || wins == (votes >= majority_) || (!wins && after_.role != Role::kCandidate))
+            return {};
+        if (turn_.message && message_ == nullptr) return {};  // It may use its own vote messages.
+        const MsgId yours =
+            wins
+                ? _("Yours leads term {term} with {votes} of the {needed} votes that it needs in "
+                    "that term, its own included.")
+                : _("Yours has {votes} votes in term {term}, its own included, and does not lead.");
+        return Deviation{
+            "§5.2",
+            _("A candidate wins by the votes of a majority for its present term; each voter counts "
+              "once, and a reply of an earlier term not at all."),
+            FormatText(yours, {{"term", after_.term}, {"votes", votes}, {"needed", majority_}}),
+            {},
+            wins};
+    }
+
+    [[nodiscard]] Verdict Append() const {
+        using enum raft::AppendVerdict;
+        if (Got<raft::AppendEntries>() == nullptr) return {};
+        const auto* const reply = Replied<raft::AppendEntriesReply>();
+        const bool success = reply != nullptr && reply->success;
+        const bool unchanged = after_.log.SameAs(before_.log);
+        raft::Node ours = Ours();
+        const auto judged = StepOf<raft::AppendJudged>(ours);
+        const MsgId yours =
+            success ? _("Yours answered with success.") : _("Yours did not answer with success.");
+        if (judged.verdict == kStaleTerm && (success || !unchanged)) {
+            return Deviation{"§5.1", kRuleOfStaleTerms,
+                             success ? yours : _("Yours changed its log."), judged};
+        }
+        if ((judged.verdict == kTooShort || judged.verdict == kConflict) && success)
+            return Deviation{"§5.3", kRuleOfPrev, yours, judged};
+        if (judged.verdict != kAccepted) return {};
+        if (!success && unchanged) return Deviation{"§5.3", kRuleOfPrev, yours, judged, false};
+        if (after_.role != Role::kFollower) {
+            return Deviation{"§5.2",
+                             _("A candidate that hears the leader of its term becomes a follower."),
+                             _("Yours did not."),
+                             {},
+                             false};
+        }
+        // Like etcd, it may reply with just its commitIndex to a request that starts below it.
+        if (unchanged && judged.prev.index < before_.applied && reply->match <= before_.applied)
+            return {};
+        return Accepted(ours, judged, success ? reply->match : 0);
+    }
+
+    [[nodiscard]] Verdict Accepted(const raft::Node& ours, const raft::AppendJudged& judged,
+                                   Index match) const {
+        if (after_.log.base() == before_.log.base() && !after_.log.SameAs(ours.log())) {
+            return Deviation{"§5.3",
+                             _("Entries are removed only from the first one that conflicts with a "
+                               "new one (same index, other term), and then all that follow; what "
+                               "is new is appended and kept."),
+                             FormatText(_("Yours has the log {yours}, where ours has {ours}."),
+                                        {{"yours", LocalizedText(LogText(after_.log))},
+                                         {"ours", LocalizedText(LogText(ours.log()))}})};
+        }
+        const Index agreed = judged.prev.index + judged.entries;
+        const auto settled = [&](Index index) {
+            return index <= after_.log.last_index() &&
+                   test_run_.committed().TermAt(index) == after_.log.TermAt(index);
+        };
+        if (after_.applied > std::max(before_.applied, ours.commit_index()) &&
+            !settled(after_.applied)) {
+            return Deviation{
+                "§5.3",
+                _("A follower commits up to leaderCommit or the last entry of this very request, "
+                  "whichever is less."),
+                FormatText(_("Yours applied up to index {yours}; this request allows {ours}."),
+                           {{"yours", after_.applied}, {"ours", ours.commit_index()}})};
+        }
+        if (match <= std::max(agreed, after_.applied) || settled(match) ||
+            after_.log.TermAt(match) == message_->term)
+            return {};
+        return Deviation{"§5.3",
+                         _("A success vouches for the log up to prevLogIndex plus the entries of "
+                           "the request, and no further."),
+                         FormatText(_("Yours answered matchIndex {yours}, ours {ours}."),
+                                    {{"yours", match}, {"ours", agreed}})};
+    }
+
+    [[nodiscard]] Verdict Install() const {
+        const auto* const install = Got<raft::InstallSnapshot>();
+        if (install == nullptr || after_.log.last_index() >= before_.log.last_index()) return {};
+        if (install->last_included.index > before_.log.base().index &&
+            !before_.log.Matches(install->last_included))
+            return {};
+        return Deviation{
+            "§7",
+            _("A snapshot of what the log already holds leaves the entries after it in place."),
+            _("Yours changed its log.")};
+    }
+
+    // Checks commits against the persisted logs, which is all that a leader may rely on.
+    [[nodiscard]] Verdict Commit() const {
+        const Index known = std::max(test_run_.committed().last_index(), after_.log.base().index);
+        if (after_.role != Role::kLeader || after_.applied <= known) return {};
+        std::vector<Index> matches;
+        for (const NodeId id : test_run_.ids()) {
+            Index& match = matches.emplace_back(after_.log.last_index());
+            while (match > known &&
+                   test_run_.state(id).log.TermAt(match) != after_.log.TermAt(match))
+                --match;
+        }
+        std::ranges::sort(matches, std::greater{});
+        const auto judged =
+            raft::JudgeCommit(after_.log, after_.term, known, matches[majority_ - 1]);
+        if (judged.index < after_.applied) {
+            const auto holders = std::ranges::count_if(
+                matches, [&](Index match) { return match >= after_.applied; });
+            return Deviation{
+                "§5.3",
+                _("A leader commits what a majority has kept; matchIndex is only what a follower "
+                  "has confirmed in this term."),
+                FormatText(
+                    _("Yours committed index {index}, which is on {holders} of {servers} disks."),
+                    {{"index", after_.applied},
+                     {"holders", holders},
+                     {"servers", matches.size()}})};
+        }
+        if (judged.verdict != raft::CommitVerdict::kOlderTerm) return {};
+        return Deviation{"§5.4.2",
+                         _("A leader commits by counting copies only an entry of its own term; "
+                           "earlier ones are committed with it (Figure 8)."),
+                         FormatText(_("Yours, leading term {term}, committed index {index} of term "
+                                      "{earlier}; ours waits."),
+                                    {{"term", after_.term},
+                                     {"index", after_.applied},
+                                     {"earlier", *after_.log.TermAt(after_.applied)}})};
+    }
+
+    [[nodiscard]] bool IsOwnLog(const raft::AppendEntries& append) const {
+        const raft::Log& log = after_.log;
+        Index index = append.prev.index;
+        if (index < log.base().index) return true;
+        return log.Matches(append.prev) &&
+               std::ranges::all_of(append.entries, [&](const raft::Entry& entry) {
+                   return ++index <= log.last_index() && log.At(index) == entry;
+               });
+    }
+
+    [[nodiscard]] Verdict Requests() const {
+        for (const SentMessage& sent : turn_.output->send) {
+            if (!sent.known) continue;
+            const auto yours = [&] {
+                return FormatText(_("Yours has kept the log {log}, and sent {fields}."),
+                                  {{"log", LocalizedText(LogText(after_.log))},
+                                   {"fields", LocalizedText(FieldsText(sent))}});
+            };
+            const auto* const vote = std::get_if<raft::RequestVote>(&sent.known->body);
+            if (vote != nullptr && vote->last_entry != after_.log.last()) {
+                return Deviation{"§5.4.1",
+                                 _("RequestVote names the last entry of the candidate's log."),
+                                 yours()};
+            }
+            const auto* const append = std::get_if<raft::AppendEntries>(&sent.known->body);
+            if (append != nullptr && (after_.role != Role::kLeader || !IsOwnLog(*append))) {
+                return Deviation{"§5.3",
+                                 _("Only a leader sends AppendEntries: a piece of the log that it "
+                                   "has kept, and the index and term of the entry before it."),
+                                 yours()};
+            }
+        }
+        return {};
+    }
+
+    [[nodiscard]] Verdict Disk() const {
+        if (test_run_.plan().stage < TestLevel::kDisk || turn_.output->send.empty()) return {};
+        if (after_.persisted_term != after_.term) {
+            return Deviation{"§5.2", kRuleOfTheDisk,
+                             FormatText(_("Yours is in term {term}, and its disk says {kept}."),
+                                        {{"term", after_.term}, {"kept", after_.persisted_term}})};
+        }
+        if (!after_.vote || after_.vote == after_.persisted_vote) return {};
+        return Deviation{
+            "§5.2", kRuleOfTheDisk,
+            FormatText(
+                _("Yours has voted for {candidate} in term {term}, and its disk does not say so."),
+                {{"candidate", raft::sim::PrintServer(*after_.vote)}, {"term", after_.term}})};
+    }
+
+    const TestRun& test_run_;
+    const ServerTurn& turn_ = test_run_.turns().back();
+    const InferredState& before_ = turn_.before;
+    const InferredState& after_ = turn_.after;
+    std::size_t majority_ = raft::MajorityOf(test_run_.ids().size());
+    const raft::Message* message_ = nullptr;  // Null unless the input is one of the paper's RPCs.
+};
+
+}  // namespace
+
+std::optional<Deviation> JudgeTurn(const TestRun& test_run) {
+    return TurnJudge(test_run).Judge();
+}
+
+}  // namespace app::blackbox

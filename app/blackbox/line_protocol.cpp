@@ -1,0 +1,277 @@
+// Parses and formats the tester's line protocol. Responses are untrusted, so every field is
+// checked.
+#include "app/blackbox/line_protocol.h"
+
+#include <algorithm>
+#include <memory>
+#include <utility>
+
+#include "app/session/json.h"
+#include "app/session/parse_values.h"
+#include "raft/sim/cluster/print.h"
+
+namespace app::blackbox {
+
+namespace {
+
+// Returns null for invalid JSON, and for nesting so deep that serializing it would overflow the
+// stack.
+Json ParseShallow(std::string_view line) {
+    constexpr int kDeepest = 200;
+    bool too_deep = false;
+    Json::parser_callback_t watch;
+    if (line.size() > 10 * kDeepest) {
+        watch = [&](int depth, Json::parse_event_t, Json&) {
+            return !(too_deep |= depth > kDeepest);
+        };
+    }
+    Json json = Json::parse(line, watch, false);
+    if (too_deep || json.is_discarded()) return nullptr;
+    return json;
+}
+
+// Returns `object[key]`, or null if it is absent.
+const Json& Under(const Json& object, const char* key) {
+    static const Json kAbsent;
+    const auto found = object.find(key);
+    return found == object.end() ? kAbsent : *found;
+}
+
+// Decodes one response. After an error it continues with zero values, and reports the first error.
+class OutputReader {
+  public:
+    OutputReader(NodeId from, std::uint32_t servers) : from_(from), servers_(servers) {}
+
+    Result<ServerOutput> Read(const Json& json) {
+        for (auto field = json.begin(); field != json.end(); ++field) {
+            const std::string& key = field.key();
+            if (key == "role" || key == "term" || key == "keep" || key == "send" || key == "apply")
+                continue;
+            return Error{
+                FormatText(_("an answer has role, term, keep, send and apply, but no \"{key}\""),
+                           {{"key", key}})};
+        }
+        ServerOutput output;
+        const std::string role = Text(json, "role");
+        if (role == "leader") output.role = Role::kLeader;
+        if (role == "candidate") output.role = Role::kCandidate;
+        if (role != raft::NameOf(output.role))
+            Want(json, "role", _("\"follower\", \"candidate\" or \"leader\""));
+        output.term = Whole(json, "term");
+        const Json& keep = Under(json, "keep");
+        if (keep.is_object()) ReadKeep(keep, output);
+        if (!keep.is_object() && !keep.is_null()) Want(json, "keep", _("an object"));
+        for (const Json& message : List(json, "send")) output.send.push_back(ReadMessage(message));
+        for (const Json& item : List(json, "apply")) {
+            const bool restores = !Under(item, "data").is_null() && Command(item).empty();
+            output.apply.push_back(
+                {Whole(item, "index"), restores, restores ? Text(item, "data") : Command(item)});
+        }
+        if (!problem_.empty()) return Error{problem_};
+        return output;
+    }
+
+  private:
+    void Want(const Json& object, const char* key, const MsgId& wanted) {
+        if (!problem_.empty()) return;
+        problem_ = FormatText(_("\"{key}\" must be {wanted} in {object}"),
+                              {{"key", key}, {"wanted", wanted}, {"object", Line(object)}});
+    }
+
+    std::uint64_t Whole(const Json& object, const char* key) {
+        constexpr double kMost = 1e9;
+        const Json& value = Under(object, key);
+        // Some JSON libraries write integers as 3.0.
+        const double number = value.is_number() ? value.get<double>() : -1;
+        if (number >= 0 && number <= kMost && number == static_cast<int>(number))
+            return static_cast<std::uint64_t>(number);
+        Want(object, key, _("a whole number from 0 to 10^9"));
+        return 0;
+    }
+
+    bool Flag(const Json& object, const char* key) {
+        if (Under(object, key).is_boolean()) return Under(object, key).get<bool>();
+        Want(object, key, _("true or false"));
+        return false;
+    }
+
+    std::string Text(const Json& object, const char* key) {
+        if (Under(object, key).is_string()) return Under(object, key).get<std::string>();
+        Want(object, key, _("a string"));
+        return {};
+    }
+
+    // Accepts null as an empty list, which is how Go encodes a nil slice.
+    const Json& List(const Json& object, const char* key) {
+        const Json& list = Under(object, key);
+        if (!list.is_null() && !list.is_array()) Want(object, key, _("a list"));
+        return list;
+    }
+
+    std::string Command(const Json& object) {
+        std::string text = Under(object, "command").is_null() ? "" : Text(object, "command");
+        if (text.empty() ||
+            (text.starts_with("x=") && ParseExactNumber<std::uint32_t>(text.substr(2))))
+            return text;
+        Want(object, "command", _("as a client gave it, or null for a no-op"));
+        return {};
+    }
+
+    raft::Entries ReadEntries(const Json& object, const char* key) {
+        std::vector<raft::Entry> entries;
+        for (const Json& item : List(object, key)) {
+            raft::Entry& entry = entries.emplace_back();
+            entry.term = Whole(item, "term");
+            if (entry.term == 0)
+                Want(item, "term", _("1 or more (leave out a dummy entry at index 0)"));
+            const std::string command = Command(item);
+            if (command.empty()) continue;
+            entry.payload = std::make_shared<raft::Payload>(
+                raft::Command{{.key = "x", .value = command.substr(2)}});
+        }
+        return raft::Entries(std::move(entries));
+    }
+
+    raft::EntryId LastIncluded(const Json& object) {
+        return {Whole(object, "lastIncludedTerm"), Whole(object, "lastIncludedIndex")};
+    }
+
+    void ReadKeep(const Json& keep, ServerOutput& output) {
+        for (auto field = keep.begin(); field != keep.end(); ++field)
+            output.keep[field.key()] = Line(*field);
+        if (keep.contains("currentTerm")) output.persisted_term = Whole(keep, "currentTerm");
+        if (keep.contains("votedFor")) {
+            const bool nobody =
+                Under(keep, "votedFor").is_null() || output.keep["votedFor"] == "-1";
+            output.persisted_vote = static_cast<NodeId>(nobody ? 0 : Whole(keep, "votedFor"));
+        }
+        if (keep.contains("log")) output.persisted_log = ReadEntries(keep, "log");
+        if (keep.contains("snapshot")) output.persisted_snapshot.emplace();
+        if (const Json& snapshot = Under(keep, "snapshot"); !snapshot.is_null()) {
+            output.persisted_snapshot = LastIncluded(snapshot);
+            if (output.persisted_snapshot->index > 0) output.snapshot_data = Text(snapshot, "data");
+        }
+    }
+
+    std::optional<raft::MessageBody> ReadBody(const std::string& type, const Json& json) {
+        if (type == "RequestVote")
+            return raft::RequestVote{{Whole(json, "lastLogTerm"), Whole(json, "lastLogIndex")}};
+        if (type == "RequestVoteReply") return raft::RequestVoteReply{Flag(json, "voteGranted")};
+        if (type == "AppendEntries") {
+            return raft::AppendEntries{{Whole(json, "prevLogTerm"), Whole(json, "prevLogIndex")},
+                                       ReadEntries(json, "entries"),
+                                       Whole(json, "leaderCommit")};
+        }
+        if (type == "AppendEntriesReply") {
+            const bool success = Flag(json, "success");
+            return raft::AppendEntriesReply{
+                success, success && json.contains("matchIndex") ? Whole(json, "matchIndex") : 0};
+        }
+        if (type == "InstallSnapshot") return raft::InstallSnapshot{LastIncluded(json)};
+        if (type == "InstallSnapshotReply") return raft::InstallSnapshotReply{};
+        return std::nullopt;
+    }
+
+    SentMessage ReadMessage(Json json) {
+        SentMessage message{from_, static_cast<NodeId>(Whole(json, "to")), Text(json, "type")};
+        if (message.to == from_ || Number(message.to) == 0 || Number(message.to) > servers_) {
+            Want(json, "to", _("one of its peers"));
+        }
+        const std::string& type = message.type;
+        const bool word =
+            !type.empty() && std::ranges::all_of(type, [](char c) { return c > ' ' && c <= '~'; });
+        if (!word || type == "start" || type == "tick" || type == "command" || type == "snapshot") {
+            Want(json, "type", _("one word, other than start, tick, command and snapshot"));
+        }
+        if (auto body = ReadBody(type, json))
+            message.known = {from_, message.to, Whole(json, "term"), std::move(*body)};
+        if (!problem_.empty()) return message;
+        json["from"] = Number(from_);
+        message.line = Line(json);
+        return message;
+    }
+
+    NodeId from_;
+    std::uint32_t servers_;
+    LocalizedText problem_{};
+};
+
+bool SameJson(const Json& one, const Json& other) {
+    if (!one.is_structured() || one.type() != other.type()) return one == other;
+    if (one.size() != other.size()) return false;
+    if (one.is_array()) return std::equal(one.begin(), one.end(), other.begin(), SameJson);
+    for (auto field = one.begin(); field != one.end(); ++field) {
+        if (!SameJson(*field, Under(other, field.key().c_str()))) return false;
+    }
+    return true;
+}
+
+}  // namespace
+
+Result<ServerOutput> ReadOutput(std::string_view line, NodeId from, std::uint32_t servers) {
+    const Json json = ParseShallow(line);
+    if (json.is_object()) return OutputReader(from, servers).Read(json);
+    return Error{
+        FormatText(_("\"{line}\" is no JSON object; print your own notes on standard error"),
+                   {{"line", line}})};
+}
+
+bool SameOutput(std::string_view one, std::string_view other) {
+    return one == other || SameJson(ParseShallow(one), ParseShallow(other));
+}
+
+std::string FieldsText(const SentMessage& message) {
+    const auto* const append =
+        message.known ? std::get_if<raft::AppendEntries>(&message.known->body) : nullptr;
+    const Json json = ParseShallow(message.line);
+    std::string text;
+    for (auto field = json.begin(); field != json.end(); ++field) {
+        const std::string& key = field.key();
+        if (key == "type" || key == "from" || key == "to") continue;
+        text += (text.empty() ? "" : ", ") + key + " ";
+        text += key == "entries" && append != nullptr
+                    ? raft::sim::PrintEntries({append->entries.begin(), append->entries.end()})
+                    : Line(*field);
+    }
+    return text;
+}
+
+std::string LogText(const raft::Log& log) {
+    const raft::Entries entries = log.Slice(log.first_index(), log.last_index() - log.base().index);
+    std::string text = raft::sim::PrintEntries({entries.begin(), entries.end()});
+    if (log.base().index == 0) return text;
+    return "snapshot(index " + std::to_string(log.base().index) + ", term " +
+           std::to_string(log.base().term) + ") + " + text;
+}
+
+std::string CommandIn(const raft::Entry& entry) {
+    return entry.command() == nullptr ? "" : "x=" + entry.command()->operation.value;
+}
+
+std::string StartInput(NodeId id, std::uint32_t servers, std::uint32_t seed,
+                       const PersistedValues& disk) {
+    Json input{{"type", "start"},
+               {"id", Number(id)},
+               {"peers", Json::array()},
+               {"seed", seed},
+               {"disk", Json::object()}};
+    for (std::uint32_t peer = 1; peer <= servers; ++peer) {
+        if (peer != Number(id)) input["peers"].push_back(peer);
+    }
+    for (const auto& [key, value] : disk) input["disk"][key] = ParseShallow(value);
+    return Line(input);
+}
+
+std::string TickInput() {
+    return R"({"type":"tick","ms":)" + std::to_string(kTickMs) + "}";
+}
+
+std::string CommandInput(const std::string& command) {
+    return Line({{"type", "command"}, {"command", command}});
+}
+
+std::string SnapshotInput(Index index, const std::string& data) {
+    return Line({{"type", "snapshot"}, {"index", index}, {"data", data}});
+}
+
+}  // namespace app::blackbox

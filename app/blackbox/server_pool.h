@@ -1,0 +1,35 @@
+// Runs the servers under test as subprocesses: one line in, one line out; a crash is SIGKILL.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "app/blackbox/line_protocol.h"
+
+namespace app::blackbox {
+
+constexpr std::uint32_t kTestServersMax = 9;
+
+// A server's unparsed response to one input.
+struct RawAnswer {
+    std::string line{};
+    std::string stderr_text{};  // The last 4,000 bytes that it wrote to standard error meanwhile.
+    LocalizedText problem{};    // Why there is no usable line; empty on success.
+    bool hung = false;          // The response timed out.
+};
+
+// The interface to the servers under test. `ask` sends one input and returns the response, starting
+// the server first if it is not running. `end` kills the server.
+struct ServerPool {
+    std::function<RawAnswer(NodeId, const std::string& input)> ask{};
+    std::function<void(NodeId)> end{};
+};
+
+// Returns a pool that runs each server as `program` (executable and arguments), or an error if that
+// cannot be started. The processes are killed when the last copy of the pool is destroyed, or on
+// SIGTERM or SIGHUP. REQUIRES: no other process pool exists.
+[[nodiscard]] Result<ServerPool> ProcessPool(const std::vector<std::string>& program);
+
+}  // namespace app::blackbox

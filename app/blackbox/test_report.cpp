@@ -1,0 +1,382 @@
+// Describes each turn of a test run as its input and the server's reaction, in text or as a script.
+#include "app/blackbox/test_report.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <sstream>
+#include <vector>
+
+#include "app/session/json.h"
+#include "raft/sim/cluster/print.h"
+#include "raft/sim/events/describe.h"
+#include "raft/sim/script/trace_commands.h"
+
+namespace app::blackbox {
+
+using raft::sim::PrintServer;
+
+namespace {
+
+// Prefixes each line of `text` with `lead`.
+std::string LinesBehind(const std::string& lead, const std::string& text) {
+    std::istringstream lines(text);
+    std::string all;
+    for (std::string line; std::getline(lines, line);) all += lead + line + "\n";
+    return all;
+}
+
+// Returns the indices of all turns except ticks and initial starts that had no effect.
+std::vector<std::size_t> TurnsToReport(const TestRun& test_run) {
+    std::vector<std::size_t> told;
+    for (std::size_t i = 0; i < test_run.turns().size(); ++i) {
+        const ServerTurn& turn = test_run.turns()[i];
+        const bool routine = turn.step == 0 || turn.kind == TestStep::Kind::kWait;
+        if (!routine || !turn.idle() || !turn.after.log.SameAs(turn.before.log)) told.push_back(i);
+    }
+    return told;
+}
+
+LocalizedText ArrivalSentence(const TestRun& test_run, const ServerTurn& turn) {
+    const PostedMessage& posted = test_run.posted()[*turn.message];
+    const bool first =
+        &*std::ranges::find(test_run.turns(), turn.message, &ServerTurn::message) == &turn;
+    const MsgId words =
+        turn.recovery_ms ? _("{server} gets {type} from {sender}: {fields}.")
+        : first          ? _("{server} gets {type} from {sender}, sent in step {step}: {fields}.")
+                : _("{server} gets once more {type} from {sender}, sent in step {step}: {fields}.");
+    return FormatText(words, {{"server", PrintServer(turn.server)},
+                              {"type", posted.message.type},
+                              {"sender", PrintServer(posted.message.from)},
+                              {"step", posted.step},
+                              {"fields", LocalizedText(FieldsText(posted.message))}});
+}
+
+LocalizedText InputSentence(const TestRun& test_run, const ServerTurn& turn) {
+    const raft::FormatArg server("server", PrintServer(turn.server));
+    switch (turn.kind) {
+        case TestStep::Kind::kDeliver:
+            return ArrivalSentence(test_run, turn);
+        case TestStep::Kind::kCommand:
+            return FormatText(_("A client gives {server} the command {command}."),
+                              {server, {"command", turn.command}});
+        case TestStep::Kind::kSnapshot:
+            return FormatText(_("{server} is given a snapshot up to index {index}."),
+                              {server, {"index", turn.before.applied}});
+        case TestStep::Kind::kCrash:
+            if (turn.step == 0)
+                return FormatText(_("{server} starts with an empty disk."), {server});
+            return FormatText(
+                _("{server} crashes, and starts from its disk: currentTerm {term}, votedFor "
+                  "{vote}, log {log}."),
+                {server,
+                 {"term", turn.before.persisted_term},
+                 {"vote", turn.before.persisted_vote == NodeId{}
+                              ? "null"
+                              : PrintServer(turn.before.persisted_vote)},
+                 {"log", LocalizedText(LogText(turn.before.log))}});
+        case TestStep::Kind::kWait:
+        case TestStep::Kind::kRecovery:
+            break;
+    }
+    if (turn.recovery_ms) return FormatText(_("The clock of {server} ticks."), {server});
+    return FormatText(
+        _("{ms} ms pass for {server}."),
+        {server,
+         {"ms", kTickMs * std::ranges::count(test_run.turns(), turn.step, &ServerTurn::step)}});
+}
+
+// Shows a reply with its fields. Groups requests by type; their fields are shown on delivery.
+void AddSendSentences(const std::vector<SentMessage>& send, std::vector<LocalizedText>& sentences) {
+    std::set<std::string> told;
+    for (const SentMessage& sent : send) {
+        if (!told.insert(sent.type).second) continue;
+        if (sent.type.ends_with("Reply")) {
+            sentences.push_back(FormatText(_("It replies: {fields}."),
+                                           {{"fields", LocalizedText(FieldsText(sent))}}));
+            continue;
+        }
+        std::string receivers;
+        for (const SentMessage& other : send) {
+            if (other.type == sent.type)
+                receivers += (receivers.empty() ? "" : ", ") + PrintServer(other.to);
+        }
+        sentences.push_back(FormatText(_("It sends {type} to {servers}."),
+                                       {{"type", sent.type}, {"servers", receivers}}));
+    }
+}
+
+// Returns "" if the server did nothing.
+std::string OutputSentences(const ServerTurn& turn, Language language) {
+    if (turn.output == nullptr)
+        return FormatText(_("The input was {line}"), {{"line", LocalizedText(turn.input)}})
+            .In(language);
+    std::vector<LocalizedText> sentences;
+    const InferredState& after = turn.after;
+    if (after.role != turn.before.role || after.term != turn.before.term) {
+        const MsgId is = after.role == Role::kLeader      ? _("It is now leader of term {term}.")
+                         : after.role == Role::kCandidate ? _("It is now candidate in term {term}.")
+                                                          : _("It is now follower in term {term}.");
+        sentences.push_back(FormatText(is, {{"term", after.term}}));
+    }
+    if (!after.log.SameAs(turn.before.log))
+        sentences.push_back(
+            FormatText(_("Its log is now {log}."), {{"log", LocalizedText(LogText(after.log))}}));
+    for (const AppliedItem& item : turn.output->apply) {
+        const MsgId does = item.restores ? _("It applies a snapshot up to index {index}.")
+                                         : _("It applies {command} at index {index}.");
+        sentences.push_back(FormatText(
+            does, {{"index", item.index}, {"command", item.text.empty() ? "noop" : item.text}}));
+    }
+    AddSendSentences(turn.output->send, sentences);
+    std::string text;
+    for (const LocalizedText& sentence : sentences)
+        text += (text.ends_with('.') ? " " : "") + sentence.In(language);
+    return text;
+}
+
+std::string TurnText(const TestRun& test_run, const ServerTurn& turn, Language language) {
+    const std::string margin(9, ' ');
+    const std::string label =
+        (turn.recovery_ms ? std::to_string(*turn.recovery_ms) + " ms" : std::to_string(turn.step)) +
+        "  ";
+    std::string text = margin.substr(std::min(label.size(), margin.size())) + label +
+                       InputSentence(test_run, turn).In(language) + "\n";
+    text += LinesBehind(margin + "  ", OutputSentences(turn, language));
+    text += LinesBehind(margin + "  | ", turn.answer.stderr_text);
+    if (&turn == test_run.FirstDeviation())
+        text += LinesBehind("     >>  ", DeviationText(turn, language));
+    return text;
+}
+
+LocalizedText RecoverySentence(NodeId absent) {
+    return FormatText(
+        absent == NodeId{}
+            ? _("It is calm: all clocks run alike, and every new message arrives.")
+            : _("{server} is cut off. For the others it is calm: their clocks run alike, "
+                "and every new message arrives."),
+        {{"server", PrintServer(absent)}});
+}
+
+// Describes all turns. Of a long recovery phase, shows only the beginning and the end.
+std::string TurnsText(const TestRun& test_run, Language language) {
+    constexpr std::size_t kFirstRecoveryTurns = 18;
+    constexpr std::size_t kLastRecoveryTurns = 6;
+    const std::vector<std::size_t> told = TurnsToReport(test_run);
+    std::string blackbox;
+    std::string recovery;
+    for (std::size_t i = 0, in_recovery = 0; i < told.size(); ++i) {
+        const ServerTurn& turn = test_run.turns()[told[i]];
+        if (!turn.recovery_ms) {
+            blackbox += TurnText(test_run, turn, language);
+        } else if (++in_recovery <= kFirstRecoveryTurns || i + kLastRecoveryTurns >= told.size() ||
+                   &turn == test_run.FirstDeviation()) {
+            recovery += TurnText(test_run, turn, language);
+        } else if (!recovery.ends_with("...\n")) {
+            recovery += "    ...\n";
+        }
+    }
+    if (!test_run.turns().back().recovery_ms) return blackbox;
+    return blackbox + (blackbox.empty() ? "" : "\n") +
+           RecoverySentence(test_run.plan().steps.back().server).In(language) + "\n" + recovery;
+}
+
+LocalizedText FailureSentence(const TestFailure& failure) {
+    return FormatText(_("FAILED. {name}: {detail}."),
+                      {{"name", failure.name}, {"detail", failure.detail}});
+}
+
+// Writes one `seen` line per turn. Turns are evenly spaced, since a run has no global clock.
+class TraceWriter {
+  public:
+    TraceWriter(const TestRun& test_run, Language language)
+        : test_run_(test_run), language_(language), told_(TurnsToReport(test_run)) {
+        // A stalled recovery phase only repeats itself, so truncate it.
+        constexpr std::size_t kStalledRecoveryTurnsMax = 60;
+        if (test_run.failure()->kind != TestFailure::Kind::kLiveness) return;
+        told_.resize(
+            std::min(told_.size(), test_run.plan().steps.size() + kStalledRecoveryTurnsMax));
+    }
+
+    std::string Write() {
+        text_ = "cluster " + std::to_string(test_run_.ids().size()) + "\nrecorded logs\n";
+        for (const NodeId id : test_run_.ids()) {
+            Add({.server = id,
+                 .state = ObservedServerState::kFollower,
+                 .text = LocalizedText(InputSentence(test_run_, {.server = id}).In(language_))});
+        }
+        Say(_("A storm of your server, with the messages that arrived. Its steps are drawn 10 ms "
+              "apart, however long they took.")
+                .In(language_));
+        for (std::size_t position = 0; position < told_.size(); ++position) WriteTurn(position);
+        text_ += "run " + raft::sim::PrintDuration(kApart) + "\n";
+        Say(FailureSentence(*test_run_.failure()).In(language_));
+        return text_ + "pause-here\n";
+    }
+
+  private:
+    using Observation = raft::sim::Observation;
+    using ObservedServerState = raft::sim::ObservedServerState;
+    static constexpr raft::Micros kApart = 10 * raft::kMillisecond;
+
+    // Sanitizes server output: a script text must be one line of UTF-8 of bounded length.
+    static std::string OneLine(std::string text) {
+        constexpr std::size_t kLongest = 900;
+        std::ranges::replace_if(
+            text, [](unsigned char c) { return c < ' '; }, ' ');
+        text.resize(std::min(text.find_last_not_of(' ') + 1, kLongest));
+        return Json::parse(Line(text)).get<std::string>();
+    }
+
+    void Say(const std::string& text) {
+        text_ += "say " + raft::sim::PrintText(OneLine(text)) + "\n";
+    }
+
+    void Add(const Observation& seen) {
+        text_ += seen.Text() + "\n";
+        lines_ += 1;
+    }
+
+    // Includes the entries compacted into a snapshot, because traces have no snapshots.
+    [[nodiscard]] std::vector<raft::Entry> WholeLog(const raft::Log& log) const {
+        std::vector<raft::Entry> all;
+        for (Index index = 1; index <= log.last_index(); ++index) {
+            const raft::Log& holder = index < log.first_index() ? test_run_.committed() : log;
+            if (index < holder.first_index() || index > holder.last_index()) break;
+            all.push_back(holder.At(index));
+        }
+        return all;
+    }
+
+    [[nodiscard]] Observation ChangesOf(const ServerTurn& turn) const {
+        const InferredState& before = turn.before;
+        const InferredState& after = turn.after;
+        const bool starts = turn.kind == TestStep::Kind::kCrash;
+        Observation seen{.server = turn.server};
+        if (starts || after.role != before.role || after.term != before.term) {
+            seen.state = static_cast<ObservedServerState>(after.role);
+            seen.term = after.term;
+        }
+        if (after.vote != before.vote || after.term != before.term) seen.vote = after.vote;
+        if (after.applied != (starts ? 0 : before.applied)) seen.commit = after.applied;
+        const auto old_log = WholeLog(before.log);
+        const auto new_log = WholeLog(after.log);
+        if (old_log == new_log) return seen;
+        seen.entries.assign(std::ranges::mismatch(old_log, new_log).in2, new_log.end());
+        seen.first = new_log.size() - seen.entries.size() + 1;
+        return seen;
+    }
+
+    void WriteTurn(std::size_t position) {
+        const ServerTurn& turn = test_run_.turns()[told_[position]];
+        const bool crashes = turn.step > 0 && turn.kind == TestStep::Kind::kCrash;
+        const std::string pause =
+            "run " + raft::sim::PrintDuration(crashes ? kApart / 2 : kApart) + "\n";
+        text_ += pause;
+        if (crashes) {
+            Add({.server = turn.server,
+                 .state = ObservedServerState::kDown,
+                 .text = LocalizedText(FormatText(_("The process of {server} is killed."),
+                                                  {{"server", PrintServer(turn.server)}})
+                                           .In(language_))});
+            text_ += pause;
+        }
+        Observation seen = ChangesOf(turn);
+        for (std::size_t later = position + 1; later < told_.size(); ++later) {
+            const auto message = test_run_.turns()[told_[later]].message;
+            if (!message || test_run_.posted()[*message].turn != told_[position]) continue;
+            const auto& known = test_run_.posted()[*message].message.known;
+            if (known)
+                seen.sent.push_back({TypeOf(*known), known->to,
+                                     static_cast<raft::Micros>(later - position) * kApart,
+                                     raft::sim::Inject{*known}});
+        }
+        if (turn.message)
+            seen.because = lines_ - line_of_turn_[test_run_.posted()[*turn.message].turn];
+        if (seen.because > Observation::kBecauseMax) seen.because = 0;
+        const std::string number = turn.recovery_ms ? "" : "(" + std::to_string(turn.step) + ") ";
+        seen.text = LocalizedText(OneLine(number + InputSentence(test_run_, turn).In(language_) +
+                                          " " + OutputSentences(turn, language_) +
+                                          LinesBehind(" | ", turn.answer.stderr_text)));
+        line_of_turn_[told_[position]] = lines_;
+        Add(seen);
+        if (&turn != test_run_.FirstDeviation()) return;
+        Say(PrintServer(turn.server) + ": " + DeviationText(turn, language_));
+    }
+
+    const TestRun& test_run_;
+    Language language_;
+    std::vector<std::size_t> told_;
+    std::string text_{};
+    std::uint32_t lines_ = 0;  // The number of `seen` lines so far.
+    std::map<std::size_t, std::uint32_t> line_of_turn_{};
+};
+
+}  // namespace
+
+std::string FindingText(const TestFinding& finding, Language language) {
+    const TestRun& test_run = finding.test_run;
+    const TestPlan& plan = test_run.plan();
+    std::string text;
+    const auto say = [&](const LocalizedText& line) { text += line.In(language) + "\n"; };
+    say(FormatText(
+        _("{stage}: storm {seed} fails, with {servers} servers."),
+        {{"stage", NameOf(plan.stage)}, {"seed", plan.seed}, {"servers", plan.servers}}));
+    if (plan.steps.size() > 1) {
+        if (plan.steps.size() < finding.original_steps) {
+            say(FormatText(_("Of its {all} steps these {needed} are enough to break it."),
+                           {{"all", finding.original_steps}, {"needed", plan.steps.size()}}));
+        }
+        say(_(
+            "Messages that are not shown to arrive were lost. [2:x=1] is a log with one entry, of "
+            "term 2."));
+    }
+    text += "\n" + TurnsText(test_run, language) + "\n";
+    say(FailureSentence(*test_run.failure()));
+    if (const ServerTurn* const turn = test_run.FirstDeviation()) {
+        say(FormatText(
+            _("Look first at >>, where {server} decided otherwise than the rule of {section}."),
+            {{"server", PrintServer(turn->server)}, {"section", turn->deviation->section}}));
+    }
+    if (finding.unrepeatable.empty()) {
+        say(_("It was run again in new processes, and gave the same answers."));
+        return text;
+    }
+    text += "\n";
+    say(finding.unrepeatable);
+    say(
+        _("So this run is recorded as it happened, and may not happen again. Take time only from "
+          "\"tick\" and\nchance only from \"seed\", forget everything at \"start\", and send in a "
+          "fixed order. A server that\nneeds threads and a real clock can write a log for "
+          "raftarium explain instead."));
+    return text;
+}
+
+std::string DeviationText(const ServerTurn& turn, Language language) {
+    const Deviation& deviation = *turn.deviation;
+    std::string text = deviation.yours.In(language) + "\n";
+    if (deviation.ours) {
+        const auto ours =
+            raft::sim::Describe({.server = turn.server, .body = *deviation.ours}, language);
+        text += FormatText(_("What a right server would have done there: {sentence}"),
+                           {{"sentence", LocalizedText(ours.text)}})
+                    .In(language) +
+                "\n";
+    }
+    return text +
+           FormatText(_("The rule ({section}): {rule}"),
+                      {{"section", deviation.section}, {"rule", deviation.rule}})
+               .In(language) +
+           "\n";
+}
+
+std::string TestRunScript(const TestRun& test_run, Language language) {
+    const LocalizedText title =
+        FormatText(_("Storm {seed}: {name}"),
+                   {{"seed", test_run.plan().seed}, {"name", test_run.failure()->name}});
+    return "# title: " + title.In(language) + "\n# view: diagram\n" +
+           TraceWriter(test_run, language).Write() + "\n# For raftarium test --replay:\n" +
+           PlanText(test_run.plan());
+}
+
+}  // namespace app::blackbox

@@ -1,0 +1,332 @@
+// The black-box tester's fault generator, which injects faults right after state changes, and its
+// shrinker, which applies delta debugging to the steps.
+#include "app/blackbox/test_search.h"
+
+#include <algorithm>
+#include <map>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "raft/base/random.h"
+#include "raft/sim/cluster/print.h"
+
+namespace app::blackbox {
+
+namespace {
+
+// Chooses a run's next steps from what its servers do. Probabilities are percentages and vary
+// between runs (swarm testing): some bugs need a fault to be frequent, others need it absent.
+class TestFaultGenerator {
+  public:
+    TestFaultGenerator(TestRun& test_run, std::uint64_t seed) : test_run_(test_run), random_(seed) {
+        const auto last = static_cast<std::uint32_t>(test_run.plan().steps.size());
+        for (const PostedMessage& posted : test_run.posted())
+            seen_ += posted.step + 3 < last ? 1 : 0;
+        Partition(std::nullopt);
+        if (Chance(50)) apart_.clear();
+    }
+
+    void GenerateSteps(int steps) {
+        for (; steps > 0 && !test_run_.failure(); --steps) {
+            InjectFaults();
+            Advance();
+        }
+    }
+
+    void RunRecovery() {
+        const bool one_absent = test_run_.ids().size() >= 3 && Chance(40);
+        test_run_.Do({kRecovery, one_absent ? Leader().value_or(Anybody()) : NodeId{}});
+    }
+
+  private:
+    using enum TestStep::Kind;
+
+    std::size_t Below(std::size_t count) { return raft::NextRandom(random_) % count; }
+    bool Chance(std::size_t percent) { return Below(100) < percent; }
+    std::size_t OneOf(std::initializer_list<std::size_t> all) {
+        return all.begin()[Below(all.size())];
+    }
+    NodeId Anybody() { return test_run_.ids()[Below(test_run_.ids().size())]; }
+    [[nodiscard]] bool Apart(NodeId id) const { return std::ranges::count(apart_, id) > 0; }
+    [[nodiscard]] bool Has(TestLevel stage) const { return test_run_.plan().stage >= stage; }
+
+    // Returns a leader on the majority side of the partition, if there is one.
+    [[nodiscard]] std::optional<NodeId> Leader() const {
+        for (const NodeId id : test_run_.ids()) {
+            if (!Apart(id) && test_run_.state(id).role == Role::kLeader) return id;
+        }
+        return std::nullopt;
+    }
+
+    void Partition(std::optional<NodeId> victim) {
+        apart_.assign((test_run_.ids().size() - 1) / 2, NodeId{});
+        for (NodeId& id : apart_) id = Anybody();
+        if (victim && !apart_.empty()) apart_[0] = *victim;
+    }
+
+    void Command(NodeId id) {
+        if (Has(TestLevel::kLog) && commands_left_-- > 0) test_run_.Do({kCommand, id});
+    }
+
+    // Delivers an old message to `id`. Chooses the type first, so that rare types are equally
+    // likely.
+    void RedeliverOld(NodeId id) {
+        std::map<std::string, std::vector<std::size_t>> by_type;
+        for (std::size_t i = 0; i < seen_; ++i) {
+            const SentMessage& sent = test_run_.posted()[i].message;
+            if (sent.to == id) by_type[sent.type].push_back(i);
+        }
+        if (by_type.empty()) return;
+        const auto& some =
+            std::next(by_type.begin(), static_cast<std::ptrdiff_t>(Below(by_type.size())))->second;
+        test_run_.Do(test_run_.DeliveryOf(some[Below(some.size())]));
+    }
+
+    // Targets the server of the last turn, before the others learn what it has done.
+    void InjectFaults() {
+        const ServerTurn& turn = test_run_.turns().back();
+        const NodeId id = turn.server;
+        const bool leads = turn.after.role == Role::kLeader;
+        const bool won = leads && turn.before.role != Role::kLeader;
+        const bool applied = turn.after.applied > turn.before.applied;
+        const bool wrote = turn.after.log.last() != turn.before.log.last();
+        const bool voted = turn.after.vote != turn.before.vote;
+        if (won && Chance(50)) Command(id);
+        if (leads && (won || applied || wrote) && Chance(cuts_)) Partition(id);
+        if (Has(TestLevel::kSnapshots) && applied && Chance(snapshots_))
+            test_run_.Do({kSnapshot, id});
+        if (Has(TestLevel::kDisk) && Chance(voted || wrote || applied ? crashes_ : 1) &&
+            crashes_left_-- > 0)
+            test_run_.Do({kCrash, id});
+        if ((won || applied || wrote || voted) && Chance(3 * late_)) RedeliverOld(id);
+        if (Chance(3)) Partition(std::nullopt);
+        if (Chance(2)) apart_.clear();
+    }
+
+    void Advance() {
+        const auto& posted = test_run_.posted();
+        for (; seen_ < posted.size(); ++seen_) flying_.push_back(seen_);
+        if (!posted.empty() && Chance(late_)) {  // A late or duplicated message.
+            const std::size_t ago = Below(std::min(posted.size(), OneOf({6, 15, 60})));
+            return test_run_.Do(test_run_.DeliveryOf(posted.size() - 1 - ago));
+        }
+        if (Chance(hasty_)) return test_run_.Do({kWait, Anybody()});
+        if (Chance(5)) Command(Anybody());
+        while (!flying_.empty()) {
+            const auto next =
+                flying_.begin() +
+                static_cast<std::ptrdiff_t>(Chance(overtaking_) ? Below(flying_.size()) : 0);
+            const std::size_t message = *next;
+            flying_.erase(next);
+            const SentMessage& sent = posted[message].message;
+            if (Apart(sent.from) == Apart(sent.to) && !Chance(loss_))
+                return test_run_.Do(test_run_.DeliveryOf(message));
+        }
+        const auto leader = Leader();
+        if (leader && Has(TestLevel::kLog) && Chance(40)) return Command(*leader);
+        NodeId id = leader && Chance(85) ? *leader : Anybody();
+        while (Apart(id)) id = Anybody();
+        test_run_.Do({kWait, id});
+    }
+
+    TestRun& test_run_;
+    std::uint64_t random_;
+    std::size_t loss_ = OneOf({0, 0, 5, 20});
+    std::size_t late_ = OneOf({0, 3, 10, 25});
+    std::size_t overtaking_ = OneOf({0, 20, 100});
+    std::size_t hasty_ = OneOf({0, 2, 5, 15});  // A timer fires ahead of pending messages.
+    std::size_t cuts_ = OneOf({0, 15, 35, 60});
+    std::size_t crashes_ = OneOf({2, 6, 20});
+    std::size_t snapshots_ = OneOf({25, 60, 100});
+    int crashes_left_ = 3;
+    int commands_left_ = 20;
+    std::vector<NodeId> apart_{};        // The minority of a partition.
+    std::vector<std::size_t> flying_{};  // Messages in flight: indices into `TestRun::posted()`.
+    std::size_t seen_ = 0;               // How many of `posted()` have been processed.
+};
+
+// Removes server `gone` and its steps, and renumbers the servers above it.
+TestPlan WithoutServer(TestPlan plan, NodeId gone) {
+    plan.servers -= 1;
+    for (TestStep& step : plan.steps) {
+        if (step.kind == TestStep::Kind::kRecovery && step.server == gone) step.server = {};
+    }
+    std::erase_if(plan.steps,
+                  [&](const TestStep& step) { return step.server == gone || step.from == gone; });
+    for (TestStep& step : plan.steps) {
+        for (NodeId* const id : {&step.server, &step.from}) {
+            if (*id > gone) *id = NodeId{Number(*id) - 1};
+        }
+    }
+    return plan;
+}
+
+class TestShrinker {
+  public:
+    TestShrinker(const ServerPool& pool, const TestRun& failed, CrashMode crashes)
+        : pool_(pool), crashes_(crashes), name_(failed.failure()->name), best_(failed.plan()) {}
+
+    TestPlan Shrink() {
+        if (!Try(best_)) return best_;
+        Try({best_.stage, best_.seed, std::min(best_.servers, 3U), {{TestStep::Kind::kRecovery}}});
+        for (std::size_t length = best_.steps.size() / 2; length > 4; length /= 2)
+            DropRuns(length, length);
+        while (DropRuns(3, 1) || DropRuns(1, 1) || DropTwoServers() || DropPairs()) {
+        }
+        return best_;
+    }
+
+  private:
+    bool Try(const TestPlan& plan) {
+        // A count rather than a time, to be deterministic.
+        constexpr std::size_t kInputsMax = 200'000;
+        constexpr std::size_t kInputsOfAStart = 500;
+        if (inputs_ > kInputsMax) return false;
+        const TestRun test_run(pool_, plan, crashes_);
+        inputs_ += test_run.turns().size();
+        if (crashes_ == CrashMode::kKill || test_run.turns().back().output == nullptr)
+            inputs_ += kInputsOfAStart;
+        if (test_run.turns().back().answer.hung) inputs_ += kInputsMax;
+        if (!test_run.failure() || test_run.failure()->name != name_) return false;
+        // Prefer explicit steps: accept a failure in the recovery phase only if it was there
+        // before.
+        const bool had_recovery =
+            !best_.steps.empty() && best_.steps.back().kind == TestStep::Kind::kRecovery;
+        if (test_run.turns().back().recovery_ms && !had_recovery) return false;
+        best_ = test_run.plan();
+        return true;
+    }
+
+    static void Erase(TestPlan& plan, std::size_t first, std::size_t count) {
+        const auto from = plan.steps.begin() + static_cast<std::ptrdiff_t>(first);
+        plan.steps.erase(from, from + static_cast<std::ptrdiff_t>(count));
+    }
+
+    bool DropRuns(std::size_t length, std::size_t stride) {
+        const std::size_t before = best_.steps.size();
+        for (std::size_t first = 0; first + length <= best_.steps.size();) {
+            TestPlan plan = best_;
+            Erase(plan, first, length);
+            if (!Try(plan)) first += stride;
+        }
+        return best_.steps.size() < before;
+    }
+
+    // Removes two steps at once, such as two timeouts that only keep two terms equal.
+    bool DropPairs() {
+        for (std::size_t second = 1; second < best_.steps.size(); ++second) {
+            for (std::size_t first = 0; first < second; ++first) {
+                TestPlan plan = best_;
+                Erase(plan, second, 1);
+                Erase(plan, first, 1);
+                if (Try(plan)) return true;
+            }
+        }
+        return false;
+    }
+
+    bool DropTwoServers() {
+        for (std::uint32_t high = best_.servers; high > 1 && best_.servers >= 5; --high) {
+            for (std::uint32_t low = high - 1; low > 0; --low) {
+                if (Try(WithoutServer(WithoutServer(best_, NodeId{high}), NodeId{low})))
+                    return true;
+            }
+        }
+        return false;
+    }
+
+    const ServerPool& pool_;
+    CrashMode crashes_;
+    MsgId name_;
+    TestPlan best_;
+    std::size_t inputs_ = 0;
+};
+
+TestRun InNewProcesses(const ServerPool& pool, const TestPlan& plan) {
+    for (std::uint32_t number = 1; number <= plan.servers; ++number) pool.end(NodeId{number});
+    return {pool, plan, CrashMode::kKill};
+}
+
+// Returns the same run with its recovery phase turned into explicit steps, which can be shrunk.
+TestPlan WithRecoveryAsSteps(const ServerPool& pool, const TestRun& failed) {
+    TestPlan blackbox = failed.plan();
+    blackbox.steps.pop_back();
+    TestRun test_run(pool, blackbox, CrashMode::kOnlyStartLine);
+    for (const ServerTurn& turn : failed.turns()) {
+        if (!turn.recovery_ms || (turn.kind == TestStep::Kind::kWait && turn.idle())) continue;
+        if (turn.message >= test_run.posted().size()) break;
+        test_run.Do(turn.message ? test_run.DeliveryOf(*turn.message)
+                                 : TestStep{turn.kind, turn.server});
+    }
+    return test_run.plan();
+}
+
+}  // namespace
+
+TestRun RandomTestRun(const ServerPool& pool, TestLevel stage, std::uint64_t seed,
+                      std::optional<std::uint32_t> servers) {
+    std::uint64_t random = seed * kTestLevelNames.size() + static_cast<std::uint64_t>(stage);
+    const std::uint32_t drawn = raft::RandomIn(random, 0, 3) == 0 ? 5 : 3;
+    TestRun test_run(pool, {stage, seed, servers.value_or(drawn)}, CrashMode::kKill);
+    TestFaultGenerator generator(test_run, raft::NextRandom(random));
+    // Some runs have no steps: only servers that start together expose non-random timeouts.
+    generator.GenerateSteps(
+        static_cast<int>(raft::RandomIn(random, -10, stage == TestLevel::kElections ? 80 : 200)));
+    generator.RunRecovery();
+    if (test_run.failure() || test_run.FirstDeviation() == nullptr) return test_run;
+
+    // A deviation caused no failure. Try other random continuations from that point.
+    constexpr int kOtherFutures = 12;
+    TestPlan so_far = test_run.plan();
+    so_far.steps.resize(test_run.FirstDeviation()->step);
+    for (int future = 0; future < kOtherFutures && !test_run.FirstDeviation()->recovery_ms;
+         ++future) {
+        TestRun other(pool, so_far, CrashMode::kOnlyStartLine);
+        TestFaultGenerator(other, raft::NextRandom(random)).GenerateSteps(40);
+        if (other.failure()) return other;
+    }
+    return test_run;
+}
+
+TestFinding CheckRepeatable(const ServerPool& pool, TestRun failed) {
+    const std::size_t steps = failed.plan().steps.size();
+    const TestRun again = InNewProcesses(pool, failed.plan());
+    const auto [one, other] = std::ranges::mismatch(
+        failed.turns(), again.turns(), [](const ServerTurn& a, const ServerTurn& b) {
+            return SameOutput(a.answer.line, b.answer.line);
+        });
+    if (one == failed.turns().end() || other == again.turns().end())
+        return {std::move(failed), steps};
+    LocalizedText differs =
+        FormatText(_("After the same inputs, {server} answered {input}\n  once with {one}\n "
+                     " then with {other}"),
+                   {{"server", raft::sim::PrintServer(one->server)},
+                    {"input", LocalizedText(one->input)},
+                    {"one", LocalizedText(one->answer.line)},
+                    {"other", LocalizedText(other->answer.line)}});
+    return {std::move(failed), steps, std::move(differs)};
+}
+
+TestFinding ShrinkFailure(const ServerPool& pool, TestRun failed) {
+    TestFinding whole = CheckRepeatable(pool, std::move(failed));
+    const ServerTurn& last = whole.test_run.turns().back();
+    if (!whole.unrepeatable.empty() || last.answer.hung) return whole;
+    if (last.recovery_ms && whole.test_run.failure()->kind != TestFailure::Kind::kLiveness) {
+        TestRun stepwise(pool, WithRecoveryAsSteps(pool, whole.test_run), CrashMode::kKill);
+        if (stepwise.failure()) whole.test_run = std::move(stepwise);
+        whole.original_steps = whole.test_run.plan().steps.size();
+    }
+    for (const CrashMode crashes : {CrashMode::kOnlyStartLine, CrashMode::kKill}) {
+        TestRun shrunk = InNewProcesses(pool, TestShrinker(pool, whole.test_run, crashes).Shrink());
+        const bool gained =
+            shrunk.plan().steps.size() < whole.original_steps || crashes == CrashMode::kKill;
+        if (!shrunk.failure() || !gained) continue;
+        TestFinding finding = CheckRepeatable(pool, std::move(shrunk));
+        finding.original_steps = whole.original_steps;
+        return finding;
+    }
+    return whole;
+}
+
+}  // namespace app::blackbox

@@ -1,0 +1,33 @@
+// Generates random fault-injection runs, shrinks failing ones and checks that they reproduce.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+
+#include "app/blackbox/test_run.h"
+
+namespace app::blackbox {
+
+// Runs the random faults of `seed`, followed by a recovery phase. If that finds a deviation but no
+// failure, also tries other continuations from the deviation. `servers` defaults to 3 or 5.
+[[nodiscard]] TestRun RandomTestRun(const ServerPool& pool, TestLevel stage, std::uint64_t seed,
+                                    std::optional<std::uint32_t> servers);
+
+// A failing run, ready to be reported.
+struct TestFinding {
+    TestRun test_run;
+    // The number of steps before shrinking.
+    std::size_t original_steps = 0;
+    // Not empty if the servers were nondeterministic: the first response that differed on a rerun.
+    // The run is then reported as it happened.
+    LocalizedText unrepeatable{};
+};
+
+// Reruns a failed run in fresh processes and compares every response.
+[[nodiscard]] TestFinding CheckRepeatable(const ServerPool& pool, TestRun failed);
+
+// Like `CheckRepeatable`, and also removes steps and servers while the same failure occurs.
+[[nodiscard]] TestFinding ShrinkFailure(const ServerPool& pool, TestRun failed);
+
+}  // namespace app::blackbox

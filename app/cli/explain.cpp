@@ -1,0 +1,225 @@
+// `raftarium explain`: analyzes the logs of a real cluster and reports why its leader changed.
+#include <unistd.h>
+#include <zlib.h>
+#include <algorithm>
+#include <cerrno>
+#include <chrono>
+#include <csignal>
+#include <limits>
+#include <memory>
+
+#include "app/cli/subcommands.h"
+#include "app/os/files.h"
+#include "app/os/terminal.h"
+#include "app/session/json.h"
+#include "app/session/log_files.h"
+#include "app/session/session_file.h"
+#include "raft/logs/analysis_report.h"
+#include "raft/logs/log_format.h"
+#include "raft/logs/timestamps.h"
+#include "raft/logs/trace_scripts.h"
+
+namespace app {
+
+ReadBytes MakeByteReader(int file) {
+    const std::shared_ptr<gzFile_s> open(gzdopen(file, "rb"), gzclose);
+    return [open](std::span<char> buffer) {
+        const int size = gzread(open.get(), buffer.data(), static_cast<unsigned>(buffer.size()));
+        int problem = Z_OK;
+        gzerror(open.get(), &problem);
+        return size == 0 && problem != Z_OK ? -1 : size;
+    };
+}
+
+namespace {
+
+namespace logs = raft::logs;
+using logs::kNobody;
+
+volatile std::sig_atomic_t has_read_enough = 0;
+
+// Ctrl+C stops reading an endless pipe such as `journalctl -f`; the input so far is analyzed.
+Result<logs::LogImport> ReadLogs(const ExplainOptions& options) {
+    using std::chrono::steady_clock;
+    LogFiles files(options.files);
+    const auto before = std::signal(SIGINT, [](int) {
+        has_read_enough = 1;
+        std::signal(SIGINT, SIG_DFL);
+    });
+    const bool watched = isatty(STDERR_FILENO) != 0;
+    auto patience = steady_clock::now() + std::chrono::seconds(10);
+    auto shown = steady_clock::now();
+    while (files.ReadOn() && has_read_enough == 0) {
+        if (steady_clock::now() > patience) {
+            patience = steady_clock::time_point::max();
+            if (watched) PrintError("\n");
+            ReportError(_("still reading; Ctrl+C explains what has come so far"), options.language);
+        }
+        if (!watched || steady_clock::now() - shown < std::chrono::milliseconds(300)) continue;
+        shown = steady_clock::now();
+        PrintError("\r\x1b[K" + files.Progress().In(options.language));
+    }
+    if (watched) PrintError("\r\x1b[K");
+    std::signal(SIGINT, before);
+    if (has_read_enough != 0)
+        ReportError(_("interrupted: this is about what was read so far"), options.language);
+    return files.Finish();
+}
+
+// The analysis of one Raft group, limited to the requested range.
+struct Explained {
+    const logs::ClusterTrace& trace;
+    logs::LogAnalysis analysis{};
+    std::vector<logs::TraceViolation> trace_violations{};
+    raft::Micros from = raft::kDistantPast;
+    raft::Micros until = std::numeric_limits<raft::Micros>::max();
+};
+
+// Keeps only the elections of `terms` and the incidents around them. Returns false if there are
+// none.
+bool NarrowToTerms(Explained& one, NumberRange terms) {
+    logs::LogAnalysis& analysis = one.analysis;
+    for (const auto& change : analysis.changes) {
+        if (change.to.leader != kNobody && change.to.term < terms.first)
+            analysis.before = change.to;
+    }
+    std::erase_if(analysis.changes, [&](const auto& change) {
+        return change.to.term < terms.first || change.to.term > terms.last;
+    });
+    if (analysis.changes.empty()) return false;
+    const raft::Micros around = 8 * one.trace.election_timeout;
+    const logs::LeaderChange& first = analysis.changes.front();
+    one.from = first.to.at - first.leaderless.value_or(0) - around;
+    if (analysis.before) one.from = std::max(one.from, analysis.before->at);
+    one.until = analysis.changes.back().to.at + around;
+    std::erase_if(analysis.incidents, [&](const auto& incident) {
+        return incident.until.value_or(one.from) < one.from || incident.from > one.until;
+    });
+    return true;
+}
+
+Json EvidenceJson(const logs::ClusterTrace& trace, const logs::Evidence& evidence) {
+    Json lines = Json::array();
+    for (const auto* line : evidence)
+        lines.push_back({{"file", trace.files[line->file]}, {"line", line->line}});
+    return lines;
+}
+
+void AddToJson(const Explained& one, Language language, Json& all) {
+    const logs::ClusterTrace& trace = one.trace;
+    const logs::AnalysisReporter reporter(trace);
+    const auto name = [&](raft::NodeId id) {
+        return id == kNobody ? Json() : Json(reporter.Name(id));
+    };
+    const auto seconds = [](raft::Micros length) {
+        return Json(static_cast<double>(length) / raft::kSecond);
+    };
+    const auto time = [&](raft::Micros at) {
+        const bool dated = trace.has_timestamps && trace.system != &logs::kJsonlFormat;
+        return dated ? Json(logs::FormatTimestamp(at) + "Z") : seconds(at);
+    };
+    const auto add = [&](const char* list, Json item) {
+        item["system"] = trace.product;
+        if (!trace.group.empty()) item["group"] = trace.group;
+        all[list].push_back(std::move(item));
+    };
+    for (const logs::LeaderChange& change : one.analysis.changes) {
+        const char* const why = CauseName(change.reason);
+        const bool elected = change.to.leader != kNobody;
+        add(elected ? "changes" : "incidents",
+            {{"at", time(change.to.at)},
+             {"from", name(change.from)},
+             {"to", name(change.to.leader)},
+             {"term", elected ? Json(change.to.term) : Json()},
+             {"why", why == nullptr ? Json() : Json(why)},
+             {"leaderless",
+              change.leaderless && trace.has_timestamps ? seconds(*change.leaderless) : Json()},
+             {"sentence", reporter.Describe(change).In(language)},
+             {"evidence", EvidenceJson(trace, change.reason.evidence)}});
+    }
+    for (const logs::Incident& incident : one.analysis.incidents) {
+        add("incidents", {{"at", time(incident.from)},
+                          {"server", name(incident.server)},
+                          {"sentence", reporter.Describe(incident).In(language)},
+                          {"evidence", EvidenceJson(trace, incident.evidence)}});
+    }
+    for (const logs::TraceServer& server : trace.servers) {
+        const bool known = server.clock.basis != logs::ClockOffset::Basis::kUnknown;
+        add("servers", {{"name", server.name},
+                        {"other_names", server.other_names},
+                        {"has_log", !server.files.empty()},
+                        {"clock_ahead", seconds(server.clock.ahead)},
+                        {"clock_doubt", known ? seconds(server.clock.uncertainty) : Json()}});
+    }
+    for (const logs::TraceViolation& found_violation : one.trace_violations) {
+        add("violations", {{"property", raft::NameOf(found_violation.violation.property)},
+                           {"evidence", EvidenceJson(trace, {found_violation.line})}});
+    }
+}
+
+std::string ExplanationAsJson(const std::vector<Explained>& groups, Language language) {
+    Json all = Json::object();
+    for (const char* const list : {"changes", "incidents", "servers", "violations"})
+        all[list] = Json::array();
+    for (const Explained& one : groups) AddToJson(one, language, all);
+    const raft::NodeId now = groups[0].analysis.now;
+    if (groups.size() == 1) all["now"] = now == kNobody ? Json() : Json(groups[0].trace[now].name);
+    return Line(all) + "\n";
+}
+
+std::string ExplanationAsText(const std::vector<Explained>& groups, Language language) {
+    std::string text;
+    for (const Explained& one : groups) {
+        const logs::AnalysisReporter reporter(one.trace);
+        text += (text.empty() ? "" : "\n") + reporter.Text(one.analysis, language) +
+                reporter.Verdict(one.trace_violations, language);
+    }
+    return text;
+}
+
+}  // namespace
+
+int RunExplain(const ExplainOptions& options) {
+    const Language language = options.language;
+    auto reading = ReadLogs(options);
+    if (!reading.ok()) return ReportError(reading.error(), language);
+    for (const raft::LocalizedText& caveat : reading.value().caveats) ReportError(caveat, language);
+    std::vector<Explained> groups;
+    for (const logs::ClusterTrace& trace : reading.value().traces) {
+        groups.push_back({trace, AnalyzeTrace(trace), FindTraceViolations(trace)});
+        if (options.terms && !NarrowToTerms(groups.back(), *options.terms)) groups.pop_back();
+    }
+    if (groups.empty())
+        return ReportError(
+            _("no leader was elected in these terms; leave out --terms to see in which"), language);
+    const auto has_violation = [](const Explained& one) { return !one.trace_violations.empty(); };
+    const int status = std::ranges::any_of(groups, has_violation) ? 1 : 0;
+    const Explained& first = groups[0];
+    if (options.as_script || !options.out.empty()) {
+        const std::string script =
+            options.as_script ? SimulationScript(first.trace, first.analysis, language)
+                              : ReplayScript(first.trace, first.analysis, first.from, first.until);
+        if (options.out.empty() || IsStandardOutput(options.out)) {
+            Print(script);
+            return status;
+        }
+        auto written = CheckSafeToOverwrite(options.out, options.files, "night.raft", script);
+        if (written.ok()) written = WriteFileAtomically(options.out, script);
+        if (!written.ok()) return ReportError(written.error(), language);
+    }
+    Print(options.json ? ExplanationAsJson(groups, language) : ExplanationAsText(groups, language));
+    if (!options.json) {
+        Print("\n" +
+              raft::FormatText(
+                  options.out.empty()
+                      ? _("To see it, add -o night.raft, or drop the files on the window.")
+                      : _("To see it: raftarium {file}\nFor a slide: raftarium render "
+                          "{file} --figure diagram -o night.pdf"),
+                  {{"file", raft::LocalizedText(options.out)}})
+                  .In(language) +
+              "\n");
+    }
+    return status;
+}
+
+}  // namespace app

@@ -1,0 +1,166 @@
+// `raftarium explore`: runs the model checker on all cores and reports the result.
+#include <unistd.h>
+#include <algorithm>
+#include <atomic>
+#include <chrono>
+#include <ctime>
+#include <string>
+#include <thread>
+#include <utility>
+#include <vector>
+
+#include "app/cli/subcommands.h"
+#include "app/os/files.h"
+#include "app/os/terminal.h"
+#include "app/session/json.h"
+#include "app/session/session.h"
+#include "app/session/session_file.h"
+#include "raft/verify/model_check/inquiry.h"
+
+namespace app {
+
+namespace {
+
+using raft::sim::Inquiry;
+
+// The same on every machine, since it decides which of equally short runs is found.
+constexpr std::uint32_t kBlocksAtOnce = 32;
+
+struct ExploreStart {
+    raft::sim::Query query{};
+    std::string way{};  // The script that leads to its cluster.
+};
+
+Result<ExploreStart> StartAfterFile(const ExploreOptions& options) {
+    auto loaded = LoadScript(options.file);
+    if (!loaded.ok()) return Error{loaded.error()};
+    Session session(std::move(loaded.value()));
+    if (!session.script().saved) session.FinishScript();
+    if (session.problem()) {
+        return Error{
+            raft::FormatText(_("{file}: {sentence}"),
+                             {{"file", options.file}, {"sentence", session.problem()->sentence}})};
+    }
+    const raft::sim::History& history = session.history();
+    return ExploreStart{{.cluster = history.cluster(),
+                         .bounds = raft::sim::BoundsFrom(history.cluster().options().node)},
+                        ReplayScriptText(history, history.cursor(),
+                                         session.script().title.english(), session.runner())};
+}
+
+Result<ExploreStart> StartFromNewCluster(const ExploreOptions& options) {
+    raft::sim::SearchCase one = raft::sim::CaseFor(options.broken);
+    one.servers = options.servers.value_or(one.servers);
+    raft::sim::Cluster trial;
+    for (std::string setting : options.settings) {
+        std::ranges::replace(setting, '=', ' ');
+        if (const auto refused = DoLines(trial, {"set " + setting})) {
+            return Error{raft::FormatText(_("{file}: {sentence}"), {{"file", "--set " + setting},
+                                                                    {"sentence", refused->error}})};
+        }
+        one.settings.push_back(setting);
+    }
+    if (raft::LooksAtClocks(trial.options().node)) one.bounds.waits = 1;
+    return ExploreStart{QueryOfCase(one, options.broken),
+                        raft::sim::HeaderComments("title", _("What the search found"))};
+}
+
+void OnThreads(std::size_t jobs, std::size_t count, const std::function<void(std::size_t)>& task) {
+    std::atomic<std::size_t> next = 0;
+    const auto work = [&] {
+        for (std::size_t i = next++; i < count; i = next++) task(i);
+    };
+    std::vector<std::thread> helpers;
+    while (helpers.size() + 1 < std::min(jobs, count)) helpers.emplace_back(work);
+    work();
+    for (std::thread& helper : helpers) helper.join();
+}
+
+// False: somebody has ended it.
+bool SearchToEnd(Inquiry& inquiry, const ExploreOptions& options) {
+    using std::chrono::steady_clock;
+    const TerminationSignals signals([] {});
+    const std::size_t jobs = options.jobs != 0 ? options.jobs : std::thread::hardware_concurrency();
+    const bool shows_progress = isatty(STDERR_FILENO) == 1 && !options.json;
+    const auto began = steady_clock::now();
+    auto shown = began;
+    raft::sim::ForEachTask for_each;
+    if (jobs > 1)
+        for_each = [&](std::size_t count, const auto& task) { OnThreads(jobs, count, task); };
+    while (inquiry.Work(kBlocksAtOnce, for_each) == Inquiry::Answer::kSearching) {
+        const auto now = steady_clock::now();
+        if (signals.received() ||
+            (options.time && now - began >= std::chrono::microseconds(*options.time)))
+            inquiry.Cancel();
+        if (!shows_progress || now - shown < std::chrono::milliseconds(200)) continue;
+        shown = now;
+        PrintError("\r\033[K" + inquiry.Headline().In(options.language));
+    }
+    if (shown != began) PrintError("\r\033[K");
+    return !signals.received();
+}
+
+std::string FoundScript(std::string way, const Inquiry& inquiry, bool with_texts) {
+    for (const std::string& line : inquiry.found()->Lines(with_texts)) way += line + "\n";
+    return with_texts ? way + "pause-here\n" : way;
+}
+
+void PrintInquiry(const Inquiry& inquiry, const std::string& way, const ExploreOptions& options) {
+    if (options.json) {
+        Json json = ModelCheckJson(inquiry);
+        json["shard"] = std::to_string(options.shard) + "/" + std::to_string(options.shards);
+        json["cpu_ms"] = std::clock() / (CLOCKS_PER_SEC / 1000);
+        if (inquiry.found()) json["script"] = FoundScript(way, inquiry, false);
+        return Print(Line(json) + "\n");
+    }
+    const auto say = [&](const raft::LocalizedText& text) {
+        Print(text.In(options.language) + "\n");
+    };
+    say(raft::FormatText(
+        options.sought.empty() ? _("Can harm be done?") : _("Can this happen: {what}?"),
+        {{"what", options.sought}}));
+    say(inquiry.Headline());
+    for (const std::string& line : inquiry.SmallPrint(options.language)) Print(line + "\n");
+    if (!inquiry.found()) return;
+    Print("\n" + inquiry.found()->Text(options.language) + "\n");
+    if (!options.out.empty())
+        return say(raft::FormatText(_("To watch it, step by step: raftarium {file}"),
+                                    {{"file", raft::LocalizedText(options.out)}}));
+    say(_("As a script (-o FILE.raft writes it with its sentences, for the window):"));
+    Print("\n" + FoundScript(way, inquiry, false));
+}
+
+}  // namespace
+
+int RunExplore(const ExploreOptions& options) {
+    constexpr int kUndecided = 3;
+    auto start = options.file.empty() ? StartFromNewCluster(options) : StartAfterFile(options);
+    if (!start.ok()) return ReportError(start.error(), options.language);
+    auto& [query, way] = start.value();
+    if (!options.out.empty()) {
+        auto free = CheckSafeToOverwrite(options.out, {options.file}, "found.raft", way);
+        if (free.ok()) free = CheckWritable(options.out);
+        if (!free.ok()) return ReportError(free.error(), options.language);
+    }
+    for (const auto& [bound, most] : options.bounds) query.bounds.*bound = most;
+    if (!options.sought.empty()) query.sought = options.sought;
+    query.cycles = query.cycles && options.sought.empty();
+    query.narrows = false;
+    query.shard = {options.shard, options.shards};
+    query.memory = std::uint64_t{options.megabytes} << 20U;
+
+    Inquiry inquiry(std::move(query));
+    if (inquiry.answer() == Inquiry::Answer::kRefused)
+        return ReportError(inquiry.Headline(), options.language);
+    const bool whole = SearchToEnd(inquiry, options);
+    if (inquiry.found() && !options.out.empty()) {
+        const auto written = WriteFileAtomically(options.out, FoundScript(way, inquiry, true));
+        if (!written.ok()) return ReportError(written.error(), options.language);
+    }
+    if (!inquiry.found() || !IsStandardOutput(options.out)) PrintInquiry(inquiry, way, options);
+    if (!whole) return kExitInterrupted;
+    if (inquiry.answer() == Inquiry::Answer::kUndecided) return kUndecided;
+    return inquiry.answer() == Inquiry::Answer::kYes ? 1 : 0;
+}
+
+}  // namespace app

@@ -1,0 +1,503 @@
+// `raftarium grade`: finds submitted lessons, grades them, and writes a table, CSV or JSON.
+
+#include "app/cli/grade.h"
+
+#include <algorithm>
+#include <array>
+#include <ctime>
+#include <filesystem>
+#include <map>
+#include <memory>
+#include <optional>
+#include <set>
+#include <system_error>
+#include <utility>
+#include <variant>
+
+#include "app/cli/subcommands.h"
+#include "app/os/files.h"
+#include "app/os/terminal.h"
+#include "app/session/json.h"
+#include "app/session/link.h"
+#include "app/session/scenarios.h"
+#include "app/session/session.h"
+#include "app/session/session_file.h"
+#include "raft/sim/history/history.h"
+#include "raft/sim/script/token_reader.h"
+#include "render/views/panels/story.h"
+#include "render/views/translator.h"
+
+namespace app {
+
+namespace {
+
+namespace files = std::filesystem;
+
+using raft::sim::Micros;
+
+// Replaces line breaks, control, bidirectional and zero-width characters with spaces, and trims.
+std::string OnOneLine(std::string_view text) {
+    const auto hidden = [&](std::size_t at) -> std::size_t {
+        const auto byte = [&](std::size_t i) -> unsigned {
+            return at + i < text.size() ? static_cast<unsigned char>(text[at + i]) : 0;
+        };
+        if (byte(0) < ' ' || byte(0) == 0x7F) return 1;
+        if (byte(0) == 0xC2 && byte(1) < 0xA0) return 2;
+        const unsigned point =
+            (byte(0) & 0xFU) << 12U | (byte(1) & 0x3FU) << 6U | (byte(2) & 0x3FU);
+        const bool turns =
+            point == 0x200E || point == 0x200F || (point >= 0x2028 && point < 0x202F);
+        const bool none = point == 0x200B || point == 0xFEFF || (point >= 0x2060 && point < 0x2070);
+        return byte(0) >> 4U == 0xE && (turns || none) ? 3 : 0;
+    };
+    std::string line;
+    for (std::size_t at = 0; at < text.size();) {
+        const std::size_t length = hidden(at);
+        line += length > 0 ? ' ' : text[at];
+        at += std::max<std::size_t>(length, 1);
+    }
+    const std::size_t first = line.find_first_not_of(' ');
+    return first == line.npos ? "" : line.substr(first, line.find_last_not_of(' ') + 1 - first);
+}
+
+constexpr std::uintmax_t kHomeworkBytesMax = std::uintmax_t{4} << 20U;
+
+// ---- Finding submissions ----
+
+struct FoundFile {
+    std::string path{};
+    std::string shown{};            // Relative to the directory given.
+    bool own_folder = false;        // In a subdirectory, so it cannot be the teacher's lesson.
+    raft::LocalizedText problem{};  // Why it cannot be graded.
+};
+
+bool IsArchive(const files::path& path) {
+    constexpr std::array<std::string_view, 8> kEndings{".zip", ".rar", ".7z",  ".gz",
+                                                       ".tgz", ".tar", ".bz2", ".xz"};
+    return std::any_of(kEndings.begin(), kEndings.end(), [&](std::string_view ending) {
+        return raft::sim::EqualsIgnoreCase(path.extension().string(), ending);
+    });
+}
+
+// Checks the name and the contents, since browsers and course systems rename files.
+bool MayBeSubmission(const files::path& path) {
+    if (raft::sim::EqualsIgnoreCase(path.extension().string(), ".raft") || IsArchive(path))
+        return true;
+    std::string beginning = ReadFileHead(path.string());
+    std::erase(beginning, '\0');  // Makes UTF-16 match too.
+    return beginning.find(raft::sim::kSessionFileHeader) != std::string::npos;
+}
+
+// Recurses, since course systems export a directory per student. `left` is the remaining budget of
+// entries.
+void FindIn(const std::string& folder, std::size_t& left, std::vector<FoundFile>& all) {
+    std::error_code problem;
+    std::vector<files::directory_entry> entries;
+    files::directory_iterator next(folder, problem);
+    for (const files::directory_iterator end; !problem && next != end && left > 0;
+         next.increment(problem)) {
+        entries.push_back(*next);
+        left -= 1;
+    }
+    std::sort(entries.begin(), entries.end());
+    for (const files::directory_entry& entry : entries) {
+        const std::string name = entry.path().filename().string();
+        // Skip hidden files and archive metadata.
+        if (name.starts_with('.') || name == "__MACOSX") continue;
+        if (!entry.is_directory(problem)) {
+            if (MayBeSubmission(entry.path())) all.push_back({.path = entry.path().string()});
+        } else if (!entry.is_symlink(problem)) {  // A link could form a cycle.
+            const std::size_t known = all.size();
+            FindIn(entry.path().string(), left, all);
+            if (known < all.size()) continue;
+            all.push_back({.path = entry.path().string(),
+                           .problem = _("no lesson that was handed in lies there")});
+        }
+    }
+}
+
+// Expands directories to the files in them.
+std::vector<FoundFile> FilesIn(const std::vector<std::string>& named) {
+    constexpr std::size_t kFilesMax = 100'000;
+    std::vector<FoundFile> all;
+    for (const std::string& name : named) {
+        std::error_code problem;
+        if (!files::is_directory(name, problem)) {
+            all.push_back({.path = name});
+            continue;
+        }
+        std::size_t left = kFilesMax;
+        const std::size_t before = all.size();
+        FindIn(name, left, all);
+        for (std::size_t i = before; i < all.size(); ++i) {
+            const files::path folder = files::path(all[i].path).parent_path();
+            all[i].own_folder = !files::equivalent(folder, name, problem);
+        }
+        if (left == 0) {
+            all.push_back(
+                {.path = name,
+                 .problem = raft::FormatText(_("more than {most} files lie there; name the "
+                                               "folder with what was handed in"),
+                                             {{"most", kFilesMax}})});
+        }
+    }
+    for (FoundFile& one : all) {
+        const bool below = named.size() == 1 && one.path != named[0];
+        const files::path path(one.path);
+        one.shown = below ? path.lexically_relative(named[0]).string() : one.path;
+    }
+    // Remove duplicates, as when a directory and a file in it are both given.
+    std::set<std::string> known;
+    std::erase_if(all, [&](const FoundFile& one) {
+        std::error_code problem;
+        const std::string path = files::canonical(one.path, problem).string();
+        return !problem && !known.insert(path).second;
+    });
+    return all;
+}
+
+// ---- Grading one file ----
+
+// The questions and tasks of a lesson, found by playing it through.
+struct Asked {
+    std::vector<AnswerRecord> items{};
+    raft::LocalizedText problem{};  // Why the lesson could not be played through.
+};
+
+class Grader {
+  public:
+    // Registers `file` as a reference lesson. Returns false if it is not a lesson.
+    bool TakeLesson(const std::string& file);
+    void Take(const FoundFile& file);
+    // Flags copied submissions and returns all grades. Call it after the last `Take`.
+    std::vector<GradedSubmission> Compared() {
+        FlagCopiedSubmissions(all_);
+        return std::move(all_);
+    }
+
+  private:
+    void Read(const std::string& file, GradedSubmission& graded);
+    const Asked& AskedBy(const LoadedScript& lesson);
+
+    std::map<std::string, std::string> given_{};  // Reference lesson texts, by title.
+    std::map<std::string, Asked> asked_{};        // By the lesson's text.
+    std::vector<GradedSubmission> all_{};
+};
+
+bool Grader::TakeLesson(const std::string& file) {
+    const auto text = ReadScriptFile(file);
+    if (!text.ok() || ParsePartialSession(text.value())) return false;
+    const auto lesson = LoadScriptText(file, text.value());
+    if (!lesson.ok() || lesson.value().homework.lesson.empty()) return false;
+    given_[lesson.value().title.english()] = lesson.value().homework.lesson;
+    return true;
+}
+
+const Asked& Grader::AskedBy(const LoadedScript& lesson) {
+    const auto [known, fresh] = asked_.try_emplace(lesson.homework.lesson);
+    Asked& asked = known->second;
+    if (!fresh) return asked;
+    const raft::sim::HistoryLimits limits = raft::sim::GradingLimits();
+    Session session(lesson, limits);
+    session.GoToPage(kLinkLastPage);
+    asked.items = session.answered();
+    if (*limits.steps == 0 || session.history().full()) {
+        asked.problem = raft::sim::LimitExceededNote();
+    } else if (session.problem()) {
+        asked.problem = raft::FormatText(_("its lesson cannot go on: {sentence}"),
+                                         {{"sentence", session.problem()->sentence}});
+    } else if (asked.items.empty()) {
+        asked.problem = _("its lesson asks nothing, so there is nothing to count");
+    }
+    return asked;
+}
+
+void Grader::Read(const std::string& file, GradedSubmission& graded) {
+    const auto note = [&](const raft::LocalizedText& what) { graded.notes.push_back(what); };
+    std::error_code problem;
+    if (IsArchive(file)) return note(_("this is packed; unpack it, and name the folder"));
+    if (files::is_regular_file(file, problem) &&
+        files::file_size(file, problem) > kHomeworkBytesMax) {
+        return note(_("too heavy: no lesson makes so large a file"));
+    }
+    const auto read = ReadScriptFile(file);
+    if (!read.ok()) return note(read.error());
+    const std::string text = raft::sim::UndoMailWrapping(read.value());
+    const auto saved = ParsePartialSession(text);
+    if (!saved || saved->homework.lesson.empty()) {
+        return note(
+            _("no lesson was handed in with this file; the right one is made by “Hand in”"));
+    }
+    const Homework& work = saved->homework;
+    const std::string name = OnOneLine(work.name);
+    if (!name.empty()) graded.name = name;
+    graded.handed_in = work.handed_in;
+    graded.origin = {work.number, ActionFingerprint(work), raft::sim::HasValidChecksum(text)};
+    const auto lesson = LoadScriptText(saved->scenario, work.lesson);
+    if (!graded.origin.whole) note(_("changed since it was handed in, or not whole"));
+    if (!lesson.ok()) return note(lesson.error());
+    graded.lesson = lesson.value().title;
+    const auto given = given_.find(graded.lesson.english());
+    const auto shipped = LoadBuiltin(saved->scenario);
+    const bool known = given != given_.end() || shipped.ok();
+    if (known &&
+        work.lesson != (given != given_.end() ? given->second : shipped.value().homework.lesson)) {
+        note(_("made with another version of the lesson"));
+    }
+    const Asked& asked = AskedBy(lesson.value());
+    if (!asked.problem.empty()) note(asked.problem);
+    GradeHomework(lesson.value().script, asked.items, work, graded);
+}
+
+void Grader::Take(const FoundFile& file) {
+    all_.push_back({.file = file.path,
+                    .shown = OnOneLine(file.shown),
+                    .name = OnOneLine(files::path(file.path).stem().string())});
+    if (file.problem.empty()) return Read(file.path, all_.back());
+    all_.back().notes.push_back(file.problem);
+}
+
+}  // namespace
+
+std::vector<GradedSubmission> GradeFiles(const std::vector<std::string>& files) {
+    Grader grader;
+    std::vector<FoundFile> handed_in = FilesIn(files);
+    std::erase_if(handed_in, [&](const FoundFile& file) {
+        return file.problem.empty() && !file.own_folder && grader.TakeLesson(file.path);
+    });
+    for (const FoundFile& file : handed_in) grader.Take(file);
+    return grader.Compared();
+}
+
+// ---- Output formats ----
+
+namespace {
+
+MsgId WordsOf(Mark mark) {
+    switch (mark) {
+        case Mark::kOpen:
+            return _("open", "a question or a task");
+        case Mark::kWrong:
+            return _("wrong");
+        case Mark::kShown:
+            return _("shown");
+        case Mark::kRight:
+            return _("right", "an answer");
+    }
+    RAFT_CHECK(false);
+}
+
+constexpr MsgId kDone = _("done", "a task");
+
+MsgId WordFor(const GradedItem& item) {
+    return item.task && item.mark == Mark::kRight ? kDone : WordsOf(item.mark);
+}
+
+std::string NotesOf(const GradedSubmission& one, const render::Translator& translator) {
+    std::string text;
+    for (const raft::LocalizedText& note : one.notes) {
+        text += (text.empty() ? "" : "; ") + translator.Say(note);
+    }
+    return text;
+}
+
+// Quotes a field and prevents formula injection: an apostrophe goes before a formula character at
+// the start, and after anything that a spreadsheet might take for a separator.
+std::string CsvField(const std::string& text) {
+    constexpr std::array<std::string_view, 8> kFormulas{"=", "+", "-", "@", "＝", "＋", "－", "＠"};
+    const std::string line = OnOneLine(text);
+    std::string field;
+    bool begins = true;
+    for (std::size_t at = 0; at < line.size(); ++at) {
+        const std::string_view rest = std::string_view(line).substr(at);
+        const bool formula =
+            begins && std::any_of(kFormulas.begin(), kFormulas.end(),
+                                  [&](std::string_view sign) { return rest.starts_with(sign); });
+        if (formula) field += '\'';
+        field.append(line[at] == '"' ? 2 : 1, line[at]);
+        const bool parts = std::string_view(",;\"").find(line[at]) != std::string_view::npos;
+        begins = parts || (begins && line[at] == ' ');
+    }
+    return field.find_first_of(",;\"") == std::string::npos ? field : "\"" + field + "\"";
+}
+
+std::string CsvLine(const std::vector<std::string>& fields) {
+    std::string line;
+    for (const std::string& field : fields)
+        line += (&field == &fields[0] ? "" : ",") + CsvField(field);
+    return line + "\n";
+}
+
+// A question, and its occurrence number (from 1), since a lesson may repeat it.
+using Column = std::pair<std::string, int>;
+
+// The keys are in English, whatever the output language.
+std::vector<Column> ColumnsOf(const GradedSubmission& one) {
+    std::vector<Column> columns;
+    for (const GradedItem& item : one.items) {
+        Column column{one.lesson.english() + ": " + item.prompt.english(), 1};
+        while (std::find(columns.begin(), columns.end(), column) != columns.end())
+            column.second += 1;
+        columns.push_back(std::move(column));
+    }
+    return columns;
+}
+
+std::string OfAll(std::size_t count, std::size_t all, const render::Translator& translator) {
+    return translator.Say(_("{n} of {all}", "questions"),
+                          {{"n", std::to_string(count)}, {"all", std::to_string(all)}});
+}
+
+// Converts a UTC timestamp to local time, as in "2026-12-23 16:18"; "" if it is invalid.
+std::string LocalTime(const std::string& utc) {
+    std::tm parts{};
+    const char* const end = strptime(utc.c_str(), "%Y-%m-%dT%H:%M:%SZ", &parts);
+    if (end == nullptr || *end != '\0') return "";
+    const std::time_t moment = timegm(&parts);
+    localtime_r(&moment, &parts);
+    std::array<char, 32> text{};
+    return {text.data(), std::strftime(text.data(), text.size(), "%Y-%m-%d %H:%M", &parts)};
+}
+
+// Returns the student's name, with the file name added if that is ambiguous.
+std::string NameAmong(const GradedSubmission& one, const std::vector<GradedSubmission>& all) {
+    const auto same = std::count_if(all.begin(), all.end(), [&](const GradedSubmission& other) {
+        return other.name == one.name && other.lesson == one.lesson;
+    });
+    return same > 1 ? one.name + " (" + one.shown + ")" : one.name;
+}
+
+// Returns one table per lesson, after the errors for files that could not be graded.
+std::string GradesAsText(const std::vector<GradedSubmission>& all,
+                         const render::Translator& translator) {
+    std::vector<std::string> lessons;
+    std::vector<std::vector<std::string>> rows;
+    for (const GradedSubmission& one : all) {
+        const std::string lesson = translator.Say(one.lesson);
+        if (one.items.empty()) {
+            // I/O errors already name the file.
+            const std::string notes = NotesOf(one, translator);
+            const bool named = notes.find(one.file) != std::string::npos;
+            rows.push_back({named ? notes : one.shown + ": " + notes});
+        } else if (std::find(lessons.begin(), lessons.end(), lesson) == lessons.end()) {
+            lessons.push_back(lesson);
+        }
+    }
+    for (const std::string& lesson : lessons) {
+        if (!rows.empty()) rows.emplace_back();
+        rows.push_back({lesson});
+        rows.push_back({translator.Say(_("name")), translator.Say(_("right at first")),
+                        translator.Say(_("tasks done")), translator.Say(_("shown")),
+                        translator.Say(_("open", "a question or a task")),
+                        translator.Say(_("time for tasks")), translator.Say(_("handed in")),
+                        translator.Say(_("remarks"))});
+        for (const GradedSubmission& one : all) {
+            if (one.items.empty() || translator.Say(one.lesson) != lesson) continue;
+            const auto both = [&](Mark mark) {
+                return std::to_string(one.Count(false, mark) + one.Count(true, mark));
+            };
+            rows.push_back({NameAmong(one, all),
+                            OfAll(one.Count(false, Mark::kRight), one.All(false), translator),
+                            OfAll(one.Count(true, Mark::kRight), one.All(true), translator),
+                            both(Mark::kShown), both(Mark::kOpen), render::TimeText(one.time),
+                            LocalTime(one.handed_in), NotesOf(one, translator)});
+        }
+    }
+    return FormatTable(rows);
+}
+
+Json GradesAsJson(const std::vector<GradedSubmission>& all) {
+    Json array = Json::array();
+    for (const GradedSubmission& one : all) {
+        Json items = Json::array();
+        for (const GradedItem& item : one.items) {
+            items.push_back({{"kind", item.task ? "task" : "question"},
+                             {"text", item.prompt.english()},
+                             {"mark", WordFor(item).english()}});
+        }
+        Json notes = Json::array();
+        for (const raft::LocalizedText& note : one.notes) notes.push_back(note.english());
+        array.push_back({{"file", one.file},
+                         {"name", one.name},
+                         {"lesson", one.lesson.english()},
+                         {"handed_in", one.handed_in},
+                         {"time_us", one.time},
+                         {"items", std::move(items)},
+                         {"remarks", std::move(notes)}});
+    }
+    return array;
+}
+
+}  // namespace
+
+std::string GradesAsCsv(const std::vector<GradedSubmission>& all, raft::Language language) {
+    const render::Translator translator(language);
+    std::vector<Column> columns;
+    std::vector<std::string> head;
+    for (const MsgId& word :
+         {_("name"), _("file"), _("lesson"), _("right at first"), _("questions"), _("tasks done"),
+          _("tasks"), _("handed in"), _("remarks")}) {
+        head.push_back(translator.Say(word));
+    }
+    const std::size_t fixed = head.size();
+    for (const GradedSubmission& one : all) {
+        const std::vector<Column> own = ColumnsOf(one);
+        for (std::size_t i = 0; i < own.size(); ++i) {
+            if (std::find(columns.begin(), columns.end(), own[i]) != columns.end()) continue;
+            columns.push_back(own[i]);
+            head.push_back(translator.Say(one.items[i].prompt));
+        }
+    }
+    // The byte order mark tells spreadsheets that the file is UTF-8.
+    std::string text = "\xEF\xBB\xBF" + CsvLine(head);
+    for (const GradedSubmission& one : all) {
+        std::vector<std::string> row{one.name,
+                                     one.shown,
+                                     translator.Say(one.lesson),
+                                     std::to_string(one.Count(false, Mark::kRight)),
+                                     std::to_string(one.All(false)),
+                                     std::to_string(one.Count(true, Mark::kRight)),
+                                     std::to_string(one.All(true)),
+                                     LocalTime(one.handed_in),
+                                     NotesOf(one, translator)};
+        row.resize(head.size());
+        const std::vector<Column> own = ColumnsOf(one);
+        for (std::size_t i = 0; i < own.size(); ++i) {
+            const auto column = std::find(columns.begin(), columns.end(), own[i]);
+            const auto position = static_cast<std::size_t>(column - columns.begin());
+            row[fixed + position] = translator.Say(WordFor(one.items[i]));
+        }
+        text += CsvLine(row);
+    }
+    return text;
+}
+
+int RunGrade(const GradeOptions& options) {
+    const std::vector<GradedSubmission> all = GradeFiles(options.files);
+    if (all.empty()) {
+        return ReportError(_("nothing was handed in: there is no such file"), options.language);
+    }
+    if (!options.out.empty()) {
+        const bool json = files::path(options.out).extension() == ".json";
+        const std::string table =
+            json ? Line(GradesAsJson(all)) + "\n" : GradesAsCsv(all, options.language);
+        std::vector<std::string> read = options.files;
+        for (const GradedSubmission& one : all) read.push_back(one.file);
+        auto written =
+            CheckSafeToOverwrite(options.out, read, json ? "class.json" : "class.csv", table);
+        if (written.ok()) written = WriteFileAtomically(options.out, table);
+        if (!written.ok()) return ReportError(written.error(), options.language);
+    }
+    if (options.json) {
+        Print(Line(GradesAsJson(all)) + "\n");
+    } else if (options.csv) {
+        Print(GradesAsCsv(all, options.language));
+    } else if (options.out.empty()) {
+        Print(GradesAsText(all, render::Translator(options.language)));
+    }
+    const bool no_notes = std::all_of(
+        all.begin(), all.end(), [](const GradedSubmission& one) { return one.notes.empty(); });
+    return no_notes ? 0 : 1;
+}
+
+}  // namespace app

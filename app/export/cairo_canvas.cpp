@@ -1,0 +1,318 @@
+// A `render::Canvas` that draws Cairo paths, with text from the embedded fonts.
+
+#include "app/export/cairo_canvas.h"
+
+#include <cairo-ft.h>
+#include <cairo-pdf.h>
+#include <cairo-svg.h>
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <cstdlib>
+#include <ctime>
+#include <initializer_list>
+#include <vector>
+
+#include "app/session/assets.h"
+#include "render/widgets/svg_canvas.h"
+
+namespace app {
+
+namespace {
+
+using render::Color;
+using render::FontKind;
+using render::Rect;
+using render::Stroke;
+using render::Vec2;
+
+constexpr double kTurn = 2 * 3.14159265358979323846;
+
+// A font fallback chain: each character uses the first face that has it.
+class Faces {
+  public:
+    Faces(FT_Library library, std::initializer_list<const char*> names) {
+        for (const char* name : names) Load(library, name);
+    }
+    ~Faces() {
+        for (const Face& face : faces_) {
+            cairo_font_face_destroy(face.cairo);
+            FT_Done_Face(face.letters);
+        }
+    }
+    Faces(const Faces&) = delete;
+    Faces& operator=(const Faces&) = delete;
+
+    // Calls `run(face, text)` for each part of the text that one face can show.
+    template <class Run>
+    void EachRun(std::string_view text, const Run& run) const {
+        std::size_t from = 0;
+        std::size_t before = 0;
+        for (std::size_t at = 0; at < text.size();) {
+            std::size_t next = at + 1;
+            while (next < text.size() && (static_cast<unsigned char>(text[next]) & 0xC0U) == 0x80U)
+                next += 1;
+            const std::size_t face = FaceFor(CodeOf(text.substr(at, next - at)));
+            if (face != before && at > from) {
+                run(faces_[before].cairo, text.substr(from, at - from));
+                from = at;
+            }
+            before = face;
+            at = next;
+        }
+        if (!faces_.empty() && from < text.size()) run(faces_[before].cairo, text.substr(from));
+    }
+
+  private:
+    struct Face {
+        FT_Face letters{};
+        cairo_font_face_t* cairo{};
+    };
+
+    void Load(FT_Library library, const char* name) {
+        const auto bytes = FindAsset(name);
+        if (!bytes) return;
+        Face face;
+        const auto* const data = reinterpret_cast<const FT_Byte*>(bytes->data());
+        const auto size = static_cast<FT_Long>(bytes->size());
+        if (FT_New_Memory_Face(library, data, size, 0, &face.letters) != 0) return;
+        face.cairo = cairo_ft_font_face_create_for_ft_face(face.letters, FT_LOAD_NO_HINTING);
+        faces_.push_back(face);
+    }
+    static FT_ULong CodeOf(std::string_view character) {
+        const auto first = static_cast<unsigned char>(character[0]);
+        if (first < 0x80) return first;
+        FT_ULong code = first & (0x7FU >> character.size());
+        for (const char c : character.substr(1))
+            code = code << 6U | (static_cast<unsigned>(c) & 0x3FU);
+        return code;
+    }
+    [[nodiscard]] std::size_t FaceFor(FT_ULong code) const {
+        for (std::size_t i = 0; i < faces_.size(); ++i) {
+            if (FT_Get_Char_Index(faces_[i].letters, code) != 0) return i;
+        }
+        return 0;
+    }
+
+    std::vector<Face> faces_{};
+};
+
+class CairoCanvas final : public render::Canvas {
+  public:
+    CairoCanvas(cairo_t* cairo, render::Canvas& metrics, bool serif)
+        : cairo_(cairo),
+          metrics_(metrics),
+          serif_(serif),
+          regular_(Library(), {serif ? kSerif : kSans, kSans, "fonts/NotoSansSC-Regular.otf"}),
+          semibold_(Library(),
+                    {serif ? kStrongSerif : kStrongSans, kStrongSans, "fonts/NotoSansSC-Bold.otf"}),
+          mono_(Library(), {"fonts/JetBrainsMono-Regular.ttf", "fonts/NotoSansSC-Regular.otf"}) {}
+
+    void Disc(Vec2 center, float radius, Color fill) override {
+        Circle(center, radius, {0, 1});
+        Fill(fill);
+    }
+    void Arc(Vec2 center, float radius, render::Turns turns, const Stroke& stroke) override {
+        Circle(center, radius, turns);
+        Draw(stroke);
+    }
+    void Line(Vec2 from, Vec2 to, const Stroke& stroke) override {
+        const std::array<Vec2, 2> points{from, to};
+        Polyline(points, stroke);
+    }
+    void Polyline(std::span<const Vec2> points, const Stroke& stroke) override {
+        Way(points);
+        Draw(stroke);
+    }
+    void FillRect(const Rect& rect, float corner_radius, Color fill) override {
+        Box(rect, corner_radius);
+        Fill(fill);
+    }
+    void StrokeRect(const Rect& rect, float corner_radius, const Stroke& stroke) override {
+        Box(rect.Inset(0.5F), corner_radius);
+        Draw(stroke);
+    }
+    void Polygon(std::span<const Vec2> points, Color fill) override {
+        Way(points);
+        Fill(fill);
+    }
+    void Text(Vec2 at, std::string_view text, const render::TextStyle& style) override {
+        if (text.empty()) return;
+        at.x -= MeasureText(text, style).x * render::AlignFraction(style.align);
+        const render::FontMetrics line = render::FontMetricsOf(style.font, serif_);
+        const float letters = style.size / line.height;
+        Ink(style.color);
+        cairo_move_to(cairo_, at.x, at.y - style.size / 2 + line.ascent * letters);
+        const Faces& faces = style.font == FontKind::kMono       ? mono_
+                             : style.font == FontKind::kSemiBold ? semibold_
+                                                                 : regular_;
+        // Draw SVG text as paths. Cairo gives glyphs the same ids in every file, so two SVGs
+        // inlined in one web page would mix them up.
+        const bool outlines =
+            cairo_surface_get_type(cairo_get_target(cairo_)) == CAIRO_SURFACE_TYPE_SVG;
+        faces.EachRun(text, [&](cairo_font_face_t* face, std::string_view part) {
+            cairo_set_font_face(cairo_, face);
+            cairo_set_font_size(cairo_, letters);
+            (outlines ? cairo_text_path : cairo_show_text)(cairo_, std::string(part).c_str());
+        });
+        if (outlines) cairo_fill(cairo_);
+        cairo_new_path(cairo_);
+    }
+    [[nodiscard]] Vec2 MeasureText(std::string_view text, const render::TextStyle& style) override {
+        return metrics_.MeasureText(text, style);
+    }
+    // The display list has already clipped its shapes.
+    void PushClip(const Rect& /*rect*/) override {}
+    void PopClip() override {}
+    void BeginRotation(Vec2 around, float turns) override {
+        cairo_save(cairo_);
+        cairo_translate(cairo_, around.x, around.y);
+        cairo_rotate(cairo_, turns * kTurn);
+        cairo_translate(cairo_, -around.x, -around.y);
+    }
+    void EndRotation() override { cairo_restore(cairo_); }
+
+  private:
+    static constexpr const char* kSans = "fonts/Inter-Regular.ttf";
+    static constexpr const char* kStrongSans = "fonts/Inter-SemiBold.ttf";
+    static constexpr const char* kSerif = "fonts/LiberationSerif-Regular.ttf";
+    static constexpr const char* kStrongSerif = "fonts/LiberationSerif-Bold.ttf";
+
+    static FT_Library Library() {
+        static FT_Library library = [] {
+            FT_Library made{};
+            FT_Init_FreeType(&made);
+            return made;
+        }();
+        return library;
+    }
+    void Ink(Color color) {
+        cairo_set_source_rgba(cairo_, color.r / 255.0, color.g / 255.0, color.b / 255.0,
+                              color.a / 255.0);
+    }
+    void Fill(Color color) {
+        Ink(color);
+        cairo_fill(cairo_);
+    }
+    void Draw(const Stroke& stroke) {
+        Ink(stroke.color);
+        cairo_set_line_width(cairo_, stroke.width);
+        const std::array<double, 2> dashes{stroke.dash, stroke.gap};
+        cairo_set_dash(cairo_, dashes.data(), stroke.dash > 0 ? 2 : 0, 0);
+        cairo_stroke(cairo_);
+    }
+    void Circle(Vec2 center, float radius, render::Turns turns) {
+        cairo_new_path(cairo_);
+        cairo_arc(cairo_, center.x, center.y, std::max(radius, 0.0F), (turns.from - 0.25) * kTurn,
+                  (turns.to - 0.25) * kTurn);
+    }
+    void Way(std::span<const Vec2> points) {
+        cairo_new_path(cairo_);
+        for (const Vec2 point : points) cairo_line_to(cairo_, point.x, point.y);
+    }
+    void Box(const Rect& rect, float corner_radius) {
+        const double radius = std::clamp(corner_radius, 0.0F,
+                                         std::max(std::min(rect.width(), rect.height()) / 2, 0.0F));
+        cairo_new_path(cairo_);
+        if (radius <= 0) {
+            return cairo_rectangle(cairo_, rect.min.x, rect.min.y, rect.width(), rect.height());
+        }
+        const std::array<Vec2, 4> corners{Vec2{rect.max.x, rect.min.y}, rect.max,
+                                          Vec2{rect.min.x, rect.max.y}, rect.min};
+        const std::array<Vec2, 4> inwards{Vec2{-1, 1}, Vec2{-1, -1}, Vec2{1, -1}, Vec2{1, 1}};
+        for (std::size_t i = 0; i < corners.size(); ++i) {
+            const double from = (static_cast<double>(i) - 1) * kTurn / 4;
+            cairo_arc(cairo_, corners[i].x + inwards[i].x * radius,
+                      corners[i].y + inwards[i].y * radius, radius, from, from + kTurn / 4);
+        }
+        cairo_close_path(cairo_);
+    }
+
+    cairo_t* cairo_;
+    render::Canvas& metrics_;
+    const bool serif_;
+    Faces regular_;
+    Faces semibold_;
+    Faces mono_;
+};
+
+cairo_status_t Append(void* file, const unsigned char* bytes, unsigned size) {
+    static_cast<std::string*>(file)->append(reinterpret_cast<const char*>(bytes), size);
+    return CAIRO_STATUS_SUCCESS;
+}
+
+// Returns SOURCE_DATE_EPOCH (default: 0) as a timestamp like "2026-12-18T12:00:00Z".
+std::string DateOfSource() {
+    const char* const epoch = std::getenv("SOURCE_DATE_EPOCH");
+    const std::time_t seconds = epoch == nullptr ? 0 : std::strtoll(epoch, nullptr, 10);
+    std::tm parts{};
+    std::array<char, 32> text{};
+    if (gmtime_r(&seconds, &parts) == nullptr) return "1970-01-01T00:00:00Z";
+    std::strftime(text.data(), text.size(), "%Y-%m-%dT%H:%M:%SZ", &parts);
+    return text.data();
+}
+
+// Adds the resolution to a PNG. Cairo omits it, and readers then assume 72 dpi.
+void AddDensity(std::string& png) {
+    constexpr std::size_t kHeader = 33;  // The signature and the chunk IHDR.
+    // A pHYs chunk for 300 dpi: 11,811 pixels per metre in x and y, then its CRC.
+    constexpr std::string_view kChunk{"\0\0\0\x09pHYs\0\0\x2E\x23\0\0\x2E\x23\x01\x78\xA5\x3F\x76",
+                                      21};
+    if (png.size() > kHeader) png.insert(kHeader, kChunk);
+}
+
+cairo_surface_t* SurfaceOf(const CairoTarget& paper, std::string* file) {
+    constexpr double kDotsInPoint = 300.0 / 72;
+    const double width = paper.area.width() * paper.unit;
+    const double height = paper.area.height() * paper.unit;
+    if (paper.kind == CairoFormat::kPng) {
+        return cairo_image_surface_create(CAIRO_FORMAT_ARGB32,
+                                          static_cast<int>(std::ceil(width * kDotsInPoint)),
+                                          static_cast<int>(std::ceil(height * kDotsInPoint)));
+    }
+    if (paper.kind == CairoFormat::kSvgOfPaths) {
+        return cairo_svg_surface_create_for_stream(Append, file, width, height);
+    }
+    cairo_surface_t* const pdf = cairo_pdf_surface_create_for_stream(Append, file, width, height);
+    const std::string date = DateOfSource();
+    cairo_pdf_surface_set_metadata(pdf, CAIRO_PDF_METADATA_TITLE, paper.title.c_str());
+    cairo_pdf_surface_set_metadata(pdf, CAIRO_PDF_METADATA_SUBJECT, paper.description.c_str());
+    cairo_pdf_surface_set_metadata(pdf, CAIRO_PDF_METADATA_CREATE_DATE, date.c_str());
+    return pdf;
+}
+
+}  // namespace
+
+std::string RenderWithCairo(const CairoTarget& paper, render::Canvas& metrics,
+                            const std::function<void(render::Canvas&)>& draw) {
+    std::string file;
+    cairo_surface_t* const surface = SurfaceOf(paper, &file);
+    cairo_t* const cairo = cairo_create(surface);
+    double scale = paper.unit;
+    if (paper.kind == CairoFormat::kPng) {
+        scale = cairo_image_surface_get_width(surface) / static_cast<double>(paper.area.width());
+        cairo_set_source_rgb(cairo, 1, 1, 1);
+        cairo_paint(cairo);
+    }
+    cairo_scale(cairo, scale, scale);
+    cairo_translate(cairo, -paper.area.min.x, -paper.area.min.y);
+    {
+        CairoCanvas canvas(cairo, metrics, paper.serif);
+        draw(canvas);
+        for (int page = 1; page < paper.pages; ++page) {
+            cairo_show_page(cairo);
+            cairo_translate(cairo, 0, -paper.area.height());
+            draw(canvas);
+        }
+        cairo_destroy(cairo);
+        if (paper.kind == CairoFormat::kPng) {
+            cairo_surface_write_to_png_stream(surface, Append, &file);
+            AddDensity(file);
+        }
+        cairo_surface_finish(surface);
+    }
+    cairo_surface_destroy(surface);
+    return file;
+}
+
+}  // namespace app

@@ -1,0 +1,614 @@
+// Lays out figures: runs views in a headless ImGui context and records them in a display list.
+
+#include "app/export/figure.h"
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <ctime>
+#include <deque>
+#include <utility>
+
+#include "app/session/frame.h"
+#include "app/session/learning.h"
+#include "imgui.h"
+#include "raft/sim/script/lesson_commands.h"
+#include "raft/sim/script/script.h"
+#include "raft/verify/experiment/experiment_report.h"
+#include "render/views/cluster_display.h"
+#include "render/views/course/review_page.h"
+#include "render/views/dialogs/experiment_charts.h"
+#include "render/views/screen.h"
+#include "render/widgets/svg_canvas.h"
+
+namespace app {
+
+namespace {
+
+using render::Rect;
+using render::Vec2;
+
+// Points per drawing unit, chosen so that the smallest text is 8 points high.
+constexpr double kUnit = 0.775;
+constexpr double kPointsInMillimetre = 72 / 25.4;
+
+// A temporary ImGui context without a renderer. Its fonts serve only to measure text.
+class HeadlessImgui {
+  public:
+    HeadlessImgui(Vec2 size, bool serif) : window_(ImGui::GetCurrentContext()) {
+        ImGui::SetCurrentContext(ImGui::CreateContext());
+        ImGuiIO& io = ImGui::GetIO();
+        io.IniFilename = nullptr;
+        io.LogFilename = nullptr;
+        io.DisplaySize = render::ToImgui(size);
+        io.BackendFlags |= ImGuiBackendFlags_RendererHasTextures;
+        fonts_ = LoadFonts(1, serif);
+    }
+    ~HeadlessImgui() {
+        for (ImTextureData* texture : ImGui::GetPlatformIO().Textures) {
+            texture->SetTexID(ImTextureID_Invalid);
+            texture->SetStatus(ImTextureStatus_Destroyed);
+        }
+        ImGui::DestroyContext();
+        ImGui::SetCurrentContext(window_);
+    }
+    HeadlessImgui(const HeadlessImgui&) = delete;
+    HeadlessImgui& operator=(const HeadlessImgui&) = delete;
+
+    [[nodiscard]] const render::UiFonts& fonts() const { return fonts_; }
+
+    template <class Draw>
+    void Frame(const Draw& draw) {
+        ImGui::GetIO().DeltaTime = 1.0F / 60;
+        ImGui::NewFrame();
+        draw();
+        ImGui::Render();
+        for (ImTextureData* texture : ImGui::GetPlatformIO().Textures) {
+            if (texture->Status == ImTextureStatus_WantDestroy) {
+                texture->SetTexID(ImTextureID_Invalid);
+                texture->SetStatus(ImTextureStatus_Destroyed);
+            } else if (texture->Status != ImTextureStatus_OK) {
+                texture->SetTexID(1);
+                texture->SetStatus(ImTextureStatus_OK);
+            }
+        }
+    }
+
+  private:
+    ImGuiContext* window_;  // The previous context, possibly mid-frame; may be null.
+    render::UiFonts fonts_{};
+};
+
+// ---- The times shown in a figure ----
+
+using AnnotationLines = std::vector<const raft::sim::Script::Line*>;
+
+// One point in time that the figure shows.
+struct Shot {
+    Session* session = nullptr;  // Positioned at that time.
+    std::string heading{};       // "(b) 245 ms"; empty if the figure has only one.
+    AnnotationLines annotations{};
+};
+
+// Returns the annotations between `bookmark` and the previous bookmark. For an empty name, returns
+// those at the end of the script, which only `render` lines may follow.
+AnnotationLines AnnotationsBefore(const raft::sim::Script& script, const std::string& bookmark) {
+    AnnotationLines found;
+    bool drawn = false;
+    for (const auto& line : script.lines) {
+        const bool draws = line.command.Is<raft::sim::RenderCommand>();
+        if (std::exchange(drawn, draws) && !draws) found.clear();
+        const std::string* const name = BookmarkIn(line);
+        if (name != nullptr && !bookmark.empty() && *name == bookmark) return found;
+        if (name != nullptr) found.clear();
+        if (line.command.Is<raft::sim::Annotation>()) found.push_back(&line);
+    }
+    return bookmark.empty() ? found : AnnotationLines();
+}
+
+// Expands "bookmarks" to one entry per bookmark of the script.
+Result<std::vector<TimeSpec>> EachMoment(const raft::sim::Script& script,
+                                         const std::vector<TimeSpec>& wanted) {
+    constexpr std::size_t kLetters = 26;
+    std::vector<TimeSpec> moments;
+    for (const TimeSpec& moment : wanted) {
+        if (moment != TimeSpec{.kind = TimeSpec::Kind::kBookmark}) {
+            moments.push_back(moment);
+            continue;
+        }
+        const std::size_t before = moments.size();
+        for (const auto& line : script.lines) {
+            const std::string* const name = BookmarkIn(line);
+            if (name != nullptr) moments.push_back({.kind = moment.kind, .name = *name});
+        }
+        if (moments.size() > before) continue;
+        return Error{_("this script has no bookmarks; a line like bookmark \"S1 leads\" sets one")};
+    }
+    if (moments.size() <= kLetters) return moments;
+    return Error{
+        raft::FormatText(_("a figure has {most} moments at most, not {n}; make several figures"),
+                         {{"most", kLetters}, {"n", moments.size()}})};
+}
+
+// Creates one session per time, stored in `sessions`. One would not do: a script may replace its
+// cluster between two times, and then cannot seek back.
+Result<std::vector<Shot>> ShotsOf(Session& session, const FigureOptions& options,
+                                  std::deque<Session>& sessions) {
+    const raft::sim::Script& script = session.script().script;
+    const auto moments = EachMoment(script, options.moments);
+    if (!moments.ok()) return Error{moments.error()};
+    std::vector<Shot> shots;
+    for (const TimeSpec& moment : moments.value()) {
+        raft::sim::HistoryLimits limits;
+        limits.bytes /= moments.value().size();
+        Session& there = sessions.emplace_back(session.script(), limits);
+        if (const auto went = GoToTime(there, moment); !went.ok()) return Error{went.error()};
+        if (there.problem()) return Error{there.problem()->sentence};
+        if (there.history().full()) {
+            return Error{_("too much happens until these moments; choose fewer or earlier ones")};
+        }
+        Shot& shot = shots.emplace_back(Shot{&there});
+        if (!moment.name.empty()) shot.annotations = AnnotationsBefore(script, moment.name);
+        if (moments.value().size() == 1) break;
+        const std::string letter(1, static_cast<char>('a' + shots.size() - 1));
+        const std::string name = moment.name.empty() || moment.offset != 0
+                                     ? render::TimeText(there.history().now())
+                                     : moment.name;
+        shot.heading = "(" + letter + ")" + (name == letter ? "" : " " + name);
+    }
+    if (shots.empty()) shots.push_back({&session});
+    for (const auto* line : AnnotationsBefore(script, "")) shots.back().annotations.push_back(line);
+    return shots;
+}
+
+// ---- Alt text ----
+
+// "S1: 1 1 4; S2: 1"
+std::string TermsInLogs(const raft::sim::Cluster& cluster, raft::Language language) {
+    std::string text;
+    for (const raft::sim::Server& server : cluster.servers()) {
+        const raft::Log& log = server.node().log();
+        text += (text.empty() ? "" : "; ") + raft::sim::PrintServer(server.id()) + ":";
+        if (log.last_index() == 0) text.append(" ").append(_("none").In(language));
+        if (log.base().index > 0) text += " …";
+        for (raft::Index index = log.first_index(); index <= log.last_index(); ++index) {
+            text += " " + std::to_string(log.At(index).term);
+        }
+    }
+    return text;
+}
+
+std::string AltTextOfShots(const std::vector<Shot>& shots, bool logs,
+                           const AnnotationLines& left_out, raft::Language language) {
+    std::string text;
+    const auto add = [&](const std::string& more) {
+        if (!more.empty()) text += (text.empty() ? "" : " ") + more;
+    };
+    for (const Shot& shot : shots) {
+        const raft::sim::Cluster& cluster = shot.session->cluster();
+        add(shot.heading.substr(0, shot.heading.find(' ')));
+        add(AltTextOf(cluster, language));
+        for (const raft::sim::Server& server : cluster.servers()) {
+            if (render::RoleOf(server) != render::DisplayRole::kLeader ||
+                cluster.leader() == server.id())
+                continue;
+            add(raft::FormatText(_("{server} leads, too, in term {term}."),
+                                 {{"server", raft::sim::PrintServer(server.id())},
+                                  {"term", server.node().current_term()}})
+                    .In(language));
+        }
+        if (logs) {
+            add(raft::FormatText(_("The terms of the entries are {logs}."),
+                                 {{"logs", raft::LocalizedText(TermsInLogs(cluster, language))}})
+                    .In(language));
+        }
+        for (const auto* line : shot.annotations) {
+            const auto& note = *line->command.template As<raft::sim::Annotation>();
+            if (note.text.empty() || std::ranges::count(left_out, line) > 0) continue;
+            const std::string to =
+                note.to.empty() ? "" : " → " + raft::sim::PrintScreenTargets(note.to);
+            add(raft::sim::PrintScreenTargets(note.at) + to + ": " + note.text.In(language) + ".");
+        }
+    }
+    return text;
+}
+
+// ---- Layout ----
+
+// Arranges the panels in a grid with as many columns as stay legible.
+class FigureLayout {
+  public:
+    FigureLayout(const std::vector<Shot>& shots, render::UiState& ui, const FigureOptions& options,
+                 const ResolvedTimeRange& range)
+        : shots_(shots),
+          ui_(ui),
+          options_(options),
+          range_(range),
+          width_(static_cast<float>(options.width * kPointsInMillimetre / kUnit)),
+          theme_(render::MakeTheme(ui.theme)),
+          imgui_({width_, kTallest}, options.serif),
+          list_(ImGui::GetDrawListSharedData()),
+          metrics_(list_, imgui_.fonts()) {}
+
+    [[nodiscard]] Result<Figure> Draw() {
+        const std::size_t columns = ChooseColumns();
+        const float wide = WidthOfOne(columns);
+        const auto sketch = std::make_unique<render::DisplayList>(metrics_);
+        std::size_t placed = 0;
+        float top = 0;
+        for (const Shot& shot : shots_) {
+            const auto panels = PanelsOf(shot, wide);
+            if (!panels.ok()) return Error{panels.error()};
+            // The views of one time start a new row and share a heading.
+            if (panels.value().size() > 1) placed += (columns - placed % columns) % columns;
+            float head = 0;
+            for (const auto& panel : panels.value()) {
+                const auto column = static_cast<float>(placed % columns);
+                if (placed++ > 0 && column == 0) {
+                    top = sketch->Bounds().max.y + kBetween;
+                    head = 0;
+                }
+                const Vec2 corner{column * (wide + kBetween), top};
+                if (panel == panels.value().front())
+                    head = DrawHeading(*sketch, shot, corner, wide);
+                panel->DrawOn(*sketch, corner + Vec2{0, head});
+            }
+        }
+        const auto below = [&](render::DrawView draw) {
+            render::FigurePanel panel{.logs = logs_};
+            Print(shots_.back(), panel, draw, {std::max(sketch->Bounds().max.x, width_ * 0.8F), 28})
+                ->DrawOn(*sketch, {0, sketch->Bounds().max.y + theme_.space.hair});
+        };
+        if (HasLogs()) below(&render::DrawLogsLegend);
+        // A run with an injected bug must be marked as such. The ring view does that itself.
+        if (std::ranges::count(options_.views, render::ViewById("ring")) == 0) {
+            below([](const render::View& view, const Rect& area) {
+                render::DrawBugBanner(view, *view.paper, area);
+            });
+        }
+        return Finish(*sketch);
+    }
+
+  private:
+    using Drawing = std::unique_ptr<render::DisplayList>;
+
+    static constexpr float kBetween = 14;
+    static constexpr float kTallest = 8000;  // Maximum panel height, about two metres.
+
+    [[nodiscard]] bool HasLogs() const {
+        return std::ranges::count(options_.views, render::ViewById("logs")) > 0;
+    }
+    [[nodiscard]] float WidthOfOne(std::size_t columns) const {
+        return (width_ + kBetween) / static_cast<float>(columns) - kBetween;
+    }
+
+    // Log panels can be narrow and report when they are too crowded; other views need half a page.
+    // Also sets `logs_` to column sizes that fit all logs.
+    std::size_t ChooseColumns() {
+        const std::size_t panels = shots_.size() * options_.views.size();
+        const bool logs_alone = HasLogs() && options_.views.size() == 1;
+        const float least = logs_alone ? 110 : 250;
+        std::size_t columns =
+            std::clamp<std::size_t>(static_cast<std::size_t>(width_ / least), 1,
+                                    logs_alone ? panels : std::min<std::size_t>(panels, 2));
+        for (; HasLogs(); --columns) {
+            render::FigurePanel panel{.without = options_.without};
+            for (const Shot& shot : shots_)
+                Print(shot, panel, &render::DrawLogs, {WidthOfOne(columns), kTallest});
+            logs_ = panel.logs;
+            if (columns == 1 || (!panel.crowded && panel.fit_error.empty())) break;
+        }
+        // Balance the rows.
+        const std::size_t rows = (panels + columns - 1) / columns;
+        return (panels + rows - 1) / rows;
+    }
+
+    [[nodiscard]] static float HeightOf(render::ViewKind view, const Shot& shot, float wide) {
+        using render::ViewKind;
+        const auto servers = static_cast<float>(shot.session->cluster().servers().size());
+        if (view == render::ViewById("diagram")) return 54 + servers * 62;
+        if (view == render::ViewById("terms")) return 110 + servers * 20;
+        if (view == render::ViewById("roles")) return 240 + servers * 4;
+        if (view == render::ViewById("clients")) return 210;
+        if (view == render::ViewById("inside")) return std::max(wide, 700.0F);
+        // Other views draw from the top, and the unused space is cropped.
+        return view == render::ViewById("ring") ? wide * 0.8F : kTallest;
+    }
+
+    Drawing Print(const Shot& shot, render::FigurePanel& panel, render::DrawView draw, Vec2 size) {
+        ui_.session_view_state = {};
+        const render::FigurePanel wanted = panel;
+        Drawing paper;
+        // The layout settles in the second frame; only the last frame is used.
+        for (int frame = 0; frame < 3; ++frame) {
+            paper = std::make_unique<render::DisplayList>(metrics_);
+            panel = wanted;
+            imgui_.Frame([&] {
+                RunFigureView(*shot.session, ui_, KitFor(*paper), panel, draw, {{}, size});
+            });
+        }
+        return paper;
+    }
+    [[nodiscard]] render::UiContext KitFor(render::DisplayList& paper) const {
+        return {.theme = theme_,
+                .fonts = imgui_.fonts(),
+                .tooltips = false,
+                .controls = false,
+                .paper = &paper};
+    }
+
+    // Draws one panel, increasing its height until the view fits.
+    Result<Drawing> PanelOf(const Shot& shot, render::ViewKind view, float wide,
+                            render::FigurePanel& panel) {
+        constexpr raft::sim::Micros kLast = 60 * raft::sim::kMillisecond;
+        const raft::sim::Micros to =
+            range_.to.value_or(std::max<raft::sim::Micros>(shot.session->history().now(), 1));
+        const raft::sim::Micros from = range_.from.value_or(
+            view == render::ViewById("diagram") && !shot.session->cluster().recorded()
+                ? std::max<raft::sim::Micros>(to - kLast, 0)
+                : 0);
+        if (to <= from) {
+            return Error{
+                raft::FormatText(_("--from has to be earlier than the figure's moment, {time}"),
+                                 {{"time", render::TimeText(to)}})};
+        }
+        ui_.stage_view = view;
+        for (float tall = HeightOf(view, shot, wide); tall <= kTallest; tall *= 1.2F) {
+            panel = {from, to, range_.from.has_value(), options_.without, &shot == &shots_.front(),
+                     logs_};
+            Drawing paper = Print(shot, panel, render::RowOf(view).draw, {wide, tall});
+            if (!panel.fit_error.empty()) return Error{panel.fit_error};
+            if (paper->overflows()) continue;
+            logs_ = panel.logs;
+            unlabelled_ += panel.unlabelled;
+            return paper;
+        }
+        return Error{
+            raft::FormatText(_("no paper is high enough for all of {view}; choose a shorter time"),
+                             {{"view", render::RowOf(view).id}})};
+    }
+
+    // Draws one panel per view. Each note goes on the first panel that shows its target.
+    Result<std::vector<Drawing>> PanelsOf(const Shot& shot, float wide) {
+        std::vector<Drawing> panels;
+        AnnotationLines left = shot.annotations;
+        for (const render::ViewKind view : options_.views) {
+            render::FigurePanel panel;
+            auto drawn = PanelOf(shot, view, wide, panel);
+            if (!drawn.ok()) return Error{drawn.error()};
+            render::DisplayList& paper = *panels.emplace_back(std::move(drawn.value()));
+            std::erase_if(left, [&](const auto* line) {
+                return render::Annotate(KitFor(paper), paper, wide, panel.anchors,
+                                        *line->command.template As<raft::sim::Annotation>(),
+                                        ui_.language);
+            });
+        }
+        for (const auto* line : left) {
+            left_out_.push_back(line);
+            warnings_.push_back(raft::FormatText(
+                _("line {line} points at something that the figure does not show at "
+                  "{time}: {text}"),
+                {{"line", line->line},
+                 {"time", render::TimeText(shot.session->history().now())},
+                 {"text", line->text}}));
+        }
+        return panels;
+    }
+
+    // Returns the height of the longest heading, so that panels in a row stay level.
+    float DrawHeading(render::Canvas& paper, const Shot& shot, Vec2 corner, float wide) {
+        const render::TextStyle style{theme_.ink, theme_.type.small, render::FontKind::kSemiBold};
+        const auto lines = [&](const Shot& one) {
+            return render::WrapLines(render::FontOf(imgui_.fonts(), style.font), style.size,
+                                     one.heading, wide);
+        };
+        for (const std::string_view line : lines(shot)) {
+            paper.Text(corner + Vec2{0, style.size / 2}, line, style);
+            corner.y += style.size;
+        }
+        std::size_t most = 0;
+        for (const Shot& one : shots_) most = std::max(most, lines(one).size());
+        return static_cast<float>(most) * style.size + theme_.space.hair;
+    }
+
+    [[nodiscard]] Figure Finish(const render::DisplayList& panels) {
+        const Rect drawn = panels.Bounds();
+        // Centre a drawing that is narrower than the figure.
+        const float left = std::round((drawn.min.x + drawn.max.x - width_) / 2);
+        const Rect area{{left, std::floor(drawn.min.y)},
+                        {left + width_, std::ceil(drawn.max.y + 1)}};
+        const auto sketch = std::make_shared<render::DisplayList>(metrics_);
+        sketch->set_area(drawn.width() > width_ ? render::Union(area, drawn) : area);
+        if (theme_.dark) {
+            // Light text needs a dark background on a white page.
+            sketch->set_area(sketch->area().Inset(-theme_.space.small));
+            sketch->FillRect(sketch->area(), 0, theme_.panel);
+        }
+        panels.DrawOn(*sketch);
+        Figure figure{sketch,
+                      options_.width,
+                      options_.serif,
+                      shots_.front().session->script().title.In(ui_.language),
+                      AltTextOfShots(shots_, HasLogs(), left_out_, ui_.language),
+                      warnings_};
+        if (unlabelled_ > 0) {
+            figure.warnings.emplace_back() = raft::FormatText(
+                _("the figure has no room for {n} of its labels; choose a shorter time "
+                  "or a wider figure"),
+                {{"n", unlabelled_}});
+        }
+        return figure;
+    }
+
+    const std::vector<Shot>& shots_;
+    render::UiState& ui_;
+    const FigureOptions& options_;
+    const ResolvedTimeRange range_;
+    const float width_;  // In drawing units, like all lengths here.
+    const render::Theme theme_;
+    HeadlessImgui imgui_;
+    ImDrawList list_;
+    render::ImguiCanvas metrics_;
+    render::LogColumns logs_{};
+    AnnotationLines left_out_{};
+    std::vector<raft::LocalizedText> warnings_{};
+    std::size_t unlabelled_ = 0;
+};
+
+Result<Figure> DrawShots(const std::vector<Shot>& shots, render::UiState& ui,
+                         const FigureOptions& options) {
+    const auto range = RangeOf(shots.front().session->script(), options.from, options.to);
+    if (!range.ok()) return Error{range.error()};
+    ui.reduced_motion = true;  // Otherwise a commit could be caught mid-animation.
+    ui.legend_open = false;
+    return FigureLayout(shots, ui, options, range.value()).Draw();
+}
+
+}  // namespace
+
+std::string AltTextOf(const raft::sim::Cluster& cluster, raft::Language language) {
+    const render::Translator translator(language);
+    const auto leads = cluster.leader();
+    const render::FormatArgs gaps{
+        {"n", std::to_string(cluster.servers().size())},
+        {"time", render::TimeText(cluster.now())},
+        {"leader", leads ? raft::sim::PrintServer(*leads) : ""},
+        {"term", std::to_string(cluster.highest_term())},
+        {"last", std::to_string(leads ? cluster.server(*leads).node().log().last_index() : 0)},
+        {"commit", std::to_string(leads ? cluster.server(*leads).node().commit_index() : 0)}};
+    if (leads && cluster.recorded()) {
+        return translator.Say(_("A recording of {n} servers at {time}: {leader} leads."), gaps);
+    }
+    return translator.Say(
+        leads ? _("Raft with {n} servers at {time}: {leader} leads term {term}, and has committed "
+                  "{commit} of {last} entries.")
+              : _("Raft with {n} servers at {time}: nobody leads; the highest term is {term}."),
+        gaps);
+}
+
+Result<Figure> DrawFigure(Session& session, render::UiState& ui, const FigureOptions& options) {
+    std::deque<Session> sessions;
+    const auto shots = ShotsOf(session, options, sessions);
+    if (!shots.ok()) return Error{shots.error()};
+    return DrawShots(shots.value(), ui, options);
+}
+
+// Draws the cluster on the lesson page that introduces the rule.
+static Result<Figure> DrawRule(const raft::sim::RuleCard& card, raft::Language language) {
+    Session session = SessionAt(card);
+    const auto parts = session.narration().parts.value_or(std::vector<raft::sim::ScreenPart>());
+    // Use the sandbox's smaller cells, but only the marks that the lesson shows.
+    session.Apply(render::NarratorRequest{render::NarratorRequest::Wish::kFreely});
+    render::UiState ui{.language = language, .sandbox = true};
+    FigureOptions options{.views = {*render::FindViewById(card.view)}, .width = 84};
+    // Five logs are so tall that the figure is scaled down anyway; voter lists need the width.
+    if (std::string_view(card.view) == "logs" && session.cluster().servers().size() > 4)
+        options.width = 130;
+    using Part = raft::sim::ScreenPart;
+    for (const Part part : {Part::kTimers, Part::kVotes, Part::kProgress, Part::kValues}) {
+        if (std::ranges::count(parts, part) == 0) options.without.push_back(part);
+    }
+    return DrawShots({{&session}}, ui, options);
+}
+
+// Draws the student's review cards on A4 pages, stacked vertically.
+static Result<Figure> DrawKnowledge(const render::UiState& ui) {
+    constexpr float kWide = 820;
+    constexpr float kHigh = kWide * 297 / 210;
+    constexpr float kMargin = 60;
+    std::vector<render::ReviewCard> cards = render::ReviewCards(ui.knowledge, Scenarios());
+    for (render::ReviewCard& card : cards) {
+        if (card.rule == nullptr) continue;
+        auto picture = DrawRule(*card.rule, ui.language);
+        if (!picture.ok()) return picture;
+        card.picture = picture.value().drawing;
+    }
+    HeadlessImgui imgui({kWide, kHigh}, false);
+    ImDrawList list(ImGui::GetDrawListSharedData());
+    render::ImguiCanvas metrics(list, imgui.fonts());
+    Figure figure{.drawing = std::make_shared<render::DisplayList>(metrics),
+                  .width = 210,
+                  .title = _("What I know about Raft").In(ui.language),
+                  .description = render::KnowledgeSummary(ui).In(ui.language)};
+    render::DisplayList& paper = *figure.drawing;
+    const render::Theme theme = render::MakeTheme(render::ThemeKind::kLight);
+    const render::UiContext ui_context{.theme = theme, .fonts = imgui.fonts(), .paper = &paper};
+    const std::time_t seconds = std::time_t{ui.today} * 86'400;
+    std::tm day{};
+    std::array<char, 16> date{};
+    std::strftime(date.data(), date.size(), "%Y-%m-%d", gmtime_r(&seconds, &day));
+    const std::string name = ui.student.data();
+    imgui.Frame([&] {
+        paper.Text({kMargin, kMargin}, figure.title,
+                   {theme.ink, theme.type.title * 1.3F, render::FontKind::kSemiBold});
+        paper.Text({kMargin, kMargin + 28},
+                   name + (name.empty() ? "" : " · ") + date.data() + " · " + figure.description,
+                   {theme.ink_soft, theme.type.small});
+        Vec2 at{kMargin, kMargin + 46};
+        for (const render::ReviewCard& card : cards) {
+            const float tall = render::DrawReviewCard(ui_context, nullptr, card, ui.language, at,
+                                                      kWide - 2 * kMargin);
+            const float end = kHigh * static_cast<float>(figure.page_count);
+            if (at.y + tall > end - kMargin / 2) {
+                at.y = end + kMargin;
+                figure.page_count += 1;
+            }
+            at.y += render::DrawReviewCard(ui_context, &paper, card, ui.language, at,
+                                           kWide - 2 * kMargin);
+        }
+    });
+    paper.set_area({{0, 0}, {kWide, kHigh * static_cast<float>(figure.page_count)}});
+    return figure;
+}
+
+Result<Figure> DrawFigure(Session& session, const render::UiState& window,
+                          const render::FigureRequest& wish) {
+    if (wish.study) return DrawFigure(*wish.study, window.language, wish.width, false);
+    if (wish.knowledge) return DrawKnowledge(window);
+    if (const auto* const card = raft::sim::FindCard(wish.rule))
+        return DrawRule(*card, window.language);
+    render::UiState ui;
+    ui.language = window.language;
+    ui.class_names = window.class_names;
+    ui.selected = window.selected;
+    ui.arrangement = window.arrangement;
+    ui.places = window.places;
+    FigureOptions options{.views = {wish.view}, .width = wish.width};
+    if (wish.to > wish.from) {
+        options.from = TimeSpec{wish.from};
+        options.to = TimeSpec{wish.to};
+    }
+    return DrawShots({{&session}}, ui, options);
+}
+
+Figure DrawFigure(const raft::sim::ExperimentRunner& study, raft::Language language, double width,
+                  bool serif) {
+    constexpr float kMargin = 4;
+    const auto wide = static_cast<float>(width * kPointsInMillimetre / kUnit);
+    HeadlessImgui imgui({wide, wide}, serif);
+    ImDrawList list(ImGui::GetDrawListSharedData());
+    render::ImguiCanvas metrics(list, imgui.fonts());
+    Figure figure{.drawing = std::make_shared<render::DisplayList>(metrics),
+                  .width = width,
+                  .serif = serif,
+                  .title = RowOf(study.plan().measure).axis.In(language),
+                  .description = "raftarium " + study.line(),
+                  .csv = CsvOf(study)};
+    const render::Theme theme = render::MakeTheme(render::ThemeKind::kLight);
+    const render::UiContext ui_context{theme, imgui.fonts()};
+    imgui.Frame([&] {
+        const Rect area{
+            {}, {wide, render::StudyHeight(ui_context, study, language, wide - 2 * kMargin)}};
+        render::DrawStudy(ui_context, *figure.drawing, study, language, area.Inset(kMargin));
+        figure.drawing->set_area(area);
+    });
+    return figure;
+}
+
+std::string SvgOf(const Figure& figure) {
+    render::SvgCanvas svg(*figure.drawing, figure.serif);
+    figure.drawing->DrawOn(svg);
+    return svg.File(figure.drawing->area(), figure.width, figure.title, figure.description);
+}
+
+}  // namespace app

@@ -1,0 +1,65 @@
+// Figures for papers and slides: views drawn without the window's controls. This code does no file
+// I/O, so the web build uses it too.
+#pragma once
+
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "app/session/session.h"
+#include "app/session/time_spec.h"
+#include "render/views/ui_state.h"
+#include "render/views/views.h"
+#include "render/widgets/display_list.h"
+
+namespace app {
+
+// What a figure shows, and how large it is.
+struct FigureOptions {
+    std::vector<render::ViewKind> views{render::ViewById("ring")};
+    // Each view is drawn at each of these times, in order. Empty: at the session's current time.
+    std::vector<TimeSpec> moments{};
+    // The range of views that have a time axis. Default: from the start of the run to the time
+    // drawn; for the time diagram, the last 60 ms.
+    std::optional<TimeSpec> from{};
+    std::optional<TimeSpec> to{};
+    // Marks to leave out.
+    std::vector<raft::sim::ScreenPart> without{};
+    double width = 180;  // In millimetres.
+    bool serif = false;
+};
+
+// A finished figure: a display list plus metadata, not yet encoded in a file format.
+struct Figure {
+    std::shared_ptr<render::DisplayList> drawing{};
+    double width = 0;  // In millimetres.
+    bool serif = false;
+    std::string title{};
+    std::string description{};  // Alt text.
+    std::vector<raft::LocalizedText>
+        warnings{};      // For the author: labels and notes that were left out.
+    int page_count = 1;  // Pages of equal height, stacked vertically in `drawing`.
+    std::string csv{};   // The numbers behind a chart.
+};
+
+// Returns one sentence of alt text: the cluster's size, time, leader and commit progress.
+[[nodiscard]] std::string AltTextOf(const raft::sim::Cluster& cluster, raft::Language language);
+
+// Draws the figure described by `options`. Text is 8 to 10 points high at the given width. Several
+// times are labelled (a), (b), (c) and carry the script's notes and arrows. Returns an error if a
+// time never occurs in the run, or if part of the cluster would not fit.
+[[nodiscard]] Result<Figure> DrawFigure(Session& session, render::UiState& ui,
+                                        const FigureOptions& options);
+// Draws the figure requested in the export dialog, with the window's language and layout.
+[[nodiscard]] Result<Figure> DrawFigure(Session& session, const render::UiState& window,
+                                        const render::FigureRequest& wish);
+
+// Draws the charts of an experiment, `width` millimetres wide.
+[[nodiscard]] Figure DrawFigure(const raft::sim::ExperimentRunner& study, raft::Language language,
+                                double width, bool serif);
+
+// Returns the contents of an SVG file in which text remains text, not outlines.
+[[nodiscard]] std::string SvgOf(const Figure& figure);
+
+}  // namespace app

@@ -1,0 +1,97 @@
+// Desktop video recording: saves the run as a script and spawns `raftarium render` on it.
+
+#include "app/export/window_recorder.h"
+
+#include <fcntl.h>
+#include <spawn.h>
+#include <sys/wait.h>
+#include <unistd.h>
+#include <algorithm>
+#include <vector>
+
+#include "app/os/files.h"
+#include "app/session/session.h"
+#include "app/session/session_file.h"
+#include "render/views/views.h"
+
+namespace app {
+
+void WindowRecorder::Press(Session& session, const render::ToggleVideoRecording& looks) {
+    using render::Tone;
+    const raft::sim::Micros now = session.history().now();
+    if (writes()) return session.Notify({_("the last film is still being written"), Tone::kPlain});
+    // A lesson is recorded by page range, because its clock may pause or restart.
+    const render::Narration narration = session.narration();
+    const std::string& lesson = session.script().homework.lesson;
+    const bool told = !lesson.empty() && narration.state != render::Narration::State::kNothing;
+    const bool ends = narration.state == render::Narration::State::kEnds;
+    const std::size_t page = told ? narration.page + (ends ? 1 : 0) : 0;
+    const bool same = from_ && session_id_ == session.id() && told == (page_ > 0);
+    if (!same || (told ? page < page_ : now <= *from_)) {
+        // Start recording; also after a rewind or a change of session.
+        from_ = now;
+        page_ = std::min(page, narration.pages);
+        session_id_ = session.id();
+        return session.Notify(
+            {raft::FormatText(told ? _("recording the lesson from this text on; F12 ends it")
+                                   : _("recording from {time} on; F12 ends it"),
+                              {{"time", render::TimeText(now)}}),
+             Tone::kPlain});
+    }
+    const std::string title = session.script().title.english();
+    path_ = UnusedPath(title, ExportFolder(), ".gif");
+    // The script stays next to the video, so that it can be rendered again with other options.
+    const std::string script = UnusedPath(title, ExportFolder(), ".raft");
+    const auto written = WriteFileAtomically(
+        script, told ? lesson
+                     : ReplayScriptText(session.history(), session.history().cursor(), title,
+                                        session.runner()));
+    if (!written.ok()) return session.Notify({written.error(), Tone::kBad});
+    std::vector<std::string> words{"raftarium",
+                                   "render",
+                                   script,
+                                   "--out=" + path_,
+                                   "--size=1280x720",
+                                   "--theme=" + std::string(render::NameOf(looks.theme)),
+                                   "--lang=" + std::string(raft::CodeOf(looks.language))};
+    if (told) {
+        words.push_back("--page=" + std::to_string(page_) + ".." + std::to_string(page));
+    } else {
+        words.insert(
+            words.end(),
+            {"--from=" + std::to_string(*from_) + "us", "--to=" + std::to_string(now) + "us",
+             "--speed=" + std::to_string(render::ToDouble(session.speed())), "--alone",
+             "--stage=" + std::string(render::RowOf(looks.stage).id)});
+    }
+    from_.reset();
+    std::vector<char*> arguments;
+    for (std::string& word : words) arguments.push_back(word.data());
+    arguments.push_back(nullptr);
+    // Its standard output is meant for command-line users.
+    posix_spawn_file_actions_t quiet;
+    posix_spawn_file_actions_init(&quiet);
+    posix_spawn_file_actions_addopen(&quiet, STDOUT_FILENO, "/dev/null", O_WRONLY, 0);
+    const int problem =
+        posix_spawn(&program_, "/proc/self/exe", &quiet, nullptr, arguments.data(), environ);
+    posix_spawn_file_actions_destroy(&quiet);
+    if (problem != 0) {
+        program_ = 0;
+        return session.Notify({_("the film could not be made"), Tone::kBad});
+    }
+    session.Notify({raft::FormatText(_("writing {path} …"), {{"path", raft::LocalizedText(path_)}}),
+                    Tone::kPlain});
+}
+
+void WindowRecorder::Follow(Session& session) {
+    int status = 0;
+    if (!writes() || waitpid(program_, &status, WNOHANG) != program_) return;
+    program_ = 0;
+    if (!WIFEXITED(status) || WEXITSTATUS(status) != 0) {
+        return session.Notify({_("the film could not be made"), render::Tone::kBad});
+    }
+    session.Notify({raft::FormatText(_("saved as {path}; the script beside it makes it again"),
+                                     {{"path", raft::LocalizedText(path_)}}),
+                    render::Tone::kGood});
+}
+
+}  // namespace app

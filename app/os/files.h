@@ -1,0 +1,155 @@
+// File utilities: atomic writes, size-limited reads, change detection, locks and background saving.
+#pragma once
+
+#include <unistd.h>
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <future>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "app/os/result.h"
+#include "raft/sim/cluster/time.h"
+
+#ifdef __APPLE__
+extern "C" char** environ;  // No macOS header declares it.
+#endif
+
+namespace app {
+
+// Owns a file descriptor and closes it on destruction. -1 means none.
+class UniqueFd {
+  public:
+    explicit UniqueFd(int number) : fd_(number) {}
+    ~UniqueFd() { (void)Close(); }
+    UniqueFd(UniqueFd&& other) noexcept : fd_(std::exchange(other.fd_, -1)) {}
+    UniqueFd& operator=(UniqueFd&& other) noexcept {
+        std::swap(fd_, other.fd_);
+        return *this;
+    }
+
+    [[nodiscard]] int number() const { return fd_; }
+    [[nodiscard]] bool ok() const { return fd_ >= 0; }
+    // Returns false if close(2) fails, for example because the disk turns out to be full.
+    bool Close() { return !ok() || close(std::exchange(fd_, -1)) == 0; }
+
+  private:
+    int fd_;
+};
+
+// Writes all of `bytes`, retrying after partial writes and EINTR. On failure returns false with
+// errno set.
+[[nodiscard]] bool WriteAll(int file, std::string_view bytes);
+
+// ---- Whole files ----
+
+// The input size limit (64 MiB): larger than any session, small enough to hold in memory. Anything
+// larger is another kind of file or an endless device.
+constexpr std::size_t kInputBytesMax = std::size_t{64} << 20U;
+
+// Reads a file, or a pipe until all writers have closed it. Returns an error if it is unreadable, a
+// directory, an empty pipe, or larger than `kInputBytesMax`.
+[[nodiscard]] Result<std::string> ReadWholeFile(const std::string& path);
+
+// Returns the first 1,000 bytes of a regular file, or "" if it is not one or is unreadable.
+[[nodiscard]] std::string ReadFileHead(const std::string& path);
+
+// Returns the sorted paths of the .raft files in `folder`; empty if it is unreadable.
+[[nodiscard]] std::vector<std::string> ScriptsIn(const std::string& folder);
+
+// Whether the path leads to the same file as standard output, as /dev/stdout does.
+[[nodiscard]] bool IsStandardOutput(const std::string& path);
+// Replaces the file atomically: on failure it is unchanged and no temporary file remains. The mode
+// is preserved and symbolic links are followed. Devices, pipes and standard output are written
+// directly.
+[[nodiscard]] Result<Done> WriteFileAtomically(const std::string& path, std::string_view bytes);
+// Checks, without writing, that permissions allow `WriteFileAtomically` to write `path`. Call it
+// before long work in order to fail early.
+[[nodiscard]] Result<Done> CheckWritable(const std::string& path);
+
+// ---- Watching a file ----
+
+// Detects changes to a file by polling stat(2).
+class FileWatcher {
+  public:
+    // Returns true once per change, after the file has been stable for `kEvery`. `real` is the
+    // wall-clock time since the last call. A different `path` restarts the watch; "" watches
+    // nothing.
+    bool Changed(const std::string& path, raft::sim::Micros real);
+    // The polling interval.
+    static constexpr raft::sim::Micros kEvery = 120 * raft::sim::kMillisecond;
+
+  private:
+    // Identifies one version of a file. Includes the inode, because editors often replace files.
+    struct FileVersion {
+        std::uint64_t file = 0;  // The inode; 0: no regular file exists.
+        std::int64_t size = 0;
+        std::int64_t seconds = 0;
+        std::int64_t nanoseconds = 0;
+
+        bool operator==(const FileVersion&) const = default;
+    };
+    [[nodiscard]] static FileVersion FileVersionOf(const std::string& path);
+
+    std::string path_{};
+    raft::sim::Micros since_ = 0;
+    FileVersion known_{};
+    FileVersion last_{};
+};
+
+// ---- Locking a file ----
+
+// Claims a path for this process by locking PATH.lock. The operating system releases the lock
+// however the process ends.
+class LockedFile {
+  public:
+    // Claims `path` or, if that is taken, the first free one of NAME-2.EXT, NAME-3.EXT and so on.
+    // If locking is impossible, uses `path` unlocked. An empty `path` claims nothing.
+    explicit LockedFile(const std::string& path);
+
+    [[nodiscard]] const std::string& path() const { return path_; }
+    // Whether `path` itself was free, that is, no other window holds it.
+    [[nodiscard]] bool first() const { return first_; }
+
+  private:
+    std::string path_{};
+    bool first_ = true;
+    UniqueFd lock_{-1};
+};
+
+// ---- Saving in the background ----
+
+// Runs one save at a time on another thread (in the web build, inside `Finish`). A failed save is
+// retained, so that the owner can retry it until it succeeds.
+class BackgroundSave {
+  public:
+    using Save = std::function<Result<Done>()>;
+    // The interval between the starts of two saves. It leaves the disk the rest of a second.
+    static constexpr raft::sim::Micros kEvery = 500 * raft::sim::kMillisecond;
+
+    // Returns true when the next save may start: `kEvery` has passed and none is in progress.
+    // `real` is the wall-clock time since the last call.
+    [[nodiscard]] bool Due(raft::sim::Micros real);
+    // Starts `save`. REQUIRES: `Due` returned true, or `Finish` was called.
+    void Begin(Save save);
+    // Retries the last save. REQUIRES: as for `Begin`, and that save failed.
+    void Repeat();
+    // Waits for the save in progress, if any.
+    void Finish();
+
+    // Whether the most recently started save is known to have succeeded.
+    [[nodiscard]] bool done() const { return !pending_.valid() && last_error_.empty(); }
+    // The error of the last finished save; empty if it succeeded.
+    [[nodiscard]] const raft::LocalizedText& why_not() const { return last_error_; }
+
+  private:
+    Save save_{};
+    raft::LocalizedText last_error_{};
+    raft::sim::Micros since_ = kEvery;
+    std::future<Result<Done>> pending_{};  // Declared last, so that it is joined first.
+};
+
+}  // namespace app

@@ -1,0 +1,73 @@
+// The protocol of `raftarium drive`: one command per input line, one JSON object per output line.
+#pragma once
+
+#include <cstddef>
+#include <functional>
+#include <limits>
+#include <memory>
+#include <optional>
+#include <string_view>
+#include <vector>
+
+#include "app/session/json.h"
+#include "raft/sim/cluster/cluster.h"
+#include "raft/sim/history/history.h"
+#include "raft/sim/script/token_reader.h"
+
+namespace app {
+
+// Selects the events that responses include. Set by the `events` command.
+struct EventFilter {
+    std::vector<std::string_view> kinds{};                       // Empty: all kinds.
+    std::vector<raft::NodeId> servers{};                         // Empty: all servers.
+    std::size_t last = std::numeric_limits<std::size_t>::max();  // Keep only the last N matches.
+
+    // Whether `event` matches `kinds` and `servers`. The caller applies `last`.
+    [[nodiscard]] bool Accepts(const raft::sim::Event& event) const;
+};
+
+// Executes commands and queries on a cluster on behalf of another program, and responds in JSON.
+class JsonDriver {
+  public:
+    using Act = std::function<raft::sim::Outcome(const raft::sim::Command&)>;
+    // Drives a cluster of its own: five servers, seed 1.
+    JsonDriver();
+    // Drives a shared `history`, which must outlive this object. Commands are executed through
+    // `act`.
+    JsonDriver(raft::sim::History& history, Act act);
+
+    // Executes one input line, which may hold arbitrary bytes, and returns the response. A rejected
+    // line leaves the cluster unchanged.
+    [[nodiscard]] Json Answer(std::string_view line);
+    // Like `Answer`, but streams the response to `print` event by event. As one JSON value, the
+    // events of a long run would need ten times the memory that they take in the cluster.
+    void PrintAnswer(std::string_view line, const std::function<void(std::string_view)>& print);
+
+    [[nodiscard]] const raft::sim::Cluster& cluster() const { return history_->cluster(); }
+
+  private:
+    using TokenReader = raft::sim::TokenReader;
+
+    // Executes `line` and returns the response with its last field, "events", still empty. The
+    // events that belong there are left in `reported_`.
+    [[nodiscard]] Json Begin(std::string_view line);
+    // Answers a query that is not a script command, such as `state` or `help`. Returns nullopt for
+    // other lines. If `reader` has failed afterwards, its error is the response.
+    [[nodiscard]] std::optional<Json> AnswerQuery(TokenReader& reader);
+    [[nodiscard]] Json Compare(TokenReader& reader);
+    [[nodiscard]] Json Why(TokenReader& reader);
+    [[nodiscard]] Json State(TokenReader& reader) const;
+    [[nodiscard]] Json ChooseEvents(TokenReader& reader);
+    [[nodiscard]] Json Do(const raft::sim::Command& command);
+    [[nodiscard]] Json Success(bool with_branch);
+
+    std::shared_ptr<raft::sim::History> own_{};
+    raft::sim::History* history_;
+    Act act_;
+    std::optional<EventFilter> filter_{};  // nullopt: report all events.
+    // Events simulated again because `act_` had already consumed them.
+    std::vector<raft::sim::Event> resimulated_{};
+    std::vector<const raft::sim::Event*> reported_{};
+};
+
+}  // namespace app

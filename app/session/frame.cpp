@@ -1,0 +1,314 @@
+// Sets up ImGui's fonts and renderer, passes the session to the views, and dispatches their
+// intents.
+
+#include "app/session/frame.h"
+
+#include <glad/gl.h>
+#include <algorithm>
+#include <limits>
+#include <string>
+#include <string_view>
+
+#include "app/export/figure_files.h"
+#include "app/os/terminal.h"
+#include "app/session/assets.h"
+#include "app/session/json.h"
+#include "app/session/learning.h"
+#include "app/session/link.h"
+#include "app/session/scenarios.h"
+#include "app/session/session_file.h"
+#include "app/web/browser_glyphs.h"
+#include "imgui.h"
+#include "imgui_impl_opengl3.h"
+#include "render/views/actions.h"
+#include "render/views/cluster_display.h"
+#include "render/views/screen.h"
+#include "render/widgets/theme.h"
+
+namespace app {
+
+namespace {
+
+#ifdef __EMSCRIPTEN__
+constexpr const char* kShaders = "#version 300 es";
+#else
+constexpr const char* kShaders = "#version 330 core";
+#endif
+
+// The default font size at scale 1.
+constexpr float kFontSize = 15;
+
+// Line heights in ems. ImGui sizes fonts by line height (ascender to descender), so these ratios
+// are needed to give Chinese and Latin text the same em size.
+constexpr float kInterLine = 1.2102F;
+constexpr float kSerifLine = 1.1074F;
+constexpr float kMonoLine = 1.32F;
+
+// Returns null if the font is not embedded. A `merged` font supplies the glyphs that the previously
+// added font lacks.
+ImFont* AddFont(std::string_view path, float size, bool merged = false) {
+    const auto bytes = FindAsset(path);
+    if (!bytes || bytes->size() > std::numeric_limits<int>::max()) {
+        LogDebug(std::string("built without ") + std::string(path));
+        return nullptr;
+    }
+    ImFontConfig config;
+    config.FontDataOwnedByAtlas = false;  // The data is embedded in the executable.
+    config.MergeMode = merged;
+    // ImGui takes a non-const pointer but does not write through it.
+    void* data = const_cast<char*>(bytes->data());
+    return ImGui::GetIO().Fonts->AddFontFromMemoryTTF(data, static_cast<int>(bytes->size()), size,
+                                                      &config);
+}
+
+// Adds a Chinese fallback to the last font, which has `size` and the line height `line` (in ems).
+void MergeChinese([[maybe_unused]] float size, float line, bool strong) {
+#ifdef __EMSCRIPTEN__
+    MergeBrowserGlyphs(1 / line, strong);
+#else
+    constexpr float kChineseLine = 1.448F;
+    AddFont(strong ? "fonts/NotoSansSC-Bold.otf" : "fonts/NotoSansSC-Regular.otf",
+            size * kChineseLine / line, true);
+#endif
+}
+
+// Syncs `ui` with the session. When the session changes, resets per-session view state. Marks
+// opened scenarios and finished lessons as done. Applies a scenario's pupil names while it is open.
+void FollowSession(const Session& session, render::UiState& ui) {
+    if (ui.session_id == session.id()) {
+        NoteLearning(session, ui);
+        const auto& id = session.script().source;
+        const render::Narration narration = session.narration();
+        ui.sandbox = ui.sandbox && narration.in_sandbox;
+        const bool done = narration.state == render::Narration::State::kEnds;
+        const bool known = std::find(ui.opened.begin(), ui.opened.end(), id) != ui.opened.end();
+        if (done && !known && FindScenario(id)) ui.opened.push_back(id);
+        if (!narration.lesson.empty() && narration.pages > 0) {
+            ui.reading = done ? "" : id;
+            ui.reading_page = narration.page;
+        }
+        return;
+    }
+    // The first session was opened by default, not by the user.
+    const bool chosen = ui.session_id != 0;
+    ui.session_id = session.id();
+    ui.answers_recorded = session.answered().size();
+    ui.session_view_state = {};
+    ui.handed_in = {};
+    if (chosen) {
+        ui.selected = {};
+        ui.asked_event.reset();
+    }
+    const std::string& source = session.script().source;
+    const bool seen = std::find(ui.opened.begin(), ui.opened.end(), source) != ui.opened.end();
+    const bool lesson = !session.script().lesson.empty();
+    const bool known = FindScenario(source) || source == kChallengeId;
+    if (chosen && !seen && !lesson && known) ui.opened.push_back(source);
+    // A lesson docks the logs by default, so that the sandbox looks the same afterwards.
+    const std::string& wish = session.script().view;
+    if (const auto view = render::FindViewById(lesson && wish.empty() ? "logs" : wish);
+        view && *view != ui.stage_view && !ui.slide) {
+        ui.dock_view = *view;
+        ui.dock_open = true;
+    }
+    // The start page has its own message for this.
+    if (lesson && session.continued() && !ui.start_open) {
+        ui.told = raft::FormatText(
+                      _("You go on where you left this lesson. {key} begins it anew."),
+                      {{"key", render::ShortcutLabel(render::Action::kRestart, ui.language)}})
+                      .In(ui.language);
+    }
+    const bool wished = session.script().class_names;
+    if (wished && !ui.class_names) {
+        ui.class_names = ui.class_names_from_scenario = true;
+    } else if (!wished && ui.class_names_from_scenario) {
+        ui.class_names = ui.class_names_from_scenario = false;
+    }
+}
+
+void HandInAs(const Session& session, render::UiState& ui, const std::string& name) {
+    const auto path = HandIn(session, name);
+    const raft::LocalizedText told =
+        path.ok() ? raft::FormatText(_("Your work is in {path}. Send this file to your teacher."),
+                                     {{"path", raft::LocalizedText(path.value())}})
+                  : path.error();
+    if (path.ok()) ui.handed_in = told;
+    const bool ends = session.narration().state == render::Narration::State::kEnds;
+    if (!path.ok() || !ends) ui.told = told.In(ui.language);
+}
+
+Json JsonOf(const Session& session, const render::Target& target) {
+    const raft::sim::Cluster& cluster = session.cluster();
+    if (const auto* server = render::ServerAt(cluster, target)) return ServerJson(cluster, *server);
+    if (const auto* flight = render::FlightAt(cluster, target)) return FlightJson(*flight);
+    if (target.kind == render::TargetKind::kEvent) {
+        const raft::sim::Event* event = session.story().Find(target.first);
+        return event == nullptr ? Json() : EventJson(*event);
+    }
+    if (target.kind != render::TargetKind::kEntry) return {};
+    const auto* server = render::ServerAt(cluster, {render::TargetKind::kServer, target.first, 0});
+    if (server == nullptr) return {};
+    const raft::Log& log = server->node().log();
+    const bool there = target.second >= log.first_index() && target.second <= log.last_index();
+    return there ? EntryJson(target.second, log.At(target.second)) : Json();
+}
+
+std::vector<render::JsonField> FieldsOf(const Json& json) {
+    std::vector<render::JsonField> fields;
+    for (const auto& [name, value] : json.items()) {
+        if (value.is_object()) continue;
+        fields.push_back({name, value.is_string() ? value.get<std::string>() : Line(value)});
+    }
+    return fields;
+}
+
+// Builds the views' interface to the session.
+render::AppState ProgramOf(Session& session, const render::UiState& ui) {
+    const auto& damage = session.damaged();
+    return {
+        .history = session.history(),
+        .story = session.story(),
+        .find = [&session](raft::sim::EventId id) { return session.Find(id); },
+        .choose_file = session.file_chooser(),
+        .json =
+            [&session](const render::Target& target) {
+                const Json json = JsonOf(session, target);
+                return json.is_null() ? std::string()
+                                      : json.dump(2, ' ', false, Json::error_handler_t::replace);
+            },
+        .fields =
+            [&session](const render::Target& target) { return FieldsOf(JsonOf(session, target)); },
+        .save_as = [&session](const std::string& ending) { return session.SuggestedPath(ending); },
+        .figure = [&](const render::FigureRequest& wish) -> render::FigurePreview {
+            const auto figure = DrawFigure(session, ui, wish);
+            if (!figure.ok()) return {.why_not = figure.error()};
+            return {figure.value().drawing};
+        },
+        .writes_pdf = kWritesPdf,
+        .shows_folders = CanShowFolders(),
+        .title = session.script().title,
+        .source = session.script().source,
+        .modified = session.modified(),
+        .continued = session.continued(),
+        .unsaved = session.unsaved(),
+        .playing = session.playing(),
+        .speed = session.speed(),
+        .at_end = session.at_end(),
+        .notice = session.notice(),
+        .narration = session.narration(),
+        .last_command = session.last_command(),
+        .undo = session.trail().undo_text(),
+        .redo = session.trail().redo_text(),
+        .damage = damage ? &damage->sentence : nullptr,
+        .good_part = damage ? &damage->good : nullptr,
+        .at_work = session.at_work() != nullptr ? &session.at_work()->cluster() : nullptr,
+        .work = session.at_work() != nullptr ? session.at_work()->work() : render::JobStatus(),
+        .fuzz_progress = session.check() != nullptr ? &session.check()->runs() : nullptr,
+        .game = session.game(),
+        .scenarios = Scenarios(),
+        .course = Course(),
+        .field_guide = &FieldGuide};
+}
+
+}  // namespace
+
+render::UiFonts LoadFonts(float scale, bool serif) {
+    const float size = kFontSize * scale;
+    render::UiFonts fonts;
+    const float line = serif ? kSerifLine : kInterLine;
+    // Glyphs that the serif font lacks come from Inter.
+    const auto add = [&](const char* name, const char* with_serifs) {
+        ImFont* const font = serif ? AddFont(with_serifs, size) : nullptr;
+        if (font == nullptr) return AddFont(name, size);
+        AddFont(name, size * kInterLine / line, true);
+        return font;
+    };
+    fonts.regular = add("fonts/Inter-Regular.ttf", "fonts/LiberationSerif-Regular.ttf");
+    if (fonts.regular == nullptr) ImGui::GetIO().Fonts->AddFontDefault();
+    MergeChinese(size, line, false);
+    fonts.semibold = add("fonts/Inter-SemiBold.ttf", "fonts/LiberationSerif-Bold.ttf");
+    if (fonts.semibold != nullptr) MergeChinese(size, line, true);
+    fonts.mono = AddFont("fonts/JetBrainsMono-Regular.ttf", size);
+    if (fonts.mono != nullptr) MergeChinese(size, kMonoLine, false);
+    return fonts;
+}
+
+Gui::Gui(float scale) {
+    IMGUI_CHECKVERSION();
+    ImGui::CreateContext();
+    ImGuiIO& io = ImGui::GetIO();
+    io.IniFilename = nullptr;  // Do not write imgui.ini into the user's directory.
+    io.LogFilename = nullptr;
+    fonts_ = LoadFonts(scale);
+    ok_ = ImGui_ImplOpenGL3_Init(kShaders);
+}
+
+Gui::~Gui() {
+    if (ok_) ImGui_ImplOpenGL3_Shutdown();
+    ImGui::DestroyContext();
+}
+
+void Gui::NewFrame() {
+    ImGui_ImplOpenGL3_NewFrame();
+    ImGui::NewFrame();
+}
+
+void Gui::Draw(int width, int height) {
+    glViewport(0, 0, width, height);
+    glClearColor(0, 0, 0, 1);
+    glClear(GL_COLOR_BUFFER_BIT);
+    ImGui_ImplOpenGL3_RenderDrawData(ImGui::GetDrawData());
+}
+
+void Gui::SkipDrawing() {
+    for (ImTextureData* texture : *ImGui::GetDrawData()->Textures) {
+        if (texture->Status != ImTextureStatus_OK) ImGui_ImplOpenGL3_UpdateTexture(texture);
+    }
+}
+
+void RunFrame(Session& session, render::UiState& ui, const render::UiFonts& fonts,
+              raft::sim::Micros real) {
+    session.front().SetAutoAdvance(ui.auto_advance);
+    // Time is paused while the start page, the what-if comparison or the experiments page is open.
+    session.Advance(ui.start_open || ui.what_if_open || ui.experiment_open ? 0 : real);
+    FollowSession(session, ui);
+    const render::Theme theme =
+        render::ThemeWithin(render::FromImgui(ImGui::GetIO().DisplaySize), ui.theme, ui.scale);
+    render::ApplyStyle(theme);
+    const auto intents = render::DrawScreen({theme, fonts}, ProgramOf(session.front(), ui), ui);
+    // Intents are applied after drawing, so that each frame shows a consistent state.
+    for (const render::Intent& intent : intents) {
+        const auto* const select = std::get_if<render::Select>(&intent);
+        if (select != nullptr && session.front().AnswerByClick(select->target)) continue;
+        if (const auto* const figure = std::get_if<render::SaveFigure>(&intent)) {
+            SaveFigure(session.front(), ui, *figure);
+            continue;
+        }
+        if (std::holds_alternative<render::ShowFigureFolder>(intent)) {
+            ShowFolderOf(ui.figure_file);
+            continue;
+        }
+        if (const auto* const hand_in = std::get_if<render::HandIn>(&intent)) {
+            HandInAs(session, ui, hand_in->name);
+            continue;
+        }
+        if (std::holds_alternative<render::CopyLink>(intent)) {
+            CopyLink(session, ui);
+            continue;
+        }
+        if (const auto* const wish = std::get_if<render::OpenScenario>(&intent)) {
+            const render::OpenScenario open = ForStudent(*wish, ui);
+            IsLink(open.path) ? OpenLink(session, ui, open.path) : session.Apply(open);
+            continue;
+        }
+        if (!render::ApplyToUiState(ui, intent)) session.Apply(intent);
+    }
+}
+
+void RunFigureView(Session& session, render::UiState& ui, const render::UiContext& ui_context,
+                   render::FigurePanel& panel, render::DrawView draw, const render::Rect& area) {
+    render::ApplyStyle(ui_context.theme);
+    render::DrawViewForFigure(ui_context, ProgramOf(session.front(), ui), ui, panel, draw, area);
+}
+
+}  // namespace app

@@ -1,0 +1,52 @@
+// Renders one frame of a session with Dear ImGui, on any OpenGL context.
+#pragma once
+
+#include "app/session/session.h"
+#include "render/views/ui_state.h"
+#include "render/views/views.h"
+#include "render/widgets/theme.h"
+#include "render/widgets/widgets.h"
+
+namespace app {
+
+// Adds the program's fonts to ImGui's atlas, each with a Chinese fallback. A font that is not
+// embedded stays null; ImGui's default font then stands in for the regular one. `serif` selects
+// serif fonts, for figures. REQUIRES: a current ImGui context.
+[[nodiscard]] render::UiFonts LoadFonts(float scale, bool serif = false);
+
+// Owns an ImGui context, its fonts and its OpenGL renderer.
+class Gui {
+  public:
+    // REQUIRES: an OpenGL 3.3 core context is current, and its functions are loaded.
+    explicit Gui(float scale);
+    ~Gui();
+    Gui(const Gui&) = delete;
+    Gui& operator=(const Gui&) = delete;
+
+    // Whether the renderer was initialized. If not, no other method may be called.
+    [[nodiscard]] bool ok() const { return ok_; }
+    [[nodiscard]] const render::UiFonts& fonts() const { return fonts_; }
+
+    void NewFrame();
+    // Clears the current framebuffer and draws the frame into it. `width` and `height` are in
+    // pixels. REQUIRES: `ImGui::Render` has been called.
+    void Draw(int width, int height);
+    // Replaces `Draw` for a frame that is not shown. It still uploads the font textures that later
+    // frames need.
+    void SkipDrawing();
+
+  private:
+    render::UiFonts fonts_{};
+    bool ok_ = false;
+};
+
+// Advances the session by `real`, the wall-clock time since the last frame, builds the whole UI and
+// applies the user's intents. Call it between ImGui's `NewFrame` and `Render`.
+void RunFrame(Session& session, render::UiState& ui, const render::UiFonts& fonts,
+              raft::sim::Micros real);
+
+// Like `RunFrame`, but builds a single view for a figure, and no time passes.
+void RunFigureView(Session& session, render::UiState& ui, const render::UiContext& ui_context,
+                   render::FigurePanel& panel, render::DrawView draw, const render::Rect& area);
+
+}  // namespace app

@@ -1,0 +1,731 @@
+// Encodes servers, messages, events and histories as JSON, field by field.
+
+#include "app/session/json.h"
+
+#include <algorithm>
+#include <optional>
+#include <utility>
+#include <vector>
+
+#include "raft/sim/events/describe.h"
+#include "raft/sim/history/history_queries.h"
+#include "raft/sim/script/script.h"
+#include "raft/sim/script/token_reader.h"
+#include "raft/verify/model_check/inquiry.h"
+
+namespace app {
+
+namespace {
+
+using raft::sim::BranchId;
+using raft::sim::Cluster;
+using raft::sim::EventId;
+using raft::sim::History;
+using raft::sim::Micros;
+using raft::sim::Request;
+using raft::sim::Server;
+
+// ---- Names ----
+
+// A follower that is a learner in its own configuration is reported as "learner".
+const char* RoleName(const raft::Node& node) {
+    const bool learner = node.role() == raft::Role::kFollower &&
+                         node.configuration().IsLearner(node.id()) &&
+                         !node.configuration().IsVoter(node.id());
+    return learner ? "learner" : NameOf(node.role());
+}
+
+// "S3", or null for nullopt.
+Json NameJson(std::optional<raft::NodeId> id) {
+    return id ? Json(raft::sim::PrintServer(*id)) : Json(nullptr);
+}
+
+// Null for id 0, which means no server.
+Json OptionalNameJson(raft::NodeId id) {
+    return raft::Number(id) == 0 ? Json(nullptr) : NameJson(id);
+}
+
+Json NamesJson(const std::vector<raft::NodeId>& ids) {
+    Json names = Json::array();
+    for (const raft::NodeId id : ids) names.push_back(raft::sim::PrintServer(id));
+    return names;
+}
+
+Json SortedNames(std::vector<raft::NodeId> ids) {
+    std::sort(ids.begin(), ids.end());
+    return NamesJson(ids);
+}
+
+Json ConfigurationJson(const raft::Configuration& configuration) {
+    return {{"voters", NamesJson(configuration.voters)},
+            {"outgoing", NamesJson(configuration.outgoing)},
+            {"learners", NamesJson(configuration.learners)}};
+}
+
+// ---- Messages ----
+
+Json EntriesJson(const raft::Message& message, const raft::Entries& entries) {
+    const auto* const append = std::get_if<raft::AppendEntries>(&message.body);
+    raft::Index index = append == nullptr ? 0 : append->prev.index;
+    Json array = Json::array();
+    for (const raft::Entry& entry : entries) array.push_back(EntryJson(++index, entry));
+    return array;
+}
+
+Json ValueJson(const raft::Message& message, const raft::MessageField& field) {
+    using Bytes = std::shared_ptr<const std::string>;
+    using Members = std::shared_ptr<const raft::Configuration>;
+    if (auto* const* entries = std::get_if<raft::Entries*>(&field.value)) {
+        return EntriesJson(message, **entries);
+    }
+    if (auto* const* data = std::get_if<Bytes*>(&field.value)) {
+        return **data == nullptr ? std::string() : ***data;
+    }
+    if (auto* const* config = std::get_if<Members*>(&field.value)) {
+        return **config == nullptr ? Json(nullptr) : ConfigurationJson(***config);
+    }
+    if (auto* const* flag = std::get_if<bool*>(&field.value)) return **flag;
+    if (auto* const* time = std::get_if<raft::Micros*>(&field.value)) return **time;
+    return *std::get<std::uint64_t*>(field.value);
+}
+
+// `due` is nullopt while the message is held for manual delivery or release.
+Json MessageJson(raft::sim::MessageId id, const raft::Message& message, raft::sim::Micros sent_at,
+                 std::optional<raft::sim::Micros> due) {
+    Json json = {{"id", id},
+                 {"type", raft::NameOf(raft::TypeOf(message))},
+                 {"from", raft::sim::PrintServer(message.from)},
+                 {"to", raft::sim::PrintServer(message.to)},
+                 {"term", message.term},
+                 {"sent_us", sent_at},
+                 {"due_us", due ? Json(*due) : Json(nullptr)}};
+    raft::Message copy = message;  // `FieldsOf` has no const overload.
+    for (const auto& field : raft::FieldsOf(copy)) {
+        if (!json.contains(field.name)) json[field.name] = ValueJson(message, field);
+    }
+    return json;
+}
+
+// ---- Protocol events ----
+
+// A visitor that adds the fields of a protocol event.
+struct AddDecision {
+    Json& json;
+
+    void operator()(const raft::RoleChanged& changed) const {
+        json["role"] = NameOf(changed.to);
+        json["term"] = changed.term;
+        json["from"] = NameOf(changed.from);
+        json["reason"] = NameOf(changed.reason);
+    }
+    void operator()(const raft::TermChanged& changed) const {
+        json["term"] = changed.to;
+        json["from"] = changed.from;
+        json["source"] = NameJson(changed.source);
+    }
+    void operator()(const raft::VoteJudged& judged) const {
+        json["vote"] = NameJson(judged.candidacy.candidate);
+        json["term"] = judged.candidacy.term;
+        json["granted"] = judged.verdict == raft::VoteVerdict::kGranted;
+        json["because"] = NameOf(judged.verdict);
+        json["candidate_last_index"] = judged.candidacy.last_entry.index;
+        json["candidate_last_term"] = judged.candidacy.last_entry.term;
+        json["own_last_index"] = judged.ballot.last_entry.index;
+        json["own_last_term"] = judged.ballot.last_entry.term;
+        json["own_term"] = judged.ballot.current_term;
+        json["own_vote"] = NameJson(judged.ballot.voted_for);
+        json["pre"] = judged.pre;
+        const bool heard = judged.verdict == raft::VoteVerdict::kLeaderHeard ||
+                           judged.verdict == raft::VoteVerdict::kLeaderNamed;
+        const bool restarted = judged.verdict == raft::VoteVerdict::kRestarted;
+        json["heard_ago_us"] = heard ? Json(judged.ago) : Json(nullptr);
+        json["restarted_ago_us"] = restarted ? Json(judged.ago) : Json(nullptr);
+        json["overridden"] = judged.overridden;
+    }
+    void operator()(const raft::VotedForSelf& voted) const {
+        json["vote"] = json["server"];
+        json["term"] = voted.term;
+        json["granted"] = true;
+    }
+    void operator()(const raft::VoteCounted& counted) const {
+        json["voter"] = NameJson(counted.voter);
+        json["term"] = counted.term;
+        json["granted"] = counted.granted;
+        json["because"] = NameOf(counted.verdict);
+        json["votes"] = counted.votes;
+        json["needed"] = counted.needed;
+        json["votes_outgoing"] = counted.votes_outgoing;
+        json["needed_outgoing"] = counted.needed_outgoing;
+        json["pre"] = counted.pre;
+    }
+    void operator()(const raft::LeaderChanged& changed) const {
+        json["leader"] = NameJson(changed.leader);
+        json["term"] = changed.term;
+    }
+    void operator()(const raft::TimerRestarted& timer) const {
+        json["length_us"] = timer.length;
+        json["reason"] = NameOf(timer.reason);
+    }
+    void operator()(const raft::AppendJudged& judged) const {
+        json["leader"] = NameJson(judged.leader);
+        json["term"] = judged.term;
+        json["because"] = NameOf(judged.verdict);
+        json["prev_index"] = judged.prev.index;
+        json["prev_term"] = judged.prev.term;
+        json["entries"] = judged.entries;
+        json["appended"] = judged.appended;
+        json["own_term_at_prev"] = judged.own_term_at_prev;
+        json["last_index"] = judged.own_last;
+    }
+    void operator()(const raft::LogChanged& changed) const {
+        json["first_index"] = changed.first_index;
+        json["last_index"] = changed.last_index;
+        json["last_term"] = changed.last_term;
+        json["reason"] = NameOf(changed.reason);
+        json["first_changed"] = changed.first_changed;
+        json["last_changed"] = changed.last_changed;
+    }
+    void operator()(const raft::ProgressJudged& judged) const {
+        json["follower"] = NameJson(judged.follower);
+        json["reason"] = NameOf(judged.reason);
+        json["state"] = NameOf(judged.state);
+        json["next"] = judged.next;
+        json["match"] = judged.match;
+        json["fast"] = judged.fast;
+        json["conflict_term"] = judged.conflict_term;
+        json["conflict_index"] = judged.conflict_index;
+        json["snapshot_index"] = judged.snapshot_index;
+        json["stored"] = judged.stored;
+        json["total"] = judged.total;
+        json["refused_index"] = judged.rejected_index;
+    }
+    void operator()(const raft::CommitAdvanced& advanced) const {
+        json["index"] = advanced.to;
+        json["from"] = advanced.from;
+        json["term"] = advanced.entry_term;
+        json["reason"] = NameOf(advanced.reason);
+        json["joint"] = advanced.joint;
+    }
+    void operator()(const raft::CommitHeldBack& held) const {
+        json["index"] = held.index;
+        json["entry_term"] = held.entry_term;
+        json["term"] = held.current_term;
+        json["reason"] = NameOf(held.reason);
+        json["holder"] = OptionalNameJson(held.holder);
+        json["for_another_us"] = held.lease_remaining;
+        json["matched_index"] = held.matched;
+    }
+    void operator()(const raft::ConfigurationChanged& changed) const {
+        json["index"] = changed.index;
+        json["reason"] = NameOf(changed.reason);
+        json["voters"] = changed.voters;
+        json["outgoing"] = changed.outgoing;
+        json["learners"] = changed.learners;
+    }
+    void operator()(const raft::MessageIgnored& ignored) const {
+        json["from"] = NameJson(ignored.from);
+        json["type"] = raft::NameOf(ignored.type);
+        json["term"] = ignored.term;
+        json["reason"] = NameOf(ignored.reason);
+    }
+    void operator()(const raft::ProposalJudged& judged) const {
+        json["accepted"] = judged.accepted;
+        json["leader"] = NameJson(judged.leader);
+        json["index"] = judged.accepted ? Json(judged.entry.index) : Json(nullptr);
+        json["term"] = judged.accepted ? Json(judged.entry.term) : Json(nullptr);
+        json["transferring"] = judged.transferring;
+    }
+    void operator()(const raft::SnapshotTaken& taken) const {
+        json["snapshot_index"] = taken.last_included.index;
+        json["snapshot_term"] = taken.last_included.term;
+        json["size"] = taken.size;
+    }
+    void operator()(const raft::SnapshotJudged& judged) const {
+        json["leader"] = NameJson(judged.leader);
+        json["term"] = judged.term;
+        json["because"] = NameOf(judged.verdict);
+        json["snapshot_index"] = judged.last_included.index;
+        json["snapshot_term"] = judged.last_included.term;
+        json["offset"] = judged.offset;
+        json["size"] = judged.size;
+        json["stored"] = judged.stored;
+        json["kept_log"] = judged.kept_log;
+    }
+    void operator()(const raft::ChangeJudged& judged) const {
+        json["change"] = NameOf(judged.kind);
+        json["target"] = OptionalNameJson(judged.server);
+        json["accepted"] = judged.verdict == raft::ChangeVerdict::kAccepted;
+        json["because"] = NameOf(judged.verdict);
+        json["catch_up"] = judged.catch_up;
+        json["early"] = judged.early;
+        if (judged.unasked) json["unasked"] = true;
+    }
+    void operator()(const raft::CatchUpEvent& noted) const {
+        json["target"] = NameJson(noted.server);
+        json["reason"] = NameOf(noted.reason);
+        json["round"] = noted.round;
+        json["index"] = noted.target;
+        json["lasted_us"] = noted.lasted;
+    }
+    void operator()(const raft::TransferEvent& noted) const {
+        json["target"] = NameJson(noted.target);
+        json["reason"] = NameOf(noted.reason);
+        json["match"] = noted.match;
+        json["last_index"] = noted.last;
+    }
+    void operator()(const raft::ReadJudged& judged) const {
+        json["read"] = judged.read;
+        json["reason"] = NameOf(judged.reason);
+        json["index"] = judged.index;
+        json["round"] = judged.round;
+        json["other"] = OptionalNameJson(judged.other);
+        json["left_us"] = judged.left;
+    }
+    void operator()(const raft::LeaseTaken& taken) const {
+        json["reason"] = NameOf(taken.reason);
+        json["left_us"] = taken.left;
+        json["term"] = taken.term;
+    }
+};
+
+// ---- Cluster events ----
+
+void AddStall(Json& json, const raft::sim::StallEvent& stall) {
+    json["stall"] = NameOf(stall.stall);
+    json["because"] = NameOf(stall.cause);
+    json["lasted_us"] = stall.lasted;
+    json["count"] = stall.count;
+    json["needed"] = stall.needed;
+}
+
+// A visitor that adds the fields of a cluster event.
+struct AddBody {
+    Json& json;
+
+    void operator()(const raft::Event& inner) const { std::visit(AddDecision{json}, inner); }
+    void operator()(const raft::sim::MessageEvent& event) const {
+        using Fate = raft::sim::MessageFate;
+        if (event.fate == Fate::kLost) json["reason"] = NameOf(event.loss);
+        if (event.fate == Fate::kDuplicated) json["original"] = event.original;
+        json["message"] = MessageJson(event.id, event.message, event.sent_at, event.due_at);
+    }
+    void operator()(const raft::sim::PersistEvent& event) const {
+        json["write"] = event.write_number;
+        json["term"] = event.hard.term;
+        json["vote"] = NameJson(event.hard.vote);
+        json["last_index"] = event.last_index;
+        json["snapshot_index"] = event.snapshot_index;
+        json["durable"] = event.durable;
+    }
+    void operator()(const raft::sim::AppliedEvent& event) const {
+        json["index"] = event.index;
+        json["term"] = event.term;
+        json["restored"] = event.restored;
+    }
+    void operator()(const raft::sim::LifecycleEvent& event) const {
+        if (event.stage) json["stage"] = raft::sim::NameOf(*event.stage);
+    }
+    void operator()(const raft::sim::ObservedEvent& event) const {
+        if (event.state) json["state"] = raft::sim::NameOf(*event.state);
+        if (event.term != 0) json["term"] = event.term;
+    }
+    void operator()(const raft::sim::EditEvent& event) const {
+        json["term"] = event.hard.term;
+        json["vote"] = NameJson(event.hard.vote);
+        json["last_term"] = event.last.term;
+        json["last_index"] = event.last.index;
+        Json edited = Json::array();
+        if (event.term) edited.push_back("term");
+        if (event.vote) edited.push_back("vote");
+        if (event.log) edited.push_back("log");
+        json["edited"] = std::move(edited);
+    }
+    void operator()(const raft::sim::RequestEvent& event) const {
+        json["request"] = event.request;
+        json["step"] = NameOf(event.step);
+        json["client"] = raft::sim::PrintClient(event.client);
+        json["command"] = event.command;
+        json["status"] = NameOf(event.status);
+        const bool appended = event.entry.index != 0;
+        json["index"] = appended ? Json(event.entry.index) : Json(nullptr);
+        json["term"] = appended ? Json(event.entry.term) : Json(nullptr);
+        json["leader"] = NameJson(event.leader);
+        json["value"] = event.value ? Json(*event.value) : Json(nullptr);
+        if (!event.read) return;
+        json["mode"] = raft::NameOf(*event.read);
+        const bool state = event.state.index != 0;
+        json["state_index"] = state ? Json(event.state.index) : Json(nullptr);
+        json["state_term"] = state ? Json(event.state.term) : Json(nullptr);
+    }
+    void operator()(const raft::sim::LinkEvent& event) const {
+        json["from"] = NameJson(event.from);
+        json["to"] = NameJson(event.to);
+    }
+    void operator()(const raft::sim::CommandEvent& event) const { json["text"] = event.text; }
+    void operator()(const raft::sim::TimerFired& event) const {
+        json["timer"] = NameOf(event.timer);
+    }
+    void operator()(const raft::sim::ViolationEvent& event) const {
+        json["name"] = event.name;
+        json["detail"] = event.detail.english();
+        json["clash"] =
+            event.conflicting_event == 0 ? Json(nullptr) : Json(event.conflicting_event);
+    }
+    void operator()(const raft::sim::StallEvent& event) const { AddStall(json, event); }
+    void operator()(const raft::sim::SayEvent& event) const {
+        json["text"] = event.text.english();
+        for (std::size_t i = 1; i < raft::Languages().size(); ++i) {
+            const std::string* const own = event.text.LiteralIn(static_cast<raft::Language>(i));
+            if (own != nullptr) json["text_" + std::string(raft::Languages()[i])] = *own;
+        }
+    }
+};
+
+// ---- Servers and requests ----
+
+Json LogJson(const raft::Log& log, const LogIndexRange& part) {
+    Json entries = Json::array();
+    const raft::Index last = std::min(log.last_index(), part.last);
+    for (raft::Index index = std::max(log.first_index(), part.first); index <= last; ++index) {
+        entries.push_back(EntryJson(index, log.At(index)));
+    }
+    return entries;
+}
+
+Json DiskJson(const raft::DiskState& durable) {
+    return {{"term", durable.hard.term},
+            {"vote", NameJson(durable.hard.vote)},
+            {"last_index", durable.log.last_index()},
+            {"snapshot_index", durable.log.base().index}};
+}
+
+// The time left on the election timer, by the server's own clock; null if it is not running.
+Json ElectionTimerJson(const Cluster& cluster, const Server& server) {
+    if (!server.up() || !server.node().election_timer_runs()) return nullptr;
+    const raft::Micros left =
+        server.node().election_timeout() - server.ElectionElapsed(cluster.now());
+    return std::max<raft::Micros>(left, 0);
+}
+
+// The time left on the read lease, by the server's own clock; null if there is no lease.
+Json LeaseJson(const Cluster& cluster, const Server& server) {
+    const auto left = server.up() ? server.node().LeaseLeft() : std::nullopt;
+    if (!left) return nullptr;
+    // The node's clock advances only on input, so subtract the time since its last input.
+    const auto until = server.node().UntilTimer();
+    const auto until_now = server.UntilTimer(cluster.now());
+    const raft::Micros since = until && until_now ? *until - *until_now : 0;
+    return *left > since ? Json(*left - since) : Json(nullptr);
+}
+
+Json TransferJson(const raft::Node& node) {
+    const auto* leader = node.leading();
+    if (leader == nullptr || !leader->transfer) return nullptr;
+    return NameJson(leader->transfer->target);
+}
+
+Json BrokenJson(const raft::Rules& rules) {
+    Json broken = Json::array();
+    for (std::size_t i = 0; i < raft::kRules; ++i) {
+        const auto rule = static_cast<raft::Rule>(i);
+        if (rules.Broken(rule)) broken.push_back(RowOf(rule));
+    }
+    return broken;
+}
+
+Json VotesJson(const raft::Node& node) {
+    if (const auto* asking = node.precandidate()) return SortedNames(asking->granted);
+    if (const auto* candidate = node.candidate()) return SortedNames(candidate->granted);
+    if (const auto* leader = node.leading()) return SortedNames(leader->votes);
+    return Json::array();
+}
+
+Json RequestJson(const Request& request) {
+    const bool appended = request.entry.index != 0;
+    const bool asked = raft::Number(request.server) != 0;
+    Json json = {{"id", request.id},
+                 {"client", raft::sim::PrintClient(request.client)},
+                 {"server", asked ? NameJson(request.server) : Json(nullptr)},
+                 {"command", request.command()}};
+    if (request.read) {
+        json["mode"] = raft::NameOf(*request.read);
+        json["key"] = request.key;
+    }
+    json["index"] = appended ? Json(request.entry.index) : Json(nullptr);
+    json["term"] = appended ? Json(request.entry.term) : Json(nullptr);
+    json["status"] = NameOf(request.status);
+    json["value"] = request.value ? Json(*request.value) : Json(nullptr);
+    return json;
+}
+
+// ---- Causal chains and branch comparisons ----
+
+// The event with its "text"; null if it is not on the current branch.
+Json DescribedEventJson(History& history, EventId id) {
+    const auto events = history.Events(history.branch(), id, id);
+    if (events.empty()) return nullptr;
+    Json json = EventJson(events.front());
+    json["text"] = raft::sim::Describe(events.front()).text;
+    return json;
+}
+
+Json SideJson(const Server* server) {
+    if (server == nullptr) return nullptr;
+    const raft::Node& node = server->node();
+    return {{"role", RoleName(node)},        {"up", server->up()},
+            {"paused", server->paused()},    {"term", node.current_term()},
+            {"commit", node.commit_index()}, {"last_index", node.log().last_index()}};
+}
+
+// The first of `actions` as a command, or null if there is none.
+Json ActJson(const std::vector<raft::sim::HistoryAction>& actions) {
+    return actions.empty() ? Json(nullptr) : Json(raft::sim::Print(actions[0].command));
+}
+
+struct Side {
+    Micros at = 0;
+    Cluster cluster{};
+};
+
+Side SideOf(History& history, BranchId branch) {
+    const Micros at = std::min(history.now(), history.branches()[branch].end.at);
+    if (branch == history.branch()) return {history.now(), history.At(history.cursor())};
+    return {at, history.At(history.CursorAt(branch, at))};
+}
+
+Json BranchJson(const History& history, BranchId branch, Micros at) {
+    const raft::sim::Branch& own = history.branches()[branch];
+    return {{"branch", own.name}, {"at_us", at}, {"end_us", own.end.at}};
+}
+
+}  // namespace
+
+std::string Line(const Json& json) {
+    return json.dump(-1, ' ', false, Json::error_handler_t::replace);
+}
+
+Json EntryJson(raft::Index index, const raft::Entry& entry) {
+    Json json = {{"index", index}, {"term", entry.term}};
+    if (const auto* command = entry.command()) {
+        json["kind"] = "command";
+        json["command"] = raft::sim::PrintOperation(command->operation);
+        const bool nobody = raft::Number(command->client) == 0;
+        json["client"] = nobody ? Json(nullptr) : Json(raft::sim::PrintClient(command->client));
+        json["serial"] = command->serial;
+    } else if (const auto* configuration = entry.configuration()) {
+        json["kind"] = "config";
+        json["config"] = ConfigurationJson(*configuration);
+    } else if (const auto* session = entry.session()) {
+        json["kind"] = "session";
+        json["client"] = raft::sim::PrintClient(session->client);
+        if (session->after != 0) json["serial"] = session->after;
+    } else {
+        json["kind"] = "noop";
+    }
+    return json;
+}
+
+Json FlightJson(const raft::sim::InFlightMessage& flight) {
+    return MessageJson(flight.id, flight.message, flight.sent_at, flight.due());
+}
+
+Json ServerJson(const Cluster& cluster, const Server& server, const LogIndexRange& part) {
+    const raft::Node& node = server.node();
+    if (const auto& recorded = cluster.recorded()) {
+        // An imported trace: whatever the logs do not reveal is null or omitted.
+        return {{"id", raft::sim::PrintServer(server.id())},
+                {"up", server.known() ? Json(server.up()) : Json()},
+                {"role", server.known() ? Json(RoleName(node)) : Json()},
+                {"term", node.current_term() > 0 ? Json(node.current_term()) : Json()},
+                {"vote", NameJson(node.voted_for())},
+                {"commit", recorded->logs ? Json(node.commit_index()) : Json()},
+                {"log", recorded->logs ? LogJson(node.log(), part) : Json()}};
+    }
+    Json next = Json::object();
+    Json match = Json::object();
+    Json progress = Json::object();
+    if (const auto* leader = node.leading()) {
+        for (const raft::Progress& follower : leader->progress) {
+            const std::string name = raft::sim::PrintServer(follower.id);
+            next[name] = follower.next;
+            match[name] = follower.match;
+            progress[name] = NameOf(follower.state);
+        }
+    }
+    Json values = Json::object();
+    for (const auto& [key, value] : server.machine().values()) values[key] = value;
+    return {{"id", raft::sim::PrintServer(server.id())},
+            {"up", server.up()},
+            {"role", RoleName(node)},
+            {"term", node.current_term()},
+            {"vote", NameJson(node.voted_for())},
+            {"leader", NameJson(node.leader())},
+            {"commit", node.commit_index()},
+            {"applied", node.last_applied()},
+            {"first_index", node.log().first_index()},
+            {"last_index", node.log().last_index()},
+            {"last_term", node.log().last().term},
+            {"snapshot", {{"index", node.log().base().index}, {"term", node.log().base().term}}},
+            {"log", LogJson(node.log(), part)},
+            {"config", ConfigurationJson(node.configuration())},
+            {"next", std::move(next)},
+            {"match", std::move(match)},
+            {"progress", std::move(progress)},
+            {"votes", VotesJson(node)},
+            {"disk", DiskJson(server.disk().durable())},
+            {"election_timer_us", ElectionTimerJson(cluster, server)},
+            {"lease_us", LeaseJson(cluster, server)},
+            {"transfer", TransferJson(node)},
+            {"kv", std::move(values)}};
+}
+
+Json EventJson(const raft::sim::Event& event) {
+    Json json = {{"id", event.id},
+                 {"cause", event.cause == 0 ? Json(nullptr) : Json(event.cause)},
+                 {"at_us", event.at},
+                 {"kind", raft::sim::KindName(event)},
+                 {"server", NameJson(event.server)}};
+    std::visit(AddBody{json}, event.body);
+    if (event.plain) {
+        for (const char* const why : {"reason", "because", "early", "overridden"}) json.erase(why);
+    }
+    return json;
+}
+
+Json StateJson(const Cluster& cluster, const LogIndexRange& part) {
+    Json servers = Json::array();
+    for (const Server& server : cluster.servers()) {
+        servers.push_back(ServerJson(cluster, server, part));
+    }
+    Json messages = Json::array();
+    for (const auto* flight : cluster.network().InFlight()) messages.push_back(FlightJson(*flight));
+    Json requests = Json::array();
+    for (const Request& request : cluster.requests()) requests.push_back(RequestJson(request));
+    Json cuts = Json::array();
+    for (const auto& cut : cluster.network().cuts()) {
+        cuts.push_back({NameJson(cut.from), NameJson(cut.to)});
+    }
+    Json violations = Json::array();
+    for (const raft::Violation& violation : cluster.violations()) {
+        violations.push_back({{"name", raft::NameOf(violation.property)},
+                              {"server", NameJson(violation.server)},
+                              {"detail", violation.detail.english()}});
+    }
+    Json stalls = Json::array();
+    for (const raft::sim::StallEvent& stall : cluster.stalls()) {
+        AddStall(stalls.emplace_back(Json::object()), stall);
+    }
+    return {{"ok", true},
+            {"now_us", cluster.now()},
+            {"servers", std::move(servers)},
+            {"messages", std::move(messages)},
+            {"requests", std::move(requests)},
+            {"cuts", std::move(cuts)},
+            {"violations", std::move(violations)},
+            {"broken", BrokenJson(cluster.options().node.rules)},
+            {"stalls", std::move(stalls)}};
+}
+
+Json BranchesJson(const raft::sim::History& history) {
+    Json branches = Json::array();
+    Json bookmarks = Json::array();
+    for (const raft::sim::Branch& branch : history.branches()) {
+        if (branch.pruned) continue;
+        const auto& parent = branch.parent;
+        branches.push_back(
+            {{"name", branch.name},
+             {"parent", parent ? Json(history.branches()[*parent].name) : Json(nullptr)},
+             {"fork_us", branch.fork.at},
+             {"end_us", branch.end.at}});
+        for (const raft::sim::Bookmark& bookmark : branch.bookmarks) {
+            bookmarks.push_back({{"text", bookmark.text},
+                                 {"branch", branch.name},
+                                 {"at_us", bookmark.position.at}});
+        }
+    }
+    return {{"ok", true},
+            {"now_us", history.now()},
+            {"branch", history.branches()[history.branch()].name},
+            {"branches", std::move(branches)},
+            {"bookmarks", std::move(bookmarks)}};
+}
+
+Json StateJson(const raft::sim::History& history, const LogIndexRange& part) {
+    Json json = StateJson(history.cluster(), part);
+    const auto& violations = history.cluster().violations();
+    for (std::size_t i = 0; i < violations.size(); ++i) {
+        const EventId conflicting_event = violations[i].conflicting_event;
+        json["violations"][i]["clash"] =
+            conflicting_event == 0 ? Json(nullptr) : Json(conflicting_event);
+    }
+    const Json tree = BranchesJson(history);
+    for (const char* field : {"branch", "branches", "bookmarks"}) json[field] = tree.at(field);
+    return json;
+}
+
+Json WhyJson(History& history, EventId event) {
+    auto told = raft::sim::CondenseChain(raft::sim::CauseChainOf(history, history.branch(), event));
+    if (!told.steps.empty()) told.steps.erase(told.steps.begin());
+    Json links = Json::array();
+    for (const raft::sim::WhyStep& step : told.steps) {
+        Json link = DescribedEventJson(history, step.event.id);
+        if (step.sent != 0) link["sent_us"] = step.sent_at;
+        links.push_back(std::move(link));
+    }
+    return {{"ok", true},
+            {"now_us", history.now()},
+            {"branch", history.branches()[history.branch()].name},
+            {"event", DescribedEventJson(history, event)},
+            {"chain", std::move(links)},
+            {"left_out", told.left_out}};
+}
+
+Json CompareJson(History& history, BranchId left, BranchId right) {
+    const Side one = SideOf(history, left);
+    const Side other = SideOf(history, right);
+    Json servers = Json::array();
+    for (const auto& diff : raft::sim::Differences(one.cluster, other.cluster)) {
+        servers.push_back(
+            {{"server", NameJson(diff.id)},
+             {"differs", diff.differs()},
+             {"left", SideJson(diff.left)},
+             {"right", SideJson(diff.right)},
+             {"logs_differ_from",
+              diff.logs_differ_from == 0 ? Json(nullptr) : Json(diff.logs_differ_from)}});
+    }
+    const raft::sim::Divergence parting = raft::sim::DivergenceOf(history, left, right);
+    Json parted = {{"branch", history.branches()[parting.on].name},
+                   {"at_us", parting.position.at},
+                   {"left", ActJson(parting.left)},
+                   {"right", ActJson(parting.right)}};
+    return {{"ok", true},
+            {"now_us", history.now()},
+            {"left", BranchJson(history, left, one.at)},
+            {"right", BranchJson(history, right, other.at)},
+            {"parted", std::move(parted)},
+            {"servers", std::move(servers)}};
+}
+
+Json ModelCheckJson(const raft::sim::Inquiry& inquiry) {
+    Json bounds = Json::object();
+    for (const raft::sim::BoundRow& row : raft::sim::BoundRows()) {
+        const std::uint32_t most = inquiry.query().bounds.*row.bound;
+        bounds[row.name] = most == raft::sim::kNoBound ? Json() : Json(most);
+    }
+    Json json = {{"ok", true},
+                 {"answer", WordOfAnswer(inquiry.answer())},
+                 {"text", inquiry.Headline().english()},
+                 {"states", inquiry.states()},
+                 {"depth", inquiry.depth()},
+                 {"bounds", bounds},
+                 {"scope", inquiry.SmallPrint(raft::Language::kEnglish)},
+                 {"left_out", Json::array()}};
+    for (const raft::sim::Omission& one : inquiry.omissions())
+        json["left_out"].push_back({{"name", one.name}, {"text", one.text.english()}});
+    if (!inquiry.found()) return json;
+    json["commands"] = Json::array();
+    for (const std::string& line : inquiry.found()->Lines(false)) json["commands"].push_back(line);
+    return json;
+}
+
+}  // namespace app

@@ -1,0 +1,634 @@
+// Parses, formats and follows links, and builds the link for a session's current state.
+
+#include "app/session/link.h"
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+#include <filesystem>
+#include <utility>
+#include <variant>
+
+#include "app/session/json.h"
+#include "app/session/packed_text.h"
+#include "app/session/parse_values.h"
+#include "app/session/session.h"
+#include "app/session/session_file.h"
+#include "imgui.h"
+#include "raft/sim/history/history_script.h"
+#include "raft/sim/script/history_commands.h"
+#include "raft/sim/script/script.h"
+#include "raft/verify/experiment/experiment_plan.h"
+#include "render/views/screen.h"
+#include "render/views/translator.h"
+#include "render/views/views.h"
+
+namespace app {
+
+namespace {
+
+using raft::sim::HistoryAction;
+using raft::sim::Micros;
+using raft::sim::Position;
+
+// ---- Percent-encoding ----
+
+bool IsDigit(char c) {
+    return c >= '0' && c <= '9';
+}
+
+// Whether `c` needs no escaping: it neither ends a URL in running text nor acts as markup.
+bool IsPlain(char c) {
+    const bool letter = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
+    return letter || IsDigit(c) || std::string_view("-.:,/=").find(c) != std::string_view::npos;
+}
+
+std::string Escaped(std::string_view text) {
+    constexpr std::string_view kDigits = "0123456789ABCDEF";
+    std::string escaped;
+    for (const char c : text) {
+        const auto byte = static_cast<unsigned char>(c);
+        if (c == ' ') {
+            escaped += '+';
+        } else if (IsPlain(c)) {
+            escaped += c;
+        } else {
+            escaped.append({'%', kDigits[byte / 16], kDigits[byte % 16]});
+        }
+    }
+    return escaped;
+}
+
+// Returns nullopt for an invalid escape, or unless the result is one line of valid UTF-8.
+std::optional<std::string> Unescaped(std::string_view escaped) {
+    std::string text;
+    for (std::size_t i = 0; i < escaped.size(); ++i) {
+        if (escaped[i] != '%') {
+            text += escaped[i] == '+' ? ' ' : escaped[i];
+            continue;
+        }
+        unsigned byte = 0;
+        const char* const digits = escaped.data() + i + 1;
+        const char* const end = digits + std::min<std::size_t>(2, escaped.size() - i - 1);
+        const auto read = std::from_chars(digits, end, byte, 16);
+        if (read.ec != std::errc() || read.ptr != digits + 2) return std::nullopt;
+        text += static_cast<char>(byte);
+        i += 2;
+    }
+    const bool one_line = std::none_of(text.begin(), text.end(),
+                                       [](char c) { return static_cast<unsigned char>(c) < ' '; });
+    if (!one_line || FirstNonTextLine(text) > 0) return std::nullopt;
+    return text;
+}
+
+std::vector<std::string_view> PartsBetween(std::string_view text, char sign) {
+    std::vector<std::string_view> parts;
+    for (std::size_t end = 0; end != std::string_view::npos;) {
+        end = text.find(sign);
+        parts.push_back(text.substr(0, end));
+        text.remove_prefix(end == std::string_view::npos ? text.size() : end + 1);
+    }
+    return parts;
+}
+
+bool IsAddress(std::string_view text) {
+    return text.starts_with("https://") || text.starts_with("http://");
+}
+
+// ---- Parameters ----
+
+std::optional<std::size_t> CountIn(std::string_view text) {
+    constexpr std::size_t kMost = 99'999;
+    const auto count = ParseExactNumber<std::size_t>(text);
+    return count && *count <= kMost ? count : std::nullopt;
+}
+
+// One link parameter. `take` stores the value in the link and returns false if it is invalid.
+struct LinkPart {
+    std::string_view key;
+    const char* example;
+    bool (*take)(const std::string& value, Link& link);
+};
+
+template <class Value, class To>
+bool Keep(std::optional<Value> value, To& to) {
+    if (!value) return false;
+    to = *std::move(value);
+    return true;
+}
+
+constexpr std::array<LinkPart, 9> kLinkParts{
+    {{"src", "https://example.org/demo.raft",
+      [](const std::string& value, Link& link) {
+          link.src = value;
+          return IsAddress(value);
+      }},
+     {"page", "5",
+      [](const std::string& value, Link& link) {
+          if (value == "end") link.page = kLinkLastPage;
+          return value == "end" || (Keep(CountIn(value), link.page) && link.page > 0);
+      }},
+     {"freely", "",
+      [](const std::string& value, Link& link) {
+          link.in_sandbox = true;
+          return value.empty();
+      }},
+     {"at", "3.2s",
+      [](const std::string& value, Link& link) { return Keep(ParseDuration(value), link.at); }},
+     {"after", "12",
+      [](const std::string& value, Link& link) { return Keep(CountIn(value), link.after); }},
+     {"experiment", "figure-16",
+      [](const std::string& value, Link& link) {
+          raft::sim::TokenReader reader(value, {});
+          link.experiment = raft::sim::ReadPlan(reader).Text();
+          return !reader.failed();
+      }},
+     {"lang", "zh",
+      [](const std::string& value, Link& link) {
+          return Keep(raft::LanguageOf(value), link.language);
+      }},
+     {"stage", "logs",
+      [](const std::string& value, Link& link) {
+          return Keep(render::FindViewById(value), link.stage);
+      }},
+     {"theme", "projector", [](const std::string& value, Link& link) {
+          return Keep(render::ThemeNamed(value), link.theme);
+      }}}};
+
+Error NoTextIn(std::string_view part) {
+    return Error{raft::FormatText(
+        _("the link is damaged at \"{part}\"; copy it once more, all of it"), {{"part", part}})};
+}
+
+// Parses one parameter, such as "at=3.2s", into `link`.
+std::optional<Error> TakePart(std::string_view part, Link& link) {
+    const std::size_t equals = std::min(part.find('='), part.size());
+    const std::string_view key = part.substr(0, equals);
+    const std::string_view escaped = part.substr(std::min(equals + 1, part.size()));
+    if (key == "do") {
+        for (const std::string_view one : PartsBetween(escaped, ';')) {
+            auto act = Unescaped(one);
+            if (!act) return NoTextIn(one);
+            if (!act->empty()) link.actions.push_back(std::move(*act));
+        }
+        return std::nullopt;
+    }
+    if (key == "story") {
+        if (!Keep(UnpackText(escaped), link.story) || FirstNonTextLine(link.story) > 0)
+            return NoTextIn(part);
+        return std::nullopt;
+    }
+    const auto value = Unescaped(escaped);
+    if (!value) return NoTextIn(part);
+    const auto* const row = std::find_if(kLinkParts.data(), kLinkParts.data() + kLinkParts.size(),
+                                         [&](const LinkPart& one) { return one.key == key; });
+    if (row == kLinkParts.data() + kLinkParts.size()) {
+        return Error{raft::FormatText(
+            _("the link says \"{part}\", which means nothing here; it can say src, page, freely, "
+              "at, after, do, experiment, lang, stage, theme"),
+            {{"part", part}})};
+    }
+    if (row->take(*value, link)) return std::nullopt;
+    const std::string example =
+        std::string(key) + (*row->example == '\0' ? "" : "=") + row->example;
+    return Error{
+        raft::FormatText(_("the link says \"{part}\", which makes no sense; write it as in "
+                           "{example}"),
+                         {{"part", part}, {"example", example}})};
+}
+
+}  // namespace
+
+bool IsLink(std::string_view text) {
+    return text.starts_with('#') || IsAddress(text) || text.starts_with("file://");
+}
+
+Result<Link> ParseLink(std::string_view text) {
+    const std::size_t hash = std::min(text.find('#'), text.size());
+    if (hash + 1 >= text.size()) {
+        return Error{
+            raft::FormatText(_("{link} names nothing to open; a scenario stands behind a #, as "
+                               "in #figure-8"),
+                             {{"link", text}})};
+    }
+    Link link;
+    if (IsAddress(text)) link.base = text.substr(0, hash);
+    auto parts = PartsBetween(text.substr(hash + 1), '&');
+    if (parts.front().find('=') == std::string_view::npos) {
+        const auto scenario = Unescaped(parts.front());
+        if (!scenario) return NoTextIn(parts.front());
+        link.scenario = *scenario;
+        parts.erase(parts.begin());
+    }
+    for (const std::string_view part : parts) {
+        if (auto error = TakePart(part, link)) return *error;
+    }
+    return link;
+}
+
+std::string FormatLink(const Link& link) {
+    std::string text = link.base + "#" + Escaped(link.scenario);
+    const auto say = [&](std::string_view key, const std::string& value) {
+        text += text.back() == '#' ? "" : "&";
+        text.append(key).append("=").append(value);
+    };
+    if (!link.src.empty()) say("src", Escaped(link.src));
+    if (!link.story.empty()) say("story", PackText(link.story));
+    if (link.page > 0) say("page", link.page == kLinkLastPage ? "end" : std::to_string(link.page));
+    if (link.in_sandbox) text += "&freely";
+    if (link.at) say("at", raft::sim::PrintDuration(*link.at));
+    if (link.after) say("after", std::to_string(*link.after));
+    std::string actions;
+    for (const std::string& act : link.actions)
+        actions += (actions.empty() ? "" : ";") + Escaped(act);
+    if (!actions.empty()) say("do", actions);
+    if (!link.experiment.empty()) say("experiment", Escaped(link.experiment));
+    if (link.language) say("lang", std::string(raft::CodeOf(*link.language)));
+    if (link.stage) say("stage", render::RowOf(*link.stage).id);
+    if (link.theme) say("theme", std::string(render::NameOf(*link.theme)));
+    return text;
+}
+
+// ---- Following a link ----
+
+// The empty script of the sandbox.
+static LoadedScript FreePlay() {
+    return {.title = _("Free play"), .view = "logs"};
+}
+
+Result<LoadedScript> ScriptOf(const Link& link) {
+    if (!link.src.empty()) {
+        return Error{
+            raft::FormatText(_("the link names a script at {url}, and this program fetches "
+                               "nothing: download it, and open the file"),
+                             {{"url", link.src}})};
+    }
+    if (!link.story.empty()) {
+        auto script = LoadScriptText("link", link.story);
+        if (script.ok()) script.value().source = FormatLink({.story = link.story});
+        // A saved session names its original file, but a link must not lead to any file.
+        if (script.ok() && script.value().saved)
+            script.value().saved->scenario = script.value().source;
+        return script;
+    }
+    if (!link.scenario.empty()) return LoadBuiltin(link.scenario);
+    return FreePlay();
+}
+
+Result<LoadedScript> ScriptFromLink(std::string_view text) {
+    const auto read = ParseLink(text);
+    if (!read.ok()) return Error{read.error()};
+    const Link& link = read.value();
+    auto script = ScriptOf(link);
+    if (!script.ok() || !link.NamesMoment()) return script;
+    auto there = LinkNavigator::At(link, script.value());
+    if (!there.ok()) return Error{there.error()};
+    const raft::sim::History& history = there.value().history();
+    auto way = LoadScriptText(
+        "link", ReplayScriptText(history, history.cursor(), "link", there.value().runner()));
+    if (way.ok()) way.value().title = script.value().title;
+    return way;
+}
+
+Result<std::string> EmbeddedScriptLink(const std::string& source, const std::string& base) {
+    if (!base.empty() && (!IsAddress(base) || base.find_first_of("# ") != std::string::npos)) {
+        return Error{
+            _("--base is the address of the program's page, like https://example.org/raft/")};
+    }
+    if (const auto script = LoadScript(source); !script.ok()) return Error{script.error()};
+    std::error_code problem;
+    const auto shipped =
+        std::filesystem::exists(source, problem) ? std::nullopt : FindScenario(source);
+    auto text = shipped ? Result<std::string>(std::string(*shipped)) : ReadScriptFile(source);
+    if (!text.ok()) return text;
+    if (text.value().size() <= kPackedTextMax) {
+        const std::string link =
+            FormatLink({.base = base, .story = text.value().empty() ? "\n" : text.value()});
+        if (link.size() < kLinkLengthMax) return link;
+    }
+    return Error{
+        raft::FormatText(_("{source} does not fit into a link of {most} letters; shorten it, or "
+                           "put it on the web and write #src=ADDRESS"),
+                         {{"source", source}, {"most", kLinkLengthMax}})};
+}
+
+void ApplyLinkAppearance(const Link& link, render::UiState& ui) {
+    ui.language = link.language.value_or(ui.language);
+    ui.theme = link.theme.value_or(ui.theme);
+    if (link.stage) render::PutOnStage(ui, *link.stage);
+    if (!link.base.empty()) ui.link_base = link.base;
+    ui.start_open = false;
+    ui.experiment_open = !link.experiment.empty();
+    if (ui.experiment_open) ui.experiment = link.experiment;
+}
+
+void OpenLink(Session& session, render::UiState& ui, const std::string& text) {
+    const auto complain = [&](const raft::LocalizedText& why) { ui.told = why.In(ui.language); };
+    const auto link = ParseLink(text);
+    if (!link.ok()) return complain(link.error());
+    auto script = ScriptOf(link.value());
+    if (!script.ok()) return complain(script.error());
+    const auto opened = LinkNavigator::Open(session, link.value(), std::move(script.value()));
+    if (!opened.ok()) return complain(opened.error());
+    ApplyLinkAppearance(link.value(), ui);
+}
+
+Result<Session> LinkNavigator::At(const Link& link, LoadedScript script) {
+    Session session(std::move(script));
+    Follow(session, link);
+    session.FinishWork();
+    if (session.work_.lost) return Error{*session.work_.lost};
+    return session;
+}
+
+Result<Done> LinkNavigator::Open(Session& self, const Link& link, LoadedScript script) {
+    self.work_.next.reset(new Session);
+    Session& next = *self.work_.next;
+    next.Begin(std::move(script));
+    if (next.script_.saved) {
+        next.work_.jobs.push_back([](Session& session) { return session.ReplaySlice(); });
+        next.work_.jobs.push_back([](Session& session) {
+            session.RestoreSavedPosition();
+            return true;
+        });
+    }
+    Follow(next, link);
+    next.work_.shown.what = _("Following the link");
+    next.RunInitialSlices();
+    if (next.work_.lost) {
+        const Error lost{*next.work_.lost};
+        self.work_.next.reset();
+        return lost;
+    }
+    // Scripts opened later are narrated as usual.
+    self.host_.narrates = true;
+    if (!next.has_pending_work()) self.AdoptLoadedSession();
+    return Done{};
+}
+
+void LinkNavigator::Follow(Session& self, const Link& link) {
+    // Give up on links that would take unreasonably long.
+    constexpr raft::sim::EventId kEventsMax = 10'000'000;
+    self.work_.events_max = kEventsMax;
+    const auto then = [&self](Session::Job job) { self.work_.jobs.push_back(std::move(job)); };
+    const auto then_at_once = [&](auto deed) {
+        then([deed](Session& session) {
+            deed(session);
+            return true;
+        });
+    };
+    const bool moment = link.NamesMoment();
+    if (link.page > 0 || !moment) {
+        self.Narrate();
+        const std::size_t page = std::max<std::size_t>(link.page, 1);
+        then([page](Session& session) { return session.ReadOn(page); });
+    }
+    if (link.in_sandbox) {
+        then_at_once([](Session& session) {
+            session.Follow(render::NarratorRequest{render::NarratorRequest::Wish::kFreely});
+        });
+    }
+    if (link.after && link.page == 0)
+        then([](Session& session) { return session.FinishScriptSlice(); });
+    if (link.after) {
+        then_at_once([after = *link.after](Session& session) { SeekAfterAction(session, after); });
+    } else if (link.at) {
+        // Unless the link stops at a page, the script keeps running meanwhile.
+        then([at = *link.at, with_script = link.page == 0](Session& session) {
+            if (at < session.history_.now()) {
+                session.history_.GoUntil(at);
+                return true;
+            }
+            if (with_script) return session.SkipSlice(at);
+            session.PassTime(
+                at, [](Session& s, const raft::LocalizedText& why) { s.work_.lost = why; });
+            return true;
+        });
+    }
+    const auto lines =
+        std::make_shared<const std::vector<raft::sim::Script::Line>>(self.script_.script.lines);
+    for (const std::string& act : link.actions) {
+        then_at_once([act, lines](Session& session) { ReplayLinkAction(session, act, *lines); });
+    }
+    then_at_once(
+        [behind = link.after.has_value()](Session& session) { PauseAtTarget(session, behind); });
+}
+
+void LinkNavigator::SeekAfterAction(Session& self, std::size_t count) {
+    const auto actions = ActionsTo(self.history_, self.history_.cursor());
+    if (count > actions.size()) {
+        self.work_.lost =
+            raft::FormatText(_("the link begins behind command {n} of its scenario, which has only "
+                               "{all}"),
+                             {{"n", count}, {"all", actions.size()}});
+        return;
+    }
+    const Position position = count == 0 ? Position{} : actions[count - 1]->after;
+    self.history_.Go({self.history_.branch(), position});
+    // Branch, so that the scenario's later actions are not replayed.
+    if (!self.history_.at_end()) self.history_.Do(raft::sim::MakeBranch{"link"});
+}
+
+void LinkNavigator::ReplayLinkAction(Session& self, const std::string& act,
+                                     const std::vector<raft::sim::Script::Line>& lines) {
+    const Session::Refused fail = [act](Session& session, const raft::LocalizedText& why) {
+        session.work_.lost =
+            raft::FormatText(_("the link says \"{act}\", which cannot be done: {why}"),
+                             {{"act", act}, {"why", why}});
+    };
+    if (const auto length = ParseDuration(act))
+        return self.PassTime(self.history_.now() + *length, fail);
+    std::vector<raft::sim::Command> commands;
+    const std::size_t dash = std::min(act.find('-'), act.size());
+    const auto first = CountIn(std::string_view(act).substr(0, dash));
+    const auto last = dash == act.size() ? first : CountIn(std::string_view(act).substr(dash + 1));
+    if (first && last) {
+        for (const auto& line : lines) {
+            const auto number = static_cast<std::size_t>(line.line);
+            if (number >= *first && number <= *last) commands.push_back(line.command);
+        }
+        if (commands.empty()) return fail(self, _("the scenario has no such line"));
+    } else {
+        const raft::sim::ParseContext names{
+            static_cast<std::uint32_t>(self.cluster().servers().size())};
+        auto parsed = raft::sim::ParseLine(act, names);
+        if (!parsed) return;
+        const auto* const wrong = std::get_if<raft::sim::SyntaxError>(&*parsed);
+        if (wrong != nullptr) return fail(self, wrong->error);
+        commands.push_back(std::get<raft::sim::Command>(std::move(*parsed)));
+    }
+    for (auto command = commands.rbegin(); command != commands.rend(); ++command) {
+        // History commands may fail: the scenario may already have set the same bookmark.
+        const bool may_fail = KindOf(*command) == raft::sim::CommandKind::kHistory;
+        self.work_.jobs.push_front(
+            [command = *command, refused = may_fail ? Session::Refused() : fail](Session& s) {
+                s.DoIncrementally(command, refused);
+                return true;
+            });
+    }
+}
+
+void LinkNavigator::PauseAtTarget(Session& self, bool behind_acts) {
+    if (behind_acts && self.narrator_.on()) {
+        self.narrator_.AnchorToCurrentState(self.run());
+    } else if (behind_acts) {
+        self.runner_.Abandon(self.history_.branch());
+    }
+    self.narrator_.SetRunning(false);
+    self.playback_.Pause();
+    self.undo_stack_.Clear();
+    self.Sync();
+}
+
+// ---- Building a link ----
+
+namespace {
+
+// Shortens script lines to "do=" items: "run 5ms" becomes "5ms", and long lines that occur in the
+// scenario become line numbers.
+std::vector<std::string> ActsFrom(const std::vector<std::string>& way,
+                                  const raft::sim::Script& script) {
+    constexpr std::size_t kShort = 16;
+    constexpr std::string_view kRun = "run ";
+    std::vector<std::string> actions;
+    std::size_t first = 0;  // The scenario lines of the last item; 0: it is no range.
+    std::size_t last = 0;
+    for (const std::string& line : way) {
+        std::size_t number = 0;
+        for (const auto& one : script.lines) {
+            const auto here = static_cast<std::size_t>(one.line);
+            // Among duplicate lines, prefer the one that continues the range.
+            if (line.size() <= kShort || (number > 0 && here != last + 1)) continue;
+            if (one.line > 0 && raft::sim::Print(one.command) == line) number = here;
+        }
+        if (number == 0) {
+            actions.push_back(line.starts_with(kRun) ? line.substr(kRun.size()) : line);
+            first = last = 0;
+        } else if (first > 0 && number == last + 1) {
+            last = number;
+            actions.back() = std::to_string(first) + "-" + std::to_string(last);
+        } else {
+            first = last = number;
+            actions.push_back(std::to_string(number));
+        }
+    }
+    return actions;
+}
+
+}  // namespace
+
+Result<Link> LinkNavigator::LinkToCurrentState(Session& self) {
+    using State = render::Narration::State;
+    // Between two pages, link to the next one.
+    if (self.narrator_.Present().state == State::kMoves)
+        self.WithNarrator([&] { self.narrator_.GoOn(self.run()); });
+    // Each candidate link is verified by replaying it, which costs as much as the run so far.
+    constexpr raft::sim::EventId kEventsMax = 300'000;
+    const raft::MsgId too_much =
+        _("no link leads here: too much has happened; save it as a script instead");
+    if (self.cluster().last_event() > kEventsMax) return Error{too_much};
+    Link link;
+    const std::string& source =
+        self.script_.saved ? self.script_.saved->scenario : self.script_.source;
+    LoadedScript script = FreePlay();
+    if (auto shipped = LoadBuiltin(source); shipped.ok()) {
+        link.scenario = source;
+        script = std::move(shipped.value());
+    } else if (const auto carried = ParseLink(source);
+               source.starts_with("#story=") && carried.ok()) {
+        link.story = carried.value().story;
+        if (auto told = ScriptOf(link); told.ok()) script = std::move(told.value());
+    } else if (!self.script_.saved && IsAddress(source)) {
+        link.src = source;
+        script = self.script_;
+    }
+    if (const auto found = LinkFrom(self, std::move(link), script)) return *found;
+    link = {.actions = ActsFrom(ScriptTo(self.history_, self.history_.cursor()), {})};
+    if (ReachesSameState(self, At(link, FreePlay()))) return link;
+    return Error{too_much};
+}
+
+bool LinkNavigator::ReachesSameState(const Session& self, const Result<Session>& there) {
+    return there.ok() && StateJson(there.value().cluster()) == StateJson(self.cluster());
+}
+
+std::size_t LinkNavigator::PageIn(const Session& self, const LoadedScript& script) {
+    const render::Narration told = self.narrator_.Present();
+    if (told.state == render::Narration::State::kEnds) return kLinkLastPage;
+    const auto waits_at = [&](std::size_t page) {
+        const auto there = At({.page = page, .in_sandbox = told.in_sandbox}, script);
+        return there.ok() && there.value().narrator_.line() == self.narrator_.line();
+    };
+    if (told.page == 0 || waits_at(told.page)) return told.page;
+    // A user who went back and acted differently may have seen a page twice or skipped one.
+    std::size_t page = told.pages;
+    while (page > 0 && !waits_at(page)) page -= 1;
+    return page;
+}
+
+std::optional<Link> LinkNavigator::LinkFrom(const Session& self, Link link,
+                                            const LoadedScript& script) {
+    const render::Narration told = self.narrator_.Present();
+    link.page = PageIn(self, script);
+    link.in_sandbox = link.page > 0 && told.in_sandbox;
+    if (link.page > 0 && ReachesSameState(self, At(link, script))) return link;
+    Link at = link;
+    at.at = self.history_.now();
+    if (ReachesSameState(self, At(at, script))) return at;
+    if (script.script.lines.empty()) return std::nullopt;
+    // Find the common prefix of the scenario's own actions and the user's.
+    Session own(script);
+    if (link.page > 0) own.GoToPage(link.page);
+    if (link.page == 0) own.FinishScript();
+    const auto theirs = ActionsTo(own.history_, own.history_.cursor());
+    const auto mine = ActionsTo(self.history_, self.history_.cursor());
+    std::size_t same = 0;
+    while (same < std::min(theirs.size(), mine.size()) &&
+           theirs[same]->position == mine[same]->position &&
+           theirs[same]->command == mine[same]->command) {
+        same += 1;
+    }
+    const Position next = same < mine.size() ? mine[same]->position : self.history_.position();
+    Position from = own.history_.position();
+    if (link.page == 0 || same < theirs.size() || next < from) {
+        link.after = same;
+        from = same == 0 ? Position{} : mine[same - 1]->after;
+    }
+    link.actions =
+        ActsFrom(ScriptTo(self.history_, self.history_.cursor(), {}, from), script.script);
+    if (ReachesSameState(self, At(link, script))) return link;
+    return std::nullopt;
+}
+
+void CopyLink(Session& session, render::UiState& ui) {
+    const auto found = ui.experiment_open ? Result<Link>(Link{.experiment = ui.experiment})
+                                          : LinkNavigator::LinkToCurrentState(session);
+    const auto tell = [&](const raft::LocalizedText& sentence) {
+        ui.told = sentence.In(ui.language);
+    };
+    if (!found.ok()) return tell(found.error());
+    Link link = found.value();
+    link.base = ui.link_base;
+    link.language = ui.language;
+    link.theme = ui.theme;
+    if (session.script().lesson.empty() && !ui.experiment_open) link.stage = ui.stage_view;
+    std::string text = FormatLink(link);
+    if (text.size() > kLinkLengthMax) {
+        return tell(
+            raft::FormatText(_("too much was done for a link: {n} letters of {most}; save it as "
+                               "a script instead (Ctrl+S)"),
+                             {{"n", text.size()}, {"most", kLinkLengthMax}}));
+    }
+    const bool command = link.base.empty();
+    if (command) text = "raftarium '" + text + "'";
+    const std::string result = render::ResultOf(session.game(), render::Translator(ui));
+    if (!result.empty()) text = result + " " + text;
+    ImGui::SetClipboardText(text.c_str());
+    if (ui.experiment_open) return tell(_("copied: it opens this experiment"));
+    const std::string time = render::TimeText(session.cluster().now());
+    tell(raft::FormatText(command ? _("copied: a command that opens this moment, {time}, paused")
+                                  : _("link copied: it opens this moment, {time}, paused"),
+                          {{"time", time}}));
+}
+
+}  // namespace app

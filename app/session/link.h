@@ -1,0 +1,118 @@
+// Shareable links: URLs that encode a scenario, a point in its run, and display settings.
+//
+//     BASE#figure-8&at=3.2s&lang=zh&stage=logs&theme=projector
+//
+// BASE is the URL of the web app; the desktop program needs none. After the # comes a scenario id
+// (none for the sandbox), followed by these optional parameters, in this order:
+//
+//     src=URL     load the script from this URL instead of a scenario
+//     story=...   or embed the script, with its title and texts (app/session/packed_text.h)
+//     page=5      stop at this page; page=end: after the last page
+//     freely      enter "Try it yourself" from that page
+//     at=3.2s     go to this time
+//     after=12    or branch off after the scenario's first 12 actions
+//     do=20ms;crash+S3;14-16;5ms
+//                 then run these: durations, commands, and line ranges of the scenario
+//     experiment=failover+servers+3
+//                 open the experiments page on top
+//
+// A link can do only what a script can do. It reads and writes no files.
+#pragma once
+
+#include <cstddef>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "app/os/result.h"
+#include "app/session/scenarios.h"
+#include "app/session/session.h"
+#include "raft/base/i18n.h"
+#include "raft/sim/cluster/time.h"
+#include "render/views/ui_state.h"
+
+namespace app {
+
+// The value of `Link::page` for "page=end": a page number after the last page.
+inline constexpr std::size_t kLinkLastPage = 1'000'000;
+
+// A parsed link. The fields correspond to the parameters above.
+struct Link {
+    std::string base{};
+    std::string scenario{};
+    std::string src{};
+    std::string story{};   // The decompressed script.
+    std::size_t page = 0;  // From 1; 0: do not stop at a page.
+    bool in_sandbox = false;
+    std::optional<raft::sim::Micros> at{};
+    std::optional<std::size_t> after{};
+    // The items of "do=".
+    std::vector<std::string> actions{};
+    std::optional<raft::Language> language{};
+    std::optional<render::ViewKind> stage{};
+    std::optional<render::ThemeKind> theme{};
+    std::string experiment{};
+
+    // Whether the link names a point in the run, other than by a page.
+    [[nodiscard]] bool NamesMoment() const { return at || after || !actions.empty(); }
+    bool operator==(const Link&) const = default;
+};
+
+// The longest link that is generated. Some programs truncate longer URLs.
+inline constexpr std::size_t kLinkLengthMax = 2000;
+
+// Whether `text` is meant as a link: it starts with "#", "http://", "https://" or "file://".
+[[nodiscard]] bool IsLink(std::string_view text);
+// Parses a link. `text` is untrusted; the error quotes the part that is invalid.
+[[nodiscard]] Result<Link> ParseLink(std::string_view text);
+// The inverse of `ParseLink`.
+[[nodiscard]] std::string FormatLink(const Link& link);
+
+// Moves a session to the state that a link names, and builds the link for a session's state.
+class LinkNavigator {
+  public:
+    // Returns a paused session of `script` at the link's target, or an error if that is
+    // unreachable.
+    static Result<Session> At(const Link& link, LoadedScript script);
+    // Like `At`, but works incrementally, and the new session then replaces `self`. Returns an
+    // error if the link fails at once; a later failure becomes the session's notice.
+    static Result<Done> Open(Session& self, const Link& link, LoadedScript script);
+    // Returns a link, without display settings, that reproduces the current cluster state exactly.
+    // Returns an error if there is none.
+    static Result<Link> LinkToCurrentState(Session& self);
+
+  private:
+    // Queues the jobs that carry out the link.
+    static void Follow(Session& self, const Link& link);
+    static void SeekAfterAction(Session& self, std::size_t count);
+    static void ReplayLinkAction(Session& self, const std::string& act,
+                                 const std::vector<raft::sim::Script::Line>& lines);
+    static void PauseAtTarget(Session& self, bool behind_acts);
+    static bool ReachesSameState(const Session& self, const Result<Session>& there);
+    // The number that the current page has for a reader who takes no actions; 0: no page is shown.
+    static std::size_t PageIn(const Session& self, const LoadedScript& script);
+    // Completes `link` so that it reaches the state of `self` through `script`; nullopt if it
+    // cannot.
+    static std::optional<Link> LinkFrom(const Session& self, Link link, const LoadedScript& script);
+};
+
+// Loads the script that `link` names, for `LinkNavigator::At`. Returns an error for `src` links: a
+// caller that can fetch the URL uses `LoadScriptText` instead.
+[[nodiscard]] Result<LoadedScript> ScriptOf(const Link& link);
+// For the CLI: returns the link's script or, if the link names a point in the run, a script that
+// replays the run up to that point.
+[[nodiscard]] Result<LoadedScript> ScriptFromLink(std::string_view link);
+// Returns a link that embeds the whole file or scenario `source`, or an error if it is too long.
+[[nodiscard]] Result<std::string> EmbeddedScriptLink(const std::string& source,
+                                                     const std::string& base);
+// Applies the link's language, theme, main view, base URL and experiment to `ui`.
+void ApplyLinkAppearance(const Link& link, render::UiState& ui);
+
+// Replaces `session` with the link's target. On failure, puts the error in `UiState::told`.
+void OpenLink(Session& session, render::UiState& ui, const std::string& text);
+// Copies a link to the current state and display settings to the clipboard, and puts a confirmation
+// or an error in `UiState::told`.
+void CopyLink(Session& session, render::UiState& ui);
+
+}  // namespace app

@@ -1,0 +1,127 @@
+// Expands paths to a list of log files and reads them chunk by chunk.
+#include "app/session/log_files.h"
+
+#include <fcntl.h>
+#include <sys/stat.h>
+#include <unistd.h>
+#include <algorithm>
+#include <cerrno>
+#include <cstring>
+#include <ctime>
+#include <filesystem>
+
+#include "app/os/files.h"
+#include "raft/logs/timestamps.h"
+#include "raft/sim/script/token_reader.h"
+
+namespace app {
+
+constexpr std::size_t kLogFilesMax = 1000;
+
+LogFiles::LogFiles(const std::vector<std::string>& paths)
+    : reader_(raft::Micros{std::time(nullptr)} * raft::kSecond), buffer_(std::size_t{1} << 17U) {
+    for (const std::string& path : paths) {
+        std::error_code problem;  // Reported when the file is opened.
+        if (std::filesystem::is_directory(path, problem)) {
+            AddFolder(path);
+        } else if (std::ranges::count(paths_, path) == 0) {
+            paths_.push_back(path);
+        }
+    }
+    if (paths_.empty())
+        error_ = _("there is no file in this folder; name the log files of the servers");
+    if (paths_.size() > kLogFilesMax)
+        error_ = _("these are more than a thousand files; name the log files of the servers");
+    std::string_view folder = paths_.empty() ? std::string_view() : paths_[0];
+    for (const std::string& path : paths_)
+        folder = {folder.begin(), std::ranges::mismatch(folder, path).in1};
+    common_prefix_ = folder.rfind('/') + 1;
+}
+
+void LogFiles::AddFolder(const std::string& folder) {
+    namespace fs = std::filesystem;
+    const auto before = static_cast<std::ptrdiff_t>(paths_.size());
+    std::error_code problem;
+    for (fs::recursive_directory_iterator entry(
+             folder, fs::directory_options::skip_permission_denied, problem);
+         !problem && entry != end(entry) && paths_.size() <= kLogFilesMax;
+         entry.increment(problem)) {
+        std::error_code dangling;
+        const bool wanted =
+            entry->is_regular_file(dangling) && entry->path().extension() != ".raft";
+        if (wanted) paths_.push_back(entry->path().string());
+    }
+    std::sort(paths_.begin() + before, paths_.end());
+}
+
+void LogFiles::OpenNext() {
+    const std::string& path = paths_[next_++];
+    // O_NONBLOCK: opening a FIFO without a writer must not block.
+    const int file = path == "-" ? dup(STDIN_FILENO) : open(path.c_str(), O_RDONLY | O_NONBLOCK);
+    if (file < 0) {
+        error_ = raft::FormatText(_("cannot read the log {file}: {why}"),
+                                  {{"file", path}, {"why", std::strerror(errno)}});
+        return;
+    }
+    if (path != "-") fcntl(file, F_SETFL, 0);
+    struct stat about {};
+    may_be_endless_ = fstat(file, &about) != 0 || !S_ISREG(about.st_mode);
+    bytes_ = 0;
+    read_ = MakeByteReader(file);
+    std::string name = path == "-" ? "stdin" : path.substr(common_prefix_);
+    // Sanitize the name, since it appears in messages and script lines.
+    const bool text = !raft::sim::FindBadUtf8(name);
+    std::ranges::replace_if(
+        name, [&](unsigned char c) { return c < ' ' || (c > '~' && !text); }, '?');
+    reader_.BeginFile(name);
+}
+
+bool LogFiles::ReadOn() {
+    constexpr std::uint64_t kForeignMax = std::uint64_t{1} << 30U;
+    if (error_.empty() && !read_ && next_ < paths_.size()) OpenNext();
+    if (!read_) return false;
+    const int size = read_(buffer_);
+    const std::string_view bytes(buffer_.data(), static_cast<std::size_t>(std::max(size, 0)));
+    bytes_ += bytes.size();
+    const bool foreign = may_be_endless_ && bytes_ > kForeignMax && !reader_.file_is_known();
+    if (size > 0 && !foreign && reader_.Feed(bytes)) return true;
+    read_ = nullptr;
+    if (size == 0) return true;
+    caveats_.push_back(raft::FormatText(
+        _("{file}: only its first {n} bytes were read; there it is damaged, or no log"),
+        {{"file", paths_[next_ - 1]}, {"n", bytes_}}));
+    return true;
+}
+
+raft::LocalizedText LogFiles::Progress() const {
+    return raft::FormatText(_("Reading file {i} of {n}: {size} MB. Nothing leaves this machine."),
+                            {{"i", next_}, {"n", paths_.size()}, {"size", bytes_ / 1'000'000}});
+}
+
+Result<raft::logs::LogImport> LogFiles::Finish() {
+    if (!error_.empty()) return Error{error_};
+    raft::logs::LogImport reading = reader_.Finish();
+    reading.caveats.insert(reading.caveats.begin(), caveats_.begin(), caveats_.end());
+    if (!reading.traces.empty()) return reading;
+    if (reading.caveats.size() < paths_.size()) {
+        return Error{
+            _("no line in these logs is about an election, so no leader changed while they were "
+              "written; older logs tell of earlier changes")};
+    }
+    return Error{
+        raft::FormatText(_("{sentence}; give logs of etcd, Vault, Nomad, Consul, OVSDB, MongoDB or "
+                           "RabbitMQ at level info, or JSON lines as in raftarium explain --help"),
+                         {{"sentence", reading.caveats[0]}})};
+}
+
+bool LooksLikeLog(const std::string& path) {
+    if (path.ends_with(".raft")) return false;
+    for (const char* const ending : {".log", ".gz", ".jsonl"}) {
+        if (path.find(ending, path.rfind('/') + 1) != std::string::npos) return true;
+    }
+    const std::string beginning = ReadFileHead(path);
+    return beginning.starts_with('{') ||
+           (!beginning.starts_with('#') && raft::logs::ParseLinePrefix(beginning, 0).timestamp);
+}
+
+}  // namespace app

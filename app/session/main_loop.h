@@ -1,0 +1,150 @@
+// The main loop shared by the desktop and web builds: input ordering, frame timing, zoom, autosave.
+#pragma once
+
+#include <functional>
+#include <optional>
+#include <string>
+
+#include "app/session/frame.h"
+#include "app/session/session.h"
+#include "app/session/session_file.h"
+#include "app/session/settings.h"
+#include "render/widgets/geometry.h"
+
+struct ImDrawData;
+
+namespace app {
+
+// ---- Input ordering ----
+
+// Keeps fast input in order. A widget that a key opens gets the keyboard focus only some frames
+// later, yet the following keys are meant for it. So before the next press, this class runs hidden
+// frames until all earlier input has taken effect. None are needed if rendering keeps up.
+class InputSequencer {
+  public:
+    // Runs one hidden frame. `seconds` is ImGui's delta time for it; 0: use the real clock.
+    using Frame = std::function<void(float seconds)>;
+    explicit InputSequencer(Frame frame);
+
+    // Call before passing on a key press, or a mouse button press or release.
+    void BeforePress();
+    // Call before passing on a key release; the key may be a modifier of the previous press.
+    void BeforeRelease();
+    // Call when a held key auto-repeats.
+    void Repeated();
+    // Call when the pointer or the wheel moves.
+    void Moved();
+    // Call after each visible frame.
+    void Drawn();
+
+  private:
+    Frame frame_;
+    int pending_frames_ = 0;  // Frames until all input has taken effect.
+    int repeats_ = 0;         // Key repeats since the last visible frame.
+};
+
+// ---- Screen zoom ----
+//
+// The point under the pointer is the fixed point of the zoom, so mouse coordinates need no
+// translation.
+
+// Returns the region of a screen of `size` that is visible at `zoom` (clamped to [1, 8]).
+[[nodiscard]] render::Rect ZoomedRegion(render::Vec2 size, render::Vec2 pointer, float zoom);
+
+// Animates the zoom factor towards `UiState::zoom`.
+class Zoom {
+  public:
+    // Advances the animation by `seconds`, or finishes it if `at_once`. REQUIRES: seconds >= 0.
+    void Follow(float wished, float seconds, bool at_once);
+    [[nodiscard]] float now() const { return now_; }
+    // Whether the animation is still running.
+    [[nodiscard]] bool moving() const { return moving_; }
+    // The factor at which to rasterize fonts: the zoom rounded up to a multiple of 0.5, so that
+    // text stays sharp without being rasterized again in every frame of the animation.
+    [[nodiscard]] float density() const;
+
+  private:
+    float now_ = 1;
+    bool moving_ = false;
+};
+
+// Adjusts `data`, which was built without zoom, so that `part` fills a framebuffer of `pixels`.
+void ApplyZoom(ImDrawData& data, const render::Rect& part, render::Vec2 pixels);
+
+// ---- The main loop ----
+
+// The current size and density of the window or canvas.
+struct Surface {
+    render::Vec2 size{};    // In pointer coordinates.
+    render::Vec2 pixels{};  // Framebuffer size.
+    float density = 1;      // Pointer units per logical pixel.
+};
+
+// Returns the UI scale factor, in pointer coordinates. It grows with the window, because a large
+// window is often projected in a classroom.
+[[nodiscard]] float ScaleOf(const Surface& surface);
+
+// Measures wall-clock time in whole microseconds, so that no fractions are lost between frames.
+class Stopwatch {
+  public:
+    // Returns the time since the last lap, or since construction, and starts a new lap.
+    raft::sim::Micros Lap();
+    [[nodiscard]] raft::sim::Micros SinceLap() const;
+
+  private:
+    static raft::sim::Micros Now();
+
+    raft::sim::Micros last_ = Now();
+};
+
+// The platform-independent part of the main loop. It decides when a frame is needed, draws it, and
+// autosaves the session and the settings. The platform waits for input and calls it.
+class MainLoop {
+  public:
+    // Passes pending input to ImGui and returns the current surface.
+    using BeginFrame = std::function<Surface()>;
+    // REQUIRES: all references outlive this object.
+    MainLoop(BeginFrame begin_frame, Gui& gui, Session& session, render::UiState& ui,
+             SessionFile& file, SettingsFile& settings);
+
+    // Whether something is animating, so that the next frame is due at the next screen refresh.
+    [[nodiscard]] bool moves() const;
+    // If not `moves()`: the seconds until the next frame is due; nullopt: only after input.
+    [[nodiscard]] std::optional<double> pause() const;
+    // Whether a frame is due now, by `moves()` or `pause()`.
+    [[nodiscard]] bool due() const;
+    [[nodiscard]] raft::sim::Micros since_drawn() const { return stopwatch_.SinceLap(); }
+
+    // Runs one frame and draws it into the current framebuffer.
+    void Draw();
+    // Autosaves changes if the save interval has passed.
+    void Save();
+    // Saves all changes now and waits for the writes.
+    void Flush();
+
+    // Call on any input. Frames are then drawn until it has taken effect.
+    void Wake();
+    [[nodiscard]] InputSequencer& order() { return order_; }
+    // Queues a file that was dropped on the window.
+    void Drop(std::string path);
+
+  private:
+    void Frame(raft::sim::Micros real, float seconds);
+
+    BeginFrame begin_frame_;
+    Gui& gui_;
+    Session& session_;
+    render::UiState& ui_;
+    SessionFile& file_;
+    SettingsFile& settings_;
+    Stopwatch stopwatch_{};
+    Stopwatch unsaved_{};
+    InputSequencer order_;
+    int settling_;                        // Frames still to draw after the last input.
+    std::vector<std::string> dropped_{};  // Opened together in the next frame.
+    Surface surface_{};
+    Zoom zoom_{};
+    render::Vec2 pointer_{};
+};
+
+}  // namespace app

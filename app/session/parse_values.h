@@ -1,0 +1,27 @@
+// Parsers for the durations and number ranges used in flags, links and commands.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "raft/sim/cluster/time.h"
+#include "raft/sim/script/script.h"
+
+namespace app {
+
+using raft::sim::ParseExactNumber;
+
+// Parses a duration in script syntax, such as "300ms". Returns nullopt if it is invalid.
+[[nodiscard]] std::optional<raft::sim::Micros> ParseDuration(const std::string& text);
+
+// An inclusive range.
+struct NumberRange {
+    std::uint64_t first = 0;
+    std::uint64_t last = 0;
+};
+// Parses "1..10000" or a single number. Returns nullopt if it is invalid or descending.
+[[nodiscard]] std::optional<NumberRange> ParseNumberRange(std::string_view text);
+
+}  // namespace app

@@ -1,0 +1,520 @@
+// Loads scripts from assets, files and links, and reads and writes the saved-session format.
+
+#include "app/session/scenarios.h"
+
+#include <algorithm>
+#include <charconv>
+#include <chrono>
+#include <ctime>
+#include <filesystem>
+#include <system_error>
+#include <utility>
+#include <variant>
+
+#include "app/os/files.h"
+#include "app/session/assets.h"
+#include "app/session/link.h"
+#include "app/session/parse_values.h"
+#include "raft/course/practice.h"
+#include "raft/course/referee.h"
+#include "raft/course/review_state.h"
+#include "raft/sim/script/setup_commands.h"
+#include "raft/sim/script/token_reader.h"
+
+namespace app {
+
+// ---- The saved-session format ----
+
+namespace {
+
+constexpr std::string_view kNames = "# names: class";
+constexpr std::string_view kScenario = "# scenario: ";
+constexpr std::string_view kActed = "# acted: yes";
+constexpr std::string_view kPage = "# page: ";  // The current page of a scenario.
+constexpr std::string_view kBranch = "# branch: ";
+constexpr std::string_view kThen = "# then: ";
+constexpr std::string_view kEnd = "# end";
+
+// Removes the first line from `text` and returns it without its line ending.
+std::string_view TakeLine(std::string_view& text) {
+    const std::size_t end = text.find('\n');
+    std::string_view line = text.substr(0, end);
+    text.remove_prefix(end == std::string_view::npos ? text.size() : end + 1);
+    if (!line.empty() && line.back() == '\r') line.remove_suffix(1);
+    return line;
+}
+
+bool Takes(std::string_view line, std::string_view mark, std::string_view& rest) {
+    if (!line.starts_with(mark)) return false;
+    rest = line.substr(mark.size());
+    return true;
+}
+
+// Replaces line breaks with spaces.
+std::string OneLine(std::string text) {
+    for (char& c : text) {
+        if (c == '\n' || c == '\r') c = ' ';
+    }
+    return text;
+}
+
+// Returns a source that reopens the session's original script from any working directory.
+std::string ScenarioOf(const LoadedScript& script) {
+    if (script.saved) return script.saved->scenario;
+    std::error_code problem;
+    if (!std::filesystem::exists(script.source, problem)) return script.source;
+    // A lesson is saved in full, and a submission should not reveal the student's paths.
+    if (!script.lesson.empty()) return std::filesystem::path(script.source).filename().string();
+    return std::filesystem::absolute(script.source, problem).string();
+}
+
+struct SessionParser {
+    SavedSession saved{};
+    bool ended = false;
+    raft::LocalizedText error{};
+
+    void Take(std::string_view line, int number) {
+        std::string_view rest;
+        if (line == kEnd) {
+            ended = true;
+        } else if (line == kActed) {
+            saved.acted = true;
+        } else if (Takes(line, kScenario, rest)) {
+            saved.scenario = rest;
+        } else if (Takes(line, kBranch, rest)) {
+            saved.rests.push_back({.branch = std::string(rest)});
+        } else if (Takes(line, kThen, rest)) {
+            TakeThen(rest, number);
+        } else if (Takes(line, kPage, rest)) {
+            saved.homework.page = ParseExactNumber<std::size_t>(rest).value_or(0);
+        } else if (raft::sim::ParseHomeworkLine(line, saved.homework)) {
+            return;
+        } else if (!line.empty() && line.front() != '#') {
+            ended = false;  // "# end" counts only if no command follows it.
+        }
+    }
+
+    void TakeThen(std::string_view text, int number) {
+        const auto there = [&](const raft::LocalizedText& what) {
+            return raft::FormatText(_("line {line}, after \"# then:\", {what}"),
+                                    {{"line", number}, {"what", what}});
+        };
+        if (saved.rests.empty()) {
+            error = there(_("a line of no branch"));
+            return;
+        }
+        const auto parsed = raft::sim::ParseLine(text);
+        if (!parsed) return;
+        if (const auto* wrong = std::get_if<raft::sim::SyntaxError>(&*parsed)) {
+            if (error.empty()) error = there(wrong->error);
+            return;
+        }
+        saved.rests.back().script.lines.push_back(
+            {.line = 0, .text = std::string(text), .command = std::get<0>(*parsed)});
+    }
+};
+
+std::optional<SessionParser> Read(std::string_view text) {
+    if (TakeLine(text) != raft::sim::kSessionFileHeader) return std::nullopt;
+    SessionParser reading;
+    for (int number = 2; !text.empty(); ++number) reading.Take(TakeLine(text), number);
+    return reading;
+}
+
+// Returns nullopt if `text` is not a saved session, and an error if it is a damaged one.
+Result<std::optional<SavedSession>> ParseSavedSession(std::string_view text) {
+    auto reading = Read(text);
+    if (!reading) return std::optional<SavedSession>();
+    if (!reading->ended) {
+        return Error{_("the session ends early: its last line, \"# end\", is missing")};
+    }
+    if (!reading->error.empty()) return Error{reading->error};
+    return std::optional<SavedSession>(std::move(reading->saved));
+}
+
+}  // namespace
+
+std::optional<SavedSession> ParsePartialSession(std::string_view text) {
+    auto reading = Read(text);
+    if (!reading) return std::nullopt;
+    // Pending script lines are usable only if they are complete.
+    if (!reading->ended || !reading->error.empty()) reading->saved.rests.clear();
+    return std::move(reading->saved);
+}
+
+std::string WriteSession(const LoadedScript& script, bool acted,
+                         const std::vector<std::string>& lines,
+                         const std::vector<PendingLines>& rests, const Homework& homework) {
+    std::size_t size = 1000;
+    for (const std::string& line : lines) size += line.size() + 1;
+    std::string text;
+    text.reserve(size);
+    text.append(raft::sim::kSessionFileHeader).append("\n");
+    const std::string title = OneLine(script.title.english());
+    text.append("# title: ").append(title).append("\n");
+    for (std::size_t i = 1; i < raft::Languages().size(); ++i) {
+        const std::string own = OneLine(script.title.In(static_cast<raft::Language>(i)));
+        if (own == title) continue;
+        text.append("# title-").append(raft::Languages()[i]).append(": " + own + "\n");
+    }
+    if (script.class_names) text.append(kNames).append("\n");
+    if (const std::string scenario = ScenarioOf(script); !scenario.empty()) {
+        text.append(kScenario).append(scenario).append("\n");
+    }
+    if (acted) text.append(kActed).append("\n");
+    for (const std::string& line : lines) text.append(line).append("\n");
+    for (const PendingLines& rest : rests) {
+        if (rest.lines.empty()) continue;
+        text.append(kBranch).append(OneLine(rest.branch)).append("\n");
+        for (const std::string& line : rest.lines) text.append(kThen).append(line).append("\n");
+    }
+    if (homework.number != 0) {
+        raft::sim::AppendHomework(text, homework);
+    } else if (homework.page > 0) {
+        text.append(kPage).append(std::to_string(homework.page)).append("\n");
+    }
+    return text.append(kEnd).append("\n");
+}
+
+// ---- Scenarios and files ----
+
+namespace {
+
+constexpr std::string_view kFolder = "scenarios/";
+constexpr std::string_view kEnding = ".raft";
+
+// Returns the byte length of the UTF-8 character at `at`; 0 if it is invalid or a control
+// character.
+std::size_t CharacterAt(std::string_view text, std::size_t at) {
+    const auto byte = [&](std::size_t i) { return static_cast<unsigned char>(text[i]); };
+    const unsigned first = byte(at);
+    if (first < 0x80) {
+        const bool written = first >= ' ' || first == '\n' || first == '\t' || first == '\r';
+        return written && first != 0x7F ? 1 : 0;
+    }
+    const std::size_t length = first >= 0xF0 ? 4 : first >= 0xE0 ? 3 : 2;
+    if (first < 0xC2 || first > 0xF4 || at + length > text.size()) return 0;
+    for (std::size_t i = 1; i < length; ++i) {
+        if ((byte(at + i) & 0xC0U) != 0x80U) return 0;
+    }
+    return length;
+}
+
+std::vector<Scenario> ReadScenarios() {
+    std::vector<Scenario> scenarios;
+    for (const Asset& asset : Assets()) {
+        if (!asset.path.starts_with(kFolder) || !asset.path.ends_with(kEnding)) continue;
+        std::string_view id = asset.path;
+        id.remove_prefix(kFolder.size());
+        id.remove_suffix(kEnding.size());
+        scenarios.push_back(ReadScenario(std::string(id), asset.bytes));
+    }
+    // Sort by id: by path, "figure-8-committed.raft" would come before "figure-8.raft".
+    std::sort(scenarios.begin(), scenarios.end(), [](const Scenario& a, const Scenario& b) {
+        const bool first = a.id == kDefaultScenario;
+        return first != (b.id == kDefaultScenario) ? first : a.id < b.id;
+    });
+    return scenarios;
+}
+
+}  // namespace
+
+std::optional<std::string_view> FindScenario(std::string_view id) {
+    return FindAsset("scenarios/" + std::string(id) + ".raft");
+}
+
+const std::vector<Scenario>& Scenarios() {
+    static const std::vector<Scenario> scenarios = ReadScenarios();
+    return scenarios;
+}
+
+const std::vector<Topic>& Course() {
+    static const std::vector<Topic> course = TopicsOf(Scenarios());
+    return course;
+}
+
+std::size_t FirstNonTextLine(std::string_view text) {
+    std::size_t line = 1;
+    for (std::size_t at = 0; at < text.size();) {
+        const std::size_t length = CharacterAt(text, at);
+        if (length == 0) return line;
+        if (text[at] == '\n') line += 1;
+        at += length;
+    }
+    return 0;
+}
+
+namespace {
+
+void AddCharacter(std::string& text, std::uint32_t character) {
+    if (character < 0x80) {
+        text += static_cast<char>(character);
+        return;
+    }
+    const unsigned following = character < 0x800 ? 1 : character < 0x10000 ? 2 : 3;
+    // The lead byte starts with one 1 bit per byte of the sequence.
+    text += static_cast<char>((0xFF00U >> (following + 1) & 0xFFU) | character >> 6 * following);
+    for (unsigned i = following; i-- > 0;) {
+        text += static_cast<char>(0x80U | (character >> 6 * i & 0x3FU));
+    }
+}
+
+// Strips a byte order mark and converts UTF-16 to UTF-8. Windows editors write both.
+std::string DecodeByBom(std::string bytes) {
+    if (bytes.starts_with("\xEF\xBB\xBF")) return bytes.substr(3);
+    const bool little = bytes.starts_with("\xFF\xFE");
+    if (!little && !bytes.starts_with("\xFE\xFF")) return bytes;
+    const auto unit = [&](std::size_t at) {
+        const auto low = static_cast<unsigned char>(bytes[at + (little ? 0 : 1)]);
+        const auto high = static_cast<unsigned char>(bytes[at + (little ? 1 : 0)]);
+        return std::uint32_t{high} << 8U | low;
+    };
+    std::string text;
+    for (std::size_t at = 2; at + 1 < bytes.size(); at += 2) {
+        std::uint32_t character = unit(at);
+        const bool pair = character >> 10U == 0xD800 >> 10U && at + 3 < bytes.size();
+        if (pair) character = 0x10000 + ((character & 0x3FFU) << 10U) + (unit(at += 2) & 0x3FFU);
+        AddCharacter(text, character);
+    }
+    return text;
+}
+
+}  // namespace
+
+Result<std::string> ReadScriptFile(const std::string& path) {
+    auto whole = ReadWholeFile(path);
+    if (!whole.ok()) return whole;
+    const std::string bytes = DecodeByBom(std::move(whole.value()));
+    if (bytes.empty()) {
+        return Error{raft::FormatText(_("{path} is empty; a script has one command a line"),
+                                      {{"path", path}})};
+    }
+    if (const std::size_t line = FirstNonTextLine(bytes)) {
+        return Error{
+            raft::FormatText(_("{path} is no script: line {line} holds bytes that are no text"),
+                             {{"path", path}, {"line", line}})};
+    }
+    return bytes;
+}
+
+void OverrideSeed(raft::sim::Script& script, std::uint64_t seed) {
+    const raft::sim::SetSeed command{seed};
+    bool replaced = false;
+    for (raft::sim::Script::Line& line : script.lines) {
+        if (!line.command.Is<raft::sim::SetSeed>()) continue;
+        line.command = command;
+        line.text = raft::sim::Print(line.command);
+        replaced = true;
+    }
+    if (replaced) return;
+    // `cluster` resets the seed, so the `seed` line must follow each one.
+    const raft::sim::Script::Line line{
+        .line = 0, .text = raft::sim::Print(command), .command = command};
+    bool made = false;
+    for (std::size_t i = 0; i < script.lines.size(); ++i) {
+        if (!script.lines[i].command.Is<raft::sim::MakeCluster>()) continue;
+        script.lines.insert(script.lines.begin() + static_cast<std::ptrdiff_t>(i + 1), line);
+        made = true;
+    }
+    if (!made) script.lines.insert(script.lines.begin(), line);
+}
+
+// ---- Opening ----
+
+namespace {
+
+// Whether the error is in an unterminated last line, which suggests a truncated file.
+bool IsCutOff(std::string_view text, const raft::sim::SyntaxError& error) {
+    return std::count(text.begin(), text.end(), '\n') < error.line;
+}
+
+// Returns the first `count` lines, with their newlines.
+std::string_view FirstLines(std::string_view text, int count) {
+    std::size_t end = 0;
+    for (; count > 0; --count) end = text.find('\n', end) + 1;
+    return text.substr(0, end);
+}
+
+// Drops an unterminated last line. It may be truncated and still parse: "step 1" of "step 12".
+std::string_view WholeLines(std::string_view text) {
+    return text.substr(0, text.rfind('\n') + 1);
+}
+
+raft::LocalizedText HowMuch(std::size_t lines, bool ends_early) {
+    if (ends_early) {
+        return raft::FormatText(_("What is there of it, {n} commands, is good."), {{"n", lines}});
+    }
+    if (lines == 1) {
+        return _("The command before that is good.");
+    }
+    return raft::FormatText(_("The {n} commands before that are good."), {{"n", lines}});
+}
+
+}  // namespace
+
+Result<LoadedScript> LoadScriptText(const std::string& source, std::string_view text) {
+    auto parsed = raft::sim::ParseScript(text);
+    auto saved = ParseSavedSession(text);
+    const auto* error = std::get_if<raft::sim::SyntaxError>(&parsed);
+    const bool early = !saved.ok() && (error == nullptr || IsCutOff(text, *error));
+    const auto in_source = [&](const raft::LocalizedText& sentence) {
+        return Error{raft::FormatText(_("{source}: {sentence}"),
+                                      {{"source", source}, {"sentence", sentence}})};
+    };
+    if (error != nullptr && !early) return in_source(error->error);
+    if (!saved.ok()) return in_source(saved.error());
+    const Scenario head = ReadScenario(std::filesystem::path(source).stem().string(), text);
+    const bool lesson = !head.lesson.empty() && !saved.value();
+    return LoadedScript{
+        .source = source,
+        .title = head.title,
+        .class_names = head.class_names,
+        .view = head.view,
+        .lesson = head.lesson,
+        .learned = head.learned,
+        .next = head.next,
+        .script = std::get<raft::sim::Script>(std::move(parsed)),
+        .saved = std::move(saved.value()),
+        .homework = {.lesson = lesson ? raft::sim::NormalizeLineEndings(text) : std::string()}};
+}
+
+OpenedScript OpenScriptText(const std::string& source, std::string_view text) {
+    auto whole = LoadScriptText(source, text);
+    if (whole.ok()) return std::move(whole.value());
+    const auto parsed = raft::sim::ParseScript(text);
+    const auto* wrong = std::get_if<raft::sim::SyntaxError>(&parsed);
+    std::string_view good = wrong != nullptr ? FirstLines(text, wrong->line - 1) : text;
+    good = WholeLines(good);
+    auto again = raft::sim::ParseScript(good);
+    auto* script = std::get_if<raft::sim::Script>(&again);
+    if (script == nullptr || script->lines.empty()) return Error{whole.error()};
+    const Scenario head = ReadScenario(std::filesystem::path(source).stem().string(), good);
+    const std::size_t lines = script->lines.size();
+    return DamagedScript{.sentence = whole.error(),
+                         .good = {.source = source,
+                                  .title = head.title,
+                                  .class_names = head.class_names,
+                                  .script = std::move(*script),
+                                  .saved = ParsePartialSession(text)},
+                         .how_much = HowMuch(lines, wrong == nullptr || IsCutOff(text, *wrong))};
+}
+
+namespace {
+
+// Generates the script for an id like "practice:who-can-win:7:2" (seed 7, level 2; both optional).
+std::optional<std::string> ExerciseNamed(std::string_view source) {
+    if (!source.starts_with(kPracticePrefix)) return std::nullopt;
+    const raft::sim::RuleCard* const card = raft::sim::CardOfPuzzle(source);
+    source.remove_prefix(kPracticePrefix.size());
+    const std::size_t end = std::min(source.find(':'), source.size());
+    std::uint64_t seed = 1;
+    std::size_t level = 2;
+    std::string_view rest = source.substr(end);
+    const auto take = [&](auto& number) {
+        if (rest.empty()) return true;
+        const char* const last = rest.data() + rest.size();
+        const auto read = std::from_chars(rest.data() + 1, last, number);
+        rest.remove_prefix(static_cast<std::size_t>(read.ptr - rest.data()));
+        return read.ec == std::errc() && (rest.empty() || rest.front() == ':');
+    };
+    if (!take(seed) || !take(level) || !rest.empty()) return std::nullopt;
+    if (level < 1 || level > raft::sim::kLevels) return std::nullopt;
+    if (card != nullptr) return "# lesson: practice\n" + raft::sim::MakePuzzle(*card, seed);
+    for (std::size_t i = 0; i < raft::sim::kExercises; ++i) {
+        const auto exercise = static_cast<raft::sim::Exercise>(i);
+        if (source.substr(0, end) != raft::sim::RowOf(exercise).id) continue;
+        return "# lesson: practice\n" + raft::sim::MakeExercise(exercise, seed, level);
+    }
+    return std::nullopt;
+}
+
+}  // namespace
+
+// ", did you mean "figure-8"?", or nothing.
+static raft::LocalizedText NearestTo(const std::string& source) {
+    std::vector<const char*> ids;
+    for (const Scenario& scenario : Scenarios()) ids.push_back(scenario.id.c_str());
+    return raft::sim::DidYouMean(raft::sim::ClosestMatch(ids, source));
+}
+
+std::string ResolveGameId(const std::string& id) {
+    const std::string missing(raft::sim::kHiddenBugPrefix);
+    const auto now = std::chrono::system_clock::now();
+    if (id == missing + "new") {
+        return missing +
+               std::to_string(now.time_since_epoch() / std::chrono::milliseconds(1) % 99991 + 1);
+    }
+    if (id != missing + "today") return id;
+    const std::time_t seconds = std::chrono::system_clock::to_time_t(now);
+    std::tm day{};
+    localtime_r(&seconds, &day);
+    char text[sizeof "2026-12-23"];
+    std::strftime(text, sizeof text, "%Y-%m-%d", &day);
+    return missing + text;
+}
+
+std::span<const raft::sim::SystemsGuideSection> FieldGuide() {
+    static const auto guide = [] {
+        std::vector<raft::sim::SystemsGuideSection> read;
+        for (const std::string_view code : raft::Languages()) {
+            const std::string ending = code == "en" ? "" : "." + std::string(code);
+            const auto text = FindAsset("docs/in-the-field" + ending + ".md");
+            raft::sim::ReadSystemsGuide(text.value_or(""), *raft::LanguageOf(code), read);
+        }
+        return read;
+    }();
+    return guide;
+}
+
+Result<LoadedScript> LoadBuiltin(const std::string& id) {
+    if (const auto scenario = FindScenario(id)) return LoadScriptText(id, *scenario);
+    if (const auto exercise = ExerciseNamed(id)) return LoadScriptText(id, *exercise);
+    if (id.starts_with(raft::sim::kProfileScenarioPrefix)) {
+        if (const auto text = raft::sim::SystemsGuideScript(FieldGuide(), id))
+            return LoadScriptText(id, *text);
+    }
+    const std::string game = ResolveGameId(id);
+    if (const auto text = raft::sim::GameScript(game)) return LoadScriptText(game, *text);
+    return Error{
+        raft::FormatText(_("there is no scenario \"{id}\"{hint}; raftarium list names them all"),
+                         {{"id", id}, {"hint", NearestTo(id)}})};
+}
+
+OpenedScript OpenScript(const std::string& source) {
+    std::error_code problem;
+    if (std::filesystem::exists(source, problem)) {
+        const auto text = ReadScriptFile(source);
+        if (!text.ok()) return Error{text.error()};
+        return OpenScriptText(source, text.value());
+    }
+    if (IsLink(source)) {
+        auto linked = ScriptFromLink(source);
+        if (!linked.ok()) return Error{linked.error()};
+        return std::move(linked.value());
+    }
+    if (auto shipped = LoadBuiltin(source); shipped.ok()) return std::move(shipped.value());
+    return Error{
+        raft::FormatText(_("there is no file \"{source}\" and no scenario of that name{hint}; "
+                           "raftarium list names them all"),
+                         {{"source", source}, {"hint", NearestTo(source)}})};
+}
+
+Result<LoadedScript> LoadScript(const std::string& source) {
+    OpenedScript opened = OpenScript(source);
+    if (auto* whole = std::get_if<LoadedScript>(&opened)) return std::move(*whole);
+    if (const auto* error = std::get_if<Error>(&opened)) return *error;
+    return Error{std::get<DamagedScript>(opened).sentence};
+}
+
+DamagedScript TruncateBeforeLine(LoadedScript script, int line,
+                                 const raft::LocalizedText& sentence) {
+    auto& lines = script.script.lines;
+    const auto first =
+        std::find_if(lines.begin(), lines.end(), [&](const auto& one) { return one.line >= line; });
+    lines.erase(first, lines.end());
+    if (script.saved) script.saved->rests.clear();
+    const raft::LocalizedText how_much = HowMuch(lines.size(), false);
+    return {.sentence = sentence, .good = std::move(script), .how_much = how_much};
+}
+
+}  // namespace app

@@ -1,0 +1,153 @@
+// Loads scripts (built-in scenarios, files and saved sessions) and defines the saved-session
+// format.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <variant>
+#include <vector>
+
+#include "app/os/result.h"
+#include "raft/course/homework.h"
+#include "raft/course/scenario.h"
+#include "raft/course/systems_guide.h"
+#include "raft/sim/script/script.h"
+
+namespace app {
+
+using raft::sim::AnswerRecord;
+using raft::sim::Homework;
+
+// ---- The saved-session format ----
+//
+//     # raftarium session
+//     # title: A leader crashes
+//     # title-zh: 领导者崩溃
+//     # names: class
+//     # scenario: leader-crash
+//     # acted: yes
+//     seed 7
+//     ...                      all branches, then the commands that restore the position
+//
+//     # branch: main
+//     # then: run 2s           a script line not yet executed on that branch
+//     # end
+
+// The script lines that have not been executed yet on one branch.
+struct PendingScript {
+    std::string branch{};
+    raft::sim::Script script{};
+};
+
+// The metadata of a saved session, which is stored in its comment lines.
+struct SavedSession {
+    std::string scenario{};  // The scenario or file that it started from; empty: unknown.
+    bool acted = false;      // The user did something that was not in the scenario.
+    std::vector<PendingScript> rests{};
+    Homework homework{};  // Progress in a lesson. For other scenarios, only the current page.
+};
+
+// Parses the metadata of a saved session, even a truncated one (`rests` is then empty). Returns
+// nullopt if `text` is not a saved session.
+[[nodiscard]] std::optional<SavedSession> ParsePartialSession(std::string_view text);
+
+// ---- Scenarios and files ----
+
+using raft::sim::kChallengeId;
+using raft::sim::kPracticePrefix;
+using raft::sim::ReadScenario;
+using raft::sim::Scenario;
+using raft::sim::Topic;
+
+// The scenario that the window opens by default.
+constexpr const char* kDefaultScenario = "first-election";
+
+// Returns all built-in scenarios: the default one first, the rest sorted by id.
+[[nodiscard]] const std::vector<Scenario>& Scenarios();
+
+// Returns the text of the built-in scenario `id`, or nullopt if there is none.
+[[nodiscard]] std::optional<std::string_view> FindScenario(std::string_view id);
+
+// Returns the scenarios grouped by topic, in teaching order. Each appears once, under the first
+// topic that it covers.
+[[nodiscard]] const std::vector<Topic>& Course();
+
+// A parsed script with its metadata.
+struct LoadedScript {
+    std::string source{};  // The path, scenario id or link from which it can be loaded again.
+    raft::LocalizedText title{};
+    bool class_names = false;
+    std::string view{};
+    std::string lesson{};  // This and the next two are as in `Scenario`.
+    raft::LocalizedText learned{};
+    raft::LocalizedText next{};
+    raft::sim::Script script{};
+    std::optional<SavedSession>
+        saved{};  // Set if this is a saved session, which resumes at its end.
+    // For a lesson: its text and the student's earlier progress.
+    Homework homework{};
+};
+
+// Like `PendingScript`, but as lines of text.
+struct PendingLines {
+    std::string branch{};
+    std::vector<std::string> lines{};
+};
+// Returns the text of a saved session. `lines` are the commands that rebuild all its branches.
+[[nodiscard]] std::string WriteSession(const LoadedScript& script, bool acted,
+                                       const std::vector<std::string>& lines,
+                                       const std::vector<PendingLines>& rests,
+                                       const Homework& homework = {});
+
+// Parses `text`, which is untrusted. A syntax error names `source`, the line and the column.
+[[nodiscard]] Result<LoadedScript> LoadScriptText(const std::string& source, std::string_view text);
+
+// Resolves "missing:today" to the game of the day and "missing:new" to a random game. Returns any
+// other id unchanged.
+[[nodiscard]] std::string ResolveGameId(const std::string& id);
+
+// Loads a built-in scenario, exercise, game or real-system script by id. Reads no file.
+[[nodiscard]] Result<LoadedScript> LoadBuiltin(const std::string& id);
+
+// Loads `source` as a file if one exists, otherwise as a link or a built-in id.
+[[nodiscard]] Result<LoadedScript> LoadScript(const std::string& source);
+
+// Returns the first line (from 1) with invalid UTF-8 or an ASCII control character other than tab,
+// CR and LF; 0 if there is none.
+[[nodiscard]] std::size_t FirstNonTextLine(std::string_view text);
+
+// Reads a script file as UTF-8, converting UTF-16 that has a byte order mark. Returns an error if
+// the file is unreadable, empty or binary.
+[[nodiscard]] Result<std::string> ReadScriptFile(const std::string& path);
+
+// Makes `script` use `seed`: replaces its `seed` commands, or inserts one if it has none.
+void OverrideSeed(raft::sim::Script& script, std::uint64_t seed);
+
+// ---- Damaged files ----
+
+// A script with an error in it, and the valid part before that error.
+struct DamagedScript {
+    raft::LocalizedText sentence{};  // "demo.raft: line 38, column 7: ..."
+    LoadedScript good{};             // The lines before the error.
+    raft::LocalizedText how_much{};  // "The 37 commands before that are good."
+};
+
+// The outcome of opening a script: fully loaded, partly loaded, or failed.
+using OpenedScript = std::variant<LoadedScript, DamagedScript, Error>;
+
+// Like `LoadScript` and `LoadScriptText`, but these recover the valid prefix of a damaged script.
+[[nodiscard]] OpenedScript OpenScript(const std::string& source);
+[[nodiscard]] OpenedScript OpenScriptText(const std::string& source, std::string_view text);
+
+// Cuts `script` off before `line`, which failed at run time with the error `sentence`.
+[[nodiscard]] DamagedScript TruncateBeforeLine(LoadedScript script, int line,
+                                               const raft::LocalizedText& sentence);
+
+// Returns the parsed docs/in-the-field.md, in all languages. It has static lifetime.
+[[nodiscard]] std::span<const raft::sim::SystemsGuideSection> FieldGuide();
+
+}  // namespace app

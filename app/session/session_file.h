@@ -1,0 +1,131 @@
+// Autosave, session export, and the choice of the session that the window starts with.
+//
+// The current session is saved as raftarium/last.raft in the user's state directory
+// (XDG_STATE_HOME, default ~/.local/state). The file is replaced atomically and is at most a second
+// out of date. Earlier sessions are previous-1.raft (the newest) to previous-5.raft next to it.
+//
+// Only the session that wrote the file, or was loaded from it, overwrites it. Before any other
+// session is written, the file is rotated to previous-1.raft.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <string>
+
+#include "app/cli/command_line.h"
+#include "app/os/files.h"
+#include "app/os/result.h"
+#include "app/session/session.h"
+#include "raft/sim/history/history.h"
+
+namespace app {
+
+// Returns $`variable`/raftarium/`name` or, if that variable is unset, the same under
+// $HOME`in_home`. Returns "" if HOME is unset too.
+[[nodiscard]] std::string UserPath(const char* variable, const std::string& in_home,
+                                   const std::string& name);
+// Returns the path of last.raft, or "" if there is no state directory.
+[[nodiscard]] std::string SessionFilePath();
+
+// Autosaves a session to one file in the background. With an empty path, nothing is saved.
+class SessionFile {
+  public:
+    explicit SessionFile(std::string path);
+    SessionFile(const SessionFile&) = delete;
+    SessionFile& operator=(const SessionFile&) = delete;
+
+    [[nodiscard]] const std::string& path() const { return path_; }
+    // Declares that the file belongs to this session, which may then overwrite it.
+    void Continue(std::size_t session_id) { holds_ = session_id; }
+    // Whether the file belongs to this session. Waits for a save in progress.
+    [[nodiscard]] bool Holds(std::size_t session_id);
+
+    // Call once per frame; saves changes twice a second. `real` is the time since the last call.
+    void Follow(const Session& session, raft::sim::Micros real);
+    // Starts saving changes now.
+    void Save(const Session& session);
+    // Waits for the save in progress.
+    void Finish() { saving_.Finish(); }
+    // Saves changes and waits for the write.
+    void Flush(const Session& session);
+    // Whether some change is not yet known to be on disk.
+    [[nodiscard]] bool has_unsaved_changes(const Session& session) const;
+    // Why saving currently fails; empty if it works.
+    [[nodiscard]] raft::LocalizedText why_not() const;
+
+    // Renames an unreadable file to damaged-N.raft. Returns the new path, or "" on failure.
+    [[nodiscard]] std::string MoveAside();
+
+  private:
+    // A summary of a session that changes whenever the session needs to be saved.
+    struct State {
+        std::size_t session_id = 0;
+        raft::sim::BranchId branch = 0;
+        raft::sim::Position position{};
+        raft::sim::Position end{};
+        std::uint64_t changes = 0;
+        std::size_t text = 0;  // The current page.
+        std::size_t answered = 0;
+
+        bool operator==(const State&) const = default;
+    };
+    [[nodiscard]] static State StateOf(const Session& session);
+    void Begin(const Session& session);
+    [[nodiscard]] Result<Done> Write(std::size_t session_id, const std::string& text);
+
+    std::string path_{};
+    // The id of the session in the file; 0: one from an earlier process. While a save is in
+    // progress, only the saving thread may access it.
+    std::size_t holds_ = 0;
+    State saved_{};  // The state of the last save that was started.
+    BackgroundSave saving_{};
+};
+
+// ---- Export: as a saved session, or as a plain script ----
+
+// Serializes all branches, the unexecuted script lines of each, and the progress in a lesson. For a
+// submission, `name` is the student and `handed_in` the timestamp.
+[[nodiscard]] std::string SessionText(const Session& session, const std::string& name = {},
+                                      const std::string& handed_in = {});
+
+// Checks that `bytes` may overwrite the user-supplied `path`. Returns an error if the existing file
+// is one of the inputs in `read`; is a saved session (only another one may replace it, and never
+// one with lesson progress); or is of another type, that is, it neither has the extension of
+// `example` nor starts like `bytes`.
+[[nodiscard]] Result<Done> CheckSafeToOverwrite(const std::string& path,
+                                                const std::vector<std::string>& read,
+                                                const std::string& example, std::string_view bytes);
+
+// Writes the student's work on a lesson as a submission for `raftarium grade`. Returns its path.
+[[nodiscard]] Result<std::string> HandIn(const Session& session, const std::string& name);
+
+// Returns a plain script that replays `history` up to `cursor`. It has a `pause-here` after the
+// setup and wherever the script of `runner` had one.
+[[nodiscard]] std::string ReplayScriptText(const raft::sim::History& history,
+                                           const raft::sim::HistoryCursor& cursor,
+                                           const std::string& title,
+                                           const raft::sim::ScriptRunner& runner);
+
+// The default directory for exports: the current one if it is writable, else the home directory.
+[[nodiscard]] std::string ExportFolder();
+
+// Expands "~/", resolves a relative path against `ExportFolder()`, and appends `ending` if missing.
+[[nodiscard]] std::string FullPath(const std::string& typed, const std::string& ending);
+
+// Returns `folder`/raftarium-TITLE-N with the extension `ending`. N is the first number for which
+// neither that file nor its .raft companion exists.
+[[nodiscard]] std::string UnusedPath(const std::string& title, const std::string& folder,
+                                     const std::string& ending = ".raft");
+
+// ---- The initial session ----
+
+// Creates the session that the window starts with. Returns an error only if the script named in
+// `options` cannot be opened at all. A damaged autosave is moved aside and its valid prefix
+// offered. `file` must outlive the session, which saves itself there before it is replaced.
+[[nodiscard]] Result<Session> StartSession(const WindowOptions& options, SessionFile& file);
+
+// Moves the autosave aside if its replay in the background has failed. Returns true if it has just
+// done so.
+bool MoveDamagedSessionAside(Session& session, SessionFile& file);
+
+}  // namespace app

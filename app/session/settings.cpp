@@ -1,0 +1,248 @@
+// Converts the persistent part of `UiState` to and from JSON, validating each value.
+#include "app/session/settings.h"
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <filesystem>
+#include <optional>
+#include <string_view>
+#include <system_error>
+#include <utility>
+
+#include "app/os/files.h"
+#include "app/os/terminal.h"
+#include "app/session/json.h"
+#include "app/session/session_file.h"
+#include "render/views/screen.h"
+
+namespace app {
+
+namespace {
+
+using raft::Language;
+using render::Arrangement;
+using render::UiState;
+using render::ViewKind;
+
+template <class Value>
+struct Named {
+    const char* name;
+    Value value;
+};
+
+constexpr std::array<Named<Arrangement>, 4> kArrangements{{{"ring", Arrangement::kRing},
+                                                           {"line", Arrangement::kLine},
+                                                           {"sites", Arrangement::kSites},
+                                                           {"by-hand", Arrangement::kCustom}}};
+
+template <class Table, class Value>
+const char* NameIn(const Table& table, Value value) {
+    for (const auto& row : table) {
+        if (row.value == value) return row.name;
+    }
+    return table.front().name;
+}
+
+// This and the following are parsers for one kind of value. They return nullopt if it is invalid.
+template <class Table>
+auto NamedIn(const Table& table) {
+    return [&table](const Json& value) {
+        using Value = decltype(table.front().value);
+        for (const auto& row : table) {
+            if (value == row.name) return std::optional<Value>(row.value);
+        }
+        return std::optional<Value>();
+    };
+}
+
+// A string that `parse` accepts.
+template <class Parse>
+auto ParsedBy(Parse parse) {
+    return [parse](const Json& value) {
+        return value.is_string() ? parse(value.get_ref<const std::string&>()) : std::nullopt;
+    };
+}
+
+std::optional<bool> Flag(const Json& value) {
+    return value.is_boolean() ? std::optional(value.get<bool>()) : std::nullopt;
+}
+
+auto NumberWithin(float least, float most) {
+    return [least, most](const Json& value) -> std::optional<float> {
+        const double number = value.is_number() ? value.get<double>() : std::nan("");
+        if (!(number >= least && number <= most)) return std::nullopt;
+        return static_cast<float>(number);
+    };
+}
+
+std::optional<std::vector<std::string>> WordList(const Json& value) {
+    constexpr std::size_t kMost = 1000;
+    const auto is_word = [](const Json& word) { return word.is_string(); };
+    if (!value.is_array() || value.size() > kMost) return std::nullopt;
+    if (!std::all_of(value.begin(), value.end(), is_word)) return std::nullopt;
+    return value.get<std::vector<std::string>>();
+}
+
+std::optional<std::vector<render::Vec2>> Places(const Json& value) {
+    constexpr std::size_t kMost = 64;
+    if (!value.is_array() || value.size() > kMost) return std::nullopt;
+    std::vector<render::Vec2> places;
+    for (const Json& position : value) {
+        const bool pair = position.is_array() && position.size() == 2 && position[0].is_number() &&
+                          position[1].is_number();
+        if (!pair) return std::nullopt;
+        const render::Vec2 at{position[0].get<float>(), position[1].get<float>()};
+        if (!(at.x >= 0 && at.x <= 1 && at.y >= 0 && at.y <= 1)) return std::nullopt;
+        places.push_back(at);
+    }
+    return places;
+}
+
+// Visits the Boolean settings by key, for both loading and saving.
+template <class Ui, class Visit>
+void ForFlags(Ui& ui, Visit visit) {
+    visit("class-names", ui.class_names);
+    visit("reduced-motion", ui.reduced_motion);
+    visit("story", ui.story_open);
+    visit("dock", ui.dock_open);
+    visit("inspector", ui.inspector_open);
+    visit("timeline", ui.timeline_open);
+    visit("legend", ui.legend_open);
+    visit("caption", ui.caption_open);
+    visit("pointer-trail", ui.trail_open);
+    visit("start-page", ui.show_start_page);
+    visit("film", ui.auto_advance);
+    visit("no-hints", ui.hints_off);
+}
+
+// Visits the lengths, in logical pixels; 0 means automatic.
+template <class Ui, class Visit>
+void ForLengths(Ui& ui, Visit visit) {
+    visit("story-width", ui.left_width);
+    visit("dock-width", ui.right_width);
+    visit("dock-height", ui.logs_height);
+    visit("timeline-height", ui.timeline_height);
+}
+
+}  // namespace
+
+std::string SettingsPath() {
+    return UserPath("XDG_CONFIG_HOME", "/.config", "settings.json");
+}
+
+std::string SettingsText(const UiState& ui) {
+    Json settings = Json::object();
+    settings["theme"] = render::NameOf(ui.theme);
+    settings["language"] = raft::CodeOf(ui.language);
+    settings["size"] = ui.size_factor;
+    settings["stage"] = render::RowOf(ui.stage_view).id;
+    settings["view"] = render::RowOf(ui.dock_view).id;
+    settings["arrangement"] = NameIn(kArrangements, ui.arrangement);
+    Json places = Json::array();
+    for (const render::Vec2 at : ui.places) places.push_back({at.x, at.y});
+    settings["places"] = std::move(places);
+    ForFlags(ui, [&](const char* key, bool value) { settings[key] = value; });
+    // Do not persist pupil names that a scenario has switched on temporarily.
+    settings["class-names"] = ui.class_names && !ui.class_names_from_scenario;
+    ForLengths(ui, [&](const char* key, float value) { settings[key] = value; });
+    settings["hints-seen"] = ui.hints_seen;
+    settings["opened"] = ui.opened;
+    settings["answers"] = ui.answers;
+    settings["rules"] = ui.knowledge.rules;
+    settings["mistakes"] = ui.knowledge.mistakes;
+    settings["reading"] = ui.reading;
+    settings["reading-page"] = ui.reading_page;
+    settings["links"] = ui.link_base;
+    return settings.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
+}
+
+std::vector<std::string> ApplySettings(const std::string& text, UiState& ui) {
+    const Json settings = Json::parse(text, nullptr, false);
+    if (!settings.is_object()) return {"the settings are no JSON object; the defaults are used"};
+    constexpr float kLongest = 10'000;
+    std::vector<std::string> complaints;
+    const auto take = [&](const char* key, const auto& parse, auto& to) {
+        const auto found = settings.find(key);
+        if (found == settings.end()) return;
+        if (auto value = parse(*found)) {
+            to = *std::move(value);
+        } else {
+            complaints.push_back(std::string("the setting \"") + key +
+                                 "\" makes no sense and is left as it was");
+        }
+    };
+    take("theme", ParsedBy(render::ThemeNamed), ui.theme);
+    take("language", ParsedBy(&raft::LanguageOf), ui.language);
+    take("size", NumberWithin(0.5F, 3), ui.size_factor);
+    take("stage", ParsedBy(&render::FindViewById), ui.stage_view);
+    take("view", ParsedBy(&render::FindViewById), ui.dock_view);
+    take("arrangement", NamedIn(kArrangements), ui.arrangement);
+    take("places", Places, ui.places);
+    ForFlags(ui, [&](const char* key, bool& value) { take(key, Flag, value); });
+    ForLengths(ui,
+               [&](const char* key, float& value) { take(key, NumberWithin(0, kLongest), value); });
+    take("hints-seen", WordList, ui.hints_seen);
+    take("opened", WordList, ui.opened);
+    take("answers", WordList, ui.answers);
+    take("rules", WordList, ui.knowledge.rules);
+    take("mistakes", WordList, ui.knowledge.mistakes);
+    const auto text_of =
+        ParsedBy([](std::string_view id) { return std::optional(std::string(id)); });
+    take("reading", text_of, ui.reading);
+    take("links", text_of, ui.link_base);
+    const auto page = [](const Json& value) {
+        return value.is_number_unsigned() ? std::optional(value.get<std::size_t>()) : std::nullopt;
+    };
+    take("reading-page", page, ui.reading_page);
+    return complaints;
+}
+
+SettingsFile::SettingsFile(std::string path) : path_(std::move(path)) {}
+
+bool SettingsFile::Load(UiState& ui) {
+    std::error_code problem;
+    if (path_.empty() || !std::filesystem::exists(path_, problem)) {
+        saved_ = SettingsText(ui);
+        return false;
+    }
+    const auto read = ReadWholeFile(path_);
+    const std::string text = read.ok() ? read.value() : "";
+    if (Json::accept(text)) {
+        for (const std::string& complaint : ApplySettings(text, ui)) LogWarning(complaint);
+        saved_ = SettingsText(ui);
+        return true;
+    }
+    saved_ = SettingsText(ui);
+    const std::string aside =
+        (std::filesystem::path(path_).parent_path() / "settings-damaged.json").string();
+    std::filesystem::rename(path_, aside, problem);
+    LogWarning(path_ + " holds no settings: the defaults are used" +
+               (problem ? "" : "; it is kept as " + aside));
+    return false;
+}
+
+bool SettingsFile::has_unsaved_changes(const UiState& ui) const {
+    return !path_.empty() && (!saving_.done() || SettingsText(ui) != saved_);
+}
+
+void SettingsFile::Follow(const UiState& ui, raft::sim::Micros real) {
+    if (saving_.Due(real) && has_unsaved_changes(ui)) Begin(ui);
+}
+
+void SettingsFile::Flush(const UiState& ui) {
+    saving_.Finish();
+    if (has_unsaved_changes(ui)) Begin(ui);
+    saving_.Finish();
+}
+
+void SettingsFile::Begin(const UiState& ui) {
+    saved_ = SettingsText(ui);
+    saving_.Begin([path = path_, text = saved_] {
+        std::error_code problem;
+        std::filesystem::create_directories(std::filesystem::path(path).parent_path(), problem);
+        return WriteFileAtomically(path, text);
+    });
+}
+
+}  // namespace app

@@ -1,0 +1,50 @@
+// Loads and saves the user's settings: the persistent part of `UiState`.
+//
+// They are a JSON object in raftarium/settings.json in the user's configuration directory
+// (XDG_CONFIG_HOME, default ~/.config), which is replaced atomically. A missing or invalid value
+// keeps its default. A file that is not JSON is renamed rather than overwritten.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "app/os/files.h"
+#include "raft/sim/cluster/time.h"
+#include "render/views/ui_state.h"
+
+namespace app {
+
+// Returns the path of settings.json, or "" if there is no configuration directory.
+[[nodiscard]] std::string SettingsPath();
+
+// Serializes the persistent part of `ui`.
+[[nodiscard]] std::string SettingsText(const render::UiState& ui);
+// Parses `text` into the persistent part of `ui`. Returns one message per invalid value.
+[[nodiscard]] std::vector<std::string> ApplySettings(const std::string& text, render::UiState& ui);
+
+// Autosaves the settings to one file in the background. With an empty path, nothing is saved.
+class SettingsFile {
+  public:
+    explicit SettingsFile(std::string path);
+
+    // Loads the settings into `ui`. Returns false if there were none, so system defaults should
+    // apply.
+    bool Load(render::UiState& ui);
+    // Call once per frame; saves changes twice a second. `real` is the time since the last call.
+    void Follow(const render::UiState& ui, raft::sim::Micros real);
+    // Saves changes now and waits for the write.
+    void Flush(const render::UiState& ui);
+    // Whether some change is not yet known to be on disk.
+    [[nodiscard]] bool has_unsaved_changes(const render::UiState& ui) const;
+    // Why saving currently fails; empty if it works.
+    [[nodiscard]] const raft::LocalizedText& why_not() const { return saving_.why_not(); }
+
+  private:
+    void Begin(const render::UiState& ui);
+
+    std::string path_{};
+    std::string saved_{};  // The text of the last save that was started.
+    BackgroundSave saving_{};
+};
+
+}  // namespace app

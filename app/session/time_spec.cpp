@@ -1,0 +1,168 @@
+// Parses time specifications and resolves them against the history of the whole script.
+
+#include "app/session/time_spec.h"
+
+#include <algorithm>
+#include <map>
+#include <vector>
+
+#include "app/session/parse_values.h"
+#include "app/session/session.h"
+#include "raft/sim/script/history_commands.h"
+#include "raft/sim/script/setup_commands.h"
+#include "render/views/bands.h"
+
+namespace app {
+
+namespace {
+
+// The events that a `TimeSpec` can name, up to the history's current position. The maps hold the
+// first event of each term in which a server entered it, campaigned, or won.
+struct Landmarks {
+    using ByTerm = std::map<raft::Term, raft::sim::EventId>;
+    ByTerm reached{};
+    ByTerm stood{};
+    ByTerm elected{};
+    std::vector<raft::sim::EventId> crashes{};
+};
+
+Landmarks LandmarksOf(const raft::sim::History& history) {
+    using raft::sim::StateBand;
+    Landmarks marks;
+    render::BandReader().Read(history, [&](std::size_t /*server*/, const StateBand& band) {
+        const auto keep_first = [&](Landmarks::ByTerm& events) {
+            auto& first = events.try_emplace(band.term, band.event).first->second;
+            first = std::min(first, band.event);
+        };
+        const bool leads = band.state == StateBand::State::kLeader;
+        keep_first(marks.reached);
+        if (leads || band.state == StateBand::State::kCandidate) keep_first(marks.stood);
+        if (leads) keep_first(marks.elected);
+        if (band.state == StateBand::State::kDown) marks.crashes.push_back(band.event);
+    });
+    std::ranges::sort(marks.crashes);
+    return marks;
+}
+
+Result<raft::sim::EventId> EventOf(const raft::sim::History& history, const TimeSpec& moment,
+                                   Edge edge) {
+    const Landmarks marks = LandmarksOf(history);
+    const auto none = [&](const MsgId& words, std::uint64_t most) {
+        return Error{raft::FormatText(words, {{"n", moment.number}, {"most", most}})};
+    };
+    if (moment.kind == TimeSpec::Kind::kCrash) {
+        if (moment.number <= marks.crashes.size()) return marks.crashes[moment.number - 1];
+        return none(_("there is no crash {n}: this run has {most}"), marks.crashes.size());
+    }
+    if (moment.kind == TimeSpec::Kind::kTerm) {
+        if (marks.reached.contains(moment.number)) return marks.reached.at(moment.number);
+        return none(_("no server comes to term {n}; the highest one in this run is {most}"),
+                    history.cluster().highest_term());
+    }
+    if (moment.number > marks.stood.size()) {
+        return none(_("there is no election {n}: this run has {most}"), marks.stood.size());
+    }
+    auto election = std::next(marks.stood.begin(), static_cast<std::ptrdiff_t>(moment.number - 1));
+    if (edge == Edge::kBeginning) return election->second;
+    if (marks.elected.contains(election->first)) return marks.elected.at(election->first);
+    return ++election != marks.stood.end() ? election->second : history.cluster().last_event();
+}
+
+bool BeginsCluster(const raft::sim::Script::Line& line) {
+    return line.command.Is<raft::sim::MakeCluster>();
+}
+
+// Truncates the script before any later `cluster` command, which would discard this bookmark.
+void EndWithClusterOf(Session& session, const std::string& bookmark) {
+    LoadedScript script = session.script();
+    auto& lines = script.script.lines;
+    const auto mark = std::ranges::find_if(lines, [&](const auto& line) {
+        return BookmarkIn(line) != nullptr && *BookmarkIn(line) == bookmark;
+    });
+    const auto later = std::find_if(mark, lines.end(), BeginsCluster);
+    if (later == lines.end()) return;
+    lines.erase(later, lines.end());
+    session = Session(std::move(script));
+}
+
+}  // namespace
+
+std::optional<TimeSpec> ParseTimeSpec(const std::string& text) {
+    using Kind = TimeSpec::Kind;
+    if (const auto time = ParseDuration(text)) return TimeSpec{*time};
+    if (text == "bookmarks") return TimeSpec{.kind = Kind::kBookmark};
+    const std::size_t colon = text.find(':');
+    if (colon == std::string::npos) return std::nullopt;
+    const std::string word = text.substr(0, colon);
+    std::string which = text.substr(colon + 1);
+    raft::sim::Micros offset = 0;
+    if (const std::size_t sign = which.find_last_of("+-"); sign != std::string::npos) {
+        if (const auto length = ParseDuration(which.substr(sign + 1))) {
+            offset = which[sign] == '-' ? -*length : *length;
+            which.resize(sign);
+        }
+    }
+    if (word == "bookmark" && !which.empty()) return TimeSpec{offset, Kind::kBookmark, 0, which};
+    const std::uint64_t number = ParseExactNumber<std::uint64_t>(which).value_or(0);
+    for (const auto& [name, kind] :
+         {std::pair("election", Kind::kElection), std::pair("term", Kind::kTerm),
+          std::pair("crash", Kind::kCrash)}) {
+        if (word == name && number > 0) return TimeSpec{offset, kind, number};
+    }
+    return std::nullopt;
+}
+
+const std::string* BookmarkIn(const raft::sim::Script::Line& line) {
+    const auto* const mark = line.command.As<raft::sim::SetBookmark>();
+    return mark == nullptr ? nullptr : &mark->text;
+}
+
+Result<Done> GoToTime(Session& session, const TimeSpec& moment, Edge edge) {
+    using raft::sim::GoTo;
+    raft::sim::Micros at = moment.offset;
+    if (!moment.is_absolute()) {
+        if (moment.kind == TimeSpec::Kind::kBookmark) {
+            EndWithClusterOf(session, moment.name);
+        } else if (std::ranges::count_if(session.script().script.lines, BeginsCluster) > 1) {
+            return Error{
+                _("this script has several clusters, each with its own elections, terms and "
+                  "crashes; name the moment by a bookmark")};
+        }
+        if (!session.script().saved) session.FinishScript();
+        if (session.problem()) return Error{session.problem()->sentence};
+        GoTo go{.kind = GoTo::Kind::kBookmark, .bookmark = moment.name};
+        if (moment.kind != TimeSpec::Kind::kBookmark) {
+            const auto event = EventOf(session.history(), moment, edge);
+            if (!event.ok()) return Error{event.error()};
+            go = {.kind = GoTo::Kind::kEvent, .event = event.value()};
+        }
+        if (const auto refusal = session.Do(go)) return Error{refusal->error};
+        at += session.history().now();
+    }
+    if (at < session.history().now()) session.Apply(render::GoToTime{at});
+    session.SkipTo(at);
+    return Done{};
+}
+
+Result<raft::sim::Micros> TimeOf(const LoadedScript& script, const TimeSpec& moment, Edge edge) {
+    if (moment.is_absolute()) return moment.offset;
+    Session session(script);
+    const auto there = GoToTime(session, moment, edge);
+    if (!there.ok()) return Error{there.error()};
+    return session.history().now();
+}
+
+Result<ResolvedTimeRange> RangeOf(const LoadedScript& script, const std::optional<TimeSpec>& from,
+                                  const std::optional<TimeSpec>& to) {
+    const auto first = TimeOf(script, from.value_or(TimeSpec()), Edge::kBeginning);
+    if (!first.ok()) return Error{first.error()};
+    const auto last = TimeOf(script, to.value_or(TimeSpec()), Edge::kEnd);
+    if (!last.ok()) return Error{last.error()};
+    if (to && last.value() <= first.value()) return Error{_("--to has to be later than --from")};
+    ResolvedTimeRange range;
+    if (from) range.from = first.value();
+    if (to) range.to = last.value();
+    return range;
+}
+
+}  // namespace app

@@ -1,0 +1,66 @@
+// Time specifications of `raftarium render`: points in a run, named by a time or by an event.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+
+#include "app/os/result.h"
+#include "raft/sim/cluster/time.h"
+#include "raft/sim/script/script.h"
+
+namespace app {
+
+class Session;
+struct LoadedScript;
+
+// A point in a run: an event, identified by `kind` and `number` (from 1) or `name`, plus `offset`.
+struct TimeSpec {
+    enum class Kind : std::uint8_t {
+        kTime,      // "300ms"
+        kElection,  // "election:2": the second term that has a candidate.
+        kTerm,      // "term:3": when the first server reaches term 3.
+        kCrash,     // "crash:1": the first crash.
+        kBookmark,  // "bookmark:split", on any branch. "bookmarks" (empty `name`): all of them.
+    };
+
+    raft::sim::Micros offset = 0;  // From the event ("election:2-10ms"); for `kTime`, from time 0.
+    Kind kind = Kind::kTime;
+    std::uint64_t number = 0;
+    std::string name{};
+
+    [[nodiscard]] bool is_absolute() const { return kind == Kind::kTime; }
+    bool operator==(const TimeSpec&) const = default;
+};
+
+// Parses one of the forms above. Returns nullopt for anything else.
+[[nodiscard]] std::optional<TimeSpec> ParseTimeSpec(const std::string& text);
+
+// Returns the name of the bookmark that `line` sets, or null if it sets none.
+[[nodiscard]] const std::string* BookmarkIn(const raft::sim::Script::Line& line);
+
+// Which end of an election is meant. It lasts from the first candidacy until a server wins or the
+// next election starts.
+enum class Edge : std::uint8_t { kBeginning, kEnd };
+
+// Moves a newly opened session to `moment`. If the run has no such event, the error says what it
+// does have.
+[[nodiscard]] Result<Done> GoToTime(Session& session, const TimeSpec& moment,
+                                    Edge edge = Edge::kEnd);
+
+// Returns the simulated time of `moment`. Runs `script` unless `moment` is an absolute time.
+[[nodiscard]] Result<raft::sim::Micros> TimeOf(const LoadedScript& script, const TimeSpec& moment,
+                                               Edge edge);
+
+// A range of simulated time. An end that was not specified is nullopt.
+struct ResolvedTimeRange {
+    std::optional<raft::sim::Micros> from{};
+    std::optional<raft::sim::Micros> to{};
+};
+// Resolves the range from the beginning of `from` to the end of `to`. Returns an error if either
+// never occurs, or if `to` is not later than `from`.
+[[nodiscard]] Result<ResolvedTimeRange> RangeOf(const LoadedScript& script,
+                                                const std::optional<TimeSpec>& from,
+                                                const std::optional<TimeSpec>& to);
+
+}  // namespace app

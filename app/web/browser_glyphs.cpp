@@ -1,0 +1,82 @@
+// An ImGui font loader that has the browser measure and rasterize each glyph.
+
+#include "app/web/browser_glyphs.h"
+
+#include <emscripten.h>
+
+#include <cmath>
+#include <vector>
+
+#include "imgui.h"
+#include "imgui_internal.h"
+
+namespace app {
+
+namespace {
+
+// Glyph metrics in pixels, relative to the pen position on the baseline.
+struct LetterBox {
+    float advance = 0;
+    float left = 0;
+    float top = 0;
+    float width = 0;
+    float height = 0;
+};
+
+// clang-format off
+EM_JS(void, MeasureLetter, (int code, unsigned weight, float size, LetterBox* box),
+      { HEAPF32.set(Module.page.measureLetter(code, weight, size), box / 4); });
+// Rasterizes the glyph measured last, one byte per pixel.
+EM_JS(void, PaintLetter, (unsigned char* ink), { HEAPU8.set(Module.page.paintLetter(), ink); });
+// clang-format on
+
+// Excludes ASCII and control characters.
+bool HasGlyph(ImFontAtlas*, ImFontConfig*, ImWchar code) {
+    return code >= 0xA0 && code != IM_UNICODE_CODEPOINT_INVALID;
+}
+
+bool LoadGlyph(ImFontAtlas* atlas, ImFontConfig* source, ImFontBaked* baked, void*, ImWchar code,
+               ImFontGlyph* glyph, float* advance_alone) {
+    if (!HasGlyph(atlas, source, code)) return false;
+    const float dense = baked->RasterizerDensity;
+    LetterBox box;
+    MeasureLetter(code, source->FontLoaderFlags, source->SizePixels * baked->Size * dense, &box);
+    if (advance_alone != nullptr) {
+        *advance_alone = box.advance / dense;
+        return true;
+    }
+    glyph->AdvanceX = box.advance / dense;
+    const auto width = static_cast<int>(box.width);
+    const auto height = static_cast<int>(box.height);
+    glyph->PackId = ImFontAtlasPackAddRect(atlas, width, height);
+    if (glyph->PackId == ImFontAtlasRectId_Invalid) return false;
+    glyph->X0 = box.left / dense;
+    glyph->Y0 = box.top / dense + std::round(baked->Ascent);
+    glyph->X1 = glyph->X0 + box.width / dense;
+    glyph->Y1 = glyph->Y0 + box.height / dense;
+    glyph->Visible = true;
+    std::vector<unsigned char> ink(static_cast<std::size_t>(width * height));
+    PaintLetter(ink.data());
+    ImFontAtlasBakedSetFontGlyphBitmap(atlas, baked, source, glyph,
+                                       ImFontAtlasPackGetRect(atlas, glyph->PackId), ink.data(),
+                                       ImTextureFormat_Alpha8, width);
+    return true;
+}
+
+}  // namespace
+
+void MergeBrowserGlyphs(float share, bool strong) {
+    static ImFontLoader loader;
+    loader.Name = "browser";
+    loader.FontSrcContainsGlyph = HasGlyph;
+    loader.FontBakedLoadGlyph = LoadGlyph;
+    ImFontConfig config;
+    config.MergeMode = true;
+    config.FontLoader = &loader;
+    // This loader uses these two fields for the font weight and the relative size.
+    config.FontLoaderFlags = strong ? 700 : 400;
+    config.SizePixels = share;
+    ImGui::GetIO().Fonts->AddFont(&config);
+}
+
+}  // namespace app

@@ -1,0 +1,99 @@
+// Builds screen reader announcements from lesson pages, notices and cluster events.
+
+#include "app/web/screen_reader.h"
+
+#include <utility>
+
+#include "render/views/course/lesson.h"
+#include "render/views/course/review_page.h"
+#include "render/views/translator.h"
+#include "render/views/views.h"
+
+namespace app {
+
+namespace {
+
+std::string TextOf(const render::Narration& narration, const render::Translator& translator) {
+    std::string text;
+    const auto add = [&text](const std::string& line) {
+        if (!line.empty()) text += (text.empty() ? "" : "\n") + line;
+    };
+    add(translator.Say(render::WordsOf(narration.judged.verdict)));
+    add(translator.Say(narration.missing));
+    if (!narration.reply.empty()) {
+        add(translator.Say(narration.reply));
+        return text;
+    }
+    add(translator.Say(narration.text));
+    add(translator.Say(narration.prompt));
+    const std::vector<int> digits = render::DigitsFor(narration.choices);
+    for (std::size_t i = 0; i < narration.choices.size(); ++i) {
+        const auto& choice = narration.choices[i];
+        add(std::to_string(digits[i]) + ": " + translator.Say(choice.text) + " " +
+            translator.Say(choice.detail));
+    }
+    for (const raft::LocalizedText& hint : narration.hints) add(translator.Say(hint));
+    if (narration.state == render::Narration::State::kDone) add(translator.Say(_("Done.")));
+    if (narration.state == render::Narration::State::kEnds) {
+        add(translator.Say(narration.learned));
+        add(translator.Say(narration.next));
+    }
+    return text;
+}
+
+bool HasLine(const std::string& text, const std::string& line) {
+    return ("\n" + text + "\n").find("\n" + line + "\n") != std::string::npos;
+}
+
+}  // namespace
+
+std::string ScreenReaderFeed::TakeAnnouncements(Session& session, const render::UiState& ui) {
+    const render::Translator translator(ui);
+    std::string news;
+    const auto add = [&](std::string& before, std::string now) {
+        // If the text has only grown, as by a hint, announce only the new part.
+        const std::size_t known = now.starts_with(before + "\n") ? before.size() + 1 : 0;
+        if (now != before && !now.empty()) news += now.substr(known) + "\n";
+        before = std::move(now);
+    };
+    const render::Narration narration = session.narration();
+    // While a page is shown, the notice would repeat its text.
+    if (narration.state == render::Narration::State::kNothing) {
+        add(notice_, translator.Say(session.notice().text));
+    }
+    // Announce events only up to the current time, and not again after a seek.
+    render::Story& story = session.story();
+    const bool on = session.id() == session_id_ && story.last() > told_ && !ui.start_open;
+    // In a lesson, announce events only while the student controls the cluster.
+    const bool actions = narration.state == render::Narration::State::kTask || narration.in_sandbox;
+    const std::string text = TextOf(narration, translator);
+    if (on && (narration.lesson.empty() || actions)) {
+        for (const render::StoryLine& line : story.Lines(false, translator)) {
+            if (line.event_id <= told_) continue;
+            // Page texts also appear in the event list; skip those.
+            if (!HasLine(text, line.sentence) && line.sentence != notice_)
+                news += line.sentence + "\n";
+        }
+    }
+    session_id_ = session.id();
+    told_ = story.last();
+    if (ui.review_open) {
+        std::string rules = translator.Say(render::KnowledgeSummary(ui));
+        for (const raft::sim::RuleCard& card : raft::sim::RuleCards()) {
+            if (!ui.knowledge.ScheduleOf(card)) continue;
+            for (const raft::MsgId& words : {card.name, card.rule, card.why})
+                rules.append("\n").append(translator.Say(words));
+        }
+        add(text_, rules);
+        return news;
+    }
+    if (ui.start_open) {
+        add(text_, translator.Say(_("Raftarium. Enter opens the next lesson, the arrow keys choose "
+                                    "another one.")));
+        return news;
+    }
+    if (narration.state != render::Narration::State::kMoves) add(text_, text);
+    return news;
+}
+
+}  // namespace app

@@ -1,0 +1,24 @@
+// Screen reader support for the web build: turns what is on screen into text announcements.
+#pragma once
+
+#include <string>
+
+#include "app/session/session.h"
+#include "render/views/ui_state.h"
+
+namespace app {
+
+// Remembers what has been announced, so that nothing is announced twice.
+class ScreenReaderFeed {
+  public:
+    // Returns what has changed since the last call, one sentence per line; "" if nothing has.
+    [[nodiscard]] std::string TakeAnnouncements(Session& session, const render::UiState& ui);
+
+  private:
+    std::string text_{};
+    std::string notice_{};
+    std::size_t session_id_ = 0;
+    raft::sim::EventId told_ = 0;
+};
+
+}  // namespace app

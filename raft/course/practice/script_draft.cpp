@@ -1,0 +1,297 @@
+// The script builder of the exercise generators, and the random histories that they start from.
+
+#include "raft/course/practice/script_draft.h"
+
+#include <algorithm>
+#include <cstddef>
+#include <string>
+#include <string_view>
+#include <variant>
+#include <vector>
+
+#include "raft/base/check.h"
+#include "raft/protocol/configuration.h"
+#include "raft/sim/script/protocol_commands.h"
+
+namespace raft::sim::practice {
+
+// ---- Building a script ----
+
+static std::string Listed(const std::vector<NodeId>& servers, Language language) {
+    constexpr MsgId kComma = _(", ", "between servers");
+    constexpr MsgId kAnd = _(" and ", "between servers");
+    std::string text;
+    for (std::size_t i = 0; i < servers.size(); ++i) {
+        if (i > 0) text += (i + 1 == servers.size() ? kAnd : kComma).In(language);
+        text += PrintServer(servers[i]);
+    }
+    return text;
+}
+
+std::string FormatLine(std::string_view pattern, DraftArgs args, Language language) {
+    std::string text;
+    while (!pattern.empty()) {
+        const auto blank = std::find_if(args.begin(), args.end(), [&](const DraftArg& each) {
+            return pattern.front() == '{' && pattern.substr(1).starts_with(each.name) &&
+                   pattern.substr(each.name.size() + 1).starts_with('}');
+        });
+        if (blank == args.end()) {
+            text += pattern.front();
+            pattern.remove_prefix(1);
+        } else {
+            text += blank->text + Listed(blank->servers, language);
+            pattern.remove_prefix(blank->name.size() + 2);
+        }
+    }
+    return text;
+}
+
+std::string FormatLine(const LocalizedLine& line, DraftArgs args) {
+    LocalizedText text;
+    for (const std::string_view code : Languages()) {
+        const Language language = *LanguageOf(code);
+        text.Write(language, FormatLine(line.words.In(language), args, language));
+    }
+    return FormatLine(FormatLine(line.pattern, args), {{"text", PrintPhrase(text)}});
+}
+
+ScriptDraft ScriptDraft::Fork() const {
+    ScriptDraft next(*this);
+    next.text_.clear();
+    return next;
+}
+
+ScriptDraft& ScriptDraft::Do(std::string_view pattern, DraftArgs args) {
+    const std::string line = FormatLine(pattern, args);
+    valid_ = Succeeds(line) && valid_;
+    text_ += line;
+    text_ += '\n';
+    return *this;
+}
+
+ScriptDraft& ScriptDraft::Do(const Command& command) {
+    valid_ = !cluster_.Do(command).has_value() && valid_;
+    text_ += Print(command);
+    text_ += '\n';
+    return *this;
+}
+
+bool ScriptDraft::Succeeds(std::string_view line) {
+    const auto parsed = ParseLine(line, {static_cast<std::uint32_t>(servers().size())});
+    if (!parsed) return true;
+    RAFT_CHECK(std::holds_alternative<Command>(*parsed));
+    return !cluster_.Do(std::get<Command>(*parsed)).has_value();
+}
+
+void ScriptDraft::Scene(std::string_view name, const ScriptDraft& scene) {
+    scenes_ += FormatLine("\nscene \"{name}\"\n", {{"name", std::string(name)}}) + scene.text_;
+    valid_ = valid_ && scene.valid_;
+}
+
+std::vector<NodeId> ScriptDraft::Ids() const {
+    std::vector<NodeId> ids;
+    for (const Server& server : servers()) ids.push_back(server.id());
+    return ids;
+}
+
+// ---- Inspecting and formatting logs ----
+
+std::vector<Entry> EntriesOf(const Log& log) {
+    std::vector<Entry> entries;
+    for (Index index = 1; index <= log.last_index(); ++index) entries.push_back(log.At(index));
+    return entries;
+}
+
+std::string TermsOf(const std::vector<Entry>& entries) {
+    std::string terms;
+    for (const Entry& entry : entries) {
+        terms += (terms.empty() ? "" : " ") + std::to_string(entry.term);
+    }
+    return "[" + terms + "]";
+}
+
+std::string LogAsScript(const std::vector<Entry>& entries) {
+    std::string text;
+    for (const Entry& entry : entries) text += (text.empty() ? "" : " ") + PrintEntry(entry);
+    return "[" + text + "]";
+}
+
+std::string EntryAsProse(const Entry& entry) {
+    std::string text = PrintEntryContent(entry);
+    if (const std::size_t sign = text.find('='); sign != std::string::npos) {
+        text.replace(sign, 1, " = ");
+    }
+    return text;
+}
+
+Index CommonPrefixLength(const Log& a, const Log& b) {
+    Index index = std::min(a.last_index(), b.last_index());
+    while (index > 0 && a.TermAt(index) != b.TermAt(index)) --index;
+    return index;
+}
+
+bool AnyLogEmpty(const ScriptDraft& draft) {
+    const std::vector<NodeId> ids = draft.Ids();
+    return std::any_of(ids.begin(), ids.end(), [&](NodeId id) { return draft.LogOf(id).empty(); });
+}
+
+// ---- Random histories ----
+
+void BeginWith(ScriptDraft& draft, std::size_t servers) {
+    draft.Do("cluster {n}", {{"n", servers}})
+        .Do("set noop off")
+        .Do("set election-timeout 20s..30s")
+        .Do("set latency 10ms");
+}
+
+bool CampaignAndWin(ScriptDraft& draft, NodeId candidate) {
+    for (int i = 0; i < 2 && !draft.Leads(candidate); ++i) {
+        draft.Do(FireTimeout{candidate}).Run(30);
+    }
+    return draft.Leads(candidate);
+}
+
+void PartitionOff(ScriptDraft& draft, const std::vector<NodeId>& near) {
+    std::vector<NodeId> far = draft.Ids();
+    std::erase_if(far,
+                  [&](NodeId id) { return std::find(near.begin(), near.end(), id) != near.end(); });
+    draft.Do("heal");
+    if (far.empty()) return;
+    std::vector<NodeId> sorted = near;
+    std::sort(sorted.begin(), sorted.end());
+    draft.Do("partition {near} {far}", {{"near", PrintSet(sorted)}, {"far", PrintSet(far)}});
+}
+
+void ProposeWrites(ScriptDraft& draft, NodeId leader, std::size_t entries) {
+    for (std::size_t i = 0; i < entries; ++i) {
+        draft.Do("put x {v} to {S} no-session", {{"v", draft.NewValue()}, {"S", leader}});
+    }
+}
+
+void SimulateTerm(ScriptDraft& draft, ExerciseRng& rng, NodeId leader, bool alone) {
+    constexpr Index kLongest = 4;
+    std::vector<NodeId> near = draft.Ids();
+    rng.Shuffle(near);
+    std::iter_swap(near.begin(), std::find(near.begin(), near.end(), leader));
+    const std::size_t majority = MajorityOf(draft.servers().size());
+    near.resize(majority + rng.Below(near.size() - majority + 1));
+    PartitionOff(draft, near);
+    const Index before = draft.LogOf(leader).last_index();
+    if (!CampaignAndWin(draft, leader)) return;
+    if (!alone && before < kLongest)
+        ProposeWrites(draft, leader, rng.Below(3) + (before == 0 ? 1 : 0));
+    draft.Run(45);
+    if ((alone || rng.Below(3) > 0) && draft.LogOf(leader).last_index() < kLongest) {
+        near.resize(alone ? 1 : 1 + rng.Below(majority - 1));
+        PartitionOff(draft, near);
+        ProposeWrites(draft, leader, 1 + rng.Below(2));
+        draft.Run(45);
+    }
+}
+
+ScriptDraft SimulatePast(ExerciseRng& rng, std::size_t servers, std::size_t terms) {
+    ScriptDraft past;
+    BeginWith(past, servers);
+    for (std::size_t i = 0; i < terms; ++i) {
+        std::vector<NodeId> others = past.Ids();
+        std::erase_if(others, [&](NodeId id) { return past.Leads(id); });
+        SimulateTerm(past, rng, rng.Pick(others), false);
+    }
+    return past;
+}
+
+void RestartNonFollowers(ScriptDraft& past) {
+    for (const NodeId id : past.Ids()) {
+        if (past.Of(id).role() == Role::kFollower) continue;
+        past.Do("crash {S}", {{"S", id}}).Do("restart {S}", {{"S", id}});
+    }
+}
+
+void WriteGiven(ScriptDraft& draft, const ScriptDraft& past, NodeId id,
+                const std::vector<Entry>& log, bool leads) {
+    const Node& node = past.Of(id);
+    Term term = std::max(node.current_term(), log.empty() ? 0 : log.back().term);
+    std::string vote = node.voted_for() ? PrintServer(*node.voted_for()) : "none";
+    if (leads) {
+        for (const Server& server : past.servers()) {
+            term = std::max(term, server.node().current_term() + 1);
+        }
+        vote = PrintServer(id) + " role leader";
+    }
+    draft.Do("given {S} term {t} vote {V} log {log} commit {c}", {{"S", id},
+                                                                  {"t", term},
+                                                                  {"V", vote},
+                                                                  {"log", LogAsScript(log)},
+                                                                  {"c", node.commit_index()}});
+}
+
+ScriptDraft BeginAfter(ScriptDraft past) {
+    RestartNonFollowers(past);
+    ScriptDraft draft;
+    draft.TakeValuesOf(past);
+    BeginWith(draft, past.servers().size());
+    for (const NodeId id : past.Ids()) WriteGiven(draft, past, id, EntriesOf(past.LogOf(id)));
+    return draft;
+}
+
+// ---- Questions whose answer is a set of servers ----
+
+std::vector<NodeId> CorrectServers(const std::vector<ServerChoice>& parts) {
+    std::vector<NodeId> servers;
+    for (const ServerChoice& part : parts) {
+        if (part.belongs) servers.push_back(part.server);
+    }
+    return servers;
+}
+
+namespace {
+
+std::string SceneAbout(const ServerChoice& part) {
+    return "what about " + PrintServer(part.server);
+}
+
+}  // namespace
+
+void WriteChoicesOfSets(ScriptDraft& draft, ExerciseRng& rng,
+                        const std::vector<ServerChoice>& parts) {
+    const std::size_t count = parts.size();
+    std::vector<std::vector<std::string>> sets(count);  // Indexed by the scene that they show.
+    std::string right;
+    for (std::size_t chosen = 1; chosen < (std::size_t{1} << count); ++chosen) {
+        std::string names;
+        std::optional<std::size_t> shown;
+        bool too_many = false;
+        for (std::size_t i = 0; i < count; ++i) {
+            const bool in = (chosen >> i & 1U) != 0;
+            if (in) names += PrintServer(parts[i].server) + " ";
+            if (in == parts[i].belongs || (shown && (too_many || !in))) continue;
+            shown = i;
+            too_many = in;
+        }
+        if (shown) {
+            sets[*shown].push_back(names);
+        } else {
+            right = names;
+        }
+    }
+    // The most common scene is covered by `choice other`.
+    const auto most = std::max_element(
+        sets.begin(), sets.end(), [](const auto& a, const auto& b) { return a.size() < b.size(); });
+    std::vector<std::string> lines = {FormatLine("choice {names}right", {{"names", right}})};
+    for (std::size_t i = 0; i < count; ++i) {
+        if (&sets[i] == &*most) continue;
+        for (const std::string& names : sets[i]) {
+            lines.push_back(FormatLine("choice {names}wrong shows \"{scene}\"",
+                                       {{"names", names}, {"scene", SceneAbout(parts[i])}}));
+        }
+    }
+    rng.Shuffle(lines);
+    for (const std::string& line : lines) draft.Do(line);
+    draft.Do("choice other wrong shows \"{scene}\"",
+             {{"scene", SceneAbout(parts[static_cast<std::size_t>(most - sets.begin())])}});
+    for (std::size_t i = 0; i < count; ++i) {
+        if (!sets[i].empty()) draft.Scene(SceneAbout(parts[i]), parts[i].scene);
+    }
+}
+
+}  // namespace raft::sim::practice

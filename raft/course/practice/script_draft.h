@@ -1,0 +1,195 @@
+// Shared tools of the exercise generators: random choices, a script builder and random histories.
+#pragma once
+
+#include <concepts>
+#include <cstddef>
+#include <cstdint>
+#include <initializer_list>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "raft/base/random.h"
+#include "raft/sim/cluster/cluster.h"
+#include "raft/sim/script/script.h"
+#include "raft/sim/script/time_commands.h"
+
+namespace raft::sim::practice {
+
+// ---- Randomness ----
+
+// A deterministic random number generator.
+class ExerciseRng {
+  public:
+    explicit ExerciseRng(std::uint64_t seed) : state_(seed) {}
+
+    // Returns a number in [0, count). REQUIRES: count > 0.
+    std::size_t Below(std::size_t count) {
+        return static_cast<std::size_t>(RandomIn(state_, 0, static_cast<std::int64_t>(count) - 1));
+    }
+    template <class Thing>
+    const Thing& Pick(const std::vector<Thing>& things) {
+        return things[Below(things.size())];
+    }
+    template <class Thing>
+    void Shuffle(std::vector<Thing>& things) {
+        raft::Shuffle(state_, things);
+    }
+
+  private:
+    std::uint64_t state_;
+};
+
+// The requirements for an exercise. They stay fixed while the generator is retried.
+struct ExerciseParams {
+    // Selects the kind of correct answer, so that rare ones are not starved.
+    std::size_t outcome = 0;
+    std::size_t level = 1;  // 1 to kLevels: more servers, more terms, longer logs.
+
+    [[nodiscard]] std::size_t servers() const { return level == 1 ? 3 : 5; }
+};
+
+// ---- Building a script ----
+
+// The value of a {placeholder} in a script line.
+struct DraftArg {
+    std::string_view name;
+    std::string text;
+    std::vector<NodeId> servers{};  // Instead of `text`; rendered per language: "S1, S2 and S4".
+
+    DraftArg(std::string_view gap, std::string each) : name(gap), text(std::move(each)) {}
+    DraftArg(std::string_view gap, std::vector<NodeId> listed)
+        : name(gap), servers(std::move(listed)) {}
+    DraftArg(std::string_view gap, NodeId server) : DraftArg(gap, PrintServer(server)) {}
+    DraftArg(std::string_view gap, std::integral auto number)
+        : DraftArg(gap, std::to_string(number)) {}
+};
+using DraftArgs = std::initializer_list<DraftArg>;
+
+// A script line with a translatable message, which replaces its {text} in all languages.
+struct LocalizedLine {
+    LocalizedLine(std::string_view line, const MsgId& text) : pattern(line), words(text) {}
+
+    std::string_view pattern;
+    MsgId words;
+};
+// Return a `say` or an `ask` line.
+[[nodiscard]] inline LocalizedLine SayScriptLine(const MsgId& words) {
+    return {"say {text}", words};
+}
+[[nodiscard]] inline LocalizedLine AskScriptLine(const MsgId& words) {
+    return {"ask {text}", words};
+}
+
+// Substitutes the placeholders. Braces that match no argument are kept.
+[[nodiscard]] std::string FormatLine(std::string_view pattern, DraftArgs args,
+                                     Language language = Language::kEnglish);
+[[nodiscard]] std::string FormatLine(const LocalizedLine& line, DraftArgs args);
+
+// Builds a script while executing each line on its own cluster. Later lines can thus depend on the
+// effects of earlier ones, and playing the script reproduces the same run.
+class ScriptDraft {
+  public:
+    ScriptDraft() { cluster_.SetRecording(false); }  // Its events are not needed.
+    // Returns a copy with the same cluster and an empty main script, for a scene or an experiment.
+    [[nodiscard]] ScriptDraft Fork() const;
+
+    // Executes a line and appends it. If the cluster rejects it, the draft becomes invalid.
+    ScriptDraft& Do(std::string_view pattern, DraftArgs args = {});
+    ScriptDraft& Do(const LocalizedLine& line, DraftArgs args = {}) {
+        return Do(FormatLine(line, args));
+    }
+    // Likewise for a parsed command.
+    ScriptDraft& Do(const Command& command);
+    ScriptDraft& Run(Micros milliseconds) { return Do(RunFor{milliseconds * kMillisecond}); }
+    // Executes a line, such as an `expect`, without appending it. Returns false if it is rejected.
+    bool Succeeds(std::string_view line);
+    bool Succeeds(std::string_view pattern, DraftArgs args) {
+        return Succeeds(FormatLine(pattern, args));
+    }
+    // Adds the main script of `scene` as a named scene.
+    void Scene(std::string_view name, const ScriptDraft& scene);
+
+    // Returns false if any appended line was rejected, in which case the script must be discarded.
+    [[nodiscard]] bool valid() const { return valid_; }
+    [[nodiscard]] std::string text() const { return text_ + scenes_; }
+
+    // ---- The current state of its cluster ----
+
+    [[nodiscard]] const Cluster& cluster() const { return cluster_; }
+    [[nodiscard]] const std::vector<Server>& servers() const { return cluster_.servers(); }
+    [[nodiscard]] const Node& Of(NodeId id) const { return cluster_.server(id).node(); }
+    [[nodiscard]] const Log& LogOf(NodeId id) const { return Of(id).log(); }
+    [[nodiscard]] bool Up(NodeId id) const { return cluster_.server(id).up(); }
+    [[nodiscard]] bool Leads(NodeId id) const { return Up(id) && Of(id).role() == Role::kLeader; }
+    [[nodiscard]] std::vector<NodeId> Ids() const;
+    // Returns a value that has not been written before, so that entries can be told apart.
+    std::uint64_t NewValue() { return ++last_value_; }
+    // Continues the value sequence of `other`.
+    void TakeValuesOf(const ScriptDraft& other) { last_value_ = other.last_value_; }
+
+  private:
+    Cluster cluster_{};
+    std::string text_{};
+    std::string scenes_{};
+    bool valid_ = true;
+    std::uint64_t last_value_ = 0;
+};
+
+// ---- Inspecting and formatting logs ----
+
+// REQUIRES: `log` has not been compacted.
+[[nodiscard]] std::vector<Entry> EntriesOf(const Log& log);
+// Returns the terms as "[1 1 3]", which the renderer draws as a log.
+[[nodiscard]] std::string TermsOf(const std::vector<Entry>& entries);
+// Returns the entries in script syntax, without client ids: "[1:x=1 1:x=2]".
+[[nodiscard]] std::string LogAsScript(const std::vector<Entry>& entries);
+// Returns the entry's content for use in a sentence: "x = 4".
+[[nodiscard]] std::string EntryAsProse(const Entry& entry);
+// Returns the last index at which both logs have the same term, or 0.
+[[nodiscard]] Index CommonPrefixLength(const Log& a, const Log& b);
+[[nodiscard]] bool AnyLogEmpty(const ScriptDraft& draft);
+
+// ---- Random histories ----
+
+// Creates a cluster with fixed latency, no no-op entries, and timeouts too long to expire.
+void BeginWith(ScriptDraft& draft, std::size_t servers);
+// Starts an election, and a second one if the first fails. Returns whether `candidate` is leader.
+bool CampaignAndWin(ScriptDraft& draft, NodeId candidate);
+// Heals the network, then partitions the servers in `near` from the rest.
+void PartitionOff(ScriptDraft& draft, const std::vector<NodeId>& near);
+// Sends `entries` writes of new values to `leader`.
+void ProposeWrites(ScriptDraft& draft, NodeId leader, std::size_t entries);
+// Simulates one term: `leader` is elected if possible, appends entries, and may be partitioned. If
+// `alone`, no other server receives its entries.
+void SimulateTerm(ScriptDraft& draft, ExerciseRng& rng, NodeId leader, bool alone);
+// Simulates `terms` such terms with random candidates on a new cluster.
+[[nodiscard]] ScriptDraft SimulatePast(ExerciseRng& rng, std::size_t servers, std::size_t terms);
+// Crashes and restarts leaders and candidates, whose volatile state `given` cannot express.
+void RestartNonFollowers(ScriptDraft& past);
+// Appends a `given` line with the state of server `id` in `past`, but with this log. If `leads`,
+// the server becomes the leader of a new, highest term.
+void WriteGiven(ScriptDraft& draft, const ScriptDraft& past, NodeId id,
+                const std::vector<Entry>& log, bool leads = false);
+// Returns a new draft that starts from the servers' state in `past`. Messages in flight are lost.
+[[nodiscard]] ScriptDraft BeginAfter(ScriptDraft past);
+
+// ---- Questions whose answer is a set of servers ----
+
+// One selectable server, and the scene shown if the student is wrong about it.
+struct ServerChoice {
+    NodeId server{};
+    bool belongs = false;  // Whether it is in the correct answer.
+    ScriptDraft scene{};
+};
+// Returns the servers in the correct answer.
+[[nodiscard]] std::vector<NodeId> CorrectServers(const std::vector<ServerChoice>& parts);
+// Appends choices covering every non-empty set of servers. A wrong set shows the scene of an extra
+// or a missing server.
+// REQUIRES: `parts` has one element per server, and at least one belongs.
+void WriteChoicesOfSets(ScriptDraft& draft, ExerciseRng& rng,
+                        const std::vector<ServerChoice>& parts);
+
+}  // namespace raft::sim::practice

@@ -1,0 +1,135 @@
+// Schedules rule cards for review and reconstructs past mistakes from lesson scripts.
+
+#include "raft/course/review_state.h"
+
+#include <algorithm>
+#include <array>
+
+#include "raft/sim/script/lesson_commands.h"
+#include "raft/sim/script/script.h"
+
+namespace raft::sim {
+
+namespace {
+
+void StoreSchedule(std::vector<std::string>& rules, const RuleCard& card,
+                   ReviewState::ReviewSchedule standing) {
+    const std::string head = std::string(card.id) + " ";
+    std::erase_if(rules, [&](const std::string& line) { return line.starts_with(head); });
+    rules.push_back(head + std::to_string(standing.due) + " " + std::to_string(standing.streak));
+}
+
+std::string MistakeLine(std::string_view lesson, std::size_t choice,
+                        const LocalizedText& question) {
+    return std::string(lesson) + " " + std::to_string(choice) + " " + question.english();
+}
+
+LocalizedText OneAfterOther(const LocalizedText& first, const LocalizedText& second) {
+    return first.empty()
+               ? second
+               : FormatText(_("{first} {second}"), {{"first", first}, {"second", second}});
+}
+
+LocalizedText ThoughtOf(const Choice& choice) {
+    if (!choice.text.empty()) return choice.text;
+    if (choice.things.empty()) return _("something else");
+    if (choice.things.entries.empty()) return LocalizedText(PrintScreenTargets(choice.things));
+    return FormatText(_("entry {n}"), {{"n", choice.things.entries.back().index}});
+}
+
+// Returns the reply to the choice at `line`, followed by its scene's texts or else the next text.
+LocalizedText RefutationOf(const Script& script, std::size_t line) {
+    const Choice& choice = *script.lines[line].command.As<Choice>();
+    LocalizedText said = choice.says;
+    for (const Script::NamedScene& scene : script.scenes) {
+        if (scene.name != choice.scene) continue;
+        for (const Script::Line& one : scene.lines) {
+            if (const auto* const say = one.command.As<Say>())
+                said = OneAfterOther(said, say->text);
+        }
+        return said;
+    }
+    while (++line < script.lines.size()) {
+        if (const auto* const say = script.lines[line].command.As<Say>())
+            return OneAfterOther(said, say->text);
+    }
+    return said;
+}
+
+}  // namespace
+
+const RuleCard* FindCard(std::string_view id) {
+    const auto found = std::ranges::find(RuleCards(), id, &RuleCard::id);
+    return found == RuleCards().end() ? nullptr : &*found;
+}
+
+const RuleCard* CardOfPuzzle(std::string_view name) {
+    if (!name.starts_with(kRulePuzzlePrefix)) return nullptr;
+    name.remove_prefix(kRulePuzzlePrefix.size());
+    return FindCard(name.substr(0, name.find(':')));
+}
+
+std::optional<ReviewState::ReviewSchedule> ReviewState::ScheduleOf(const RuleCard& card) const {
+    for (const std::string& line : rules) {
+        if (!line.starts_with(card.id)) continue;
+        const auto words = SplitWords(line);
+        if (words.size() != 3 || words[0] != card.id) continue;
+        return ReviewSchedule{ParseExactNumber<Day>(words[1]).value_or(0),
+                              ParseExactNumber<std::uint32_t>(words[2]).value_or(0)};
+    }
+    return std::nullopt;
+}
+
+std::vector<const RuleCard*> ReviewState::Due(Day today) const {
+    std::multimap<Day, const RuleCard*> by_day;
+    for (const RuleCard& card : RuleCards()) {
+        const auto standing = ScheduleOf(card);
+        if (standing && standing->due <= today) by_day.emplace(standing->due, &card);
+    }
+    std::vector<const RuleCard*> due;
+    for (const auto& [day, card] : by_day) due.push_back(card);
+    return due;
+}
+
+void ReviewState::Meet(const RuleCard& card, Day today) {
+    if (!ScheduleOf(card)) StoreSchedule(rules, card, {today, 0});
+}
+
+void ReviewState::RecordPuzzleResult(const RuleCard& card, bool right, Day today) {
+    constexpr std::array<Day, 5> kRests{2, 5, 12, 30, 75};
+    const ReviewSchedule before = ScheduleOf(card).value_or(ReviewSchedule{});
+    if (!right) return StoreSchedule(rules, card, {today + 1, 0});
+    if (before.due > today) return;
+    const Day rest = kRests[std::min<std::size_t>(before.streak, kRests.size() - 1)];
+    StoreSchedule(rules, card, {today + rest, before.streak + 1});
+}
+
+void ReviewState::RecordMistake(const std::string& lesson, const AnswerRecord& answer) {
+    constexpr std::size_t kMistakesMax = 500;  // More than the course has wrong choices.
+    const std::string line = MistakeLine(lesson, *answer.choice, answer.prompt);
+    if (std::ranges::count(mistakes, line) == 0) mistakes.push_back(line);
+    if (mistakes.size() > kMistakesMax) mistakes.erase(mistakes.begin());
+}
+
+std::vector<RefutedBelief> ReviewState::RefutedBeliefsIn(std::string_view lesson,
+                                                         const Script& script) const {
+    std::vector<RefutedBelief> refuted;
+    LocalizedText above;  // The text shown above the question.
+    std::size_t asked = 0;
+    for (std::size_t line = 0; line < script.lines.size(); ++line) {
+        const Command& command = script.lines[line].command;
+        if (const auto* const say = command.As<Say>()) above = say->text;
+        if (KindOf(command) != CommandKind::kLesson && !command.Is<Say>()) above = {};
+        if (command.Is<Question>()) asked = line;
+        const auto* const choice = command.As<Choice>();
+        if (choice == nullptr || choice->verdict == Choice::Verdict::kRight) continue;
+        const LocalizedText& question = script.lines[asked].command.As<Question>()->text;
+        if (std::ranges::count(mistakes, MistakeLine(lesson, line - asked - 1, question)) == 0)
+            continue;
+        refuted.push_back(
+            {OneAfterOther(above, question), ThoughtOf(*choice), RefutationOf(script, line)});
+    }
+    return refuted;
+}
+
+}  // namespace raft::sim

@@ -1,0 +1,97 @@
+// Parses the guide to real systems and generates the scripts that simulate its rows.
+
+#include "raft/course/systems_guide.h"
+
+#include <algorithm>
+
+#include "raft/course/scenario.h"
+#include "raft/sim/script/lesson_commands.h"
+#include "raft/sim/script/profiles.h"
+
+namespace raft::sim {
+
+namespace {
+
+// Consumes `text` up to and including `mark` (or all of it) and returns the part before `mark`.
+std::string CutOffUpTo(std::string_view& text, std::string_view mark) {
+    const std::string_view head = text.substr(0, text.find(mark));
+    text.remove_prefix(std::min(text.size(), head.size() + mark.size()));
+    return std::string(head);
+}
+
+template <class Part>
+Part& NextOfGuide(std::vector<Part>& parts, std::size_t& read) {
+    if (read == parts.size()) parts.emplace_back();
+    return parts[read++];
+}
+
+void ReadSystemsGuideSection(std::string_view text, Language language,
+                             SystemsGuideSection& section) {
+    section.title.Write(language, CutOffUpTo(text, "\n"));
+    std::size_t rows = 0;
+    std::size_t paragraphs = 0;
+    bool below_head = false;
+    while (!text.empty()) {
+        const std::string line = CutOffUpTo(text, "\n");
+        if (line.starts_with('`')) {
+            section.actions = line.substr(1, line.size() - 2);
+        } else if (line.starts_with("|-")) {
+            below_head = true;
+        } else if (line.starts_with("| ") && below_head) {
+            std::string_view cells = std::string_view(line).substr(2);
+            SystemsGuideRow& row = NextOfGuide(section.rows, rows);
+            row.system = CutOffUpTo(cells, " | ");
+            row.seen.Write(language, CutOffUpTo(cells, " |"));
+            CutOffUpTo(cells, "#");
+            row.plays = CutOffUpTo(cells, ")");
+        } else if (!line.empty() && !line.starts_with('|')) {
+            NextOfGuide(section.paragraphs, paragraphs).Write(language, line);
+        }
+    }
+}
+
+std::string SayLineInAllLanguages(const LocalizedText& text) {
+    LocalizedText written;
+    for (const std::string_view code : Languages()) {
+        written.Write(*LanguageOf(code), text.In(*LanguageOf(code)));
+    }
+    return Print(Say{written}) + "\n";
+}
+
+}  // namespace
+
+void ReadSystemsGuide(std::string_view text, Language language,
+                      std::vector<SystemsGuideSection>& guide) {
+    constexpr std::string_view kHeading = "\n## ";
+    CutOffUpTo(text, kHeading);
+    for (std::size_t read = 0; !text.empty();) {
+        ReadSystemsGuideSection(CutOffUpTo(text, kHeading), language, NextOfGuide(guide, read));
+    }
+}
+
+std::optional<std::string> SystemsGuideScript(std::span<const SystemsGuideSection> guide,
+                                              std::string_view id) {
+    std::string_view rest = id.substr(kProfileScenarioPrefix.size());
+    const auto position = FindProfile(CutOffUpTo(rest, ":"));
+    if (!position.has_value()) return std::nullopt;
+    const Profile& profile = Profiles()[*position];
+    const FormatArg system{"system", profile.title};
+    const std::string head = HeaderComments("title", FormatText(_("Like {system}"), {system}));
+    const std::string like = std::string("\nlike ") + profile.name + "\n";
+    if (rest.empty()) return head + "cluster 3" + like;
+    for (const SystemsGuideSection& section : guide) {
+        const auto row = std::ranges::find(section.rows, id, &SystemsGuideRow::plays);
+        if (row == section.rows.end()) continue;
+        std::string_view actions = section.actions;
+        std::string script =
+            head + (actions.starts_with("cluster") ? CutOffUpTo(actions, "; ") : "cluster 3");
+        script += like + "timeout S1\nrun 10s\n" + SayLineInAllLanguages(section.title);
+        while (!actions.empty()) script += CutOffUpTo(actions, "; ") + "\n";
+        const MsgId whose =
+            *position == 0 ? _("In the paper: {seen}") : _("The real {system}: {seen}");
+        return script + SayLineInAllLanguages(FormatText(whose, {system, {"seen", row->seen}}));
+    }
+    return std::nullopt;
+}
+
+}  // namespace raft::sim

@@ -1,0 +1,51 @@
+// Parses docs/in-the-field.md, which reports how real systems behave, and simulates its rows.
+//
+// The guide is the only source of the "Real systems" pages and of the scenarios that they link to.
+// These lines are recognized:
+//
+//     ## A heading                    starts a section
+//     `crash S1; run 5s`              on its own line: the commands to run once S1 is leader
+//     | Vault | What was seen. | [play](...#like:vault:crash) |
+//     any other line                  a paragraph
+//
+// A translation must have the same sections, rows and paragraphs.
+#pragma once
+
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "raft/base/i18n.h"
+
+namespace raft::sim {
+
+// Scenario ids: "like:vault" is a new cluster configured like Vault; "like:vault:crash" is a row.
+constexpr std::string_view kProfileScenarioPrefix = "like:";
+
+// One table row: what one system was observed to do.
+struct SystemsGuideRow {
+    std::string system{};  // The title of its profile.
+    LocalizedText seen{};
+    std::string plays{};  // The id of the scenario that simulates it; empty if there is none.
+};
+
+// One experiment of the guide, with a row per system.
+struct SystemsGuideSection {
+    LocalizedText title{};
+    std::vector<LocalizedText> paragraphs{};
+    std::string actions{};  // Commands separated by "; ". The first may be `cluster`.
+    std::vector<SystemsGuideRow> rows{};
+};
+
+// Parses the guide's Markdown `text` in one language and merges it into `guide`.
+void ReadSystemsGuide(std::string_view text, Language language,
+                      std::vector<SystemsGuideSection>& guide);
+
+// Returns the script for a scenario id, or nullopt if the profile or row is unknown.
+// REQUIRES: `id` starts with `kProfileScenarioPrefix`.
+[[nodiscard]] std::optional<std::string> SystemsGuideScript(
+    std::span<const SystemsGuideSection> guide, std::string_view id);
+
+}  // namespace raft::sim

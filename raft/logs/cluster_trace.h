@@ -1,0 +1,143 @@
+// System-independent representation of the logs of a real Raft cluster.
+//
+// `LogReader` parses lines into log events, `IdentifyServers` attributes them to servers, and
+// `AlignClocks` puts them on one timeline. `AnalyzeTrace` derives the leader changes and their
+// causes from the resulting trace alone.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "raft/base/i18n.h"
+#include "raft/protocol/entry.h"
+#include "raft/protocol/types.h"
+
+namespace raft::logs {
+
+// What a log line reports about the server that wrote it. `peer`, `term` and `length` refer to the
+// fields of `LogEvent`. `IsAboutElection` depends on the order.
+enum class LogEventKind : std::uint8_t {
+    // Process lifecycle.
+    kStarts,
+    kStops,       // It shuts down gracefully.
+    kBootstraps,  // It starts without any persistent state.
+    kStalled,     // It has just been paused for `length`.
+    kSlowDisk,    // A disk write took `length`.
+    // Role and term.
+    kTimesOut,        // Its election timeout expired.
+    kToldToCampaign,  // By `peer` (leadership transfer), or by an operator.
+    kAsksPreVote,     // It starts a pre-vote; its term is unchanged.
+    kCampaigns,       // It becomes a candidate in `term`.
+    kWins,            // It becomes the leader of `term`.
+    kFollows,
+    kNoQuorum,             // It steps down because it has not heard from a majority.
+    kTransfersLeadership,  // To `peer`.
+    kTransfersToCompact,   // It transfers leadership in order to write a snapshot.
+    kHigherTerm,           // It saw the higher `term` in a message from `peer`.
+    kRejectsStaleTerm,     // It rejects `peer`, whose term is below its own `term`.
+    kSeesLeader,           // It learns that `peer` leads `term`.
+    kLostLeader,           // `peer` was its leader, in `term` if the line proves that.
+    // Votes.
+    kVotes,  // It grants its vote in `term` to `peer`.
+    kRejectsVote,
+    kKeepsLeader,  // It ignores the candidate `peer`, since it still hears a leader (§4.2.3).
+    kCountsVote,   // It receives the vote of `peer`.
+    // Connectivity and membership.
+    kReaches,            // It has contact with `peer`.
+    kConnectionRefused,  // Nothing listens at `peer`'s address.
+    kConnectionClosed,   // `peer` has closed a connection.
+    kUnresponsive,       // `peer` has not answered for `length`.
+    kConnectionError,    // In pattern tables only: one of the three above, per the error text.
+    kAdds,               // `peer` is added to the configuration.
+    kRemoves,            // `peer` is removed from the configuration.
+    kSendsSnapshot,
+    kInstallsSnapshot,
+    // Only in the JSONL format.
+    kChangesLog,
+    kCommits,
+    // Metadata, which is consumed while the trace is built.
+    kNamesServer,     // Names the writer, or names `peer` as a member, possibly with an alias.
+    kAlias,           // Gives two names of one server.
+    kReportsTimeout,  // The election timeout is `length`.
+};
+
+[[nodiscard]] constexpr bool IsAboutElection(LogEventKind event_kind) {
+    return event_kind >= LogEventKind::kTimesOut && event_kind <= LogEventKind::kCountsVote;
+}
+
+// One fact extracted from a log line. A line can yield several. Numeric fields are 0 if the line
+// does not give them.
+struct LogEvent {
+    Micros at = 0;       // Unix time (UTC). In the JSONL format the epoch is arbitrary.
+    Micros repeats = 0;  // For how long before `at` the same line was being repeated.
+    Micros length = 0;   // A duration whose meaning depends on the kind.
+    Term term = 0;
+    Index index = 0;         // `kCommits`: commitIndex. `kChangesLog`: first changed index.
+    Entries entries{};       // `kChangesLog`: the log from `index` on.
+    std::uint64_t line = 0;  // Line number, from 1.
+    std::uint32_t file = 0;  // Index into `ClusterTrace::files`.
+    NodeId server{};         // The writer, or `kNobody` if a shared file does not identify it.
+    NodeId peer{};
+    LogEventKind event_kind = LogEventKind::kStarts;
+    bool whole_seconds = false;  // The true time may be up to a second after `at`.
+
+    template <class... Kinds>
+    [[nodiscard]] bool Is(Kinds... kinds) const {
+        return ((event_kind == kinds) || ...);
+    }
+};
+
+// The offset of a server's clock from that of `ClusterTrace::reference`.
+struct ClockOffset {
+    enum class Basis : std::uint8_t {
+        kUnknown,    // No related lines determine it.
+        kEstimated,  // Estimated from lines that are usually nearly simultaneous.
+        kProved,     // Bounded by messages in both directions.
+    };
+    Basis basis = Basis::kUnknown;
+    Micros ahead = 0;        // Already subtracted from the server's timestamps.
+    Micros uncertainty = 0;  // In either direction.
+};
+
+// A server that appears in the logs.
+struct TraceServer {
+    std::string name{};
+    std::vector<std::string> other_names{};  // Ids and addresses.
+    std::vector<std::uint32_t> files{};      // Empty if only other servers' logs mention it.
+    bool shares_file = false;                // Some of its lines cannot be told from another's.
+    ClockOffset clock{};
+};
+
+struct LogFormat;
+
+// The events of one Raft group, on a common timeline.
+struct ClusterTrace {
+    const LogFormat* system = nullptr;
+    std::string product{};  // "Vault"
+    std::string group{};    // If servers run several groups: "queue 'q' in vhost '/'".
+    std::vector<std::string> files{};
+    std::vector<TraceServer> servers{};  // Element 0 is NodeId{1}.
+    std::vector<LogEvent> log_events{};  // Sorted by time on the reference clock.
+    NodeId reference{};                  // The server whose clock is used, if any.
+    Micros zone = 0;                     // UTC offset of the logs' time zone.
+    bool has_timestamps =
+        true;  // If false, times are synthetic and only reflect line and term order.
+    Micros election_timeout = 0;
+    bool timeout_logged = false;  // If false, `election_timeout` is the product's default.
+
+    // REQUIRES: `id` is a server of this trace, not `kNobody`.
+    [[nodiscard]] const TraceServer& operator[](NodeId id) const { return servers[Number(id) - 1]; }
+    [[nodiscard]] bool HasLog(NodeId id) const { return !(*this)[id].files.empty(); }
+    [[nodiscard]] std::vector<NodeId> ids() const {
+        std::vector<NodeId> all;
+        for (std::uint32_t i = 1; i <= servers.size(); ++i) all.push_back(NodeId{i});
+        return all;
+    }
+};
+
+// Stands for no server or an unknown one.
+inline constexpr NodeId kNobody{};
+
+}  // namespace raft::logs

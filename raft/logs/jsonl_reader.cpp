@@ -1,0 +1,228 @@
+// Parses JSONL state reports and derives events from the difference to the previous state.
+#include "raft/logs/jsonl_reader.h"
+
+#include <algorithm>
+#include <cstdlib>
+#include <memory>
+#include <utility>
+
+#include "raft/logs/log_format.h"
+#include "raft/logs/timestamps.h"
+#include "raft/sim/cluster/options.h"
+
+namespace raft::logs {
+
+constexpr Product kJsonlProducts[] = {{"Raft", 150 * kMillisecond}};
+constexpr LogFormat kJsonlFormat{.products = kJsonlProducts, .sticky_leader = false};
+
+namespace {
+
+constexpr std::size_t kJsonlEntriesMax = 500'000;
+constexpr std::size_t kJsonlLogMax = 10'000;
+
+std::string_view TrimJsonWhitespace(std::string_view text) {
+    text.remove_prefix(std::min(text.find_first_not_of(" \t\r"), text.size()));
+    return text.substr(0, text.find_last_not_of(" \t\r") + 1);
+}
+
+// Splits the JSON array or object at the start of `text` into raw values (alternating keys and
+// values for an object). Returns nullopt if it is unterminated.
+std::optional<std::vector<std::string_view>> PartsOfJson(std::string_view text) {
+    std::vector<std::string_view> parts;
+    std::size_t depth = 0;
+    std::size_t begin = 1;
+    bool quoted = false;
+    for (std::size_t i = 0; i < text.size(); ++i) {
+        const char c = text[i];
+        if (c == '"') quoted = !quoted;
+        if (quoted && c == '\\') ++i;
+        if (quoted) continue;
+        if (c == '[' || c == '{') ++depth;
+        if (depth == 0) break;
+        const bool closes = c == ']' || c == '}';
+        if (depth == 1 && (closes || c == ',' || c == ':')) {
+            const std::string_view part = TrimJsonWhitespace(text.substr(begin, i - begin));
+            if (!part.empty()) parts.push_back(part);
+            begin = i + 1;
+        }
+        if (closes && --depth == 0) return parts;
+    }
+    return std::nullopt;
+}
+
+std::string_view Unquoted(std::string_view value) {
+    return value.size() >= 2 && value[0] == '"' ? value.substr(1, value.size() - 2) : value;
+}
+
+// Sanitizes a value for display and for scripts. An altered value gets a hash of the original as a
+// suffix, so that different values stay different.
+std::string PlainValue(std::string_view value) {
+    value = Unquoted(value);
+    std::string plain;
+    std::uint32_t sum = 2166136261U;
+    for (const char c : value) {
+        if (c >= ' ' && c <= '~' && c != '"' && c != '\\' && plain.size() < 40) plain += c;
+        sum = (sum ^ static_cast<std::uint8_t>(c)) * 16777619U;
+    }
+    return plain == value ? plain : plain + "~" + std::to_string(sum);
+}
+
+bool ReadWholeNumber(std::string_view value, std::uint64_t& number) {
+    const auto digits = TakeDigits(value, 12);
+    number = static_cast<std::uint64_t>(digits.value_or(0));
+    return digits && value.empty();
+}
+
+// Parses seconds. Accepts negative exponents, since Python prints small values as 1.2e-05.
+std::optional<Micros> SecondsOf(std::string_view value) {
+    auto seconds = TakeDecimal(value);
+    if (seconds && value.starts_with("e-")) {
+        value.remove_prefix(2);
+        for (auto left = TakeDigits(value, 2).value_or(0); left > 0; --left) *seconds /= 10;
+    }
+    return value.empty() ? seconds : std::nullopt;
+}
+
+// [1, 1, 2] or [[1, "x=1"], [2, "y=2"]]
+bool ReadJsonlLog(std::string_view value, std::vector<Entry>& entries) {
+    const auto items = value.starts_with('[') ? PartsOfJson(value) : std::nullopt;
+    if (!items) return value == "null";
+    for (const std::string_view item : *items) {
+        const auto parts = item.starts_with('[') ? PartsOfJson(item) : std::vector{item};
+        Entry& entry = entries.emplace_back();
+        if (!parts || parts->empty() || !ReadWholeNumber((*parts)[0], entry.term)) return false;
+        if (entry.term == 0) return false;
+        if (parts->size() < 2 || (*parts)[1] == "null") continue;
+        Operation operation{.key = "c", .value = PlainValue((*parts)[1])};
+        if (const std::size_t sign = operation.value.find('='); sign > 0 && sign < 20) {
+            operation.key = operation.value.substr(0, sign);
+            operation.value.erase(0, sign + 1);
+        }
+        entry.payload = std::make_shared<const Payload>(Command{operation});
+    }
+    return true;
+}
+
+// The fields of one line. An absent field is unchanged.
+struct JsonlFields {
+    std::optional<Term> term{};
+    std::optional<LogEventKind> role{};
+    std::optional<std::vector<Entry>> log{};
+    Index snapshot = 0;  // The log starts after this index.
+    std::optional<Index> commit{};
+};
+
+// Parses one field. Returns a description of the expected value on error, and empty on success.
+MsgId ReadJsonlField(std::string_view key, std::string_view value, JsonlLine& line,
+                     JsonlFields& fields) {
+    constexpr std::pair<std::string_view, LogEventKind> kRoles[] = {
+        {"follower", LogEventKind::kFollows},
+        {"precandidate", LogEventKind::kAsksPreVote},
+        {"candidate", LogEventKind::kCampaigns},
+        {"leader", LogEventKind::kWins},
+        {"down", LogEventKind::kStops}};
+    if (key == "server") line.server = PlainValue(value);
+    if (key == "vote" && value != "null" && value != "-1") line.vote = PlainValue(value);
+    if (key == "at" && !(line.at = SecondsOf(value))) return _("seconds, like 1.203");
+    if (key == "role") {
+        for (const auto& [word, role] : kRoles) {
+            const auto same = [](char a, char b) { return (a | ' ') == b; };
+            if (std::ranges::equal(Unquoted(value), word, same)) fields.role = role;
+        }
+        if (!fields.role) return _("follower, precandidate, candidate, leader or down");
+    }
+    if (key == "log" && !ReadJsonlLog(value, fields.log.emplace())) {
+        return _("like [1, 2] or [[1, \"x=1\"], [2, \"y=2\"]], without an entry of term 0");
+    }
+    std::uint64_t* const number = key == "term"       ? &fields.term.emplace()
+                                  : key == "commit"   ? &fields.commit.emplace()
+                                  : key == "snapshot" ? &fields.snapshot
+                                                      : nullptr;
+    if (number != nullptr && !ReadWholeNumber(value, *number)) return _("a whole number from 0 on");
+    return {};
+}
+
+void EmitLogChange(const JsonlFields& fields, JsonlReader::State& state, JsonlLine& line) {
+    const auto [gone, fresh] =
+        std::mismatch(state.log.begin(), state.log.end(), fields.log->begin(), fields.log->end());
+    if (gone == state.log.end() && fresh == fields.log->end()) return;
+    state.log.erase(gone, state.log.end());
+    line.log_events.push_back({.index = state.log.size() + 1,
+                               .entries = Entries({fresh, fields.log->end()}),
+                               .event_kind = LogEventKind::kChangesLog});
+    state.log.insert(state.log.end(), fresh, fields.log->end());
+}
+
+// Orders the events so that a server steps down before its log changes, and wins after.
+void EmitStateChanges(const JsonlFields& fields, JsonlReader::State& state, JsonlLine& line) {
+    using enum LogEventKind;
+    const Term term = fields.term.value_or(state.term);
+    const bool begins = state.role == kBootstraps || state.role == kStops;
+    const LogEventKind role =
+        fields.role.value_or(begins || term != state.term ? kFollows : state.role);
+    const bool changes = role != state.role || term != state.term;
+    const auto note = [&](LogEventKind event_kind) {
+        line.log_events.push_back({.term = term, .event_kind = event_kind});
+    };
+    if (state.role == kBootstraps && term <= 1) note(kBootstraps);
+    if (state.role == kStops && role != kStops) note(kStarts);
+    if (changes && role != kWins) note(role);
+    if (fields.log) EmitLogChange(fields, state, line);
+    if (changes && role == kWins) note(role);
+    if (term != state.term) state.vote.clear();
+    if (!line.vote.empty() && std::exchange(state.vote, line.vote) != line.vote) note(kVotes);
+    if (begins) state.commit = 0;
+    if (fields.commit && std::exchange(state.commit, *fields.commit) != *fields.commit) {
+        line.log_events.push_back({.index = state.commit, .event_kind = kCommits});
+    }
+    state.term = term;
+    state.role = role;
+}
+
+}  // namespace
+
+bool JsonlReader::LooksLikeJsonl(std::string_view line) {
+    const auto has = [&](std::string_view key) { return line.find(key) != std::string_view::npos; };
+    return has("\"server\"") && has("{") &&
+           (has("\"at\"") || has("\"role\"") || has("\"commit\"") || has("\"vote\""));
+}
+
+JsonlLine JsonlReader::Read(std::string_view text) {
+    const auto parts = PartsOfJson(text.substr(std::min(text.find('{'), text.size())));
+    if (!parts || parts->size() % 2 != 0)
+        return {.problem = _("this is no whole JSON object; print each with one call")};
+    JsonlLine line;
+    JsonlFields fields;
+    for (std::size_t i = 0; i < parts->size(); i += 2) {
+        const std::string_view key = Unquoted((*parts)[i]);
+        const MsgId wanted = ReadJsonlField(key, (*parts)[i + 1], line, fields);
+        if (wanted.empty()) continue;
+        return {.problem = FormatText(_("\"{key}\" must be {wanted}"),
+                                      {{"key", key}, {"wanted", wanted}})};
+    }
+    if (line.server.empty() ||
+        (servers_.size() == sim::kServersMax && !servers_.contains(line.server))) {
+        return {.problem = _("\"server\" must name one of 99 servers at most")};
+    }
+    State& state = servers_[line.server];
+    if (fields.role == LogEventKind::kWins && fields.term.value_or(state.term) == 0)
+        return {.problem = _("a leader needs a \"term\" from 1 on")};
+    if (fields.log && fields.snapshot > committed_.size()) {
+        return {.problem =
+                    FormatText(_("the snapshot reaches to index {index}, which no line has shown "
+                                 "in a log and as committed"),
+                               {{"index", fields.snapshot}})};
+    }
+    if (fields.log)
+        fields.log->insert(fields.log->begin(), committed_.begin(),
+                           committed_.begin() + static_cast<std::ptrdiff_t>(fields.snapshot));
+    if (entries_ > kJsonlEntriesMax || (fields.log && fields.log->size() > kJsonlLogMax))
+        return {.problem = _("the logs have become too long; give a shorter run")};
+    EmitStateChanges(fields, state, line);
+    while (committed_.size() < std::min<Index>(state.commit, state.log.size()))
+        committed_.push_back(state.log[committed_.size()]);
+    for (const LogEvent& log_event : line.log_events) entries_ += log_event.entries.size();
+    return line;
+}
+
+}  // namespace raft::logs

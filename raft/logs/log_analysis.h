@@ -1,0 +1,144 @@
+// Analysis of a cluster trace: who led when, why each leader changed, and other incidents.
+//
+// A cause is reported only if log lines prove it. "Unknown" is preferred to a wrong cause.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <vector>
+
+#include "raft/logs/cluster_trace.h"
+
+namespace raft::logs {
+
+// Log events that support a conclusion. They point into the trace, which must outlive them.
+using Evidence = std::vector<const LogEvent*>;
+
+// Why the old leader lost leadership. Code compares these values, so their order matters.
+enum class ChangeCause : std::uint8_t {
+    kFirstLeader,           // The cluster was being bootstrapped.
+    kTransferred,           // It transferred leadership.
+    kTransferredToStop,     // It transferred leadership before shutting down.
+    kTransferredToCompact,  // It transferred leadership to write a snapshot.
+    kStopped,               // It shut down gracefully.
+    kProcessEnded,          // Its process ended without a logged shutdown.
+    kAllRestarted,
+    kStalled,        // It logged that it had been paused.
+    kStalledOnDisk,  // It logged a slow disk write.
+    kFellSilent,     // It missed an expected log line, then continued without a restart.
+    kCutOff,         // It was partitioned from a majority that was running.
+    kOthersDown,     // Too many of the other servers were down.
+    kNoMajority,     // It lost its quorum; whether the others were running is unknown.
+    kDisrupted,      // `other` deposed it with a higher term.
+    // The remaining values mean that the cause is unknown, and say why.
+    kNothingBefore,      // The logs do not name the previous leader.
+    kLogMissing,         // The old leader's log was not supplied.
+    kLeaderBetween,      // Another leader may have been elected in between.
+    kLogEnds,            // The old leader's log ends before its leadership does.
+    kPauseOrPartition,   // A short pause and a short partition look the same.
+    kEitherUnreachable,  // Either it or `other` was briefly unreachable.
+    kNoEvidence,         // No line shows what was wrong.
+};
+
+// The cause of a leader change, with its evidence.
+struct Diagnosis {
+    ChangeCause cause = ChangeCause::kNoEvidence;
+    Evidence evidence{};
+    NodeId other{};  // The second server involved, if the cause has one.
+    // Estimated start and end of the fault; nullopt if the logs do not show them.
+    std::optional<Micros> since{};
+    std::optional<Micros> until{};
+    bool then_ended = false;  // The old leader's process also ended before the next election.
+
+    [[nodiscard]] bool known() const { return cause < ChangeCause::kNothingBefore; }
+};
+
+// One server's leadership of one term.
+struct LeaderTerm {
+    NodeId leader{};
+    Term term = 0;  // 0 if unknown.
+    // The leader's own "won" line or, failing that, the first line that shows it leading.
+    const LogEvent* proof = nullptr;
+    Micros at = 0;              // Time of the election.
+    bool election_seen = true;  // If false, it was already leader at `at`, since an unknown time.
+};
+
+// One change of leader and its diagnosis.
+struct LeaderChange {
+    NodeId from{};    // `kNobody` if unknown or if there was no leader.
+    LeaderTerm to{};  // `to.leader` is `kNobody` if the logs end without a new leader.
+    Diagnosis reason{};
+    std::optional<Micros> leaderless{};  // Lower bound on the time without a leader, if known.
+};
+
+// Something that happened to one server, other than a leader change.
+struct Incident {
+    enum class Kind : std::uint8_t {
+        kDown,
+        kStall,            // Its process was paused.
+        kCutOff,           // It was partitioned from the others.
+        kUnresponsive,     // Either stalled or partitioned.
+        kFailedElections,  // It campaigned `count` times without winning.
+        kJoined,           // It was added to the configuration.
+        kLeft,             // It was removed from the configuration.
+        kSnapshot,         // It needed a snapshot.
+    };
+    Kind kind = Kind::kDown;
+    NodeId server{};
+    Micros from = 0;
+    std::optional<Micros> until{};  // nullopt if it lasts to the end of the logs.
+    Evidence evidence{};
+    std::size_t count = 0;  // Number of log events merged into this incident, if any.
+};
+
+// The result of analyzing a trace. It points into the trace, which must outlive it.
+struct LogAnalysis {
+    std::optional<LeaderTerm> before{};   // The leader at the start of the logs, if any.
+    std::vector<LeaderChange> changes{};  // In term order.
+    std::vector<Incident> incidents{};    // Sorted by start time.
+    NodeId now{};                         // The leader at the end of the logs, or `kNobody`.
+};
+
+// Finds the leader changes, their causes and the incidents in a trace.
+[[nodiscard]] LogAnalysis AnalyzeTrace(const ClusterTrace& trace);
+
+// ---- Internal to the log analyzer ----
+
+// Indexes the events of a trace by server and by peer, in time order. The trace must outlive it.
+class LogEventIndex {
+  public:
+    using Span = std::span<const LogEvent* const>;
+
+    explicit LogEventIndex(const ClusterTrace& trace);
+
+    // Returns all events logged by `server`.
+    [[nodiscard]] Span Of(NodeId server) const { return by_server_[Number(server)]; }
+    // Returns its events in [from, to], limited to the last 300 to bound the cost of a query.
+    [[nodiscard]] Span Of(NodeId server, Micros from, Micros to) const;
+    // Likewise for the events of other servers that have `server` as their peer.
+    [[nodiscard]] Span About(NodeId server, Micros from, Micros to) const;
+    // Returns the previous event of the same server, or null.
+    [[nodiscard]] const LogEvent* Before(const LogEvent& log_event) const;
+
+    // Returns the first of `lines` that has one of `kinds`, or null.
+    template <class... Kinds>
+    [[nodiscard]] static const LogEvent* First(Span lines, Kinds... kinds) {
+        for (const LogEvent* line : lines) {
+            if (line->Is(kinds...)) return line;
+        }
+        return nullptr;
+    }
+
+  private:
+    std::vector<Evidence> by_server_;
+    std::vector<Evidence> by_peer_;
+};
+
+// Diagnoses the change from `old` to `next`. If `next` has no leader, diagnoses what happened to
+// `old` up to `next.at`. `downs` holds the `kDown` incidents, sorted by start time.
+[[nodiscard]] LeaderChange ExplainChange(const ClusterTrace& trace, const LogEventIndex& lines,
+                                         std::span<const Incident> downs, const LeaderTerm& old,
+                                         const LeaderTerm& next);
+
+}  // namespace raft::logs

@@ -1,0 +1,88 @@
+// Streaming reader that extracts the Raft events from log files of any size in one pass.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "raft/logs/cluster_trace.h"
+#include "raft/logs/jsonl_reader.h"
+#include "raft/logs/pattern_matcher.h"
+#include "raft/logs/server_identity.h"
+
+namespace raft::logs {
+
+// The result of reading a set of log files.
+struct LogImport {
+    // One per system and Raft group, ordered by number of election events, most first. Empty if no
+    // election-related line was recognized.
+    std::vector<ClusterTrace> traces{};
+    // Warnings about input that was skipped, one sentence each.
+    std::vector<LocalizedText> caveats{};
+};
+
+// Call `BeginFile` and `Feed` for each file, then `Finish`. Memory is bounded for any input: at
+// most `kLogEventsMax` events are retained, and the oldest are dropped.
+class LogReader {
+  public:
+    static constexpr std::size_t kLogEventsMax = 400'000;
+
+    // `now` is the Unix time. It determines the year of timestamps that have none.
+    explicit LogReader(Micros now) : now_(now) {}
+
+    // Ends the previous file and starts a new one. `name` is used when lines are cited.
+    void BeginFile(std::string name);
+    // Consumes the next chunk of the current file; chunks may split lines. Returns false if the
+    // file does not look like text (a line exceeds 64 MiB), in which case the rest can be skipped.
+    bool Feed(std::string_view bytes);
+    // Returns whether any line of the current file has been recognized so far.
+    [[nodiscard]] bool file_is_known() const { return file_.known; }
+    // Builds the traces. Call once, after the last file.
+    [[nodiscard]] LogImport Finish();
+
+  private:
+    void EndFile();
+    void ReadLine(std::string_view line);
+    void ReadSystemLine(std::string_view line);
+    void ReadJsonlLine(std::string_view line);
+    // Interns a name. Returns 0 if it is empty or unprintable, or if the table is full.
+    NameId NameOf(std::string_view text);
+    NameId GroupOf(const LogFormat& system, std::string_view line);
+    LogSegment& SegmentFor(const LogFormat* system, NameId host, NameId program,
+                           std::optional<Micros> at);
+    void Keep(LogSegment& segment, NamedLogEvent named);
+    [[nodiscard]] ClusterTrace BuildTrace(const LogFormat& system, NameId group) const;
+
+    // Parser state of the current file.
+    struct File {
+        std::uint64_t line = 0;
+        std::string unfinished{};           // Start of an incomplete line, possibly truncated.
+        std::uint64_t unfinished_size = 0;  // Its length before truncation.
+        std::size_t first_segment = 0;
+        Micros last_at = 0;           // Timestamp of the last recognized line.
+        std::uint64_t forwards = 0;   // How often the timestamps increased.
+        std::uint64_t backwards = 0;  // How often they decreased.
+        bool known = false;
+        bool is_jsonl = false;
+        std::uint64_t problems = 0;
+        LocalizedText first_problem{};
+    };
+
+    Micros now_;
+    PatternMatcher patterns_{};
+    JsonlReader jsonl_reader_{};
+    std::vector<std::string> files_{};
+    File file_{};
+    LoggedNames names_{};
+    std::map<std::string_view, NameId> name_ids_{};
+    std::deque<LogSegment> segments_{};
+    std::size_t kept_ = 0;  // Number of events in all segments.
+    bool forgot_ = false;   // Whether old events were dropped.
+    std::vector<LocalizedText> caveats_{};
+    std::vector<LineMatch> matches_{};  // Scratch space for one line.
+    std::string plain_{};               // Scratch space for one unescaped line.
+};
+
+}  // namespace raft::logs

@@ -1,0 +1,287 @@
+// Merges the names of each server (union-find) and infers the writer of anonymous log segments.
+#include "raft/logs/server_identity.h"
+
+#include <algorithm>
+#include <cstdlib>
+#include <numeric>
+
+#include "raft/logs/log_format.h"
+#include "raft/sim/cluster/options.h"
+
+namespace raft::logs {
+
+namespace {
+
+bool IsAddress(std::string_view name) {
+    return name.find(':') != std::string_view::npos;
+}
+
+// "10.0.0.1" of "tcp:10.0.0.1:6643".
+std::string HostOf(std::string_view address) {
+    if (address.starts_with("tcp:") || address.starts_with("ssl:")) address.remove_prefix(4);
+    return std::string(address.substr(0, address.rfind(':')));
+}
+
+// "db1" of "db1.example.org".
+std::string WithoutDomain(const std::string& host) {
+    const bool numeric = host.find_first_not_of("0123456789.") == std::string::npos;
+    return numeric ? host : host.substr(0, host.find('.'));
+}
+
+// Returns whether the peer is certainly a member. A connection error may concern any client.
+bool NamesMember(const LogEvent& log_event) {
+    return !log_event.Is(LogEventKind::kConnectionRefused, LogEventKind::kConnectionClosed,
+                         LogEventKind::kUnresponsive) ||
+           log_event.length > 0;
+}
+
+class ServerIdentifier {
+  public:
+    ServerIdentifier(std::vector<LogSegment> segments, const LoggedNames& names,
+                     ClusterTrace& trace)
+        : segments_(std::move(segments)),
+          names_(names),
+          trace_(trace),
+          same_as_(names.texts.size() + segments_.size()) {
+        std::iota(same_as_.begin(), same_as_.end(), NameId{0});
+    }
+
+    std::vector<std::vector<LogEvent>> Find() {
+        JoinAliases();
+        for (LogSegment& segment : segments_) AttributeBySelfNames(segment);
+        for (LogSegment& segment : segments_) AttributeByWins(segment);
+        for (std::size_t i = 0; i < segments_.size(); ++i) AttributeByElimination(i);
+        MakeServers();
+        return LogEventsByServer();
+    }
+
+  private:
+    NameId Root(NameId name) {
+        while (same_as_[name] != name) name = same_as_[name] = same_as_[same_as_[name]];
+        return name;
+    }
+
+    // Merges addresses into ids. Two ids are never merged, because an address can be reused.
+    void JoinAliases() {
+        for (const auto& pair : names_.aliases) {
+            NameId one = Root(pair.first);
+            NameId other = Root(pair.second);
+            if (IsAddress(names_.texts[one])) std::swap(one, other);
+            if (IsAddress(names_.texts[other])) same_as_[other] = one;
+        }
+        for (LogSegment& segment : segments_) {
+            for (NamedLogEvent& named : segment.log_events) {
+                named.self = Root(named.self);
+                named.peer = Root(named.peer);
+                const LogEvent& log_event = named.log_event;
+                if (named.peer != 0 && NamesMember(log_event)) members_.try_emplace(named.peer);
+                if (log_event.Is(LogEventKind::kSeesLeader, LogEventKind::kLostLeader) &&
+                    log_event.term != 0) {
+                    leaders_[log_event.term] = named.peer;
+                }
+            }
+        }
+    }
+
+    void AttributeTo(LogSegment& segment, NameId writer) {
+        for (NamedLogEvent& named : segment.log_events) named.self = writer;
+        members_[writer].writes = true;
+    }
+
+    // In a file shared by several servers, an anonymous line is attributed from its context.
+    void AttributeBySelfNames(LogSegment& segment) {
+        std::set<NameId> selves;
+        for (const NamedLogEvent& named : segment.log_events) selves.insert(named.self);
+        const bool all_named = selves.erase(0) == 0;
+        if (selves.size() == 1) return AttributeTo(segment, *selves.begin());
+        for (const NameId self : selves) {
+            members_[self].writes = true;
+            members_[self].server.shares_file |= !all_named;
+        }
+        auto& all = segment.log_events;
+        for (std::size_t i = 0; i < all.size() && !selves.empty(); ++i) {
+            NamedLogEvent& named = all[i];
+            if (named.self != 0) continue;
+            if (selves.size() == 2 && selves.contains(named.peer)) {
+                named.self = *selves.begin() + *selves.rbegin() - named.peer;
+            } else if (named.log_event.Is(LogEventKind::kWins) &&
+                       leaders_.contains(named.log_event.term)) {
+                named.self = leaders_[named.log_event.term];
+            } else if (i + 1 < all.size() && LeadsInto(named.log_event, all[i + 1].log_event)) {
+                named.self = all[i + 1].self;
+            }
+        }
+    }
+
+    static bool LeadsInto(const LogEvent& one, const LogEvent& next) {
+        using enum LogEventKind;
+        if (next.at - one.at > 50 * kMillisecond) return false;
+        return (one.Is(kTimesOut) && next.Is(kAsksPreVote)) ||
+               (one.Is(kWins) && next.Is(kNamesServer)) ||
+               (one.Is(kNoQuorum, kHigherTerm) && next.Is(kFollows));
+    }
+
+    static bool IsAttributed(const LogSegment& segment) {
+        return std::ranges::any_of(segment.log_events,
+                                   [](const auto& one) { return one.self != 0; });
+    }
+
+    // Attributes a segment that wins a term to the server that others name as that term's leader.
+    void AttributeByWins(LogSegment& segment) {
+        if (IsAttributed(segment)) return;
+        for (const NamedLogEvent& named : segment.log_events) {
+            if (!named.log_event.Is(LogEventKind::kWins) ||
+                !leaders_.contains(named.log_event.term))
+                continue;
+            return AttributeTo(segment, leaders_[named.log_event.term]);
+        }
+    }
+
+    // "db.log" of "db.log.2.gz".
+    [[nodiscard]] std::string_view BeforeRotation(const LogSegment& segment) const {
+        const std::string_view file = trace_.files[segment.file];
+        return file.substr(0, file.rfind(".log"));
+    }
+
+    // Attributes a segment to the writer of another rotation of the same log, or to the only server
+    // that it does not mention. Failing that, if it takes part in elections, it is a new server.
+    void AttributeByElimination(std::size_t position) {
+        LogSegment& segment = segments_[position];
+        if (IsAttributed(segment)) return;
+        std::set<NameId> peers;
+        bool elects = false;
+        for (const NamedLogEvent& named : segment.log_events) {
+            if (!named.log_event.Is(LogEventKind::kNamesServer, LogEventKind::kAdds))
+                peers.insert(named.peer);
+            elects |= IsAboutElection(named.log_event.event_kind);
+        }
+        for (const LogSegment& other : segments_) {
+            if (other.host != segment.host || BeforeRotation(other) != BeforeRotation(segment))
+                continue;
+            const NameId writer = other.log_events.back().self;
+            if (writer != 0 && !peers.contains(writer)) return AttributeTo(segment, writer);
+        }
+        if (!elects) return;
+        std::vector<NameId> left;
+        for (const auto& [name, member] : members_) {
+            if (!member.writes && !peers.contains(name)) left.push_back(name);
+        }
+        const bool found = left.size() == 1 && members_.size() >= 3;
+        AttributeTo(segment, found ? left[0] : static_cast<NameId>(names_.texts.size() + position));
+    }
+
+    struct Member {
+        bool writes = false;
+        TraceServer server{};
+        std::vector<std::string> choices{};  // Candidate display names, best first.
+        NodeId id{};
+    };
+
+    void GatherOwnNames() {
+        for (const LogSegment& segment : segments_) {
+            for (const NamedLogEvent& named : segment.log_events) {
+                if (named.self == 0) continue;
+                Member& member = members_[named.self];
+                if (named.label != 0) member.choices.assign(1, names_.texts[named.label]);
+                if (std::ranges::count(member.server.files, segment.file) > 0) continue;
+                member.server.files.push_back(segment.file);
+                if (segment.host != 0)
+                    member.choices.push_back(WithoutDomain(names_.texts[segment.host]));
+            }
+        }
+        for (NameId name = 1; name < names_.texts.size(); ++name) {
+            const auto member = members_.find(Root(name));
+            if (member == members_.end()) continue;
+            // Keep only one address: OVSDB logs a different port for each connection.
+            auto& known = member->second.server.other_names;
+            const std::string& text = names_.texts[name];
+            if (!IsAddress(text)) known.insert(known.begin(), text);
+            if (std::ranges::none_of(known, IsAddress) && IsAddress(text)) known.push_back(text);
+        }
+    }
+
+    void AddChoices(Member& member) const {
+        constexpr std::size_t kReadable = 24;  // Excludes UUIDs.
+        for (std::string& name : member.server.other_names) {
+            if (!IsAddress(name) && name.size() <= kReadable) member.choices.push_back(name);
+            if (!IsAddress(name)) continue;
+            const std::string host = HostOf(name);
+            for (const auto& [of, label] : names_.labels) {
+                if (names_.texts[of] == host)
+                    member.choices.push_back(WithoutDomain(names_.texts[label]));
+            }
+            member.choices.push_back(WithoutDomain(host));
+            member.choices.push_back(std::exchange(name, host));
+        }
+        for (const std::string& name : member.server.other_names) member.choices.push_back(name);
+        for (const std::uint32_t file : member.server.files) {
+            member.choices.push_back(
+                trace_.files[file].substr(0, trace_.files[file].rfind(".log")));
+        }
+    }
+
+    void MakeServers() {
+        GatherOwnNames();
+        std::vector<Member*> all;
+        for (const bool writes : {true, false}) {
+            for (auto& [name, member] : members_) {
+                if (member.writes == writes && all.size() < sim::kServersMax)
+                    all.push_back(&member);
+            }
+        }
+        for (Member* member : all) AddChoices(*member);
+        for (Member* member : all) {
+            const auto unique = std::ranges::find_if(member->choices, [&](const std::string& name) {
+                return std::ranges::none_of(all, [&](const Member* other) {
+                    return other != member && std::ranges::count(other->choices, name) > 0;
+                });
+            });
+            member->server.name = unique == member->choices.end() ? "?" : *unique;
+            std::erase(member->server.other_names, member->server.name);
+        }
+        std::ranges::stable_sort(all, {}, [](const Member* member) {
+            const TraceServer& server = member->server;
+            return std::tuple(server.files.empty() ? ~0U : server.files[0], server.name.size(),
+                              server.name);
+        });
+        for (Member* member : all) {
+            trace_.servers.push_back(member->server);
+            member->id = NodeId{static_cast<std::uint32_t>(trace_.servers.size())};
+        }
+    }
+
+    std::vector<std::vector<LogEvent>> LogEventsByServer() {
+        const auto id = [&](NameId name) {
+            return members_.contains(name) ? members_[name].id : kNobody;
+        };
+        std::vector<std::vector<LogEvent>> by_server(trace_.servers.size() + 1);
+        for (LogSegment& segment : segments_) {
+            for (NamedLogEvent& named : segment.log_events) {
+                LogEvent& log_event = named.log_event;
+                log_event.server = id(named.self);
+                log_event.peer = id(named.peer);
+                if (!log_event.Is(LogEventKind::kNamesServer))
+                    by_server[Number(log_event.server)].push_back(std::move(log_event));
+            }
+            segment.log_events.clear();
+        }
+        return by_server;
+    }
+
+    std::vector<LogSegment> segments_;
+    const LoggedNames& names_;
+    ClusterTrace& trace_;
+    // Union-find parents: all names, then one placeholder per segment.
+    std::vector<NameId> same_as_;
+    std::map<NameId, Member> members_{};
+    std::map<Term, NameId> leaders_{};  // As named by their followers.
+};
+
+}  // namespace
+
+std::vector<std::vector<LogEvent>> IdentifyServers(std::vector<LogSegment> segments,
+                                                   const LoggedNames& names, ClusterTrace& trace) {
+    return ServerIdentifier(std::move(segments), names, trace).Find();
+}
+
+}  // namespace raft::logs

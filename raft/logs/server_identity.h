@@ -1,0 +1,54 @@
+// Works out which servers appear in the logs, their names, and which server wrote each line.
+#pragma once
+
+#include <cstdint>
+#include <deque>
+#include <map>
+#include <set>
+#include <span>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "raft/logs/cluster_trace.h"
+
+namespace raft::logs {
+
+// An index into `LoggedNames::texts`; 0 means no name.
+using NameId = std::uint32_t;
+
+// The ids, addresses and host names found in the logs, interned.
+struct LoggedNames {
+    std::deque<std::string> texts{""};
+    std::set<std::pair<NameId, NameId>> aliases{};  // Pairs that name the same server.
+    std::map<NameId, NameId> labels{};  // Human-readable name of an id, address or host.
+};
+
+// A log event whose servers are still given by name.
+struct NamedLogEvent {
+    LogEvent log_event{};
+    NameId self = 0;
+    NameId peer = 0;
+    NameId label = 0;  // The writer's human-readable name.
+    NameId group = 0;  // The Raft group; 0 if it concerns all groups.
+};
+
+// A run of events from one system in one file, usually all written by one server.
+struct LogSegment {
+    const LogFormat* system = nullptr;
+    std::uint32_t file = 0;
+    NameId host = 0;     // From the log collector's prefix.
+    NameId program = 0;  // From the log collector's prefix.
+    bool has_timestamps = false;
+    Micros zone = 0;  // UTC offset.
+    std::deque<NamedLogEvent> log_events{};
+};
+
+// Fills in the servers of the trace, whose system and files must already be set. Returns the events
+// indexed by server number, each on its writer's clock. Element 0 holds the events whose writer is
+// unknown.
+[[nodiscard]] std::vector<std::vector<LogEvent>> IdentifyServers(std::vector<LogSegment> segments,
+                                                                 const LoggedNames& names,
+                                                                 ClusterTrace& trace);
+
+}  // namespace raft::logs

@@ -1,0 +1,49 @@
+// Log patterns for RabbitMQ 4.2.5. Each quorum queue and the metadata store is a Raft group.
+#include "raft/logs/log_format.h"
+
+namespace raft::logs {
+
+constexpr Product kRabbitMqProducts[] = {{"RabbitMQ", 5 * kSecond}};
+
+constexpr LinePattern kRabbitMqLines[] = {
+    {LogEventKind::kStarts, "starting Ra system: coordination"},
+    {LogEventKind::kNamesServer, "node           : {self}"},
+    {LogEventKind::kStops, "SIGTERM received - shutting down"},
+    {LogEventKind::kStops, "RabbitMQ is asked to stop"},
+    {LogEventKind::kTimesOut, "setting election timeout|Leader monitor down"},
+    {LogEventKind::kTimesOut, "may be down, setting pre-vote timeout"},
+    {LogEventKind::kWins, "candidate -> leader in term: {term}"},
+    {LogEventKind::kTransfersLeadership, "leader -> await_condition in term: {term}"},
+    {LogEventKind::kHigherTerm, "leader -> follower in term: {term}"},
+    {LogEventKind::kSeesLeader, "detected a new leader |,{peer}|in term {term}"},
+    {LogEventKind::kVotes, "granting vote for |,{peer}|for term {term}"},
+    {LogEventKind::kConnectionClosed, " down: connection_closed|node {peer}"},
+    {LogEventKind::kUnresponsive, " down: net_tick_timeout|node {peer}"},
+    {LogEventKind::kReaches, "rabbit on node {peer}| up"},
+};
+
+static std::string_view RabbitMqGroupOf(std::string_view line) {
+    for (const char* const name : {"queue '", "RabbitMQ metadata store", "rabbit_stream_coord"}) {
+        const std::size_t at = line.find(name);
+        if (at != std::string_view::npos) return line.substr(at, line.find(": ", at) - at);
+    }
+    return {};
+}
+
+// Before joining the cluster, each server leads a metadata store of its own and then discards it.
+static void InferRabbitMqEvents(std::vector<LogEvent>& log_events, Micros /*election_timeout*/) {
+    Term later = kNumberMax;
+    for (auto log_event = log_events.rbegin(); log_event != log_events.rend(); ++log_event) {
+        if (log_event->Is(LogEventKind::kWins) && log_event->term >= later)
+            log_event->event_kind = LogEventKind::kBootstraps;
+        if (log_event->Is(LogEventKind::kWins, LogEventKind::kSeesLeader)) later = log_event->term;
+    }
+}
+
+constexpr LogFormat kRabbitMq{.products = kRabbitMqProducts,
+                              .lines = kRabbitMqLines,
+                              .sticky_leader = false,
+                              .infer_events = InferRabbitMqEvents,
+                              .group_of = RabbitMqGroupOf};
+
+}  // namespace raft::logs

@@ -1,0 +1,44 @@
+// The bodies of the injectable bugs that do not fit on their guard line (rules.h lists all bugs).
+// Everything here is deliberately wrong, and a correct server depends on none of it.
+#include "raft/protocol/node.h"
+
+namespace raft {
+
+// heartbeat-without-check: skips step 2 of AppendEntries if the request has no entries. The leader
+// then counts this log as a replica up to prevLogIndex.
+bool Node::SkipsConsistencyCheck(const AppendEntries& request) const {
+    return Broken(Rule::kCheckHeartbeats) && request.entries.empty();
+}
+
+void Node::AcceptUnchecked(const Message& message, const AppendEntries& request) {
+    EmitAppend(message, request, AppendVerdict::kUnchecked);
+    ReplyTrue(message, request, request.prev.index);
+}
+
+// always-truncate: step 3 treats any entry after `prev` as a conflict, so a delayed request deletes
+// entries that were already acknowledged.
+std::optional<Index> Node::FirstIndexAfter(EntryId prev) const {
+    if (prev.index >= log_.last_index()) return std::nullopt;
+    return prev.index + 1;
+}
+
+// keep-after-conflict: steps 3 and 4 overwrite the conflicting entries but keep those that follow
+// the request's last entry, which violates Log Matching.
+void Node::OverwriteInPlace(const AppendEntries& request, Index conflict) {
+    const Index last_new = request.prev.index + request.entries.size();
+    if (last_new >= log_.last_index()) return DeleteEntriesFrom(conflict);
+    const Entries tail = log_.Slice(last_new + 1, log_.last_index() - last_new);
+    TruncateLog(conflict - 1);
+    EmitLogDeletion(conflict, last_new);
+    AppendNewEntries(request);
+    for (const Entry& entry : tail) AppendToLog(entry);
+    EmitLogChange(LogReason::kKept, last_new + 1, log_.last_index());
+}
+
+// read-own-state: the leader serves a read without checking that it has not been deposed.
+void Node::ReadWithoutConfirming(std::uint64_t read, NodeId from) {
+    EmitLeaderRead({read, from, last_applied_}, ReadReason::kOwnState);
+    FinishRead(read, from, last_applied_);
+}
+
+}  // namespace raft

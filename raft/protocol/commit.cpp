@@ -1,0 +1,45 @@
+// The leader's commit rule (§5.3, §5.4.2; dissertation §3.5, §3.6.2).
+#include "raft/protocol/commit.h"
+
+#include "raft/base/check.h"
+#include "raft/protocol/node.h"
+
+namespace raft {
+
+// Figure 2, Leaders, last rule: set commitIndex = N if a majority has matchIndex >= N,
+// N > commitIndex, and log[N].term == currentTerm.
+void Node::MaybeCommit() {
+    if (Broken(Rule::kLeaveWhenCommitted) && !IsVoter(id_)) return StepDown(RoleReason::kLeftEarly);
+
+    // The leader's own matchIndex is what it has on disk (dissertation §10.2.1).
+    const Index replicated = MajorityValue(&Progress::match, saved_index_);
+    const Index n = LimitCommitByLeases(replicated);  // Extension; without leases, n == replicated.
+    const CommitJudgement judged =
+        JudgeCommit(log_, current_term_, commit_index_, n, options_.rules);
+    if (judged.verdict != CommitVerdict::kAdvanced) return EmitCommitHeldBack(judged, replicated);
+
+    if (judged.entry_term != current_term_) return AdvanceCommit(n, CommitReason::kAnyTerm);
+    AdvanceCommit(n, CommitReason::kMajority);
+    StartDeferredReads();
+    AfterConfigurationCommit();
+}
+
+CommitJudgement JudgeCommit(const Log& log, Term current_term, Index commit_index, Index n,
+                            const Rules& rules) {
+    RAFT_CHECK(n <= log.last_index());
+    if (n <= commit_index) return {CommitVerdict::kNothing, n, 0};
+
+    // An entry from an earlier term can be on a majority and still be overwritten (Figure 8). It is
+    // committed only indirectly, by a later entry from the current term.
+    const Term term = *log.TermAt(n);
+    if (term != current_term && !rules.Broken(Rule::kCommitOwnTermOnly)) {
+        return {CommitVerdict::kOlderTerm, n, term};
+    }
+    return {CommitVerdict::kAdvanced, n, term};
+}
+
+bool Node::CommittedOwnTerm() const {
+    return log_.TermAt(commit_index_) == current_term_;
+}
+
+}  // namespace raft

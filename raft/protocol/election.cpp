@@ -1,0 +1,76 @@
+// Figure 2, "Candidates": starting an election, counting votes, and becoming leader (§5.2;
+// dissertation §3.4).
+#include "raft/base/check.h"
+#include "raft/protocol/node.h"
+
+namespace raft {
+
+void Node::Campaign(RoleReason reason) {
+    if (!election_timer_runs()) return;
+    // There is no higher term. Resetting the timer keeps it from being due forever.
+    if (current_term_ >= kNumberMax) return ResetElectionTimer(TimerReason::kLastTerm);
+    // A transfer skips the pre-vote, which would fail because the old leader is still active.
+    const bool pre_vote = options_.prevote != PreVote::kOff && reason != RoleReason::kTransfer;
+    if (pre_vote) return BecomePreCandidate(reason);
+    BecomeCandidate(reason);
+}
+
+// Figure 2, Candidates: becoming a candidate starts an election.
+void Node::BecomeCandidate(RoleReason reason) {
+    const Role before = role();
+
+    // Increment currentTerm and vote for self. Saved counts that vote once it is durable.
+    Emit(TermChanged{current_term_, current_term_ + 1, std::nullopt});
+    EnterTerm(current_term_ + 1, id_);
+    state_ = Candidate{};
+    Emit(RoleChanged{before, Role::kCandidate, current_term_, reason});
+    Emit(VotedForSelf{current_term_});
+
+    // Reset the election timer.
+    ResetElectionTimer(TimerReason::kElection);
+
+    // Send RequestVote to all other voters. The requests wait for the disk: otherwise a crash could
+    // leave a candidate collecting votes for a term or a log that it no longer has.
+    const RequestVote request{.last_entry = log_.last(),
+                              .transfer = reason == RoleReason::kTransfer};
+    for (const NodeId voter : configuration().Members()) {
+        if (voter != id_ && IsVoter(voter)) SendAfterPersist(voter, request);
+    }
+}
+
+// Figure 2, Candidates: with votes from a majority, become leader. A candidate that has lost keeps
+// waiting until its timer expires or it hears from the winner.
+void Node::CountVote(NodeId voter, bool granted) {
+    auto* const state = std::get_if<Candidate>(&state_);
+    if (state == nullptr) {
+        return EmitVoteCount(voter, granted, CountVerdict::kNotCandidate, /*pre=*/false);
+    }
+    const CountVerdict verdict = RecordVote(state->votes, voter, granted);
+    EmitVoteCount(voter, granted, verdict, /*pre=*/false);
+    if (state->votes.TallyIn(configuration()) == Tally::kWon) BecomeLeader();
+}
+
+CountVerdict Node::RecordVote(VoteReplies& votes, NodeId voter, bool granted) const {
+    if (!IsVoter(voter)) return CountVerdict::kNotAVoter;
+    // The network can duplicate a reply.
+    if (votes.Of(voter) != Answer::kNone) return CountVerdict::kRepeated;
+    votes.Add(voter, granted);
+    return CountVerdict::kCounted;
+}
+
+// Figure 2, Leaders: upon election, send an initial AppendEntries to every server.
+void Node::BecomeLeader() {
+    RAFT_CHECK(role() == Role::kCandidate);
+    InitLeaderState();
+    Emit(RoleChanged{Role::kCandidate, Role::kLeader, current_term_, RoleReason::kWonElection});
+    SetLeader(id_);
+    if (!options_.noop || Broken(Rule::kNoopIsAnEntry)) return Heartbeat();
+
+    // Entries from earlier terms are committed only along with one from this term (§5.4.2). A no-op
+    // provides that entry without waiting for a client (§8; dissertation §6.4).
+    AppendAndSend({current_term_, nullptr}, LogReason::kNoop);
+    AppendExtraNoops();
+    if (PersistsBeforeSending()) Heartbeat();  // The no-op was not sent; announce the leadership.
+}
+
+}  // namespace raft

@@ -1,0 +1,115 @@
+// Log entries and their payloads: client commands, configurations, session requests and no-ops.
+#pragma once
+
+#include <cstdint>
+#include <memory>
+#include <string>
+#include <variant>
+#include <vector>
+
+#include "raft/protocol/configuration.h"
+#include "raft/protocol/types.h"
+
+namespace raft {
+
+// An update of the key-value store (state_machine.h). Opaque to the protocol.
+struct Operation {
+    enum class Kind : std::uint8_t { kPut, kIncrement, kDelete };
+
+    Kind kind = Kind::kPut;
+    std::string key{};
+    std::string value{};      // kPut only.
+    std::int64_t amount = 0;  // kIncrement only.
+
+    bool operator==(const Operation&) const = default;
+};
+
+// A client's command. With a nonzero serial number it belongs to the client's session and executes
+// at most once (§8; dissertation §6.3). Serial number 0 means no session.
+struct Command {
+    Operation operation{};
+    ClientId client{};
+    std::uint64_t serial = 0;
+
+    bool operator==(const Command&) const = default;
+};
+
+// Opens a client session (RegisterClient in dissertation §6.3). Commands with serial numbers up to
+// `after` belong to an earlier, expired session and are treated as duplicates.
+struct OpenSession {
+    ClientId client{};
+    std::uint64_t after = 0;
+
+    bool operator==(const OpenSession&) const = default;
+};
+
+// The payload of the entry that a new leader appends (§8).
+struct Noop {
+    bool operator==(const Noop&) const = default;
+};
+
+using Payload = std::variant<Noop, Command, Configuration, OpenSession>;
+
+// A log entry. The payload is immutable, so that servers, messages and disks can share it.
+struct Entry {
+    Term term = 0;
+    std::shared_ptr<const Payload> payload{};  // Null is a no-op.
+
+    // Each of these three returns null if the payload is of another kind.
+    [[nodiscard]] const Configuration* configuration() const {
+        return payload == nullptr ? nullptr : std::get_if<Configuration>(payload.get());
+    }
+    [[nodiscard]] const Command* command() const {
+        return payload == nullptr ? nullptr : std::get_if<Command>(payload.get());
+    }
+    [[nodiscard]] const OpenSession* session() const {
+        return payload == nullptr ? nullptr : std::get_if<OpenSession>(payload.get());
+    }
+    [[nodiscard]] bool noop() const {
+        return payload == nullptr || std::holds_alternative<Noop>(*payload);
+    }
+
+    // Compares the terms and the contents of the payloads.
+    bool operator==(const Entry& other) const;
+};
+
+// Whether the payloads are equal, regardless of the terms.
+[[nodiscard]] bool SameContent(const Entry& a, const Entry& b);
+
+// An immutable sequence of entries. Copies share one allocation; an empty sequence has none.
+class Entries {
+  public:
+    Entries() = default;
+    explicit Entries(const std::vector<Entry>& entries);
+
+    [[nodiscard]] bool empty() const { return size_ == 0; }
+    [[nodiscard]] std::size_t size() const { return size_; }
+    [[nodiscard]] const Entry& operator[](std::size_t i) const {
+        return entries_[static_cast<std::ptrdiff_t>(i)];
+    }
+    [[nodiscard]] const Entry* begin() const { return entries_.get(); }
+    [[nodiscard]] const Entry* end() const { return begin() + size_; }
+
+    class Builder;
+
+  private:
+    std::shared_ptr<const Entry[]> entries_{};  // Null when empty.
+    std::size_t size_ = 0;
+};
+
+// Builds Entries of a known size in a single allocation.
+class Entries::Builder {
+  public:
+    explicit Builder(std::size_t size);
+
+    void Add(const Entry& entry);
+    // REQUIRES: Add was called exactly `size` times.
+    [[nodiscard]] Entries Build();
+
+  private:
+    std::shared_ptr<Entry[]> entries_{};
+    std::size_t size_ = 0;
+    std::size_t added_ = 0;
+};
+
+}  // namespace raft

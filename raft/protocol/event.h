@@ -1,0 +1,450 @@
+// The trace events that a Node emits in Ready::events, each with a named reason or verdict. Events
+// are small, trivially copyable values. Durations are on the emitting server's local clock.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <type_traits>
+#include <variant>
+
+#include "raft/protocol/commit.h"
+#include "raft/protocol/message.h"
+#include "raft/protocol/progress.h"
+#include "raft/protocol/types.h"
+#include "raft/protocol/vote.h"
+
+namespace raft {
+
+enum class Timer : std::uint8_t {
+    kElection,   // The election timeout (§5.2).
+    kHeartbeat,  // The leader's next heartbeat round (§5.2).
+    kQuorum,     // The leader's next CheckQuorum (dissertation §6.2).
+    kTransfer,   // The deadline of a leadership transfer (dissertation §3.10).
+    kLeases,     // The expiry of a follower lease that blocks a commit.
+};
+
+enum class Role : std::uint8_t { kFollower, kPreCandidate, kCandidate, kLeader };
+
+// Why a server changed its role (Figure 4).
+enum class RoleReason : std::uint8_t {
+    kStarted,           // It started or restarted, always as a follower.
+    kElectionTimeout,   // Its election timeout elapsed (§5.2).
+    kManualCampaign,    // The user forced an election.
+    kTransfer,          // It received TimeoutNow (dissertation §3.10).
+    kPreVoteWon,        // A majority granted its pre-vote (dissertation §9.6).
+    kPreVoteLost,       // Its pre-vote can no longer reach a majority.
+    kWonElection,       // A majority voted for it (§5.2).
+    kHigherTerm,        // It saw a higher term (§5.1).
+    kLeaderOfThisTerm,  // As a candidate, it heard from the leader of its term (§5.2).
+    kNoQuorum,          // CheckQuorum failed after an election timeout (dissertation §6.2).
+    kQuorumTimeout,     // CheckQuorum failed after NodeOptions::quorum_timeout.
+    kRemoved,           // As leader, it committed a configuration in which it has no vote (§6).
+    kLeftEarly,         // Bug leave-at-once: that configuration is not committed yet.
+    kGiven,             // Set by Node::Become.
+};
+
+struct RoleChanged {
+    Role from = Role::kFollower;
+    Role to = Role::kFollower;
+    Term term = 0;
+    RoleReason reason = RoleReason::kStarted;
+};
+
+// currentTerm increased, and votedFor was reset (§5.1).
+struct TermChanged {
+    Term from = 0;
+    Term to = 0;
+    std::optional<NodeId> source{};  // The sender of the higher term; nullopt for its own election.
+};
+
+// A RequestVote was decided. If a real vote was granted, votedFor is now the candidate.
+struct VoteJudged {
+    Candidacy candidacy{};
+    VoteVerdict verdict = VoteVerdict::kGranted;
+    Ballot ballot{};          // The voter's state before the decision.
+    bool pre = false;         // A pre-vote.
+    bool overridden = false;  // A leadership transfer overrode leader stickiness.
+    // Microseconds since the last leader contact (kLeaderHeard, kLeaderNamed) or since the restart
+    // (kRestarted); otherwise 0.
+    std::uint32_t ago = 0;
+};
+
+// The server voted for itself on starting an election (§5.2).
+struct VotedForSelf {
+    Term term = 0;
+};
+
+enum class CountVerdict : std::uint8_t {
+    kCounted,       // The reply was recorded, whether granted or rejected.
+    kRepeated,      // This voter has already replied.
+    kNotAVoter,     // The sender is not a voter in the current configuration.
+    kNotCandidate,  // The receiver is not a candidate.
+};
+
+// A reply to RequestVote arrived, or the candidate's own vote became durable.
+struct VoteCounted {
+    NodeId voter{};
+    Term term = 0;
+    bool granted = false;
+    CountVerdict verdict = CountVerdict::kCounted;
+    std::uint32_t votes = 0;           // Votes granted so far by Configuration::voters.
+    std::uint32_t needed = 0;          // The size of their majority.
+    std::uint32_t votes_outgoing = 0;  // The same two for C_old if joint; otherwise 0.
+    std::uint32_t needed_outgoing = 0;
+    bool pre = false;  // A pre-vote.
+};
+
+// The server learned the leader of its term, or no longer knows one (nullopt).
+struct LeaderChanged {
+    std::optional<NodeId> leader{};
+    Term term = 0;
+};
+
+enum class TimerReason : std::uint8_t {
+    kStarted,       // The server started.
+    kLeaderHeard,   // It received an RPC from the current leader (§5.2).
+    kRunsOn,        // The same with NodeOptions::timer_runs_on: `length` is the time remaining.
+    kLeaderGone,    // The leader closed its connection.
+    kVoteGranted,   // It granted a vote (Figure 2).
+    kVoteRejected,  // Bug refusal-restarts-timer: it rejected a vote request.
+    kElection,      // It started an election (§5.2).
+    kLastTerm,      // It cannot start an election, because its term is kNumberMax.
+    kSteppedDown,   // It stepped down as leader.
+    kFixed,         // Node::FixElectionTimeout changed the length, but not the elapsed time.
+    kPreVote,       // It started a pre-vote (dissertation §9.6).
+};
+
+// The election timer was reset with a new length.
+struct TimerRestarted {
+    Micros length = 0;
+    TimerReason reason = TimerReason::kStarted;
+};
+
+// The outcome of an AppendEntries. The steps are those of Figure 2.
+enum class AppendVerdict : std::uint8_t {
+    kAccepted,        // Success: the logs match at prevLogIndex, and steps 3 to 5 run.
+    kStaleTerm,       // Rejected in step 1: term < currentTerm.
+    kTooShort,        // Rejected in step 2: the log ends before prevLogIndex.
+    kConflict,        // Rejected in step 2: the entry at prevLogIndex has a different term.
+    kBelowCommit,     // Success up to commitIndex, with no change: prevLogIndex < commitIndex.
+    kUnchecked,       // Bug heartbeat-without-check: success although the logs do not match.
+    kCommitted,       // Dropped: prevLogTerm contradicts the entry at commitIndex.
+    kInvalidRequest,  // Dropped: the request is malformed.
+    kFromOwnTerm,     // Dropped: the receiver is itself the leader.
+};
+
+// An AppendEntries was decided.
+struct AppendJudged {
+    NodeId leader{};
+    Term term = 0;
+    AppendVerdict verdict = AppendVerdict::kAccepted;
+    EntryId prev{};
+    std::uint32_t entries = 0;   // The number of entries in the request.
+    std::uint32_t appended = 0;  // How many of them are new to this log.
+    Term own_term_at_prev = 0;   // kConflict, kCommitted: the receiver's term at prevLogIndex.
+    Index own_last = 0;          // The receiver's last index afterwards.
+    bool outdated = false;       // Whether term < currentTerm.
+};
+
+enum class LogReason : std::uint8_t {
+    kProposed,       // The leader appended a client's command.
+    kNoop,           // A new leader appended its no-op (§8).
+    kReplicated,     // A follower appended the leader's entries.
+    kConflict,       // A follower deleted entries that conflict with the leader's (§5.3).
+    kDropped,        // Bug always-truncate: it deleted entries without checking for a conflict.
+    kKept,           // Bug keep-after-conflict: it kept the entries after a conflict.
+    kGiven,          // Set by Node::Become.
+    kConfiguration,  // The leader appended a configuration (§6).
+    kCompacted,      // A snapshot replaced a prefix of the log (§7).
+    kInstalled,      // A snapshot replaced the entire log (§7).
+};
+
+// The entries [first_changed, last_changed] were removed (kConflict, kDropped, kCompacted,
+// kInstalled) or added (all other reasons). The range is empty if last_changed < first_changed.
+struct LogChanged {
+    LogReason reason = LogReason::kProposed;
+    Index first_changed = 0;
+    Index last_changed = 0;
+    Index first_index = 1;  // This and the next two describe the log afterwards.
+    Index last_index = 0;
+    Term last_term = 0;
+};
+
+enum class ProgressReason : std::uint8_t {
+    kAccepted,           // An acknowledgement updated matchIndex and nextIndex.
+    kBackedOff,          // A rejection decreased nextIndex (§5.3).
+    kAlreadyKnown,       // Ignored: an acknowledgement at or below matchIndex.
+    kOutdatedRejection,  // Ignored: a rejection that is not about nextIndex - 1.
+    kOldTermRejection,   // Ignored: a rejection of a request from an earlier term.
+    kAcknowledgedSince,  // Ignored: a rejection that may be older than an acknowledgement.
+    kRejectedInFlight,   // A pipelined request was rejected; see Progress::needs_resend.
+    kLost,               // The follower has lost entries that it had acknowledged.
+    kBeforeLoss,         // Ignored: an acknowledgement that may be older than such a loss.
+    kImplausible,        // Ignored: an acknowledgement beyond the end of the leader's log.
+    kUnknownPeer,        // Ignored: the sender is not a member.
+    kResent,             // The entries after matchIndex are resent, following kRejectedInFlight.
+    kNeedsSnapshot,      // The next entry is compacted, so a snapshot is sent (§7).
+    kChunkStored,        // The follower has `stored` of `total` bytes.
+    kChunkResent,        // A chunk went a whole round without a reply and is resent.
+    kInstalled,          // The follower installed the snapshot, or did not need it.
+    kChunkOutOfDate,     // Ignored: a reply that is not about the snapshot being sent.
+    kChunkKnown,         // Ignored: a reply that reports no progress on it.
+};
+
+// The leader processed a follower's reply, or otherwise changed its Progress.
+struct ProgressJudged {
+    NodeId follower{};
+    ProgressReason reason = ProgressReason::kAccepted;
+    ProgressState state = ProgressState::kProbe;  // This and the next two: afterwards.
+    Index next = 0;
+    Index match = 0;
+    bool fast = false;       // kBackedOff: whether fast backoff was used.
+    Term conflict_term = 0;  // kBackedOff: this and the next are the reply's hints.
+    Index conflict_index = 0;
+    Index snapshot_index = 0;  // For snapshots: lastIncludedIndex.
+    std::uint64_t stored = 0;  // For snapshots: the bytes that the follower has.
+    std::uint64_t total = 0;   // For snapshots: the size in bytes.
+    Index rejected_index = 0;  // For rejections: the request's prevLogIndex.
+};
+
+enum class CommitReason : std::uint8_t {
+    kMajority,      // The leader's commit rule (§5.3).
+    kLeaderCommit,  // Step 5 of AppendEntries.
+    kGiven,         // Set by Node::Become.
+    kSnapshot,      // A snapshot was installed (§7).
+    kAnyTerm,       // Bug count-old-terms: the entry is from an earlier term.
+    kOwnLog,        // Bug commit-own-log: step 5 went beyond the last new entry.
+};
+
+struct CommitAdvanced {
+    CommitReason reason = CommitReason::kMajority;
+    Index from = 0;
+    Index to = 0;
+    Term entry_term = 0;  // The term of the entry at `to`.
+    bool joint = false;   // kMajority: majorities of both C_old and C_new were needed (§6).
+};
+
+enum class HoldBackReason : std::uint8_t {
+    kOlderTerm,      // The entry is from an earlier term (§5.4.2).
+    kLeaseHolder,    // `holder` has a follower lease and lacks the entry.
+    kRemovedHolder,  // `holder` was removed, but its follower lease has not expired.
+    kOlderLeases,    // Leases granted by an earlier leader may not have expired.
+    kUnmatched,      // On a follower: its entries are not yet known to match the leader's (§5.3).
+};
+
+// Entries up to `index` are on a majority, but this server may not mark them committed yet.
+struct CommitHeldBack {
+    Index index = 0;  // For kUnmatched, this is leaderCommit.
+    Term entry_term = 0;
+    Term current_term = 0;
+    HoldBackReason reason = HoldBackReason::kOlderTerm;
+    NodeId holder{};
+    Micros lease_remaining = 0;  // For leases: the time until the blocking lease expires.
+    Index matched = 0;           // kUnmatched: the logs are known to match up to this index.
+};
+
+enum class ConfigurationReason : std::uint8_t {
+    kStarted,   // It was loaded from stable storage.
+    kAppended,  // Its entry was appended (§6).
+    kReturned,  // A later configuration's entry was deleted (dissertation §4.1).
+    kSnapshot,  // It came with a snapshot (§7).
+};
+
+// A different configuration took effect on this server. The counts are the sizes of its lists.
+struct ConfigurationChanged {
+    Index index = 0;  // Its log index; 0 for the initial configuration.
+    ConfigurationReason reason = ConfigurationReason::kAppended;
+    std::uint32_t voters = 0;
+    std::uint32_t outgoing = 0;
+    std::uint32_t learners = 0;
+};
+
+enum class IgnoreReason : std::uint8_t {
+    kStaleTerm,     // It is from an earlier term.
+    kNotIgnored,    // Bug count-old-answers: a reply from an earlier term is processed anyway.
+    kNotLeader,     // Only a leader handles this message.
+    kMisaddressed,  // It is addressed to another server, or comes from the receiver itself.
+    kImplausible,   // A number in it exceeds kNumberMax.
+    kNotMyLeader,   // A TimeoutNow or ReadIndexReply that is not from the receiver's leader.
+    kCandidate,     // A TimeoutNow, but the receiver is already a candidate.
+    kNotAVoter,     // A TimeoutNow, but the receiver is not a voter.
+    kUnknownPeer,   // The sender is not a member.
+    kUnknownRead,   // A ReadIndexReply that matches no forwarded read.
+    kNoPreVotes,    // A reply to a pre-vote that is no longer in progress.
+};
+
+struct MessageIgnored {
+    NodeId from{};
+    MessageType type = MessageType::kRequestVote;
+    Term term = 0;
+    IgnoreReason reason = IgnoreReason::kStaleTerm;
+};
+
+// The outcome of Node::Propose.
+struct ProposalJudged {
+    bool accepted = false;
+    std::optional<NodeId> leader{};  // If rejected: the leader to redirect to, if known.
+    EntryId entry{};                 // If accepted: the new entry.
+    bool transferring = false;       // Rejected because of a leadership transfer.
+};
+
+// ---- Snapshots (§7) ----
+
+// The server took a snapshot of its state machine and compacted its log.
+struct SnapshotTaken {
+    EntryId last_included{};
+    std::uint64_t size = 0;  // In bytes.
+};
+
+enum class SnapshotVerdict : std::uint8_t {
+    kInstalled,       // It was the last chunk, and the snapshot is installed.
+    kStored,          // The chunk was stored.
+    kWrongOffset,     // Rejected: wrong offset, because a chunk was lost or duplicated.
+    kOlder,           // Rejected: the leader has since started sending a newer snapshot.
+    kNotNeeded,       // Acknowledged with no change: lastIncludedIndex <= commitIndex.
+    kStaleTerm,       // Rejected: term < currentTerm.
+    kFromOwnTerm,     // Dropped: the receiver is itself the leader.
+    kInvalidRequest,  // Dropped: the request is malformed or contradicts a committed entry.
+    kUnreadable,      // Dropped: the state machine cannot parse the data.
+};
+
+// An InstallSnapshot was decided (Figure 13).
+struct SnapshotJudged {
+    NodeId leader{};
+    Term term = 0;
+    SnapshotVerdict verdict = SnapshotVerdict::kInstalled;
+    EntryId last_included{};
+    std::uint64_t offset = 0;  // The chunk's byte offset.
+    std::uint64_t size = 0;    // The chunk's size in bytes.
+    std::uint64_t stored = 0;  // The bytes received of this snapshot afterwards.
+    bool kept_log = false;     // kInstalled: the entries after the snapshot were retained.
+};
+
+// ---- Membership (§6; dissertation chapter 4) ----
+
+enum class ChangeKind : std::uint8_t {
+    kAdd,         // Add a learner, and promote it once it has caught up.
+    kAddLearner,  // Add a non-voting member.
+    kAddNow,      // Add a voter without letting it catch up.
+    kPromote,     // Make a learner a voter once it has caught up.
+    kDemote,      // Make a voter a learner.
+    kRemove,      // Remove a voter or a learner.
+    kReplace,     // Change to a given set of voters, always by joint consensus.
+};
+
+enum class ChangeVerdict : std::uint8_t {
+    kAccepted,
+    kNotLeader,
+    kTransferring,  // A leadership transfer is in progress.
+    kInProgress,    // Another change is in progress (dissertation §4.1).
+    kNoOwnCommit,   // The leader has not yet committed an entry of its term.
+    kAlreadyVoter,
+    kAlreadyLearner,
+    kNotAMember,
+    kNotALearner,
+    kLastVoter,   // No voter would remain.
+    kSameVoters,  // Nothing would change.
+};
+
+// The outcome of Node::ChangeMembership.
+struct ChangeJudged {
+    ChangeKind kind = ChangeKind::kAdd;
+    ChangeVerdict verdict = ChangeVerdict::kAccepted;
+    NodeId server{};        // Unused for kReplace.
+    bool catch_up = false;  // Accepted, and new servers catch up before they vote.
+    bool early = false;     // Accepted only because of the bug change-before-commit.
+    bool unasked = false;   // As in MembershipChange.
+};
+
+enum class CatchUpReason : std::uint8_t {
+    kRoundBegun,   // A round started that replicates the log up to `target`.
+    kCaughtUp,     // Done: the round took less than an election timeout.
+    kHasWholeLog,  // Done: the round took longer, but the server has the whole log.
+    kTooSlow,      // The change is aborted: ten rounds were not enough, or one timed out.
+};
+
+// A step in catching up a new server (dissertation §4.2.1).
+struct CatchUpEvent {
+    NodeId server{};
+    CatchUpReason reason = CatchUpReason::kRoundBegun;
+    std::uint32_t round = 0;
+    Index target = 0;
+    Micros lasted = 0;  // The duration of the round that just ended.
+};
+
+// ---- Leadership transfer (dissertation §3.10) ----
+
+enum class TransferReason : std::uint8_t {
+    kStarted,         // The leader stops accepting commands and brings the target up to date.
+    kTimeoutNowSent,  // The target has the whole log, and TimeoutNow was sent.
+    kAborted,         // The transfer did not finish within an election timeout.
+    kNotLeader,       // This and the following are reasons for rejecting the request.
+    kTargetIsSelf,
+    kNotAVoter,
+    kInProgress,
+};
+
+struct TransferEvent {
+    NodeId target{};
+    TransferReason reason = TransferReason::kStarted;
+    Index match = 0;  // The target's matchIndex.
+    Index last = 0;   // The leader's last log index.
+};
+
+// ---- Reads (§8; dissertation §6.4) ----
+
+enum class ReadMode : std::uint8_t {
+    kReadIndex,      // Confirm leadership with a heartbeat round.
+    kLease,          // Rely on the leader lease, falling back to kReadIndex.
+    kFollowerLease,  // Like kLease, but a follower that holds a lease may also serve the read.
+    kValidated,      // This and the following modes are implemented outside Node.
+    kSnapshot,
+    kLocal,
+};
+
+enum class ReadReason : std::uint8_t {
+    kRoundBegun,          // readIndex is recorded, and a heartbeat round starts.
+    kJoinedRound,         // readIndex is recorded, and the read is batched into the next round.
+    kWaitsForOwnTerm,     // The leader must first commit an entry of its term.
+    kConfirmed,           // A majority replied to a round that started after the read.
+    kLeaderLeaseValid,    // The leader lease is valid (dissertation §6.4.1).
+    kNoLease,             // No valid lease: a leader falls back to ReadIndex, a follower redirects.
+    kLeaseRevoked,        // No lease, because of a leadership transfer in this term.
+    kNoLeases,            // No lease, because NodeOptions::HasLeases() is false.
+    kFollowerLeaseValid,  // The follower lease is valid.
+    kForwarded,           // A follower asked the leader for a readIndex.
+    kIndexLearned,        // The follower received that readIndex.
+    kOwnState,            // Bug read-own-state: served without confirming leadership.
+    kTooEarly,            // Bug read-before-commit: the leader does not wait for its first commit.
+    kNoLeader,            // Failed: no leader is known.
+    kNotLeader,           // Failed: the client is redirected to the leader.
+    kSteppedDown,         // Failed: the leader stepped down.
+    kLeaderLost,          // Failed: the follower's leader changed after it forwarded the read.
+};
+
+struct ReadJudged {
+    std::uint64_t read = 0;  // The identifier passed to Node::Read.
+    ReadReason reason = ReadReason::kRoundBegun;
+    Index index = 0;  // readIndex: what must be applied before the read is served.
+    std::uint64_t round = 0;
+    NodeId other{};   // The follower that forwarded the read, or a follower's leader, or none.
+    Micros left = 0;  // The time remaining on the lease; negative if it has expired.
+};
+
+enum class LeaseReason : std::uint8_t { kGranted, kRenewed };
+
+// A follower accepted a lease from the leader.
+struct LeaseTaken {
+    LeaseReason reason = LeaseReason::kGranted;
+    Micros left = 0;  // The time remaining on it.
+    Term term = 0;
+};
+
+using Event = std::variant<RoleChanged, TermChanged, VoteJudged, VotedForSelf, VoteCounted,
+                           LeaderChanged, TimerRestarted, AppendJudged, LogChanged, ProgressJudged,
+                           CommitAdvanced, CommitHeldBack, ConfigurationChanged, MessageIgnored,
+                           ProposalJudged, SnapshotTaken, SnapshotJudged, ChangeJudged,
+                           CatchUpEvent, TransferEvent, ReadJudged, LeaseTaken>;
+static_assert(std::is_trivially_copyable_v<Event>, "events must stay cheap to copy and discard");
+
+}  // namespace raft

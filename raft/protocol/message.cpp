@@ -1,0 +1,170 @@
+// The names of the message types, and the table of their fields.
+#include "raft/protocol/message.h"
+
+#include <array>
+#include <string_view>
+#include <vector>
+
+#include "raft/base/check.h"
+
+namespace raft {
+
+MessageType TypeOf(const Message& message) {
+    static constexpr std::array<MessageType, 9> kByBody = {
+        MessageType::kRequestVote,     MessageType::kRequestVoteReply,
+        MessageType::kAppendEntries,   MessageType::kAppendEntriesReply,
+        MessageType::kInstallSnapshot, MessageType::kInstallSnapshotReply,
+        MessageType::kTimeoutNow,      MessageType::kReadIndex,
+        MessageType::kReadIndexReply,
+    };
+    static_assert(kByBody.size() == std::variant_size_v<MessageBody>);
+
+    if (const auto* request = std::get_if<RequestVote>(&message.body)) {
+        return request->pre ? MessageType::kPreVote : MessageType::kRequestVote;
+    }
+    if (const auto* reply = std::get_if<RequestVoteReply>(&message.body)) {
+        return reply->pre ? MessageType::kPreVoteReply : MessageType::kRequestVoteReply;
+    }
+    return kByBody.at(message.body.index());
+}
+
+const char* NameOf(MessageType type) {
+    switch (type) {
+        case MessageType::kRequestVote:
+            return "RequestVote";
+        case MessageType::kRequestVoteReply:
+            return "RequestVoteReply";
+        case MessageType::kPreVote:
+            return "PreVote";
+        case MessageType::kPreVoteReply:
+            return "PreVoteReply";
+        case MessageType::kAppendEntries:
+            return "AppendEntries";
+        case MessageType::kAppendEntriesReply:
+            return "AppendEntriesReply";
+        case MessageType::kInstallSnapshot:
+            return "InstallSnapshot";
+        case MessageType::kInstallSnapshotReply:
+            return "InstallSnapshotReply";
+        case MessageType::kTimeoutNow:
+            return "TimeoutNow";
+        case MessageType::kReadIndex:
+            return "ReadIndex";
+        case MessageType::kReadIndexReply:
+            return "ReadIndexReply";
+    }
+    return nullptr;
+}
+
+bool IsHeartbeat(const Message& message) {
+    const auto* append = std::get_if<AppendEntries>(&message.body);
+    return append != nullptr && append->entries.empty();
+}
+
+bool IsReply(MessageType type) {
+    return std::string_view(NameOf(type)).ends_with("Reply");
+}
+
+MessageBody EmptyBody(MessageType type) {
+    switch (type) {
+        case MessageType::kRequestVote:
+            return RequestVote{};
+        case MessageType::kRequestVoteReply:
+            return RequestVoteReply{};
+        case MessageType::kPreVote:
+            return RequestVote{.pre = true};
+        case MessageType::kPreVoteReply:
+            return RequestVoteReply{.pre = true};
+        case MessageType::kAppendEntries:
+            return AppendEntries{};
+        case MessageType::kAppendEntriesReply:
+            return AppendEntriesReply{};
+        case MessageType::kInstallSnapshot:
+            return InstallSnapshot{.done = true};
+        case MessageType::kInstallSnapshotReply:
+            return InstallSnapshotReply{.done = true};
+        case MessageType::kTimeoutNow:
+            return TimeoutNow{};
+        case MessageType::kReadIndex:
+            return ReadIndex{};
+        case MessageType::kReadIndexReply:
+            return ReadIndexReply{};
+    }
+    RAFT_CHECK(false);
+}
+
+// ---- Fields ----
+
+namespace {
+
+using Fields = std::vector<MessageField>;
+
+Fields FieldsOf(RequestVote& body) {
+    Fields fields = {{"last_index", &body.last_entry.index}, {"last_term", &body.last_entry.term}};
+    if (!body.pre) fields.push_back({"transfer", &body.transfer});
+    return fields;
+}
+
+Fields FieldsOf(RequestVoteReply& body) {
+    return {{"granted", &body.granted}};
+}
+
+Fields FieldsOf(AppendEntries& body) {
+    return {{"prev_index", &body.prev.index},
+            {"prev_term", &body.prev.term},
+            {"entries", &body.entries},
+            {"commit", &body.leader_commit},
+            {"round", &body.round},
+            {"lease", &body.lease},
+            {"lease_since", &body.lease_since}};
+}
+
+Fields FieldsOf(AppendEntriesReply& body) {
+    return {{"success", &body.success},
+            {"match", &body.match},
+            {"prev_index", &body.prev_index},
+            {"conflict_term", &body.conflict_term},
+            {"conflict_index", &body.conflict_index},
+            {"last_index", &body.last_index},
+            {"round", &body.round},
+            {"clock", &body.clock}};
+}
+
+Fields FieldsOf(InstallSnapshot& body) {
+    return {{"snapshot_index", &body.last_included.index},
+            {"snapshot_term", &body.last_included.term},
+            {"offset", &body.offset},
+            {"data", &body.data},
+            {"done", &body.done, true},
+            {"config", &body.config},
+            {"round", &body.round}};
+}
+
+Fields FieldsOf(InstallSnapshotReply& body) {
+    return {{"success", &body.success},
+            {"snapshot_index", &body.snapshot_index},
+            {"stored", &body.stored},
+            {"done", &body.done, true},
+            {"round", &body.round}};
+}
+
+Fields FieldsOf(TimeoutNow&) {
+    return {};
+}
+Fields FieldsOf(ReadIndex& body) {
+    return {{"read", &body.read}};
+}
+Fields FieldsOf(ReadIndexReply& body) {
+    return {{"read", &body.read}, {"index", &body.index}};
+}
+
+}  // namespace
+
+std::vector<MessageField> FieldsOf(Message& message) {
+    Fields fields = {{"term", &message.term}};
+    const Fields own = std::visit([](auto& body) { return FieldsOf(body); }, message.body);
+    fields.insert(fields.end(), own.begin(), own.end());
+    return fields;
+}
+
+}  // namespace raft

@@ -1,0 +1,157 @@
+// The RPCs of Raft as plain data (Figures 2 and 13). Requests and replies are separate one-way
+// messages, which the network may lose, delay, duplicate or reorder.
+#pragma once
+
+#include <cstdint>
+#include <memory>
+#include <string>
+#include <utility>
+#include <variant>
+#include <vector>
+
+#include "raft/protocol/configuration.h"
+#include "raft/protocol/entry.h"
+#include "raft/protocol/types.h"
+
+namespace raft {
+
+// Figure 2, RequestVote RPC.
+struct RequestVote {
+    EntryId last_entry{};   // lastLogTerm and lastLogIndex.
+    bool pre = false;       // A pre-vote, which changes no state (dissertation §9.6).
+    bool transfer = false;  // Part of a leadership transfer, so it overrides leader stickiness.
+
+    bool operator==(const RequestVote&) const = default;
+};
+
+struct RequestVoteReply {
+    bool granted = false;  // voteGranted.
+    bool pre = false;      // Replies to a pre-vote.
+
+    bool operator==(const RequestVoteReply&) const = default;
+};
+
+// Figure 2, AppendEntries RPC. Without entries it is a heartbeat.
+struct AppendEntries {
+    EntryId prev{};  // prevLogTerm and prevLogIndex.
+    Entries entries{};
+    Index leader_commit = 0;  // leaderCommit.
+    std::uint64_t round = 0;  // Leader::round, echoed in the reply.
+    // Grants a follower lease of length `lease` (0 for none), starting at `lease_since`, which is
+    // the `clock` of an earlier reply from this follower. See leases.cpp.
+    Micros lease = 0;
+    Micros lease_since = 0;
+};
+
+// Figure 2 has only `success`. The other fields identify the request and speed up log repair.
+struct AppendEntriesReply {
+    bool success = false;
+    Index match = 0;       // On success: the logs match up to this index.
+    Index prev_index = 0;  // The request's prevLogIndex; 0 in a reply to a stale term.
+    // After a failed consistency check: the follower's term at prevLogIndex and its first index in
+    // that term; or 0 and its last index + 1 if its log is too short (end of §5.3).
+    Term conflict_term = 0;
+    Index conflict_index = 0;
+    Index last_index = 0;     // The follower's last log index.
+    std::uint64_t round = 0;  // The request's round; 0 in a reply to a stale term.
+    Micros clock = 0;         // The follower's local clock, for its next lease.
+
+    bool operator==(const AppendEntriesReply&) const = default;
+};
+
+// Figure 13, InstallSnapshot RPC: one chunk of a snapshot.
+struct InstallSnapshot {
+    EntryId last_included{};                    // lastIncludedTerm and lastIncludedIndex.
+    std::uint64_t offset = 0;                   // The chunk's byte offset in the snapshot.
+    std::shared_ptr<const std::string> data{};  // The chunk; null means empty.
+    bool done = false;                          // Whether this is the last chunk.
+    // lastConfig (dissertation Figure 5.3). If null, the receiver uses the one that it knows.
+    std::shared_ptr<const Configuration> config{};
+    std::uint64_t round = 0;  // Leader::round, echoed in the reply.
+};
+
+struct InstallSnapshotReply {
+    bool success = false;      // False if the chunk was not the one expected.
+    Index snapshot_index = 0;  // The request's lastIncludedIndex; 0 in a reply to a stale term.
+    std::uint64_t stored = 0;  // Bytes received so far, which is the next offset to send.
+    bool done = false;         // The snapshot is installed, or was not needed.
+    std::uint64_t round = 0;
+
+    bool operator==(const InstallSnapshotReply&) const = default;
+};
+
+// Tells the target of a leadership transfer to start an election immediately (dissertation §3.10).
+struct TimeoutNow {
+    bool operator==(const TimeoutNow&) const = default;
+};
+
+// Sent by a follower to ask the leader for a readIndex (dissertation §6.4).
+struct ReadIndex {
+    std::uint64_t read = 0;  // The follower's identifier for the read, echoed in the reply.
+
+    bool operator==(const ReadIndex&) const = default;
+};
+
+struct ReadIndexReply {
+    std::uint64_t read = 0;
+    Index index = 0;  // readIndex.
+
+    bool operator==(const ReadIndexReply&) const = default;
+};
+
+using MessageBody =
+    std::variant<RequestVote, RequestVoteReply, AppendEntries, AppendEntriesReply, InstallSnapshot,
+                 InstallSnapshotReply, TimeoutNow, ReadIndex, ReadIndexReply>;
+
+struct Message {
+    NodeId from{};  // leaderId or candidateId in a request.
+    NodeId to{};
+    Term term = 0;  // The sender's currentTerm (§5.1); for pre-votes, see prevote.cpp.
+    MessageBody body{};
+};
+
+// The message types as scripts, JSON and the UI name them.
+enum class MessageType : std::uint8_t {
+    kRequestVote,
+    kRequestVoteReply,
+    kPreVote,
+    kPreVoteReply,
+    kAppendEntries,
+    kAppendEntriesReply,
+    kInstallSnapshot,
+    kInstallSnapshotReply,
+    kTimeoutNow,
+    kReadIndex,
+    kReadIndexReply,
+};
+
+// PreVote and PreVoteReply have no structs of their own.
+constexpr std::size_t kMessageTypes = std::variant_size_v<MessageBody> + 2;
+
+[[nodiscard]] MessageType TypeOf(const Message& message);
+
+// Returns a static string such as "AppendEntriesReply".
+[[nodiscard]] const char* NameOf(MessageType type);
+
+// Whether `message` is an AppendEntries without entries (§5.2).
+[[nodiscard]] bool IsHeartbeat(const Message& message);
+
+[[nodiscard]] bool IsReply(MessageType type);
+
+// Returns a body of this type with default fields, except that `done` is true where it exists.
+[[nodiscard]] MessageBody EmptyBody(MessageType type);
+
+// A field's name in JSON and in the `inject` command, and a pointer to its value.
+struct MessageField {
+    const char* name;
+    std::variant<std::uint64_t*, Micros*, bool*, Entries*, std::shared_ptr<const std::string>*,
+                 std::shared_ptr<const Configuration>*>
+        value;
+    bool otherwise = false;  // The value of a boolean field that a script omits.
+};
+
+// Lists `term`, then the fields of the body, as pointers into `message`. All code that parses,
+// prints or hashes messages uses this list.
+[[nodiscard]] std::vector<MessageField> FieldsOf(Message& message);
+
+}  // namespace raft

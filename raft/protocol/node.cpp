@@ -1,0 +1,364 @@
+// Figure 2, "All Servers": message dispatch, terms, changes to the log, persistence and applying.
+#include "raft/protocol/node.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "raft/base/check.h"
+
+namespace raft {
+
+namespace {
+
+// Combines lambdas into one visitor for std::visit.
+template <class... Each>
+struct Handler : Each... {
+    using Each::operator()...;
+};
+template <class... Each>
+Handler(Each...) -> Handler<Each...>;
+
+bool Plausible(EntryId id) {
+    return id.term <= kNumberMax && id.index <= kNumberMax;
+}
+
+// Whether all terms, indexes and offsets are small enough that arithmetic on them cannot overflow.
+bool Plausible(const Message& message) {
+    const auto fits = Handler{
+        [](const RequestVote& vote) { return Plausible(vote.last_entry); },
+        [](const RequestVoteReply&) { return true; },
+        [](const AppendEntries& append) {
+            return Plausible(append.prev) && append.leader_commit <= kNumberMax;
+        },
+        [](const AppendEntriesReply& reply) {
+            return reply.match <= kNumberMax && reply.prev_index <= kNumberMax &&
+                   reply.conflict_index <= kNumberMax && reply.last_index <= kNumberMax;
+        },
+        [](const InstallSnapshot& install) {
+            return Plausible(install.last_included) && install.offset <= kNumberMax;
+        },
+        [](const InstallSnapshotReply& reply) {
+            return reply.snapshot_index <= kNumberMax && reply.stored <= kNumberMax;
+        },
+        [](const TimeoutNow&) { return true; },
+        [](const ReadIndex&) { return true; },
+        [](const ReadIndexReply& reply) { return reply.index <= kNumberMax; },
+    };
+    return message.term <= kNumberMax && std::visit(fits, message.body);
+}
+
+// The three RPCs of the paper, whose receivers reject a stale term themselves in step 1.
+bool ReceiverChecksTerm(const Message& message) {
+    return std::holds_alternative<RequestVote>(message.body) ||
+           std::holds_alternative<AppendEntries>(message.body) ||
+           std::holds_alternative<InstallSnapshot>(message.body);
+}
+
+}  // namespace
+
+// ---- Starting ----
+
+Node::Node(NodeId id, std::shared_ptr<const Configuration> initial, const NodeOptions& options,
+           std::uint64_t seed)
+    : id_(id), initial_(std::move(initial)), options_(options), random_(seed) {
+    RAFT_CHECK(initial_ != nullptr);
+    configurations_.push_back({0, initial_});
+    ResetElectionTimer(TimerReason::kStarted);
+}
+
+void Node::Restart(const DiskState& disk) {
+    const Role before = role();
+    current_term_ = disk.hard.term;
+    voted_for_ = disk.hard.vote;
+    log_ = disk.log;
+    snapshot_ = disk.snapshot;
+
+    // Volatile state is lost. The server learns commitIndex again from the leader.
+    commit_index_ = log_.base().index;
+    last_applied_ = commit_index_;
+    last_applying_ = commit_index_;
+    state_ = Follower{};
+    leader_.reset();
+    incoming_.reset();
+    forwarded_.clear();
+    saved_index_ = log_.last_index();
+    pending_writes_.clear();
+    slice_ = {};
+    hard_state_unsaved_ = false;
+    first_unsaved_.reset();
+    snapshot_unsaved_ = false;
+    ready_.Clear();
+
+    // Advancing the clock puts all timestamps sent before the crash below started_at_, so that
+    // AcceptLease can recognize them.
+    clock_ += 1;
+    started_at_ = clock_;
+    lease_until_ = 0;
+    leader_heard_at_ = kDistantPast;
+    // A server in term 0 has never replied to a leader, so no lease depends on it.
+    restarted_at_ = current_term_ > 0 ? clock_ : kDistantPast;
+
+    RebuildConfigurations();
+    Emit(RoleChanged{before, Role::kFollower, current_term_, RoleReason::kStarted});
+    ResetElectionTimer(TimerReason::kStarted);
+}
+
+void Node::Become(const GivenState& given) {
+    RAFT_CHECK(given.commit <= given.disk.log.last_index());
+    Restart(given.disk);
+    restarted_at_ = kDistantPast;
+    ready_.Clear();
+    if (!log_.empty()) EmitLogChange(LogReason::kGiven, log_.first_index(), log_.last_index());
+    if (given.role == Role::kCandidate) state_ = Candidate{{{id_}, {}}};
+    if (given.role == Role::kPreCandidate) state_ = PreCandidate{{{id_}, {}}};
+    if (given.role == Role::kLeader) {
+        leader_ = id_;
+        InitLeaderState();
+    }
+    Emit(RoleChanged{Role::kFollower, given.role, current_term_, RoleReason::kGiven});
+    if (leader_.has_value()) Emit(LeaderChanged{leader_, current_term_});
+    if (given.commit > commit_index_) AdvanceCommit(given.commit, CommitReason::kGiven);
+    last_applied_ = commit_index_;
+    last_applying_ = commit_index_;
+}
+
+void Node::SetOptions(const NodeOptions& options) {
+    const NodeOptions before = options_;
+    options_ = options;
+    // Follower leases of the old length may still be outstanding.
+    if (options.lease < before.lease || options.clock_drift_bound < before.clock_drift_bound) {
+        shortened_leases_until_ =
+            std::max(shortened_leases_until_, clock_ + MaxFollowerLease(before));
+    }
+    if (leading() == nullptr) return;
+    const bool timing = options.election_timeout_min != before.election_timeout_min ||
+                        options.quorum_timeout != before.quorum_timeout ||
+                        options.trust != before.trust ||
+                        options.check_quorum != before.check_quorum;
+    if (!timing) return;
+    // The followers' earlier replies were given under the old timing.
+    RevokeLeaderLease();
+    for (Progress& progress : leader_state().progress) progress.heard_at = clock_;
+    leader_state().quorum_due = clock_ + options.QuorumTimeout();
+}
+
+// ---- Terms and roles ----
+
+void Node::Step(const Message& message) {
+    if (message.to != id_ || message.from == id_)
+        return Ignore(message, IgnoreReason::kMisaddressed);
+    if (!Plausible(message)) return Ignore(message, IgnoreReason::kImplausible);
+
+    // Two extensions come before the term rule, because their purpose is to keep the term from
+    // rising: pre-vote (dissertation §9.6) and leader stickiness (§6; dissertation §4.2.3).
+    if (const auto* request = std::get_if<RequestVote>(&message.body)) {
+        if (request->pre) return HandlePreVote(message, *request);
+        const auto disruptive = JudgeDisruption(message, *request);
+        if (disruptive.has_value()) return EmitVote(message, *request, *disruptive);
+    }
+    if (const auto* reply = std::get_if<RequestVoteReply>(&message.body)) {
+        if (reply->pre) return HandlePreVoteReply(message, *reply);
+    }
+
+    // Figure 2, All Servers: a higher term in any request or response is adopted (§5.1).
+    if (message.term > current_term_) AdoptTerm(message.term, message.from);
+
+    // A stale RPC is rejected, which tells its sender the newer term. Other stale messages are
+    // dropped (§5.1).
+    if (message.term < current_term_ && !ReceiverChecksTerm(message)) {
+        const bool counts = Broken(Rule::kIgnoreStaleReplies) && IsReply(TypeOf(message));
+        Ignore(message, counts ? IgnoreReason::kNotIgnored : IgnoreReason::kStaleTerm);
+        if (!counts) return;
+    }
+    Dispatch(message);
+}
+
+void Node::Dispatch(const Message& message) {
+    const auto handler = Handler{
+        [&](const RequestVote& body) { HandleRequestVote(message, body); },
+        [&](const RequestVoteReply& body) { CountVote(message.from, body.granted); },
+        [&](const AppendEntries& body) { HandleAppendEntries(message, body); },
+        [&](const AppendEntriesReply& body) { HandleAppendEntriesReply(message, body); },
+        [&](const InstallSnapshot& body) { HandleInstallSnapshot(message, body); },
+        [&](const InstallSnapshotReply& body) { HandleInstallSnapshotReply(message, body); },
+        [&](const TimeoutNow&) { HandleTimeoutNow(message); },
+        [&](const ReadIndex& body) { HandleReadIndex(message, body); },
+        [&](const ReadIndexReply& body) { HandleReadIndexReply(message, body); },
+    };
+    std::visit(handler, message.body);
+}
+
+// Sets currentTerm and converts to follower (§5.1). A follower's election timer is not reset:
+// otherwise a fast server with an outdated log could keep an electable one from ever campaigning.
+void Node::AdoptTerm(Term term, NodeId source) {
+    Emit(TermChanged{current_term_, term, source});
+    EnterTerm(term, std::nullopt);
+    BecomeFollower(RoleReason::kHigherTerm);
+}
+
+// votedFor is cleared only here, together with a change of term: one vote per term (§5.2).
+void Node::EnterTerm(Term term, std::optional<NodeId> voted_for) {
+    RAFT_CHECK(term > current_term_);
+    current_term_ = term;
+    voted_for_ = voted_for;
+    hard_state_unsaved_ = true;
+    // A partial snapshot and a follower lease are tied to the previous term's leader.
+    incoming_.reset();
+    lease_until_ = 0;
+    SetLeader(std::nullopt);
+}
+
+void Node::BecomeFollower(RoleReason reason) {
+    const Role before = role();
+    if (before == Role::kFollower) return;
+    if (before == Role::kLeader) FailPendingReads();
+    state_ = Follower{};
+    Emit(RoleChanged{before, Role::kFollower, current_term_, reason});
+    if (before == Role::kLeader) ResetElectionTimer(TimerReason::kSteppedDown);
+}
+
+// Ends this server's leadership without a change of term.
+void Node::StepDown(RoleReason reason) {
+    SetLeader(std::nullopt);
+    BecomeFollower(reason);
+}
+
+// Figure 2, Followers and Candidates: an RPC from the current leader converts a candidate to a
+// follower and resets the election timer (§5.2).
+void Node::RecognizeLeader(NodeId leader) {
+    BecomeFollower(RoleReason::kLeaderOfThisTerm);
+    SetLeader(leader);
+    leader_heard_at_ = clock_;
+    if (!Broken(Rule::kHeartbeatResetsTimer)) ResetElectionTimer(TimerReason::kLeaderHeard);
+}
+
+void Node::SetLeader(std::optional<NodeId> leader) {
+    if (leader_ == leader) return;
+    leader_ = leader;
+    Emit(LeaderChanged{leader_, current_term_});
+    FailForwardedReads();
+}
+
+Role Node::role() const {
+    if (std::holds_alternative<Leader>(state_)) return Role::kLeader;
+    if (std::holds_alternative<Candidate>(state_)) return Role::kCandidate;
+    if (std::holds_alternative<PreCandidate>(state_)) return Role::kPreCandidate;
+    return Role::kFollower;
+}
+
+// ---- The log ----
+
+void Node::AdvanceCommit(Index index, CommitReason reason) {
+    RAFT_CHECK(index > commit_index_ && index <= log_.last_index());
+    const bool joint = reason == CommitReason::kMajority && configuration().joint();
+    Emit(CommitAdvanced{reason, commit_index_, index, *log_.TermAt(index), joint});
+    commit_index_ = index;
+}
+
+void Node::AppendToLog(Entry entry) {
+    const Index index = log_.last_index() + 1;
+    const Configuration* const configuration = entry.configuration();
+    // A configuration takes effect as soon as it is in the log (§6).
+    if (configuration != nullptr)
+        configurations_.push_back({index, {entry.payload, configuration}});
+    log_.Append(std::move(entry));
+    MarkUnsaved(index);
+    if (configuration != nullptr) AfterConfigurationChange(ConfigurationReason::kAppended);
+}
+
+// Deletes all entries after `last`.
+void Node::TruncateLog(Index last) {
+    RAFT_CHECK(last >= commit_index_);  // HandleAppendEntries never finds a conflict below it.
+    log_.TruncateAfter(last);
+    slice_ = {};
+    saved_index_ = std::min(saved_index_, last);
+    MarkUnsaved(last + 1);
+    if (configuration_index() <= last) return;
+    // The server falls back to the previous configuration (dissertation §4.1).
+    while (configuration_index() > last) configurations_.pop_back();
+    AfterConfigurationChange(ConfigurationReason::kReturned);
+}
+
+void Node::MarkUnsaved(Index first) {
+    first_unsaved_ = std::min(first_unsaved_.value_or(first), first);
+}
+
+// Log::Slice, cached.
+Entries Node::Slice(Index first, std::size_t count) {
+    const std::size_t taken = std::min<std::size_t>(count, log_.last_index() + 1 - first);
+    if (taken == 0) return {};
+    if (slice_first_ != first || slice_.size() != taken) {
+        slice_ = log_.Slice(first, taken);
+        slice_first_ = first;
+    }
+    return slice_;
+}
+
+// ---- Persisting and applying ----
+
+void Node::TakeReady(Ready& ready) {
+    ready.Clear();
+    ready.TakeFrom(ready_);
+    if (MustSave()) RequestWrite(ready);
+    RequestApply(ready);
+}
+
+void Node::DiscardReady() {
+    Ready discarded;
+    TakeReady(discarded);
+}
+
+// Figure 2, "Persistent state": currentTerm, votedFor and the log go to stable storage.
+void Node::RequestWrite(Ready& ready) {
+    ready.write_number = ++last_write_number_;
+    if (hard_state_unsaved_) {
+        ready.hard_state = HardState{current_term_, voted_for_};
+        if (Broken(Rule::kVoteOnDisk)) ready.hard_state->vote.reset();
+    }
+    if (snapshot_unsaved_) ready.snapshot = snapshot_;
+    if (first_unsaved_.has_value()) {
+        ready.first_changed = first_unsaved_;
+        ready.entries = Slice(*first_unsaved_, log_.last_index() + 1 - *first_unsaved_);
+    }
+    const bool self_vote = hard_state_unsaved_ && voted_for_ == id_;
+    pending_writes_.push_back({ready.write_number, log_.last(), self_vote ? current_term_ : 0});
+    hard_state_unsaved_ = false;
+    first_unsaved_.reset();
+    snapshot_unsaved_ = false;
+}
+
+void Node::Saved(std::uint64_t write_number) {
+    Term self_vote_term = 0;
+    auto write = pending_writes_.begin();
+    for (; write != pending_writes_.end() && write->number <= write_number; ++write) {
+        self_vote_term = std::max(self_vote_term, write->self_vote_term);
+        // The entries may have been replaced while they were being written.
+        if (log_.Matches(write->last)) saved_index_ = std::max(saved_index_, write->last.index);
+    }
+    pending_writes_.erase(pending_writes_.begin(), write);
+
+    // A server's own vote and entries count only once they are durable, like anyone else's
+    // (dissertation §3.8, §10.2.1).
+    if (self_vote_term == current_term_ && candidate() != nullptr) CountVote(id_, true);
+    if (leading() == nullptr) return;
+    if (PersistsBeforeSending()) {
+        for (Progress& progress : leader_state().progress) SendPending(progress);
+    }
+    MaybeCommit();
+}
+
+// Figure 2, All Servers: if commitIndex > lastApplied, apply the entries in between (§5.3). The
+// caller applies them and then advances lastApplied through Applied.
+void Node::RequestApply(Ready& ready) {
+    if (ApplyLimit() <= last_applying_) return;
+    ready.apply_first = last_applying_ + 1;
+    ready.apply_last = ApplyLimit();
+    last_applying_ = ready.apply_last;
+}
+
+void Node::Applied(Index index) {
+    RAFT_CHECK(index >= last_applied_ && index <= last_applying_);
+    last_applied_ = index;
+}
+
+}  // namespace raft

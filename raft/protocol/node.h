@@ -1,0 +1,495 @@
+// Node is one Raft server: the state and the rules of Figure 2, plus the dissertation's extensions.
+//
+// Like etcd's RawNode it is a deterministic state machine that does no I/O. The caller feeds it an
+// input (Step, Tick, Propose ...), carries out the resulting Ready (TakeReady), and reports
+// completion (Saved, Applied). A copy of a Node is an independent server in the same state.
+//
+// README.md maps every line of Figure 2 to a function. Throughout the protocol, a bare "§5.2" or
+// "Figure 2" refers to the extended Raft paper; the dissertation is always named.
+#pragma once
+
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
+#include <utility>
+#include <variant>
+#include <vector>
+
+#include "raft/protocol/configuration.h"
+#include "raft/protocol/event.h"
+#include "raft/protocol/log.h"
+#include "raft/protocol/message.h"
+#include "raft/protocol/node_options.h"
+#include "raft/protocol/progress.h"
+#include "raft/protocol/ready.h"
+#include "raft/protocol/roles.h"
+#include "raft/protocol/snapshot.h"
+#include "raft/protocol/types.h"
+
+namespace raft {
+
+// The contents of a server's stable storage (Figure 2, "Persistent state").
+struct DiskState {
+    HardState hard{};
+    Log log{};
+    std::shared_ptr<const Snapshot> snapshot{};  // Null if the log has never been compacted.
+};
+
+// An initial state chosen by a script (the `given` command) or by a test.
+struct GivenState {
+    DiskState disk{};
+    Index commit = 0;
+    Role role = Role::kFollower;
+};
+
+struct ProposeResult {
+    bool accepted = false;
+    EntryId entry{};                 // If accepted: the new entry, which is not committed yet.
+    std::optional<NodeId> leader{};  // If rejected: the leader to redirect to, if known.
+};
+
+// The timer that fires next, and the time remaining on it.
+struct TimerState {
+    Timer timer = Timer::kElection;
+    Micros left = 0;
+};
+
+// All times and durations are in microseconds on this server's local clock.
+class Node {
+  public:
+    // Creates a follower with empty storage. `initial` (not null) is the configuration in effect
+    // until the log contains one. `seed` determines all election timeouts.
+    Node(NodeId id, std::shared_ptr<const Configuration> initial, const NodeOptions& options,
+         std::uint64_t seed);
+
+    // Recovers from a crash: loads `disk`, discards all volatile state, and becomes a follower
+    // (Figure 2, "State"; dissertation §3.8).
+    void Restart(const DiskState& disk);
+    // Forces the server into `given`. The whole log counts as durable, and all committed entries as
+    // applied. REQUIRES: given.commit <= given.disk.log.last_index().
+    void Become(const GivenState& given);
+
+    // ---- Inputs. Call TakeReady after each. ----
+
+    // Processes one received message. A malformed message is ignored or rejected, never fatal.
+    void Step(const Message& message);
+    // Advances the local clock and fires the timers that are due. REQUIRES: elapsed >= 0.
+    void Tick(Micros elapsed);
+    // Appends a client's command and starts replicating it. Rejected unless this server is the
+    // leader and no leadership transfer is in progress.
+    ProposeResult Propose(std::shared_ptr<const Payload> payload);
+    // Starts an election or a pre-vote now. Does nothing unless election_timer_runs().
+    void Campaign(RoleReason reason);
+    // Reports that `server` closed its connection. If it was the leader, the election timer
+    // restarts without NodeOptions::suspect_after.
+    void LeaderGone(NodeId server);
+    // Starts a heartbeat round now. Does nothing unless this server is the leader.
+    void Heartbeat();
+    // Reports that all writes up to Ready::write_number `write_number` are durable.
+    void Saved(std::uint64_t write_number);
+    // Reports that the state machine has applied all entries up to `index`.
+    // REQUIRES: last_applied() <= index, and a Ready has asked to apply `index`.
+    void Applied(Index index);
+    // Starts a linearizable read (§8; dissertation §6.4). The result appears in Ready::reads, now
+    // or after a later input, under the caller's identifier `read`.
+    void Read(ReadMode mode, std::uint64_t read);
+    // Starts a membership change (§6; dissertation chapter 4) if the verdict is kAccepted.
+    ChangeVerdict ChangeMembership(const MembershipChange& change);
+    // Returns the verdict of ChangeMembership without changing anything.
+    [[nodiscard]] ChangeVerdict JudgeChange(const MembershipChange& change) const;
+    // Starts a leadership transfer (dissertation §3.10) if the result is kStarted.
+    TransferReason TransferLeadership(NodeId target);
+    // Returns the result of TransferLeadership without changing anything.
+    [[nodiscard]] TransferReason JudgeTransfer(NodeId target) const;
+    // Replaces the log up to `index` with a snapshot; `data` is the state machine at `index` (§7).
+    // REQUIRES: log().base().index < index <= min(commit_index(), last_applied()), data not null.
+    void Compact(Index index, std::shared_ptr<const std::string> data);
+
+    // Saves memory without any observable effect; see Log::ShareWith.
+    void ShareLogWith(const Log& other) { log_.ShareWith(other); }
+
+    // Changes the options of a running server. Changing a timing option revokes the leader lease.
+    void SetOptions(const NodeOptions& options);
+    // Fixes the election timeout at `length`, or randomizes it again (nullopt). The running timer
+    // takes the new length and keeps its elapsed time.
+    void FixElectionTimeout(std::optional<Micros> length);
+
+    // ---- Output ----
+
+    // Replaces the contents of `ready` with all output produced since the previous call.
+    void TakeReady(Ready& ready);
+    // Takes the output and drops it.
+    void DiscardReady();
+    // Returns false only if TakeReady would produce an empty Ready.
+    [[nodiscard]] bool HasReady() const {
+        return !ready_.events.empty() || !ready_.messages.empty() ||
+               !ready_.messages_after_persist.empty() || !ready_.reads.empty() || MustSave() ||
+               last_applying_ < ApplyLimit();
+    }
+
+    // Returns the timer that fires next (`left` >= 0), or nullopt if none is running.
+    [[nodiscard]] std::optional<TimerState> NextTimer() const;
+    // Returns NextTimer()->left, or nullopt if no timer is running.
+    [[nodiscard]] std::optional<Micros> UntilTimer() const;
+    // Returns a lower bound on UntilTimer() that is cheaper to compute. May be negative.
+    [[nodiscard]] Micros SoonestTimer() const;
+
+    // ---- State (Figure 2) ----
+
+    [[nodiscard]] NodeId id() const { return id_; }
+    [[nodiscard]] const NodeOptions& options() const { return options_; }
+    [[nodiscard]] Term current_term() const { return current_term_; }
+    [[nodiscard]] std::optional<NodeId> voted_for() const { return voted_for_; }
+    [[nodiscard]] const Log& log() const { return log_; }
+    [[nodiscard]] Index commit_index() const { return commit_index_; }
+    // At most commit_index(), except with the bug apply-when-appended.
+    [[nodiscard]] Index last_applied() const { return last_applied_; }
+    [[nodiscard]] Role role() const;
+    // The leader of the current term, if this server knows it.
+    [[nodiscard]] std::optional<NodeId> leader() const { return leader_; }
+    // The configuration in effect: the latest one in the log, committed or not (§6).
+    [[nodiscard]] const Configuration& configuration() const {
+        return *configurations_.back().configuration;
+    }
+    // The log index of configuration(); 0 for the initial one.
+    [[nodiscard]] Index configuration_index() const { return configurations_.back().index; }
+    // The latest configuration at or below commit_index().
+    [[nodiscard]] const Configuration& committed_configuration() const {
+        return *ConfigurationAsOf(commit_index_).configuration;
+    }
+    // The latest snapshot taken or installed, or null.
+    [[nodiscard]] const std::shared_ptr<const Snapshot>& snapshot() const { return snapshot_; }
+    // The number of bytes received of an incomplete snapshot, or nullopt if there is none.
+    [[nodiscard]] std::optional<std::uint64_t> stored_chunks() const;
+    // The highest log index known to be durable on this server.
+    [[nodiscard]] Index saved_index() const { return saved_index_; }
+
+    // The state of one role. Each returns null in every other role.
+    [[nodiscard]] const VoteReplies* precandidate() const {
+        const auto* const state = std::get_if<PreCandidate>(&state_);
+        return state == nullptr ? nullptr : &state->votes;
+    }
+    [[nodiscard]] const VoteReplies* candidate() const {
+        const auto* const state = std::get_if<Candidate>(&state_);
+        return state == nullptr ? nullptr : &state->votes;
+    }
+    [[nodiscard]] const Leader* leading() const { return std::get_if<Leader>(&state_); }
+
+    // The length of the election timer, and how much of it has elapsed.
+    [[nodiscard]] Micros election_timeout() const { return election_timeout_; }
+    [[nodiscard]] Micros election_elapsed() const { return election_elapsed_; }
+    // False on a leader and on a server that may not start an election.
+    [[nodiscard]] bool election_timer_runs() const;
+    // The local clock. It starts at 0 and does not advance while the server is down.
+    [[nodiscard]] Micros clock() const { return clock_; }
+    // The time remaining (> 0) on this server's leader or follower lease, or nullopt.
+    [[nodiscard]] std::optional<Micros> LeaseLeft() const;
+    // Leader stickiness (§6; dissertation §4.2.3): returns why this server believes that a leader
+    // is still active, or nullopt if it does not.
+    [[nodiscard]] std::optional<VoteVerdict> LeaderStickiness() const;
+    // The latest time since which a majority has replied to this leader. The leader itself counts
+    // as having replied just now. REQUIRES: leading().
+    [[nodiscard]] Micros HeardMajorityAt() const;
+
+  private:
+    friend class Fingerprint;  // The model checker hashes the private state.
+
+    struct IndexedConfiguration {
+        Index index = 0;  // Of its log entry.
+        std::shared_ptr<const Configuration> configuration{};
+    };
+
+    // A snapshot of which only some chunks have arrived.
+    struct PartialSnapshot {
+        NodeId leader{};
+        EntryId last_included{};
+        std::string data{};
+    };
+
+    // A write that TakeReady has requested and Saved has not confirmed.
+    struct PendingWrite {
+        std::uint64_t number = 0;
+        EntryId last{};           // The last log entry at the time of the write.
+        Term self_vote_term = 0;  // The term of the vote for itself that it contains, or 0.
+    };
+
+    // How far follower leases allow the leader to commit, and which lease sets that limit.
+    struct LeaseLimit {
+        Index index = 0;
+        HoldBackReason reason = HoldBackReason::kLeaseHolder;
+        NodeId holder{};
+        Micros remaining = 0;
+    };
+
+    // Whether the injectable bug that violates `rule` is enabled.
+    [[nodiscard]] bool Broken(Rule rule) const { return options_.rules.Broken(rule); }
+    [[nodiscard]] bool IsVoter(NodeId id) const { return configuration().IsVoter(id); }
+    [[nodiscard]] bool MustSave() const {
+        return hard_state_unsaved_ || first_unsaved_.has_value() || snapshot_unsaved_;
+    }
+    // Only committed entries may be applied: any others can still be overwritten (§5.3).
+    [[nodiscard]] Index ApplyLimit() const {
+        return Broken(Rule::kApplyCommittedOnly) ? log_.last_index() : commit_index_;
+    }
+
+    // REQUIRES: leading().
+    [[nodiscard]] Leader& leader_state() { return std::get<Leader>(state_); }
+    [[nodiscard]] const Leader& leader_state() const { return std::get<Leader>(state_); }
+    // Returns the highest value of `field` that a majority has reached. The leader contributes
+    // `own`, and a voter without a Progress contributes `unknown`. REQUIRES: leading().
+    template <typename Value>
+    [[nodiscard]] Value MajorityValue(Value Progress::*field, Value own, Value unknown = 0) const {
+        const Leader& leader = leader_state();
+        return QuorumValue(configuration(), [&](NodeId id) {
+            if (id == id_) return own;
+            const Progress* const progress = leader.Of(id);
+            return progress == nullptr ? unknown : progress->*field;
+        });
+    }
+
+    template <typename OneEvent>
+    void Emit(const OneEvent& event) {
+        ready_.events.emplace_back(event);
+    }
+    // Sends a message that does not depend on this server's stable storage.
+    template <typename Body>
+    void Send(NodeId to, Body body) {
+        ready_.messages.push_back({id_, to, current_term_, std::move(body)});
+    }
+    // Sends a message once all earlier writes are durable (Figure 2, "Persistent state").
+    template <typename Body>
+    void SendAfterPersist(NodeId to, Body body) {
+        ready_.messages_after_persist.push_back({id_, to, current_term_, std::move(body)});
+    }
+    // Sends a reply that the leader will count as a durable replica.
+    template <typename Body>
+    void Acknowledge(NodeId to, const Body& body) {
+        if (Broken(Rule::kReplyAfterPersist)) return Send(to, body);
+        SendAfterPersist(to, body);
+    }
+
+    // node.cpp: rules for all servers, log changes, and Ready.
+    void Dispatch(const Message& message);
+    void AdoptTerm(Term term, NodeId source);
+    void EnterTerm(Term term, std::optional<NodeId> voted_for);
+    void BecomeFollower(RoleReason reason);
+    void StepDown(RoleReason reason);
+    void RecognizeLeader(NodeId leader);
+    void SetLeader(std::optional<NodeId> leader);
+    void AdvanceCommit(Index index, CommitReason reason);
+    void AppendToLog(Entry entry);
+    void TruncateLog(Index last);
+    void MarkUnsaved(Index first);
+    [[nodiscard]] Entries Slice(Index first, std::size_t count);
+    void RequestWrite(Ready& ready);
+    void RequestApply(Ready& ready);
+
+    // timers.cpp
+    void TickLeader(Micros elapsed);
+    void ResetElectionTimer(TimerReason reason);
+
+    // election.cpp: rules for candidates.
+    void BecomeCandidate(RoleReason reason);
+    void CountVote(NodeId voter, bool granted);
+    CountVerdict RecordVote(VoteReplies& votes, NodeId voter, bool granted) const;
+    void BecomeLeader();
+
+    // vote.cpp: the RequestVote receiver.
+    void HandleRequestVote(const Message& message, const RequestVote& request);
+    [[nodiscard]] std::optional<VoteVerdict> JudgeDisruption(const Message& message,
+                                                             const RequestVote& request) const;
+    [[nodiscard]] Ballot ballot() const { return {current_term_, voted_for_, log_.last()}; }
+
+    // prevote.cpp
+    void BecomePreCandidate(RoleReason reason);
+    void HandlePreVote(const Message& message, const RequestVote& request);
+    [[nodiscard]] VoteVerdict JudgePreVoteRequest(const Message& message,
+                                                  const RequestVote& request) const;
+    void HandlePreVoteReply(const Message& message, const RequestVoteReply& reply);
+    void CountPreVote(NodeId voter, bool granted);
+
+    // append.cpp: the AppendEntries receiver.
+    void HandleAppendEntries(const Message& message, const AppendEntries& request);
+    [[nodiscard]] std::optional<AppendVerdict> JudgeInvalidAppend(
+        const Message& message, const AppendEntries& request) const;
+    void DeleteEntriesFrom(Index first);
+    void AppendNewEntries(const AppendEntries& request);
+    void ReplyFalse(const Message& message, const AppendEntries& request, AppendVerdict verdict);
+    void ReplyTrue(const Message& message, const AppendEntries& request, Index match);
+
+    // replication.cpp: rules for leaders.
+    void InitLeaderState();
+    void AppendAndSend(Entry entry, LogReason reason);
+    void SendPending(Progress& progress);
+    void SendAppendEntries(Progress& progress, std::size_t count);
+    void HandleAppendEntriesReply(const Message& message, const AppendEntriesReply& reply);
+    [[nodiscard]] ProgressReason JudgeSuccess(const Progress& progress,
+                                              const AppendEntriesReply& reply) const;
+    void HandleAppendSuccess(Progress& progress, const AppendEntriesReply& reply);
+    void AfterMatch(Progress& progress);
+    [[nodiscard]] ProgressReason JudgeRejection(const Progress& progress,
+                                                const AppendEntriesReply& reply) const;
+    void HandleAppendRejection(Progress& progress, const AppendEntriesReply& reply);
+    [[nodiscard]] Index NextIndexAfter(const AppendEntriesReply& rejection) const;
+    void RecordReply(Progress& progress, std::uint64_t round);
+    bool CheckQuorum();
+    [[nodiscard]] Progress* ProgressOf(NodeId id);
+
+    // commit.cpp: the commit rule.
+    void MaybeCommit();
+    [[nodiscard]] bool CommittedOwnTerm() const;
+
+    // compaction.cpp: snapshots, and both sides of InstallSnapshot.
+    void HandleInstallSnapshot(const Message& message, const InstallSnapshot& request);
+    [[nodiscard]] SnapshotVerdict JudgeChunk(const Message& message,
+                                             const InstallSnapshot& request) const;
+    [[nodiscard]] bool ContinuesSnapshot(const Message& message, EntryId last_included) const;
+    void ReplyToChunk(const Message& message, const InstallSnapshot& request,
+                      SnapshotVerdict verdict);
+    [[nodiscard]] std::shared_ptr<const Snapshot> CompleteSnapshot(const InstallSnapshot& request);
+    void DiscardLogThrough(Index last);
+    void DiscardEntireLog(EntryId base);
+    void SetSnapshot(std::shared_ptr<const Snapshot> snapshot);
+    void ResetStateMachine();
+    void SendSnapshot(Progress& progress);
+    void SendChunk(Progress& progress);
+    void HeartbeatDuringSnapshot(Progress& progress);
+    void HandleInstallSnapshotReply(const Message& message, const InstallSnapshotReply& reply);
+
+    // membership.cpp
+    void StartChange(const MembershipChange& change);
+    void BeginVoterChange(const Configuration& target, bool joint);
+    void AppendConfiguration(Configuration configuration);
+    void BeginCatchUp(const Configuration& target, bool joint, const std::vector<NodeId>& servers);
+    void AdvanceCatchUp(NodeId server, Index match);
+    [[nodiscard]] Index MatchIndexOf(NodeId server) const;
+    void AbortSlowCatchUp();
+    void AfterConfigurationCommit();
+    void AfterConfigurationChange(ConfigurationReason reason);
+    void SyncProgress();
+    void RebuildConfigurations();
+    [[nodiscard]] const IndexedConfiguration& ConfigurationAsOf(Index index) const;
+
+    // transfer.cpp
+    void MaybeSendTimeoutNow(const Progress& progress);
+    void AbortTransfer();
+    void HandleTimeoutNow(const Message& message);
+
+    // reads.cpp
+    void ReadAsLeader(ReadMode mode, std::uint64_t read, NodeId from);
+    void WaitForRound(PendingRead read);
+    void ConfirmReads();
+    void StartDeferredReads();
+    void FinishRead(std::uint64_t read, NodeId from, Index index);
+    void FailRead(std::uint64_t read, ReadReason reason);
+    void RedirectRead(std::uint64_t read);
+    void FailPendingReads();
+    void FailForwardedReads();
+    void HandleReadIndex(const Message& message, const ReadIndex& request);
+    void HandleReadIndexReply(const Message& message, const ReadIndexReply& reply);
+
+    // leases.cpp
+    [[nodiscard]] std::optional<Micros> LeaderLeaseLeft() const;
+    void RevokeLeaderLease();
+    void MaybeGrantLease(Progress& progress, AppendEntries& append);
+    void AcceptLease(const AppendEntries& request);
+    [[nodiscard]] static Micros MaxFollowerLease(const NodeOptions& options);
+    [[nodiscard]] LeaseLimit FindLeaseLimit() const;
+    [[nodiscard]] Index LimitCommitByLeases(Index replicated);
+
+    // variants.cpp: options that imitate real systems.
+    [[nodiscard]] Micros AdjustElectionTimeout(Micros random, TimerReason reason) const;
+    [[nodiscard]] bool ContinuesTimer(TimerReason reason) const;
+    [[nodiscard]] bool TrustsLeaderUntilTimeout() const;
+    [[nodiscard]] std::optional<VoteVerdict> StickinessAgainst(NodeId candidate) const;
+    [[nodiscard]] Micros NextQuorumCheck(Micros deadline) const;
+    void AppendExtraNoops();
+    [[nodiscard]] bool PersistsBeforeSending() const;
+    [[nodiscard]] bool DiskBlocksSending() const;
+
+    // bugs.cpp: the injectable bugs that need more than their guard line.
+    [[nodiscard]] bool SkipsConsistencyCheck(const AppendEntries& request) const;
+    void AcceptUnchecked(const Message& message, const AppendEntries& request);
+    [[nodiscard]] std::optional<Index> FirstIndexAfter(EntryId prev) const;
+    void OverwriteInPlace(const AppendEntries& request, Index conflict);
+    void ReadWithoutConfirming(std::uint64_t read, NodeId from);
+
+    // trace.cpp: builds the events that take more than one line.
+    void Ignore(const Message& message, IgnoreReason reason);
+    void EmitVote(const Message& message, const RequestVote& request, VoteVerdict verdict);
+    void EmitVoteCount(NodeId voter, bool granted, CountVerdict verdict, bool pre);
+    void EmitAppend(const Message& message, const AppendEntries& request, AppendVerdict verdict,
+                    std::optional<Index> conflict = std::nullopt);
+    void EmitLogChange(LogReason reason, Index first, Index last);
+    void EmitLogDeletion(Index first, Index last);
+    void EmitIfCommitUnmatched(const Message& message, const AppendEntries& request);
+    void EmitCommitHeldBack(const CommitJudgement& judged, Index replicated);
+    void EmitProgress(const Progress& progress, ProgressReason reason);
+    void EmitRejection(const Progress& progress, ProgressReason reason,
+                       const AppendEntriesReply& reply);
+    void EmitSnapshotProgress(const Progress& progress, ProgressReason reason, Index snapshot_index,
+                              std::uint64_t total);
+    void EmitChunk(const Message& message, const InstallSnapshot& request, SnapshotVerdict verdict,
+                   std::uint64_t stored);
+    void EmitChange(const MembershipChange& change, ChangeVerdict verdict);
+    void EmitCatchUp(const CatchUp& newcomer, CatchUpReason reason, Micros lasted);
+    void EmitConfiguration(ConfigurationReason reason);
+    void EmitLeaderRead(const PendingRead& read, ReadReason reason, Micros lease_left = 0);
+
+    // Identity and settings.
+    NodeId id_;
+    std::shared_ptr<const Configuration> initial_;
+    NodeOptions options_;
+
+    // Figure 2, persistent state on all servers.
+    Term current_term_ = 0;
+    std::optional<NodeId> voted_for_{};
+    Log log_{};
+    std::shared_ptr<const Snapshot> snapshot_{};  // Covers the log up to log_.base() (§7).
+
+    // Figure 2, volatile state on all servers. nextIndex and matchIndex are in Leader::progress.
+    Index commit_index_ = 0;
+    Index last_applied_ = 0;
+    Index last_applying_ = 0;  // The last index that a Ready has asked to apply; >= last_applied_.
+    std::variant<Follower, PreCandidate, Candidate, Leader> state_{};
+    std::optional<NodeId> leader_{};
+
+    // The election timer.
+    std::uint64_t random_;  // State of the generator of election timeouts.
+    std::optional<Micros> fixed_timeout_{};
+    Micros election_timeout_ = 0;
+    Micros election_elapsed_ = 0;
+
+    // The local clock, and times on it.
+    Micros clock_ = 0;
+    Micros started_at_ = 0;               // The latest start or restart.
+    Micros restarted_at_ = kDistantPast;  // The latest restart in a term above 0, or kDistantPast.
+    Micros leader_heard_at_ =
+        kDistantPast;         // The latest leader contact since starting, or kDistantPast.
+    Micros lease_until_ = 0;  // Expiry of this server's follower lease, or 0.
+    Micros shortened_leases_until_ = 0;  // Expiry of leases granted before SetOptions lowered them.
+
+    // The configuration at log_.base(), then those in the log, by index. Never empty.
+    std::vector<IndexedConfiguration> configurations_{};
+
+    std::optional<PartialSnapshot> incoming_{};  // Always from the current term.
+    std::vector<std::uint64_t> forwarded_{};     // Reads waiting for the leader's ReadIndexReply.
+
+    // Durability.
+    std::uint64_t last_write_number_ = 0;
+    Index saved_index_ = 0;
+    std::vector<PendingWrite> pending_writes_{};  // In order of their numbers.
+
+    // Cache for Slice: the same entries usually go to every follower and to the disk.
+    Index slice_first_ = 0;
+    Entries slice_{};
+
+    // Output for the next TakeReady.
+    bool hard_state_unsaved_ = false;
+    std::optional<Index> first_unsaved_{};  // The first index that changed since the last write.
+    bool snapshot_unsaved_ = false;
+    Ready ready_{};
+};
+
+}  // namespace raft

@@ -1,0 +1,92 @@
+// NodeOptions: a server's timing, optional extensions, real-system variants and injected bugs.
+#pragma once
+
+#include <cstdint>
+
+#include "raft/protocol/rules.h"
+#include "raft/protocol/types.h"
+
+namespace raft {
+
+// How the leader decrements nextIndex after a failed consistency check (§5.3).
+enum class Backoff : std::uint8_t {
+    kNaive,  // By one entry per rejection.
+    kFast,   // By one term per rejection.
+};
+
+// Whether a server holds a pre-vote before it increments its term (dissertation §9.6).
+enum class PreVote : std::uint8_t {
+    kOff,
+    kOn,       // Voters also reject a pre-vote while they believe that a leader is active.
+    kLogOnly,  // Voters check only the term and the log.
+};
+
+// How the set of voters is changed.
+enum class Membership : std::uint8_t {
+    kJoint,   // By joint consensus, through C_old,new (§6; dissertation §4.3).
+    kSingle,  // One server at a time (dissertation §4.1).
+};
+
+// How long after hearing from a leader a server rejects other candidates (§6; dissertation §4.2.3).
+enum class Trust : std::uint8_t {
+    kMinimum,   // For the minimum election timeout.
+    kOwnTimer,  // Until its own election timer expires.
+    kNever,     // It never rejects a voter for this reason, which rules out leases.
+};
+
+// How the leader orders its own disk write and replication (dissertation §10.2.1).
+enum class LeaderDisk : std::uint8_t {
+    kParallel,  // In parallel.
+    kFirst,     // Entries are sent only once they are durable. Heartbeats are not delayed.
+    kBlocks,    // The entries being written are sent; later AppendEntries wait for the write.
+};
+
+// Durations are on the server's local clock. Where a rule says "an election timeout", it means
+// election_timeout_min.
+struct NodeOptions {
+    Micros election_timeout_min = 150 * kMillisecond;
+    Micros election_timeout_max = 300 * kMillisecond;
+    Micros heartbeat = 50 * kMillisecond;  // The interval between heartbeat rounds.
+    bool noop = true;                      // A new leader appends a no-op entry (§8).
+    Backoff backoff = Backoff::kFast;
+    std::uint32_t max_entries = 0;  // Entries per AppendEntries; 0 is unlimited.
+    std::uint32_t inflight = 0;     // Unacknowledged AppendEntries per follower; 0 is unlimited.
+    PreVote prevote = PreVote::kOff;
+    // Enables two rules that depend on each other: a leader steps down after an election timeout
+    // without replies from a majority (dissertation §6.2), and servers disregard RequestVote while
+    // they believe that a leader is active (§6; dissertation §4.2.3).
+    bool check_quorum = false;
+    Membership membership = Membership::kJoint;
+    std::uint32_t chunk = 0;  // Snapshot bytes per InstallSnapshot; 0 is unlimited.
+    Micros lease = 0;         // Length of follower leases; 0 disables them. Needs HasLeases().
+    // The assumed maximum ratio between the rates of two clocks; at least kRatioOne. A leader lease
+    // lasts an election timeout divided by this ratio (dissertation §6.4.1).
+    PartsPerMillion clock_drift_bound = 1'250'000;
+    Rules rules{};  // The injected bugs.
+
+    // Variants that imitate real systems (variants.cpp). The defaults follow the dissertation.
+    Trust trust = Trust::kMinimum;
+    LeaderDisk leader_disk = LeaderDisk::kParallel;
+    // Leader contact does not reset the election timer. When the timer expires, the follower starts
+    // an election only if the last contact is no longer recent.
+    bool timer_runs_on = false;
+    bool quorum_periodic = false;     // CheckQuorum runs only once per quorum timeout.
+    bool vote_needs_both = false;     // Voters also reject a more up-to-date log that is shorter.
+    std::uint32_t start_entries = 1;  // The number of entries that `noop` appends.
+    Micros quorum_timeout = 0;        // The timeout of CheckQuorum; 0 is an election timeout.
+    // Added to the election timeout while the leader is silent but connected; see Node::LeaderGone.
+    Micros suspect_after = 0;
+
+    [[nodiscard]] Micros QuorumTimeout() const {
+        return quorum_timeout != 0 ? quorum_timeout : election_timeout_min;
+    }
+    // The longest time from a follower's last leader contact to its next election.
+    [[nodiscard]] Micros LongestWait() const {
+        return election_timeout_max + suspect_after + (timer_runs_on ? election_timeout_min : 0);
+    }
+    // Whether followers reject other candidates, as leases require (dissertation §6.4.1).
+    [[nodiscard]] bool HasLeases() const { return check_quorum && trust != Trust::kNever; }
+    bool operator==(const NodeOptions&) const = default;
+};
+
+}  // namespace raft

@@ -1,0 +1,61 @@
+// Pre-vote: a server increments its term only after a majority has said that it could win, so a
+// server that rejoins after a partition does not depose the leader (dissertation §9.6).
+//
+// A pre-vote changes no persistent state, so its messages do not wait for the disk. They are the
+// only messages that may carry a term other than the sender's currentTerm.
+#include "raft/protocol/node.h"
+#include "raft/protocol/vote.h"
+
+namespace raft {
+
+void Node::BecomePreCandidate(RoleReason reason) {
+    const Role before = role();
+    SetLeader(std::nullopt);
+    state_ = PreCandidate{};
+    Emit(RoleChanged{before, Role::kPreCandidate, current_term_, reason});
+    ResetElectionTimer(TimerReason::kPreVote);
+    const RequestVote request{.last_entry = log_.last(), .pre = true};
+    for (const NodeId voter : configuration().Members()) {
+        if (voter == id_ || !IsVoter(voter)) continue;
+        ready_.messages.push_back({id_, voter, current_term_ + 1, request});
+    }
+    CountPreVote(id_, true);
+}
+
+void Node::HandlePreVote(const Message& message, const RequestVote& request) {
+    const VoteVerdict verdict = JudgePreVoteRequest(message, request);
+    EmitVote(message, request, verdict);
+    // A grant echoes the proposed term. A rejection carries currentTerm, so that a sender that is
+    // behind learns it.
+    const bool granted = verdict == VoteVerdict::kGranted;
+    const Term term = granted ? message.term : current_term_;
+    ready_.messages.push_back({id_, message.from, term, RequestVoteReply{granted, /*pre=*/true}});
+}
+
+VoteVerdict Node::JudgePreVoteRequest(const Message& message, const RequestVote& request) const {
+    if (message.term < current_term_) return VoteVerdict::kStaleTerm;
+    if (options_.prevote != PreVote::kLogOnly) {
+        if (const auto sticky = StickinessAgainst(message.from)) return *sticky;
+    }
+    const Candidacy candidacy{message.from, message.term, request.last_entry};
+    return JudgePreVote(ballot(), candidacy, options_.rules, options_.vote_needs_both);
+}
+
+void Node::HandlePreVoteReply(const Message& message, const RequestVoteReply& reply) {
+    if (!reply.granted && message.term > current_term_) AdoptTerm(message.term, message.from);
+    // A grant for any other term belongs to a different attempt.
+    const bool current = !reply.granted || message.term == current_term_ + 1;
+    if (precandidate() == nullptr || !current) return Ignore(message, IgnoreReason::kNoPreVotes);
+    CountPreVote(message.from, reply.granted);
+}
+
+void Node::CountPreVote(NodeId voter, bool granted) {
+    VoteReplies& votes = std::get<PreCandidate>(state_).votes;
+    const CountVerdict verdict = RecordVote(votes, voter, granted);
+    EmitVoteCount(voter, granted, verdict, /*pre=*/true);
+    const Tally tally = votes.TallyIn(configuration());
+    if (tally == Tally::kWon) BecomeCandidate(RoleReason::kPreVoteWon);
+    if (tally == Tally::kLost) BecomeFollower(RoleReason::kPreVoteLost);
+}
+
+}  // namespace raft

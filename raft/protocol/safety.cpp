@@ -1,0 +1,357 @@
+// Incremental checks of the safety properties, and the wording of their violations.
+#include "raft/protocol/safety.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "raft/base/check.h"
+
+namespace raft {
+
+namespace {
+
+constexpr std::size_t kCommitEventsMax = 128;  // Commits whose event id is remembered.
+constexpr std::size_t kEarlyMax = 4096;        // Uncommitted applies that are remembered.
+constexpr std::size_t kViolationsMax = 100;    // An injected bug can cause any number of them.
+
+// Uses append because GCC 12 emits a false warning for a literal + std::string.
+std::string NameOf(NodeId id) {
+    std::string name = "S";
+    return name.append(std::to_string(Number(id)));
+}
+
+LocalizedText NameOf(EntryId id) {
+    return FormatText(_("entry {index} (term {term})"), {{"index", id.index}, {"term", id.term}});
+}
+
+std::string ListOf(const std::vector<NodeId>& ids) {
+    std::string text;
+    for (const NodeId id : ids) text.append(text.empty() ? "" : " ").append(NameOf(id));
+    return text.insert(0, "{").append("}");
+}
+
+// "x=1", "noop" or "config{S1 S2}". With `with_client`, a command also names its client and serial
+// number: "x=1@C1/7".
+std::string ContentOf(const Entry& entry, bool with_client) {
+    const auto client = [](ClientId id, std::uint64_t serial) {
+        return std::string("@C") + std::to_string(Number(id)) + "/" + std::to_string(serial);
+    };
+    if (const Configuration* config = entry.configuration()) {
+        return "config" + (config->joint() ? ListOf(config->outgoing) + "->" : "") +
+               ListOf(config->voters) +
+               (config->learners.empty() ? "" : "+" + ListOf(config->learners));
+    }
+    if (const OpenSession* session = entry.session())
+        return "session" + client(session->client, session->after);
+    const Command* command = entry.command();
+    if (command == nullptr) return "noop";
+    const Operation& operation = command->operation;
+    std::string text = operation.key + "=" + operation.value;
+    if (operation.kind == Operation::Kind::kIncrement)
+        text = operation.key + "+=" + std::to_string(operation.amount);
+    if (operation.kind == Operation::Kind::kDelete) text = "-" + operation.key;
+    return with_client ? text + client(command->client, command->serial) : text;
+}
+
+// Describes `entry` with enough detail to tell it from `other`, a different entry at that index.
+LocalizedText Contrast(Index index, const Entry& entry, const Entry& other) {
+    if (entry.term != other.term) return NameOf(EntryId{entry.term, index});
+    const bool same_operation = ContentOf(entry, false) == ContentOf(other, false);
+    return FormatText(_("entry {index} (term {term}, {content})"),
+                      {{"index", index},
+                       {"term", entry.term},
+                       {"content", LocalizedText(ContentOf(entry, same_operation))}});
+}
+
+// Explains how two logs violate Log Matching at an index that FirstMismatch returned.
+LocalizedText DescribeMismatch(const Node& node, const Node& other, Index index) {
+    const Entry& mine = node.log().At(index);
+    const Entry& theirs = other.log().At(index);
+    if (mine != theirs) {
+        return FormatText(_("{server} holds {entry} where {other} holds {theirs}"),
+                          {{"server", NameOf(node.id())},
+                           {"entry", Contrast(index, mine, theirs)},
+                           {"other", NameOf(other.id())},
+                           {"theirs", Contrast(index, theirs, mine)}});
+    }
+    return FormatText(
+        _("{server} and {other} both hold {entry}, but the entry before it has term {term} "
+          "on {server} and term {theirs} on {other}"),
+        {{"server", NameOf(node.id())},
+         {"other", NameOf(other.id())},
+         {"entry", NameOf(EntryId{mine.term, index})},
+         {"term", node.log().TermAt(index - 1).value_or(0)},
+         {"theirs", other.log().TermAt(index - 1).value_or(0)}});
+}
+
+// Returns the first index in [first, last] at which the two entries have the same term but differ
+// in content or in the term of the preceding entry, or 0 if there is none.
+// REQUIRES: `log` contains all of [first, last].
+Index FirstMismatch(const Log& log, const Log& theirs, Index first, Index last) {
+    first = std::max(first, theirs.first_index());
+    last = std::min(last, theirs.last_index());
+    if (first > last) return 0;
+    bool same_before = log.TermAt(first - 1) == theirs.TermAt(first - 1);
+    for (Index index = first; index <= last; ++index) {
+        const Entry& mine = log.At(index);
+        const Entry& other = theirs.At(index);
+        if (mine.term == other.term && !(same_before && SameContent(mine, other))) return index;
+        same_before = mine.term == other.term;
+    }
+    return 0;
+}
+
+}  // namespace
+
+const char* NameOf(Property property) {
+    return NamesOf(property).english();
+}
+
+MsgId NamesOf(Property property) {
+    switch (property) {
+        case Property::kElectionSafety:
+            return _("Election Safety");
+        case Property::kLeaderAppendOnly:
+            return _("Leader Append-Only");
+        case Property::kLogMatching:
+            return _("Log Matching");
+        case Property::kLeaderCompleteness:
+            return _("Leader Completeness");
+        case Property::kStateMachineSafety:
+            return _("State Machine Safety");
+        case Property::kLinearizability:
+            return _("Linearizability");
+    }
+    RAFT_CHECK(false);
+}
+
+bool SafetyMonitor::IsRelevantEvent(const Event& event) {
+    if (const auto* role = std::get_if<RoleChanged>(&event)) return role->to == Role::kLeader;
+    return std::holds_alternative<LogChanged>(event) ||
+           std::holds_alternative<CommitAdvanced>(event);
+}
+
+void SafetyMonitor::Check(NodeId server, const Event& event, std::uint64_t number,
+                          std::span<const Node* const> nodes) {
+    const EventContext context{*nodes[Number(server) - 1], number, nodes};
+    if (const auto* role = std::get_if<RoleChanged>(&event)) {
+        if (role->to == Role::kLeader) CheckNewLeader(context);
+    } else if (const auto* log = std::get_if<LogChanged>(&event)) {
+        CheckLog(context, *log);
+    } else if (const auto* commit = std::get_if<CommitAdvanced>(&event)) {
+        CheckCommit(context, *commit);
+    }
+}
+
+void SafetyMonitor::CheckNewLeader(const EventContext& context) {
+    const Node& leader = context.node;
+    const Term term = leader.current_term();
+    const auto [first, last] =
+        std::equal_range(leaders_.begin(), leaders_.end(), Elected{term, {}, 0},
+                         [](const Elected& a, const Elected& b) { return a.term < b.term; });
+    for (auto other = first; other != last; ++other) {
+        if (other->leader == leader.id()) continue;
+        Report(Property::kElectionSafety, leader.id(),
+               FormatText(_("{server} and {other} were both elected in term {term}"),
+                          {{"server", NameOf(leader.id())},
+                           {"other", NameOf(other->leader)},
+                           {"term", term}}),
+               other->number);
+    }
+    leaders_.insert(last, {term, leader.id(), context.number});
+    CheckCompleteness(leader);
+}
+
+void SafetyMonitor::CheckCompleteness(const Node& leader) {
+    // By Log Matching it is enough to look at the last entry that was committed in an earlier term.
+    const auto earlier = std::find_if(marks_.rbegin(), marks_.rend(), [&](const CommitMark& mark) {
+        return mark.term < leader.current_term();
+    });
+    if (earlier == marks_.rend() || earlier->index < leader.log().base().index) return;
+    const auto term = committed_.TermAt(earlier->index);
+    if (!term.has_value()) return;
+    const EntryId id{*term, earlier->index};
+    if (leader.log().Matches(id)) return;
+    Report(
+        Property::kLeaderCompleteness, leader.id(),
+        FormatText(
+            _("{server} leads term {term} without {entry}, which was committed in term {earlier}"),
+            {{"server", NameOf(leader.id())},
+             {"term", leader.current_term()},
+             {"entry", NameOf(id)},
+             {"earlier", earlier->term}}),
+        EventOfCommit(id.index));
+}
+
+void SafetyMonitor::CheckLog(const EventContext& context, const LogChanged& change) {
+    const Node& node = context.node;
+    const Log& log = node.log();
+    if (change.reason == LogReason::kCompacted || change.reason == LogReason::kInstalled) return;
+    if (change.reason == LogReason::kConflict || change.reason == LogReason::kDropped) {
+        if (node.role() == Role::kLeader) {
+            Report(
+                Property::kLeaderAppendOnly, node.id(),
+                FormatText(
+                    _("{server} removed entries from index {index} on while leading term {term}"),
+                    {{"server", NameOf(node.id())},
+                     {"index", change.first_changed},
+                     {"term", node.current_term()}}),
+                0);
+        }
+        return;
+    }
+    const Index first = std::max(change.first_changed, log.first_index());
+    const Index last = std::min(change.last_changed, log.last_index());
+    for (const Node* const other : context.nodes) {
+        if (other == nullptr || other == &node || other->log().last_index() < first) continue;
+        const Index index = FirstMismatch(log, other->log(), first, last);
+        if (index == 0) continue;
+        return Report(Property::kLogMatching, node.id(), DescribeMismatch(node, *other, index), 0);
+    }
+}
+
+void SafetyMonitor::CheckCommit(const EventContext& context, const CommitAdvanced& commit) {
+    const Log& log = context.node.log();
+    if (commit.reason == CommitReason::kSnapshot) return CheckInstalled(context, commit.to);
+    const Index first_new = committed_.last_index() + 1;
+    // Entries that were compacted before the monitor saw them are taken to be committed.
+    if (log.base().index > committed_.last_index()) committed_.ResetTo(log.base());
+    const Index before = committed_.last_index();
+    const Index first = std::max({commit.from + 1, log.first_index(), committed_.first_index()});
+    for (Index index = first; index <= std::min(commit.to, log.last_index()); ++index) {
+        if (!CheckCommitted(context, index, log.At(index))) break;
+    }
+    const bool same_committer =
+        !committers_.empty() && committers_.back().server == context.node.id();
+    if (committed_.last_index() >= first_new && !same_committer)
+        committers_.push_back({first_new, context.node.id()});
+    if (committed_.last_index() > before) Record(context, committed_.last_index());
+}
+
+bool SafetyMonitor::CheckCommitted(const EventContext& context, Index index, const Entry& entry) {
+    if (index <= committed_.last_index()) {
+        const Entry& known = committed_.At(index);
+        if (known.term == entry.term && SameContent(known, entry)) return true;
+        Report(Property::kStateMachineSafety, context.node.id(),
+               FormatText(_("{server} commits {entry} where {first} committed {other}"),
+                          {{"server", NameOf(context.node.id())},
+                           {"entry", Contrast(index, entry, known)},
+                           {"first", NameOf(FirstToCommit(index))},
+                           {"other", Contrast(index, known, entry)}}),
+               EventOfCommit(index));
+        return false;
+    }
+    if (index != committed_.last_index() + 1) return false;  // A gap: earlier entries are unknown.
+    committed_.Append(entry);
+    for (const EarlyApply& early : early_) {
+        if (early.index != index) continue;
+        if (early.entry.term == entry.term && SameContent(early.entry, entry)) continue;
+        Report(
+            Property::kStateMachineSafety, early.server,
+            FormatText(_("{early} applied {applied} before it was committed, and {server} commits "
+                         "{entry} there"),
+                       {{"early", NameOf(early.server)},
+                        {"applied", Contrast(index, early.entry, entry)},
+                        {"server", NameOf(context.node.id())},
+                        {"entry", Contrast(index, entry, early.entry)}}),
+            early.number);
+    }
+    return true;
+}
+
+void SafetyMonitor::CheckInstalled(const EventContext& context, Index index) {
+    const EntryId last = context.node.log().base();
+    if (last.index != index) return;
+    const auto known = committed_.TermAt(index);
+    if (!known.has_value() || *known == last.term) return;
+    Report(
+        Property::kStateMachineSafety, context.node.id(),
+        FormatText(_("{server} installs a snapshot up to {last} where {first} committed {other}"),
+                   {{"server", NameOf(context.node.id())},
+                    {"last", NameOf(last)},
+                    {"first", NameOf(FirstToCommit(index))},
+                    {"other", NameOf(EntryId{*known, index})}}),
+        EventOfCommit(index));
+}
+
+void SafetyMonitor::CheckUncommittedApply(NodeId server, Index index, const Entry& entry,
+                                          std::uint64_t number) {
+    const auto clashes = [&](const Entry& other) {
+        return other.term != entry.term || !SameContent(other, entry);
+    };
+    const bool known = index >= committed_.first_index() && index <= committed_.last_index();
+    if (known && clashes(committed_.At(index))) {
+        Report(Property::kStateMachineSafety, server,
+               FormatText(_("{server} applies {entry} where {first} committed {other}"),
+                          {{"server", NameOf(server)},
+                           {"entry", Contrast(index, entry, committed_.At(index))},
+                           {"first", NameOf(FirstToCommit(index))},
+                           {"other", Contrast(index, committed_.At(index), entry)}}),
+               EventOfCommit(index));
+    }
+    for (const EarlyApply& early : early_) {
+        if (early.index != index || early.server == server || !clashes(early.entry)) continue;
+        Report(Property::kStateMachineSafety, server,
+               FormatText(_("{server} applies {entry} where {early} applied {other}"),
+                          {{"server", NameOf(server)},
+                           {"entry", Contrast(index, entry, early.entry)},
+                           {"early", NameOf(early.server)},
+                           {"other", Contrast(index, early.entry, entry)}}),
+               early.number);
+    }
+    if (early_.size() >= kEarlyMax) early_.erase(early_.begin(), early_.begin() + kEarlyMax / 2);
+    early_.push_back({server, index, entry, number});
+}
+
+void SafetyMonitor::ReportNotLinearizable(NodeId server, LocalizedText detail,
+                                          std::uint64_t conflicting_event) {
+    Report(Property::kLinearizability, server, std::move(detail), conflicting_event);
+}
+
+void SafetyMonitor::Record(const EventContext& context, Index last) {
+    if (commit_events_.size() >= kCommitEventsMax) {
+        commit_events_.erase(commit_events_.begin(), commit_events_.begin() + kCommitEventsMax / 2);
+        dropped_commit_events_ = true;
+    }
+    EnsureCapacity(commit_events_, 32).push_back({last, context.number});
+    const Term term = context.node.current_term();
+    if (!marks_.empty() && marks_.back().term == term) {
+        marks_.back().index = last;
+    } else {
+        EnsureCapacity(marks_).push_back({last, term});
+    }
+    // A leader of a later term may have been elected before this commit: it must hold it as well.
+    for (const Node* const other : context.nodes) {
+        if (other == nullptr || other->role() != Role::kLeader) continue;
+        if (other->current_term() > term) CheckCompleteness(*other);
+    }
+}
+
+NodeId SafetyMonitor::FirstToCommit(Index index) const {
+    const auto next = std::ranges::upper_bound(committers_, index, {}, &Committer::first);
+    RAFT_CHECK(next != committers_.begin());
+    return std::prev(next)->server;
+}
+
+std::uint64_t SafetyMonitor::EventOfCommit(Index index) const {
+    if (commit_events_.empty() || index > commit_events_.back().index) return 0;
+    const auto found = std::lower_bound(
+        commit_events_.begin(), commit_events_.end(), index,
+        [](const CommitEventRef& number, Index wanted) { return number.index < wanted; });
+    // The index may belong to a commit whose record was dropped.
+    if (found == commit_events_.begin() && dropped_commit_events_) return 0;
+    return found->number;
+}
+
+void SafetyMonitor::Report(Property property, NodeId server, LocalizedText detail,
+                           std::uint64_t conflicting_event) {
+    const bool known =
+        std::any_of(violations_.begin(), violations_.end(), [&](const Violation& violation) {
+            return violation.property == property && violation.server == server &&
+                   violation.detail == detail;
+        });
+    if (known || violations_.size() >= kViolationsMax) return;
+    violations_.push_back({property, server, std::move(detail), conflicting_event});
+}
+
+}  // namespace raft

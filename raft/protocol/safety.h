@@ -1,0 +1,140 @@
+// Runtime checker for Raft's five safety properties (dissertation Figure 3.2, paper Figure 3).
+//
+// Violations are returned as data rather than asserted, because a lesson may inject a bug and watch
+// a property fail. The monitor is incremental: it examines only what an event changed, so the cost
+// of a check does not grow with the length of the run.
+#pragma once
+
+#include <cstdint>
+#include <span>
+#include <vector>
+
+#include "raft/base/i18n.h"
+#include "raft/protocol/event.h"
+#include "raft/protocol/log.h"
+#include "raft/protocol/node.h"
+#include "raft/protocol/types.h"
+
+namespace raft {
+
+// The five properties of Figure 3.2, plus linearizability as observed by clients.
+enum class Property : std::uint8_t {
+    kElectionSafety,      // At most one leader is elected per term.
+    kLeaderAppendOnly,    // A leader never overwrites or deletes its own entries.
+    kLogMatching,         // Logs that share an index and term are identical up to there.
+    kLeaderCompleteness,  // Committed entries are in the logs of all later leaders.
+    kStateMachineSafety,  // No two servers apply different entries at one index.
+    kLinearizability,     // Clients see one total order of operations (§6.3, §6.4).
+};
+
+constexpr std::size_t kProperties = 6;
+
+// Returns the English name, such as "Election Safety".
+[[nodiscard]] const char* NameOf(Property property);
+// Returns the translatable name.
+[[nodiscard]] MsgId NamesOf(Property property);
+
+// One detected violation of a property.
+struct Violation {
+    Property property = Property::kElectionSafety;
+    NodeId server{};         // The server on which it was detected.
+    LocalizedText detail{};  // One sentence that says which servers conflict, and about what.
+    // The caller's id of the earlier event that this one conflicts with, or 0 if unknown.
+    std::uint64_t conflicting_event = 0;
+
+    bool operator==(const Violation&) const = default;
+};
+
+// Checks the safety properties across all servers, one event at a time.
+class SafetyMonitor {
+  public:
+    // Returns whether `event` can violate a property. Other events need not be passed to `Check`.
+    [[nodiscard]] static bool IsRelevantEvent(const Event& event);
+
+    // Checks the change described by `event`, which `server` has just emitted. `number` is the
+    // caller's id for the event; later violations refer to it. `nodes` holds all servers in id
+    // order (S1 first), in their state after the step that emitted the event. Elements other than
+    // `server`'s may be null.
+    void Check(NodeId server, const Event& event, std::uint64_t number,
+               std::span<const Node* const> nodes);
+    // Checks State Machine Safety when `server` applies an entry that is not known to be committed.
+    // This happens only with `Rule::kApplyCommittedOnly` broken.
+    void CheckUncommittedApply(NodeId server, Index index, const Entry& entry,
+                               std::uint64_t number);
+    // Records a client response that no linearization explains, as found by the caller.
+    void ReportNotLinearizable(NodeId server, LocalizedText detail,
+                               std::uint64_t conflicting_event);
+
+    // Oldest first, without duplicates, and at most 100.
+    [[nodiscard]] const std::vector<Violation>& violations() const { return violations_; }
+    // Every entry that any server has committed so far, as it was first committed.
+    [[nodiscard]] const Log& committed() const { return committed_; }
+    // Saves memory by sharing the storage of `committed()` with `other` where they are equal.
+    void ShareLogWith(const Log& other) { committed_.ShareWith(other); }
+
+  private:
+    friend class Fingerprint;
+
+    // The server being checked, the caller's id of its event, and all servers.
+    struct EventContext {
+        const Node& node;
+        std::uint64_t number;
+        std::span<const Node* const> nodes;
+    };
+    void CheckNewLeader(const EventContext& context);
+    void CheckCompleteness(const Node& leader);
+    void CheckLog(const EventContext& context, const LogChanged& change);
+    void CheckCommit(const EventContext& context, const CommitAdvanced& commit);
+    // Compares `entry` with the committed log, or appends it if it is the next one. Returns false
+    // on a conflict or a gap.
+    bool CheckCommitted(const EventContext& context, Index index, const Entry& entry);
+    void CheckInstalled(const EventContext& context, Index index);
+    // Records a new commit up to `last` and rechecks Leader Completeness for later-term leaders.
+    void Record(const EventContext& context, Index last);
+    // Returns the server that first committed `index`.
+    // REQUIRES: 0 < index <= committed().last_index().
+    [[nodiscard]] NodeId FirstToCommit(Index index) const;
+    // Returns the caller's id of the event that first committed `index`, or 0 if unknown.
+    [[nodiscard]] std::uint64_t EventOfCommit(Index index) const;
+    void Report(Property property, NodeId server, LocalizedText detail,
+                std::uint64_t conflicting_event);
+
+    // The entries after the previous mark, up to `index`, were first committed in `term`.
+    struct CommitMark {
+        Index index = 0;
+        Term term = 0;
+    };
+    struct Elected {
+        Term term = 0;
+        NodeId leader{};
+        std::uint64_t number = 0;
+    };
+    // The first server to commit up to this index did so in the caller's event `number`.
+    struct CommitEventRef {
+        Index index = 0;
+        std::uint64_t number = 0;
+    };
+    // `server` was the first to commit the entries from index `first` up to the next Committer's.
+    struct Committer {
+        Index first = 0;
+        NodeId server{};
+    };
+    // An entry that was applied before it was committed.
+    struct EarlyApply {
+        NodeId server{};
+        Index index = 0;
+        Entry entry{};
+        std::uint64_t number = 0;
+    };
+
+    std::vector<Elected> leaders_{};  // Sorted by term.
+    Log committed_{};
+    std::vector<CommitMark> marks_{};      // Sorted by index.
+    std::vector<Committer> committers_{};  // Sorted by index. Used only in violation messages.
+    std::vector<CommitEventRef> commit_events_{};  // The most recent commits, sorted by index.
+    bool dropped_commit_events_ = false;           // Whether older commits were dropped.
+    std::vector<EarlyApply> early_{};              // The most recent ones only.
+    std::vector<Violation> violations_{};
+};
+
+}  // namespace raft

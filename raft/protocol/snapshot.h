@@ -1,0 +1,24 @@
+// Snapshot: the state machine as of one log entry, replacing the log up to that entry (§7, Figure
+// 12; dissertation §5.1).
+#pragma once
+
+#include <memory>
+#include <string>
+
+#include "raft/protocol/configuration.h"
+#include "raft/protocol/types.h"
+
+namespace raft {
+
+// Immutable once created, so that servers, messages and disks can share it.
+struct Snapshot {
+    EntryId last_included{};  // lastIncludedTerm and lastIncludedIndex.
+    // The latest configuration as of that entry, and its log index (0 for the initial one). For a
+    // configuration received in InstallSnapshot, the index is lastIncludedIndex.
+    std::shared_ptr<const Configuration> configuration{};
+    Index configuration_index = 0;
+    // The output of StateMachine::Save, including client sessions. Never null.
+    std::shared_ptr<const std::string> data{};
+};
+
+}  // namespace raft

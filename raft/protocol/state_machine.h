@@ -1,0 +1,64 @@
+// StateMachine is the replicated key-value store (§2), with client sessions that keep a retried
+// command from executing twice (§8; dissertation §6.3). It is deterministic: the same log produces
+// the same state on every server.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+
+#include "raft/protocol/entry.h"
+#include "raft/protocol/types.h"
+
+namespace raft {
+
+enum class ApplyVerdict : std::uint8_t {
+    kDone,       // The command was executed.
+    kRepeated,   // A duplicate: not executed. The latest command's cached result is returned.
+    kExpired,    // The client has no open session: not executed.
+    kNoCommand,  // The entry is a no-op, a configuration or OpenSession.
+};
+
+struct ApplyResult {
+    ApplyVerdict verdict = ApplyVerdict::kNoCommand;
+    std::optional<std::string> value{};  // The key's value after the command, if there is one.
+};
+
+class StateMachine {
+  public:
+    // Applies `entry`. Beyond `sessions_max` sessions (0 is unlimited), the least recently used one
+    // expires. REQUIRES: index == last_applied() + 1.
+    ApplyResult Apply(Index index, const Entry& entry, std::size_t sessions_max);
+
+    // Serializes the values and sessions, but not last_applied(), as canonical text for a snapshot.
+    [[nodiscard]] std::string Save() const;
+    // Parses the output of Save and sets last_applied() to `last`. Returns nullopt if `text` is
+    // malformed. Empty text yields an empty store.
+    [[nodiscard]] static std::optional<StateMachine> Restored(const std::string& text, Index last);
+
+    [[nodiscard]] Index last_applied() const { return last_applied_; }
+    [[nodiscard]] const std::map<std::string, std::string>& values() const { return values_; }
+
+    struct Session {
+        std::uint64_t last_serial = 0;  // The serial number of the latest command executed.
+        std::optional<std::string> last_value{};  // Its result, cached for retries.
+        Index last_used = 0;                      // The log index of the session's latest entry.
+
+        bool operator==(const Session&) const = default;
+    };
+    [[nodiscard]] const std::map<ClientId, Session>& sessions() const { return sessions_; }
+
+    bool operator==(const StateMachine&) const = default;
+
+  private:
+    std::optional<std::string> Execute(const Operation& operation);
+    void Expire(std::size_t sessions_max);
+
+    Index last_applied_ = 0;
+    std::map<std::string, std::string> values_{};
+    std::map<ClientId, Session> sessions_{};
+};
+
+}  // namespace raft

@@ -1,0 +1,183 @@
+// Builds the longer events of event.h, so that a handler emits each in one line. Nothing here
+// affects the protocol's decisions.
+#include <algorithm>
+
+#include "raft/protocol/node.h"
+
+namespace raft {
+
+void Node::Ignore(const Message& message, IgnoreReason reason) {
+    Emit(MessageIgnored{message.from, TypeOf(message), message.term, reason});
+}
+
+// ---- Elections ----
+
+// Call before the vote is recorded.
+void Node::EmitVote(const Message& message, const RequestVote& request, VoteVerdict verdict) {
+    VoteJudged event{{message.from, message.term, request.last_entry}, verdict, ballot()};
+    event.pre = request.pre;
+    event.overridden = !request.pre && request.transfer && options_.check_quorum &&
+                       LeaderStickiness() == VoteVerdict::kLeaderHeard;
+    if (verdict == VoteVerdict::kLeaderHeard || verdict == VoteVerdict::kLeaderNamed) {
+        event.ago = static_cast<std::uint32_t>(clock_ - leader_heard_at_);
+    } else if (verdict == VoteVerdict::kRestarted) {
+        event.ago = static_cast<std::uint32_t>(clock_ - restarted_at_);
+    }
+    Emit(event);
+}
+
+// Call after the reply is recorded.
+void Node::EmitVoteCount(NodeId voter, bool granted, CountVerdict verdict, bool pre) {
+    const VoteReplies* const votes = pre ? precandidate() : candidate();
+    const auto votes_in = [&](const std::vector<NodeId>& voters) {
+        std::uint32_t count = 0;
+        if (votes == nullptr) return count;
+        for (const NodeId id : votes->granted) count += Contains(voters, id) ? 1U : 0U;
+        return count;
+    };
+    const Configuration& config = configuration();
+    VoteCounted event{voter, pre ? current_term_ + 1 : current_term_, granted, verdict};
+    event.pre = pre;
+    event.votes = votes_in(config.voters);
+    event.needed = static_cast<std::uint32_t>(MajorityOf(config.voters.size()));
+    if (config.joint()) {
+        event.votes_outgoing = votes_in(config.outgoing);
+        event.needed_outgoing = static_cast<std::uint32_t>(MajorityOf(config.outgoing.size()));
+    }
+    Emit(event);
+}
+
+// ---- Replication ----
+
+// Call before the log changes. For kAccepted, `conflict` is the first index to be deleted, if any.
+void Node::EmitAppend(const Message& message, const AppendEntries& request, AppendVerdict verdict,
+                      std::optional<Index> conflict) {
+    AppendJudged event{message.from, message.term, verdict, request.prev};
+    event.entries = static_cast<std::uint32_t>(request.entries.size());
+    event.own_last = log_.last_index();
+    event.outdated = message.term < current_term_;
+    if (verdict == AppendVerdict::kAccepted) {
+        const Index last_kept = conflict.has_value() ? *conflict - 1 : log_.last_index();
+        event.own_last = std::max<Index>(last_kept, request.prev.index + request.entries.size());
+        event.appended = static_cast<std::uint32_t>(event.own_last - last_kept);
+    }
+    if (verdict == AppendVerdict::kConflict || verdict == AppendVerdict::kCommitted) {
+        event.own_term_at_prev = *log_.TermAt(request.prev.index);
+    }
+    Emit(event);
+}
+
+// Call after the entries [first, last] were added or removed.
+void Node::EmitLogChange(LogReason reason, Index first, Index last) {
+    Emit(LogChanged{reason, first, last, log_.first_index(), log_.last_index(), log_.last().term});
+}
+
+// Call after step 3 of AppendEntries deleted the entries [first, last].
+void Node::EmitLogDeletion(Index first, Index last) {
+    const bool unchecked = Broken(Rule::kTruncateOnConflict);
+    EmitLogChange(unchecked ? LogReason::kDropped : LogReason::kConflict, first, last);
+}
+
+// Reports that step 5 of AppendEntries left entries below leaderCommit uncommitted.
+void Node::EmitIfCommitUnmatched(const Message& message, const AppendEntries& request) {
+    if (request.leader_commit <= commit_index_ || commit_index_ == log_.last_index()) return;
+    // A log that ends in the leader's term matches the leader's entirely (Log Matching).
+    if (log_.last().term == message.term) return;
+    Emit(CommitHeldBack{.index = request.leader_commit,
+                        .entry_term = *log_.TermAt(commit_index_ + 1),
+                        .current_term = current_term_,
+                        .reason = HoldBackReason::kUnmatched,
+                        .matched = commit_index_});
+}
+
+// Reports, once per index, why entries up to `replicated` are on a majority but not committed.
+void Node::EmitCommitHeldBack(const CommitJudgement& judged, Index replicated) {
+    if (replicated <= commit_index_) return;
+    const bool older_term = judged.verdict == CommitVerdict::kOlderTerm;
+    const Index index = older_term ? judged.index : replicated;
+    if (leader_state().held_back == index) return;
+    leader_state().held_back = index;
+    CommitHeldBack event{index, *log_.TermAt(index), current_term_, HoldBackReason::kOlderTerm};
+    if (!older_term) {
+        const LeaseLimit limit = FindLeaseLimit();
+        event.reason = limit.reason;
+        event.holder = limit.holder;
+        event.lease_remaining = limit.remaining;
+    }
+    Emit(event);
+}
+
+void Node::EmitProgress(const Progress& progress, ProgressReason reason) {
+    Emit(ProgressJudged{progress.id, reason, progress.state, progress.next, progress.match});
+}
+
+void Node::EmitRejection(const Progress& progress, ProgressReason reason,
+                         const AppendEntriesReply& reply) {
+    ProgressJudged event{progress.id, reason, progress.state, progress.next, progress.match};
+    event.rejected_index = reply.prev_index;
+    if (reason == ProgressReason::kBackedOff) {
+        event.fast = options_.backoff == Backoff::kFast && reply.conflict_index != 0;
+        event.conflict_term = reply.conflict_term;
+        event.conflict_index = reply.conflict_index;
+    }
+    Emit(event);
+}
+
+// ---- Snapshots ----
+
+void Node::EmitSnapshotProgress(const Progress& progress, ProgressReason reason,
+                                Index snapshot_index, std::uint64_t total) {
+    ProgressJudged event{progress.id, reason, progress.state, progress.next, progress.match};
+    event.snapshot_index = snapshot_index;
+    if (reason != ProgressReason::kChunkOutOfDate) {
+        event.stored = reason == ProgressReason::kInstalled ? total : progress.stored;
+        event.total = total;
+    }
+    Emit(event);
+}
+
+// Call before the log changes.
+void Node::EmitChunk(const Message& message, const InstallSnapshot& request,
+                     SnapshotVerdict verdict, std::uint64_t stored) {
+    SnapshotJudged event{message.from, message.term, verdict, request.last_included};
+    event.offset = request.offset;
+    event.size = request.data == nullptr ? 0 : request.data->size();
+    event.stored = stored;
+    event.kept_log = verdict == SnapshotVerdict::kInstalled && log_.Matches(request.last_included);
+    Emit(event);
+}
+
+// ---- Membership and reads ----
+
+// Call before the change starts.
+void Node::EmitChange(const MembershipChange& change, ChangeVerdict verdict) {
+    const bool accepted = verdict == ChangeVerdict::kAccepted;
+    const bool any_new = std::any_of(change.voters.begin(), change.voters.end(),
+                                     [&](NodeId id) { return !IsVoter(id); });
+    ChangeJudged event{change.kind, verdict, change.server};
+    event.catch_up =
+        accepted && (change.kind == ChangeKind::kAdd || change.kind == ChangeKind::kPromote ||
+                     (change.kind == ChangeKind::kReplace && any_new));
+    event.early = accepted && !CommittedOwnTerm();
+    event.unasked = change.unasked;
+    Emit(event);
+}
+
+void Node::EmitCatchUp(const CatchUp& newcomer, CatchUpReason reason, Micros lasted) {
+    Emit(CatchUpEvent{newcomer.server, reason, newcomer.round, newcomer.target, lasted});
+}
+
+void Node::EmitConfiguration(ConfigurationReason reason) {
+    const Configuration& config = configuration();
+    Emit(ConfigurationChanged{configuration_index(), reason,
+                              static_cast<std::uint32_t>(config.voters.size()),
+                              static_cast<std::uint32_t>(config.outgoing.size()),
+                              static_cast<std::uint32_t>(config.learners.size())});
+}
+
+void Node::EmitLeaderRead(const PendingRead& read, ReadReason reason, Micros lease_left) {
+    const NodeId follower = read.from == id_ ? NodeId{} : read.from;
+    Emit(ReadJudged{read.read, reason, read.index, read.round, follower, lease_left});
+}
+
+}  // namespace raft

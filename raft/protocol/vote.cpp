@@ -1,0 +1,83 @@
+// The RequestVote receiver (§5.2, §5.4.1; dissertation §3.4, §3.6.1).
+#include "raft/protocol/vote.h"
+
+#include "raft/base/check.h"
+#include "raft/protocol/node.h"
+
+namespace raft {
+
+// Figure 2, RequestVote RPC, receiver implementation.
+VoteVerdict JudgeVote(const Ballot& ballot, const Candidacy& candidacy, const Rules& rules,
+                      bool needs_both) {
+    RAFT_CHECK(candidacy.term <= ballot.current_term);
+
+    // 1. Reject a request from an earlier term than currentTerm (§5.1).
+    if (candidacy.term < ballot.current_term) return VoteVerdict::kStaleTerm;
+
+    // 2. Grant the vote if votedFor is null or candidateId (§5.2) ...
+    const bool voted = ballot.voted_for.has_value() && *ballot.voted_for != candidacy.candidate;
+    if (voted && !rules.Broken(Rule::kOneVotePerTerm)) return VoteVerdict::kAlreadyVoted;
+
+    //    ... and the candidate's log is at least as up-to-date as the receiver's (§5.4.1). EntryId
+    //    compares the last terms first, and the lengths only if those are equal.
+    const bool shorter = candidacy.last_entry.index < ballot.last_entry.index;
+    bool behind = candidacy.last_entry < ballot.last_entry;
+    if (rules.Broken(Rule::kLastTermFirst)) behind = shorter;
+    if (behind && !rules.Broken(Rule::kVoteForUpToDateLog)) return VoteVerdict::kLogBehind;
+
+    // Not in Figure 2: this variant is safe, but two servers can reject each other forever.
+    if (needs_both && shorter && !behind) return VoteVerdict::kLogShorter;
+
+    return VoteVerdict::kGranted;
+}
+
+void Node::HandleRequestVote(const Message& message, const RequestVote& request) {
+    const Candidacy candidacy{message.from, message.term, request.last_entry};
+    const VoteVerdict verdict =
+        JudgeVote(ballot(), candidacy, options_.rules, options_.vote_needs_both);
+    EmitVote(message, request, verdict);
+
+    const bool granted = verdict == VoteVerdict::kGranted;
+    if (granted && voted_for_ != message.from) {
+        voted_for_ = message.from;
+        hard_state_unsaved_ = true;
+    }
+    // Only granting a vote resets the timer: a server that rejects may be the one that can win.
+    if (granted) ResetElectionTimer(TimerReason::kVoteGranted);
+    if (!granted && Broken(Rule::kRejectionKeepsTimer))
+        ResetElectionTimer(TimerReason::kVoteRejected);
+    SendAfterPersist(message.from, RequestVoteReply{granted});
+}
+
+VoteVerdict JudgePreVote(const Ballot& ballot, const Candidacy& candidacy, const Rules& rules,
+                         bool needs_both) {
+    if (candidacy.term <= ballot.current_term) {
+        return JudgeVote(ballot, candidacy, rules, needs_both);
+    }
+    const Ballot in_new_term{candidacy.term, std::nullopt, ballot.last_entry};
+    return JudgeVote(in_new_term, candidacy, rules, needs_both);
+}
+
+// ---- Leader stickiness (§6; dissertation §4.2.3) ----
+
+// Returns why `request` must be disregarded, with no reply and no change of term, or nullopt.
+std::optional<VoteVerdict> Node::JudgeDisruption(const Message& message,
+                                                 const RequestVote& request) const {
+    if (!options_.check_quorum || message.term < current_term_) return std::nullopt;
+    if (request.transfer) return std::nullopt;  // The leader itself asked for this election.
+    return StickinessAgainst(message.from);
+}
+
+std::optional<VoteVerdict> Node::LeaderStickiness() const {
+    if (leading() != nullptr) return VoteVerdict::kLeads;
+    const auto recent = [&](Micros time) { return clock_ - time < options_.election_timeout_min; };
+    // With CheckQuorum, a leader's lease may depend on this server even after leader_ is cleared.
+    const bool counts = options_.check_quorum || leader_.has_value();
+    if (counts && recent(leader_heard_at_)) return VoteVerdict::kLeaderHeard;
+    // The same holds if it replied to a leader just before it crashed (dissertation §6.4.1).
+    if (options_.check_quorum && recent(restarted_at_)) return VoteVerdict::kRestarted;
+    if (TrustsLeaderUntilTimeout()) return VoteVerdict::kLeaderNamed;
+    return std::nullopt;
+}
+
+}  // namespace raft

@@ -1,0 +1,51 @@
+// The vote rule as a pure function (Figure 2, RequestVote RPC; §5.2, §5.4.1; dissertation §3.4,
+// §3.6.1). Node::HandleRequestVote applies it.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+
+#include "raft/protocol/rules.h"
+#include "raft/protocol/types.h"
+
+namespace raft {
+
+// The part of the voter's state that decides a vote.
+struct Ballot {
+    Term current_term = 0;
+    std::optional<NodeId> voted_for{};
+    EntryId last_entry{};
+};
+
+// The arguments of RequestVote.
+struct Candidacy {
+    NodeId candidate{};  // candidateId
+    Term term = 0;
+    EntryId last_entry{};  // lastLogTerm and lastLogIndex
+};
+
+// The outcome of a vote request. Everything but kGranted is a reason for rejecting it.
+enum class VoteVerdict : std::uint8_t {
+    kGranted,
+    kStaleTerm,     // term < currentTerm (§5.1).
+    kAlreadyVoted,  // votedFor is another candidate (§5.2).
+    kLogBehind,     // The candidate's log is less up-to-date (§5.4.1).
+    kLogShorter,    // Its last term is later, but it is shorter (NodeOptions::vote_needs_both).
+    // Leader stickiness (§6; dissertation §4.2.3); see Node::LeaderStickiness.
+    kLeaderHeard,  // The voter heard from a leader within the minimum election timeout.
+    kLeaderNamed,  // The voter knows a leader and its timer has not expired (Trust::kOwnTimer).
+    kLeads,        // The voter is the leader.
+    kRestarted,    // The voter restarted within that timeout, and a lease may depend on it.
+};
+
+// Decides a vote, disregarding leader stickiness. `needs_both` is NodeOptions::vote_needs_both.
+// REQUIRES: candidacy.term <= ballot.current_term, because a higher term is adopted first.
+[[nodiscard]] VoteVerdict JudgeVote(const Ballot& ballot, const Candidacy& candidacy,
+                                    const Rules& rules = {}, bool needs_both = false);
+
+// Decides a pre-vote: the verdict that JudgeVote would return after adopting candidacy.term, which
+// may be any term (dissertation §9.6).
+[[nodiscard]] VoteVerdict JudgePreVote(const Ballot& ballot, const Candidacy& candidacy,
+                                       const Rules& rules = {}, bool needs_both = false);
+
+}  // namespace raft

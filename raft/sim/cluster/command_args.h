@@ -1,0 +1,151 @@
+// Argument types of script commands: conditions, message filters, step units and screen targets.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "raft/protocol/entry.h"
+#include "raft/protocol/message.h"
+#include "raft/protocol/types.h"
+
+namespace raft::sim {
+
+// Consecutive across all messages put on a link, starting at 1.
+using MessageId = std::uint64_t;
+
+// A log entry as written in a script: its term and, optionally, its content.
+struct LogItem {
+    Term term = 0;
+    std::optional<Entry> entry{};
+
+    bool operator==(const LogItem&) const = default;
+};
+
+// One predicate about a cluster. `kind` determines which other fields are used.
+struct Fact {
+    enum class Kind : std::uint8_t {
+        kLeader,        // "leader": some server that is up is a leader.
+        kLeaderIs,      // "leader S1".
+        kRole,          // "S1 follower|candidate|leader|learner|crashed|precandidate".
+        kTerm,          // "term 4": some server has reached it.
+        kServerTerm,    // "S1 term 4": exactly.
+        kServerCommit,  // "S1 commit 3": at least.
+        kServerApplied,
+        kVoted,   // "S2 voted S1": in S2's current term.
+        kNext,    // "S1 next S2 4": the nextIndex that S1, a leader, has for S2.
+        kMatch,   // "S1 match S2 3": its matchIndex.
+        kTimer,   // "S2 timer 50ms": S2's timer has at least that long left.
+        kCommit,  // "commit 3": at least, on every member that is up.
+        kIdle,    // No messages, client traffic, disk writes or inputs are outstanding.
+        kSent,    // "sent TYPE [S1 [S2]]": since the condition began to be watched.
+        kDelivered,
+        kViolation,  // "violation ["NAME"]".
+        kAnswered,   // "answered": a client's command was acknowledged as done.
+        kLog,        // "log S3 [1 3]".
+        kHolds,      // "S3 holds 2:x=2": its log has that entry; without a server, the leader's.
+        // "leaders 2": exactly this many servers are up and consider themselves leader.
+        kLeaders,
+        kRunning,  // "running 3": exactly this many servers are up and not paused.
+        kWaiting,  // "waiting 300ms": some request has been pending at least that long.
+    };
+    enum class RoleWord : std::uint8_t {
+        kFollower,
+        kPreCandidate,
+        kCandidate,
+        kLeader,
+        kLearner,
+        kCrashed
+    };
+
+    Kind kind = Kind::kLeader;
+    bool negated = false;
+    NodeId server{};
+    RoleWord role = RoleWord::kFollower;
+    std::uint64_t number = 0;
+    MessageType type = MessageType::kRequestVote;
+    std::optional<NodeId> from{};
+    std::optional<NodeId> to{};
+    std::string name{};
+    std::vector<LogItem> log{};  // For `kLog`; for `kHolds`, a single entry.
+
+    bool operator==(const Fact&) const = default;
+};
+
+// A conjunction of facts ("A and B"). Invariant: not empty.
+struct Condition {
+    std::vector<Fact> facts{};
+
+    bool operator==(const Condition&) const = default;
+};
+
+// Matches messages: "AppendEntries S1 -> S3", "S1 -> S3", "-> S3". Unset fields match anything.
+struct MessageFilter {
+    std::optional<MessageType> type{};
+    std::optional<NodeId> from{};
+    std::optional<NodeId> to{};
+
+    bool operator==(const MessageFilter&) const = default;
+};
+
+// Selects messages in flight by id, or the first, the last or all that match a filter.
+struct MessageSelector {
+    enum class Which : std::uint8_t { kFirst, kLast, kAll };
+
+    std::optional<MessageId> id{};  // "#17"; if unset, `filter` and `which` apply.
+    MessageFilter filter{};
+    Which which = Which::kFirst;
+
+    bool operator==(const MessageSelector&) const = default;
+};
+
+// The unit for stepping forwards or backwards.
+enum class StepUnit : std::uint8_t {
+    kEvent,    // One event queue item; in the past, also one action.
+    kStage,    // One stage inside one server.
+    kMessage,  // A message delivery.
+    kRole,     // A role change.
+    kCommit,   // An advance of a commit index.
+    kTerm,     // A term change of a server.
+    kViolation,
+    kBookmark,
+};
+
+constexpr std::size_t kStepUnits = 8;
+
+// Objects on the screen that a lesson points at or asks to click: servers, entries or messages.
+struct ScreenTargets {
+    struct EntryOf {
+        NodeId server{};
+        Index index = 0;
+
+        bool operator==(const EntryOf&) const = default;
+    };
+    std::vector<NodeId> servers{};
+    std::vector<EntryOf> entries{};
+    std::optional<MessageFilter> messages{};
+
+    [[nodiscard]] bool empty() const {
+        return servers.empty() && entries.empty() && !messages.has_value();
+    }
+    bool operator==(const ScreenTargets&) const = default;
+};
+
+// The parts of the screen that a lesson can show.
+enum class ScreenPart : std::uint8_t {
+    kRing,     // The servers.
+    kLogs,     // Their logs.
+    kClients,  // Client requests and their replies.
+    kTimers,   // The remaining election timeout, drawn around each server.
+    kLinks,
+    kVotes,     // The votes that each candidate has received.
+    kTerms,     // The term of each server and entry.
+    kCommit,    // Each server's commit index.
+    kProgress,  // The leader's replication progress for each follower.
+    kValues,    // The contents of the state machines.
+    kFutures,   // All logs twice: at the end of the first branch, and now.
+    kWaiting,   // The cost of an election timeout, with sliders for it and for the network.
+};
+
+}  // namespace raft::sim

@@ -1,0 +1,377 @@
+// Describes events and classifies them by kind, importance and icon.
+
+#include "raft/sim/events/describe.h"
+
+#include <string>
+#include <variant>
+
+#include "raft/sim/script/script.h"
+
+namespace raft::sim {
+
+// ---- Descriptions ----
+
+namespace {
+
+constexpr MsgId kNobodyWord = _("nobody");
+constexpr MsgId kEntry = _("(term {term}, index {index})");
+constexpr MsgId kEndedAt = _("ended at {entry}");
+constexpr MsgId kWasEmpty = _("was empty");
+constexpr MsgId kAfter = _("after {entry}");
+constexpr MsgId kFromBeginning = _("from the log's beginning");
+constexpr MsgId kOneEntry = _("1 entry");
+constexpr MsgId kEntries = _("{count} entries");
+constexpr MsgId kOneIndex = _("index {first}");
+constexpr MsgId kNoIndex = _("no entry");
+constexpr MsgId kIndices = _("indices {first} to {last}");
+
+MsgId WordsOf(Role role) {
+    switch (role) {
+        case Role::kFollower:
+            return _("follower");
+        case Role::kPreCandidate:
+            return _("pre-candidate");
+        case Role::kCandidate:
+            return _("candidate");
+        case Role::kLeader:
+            return _("leader");
+    }
+    RAFT_CHECK(false);
+}
+
+}  // namespace
+
+std::string EventFormatter::FormatText(const MsgId& text, FormatArgs gaps) const {
+    const auto filling = [&](std::string_view name) -> std::optional<std::string> {
+        for (const auto& [gap, value] : gaps) {
+            if (gap == name) return value;
+        }
+        return name == "server" ? std::optional(Server(event_.server)) : std::nullopt;
+    };
+    return FormatPattern(In(text), language_, filling);
+}
+
+EventDescription EventFormatter::Say(const DescriptionTemplate& wording, FormatArgs gaps) const {
+    return {.text = FormatText(wording.text, gaps),
+            .rule = In(wording.source.rule),
+            .paper = wording.source.paper,
+            .dissertation = wording.source.dissertation,
+            .tone = wording.tone};
+}
+
+std::string EventFormatter::Server(std::optional<NodeId> id) const {
+    return id ? PrintServer(*id) : In(kNobodyWord);
+}
+
+std::string EventFormatter::Entry(EntryId id) const {
+    return FormatText(kEntry, {{"term", id.term}, {"index", id.index}});
+}
+
+std::string EventFormatter::LogEnd(EntryId last) const {
+    return last.index == 0 ? In(kWasEmpty) : FormatText(kEndedAt, {{"entry", Entry(last)}});
+}
+
+std::string EventFormatter::After(EntryId prev) const {
+    return prev.index == 0 ? In(kFromBeginning) : FormatText(kAfter, {{"entry", Entry(prev)}});
+}
+
+std::string EventFormatter::EntryCount(std::size_t count) const {
+    return FormatText(count == 1 ? kOneEntry : kEntries, {{"count", count}});
+}
+
+std::string EventFormatter::Indices(Index first, Index last) const {
+    if (last < first) return In(kNoIndex);
+    return FormatText(first == last ? kOneIndex : kIndices, {{"first", first}, {"last", last}});
+}
+
+std::string EventFormatter::RoleName(Role role) const {
+    return In(WordsOf(role));
+}
+
+namespace {
+
+// Describes what happened without giving reasons, which would reveal a hidden bug.
+struct DescribeWithoutReasons {
+    const EventFormatter& formatter;
+
+    [[nodiscard]] EventDescription Say(const MsgId& text, EventFormatter::FormatArgs gaps) const {
+        return formatter.Say({text, kNoRule, Tone::kPlain}, gaps);
+    }
+    EventDescription operator()(const RoleChanged& event) const {
+        return Say(_("{server} became a {role} in term {term}."),
+                   {{"role", formatter.RoleName(event.to)}, {"term", event.term}});
+    }
+    EventDescription operator()(const TimerRestarted& event) const {
+        return Say(_("{server} set its election timer to {length}."),
+                   {{"length", PrintDuration(event.length)}});
+    }
+    EventDescription operator()(const VoteJudged& event) const {
+        const MsgId text = event.verdict == VoteVerdict::kGranted
+                               ? _("{server} said yes to {candidate}, which stood for term {term}.")
+                               : _("{server} said no to {candidate}, which stood for term {term}.");
+        return Say(text, {{"candidate", PrintServer(event.candidacy.candidate)},
+                          {"term", event.candidacy.term}});
+    }
+    EventDescription operator()(const AppendJudged& event) const {
+        return Say(_("{server} looked at {entries} of {leader} {after}."),
+                   {{"entries", formatter.EntryCount(event.entries)},
+                    {"leader", PrintServer(event.leader)},
+                    {"after", formatter.After(event.prev)}});
+    }
+    EventDescription operator()(const LogChanged& event) const {
+        return Say(_("{server} changed its log, which then {end}."),
+                   {{"end", formatter.LogEnd({event.last_term, event.last_index})}});
+    }
+    EventDescription operator()(const CommitAdvanced& event) const {
+        return Say(_("{server} committed up to index {index}."), {{"index", event.to}});
+    }
+    EventDescription operator()(const MessageIgnored& event) const {
+        return Say(_("{server} got a message of {sender} from term {term}."),
+                   {{"sender", PrintServer(event.from)}, {"term", event.term}});
+    }
+    EventDescription operator()(const ChangeJudged& /*event*/) const {
+        return Say(_("{server} was asked to change the members."), {});
+    }
+    EventDescription operator()(const ReadJudged& event) const {
+        return Say(_("{server} went on with read {read}."), {{"read", event.read}});
+    }
+    // No other description depends on an injectable bug.
+    EventDescription operator()(const auto& event) const { return DescribeBody(formatter, event); }
+};
+
+}  // namespace
+
+EventDescription Describe(const Event& event, Language language) {
+    const EventFormatter formatter(event, language);
+    if (event.plain) return VisitBody(event, DescribeWithoutReasons{formatter});
+    return VisitBody(event, [&](const auto& body) { return DescribeBody(formatter, body); });
+}
+
+// ---- Classification ----
+
+namespace {
+
+using enum EventImportance;
+
+void NoSuchKind() {}
+
+// Returns the entry of `kEventKinds` that equals `name`. An unknown name is a compile error.
+consteval const char* Kind(std::string_view name) {
+    for (const char* const kind : kEventKinds) {
+        if (kind == name) return kind;
+    }
+    NoSuchKind();
+    return "";
+}
+
+EventClass ClassifyEvent(const RoleChanged& event) {
+    const bool quiet = event.reason == RoleReason::kStarted || event.reason == RoleReason::kGiven;
+    return {Kind("role"), quiet ? kNormal : kHeadline,
+            event.to == Role::kLeader ? EventIcon::kLeader : EventIcon::kRole};
+}
+// A candidate's own term increment is a detail: its role change reports the election.
+EventClass ClassifyEvent(const TermChanged& event) {
+    return {Kind("term"), event.source ? kNormal : kDetail, EventIcon::kRole};
+}
+EventClass ClassifyEvent(const VoteJudged& event) {
+    const bool granted = event.verdict == VoteVerdict::kGranted;
+    const char* const kind = granted ? Kind("vote") : Kind("vote-refused");
+    const char* const pre = granted ? Kind("prevote") : Kind("prevote-refused");
+    return {event.pre ? pre : kind, kNormal, EventIcon::kVote};
+}
+EventClass ClassifyEvent(const VotedForSelf&) {
+    return {Kind("vote"), kNormal, EventIcon::kVote};
+}
+EventClass ClassifyEvent(const VoteCounted& event) {
+    return {event.pre ? Kind("prevote-counted") : Kind("vote-counted"),
+            event.verdict == CountVerdict::kCounted ? kNormal : kDetail, EventIcon::kVote};
+}
+EventClass ClassifyEvent(const LeaderChanged& event) {
+    return {Kind("leader"), event.leader ? kNormal : kDetail, EventIcon::kLeader};
+}
+EventClass ClassifyEvent(const TimerRestarted& event) {
+    const bool wrong = event.reason == TimerReason::kVoteRejected;
+    return {Kind("timer"), wrong ? kNormal : kDetail, EventIcon::kRole};
+}
+// Normal acceptance is a detail: the log change reports the new entries.
+EventClass ClassifyEvent(const AppendJudged& event) {
+    const bool smooth = event.verdict == AppendVerdict::kAccepted && !event.outdated &&
+                        event.appended == event.entries;
+    return {Kind("append"), smooth ? kDetail : kNormal, EventIcon::kLog};
+}
+// Appending a client's command is a detail: the request event reports it.
+EventClass ClassifyEvent(const LogChanged& event) {
+    return {Kind("log"), event.reason == LogReason::kProposed ? kDetail : kNormal, EventIcon::kLog};
+}
+EventClass ClassifyEvent(const ProgressJudged& event) {
+    const bool quiet = event.reason == ProgressReason::kAlreadyKnown ||
+                       event.reason == ProgressReason::kChunkStored ||
+                       event.reason == ProgressReason::kChunkOutOfDate;
+    return {Kind("progress"), quiet ? kDetail : kNormal, EventIcon::kLog};
+}
+EventClass ClassifyEvent(const CommitAdvanced&) {
+    return {Kind("commit"), kNormal, EventIcon::kCommit};
+}
+EventClass ClassifyEvent(const CommitHeldBack&) {
+    return {Kind("commit-held"), kNormal, EventIcon::kCommit};
+}
+EventClass ClassifyEvent(const ConfigurationChanged&) {
+    return {Kind("config"), kNormal, EventIcon::kLog};
+}
+EventClass ClassifyEvent(const MessageIgnored&) {
+    return {Kind("ignored"), kNormal, EventIcon::kMessage};
+}
+// An accepted proposal is a detail: the log change reports it.
+EventClass ClassifyEvent(const ProposalJudged& event) {
+    return {Kind("proposal"), event.accepted ? kDetail : kNormal, EventIcon::kClient};
+}
+EventClass ClassifyEvent(const SnapshotTaken&) {
+    return {Kind("snapshot"), kNormal, EventIcon::kDisk};
+}
+// Intermediate chunks are details: the last chunk reports the whole snapshot.
+EventClass ClassifyEvent(const SnapshotJudged& event) {
+    const bool installed = event.verdict == SnapshotVerdict::kInstalled;
+    return {installed ? Kind("snapshot-installed") : Kind("snapshot-chunk"),
+            event.verdict == SnapshotVerdict::kStored ? kDetail : kNormal, EventIcon::kDisk};
+}
+EventClass ClassifyEvent(const ChangeJudged& event) {
+    const bool accepted = event.verdict == ChangeVerdict::kAccepted;
+    return {accepted ? Kind("change") : Kind("change-refused"), kNormal, EventIcon::kLog};
+}
+EventClass ClassifyEvent(const CatchUpEvent&) {
+    return {Kind("catch-up"), kNormal, EventIcon::kLog};
+}
+EventClass ClassifyEvent(const TransferEvent& event) {
+    const bool refused = event.reason == TransferReason::kNotLeader ||
+                         event.reason == TransferReason::kTargetIsSelf ||
+                         event.reason == TransferReason::kNotAVoter ||
+                         event.reason == TransferReason::kInProgress;
+    return {refused ? Kind("transfer-refused") : Kind("transfer"), kNormal, EventIcon::kLeader};
+}
+// The intermediate steps of a read are details.
+EventClass ClassifyEvent(const ReadJudged& event) {
+    const bool quiet =
+        event.reason == ReadReason::kJoinedRound || event.reason == ReadReason::kForwarded;
+    return {Kind("read"), quiet ? kDetail : kNormal, EventIcon::kClient};
+}
+EventClass ClassifyEvent(const LeaseTaken& event) {
+    return {Kind("lease"), event.reason == LeaseReason::kRenewed ? kDetail : kNormal,
+            EventIcon::kLeader};
+}
+
+const char* EventKindOf(MessageFate fate) {
+    switch (fate) {
+        case MessageFate::kSent:
+            return Kind("sent");
+        case MessageFate::kInjected:
+            return Kind("injected");
+        case MessageFate::kDuplicated:
+            return Kind("duplicated");
+        case MessageFate::kDelivered:
+            return Kind("delivered");
+        case MessageFate::kLost:
+            return Kind("lost");
+        case MessageFate::kDropped:
+            return Kind("dropped");
+        case MessageFate::kHeld:
+            return Kind("held");
+        case MessageFate::kReleased:
+            return Kind("released");
+        case MessageFate::kDelayed:
+            return Kind("delayed");
+    }
+    RAFT_CHECK(false);
+}
+
+const char* EventKindOf(LifecycleChange change) {
+    switch (change) {
+        case LifecycleChange::kCrashed:
+            return Kind("crash");
+        case LifecycleChange::kRestarted:
+            return Kind("restart");
+        case LifecycleChange::kPaused:
+            return Kind("pause");
+        case LifecycleChange::kResumed:
+            return Kind("resume");
+        case LifecycleChange::kWiped:
+            return Kind("wipe");
+    }
+    RAFT_CHECK(false);
+}
+
+// A delivery is a detail: the receiver's own event reports the result.
+EventClass ClassifyEvent(const MessageEvent& event) {
+    const bool fault = event.fate == MessageFate::kLost || event.fate == MessageFate::kDropped;
+    const auto* const reply = std::get_if<AppendEntriesReply>(&event.message.body);
+    const auto* const stored = std::get_if<InstallSnapshotReply>(&event.message.body);
+    const bool agreed =
+        (reply != nullptr && reply->success) || (stored != nullptr && stored->success);
+    const bool usual = event.fate == MessageFate::kDelivered ||
+                       (event.fate == MessageFate::kSent && (agreed || IsHeartbeat(event.message)));
+    return {EventKindOf(event.fate), usual ? kDetail : kNormal,
+            fault ? EventIcon::kFault : EventIcon::kMessage};
+}
+EventClass ClassifyEvent(const PersistEvent& event) {
+    return {event.durable ? Kind("persist") : Kind("persist-begun"), kDetail, EventIcon::kDisk};
+}
+// A detail, because it follows from the commit.
+EventClass ClassifyEvent(const AppliedEvent&) {
+    return {Kind("applied"), kDetail, EventIcon::kCommit};
+}
+EventClass ClassifyEvent(const LifecycleEvent& event) {
+    const bool back =
+        event.change == LifecycleChange::kRestarted || event.change == LifecycleChange::kResumed;
+    return {EventKindOf(event.change), kHeadline, back ? EventIcon::kRestart : EventIcon::kCrash};
+}
+EventClass ClassifyEvent(const RequestEvent&) {
+    return {Kind("request"), kNormal, EventIcon::kClient};
+}
+// A detail: a partition cuts many links, and its command event reports that.
+EventClass ClassifyEvent(const LinkEvent& event) {
+    return {event.change == LinkChange::kCut ? Kind("cut") : Kind("heal"), kDetail,
+            EventIcon::kFault};
+}
+EventClass ClassifyEvent(const CommandEvent&) {
+    return {Kind("command"), kNormal, EventIcon::kUser};
+}
+EventClass ClassifyEvent(const TimerFired&) {
+    return {Kind("timeout"), kDetail, EventIcon::kRole};
+}
+EventClass ClassifyEvent(const ViolationEvent&) {
+    return {Kind("violation"), kHeadline, EventIcon::kViolation};
+}
+EventClass ClassifyEvent(const StallEvent&) {
+    return {Kind("stall"), kHeadline, EventIcon::kFault};
+}
+EventClass ClassifyEvent(const SayEvent&) {
+    return {Kind("say"), kHeadline, EventIcon::kUser};
+}
+EventClass ClassifyEvent(const ObservedEvent& event) {
+    const bool small = !event.state || *event.state < ObservedServerState::kLeader;
+    return {Kind("seen"), small ? kNormal : kHeadline, EventIcon::kRole};
+}
+EventClass ClassifyEvent(const EditEvent&) {
+    return {Kind("edit"), kHeadline, EventIcon::kDisk};
+}
+
+}  // namespace
+
+EventClass ClassifyEvent(const Event& event) {
+    EventClass sort = VisitBody(event, [](const auto& body) { return ClassifyEvent(body); });
+    const auto* const inside = std::get_if<raft::Event>(&event.body);
+    const auto* const leader = inside == nullptr ? nullptr : std::get_if<LeaderChanged>(inside);
+    // The new leader's own event is a detail: its role change reports the win.
+    if (leader != nullptr && leader->leader == event.server) sort.weight = kDetail;
+    return sort;
+}
+
+LocalizedText DescribeInAllLanguages(const Event& event) {
+    LocalizedText told(Describe(event).text);
+    for (std::size_t i = 1; i < Languages().size(); ++i) {
+        const auto language = static_cast<Language>(i);
+        told.Write(language, Describe(event, language).text);
+    }
+    return told;
+}
+
+}  // namespace raft::sim

@@ -1,0 +1,181 @@
+// Describes simulation events in words, with the Raft rule behind each, and classifies them for
+// display. All event wording is produced here.
+#pragma once
+
+#include <concepts>
+#include <cstddef>
+#include <cstdint>
+#include <initializer_list>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "raft/base/i18n.h"
+#include "raft/sim/cluster/cluster_event.h"
+
+namespace raft::sim {
+
+using raft::Language;
+using raft::MsgId;
+
+// How a description is styled: neutral, good news, noteworthy, or a fault.
+enum class Tone : std::uint8_t { kPlain, kGood, kNotable, kBad };
+
+// The description of one event in one language.
+struct EventDescription {
+    std::string text{};          // What happened, as a complete past-tense sentence.
+    std::string rule{};          // The Raft rule that explains it; empty if none applies.
+    std::string paper{};         // Section of the paper, such as "§5.4.1"; may be empty.
+    std::string dissertation{};  // Section of the dissertation, such as "§3.6.1"; may be empty.
+    Tone tone = Tone::kPlain;
+};
+
+// Describes `event`. If `event.plain` is set, omits reasons that would reveal a hidden bug.
+[[nodiscard]] EventDescription Describe(const Event& event, Language language = Language::kEnglish);
+// Returns the `text` of `Describe` in every language.
+[[nodiscard]] LocalizedText DescribeInAllLanguages(const Event& event);
+
+// Paraphrases a message in the sender's voice, in a line or two.
+[[nodiscard]] std::vector<LocalizedText> ParaphraseMessage(const Message& message);
+
+// How important an event is. Views filter by it so that heartbeats do not bury an election.
+enum class EventImportance : std::uint8_t {
+    kHeadline,  // Role changes, crashes, violations.
+    kNormal,    // Terms, votes, logs, commits, losses, requests, commands.
+    kDetail,    // Timers, heartbeats, deliveries, disk writes, applies, and events without effect.
+};
+
+// The icon shown beside an event's description.
+enum class EventIcon : std::uint8_t {
+    kMessage,
+    kRole,
+    kVote,
+    kLeader,
+    kLog,
+    kCommit,
+    kCrash,
+    kRestart,
+    kClient,
+    kDisk,
+    kFault,
+    kUser,
+    kViolation
+};
+
+// The classification of an event.
+struct EventClass {
+    // Its name in JSON and in the `events` query: "sent", "vote-refused", "commit".
+    const char* kind = "";
+    EventImportance weight = EventImportance::kNormal;
+    EventIcon sign = EventIcon::kMessage;
+};
+[[nodiscard]] EventClass ClassifyEvent(const Event& event);
+[[nodiscard]] inline const char* KindName(const Event& event) {
+    return ClassifyEvent(event).kind;
+}
+[[nodiscard]] inline EventImportance ImportanceOf(const Event& event) {
+    return ClassifyEvent(event).weight;
+}
+
+// ---- Building descriptions ----
+
+// A Raft rule and the sections that state it.
+struct RuleCitation {
+    MsgId rule{};
+    const char* paper = "";
+    const char* dissertation = "";
+};
+constexpr RuleCitation kNoRule{};  // For events that no Raft rule explains.
+
+// A description whose text still has {placeholders}.
+struct DescriptionTemplate {
+    MsgId text{};
+    RuleCitation source{};
+    Tone tone = Tone::kPlain;
+};
+
+// Formats descriptions and their fragments for one event in one language. The event must outlive
+// this object.
+class EventFormatter {
+  public:
+    // A placeholder's name and value. Holds only one language, for speed: thousands of events are
+    // described.
+    struct FormatArg {
+        std::string_view name;
+        std::string text;
+
+        FormatArg(std::string_view gap, std::string filling)
+            : name(gap), text(std::move(filling)) {}
+        FormatArg(std::string_view gap, std::integral auto number)
+            : FormatArg(gap, std::to_string(number)) {}
+    };
+    using FormatArgs = std::initializer_list<FormatArg>;
+
+    EventFormatter(const Event& event, Language language) : event_(event), language_(language) {}
+
+    [[nodiscard]] const Event& event() const { return event_; }
+    [[nodiscard]] const char* In(const MsgId& words) const { return words.In(language_); }
+    [[nodiscard]] std::string In(const LocalizedText& phrase) const { return phrase.In(language_); }
+
+    // Substitutes `gaps` for the placeholders in `text`. {server} defaults to the event's server.
+    [[nodiscard]] std::string FormatText(const MsgId& text, FormatArgs gaps) const;
+    [[nodiscard]] EventDescription Say(const DescriptionTemplate& wording, FormatArgs gaps) const;
+
+    [[nodiscard]] std::string Server(std::optional<NodeId> id) const;  // "S1", or "nobody".
+    [[nodiscard]] std::string Entry(EntryId id) const;                 // "(term 2, index 3)"
+    // "ended at (term 2, index 3)", or "was empty".
+    [[nodiscard]] std::string LogEnd(EntryId last) const;
+    // "after (term 2, index 3)", or "from the log's beginning".
+    [[nodiscard]] std::string After(EntryId prev) const;
+    [[nodiscard]] std::string EntryCount(std::size_t count) const;     // "2 entries"
+    [[nodiscard]] std::string Indices(Index first, Index last) const;  // "indices 3 to 5"
+    [[nodiscard]] std::string RoleName(Role role) const;
+    [[nodiscard]] std::string Named(const MessageEvent& message) const;  // "heartbeat #7 of term 2"
+    [[nodiscard]] std::string Content(const Message& message) const;     // ": 2 entries", or empty.
+
+  private:
+    const Event& event_;
+    Language language_;
+};
+
+// One overload per event type, defined by topic in the *_sentences.cpp files.
+EventDescription DescribeBody(const EventFormatter& formatter, const RoleChanged& event);
+EventDescription DescribeBody(const EventFormatter& formatter, const TermChanged& event);
+EventDescription DescribeBody(const EventFormatter& formatter, const LeaderChanged& event);
+EventDescription DescribeBody(const EventFormatter& formatter, const TimerRestarted& event);
+EventDescription DescribeBody(const EventFormatter& formatter, const VoteJudged& event);
+EventDescription DescribeBody(const EventFormatter& formatter, const VotedForSelf& event);
+EventDescription DescribeBody(const EventFormatter& formatter, const VoteCounted& event);
+EventDescription DescribeBody(const EventFormatter& formatter, const AppendJudged& event);
+EventDescription DescribeBody(const EventFormatter& formatter, const LogChanged& event);
+EventDescription DescribeBody(const EventFormatter& formatter, const MessageIgnored& event);
+EventDescription DescribeBody(const EventFormatter& formatter, const ProposalJudged& event);
+EventDescription DescribeBody(const EventFormatter& formatter, const ProgressJudged& event);
+EventDescription DescribeBody(const EventFormatter& formatter, const CommitAdvanced& event);
+EventDescription DescribeBody(const EventFormatter& formatter, const CommitHeldBack& event);
+EventDescription DescribeBody(const EventFormatter& formatter, const SnapshotTaken& event);
+EventDescription DescribeBody(const EventFormatter& formatter, const SnapshotJudged& event);
+EventDescription DescribeBody(const EventFormatter& formatter, const ChangeJudged& event);
+EventDescription DescribeBody(const EventFormatter& formatter, const CatchUpEvent& event);
+EventDescription DescribeBody(const EventFormatter& formatter, const ConfigurationChanged& event);
+EventDescription DescribeBody(const EventFormatter& formatter, const TransferEvent& event);
+EventDescription DescribeBody(const EventFormatter& formatter, const ReadJudged& event);
+EventDescription DescribeBody(const EventFormatter& formatter, const LeaseTaken& event);
+EventDescription DescribeBody(const EventFormatter& formatter, const MessageEvent& event);
+EventDescription DescribeBody(const EventFormatter& formatter, const RequestEvent& event);
+EventDescription DescribeBody(const EventFormatter& formatter, const PersistEvent& event);
+EventDescription DescribeBody(const EventFormatter& formatter, const AppliedEvent& event);
+EventDescription DescribeBody(const EventFormatter& formatter, const LifecycleEvent& event);
+EventDescription DescribeBody(const EventFormatter& formatter, const EditEvent& event);
+EventDescription DescribeBody(const EventFormatter& formatter, const LinkEvent& event);
+EventDescription DescribeBody(const EventFormatter& formatter, const CommandEvent& event);
+EventDescription DescribeBody(const EventFormatter& formatter, const TimerFired& event);
+EventDescription DescribeBody(const EventFormatter& formatter, const ViolationEvent& event);
+EventDescription DescribeBody(const EventFormatter& formatter, const StallEvent& event);
+EventDescription DescribeBody(const EventFormatter& formatter, const SayEvent& event);
+EventDescription DescribeBody(const EventFormatter& formatter, const ObservedEvent& event);
+
+}  // namespace raft::sim

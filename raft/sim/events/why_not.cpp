@@ -1,0 +1,1272 @@
+// Follows a goal back through what it needs, and words what is missing.
+
+#include "raft/sim/events/why_not.h"
+
+#include <algorithm>
+#include <tuple>
+#include <utility>
+
+#include "raft/protocol/commit.h"
+#include "raft/sim/cluster/print.h"
+#include "raft/sim/history/history.h"
+#include "raft/sim/script/client_commands.h"
+#include "raft/sim/script/fault_commands.h"
+#include "raft/sim/script/manual_commands.h"
+#include "raft/sim/script/message_commands.h"
+#include "raft/sim/script/protocol_commands.h"
+#include "raft/sim/script/setup_commands.h"
+#include "raft/sim/script/time_commands.h"
+
+namespace raft::sim {
+
+namespace {
+
+constexpr RuleCitation kNeedsVotes{_("A majority is counted among all voters, running or not."),
+                                   "§5.2", "§3.4"};
+constexpr RuleCitation kNeedsTimeout{_("Only a voter that hears no leader stands for election."),
+                                     "§5.2", "§3.4"};
+constexpr RuleCitation kNeedsBallot{
+    _("One vote a term, and none for a log that is less up-to-date."), "§5.2, §5.4.1",
+    "§3.4, §3.6.1"};
+constexpr RuleCitation kNeedsSilence{
+    _("With PreVote or CheckQuorum, whoever hears a leader elects no other."), "§6",
+    "§4.2.3, §9.6"};
+constexpr RuleCitation kNeedsTiming{
+    _("Messages and disks must be much faster than the election timeout."), "§5.6", "§3.9"};
+constexpr RuleCitation kNeedsDiskFirst{
+    _("With leader-disk first, a leader sends entries only after saving them. Its heartbeats "
+      "continue, so no follower starts an election."),
+    "", "§10.2.1"};
+constexpr RuleCitation kNeedsDiskIdle{
+    _("With leader-disk blocks, a leader sends nothing more until its write has finished."), "",
+    "§10.2.1"};
+constexpr RuleCitation kNeedsCopies{_("A leader commits what a majority has acknowledged."), "§5.3",
+                                    "§3.5"};
+constexpr RuleCitation kNeedsOwnTerm{
+    _("Entries of earlier terms are committed only along with one of the leader's own."), "§5.4.2",
+    "§3.6.2"};
+constexpr RuleCitation kNeedsLeader{_("Entries and commitIndex come from the leader alone."),
+                                    "§5.3", "§3.5"};
+constexpr RuleCitation kNeedsDisks{
+    _("Every leader has all that was committed, as long as rules and disks are kept."), "§5.4",
+    "§3.6, §3.8"};
+constexpr RuleCitation kNeedsTerm{_("A leader that meets a higher term steps down."), "§5.1",
+                                  "§3.3"};
+constexpr RuleCitation kNeedsRound{
+    _("Before it answers a read, a leader makes sure that it still leads."), "§8", "§6.4"};
+constexpr RuleCitation kNeedsClient{_("A client finds the leader by asking again."), "§8", "§6.2"};
+constexpr RuleCitation kNeedsChange{
+    _("A change of members is an entry like any other, and one comes at a time."), "§6", "§4.1"};
+constexpr RuleCitation kNeedsCatchUp{_("A new server gets the log before it votes."), "§6",
+                                     "§4.2.1"};
+
+MsgId RefusalOfVote(VoteVerdict verdict) {
+    switch (verdict) {
+        case VoteVerdict::kGranted:
+            return {};
+        case VoteVerdict::kStaleTerm:
+            return _("{a} refuses: it is in term {term}, and {b} asks in term {asked}.");
+        case VoteVerdict::kAlreadyVoted:
+            return _("{a} refuses: in term {term} it has voted for {vote}.");
+        case VoteVerdict::kLogBehind:
+            return _("{a} refuses: its log ends at {own}, that of {b} at {theirs}.");
+        case VoteVerdict::kLeaderHeard:
+            return _("{a} refuses: it heard a leader {ago} ago, less than {least}.");
+        case VoteVerdict::kLogShorter:
+            return _(
+                "{a} refuses: its log ends at {own}, that of {b} at {theirs}, and with vote both a "
+                "shorter one will not do.");
+        case VoteVerdict::kLeaderNamed:
+            return _("{a} refuses: it believes in its leader until its own timer has run out.");
+        case VoteVerdict::kLeads:
+            return _("{a} refuses: it is the leader itself.");
+        case VoteVerdict::kRestarted:
+            return _("{a} refuses: it restarted {ago} ago, less than {least}.");
+    }
+    RAFT_CHECK(false);
+}
+
+MsgId EndOfRequest(RequestStatus status) {
+    switch (status) {
+        case RequestStatus::kWaiting:
+            return _("The client asked {a} once, and tries nobody else.");
+        case RequestStatus::kDone:
+            return {};
+        case RequestStatus::kRefused:
+            return _("{a} refused it, and the client asked nobody else.");
+        case RequestStatus::kLost:
+            return _("On {a} another leader's entry has taken its place.");
+        case RequestStatus::kFailed:
+            return _("{a} stopped without an answer; it may have been done all the same.");
+        case RequestStatus::kExpired:
+            return _("{a} found the client's session expired.");
+    }
+    RAFT_CHECK(false);
+}
+
+MsgId QuestionAbout(const Goal& goal) {
+    switch (goal.kind) {
+        case Goal::Kind::kLeader:
+            return goal.server == NodeId{} ? _("Why is there no leader?")
+                                           : _("Why does {a} not lead?");
+        case Goal::Kind::kStable:
+            return _("Why does no leader stay?");
+        case Goal::Kind::kCommit:
+            return _("Why has {a} not committed index {index}?");
+        case Goal::Kind::kApplied:
+            return _("Why has {a} not applied index {index}?");
+        case Goal::Kind::kVote:
+            return _("Why does {a} not vote for {b}?");
+        case Goal::Kind::kAnswered:
+            return _("Why is {client} not answered?");
+        case Goal::Kind::kMember:
+            return _("Why is {a} no voting member?");
+    }
+    RAFT_CHECK(false);
+}
+
+// Collects the needs of one goal. Obstacles go to the need that was named last.
+class WhyNotAnalyzer {
+  public:
+    WhyNotAnalyzer(const Cluster& cluster, History* history)
+        : cluster_(cluster), history_(history) {}
+
+    std::vector<Precondition> Into(const Goal& goal) {
+        switch (goal.kind) {
+            case Goal::Kind::kLeader:
+                if (const auto old = RunningLeader(cluster_); old && goal.server == NodeId{})
+                    Replaced(*old);
+                Election(goal.server == NodeId{} ? Favourite() : goal.server,
+                         goal.server != NodeId{});
+                break;
+            case Goal::Kind::kStable:
+                if (const auto leader = Leading()) Lasting(*leader);
+                break;
+            case Goal::Kind::kCommit:
+                Commit(goal.server, goal.index);
+                break;
+            case Goal::Kind::kApplied:
+                Applying(goal.server, goal.index);
+                break;
+            case Goal::Kind::kVote:
+                Vote(goal.server, goal.candidate);
+                break;
+            case Goal::Kind::kAnswered:
+                Answering(goal.client);
+                break;
+            case Goal::Kind::kMember:
+                Joining(goal.server);
+                break;
+        }
+        // Where terms keep rising, nothing else gets its time.
+        const StallDetector& stalls = cluster_.simulation().stalls;
+        // Elections that have not deposed the current leader are no reason.
+        const bool restless = stalls.LeaderChurnContinues(cluster_.simulation()) ||
+                              (stalls.elections() > 2 && !RunningLeader(cluster_));
+        const bool explained = std::ranges::any_of(needs_, [](const Precondition& need) {
+            return std::ranges::any_of(need.obstacles,
+                                       [](const Obstacle& one) { return one.kind <= kRefuses; });
+        });
+        if (goal.kind == Goal::Kind::kStable ||
+            (restless && !explained && goal.kind != Goal::Kind::kVote))
+            Staying(goal.kind == Goal::Kind::kStable);
+        Settings(goal);
+        return std::move(needs_);
+    }
+
+    // Only by terms, votes and logs: a recording knows no timer, and nothing that a leader
+    // believes.
+    std::vector<Precondition> IntoRecording(const Goal& goal) {
+        if (goal.kind == Goal::Kind::kVote) {
+            RecordedVote(goal.server, goal.candidate);
+        } else if (goal.kind == Goal::Kind::kLeader) {
+            RecordedElection(goal.server == NodeId{} ? Favourite() : goal.server);
+        } else {
+            RecordedCommit(goal.server, goal.index);
+        }
+        if (std::ranges::all_of(needs_,
+                                [](const Precondition& need) { return need.obstacles.empty(); })) {
+            Needs(_("{a} must learn of it, and act on it."),
+                  {A(goal.server == NodeId{} ? Favourite() : goal.server)});
+            But({kTime},
+                _("No rule is in the way: a message has not arrived, or its code does not do it."),
+                {});
+        }
+        return std::move(needs_);
+    }
+
+  private:
+    using enum Obstacle::Kind;
+    // Which messages must get through.
+    enum class Traffic : std::uint8_t { kForVotes, kForEntries, kForReads };
+
+    // ---- Wording ----
+
+    static FormatArg A(NodeId id) { return {"a", PrintServer(id)}; }
+    static FormatArg B(NodeId id) { return {"b", PrintServer(id)}; }
+    static FormatArg Time(std::string_view gap, Micros length) {
+        return {gap,
+                PrintDuration(length < kMillisecond ? length : length - length % kMillisecond)};
+    }
+    static FormatArg End(std::string_view gap, EntryId id) {
+        return {gap, FormatText(_("(term {term}, index {index})"),
+                                {{"term", id.term}, {"index", id.index}})};
+    }
+    static FormatArg Majority(const Configuration& members) {
+        const auto of = [](const std::vector<NodeId>& voters) {
+            return FormatText(_("{n} of {voters}"),
+                              {{"n", MajorityOf(voters.size())}, {"voters", PrintSet(voters)}});
+        };
+        if (!members.joint()) return {"majority", of(members.voters)};
+        return {"majority", FormatText(_("{old} and {new}"), {{"old", of(members.outgoing)},
+                                                              {"new", of(members.voters)}})};
+    }
+    [[nodiscard]] FormatArg Since(EventId event) const {
+        const auto noted = history_ == nullptr || event == 0
+                               ? std::nullopt
+                               : history_->FindIndexed(history_->branch(), event);
+        return {"since", noted ? FormatText(_(" (since {time})"), {Time("time", noted->at)})
+                               : LocalizedText()};
+    }
+
+    void Needs(const MsgId& text, FormatArgs gaps, const RuleCitation& source = {}) {
+        needs_.push_back({FormatText(text, gaps), source});
+    }
+    void But(Obstacle what, const MsgId& text, FormatArgs gaps, std::vector<Command> repairs = {}) {
+        what.text = FormatText(text, gaps);
+        what.repairs = std::move(repairs);
+        needs_.back().obstacles.push_back(std::move(what));
+    }
+    [[nodiscard]] bool Met() const { return needs_.back().obstacles.empty(); }
+    // For what goes without saying as long as it is so.
+    void DropIfMet() {
+        if (Met()) needs_.pop_back();
+    }
+
+    // ---- Servers and links ----
+
+    [[nodiscard]] const Node& NodeOf(NodeId id) const { return cluster_.server(id).node(); }
+    [[nodiscard]] bool Works(NodeId id) const {
+        return cluster_.Has(id) && cluster_.server(id).up() && !cluster_.server(id).paused();
+    }
+    [[nodiscard]] bool Reaches(NodeId from, NodeId to) const {
+        return Works(to) && !network_.IsCut(from, to);
+    }
+    [[nodiscard]] bool Talks(NodeId a, NodeId b) const { return Reaches(a, b) && Reaches(b, a); }
+    template <class Test>
+    [[nodiscard]] bool Most(NodeId counter, const Test& test) const {
+        return Count(NodeOf(counter).configuration(), [&](NodeId id) {
+                   return cluster_.Has(id) && test(id) ? Answer::kYes : Answer::kNo;
+               }) == Tally::kWon;
+    }
+    [[nodiscard]] std::vector<NodeId> VotersFor(NodeId counter) const {
+        const Configuration& members = NodeOf(counter).configuration();
+        std::vector<NodeId> voters = members.Members();
+        std::erase_if(voters, [&](NodeId id) { return !members.IsVoter(id) || !cluster_.Has(id); });
+        return voters;
+    }
+
+    void Stopped(NodeId id) {
+        const Server& server = cluster_.server(id);
+        if (!server.up()) {
+            But({kDown, id}, _("{a} is down{since}."), {A(id), Since(server.causes.stop)},
+                {Restart{id}});
+        } else if (server.paused()) {
+            But({kPaused, id}, _("{a} is paused{since}."), {A(id), Since(server.causes.stop)},
+                {Resume{id}});
+        }
+    }
+
+    void Running(NodeId id) {
+        Needs(_("{a} must run."), {A(id)});
+        Stopped(id);
+        DropIfMet();
+    }
+
+    [[nodiscard]] bool SlowDisk(NodeId id) const {
+        return HasSlowDisk(cluster_.simulation(), cluster_.server(id));
+    }
+    [[nodiscard]] bool WaitsForDisk(NodeId id) const {
+        return SlowDisk(id) && cluster_.server(id).disk().under_way();
+    }
+
+    // Names the disk of this server, if it is slow.
+    void DiskOf(NodeId id) {
+        if (!SlowDisk(id)) return;
+        const Server& server = cluster_.server(id);
+        const Range timeout{options_.node.election_timeout_min, options_.node.election_timeout_max};
+        const bool all_slow = options_.fsync.high > timeout.high;
+        const Range fast = all_slow ? ClusterOptions{}.fsync : options_.fsync;
+        std::vector<Command> repairs;
+        if (server.fsync().value_or(options_.fsync).high > timeout.high) {
+            repairs = {server.fsync() ? Command(SetServerFsync{id, fast})
+                                      : Command(SetOption{OptionName::kFsync, fast})};
+        }
+        const Disk& disk = server.disk();
+        // A write in progress keeps its duration; only a crash abandons it.
+        if (disk.under_way() && disk.done_at() - cluster_.now() > timeout.high)
+            repairs.insert(repairs.end(), {Crash{id}, Restart{id}});
+        const bool waits = disk.under_way() && disk.done_at() - disk.began_at() > timeout.high;
+        But({kSlowDisk, id},
+            waits ? _("{a} has waited {waited} for a disk write that takes {time}; the election "
+                      "timeout is {timeout}.")
+                  : _("A disk write of {a} takes up to {time}; the election timeout is {timeout}."),
+            {A(id),
+             Time("waited", cluster_.now() - disk.began_at()),
+             Time("time", waits ? disk.done_at() - disk.began_at()
+                                : WriteTime(cluster_.simulation(), server)),
+             {"timeout", PrintRange(timeout)}},
+            std::move(repairs));
+    }
+
+    // The requests that `from` needs to send to `to` now. Each type's reply is the next type.
+    [[nodiscard]] std::vector<MessageType> RequestsOf(Traffic traffic, NodeId from,
+                                                      NodeId to) const {
+        using enum MessageType;
+        if (traffic == Traffic::kForReads) return {kReadIndex};
+        if (traffic == Traffic::kForEntries) {
+            if (SnapshotUnderWay(from, to) != nullptr) return {kInstallSnapshot};
+            return {kAppendEntries};
+        }
+        if (options_.node.prevote == PreVote::kOff) return {kRequestVote};
+        return {kRequestVote, kPreVote};
+    }
+
+    // Null unless `leader` is sending `id` a snapshot.
+    [[nodiscard]] const Progress* SnapshotUnderWay(NodeId leader, NodeId id) const {
+        const Leader* const state = NodeOf(leader).leading();
+        const Progress* const progress = state == nullptr ? nullptr : state->Of(id);
+        const bool sends = progress != nullptr && progress->state == ProgressState::kSnapshot;
+        return sends ? progress : nullptr;
+    }
+
+    // What keeps the requests of `from`, or the replies of `to`, from arriving in time.
+    void Between(NodeId from, NodeId to, Traffic traffic = Traffic::kForEntries) {
+        if (from == to) return;
+        Stopped(to);
+        const bool there = network_.IsCut(from, to);
+        const bool back = network_.IsCut(to, from);
+        if (there || back) {
+            const NodeId a = there ? from : to;
+            const NodeId b = there ? to : from;
+            But({kCut, a, b},
+                there && back ? _("The link {a} – {b} is cut{since}.")
+                              : _("Nothing gets from {a} to {b}{since}."),
+                {A(a), B(b), Since(network_.CutEvent(a, b))}, {Heal{Cut{from, to}}});
+        }
+        for (const MessageFilter& hold : network_.holds()) {
+            const auto held = [&](MessageType request) {
+                const auto reply = static_cast<MessageType>(static_cast<int>(request) + 1);
+                return Inside({request, from, to}, hold) || Inside({reply, to, from}, hold);
+            };
+            if (std::ranges::none_of(RequestsOf(traffic, from, to), held)) continue;
+            But({kHeld, from, to}, _("Messages between {a} and {b} are held."), {A(from), B(to)},
+                {Release{hold}});
+        }
+        const std::size_t named = needs_.back().obstacles.size();
+        Quality(from, to, traffic == Traffic::kForVotes);
+        if (needs_.back().obstacles.size() > named || options_.reorder) return;
+        Delayed(from, to);
+        Delayed(to, from);
+    }
+
+    // A link keeps its order, so one late message blocks it even after its latency is back to
+    // normal.
+    void Delayed(NodeId from, NodeId to) {
+        Micros last = 0;
+        for (const Network::Slot slot : network_.Matching({{}, from, to}))
+            last = std::max(last, network_.at(slot).due().value_or(0));
+        const Micros left = last - cluster_.now();
+        if (left <= options_.node.election_timeout_max) return;
+        But({kSlow, from, to}, _("A message from {a} to {b} arrives only in {time}."),
+            {A(from), B(to), Time("time", left)});
+    }
+
+    [[nodiscard]] LinkSettings LinkOf(NodeId from, NodeId to) const {
+        for (const LinkSettings& link : network_.settings()) {
+            if (link.from == from && link.to == to) return link;
+        }
+        return {};
+    }
+
+    void Quality(NodeId from, NodeId to, bool votes) {
+        const LinkSettings own = LinkOf(from, to);
+        // Asking again makes up for smaller losses, but three heartbeats in a row are soon lost.
+        if (const PartsPerMillion loss = own.loss.value_or(options_.loss);
+            loss >= (staying_ ? kRatioOne / 50 : kRatioOne / 4)) {
+            But({kLossy, from, to}, _("The link {a} – {b} loses {share} of its messages."),
+                {A(from), B(to), {"share", PrintPercent(loss)}},
+                {own.loss ? Command(SetLinkLoss{from, to, 0})
+                          : Command(SetOption{.name = OptionName::kLoss})});
+        }
+        const auto fsync = [&](NodeId id) {
+            return WriteTime(cluster_.simulation(), cluster_.server(id));
+        };
+        const Micros way = 2 * own.latency.value_or(options_.latency).high;
+        const Micros disks = fsync(to) + (votes ? fsync(from) : 0);
+        const Range timeout{options_.node.election_timeout_min, options_.node.election_timeout_max};
+        // A slow disk is an obstacle of its own (DiskOf), and no fault of the link.
+        const bool slow_disk = SlowDisk(to) || (votes && SlowDisk(from));
+        if (way + (slow_disk ? 0 : disks) < timeout.low) return;
+        const Micros enough = std::min(2 * (way + disks), kMaxDuration / 2);
+        std::vector<Command> repairs{
+            SetOption{.name = OptionName::kElectionTimeout, .range = {enough, 2 * enough}}};
+        if (own.latency && own.latency->high > options_.latency.high)
+            repairs.insert(repairs.begin(), SetLinkLatency{from, to, options_.latency});
+        But({kSlow, from, to},
+            _("An answer of {a} takes up to {way} on the way and {disks} for disks; the election "
+              "timeout is {timeout}."),
+            {A(to), Time("way", way), Time("disks", disks), {"timeout", PrintRange(timeout)}},
+            std::move(repairs));
+        if (votes) needs_.back().source = kNeedsTiming;
+    }
+
+    void Settings(const Goal& goal) {
+        Needs(_("The cluster must be left to work."), {});
+        const bool applies =
+            goal.kind == Goal::Kind::kApplied || goal.kind == Goal::Kind::kAnswered;
+        for (const OptionName name :
+             {OptionName::kClock, OptionName::kDelivery, OptionName::kPersist, OptionName::kApply,
+              OptionName::kRequests}) {
+            if (ValueOf(options_, name).on || (name == OptionName::kApply && !applies)) continue;
+            But({kSetting}, _("The option {name} is manual: it waits for you."),
+                {{"name", RowOf(name).name}}, {SetOption{.name = name, .on = true}});
+        }
+        for (std::size_t i = 0; i < kRules; ++i) {
+            const auto rule = static_cast<Rule>(i);
+            if (!options_.node.rules.Broken(rule) || !GuardsLiveness(rule)) continue;
+            But({kSetting}, _("{row} is broken on purpose: {name}."),
+                {{"row", RowOf(rule)}, {"name", NameOf(rule)}}, {BreakRule{rule, false}});
+        }
+        DropIfMet();
+    }
+
+    // ---- Elections ----
+
+    // By term, vote and log alone: the timers of a server that is not running mean nothing.
+    [[nodiscard]] VoteJudged ByBallot(NodeId voter, NodeId candidate, Term term) const {
+        const Node& node = NodeOf(voter);
+        Ballot ballot{node.current_term(), node.voted_for(), node.log().last()};
+        if (term > ballot.current_term) ballot = {term, std::nullopt, ballot.last_entry};
+        const Candidacy candidacy{candidate, term, NodeOf(candidate).log().last()};
+        return {candidacy,
+                JudgeVote(ballot, candidacy, options_.node.rules, options_.node.vote_needs_both),
+                ballot};
+    }
+
+    // A copy of the voter takes the request, now.
+    [[nodiscard]] VoteJudged Asked(NodeId voter, NodeId candidate, Term term, bool pre) const {
+        if (!Works(voter)) return ByBallot(voter, candidate, term);
+        Node copy = NodeOf(voter);
+        copy.Tick(cluster_.server(voter).TimeSinceLastTick(cluster_.now()));
+        copy.Step({candidate, voter, std::min(term, kNumberMax),
+                   RequestVote{NodeOf(candidate).log().last(), pre}});
+        Ready ready;
+        copy.TakeReady(ready);
+        for (const raft::Event& event : ready.events) {
+            if (const auto* const judged = std::get_if<VoteJudged>(&event)) return *judged;
+        }
+        return {};  // It is the candidate itself.
+    }
+
+    // In a term to come: terms rise by themselves until nobody has voted.
+    [[nodiscard]] VoteJudged AskedLater(NodeId voter, NodeId candidate) const {
+        return Asked(voter, candidate, cluster_.highest_term() + 1,
+                     options_.node.prevote != PreVote::kOff);
+    }
+
+    void Refusing(NodeId voter, const VoteJudged& judged) {
+        if (judged.verdict == VoteVerdict::kGranted) return;
+        const Candidacy& asks = judged.candidacy;
+        std::vector<Command> repairs;
+        if (judged.verdict == VoteVerdict::kLogShorter) repairs = {SetOption{OptionName::kVote}};
+        But({kRefuses, voter, asks.candidate}, RefusalOfVote(judged.verdict),
+            {A(voter),
+             B(asks.candidate),
+             {"term", judged.ballot.current_term},
+             {"asked", asks.term},
+             {"vote", PrintServer(judged.ballot.voted_for.value_or(voter))},
+             End("own", judged.ballot.last_entry),
+             End("theirs", asks.last_entry),
+             Time("ago", judged.ago),
+             Time("least", options_.node.election_timeout_min)},
+            std::move(repairs));
+        needs_.back().source =
+            judged.verdict >= VoteVerdict::kLeaderHeard ? kNeedsSilence : kNeedsBallot;
+    }
+
+    [[nodiscard]] bool LogSuffices(NodeId voter, NodeId candidate) const {
+        return JudgePreVote({.last_entry = NodeOf(voter).log().last()},
+                            {candidate, 1, NodeOf(candidate).log().last()}, options_.node.rules,
+                            options_.node.vote_needs_both) == VoteVerdict::kGranted;
+    }
+
+    // Who is nearest to winning, of those that do not lead now.
+    [[nodiscard]] NodeId Favourite() const {
+        NodeId best{1};
+        std::tuple<bool, bool, bool, bool, std::ptrdiff_t, Micros> best_rank{};
+        for (const Server& server : cluster_.servers()) {
+            const NodeId id = server.id();
+            const auto may = [&](NodeId voter) { return LogSuffices(voter, id); };
+            const auto can = [&](NodeId voter) {
+                return Talks(id, voter) && may(voter) && !SlowDisk(id) && !SlowDisk(voter);
+            };
+            const bool stands = server.node().election_timer_runs() ||
+                                (server.paused() && server.node().leading() != nullptr);
+            const std::tuple rank{stands,
+                                  Most(id, can),
+                                  Most(id, may),
+                                  !Heard(id),
+                                  std::ranges::count_if(VotersFor(id), can),
+                                  -server.UntilTimer(cluster_.now()).value_or(0)};
+            if (rank > best_rank) std::tie(best, best_rank) = std::pair(id, rank);
+        }
+        return best;
+    }
+
+    // The leader whose heartbeats keep its timer from firing.
+    [[nodiscard]] std::optional<NodeId> Heard(NodeId id) const {
+        const auto leader = NodeOf(id).leader();
+        const bool beats = leader && Works(*leader) && NodeOf(*leader).leading() != nullptr &&
+                           NodeOf(*leader).leading()->Of(id) != nullptr && Reaches(*leader, id);
+        if (!beats) return std::nullopt;
+        const bool held = std::ranges::any_of(network_.holds(), [&](const MessageFilter& hold) {
+            return Inside({MessageType::kAppendEntries, *leader, id}, hold);
+        });
+        const bool lost = LinkOf(*leader, id).loss.value_or(options_.loss) == kRatioOne;
+        const bool blocked =
+            options_.node.leader_disk == LeaderDisk::kBlocks && WaitsForDisk(*leader);
+        return held || lost || blocked ? std::nullopt : leader;
+    }
+
+    void Following(NodeId id, NodeId leader, std::vector<Command> repairs) {
+        But({kFollows, id, leader},
+            _("The heartbeats of {b} keep restarting the election timer of {a}."),
+            {A(id), B(leader)}, std::move(repairs));
+    }
+
+    void Outside(NodeId id, NodeId judge) {
+        const Configuration& members = NodeOf(judge).configuration();
+        const bool waits = members.IsLearner(id) && options_.admit_after != 0;
+        const MembershipChange change{waits ? ChangeKind::kPromote : ChangeKind::kAdd, id};
+        const auto leader = RunningLeader(cluster_);
+        Command add = ChangeMembers{change};
+        if (!leader || NodeOf(*leader).JudgeChange(change) != ChangeVerdict::kAccepted) {
+            // It would be refused now: the other mends get their time first.
+            const Micros wait =
+                leader ? options_.node.election_timeout_max : 4 * options_.node.LongestWait();
+            add = At{(cluster_.now() + wait) / kMillisecond * kMillisecond, add};
+        }
+        But({kOutside, id, judge},
+            members.IsLearner(id)
+                ? _("{a} is only a learner in the configuration of {b}, {members}.")
+                : _("{a} is not in the configuration of {b}, {members}."),
+            {A(id), B(judge), {"members", PrintConfiguration(members)}}, {add});
+    }
+
+    // `named`: it is this server that is wanted, and no other.
+    void Standing(NodeId id, bool named) {
+        const Node& node = NodeOf(id);
+        Needs(named ? _("{a} must stand for election.")
+                    : _("Somebody must stand for election; {a} has the best chance."),
+              {A(id)}, kNeedsTimeout);
+        Stopped(id);
+        // Its requests wait until its own vote is on disk.
+        if (node.leading() == nullptr) DiskOf(id);
+        if (node.role() != Role::kFollower) return;
+        if (!node.election_timer_runs()) return Outside(id, id);
+        if (const auto leader = Heard(id))
+            return Following(id, *leader, {TransferLeadershipCommand{id}});
+        if (!Works(id)) return;
+        But({kTime, id}, _("The election timer of {a} has {time} to run."),
+            {A(id), Time("time", cluster_.server(id).UntilTimer(cluster_.now()).value_or(0))},
+            {FireTimeout{id}});
+    }
+
+    // False unless this server acts as leader although it has been replaced.
+    bool Replaced(NodeId id) {
+        const auto term = NodeOf(id).leading() != nullptr ? ReplacedIn(cluster_, id) : std::nullopt;
+        if (!term) return false;
+        Needs(_("{a}, the leader of term {term}, must not have been replaced."),
+              {A(id), {"term", NodeOf(id).current_term()}}, kNeedsTerm);
+        But({kReplaced, id}, _("Another server was elected in term {term}; {a} does not know yet."),
+            {A(id), {"term", *term}});
+        return true;
+    }
+
+    void Election(NodeId id, bool named) {
+        if (named && Replaced(id)) {
+            Stopped(id);
+            for (const NodeId voter : VotersFor(id)) {
+                if (NodeOf(voter).current_term() > NodeOf(id).current_term()) Between(id, voter);
+            }
+            return;
+        }
+        Standing(id, named);
+        const Node& node = NodeOf(id);
+        if (!node.election_timer_runs()) return;
+        Needs(_("{a} needs the votes of {majority}."), {A(id), Majority(node.configuration())},
+              kNeedsVotes);
+        std::vector<NodeId> willing;
+        for (const NodeId voter : VotersFor(id)) {
+            const std::size_t before = needs_.back().obstacles.size();
+            Between(id, voter, Traffic::kForVotes);
+            if (voter != id) DiskOf(voter);
+            if (Talks(id, voter) || !LogSuffices(voter, id)) Refusing(voter, AskedLater(voter, id));
+            if (needs_.back().obstacles.size() == before) willing.push_back(voter);
+        }
+        if (!Most(id, [&](NodeId voter) { return Contains(willing, voter); })) return;
+        // A fault that a majority can do without is no reason.
+        needs_.back().obstacles.clear();
+        needs_.back().source = kNeedsVotes;
+        if (!Works(id) || SlowDisk(id)) return DropIfMet();
+        const auto* const votes = node.candidate();
+        But({kTime, id}, _("It has {n} so far; {willing} could elect it."),
+            {{"n", votes == nullptr ? 0 : votes->granted.size()}, {"willing", PrintSet(willing)}});
+        const std::uint32_t elections = cluster_.simulation().stalls.elections();
+        if (elections < 2 || RunningLeader(cluster_)) return;
+        const Micros least = options_.node.election_timeout_min;
+        const Range timeout{least, options_.node.election_timeout_max};
+        const bool narrow = timeout.high - least < options_.latency.high;
+        But({narrow ? kSetting : kTime, id},
+            _("{n} elections in a row had no winner; the election timeout is {timeout}."),
+            {{"n", elections}, {"timeout", PrintRange(timeout)}},
+            {narrow ? Command(SetOption{.name = OptionName::kElectionTimeout,
+                                        .range = {least, 2 * least}})
+                    : Command(SetFixedTimeout{id})});
+    }
+
+    void Vote(NodeId voter, NodeId id) {
+        const Node& node = NodeOf(id);
+        Standing(id, true);
+        if (node.leading() != nullptr && !Granted(voter, id)) {
+            But({kNotAsked, id}, _("{a} has won term {term} already, and asks for no more votes."),
+                {A(id), {"term", node.current_term()}});
+            Replaced(id);
+            return;
+        }
+        Needs(_("Its request must reach {a}."), {A(voter)});
+        if (!node.configuration().IsVoter(voter)) Outside(voter, id);
+        const bool asks = node.role() >= Role::kCandidate;
+        const bool unsaved = asks && Granted(voter, id);
+        if (!unsaved) Between(id, voter, Traffic::kForVotes);
+        Needs(_("{a} must grant it."), {A(voter)}, kNeedsBallot);
+        const bool pre = !asks && options_.node.prevote != PreVote::kOff;
+        if (unsaved) {
+            But({kTime, voter, id}, _("{a} has granted it, but the vote is not on its disk yet."),
+                {A(voter)});
+        } else {
+            Refusing(voter, Asked(voter, id, node.current_term() + (asks ? 0 : 1), pre));
+        }
+        if (Met()) {
+            But({kTime, voter, id},
+                !Works(voter) ? _("The term, vote and log of {a} would allow it.")
+                : pre         ? _("{a} would; but {b} needs a majority of pre-votes first.")
+                              : _("{a} would, if the request of {b} arrived now."),
+                {A(voter), B(id)});
+        }
+        if (!asks && Granted(voter, id)) {
+            But({kTime, voter, id},
+                _("{a} voted for {b} in term {term}, but that election is over."),
+                {A(voter), B(id), {"term", node.current_term()}});
+        }
+        if (voter != id) DiskOf(voter);
+    }
+
+    // Whether the voter's current vote is for this server, in this server's current term.
+    [[nodiscard]] bool Granted(NodeId voter, NodeId id) const {
+        return NodeOf(voter).voted_for() == id &&
+               NodeOf(voter).current_term() == NodeOf(id).current_term();
+    }
+
+    void Lasting(NodeId leader) {
+        if (ReplacedIn(cluster_, leader)) return;
+        Needs(_("{a} must remain leader for ten election timeouts, {time}."),
+              {A(leader), Time("time", StableAfter(cluster_))});
+        But({kTime, leader}, _("{a} has led for {time} so far."),
+            {A(leader),
+             Time("time", cluster_.now() - cluster_.simulation().stalls.leader_since())});
+    }
+
+    // Where leader-disk makes a leader wait for its own slow disk.
+    void OwnDisk(NodeId leader, const RuleCitation& source) {
+        if (!SlowDisk(leader) || std::exchange(own_disk_named_, true)) return;
+        Needs(_("{a} must finish writing to its own disk."), {A(leader)}, source);
+        DiskOf(leader);
+    }
+
+    // Who leads, `rather` if that one does; else what an election needs.
+    std::optional<NodeId> Leading(NodeId rather = {}) {
+        const auto leader =
+            Works(rather) && NodeOf(rather).leading() != nullptr ? rather : RunningLeader(cluster_);
+        if (leader) {
+            const NodeId newest = *RunningLeader(cluster_);
+            if (newest == leader && Replaced(newest)) {
+                Election(Favourite(), false);
+                return leader;
+            }
+            Needs(newest == leader
+                      ? _("There must be a leader: {a}, in term {term}.")
+                      : _("{a}, the leader of term {term}, must not have been replaced."),
+                  {A(*leader), {"term", NodeOf(*leader).current_term()}}, kNeedsTerm);
+            if (NewerTerm(newest, *leader)) Between(*leader, newest);
+            if (options_.node.leader_disk == LeaderDisk::kBlocks && WaitsForDisk(*leader))
+                OwnDisk(*leader, kNeedsDiskIdle);
+        } else {
+            Needs(_("There must be a leader."), {});
+            But({kTime}, _("No running server leads."), {});
+            Election(Favourite(), false);
+        }
+        return leader;
+    }
+
+    bool NewerTerm(NodeId id, NodeId leader) {
+        const Term term = NodeOf(id).current_term();
+        if (term <= NodeOf(leader).current_term()) return false;
+        But({kNewerTerm, id, leader},
+            _("{a} is in term {term} already, and takes nothing from {b}."),
+            {A(id), B(leader), {"term", term}});
+        return true;
+    }
+
+    // Where the leader hears no majority and others could: why they do not replace it.
+    void Succession(NodeId leader) {
+        const auto connected = [&](NodeId id) {
+            return Most(id, [&](NodeId other) { return Talks(id, other); });
+        };
+        if (options_.node.check_quorum || connected(leader) || RunningLeader(cluster_) != leader)
+            return;
+        const NodeId heir = Favourite();
+        if (!connected(heir)) return;
+        Needs(_("Or {a}, which reaches a majority, must take over."), {A(heir)}, kNeedsTimeout);
+        if (Heard(heir) == leader) Following(heir, leader, {});
+        for (const NodeId voter : VotersFor(heir)) {
+            if (voter != leader && Talks(heir, voter)) Refusing(voter, AskedLater(voter, heir));
+        }
+        if (Met()) return DropIfMet();
+        But({kSetting}, _("Without CheckQuorum {a} does not step down by itself."), {A(leader)},
+            {SetOption{.name = OptionName::kCheckQuorum, .on = true}});
+    }
+
+    // A term gets there directly, or by way of one more server.
+    [[nodiscard]] bool Passes(NodeId from, NodeId to) const {
+        return std::ranges::any_of(cluster_.servers(), [&](const Server& via) {
+            return Reaches(from, via.id()) && Reaches(via.id(), to);
+        });
+    }
+
+    // Whether an election of this server would bring a higher term to the leader.
+    [[nodiscard]] bool Deposes(NodeId id, NodeId leader) const {
+        if (options_.node.prevote != PreVote::kOff) {
+            return Most(id, [&](NodeId voter) {
+                return Talks(id, voter) && AskedLater(voter, id).verdict == VoteVerdict::kGranted;
+            });
+        }
+        return std::ranges::any_of(VotersFor(id), [&](NodeId voter) {
+            return voter != id && Reaches(id, voter) && Passes(voter, leader) &&
+                   AskedLater(voter, id).verdict < VoteVerdict::kLeaderHeard;
+        });
+    }
+
+    // `stable`: nothing else is wanted, so a server that is no member can be done without.
+    void Staying(bool stable) {
+        staying_ = true;
+        const auto leads = RunningLeader(cluster_);
+        const NodeId leader = leads ? *leads : Favourite();
+        Needs(_("Nobody may bring a higher term to {a}."), {A(leader)}, kNeedsTerm);
+        const Micros least = options_.node.election_timeout_min;
+        if (options_.node.heartbeat + options_.latency.high - options_.latency.low >=
+            least + options_.node.suspect_after) {
+            But({kSetting},
+                _("Heartbeats leave every {time} and take {way}; a follower may wait only "
+                  "{least}."),
+                {Time("time", options_.node.heartbeat),
+                 {"way", PrintRange(options_.latency)},
+                 Time("least", least)},
+                {SetOption{.name = OptionName::kHeartbeat, .range = {least / 3, least / 3}}});
+        }
+        for (const Server& server : cluster_.servers()) {
+            const NodeId id = server.id();
+            if (const PartsPerMillion rate = server.clock().rate();
+                id == leader ? 3 * rate <= 2 * kRatioOne : 2 * rate >= 3 * kRatioOne) {
+                But({kSetting, id}, _("The clock of {a} runs at {rate} times the speed."),
+                    {A(id), {"rate", PrintRate(rate)}}, {SetClockRate{id}});
+            }
+            if (id == leader || !Works(id) || !server.node().election_timer_runs()) continue;
+            const bool member = NodeOf(leader).configuration().IsMember(id);
+            if (member && Reaches(leader, id)) {
+                if (leads && Reaches(id, leader)) NewerTerm(id, leader);
+                if (Deposes(id, leader)) Diverged(id, leader);
+                if (Reaches(id, leader) || Deposes(id, leader)) Between(leader, id);
+            } else if (Deposes(id, leader)) {
+                But({kDisturbs, id, leader},
+                    _("{a} gets no heartbeats, and calls one election after another."), {A(id)},
+                    {SetOption{.name = OptionName::kPreVote,
+                               .count = static_cast<std::uint32_t>(PreVote::kOn)},
+                     SetOption{.name = OptionName::kCheckQuorum, .on = true}});
+                if (!member && stable)
+                    needs_.back().obstacles.back().repairs.emplace_back(Crash{id});
+                member ? Between(leader, id) : Outside(id, leader);
+            }
+        }
+        if (options_.node.check_quorum)
+            Hearing(
+                leader,
+                {_("With CheckQuorum, a leader that hears no majority steps down."), "", "§6.2"},
+                false);
+    }
+
+    // ---- Entries ----
+
+    // What is between a leader and the voters that have not `answered`, if too few are left.
+    template <class Test>
+    void Unreached(NodeId leader, bool writes, const Test& answered) {
+        std::vector<NodeId> free;
+        for (const NodeId id : VotersFor(leader)) {
+            const std::size_t before = needs_.back().obstacles.size();
+            if (!answered(id)) Between(leader, id);
+            // A follower's replies, even to heartbeats, wait for its disk.
+            const bool disk = writes || (id != leader && WaitsForDisk(id));
+            const bool named = id == leader && own_disk_named_;
+            if (!answered(id) && disk && !named) DiskOf(id);
+            if (!answered(id)) Diverged(id, leader);
+            if (!answered(id) && Talks(leader, id)) NewerTerm(id, leader);
+            if (needs_.back().obstacles.size() == before) free.push_back(id);
+        }
+        if (Most(leader, [&](NodeId id) { return Contains(free, id); }))
+            needs_.back().obstacles.clear();
+    }
+
+    // `writes`: an entry must be saved, too; otherwise heartbeats are enough.
+    void Hearing(NodeId leader, const RuleCitation& source, bool writes = true) {
+        if (writes && options_.node.leader_disk == LeaderDisk::kFirst)
+            OwnDisk(leader, kNeedsDiskFirst);
+        Needs(_("{a} must be able to hear {majority}."),
+              {A(leader), Majority(NodeOf(leader).configuration())}, source);
+        Unreached(leader, writes, [](NodeId) { return false; });
+    }
+
+    [[nodiscard]] Index Stored(NodeId leader, NodeId id) const {
+        if (id == leader) return NodeOf(id).saved_index();
+        const Progress* const progress = NodeOf(leader).leading()->Of(id);
+        return progress == nullptr ? 0 : progress->match;
+    }
+
+    void Behind(NodeId id, NodeId leader, Index index) {
+        if (Stored(leader, id) >= index) return;
+        But({kBehind, id, leader, index},
+            id == leader ? _("{a} itself has saved up to index {n}, not yet {index}.")
+                         : _("The matchIndex of {a} is {n}, not yet {index}."),
+            {A(id), {"n", Stored(leader, id)}, {"index", index}});
+        if (const Progress* const progress = SnapshotUnderWay(leader, id))
+            return Installing(leader, *progress);
+        const NodeOptions& limits = options_.node;
+        const Index window = Index{limits.inflight} * limits.max_entries;
+        if (id == leader || window == 0 || index - Stored(leader, id) <= window) return;
+        But({kSetting, id, leader},
+            _("With inflight {inflight} and max-entries {entries}, {a} gets at most {n} per round "
+              "trip."),
+            {A(id), {"inflight", limits.inflight}, {"entries", limits.max_entries}, {"n", window}},
+            {SetOption{OptionName::kMaxEntries}});
+    }
+
+    // Only after a lost disk or with a broken rule: the leader lacks what this server has
+    // committed.
+    void Diverged(NodeId id, NodeId leader) {
+        const Node& node = NodeOf(id);
+        const Index index = node.commit_index();
+        const auto leaders = NodeOf(leader).log().TermAt(index);
+        // Anybody else's uncommitted entry is simply outdated.
+        const bool binding = index <= NodeOf(leader).commit_index() ||
+                             (NodeOf(leader).leading() != nullptr &&
+                              node.current_term() <= NodeOf(leader).current_term());
+        if (!binding || !leaders || leaders == node.log().TermAt(index)) return;
+        But({kDiverged, id, leader, index},
+            _("{a} has committed a different entry at index {index} than {b} has, and never "
+              "removes a committed entry."),
+            {A(id), B(leader), {"index", index}}, {Wipe{id}, Restart{id}});
+    }
+
+    void Installing(NodeId leader, const Progress& progress) {
+        const NodeId id = progress.id;
+        const Index last = progress.sending->last_included.index;
+        But({kSnapshot, id, leader, last},
+            _("{b} is sending {a} a snapshot up to index {index}; {n} of {total} bytes are "
+              "acknowledged."),
+            {A(id),
+             B(leader),
+             {"index", last},
+             {"n", progress.stored},
+             {"total", progress.sending->data->size()}});
+        const Index compacted = NodeOf(leader).log().base().index;
+        if (compacted <= last) return;
+        std::vector<Command> repairs;
+        if (options_.node.chunk != 0) repairs.emplace_back(SetOption{OptionName::kChunk});
+        if (options_.snapshot_every != 0)
+            repairs.emplace_back(SetOption{OptionName::kSnapshotEvery});
+        But({kSnapshot, id, leader, compacted},
+            _("{b} has since compacted its log up to index {index}, so {a} will need another "
+              "snapshot."),
+            {A(id), B(leader), {"index", compacted}}, std::move(repairs));
+    }
+
+    // It is no key that scenarios use, and no client whose answer somebody waits for.
+    static Command AnyWrite() {
+        return ClientCommand{
+            .operation = {.key = "k", .value = "1"}, .as = ClientId{9}, .no_session = true};
+    }
+
+    void Holding(NodeId id, Index index) {
+        const Index last = NodeOf(id).log().last_index();
+        if (last >= index) return;
+        Needs(_("The leader must have an entry at index {index}."), {{"index", index}},
+              kNeedsLeader);
+        constexpr Index kWritesMax = 10;
+        But({kNoEntry, id, {}, index}, _("The log of {a} ends at index {n}."), {A(id), {"n", last}},
+            std::vector(static_cast<std::size_t>(std::min(index - last, kWritesMax)), AnyWrite()));
+        const auto& violations = cluster_.violations();
+        if (cluster_.simulation().safety.committed().last_index() < index || violations.empty())
+            return;
+        // Another write would fill the place, and bring nothing back.
+        needs_.back().obstacles.back().repairs.clear();
+        needs_.back().source = kNeedsDisks;
+        But({kNoEntry, id, {}, index}, _("It was committed once, and is lost: {detail}."),
+            {{"detail", violations.front().detail}});
+    }
+
+    void OwnEntry(NodeId leader) {
+        const Node& node = NodeOf(leader);
+        if (node.log().last().term == node.current_term()) return;
+        Needs(_("{a} must have an entry of its own term, {term}."),
+              {A(leader), {"term", node.current_term()}}, kNeedsOwnTerm);
+        But({kOlderTerm, leader}, _("The last entry of {a} is of term {term}."),
+            {A(leader), {"term", node.log().last().term}}, {AnyWrite()});
+    }
+
+    void Counting(NodeId leader, Index index) {
+        const Node& node = NodeOf(leader);
+        const Log& log = node.log();
+        if (node.commit_index() >= index) return;
+        if (index > log.last_index()) {
+            Holding(leader, index);
+            Hearing(leader, kNeedsCopies);
+            return Succession(leader);
+        }
+        const bool old =
+            JudgeCommit(log, node.current_term(), node.commit_index(), index, options_.node.rules)
+                .verdict == CommitVerdict::kOlderTerm;
+        const bool has_own = log.last().term == node.current_term();
+        if (old && has_own) index = log.FirstIndexOfTermAt(log.last_index());
+        const auto holds = [&](NodeId id) { return Stored(leader, id) >= index; };
+        if (options_.node.leader_disk == LeaderDisk::kFirst && !holds(leader))
+            OwnDisk(leader, kNeedsDiskFirst);
+        std::vector<NodeId> holders = VotersFor(leader);
+        std::erase_if(holders, [&](NodeId id) { return !holds(id); });
+        Needs(_("{majority} must acknowledge index {index}; so far: {holders}."),
+              {Majority(node.configuration()), {"index", index}, {"holders", PrintSet(holders)}},
+              old && has_own ? kNeedsOwnTerm : kNeedsCopies);
+        Unreached(leader, true, holds);
+        if (Met() && !Most(leader, holds)) {
+            for (const NodeId id : VotersFor(leader)) Behind(id, leader, index);
+        }
+        if (old) OwnEntry(leader);
+        if (const Micros until = node.leading()->commit_again_at; until != 0) {
+            Needs(_("No follower without the entry may still have a lease."), {});
+            But({kTime, leader}, _("{a} waits up to {time} for leases to end."),
+                {A(leader), Time("time", until - node.clock())});
+        }
+        Succession(leader);
+    }
+
+    // A new leader neither answers reads nor changes members before that.
+    void FirstCommit(NodeId leader) {
+        const Log& log = NodeOf(leader).log();
+        if (log.last().term != NodeOf(leader).current_term()) return OwnEntry(leader);
+        if (!log.empty() && log.base().term != log.last().term)
+            Counting(leader, log.FirstIndexOfTermAt(log.last_index()));
+    }
+
+    void Commit(NodeId id, Index index) {
+        Running(id);
+        const auto leader = Leading(id);
+        const NodeId sender = leader ? *leader : Favourite();
+        leader ? Counting(sender, index) : Holding(sender, index);
+        if (sender == id) return;
+        if (leader && !NodeOf(sender).configuration().IsMember(id) &&
+            NodeOf(sender).JudgeChange({ChangeKind::kAdd, id}) != ChangeVerdict::kAccepted) {
+            return Admitting(sender, id);
+        }
+        Needs(_("{a} must get the entry and the commitIndex from {b}."), {A(id), B(sender)},
+              kNeedsLeader);
+        if (!NodeOf(sender).configuration().IsMember(id)) Outside(id, sender);
+        Between(sender, id);
+        if (WaitsForDisk(id)) DiskOf(id);
+        Diverged(id, sender);
+        const bool installs = SnapshotUnderWay(sender, id) != nullptr;
+        if (leader && (Met() || installs) && !NewerTerm(id, sender)) Behind(id, sender, index);
+        But({kTime, id}, _("The commitIndex of {a} is {n}, that of {b} is {theirs}."),
+            {A(id),
+             B(sender),
+             {"n", NodeOf(id).commit_index()},
+             {"theirs", NodeOf(sender).commit_index()}});
+    }
+
+    void Applying(NodeId id, Index index) {
+        if (NodeOf(id).commit_index() < index) return Commit(id, index);
+        Needs(_("{a} must apply what it has committed."), {A(id)});
+        Stopped(id);
+        const Index applied = cluster_.server(id).machine().last_applied();
+        if (applied < index)
+            But({kTime, id}, _("Its lastApplied is {n}, not yet {index}."),
+                {{"n", applied}, {"index", index}});
+    }
+
+    // ---- Recordings ----
+
+    // Returns the term in which it asks, or would ask next.
+    Term RecordedStanding(NodeId id) {
+        Running(id);
+        Needs(_("{a} must be a candidate."), {A(id)}, kNeedsTimeout);
+        if (NodeOf(id).role() >= Role::kCandidate) return NodeOf(id).current_term();
+        But({kTime, id}, _("{a} has not started an election."), {A(id)});
+        return NodeOf(id).current_term() + 1;
+    }
+
+    void RecordedRefusal(NodeId voter, NodeId id, Term term) {
+        Stopped(voter);
+        Refusing(voter, ByBallot(voter, id, term));
+    }
+
+    void RecordedVote(NodeId voter, NodeId id) {
+        const Term term = RecordedStanding(id);
+        Needs(_("The rules must let {a} vote for {b}."), {A(voter), B(id)}, kNeedsBallot);
+        RecordedRefusal(voter, id, term);
+    }
+
+    void RecordedElection(NodeId id) {
+        const Term term = RecordedStanding(id);
+        const auto voted = [&](NodeId voter) {
+            return voter == id ||
+                   (NodeOf(voter).current_term() == term && NodeOf(voter).voted_for() == id);
+        };
+        Needs(_("{majority} must vote for {a} in term {term}."),
+              {Majority(NodeOf(id).configuration()), A(id), {"term", term}}, kNeedsBallot);
+        if (Most(id, voted)) return;
+        for (const NodeId voter : VotersFor(id)) {
+            if (voted(voter)) continue;
+            const std::size_t before = needs_.back().obstacles.size();
+            RecordedRefusal(voter, id, term);
+            if (needs_.back().obstacles.size() == before)
+                But({kTime, voter}, _("{a} may, but has not."), {A(voter)});
+        }
+    }
+
+    void RecordedCommit(NodeId id, Index index) {
+        Running(id);
+        const auto leader = NodeOf(id).leading() != nullptr ? id : RunningLeader(cluster_);
+        if (!leader) return RecordedElection(Favourite());
+        const Log& log = NodeOf(*leader).log();
+        if (index > log.last_index()) return Holding(*leader, index);
+        const bool open = NodeOf(*leader).commit_index() < index;
+        if (open) OwnEntry(*leader);
+        if (open && log.last().term == NodeOf(*leader).current_term())
+            index = std::max(index, log.FirstIndexOfTermAt(log.last_index()));
+        const auto holds = [&](NodeId one) {
+            return NodeOf(one).log().TermAt(index) == log.TermAt(index);
+        };
+        Needs(_("A majority, and {a} itself, must have the leader's entry at index {index}."),
+              {A(id), {"index", index}}, kNeedsCopies);
+        for (const NodeId one : VotersFor(*leader)) {
+            if (!holds(one) && (one == id || !Most(*leader, holds)))
+                But({kNoEntry, one, {}, index}, _("{a} does not have it."), {A(one)});
+        }
+    }
+
+    // ---- Clients and members ----
+
+    void AskingAgain(const Request& request) {
+        Needs(_("\"{command}\" must be asked again."), {{"command", request.command()}},
+              kNeedsClient);
+        const ClientId client = request.client;
+        Command again = Register{client};
+        if (request.read) again = GetValue{.key = request.key, .as = client, .mode = *request.read};
+        if (const auto* const write = std::get_if<raft::Command>(request.payload.get())) {
+            // Only its last command can be repeated under the same serial number.
+            const bool last = std::ranges::count(cluster_.clients(), request.id, &Client::last) > 0;
+            again = Retry{client};
+            if (!last || request.status == RequestStatus::kExpired)
+                again = ClientCommand{.operation = write->operation, .as = client};
+        }
+        But({kNotAsked, request.server}, EndOfRequest(request.status), {A(request.server)},
+            {again});
+    }
+
+    void Answering(ClientId client) {
+        const Request* request = CurrentRequestOf(cluster_, client);
+        if (!request->waiting()) {
+            AskingAgain(*request);
+            if (const auto leader = Leading()) Hearing(*leader, kNeedsCopies);
+            return;
+        }
+        for (const Request& earlier : cluster_.requests()) {
+            if (request->asked || earlier.client != client || !earlier.waiting() ||
+                !earlier.asked || earlier.read)
+                continue;
+            Needs(_("A session does one thing at a time."), {});
+            But({kTime}, _("\"{command}\" comes first."), {{"command", earlier.command()}});
+            request = &earlier;
+        }
+        request->read ? Reading(*request) : Writing(*request);
+        const bool late = cluster_.now() - request->asked_at > options_.node.election_timeout_max;
+        if (request->once && late && RunningLeader(cluster_) != request->server)
+            AskingAgain(*request);
+        if (!std::ranges::all_of(needs_,
+                                 [](const Precondition& need) { return need.obstacles.empty(); }))
+            return;
+        Needs(_("Request and answer must arrive."), {}, kNeedsClient);
+        But({kTime}, _("\"{command}\" has been under way for {time}."),
+            {{"command", request->command()}, Time("time", cluster_.now() - request->asked_at)});
+    }
+
+    void Writing(const Request& request) {
+        // Who asks again finds the leader; who asks once is bound to that server.
+        if (const auto asked = request.once ? request.server : RunningLeader(cluster_)) {
+            for (const UnansweredRequest& pending : cluster_.server(*asked).pending()) {
+                if (pending.request == request.id) return Applying(*asked, pending.entry.index);
+            }
+            Running(*asked);
+        }
+        if (const auto leader = Leading()) {
+            Hearing(*leader, kNeedsCopies);
+            Succession(*leader);
+        }
+    }
+
+    void Reading(const Request& request) {
+        for (const WaitingRead& read : cluster_.server(request.server).reads()) {
+            if (read.request == request.id && read.index)
+                return Applying(request.server, *read.index);
+        }
+        const bool alone = *request.read >= ReadMode::kValidated;
+        if (request.once || alone) Running(request.server);
+        if (alone && request.attempt <= 1) return;
+        const auto leader = Leading(request.once ? request.server : NodeId{});
+        if (!leader) return;
+        FirstCommit(*leader);
+        Hearing(*leader, kNeedsRound, false);
+        if (!request.once) return Succession(*leader);
+        if (request.server == *leader) return;
+        Needs(_("{a} must learn the readIndex from {b}."), {A(request.server), B(*leader)},
+              kNeedsRound);
+        Between(request.server, *leader, Traffic::kForReads);
+    }
+
+    void Joining(NodeId id) {
+        if (const auto leader = Leading()) return Admitting(*leader, id);
+        const NodeId next = Favourite();
+        if (NodeOf(next).configuration().IsVoter(id)) return;
+        Needs(_("{b} must have accepted a change that adds {a}."), {A(id), B(next)}, kNeedsChange);
+        Outside(id, next);
+        Running(id);
+    }
+
+    void Admitting(NodeId leader, NodeId id) {
+        const Node& node = NodeOf(leader);
+        if (node.configuration().IsVoter(id))
+            return Counting(leader, std::max(node.configuration_index(), node.commit_index() + 1));
+        const auto& change = node.leading()->change;
+        const bool asked = change && change->target.IsVoter(id);
+        const ChangeVerdict verdict = node.JudgeChange({ChangeKind::kAdd, id});
+        Needs(_("{b} must have accepted a change that adds {a}."), {A(id), B(leader)},
+              kNeedsChange);
+        if (!asked) Outside(id, leader);
+        if (!asked && verdict != ChangeVerdict::kAccepted) {
+            But({kTime, leader},
+                verdict == ChangeVerdict::kNoOwnCommit
+                    ? _("{a} refuses changes until it has committed an entry of its term.")
+                    : _("{a} refuses while another change, or a handover, is under way."),
+                {A(leader)});
+        }
+        if (verdict == ChangeVerdict::kNoOwnCommit) FirstCommit(leader);
+        node.configuration_index() > node.commit_index()
+            ? Counting(leader, node.configuration_index())
+            : Hearing(leader, kNeedsChange);
+        for (const CatchUp& newcomer :
+             change ? change->newcomers : std::vector{CatchUp{id, 1, node.log().last_index()}}) {
+            Needs(_("{a} must catch up."), {A(newcomer.server)}, kNeedsCatchUp);
+            if (newcomer.caught_up || !cluster_.Has(newcomer.server)) continue;
+            Between(leader, newcomer.server);
+            DiskOf(newcomer.server);
+            Diverged(newcomer.server, leader);
+            Behind(newcomer.server, leader, newcomer.target);
+        }
+    }
+
+    const Cluster& cluster_;
+    const Network& network_ = cluster_.network();
+    const ClusterOptions& options_ = cluster_.options();
+    History* history_;
+    bool staying_ = false;  // What is asked is whether a leader stays.
+    bool own_disk_named_ = false;
+    std::vector<Precondition> needs_{};
+};
+
+Outcome WhyUnaskable(const Cluster& cluster, const Goal& goal) {
+    if (cluster.options().hidden_rule != 0) return Refused(kHiddenBugText);
+    const bool told = goal.kind != Goal::Kind::kStable && goal.kind <= Goal::Kind::kVote;
+    if (cluster.recorded() && !(told && cluster.recorded()->logs))
+        return Refused(_("a recording does not know enough to say why something did not happen"));
+    for (const NodeId id : {goal.server, goal.candidate}) {
+        if (id != NodeId{} && !cluster.Has(id)) return cluster.simulation().servers.CheckExists(id);
+    }
+    if (goal.kind != Goal::Kind::kAnswered || CurrentRequestOf(cluster, goal.client) != nullptr)
+        return std::nullopt;
+    return Refused(
+        FormatText(_("{client} has asked nothing yet."), {{"client", PrintClient(goal.client)}}));
+}
+
+}  // namespace
+
+WhyNotResult ExplainWhyNot(const Cluster& cluster, const Goal& goal, History* history) {
+    WhyNotResult absence;
+    absence.question = FormatText(QuestionAbout(goal), {{"a", PrintServer(goal.server)},
+                                                        {"b", PrintServer(goal.candidate)},
+                                                        {"index", goal.index},
+                                                        {"client", PrintClient(goal.client)}});
+    absence.refusal = WhyUnaskable(cluster, goal);
+    if (absence.refusal) return absence;
+    absence.reached = GoalWatch(cluster, goal).Reached(cluster);
+    if (absence.reached) return absence;
+    WhyNotAnalyzer inquiry(cluster, history);
+    absence.needs = cluster.recorded() ? inquiry.IntoRecording(goal) : inquiry.Into(goal);
+    return absence;
+}
+
+LocalizedText SummarizeWhyNot(const WhyNotResult& absence) {
+    for (const Precondition& need : absence.needs) {
+        for (const Obstacle& obstacle : need.obstacles) {
+            if (obstacle.kind == Obstacle::Kind::kTime || obstacle.repairs.empty()) continue;
+            const auto more =
+                std::ranges::count_if(need.obstacles,
+                                      [](const Obstacle& one) { return !one.repairs.empty(); }) -
+                1;
+            return FormatText(
+                more > 0 ? _("{question} {reason} +{n} more") : _("{question} {reason}"),
+                {{"question", absence.question}, {"reason", obstacle.text}, {"n", more}});
+        }
+    }
+    return absence.question;
+}
+
+std::string AppendCitation(const std::string& rule, const RuleCitation& source, Language language) {
+    if (*source.dissertation == '\0') return rule;
+    return FormatText(*source.paper == '\0'
+                          ? _("{rule} (dissertation {dissertation})")
+                          : _("{rule} (paper {paper} · dissertation {dissertation})"),
+                      {{"rule", LocalizedText(rule)},
+                       {"paper", source.paper},
+                       {"dissertation", source.dissertation}})
+        .In(language);
+}
+
+}  // namespace raft::sim

@@ -1,0 +1,318 @@
+// Builds and queries the compact event index of a branch.
+
+#include "raft/sim/history/event_index.h"
+
+#include <algorithm>
+#include <limits>
+#include <utility>
+
+#include "raft/base/check.h"
+
+namespace raft::sim {
+
+namespace {
+
+constexpr Micros kPageLengthMax = std::numeric_limits<std::uint32_t>::max();
+
+std::uint8_t NodeByte(NodeId id) {
+    return Number(id) <= kServersMax ? static_cast<std::uint8_t>(Number(id)) : 0;
+}
+
+std::uint8_t NodeByte(std::optional<NodeId> id) {
+    return id.has_value() ? NodeByte(*id) : std::uint8_t{0};
+}
+
+// Returns `id - earlier`, or 0 if `earlier` is 0 or the distance does not fit.
+std::uint32_t DistanceBack(EventId id, EventId earlier) {
+    if (earlier == 0 || id - earlier > std::numeric_limits<std::uint32_t>::max()) return 0;
+    return static_cast<std::uint32_t>(id - earlier);
+}
+
+// Whether the message is a heartbeat or a rejection.
+bool IsEmpty(const Message& message) {
+    if (IsHeartbeat(message)) return true;
+    if (const auto* reply = std::get_if<AppendEntriesReply>(&message.body)) return !reply->success;
+    if (const auto* reply = std::get_if<RequestVoteReply>(&message.body)) return !reply->granted;
+    return false;
+}
+
+SummaryKind SummaryKindOf(LifecycleChange change) {
+    switch (change) {
+        case LifecycleChange::kCrashed:
+            return SummaryKind::kCrash;
+        case LifecycleChange::kRestarted:
+            return SummaryKind::kRestart;
+        case LifecycleChange::kPaused:
+            return SummaryKind::kPause;
+        case LifecycleChange::kResumed:
+            return SummaryKind::kResume;
+        case LifecycleChange::kWiped:
+            return SummaryKind::kCrash;
+    }
+    RAFT_CHECK(false);
+}
+
+SummaryKind SummaryKindOf(const ObservedEvent& event) {
+    if (!event.state) return event.commits ? SummaryKind::kCommit : SummaryKind::kTimer;
+    switch (*event.state) {
+        case ObservedServerState::kFollower:
+        case ObservedServerState::kPreCandidate:
+        case ObservedServerState::kCandidate:
+        case ObservedServerState::kLeader:
+            return event.was_down ? SummaryKind::kRestart : SummaryKind::kRole;
+        case ObservedServerState::kDown:
+            return SummaryKind::kCrash;
+        case ObservedServerState::kUp:
+            return event.was_down ? SummaryKind::kRestart : SummaryKind::kResume;
+        case ObservedServerState::kPaused:
+            return SummaryKind::kPause;
+        case ObservedServerState::kUnknown:
+            return SummaryKind::kOther;
+        case ObservedServerState::kCut:
+            return SummaryKind::kCut;
+        case ObservedServerState::kHealed:
+            return SummaryKind::kHeal;
+    }
+    RAFT_CHECK(false);
+}
+
+struct Summarizer {
+    EventSummary& note;
+
+    void operator()(const raft::Event& inner) const { std::visit(*this, inner); }
+    void operator()(const RoleChanged& event) const {
+        note.kind = SummaryKind::kRole;
+        note.detail = static_cast<std::uint8_t>(event.to);
+    }
+    void operator()(const TermChanged& /*event*/) const { note.kind = SummaryKind::kTerm; }
+    void operator()(const VoteJudged& event) const {
+        note.kind = SummaryKind::kVote;
+        note.detail = event.verdict == VoteVerdict::kGranted ? 1 : 0;
+        note.peer = NodeByte(event.candidacy.candidate);
+    }
+    void operator()(const LogChanged& /*event*/) const { note.kind = SummaryKind::kLog; }
+    void operator()(const CommitAdvanced& /*event*/) const { note.kind = SummaryKind::kCommit; }
+    void operator()(const MessageEvent& event) const {
+        using Fate = MessageFate;
+        const bool starts = event.fate == Fate::kSent || event.fate == Fate::kInjected ||
+                            event.fate == Fate::kDuplicated;
+        const bool dies = event.fate == Fate::kLost || event.fate == Fate::kDropped;
+        if (starts) note.kind = SummaryKind::kSent;
+        if (dies) note.kind = SummaryKind::kLost;
+        const bool arrives = event.fate == Fate::kDelivered;
+        if (arrives) note.kind = SummaryKind::kDelivered;
+        note.detail = static_cast<std::uint8_t>(TypeOf(event.message));
+        if (IsEmpty(event.message)) note.detail |= EventSummary::kEmpty;
+        note.server = NodeByte(arrives ? event.message.to : event.message.from);
+        note.peer = NodeByte(arrives ? event.message.from : event.message.to);
+    }
+    void operator()(const AppliedEvent& /*event*/) const { note.kind = SummaryKind::kApplied; }
+    void operator()(const LifecycleEvent& event) const { note.kind = SummaryKindOf(event.change); }
+    void operator()(const RequestEvent& event) const {
+        note.kind = SummaryKind::kRequest;
+        note.detail = static_cast<std::uint8_t>(event.step);
+    }
+    void operator()(const LinkEvent& event) const {
+        note.kind = event.change == LinkChange::kCut ? SummaryKind::kCut : SummaryKind::kHeal;
+        note.server = NodeByte(event.from);
+        note.peer = NodeByte(event.to);
+    }
+    void operator()(const CommandEvent& /*event*/) const { note.kind = SummaryKind::kCommand; }
+    void operator()(const TimerFired& /*event*/) const { note.kind = SummaryKind::kTimer; }
+    void operator()(const SayEvent& /*event*/) const { note.kind = SummaryKind::kSay; }
+    void operator()(const ViolationEvent& /*event*/) const { note.kind = SummaryKind::kViolation; }
+    void operator()(const StallEvent& /*event*/) const { note.kind = SummaryKind::kStall; }
+    void operator()(const EditEvent& /*event*/) const { note.kind = SummaryKind::kEdit; }
+    void operator()(const ObservedEvent& event) const {
+        note.kind = SummaryKindOf(event);
+        if (note.kind == SummaryKind::kRole) note.detail = static_cast<std::uint8_t>(*event.state);
+        // Real logs rarely show when a term begins, so a new leader is marked as the term change.
+        if (event.state == ObservedServerState::kLeader) note.peer = note.server;
+    }
+    template <class Other>
+    void operator()(const Other& /*event*/) const {}
+};
+
+// Returns the send event of a message that is delivered, lost or dropped, else 0. Updates
+// `flights`.
+EventId OriginOf(const Event& event, InFlight& flights) {
+    const auto* message = std::get_if<MessageEvent>(&event.body);
+    if (message == nullptr) return 0;
+    switch (message->fate) {
+        case MessageFate::kSent:
+        case MessageFate::kInjected:
+        case MessageFate::kDuplicated:
+            flights[message->id] = event.id;
+            return 0;
+        case MessageFate::kDelivered:
+        case MessageFate::kLost:
+        case MessageFate::kDropped: {
+            const auto found = flights.find(message->id);
+            if (found == flights.end()) return 0;
+            const EventId origin = found->second;
+            flights.erase(found);
+            return origin;
+        }
+        default:
+            return 0;
+    }
+}
+
+void Count(EventIndex::Page& page, SummaryKind kind) {
+    page.count += 1;
+    if (kind == SummaryKind::kDelivered) page.delivered += 1;
+    if (kind == SummaryKind::kLost) page.lost += 1;
+    if (kind == SummaryKind::kCommit) page.commits += 1;
+}
+
+}  // namespace
+
+InFlight SendEventsOf(const Network& network) {
+    InFlight flights;
+    for (const InFlightMessage* flight : network.InFlight()) flights[flight->id] = flight->cause;
+    return flights;
+}
+
+EventSummary SummarizeEvent(const Event& event, Micros page_from, EventId origin) {
+    EventSummary note;
+    note.after = static_cast<std::uint32_t>(event.at - page_from);
+    note.cause = DistanceBack(event.id, event.cause);
+    note.origin = DistanceBack(event.id, origin);
+    note.server = NodeByte(event.server);
+    std::visit(Summarizer{note}, event.body);
+    return note;
+}
+
+StateBand BandOf(const Server& server, EventId last, Micros now) {
+    StateBand band{.at = now, .event = last, .term = server.node().current_term()};
+    using State = StateBand::State;
+    const bool learner = server.node().configuration().IsLearner(server.id());
+    if (!server.up()) {
+        band.state = State::kDown;
+    } else if (server.paused()) {
+        band.state = State::kPaused;
+    } else if (!server.known()) {
+        band.state = State::kUnknown;
+    } else if (server.node().role() == Role::kLeader) {
+        band.state = State::kLeader;
+    } else if (server.node().role() == Role::kCandidate) {
+        band.state = State::kCandidate;
+    } else if (server.node().role() == Role::kPreCandidate) {
+        band.state = State::kPreCandidate;
+    } else {
+        band.state = learner ? State::kLearner : State::kFollower;
+    }
+    return band;
+}
+
+void EventIndex::Begin(const std::vector<Server>& servers, EventId last, Micros now,
+                       InFlight in_flight) {
+    *this = EventIndex();
+    first_ = last + 1;
+    last_ = last;
+    in_flight_ = std::move(in_flight);
+    for (const Server& server : servers) bands_.push_back({BandOf(server, last, now)});
+}
+
+void EventIndex::Add(const Event& event) {
+    RAFT_CHECK(event.id == last_ + 1);
+    const bool fresh = pages_.empty() || pages_.back().count >= kPageSize ||
+                       pages_.back().notes.empty() ||
+                       event.at - pages_.back().from > kPageLengthMax;
+    if (fresh) pages_.push_back({.first = event.id, .from = event.at, .to = event.at});
+    Page& page = pages_.back();
+    page.notes.push_back(SummarizeEvent(event, page.from, OriginOf(event, in_flight_)));
+    page.to = event.at;
+    Count(page, page.notes.back().kind);
+    last_ = event.id;
+    noted_ += 1;
+}
+
+void EventIndex::MarkBands(const std::vector<Server>& servers, EventId last, Micros now) {
+    for (std::size_t i = 0; i < servers.size(); ++i) {
+        const StateBand band = BandOf(servers[i], last, now);
+        if (i == bands_.size()) bands_.push_back({band});  // A newly added server.
+        const StateBand& before = bands_[i].back();
+        if (band.state != before.state || band.term != before.term) bands_[i].push_back(band);
+    }
+}
+
+void EventIndex::Truncate(EventId last, InFlight in_flight) {
+    in_flight_ = std::move(in_flight);
+    while (!pages_.empty() && pages_.back().first > last) {
+        noted_ -= pages_.back().notes.size();
+        pages_.pop_back();
+    }
+    if (!pages_.empty() && last_ > last) {
+        Page& page = pages_.back();
+        RAFT_CHECK(page.notes.size() == page.count);
+        const std::size_t kept = last - page.first + 1;
+        noted_ -= page.notes.size() - std::min(kept, page.notes.size());
+        if (page.notes.size() > kept) page.notes.resize(kept);
+        Page sums{.first = page.first, .from = page.from};
+        for (const EventSummary& note : page.notes) Count(sums, note.kind);
+        sums.to = page.from + (page.notes.empty() ? 0 : page.notes.back().after);
+        sums.notes = std::move(page.notes);
+        page = std::move(sums);
+    }
+    last_ = std::min(last_, last);
+    for (std::vector<StateBand>& bands : bands_) {
+        while (!bands.empty() && bands.back().event > last) bands.pop_back();
+    }
+    // Remove the servers that were added after `last`.
+    while (!bands_.empty() && bands_.back().empty()) bands_.pop_back();
+}
+
+std::size_t EventIndex::PageOf(EventId id) const {
+    const auto after =
+        std::upper_bound(pages_.begin(), pages_.end(), id,
+                         [](EventId wanted, const Page& page) { return wanted < page.first; });
+    return static_cast<std::size_t>(after - pages_.begin()) - 1;
+}
+
+std::optional<IndexedEvent> EventIndex::Find(EventId id) const {
+    if (id < first_ || id > last_) return std::nullopt;
+    const Page& page = pages_[PageOf(id)];
+    if (page.notes.empty()) return std::nullopt;
+    const EventSummary& note = page.notes[id - page.first];
+    return IndexedEvent{.id = id,
+                        .at = page.from + note.after,
+                        .cause = note.cause == 0 ? 0 : id - note.cause,
+                        .origin = note.origin == 0 ? 0 : id - note.origin,
+                        .note = note};
+}
+
+EventId EventIndex::LastUntil(Micros at) const {
+    const auto after =
+        std::upper_bound(pages_.begin(), pages_.end(), at,
+                         [](Micros wanted, const Page& page) { return wanted < page.from; });
+    if (after == pages_.begin()) return first_ - 1;
+    const Page& page = *(after - 1);
+    if (page.notes.empty() || page.to <= at) return page.first + page.count - 1;
+    const auto note = std::upper_bound(
+        page.notes.begin(), page.notes.end(), at - page.from,
+        [](Micros wanted, const EventSummary& one) { return wanted < Micros{one.after}; });
+    return page.first + static_cast<EventId>(note - page.notes.begin()) - 1;
+}
+
+void EventIndex::DropSummaries(std::size_t page) {
+    noted_ -= pages_[page].notes.size();
+    pages_[page].notes = std::vector<EventSummary>();
+}
+
+void EventIndex::RestoreSummaries(std::size_t number, std::span<const Event> events,
+                                  InFlight in_flight) {
+    Page& page = pages_[number];
+    if (!page.notes.empty()) return;
+    page.notes.reserve(page.count);
+    for (const Event& event : events) {
+        const EventId origin = OriginOf(event, in_flight);
+        if (event.id < page.first) continue;
+        if (event.id >= page.first + page.count) break;
+        page.notes.push_back(SummarizeEvent(event, page.from, origin));
+    }
+    RAFT_CHECK(page.notes.size() == page.count);
+    noted_ += page.notes.size();
+}
+
+}  // namespace raft::sim

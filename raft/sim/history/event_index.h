@@ -1,0 +1,159 @@
+// A compact index of the events of one branch, at 16 bytes per event.
+//
+// It suffices to draw timelines, to find the next or previous event of a kind, and to follow
+// causes. `History::Events` reconstructs the full events.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <span>
+#include <vector>
+
+#include "raft/protocol/message.h"
+#include "raft/sim/cluster/cluster_event.h"
+#include "raft/sim/cluster/network.h"
+#include "raft/sim/cluster/server.h"
+#include "raft/sim/cluster/time.h"
+
+namespace raft::sim {
+
+// The kind of an `EventSummary`, which determines the meaning of its `detail` and `peer`.
+enum class SummaryKind : std::uint8_t {
+    kSent,       // Sent, injected or duplicated. `detail` is the `MessageType`.
+    kDelivered,  // `detail` as for `kSent`.
+    kLost,       // Lost or dropped. `detail` as for `kSent`.
+    kRole,       // `detail` is the new `raft::Role`.
+    kTerm,
+    kVote,  // `detail` is 1 if granted, 0 if rejected. `peer` is the candidate.
+    kLog,
+    kCommit,
+    kApplied,
+    kCrash,  // Crashed or wiped.
+    kRestart,
+    kPause,
+    kResume,
+    kCut,  // One direction of a link.
+    kHeal,
+    kRequest,  // `detail` is the `RequestStep`.
+    kCommand,  // A user or script command.
+    kTimer,
+    kSay,
+    kViolation,
+    kStall,
+    kEdit,  // A disk was edited by hand.
+    kOther,
+};
+
+// One event in 16 bytes. Its id is implied by its index in the page.
+struct EventSummary {
+    std::uint32_t after = 0;  // Microseconds since the start of its page.
+    std::uint32_t cause = 0;  // Distance back to the cause, in events; 0 if none or too far.
+    // For `kDelivered` and `kLost`: distance back to the event that sent the message.
+    std::uint32_t origin = 0;
+    SummaryKind kind = SummaryKind::kOther;
+    std::uint8_t detail = 0;  // See `SummaryKind`.
+    // Server number, or 0. For a message the sender, or the receiver on delivery.
+    std::uint8_t server = 0;
+    std::uint8_t peer = 0;  // For a message or link, the other end; 0 if none.
+
+    // Flag in a message's `detail`: a heartbeat, or a rejecting AppendEntries or RequestVote reply.
+    static constexpr std::uint8_t kEmpty = 0x80;
+};
+
+// An `EventSummary` with its id, timestamp and references resolved to absolute values.
+struct IndexedEvent {
+    EventId id = 0;
+    Micros at = 0;
+    EventId cause = 0;
+    EventId origin = 0;
+    EventSummary note{};
+};
+
+// A server's state and term from time `at` until its next band begins.
+struct StateBand {
+    enum class State : std::uint8_t {
+        kFollower,
+        kPreCandidate,
+        kCandidate,
+        kLeader,
+        kLearner,
+        kPaused,
+        kDown,
+        kUnknown,  // The imported trace does not say.
+    };
+
+    Micros at = 0;
+    EventId event = 0;  // The last event before the band begins.
+    Term term = 0;
+    State state = State::kFollower;
+};
+
+// Maps each message in flight to the event that put it on its link.
+using InFlight = std::map<MessageId, EventId>;
+[[nodiscard]] InFlight SendEventsOf(const Network& network);
+
+// Stores event summaries in pages. In a very long run, old pages may drop their summaries, which
+// `History` regenerates on demand. Page totals and state bands are always available.
+class EventIndex {
+  public:
+    static constexpr std::size_t kPageSize = 8192;
+
+    struct Page {
+        EventId first = 0;
+        Micros from = 0;
+        Micros to = 0;  // Time of its last event.
+        std::uint32_t count = 0;
+        std::uint32_t delivered = 0;
+        std::uint32_t lost = 0;
+        std::uint32_t commits = 0;
+        std::vector<EventSummary> notes{};  // Empty if the summaries were dropped.
+    };
+
+    // Resets the index to start after event `last`, with the servers in their current state.
+    void Begin(const std::vector<Server>& servers, EventId last, Micros now, InFlight in_flight);
+    // Appends an event. REQUIRES: `event.id == last() + 1`.
+    void Add(const Event& event);
+    // Starts a new band for each server whose state or term has changed. Call after role, term and
+    // lifecycle events, and after every action.
+    void MarkBands(const std::vector<Server>& servers, EventId last, Micros now);
+    // Discards everything after event `last`. REQUIRES: the page that is cut has its summaries.
+    void Truncate(EventId last, InFlight in_flight);
+
+    [[nodiscard]] EventId first() const { return first_; }  // Id of the first event.
+    [[nodiscard]] EventId last() const { return last_; }    // `first() - 1` if empty.
+    [[nodiscard]] const std::vector<Page>& pages() const { return pages_; }
+    // Per server (S1 first), in time order.
+    [[nodiscard]] const std::vector<std::vector<StateBand>>& bands() const { return bands_; }
+    // The index of the page that holds event `id`. REQUIRES: first() <= id <= last().
+    [[nodiscard]] std::size_t PageOf(EventId id) const;
+    // Returns nullopt if the event is not in this index or its page has dropped its summaries.
+    [[nodiscard]] std::optional<IndexedEvent> Find(EventId id) const;
+    // The last event at or before `at`; `first() - 1` if there is none. If `at` falls within a page
+    // without summaries, returns that page's last event.
+    [[nodiscard]] EventId LastUntil(Micros at) const;
+
+    // ---- Memory ----
+
+    [[nodiscard]] std::size_t noted() const { return noted_; }  // Summaries in memory.
+    void DropSummaries(std::size_t page);
+    // Rebuilds a page's summaries. REQUIRES: `events` is contiguous and covers the page (it may
+    // start earlier), and `in_flight` is the state just before its first element.
+    void RestoreSummaries(std::size_t page, std::span<const Event> events, InFlight in_flight);
+
+  private:
+    EventId first_ = 1;
+    EventId last_ = 0;
+    std::size_t noted_ = 0;
+    std::vector<Page> pages_{};
+    std::vector<std::vector<StateBand>> bands_{};
+    InFlight in_flight_{};
+};
+
+// Summarizes `event` for a page that starts at `page_from`. `origin` is the event that put its
+// message on the link, or 0.
+[[nodiscard]] EventSummary SummarizeEvent(const Event& event, Micros page_from, EventId origin);
+[[nodiscard]] StateBand BandOf(const Server& server, EventId last, Micros now);
+
+}  // namespace raft::sim

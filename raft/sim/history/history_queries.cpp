@@ -1,0 +1,285 @@
+// Cause chains, indexed paths and branch comparison.
+
+#include "raft/sim/history/history_queries.h"
+
+#include <algorithm>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "raft/sim/script/token_reader.h"
+
+namespace raft::sim {
+
+// ---- Step units ----
+
+bool IsStep(const Event& event, StepUnit unit) {
+    if (const auto* message = std::get_if<MessageEvent>(&event.body)) {
+        return unit == StepUnit::kMessage && message->fate == MessageFate::kDelivered;
+    }
+    if (std::holds_alternative<ViolationEvent>(event.body) ||
+        std::holds_alternative<StallEvent>(event.body)) {
+        return unit == StepUnit::kViolation;
+    }
+    if (std::holds_alternative<ObservedEvent>(event.body)) {
+        const EventSummary note = SummarizeEvent(event, event.at, 0);
+        if (note.kind == SummaryKind::kCommit) return unit == StepUnit::kCommit;
+        return note.kind == SummaryKind::kRole &&
+               (unit == StepUnit::kRole || (unit == StepUnit::kTerm && note.peer != 0));
+    }
+    const auto* inner = std::get_if<raft::Event>(&event.body);
+    if (inner == nullptr) return false;
+    if (unit == StepUnit::kRole) return std::holds_alternative<RoleChanged>(*inner);
+    if (unit == StepUnit::kCommit) return std::holds_alternative<CommitAdvanced>(*inner);
+    return unit == StepUnit::kTerm && std::holds_alternative<TermChanged>(*inner);
+}
+
+// ---- Cause chains ----
+
+namespace {
+
+// A chain of at most this many events keeps its bookkeeping events.
+constexpr std::size_t kShort = 6;
+
+bool EndsFlight(const IndexedEvent& event) {
+    return event.note.kind == SummaryKind::kDelivered || event.note.kind == SummaryKind::kLost;
+}
+
+// Whether the event adds little to an explanation: disk writes, timer resets, log changes, applies.
+bool IsBookkeeping(const IndexedEvent& event) {
+    switch (event.note.kind) {
+        case SummaryKind::kOther:
+        case SummaryKind::kApplied:
+        case SummaryKind::kLog:
+            return true;
+        default:
+            return false;
+    }
+}
+
+// Merges each message's arrival and sending into one step, except that the direct cause of the
+// chain's first event stays separate.
+std::vector<WhyStep> JoinMessages(const std::vector<IndexedEvent>& chain) {
+    std::vector<WhyStep> steps;
+    for (const IndexedEvent& event : chain) {
+        const bool joins = steps.size() > 1 && event.note.kind == SummaryKind::kSent &&
+                           EndsFlight(steps.back().event) && steps.back().event.origin == event.id;
+        if (joins) {
+            steps.back().sent = event.id;
+            steps.back().sent_at = event.at;
+        } else {
+            steps.push_back({.event = event});
+        }
+    }
+    return steps;
+}
+
+}  // namespace
+
+std::vector<IndexedEvent> CauseChainOf(History& history, BranchId branch, EventId event) {
+    std::vector<IndexedEvent> chain;
+    while (event != 0) {
+        const std::optional<IndexedEvent> noted = history.FindIndexed(branch, event);
+        if (!noted.has_value()) break;
+        chain.push_back(*noted);
+        event = noted->cause;
+    }
+    return chain;
+}
+
+CondensedChain CondenseChain(const std::vector<IndexedEvent>& chain, std::size_t head,
+                             std::size_t tail) {
+    CondensedChain told;
+    std::vector<WhyStep> steps = JoinMessages(chain);
+    const bool is_long = chain.size() > kShort;
+    for (std::size_t i = 0; i < steps.size(); ++i) {
+        const bool stays = i < 2 || i + 1 == steps.size() || !IsBookkeeping(steps[i].event);
+        if (stays || !is_long) told.steps.push_back(steps[i]);
+    }
+    if (told.steps.size() <= head + tail) return told;
+    told.gap = head;
+    told.left_out = told.steps.size() - head - tail;
+    const auto from = told.steps.begin() + static_cast<std::ptrdiff_t>(head);
+    told.steps.erase(from, from + static_cast<std::ptrdiff_t>(told.left_out));
+    return told;
+}
+
+// ---- IndexedPath ----
+
+IndexedPath::IndexedPath(const History& history, BranchId branch) {
+    for (const BranchId member : history.PathTo(branch)) {
+        const EventIndex& own = history.branches()[member].event_index;
+        stretches_.push_back({.branch = member,
+                              .own = &own,
+                              .first = own.first(),
+                              .last = std::min(own.last(), history.LastEventOn(member, branch)),
+                              .until = history.EndOn(member, branch).at});
+        last_ = std::max(last_, stretches_.back().last);
+    }
+}
+
+bool IndexedPath::IncludesBranch(BranchId branch) const {
+    return std::any_of(stretches_.begin(), stretches_.end(),
+                       [&](const PathSegment& stretch) { return stretch.branch == branch; });
+}
+
+IndexedPath::Found IndexedPath::Find(EventId id) const {
+    for (auto stretch = stretches_.rbegin(); stretch != stretches_.rend(); ++stretch) {
+        if (id < stretch->first || id > stretch->last) continue;
+        const auto& pages = stretch->own->pages();
+        // Nearly all pages are full, so try to compute the page number before searching.
+        std::size_t number = (id - stretch->first) / EventIndex::kPageSize;
+        const bool there = number < pages.size() && pages[number].first <= id &&
+                           id < pages[number].first + pages[number].count;
+        if (!there) number = stretch->own->PageOf(id);
+        const EventIndex::Page& page = pages[number];
+        if (page.notes.empty()) return {};
+        const EventSummary& note = page.notes[id - page.first];
+        return {page.from + note.after, &note};
+    }
+    return {};
+}
+
+EventId IndexedPath::LastUntil(Micros at) const {
+    for (auto stretch = stretches_.rbegin(); stretch != stretches_.rend(); ++stretch) {
+        if (stretch->first > stretch->last) continue;
+        const EventId last = std::min(stretch->own->LastUntil(at), stretch->last);
+        if (last >= stretch->first) return last;
+    }
+    return 0;
+}
+
+const StateBand* IndexedPath::BandAt(std::size_t server, Micros at) const {
+    for (auto stretch = stretches_.rbegin(); stretch != stretches_.rend(); ++stretch) {
+        if (server >= stretch->own->bands().size()) continue;
+        const std::vector<StateBand>& bands = stretch->own->bands()[server];
+        const auto after =
+            std::upper_bound(bands.begin(), bands.end(), at,
+                             [](Micros wanted, const StateBand& band) { return wanted < band.at; });
+        if (after == bands.begin()) continue;  // Look on the parent branch.
+        return &*(after - 1);
+    }
+    return nullptr;
+}
+
+// ---- Comparing two branches ----
+
+namespace {
+
+// Returns the action with the 0-based index `number` on the path to `branch`.
+std::optional<HistoryAction> ActionOn(const History& history, BranchId branch,
+                                      std::uint64_t number) {
+    for (const BranchId member : history.PathTo(branch)) {
+        const std::vector<HistoryAction>& actions = history.branches()[member].actions;
+        const auto act =
+            std::find_if(actions.begin(), actions.end(),
+                         [&](const HistoryAction& one) { return one.position.actions == number; });
+        const bool on_path = act != actions.end() && act->position < history.EndOn(member, branch);
+        if (on_path) return *act;
+    }
+    return std::nullopt;
+}
+
+bool SameLife(const Server& left, const Server& right) {
+    if (left.up() != right.up() || left.paused() != right.paused()) return false;
+    if (!left.up()) return true;
+    const bool left_learns = left.node().configuration().IsLearner(left.id());
+    const bool right_learns = right.node().configuration().IsLearner(right.id());
+    return left.node().role() == right.node().role() && left_learns == right_learns;
+}
+
+ServerDiff Difference(NodeId id, const Server* left, const Server* right) {
+    ServerDiff diff{.id = id, .left = left, .right = right};
+    const bool both = left != nullptr && right != nullptr;
+    diff.role_differs = !both || !SameLife(*left, *right);
+    if (!both) return diff;
+    diff.term_differs = left->node().current_term() != right->node().current_term();
+    diff.commit_differs = left->node().commit_index() != right->node().commit_index();
+    diff.logs_differ_from = LogsDifferFrom(left->node().log(), right->node().log());
+    return diff;
+}
+
+}  // namespace
+
+Divergence DivergenceOf(const History& history, BranchId left, BranchId right) {
+    const std::vector<BranchId> left_path = history.PathTo(left);
+    const std::vector<BranchId> right_path = history.PathTo(right);
+    const auto [left_rest, right_rest] =
+        std::mismatch(left_path.begin(), left_path.end(), right_path.begin(), right_path.end());
+    Divergence parting;
+    parting.on = *(left_rest - 1);
+    parting.position = std::min(history.EndOn(parting.on, left), history.EndOn(parting.on, right));
+    if (left == right) return parting;
+    const auto done_on = [&](BranchId branch) {
+        constexpr std::size_t kMost = 20;
+        std::vector<HistoryAction> actions;
+        while (actions.size() < kMost) {
+            const auto act = ActionOn(history, branch, parting.position.actions + actions.size());
+            if (!act) break;
+            actions.push_back(*act);
+        }
+        return actions;
+    };
+    parting.left = done_on(left);
+    parting.right = done_on(right);
+    return parting;
+}
+
+Index LogsDifferFrom(const Log& left, const Log& right) {
+    // Compacted entries cannot be compared, except for the term of the last one.
+    const Index base = std::max(left.base().index, right.base().index);
+    const Index last = std::min(left.last_index(), right.last_index());
+    if (base <= last && left.TermAt(base) != right.TermAt(base)) return base;
+    for (Index index = base + 1; index <= last; ++index) {
+        const Entry& one = left.At(index);
+        const Entry& other = right.At(index);
+        if (one.term != other.term || !SameContent(one, other)) return index;
+    }
+    return left.last_index() == right.last_index() ? 0 : last + 1;
+}
+
+std::vector<ServerDiff> Differences(const Cluster& left, const Cluster& right) {
+    std::vector<ServerDiff> differences;
+    const std::size_t count = std::max(left.servers().size(), right.servers().size());
+    for (std::size_t i = 0; i < count; ++i) {
+        const auto id = static_cast<NodeId>(i + 1);
+        differences.push_back(Difference(id, left.Has(id) ? &left.server(id) : nullptr,
+                                         right.Has(id) ? &right.server(id) : nullptr));
+    }
+    return differences;
+}
+
+// ---- Parsing query arguments ----
+
+BranchPair ReadBranchPair(TokenReader& reader, const History& history) {
+    std::vector<BranchId> two;
+    do {
+        const std::size_t at = reader.Offset();
+        const std::string name = reader.TakeName(_("the name of a branch"));
+        const auto branch = history.Find(name);
+        if (!branch) {
+            reader.Fail(
+                at,
+                FormatText(_("no branch {name}; branches lists them"), {{"name", PrintName(name)}}),
+                SyntaxError::Code::kUnknown);
+            return {};
+        }
+        two.push_back(*branch);
+    } while (two.size() < 2 && !reader.AtEnd());
+    reader.TakeEnd();
+    if (two.size() == 1) two.insert(two.begin(), history.branch());
+    return {two[0], two[1]};
+}
+
+EventId ReadEvent(TokenReader& reader, History& history) {
+    const std::size_t at = reader.Offset();
+    const EventId event = ReadNumber(reader, _("the number of an event"));
+    reader.TakeEnd();
+    if (!reader.failed() && !history.FindIndexed(history.branch(), event)) {
+        reader.Fail(at, FormatText(_("no event {event} on this branch"), {{"event", event}}),
+                    SyntaxError::Code::kUnknown);
+    }
+    return event;
+}
+
+}  // namespace raft::sim

@@ -1,0 +1,151 @@
+// The command table: each command's keyword, help text and parser, and helpers that parsers share.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <string_view>
+#include <vector>
+
+#include "raft/sim/cluster/command.h"
+#include "raft/sim/script/token_reader.h"
+
+namespace raft::sim {
+
+// The heading under which help lists a command.
+enum class CommandCategory : std::uint8_t {
+    kSetUp,
+    kTime,
+    kHistory,
+    kFaults,
+    kManualControl,
+    kMessages,
+    kClients,
+    kProtocol,
+    kRules,
+    kChecks,
+    kTeaching,
+    // Queries, which cannot appear in a script (except `why not`).
+    kQuery,       // Answered by `drive` and by the GUI.
+    kDriveQuery,  // Answered only by `drive`.
+};
+
+// Parses a command's arguments. The keyword has already been consumed.
+using ParseFunction = Command (*)(TokenReader& reader);
+
+// One entry of the command table. `word` is the keyword and `sentence` the one-line description.
+struct CommandSpec {
+    const char* word;
+    CommandCategory category;
+    const char* usage;
+    MsgId sentence;
+    const char* example;
+    MsgId parts{};                  // Further help on the arguments; may be empty.
+    ParseFunction parse = nullptr;  // Null for a query.
+};
+
+// The table entries that each source file defines, in help order.
+[[nodiscard]] std::vector<CommandSpec> SetupCommandSpecs();
+[[nodiscard]] std::vector<CommandSpec> TraceCommandSpecs();
+[[nodiscard]] std::vector<CommandSpec> TimeCommandSpecs();
+[[nodiscard]] std::vector<CommandSpec> HistoryCommandSpecs();
+[[nodiscard]] std::vector<CommandSpec> FaultCommandSpecs();
+[[nodiscard]] std::vector<CommandSpec> ManualCommandSpecs();
+[[nodiscard]] std::vector<CommandSpec> MessageCommandSpecs();
+[[nodiscard]] std::vector<CommandSpec> ClientCommandSpecs();
+[[nodiscard]] std::vector<CommandSpec> ProtocolCommandSpecs();
+[[nodiscard]] std::vector<CommandSpec> ExpectCommandSpecs();
+[[nodiscard]] std::vector<CommandSpec> LessonCommandSpecs();
+
+// Returns the whole table, including queries.
+[[nodiscard]] std::span<const CommandSpec> CommandSpecs();
+// Returns the entry for `word`, ignoring case, or null.
+[[nodiscard]] const CommandSpec* FindCommand(std::string_view word);
+// Returns the keyword that `word` is most likely a typo of, or nullopt.
+[[nodiscard]] std::optional<std::string> NearestCommand(std::string_view word);
+// Returns why the command cannot be typed in the GUI, or an empty message if it can. The message
+// has a {word} placeholder.
+[[nodiscard]] MsgId WhyNotInteractive(const CommandSpec& row);
+// Likewise, returns why the command cannot be scheduled with `at`.
+[[nodiscard]] MsgId WhyNotSchedulable(const CommandSpec& row);
+
+// ---- Options ----
+
+// Returns the option called `name`, ignoring case, or null.
+[[nodiscard]] const OptionSpec* FindOption(std::string_view name);
+// Returns an enumerated option's keywords in value order; empty for a numeric option.
+[[nodiscard]] std::span<const char* const> ValueWords(OptionKind kind);
+
+// Parses "NAME VALUE". Always returns a `SetOption`, even if the reader fails.
+Command ParseSet(TokenReader& reader);
+
+// Reads the argument of `help`; for "like etcd" that is the system's name. Empty if there is none.
+std::string_view ReadHelpTopic(TokenReader& reader);
+
+// Parses a keyword and its arguments, without checking for the end of the line. `later` is true for
+// the command after `at`.
+Command ParseCommand(TokenReader& reader, bool later = false);
+
+// ---- Shared helpers ----
+
+Rule ReadRule(TokenReader& reader);
+[[nodiscard]] bool BeginsWithDigit(std::string_view word);
+// Returns "S1 S2" or "S1 -> S2".
+[[nodiscard]] std::string PrintLink(NodeId from, NodeId to, bool one_way);
+// Returns, for example, " to S2" if `word` is "to"; empty if `server` is nullopt.
+[[nodiscard]] std::string PrintOptionalServer(const char* word,
+                                              const std::optional<NodeId>& server);
+// Returns, for example, "step" or "back role 2". Omits a default unit and count.
+[[nodiscard]] std::string PrintSteps(const char* word, StepUnit unit, std::uint32_t count);
+
+// Parses a command whose only argument is a server, a message selector or a message filter.
+template <class OneThing>
+Command ParseSingleArgument(TokenReader& reader) {
+    OneThing command;
+    if constexpr (requires { command.server; }) {
+        command.server = ReadServer(reader);
+    } else if constexpr (requires { command.which; }) {
+        command.which = ReadSelector(reader);
+    } else {
+        command.filter = ReadFilter(reader);
+    }
+    return command;
+}
+
+// Parses the optional unit and count of `step` and `back`.
+template <class Steps>
+Steps ReadSteps(TokenReader& reader) {
+    Steps steps;
+    if (const auto unit = reader.TakeOptionalEnum<StepUnit>()) {
+        steps.unit = *unit;
+        steps.count = ReadCountOrOne(reader);
+        return steps;
+    }
+    if (reader.AtEnd()) return steps;
+    if (BeginsWithDigit(reader.PeekWord())) {
+        steps.count = ReadCount(reader, kANumber);
+    } else {
+        reader.TakeEnum<StepUnit>(_("a number, or what to step to"));
+    }
+    return steps;
+}
+
+inline constexpr MsgId kConditionParts = _(
+    "CONDITION: leader, leader S1, no leader, S1 follower|precandidate|candidate|leader|learner|\n"
+    "crashed, term N, S1 term N, S1 commit N, S1 applied N, commit N (on every live member),\n"
+    "S2 voted S1, S2 timer TIME (it runs at least that long), S1 next S2 4, S1 match S2 3 (a "
+    "leader's\n"
+    "nextIndex and matchIndex), log S3 [1 3], S3 holds 2:x=2, leader holds 2:x=2, leaders N,\n"
+    "running N, idle (nothing in flight), answered (a client was told that its command is done;\n"
+    "a session that opens by itself does not count),\n"
+    "waiting TIME (a client has waited that long), sent TYPE [S1 [S2]], delivered TYPE [S1 [S2]],\n"
+    "violation [\"NAME\"]; not CONDITION; CONDITION and CONDITION. NAME is Election Safety, "
+    "Leader\n"
+    "Append-Only, Log Matching, Leader Completeness, State Machine Safety, Linearizability, or\n"
+    "Liveness (a standstill); without one any but the last is meant.");
+
+inline constexpr MsgId kStepParts =
+    _("stage is one stage inside one server; message one that arrives; role, commit and term a\n"
+      "server's change of them; violation a broken property or a standstill.");
+
+}  // namespace raft::sim

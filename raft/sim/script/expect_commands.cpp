@@ -1,0 +1,226 @@
+// Parser, help entry, formatting and execution of the expect commands.
+
+#include "raft/sim/script/expect_commands.h"
+
+#include <algorithm>
+#include <utility>
+#include <vector>
+
+#include "raft/sim/cluster/print.h"
+#include "raft/sim/cluster/simulation.h"
+#include "raft/sim/script/command_table.h"
+
+namespace raft::sim {
+
+// ---- expect ----
+
+namespace {
+
+// "x=1", or "x=none" for a key without a value.
+struct ExpectedValue {
+    std::string key{};
+    std::optional<std::string> value{};
+};
+
+ExpectedValue ReadKeyAndValue(TokenReader& reader) {
+    ExpectedValue read{.key = reader.TakeName(_("a key and its value, like x=1 or x=none"))};
+    if (!reader.TakeAdjacent('=')) {
+        reader.FailExpected(_("= and a value, or =none for no value"));
+    }
+    const bool quoted = reader.NextIs('"');
+    std::string value = reader.TakeName(_("a value, or none"));
+    if (quoted || value != "none") read.value = std::move(value);
+    return read;
+}
+
+// "x=1", "x=none".
+std::string KeyAndValue(const std::string& key, const std::optional<std::string>& value) {
+    return PrintName(key) + "=" + PrintStoredValue(value);
+}
+
+ExpectState ReadExpectState(TokenReader& reader) {
+    const NodeId server = ReadServer(reader);
+    auto [key, value] = ReadKeyAndValue(reader);
+    return {server, std::move(key), std::move(value)};
+}
+
+ExpectRead ReadExpectRead(TokenReader& reader) {
+    const ClientId client = ReadClient(reader);
+    auto [key, value] = ReadKeyAndValue(reader);
+    return {client, std::move(key), std::move(value)};
+}
+
+ExpectVoteRejected ReadExpectVoteRejected(TokenReader& reader) {
+    ExpectVoteRejected expect;
+    expect.voter = ReadServer(reader);
+    expect.candidate = ReadAnyServer(reader);
+    if (!reader.TakeWord("because")) {
+        reader.FailExpected(_("because term, vote, log, lease, leads or restart"));
+    }
+    static_assert(VoteVerdict{} == VoteVerdict::kGranted);
+    const std::vector<const char*> verdicts = AllEnumNames<VoteVerdict>();
+    expect.because = static_cast<VoteVerdict>(1 + reader.TakeOneOf(std::span(verdicts).subspan(1)));
+    return expect;
+}
+
+Command ParseExpect(TokenReader& reader) {
+    if (reader.TakeWord("state")) return ReadExpectState(reader);
+    if (reader.TakeWord("members")) {
+        const NodeId server = ReadServer(reader);
+        return ExpectMembers{server, ReadConfiguration(reader, true)};
+    }
+    if (reader.TakeWord("refused")) return ReadExpectVoteRejected(reader);
+    if (reader.TakeWord("read")) return ReadExpectRead(reader);
+    if (reader.AtEnd()) {
+        reader.FailExpected(_("log, state, members, refused, read or a condition like S1 leader"));
+    }
+    return ExpectCondition{ReadCondition(reader)};
+}
+
+MsgId FoundRefusal(VoteVerdict verdict) {
+    switch (verdict) {
+        case VoteVerdict::kGranted:
+            return {};
+        case VoteVerdict::kStaleTerm:
+            return _("{voter} refused {candidate} because of its term");
+        case VoteVerdict::kAlreadyVoted:
+            return _("{voter} refused {candidate} because of its vote, which was given already");
+        case VoteVerdict::kLogBehind:
+            return _("{voter} refused {candidate} because of the log");
+        case VoteVerdict::kLeaderHeard:
+            return _(
+                "{voter} refused {candidate} because of its leader, of which it had just heard");
+        case VoteVerdict::kLogShorter:
+            return _("{voter} refused {candidate} because of the log's length");
+        case VoteVerdict::kLeaderNamed:
+            return _("{voter} refused {candidate} because it still believed in its leader");
+        case VoteVerdict::kLeads:
+            return _("{voter} refused {candidate} because it led itself");
+        case VoteVerdict::kRestarted:
+            return _("{voter} refused {candidate} because it had just restarted");
+    }
+    RAFT_CHECK(false);
+}
+
+Refusal NotExpected(LocalizedText found) {
+    return {Refusal::Code::kExpect, std::move(found)};
+}
+
+}  // namespace
+
+constexpr CommandSpec kExpectCommand{
+    .word = "expect",
+    .category = CommandCategory::kChecks,
+    .usage = "expect CONDITION | expect log|state|members|refused|read ...",
+    .sentence = _("Checks that something is so; if not, it says what is so instead."),
+    .example = "expect log S1 [1 2 4]",
+    .parts = _(
+        "expect CONDITION\n"
+        "expect log S1 [1 2 4], by terms; [1:x=1 2:noop] compares what the entries hold, too\n"
+        "    (entries are written as in help given)\n"
+        "expect state S1 x=1, or x=none for a key without a value\n"
+        "expect members S1 {S1 S2 S3}\n"
+        "expect refused VOTER CANDIDATE because term|vote|log|lease|leads|restart\n"
+        "    (lease: the voter had heard a leader; leads: it led itself; restart: it had just "
+        "begun\n"
+        "    anew, and may have promised a leader to refuse; lease is true of these two as well)\n"
+        "expect read C1 x=1, the client's last answer to a get; or x=none for a key without a "
+        "value"),
+    .parse = &ParseExpect,
+};
+
+std::string ExpectCondition::Text() const {
+    return "expect " + PrintCondition(condition);
+}
+
+Outcome ExpectCondition::Do(Simulation& sim) const {
+    if (Outcome unknown = CheckServersExist(sim, condition)) return unknown;
+    for (const Fact& fact : condition.facts) {
+        if (FactHolds(sim, fact)) continue;
+        if (fact.kind == Fact::Kind::kLog && !fact.negated)
+            return NotExpected(DescribeActual(sim, fact));
+        return NotExpected(FormatText(_("expected \"{condition}\", but {found}"),
+                                      {VerbatimArg("condition", PrintCondition({{fact}})),
+                                       {"found", DescribeActual(sim, fact)}}));
+    }
+    return std::nullopt;
+}
+
+std::string ExpectState::Text() const {
+    return "expect state " + PrintServer(server) + " " + KeyAndValue(key, value);
+}
+
+Outcome ExpectState::Do(Simulation& sim) const {
+    if (Outcome unknown = sim.servers.CheckExists(server)) return unknown;
+    const auto& values = sim.servers[server].machine().values();
+    const auto found = values.find(key);
+    const bool absent = found == values.end();
+    const auto held = absent ? std::nullopt : std::optional(found->second);
+    if (held == value) return std::nullopt;
+    return NotExpected(FormatText(_("in the state of {server}, {key} is {value}"),
+                                  {{"server", PrintServer(server)},
+                                   VerbatimArg("key", PrintName(key)),
+                                   VerbatimArg("value", PrintStoredValue(held))}));
+}
+
+std::string ExpectMembers::Text() const {
+    return "expect members " + PrintServer(server) + " " + PrintConfiguration(configuration);
+}
+
+Outcome ExpectMembers::Do(Simulation& sim) const {
+    if (Outcome unknown = sim.servers.CheckExists(server)) return unknown;
+    const Configuration& found = sim.servers[server].node().configuration();
+    if (found == configuration) return std::nullopt;
+    return NotExpected(FormatText(
+        _("the members known to {server} are {members}"),
+        {{"server", PrintServer(server)}, VerbatimArg("members", PrintConfiguration(found))}));
+}
+
+std::string ExpectVoteRejected::Text() const {
+    return "expect refused " + PrintLink(voter, candidate, false) + " because " + NameOf(because);
+}
+
+Outcome ExpectVoteRejected::Do(Simulation& sim) const {
+    if (Outcome unknown = sim.servers.CheckExists(voter)) return unknown;
+    const FormatArg who = {"voter", PrintServer(voter)};
+    const FormatArg whom = {"candidate", PrintServer(candidate)};
+    const auto refused = sim.sightings.Refusal(voter, candidate);
+    if (!refused.has_value()) {
+        return NotExpected(
+            FormatText(_("never has {voter} refused {candidate} a vote"), {who, whom}));
+    }
+    const bool for_leader =
+        because == VoteVerdict::kLeaderHeard &&
+        (*refused == VoteVerdict::kLeads || *refused == VoteVerdict::kRestarted);
+    if (*refused == because || for_leader) return std::nullopt;
+    return NotExpected(FormatText(FoundRefusal(*refused), {who, whom}));
+}
+
+std::string ExpectRead::Text() const {
+    return "expect read " + PrintClient(client) + " " + KeyAndValue(key, value);
+}
+
+Outcome ExpectRead::Do(Simulation& sim) const {
+    const auto unexpected = [&](const MsgId& words, const std::string& held) {
+        return Refusal{Refusal::Code::kExpect,
+                       FormatText(words, {{"client", PrintClient(client)},
+                                          VerbatimArg("key", PrintName(key)),
+                                          VerbatimArg("value", held)})};
+    };
+    const auto reader = std::find_if(sim.clients.all().begin(), sim.clients.all().end(),
+                                     [&](const Client& c) { return c.id == client; });
+    if (reader == sim.clients.all().end() || !reader->reads.contains(key)) {
+        return unexpected(_("{client} has had no answer to a read of {key}"), "");
+    }
+    const std::optional<std::string>& found = reader->reads.at(key);
+    if (found == value) return std::nullopt;
+    return unexpected(_("{client} read last that {key} is {value}"), PrintStoredValue(found));
+}
+
+// ---- Command table entries ----
+
+std::vector<CommandSpec> ExpectCommandSpecs() {
+    return {kExpectCommand};
+}
+
+}  // namespace raft::sim

@@ -1,0 +1,469 @@
+// Parser, help entry, formatting and execution of each fault-injection command.
+
+#include "raft/sim/script/fault_commands.h"
+
+#include <algorithm>
+
+#include "raft/sim/cluster/print.h"
+#include "raft/sim/cluster/simulation.h"
+#include "raft/sim/script/command_table.h"
+
+namespace raft::sim {
+
+namespace {
+
+Outcome ValidateLink(const Simulation& sim, NodeId from, NodeId to) {
+    if (Outcome unknown = sim.servers.CheckExists(from)) return unknown;
+    if (Outcome unknown = sim.servers.CheckExists(to)) return unknown;
+    if (from == to) {
+        return Refused(_("a server has no link to itself"));
+    }
+    return std::nullopt;
+}
+
+void CutOne(Simulation& sim, NodeId from, NodeId to) {
+    if (from == to || !sim.network.Cut(from, to)) return;
+    sim.stalls.WatchFault(sim, sim.servers[from]);
+    sim.stalls.WatchFault(sim, sim.servers[to]);
+    sim.network.SetCutEvent(
+        from, to, sim.Emit(std::nullopt, sim.root, LinkEvent{LinkChange::kCut, from, to}));
+}
+
+void HealOne(Simulation& sim, NodeId from, NodeId to) {
+    if (!sim.network.Heal(from, to)) return;
+    sim.Emit(std::nullopt, sim.root, LinkEvent{LinkChange::kHealed, from, to});
+}
+
+}  // namespace
+
+// ---- crash ----
+
+static Command ParseCrash(TokenReader& reader) {
+    Crash crash{.server = ReadServer(reader)};
+    if (reader.TakeWord("at")) {
+        crash.at = reader.TakeEnum<Stage>(_("a stage"));
+    }
+    return crash;
+}
+
+constexpr CommandSpec kCrashCommand{
+    .word = "crash",
+    .category = CommandCategory::kFaults,
+    .usage = "crash SERVER [at STAGE]",
+    .sentence = _(
+        "Stops a server: what is not on its disk is lost, and so are messages on their way to it."),
+    .example = "crash S3",
+    .parts = _(
+        "STAGE: take, step, persist, send, apply or advance; the crash comes when the server next\n"
+        "reaches it."),
+    .parse = &ParseCrash,
+};
+
+std::string Crash::Text() const {
+    std::string line = "crash " + PrintServer(server);
+    return at ? line + " at " + NameOf(*at) : line;
+}
+
+Outcome Crash::Do(Simulation& sim) const {
+    if (Outcome refused = sim.servers.CheckRunning(server)) return refused;
+    Server& target = sim.servers[server];
+    if (at.has_value()) {
+        target.ArmCrash(*at);
+    } else {
+        sim.servers.CrashNow(sim, target, std::nullopt, sim.root);
+    }
+    return std::nullopt;
+}
+
+// ---- stop ----
+
+constexpr CommandSpec kStopCommand{
+    .word = "stop",
+    .category = CommandCategory::kFaults,
+    .usage = "stop SERVER",
+    .sentence =
+        _("Ends a server in good order, like SIGTERM: with hand-over a leader hands over first."),
+    .example = "stop S1",
+    .parse = &ParseSingleArgument<StopServer>,
+};
+
+std::string StopServer::Text() const {
+    return "stop " + PrintServer(server);
+}
+
+Outcome StopServer::Do(Simulation& sim) const {
+    if (Outcome refused = sim.servers.CheckRunning(server)) return refused;
+    sim.servers.Stop(sim, sim.servers[server]);
+    return std::nullopt;
+}
+
+// ---- restart ----
+
+constexpr CommandSpec kRestartCommand{
+    .word = "restart",
+    .category = CommandCategory::kFaults,
+    .usage = "restart SERVER",
+    .sentence = _("Starts a crashed server again from its disk."),
+    .example = "restart S3",
+    .parse = &ParseSingleArgument<Restart>,
+};
+
+std::string Restart::Text() const {
+    return "restart " + PrintServer(server);
+}
+
+Outcome Restart::Do(Simulation& sim) const {
+    if (Outcome unknown = sim.servers.CheckExists(server)) return unknown;
+    Server& target = sim.servers[server];
+    if (target.up()) {
+        return Refused(About(server, _("{server} is running; crash it first")));
+    }
+    sim.servers.RestartNow(sim, target);
+    return std::nullopt;
+}
+
+// ---- pause ----
+
+constexpr CommandSpec kPauseCommand{
+    .word = "pause",
+    .category = CommandCategory::kFaults,
+    .usage = "pause SERVER",
+    .sentence = _(
+        "Lets the process stand still, as in a long garbage collection; nothing is lost but time."),
+    .example = "pause S2",
+    .parse = &ParseSingleArgument<Pause>,
+};
+
+std::string Pause::Text() const {
+    return "pause " + PrintServer(server);
+}
+
+Outcome Pause::Do(Simulation& sim) const {
+    if (Outcome refused = sim.servers.CheckRunning(server)) return refused;
+    Server& target = sim.servers[server];
+    if (target.paused()) {
+        return Refused(About(server, _("{server} is paused already")));
+    }
+    sim.servers.PauseNow(sim, target);
+    return std::nullopt;
+}
+
+// ---- resume ----
+
+constexpr CommandSpec kResumeCommand{
+    .word = "resume",
+    .category = CommandCategory::kFaults,
+    .usage = "resume SERVER",
+    .sentence = _("Lets a paused process go on."),
+    .example = "resume S2",
+    .parse = &ParseSingleArgument<Resume>,
+};
+
+std::string Resume::Text() const {
+    return "resume " + PrintServer(server);
+}
+
+Outcome Resume::Do(Simulation& sim) const {
+    if (Outcome refused = sim.servers.CheckRunning(server)) return refused;
+    Server& target = sim.servers[server];
+    if (!target.paused()) {
+        return Refused(About(server, _("{server} is not paused")));
+    }
+    sim.servers.ResumeNow(sim, target);
+    return std::nullopt;
+}
+
+// ---- cut ----
+
+static Command ParseCut(TokenReader& reader) {
+    const ServerPair pair = ReadPair(reader, true);
+    return Cut{pair.from, pair.to, pair.one_way};
+}
+
+constexpr CommandSpec kCutCommand{
+    .word = "cut",
+    .category = CommandCategory::kFaults,
+    .usage = "cut S1 S2 | cut S1 -> S2",
+    .sentence = _("Cuts a link, both ways or one way."),
+    .example = "cut S1 -> S2",
+    .parts = _("What arrives while the cut stands is lost."),
+    .parse = &ParseCut,
+};
+
+std::string Cut::Text() const {
+    return "cut " + PrintLink(from, to, one_way);
+}
+
+Outcome Cut::Do(Simulation& sim) const {
+    if (Outcome refused = ValidateLink(sim, from, to)) return refused;
+    CutOne(sim, from, to);
+    if (!one_way) CutOne(sim, to, from);
+    return std::nullopt;
+}
+
+// ---- heal ----
+
+static Command ParseHeal(TokenReader& reader) {
+    if (reader.AtEnd()) return Heal{};
+    const ServerPair pair = ReadPair(reader, true);
+    return Heal{Cut{pair.from, pair.to, pair.one_way}};
+}
+
+constexpr CommandSpec kHealCommand{
+    .word = "heal",
+    .category = CommandCategory::kFaults,
+    .usage = "heal [S1 S2 | S1 -> S2]",
+    .sentence = _("Mends a link, one way of it, or all links."),
+    .example = "heal S1 S2",
+    .parse = &ParseHeal,
+};
+
+std::string Heal::Text() const {
+    if (!link) return "heal";
+    return "heal " + PrintLink(link->from, link->to, link->one_way);
+}
+
+Outcome Heal::Do(Simulation& sim) const {
+    if (!link.has_value()) {
+        for (const Network::Direction& cut : sim.network.cuts()) HealOne(sim, cut.from, cut.to);
+        return std::nullopt;
+    }
+    const Cut& one = *link;
+    if (Outcome refused = ValidateLink(sim, one.from, one.to)) return refused;
+    HealOne(sim, one.from, one.to);
+    if (!one.one_way) HealOne(sim, one.to, one.from);
+    return std::nullopt;
+}
+
+// ---- partition ----
+
+static Command ParsePartition(TokenReader& reader) {
+    Partition partition;
+    std::vector<NodeId> seen;
+    do {
+        const std::size_t at = reader.Offset();
+        partition.sides.push_back(ReadSet(reader));
+        for (const NodeId id : partition.sides.back()) {
+            if (std::find(seen.begin(), seen.end(), id) != seen.end()) {
+                reader.Fail(at, About(id, _("{server} is on another side already")));
+            }
+            seen.push_back(id);
+        }
+    } while (!reader.AtEnd());
+    return partition;
+}
+
+constexpr CommandSpec kPartitionCommand{
+    .word = "partition",
+    .category = CommandCategory::kFaults,
+    .usage = "partition {SERVER ...} {SERVER ...} ...",
+    .sentence = _("Lets the servers of each side reach one another, and nobody else."),
+    .example = "partition {S1 S2} {S3 S4 S5}",
+    .parts = _(
+        "Links inside a side are mended, both ways, whatever was cut before; all others are cut.\n"
+        "A server on no side is cut off from everybody."),
+    .parse = &ParsePartition,
+};
+
+std::string Partition::Text() const {
+    std::string line = "partition";
+    for (const std::vector<NodeId>& side : sides) {
+        line += " " + PrintSet(side);
+    }
+    return line;
+}
+
+Outcome Partition::Do(Simulation& sim) const {
+    constexpr std::size_t kAlone = 1000;
+    std::vector<std::size_t> side_of(sim.servers.size(), 0);
+    for (std::size_t i = 0; i < sim.servers.size(); ++i) side_of[i] = kAlone + i;
+    for (std::size_t side = 0; side < sides.size(); ++side) {
+        for (const NodeId id : sides[side]) {
+            if (Outcome unknown = sim.servers.CheckExists(id)) return unknown;
+            std::size_t& known = side_of[Number(id) - 1];
+            if (known < kAlone && known != side) {
+                return Refused(About(id, _("{server} cannot be on two sides of a partition")));
+            }
+            known = side;
+        }
+    }
+    for (const Server& from : sim.servers) {
+        for (const Server& to : sim.servers) {
+            const bool together = side_of[Number(from.id()) - 1] == side_of[Number(to.id()) - 1];
+            together ? HealOne(sim, from.id(), to.id()) : CutOne(sim, from.id(), to.id());
+        }
+    }
+    return std::nullopt;
+}
+
+// ---- isolate ----
+
+constexpr CommandSpec kIsolateCommand{
+    .word = "isolate",
+    .category = CommandCategory::kFaults,
+    .usage = "isolate SERVER",
+    .sentence = _("Cuts every link of a server."),
+    .example = "isolate S1",
+    .parse = &ParseSingleArgument<Isolate>,
+};
+
+std::string Isolate::Text() const {
+    return "isolate " + PrintServer(server);
+}
+
+Outcome Isolate::Do(Simulation& sim) const {
+    if (Outcome unknown = sim.servers.CheckExists(server)) return unknown;
+    for (const Server& other : sim.servers) {
+        CutOne(sim, server, other.id());
+        CutOne(sim, other.id(), server);
+    }
+    return std::nullopt;
+}
+
+// ---- latency ----
+
+static Command ParseLatency(TokenReader& reader) {
+    const ServerPair pair = ReadPair(reader, false);
+    return SetLinkLatency{pair.from, pair.to, ReadRange(reader)};
+}
+
+constexpr CommandSpec kLatencyCommand{
+    .word = "latency",
+    .category = CommandCategory::kFaults,
+    .usage = "latency S1 S2 DURATION[..DURATION]",
+    .sentence = _("Sets how long messages take on one link, both ways."),
+    .example = "latency S1 S2 20ms..40ms",
+    .parse = &ParseLatency,
+};
+
+std::string SetLinkLatency::Text() const {
+    return "latency " + PrintLink(from, to, false) + " " + PrintRange(latency);
+}
+
+Outcome SetLinkLatency::Do(Simulation& sim) const {
+    if (Outcome refused = ValidateLink(sim, from, to)) return refused;
+    sim.network.SetLatency(from, to, latency);
+    sim.network.SetLatency(to, from, latency);
+    return std::nullopt;
+}
+
+// ---- loss ----
+
+static Command ParseLoss(TokenReader& reader) {
+    const ServerPair pair = ReadPair(reader, false);
+    return SetLinkLoss{pair.from, pair.to, ReadPercentage(reader)};
+}
+
+constexpr CommandSpec kLossCommand{
+    .word = "loss",
+    .category = CommandCategory::kFaults,
+    .usage = "loss S1 S2 PERCENT",
+    .sentence = _("Sets how many messages are lost on one link, both ways."),
+    .example = "loss S1 S2 10%",
+    .parse = &ParseLoss,
+};
+
+std::string SetLinkLoss::Text() const {
+    return "loss " + PrintLink(from, to, false) + " " + PrintPercent(loss);
+}
+
+Outcome SetLinkLoss::Do(Simulation& sim) const {
+    if (Outcome refused = ValidateLink(sim, from, to)) return refused;
+    sim.network.SetLoss(from, to, loss);
+    sim.network.SetLoss(to, from, loss);
+    return std::nullopt;
+}
+
+// ---- clock ----
+
+static Command ParseClock(TokenReader& reader) {
+    const NodeId server = ReadServer(reader);
+    return SetClockRate{server, ReadRate(reader)};
+}
+
+constexpr CommandSpec kClockCommand{
+    .word = "clock",
+    .category = CommandCategory::kFaults,
+    .usage = "clock SERVER RATE",
+    .sentence = _("Lets a server's clock run faster or slower."),
+    .example = "clock S2 1.5",
+    .parts = _("1.5 is one and a half times as fast; 0.001 to 1000."),
+    .parse = &ParseClock,
+};
+
+std::string SetClockRate::Text() const {
+    return "clock " + PrintServer(server) + " " + PrintRate(rate);
+}
+
+Outcome SetClockRate::Do(Simulation& sim) const {
+    if (Outcome unknown = sim.servers.CheckExists(server)) return unknown;
+    if (rate < 0 || rate > kRateMax) {
+        return Refused(_("a clock runs at most 1000 times as fast as time, and not backwards"));
+    }
+    Server& target = sim.servers[server];
+    sim.servers.SetRate(sim, target, rate);
+    return std::nullopt;
+}
+
+// ---- fsync ----
+
+static Command ParseFsync(TokenReader& reader) {
+    const NodeId server = ReadServer(reader);
+    return SetServerFsync{server, ReadRange(reader)};
+}
+
+constexpr CommandSpec kFsyncCommand{
+    .word = "fsync",
+    .category = CommandCategory::kFaults,
+    .usage = "fsync SERVER DURATION[..DURATION]",
+    .sentence = _("Sets how long one server's writes take."),
+    .example = "fsync S2 20ms",
+    .parse = &ParseFsync,
+};
+
+std::string SetServerFsync::Text() const {
+    return "fsync " + PrintServer(server) + " " + PrintRange(fsync);
+}
+
+Outcome SetServerFsync::Do(Simulation& sim) const {
+    if (Outcome unknown = sim.servers.CheckExists(server)) return unknown;
+    sim.servers[server].SetFsync(fsync);
+    return std::nullopt;
+}
+
+// ---- wipe ----
+
+constexpr CommandSpec kWipeCommand{
+    .word = "wipe",
+    .category = CommandCategory::kFaults,
+    .usage = "wipe SERVER",
+    .sentence = _("Loses everything on a server's disk."),
+    .example = "wipe S2",
+    .parts = _("A running server crashes first; \"restart\" lets it "
+               "begin with nothing. It has forgotten its\n"
+               "vote, too, and can vote twice in a term: \"remove\" "
+               "it and \"add\" it anew, so that it votes\n"
+               "again only when it has caught up."),
+    .parse = &ParseSingleArgument<Wipe>,
+};
+
+std::string Wipe::Text() const {
+    return "wipe " + PrintServer(server);
+}
+
+Outcome Wipe::Do(Simulation& sim) const {
+    if (Outcome unknown = sim.servers.CheckExists(server)) return unknown;
+    Server& target = sim.servers[server];
+    sim.servers.WipeDisk(sim, target);
+    return std::nullopt;
+}
+
+// ---- Command table entries ----
+
+std::vector<CommandSpec> FaultCommandSpecs() {
+    return {kCrashCommand, kStopCommand,  kRestartCommand,   kPauseCommand,   kResumeCommand,
+            kCutCommand,   kHealCommand,  kPartitionCommand, kIsolateCommand, kLatencyCommand,
+            kLossCommand,  kClockCommand, kFsyncCommand,     kWipeCommand};
+}
+
+}  // namespace raft::sim

@@ -1,0 +1,369 @@
+// Help text and autocompletion, generated from the command table.
+
+#include <algorithm>
+#include <string>
+#include <vector>
+
+#include "raft/protocol/rules.h"
+#include "raft/sim/script/command_table.h"
+#include "raft/sim/script/profiles.h"
+#include "raft/sim/script/setup_commands.h"
+#include "raft/sim/script/token_reader.h"
+
+namespace raft::sim {
+
+// ---- Help ----
+
+namespace {
+
+MsgId TitleOf(CommandCategory category) {
+    switch (category) {
+        case CommandCategory::kSetUp:
+            return _("Set up");
+        case CommandCategory::kTime:
+            return _("Time");
+        case CommandCategory::kHistory:
+            return _("History");
+        case CommandCategory::kFaults:
+            return _("Faults");
+        case CommandCategory::kManualControl:
+            return _("By hand");
+        case CommandCategory::kMessages:
+            return _("Messages");
+        case CommandCategory::kClients:
+            return _("Clients");
+        case CommandCategory::kProtocol:
+            return _("Protocol");
+        case CommandCategory::kRules:
+            return _("Rules");
+        case CommandCategory::kChecks:
+            return _("Checks");
+        case CommandCategory::kTeaching:
+            return _("Teaching (in scripts)");
+        case CommandCategory::kQuery:
+            return _("Asking (in drive and in the window)");
+        case CommandCategory::kDriveQuery:
+            return _("Asking (in drive)");
+    }
+    RAFT_CHECK(false);
+}
+
+constexpr MsgId kOptionsHead = _("Options, each with its default:\n");
+constexpr MsgId kExample = _("Example: ");
+constexpr MsgId kWrittenAs = _("Written as: ");
+constexpr MsgId kOrOneLength = _(" (or one length of time)");
+constexpr MsgId kAPercentage = _(" (a percentage)");
+constexpr MsgId kAtLeastOne = _(" (a number that is at least 1)");
+constexpr MsgId kDefault = _("Default: ");
+constexpr MsgId kClosing =
+    _("\nServers are S1, S2, ...; clients C1, C2, ...; lengths of time 250us, 12.5ms, 2s; a text\n"
+      "stands in double quotes; # begins a comment, but #17 is a message.\n"
+      "help WORD explains one command or one option.\n");
+
+std::string Padded(std::string text, std::size_t width) {
+    text.resize(std::max(text.size() + 2, width), ' ');
+    return text;
+}
+
+std::string DefaultOf(const OptionSpec& row) {
+    return PrintOptionValue(ValueOf(ClusterOptions{}, row.which));
+}
+
+std::string OptionsList(Language language) {
+    constexpr std::size_t kWidth = 40;
+    std::string text = kOptionsHead.In(language);
+    for (const OptionSpec& row : kOptions) {
+        text += Padded("  " + std::string(row.name) + " " + DefaultOf(row), kWidth) +
+                row.sentence.In(language) + "\n";
+    }
+    return text;
+}
+
+// Lists the event kinds, wrapped to fit a terminal.
+std::string KindsList() {
+    constexpr std::size_t kWidth = 95;
+    std::string text;
+    std::string line;
+    for (const char* kind : kEventKinds) {
+        if (line.size() + std::string_view(kind).size() > kWidth) {
+            text += line + "\n";
+            line.clear();
+        }
+        line += (line.empty() ? "" : " ") + std::string(kind);
+    }
+    return text + line + "\n";
+}
+
+// Lists the fields of each message type, one type per line: "  ReadIndexReply: read index".
+std::string FieldsList() {
+    std::string text;
+    for (std::size_t type = 0; type < kMessageTypes; ++type) {
+        Message message{.body = EmptyBody(static_cast<MessageType>(type))};
+        const std::vector<MessageField> fields = FieldsOf(message);
+        if (fields.size() < 2) continue;
+        text += std::string("  ") + NameOf(static_cast<MessageType>(type)) + ":";
+        for (std::size_t i = 1; i < fields.size(); ++i) text += std::string(" ") + fields[i].name;
+        text += "\n";
+    }
+    return text;
+}
+
+std::string HelpOn(const CommandSpec& row, Language language) {
+    const std::string parts = row.parts.In(language);
+    std::string text = std::string(row.usage) + "\n" + row.sentence.In(language) + "\n";
+    if (!parts.empty()) text += parts + "\n";
+    if (row.parse == &ParseSet) text += OptionsList(language);
+    if (EqualsIgnoreCase(row.word, "events")) text += KindsList();
+    if (EqualsIgnoreCase(row.word, "inject")) text += FieldsList();
+    text += std::string(kExample.In(language)) + row.example + "\n";
+    return text;
+}
+
+std::string HelpOn(const OptionSpec& row, Language language) {
+    std::string text = std::string("set ") + row.name + " VALUE\n";
+    text += std::string(row.sentence.In(language)) + "\n" + kWrittenAs.In(language) + row.form;
+    if (row.kind == OptionKind::kRange) text += kOrOneLength.In(language);
+    if (row.kind == OptionKind::kFraction) text += kAPercentage.In(language);
+    if (row.kind == OptionKind::kRatio) text += kAtLeastOne.In(language);
+    if (*row.source != '\0')
+        text +=
+            "\n" +
+            FormatText(_("Source: {source}"), {{"source", LocalizedText(row.source)}}).In(language);
+    return text + "\n" + kDefault.In(language) + DefaultOf(row) + "\n";
+}
+
+std::string HelpOn(const Profile& profile, Language language) {
+    std::string text =
+        std::string("like ") + profile.name + "\n" + ProfileHeading(profile).In(language) + "\n";
+    for (const LocalizedText& ground : DescribeProfileSources(profile))
+        text += ground.In(language) + "\n";
+    return text;
+}
+
+}  // namespace
+
+std::string Help(Language language) {
+    constexpr std::size_t kWidth = 14;
+    std::string text;
+    std::optional<CommandCategory> category;
+    for (const CommandSpec& row : CommandSpecs()) {
+        if (category != row.category) {
+            category = row.category;
+            text +=
+                std::string(text.empty() ? "" : "\n") + TitleOf(row.category).In(language) + "\n";
+        }
+        text += Padded("  " + std::string(row.word), kWidth) + row.sentence.In(language) + "\n";
+    }
+    return text + kClosing.In(language);
+}
+
+std::string_view ReadHelpTopic(TokenReader& reader) {
+    const std::string_view word = reader.TakeAnyWord();
+    if (!EqualsIgnoreCase(word, "like") || reader.AtEnd()) return word;
+    return Profiles()[FindCommand(word)->parse(reader).As<UseProfile>()->profile].name;
+}
+
+std::optional<std::string> Help(std::string_view word, Language language) {
+    if (const auto profile = FindProfile(word)) {
+        return *profile == 0 ? Help("like", language) : HelpOn(Profiles()[*profile], language);
+    }
+    const CommandSpec* row = FindCommand(word);
+    const OptionSpec* option = FindOption(word);
+    if (row == nullptr && option == nullptr) return std::nullopt;
+
+    // Some words name both a command and an option: latency, loss, clock, ...
+    std::string text = row == nullptr ? "" : HelpOn(*row, language);
+    if (option != nullptr) text += (text.empty() ? "" : "\n") + HelpOn(*option, language);
+    return text;
+}
+
+// ---- Autocompletion ----
+
+namespace {
+
+using List = std::vector<std::string>;
+
+// Returns the words that can follow a query, which has no parser to supply them.
+List WordsAfterQuery(const List& said, ParseContext names) {
+    List words;
+    if (EqualsIgnoreCase(said.front(), "help") && said.size() == 1) {
+        for (const CommandSpec& row : CommandSpecs()) words.emplace_back(row.word);
+        for (const OptionSpec& row : kOptions) {
+            if (FindCommand(row.name) == nullptr) words.emplace_back(row.name);
+        }
+    }
+    if (EqualsIgnoreCase(said.front(), "help") && said.size() == 2 &&
+        EqualsIgnoreCase(said[1], "like")) {
+        for (const Profile& profile : Profiles()) words.emplace_back(profile.name);
+    }
+    if (EqualsIgnoreCase(said.front(), "compare") && said.size() <= 2) {
+        for (const std::string& branch : names.branches) words.push_back(PrintName(branch));
+    }
+    return words;
+}
+
+// Returns the words that can follow `head`. `said` is `head` split into words.
+List NextWords(const std::string& head, const List& said, ParseContext names) {
+    const CommandSpec* const row = said.empty() ? nullptr : FindCommand(said.front());
+    if (row != nullptr && !WhyNotInteractive(*row).empty()) return {};
+    if (row != nullptr && row->parse == nullptr && !EqualsIgnoreCase(row->word, "why"))
+        return WordsAfterQuery(said, names);
+    List words;
+    const std::string line = head + TokenReader::kCursor;
+    TokenReader reader(line, names, &words);
+    ParseCommand(reader);
+    return words;
+}
+
+bool StartsWith(std::string_view word, std::string_view start) {
+    return word.size() >= start.size() && EqualsIgnoreCase(word.substr(0, start.size()), start);
+}
+
+// Returns the offset of the token being typed. A quoted string can contain spaces.
+std::size_t LastTokenOffset(std::string_view prefix) {
+    std::size_t begin = 0;
+    bool in_text = false;
+    for (std::size_t at = 0; at < prefix.size(); ++at) {
+        const char c = prefix[at];
+        if (in_text && c == '\\') {
+            ++at;
+        } else if (c == '"') {
+            in_text = !in_text;
+        } else if (!in_text && (c == ' ' || c == '\t')) {
+            begin = at + 1;
+        }
+    }
+    return begin;
+}
+
+// A partly typed line: the complete words, and the start of the next one.
+struct PartialLine {
+    std::string head{};
+    std::string_view word{};
+    List said{};              // `head` split into words.
+    bool completable = true;  // False after a set, an entry or a string: no completion is offered.
+};
+
+PartialLine Split(std::string_view prefix, ParseContext names) {
+    const std::size_t start = LastTokenOffset(prefix);
+    PartialLine partial{.head = std::string(prefix.substr(0, start)), .word = prefix.substr(start)};
+    for (TokenReader reader(partial.head, names); !reader.AtEnd();) {
+        const std::string_view word = reader.TakeAnyWord();
+        if (!word.empty()) {
+            partial.said.emplace_back(word);
+        } else if (reader.TakeSymbol("->")) {
+            partial.said.emplace_back("->");
+        } else {
+            partial.completable = false;
+            break;
+        }
+    }
+    return partial;
+}
+
+// Returns the words that complete the partial word, best first.
+List MatchingWords(const PartialLine& partial, ParseContext names) {
+    if (!partial.completable) return {};
+    List words;
+    for (std::string& word : NextWords(partial.head, partial.said, names)) {
+        const bool longer = word.size() > partial.word.size();
+        if (longer && StartsWith(word, partial.word)) words.push_back(std::move(word));
+    }
+    if (words.empty() && partial.said.empty() && FindCommand(partial.word) == nullptr) {
+        const std::optional<std::string> nearest = NearestCommand(partial.word);
+        if (nearest && WhyNotInteractive(*FindCommand(*nearest)).empty()) words.push_back(*nearest);
+    }
+    return words;
+}
+
+// ---- Descriptions for the command palette ----
+
+// Drops a leading "at TIME".
+List WithoutAt(const List& said) {
+    if (said.size() < 2 || !EqualsIgnoreCase(said.front(), "at")) return said;
+    return {said.begin() + 2, said.end()};
+}
+
+Completion DescribeCompletion(const PartialLine& partial, const std::string& word,
+                              ParseContext names) {
+    Completion one{.line = partial.head + word, .shown = partial.head + word};
+    const List said = WithoutAt(partial.said);
+    const std::string_view first = said.empty() ? std::string_view(word) : said.front();
+    if (const CommandSpec* const row = FindCommand(first)) {
+        one.about = row->sentence;
+        if (said.empty()) one.shown = partial.head + row->usage;
+    }
+    const bool second = said.size() == 1;
+    if (const OptionSpec* const row = FindOption(word);
+        row && second && EqualsIgnoreCase(first, "set")) {
+        one.about = row->sentence;
+        one.shown += std::string(" ") + row->form;
+    }
+    if (second && EqualsIgnoreCase(first, "help")) {
+        const CommandSpec* const explained = FindCommand(word);
+        one.about = explained != nullptr ? explained->sentence : FindOption(word)->sentence;
+    }
+    const bool rule =
+        second && (EqualsIgnoreCase(first, "break") || EqualsIgnoreCase(first, "mend"));
+    if (const auto named = rule ? RuleNamed(word) : std::nullopt)
+        one.about = BugDescription(*named);
+
+    const auto parsed = ParseLine(one.line, names);
+    const bool whole = parsed.has_value() && std::holds_alternative<Command>(*parsed);
+    List then = partial.said;
+    then.push_back(word);
+    if (!whole || !NextWords(one.line + " ", then, names).empty()) one.line += ' ';
+    return one;
+}
+
+// Returns true if `text` contains `part`, ignoring case.
+bool ContainsIgnoreCase(std::string_view text, std::string_view part) {
+    for (std::size_t at = 0; at + part.size() <= text.size(); ++at) {
+        if (EqualsIgnoreCase(text.substr(at, part.size()), part)) return true;
+    }
+    return false;
+}
+
+// Returns true if any translation of `sentence` contains `typed`. The minimum length is in bytes,
+// so a single Chinese character is enough.
+bool DescriptionMatches(const LocalizedText& sentence, std::string_view typed) {
+    constexpr std::size_t kLettersMin = 3;
+    if (typed.size() < kLettersMin) return false;
+    for (std::size_t language = 0; language < Languages().size(); ++language) {
+        if (ContainsIgnoreCase(sentence.In(static_cast<Language>(language)), typed)) return true;
+    }
+    return false;
+}
+
+}  // namespace
+
+std::vector<std::string> Complete(std::string_view prefix, ParseContext names) {
+    const PartialLine partial = Split(prefix, names);
+    std::vector<std::string> lines;
+    for (const std::string& word : MatchingWords(partial, names))
+        lines.push_back(partial.head + word);
+    return lines;
+}
+
+std::vector<Completion> Suggest(std::string_view prefix, ParseContext names) {
+    const PartialLine partial = Split(prefix, names);
+    const List continuing = MatchingWords(partial, names);
+    std::vector<Completion> suggestions;
+    for (const std::string& word : continuing) {
+        suggestions.push_back(DescribeCompletion(partial, word, names));
+    }
+    const List said = WithoutAt(partial.said);
+    const bool names_one =
+        said.empty() || (said.size() == 1 &&
+                         (EqualsIgnoreCase(said[0], "set") || EqualsIgnoreCase(said[0], "break") ||
+                          EqualsIgnoreCase(said[0], "mend") || EqualsIgnoreCase(said[0], "help")));
+    if (!partial.completable || !names_one) return suggestions;
+    for (const std::string& word : NextWords(partial.head, partial.said, names)) {
+        if (std::find(continuing.begin(), continuing.end(), word) != continuing.end()) continue;
+        Completion one = DescribeCompletion(partial, word, names);
+        if (DescriptionMatches(one.about, partial.word)) suggestions.push_back(std::move(one));
+    }
+    return suggestions;
+}
+
+}  // namespace raft::sim

@@ -1,0 +1,207 @@
+// Script commands for lessons: text, questions, tasks and figures. Most have no effect on the
+// cluster and are executed by `Narrator`.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "raft/protocol/rules.h"
+#include "raft/sim/cluster/command.h"
+#include "raft/sim/cluster/command_args.h"
+#include "raft/sim/script/setup_commands.h"
+
+namespace raft::sim {
+
+// `say "TEXT"`: shows a text and records it as an event.
+struct Say {
+    LocalizedText text{};
+
+    static constexpr CommandKind kKind = CommandKind::kSilentAction;
+    static constexpr bool kAllowedOnTrace = true;
+    [[nodiscard]] std::string Text() const;
+    Outcome Do(Simulation& sim) const;
+    bool operator==(const Say&) const = default;
+};
+
+// `pause-here`: pauses playback.
+struct PauseHere {
+    static constexpr CommandKind kKind = CommandKind::kQuestion;
+    [[nodiscard]] std::string Text() const;
+    bool operator==(const PauseHere&) const = default;
+};
+
+// `show ring timers`: selects the parts of the screen that the lesson displays from here on, and
+// hides all others.
+struct Show {
+    std::vector<ScreenPart> parts{};
+
+    static constexpr CommandKind kKind = CommandKind::kLesson;
+    [[nodiscard]] std::string Text() const;
+    bool operator==(const Show&) const = default;
+};
+
+// `focus S3`: highlights servers, entries or messages until the next text.
+struct Focus {
+    ScreenTargets things{};
+
+    static constexpr CommandKind kKind = CommandKind::kLesson;
+    [[nodiscard]] std::string Text() const;
+    bool operator==(const Focus&) const = default;
+};
+
+// `link "TEXT" types "LINE"`: adds a link below the next `say`. Clicking it has the same effect as
+// typing `line`, which may be a query.
+struct LessonLink {
+    LocalizedText text{};
+    std::string line{};
+
+    static constexpr CommandKind kKind = CommandKind::kLesson;
+    [[nodiscard]] std::string Text() const;
+    bool operator==(const LessonLink&) const = default;
+};
+
+// `ask "TEXT"`: asks a question. It is followed by its `Choice` commands or by a `BuildAnswer`.
+struct Question {
+    LocalizedText text{};
+
+    static constexpr CommandKind kKind = CommandKind::kLesson;
+    [[nodiscard]] std::string Text() const;
+    Outcome Do(Simulation& sim) const;
+    bool operator==(const Question&) const = default;
+};
+
+// `choice ...`: one answer to the preceding question. Exactly one choice must be `kRight`.
+struct Choice {
+    enum class Verdict : std::uint8_t { kRight, kHalf, kWrong };
+
+    // Either a text to select or objects to click. If both are empty, matches any other click.
+    LocalizedText text{};
+    ScreenTargets things{};
+    Verdict verdict = Verdict::kRight;
+    std::string scene{};   // Name of the scene played when it is chosen; empty for none.
+    LocalizedText says{};  // Feedback shown when it is chosen; may be empty.
+    // If set, the choice is not graded. It injects this bug into the student's own version of Raft.
+    std::optional<Rule> breaks{};
+
+    static constexpr CommandKind kKind = CommandKind::kLesson;
+    [[nodiscard]] std::string Text() const;
+    bool operator==(const Choice&) const = default;
+};
+
+// `build ...`: instead of picking a choice, the student constructs the answer to the preceding
+// question. See raft/course/built_answer.h.
+struct BuildAnswer {
+    enum class Kind : std::uint8_t {
+        kOrder,   // Order all pieces, each used once, so that `until` holds.
+        kSteps,   // Pick pieces, no more than in `answer`, so that `until` holds.
+        kLog,     // Give the terms of a log for a stopped server that violates Log Matching.
+        kCommit,  // Give the server's commit index.
+    };
+
+    Kind kind = Kind::kOrder;
+    NodeId server{};                    // For `kLog` and `kCommit`.
+    std::vector<std::size_t> answer{};  // The author's solution: 1-based piece numbers, or terms.
+    Condition until{};                  // For `kOrder` and `kSteps`.
+
+    [[nodiscard]] bool uses_pieces() const { return kind == Kind::kOrder || kind == Kind::kSteps; }
+
+    static constexpr CommandKind kKind = CommandKind::kLesson;
+    [[nodiscard]] std::string Text() const;
+    bool operator==(const BuildAnswer&) const = default;
+};
+// Maximum length of a constructed answer, and maximum number of pieces to choose from.
+constexpr std::size_t kAnswerPartsMax = 8;
+
+// `piece "TEXT" does "COMMAND" ...`: a button for the preceding `BuildAnswer`, and the commands it
+// runs.
+struct AnswerPiece {
+    LocalizedText text{};
+    std::vector<Command> does{};
+
+    static constexpr CommandKind kKind = CommandKind::kLesson;
+    [[nodiscard]] std::string Text() const;
+    bool operator==(const AnswerPiece&) const = default;
+};
+
+// `task "TEXT" until CONDITION`: the student controls the cluster until the condition holds. The
+// lines up to `done` are the author's solution.
+struct Task {
+    LocalizedText text{};
+    Condition until{};
+
+    static constexpr CommandKind kKind = CommandKind::kLesson;
+    [[nodiscard]] std::string Text() const;
+    Outcome Do(Simulation& sim) const;
+    bool operator==(const Task&) const = default;
+};
+
+// `hint "TEXT"`: a hint for the current task, shown on request.
+struct Hint {
+    LocalizedText text{};
+
+    static constexpr CommandKind kKind = CommandKind::kLesson;
+    [[nodiscard]] std::string Text() const;
+    bool operator==(const Hint&) const = default;
+};
+
+// `offer "TEXT" set NAME VALUE`: a button in the current task that sets one option.
+struct OptionButton {
+    LocalizedText text{};
+    SetOption option{};
+
+    static constexpr CommandKind kKind = CommandKind::kLesson;
+    [[nodiscard]] std::string Text() const;
+    bool operator==(const OptionButton&) const = default;
+};
+
+// `be S3`: up to `done`, the student decides how the server handles each message that it receives.
+struct PlayAsServer {
+    NodeId server{};
+
+    static constexpr CommandKind kKind = CommandKind::kLesson;
+    [[nodiscard]] std::string Text() const;
+    bool operator==(const PlayAsServer&) const = default;
+};
+
+// `done`: ends a `task` or `be` block.
+struct EndOfTask {
+    static constexpr CommandKind kKind = CommandKind::kLesson;
+    [[nodiscard]] std::string Text() const;
+    bool operator==(const EndOfTask&) const = default;
+};
+
+// `render "FILE OPTIONS"`: exports an image or video of this point when the script is passed to
+// `raftarium render`. `call` holds the command-line arguments.
+struct RenderCommand {
+    std::string call{};
+
+    static constexpr CommandKind kKind = CommandKind::kLesson;
+    [[nodiscard]] std::string Text() const;
+    bool operator==(const RenderCommand&) const = default;
+};
+
+// `note` or `arrow`: annotates the figure of the next bookmark or the next `render`, whichever
+// comes first.
+struct Annotation {
+    ScreenTargets at{};
+    ScreenTargets to{};    // Targets of arrows from `at`; empty for a note.
+    LocalizedText text{};  // May be empty for an arrow.
+
+    static constexpr CommandKind kKind = CommandKind::kLesson;
+    [[nodiscard]] std::string Text() const;
+    bool operator==(const Annotation&) const = default;
+};
+
+// `scene "NAME"`: starts a section that runs only when a choice leads to it. The section extends to
+// the next `scene` or the end of the script.
+struct Scene {
+    std::string name{};
+
+    static constexpr CommandKind kKind = CommandKind::kLesson;
+    [[nodiscard]] std::string Text() const;
+    bool operator==(const Scene&) const = default;
+};
+
+}  // namespace raft::sim

@@ -1,0 +1,457 @@
+// Parser, help entry, formatting and execution of each manual-control command.
+
+#include "raft/sim/script/manual_commands.h"
+
+#include <algorithm>
+#include <array>
+#include <memory>
+#include <utility>
+#include <variant>
+
+#include "raft/sim/cluster/print.h"
+#include "raft/sim/cluster/simulation.h"
+#include "raft/sim/script/command_table.h"
+
+namespace raft::sim {
+
+namespace {
+
+template <class Counted>
+Command ParseCounted(TokenReader& reader) {
+    const NodeId server = ReadServer(reader);
+    return Counted{server, ReadCountOrOne(reader)};
+}
+
+std::string Counted(const char* word, NodeId server, std::uint32_t count) {
+    const std::string text = std::string(word) + " " + PrintServer(server);
+    return count == 1 ? text : text + " " + std::to_string(count);
+}
+
+}  // namespace
+
+// ---- tick ----
+
+constexpr CommandSpec kTickCommand{
+    .word = "tick",
+    .category = CommandCategory::kManualControl,
+    .usage = "tick SERVER [N]",
+    .sentence = _("Lets N ticks pass on the server's clock, under set clock manual."),
+    .example = "tick S1 12",
+    .parts = _("set tick 1ms is the length of a tick."),
+    .parse = &ParseCounted<TickServer>,
+};
+
+std::string TickServer::Text() const {
+    return Counted("tick", server, count);
+}
+
+Outcome TickServer::Do(Simulation& sim) const {
+    constexpr std::uint32_t kTicksMax = 100'000;
+    if (Outcome refused = sim.servers.CheckRunning(server)) return refused;
+    if (sim.options.clock != DriveMode::kManual) {
+        return Refused(_("the clocks run by themselves; say \"set clock manual\" to tick by hand"));
+    }
+    if (count > kTicksMax) {
+        return Refused(FormatText(_("at most {most} ticks at once"), {{"most", kTicksMax}}));
+    }
+    Server& target = sim.servers[server];
+    sim.servers.TickManually(sim, target, count);
+    return std::nullopt;
+}
+
+// ---- timer ----
+
+static Command ParseTimer(TokenReader& reader) {
+    SetFixedTimeout timer{.server = ReadServer(reader)};
+    if (reader.TakeWord("random")) return timer;
+    if (reader.AtEnd()) {
+        reader.FailExpected(_("a length of time like 12ms, or random"));
+    }
+    timer.length = ReadDuration(reader, kTimerMin);
+    return timer;
+}
+
+constexpr CommandSpec kTimerCommand{
+    .word = "timer",
+    .category = CommandCategory::kManualControl,
+    .usage = "timer SERVER DURATION|random",
+    .sentence =
+        _("Fixes the length of a server's election timer, not its start; random undoes it."),
+    .example = "timer S1 12ms",
+    .parse = &ParseTimer,
+};
+
+std::string SetFixedTimeout::Text() const {
+    return "timer " + PrintServer(server) + " " + (length ? PrintDuration(*length) : "random");
+}
+
+Outcome SetFixedTimeout::Do(Simulation& sim) const {
+    if (Outcome unknown = sim.servers.CheckExists(server)) return unknown;
+    if (length.has_value() && (*length < 1 || *length > kMaxDuration)) {
+        return Refused(_("an election timeout lasts from 1us to an hour"));
+    }
+    Server& target = sim.servers[server];
+    sim.servers.FixTimeout(sim, target, length);
+    return std::nullopt;
+}
+
+// ---- persist ----
+
+constexpr CommandSpec kPersistCommand{
+    .word = "persist",
+    .category = CommandCategory::kManualControl,
+    .usage = "persist SERVER",
+    .sentence = _("Finishes the writes that wait now, under set persist manual."),
+    .example = "persist S1",
+    .parse = &ParseSingleArgument<PersistNow>,
+};
+
+std::string PersistNow::Text() const {
+    return "persist " + PrintServer(server);
+}
+
+Outcome PersistNow::Do(Simulation& sim) const {
+    if (Outcome refused = sim.servers.CheckRunning(server)) return refused;
+    Server& target = sim.servers[server];
+    if (!target.disk().outstanding()) {
+        return Refused(About(server, _("{server} has no write that waits")));
+    }
+    sim.servers.FinishWrites(sim, target);
+    return std::nullopt;
+}
+
+// ---- apply ----
+
+constexpr CommandSpec kApplyCommand{
+    .word = "apply",
+    .category = CommandCategory::kManualControl,
+    .usage = "apply SERVER [N]",
+    .sentence = _("Applies N committed entries, under set apply manual."),
+    .example = "apply S1 2",
+    .parse = &ParseCounted<ApplyNow>,
+};
+
+std::string ApplyNow::Text() const {
+    return Counted("apply", server, count);
+}
+
+Outcome ApplyNow::Do(Simulation& sim) const {
+    if (Outcome refused = sim.servers.CheckRunning(server)) return refused;
+    Server& target = sim.servers[server];
+    if (target.paused()) {
+        return Refused(About(server, _("{server} is paused")));
+    }
+    const Index applied = target.machine().last_applied();
+    if (target.apply_until() <= applied) {
+        return Refused(About(server, _("{server} has nothing to apply")));
+    }
+    sim.servers.ApplyUpTo(sim, target, std::min<Index>(target.apply_until(), applied + count));
+    return std::nullopt;
+}
+
+// ---- edit ----
+//
+// Editing a disk voids Raft's guarantees. That is its purpose: the safety monitor keeps checking
+// and reports which property breaks.
+//
+// Dissertation §3.8 (persistent state) and Figure 3.6 (possible logs).
+
+static Command ParseEdit(TokenReader& reader) {
+    Edit edit{.server = ReadServer(reader)};
+    bool term = false, vote = false;
+    do {
+        if (reader.TakeOnce("term", term)) {
+            edit.term = ReadNumber(reader, kATerm);
+        } else if (reader.TakeOnce("vote", vote)) {
+            edit.vote.emplace();
+            if (!reader.TakeWord("none")) edit.vote = ReadServer(reader);
+        } else if (reader.TakeOnce("log", edit.has_log)) {
+            edit.log = ReadEntries(reader);
+        } else if (term || vote || edit.has_log) {
+            reader.FailExpected(_("term N, vote S1, vote none, log [...] or the end of the line"));
+        } else {
+            reader.FailExpected(_("term N, vote S1, vote none or log [...]"));
+        }
+    } while (!reader.AtEnd());
+    return edit;
+}
+
+// Returns `disk` with the command's changes applied.
+static DiskState Edited(const DiskState& disk, const Edit& command) {
+    DiskState edited = disk;
+    if (command.term.has_value()) edited.hard.term = *command.term;
+    if (command.vote.has_value()) edited.hard.vote = *command.vote;
+    if (command.has_log) {
+        edited.log.TruncateAfter(edited.log.base().index);
+        for (const Entry& entry : command.log) edited.log.Append(entry);
+    }
+    return edited;
+}
+
+// Returns why `disk` is not a valid state, or an empty text if it is.
+static LocalizedText ValidateEditedDisk(const DiskState& disk) {
+    const Log& log = disk.log;
+    Term before = log.base().term;
+    for (Index index = log.first_index(); index <= log.last_index(); ++index) {
+        const Term term = log.At(index).term;
+        if (term == 0) return _("the terms of a log begin at 1");
+        if (term < before) {
+            return FormatText(
+                _("terms never fall along a log, but at index {index} term {term} follows "
+                  "term {before}"),
+                {{"index", index}, {"term", term}, {"before", before}});
+        }
+        before = term;
+    }
+    if (before > disk.hard.term) {
+        return FormatText(
+            _("the log holds term {last}, so the server has reached at least that term"),
+            {{"last", before}});
+    }
+    if (disk.hard.term > kNumberMax) {
+        return _("no run reaches so high a term", "an edit");
+    }
+    return {};
+}
+
+static bool IsIn(const Log& log, Index index, const Entry& entry) {
+    if (index < log.first_index() || index > log.last_index()) return false;
+    return log.At(index) == entry;
+}
+
+// Tells the clients' bookkeeping about commands in `log` that no server holds yet.
+static void RecordForgedCommands(Simulation& sim, NodeId id, const Log& log) {
+    for (Index index = log.first_index(); index <= log.last_index(); ++index) {
+        const Entry& entry = log.At(index);
+        const bool known =
+            entry.command() == nullptr ||
+            std::any_of(sim.servers.begin(), sim.servers.end(), [&](const Server& server) {
+                return IsIn(server.node().log(), index, entry);
+            });
+        if (!known) sim.clients.RecordInjectedCommand(sim, id, *entry.command());
+    }
+}
+
+constexpr CommandSpec kEditCommand{
+    .word = "edit",
+    .category = CommandCategory::kManualControl,
+    .usage = "edit SERVER [term N] [vote S1|none] [log [ENTRY ...]]",
+    .sentence =
+        _("Changes what is on the disk of a paused or crashed server, which forgets all else."),
+    .example = "edit S3 term 4 vote S1 log [1:x=1 2:x=2]",
+    .parts =
+        _("At least one part; what is left out stays. The server stands still before and after, "
+          "and has\n"
+          "then what a restart finds on its disk. log is all of the log, from index 1; behind a "
+          "snapshot\n"
+          "up to 5 it begins with index 6, and the snapshot stays. Entries are written as in help "
+          "given."),
+    .parse = &ParseEdit,
+};
+
+std::string Edit::Text() const {
+    std::string line = "edit " + PrintServer(server);
+    if (term) line += " term " + std::to_string(*term);
+    if (vote) line += " vote " + (*vote ? PrintServer(**vote) : "none");
+    return has_log ? line + " log " + PrintEntries(log) : line;
+}
+
+Outcome Edit::Do(Simulation& sim) const {
+    if (Outcome unknown = sim.servers.CheckExists(server)) return unknown;
+    Server& target = sim.servers[server];
+    const std::string name = PrintServer(server);
+    if (target.up() && !target.paused()) {
+        return Refused(FormatText(_("{server} runs; pause or crash it first"), {{"server", name}}));
+    }
+    if (!term.has_value() && !vote.has_value() && !has_log) {
+        return Refused(_("nothing is named: term, vote or log"));
+    }
+    const std::optional<NodeId> voted = vote.value_or(std::nullopt);
+    if (Outcome unknown = sim.servers.CheckExists(voted)) return unknown;
+    DiskState disk = Edited(target.disk().durable(), *this);
+    if (const LocalizedText why = ValidateEditedDisk(disk); !why.empty()) {
+        return Refused(FormatText(_("the disk of {server} cannot hold this: {why}"),
+                                  {{"server", name}, {"why", why}}));
+    }
+    sim.Begin();
+    EditEvent event{.hard = disk.hard, .last = disk.log.last()};
+    event.term = term.has_value();
+    event.vote = vote.has_value();
+    event.log = has_log;
+    const EventId edit = sim.Emit(target.id(), sim.root, event);
+    RecordForgedCommands(sim, target.id(), disk.log);
+    sim.servers.ReplaceDisk(sim, target, std::move(disk), edit);
+    if (!has_log || log.empty()) return std::nullopt;
+    // Check the edited entries as if they had just been replicated: other logs may conflict.
+    const Log& edited = target.node().log();
+    sim.CheckSafety(target,
+                    LogChanged{LogReason::kGiven, edited.first_index(), edited.last_index(),
+                               edited.first_index(), edited.last_index(), edited.last().term},
+                    edit);
+    return std::nullopt;
+}
+
+// ---- inject ----
+
+static void ReadInto(TokenReader& reader, const MessageField& field) {
+    constexpr std::array<const char*, 2> kTruth = {"false", "true"};
+    if (auto* const* number = std::get_if<std::uint64_t*>(&field.value)) {
+        **number = ReadNumber(reader, kANumber);
+    } else if (auto* const* time = std::get_if<Micros*>(&field.value)) {
+        **time = static_cast<Micros>(ReadNumber(reader, _("a time in microseconds")));
+    } else if (auto* const* flag = std::get_if<bool*>(&field.value)) {
+        **flag = reader.TakeOneOf(kTruth) == 1;
+    } else if (auto* const* entries = std::get_if<Entries*>(&field.value)) {
+        **entries = Entries(ReadEntries(reader));
+    } else if (auto* const* data = std::get_if<std::shared_ptr<const std::string>*>(&field.value)) {
+        **data = std::make_shared<const std::string>(reader.TakeName(_("the snapshot's bytes")));
+    } else {
+        auto* config = std::get<std::shared_ptr<const Configuration>*>(field.value);
+        *config = std::make_shared<const Configuration>(ReadConfiguration(reader, true));
+    }
+}
+
+static void ReadField(TokenReader& reader, const std::vector<MessageField>& fields,
+                      std::vector<bool>& said) {
+    const std::size_t at = reader.Offset();
+    std::vector<const char*> names;
+    for (const MessageField& field : fields) names.push_back(field.name);
+    const std::size_t which = reader.TakeOneOf(names, _("a field of this message, like term=4"));
+    if (reader.failed()) return;
+    if (said.at(which)) reader.FailDuplicate(at, names.at(which));
+    said.at(which) = true;
+    if (!reader.TakeAdjacent('=')) {
+        reader.FailExpected(_("= and a value right after the name"));
+    }
+    ReadInto(reader, fields.at(which));
+}
+
+void ReadFields(TokenReader& reader, Message& message, bool in_braces) {
+    const std::vector<MessageField> fields = FieldsOf(message);
+    std::vector<bool> said(fields.size());
+    while (!reader.failed() && !(in_braces ? reader.TakeSymbol("}") : reader.AtEnd()))
+        ReadField(reader, fields, said);
+}
+
+static Command ParseInject(TokenReader& reader) {
+    Inject inject;
+    Message& message = inject.message;
+    message.body = EmptyBody(ReadMessageType(reader));
+    message.from = ReadAnyServer(reader);
+    if (!reader.TakeSymbol("->")) reader.FailExpected(kAnArrow);
+    message.to = ReadServer(reader);
+    ReadFields(reader, message, false);
+    return inject;
+}
+
+// Formats a field's value, or returns nullopt if it has its default value.
+static std::optional<std::string> PrintValue(const MessageField& field) {
+    if (auto* const* number = std::get_if<std::uint64_t*>(&field.value)) {
+        if (**number != 0) return std::to_string(**number);
+    } else if (auto* const* time = std::get_if<Micros*>(&field.value)) {
+        if (**time != 0) return std::to_string(**time);
+    } else if (auto* const* flag = std::get_if<bool*>(&field.value)) {
+        if (**flag != field.otherwise) return **flag ? "true" : "false";
+    } else if (auto* const* entries = std::get_if<Entries*>(&field.value)) {
+        if ((*entries)->empty()) return std::nullopt;
+        return PrintEntries({(*entries)->begin(), (*entries)->end()});
+    } else if (auto* const* data = std::get_if<std::shared_ptr<const std::string>*>(&field.value)) {
+        if (**data != nullptr) return PrintName(***data);
+    } else {
+        auto* config = std::get<std::shared_ptr<const Configuration>*>(field.value);
+        if (*config != nullptr) return PrintConfiguration(**config);
+    }
+    return std::nullopt;
+}
+
+std::string PrintFields(const Message& message) {
+    Message copy = message;  // `FieldsOf` needs a mutable message.
+    std::string text;
+    for (const MessageField& field : raft::FieldsOf(copy)) {
+        const std::optional<std::string> value = PrintValue(field);
+        if (value) text += std::string(" ") + field.name + "=" + *value;
+    }
+    return text;
+}
+
+template <typename Value>
+static bool SamePointee(const std::shared_ptr<const Value>& a,
+                        const std::shared_ptr<const Value>& b) {
+    return a == b || (a != nullptr && b != nullptr && *a == *b);
+}
+
+static bool SameBody(const AppendEntries& a, const AppendEntries& b) {
+    return a.prev == b.prev && a.leader_commit == b.leader_commit && a.round == b.round &&
+           a.lease == b.lease && a.lease_since == b.lease_since &&
+           std::equal(a.entries.begin(), a.entries.end(), b.entries.begin(), b.entries.end());
+}
+
+static bool SameBody(const InstallSnapshot& a, const InstallSnapshot& b) {
+    return a.last_included == b.last_included && a.offset == b.offset && a.done == b.done &&
+           a.round == b.round && SamePointee(a.data, b.data) && SamePointee(a.config, b.config);
+}
+
+template <typename Body>
+static bool SameBody(const Body& a, const Body& b) {
+    return a == b;
+}
+
+bool Inject::operator==(const Inject& other) const {
+    const Message& a = message;
+    const Message& b = other.message;
+    if (a.from != b.from || a.to != b.to || a.term != b.term) return false;
+    const auto same = [&](const auto& body) {
+        using Body = std::decay_t<decltype(body)>;
+        const Body* second = std::get_if<Body>(&b.body);
+        return second != nullptr && SameBody(body, *second);
+    };
+    return std::visit(same, a.body);
+}
+
+constexpr CommandSpec kInjectCommand{
+    .word = "inject",
+    .category = CommandCategory::kManualControl,
+    .usage = "inject TYPE FROM -> TO [FIELD=VALUE ...]",
+    .sentence = _("Puts a made-up message on a link."),
+    .example = "inject AppendEntries S3 -> S1 term=2 prev_index=1 prev_term=1 entries=[2:x=1]",
+    .parts =
+        _("The sender may be no server. The message waits for deliver. Times are in microseconds. "
+          "Fields\n"
+          "left out are 0, false or empty, except done=true. Beside term there are:"),
+    .parse = &ParseInject,
+};
+
+std::string Inject::Text() const {
+    return std::string("inject ") + NameOf(TypeOf(message)) + " " +
+           PrintLink(message.from, message.to, true) + PrintFields(message);
+}
+
+Outcome Inject::Do(Simulation& sim) const {
+    if (Outcome unknown = sim.servers.CheckExists(message.to)) return unknown;
+    if (message.from == message.to) {
+        return Refused(_("a server sends no message to itself"));
+    }
+    sim.Begin();
+    if (const auto* append = std::get_if<AppendEntries>(&message.body)) {
+        for (const Entry& entry : append->entries) {
+            if (entry.command() != nullptr)
+                sim.clients.RecordInjectedCommand(sim, message.to, *entry.command());
+        }
+    }
+    // A forged snapshot replaces the whole state machine, so replies can no longer be checked.
+    if (std::holds_alternative<InstallSnapshot>(message.body))
+        sim.clients.DisableLinearizabilityCheck();
+    const Network::Slot slot = sim.network.Inject(message, sim.now);
+    sim.network.at(slot).cause =
+        sim.EmitMessageEvent(MessageFate::kInjected, sim.network.at(slot), sim.root);
+    return std::nullopt;
+}
+
+// ---- Command table entries ----
+
+std::vector<CommandSpec> ManualCommandSpecs() {
+    return {kTickCommand,  kTimerCommand, kPersistCommand,
+            kApplyCommand, kEditCommand,  kInjectCommand};
+}
+
+}  // namespace raft::sim

@@ -1,0 +1,268 @@
+// Parser, help entry, formatting and execution of each message command.
+
+#include "raft/sim/script/message_commands.h"
+
+#include <optional>
+#include <utility>
+#include <vector>
+
+#include "raft/sim/cluster/message_delivery.h"
+#include "raft/sim/cluster/print.h"
+#include "raft/sim/script/command_table.h"
+
+namespace raft::sim {
+
+namespace {
+
+constexpr MsgId kMessageParts = _(
+    "MSG is an id like #17, or a filter: TYPE, S1 -> S3, -> S3, S1 ->, TYPE S1 -> S3, or nothing.\n"
+    "Of several the first (the oldest) is meant, unless last or all is said.");
+
+constexpr MsgId kFilterParts =
+    _("FILTER is TYPE, S1 -> S3, -> S3, S1 ->, TYPE S1 -> S3, or nothing for every message.");
+
+// Returns `word`, followed by a space and `rest` unless that is empty.
+std::string With(const char* word, const std::string& rest) {
+    return rest.empty() ? word : std::string(word) + " " + rest;
+}
+
+Outcome SelectMessages(const Simulation& sim, const MessageSelector& which,
+                       std::vector<Network::Slot>& slots, bool held_too) {
+    using Which = MessageSelector::Which;
+    if (which.id.has_value()) {
+        const auto slot = sim.network.SlotOf(*which.id);
+        if (!slot.has_value()) {
+            return Refusal{Refusal::Code::kUnknown,
+                           FormatText(_("no message #{id} is in flight"), {{"id", *which.id}})};
+        }
+        slots.push_back(*slot);
+        return std::nullopt;
+    }
+    // An empty filter skips held messages, unless `held_too` is set.
+    const bool any = which.filter == MessageFilter{};
+    for (const Network::Slot slot : sim.network.Matching(which.filter)) {
+        if (!any || held_too || !sim.network.at(slot).held) slots.push_back(slot);
+    }
+    // "all" succeeds even if nothing matches.
+    if (slots.empty() && which.which != Which::kAll) {
+        if (any) return Refused(_("no message is in flight"));
+        return Refused(FormatText(_("no message {filter} is in flight"),
+                                  {{"filter", PrintFilter(which.filter)}}));
+    }
+    if (slots.empty()) return std::nullopt;
+    if (which.which == Which::kFirst) slots = {slots.front()};
+    if (which.which == Which::kLast) slots = {slots.back()};
+    return std::nullopt;
+}
+
+}  // namespace
+
+// ---- deliver ----
+
+static Outcome DeliverAll(Simulation& sim, const MessageFilter& filter) {
+    // Deliveries cause replies, so a network that never goes idle would loop forever.
+    constexpr int kDeliveriesMax = 100'000;
+    const bool held_too = filter != MessageFilter{};
+    Simulation before = sim.SaveState();
+    for (int delivered = 0; delivered < kDeliveriesMax; ++delivered) {
+        const auto slot = sim.network.Oldest(filter, held_too);
+        if (!slot.has_value()) return std::nullopt;
+        DeliverNow(sim, *slot);
+        sim.servers.Drain(sim);
+    }
+    sim.RollBackTo(std::move(before));
+    return Refused(FormatText(
+        _("after {count} deliveries there are still messages in flight; name fewer of them"),
+        {{"count", kDeliveriesMax}}));
+}
+
+static Command ParseDeliver(TokenReader& reader) {
+    if (!reader.TakeWord("request")) return ParseSingleArgument<Deliver>(reader);
+    const std::uint64_t request = ReadNumber(reader, _("the number of a client request"));
+    if (!reader.TakeWord("to")) reader.FailExpected(_("to S2"));
+    return DeliverRequest{request, ReadServer(reader)};
+}
+
+constexpr CommandSpec kDeliverCommand{
+    .word = "deliver",
+    .category = CommandCategory::kMessages,
+    .usage = "deliver [MSG] | deliver request N to SERVER",
+    .sentence = _("Lets a message arrive now, also a held one; under set requests manual, the N-th "
+                  "client request."),
+    .example = "deliver #17",
+    .parts = kMessageParts,
+    .parse = &ParseDeliver,
+};
+
+std::string Deliver::Text() const {
+    return With("deliver", PrintSelector(which));
+}
+
+Outcome Deliver::Do(Simulation& sim) const {
+    const bool all = which.which == MessageSelector::Which::kAll;
+    std::vector<Network::Slot> slots;
+    if (Outcome refused = SelectMessages(sim, which, slots, false)) return refused;
+    if (all && !which.id.has_value()) return DeliverAll(sim, which.filter);
+    for (const Network::Slot slot : slots) DeliverNow(sim, slot);
+    return std::nullopt;
+}
+
+std::string DeliverRequest::Text() const {
+    return "deliver request " + std::to_string(request) + " to " + PrintServer(to);
+}
+
+Outcome DeliverRequest::Do(Simulation& sim) const {
+    return sim.clients.Deliver(sim, request, to);
+}
+
+// ---- drop ----
+
+constexpr CommandSpec kDropCommand{
+    .word = "drop",
+    .category = CommandCategory::kMessages,
+    .usage = "drop [MSG]",
+    .sentence = _("Takes a message off its link."),
+    .example = "drop AppendEntries S1 -> S3 all",
+    .parts = kMessageParts,
+    .parse = &ParseSingleArgument<Drop>,
+};
+
+std::string Drop::Text() const {
+    return With("drop", PrintSelector(which));
+}
+
+Outcome Drop::Do(Simulation& sim) const {
+    std::vector<Network::Slot> slots;
+    if (Outcome refused = SelectMessages(sim, which, slots, true)) return refused;
+    for (const Network::Slot slot : slots) {
+        RecordLostLeaderMessage(
+            sim, sim.network.at(slot).message,
+            sim.EmitMessageEvent(MessageFate::kDropped, sim.network.at(slot), sim.root));
+        sim.network.Remove(slot);
+    }
+    return std::nullopt;
+}
+
+// ---- duplicate ----
+
+constexpr CommandSpec kDuplicateCommand{
+    .word = "duplicate",
+    .category = CommandCategory::kMessages,
+    .usage = "duplicate [MSG]",
+    .sentence = _("Puts a copy of a message on its link."),
+    .example = "duplicate #17",
+    .parts = kMessageParts,
+    .parse = &ParseSingleArgument<Duplicate>,
+};
+
+std::string Duplicate::Text() const {
+    return With("duplicate", PrintSelector(which));
+}
+
+Outcome Duplicate::Do(Simulation& sim) const {
+    std::vector<Network::Slot> slots;
+    if (Outcome refused = SelectMessages(sim, which, slots, true)) return refused;
+    for (const Network::Slot slot : slots) {
+        const MessageId original = sim.network.at(slot).id;
+        const Network::Slot copy = sim.network.Duplicate(slot, sim.now, sim.options);
+        sim.network.at(copy).cause = sim.EmitMessageEvent(
+            MessageFate::kDuplicated, sim.network.at(copy), sim.root, LossReason::kNone, original);
+        ScheduleMessage(sim, copy);
+    }
+    return std::nullopt;
+}
+
+// ---- delay ----
+
+static Command ParseDelay(TokenReader& reader) {
+    MessageSelector which = ReadSelector(reader);
+    return Delay{which, ReadDuration(reader)};
+}
+
+constexpr CommandSpec kDelayCommand{
+    .word = "delay",
+    .category = CommandCategory::kMessages,
+    .usage = "delay [MSG] DURATION",
+    .sentence = _("Lets a message arrive this much later."),
+    .example = "delay S1 -> S3 50ms",
+    .parts = kMessageParts,
+    .parse = &ParseDelay,
+};
+
+std::string Delay::Text() const {
+    return With("delay", PrintSelector(which)) + " " + PrintDuration(by);
+}
+
+Outcome Delay::Do(Simulation& sim) const {
+    std::vector<Network::Slot> slots;
+    if (Outcome refused = SelectMessages(sim, which, slots, true)) return refused;
+    for (const Network::Slot slot : slots) {
+        sim.network.Delay(slot, by);
+        sim.EmitMessageEvent(MessageFate::kDelayed, sim.network.at(slot), sim.root);
+        ScheduleMessage(sim, slot);
+    }
+    return std::nullopt;
+}
+
+// ---- hold ----
+
+constexpr CommandSpec kHoldCommand{
+    .word = "hold",
+    .category = CommandCategory::kMessages,
+    .usage = "hold [FILTER]",
+    .sentence = _("Lets matching messages wait on the link, now and later."),
+    .example = "hold AppendEntries S1 -> S3",
+    .parts = kFilterParts,
+    .parse = &ParseSingleArgument<Hold>,
+};
+
+std::string Hold::Text() const {
+    return With("hold", PrintFilter(filter));
+}
+
+Outcome Hold::Do(Simulation& sim) const {
+    for (const Network::Slot slot : sim.network.Hold(filter)) {
+        sim.EmitMessageEvent(MessageFate::kHeld, sim.network.at(slot), sim.root);
+    }
+    return std::nullopt;
+}
+
+// ---- release ----
+
+constexpr CommandSpec kReleaseCommand{
+    .word = "release",
+    .category = CommandCategory::kMessages,
+    .usage = "release [FILTER]",
+    .sentence = _("Ends every hold inside the filter."),
+    .example = "release S1 -> S3",
+    .parts = kFilterParts,
+    .parse = &ParseSingleArgument<Release>,
+};
+
+std::string Release::Text() const {
+    return With("release", PrintFilter(filter));
+}
+
+Outcome Release::Do(Simulation& sim) const {
+    const auto released = sim.network.Release(filter, sim.now);
+    if (!released.has_value()) {
+        const bool any = filter == MessageFilter{};
+        if (any) return Refused(_("nothing is held", "an error"));
+        return Refused(
+            FormatText(_("no hold lies inside {filter}"), {{"filter", PrintFilter(filter)}}));
+    }
+    for (const Network::Slot slot : *released) {
+        sim.EmitMessageEvent(MessageFate::kReleased, sim.network.at(slot), sim.root);
+        ScheduleMessage(sim, slot);
+    }
+    return std::nullopt;
+}
+
+// ---- Command table entries ----
+
+std::vector<CommandSpec> MessageCommandSpecs() {
+    return {kDeliverCommand, kDropCommand, kDuplicateCommand,
+            kDelayCommand,   kHoldCommand, kReleaseCommand};
+}
+
+}  // namespace raft::sim

@@ -1,0 +1,87 @@
+// Script commands that manipulate messages in flight. A command with a `MessageSelector` fails if
+// nothing matches, unless it selects "all".
+#pragma once
+
+#include <cstdint>
+#include <string>
+
+#include "raft/sim/cluster/command.h"
+#include "raft/sim/cluster/command_args.h"
+#include "raft/sim/cluster/time.h"
+
+namespace raft::sim {
+
+// `deliver #17`: delivers the selected messages now. "all" also delivers matching messages that
+// these deliveries cause. An empty filter skips held messages.
+struct Deliver {
+    MessageSelector which{};
+
+    static constexpr CommandKind kKind = CommandKind::kAction;
+    [[nodiscard]] std::string Text() const;
+    Outcome Do(Simulation& sim) const;
+    bool operator==(const Deliver&) const = default;
+};
+
+// "deliver request 3 to S1": see Clients::Deliver.
+struct DeliverRequest {
+    std::uint64_t request = 0;
+    NodeId to{};
+
+    static constexpr CommandKind kKind = CommandKind::kAction;
+    [[nodiscard]] std::string Text() const;
+    Outcome Do(Simulation& sim) const;
+    bool operator==(const DeliverRequest&) const = default;
+};
+
+// `drop #17`: discards the selected messages.
+struct Drop {
+    MessageSelector which{};
+
+    static constexpr CommandKind kKind = CommandKind::kAction;
+    [[nodiscard]] std::string Text() const;
+    Outcome Do(Simulation& sim) const;
+    bool operator==(const Drop&) const = default;
+};
+
+// `duplicate #17`: puts a copy of each selected message on its link.
+struct Duplicate {
+    MessageSelector which{};
+
+    static constexpr CommandKind kKind = CommandKind::kAction;
+    [[nodiscard]] std::string Text() const;
+    Outcome Do(Simulation& sim) const;
+    bool operator==(const Duplicate&) const = default;
+};
+
+// `delay S1 -> S3 50ms`: postpones the arrival of the selected messages.
+struct Delay {
+    MessageSelector which{};
+    Micros by = 0;
+
+    static constexpr CommandKind kKind = CommandKind::kAction;
+    [[nodiscard]] std::string Text() const;
+    Outcome Do(Simulation& sim) const;
+    bool operator==(const Delay&) const = default;
+};
+
+// `hold S1 -> S3`: keeps current and future matching messages on their links until released.
+struct Hold {
+    MessageFilter filter{};
+
+    static constexpr CommandKind kKind = CommandKind::kAction;
+    [[nodiscard]] std::string Text() const;
+    Outcome Do(Simulation& sim) const;
+    bool operator==(const Hold&) const = default;
+};
+
+// `release S1 -> S3`: ends every hold that `filter` covers. Fails if there is none.
+struct Release {
+    MessageFilter filter{};
+
+    static constexpr CommandKind kKind = CommandKind::kAction;
+    [[nodiscard]] std::string Text() const;
+    Outcome Do(Simulation& sim) const;
+    bool operator==(const Release&) const = default;
+};
+
+}  // namespace raft::sim

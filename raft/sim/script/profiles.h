@@ -1,0 +1,62 @@
+// Profiles of real systems: the options that `like` sets, and the source of each value.
+//
+// The measurements are in docs/in-the-field.md.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "raft/base/i18n.h"
+#include "raft/sim/cluster/options.h"
+
+namespace raft::sim {
+
+inline constexpr const char* kProfilesMeasuredOn = "2026-12-23";
+
+// Measured time from killing the leader of a three-server cluster until another server leads.
+struct MeasuredFailover {
+    int min_ms = 0;
+    int median_ms = 0;
+    int max_ms = 0;
+    int tries = 0;
+    const char* day = kProfilesMeasuredOn;
+};
+
+// Simulator options that approximate one version of a real system.
+struct Profile {
+    const char* name = "";   // The argument of `like`.
+    const char* title = "";  // The product name.
+    const char* version = "";
+    // Comma-separated arguments of `set`, grouped by the source of their values.
+    const char* documented = "";
+    const char* measured = "";
+    const char* fitted = "";  // Tuned to reproduce the measured times.
+    MsgId left_out{};         // Observed behavior that the profile does not model.
+    MeasuredFailover failover{};
+    std::int64_t speed = 0;  // Playback speed, in virtual microseconds per real millisecond.
+};
+
+// Returns all profiles. Index 0 is "paper", which sets nothing and was not measured.
+[[nodiscard]] std::span<const Profile> Profiles();
+// Returns the index in `Profiles()` of `name`, ignoring case, or nullopt.
+[[nodiscard]] std::optional<std::uint8_t> FindProfile(std::string_view name);
+
+// Returns `options` with the profile applied. Options that only other profiles set return to their
+// defaults. Faults, injected bugs and manual-control options are kept. REQUIRES: profile <
+// Profiles().size().
+[[nodiscard]] ClusterOptions OptionsLike(std::uint8_t profile, ClusterOptions options = {});
+
+// Returns one paragraph each on what was documented, measured, fitted, assumed and not modeled. The
+// first three are omitted when empty.
+[[nodiscard]] std::vector<LocalizedText> DescribeProfileSources(const Profile& profile);
+// Returns a line that names the system, its version and the date of measurement.
+[[nodiscard]] LocalizedText ProfileHeading(const Profile& profile);
+
+// Simulates the experiment behind `Profile::failover` once. Gives up after about a virtual minute.
+[[nodiscard]] Micros SimulatedFailover(std::uint8_t profile, std::uint64_t seed);
+
+}  // namespace raft::sim

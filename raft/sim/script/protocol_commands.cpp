@@ -1,0 +1,448 @@
+// Parser, help entry, formatting and execution of each protocol command.
+
+#include "raft/sim/script/protocol_commands.h"
+
+#include <algorithm>
+#include <cstdint>
+#include <memory>
+#include <utility>
+#include <vector>
+
+#include "raft/sim/cluster/print.h"
+#include "raft/sim/cluster/simulation.h"
+#include "raft/sim/script/command_table.h"
+
+namespace raft::sim {
+
+namespace {
+
+constexpr MsgId kViaParts =
+    _("With via S1 that server is asked, else the leader of the highest term.");
+
+// "[via S1]", at the end of a line.
+std::optional<NodeId> ReadVia(TokenReader& reader) {
+    if (reader.TakeWord("via")) return ReadServer(reader);
+    if (!reader.AtEnd()) {
+        reader.FailExpected(_("via S1 or the end of the line"));
+    }
+    return std::nullopt;
+}
+
+// Sets `asked` to `via`, or else to the leader with the highest term. Fails if there is no such
+// server or it is down.
+Outcome ResolveLeader(const Simulation& sim, const std::optional<NodeId>& via, NodeId& asked) {
+    const auto leads = via.has_value() ? via : sim.servers.leader();
+    if (!leads.has_value()) return Refused(_("no server leads now"));
+    asked = *leads;
+    return sim.servers.CheckRunning(asked);
+}
+
+}  // namespace
+
+// ---- timeout ----
+
+constexpr CommandSpec kTimeoutCommand{
+    .word = "timeout",
+    .category = CommandCategory::kProtocol,
+    .usage = "timeout SERVER",
+    .sentence = _("Lets a server's election timer fire now."),
+    .example = "timeout S2",
+    .parse = &ParseSingleArgument<FireTimeout>,
+};
+
+std::string FireTimeout::Text() const {
+    return "timeout " + PrintServer(server);
+}
+
+Outcome FireTimeout::Do(Simulation& sim) const {
+    if (Outcome refused = sim.servers.CheckRunning(server)) return refused;
+    Server& target = sim.servers[server];
+    if (target.node().role() == Role::kLeader) {
+        return Refused(About(server, _("{server} leads, so it has no election timer")));
+    }
+    if (!target.node().election_timer_runs()) {
+        return Refused(About(server, _("{server} does not vote, so it has no election timer")));
+    }
+    sim.servers.Enqueue(sim, target, Input::Kind::kCampaign, sim.root);
+    return std::nullopt;
+}
+
+// ---- heartbeat ----
+
+constexpr CommandSpec kHeartbeatCommand{
+    .word = "heartbeat",
+    .category = CommandCategory::kProtocol,
+    .usage = "heartbeat SERVER",
+    .sentence = _("Lets a leader send its heartbeats now."),
+    .example = "heartbeat S1",
+    .parse = &ParseSingleArgument<SendHeartbeats>,
+};
+
+std::string SendHeartbeats::Text() const {
+    return "heartbeat " + PrintServer(server);
+}
+
+Outcome SendHeartbeats::Do(Simulation& sim) const {
+    if (Outcome refused = sim.servers.CheckRunning(server)) return refused;
+    Server& target = sim.servers[server];
+    if (target.node().role() != Role::kLeader) {
+        return Refused(About(server, _("{server} does not lead, so it has no heartbeat")));
+    }
+    sim.servers.Enqueue(sim, target, Input::Kind::kHeartbeat, sim.root);
+    return std::nullopt;
+}
+
+// ---- transfer ----
+//
+// Transfers (dissertation §3.10), membership changes (§4) and snapshots (§5.1) are validated first,
+// so that a rejection is reported immediately with its reason. An accepted request is then queued
+// like any other input.
+
+static Command ParseTransfer(TokenReader& reader) {
+    const NodeId target = ReadServer(reader);
+    return TransferLeadershipCommand{target, ReadVia(reader)};
+}
+
+// Returns why `node` rejects the transfer, or an empty text if it accepts.
+static LocalizedText WhyNot(TransferReason reason, const Node& node, NodeId target) {
+    const FormatArg asked = {"asked", PrintServer(node.id())};
+    switch (reason) {
+        case TransferReason::kNotLeader:
+            return FormatText(_("{asked} does not lead, so it has nothing to hand over"), {asked});
+        case TransferReason::kTargetIsSelf:
+            return FormatText(_("{asked} leads already"), {asked});
+        case TransferReason::kNotAVoter:
+            return FormatText(node.configuration().IsVoter(target)
+                                  ? _("{target} is about to lose its vote, so it is not to lead")
+                                  : _("{target} does not vote, so it cannot lead"),
+                              {{"target", PrintServer(target)}});
+        case TransferReason::kInProgress:
+            return FormatText(_("{asked} is handing over to {target} already"),
+                              {asked, {"target", PrintServer(node.leading()->transfer->target)}});
+        case TransferReason::kStarted:
+        case TransferReason::kTimeoutNowSent:
+        case TransferReason::kAborted:
+            break;
+    }
+    return {};
+}
+
+constexpr CommandSpec kTransferCommand{
+    .word = "transfer",
+    .category = CommandCategory::kProtocol,
+    .usage = "transfer SERVER [via SERVER]",
+    .sentence = _("Lets the leader hand leadership over to a server."),
+    .example = "transfer S3",
+    .parts = kViaParts,
+    .parse = &ParseTransfer,
+};
+
+std::string TransferLeadershipCommand::Text() const {
+    return "transfer " + PrintServer(target) + PrintOptionalServer("via", via);
+}
+
+Outcome TransferLeadershipCommand::Do(Simulation& sim) const {
+    if (Outcome unknown = sim.servers.CheckExists(target)) return unknown;
+    NodeId asked{};
+    if (Outcome refused = ResolveLeader(sim, via, asked)) return refused;
+    const Node& node = sim.servers[asked].node();
+    LocalizedText why = WhyNot(node.JudgeTransfer(target), node, target);
+    if (!why.empty()) return Refused(std::move(why));
+    sim.servers.Enqueue(sim, sim.servers[asked], Input::Kind::kTransfer, sim.root, Number(target));
+    return std::nullopt;
+}
+
+// ---- snapshot ----
+
+static Command ParseSnapshot(TokenReader& reader) {
+    TakeSnapshot command{.server = ReadServer(reader)};
+    if (!reader.AtEnd()) command.index = ReadNumber(reader, _("an index or the end of the line"));
+    return command;
+}
+
+constexpr CommandSpec kSnapshotCommand{
+    .word = "snapshot",
+    .category = CommandCategory::kProtocol,
+    .usage = "snapshot SERVER [INDEX]",
+    .sentence =
+        _("Lets a server compact its log: a snapshot takes the place of its first entries."),
+    .example = "snapshot S2 5",
+    .parts = _("Up to INDEX, else up to all that it has applied."),
+    .parse = &ParseSnapshot,
+};
+
+std::string TakeSnapshot::Text() const {
+    const std::string line = "snapshot " + PrintServer(server);
+    return index ? line + " " + std::to_string(*index) : line;
+}
+
+Outcome TakeSnapshot::Do(Simulation& sim) const {
+    if (Outcome refused = sim.servers.CheckRunning(server)) return refused;
+    const Server& target = sim.servers[server];
+    const Node& node = target.node();
+    const FormatArg name = {"server", PrintServer(server)};
+    const Index applied = std::min(target.machine().last_applied(), node.last_applied());
+    const Index ready = std::min(applied, node.commit_index());
+    const Index last = index.value_or(ready);
+    if (last > applied) {
+        return Refused(FormatText(_("{server} has applied only up to index {index}"),
+                                  {name, {"index", applied}}));
+    }
+    if (last > ready) {
+        return Refused(FormatText(_("{server} has committed only up to index {index}"),
+                                  {name, {"index", ready}}));
+    }
+    const Index base = node.log().base().index;
+    if (last > base) {
+        sim.servers.Enqueue(sim, sim.servers[server], Input::Kind::kSnapshot, sim.root, last);
+        return std::nullopt;
+    }
+    if (applied == 0) {
+        return Refused(FormatText(_("{server} has applied nothing yet"), {name}));
+    }
+    if (base == 0) {
+        return Refused(_("a snapshot holds at least one entry"));
+    }
+    return Refused(FormatText(_("the log of {server} begins after index {index} already"),
+                              {name, {"index", base}}));
+}
+
+// ---- add, promote, demote, remove, change ----
+
+static Command ParseAdd(TokenReader& reader) {
+    ChangeMembers command{.change = {.server = ReadServer(reader, ServerScope::kExistingOrNext)}};
+    if (reader.TakeWord("learner")) {
+        command.change.kind = ChangeKind::kAddLearner;
+    } else if (reader.TakeWord("now")) {
+        command.change.kind = ChangeKind::kAddNow;
+    } else if (!reader.AtEnd() && !EqualsIgnoreCase(reader.PeekWord(), "via")) {
+        reader.AddCompletion("via");
+        reader.FailExpected(_("learner, now, via S1 or the end of the line"));
+    }
+    command.via = ReadVia(reader);
+    return command;
+}
+
+template <ChangeKind kChange>
+static Command ParseChangeOf(TokenReader& reader) {
+    ChangeMembers command{.change = {.kind = kChange, .server = ReadServer(reader)}};
+    command.via = ReadVia(reader);
+    return command;
+}
+
+static Command ParseChange(TokenReader& reader) {
+    ChangeMembers command{.change = {
+                              .kind = ChangeKind::kReplace,
+                          }};
+    command.change.voters = ReadSet(reader, false, ServerScope::kExistingOrNext);
+    command.via = ReadVia(reader);
+    return command;
+}
+
+// Returns why the server rejects the change, or an empty message if it accepts.
+static MsgId ChangeRejectionText(ChangeVerdict verdict) {
+    switch (verdict) {
+        case ChangeVerdict::kAccepted:
+            return {};
+        case ChangeVerdict::kNotLeader:
+            return _("{asked} does not lead, and only a leader changes the members");
+        case ChangeVerdict::kTransferring:
+            return _("{asked} is handing over its leadership, and appends nothing meanwhile");
+        case ChangeVerdict::kInProgress:
+            return _(
+                "another change of the members is under way on {asked}, and only one is made at a "
+                "time");
+        case ChangeVerdict::kNoOwnCommit:
+            return _(
+                "{asked} has not committed an entry of its own term yet, and changes no members "
+                "before that");
+        case ChangeVerdict::kAlreadyVoter:
+            return _("{whom} votes already");
+        case ChangeVerdict::kAlreadyLearner:
+            return _("{whom} is a learner already");
+        case ChangeVerdict::kNotAMember:
+            return _("{whom} is no member");
+        case ChangeVerdict::kNotALearner:
+            return _("{whom} is no learner, so it cannot be promoted");
+        case ChangeVerdict::kLastVoter:
+            return _("nobody would be left to vote", "an error");
+        case ChangeVerdict::kSameVoters:
+            return _("these are the voters already");
+    }
+    RAFT_CHECK(false);
+}
+
+constexpr CommandSpec kAddCommand{
+    .word = "add",
+    .category = CommandCategory::kProtocol,
+    .usage = "add SERVER [learner|now] [via SERVER]",
+    .sentence =
+        _("Brings a server into the cluster, as a learner that becomes a voter once it has caught "
+          "up."),
+    .example = "add S6",
+    .parts = _("With learner it stays a learner; with now it votes at once.\n"
+               "With via S1 that server is asked, else the leader of the highest term."),
+    .parse = &ParseAdd,
+};
+
+constexpr CommandSpec kPromoteCommand{
+    .word = "promote",
+    .category = CommandCategory::kProtocol,
+    .usage = "promote SERVER [via SERVER]",
+    .sentence = _("Makes a learner a voter, once it has caught up."),
+    .example = "promote S6",
+    .parts = kViaParts,
+    .parse = &ParseChangeOf<ChangeKind::kPromote>,
+};
+
+constexpr CommandSpec kDemoteCommand{
+    .word = "demote",
+    .category = CommandCategory::kProtocol,
+    .usage = "demote SERVER [via SERVER]",
+    .sentence = _("Makes a voter a learner."),
+    .example = "demote S6 via S1",
+    .parts = kViaParts,
+    .parse = &ParseChangeOf<ChangeKind::kDemote>,
+};
+
+constexpr CommandSpec kRemoveCommand{
+    .word = "remove",
+    .category = CommandCategory::kProtocol,
+    .usage = "remove SERVER [via SERVER]",
+    .sentence = _("Takes a server out of the cluster."),
+    .example = "remove S2",
+    .parts = kViaParts,
+    .parse = &ParseChangeOf<ChangeKind::kRemove>,
+};
+
+constexpr CommandSpec kChangeCommand{
+    .word = "change",
+    .category = CommandCategory::kProtocol,
+    .usage = "change {SERVER ...} [via SERVER]",
+    .sentence = _("Changes the voters to this set, through a joint configuration."),
+    .example = "change {S1 S4 S5}",
+    .parts = kViaParts,
+    .parse = &ParseChange,
+};
+
+static const char* CommandWordOf(ChangeKind kind) {
+    switch (kind) {
+        case ChangeKind::kAdd:
+        case ChangeKind::kAddLearner:
+        case ChangeKind::kAddNow:
+            return "add";
+        case ChangeKind::kPromote:
+            return "promote";
+        case ChangeKind::kDemote:
+            return "demote";
+        case ChangeKind::kRemove:
+            return "remove";
+        case ChangeKind::kReplace:
+            return "change";
+    }
+    RAFT_CHECK(false);
+}
+
+std::string ChangeMembers::Text() const {
+    const bool replaces = change.kind == ChangeKind::kReplace;
+    std::string line = std::string(CommandWordOf(change.kind)) + " " +
+                       (replaces ? PrintSet(change.voters) : PrintServer(change.server));
+    if (change.kind == ChangeKind::kAddLearner) line += " learner";
+    if (change.kind == ChangeKind::kAddNow) line += " now";
+    return line + PrintOptionalServer("via", via);
+}
+
+Outcome ChangeMembers::Do(Simulation& sim) const {
+    // A joining server may be new, provided that it takes the next unused id.
+    const bool joins = change.kind == ChangeKind::kAdd || change.kind == ChangeKind::kAddLearner ||
+                       change.kind == ChangeKind::kAddNow || change.kind == ChangeKind::kReplace;
+    NodeId last{static_cast<std::uint32_t>(sim.servers.size())};
+    const auto unknown = [&](NodeId id) -> Outcome {
+        const bool next = joins && Number(id) == Number(last) + 1 && Number(id) <= kServersMax;
+        if (!next) return Number(id) <= Number(last) ? std::nullopt : sim.servers.CheckExists(id);
+        last = id;
+        return std::nullopt;
+    };
+    if (change.kind != ChangeKind::kReplace) {
+        if (Outcome nobody = unknown(change.server)) return nobody;
+    }
+    for (const NodeId voter : change.voters) {
+        if (Outcome nobody = unknown(voter)) return nobody;
+    }
+    NodeId asked{};
+    if (Outcome refused = ResolveLeader(sim, via, asked)) return refused;
+    const Node& node = sim.servers[asked].node();
+    MembershipChange meant = change;
+    if (change.kind == ChangeKind::kAdd) meant.kind = DefaultAddKind(sim.options);
+    if (const MsgId why = ChangeRejectionText(node.JudgeChange(meant)); !why.empty()) {
+        return Refused(
+            FormatText(why, {{"asked", PrintServer(asked)}, {"whom", PrintServer(change.server)}}));
+    }
+    sim.servers.MakeServersUpTo(sim, last);
+    sim.servers.Enqueue(sim, sim.servers[asked], Input::Kind::kChange, sim.root).change =
+        std::make_shared<const MembershipChange>(meant);
+    return std::nullopt;
+}
+
+// ---- `break`, `mend` ----
+
+constexpr MsgId kRuleParts = _(
+    "RULE: G1 count-old-terms, G2 vote-without-log-check, G3 forget-vote, G4 answer-before-disk,\n"
+    "G5 always-truncate, G6 ignore-heartbeats, G7 equal-timeouts, G8 noop-as-heartbeat,\n"
+    "G9 switch-at-once, G10 read-own-state, G11 lease-without-drift-bound,\n"
+    "G12 change-before-commit, G13 apply-when-appended, G14 retry-without-session,\n"
+    "G15 commit-own-log, G16 read-before-commit, G17 heartbeat-without-check,\n"
+    "G18 keep-after-conflict, G19 count-old-answers, G20 leave-at-once, G21 vote-for-all,\n"
+    "G22 longer-log-wins, G23 refusal-restarts-timer, G24 obey-old-leader.");
+
+template <bool kBroken>
+static Command ParseRule(TokenReader& reader) {
+    return BreakRule{ReadRule(reader), kBroken};
+}
+
+constexpr CommandSpec kBreakCommand{
+    .word = "break",
+    .category = CommandCategory::kRules,
+    .usage = "break RULE",
+    .sentence = _("Breaks a rule of Raft on every server, to see what it is there for."),
+    .example = "break G1",
+    .parts = kRuleParts,
+    .parse = &ParseRule<true>,
+};
+
+constexpr CommandSpec kFixRuleCommand{
+    .word = "mend",
+    .category = CommandCategory::kRules,
+    .usage = "mend RULE",
+    .sentence = _("Mends a broken rule."),
+    .example = "mend G1",
+    .parts = kRuleParts,
+    .parse = &ParseRule<false>,
+};
+
+std::string BreakRule::Text() const {
+    return std::string(broken ? "break " : "mend ") + RowOf(rule);
+}
+
+Outcome BreakRule::Do(Simulation& sim) const {
+    Rules& rules = sim.options.node.rules;
+    if (rules.Broken(rule) == broken) {
+        const MsgId already = _("{row} ({name}) is broken already");
+        const MsgId whole = _("{row} ({name}) is not broken");
+        return Refused(FormatText(broken ? already : whole,
+                                  {{"row", RowOf(rule)}, {"name", raft::NameOf(rule)}}));
+    }
+    rules.Set(rule, broken);
+    sim.servers.SetNodeOptions(sim);
+    return std::nullopt;
+}
+
+// ---- Command table entries ----
+
+std::vector<CommandSpec> ProtocolCommandSpecs() {
+    return {kTimeoutCommand, kHeartbeatCommand, kTransferCommand, kSnapshotCommand,
+            kAddCommand,     kPromoteCommand,   kDemoteCommand,   kRemoveCommand,
+            kChangeCommand,  kBreakCommand,     kFixRuleCommand};
+}
+
+}  // namespace raft::sim

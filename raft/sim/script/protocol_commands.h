@@ -1,0 +1,82 @@
+// Script commands that trigger protocol actions or inject protocol bugs.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "raft/protocol/node.h"
+#include "raft/protocol/rules.h"
+#include "raft/sim/cluster/command.h"
+
+namespace raft::sim {
+
+// `timeout S2`: fires the server's election timer now. Fails for a leader or a non-voter.
+struct FireTimeout {
+    NodeId server{};
+
+    static constexpr CommandKind kKind = CommandKind::kAction;
+    [[nodiscard]] std::string Text() const;
+    Outcome Do(Simulation& sim) const;
+    bool operator==(const FireTimeout&) const = default;
+};
+
+// `heartbeat S1`: makes a leader send heartbeats now. Fails if the server is not a leader.
+struct SendHeartbeats {
+    NodeId server{};
+
+    static constexpr CommandKind kKind = CommandKind::kAction;
+    [[nodiscard]] std::string Text() const;
+    Outcome Do(Simulation& sim) const;
+    bool operator==(const SendHeartbeats&) const = default;
+};
+
+// `transfer S3 [via S1]`: transfers leadership to `target` (dissertation §3.10). The request goes
+// to `via`, by default the leader with the highest term.
+struct TransferLeadershipCommand {
+    NodeId target{};
+    std::optional<NodeId> via{};
+
+    static constexpr CommandKind kKind = CommandKind::kAction;
+    [[nodiscard]] std::string Text() const;
+    Outcome Do(Simulation& sim) const;
+    bool operator==(const TransferLeadershipCommand&) const = default;
+};
+
+// `snapshot S2 [5]`: compacts the log through `index`, by default through the last entry that is
+// both applied and committed (dissertation §5.1).
+struct TakeSnapshot {
+    NodeId server{};
+    std::optional<Index> index{};
+
+    static constexpr CommandKind kKind = CommandKind::kAction;
+    [[nodiscard]] std::string Text() const;
+    Outcome Do(Simulation& sim) const;
+    bool operator==(const TakeSnapshot&) const = default;
+};
+
+// `add`, `promote`, `demote`, `remove` or `change`: starts a membership change (dissertation §4),
+// creating new servers as needed. The request goes to `via`, by default the leader with the highest
+// term. Fails if that server would reject the change.
+struct ChangeMembers {
+    MembershipChange change{};
+    std::optional<NodeId> via{};
+
+    static constexpr CommandKind kKind = CommandKind::kAction;
+    [[nodiscard]] std::string Text() const;
+    Outcome Do(Simulation& sim) const;
+    bool operator==(const ChangeMembers&) const = default;
+};
+
+// `break RULE` injects a bug into every server; `mend RULE` (`broken` is false) removes it. Fails
+// if the rule is already in that state.
+struct BreakRule {
+    Rule rule = Rule::kCommitOwnTermOnly;
+    bool broken = true;
+
+    static constexpr CommandKind kKind = CommandKind::kAction;
+    [[nodiscard]] std::string Text() const;
+    Outcome Do(Simulation& sim) const;
+    bool operator==(const BreakRule&) const = default;
+};
+
+}  // namespace raft::sim

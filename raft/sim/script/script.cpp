@@ -1,0 +1,207 @@
+// Parses lines and scripts, locates errors, and validates the structure of lessons.
+
+#include "raft/sim/script/script.h"
+
+#include <algorithm>
+#include <map>
+#include <utility>
+
+#include "raft/sim/script/command_table.h"
+#include "raft/sim/script/lesson_commands.h"
+#include "raft/sim/script/protocol_commands.h"
+#include "raft/sim/script/setup_commands.h"
+#include "raft/sim/script/time_commands.h"
+
+namespace raft::sim {
+
+namespace {
+
+constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF";
+
+constexpr MsgId kInScript = _("line {line}, column {column}: {error}");
+
+constexpr MsgId kInLine = _("column {column}: {error}");
+
+constexpr std::string_view kBlanks = " \t\r\v\f";
+
+std::string_view Trimmed(std::string_view text) {
+    const std::size_t begin = text.find_first_not_of(kBlanks);
+    if (begin == std::string_view::npos) return {};
+    return text.substr(begin, text.find_last_not_of(kBlanks) + 1 - begin);
+}
+
+// Prefixes the error message with its line and column.
+SyntaxError ErrorAt(std::string_view line, int number, const TokenReader::Error& error) {
+    const int column = ColumnAt(line, error.at);
+    return {.line = number,
+            .column = column,
+            .error = FormatText(number > 0 ? kInScript : kInLine,
+                                {{"line", number}, {"column", column}, {"error", error.text}}),
+            .code = error.code};
+}
+
+std::optional<ParseResult> ParseLineAt(std::string_view line, int number, ParseContext names) {
+    if (const std::optional<std::size_t> bad = FindBadUtf8(line)) {
+        return ErrorAt(line, number, {*bad, _("this is no UTF-8 text")});
+    }
+    TokenReader reader(line, names);
+    if (reader.AtEnd()) return std::nullopt;
+
+    Command command = ParseCommand(reader);
+    reader.TakeEnd();
+    if (reader.failed()) return ErrorAt(line, number, *reader.error());
+    return command;
+}
+
+}  // namespace
+
+SyntaxError ToSyntaxError(const TokenReader& reader) {
+    return ErrorAt(reader.line(), 0, *reader.error());
+}
+
+std::optional<ParseResult> ParseLine(std::string_view line, ParseContext names) {
+    return ParseLineAt(line, 0, names);
+}
+
+namespace {
+
+SyntaxError ErrorInLine(const Script::Line& line, const LocalizedText& error) {
+    return ErrorAt(line.text, line.line, {0, error});
+}
+
+// Checks that a `build` follows a question and is followed by the pieces that its answer uses.
+std::optional<LocalizedText> ValidateBuild(const std::vector<Script::Line>& lines, std::size_t at) {
+    const Command before = at > 0 ? lines[at - 1].command : Command();
+    if (lines[at].command.Is<AnswerPiece>() && !before.Is<BuildAnswer, AnswerPiece>()) {
+        return _("a piece stands right behind its build, or another piece");
+    }
+    const auto* const build = lines[at].command.As<BuildAnswer>();
+    if (build == nullptr) return std::nullopt;
+    if (!before.Is<Question>()) return _("build stands right behind its question");
+    std::size_t pieces = 0;
+    while (++at < lines.size() && lines[at].command.Is<AnswerPiece>()) pieces += 1;
+    const std::size_t least = build->uses_pieces() ? std::ranges::max(build->answer) : 0;
+    const std::size_t most = build->uses_pieces() ? kAnswerPartsMax : 0;
+    if (pieces >= least && pieces <= most) return std::nullopt;
+    return FormatText(_("{n} pieces follow, but this build needs {least} to {most}"),
+                      {{"n", pieces}, {"least", least}, {"most", most}});
+}
+
+// Checks that a choice follows a question, and that a question has exactly one right choice.
+std::optional<LocalizedText> ValidateQuestion(const std::vector<Script::Line>& lines,
+                                              std::size_t at) {
+    if (lines[at].command.Is<Choice>()) {
+        const bool follows =
+            at > 0 && (lines[at - 1].command.Is<Choice>() || lines[at - 1].command.Is<Question>());
+        if (!follows) return _("a choice stands right behind its question, or another choice");
+    }
+    if (!lines[at].command.Is<Question>()) return std::nullopt;
+    if (at + 1 < lines.size() && lines[at + 1].command.Is<BuildAnswer>()) return std::nullopt;
+    int right = 0;
+    while (++at < lines.size()) {
+        const auto* const choice = lines[at].command.As<Choice>();
+        if (choice == nullptr) break;
+        right += choice->verdict == Choice::Verdict::kRight ? 1 : 0;
+    }
+    if (right == 1) return std::nullopt;
+    return right == 0 ? _("none of the choices behind this question is right")
+                      : _("several choices behind this question are right; it needs one");
+}
+
+// Returns true for a `say`, `ask` or `task` with an empty text.
+bool HasEmptyText(const Script::Line& line) {
+    const auto* const say = line.command.As<Say>();
+    const auto* const ask = line.command.As<Question>();
+    const auto* const task = line.command.As<Task>();
+    return (say != nullptr && say->text.english().empty()) ||
+           (ask != nullptr && ask->text.english().empty()) ||
+           (task != nullptr && task->text.english().empty());
+}
+
+// Returns the first structural error in `lines`, each of which is valid by itself.
+std::optional<SyntaxError> ValidateLesson(const Script& script,
+                                          const std::vector<Script::Line>& lines) {
+    const Script::Line* open = nullptr;  // The task that has not reached its `done`.
+    for (std::size_t i = 0; i < lines.size(); ++i) {
+        const Script::Line& line = lines[i];
+        if (HasEmptyText(line)) return ErrorInLine(line, _("this text is still empty"));
+        const bool begins = line.command.Is<Task, PlayAsServer>();
+        const bool ends = line.command.Is<EndOfTask>();
+        const bool helps = line.command.Is<Hint, OptionButton>();
+        if (ends && open == nullptr) {
+            return ErrorInLine(line, _("nothing is there for done to end"));
+        }
+        if (helps && open == nullptr)
+            return ErrorInLine(line, _("there is no task that this helps with"));
+        if (begins && open != nullptr) {
+            return ErrorInLine(line, _("the task before this one lacks its done"));
+        }
+        if (begins || ends) open = begins ? &line : nullptr;
+        if (const auto wrong = ValidateBuild(lines, i)) return ErrorInLine(line, *wrong);
+        if (const auto wrong = ValidateQuestion(lines, i)) return ErrorInLine(line, *wrong);
+        const auto* const choice = line.command.As<Choice>();
+        if (choice == nullptr || choice->scene.empty()) continue;
+        const bool there =
+            std::any_of(script.scenes.begin(), script.scenes.end(),
+                        [&](const auto& scene) { return scene.name == choice->scene; });
+        if (there) continue;
+        return ErrorInLine(
+            line, FormatText(_("no scene is called \"{name}\""), {{"name", choice->scene}}));
+    }
+    if (open != nullptr) return ErrorInLine(*open, _("this task lacks its done"));
+    return std::nullopt;
+}
+
+// Returns the number of servers after `command`, which may create some.
+std::uint32_t ServersAfter(const Command& command, std::uint32_t servers) {
+    if (const auto* cluster = command.As<MakeCluster>()) return cluster->shape.servers();
+    if (const auto* at = command.As<At>()) {
+        return ServersAfter(at->command, servers);
+    }
+    const auto* const members = command.As<ChangeMembers>();
+    if (members == nullptr) return servers;
+    const MembershipChange& change = members->change;
+    const NodeId last = change.voters.empty() ? change.server : change.voters.back();
+    return std::max(servers, Number(last));
+}
+
+}  // namespace
+
+std::variant<Script, SyntaxError> ParseScript(std::string_view text) {
+    if (text.starts_with(kByteOrderMark)) text.remove_prefix(kByteOrderMark.size());
+
+    Script script;
+    ParseContext names{.servers = ClusterShape{}.servers()};
+    std::uint32_t servers = 0;  // Server count at the end of the main script.
+    // Server count at the choice that leads to a scene.
+    std::map<std::string, std::uint32_t> asked;
+    for (int number = 1; !text.empty(); ++number) {
+        const std::size_t end = std::min(text.find('\n'), text.size());
+        const std::string_view line = text.substr(0, end);
+        text.remove_prefix(std::min(end + 1, text.size()));
+
+        std::optional<ParseResult> parsed = ParseLineAt(line, number, names);
+        if (!parsed) continue;
+        if (const auto* error = std::get_if<SyntaxError>(&*parsed)) return *error;
+        auto& command = std::get<Command>(*parsed);
+        names.servers = ServersAfter(command, names.servers);
+        if (const auto* scene = command.As<Scene>()) {
+            if (script.scenes.empty()) servers = names.servers;
+            const auto question = asked.find(scene->name);
+            names.servers = question != asked.end() ? question->second : servers;
+            script.scenes.push_back({scene->name, {}});
+            continue;
+        }
+        const auto* const choice = command.As<Choice>();
+        if (choice != nullptr) asked.emplace(choice->scene, names.servers);
+        auto& lines = script.scenes.empty() ? script.lines : script.scenes.back().lines;
+        lines.push_back({number, std::string(Trimmed(line)), command});
+    }
+    if (auto wrong = ValidateLesson(script, script.lines)) return *wrong;
+    for (const Script::NamedScene& scene : script.scenes) {
+        if (auto wrong = ValidateLesson(script, scene.lines)) return *wrong;
+    }
+    return script;
+}
+
+}  // namespace raft::sim

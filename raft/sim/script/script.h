@@ -1,0 +1,119 @@
+// The command language's public interface: parsing, help and autocompletion.
+//
+// Words are separated by whitespace. `#` starts a comment unless a digit follows: #17 is a message
+// id. Names and values with characters other than letters, digits and a few symbols are written in
+// double quotes, with the escapes \" \\ \n \t \r. Server ids, client ids and keywords are
+// case-insensitive.
+#pragma once
+
+#include <charconv>
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <variant>
+#include <vector>
+
+#include "raft/base/i18n.h"
+#include "raft/protocol/entry.h"
+#include "raft/protocol/types.h"
+#include "raft/sim/cluster/command.h"
+#include "raft/sim/cluster/options.h"
+#include "raft/sim/cluster/print.h"
+#include "raft/sim/cluster/time.h"
+
+namespace raft::sim {
+
+// Clients are C1 to C99.
+constexpr std::uint32_t kClientsMax = 99;
+// Maximum length of a branch or bookmark name, in characters.
+constexpr std::size_t kNameLengthMax = 60;
+
+// ---- Parsing ----
+
+// The names that a line may use. Only the first `servers` server ids are valid.
+// `branches` and `bookmarks` are used only for completion and must stay valid during the call.
+struct ParseContext {
+    std::uint32_t servers = kServersMax;
+    std::span<const std::string> branches{};
+    std::span<const std::string> bookmarks{};
+};
+
+// Why a line could not be parsed.
+struct SyntaxError {
+    enum class Code : std::uint8_t {
+        kSyntax,   // The line is malformed.
+        kUnknown,  // The line names a server that does not exist.
+    };
+
+    int line = 0;           // 1-based; 0 for a line outside a script.
+    int column = 0;         // 1-based, in characters rather than bytes.
+    LocalizedText error{};  // "line 7, column 12: no server S9; ...". Omits the line if it is 0.
+    Code code = Code::kSyntax;
+};
+
+using ParseResult = std::variant<Command, SyntaxError>;
+
+// Parses one line, given without its newline. Returns nullopt for a blank line or a comment.
+[[nodiscard]] std::optional<ParseResult> ParseLine(std::string_view line, ParseContext names = {});
+
+// A parsed script. Blank lines and comments are dropped.
+struct Script {
+    struct Line {
+        int line = 0;
+        std::string text{};  // The source text, trimmed.
+        Command command{};
+    };
+    struct NamedScene {
+        std::string name{};
+        std::vector<Line> lines{};
+    };
+    std::vector<Line> lines{};
+    std::vector<NamedScene> scenes{};  // The sections after `scene` lines, which choices lead to.
+};
+
+// Parses a script, or returns its first error. Tracks which servers exist through `cluster` lines
+// and membership changes, starting with five. Also validates lesson structure: for example, every
+// scene that a choice names exists, and every `done` ends a task.
+[[nodiscard]] std::variant<Script, SyntaxError> ParseScript(std::string_view text);
+
+// ---- Help ----
+
+// Returns a list of all commands by category, one per line.
+[[nodiscard]] std::string Help(Language language = Language::kEnglish);
+// Returns the help for one command, option of `set` or system profile: usage, description,
+// arguments and an example. Returns nullopt if `word` is none of these.
+[[nodiscard]] std::optional<std::string> Help(std::string_view word,
+                                              Language language = Language::kEnglish);
+
+// ---- Completion ----
+
+// Returns completions of `prefix`, best first. Each is the whole line through the completed word.
+[[nodiscard]] std::vector<std::string> Complete(std::string_view prefix, ParseContext names = {5});
+
+// A completion with its description, for the command palette.
+struct Completion {
+    std::string line{};     // Ends with a space if more can or must follow.
+    std::string shown{};    // Display text: the command's usage, or else the line itself.
+    LocalizedText about{};  // Description of the command, option or rule.
+};
+// Returns the completions of `Complete`, with descriptions. While the name of a command, option or
+// rule is being typed, also appends those whose description contains the typed text in any
+// language.
+[[nodiscard]] std::vector<Completion> Suggest(std::string_view prefix, ParseContext names = {5});
+
+// Returns the number that all of `text` spells, or nullopt.
+template <class Number>
+std::optional<Number> ParseExactNumber(std::string_view text) {
+    Number number{};
+    const auto [end, problem] = std::from_chars(text.data(), text.data() + text.size(), number);
+    if (problem != std::errc() || end != text.data() + text.size()) return std::nullopt;
+    return number;
+}
+
+// Splits `text` at whitespace. The results point into `text`.
+[[nodiscard]] std::vector<std::string_view> SplitWords(std::string_view text);
+
+}  // namespace raft::sim

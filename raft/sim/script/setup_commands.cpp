@@ -1,0 +1,482 @@
+// Parser, help entry, formatting and execution of each setup command.
+
+#include "raft/sim/script/setup_commands.h"
+
+#include <array>
+#include <optional>
+#include <span>
+#include <string_view>
+#include <utility>
+#include <variant>
+#include <vector>
+
+#include "raft/sim/cluster/print.h"
+#include "raft/sim/cluster/simulation.h"
+#include "raft/sim/script/command_table.h"
+#include "raft/sim/script/lesson_commands.h"
+#include "raft/sim/script/profiles.h"
+
+namespace raft::sim {
+
+// ---- cluster ----
+
+static Command ParseCluster(TokenReader& reader) {
+    ClusterShape shape;
+    const std::size_t at = reader.Offset();
+    shape.voters = ReadCount(reader, _("the number of voting servers"));
+    bool learners = false;
+    bool spare = false;
+    while (!reader.AtEnd()) {
+        if (reader.TakeOnce("learners", learners)) {
+            shape.learners = ReadCount(reader, _("the number of learners"), 0);
+        } else if (reader.TakeOnce("spare", spare)) {
+            shape.spare = ReadCount(reader, _("the number of spare servers"), 0);
+        } else {
+            reader.FailExpected(_("learners N, spare N or the end of the line"));
+        }
+    }
+    if (shape.servers() > kServersMax) {
+        reader.Fail(at, FormatText(_("{servers} servers are too many; {most} are the most"),
+                                   {{"servers", shape.servers()}, {"most", kServersMax}}));
+    }
+    return MakeCluster{shape};
+}
+
+constexpr CommandSpec kClusterCommand{
+    .word = "cluster",
+    .category = CommandCategory::kSetUp,
+    .usage = "cluster VOTERS [learners N] [spare N]",
+    .sentence = _("Starts anew with this many servers: S1 and on vote, then come learners, then "
+                  "servers in no "
+                  "configuration."),
+    .example = "cluster 5",
+    .parts = _("Time goes back to 0 and every option to its default."),
+    .parse = &ParseCluster,
+};
+
+std::string MakeCluster::Text() const {
+    std::string line = "cluster " + std::to_string(shape.voters);
+    if (shape.learners > 0) line += " learners " + std::to_string(shape.learners);
+    if (shape.spare > 0) line += " spare " + std::to_string(shape.spare);
+    return line;
+}
+
+Outcome MakeCluster::Do(Simulation& sim) const {
+    if (shape.voters < 1) {
+        return Refused(_("a cluster needs at least one server that votes"));
+    }
+    if (shape.voters > kServersMax || shape.learners > kServersMax || shape.spare > kServersMax ||
+        shape.servers() > kServersMax) {
+        return Refused(
+            FormatText(_("a cluster has at most {most} servers"), {{"most", kServersMax}}));
+    }
+    // Reset everything except the caller's pending events. Event ids keep increasing.
+    Simulation fresh(shape, sim.seed, {}, sim.last_event, sim.record_events);
+    std::move(fresh.events.begin(), fresh.events.end(), std::back_inserter(sim.events));
+    fresh.events = std::move(sim.events);
+    sim = std::move(fresh);
+    return std::nullopt;
+}
+
+// ---- seed ----
+
+static Command ParseSeed(TokenReader& reader) {
+    return SetSeed{ReadNumber(reader, _("a number, the seed"))};
+}
+
+constexpr CommandSpec kSeedCommand{
+    .word = "seed",
+    .category = CommandCategory::kSetUp,
+    .usage = "seed N",
+    .sentence = _("Sets the one seed of all randomness."),
+    .example = "seed 42",
+    .parts = _("After the first event it is that of the next cluster."),
+    .parse = &ParseSeed,
+};
+
+std::string SetSeed::Text() const {
+    return "seed " + std::to_string(seed);
+}
+
+Outcome SetSeed::Do(Simulation& sim) const {
+    sim.seed = seed;
+    // A run that has begun keeps its random streams.
+    if (sim.begun) return std::nullopt;
+    sim.network.Reseed(sim.seed);
+    sim.clients.Reseed(sim.seed);
+    sim.safety = {};
+    sim.servers.ReseedNodes(sim);
+    for (const GivenServer& given : sim.givens) sim.servers.ApplyGivenState(sim, given);
+    return std::nullopt;
+}
+
+// ---- set ----
+
+namespace {
+
+// Returns the index of the option's value in `ValueWords(kind)`.
+std::size_t ChoiceOf(const SetOption& option, OptionKind kind) {
+    return ValueWords(kind).size() > 2 ? option.count : std::size_t{option.on};
+}
+
+void ReadOptionValue(TokenReader& reader, const OptionSpec& row, SetOption& option) {
+    if (const auto words = ValueWords(row.kind); !words.empty()) {
+        const std::size_t which = reader.TakeOneOf(words);
+        if (words.size() > 2) {
+            option.count = static_cast<std::uint32_t>(which);
+        } else {
+            option.on = which == 1;
+        }
+    } else if (row.kind == OptionKind::kRange) {
+        option.range = ReadRange(reader, row.least);
+    } else if (row.kind == OptionKind::kDuration) {
+        const Micros length = ReadDuration(reader, row.least);
+        option.range = {length, length};
+    } else if (row.kind == OptionKind::kFraction) {
+        option.share = ReadPercentage(reader);
+    } else if (row.kind == OptionKind::kRatio) {
+        option.share = ReadRatio(reader);
+    } else {
+        option.count = ReadCount(reader, kANumber, 0);
+    }
+}
+
+// Visitor that copies an option's value from `ClusterOptions` to a `SetOption` or, if `kWrite`, the
+// other way. Two-valued enums map to `on`.
+template <bool kWrite>
+struct Copy {
+    SetOption& command;
+    OptionKind kind;
+
+    void operator()(Range* field) const { Put(*field, command.range); }
+    void operator()(RangeBounds field) const {
+        Put(*field.low, command.range.low);
+        Put(*field.high, command.range.high);
+    }
+    void operator()(std::int64_t* field) const {
+        if (kind != OptionKind::kDuration) return Put(*field, command.share);
+        Put(*field, command.range.low);
+        command.range.high = command.range.low;
+    }
+    void operator()(std::uint32_t* field) const { Put(*field, command.count); }
+    void operator()(bool* field) const { Put(*field, command.on); }
+    void operator()(DriveMode* field) const {
+        Choose(*field, DriveMode::kAuto, DriveMode::kManual);
+    }
+    void operator()(Backoff* field) const { Choose(*field, Backoff::kFast, Backoff::kNaive); }
+    void operator()(Membership* field) const {
+        Choose(*field, Membership::kJoint, Membership::kSingle);
+    }
+    template <class OneOfThree>
+    void operator()(OneOfThree* field) const {
+        auto choice = static_cast<OneOfThree>(command.count);
+        Put(*field, choice);
+        command.count = static_cast<std::uint32_t>(choice);
+    }
+
+  private:
+    template <class Value>
+    static void Put(Value& field, Value& value) {
+        kWrite ? void(field = value) : void(value = field);
+    }
+    template <class Choice>
+    void Choose(Choice& field, Choice on, Choice off) const {
+        kWrite ? void(field = command.on ? on : off) : void(command.on = field == on);
+    }
+};
+
+// Returns an error if the value is invalid for the option.
+Outcome ValidateOptionValue(const SetOption& command, const OptionSpec& row) {
+    constexpr PartsPerMillion kBoundMax = 1000 * kRatioOne;
+    if (row.kind == OptionKind::kFraction && (command.share < 0 || command.share > kRatioOne)) {
+        return Refused(_("a share lies between 0% and 100%"));
+    }
+    if (row.kind == OptionKind::kRatio &&
+        (command.share < kRatioOne || command.share > kBoundMax)) {
+        return Refused(
+            _("the bound on how much faster one clock runs than another is from 1 to 1000"));
+    }
+    constexpr std::uint32_t kStartEntriesMax = 100;
+    if (row.which == OptionName::kStartEntries &&
+        (command.count < 1 || command.count > kStartEntriesMax)) {
+        return Refused(_("a leader starts with 1 to 100 entries; for none, set noop off"));
+    }
+    const bool one = row.kind == OptionKind::kDuration;
+    if (!one && row.kind != OptionKind::kRange) return std::nullopt;
+    const Range range = command.range;
+    if (range.low < 0 || range.high < range.low || range.high > kMaxDuration) {
+        return Refused(_("a length of time lies between 0us and an hour"));
+    }
+    if (!one && row.least > 0 && range.low < 1) {
+        return Refused(_("an election timeout lasts at least 1us"));
+    }
+    if (one && range.low != range.high) {
+        return Refused(_("this option takes one length, not a range"));
+    }
+    if (one && row.least > 0 && range.low < 1) {
+        return Refused(_("this option is at least 1us"));
+    }
+    return std::nullopt;
+}
+
+}  // namespace
+
+const OptionSpec* FindOption(std::string_view name) {
+    for (const OptionSpec& row : kOptions) {
+        if (EqualsIgnoreCase(row.name, name)) return &row;
+    }
+    return nullptr;
+}
+
+std::span<const char* const> ValueWords(OptionKind kind) {
+    static constexpr std::array<const char*, 2> kSwitch = {"off", "on"};
+    static constexpr std::array<const char*, 2> kBackoffs = {"naive", "fast"};
+    static constexpr std::array<const char*, 2> kDrives = {"manual", "auto"};
+    static constexpr std::array<const char*, 2> kMemberships = {"single", "joint"};
+    static constexpr std::array<const char*, 3> kPreVotes = {"off", "on", "log-only"};
+    static constexpr std::array kTrusts = {"minimum", "own-timer", "never"};
+    static constexpr std::array kElectionTimers = {"restarts", "runs-on"};
+    static constexpr std::array kQuorumChecks = {"always", "periodic"};
+    static constexpr std::array kVotes = {"last-term", "both"};
+    static constexpr std::array kLeaderDisks = {"with", "first", "blocks"};
+    static constexpr std::array kDefaultReads = {"readindex", "leader", "local"};
+    using enum OptionKind;
+    if (kind == kOnOff) return kSwitch;
+    if (kind == kBackoff) return kBackoffs;
+    if (kind == kAutoManual) return kDrives;
+    if (kind == kMembership) return kMemberships;
+    if (kind == kPreVote) return kPreVotes;
+    if (kind == kTrust) return kTrusts;
+    if (kind == kElectionTimer) return kElectionTimers;
+    if (kind == kQuorumCheck) return kQuorumChecks;
+    if (kind == kVote) return kVotes;
+    if (kind == kLeaderDisk) return kLeaderDisks;
+    if (kind == kDefaultRead) return kDefaultReads;
+    return {};
+}
+
+std::string PrintOptionValue(const SetOption& option) {
+    const OptionKind kind = RowOf(option.name).kind;
+    using enum OptionKind;
+    if (const auto words = ValueWords(kind); !words.empty()) {
+        const std::size_t choice = ChoiceOf(option, kind);
+        RAFT_CHECK(choice < words.size());
+        return words[choice];
+    }
+    if (kind == kFraction) return PrintPercent(option.share);
+    if (kind == kRatio) return PrintRate(option.share);
+    if (kind == kCount) return std::to_string(option.count);
+    return PrintRange(option.range);
+}
+
+SetOption ValueOf(const ClusterOptions& options, OptionName name) {
+    ClusterOptions copy = options;  // The option table's accessors need mutable options.
+    SetOption value{.name = name};
+    const OptionSpec& row = RowOf(name);
+    std::visit(Copy<false>{value, row.kind}, row.field(copy));
+    return value;
+}
+
+void StoreOptionValue(ClusterOptions& options, SetOption value) {
+    const OptionSpec& row = RowOf(value.name);
+    std::visit(Copy<true>{value, row.kind}, row.field(options));
+}
+
+Command ParseSet(TokenReader& reader) {
+    const std::size_t at = reader.Offset();
+    for (const OptionSpec& each : kOptions) reader.AddCompletion(each.name);
+    const std::string name(reader.PeekWord());
+    const OptionSpec* row = FindOption(name);
+    if (row == nullptr) {
+        std::array<const char*, std::size(kOptions)> names{};
+        for (std::size_t i = 0; i < names.size(); ++i) names.at(i) = kOptions[i].name;
+        const FormatArg all = {"names", JoinWithOr(names)};
+        if (name.empty()) {
+            reader.FailExpected(FormatText(_("an option ({names})"), {all}));
+        }
+        const std::optional<std::string> nearest = ClosestMatch(names, name);
+        const LocalizedText hint =
+            nearest ? DidYouMean(nearest) : FormatText(_("; an option is {names}"), {all});
+        reader.Fail(
+            at, FormatText(_("\"{name}\" is no option{hint}"), {{"name", name}, {"hint", hint}}));
+        return SetOption{};
+    }
+    reader.TakeAnyWord();
+    SetOption option = ValueOf(ClusterOptions{}, row->which);
+    if (ValueWords(row->kind).empty()) reader.AddCompletion(PrintOptionValue(option));
+    ReadOptionValue(reader, *row, option);
+    return option;
+}
+
+constexpr CommandSpec kSetCommand{
+    .word = "set",
+    .category = CommandCategory::kSetUp,
+    .usage = "set OPTION VALUE",
+    .sentence = _("Sets an option; most can be set at any time."),
+    .example = "set election-timeout 150ms..300ms",
+    .parse = &ParseSet,
+};
+
+std::string SetOption::Text() const {
+    return std::string("set ") + RowOf(name).name + " " + PrintOptionValue(*this);
+}
+
+Outcome SetOption::Do(Simulation& sim) const {
+    const OptionSpec& row = RowOf(name);
+    if (Outcome wrong = ValidateOptionValue(*this, row)) return wrong;
+    StoreOptionValue(sim.options, *this);
+    if (row.kind == OptionKind::kAutoManual) sim.servers.OnDriveModeChanged(sim, name);
+    sim.servers.SetNodeOptions(sim);
+    // Before the run begins, redraw the initial election timers from the new range.
+    const bool redraw = name == OptionName::kElectionTimeout && !sim.begun;
+    return redraw ? SetSeed{sim.seed}.Do(sim) : std::nullopt;
+}
+
+// ---- like ----
+
+static Command ParseLike(TokenReader& reader) {
+    std::vector<const char*> names;
+    for (const Profile& profile : Profiles()) names.push_back(profile.name);
+    return UseProfile{static_cast<std::uint8_t>(reader.TakeOneOf(names, _("a system")))};
+}
+
+constexpr CommandSpec kLikeCommand{
+    .word = "like",
+    .category = CommandCategory::kSetUp,
+    .usage = "like SYSTEM",
+    .sentence = _("Sets the options so that the cluster behaves as a real system was measured to."),
+    .example = "like nomad",
+    .parts = _("SYSTEM: vault, nomad, consul, seaweedfs, etcd, ovsdb, rabbitmq, mongodb, nats; "
+               "paper takes it\nback. It stands after cluster. help like etcd says what it sets, "
+               "and what it leaves out."),
+    .parse = &ParseLike,
+};
+
+std::string UseProfile::Text() const {
+    return std::string("like ") + Profiles()[profile].name;
+}
+
+Outcome UseProfile::Do(Simulation& sim) const {
+    sim.options = OptionsLike(profile, sim.options);
+    sim.servers.SetNodeOptions(sim);
+    if (!sim.begun) return SetSeed{sim.seed}.Do(sim);
+    sim.servers.ResetTimersForNewTimeouts(sim);
+    return std::nullopt;
+}
+
+// ---- given ----
+
+static Command ParseGiven(TokenReader& reader) {
+    SetInitialState given;
+    bool term = false, vote = false, log = false, commit = false, role = false, snapshot = false;
+    given.server = ReadServer(reader);
+    while (!reader.AtEnd()) {
+        if (reader.TakeOnce("term", term)) {
+            given.term = ReadNumber(reader, kATerm);
+        } else if (reader.TakeOnce("vote", vote)) {
+            if (!reader.TakeWord("none")) given.vote = ReadServer(reader);
+        } else if (reader.TakeOnce("log", log)) {
+            given.log = ReadEntries(reader);
+        } else if (reader.TakeOnce("commit", commit)) {
+            given.commit = ReadNumber(reader, kAnIndex);
+        } else if (reader.TakeOnce("role", role)) {
+            given.role = reader.TakeEnum<Role>();
+        } else if (reader.TakeOnce("snapshot", snapshot)) {
+            given.snapshot = ReadNumber(reader, kAnIndex);
+        } else {
+            reader.FailExpected(
+                _("term N, vote S1, vote none, log [...], commit N, snapshot N, role ROLE or the "
+                  "end of the line"));
+        }
+    }
+    return given;
+}
+
+// Returns why `given` is not a valid state, or an empty text if it is.
+static LocalizedText ValidateInitialState(const GivenServer& given) {
+    Term last = 1;
+    for (const Entry& entry : given.log) {
+        if (entry.term < last) {
+            return FormatText(
+                _("terms never fall along a log, and begin at 1, but term {term} follows"),
+                {{"term", entry.term}});
+        }
+        last = entry.term;
+    }
+    if (!given.log.empty() && last > given.term) {
+        return FormatText(
+            _("the log holds term {term}, so the server has reached at least that term"),
+            {{"term", last}});
+    }
+    if (given.commit > given.log.size()) {
+        return FormatText(_("commit {commit} lies beyond the log, which ends at {last}"),
+                          {{"commit", given.commit}, {"last", given.log.size()}});
+    }
+    if (given.snapshot > given.log.size()) {
+        return FormatText(_("snapshot {snapshot} lies beyond the log, which ends at {last}"),
+                          {{"snapshot", given.snapshot}, {"last", given.log.size()}});
+    }
+    if (given.term == 0 && given.role != Role::kFollower) {
+        return _("nobody leads or stands in term 0");
+    }
+    if (given.term > kNumberMax) {
+        return _("no run reaches so high a term");
+    }
+    return {};
+}
+
+constexpr CommandSpec kGivenCommand{
+    .word = "given",
+    .category = CommandCategory::kSetUp,
+    .usage =
+        "given SERVER [term N] [vote S1|none] [log [ENTRY ...]] [commit N] [snapshot N] [role "
+        "ROLE]",
+    .sentence = _("Puts one server into this state, before the first event."),
+    .example = "given S1 term 4 vote S1 log [1:x=1 2:x=2] commit 1",
+    .parts =
+        _("term N, vote S1|none, log [ENTRY ...] from index 1, commit N, snapshot N (the log's "
+          "first N\n"
+          "entries are a snapshot, and committed), role follower|precandidate|candidate|leader, in "
+          "any\n"
+          "order; what is left out is 0, none or empty.\n"
+          "ENTRY: 1:x=1 (term 1, put x 1), 2:n+=5 (increment), 2:-x (delete), 3:noop or 3 alone,\n"
+          "4:config{S1 S2}, with learners 4:config{S1 S2}+{S3}, joint, old to new,\n"
+          "4:config{S1 S2}->{S2 S3}. 1:session@C1 opens C1's session, 1:x=1@C1/7 is command 7 of "
+          "it."),
+    .parse = &ParseGiven,
+};
+
+std::string SetInitialState::Text() const {
+    std::string line = "given " + PrintServer(server) + " term " + std::to_string(term);
+    line += " vote " + (vote ? PrintServer(*vote) : "none");
+    line += " log " + PrintEntries(log);
+    line += " commit " + std::to_string(commit);
+    if (snapshot > 0) line += " snapshot " + std::to_string(snapshot);
+    if (role == Role::kFollower) return line;
+    return line + " role " + NameOf(role);
+}
+
+Outcome SetInitialState::Do(Simulation& sim) const {
+    if (Outcome unknown = sim.servers.CheckExists(server)) return unknown;
+    if (sim.begun) {
+        return Refused(
+            _("a state is given before the first event; begin anew with \"cluster\" first"));
+    }
+    const LocalizedText impossible = ValidateInitialState(*this);
+    if (!impossible.empty()) {
+        return Refused(FormatText(_("{server} cannot be in this state: {why}"),
+                                  {{"server", PrintServer(server)}, {"why", impossible}}));
+    }
+    std::erase_if(sim.givens, [&](const GivenServer& g) { return g.server == server; });
+    sim.givens.push_back(*this);
+    sim.servers.ApplyGivenState(sim, *this);
+    return std::nullopt;
+}
+
+// ---- Command table entries ----
+
+std::vector<CommandSpec> SetupCommandSpecs() {
+    return {kClusterCommand, kSeedCommand, kSetCommand, kLikeCommand, kGivenCommand};
+}
+
+}  // namespace raft::sim

@@ -1,0 +1,262 @@
+// Parser, help entry, formatting and execution of each command that advances or schedules time.
+
+#include "raft/sim/script/time_commands.h"
+
+#include <optional>
+#include <utility>
+#include <vector>
+
+#include "raft/sim/cluster/print.h"
+#include "raft/sim/cluster/simulation.h"
+#include "raft/sim/script/command_table.h"
+#include "raft/sim/script/lesson_commands.h"
+
+namespace raft::sim {
+
+namespace {
+
+// If a scheduled command failed, rolls back to `before` and returns the failure.
+Outcome RollBackOnFailure(Simulation& sim, Simulation before) {
+    Outcome failure = sim.TakeFailure();
+    if (!failure.has_value()) return failure;
+    // Discard the failed command; otherwise time could never advance past it.
+    std::vector<ScheduledCommand> left = std::move(before.scheduled);
+    std::erase_if(left, [&](const ScheduledCommand& s) { return s.number == sim.failed; });
+    before.scheduled = std::move(left);
+    sim.RollBackTo(std::move(before));
+    sim.Settle();
+    return failure;
+}
+
+}  // namespace
+
+// ---- run ----
+
+static Command ParseRun(TokenReader& reader) {
+    if (reader.TakeWord("until")) {
+        RunUntilHolds run;
+        run.condition = ReadCondition(reader);
+        if (reader.TakeWord("within")) run.within = ReadDuration(reader);
+        return run;
+    }
+    if (reader.AtEnd()) {
+        reader.FailExpected(_("a length of time like 300ms, or until CONDITION"));
+    }
+    return RunFor{ReadDuration(reader)};
+}
+
+constexpr CommandSpec kRunCommand{
+    .word = "run",
+    .category = CommandCategory::kTime,
+    .usage = "run DURATION | run until CONDITION [within DURATION]",
+    .sentence =
+        _("Advances virtual time, by a length or up to the first event after which a condition "
+          "holds."),
+    .example = "run until leader within 5s",
+    .parts = kConditionParts,
+    .parse = &ParseRun,
+};
+
+std::string RunFor::Text() const {
+    return "run " + PrintDuration(length);
+}
+
+Outcome RunFor::Do(Simulation& sim) const {
+    if (length > kMaxDuration) return DurationTooLong();
+    if (sim.scheduled.empty()) {
+        sim.RunUntil(sim.now + length);
+        return sim.TakeFailure();
+    }
+    Simulation before = sim.SaveState();
+    sim.RunUntil(sim.now + length);
+    return RollBackOnFailure(sim, std::move(before));
+}
+
+std::string RunUntilHolds::Text() const {
+    std::string line = "run until " + PrintCondition(condition);
+    if (within != RunUntilHolds{}.within) line += " within " + PrintDuration(within);
+    return line;
+}
+
+Outcome RunUntilHolds::Do(Simulation& sim) const {
+    if (Outcome unknown = CheckServersExist(sim, condition)) return unknown;
+    if (within > kMaxDuration) return DurationTooLong();
+    const Micros deadline = sim.now + within;
+    const bool recorded = std::exchange(sim.record_events, true);
+    const std::size_t kept = sim.events.size();
+    ConditionWatch watch(condition, sim.last_event);
+    Simulation before = sim.SaveState();
+    bool holds = watch.Holds(sim);
+    while (!holds && !sim.failure.has_value()) {
+        const auto due = sim.NextDue();
+        if (!due.has_value() || *due > deadline) break;
+        sim.StepEvent();
+        holds = watch.Holds(sim);
+    }
+    before.record_events = recorded;
+    sim.record_events = recorded;
+    if (!recorded) sim.events.resize(kept);
+    if (sim.failure.has_value()) return RollBackOnFailure(sim, std::move(before));
+    if (holds) return std::nullopt;
+
+    Refusal refusal = ConditionTimeoutError(watch, within, sim);
+    sim.RollBackTo(std::move(before));
+    return refusal;
+}
+
+// ---- step ----
+
+static Command ParseStep(TokenReader& reader) {
+    return ReadSteps<StepOnce>(reader);
+}
+
+static Outcome StepToNext(Simulation& sim, StepUnit unit, Micros deadline) {
+    if (unit == StepUnit::kBookmark) {
+        return Refused(_("this cluster keeps no history with bookmarks"));
+    }
+    const auto counted = [&]() -> std::uint64_t {
+        switch (unit) {
+            case StepUnit::kMessage:
+                return sim.delivered;
+            case StepUnit::kRole:
+                return sim.roles_changed;
+            case StepUnit::kCommit:
+                return sim.commits_advanced;
+            case StepUnit::kTerm:
+                return sim.terms_changed;
+            case StepUnit::kViolation:
+                return sim.safety.violations().size() + sim.stalls.all().size();
+            default:
+                return 0;
+        }
+    };
+    const std::uint64_t before = counted();
+    for (std::uint32_t events = 0; events < kStepsMax; ++events) {
+        const auto due = sim.NextDue();
+        if (!due.has_value()) return NothingDue(events > 0);
+        if (*due > deadline) break;
+        if (unit == StepUnit::kStage) {
+            sim.StepStage();
+            return std::nullopt;
+        }
+        sim.StepEvent();
+        if (unit == StepUnit::kEvent || counted() != before) return std::nullopt;
+        if (sim.failure.has_value()) return std::nullopt;
+    }
+    return NotReached(kStepsMax);
+}
+
+constexpr CommandSpec kStepCommand{
+    .word = "step",
+    .category = CommandCategory::kTime,
+    .usage = "step [N] | step stage|message|role|commit|term|violation|bookmark [N]",
+    .sentence =
+        _("Lets one event happen, or N; or one stage inside a server; or all up to the next such "
+          "event."),
+    .example = "step message",
+    .parts = kStepParts,
+    .parse = &ParseStep,
+};
+
+std::string StepOnce::Text() const {
+    return PrintSteps("step", unit, count);
+}
+
+Outcome StepOnce::Do(Simulation& sim) const {
+    if (count > kStepsMax) return TooManySteps(kStepsMax);
+    Simulation before = sim.SaveState();
+    for (std::uint32_t i = 0; i < count; ++i) {
+        Outcome outcome = StepToNext(sim, unit, sim.now + kMaxDuration);
+        if (!outcome.has_value()) outcome = sim.TakeFailure();
+        if (!outcome.has_value()) continue;
+        sim.failure = std::move(outcome);
+        return RollBackOnFailure(sim, std::move(before));
+    }
+    return std::nullopt;
+}
+
+// ---- at ----
+
+static Command ParseAt(TokenReader& reader) {
+    At at;
+    at.time = ReadDuration(reader, 0, kScriptTimeMax);
+    const std::size_t where = reader.Offset();
+    const CommandSpec* const row = FindCommand(reader.PeekWord());
+    const MsgId why_not = row == nullptr ? MsgId() : WhyNotSchedulable(*row);
+    if (!why_not.empty()) reader.Fail(where, FormatText(why_not, {{"word", row->word}}));
+    at.command = ParseCommand(reader, true);
+    return at;
+}
+
+// Returns true if `at` can schedule `command`. It must not advance time or reset the cluster.
+static bool IsSchedulable(const Command& command) {
+    const CommandKind kind = KindOf(command);
+    if (kind == CommandKind::kAction) return !command.Is<At>();
+    return kind == CommandKind::kQuestion || command.Is<Cancel, Say>();
+}
+
+constexpr CommandSpec kAtCommand{
+    .word = "at",
+    .category = CommandCategory::kTime,
+    .usage = "at TIME COMMAND",
+    .sentence = _("Does the command at that moment of virtual time."),
+    .example = "at 250ms crash S3",
+    .parts = _("Any command but those that move time, those about "
+               "history, and cluster. at alone takes none."),
+    .parse = &ParseAt,
+};
+
+std::string At::Text() const {
+    return "at " + PrintDuration(time) + " " + Print(command);
+}
+
+Outcome At::Do(Simulation& sim) const {
+    if (time < sim.now) {
+        return Refused(
+            FormatText(_("{time} has passed; it is {now}"),
+                       {{"time", PrintDuration(time)}, {"now", PrintDuration(sim.now)}}));
+    }
+    if (!IsSchedulable(command)) {
+        return Refused(FormatText(_("this command cannot wait for its time: \"{command}\""),
+                                  {{"command", Print(command)}}));
+    }
+    sim.last_scheduled += 1;
+    sim.scheduled.push_back({sim.last_scheduled, *this, command});
+    sim.event_queue.Add(time, QueueItem::Kind::kCommand, 0, sim.last_scheduled);
+    return std::nullopt;
+}
+
+// ---- cancel ----
+
+static Command ParseCancel(TokenReader& reader) {
+    return Cancel{ReadNumber(reader, _("the number of a command given with at"))};
+}
+
+constexpr CommandSpec kCancelCommand{
+    .word = "cancel",
+    .category = CommandCategory::kTime,
+    .usage = "cancel N",
+    .sentence = _("Takes back the N-th command that was given with at."),
+    .example = "cancel 1",
+    .parse = &ParseCancel,
+};
+
+std::string Cancel::Text() const {
+    return "cancel " + std::to_string(number);
+}
+
+Outcome Cancel::Do(Simulation& sim) const {
+    const auto is_meant = [&](const ScheduledCommand& s) { return s.number == number; };
+    if (std::erase_if(sim.scheduled, is_meant) > 0) return std::nullopt;
+    return Refusal{
+        Refusal::Code::kUnknown,
+        FormatText(_("no command number {number} waits for its time"), {{"number", number}})};
+}
+
+// ---- Command table entries ----
+
+std::vector<CommandSpec> TimeCommandSpecs() {
+    return {kRunCommand, kStepCommand, kAtCommand, kCancelCommand};
+}
+
+}  // namespace raft::sim

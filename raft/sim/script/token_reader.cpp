@@ -1,0 +1,1077 @@
+// The tokenizer of the command language, and parsers for the values that commands take.
+
+#include "raft/sim/script/token_reader.h"
+
+#include <algorithm>
+#include <limits>
+#include <memory>
+#include <numeric>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "raft/protocol/safety.h"
+#include "raft/sim/cluster/conditions.h"
+#include "raft/sim/cluster/outcome.h"
+#include "raft/sim/cluster/stalls.h"
+
+namespace raft::sim {
+
+// ---- Tokenizer ----
+
+namespace {
+
+constexpr MsgId kExpected = _("expected {what}, found {found}{hint}");
+constexpr MsgId kEndOfLine = _("the end of the line");
+constexpr MsgId kTextInQuotes = _("a text in quotes");
+constexpr MsgId kQuoted = _("\"{what}\"");
+
+bool IsDigit(char c) {
+    return c >= '0' && c <= '9';
+}
+
+char Lower(char c) {
+    return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+}
+
+// Returns the case-insensitive edit distance, counting insertions, deletions, substitutions and
+// adjacent transpositions.
+std::size_t EditDistance(std::string_view a, std::string_view b) {
+    std::vector<std::vector<std::size_t>> cost(a.size() + 1,
+                                               std::vector<std::size_t>(b.size() + 1));
+    std::iota(cost[0].begin(), cost[0].end(), std::size_t{0});
+    for (std::size_t i = 1; i <= a.size(); ++i) {
+        cost[i][0] = i;
+        for (std::size_t j = 1; j <= b.size(); ++j) {
+            const bool same = Lower(a[i - 1]) == Lower(b[j - 1]);
+            cost[i][j] = std::min(
+                {cost[i - 1][j] + 1, cost[i][j - 1] + 1, cost[i - 1][j - 1] + (same ? 0U : 1U)});
+            if (i > 1 && j > 1 && Lower(a[i - 1]) == Lower(b[j - 2]) &&
+                Lower(a[i - 2]) == Lower(b[j - 1])) {
+                cost[i][j] = std::min(cost[i][j], cost[i - 2][j - 2] + 1);
+            }
+        }
+    }
+    return cost[a.size()][b.size()];
+}
+
+}  // namespace
+
+void TokenReader::Fail(std::size_t at, LocalizedText text, SyntaxError::Code code) {
+    if (!failed()) error_ = Error{at, std::move(text), code};
+}
+
+void TokenReader::FailExpected(const LocalizedText& what, const LocalizedText& hint) {
+    if (failed()) return;
+    const std::size_t at = Offset();
+    LocalizedText found = kEndOfLine;
+    if (!AtEnd()) {
+        const std::string_view word = PeekWord();
+        const std::size_t sign = line_.substr(at, 2) == "->" ? 2 : 1;
+        const std::string_view next = word.empty() ? line_.substr(at, sign) : word;
+        found = FormatText(kQuoted, {{"what", next}});
+        if (line_[at] == '"') found = kTextInQuotes;
+        if (line_[at] == '#') {
+            found = FormatText(kQuoted, {{"what", "#" + std::string(TakeMessageId())}});
+        }
+    }
+    Fail(at, FormatText(kExpected, {{"what", what}, {"found", found}, {"hint", hint}}));
+}
+
+void TokenReader::FailDuplicate(std::size_t at, std::string_view word) {
+    Fail(at, FormatText(_("\"{word}\" is said twice"), {{"word", word}}));
+}
+
+void TokenReader::SkipBlanks() {
+    while (at_ < line_.size() && IsBlank(line_[at_])) ++at_;
+}
+
+bool TokenReader::AtEnd() {
+    SkipBlanks();
+    if (failed() || at_ == line_.size()) return true;
+    if (line_[at_] != '#') return false;
+    // "#" starts a comment unless a digit follows, which makes it a message id.
+    return at_ + 1 == line_.size() || !IsDigit(line_[at_ + 1]);
+}
+
+std::size_t TokenReader::Offset() {
+    SkipBlanks();
+    return at_;
+}
+
+std::string_view TokenReader::PeekWord() {
+    if (AtEnd()) return {};
+    return line_.substr(at_, WordLength(line_, at_));
+}
+
+bool TokenReader::NextIs(char sign) {
+    return !AtEnd() && line_[at_] == sign;
+}
+
+void TokenReader::AddCompletion(std::string word) {
+    if (completions_ == nullptr || !NextIs(kCursor)) return;
+    const bool there =
+        std::find(completions_->begin(), completions_->end(), word) != completions_->end();
+    if (!there) completions_->push_back(std::move(word));
+}
+
+bool TokenReader::TakeWord(std::string_view word) {
+    if (word.find(' ') == std::string_view::npos) AddCompletion(std::string(word));
+    const std::string_view next = PeekWord();
+    if (next.empty() || !EqualsIgnoreCase(next, word)) return false;
+    at_ += next.size();
+    return true;
+}
+
+bool TokenReader::TakeOnce(std::string_view word, bool& said) {
+    const std::size_t at = Offset();
+    if (said && NextIs(kCursor)) return false;
+    if (!TakeWord(word)) return false;
+    if (said) FailDuplicate(at, word);
+    said = true;
+    return true;
+}
+
+std::string_view TokenReader::TakeAnyWord() {
+    const std::string_view next = PeekWord();
+    at_ += next.size();
+    return next;
+}
+
+bool TokenReader::TakeSymbol(std::string_view sign) {
+    if (sign == "->" || sign == "{" || sign == "[") AddCompletion(std::string(sign));
+    if (AtEnd() || line_.substr(at_, sign.size()) != sign) return false;
+    at_ += sign.size();
+    return true;
+}
+
+bool TokenReader::AdjacentIs(char sign) const {
+    return !failed() && at_ < line_.size() && line_[at_] == sign;
+}
+
+bool TokenReader::TakeAdjacent(char sign) {
+    if (!AdjacentIs(sign)) return false;
+    ++at_;
+    return true;
+}
+
+std::string_view TokenReader::TakeMessageId() {
+    if (!NextIs('#')) return {};
+    std::size_t end = at_ + 1;
+    while (end < line_.size() && IsDigit(line_[end])) ++end;
+    const std::string_view digits = line_.substr(at_ + 1, end - at_ - 1);
+    at_ = end;
+    return digits;
+}
+
+std::string TokenReader::ReadQuoted() {
+    const std::size_t begin = at_;
+    std::string text;
+    for (++at_; at_ < line_.size(); ++at_) {
+        const char c = line_[at_];
+        if (c == '"') {
+            ++at_;
+            return text;
+        }
+        if (c != '\\') {
+            text += c;
+            continue;
+        }
+        const char next = at_ + 1 < line_.size() ? line_[at_ + 1] : '\0';
+        const std::size_t which = std::string_view("\"\\ntr").find(next);
+        if (next == '\0' || which == std::string_view::npos) {
+            Fail(at_, _("after a \\ in a text stands one of \" \\ n t r"));
+            return {};
+        }
+        text += "\"\\\n\t\r"[which];
+        ++at_;
+    }
+    Fail(begin, _("this text has no closing quote"));
+    return {};
+}
+
+std::string TokenReader::TakeText(const MsgId& what) {
+    if (NextIs('"')) return ReadQuoted();
+    FailExpected(what);
+    return {};
+}
+
+std::string TokenReader::TakeName(const MsgId& what) {
+    if (NextIs('"')) return ReadQuoted();
+    if (PeekWord().empty()) FailExpected(what);
+    return std::string(TakeAnyWord());
+}
+
+std::size_t TokenReader::TakeOneOf(std::span<const char* const> words, const MsgId& what) {
+    for (std::size_t i = 0; i < words.size(); ++i) {
+        if (TakeWord(words[i])) return i;
+    }
+    LocalizedText expected = JoinWithOr(words);
+    if (!what.empty()) {
+        expected =
+            FormatText(_("{what} ({list})"), {{"what", what}, {"list", std::move(expected)}});
+    }
+    FailExpected(expected, DidYouMean(ClosestMatch(words, PeekWord())));
+    return 0;
+}
+
+void TokenReader::TakeEnd() {
+    if (!AtEnd()) FailExpected(kEndOfLine);
+}
+
+std::string_view TokenReader::TakeRest() {
+    const std::size_t from = Offset();
+    std::size_t to = from;
+    while (!AtEnd()) {
+        if (line_[at_] == '"') {
+            ReadQuoted();
+        } else {
+            at_ += std::max(PeekWord().size(), std::size_t{1});
+        }
+        to = at_;
+    }
+    return line_.substr(from, to - from);
+}
+
+bool EqualsIgnoreCase(std::string_view a, std::string_view b) {
+    const auto same = [](char x, char y) { return Lower(x) == Lower(y); };
+    return std::equal(a.begin(), a.end(), b.begin(), b.end(), same);
+}
+
+std::optional<std::string> ClosestMatch(std::span<const char* const> words, std::string_view word) {
+    constexpr std::size_t kLongestWord = 32;  // Longer words are not typos and are slow to compare.
+    if (word.empty() || word.size() > kLongestWord) return std::nullopt;
+
+    const std::size_t allowed = word.size() <= 3 ? 1 : 2;
+    std::optional<std::string> nearest;
+    std::size_t best = allowed + 1;
+    for (const char* candidate : words) {
+        const std::size_t distance = EditDistance(word, candidate);
+        if (distance >= best) continue;
+        best = distance;
+        nearest = candidate;
+    }
+    return nearest;
+}
+
+LocalizedText DidYouMean(const std::optional<std::string>& nearest) {
+    if (!nearest.has_value()) return {};
+    return FormatText(_("; did you mean \"{word}\"?"), {{"word", *nearest}});
+}
+
+LocalizedText JoinWithOr(std::span<const char* const> words) {
+    LocalizedText list;
+    for (const char* const word : words) {
+        if (list.empty()) {
+            list = LocalizedText(std::string(word));
+        } else {
+            const bool last = word == words.back();
+            list = FormatText(last ? _("{first} or {last}") : _("{first}, {last}"),
+                              {{"first", std::move(list)}, {"last", word}});
+        }
+    }
+    return list;
+}
+
+std::optional<std::size_t> FindBadUtf8(std::string_view text) {
+    for (std::size_t at = 0; at < text.size();) {
+        const auto byte = [&](std::size_t i) { return static_cast<unsigned char>(text[i]); };
+        const unsigned first = byte(at);
+        const std::size_t length = first < 0x80 ? 1 : first < 0xE0 ? 2 : first < 0xF0 ? 3 : 4;
+        if ((first >= 0x80 && first < 0xC2) || first > 0xF4 || at + length > text.size()) return at;
+        for (std::size_t i = 1; i < length; ++i) {
+            if (IsUtf8LeadByte(text[at + i])) return at;
+        }
+        // Reject overlong encodings, surrogates and code points above U+10FFFF.
+        const unsigned second = length > 1 ? byte(at + 1) : 0;
+        if ((first == 0xE0 && second < 0xA0) || (first == 0xED && second > 0x9F) ||
+            (first == 0xF0 && second < 0x90) || (first == 0xF4 && second > 0x8F)) {
+            return at;
+        }
+        at += length;
+    }
+    return std::nullopt;
+}
+
+int ColumnAt(std::string_view line, std::size_t at) {
+    const std::string_view before = line.substr(0, at);
+    return 1 + static_cast<int>(std::count_if(before.begin(), before.end(), IsUtf8LeadByte));
+}
+
+// ---- Numbers, durations, percentages and user-chosen names ----
+
+namespace {
+
+constexpr MsgId kDurationForm = _("a length of time like 250us, 12.5ms or 2s");
+constexpr MsgId kTooLargeMessage = _("{word} is too large; {most} is the most here");
+
+bool AllDigits(std::string_view text) {
+    return !text.empty() && std::all_of(text.begin(), text.end(), IsDigit);
+}
+
+// Returns the value of `digits`, saturating at max + 1. REQUIRES: max < 2^60.
+std::uint64_t DigitsValue(std::string_view digits, std::uint64_t max) {
+    std::uint64_t value = 0;
+    for (const char c : digits) {
+        value = value * 10 + static_cast<std::uint64_t>(c - '0');
+        if (value > max) return max + 1;
+    }
+    return value;
+}
+
+// A decimal such as "12.5" as an exact fixed-point number, in units of 1/scale.
+struct Scaled {
+    enum class Fault : std::uint8_t { kNone, kNoNumber, kTooFine, kTooLarge };
+    Fault fault = Fault::kNone;
+    std::int64_t value = 0;
+};
+
+Scaled Scale(std::string_view text, std::int64_t scale, std::int64_t max) {
+    const std::size_t dot = std::min(text.find('.'), text.size());
+    const std::string_view whole = text.substr(0, dot);
+    const std::string_view rest = dot < text.size() ? text.substr(dot + 1) : std::string_view("0");
+    if (!AllDigits(whole) || !AllDigits(rest)) return {Scaled::Fault::kNoNumber, 0};
+
+    const std::uint64_t wholes = DigitsValue(whole, static_cast<std::uint64_t>(max));
+    if (wholes > static_cast<std::uint64_t>(max / scale)) return {Scaled::Fault::kTooLarge, 0};
+    std::int64_t value = static_cast<std::int64_t>(wholes) * scale;
+    std::int64_t unit = scale;
+    for (const char c : rest) {
+        if (unit == 1 && c != '0') return {Scaled::Fault::kTooFine, 0};
+        if (unit == 1) continue;
+        unit /= 10;
+        value += unit * (c - '0');
+    }
+    if (value > max) return {Scaled::Fault::kTooLarge, 0};
+    return {Scaled::Fault::kNone, value};
+}
+
+struct TimeUnit {
+    std::string_view name;
+    Micros length;
+};
+constexpr std::array<TimeUnit, 3> kUnits = {{{"us", 1}, {"ms", kMillisecond}, {"s", kSecond}}};
+
+// Parses `word` as a duration. `at` is its byte offset, for errors.
+Micros DurationFrom(TokenReader& reader, std::string_view word, std::size_t at, Micros max) {
+    if (word == "0") return 0;
+    for (const TimeUnit& unit : kUnits) {
+        if (word.size() <= unit.name.size()) continue;
+        const std::size_t split = word.size() - unit.name.size();
+        if (!EqualsIgnoreCase(word.substr(split), unit.name)) continue;
+        const Scaled scaled = Scale(word.substr(0, split), unit.length, max);
+        if (scaled.fault == Scaled::Fault::kNone) return scaled.value;
+        if (scaled.fault == Scaled::Fault::kTooFine) {
+            reader.Fail(at, FormatText(_("{word} is finer than a microsecond"), {{"word", word}}));
+        }
+        if (scaled.fault == Scaled::Fault::kTooLarge) {
+            reader.Fail(at, FormatText(_("{word} is too long; {most} is the most here"),
+                                       {{"word", word}, {"most", PrintDuration(max)}}));
+        }
+    }
+    reader.Fail(at, FormatText(_("expected {form}, found \"{word}\""),
+                               {{"form", kDurationForm}, {"word", word}}));
+    return 0;
+}
+
+// The description and the minimum of a decimal factor.
+struct FactorForm {
+    MsgId what;
+    MsgId with_examples;
+    PartsPerMillion least;
+};
+
+PartsPerMillion ReadFactor(TokenReader& reader, const FactorForm& form) {
+    const std::size_t at = reader.Offset();
+    const std::string_view word = reader.PeekWord();
+    const Scaled scaled = Scale(word, kRatioOne, kRateMax);
+    if (scaled.fault == Scaled::Fault::kNoNumber) {
+        reader.FailExpected(form.with_examples);
+    } else if (scaled.fault == Scaled::Fault::kTooFine) {
+        reader.Fail(
+            at, FormatText(_("{word} is too fine; six decimals are the most"), {{"word", word}}));
+    } else if (scaled.fault == Scaled::Fault::kTooLarge || scaled.value < form.least) {
+        reader.Fail(at, FormatText(_("{word} is out of range; {what} is {least} to {most}"),
+                                   {{"word", word},
+                                    {"what", form.what},
+                                    {"least", PrintRate(form.least)},
+                                    {"most", PrintRate(kRateMax)}}));
+    }
+    reader.TakeAnyWord();
+    return reader.failed() ? kRatioOne : scaled.value;
+}
+
+void RequireAtLeast(TokenReader& reader, Micros value, Micros min, std::size_t at) {
+    if (value < min) {
+        reader.Fail(at,
+                    FormatText(_("{value} is too short; {least} is the least here"),
+                               {{"value", PrintDuration(value)}, {"least", PrintDuration(min)}}));
+    }
+}
+
+// Returns `title`. Fails at offset `at` if it has no visible character or is too long.
+std::string ValidateName(TokenReader& reader, std::string title, std::size_t at) {
+    const auto seen = [](char c) { return static_cast<unsigned char>(c) > 0x20 && c != 0x7f; };
+    if (std::none_of(title.begin(), title.end(), seen)) {
+        reader.Fail(at, _("a name needs at least one character that can be seen"));
+    }
+    const auto length = static_cast<std::size_t>(ColumnAt(title, title.size()) - 1);
+    if (length > kNameLengthMax) {
+        reader.Fail(at, FormatText(_("this name has {length} characters; {most} are the most"),
+                                   {{"length", length}, {"most", kNameLengthMax}}));
+    }
+    return title;
+}
+
+}  // namespace
+
+std::uint64_t ReadNumber(TokenReader& reader, const MsgId& what, std::uint64_t max) {
+    const std::size_t at = reader.Offset();
+    const std::string_view word = reader.PeekWord();
+    if (!AllDigits(word)) {
+        reader.FailExpected(what);
+        return 0;
+    }
+    reader.TakeAnyWord();
+    const std::uint64_t value = DigitsValue(word, max);
+    if (value <= max) return value;
+    reader.Fail(at, FormatText(kTooLargeMessage, {{"word", word}, {"most", max}}));
+    return 0;
+}
+
+std::uint32_t ReadCount(TokenReader& reader, const MsgId& what, std::uint32_t min) {
+    const std::size_t at = reader.Offset();
+    const auto count = static_cast<std::uint32_t>(ReadNumber(reader, what, kCountMax));
+    if (count < min) {
+        reader.Fail(at, FormatText(_("{count} is too small; {least} is the least here"),
+                                   {{"count", count}, {"least", min}}));
+    }
+    return count;
+}
+
+std::uint32_t ReadCountOrOne(TokenReader& reader) {
+    return reader.AtEnd() ? 1 : ReadCount(reader, kANumber);
+}
+
+std::int64_t ReadSignedInteger(TokenReader& reader) {
+    const std::size_t at = reader.Offset();
+    const std::string_view word = reader.PeekWord();
+    const bool minus = word.starts_with('-');
+    const std::string_view digits = minus ? word.substr(1) : word;
+    if (!AllDigits(digits)) {
+        reader.FailExpected(_("a whole number"));
+        return 0;
+    }
+    reader.TakeAnyWord();
+    const std::uint64_t value = DigitsValue(digits, kNumberMax);
+    if (value > kNumberMax) {
+        reader.Fail(at, FormatText(kTooLargeMessage, {{"word", word}, {"most", kNumberMax}}));
+        return 0;
+    }
+    const auto amount = static_cast<std::int64_t>(value);
+    return minus ? -amount : amount;
+}
+
+Micros ReadDuration(TokenReader& reader, Micros min, Micros max) {
+    const std::size_t at = reader.Offset();
+    std::string word(reader.PeekWord());
+    if (word.empty()) {
+        reader.FailExpected(kDurationForm);
+        return 0;
+    }
+    reader.TakeAnyWord();
+    // Also accept "412.6 ms", which is how the GUI displays times.
+    if (word.find_first_not_of("0123456789.") == std::string::npos) {
+        for (const TimeUnit& unit : kUnits) {
+            if (EqualsIgnoreCase(reader.PeekWord(), unit.name)) word += reader.TakeAnyWord();
+        }
+    }
+    const Micros value = DurationFrom(reader, word, at, max);
+    RequireAtLeast(reader, value, min, at);
+    return value;
+}
+
+Range ReadRange(TokenReader& reader, Micros min) {
+    const std::size_t at = reader.Offset();
+    const std::string_view word = reader.PeekWord();
+    const std::size_t dots = word.find("..");
+    if (word.empty() || dots == std::string_view::npos) {
+        const Micros value = ReadDuration(reader, min);
+        return {value, value};
+    }
+    const std::size_t second = at + dots + 2;
+    const Range range = {DurationFrom(reader, word.substr(0, dots), at, kDurationMax),
+                         DurationFrom(reader, word.substr(dots + 2), second, kDurationMax)};
+    reader.TakeAnyWord();
+    RequireAtLeast(reader, range.low, min, at);
+    if (range.low > range.high) {
+        reader.Fail(at, FormatText(_("{word} runs backwards; the shorter length comes first"),
+                                   {{"word", word}}));
+        return {};
+    }
+    return range;
+}
+
+PartsPerMillion ReadPercentage(TokenReader& reader) {
+    constexpr PartsPerMillion kPercent = kRatioOne / 100;
+    const std::size_t at = reader.Offset();
+    const std::string_view word = reader.PeekWord();
+    Scaled scaled{Scaled::Fault::kNoNumber, 0};
+    if (word.ends_with('%')) scaled = Scale(word.substr(0, word.size() - 1), kPercent, kRatioOne);
+    if (word == "0") scaled = {};
+    switch (scaled.fault) {
+        case Scaled::Fault::kNone:
+            break;
+        case Scaled::Fault::kNoNumber:
+            reader.FailExpected(_("a percentage like 5% or 0.1%"));
+            break;
+        case Scaled::Fault::kTooFine:
+            reader.Fail(at, FormatText(_("{word} is too fine; four decimals are the most"),
+                                       {{"word", word}}));
+            break;
+        case Scaled::Fault::kTooLarge:
+            reader.Fail(at, FormatText(_("{word} is more than 100%"), {{"word", word}}));
+            break;
+    }
+    reader.TakeAnyWord();
+    return scaled.value;
+}
+
+PartsPerMillion ReadRate(TokenReader& reader) {
+    return ReadFactor(reader, {_("a rate"), _("a rate like 1.5 or 0.9"), kRateMin});
+}
+
+PartsPerMillion ReadRatio(TokenReader& reader) {
+    return ReadFactor(reader, {_("a bound"), _("a bound like 4 or 1.25"), kRatioOne});
+}
+
+std::string ReadBranchName(TokenReader& reader, const MsgId& what) {
+    const std::size_t at = reader.Offset();
+    return ValidateName(reader, reader.TakeName(what), at);
+}
+
+std::string ReadBookmark(TokenReader& reader, const MsgId& what) {
+    const std::size_t at = reader.Offset();
+    return ValidateName(reader, reader.TakeText(what), at);
+}
+
+// ---- Servers, clients, sets and configurations ----
+
+namespace {
+
+// Returns the digits of "S12" or "C3"; empty if `word` is not `letter` followed by digits.
+std::string_view DigitsIn(std::string_view word, char letter) {
+    if (word.empty() || Lower(word[0]) != Lower(letter) || !AllDigits(word.substr(1))) return {};
+    return word.substr(1);
+}
+
+// Returns 0 if the digits are not a valid id.
+std::uint32_t IdFrom(std::string_view digits) {
+    constexpr std::uint64_t kMost = std::numeric_limits<std::uint32_t>::max();
+    const std::uint64_t value = DigitsValue(digits, kMost);
+    return value > kMost ? 0 : static_cast<std::uint32_t>(value);
+}
+
+void OfferServers(TokenReader& reader) {
+    for (std::uint32_t i = 1; i <= reader.names().servers; ++i) {
+        reader.AddCompletion(PrintServer(NodeId{i}));
+    }
+}
+
+LocalizedText DescribeServerRange(const ParseContext& names) {
+    if (names.servers == 1) return _("S1");
+    return FormatText(_("S1 to S{last}"), {{"last", names.servers}});
+}
+
+bool IsIn(const std::vector<NodeId>& set, NodeId id) {
+    return std::find(set.begin(), set.end(), id) != set.end();
+}
+
+}  // namespace
+
+bool NextIsServer(TokenReader& reader) {
+    OfferServers(reader);
+    return !DigitsIn(reader.PeekWord(), 'S').empty();
+}
+
+NodeId ReadServer(TokenReader& reader, ServerScope may) {
+    OfferServers(reader);
+    const std::uint32_t next = reader.names().servers + 1;
+    const bool grows = may == ServerScope::kExistingOrNext && next <= kServersMax;
+    if (grows) reader.AddCompletion(PrintServer(NodeId{next}));
+    const std::size_t at = reader.Offset();
+    const std::string_view digits = DigitsIn(reader.PeekWord(), 'S');
+    if (digits.empty()) {
+        reader.FailExpected(FormatText(_("a server ({servers})"),
+                                       {{"servers", DescribeServerRange(reader.names())}}));
+        return {};
+    }
+    const std::string name = "S" + std::string(digits);
+    const std::uint32_t number = IdFrom(digits);
+    reader.TakeAnyWord();
+    if (grows && number == next) {
+        reader.AddServer();
+        return NodeId{number};
+    }
+    if (number == 0 || number >= next) {
+        reader.Fail(
+            at,
+            FormatText(grows ? _("no server {name}; this cluster has {servers}, and a new one "
+                                 "gets the next number")
+                             : _("no server {name}; this cluster has {servers}"),
+                       {{"name", name}, {"servers", DescribeServerRange(reader.names())}}),
+            SyntaxError::Code::kUnknown);
+        return {};
+    }
+    return NodeId{number};
+}
+
+NodeId ReadAnyServer(TokenReader& reader) {
+    OfferServers(reader);
+    const std::uint32_t number = IdFrom(DigitsIn(reader.PeekWord(), 'S'));
+    if (number == 0) {
+        reader.FailExpected(_("a server like S3"));
+        return {};
+    }
+    reader.TakeAnyWord();
+    return NodeId{number};
+}
+
+ServerPair ReadPair(TokenReader& reader, bool arrow_allowed) {
+    ServerPair pair;
+    pair.from = ReadServer(reader);
+    pair.one_way = arrow_allowed && reader.TakeSymbol("->");
+    const std::size_t at = reader.Offset();
+    pair.to = ReadServer(reader);
+    if (pair.from == pair.to) {
+        reader.Fail(
+            at, About(pair.to, _("{server} has no link to itself; another server stands here")));
+    }
+    return pair;
+}
+
+ClientId ReadClient(TokenReader& reader) {
+    for (const char* const usual : {"C1", "C2", "C3"}) reader.AddCompletion(usual);
+    const std::size_t at = reader.Offset();
+    const std::string_view digits = DigitsIn(reader.PeekWord(), 'C');
+    if (digits.empty()) {
+        reader.FailExpected(_("a client like C1"));
+        return {};
+    }
+    const std::uint32_t number = IdFrom(digits);
+    const std::string name = "C" + std::string(digits);
+    reader.TakeAnyWord();
+    if (number == 0 || number > kClientsMax) {
+        reader.Fail(at, FormatText(_("no client {name}; clients are C1 to C{last}"),
+                                   {{"name", name}, {"last", kClientsMax}}));
+    }
+    return ClientId{number};
+}
+
+std::vector<NodeId> ReadSet(TokenReader& reader, bool may_be_empty, ServerScope may) {
+    if (!reader.TakeSymbol("{")) {
+        reader.FailExpected(_("a set of servers like {S1 S2}"));
+        return {};
+    }
+    std::vector<NodeId> set;
+    while (!reader.failed() && !reader.NextIs('}')) {
+        if (!reader.AtEnd() && !NextIsServer(reader)) {
+            reader.FailExpected(_("a server or }"));
+        }
+        const std::size_t at = reader.Offset();
+        if (reader.AtEnd()) reader.FailExpected(_("}"));
+        const NodeId id = ReadServer(reader, may);
+        if (IsIn(set, id)) {
+            reader.Fail(at, About(id, _("{server} is in this set already")));
+        }
+        set.push_back(id);
+        reader.TakeSymbol(",");
+    }
+    if (set.empty() && !may_be_empty) {
+        reader.FailExpected(_("a server"));
+    }
+    reader.TakeSymbol("}");
+    std::sort(set.begin(), set.end());
+    return set;
+}
+
+Configuration ReadConfiguration(TokenReader& reader, bool may_be_empty) {
+    Configuration configuration;
+    configuration.voters = ReadSet(reader, may_be_empty);
+    if (reader.TakeSymbol("->")) {  // Old to new.
+        configuration.outgoing = std::move(configuration.voters);
+        configuration.voters = ReadSet(reader);
+    }
+    if (reader.TakeSymbol("+")) {
+        const std::size_t at = reader.Offset();
+        configuration.learners = ReadSet(reader);
+        for (const NodeId id : configuration.learners) {
+            // A learner may still be among the outgoing voters, while it is being demoted.
+            if (IsIn(configuration.voters, id)) {
+                reader.Fail(at, About(id, _("{server} cannot be a voter and a learner at once")));
+            }
+        }
+    }
+    return configuration;
+}
+
+// ---- Log entries: "1:x=1", "2:n+=5", "2:-x", "3:noop", "4:config{S1 S2}" ----
+
+namespace {
+
+constexpr MsgId kContentForm = _("what the entry holds, like x=1, n+=5, -x, noop or config{S1 S2}");
+
+// A client and a serial number in its session; 0 if omitted.
+struct Owner {
+    ClientId client{};
+    std::uint64_t serial = 0;
+};
+
+// Reads "C1" or "C1/7" after an "@".
+Owner ReadOwner(TokenReader& reader) {
+    const std::size_t at = reader.Offset();
+    const std::string_view word = reader.TakeAnyWord();
+    const std::size_t slash = std::min(word.find('/'), word.size());
+    TokenReader client(word.substr(0, slash), reader.names());
+    Owner owner{.client = ReadClient(client)};
+    bool wrong = client.failed();
+    if (slash < word.size()) {
+        TokenReader serial(word.substr(slash + 1), reader.names());
+        owner.serial = ReadNumber(serial, _("a serial number"));
+        wrong = wrong || owner.serial == 0;
+    }
+    if (wrong) {
+        reader.Fail(at, _("expected a client like C1 or C1/7 after @"));
+    }
+    return owner;
+}
+
+// Reads an optional "@C1/7" into `command`.
+void TakeOwner(TokenReader& reader, raft::Command& command) {
+    if (!reader.TakeAdjacent('@')) return;
+    const Owner owner = ReadOwner(reader);
+    command.client = owner.client;
+    command.serial = owner.serial;
+}
+
+Payload ReadDelete(TokenReader& reader) {
+    raft::Command command;
+    command.operation.kind = Operation::Kind::kDelete;
+    const std::string_view word = reader.TakeAnyWord().substr(1);
+    command.operation.key = word.empty() ? reader.TakeName(kAKey) : std::string(word);
+    TakeOwner(reader, command);
+    return command;
+}
+
+Payload ReadContent(TokenReader& reader) {
+    if (reader.PeekWord().starts_with('-')) return ReadDelete(reader);
+
+    const bool quoted = reader.NextIs('"');
+    std::string key = reader.TakeName(kContentForm);
+    const bool assigned = reader.AdjacentIs('=') || reader.AdjacentIs('+');
+    if (!quoted && !assigned) {
+        if (EqualsIgnoreCase(key, "noop")) return Noop{};
+        if (EqualsIgnoreCase(key, "config") && reader.AdjacentIs('{'))
+            return ReadConfiguration(reader);
+        if (EqualsIgnoreCase(key, "session") && reader.TakeAdjacent('@')) {
+            const Owner owner = ReadOwner(reader);
+            return OpenSession{owner.client, owner.serial};
+        }
+    }
+
+    raft::Command command;
+    command.operation.key = std::move(key);
+    if (reader.TakeAdjacent('+')) command.operation.kind = Operation::Kind::kIncrement;
+    if (!reader.TakeAdjacent('=')) {
+        reader.FailExpected(_("= and a value right after the key"));
+    }
+    if (command.operation.kind == Operation::Kind::kIncrement) {
+        command.operation.amount = ReadSignedInteger(reader);
+    } else {
+        command.operation.value = reader.TakeName(kAValue);
+    }
+    TakeOwner(reader, command);
+    return command;
+}
+
+}  // namespace
+
+Term ReadEntryTerm(TokenReader& reader) {
+    const std::size_t at = reader.Offset();
+    const Term term = ReadNumber(reader, _("an entry like 1:x=1"));
+    if (term == 0) {
+        reader.Fail(at, _("no entry is of term 0; terms of entries begin at 1"));
+    }
+    return term;
+}
+
+Entry ReadEntryAfterTerm(TokenReader& reader, Term term) {
+    Payload payload = ReadContent(reader);
+    if (std::holds_alternative<Noop>(payload)) return {term, nullptr};
+    return {term, std::make_shared<const Payload>(std::move(payload))};
+}
+
+std::vector<Entry> ReadEntries(TokenReader& reader) {
+    if (!reader.TakeSymbol("[")) {
+        reader.FailExpected(_("entries like [1:x=1 2:noop]"));
+    }
+    std::vector<Entry> entries;
+    while (!reader.failed() && !reader.TakeSymbol("]")) {
+        if (reader.AtEnd()) reader.FailExpected(_("]"));
+        const Term term = ReadEntryTerm(reader);
+        // A bare term is a no-op, so that a log printed as terms can be parsed.
+        entries.push_back(reader.TakeAdjacent(':') ? ReadEntryAfterTerm(reader, term)
+                                                   : Entry{term});
+        reader.TakeSymbol(",");
+    }
+    return entries;
+}
+
+std::vector<LogItem> ReadLogItems(TokenReader& reader) {
+    std::vector<LogItem> items;
+    if (!reader.TakeSymbol("[")) {
+        reader.FailExpected(_("a log like [1 1 2] or [1:x=1 2:noop]"));
+    }
+    while (!reader.failed() && !reader.TakeSymbol("]")) {
+        if (reader.AtEnd()) reader.FailExpected(_("]"));
+        LogItem item{.term = ReadEntryTerm(reader)};
+        if (reader.TakeAdjacent(':')) item.entry = ReadEntryAfterTerm(reader, item.term);
+        items.push_back(std::move(item));
+        reader.TakeSymbol(",");
+    }
+    return items;
+}
+
+// ---- Message types, filters and conditions ----
+
+namespace {
+
+// Reads the rest of "sent AppendEntries S1 S3". An arrow may precede the receiver, with or without
+// a sender.
+void ReadMessageFact(TokenReader& reader, Fact& fact) {
+    fact.type = ReadMessageType(reader);
+    if (NextIsServer(reader)) fact.from = ReadAnyServer(reader);
+    if (reader.TakeSymbol("->") || NextIsServer(reader)) fact.to = ReadServer(reader);
+}
+
+// Reads an optional property name in any language and returns its English name. "Liveness" means a
+// stall.
+std::string ReadProperty(TokenReader& reader) {
+    std::array<const char*, kProperties + 1> names{};
+    names.back() = kLivenessName;
+    for (std::size_t i = 0; i < kProperties; ++i) names.at(i) = NameOf(static_cast<Property>(i));
+    for (const char* const name : names) reader.AddCompletion(PrintText(name));
+
+    if (!reader.NextIs('"')) return {};
+    const std::size_t at = reader.Offset();
+    const std::string text = reader.TakeText(_("the name of a property"));
+    for (std::size_t language = 0; language < Languages().size(); ++language) {
+        for (std::size_t i = 0; i < kProperties; ++i) {
+            const MsgId said = NamesOf(static_cast<Property>(i));
+            if (EqualsIgnoreCase(said.In(static_cast<Language>(language)), text))
+                return names.at(i);
+        }
+    }
+    if (text.empty() || EqualsIgnoreCase(text, kLivenessName))
+        return text.empty() ? text : kLivenessName;
+    reader.Fail(at, FormatText(_("no property is called {name}; there are {names}"),
+                               {{"name", PrintText(text)}, {"names", JoinWithOr(names)}}));
+    return {};
+}
+
+void ReadHeldEntry(TokenReader& reader, Fact& fact) {
+    fact.kind = Fact::Kind::kHolds;
+    const Term term = ReadEntryTerm(reader);
+    if (!reader.TakeAdjacent(':')) reader.FailExpected(_("an entry like 2:x=2"));
+    fact.log = {{term, ReadEntryAfterTerm(reader, term)}};
+}
+
+void ReadServerFact(TokenReader& reader, Fact& fact) {
+    fact.server = ReadServer(reader);
+    if (reader.TakeWord("holds")) {
+        ReadHeldEntry(reader, fact);
+    } else if (reader.TakeWord("term")) {
+        fact.kind = Fact::Kind::kServerTerm;
+        fact.number = ReadNumber(reader, kATerm);
+    } else if (reader.TakeWord("commit")) {
+        fact.kind = Fact::Kind::kServerCommit;
+        fact.number = ReadNumber(reader, kAnIndex);
+    } else if (reader.TakeWord("applied")) {
+        fact.kind = Fact::Kind::kServerApplied;
+        fact.number = ReadNumber(reader, kAnIndex);
+    } else if (reader.TakeWord("voted")) {
+        fact.kind = Fact::Kind::kVoted;
+        fact.to = ReadServer(reader);
+    } else if (reader.TakeWord("next")) {
+        fact.kind = Fact::Kind::kNext;
+        fact.to = ReadServer(reader);
+        fact.number = ReadNumber(reader, kAnIndex);
+    } else if (reader.TakeWord("match")) {
+        fact.kind = Fact::Kind::kMatch;
+        fact.to = ReadServer(reader);
+        fact.number = ReadNumber(reader, kAnIndex);
+    } else if (reader.TakeWord("timer")) {
+        fact.kind = Fact::Kind::kTimer;
+        fact.number = static_cast<std::uint64_t>(ReadDuration(reader));
+    } else {
+        std::vector<const char*> words = AllEnumNames<Fact::RoleWord>();
+        // These never match; they are only listed in the error message.
+        words.insert(words.end(), {"term N", "commit N", "applied N", "holds ENTRY", "voted S",
+                                   "next S N", "match S N", "timer TIME"});
+        fact.kind = Fact::Kind::kRole;
+        fact.role = static_cast<Fact::RoleWord>(reader.TakeOneOf(words));
+    }
+}
+
+Fact ReadFact(TokenReader& reader) {
+    Fact fact;
+    while (reader.TakeWord("not")) fact.negated = !fact.negated;
+
+    if (reader.TakeWord("no")) {
+        if (!reader.TakeWord("leader")) reader.FailExpected(_("leader", "a word to be typed"));
+        fact.kind = Fact::Kind::kLeader;
+        fact.negated = !fact.negated;
+    } else if (reader.TakeWord("leader")) {
+        if (NextIsServer(reader)) {
+            fact.kind = Fact::Kind::kLeaderIs;
+            fact.server = ReadServer(reader);
+        } else if (reader.TakeWord("holds")) {
+            ReadHeldEntry(reader, fact);
+        }
+    } else if (reader.TakeWord("leaders")) {
+        fact.kind = Fact::Kind::kLeaders;
+        fact.number = ReadCount(reader, _("the number of leaders"), 0);
+    } else if (reader.TakeWord("running")) {
+        fact.kind = Fact::Kind::kRunning;
+        fact.number = ReadCount(reader, _("the number of servers that run"), 0);
+    } else if (reader.TakeWord("waiting")) {
+        fact.kind = Fact::Kind::kWaiting;
+        fact.number = static_cast<std::uint64_t>(ReadDuration(reader));
+    } else if (reader.TakeWord("answered")) {
+        fact.kind = Fact::Kind::kAnswered;
+    } else if (reader.TakeWord("log")) {
+        fact.kind = Fact::Kind::kLog;
+        fact.server = ReadServer(reader);
+        fact.log = ReadLogItems(reader);
+    } else if (reader.TakeWord("term")) {
+        fact.kind = Fact::Kind::kTerm;
+        fact.number = ReadNumber(reader, kATerm);
+    } else if (reader.TakeWord("commit")) {
+        fact.kind = Fact::Kind::kCommit;
+        fact.number = ReadNumber(reader, kAnIndex);
+    } else if (reader.TakeWord("idle")) {
+        fact.kind = Fact::Kind::kIdle;
+    } else if (reader.TakeWord("sent")) {
+        fact.kind = Fact::Kind::kSent;
+        ReadMessageFact(reader, fact);
+    } else if (reader.TakeWord("delivered")) {
+        fact.kind = Fact::Kind::kDelivered;
+        ReadMessageFact(reader, fact);
+    } else if (reader.TakeWord("violation")) {
+        fact.kind = Fact::Kind::kViolation;
+        fact.name = ReadProperty(reader);
+    } else if (NextIsServer(reader)) {
+        ReadServerFact(reader, fact);
+    } else {
+        reader.FailExpected(
+            _("a condition (leader, no leader, S1 leader, term 4, commit 3, idle, sent TYPE, "
+              "delivered TYPE, violation or not ...)"));
+    }
+    return fact;
+}
+
+}  // namespace
+
+std::optional<MessageType> TakeMessageType(TokenReader& reader) {
+    for (std::size_t i = 0; i < kMessageTypes; ++i) {
+        const auto type = static_cast<MessageType>(i);
+        if (reader.TakeWord(NameOf(type))) return type;
+    }
+    return std::nullopt;
+}
+
+MessageType ReadMessageType(TokenReader& reader) {
+    const std::optional<MessageType> type = TakeMessageType(reader);
+    if (type) return *type;
+
+    std::array<const char*, kMessageTypes> names{};
+    for (std::size_t i = 0; i < kMessageTypes; ++i)
+        names.at(i) = NameOf(static_cast<MessageType>(i));
+    reader.TakeOneOf(names, _("a message type"));
+    return {};
+}
+
+// The sender need not exist, because messages can be injected.
+MessageFilter ReadFilter(TokenReader& reader) {
+    MessageFilter filter;
+    filter.type = TakeMessageType(reader);
+    if (NextIsServer(reader)) {
+        filter.from = ReadAnyServer(reader);
+        if (!reader.TakeSymbol("->")) reader.FailExpected(kAnArrow);
+        if (NextIsServer(reader)) filter.to = ReadServer(reader);
+    } else if (reader.TakeSymbol("->")) {
+        filter.to = ReadServer(reader);
+    }
+    return filter;
+}
+
+MessageSelector ReadSelector(TokenReader& reader) {
+    MessageSelector selector;
+    if (reader.NextIs('#')) {
+        const std::size_t at = reader.Offset();
+        TokenReader digits(reader.TakeMessageId(), reader.names());
+        selector.id = ReadNumber(digits, _("a message like #17"));
+        if (digits.failed()) reader.Fail(at, digits.error()->text);
+        return selector;
+    }
+    selector.filter = ReadFilter(reader);
+    selector.which = reader.TakeOptionalEnum<MessageSelector::Which>().value_or(selector.which);
+    return selector;
+}
+
+ScreenTargets ReadObjectRefs(TokenReader& reader) {
+    ScreenTargets things;
+    while (NextIsServer(reader)) things.servers.push_back(ReadServer(reader));
+    if (!things.servers.empty()) return things;
+    while (reader.TakeWord("log")) {
+        const NodeId server = ReadServer(reader);
+        things.entries.push_back({server, ReadNumber(reader, kAnIndex)});
+    }
+    if (!things.entries.empty()) return things;
+    if (const auto type = TakeMessageType(reader)) {
+        things.messages = ReadFilter(reader);
+        things.messages->type = type;
+    }
+    return things;
+}
+
+LocalizedText ReadLocalizedText(TokenReader& reader) {
+    constexpr MsgId kText = _("a text in double quotes");
+    LocalizedText phrase(reader.TakeText(kText));
+    for (std::size_t i = 1; i < Languages().size(); ++i) {
+        if (!reader.TakeWord(Languages()[i])) continue;
+        phrase.Write(static_cast<Language>(i), reader.TakeText(kText));
+    }
+    return phrase;
+}
+
+Condition ReadCondition(TokenReader& reader) {
+    Condition condition;
+    do {
+        condition.facts.push_back(ReadFact(reader));
+    } while (!reader.failed() && reader.TakeWord("and"));
+    return condition;
+}
+
+std::vector<std::string_view> SplitWords(std::string_view text) {
+    constexpr std::string_view kBetweenWords = " \t\r\n";
+    std::vector<std::string_view> words;
+    for (std::size_t at = 0; (at = text.find_first_not_of(kBetweenWords, at)) != text.npos;) {
+        const std::size_t end = std::min(text.find_first_of(kBetweenWords, at), text.size());
+        words.push_back(text.substr(at, end - at));
+        at = end;
+    }
+    return words;
+}
+
+}  // namespace raft::sim

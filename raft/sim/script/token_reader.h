@@ -1,0 +1,238 @@
+// The tokenizer of the command language, and parsers for the values that commands take.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <variant>
+#include <vector>
+
+#include "raft/protocol/entry.h"
+#include "raft/sim/cluster/command.h"
+#include "raft/sim/cluster/time.h"
+#include "raft/sim/script/script.h"
+
+namespace raft::sim {
+
+// Reads one line token by token. The line must outlive the reader.
+//
+// Errors are sticky: after the first one the reader behaves as if at the end of the line. Callers
+// can therefore keep reading, receive defaults, and check `failed()` once at the end.
+//
+// The reader also drives autocompletion. If the line contains `kCursor`, every token that would be
+// accepted there is added to the vector given to the constructor, so each command's parser is its
+// own completer.
+class TokenReader {
+  public:
+    static constexpr char kCursor = '\x01';
+
+    TokenReader(std::string_view line, ParseContext names,
+                std::vector<std::string>* completions = nullptr)
+        : line_(line), names_(names), completions_(completions) {}
+
+    // Adds `word` as a completion if the reader is at `kCursor`; otherwise does nothing.
+    void AddCompletion(std::string word);
+
+    [[nodiscard]] ParseContext names() const { return names_; }
+    // Makes the next unused server id valid for the rest of the line.
+    void AddServer() { names_.servers += 1; }
+    [[nodiscard]] std::string_view line() const { return line_; }
+
+    // ---- Errors ----
+
+    struct Error {
+        std::size_t at = 0;  // Byte offset in the line.
+        LocalizedText text{};
+        SyntaxError::Code code = SyntaxError::Code::kSyntax;
+    };
+    // Records an error at byte offset `at`, unless there already is one.
+    void Fail(std::size_t at, LocalizedText text,
+              SyntaxError::Code code = SyntaxError::Code::kSyntax);
+    // Fails with "expected WHAT, found ..." about the next token, followed verbatim by `hint`.
+    void FailExpected(const LocalizedText& what, const LocalizedText& hint = {});
+    void FailDuplicate(std::size_t at, std::string_view word);
+    [[nodiscard]] const std::optional<Error>& error() const { return error_; }
+    [[nodiscard]] bool failed() const { return error_.has_value(); }
+
+    // ---- Lookahead; each function skips whitespace first ----
+
+    // Returns true if only a comment is left, or after an error.
+    [[nodiscard]] bool AtEnd();
+    // Returns the byte offset of the next token.
+    [[nodiscard]] std::size_t Offset();
+    // Returns the next word without consuming it; empty if the next token is not a word.
+    [[nodiscard]] std::string_view PeekWord();
+    [[nodiscard]] bool NextIs(char sign);
+
+    // ---- Consuming; on a mismatch these return false or empty and consume nothing ----
+
+    bool TakeWord(std::string_view word);  // Ignores case.
+    // Like `TakeWord`, for a keyword that may occur once. Sets `said`; fails if it was set.
+    bool TakeOnce(std::string_view word, bool& said);
+    std::string_view TakeAnyWord();
+    bool TakeSymbol(std::string_view sign);  // For example "->", "{" or "=".
+    // Consumes `sign` only if it directly follows the previous token, without whitespace.
+    bool TakeAdjacent(char sign);
+    [[nodiscard]] bool AdjacentIs(char sign) const;
+    // Consumes a message id such as "#17" and returns its digits.
+    std::string_view TakeMessageId();
+    // Returns a quoted string or a bare word. Otherwise fails; `what` describes what was expected.
+    std::string TakeName(const MsgId& what);
+    // Returns a quoted string, unescaped. Otherwise fails.
+    std::string TakeText(const MsgId& what);
+    // Returns the index of the next word in `words`. Otherwise fails, listing them, and returns 0.
+    std::size_t TakeOneOf(std::span<const char* const> words, const MsgId& what = {});
+    // Like `TakeOneOf`, for the enumerators of `Kind` as `NameOf` spells them.
+    template <class Kind>
+    Kind TakeEnum(const MsgId& what = {}) {
+        return static_cast<Kind>(TakeOneOf(AllEnumNames<Kind>(), what));
+    }
+    // Like `TakeEnum`, but returns nullopt instead of failing.
+    template <class Kind>
+    std::optional<Kind> TakeOptionalEnum() {
+        for (int i = 0; NameOf(static_cast<Kind>(i)) != nullptr; ++i) {
+            if (TakeWord(NameOf(static_cast<Kind>(i)))) return static_cast<Kind>(i);
+        }
+        return std::nullopt;
+    }
+    // Fails unless the line ends here.
+    void TakeEnd();
+    // Returns the rest of the line verbatim, without a trailing comment.
+    std::string_view TakeRest();
+
+  private:
+    void SkipBlanks();
+    std::string ReadQuoted();
+
+    std::string_view line_;
+    ParseContext names_;
+    std::size_t at_ = 0;
+    std::optional<Error> error_{};
+    std::vector<std::string>* completions_ = nullptr;
+};
+
+// Returns the reader's error as a `SyntaxError` without a line number. REQUIRES: reader.failed().
+[[nodiscard]] SyntaxError ToSyntaxError(const TokenReader& reader);
+// Compares two strings, ignoring ASCII case.
+[[nodiscard]] bool EqualsIgnoreCase(std::string_view a, std::string_view b);
+// Returns the element of `words` that `word` is most likely a typo of: the closest within edit
+// distance 2 (1 for words of up to three characters), or nullopt.
+[[nodiscard]] std::optional<std::string> ClosestMatch(std::span<const char* const> words,
+                                                      std::string_view word);
+// Returns `; did you mean "crash"?`, or an empty text for nullopt.
+[[nodiscard]] LocalizedText DidYouMean(const std::optional<std::string>& nearest);
+// Joins `words` as "a, b or c".
+[[nodiscard]] LocalizedText JoinWithOr(std::span<const char* const> words);
+// Returns the byte offset of the first invalid UTF-8 sequence, or nullopt.
+[[nodiscard]] std::optional<std::size_t> FindBadUtf8(std::string_view text);
+// Returns the 1-based column, in code points, of byte offset `at`.
+[[nodiscard]] int ColumnAt(std::string_view line, std::size_t at);
+
+// ---- Value parsers ----
+//
+// Each consumes one value. On bad input it makes the reader fail, and its result is meaningless.
+// `what` describes the expected value in the error message.
+
+// Limits on values in a script. Larger ones could take hours or exhaust memory, so they are
+// rejected.
+constexpr Micros kDurationMax = 3600 * kSecond;
+constexpr Micros kScriptTimeMax = 1'000'000 * kSecond;  // Latest time for `at` and `goto`.
+constexpr std::uint32_t kCountMax = 100'000;
+constexpr PartsPerMillion kRateMin = kRatioOne / 1000;
+constexpr PartsPerMillion kRateMax = kRatioOne * 1000;
+
+// ---- Shared descriptions for "expected ..." errors ----
+
+inline constexpr MsgId kANumber = _("a number");
+inline constexpr MsgId kATerm = _("a term");
+inline constexpr MsgId kAnIndex = _("an index");
+inline constexpr MsgId kAKey = _("a key");
+inline constexpr MsgId kAValue = _("a value");
+inline constexpr MsgId kAnArrow = _("-> after the sender");
+
+// ---- Numbers ----
+
+std::uint64_t ReadNumber(TokenReader& reader, const MsgId& what, std::uint64_t max = kNumberMax);
+// Reads an integer in [min, kCountMax].
+std::uint32_t ReadCount(TokenReader& reader, const MsgId& what, std::uint32_t min = 1);
+// Like `ReadCount`, but returns 1 at the end of the line.
+std::uint32_t ReadCountOrOne(TokenReader& reader);
+// Reads an integer that may be negative.
+std::int64_t ReadSignedInteger(TokenReader& reader);
+// Reads "250us", "12.5ms", "2s" or "0".
+Micros ReadDuration(TokenReader& reader, Micros min = 0, Micros max = kDurationMax);
+// Reads "150ms..300ms", or a single duration for both ends.
+Range ReadRange(TokenReader& reader, Micros min = 0);
+// Reads "0.1%", up to 100%.
+PartsPerMillion ReadPercentage(TokenReader& reader);
+// Reads a decimal factor such as "1.5", in [kRateMin, kRateMax].
+PartsPerMillion ReadRate(TokenReader& reader);
+// Like `ReadRate`, but at least 1.
+PartsPerMillion ReadRatio(TokenReader& reader);
+
+// ---- Names of branches and bookmarks ----
+
+// A name needs a visible character and is at most `kNameLengthMax` characters long. Quotes are
+// optional for a branch and required for a bookmark.
+std::string ReadBranchName(TokenReader& reader, const MsgId& what);
+std::string ReadBookmark(TokenReader& reader, const MsgId& what);
+
+// ---- Servers and clients ----
+
+// Returns true if the next word has the form of a server id, whether or not that server exists.
+[[nodiscard]] bool NextIsServer(TokenReader& reader);
+// Which server ids are accepted.
+enum class ServerScope : std::uint8_t {
+    kExistingOnly,
+    kExistingOrNext,  // Also the next unused id, which is then valid for the rest of the line.
+};
+NodeId ReadServer(TokenReader& reader, ServerScope may = ServerScope::kExistingOnly);
+// Accepts any server id, because the sender of an injected message need not exist.
+NodeId ReadAnyServer(TokenReader& reader);
+// Two distinct servers: "S1 S2" or "S1 -> S2".
+struct ServerPair {
+    NodeId from{};
+    NodeId to{};
+    bool one_way = false;  // Written with an arrow.
+};
+ServerPair ReadPair(TokenReader& reader, bool arrow_allowed);
+ClientId ReadClient(TokenReader& reader);
+// Reads "{S1 S2}" and returns the ids in ascending order. A duplicate is an error.
+std::vector<NodeId> ReadSet(TokenReader& reader, bool may_be_empty = false,
+                            ServerScope may = ServerScope::kExistingOnly);
+// Reads "{S1 S2}", with learners "{S1 S2}+{S3}", or joint "{S1 S2}->{S2 S3}" (old, then new).
+Configuration ReadConfiguration(TokenReader& reader, bool may_be_empty = false);
+
+// ---- Entries ----
+
+// Reads the "x=1" of "1:x=1", after the caller has consumed the term and the colon.
+Entry ReadEntryAfterTerm(TokenReader& reader, Term term);
+Term ReadEntryTerm(TokenReader& reader);
+// Reads "[1:x=1 2:noop]". A bare term is a no-op entry.
+std::vector<Entry> ReadEntries(TokenReader& reader);
+// Reads a log pattern such as "[1 3]" or "[1:x=1 3]", in which a bare term matches any content.
+std::vector<LogItem> ReadLogItems(TokenReader& reader);
+
+// ---- Messages ----
+
+// Returns nullopt, without failing, if the next word is not a message type.
+std::optional<MessageType> TakeMessageType(TokenReader& reader);
+MessageType ReadMessageType(TokenReader& reader);
+// Reads "[TYPE] [S1 -> S3]". Either end of the arrow, or the whole filter, may be omitted.
+MessageFilter ReadFilter(TokenReader& reader);
+// Reads "#17", or a filter optionally followed by "first", "last" or "all".
+MessageSelector ReadSelector(TokenReader& reader);
+
+// ---- Conditions and lesson content ----
+
+Condition ReadCondition(TokenReader& reader);
+// Reads references to servers ("S1 S3"), entries ("log S1 2 log S2 2") or messages ("AppendEntries
+// S1 -> S3"). Returns an empty value, without failing, if there are none.
+ScreenTargets ReadObjectRefs(TokenReader& reader);
+// Reads an English text and its optional translations: "a text" zh "the same in Chinese".
+LocalizedText ReadLocalizedText(TokenReader& reader);
+
+}  // namespace raft::sim

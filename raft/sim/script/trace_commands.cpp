@@ -1,0 +1,205 @@
+// Parser, help entry, formatting and execution of the commands that replay an imported trace.
+#include "raft/sim/script/trace_commands.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "raft/sim/cluster/message_delivery.h"
+#include "raft/sim/cluster/print.h"
+#include "raft/sim/cluster/simulation.h"
+#include "raft/sim/script/command_table.h"
+
+namespace raft::sim {
+
+// ---- recorded ----
+
+static Command ParseRecorded(TokenReader& reader) {
+    BeginTrace begin{.logs = reader.TakeWord("logs")};
+    while (!reader.AtEnd()) begin.names.push_back(reader.TakeText(_("a server's name in quotes")));
+    return begin;
+}
+
+constexpr CommandSpec kRecordedCommand{
+    .word = "recorded",
+    .category = CommandCategory::kSetUp,
+    .usage = "recorded [logs] [\"NAME\"...]",
+    .sentence = _("Makes this the recording of a real run, as raftarium explain writes it."),
+    .example = "recorded \"db1\" \"db2\" \"db3\"",
+    .parts =
+        _("Nothing happens then but what is seen. With logs, entries and commits are known, too."),
+    .parse = &ParseRecorded,
+};
+
+std::string BeginTrace::Text() const {
+    std::string line = logs ? "recorded logs" : "recorded";
+    for (const std::string& name : names) line += " " + PrintText(name);
+    return line;
+}
+
+Outcome BeginTrace::Do(Simulation& sim) const {
+    if (sim.begun || sim.now > 0 || !sim.scheduled.empty() || !sim.givens.empty()) {
+        return Refused(_("recorded must come right after cluster"));
+    }
+    sim.recorded = {names, logs};
+    sim.recorded->names.resize(sim.servers.size());
+    sim.options.clock = DriveMode::kManual;
+    sim.servers.OnDriveModeChanged(sim, OptionName::kClock);
+    for (const Server& server : sim.servers)
+        sim.servers[server.id()].SetObservedState(ObservedServerState::kUnknown, {});
+    return std::nullopt;
+}
+
+// ---- seen ----
+
+static Observation::Sent ReadSeenSent(TokenReader& reader, NodeId from) {
+    Observation::Sent sent{ReadMessageType(reader), ReadServer(reader), ReadDuration(reader)};
+    if (!reader.TakeSymbol("{")) return sent;
+    sent.whole = Inject{{from, sent.to, 0, EmptyBody(sent.type)}};
+    ReadFields(reader, sent.whole->message, true);
+    return sent;
+}
+
+static Command ParseSeen(TokenReader& reader) {
+    Observation seen{.server = ReadServer(reader)};
+    seen.state = reader.TakeOptionalEnum<ObservedServerState>();
+    if (reader.TakeWord("term")) seen.term = ReadNumber(reader, kATerm);
+    if (reader.TakeWord("vote")) seen.vote = ReadServer(reader);
+    if (reader.TakeWord("log")) {
+        seen.first = ReadCount(reader, kAnIndex);
+        seen.entries = ReadEntries(reader);
+    }
+    if (reader.TakeWord("commit")) seen.commit = ReadNumber(reader, kAnIndex);
+    while (reader.TakeWord("sends")) seen.sent.push_back(ReadSeenSent(reader, seen.server));
+    if (reader.TakeWord("because")) {
+        seen.because =
+            static_cast<std::uint32_t>(ReadNumber(reader, kANumber, Observation::kBecauseMax));
+    }
+    seen.text = ReadLocalizedText(reader);
+    return seen;
+}
+
+constexpr CommandSpec kSeenCommand{
+    .word = "seen",
+    .category = CommandCategory::kSetUp,
+    .usage = "seen S1 [STATE] [term N] [vote S2] [log INDEX [ENTRIES]] [commit N] \"TEXT\"",
+    .sentence = _("In a recording: what a server's log says of this moment."),
+    .example = "seen S1 leader term 4 \"S1 won (db1.log:412).\"",
+    .parts =
+        _("STATE: follower, precandidate, candidate, leader, down, up, paused, unknown, cut, "
+          "healed.\nTerm 0 is one that is not known. Before the text can stand sends TYPE S2 TIME, "
+          "for a message\nthat takes that long, and because N, for the cause N such lines "
+          "before.\nBehind TIME can stand its fields, as in inject: {term=2 granted=true}."),
+    .parse = &ParseSeen,
+};
+
+std::string Observation::Text() const {
+    std::string line = "seen " + PrintServer(server);
+    if (state) line.append(" ").append(NameOf(*state));
+    if (term) line += " term " + std::to_string(*term);
+    line += PrintOptionalServer("vote", vote);
+    if (first > 0) line += " log " + std::to_string(first) + " " + PrintEntries(entries);
+    if (commit) line += " commit " + std::to_string(*commit);
+    for (const Sent& one : sent) {
+        line += " sends" + PrintOptionalServer(NameOf(one.type), one.to) + " " +
+                PrintDuration(one.takes);
+        if (one.whole) line += " {" + PrintFields(one.whole->message).erase(0, 1) + "}";
+    }
+    if (because > 0) line += " because " + std::to_string(because);
+    return line + " " + PrintPhrase(text);
+}
+
+static GivenState StateAfter(const Observation& seen, const Node& node) {
+    GivenState state{{{seen.term.value_or(node.current_term()), seen.vote}, node.log()},
+                     seen.commit.value_or(node.commit_index()),
+                     node.role()};
+    if (!seen.vote && state.disk.hard.term == node.current_term())
+        state.disk.hard.vote = node.voted_for();
+    if (seen.state && *seen.state <= ObservedServerState::kLeader)
+        state.role = static_cast<Role>(*seen.state);
+    if (seen.state == ObservedServerState::kDown || seen.state == ObservedServerState::kUnknown)
+        state.role = Role::kFollower;
+    if (seen.state == ObservedServerState::kDown) state.commit = 0;
+    if (seen.first > 0) state.disk.log.TruncateAfter(seen.first - 1);
+    for (const Entry& entry : seen.entries) state.disk.log.Append(entry);
+    state.commit = std::min(state.commit, state.disk.log.last_index());
+    return state;
+}
+
+// Synthesizes, for the safety monitor, the events that a simulated server would have emitted
+// between the two states.
+static std::vector<raft::Event> StepsBetween(const Observation& seen, const Node& before,
+                                             const GivenState& after) {
+    std::vector<raft::Event> steps;
+    const bool led =
+        before.role() == Role::kLeader && before.current_term() == after.disk.hard.term;
+    if (seen.first > 0 && seen.first <= before.log().last_index() && led) {
+        steps.emplace_back(LogChanged{LogReason::kConflict, seen.first, before.log().last_index()});
+    }
+    if (seen.first > 0)
+        steps.emplace_back(LogChanged{LogReason::kGiven, seen.first, after.disk.log.last_index()});
+    if (after.role == Role::kLeader && !led && after.disk.hard.term > 0)
+        steps.emplace_back(RoleChanged{.to = Role::kLeader});
+    const Index sure =
+        seen.first > 0 ? std::min(before.commit_index(), seen.first - 1) : before.commit_index();
+    if (after.commit > sure)
+        steps.emplace_back(CommitAdvanced{CommitReason::kGiven, sure, after.commit});
+    return steps;
+}
+
+static void ShowOnLinks(Simulation& sim, const Observation& seen, EventId cause) {
+    for (const Server& other : sim.servers) {
+        if (other.id() == seen.server) continue;
+        for (const auto& [from, to] :
+             {std::pair(seen.server, other.id()), {other.id(), seen.server}}) {
+            if (seen.state == ObservedServerState::kCut) sim.network.Cut(from, to);
+            if (seen.state == ObservedServerState::kHealed) sim.network.Heal(from, to);
+        }
+    }
+    for (const Observation::Sent& one : seen.sent) {
+        Message message{seen.server, one.to, sim.servers[seen.server].node().current_term(),
+                        EmptyBody(one.type)};
+        if (one.type == MessageType::kRequestVoteReply)
+            message.body = RequestVoteReply{.granted = true};
+        if (one.whole) message = one.whole->message;
+        const Network::Slot slot = sim.network.Send(std::move(message), sim.now, {});
+        InFlightMessage& flight = sim.network.at(slot);
+        flight.due_at = sim.now + one.takes;
+        flight.cause = sim.EmitMessageEvent(MessageFate::kSent, flight, cause);
+        ScheduleMessage(sim, slot);
+    }
+}
+
+Outcome Observation::Do(Simulation& sim) const {
+    if (!sim.recorded) return Refused(_("seen is for recordings; put recorded after cluster"));
+    if (Outcome unknown = sim.servers.CheckExists(server)) return unknown;
+    for (const Sent& one : sent) {
+        if (Outcome unknown = sim.servers.CheckExists(one.to)) return unknown;
+    }
+    Server& one = sim.servers[server];
+    if (first > one.node().log().last_index() + 1) {
+        return Refused(FormatText(_("the log of {server} ends before index {index}"),
+                                  {{"server", PrintServer(server)}, {"index", first - 1}}));
+    }
+    sim.Begin();
+    const GivenState after = StateAfter(*this, one.node());
+    const std::vector<raft::Event> steps = StepsBetween(*this, one.node(), after);
+    const ObservedEvent event{
+        text, state, after.disk.hard.term, vote.has_value(), commit.has_value(), !one.up()};
+    sim.roles_changed += state && *state <= ObservedServerState::kLeader && one.up() ? 1U : 0U;
+    sim.terms_changed += state == ObservedServerState::kLeader && one.up() ? 1U : 0U;
+    sim.commits_advanced += !state && commit ? 1U : 0U;
+    one.SetObservedState(state, after);
+    std::vector<EventId>& last = sim.recorded->last_seen;
+    const EventId cause = because > 0 && because <= last.size() ? last[last.size() - because] : 0;
+    if (last.size() == kBecauseMax) last.erase(last.begin());
+    last.push_back(sim.Emit(server, cause, event));
+    for (const raft::Event& step : steps) sim.CheckSafety(one, step, last.back());
+    ShowOnLinks(sim, *this, last.back());
+    return std::nullopt;
+}
+
+std::vector<CommandSpec> TraceCommandSpecs() {
+    return {kRecordedCommand, kSeenCommand};
+}
+
+}  // namespace raft::sim

@@ -1,0 +1,62 @@
+// Parses and formats the `why not` command.
+
+#include "raft/sim/script/why_not_command.h"
+
+#include "raft/base/check.h"
+#include "raft/sim/cluster/print.h"
+#include "raft/sim/script/token_reader.h"
+
+namespace raft::sim {
+
+static Goal ReadGoalOfServer(TokenReader& reader) {
+    using enum Goal::Kind;
+    const NodeId server = ReadServer(reader);
+    if (reader.TakeWord("commit")) return {kCommit, server, ReadNumber(reader, kAnIndex)};
+    if (reader.TakeWord("applied")) return {kApplied, server, ReadNumber(reader, kAnIndex)};
+    if (reader.TakeWord("vote")) return {kVote, server, 0, ReadServer(reader)};
+    if (reader.TakeWord("member")) return {kMember, server};
+    if (!reader.TakeWord("leader"))
+        reader.FailExpected(_("commit, applied, vote, member or leader"));
+    return {kLeader, server};
+}
+
+Goal ReadGoal(TokenReader& reader) {
+    Goal goal;
+    if (reader.TakeWord("leader")) {
+        if (NextIsServer(reader)) goal.server = ReadServer(reader);
+    } else if (reader.TakeWord("stable")) {
+        goal.kind = Goal::Kind::kStable;
+    } else if (reader.TakeWord("answered")) {
+        goal.kind = Goal::Kind::kAnswered;
+        goal.client = reader.AtEnd() ? ClientId{1} : ReadClient(reader);
+    } else if (NextIsServer(reader)) {
+        goal = ReadGoalOfServer(reader);
+    } else {
+        reader.FailExpected(_("leader, stable, answered, or a server as in S1 commit 3"));
+    }
+    reader.TakeEnd();
+    return goal;
+}
+
+std::string AskWhyNot::Text() const {
+    const std::string head = "why not " + PrintServer(goal.server);
+    switch (goal.kind) {
+        case Goal::Kind::kLeader:
+            return goal.server == NodeId{} ? "why not leader" : head + " leader";
+        case Goal::Kind::kStable:
+            return "why not stable";
+        case Goal::Kind::kCommit:
+            return head + " commit " + std::to_string(goal.index);
+        case Goal::Kind::kApplied:
+            return head + " applied " + std::to_string(goal.index);
+        case Goal::Kind::kVote:
+            return head + " vote " + PrintServer(goal.candidate);
+        case Goal::Kind::kAnswered:
+            return "why not answered " + PrintClient(goal.client);
+        case Goal::Kind::kMember:
+            return head + " member";
+    }
+    RAFT_CHECK(false);
+}
+
+}  // namespace raft::sim

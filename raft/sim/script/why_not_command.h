@@ -1,0 +1,26 @@
+// The `why not` command, the only query that may also appear in a script.
+#pragma once
+
+#include <string>
+
+#include "raft/sim/cluster/command.h"
+#include "raft/sim/cluster/goal.h"
+
+namespace raft::sim {
+
+class TokenReader;
+
+// Asks why `goal` has not been reached. It has no effect on the cluster; the caller computes the
+// answer with raft/sim/events/why_not.h.
+struct AskWhyNot {
+    Goal goal{};
+
+    static constexpr CommandKind kKind = CommandKind::kQuestion;
+    [[nodiscard]] std::string Text() const;
+    bool operator==(const AskWhyNot&) const = default;
+};
+
+// Parses the rest of the line after "why not".
+[[nodiscard]] Goal ReadGoal(TokenReader& reader);
+
+}  // namespace raft::sim

@@ -1,0 +1,301 @@
+// Parses and prints experiment plans, and converts their parameters to cluster commands.
+
+#include "raft/verify/experiment/experiment_plan.h"
+
+#include <algorithm>
+#include <iterator>
+#include <utility>
+
+#include "raft/base/check.h"
+#include "raft/sim/cluster/cluster.h"
+#include "raft/sim/script/client_commands.h"
+#include "raft/sim/script/command_table.h"
+#include "raft/verify/experiment/figure_16.h"
+
+namespace raft::sim {
+
+namespace {
+
+// Indexed by `Metric`.
+constexpr MetricSpec kMetricSpecs[] = {
+    {"failover", _("Failover"), _("Time without a leader after a crash"), true, 1000, ""},
+    {"split-votes", _("Split votes"), _("Elections that nobody won, after a crash"), false, 1000,
+     ""},
+    {"commit-latency", _("Commit latency"), _("Time until a client's write is answered"), true,
+     1000, ""},
+    {"read-latency", _("Read latency"), _("Time until a client's read is answered"), true, 1000,
+     ""},
+    {"throughput", _("Throughput"), _("Entries committed a second"), false, 30, "load 1000/s"},
+    {"messages", _("Messages a commit"), _("Messages that arrive, for each committed entry"), false,
+     100, "load 100/s"},
+    {"traffic", _("Messages a second"), _("Messages that arrive in a second"), false, 100, ""},
+    {"advice", _("What should I set?"), _("Seconds without a leader a month"), false, 100,
+     "load 2/s"},
+};
+
+// ---- Parameters that are not commands ----
+
+struct TrialParam {
+    const char* name;
+    void (*read)(TokenReader& value, TrialSetup& setup);
+};
+
+constexpr TrialParam kTrialParams[] = {
+    {"servers",
+     [](TokenReader& value, TrialSetup& setup) {
+         constexpr std::uint32_t kMost = 25;
+         setup.servers = ReadCount(value, kANumber);
+         if (setup.servers > kMost)
+             value.Fail(0, FormatText(_("{servers} servers are too many; {most} are the most"),
+                                      {{"servers", setup.servers}, {"most", kMost}}));
+     }},
+    {"down",
+     [](TokenReader& value, TrialSetup& setup) { setup.down = ReadCount(value, kANumber, 0); }},
+    {"logs",
+     [](TokenReader& value, TrialSetup& setup) {
+         constexpr const char* kWords[] = {"equal", "unequal"};
+         setup.unequal_logs = value.TakeOneOf(kWords) == 1;
+     }},
+    {"leader-latency",
+     [](TokenReader& value, TrialSetup& setup) { setup.leader_latency = ReadRange(value); }},
+    {"clock-drift",
+     [](TokenReader& value, TrialSetup& setup) { setup.clock_drift = ReadPercentage(value); }},
+    {"read",
+     [](TokenReader& value, TrialSetup& setup) { setup.read = value.TakeEnum<ReadMode>(); }},
+    {"stall", [](TokenReader& value, TrialSetup& setup) { setup.stall = ReadDuration(value); }},
+    {"pause", [](TokenReader& value, TrialSetup& setup) { setup.pause = ReadDuration(value); }},
+    {"every", [](TokenReader& value,
+                 TrialSetup& setup) { setup.every = ReadDuration(value, 10 * kMillisecond); }},
+    {"crashes",
+     [](TokenReader& value, TrialSetup& setup) { setup.crashes = ReadCount(value, kANumber, 0); }},
+};
+
+// Returns all parameter names in the order in which they are applied, so options override `like`.
+std::vector<const char*> ParamNames() {
+    std::vector<const char*> names;
+    for (const TrialParam& param : kTrialParams) names.push_back(param.name);
+    names.push_back("like");
+    for (const OptionSpec& option : kOptions) {
+        if (option.kind != OptionKind::kAutoManual) names.push_back(option.name);
+    }
+    names.insert(names.end(), {"break", "load"});
+    return names;
+}
+
+// ---- From a configuration to commands ----
+
+// Returns the command line for a parameter that is not in `kTrialParams`.
+std::string CommandForParam(const std::string& name, std::string value,
+                            const ClusterOptions& so_far) {
+    if (name == "heartbeat" && value.starts_with("1/")) {
+        const Micros parts =
+            ParseExactNumber<Micros>(std::string_view(value).substr(2)).value_or(0);
+        if (parts > 0) value = PrintDuration(so_far.node.election_timeout_min / parts);
+    }
+    return (FindOption(name) != nullptr ? "set " : "") + name + " " + value;
+}
+
+// Fills in `setup`. Returns why the configuration is invalid, or an empty text on success.
+LocalizedText FillSetup(const ExperimentConfig& setting, TrialSetup& setup) {
+    const auto about = [](const ExperimentParam& param, const LocalizedText& why) {
+        return FormatText(_("\"{command}\": {why}"),
+                          {{"command", param.name + " " + param.values.front()}, {"why", why}});
+    };
+    for (const TrialParam& row : kTrialParams) {
+        const ExperimentParam* const param = setting.Find(row.name);
+        if (param == nullptr) continue;
+        TokenReader value(param->values.front(), {});
+        row.read(value, setup);
+        if (value.failed()) return about(*param, value.error()->text);
+    }
+    if (setup.down >= setup.servers)
+        return _("fewer servers must be down than there are: one has to lead");
+    Cluster cluster({setup.servers});
+    const std::vector<const char*> names = ParamNames();
+    for (std::size_t i = std::size(kTrialParams); i < names.size(); ++i) {
+        const ExperimentParam* const param = setting.Find(names[i]);
+        if (param == nullptr) continue;
+        const std::string line =
+            CommandForParam(param->name, param->values.front(), cluster.options());
+        TokenReader reader(line, {setup.servers});
+        const Command command = ParseCommand(reader);
+        if (reader.failed()) return about(*param, reader.error()->text);
+        if (const Outcome refused = cluster.Do(command)) return about(*param, refused->error);
+        if (const auto* const load = command.As<Load>()) {
+            setup.load = load->per_second;
+        } else {
+            setup.commands.push_back(command);
+        }
+    }
+    setup.options = cluster.options();
+    return {};
+}
+
+// ---- Parsing ----
+
+void CheckSetting(TokenReader& reader, std::size_t at, const ExperimentConfig& setting) {
+    const ExperimentParam* const varied = setting.varied();
+    for (std::size_t i = 0; i < (varied != nullptr ? varied->values.size() : 1); ++i) {
+        ExperimentConfig one = setting;
+        if (varied != nullptr) one.Set({varied->name, {varied->values[i]}});
+        TrialSetup setup;
+        if (LocalizedText why = FillSetup(one, setup); !why.empty())
+            reader.Fail(at, std::move(why));
+    }
+}
+
+ExperimentParam ReadParam(TokenReader& reader) {
+    constexpr std::size_t kValuesMax = 10;
+    const std::vector<const char*> names = ParamNames();
+    const auto name =
+        std::ranges::find_if(names, [&](const char* one) { return reader.TakeWord(one); });
+    if (name == names.end()) {
+        reader.FailExpected(_("what to set, like servers or loss"),
+                            DidYouMean(ClosestMatch(names, reader.PeekWord())));
+        return {};
+    }
+    ExperimentParam param{*name};
+    if (reader.TakeWord("default")) return param;
+    do {
+        if (param.values.size() == kValuesMax)
+            reader.Fail(reader.Offset(),
+                        FormatText(_("at most {most} can be compared"), {{"most", kValuesMax}}));
+        if (reader.PeekWord().empty()) reader.FailExpected(kAValue);
+        param.values.emplace_back(reader.TakeAnyWord());
+    } while (reader.TakeSymbol(","));
+    return param;
+}
+
+// Reads parameters up to the next `vs` and applies them to the configurations from `first` on.
+void ReadParams(TokenReader& reader, ExperimentPlan& plan, std::size_t first) {
+    const std::size_t begin = reader.Offset();
+    bool varies = false;
+    while (!reader.AtEnd() && !EqualsIgnoreCase(reader.PeekWord(), "vs")) {
+        const std::size_t at = reader.Offset();
+        if (reader.TakeWord("runs")) {
+            plan.runs = ReadCount(reader, kANumber);
+        } else if (reader.TakeWord("medians")) {
+            plan.medians = true;
+        } else if (reader.TakeWord("linear")) {
+            plan.linear = true;
+        } else if (reader.TakeWord("paper")) {
+            plan.paper = true;
+        } else {
+            const ExperimentParam param = ReadParam(reader);
+            if (param.values.size() > 1 && std::exchange(varies, true)) {
+                reader.Fail(at,
+                            _("only one thing can have several values; vs begins another setting"));
+            }
+            // The limit on `down` depends on `servers`, which may come later.
+            if (param.name != "down")
+                CheckSetting(
+                    reader, at,
+                    {param.values.empty() ? std::vector<ExperimentParam>{} : std::vector{param}});
+            for (std::size_t i = first; i < plan.settings.size(); ++i) plan.settings[i].Set(param);
+        }
+    }
+    for (const ExperimentConfig& setting : plan.settings) CheckSetting(reader, begin, setting);
+}
+
+ExperimentPlan DefaultPlan(Metric measure) {
+    ExperimentPlan plan{measure, {ExperimentConfig{}}, RowOf(measure).runs};
+    TokenReader params(RowOf(measure).params, {});
+    while (!params.AtEnd()) plan.settings.front().Set(ReadParam(params));
+    return plan;
+}
+
+}  // namespace
+
+const MetricSpec& RowOf(Metric measure) {
+    return kMetricSpecs[static_cast<std::size_t>(measure)];
+}
+
+const char* NameOf(Metric measure) {
+    return static_cast<std::size_t>(measure) < std::size(kMetricSpecs) ? RowOf(measure).word
+                                                                       : nullptr;
+}
+
+const ExperimentParam* ExperimentConfig::Find(std::string_view name) const {
+    const auto found = std::ranges::find(params, name, &ExperimentParam::name);
+    return found == params.end() ? nullptr : &*found;
+}
+
+const ExperimentParam* ExperimentConfig::varied() const {
+    const auto found = std::ranges::find_if(
+        params, [](const ExperimentParam& one) { return one.values.size() > 1; });
+    return found == params.end() ? nullptr : &*found;
+}
+
+void ExperimentConfig::Set(const ExperimentParam& param) {
+    std::erase_if(params, [&](const ExperimentParam& one) {
+        return one.name == param.name || (one.values.size() > 1 && param.values.size() > 1);
+    });
+    // Sort by name, so that equivalent configurations compare equal.
+    if (!param.values.empty())
+        params.insert(std::ranges::lower_bound(params, param.name, {}, &ExperimentParam::name),
+                      param);
+}
+
+std::string ExperimentConfig::TextRelativeTo(const ExperimentConfig& other) const {
+    std::string text;
+    for (const ExperimentParam& param : other.params) {
+        if (Find(param.name) == nullptr) text += " " + param.name + " default";
+    }
+    for (const ExperimentParam& param : params) {
+        if (std::ranges::count(other.params, param) > 0) continue;
+        text += " " + param.name;
+        for (const std::string& value : param.values)
+            text += (&value == param.values.data() ? " " : ",") + value;
+    }
+    return text;
+}
+
+TrialSetup TrialSetupOf(const ExperimentConfig& setting) {
+    TrialSetup setup;
+    const LocalizedText why_not = FillSetup(setting, setup);
+    RAFT_CHECK(why_not.empty());
+    return setup;
+}
+
+std::string ExperimentPlan::Text() const {
+    const std::string looks = std::string(medians ? " medians" : "") + (linear ? " linear" : "");
+    const auto runs_after = [&](const ExperimentPlan& other) {
+        return runs == other.runs ? "" : " runs " + std::to_string(runs);
+    };
+    if (paper && measure == Metric::kFailover) {
+        const ExperimentPlan figure = ParseValidPlan(kFigure16Line);
+        if (settings == figure.settings) return "figure-16" + runs_after(figure) + looks;
+    }
+    const ExperimentPlan plain = DefaultPlan(measure);
+    std::string text = NameOf(measure) + settings.front().TextRelativeTo(plain.settings.front());
+    for (std::size_t i = 1; i < settings.size(); ++i)
+        text += " vs" + settings[i].TextRelativeTo(settings.front());
+    return text + runs_after(plain) + looks + (paper ? " paper" : "");
+}
+
+ExperimentPlan ReadPlan(TokenReader& reader) {
+    std::vector<const char*> words;
+    for (const MetricSpec& row : kMetricSpecs) words.push_back(row.word);
+    words.push_back("figure-16");
+    const std::size_t which = reader.AtEnd() ? 0 : reader.TakeOneOf(words);
+    ExperimentPlan plan = which < std::size(kMetricSpecs) ? DefaultPlan(static_cast<Metric>(which))
+                                                          : ParseValidPlan(kFigure16Line);
+    ReadParams(reader, plan, 0);
+    while (reader.TakeWord("vs")) {
+        if (plan.settings.size() == kSettingsMax)
+            reader.Fail(reader.Offset(),
+                        FormatText(_("at most {most} can be compared"), {{"most", kSettingsMax}}));
+        plan.settings.push_back(plan.settings.front());
+        ReadParams(reader, plan, plan.settings.size() - 1);
+    }
+    return plan;
+}
+
+ExperimentPlan ParseValidPlan(std::string_view line) {
+    TokenReader reader(line, {});
+    ExperimentPlan plan = ReadPlan(reader);
+    RAFT_CHECK(!reader.failed());
+    return plan;
+}
+
+}  // namespace raft::sim

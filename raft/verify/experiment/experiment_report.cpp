@@ -1,0 +1,260 @@
+// Formats experiment results as text, statistics, CSV and scripts.
+
+#include "raft/verify/experiment/experiment_report.h"
+
+#include <algorithm>
+#include <cmath>
+#include <cstdint>
+#include <limits>
+
+#include "raft/sim/script/lesson_commands.h"
+
+namespace raft::sim {
+
+namespace {
+
+// Formats `number` rounded to a multiple of `step` millionths. REQUIRES: number >= 0.
+std::string DecimalText(double number, PartsPerMillion step) {
+    return PrintRate(std::llround(number * kRatioOne / static_cast<double>(step)) * step);
+}
+
+std::string PercentText(double share) {
+    return DecimalText(100 * share, kRatioOne / 10) + "%";
+}
+
+double FractionTimedOut(const Series& series) {
+    return 1 - series.FractionUpTo(std::numeric_limits<double>::max());
+}
+
+// Expands `phrase` to a literal text per language, so that it can be written to a script.
+LocalizedText InEveryLanguage(const LocalizedText& phrase) {
+    LocalizedText written(phrase.english());
+    for (std::size_t i = 1; i < Languages().size(); ++i)
+        written.Write(static_cast<Language>(i), phrase.In(static_cast<Language>(i)));
+    return written;
+}
+
+LocalizedText AdviceForGroup(const ExperimentRunner& study, std::size_t group) {
+    const Series* const best = study.Recommended(group);
+    if (best == nullptr)
+        return _(
+            "None of these both keeps its leader and finds a new one. Try longer timeouts, a "
+            "faster heartbeat, or prevote on.");
+    const AvailabilityForecast forecast = ForecastOf(*best);
+    // Rule of three: an event not seen in time T has a rate below 3/T, at 95% confidence.
+    LocalizedText found = FormatText(
+        _("Best here: {knob} {value}. No needless election in {hours} simulated hours (so "
+          "fewer than {most} a day, at 95%), and {seconds} s without a leader in a month "
+          "with {crashes} crashes."),
+        {{"knob", best->varied},
+         {"value", best->value},
+         {"hours", RoundedText(24 * forecast.days_watched)},
+         {"most", RoundedText(std::ceil(3 / forecast.days_watched))},
+         {"seconds", RoundedText(forecast.leaderless_seconds_per_month)},
+         {"crashes", best->setup.crashes}});
+    const Series* const next = best + 1;
+    const auto timeout = [](const Series* one) {
+        return one->setup.options.node.election_timeout_min;
+    };
+    if (best == &study.series().back() || next->group != group ||
+        best->varied != "election-timeout" || timeout(next) <= timeout(best))
+        return found;
+    return FormatText(
+        _("{found} Rarer ones would not have shown: {value} leaves a margin, at {seconds} s."),
+        {{"found", found},
+         {"value", next->value},
+         {"seconds", RoundedText(ForecastOf(*next).leaderless_seconds_per_month)}});
+}
+
+}  // namespace
+
+std::string RoundedText(double number) {
+    if (number == kTimedOutValue) return "–";
+    if (number >= 100) return std::to_string(std::llround(number));
+    return DecimalText(number, kRatioOne / (number >= 10 ? 10 : number >= 1 ? 100 : 1000));
+}
+
+std::string MeasuredText(Metric measure, double value) {
+    if (!RowOf(measure).is_time || value == kTimedOutValue) return RoundedText(value);
+    return value >= kSecond ? RoundedText(value / kSecond) + " s"
+                            : RoundedText(value / kMillisecond) + " ms";
+}
+
+std::string ShortValue(std::string value) {
+    const std::size_t dots = value.find("..");
+    if (dots == std::string::npos) return value;
+    const std::size_t unit = value.find_last_of("0123456789", dots) + 1;
+    const bool same =
+        value.substr(unit, dots - unit) == value.substr(value.find_last_of("0123456789") + 1);
+    const std::size_t from = same ? unit : dots;
+    return value.replace(from, dots + 2 - from, "–");
+}
+
+LocalizedText GroupLabel(const ExperimentRunner& study, std::size_t group) {
+    const std::vector<ExperimentConfig>& settings = study.plan().settings;
+    if (settings.size() == 1) return {};
+    std::string text;
+    // Used only as a fallback, because the series labels already show these values.
+    std::string varied;
+    for (const ExperimentParam& param : settings[group].params) {
+        const auto has = [&](const ExperimentConfig& other) {
+            return std::ranges::count(other.params, param) > 0;
+        };
+        if (std::ranges::all_of(settings, has)) continue;
+        const std::string first = param.name + " " + ShortValue(param.values.front());
+        if (param.values.size() > 1) {
+            varied = first + " … " + ShortValue(param.values.back());
+        } else {
+            text += (text.empty() ? "" : ", ") + first;
+        }
+    }
+    if (text.empty()) text = varied;
+    return text.empty() ? LocalizedText(_("baseline")) : LocalizedText(text);
+}
+
+std::vector<Statistic> StatisticsOf(const ExperimentRunner& study, const Series& series) {
+    const Metric measure = study.plan().measure;
+    if (measure == Metric::kAdvice) {
+        const AvailabilityForecast forecast = ForecastOf(series);
+        return {
+            {_("needless elections a day"), RoundedText(forecast.elections_per_day)},
+            {_("seconds leaderless a month"), RoundedText(forecast.leaderless_seconds_per_month)},
+            {_("median failover"), MeasuredText(Metric::kFailover, series.Median())},
+            {_("hours simulated"), RoundedText(24 * forecast.days_watched)}};
+    }
+    const auto at = [&](double share) {
+        return MeasuredText(measure, series.Quantile(share).value);
+    };
+    std::vector<Statistic> all{
+        {_("trials"), std::to_string(series.runs.size())},
+        {_("median"), MeasuredText(measure, series.Median())},
+        {_("5% to 95%"),
+         series.Quantile(0.05).value == kTimedOutValue ? at(0.05) : at(0.05) + " … " + at(0.95)},
+        {_("worst"), MeasuredText(measure, WorstRun(measure, series).value)}};
+    if (measure == Metric::kFailover || measure == Metric::kSplitVotes)
+        all.push_back({_("with a failed election"), PercentText(series.FractionWithSplitVote())});
+    if (std::ranges::any_of(study.series(),
+                            [](const Series& one) { return FractionTimedOut(one) > 0; }))
+        all.push_back({_("given up"), PercentText(FractionTimedOut(series))});
+    if (study.plan().paper) {
+        const bool comparable = !series.paper.empty() && FractionTimedOut(series) < 1;
+        all.push_back({_("off the paper by"),
+                       RoundedText(comparable ? series.DistanceFromPaper() : kTimedOutValue)});
+    }
+    return all;
+}
+
+std::vector<LocalizedText> AdviceOf(const ExperimentRunner& study) {
+    std::vector<LocalizedText> all;
+    if (study.plan().measure != Metric::kAdvice) return all;
+    for (std::size_t group = 0; group < study.plan().settings.size(); ++group) {
+        const LocalizedText label = GroupLabel(study, group);
+        const LocalizedText advice = AdviceForGroup(study, group);
+        all.push_back(label.empty() ? advice
+                                    : FormatText(_("({setting}) {advice}"),
+                                                 {{"setting", label}, {"advice", advice}}));
+    }
+    return all;
+}
+
+std::vector<LocalizedText> CaveatsOf(const ExperimentRunner& study) {
+    std::vector<LocalizedText> all;
+    const Metric measure = study.plan().measure;
+    if (study.plan().paper)
+        all.emplace_back(
+            _("The paper's curves: Diego Ongaro, Consensus: Bridging Theory and Practice (2014), "
+              "CC BY 4.0. For figure-16, our latencies, disks and clocks were fitted to them, once "
+              "for all curves."));
+    if (measure == Metric::kAdvice)
+        all.emplace_back(
+            _("Left out: losses in bursts, partitions, latency beyond its range, busy processors, "
+              "snapshots, and the time that clients need to find a new leader. Leave a margin."));
+    if (measure == Metric::kThroughput)
+        all.emplace_back(
+            _("Processors and bandwidth have no limit here; round trips, disks, max-entries, "
+              "inflight and the load have. At most 1000 commands wait at once."));
+    if (measure == Metric::kCommitLatency || measure == Metric::kReadLatency)
+        all.emplace_back(
+            _("The client's way there and back is part of it, with the same latency as between "
+              "servers."));
+    for (const Series& one : study.series()) {
+        if (FractionTimedOut(one) == 0) continue;
+        LocalizedText why =
+            measure == Metric::kMessages
+                ? _("Runs that committed nothing have no value (–).")
+                : FormatText(_("Some runs were given up (–), after {n} election timeouts or "
+                               "300,000 events."),
+                             {{"n", MaxTimeoutsToWait(one.setup)}});
+        if (std::ranges::count(all, why) == 0) all.push_back(std::move(why));
+    }
+    return all;
+}
+
+std::string CsvOf(const ExperimentRunner& study) {
+    const Metric measure = study.plan().measure;
+    const bool advice = measure == Metric::kAdvice;
+    const MetricSpec& row = RowOf(advice ? Metric::kFailover : measure);
+    const bool crashes = advice || measure == Metric::kFailover;
+    const auto ms = [](Micros length) { return PrintRate(length * (kRatioOne / kMillisecond)); };
+    std::string text = std::string("setting,varied,seed,") + row.word + (row.is_time ? "_ms" : "");
+    std::ranges::replace(text, '-', '_');
+    text += crashes ? ",split_votes" : "";
+    text += advice ? ",calm_ms,needless_elections,leaderless_ms\n" : "\n";
+    for (const Series& series : study.series()) {
+        const std::string head =
+            series.setting.TextRelativeTo({}).erase(0, 1) + "," + series.value + ",";
+        for (const TrialResult& run : series.runs) {
+            text += head + std::to_string(run.seed) + ",";
+            if (run.value != kTimedOutValue)
+                text += DecimalText(row.is_time ? run.value / kMillisecond : run.value,
+                                    kRatioOne / 1000);
+            if (crashes) text += "," + std::to_string(run.split_votes);
+            if (advice)
+                text += "," + ms(run.crash_free_time) + "," + std::to_string(run.elections) + "," +
+                        ms(run.leaderless);
+            text += "\n";
+        }
+    }
+    return text;
+}
+
+const TrialResult& WorstRun(Metric measure, const Series& series) {
+    if (measure == Metric::kThroughput) return series.runs.front();
+    if (measure != Metric::kAdvice) return series.runs.back();
+    return *std::ranges::max_element(series.runs.rbegin(), series.runs.rend(), {},
+                                     &TrialResult::elections);
+}
+
+LocalizedText SummaryOfRun(Metric measure, const TrialResult& run) {
+    if (run.value == kTimedOutValue) return _("This run was given up.");
+    const FormatArg time{"time", MeasuredText(Metric::kFailover, run.value)};
+    if (measure == Metric::kAdvice)
+        return FormatText(_("Needless elections: {n}. After the crash, {time} without a leader."),
+                          {time, {"n", run.elections}});
+    if (measure == Metric::kFailover)
+        return FormatText(_("{time} without a leader. Elections that nobody won: {n}."),
+                          {time, {"n", run.split_votes}});
+    return FormatText(_("{measure}: {value}."), {{"measure", RowOf(measure).axis},
+                                                 {"value", MeasuredText(measure, run.value)}});
+}
+
+std::string ScriptOfRun(const ExperimentRunner& study, const Series& series,
+                        const TrialResult& run) {
+    const Metric measure = study.plan().measure;
+    std::vector<Command> commands;
+    const TrialResult again = RunTrial(measure, series.setup, run.seed, &commands);
+    commands.emplace_back(LessonLink{InEveryLanguage(_("Back to the experiment")), study.line()});
+    commands.emplace_back(Say{SummaryOfRun(measure, again)});
+    const LocalizedText title = FormatText(_("Run {n} of an experiment"), {{"n", run.seed}});
+    std::string text = "# title: " + title.english() + "\n";
+    for (std::size_t i = 1; i < Languages().size(); ++i)
+        text += "# title-" + std::string(Languages()[i]) + ": " +
+                title.In(static_cast<Language>(i)) + "\n";
+    for (const Command& command : commands) {
+        const auto* const say = command.As<Say>();
+        text += Print(say != nullptr ? Say{InEveryLanguage(say->text)} : command) + "\n";
+    }
+    return text;
+}
+
+}  // namespace raft::sim

@@ -1,0 +1,48 @@
+// Formats experiment results as text, statistics and CSV, and exports a trial as a script.
+#pragma once
+
+#include <cstddef>
+#include <string>
+#include <vector>
+
+#include "raft/verify/experiment/experiment_runner.h"
+
+namespace raft::sim {
+
+// Formats a number with up to three decimals, fewer as it grows: "0.042", "12.5", "4800". Returns a
+// dash for `kTimedOutValue`.
+[[nodiscard]] std::string RoundedText(double number);
+// Like `RoundedText`, with the metric's unit if it has one: "147 ms".
+[[nodiscard]] std::string MeasuredText(Metric measure, double value);
+// Shortens a range for display: "150ms..300ms" becomes "150–300ms". Other values are unchanged.
+[[nodiscard]] std::string ShortValue(std::string value);
+
+// Returns a label that distinguishes configuration `group` from the plan's others; empty if it is
+// the only one.
+[[nodiscard]] LocalizedText GroupLabel(const ExperimentRunner& study, std::size_t group);
+
+struct Statistic {
+    MsgId name;
+    std::string text;
+};
+// Returns a series' summary statistics. All series of an experiment get the same names.
+[[nodiscard]] std::vector<Statistic> StatisticsOf(const ExperimentRunner& study,
+                                                  const Series& series);
+
+// Returns a recommendation for each configuration; empty unless the metric is `Metric::kAdvice`.
+[[nodiscard]] std::vector<LocalizedText> AdviceOf(const ExperimentRunner& study);
+// Returns notes on the results: their sources and what the model leaves out.
+[[nodiscard]] std::vector<LocalizedText> CaveatsOf(const ExperimentRunner& study);
+
+// Returns a header line and one line per trial. The value of a trial that timed out is empty.
+[[nodiscard]] std::string CsvOf(const ExperimentRunner& study);
+
+// Returns the trial with the most spurious elections (`kAdvice`), the lowest throughput
+// (`kThroughput`), or otherwise the highest value.
+[[nodiscard]] const TrialResult& WorstRun(Metric measure, const Series& series);
+[[nodiscard]] LocalizedText SummaryOfRun(Metric measure, const TrialResult& run);
+// Returns a scenario script that replays `run` and ends with a link back to the experiment.
+[[nodiscard]] std::string ScriptOfRun(const ExperimentRunner& study, const Series& series,
+                                      const TrialResult& run);
+
+}  // namespace raft::sim

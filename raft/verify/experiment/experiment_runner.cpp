@@ -1,0 +1,161 @@
+// Schedules an experiment's trials and computes statistics over them.
+
+#include "raft/verify/experiment/experiment_runner.h"
+
+#include <algorithm>
+#include <cmath>
+#include <limits>
+#include <utility>
+
+namespace raft::sim {
+
+namespace {
+
+// Returns election timeouts from 1/4 to 16 times the configured range, skipping unusable ones.
+ExperimentParam TimeoutsToTry(const ExperimentConfig& setting) {
+    const NodeOptions node = TrialSetupOf(setting).options.node;
+    ExperimentParam param{"election-timeout"};
+    for (Micros quarters = 1; quarters <= 64; quarters *= 2) {
+        const Range range{node.election_timeout_min * quarters / 4,
+                          node.election_timeout_max * quarters / 4};
+        // A heartbeat given as a fraction of the timeout shrinks with it.
+        const bool possible =
+            range.high <= kMaxDuration && node.heartbeat * quarters / 4 >= kTimerMin;
+        if (quarters == 4 || (possible && range.low > node.heartbeat))
+            param.values.push_back(PrintRange(range));
+    }
+    return param;
+}
+
+}  // namespace
+
+const TrialResult& Series::Quantile(double share) const {
+    const auto rank = static_cast<std::size_t>(std::ceil(share * static_cast<double>(runs.size())));
+    return runs[std::clamp<std::size_t>(rank, 1, runs.size()) - 1];
+}
+
+double Series::Median() const {
+    return (runs[(runs.size() - 1) / 2].value + runs[runs.size() / 2].value) / 2;
+}
+
+double Series::FractionUpTo(double most) const {
+    const auto beyond = std::ranges::upper_bound(runs, most, {}, &TrialResult::value);
+    return static_cast<double>(beyond - runs.begin()) / static_cast<double>(runs.size());
+}
+
+double Series::FractionWithSplitVote() const {
+    const auto without = std::ranges::count(runs, 0U, &TrialResult::split_votes);
+    return 1 - static_cast<double>(without) / static_cast<double>(runs.size());
+}
+
+double Series::DistanceFromPaper() const {
+    double distance = 0;
+    for (const PaperPoint& point : paper)
+        distance = std::max(distance, std::abs(FractionUpTo(point.time) - point.share));
+    return distance;
+}
+
+AvailabilityForecast ForecastOf(const Series& series) {
+    constexpr double kDay = 86'400.0 * kSecond;
+    double crash_free_time = 0, elections = 0, leaderless = 0, failovers = 0;
+    for (const TrialResult& run : series.runs) {
+        crash_free_time += static_cast<double>(run.crash_free_time);
+        elections += run.elections;
+        leaderless += static_cast<double>(run.leaderless);
+        if (series.setup.crashes > 0) failovers += run.value;
+    }
+    const double days = std::max(crash_free_time, 1.0) / kDay;
+    const double by_crashes =
+        series.setup.crashes * failovers / static_cast<double>(series.runs.size());
+    return {days, elections / days, (30 * leaderless / days + by_crashes) / kSecond};
+}
+
+ExperimentRunner::ExperimentRunner(ExperimentPlan plan, const ExperimentRunner* before,
+                                   SeedShard seeds)
+    : plan_(std::move(plan)), line_("experiment " + plan_.Text()), seeds_(seeds) {
+    for (std::size_t group = 0; group < plan_.settings.size(); ++group) {
+        const ExperimentConfig& setting = plan_.settings[group];
+        const ExperimentParam varied = setting.varied() != nullptr ? *setting.varied()
+                                       : plan_.measure == Metric::kAdvice
+                                           ? TimeoutsToTry(setting)
+                                           : ExperimentParam{"", {""}};
+        for (const std::string& value : varied.values) {
+            series_.push_back({group, varied.name, value, setting});
+            if (!value.empty()) series_.back().setting.Set({varied.name, {value}});
+        }
+    }
+    const bool alike = before != nullptr && before->plan_.measure == plan_.measure &&
+                       before->plan_.runs <= plan_.runs &&
+                       before->plan_.FewestRuns() <= plan_.FewestRuns();
+    for (Series& one : series_) {
+        one.setup = TrialSetupOf(one.setting);
+        const NodeOptions& node = one.setup.options.node;
+        if (plan_.paper && plan_.measure == Metric::kFailover)
+            one.paper = PaperCurve({node.election_timeout_min, node.election_timeout_max});
+        if (alike) {
+            const auto same = std::ranges::find(before->series_, one.setting, &Series::setting);
+            if (same != before->series_.end()) one.runs = same->runs;
+        }
+        if (one.runs.empty()) one.runs.push_back(RunTrial(plan_.measure, one.setup, seeds_.first));
+    }
+}
+
+std::uint32_t ExperimentRunner::RunsOf(const Series& series) const {
+    return WaitsForDrift(series.setup) ? plan_.FewestRuns() : plan_.runs;
+}
+
+std::size_t ExperimentRunner::MissingOf(const Series& series) const {
+    // Stop if the first 100 trials all timed out: these cost the most, and more would add nothing.
+    constexpr std::size_t kHopeless = 100;
+    const auto given_up = [](const TrialResult& run) { return run.value == kTimedOutValue; };
+    if (series.runs.size() == kHopeless && std::ranges::all_of(series.runs, given_up)) return 0;
+    return (RunsOf(series) - seeds_.first) / seeds_.step + 1 - series.runs.size();
+}
+
+std::size_t ExperimentRunner::missing() const {
+    std::size_t all = 0;
+    for (const Series& one : series_) all += MissingOf(one);
+    return all;
+}
+
+void ExperimentRunner::Work(std::uint64_t events) {
+    constexpr std::uint64_t kSetUp = 200;  // Cost of creating a cluster, in events.
+    std::vector<std::ptrdiff_t> sorted;
+    for (const Series& one : series_) sorted.push_back(std::ssize(one.runs));
+    for (std::uint64_t spent = 0; spent < events;) {
+        Series& next = *std::ranges::max_element(series_, {}, [&](const Series& one) {
+            return MissingOf(one) * std::uint64_t{plan_.runs} / RunsOf(one);
+        });
+        if (MissingOf(next) == 0) break;
+        next.runs.push_back(
+            RunTrial(plan_.measure, next.setup,
+                     seeds_.first + seeds_.step * static_cast<std::uint32_t>(next.runs.size())));
+        spent += kSetUp + next.runs.back().events;
+    }
+    const auto less = [](const TrialResult& a, const TrialResult& b) { return a.value < b.value; };
+    for (std::size_t i = 0; i < series_.size(); ++i) {
+        std::vector<TrialResult>& runs = series_[i].runs;
+        std::stable_sort(runs.begin() + sorted[i], runs.end(), less);
+        std::inplace_merge(runs.begin(), runs.begin() + sorted[i], runs.end(), less);
+    }
+}
+
+void ExperimentRunner::Finish() {
+    Work(std::numeric_limits<std::uint64_t>::max());
+}
+
+const Series* ExperimentRunner::Recommended(std::size_t group) const {
+    const Series* best = nullptr;
+    double least = kTimedOutValue;
+    for (const Series& one : series_) {
+        const AvailabilityForecast forecast = ForecastOf(one);
+        if (one.group != group || forecast.elections_per_day > 0 ||
+            forecast.leaderless_seconds_per_month >= least)
+            continue;
+        best = &one;
+        least = forecast.leaderless_seconds_per_month;
+    }
+    return best;
+}
+
+}  // namespace raft::sim

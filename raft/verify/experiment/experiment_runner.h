@@ -1,0 +1,87 @@
+// Runs an experiment incrementally and computes statistics over its trials.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "raft/verify/experiment/experiment_plan.h"
+#include "raft/verify/experiment/figure_16.h"
+
+namespace raft::sim {
+
+// The trials of one configuration with one value of its varied parameter: one curve in a chart. All
+// member functions require at least one trial.
+struct Series {
+    std::size_t group = 0;  // Index into `ExperimentPlan::settings`.
+    std::string varied{};   // Name of the varied parameter; empty if there is none.
+    std::string value{};    // Its value in this series; empty if there is none.
+    ExperimentConfig setting{};
+    TrialSetup setup{};
+    std::vector<PaperPoint> paper{};
+    std::vector<TrialResult> runs{};  // Sorted by value, then by seed.
+
+    // Returns the trial at the given quantile, in [0, 1], by the nearest-rank method.
+    [[nodiscard]] const TrialResult& Quantile(double share) const;
+    // Returns the middle value, or the mean of the two middle values for an even number of trials.
+    // Returns `kTimedOutValue` if either of them is `kTimedOutValue`.
+    [[nodiscard]] double Median() const;
+    // Returns the fraction of trials whose value is at most `most` (the empirical CDF).
+    [[nodiscard]] double FractionUpTo(double most) const;
+    [[nodiscard]] double FractionWithSplitVote() const;
+    // Returns the Kolmogorov-Smirnov distance from the paper's curve, evaluated at that curve's
+    // points; 0 if `paper` is empty.
+    [[nodiscard]] double DistanceFromPaper() const;
+};
+
+// Availability extrapolated from trials of `Metric::kAdvice`. A month has 30 days.
+struct AvailabilityForecast {
+    double days_watched = 0;
+    double elections_per_day = 0;  // Spurious elections: those not caused by a crash.
+    // Time without a leader, including crashes. `kTimedOutValue` if a failover timed out.
+    double leaderless_seconds_per_month = 0;
+};
+[[nodiscard]] AvailabilityForecast ForecastOf(const Series& series);
+
+// A shard of the seeds: first, first + step, ... up to the plan's number of runs.
+struct SeedShard {
+    std::uint32_t first = 1;
+    std::uint32_t step = 1;
+};
+
+// An experiment in progress: a plan and the trials completed so far.
+class ExperimentRunner {
+  public:
+    // Reuses the matching trials of `before`, if given, and runs one trial for each series that has
+    // none. REQUIRES: seeds.first <= plan.FewestRuns(), and `before` has the same seeds.
+    explicit ExperimentRunner(ExperimentPlan plan, const ExperimentRunner* before = nullptr,
+                              SeedShard seeds = {});
+
+    // Runs trials, spread evenly over all series, for about `events` simulation events.
+    void Work(std::uint64_t events);
+    void Finish();
+    // Returns the number of trials still to run.
+    [[nodiscard]] std::size_t missing() const;
+
+    [[nodiscard]] const ExperimentPlan& plan() const { return plan_; }
+    // The plan as a command: "experiment failover".
+    [[nodiscard]] const std::string& line() const { return line_; }
+    // Sorted by `Series::group`.
+    [[nodiscard]] const std::vector<Series>& series() const { return series_; }
+    // Among the series of `group` without spurious elections, returns the one with the least time
+    // without a leader. Returns null if there is none with a finite time.
+    [[nodiscard]] const Series* Recommended(std::size_t group) const;
+
+  private:
+    [[nodiscard]] std::uint32_t RunsOf(const Series& series) const;
+    [[nodiscard]] std::size_t MissingOf(const Series& series) const;
+
+    ExperimentPlan plan_;
+    std::string line_;
+    SeedShard seeds_;
+    std::vector<Series> series_{};
+};
+
+}  // namespace raft::sim

@@ -1,0 +1,42 @@
+// Simulates one run of the election timeout measurement.
+
+#include "raft/verify/experiment/timeout_costs.h"
+
+#include <algorithm>
+
+#include "raft/sim/cluster/cluster.h"
+#include "raft/sim/script/fault_commands.h"
+#include "raft/sim/script/protocol_commands.h"
+#include "raft/sim/script/setup_commands.h"
+
+namespace raft::sim {
+
+std::uint64_t TimeoutCosts::AddRun(Micros round_trip, Micros timeout) {
+    ClusterOptions options;
+    options.latency = {round_trip * 3 / 8, round_trip * 5 / 8};
+    options.loss = kRatioOne / 50;
+    options.node.election_timeout_min = timeout;
+    options.node.election_timeout_max = 2 * timeout;
+    Cluster cluster({}, ++runs, options);
+    cluster.SetRecording(false);
+    const NodeId first{1};
+    cluster.Do(SetInitialState{{.server = first, .term = 1, .role = Role::kLeader}});
+    cluster.Do(SendHeartbeats{first});
+    cluster.RunUntil(kTimeBeforeCrash);
+    // A deposed server that still believes it is leader does not count as the next leader.
+    const NodeId leader = cluster.leader().value_or(first);
+    const Term term = cluster.server(leader).node().current_term();
+    cluster.Do(Crash{leader});
+    const auto led = [&] {
+        const auto next = cluster.leader();
+        return next && cluster.server(*next).node().current_term() >= term;
+    };
+    const Micros last = 2 * kTimeBeforeCrash + 8 * timeout;
+    while (!led() && cluster.now() < last) cluster.StepEvent();
+    needless_elections += std::max<Term>(cluster.highest_term(), 2) - 2;
+    without_leader += cluster.now() - kTimeBeforeCrash;
+    given_up += led() ? 0 : 1;
+    return cluster.last_event();
+}
+
+}  // namespace raft::sim

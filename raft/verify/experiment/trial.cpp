@@ -1,0 +1,314 @@
+// Runs one trial and measures its metric.
+
+#include "raft/verify/experiment/trial.h"
+
+#include <algorithm>
+
+#include "raft/base/random.h"
+#include "raft/sim/cluster/cluster.h"
+#include "raft/sim/cluster/goal.h"
+#include "raft/sim/script/client_commands.h"
+#include "raft/sim/script/fault_commands.h"
+#include "raft/sim/script/lesson_commands.h"
+#include "raft/sim/script/protocol_commands.h"
+#include "raft/sim/script/setup_commands.h"
+#include "raft/sim/script/time_commands.h"
+
+namespace raft::sim {
+
+namespace {
+
+class MeasuredRun {
+  public:
+    MeasuredRun(const TrialSetup& setup, std::uint32_t seed, std::vector<Command>* script)
+        : setup_(setup),
+          node_(setup.options.node),
+          script_(script),
+          cluster_({setup.servers}, seed),
+          random_(seed),
+          result_{.seed = seed} {
+        cluster_.SetRecording(false);
+        if (script_ != nullptr) *script_ = {SetSeed{seed}, MakeCluster{cluster_.shape()}};
+        for (const Command& command : setup.commands) Do(command);
+    }
+
+    TrialResult Take(Metric measure) {
+        if (measure == Metric::kReadLatency) AllowLeases();
+        Begin();
+        switch (measure) {
+            case Metric::kFailover:
+            case Metric::kSplitVotes:
+                Prepare();
+                CrashLeader();
+                if (measure == Metric::kSplitVotes && result_.value != kTimedOutValue)
+                    result_.value = result_.split_votes;
+                break;
+            case Metric::kCommitLatency:
+            case Metric::kReadLatency:
+                Ask(measure == Metric::kReadLatency);
+                break;
+            case Metric::kThroughput:
+            case Metric::kMessages:
+            case Metric::kTraffic:
+                CountRate(measure);
+                break;
+            case Metric::kAdvice:
+                RunWithoutCrashes();
+                CrashLeader();
+                break;
+        }
+        result_.events = static_cast<std::uint32_t>(cluster_.last_event());
+        return result_;
+    }
+
+  private:
+    static constexpr NodeId kFirst{1};
+    static constexpr ClientId kClient{2};  // C1 generates the background load.
+
+    // The recurring stalls of one disk or pauses of one process.
+    struct RecurringStall {
+        NodeId server{};
+        bool of_disk = false;
+        Micros at = 0;  // When it next begins or ends.
+        bool on = false;
+        Micros period = 0;  // Start of the period that it falls in.
+    };
+
+    // Executes and records `command`. A rejected one, such as pausing a crashed server, is ignored.
+    void Do(const Command& command) {
+        if (!cluster_.Do(command) && script_ != nullptr) script_->push_back(command);
+    }
+
+    void Tell(const MsgId& words) {
+        if (script_ != nullptr) script_->push_back(Say{words});
+    }
+
+    // ---- Setup ----
+
+    void AllowLeases() {
+        if (setup_.read != ReadMode::kLease && setup_.read != ReadMode::kFollowerLease) return;
+        Do(SetOption{.name = OptionName::kCheckQuorum, .on = true});
+        if (setup_.read == ReadMode::kLease || node_.lease > 0) return;
+        const Micros lease = node_.election_timeout_min * 2 / 3;
+        Do(SetOption{.name = OptionName::kLease, .range = {lease, lease}});
+    }
+
+    void Begin() {
+        const std::uint32_t running = setup_.servers - setup_.down;
+        for (std::uint32_t n = 1; n <= setup_.servers; ++n) {
+            SetInitialState given{{.server = NodeId{n}, .term = 1, .vote = kFirst, .commit = 1}};
+            given.log.resize(setup_.unequal_logs ? setup_.servers + 1 - n : 1, {.term = 1});
+            if (n == 1) given.role = Role::kLeader;
+            Do(given);
+        }
+        for (std::uint32_t n = 1; n <= setup_.servers; ++n) {
+            const NodeId id{n};
+            if (n > running) Do(Crash{id});
+            if (n > 1 && setup_.leader_latency)
+                Do(SetLinkLatency{kFirst, id, *setup_.leader_latency});
+            if (const PartsPerMillion most = setup_.clock_drift; most > 0)
+                Do(SetClockRate{id, kRatioOne + RandomIn(random_, -most, most)});
+            if (setup_.stall > 0)
+                recurring_stalls_.push_back({id, true, RandomIn(random_, 0, setup_.every)});
+            if (setup_.pause > 0)
+                recurring_stalls_.push_back({id, false, RandomIn(random_, 0, setup_.every)});
+        }
+        Do(SendHeartbeats{kFirst});
+        if (setup_.load > 0) Do(Load{setup_.load});
+    }
+
+    // ---- Time ----
+
+    // Advances time by `length`, stopping early if `done` (checked after each step) returns true or
+    // the event budget runs out. Returns whether `done` returned true.
+    template <class Done>
+    bool PassUntil(Micros length, Done done) {
+        constexpr EventId kEventsMax = 300'000;
+        const EventId last_event = cluster_.last_event() + kEventsMax;
+        // Limit steps too: unanswered load takes steps without producing events.
+        const std::uint64_t& steps = cluster_.simulation().position.steps;
+        const std::uint64_t last_step = steps + kEventsMax;
+        const auto spent = [&] {
+            return cluster_.last_event() >= last_event || steps >= last_step;
+        };
+        const Micros end = cluster_.now() + std::min(length, kMaxDuration);
+        for (;;) {
+            const auto stall_state =
+                std::ranges::min_element(recurring_stalls_, {}, &RecurringStall::at);
+            const Micros from = cluster_.now();
+            const Micros to =
+                stall_state == recurring_stalls_.end() ? end : std::min(end, stall_state->at);
+            bool reached = done();
+            while (!reached && !spent() && cluster_.NextDue().value_or(to + 1) <= to) {
+                cluster_.StepEvent();
+                reached = done();
+            }
+            const bool early = reached || spent();
+            cluster_.RunUntil(early ? cluster_.now() : to);
+            if (script_ != nullptr) script_->push_back(RunFor{cluster_.now() - from});
+            if (early || to == end) return reached;
+            Toggle(*stall_state);
+        }
+    }
+
+    void Pass(Micros length) {
+        PassUntil(length, [] { return false; });
+    }
+
+    void Toggle(RecurringStall& stall_state) {
+        stall_state.on = !stall_state.on;
+        if (stall_state.of_disk) {
+            Do(SetServerFsync{stall_state.server, stall_state.on ? Range{setup_.stall, setup_.stall}
+                                                                 : setup_.options.fsync});
+        } else {
+            Do(stall_state.on ? Command(Pause{stall_state.server}) : Resume{stall_state.server});
+        }
+        if (stall_state.on) {
+            stall_state.at += stall_state.of_disk ? setup_.stall : setup_.pause;
+        } else {
+            stall_state.period += setup_.every;
+            stall_state.at =
+                std::max(stall_state.at, stall_state.period + RandomIn(random_, 0, setup_.every));
+        }
+    }
+
+    [[nodiscard]] Micros WaitLimit() const {
+        return MaxTimeoutsToWait(setup_) * node_.LongestWait();
+    }
+    [[nodiscard]] Micros RoundTrip() const {
+        return 2 * setup_.options.latency.high + setup_.options.fsync.high;
+    }
+    // Returns a time after which the servers' simultaneous start no longer matters.
+    [[nodiscard]] Micros WarmUp() const {
+        return 3 * (node_.heartbeat + RoundTrip() + std::max(setup_.stall, setup_.pause));
+    }
+
+    // Returns an offset within the heartbeat interval. Multiples of the golden ratio cover it more
+    // evenly than random numbers would, so curves are smooth after fewer trials.
+    [[nodiscard]] Micros Phase() const {
+        const std::uint32_t share = result_.seed * 0x9E3779B9U;
+        return node_.heartbeat * (share >> 12U) >> 20U;
+    }
+
+    // ---- Metrics ----
+
+    // Prepares for a leader crash within the interval after a heartbeat, as in §9.3 of the paper.
+    void Prepare() {
+        const bool past_matters = node_.timer_runs_on || setup_.options.loss > 0 ||
+                                  setup_.load > 0 || !recurring_stalls_.empty();
+        if (setup_.unequal_logs) {
+            // Block the followers' replies, or the leader would repair their logs.
+            for (std::uint32_t n = 2; n <= setup_.servers; ++n) Do(Cut{NodeId{n}, kFirst, true});
+        } else if (past_matters) {
+            Pass(WarmUp() +
+                 RandomIn(random_, node_.election_timeout_max, 3 * node_.election_timeout_max));
+        }
+    }
+
+    void CrashLeader() {
+        Pass(Phase());
+        if (!cluster_.leader())
+            PassUntil(WaitLimit(), [&] { return cluster_.leader().has_value(); });
+        if (!cluster_.leader()) return;
+        const auto term_led = [&] {
+            const auto leader = cluster_.leader();
+            return leader ? cluster_.server(*leader).node().current_term() : 0;
+        };
+        const Term term = term_led();
+        const Micros crashed_at = cluster_.now();
+        Do(Crash{*cluster_.leader()});
+        Tell(_("The leader has crashed. From here on the time counts."));
+        const bool led = PassUntil(WaitLimit(), [&] { return term_led() > term; });
+        result_.split_votes =
+            static_cast<std::uint32_t>((led ? term_led() - 1 : cluster_.highest_term()) - term);
+        result_.waited = cluster_.now() - crashed_at;
+        if (led) result_.value = static_cast<double>(result_.waited);
+    }
+
+    void Ask(bool reads) {
+        Pass(WarmUp() + Phase());
+        if (reads) {
+            GetValue get{.key = "x",
+                         .as = kClient,
+                         .mode = setup_.read,
+                         .mode_is_explicit = setup_.read == ReadMode::kReadIndex};
+            if (setup_.read == ReadMode::kFollowerLease && setup_.servers > 1) get.from = NodeId{2};
+            Do(get);
+        } else {
+            Do(ClientCommand{
+                .operation = {.key = "x", .value = "1"}, .as = kClient, .no_session = true});
+        }
+        Tell(_("C2 asks. From here on the time counts."));
+        const Micros asked_at = cluster_.now();
+        RequestStatus status = AwaitAnswer();
+        if (status == RequestStatus::kRefused) {
+            // A follower without a lease redirects the client to the leader.
+            Do(GetValue{.key = "x", .as = kClient, .mode = ReadMode::kLease});
+            status = AwaitAnswer();
+        }
+        result_.waited = cluster_.now() - asked_at;
+        if (status == RequestStatus::kDone) result_.value = static_cast<double>(result_.waited);
+    }
+
+    RequestStatus AwaitAnswer() {
+        const Request* const asked = CurrentRequestOf(cluster_, kClient);
+        const auto status = [&, id = asked != nullptr ? asked->id : 0] {
+            const Request* const request = cluster_.simulation().clients.RequestOf(id);
+            return request != nullptr ? request->status : RequestStatus::kFailed;
+        };
+        PassUntil(WaitLimit(), [&] { return status() != RequestStatus::kWaiting; });
+        return status();
+    }
+
+    void CountRate(Metric measure) {
+        const auto committed = [&] {
+            return cluster_.simulation().safety.committed().last_index();
+        };
+        Pass(WarmUp() + Phase());
+        Tell(_("From here on, messages and commits are counted."));
+        const Micros from = cluster_.now();
+        const Index committed_before = committed();
+        const std::uint64_t delivered_before = cluster_.delivered();
+        Pass(std::max({30 * RoundTrip(), 10 * node_.heartbeat,
+                       setup_.load > 0 ? 30 * kSecond / setup_.load : 0}));
+        const auto commits = static_cast<double>(committed() - committed_before);
+        const auto messages = static_cast<double>(cluster_.delivered() - delivered_before);
+        const double per = measure == Metric::kMessages
+                               ? commits
+                               : static_cast<double>(cluster_.now() - from) / kSecond;
+        if (per > 0) result_.value = (measure == Metric::kThroughput ? commits : messages) / per;
+    }
+
+    void RunWithoutCrashes() {
+        Tell(_("A long time follows in which no server crashes."));
+        Micros looked_at = 0;
+        bool led = true;
+        const auto look = [&] {
+            if (!led) result_.leaderless += cluster_.now() - looked_at;
+            looked_at = cluster_.now();
+            led = RunningLeader(cluster_).has_value();
+            return false;
+        };
+        PassUntil(1000 * node_.heartbeat, look);
+        look();
+        result_.crash_free_time = cluster_.now();
+        result_.elections = static_cast<std::uint32_t>(cluster_.highest_term() - 1);
+    }
+
+    const TrialSetup& setup_;
+    const NodeOptions& node_;
+    std::vector<Command>* script_;
+    Cluster cluster_;
+    std::uint64_t random_;
+    std::vector<RecurringStall> recurring_stalls_{};
+    TrialResult result_;
+};
+
+}  // namespace
+
+TrialResult RunTrial(Metric measure, const TrialSetup& setup, std::uint32_t seed,
+                     std::vector<Command>* script) {
+    return MeasuredRun(setup, seed, script).Take(measure);
+}
+
+}  // namespace raft::sim

@@ -1,0 +1,214 @@
+// Trials of what might help, a few events at a time.
+
+#include "raft/verify/fuzz/fix_search.h"
+
+#include <algorithm>
+
+#include "raft/sim/cluster/print.h"
+#include "raft/sim/script/fault_commands.h"
+#include "raft/sim/script/protocol_commands.h"
+#include "raft/sim/script/time_commands.h"
+
+namespace raft::sim {
+
+namespace {
+
+bool HasObstacle(const WhyNotResult& absence, Obstacle::Kind kind) {
+    return std::ranges::any_of(absence.needs, [&](const Precondition& need) {
+        return std::ranges::count(need.obstacles, kind, &Obstacle::kind) > 0;
+    });
+}
+
+// Crashing or restarting the leader and the servers that the answer names, and transferring
+// leadership to each voter.
+std::vector<std::vector<Command>> OperatorActions(const Cluster& cluster,
+                                                  const WhyNotResult& absence) {
+    // A new leader's no-op would fill a missing index, which is not what was asked for.
+    if (HasObstacle(absence, Obstacle::Kind::kNoEntry)) return {};
+    const auto leader = RunningLeader(cluster);
+    std::vector<NodeId> suspects;
+    if (leader) suspects.push_back(*leader);
+    for (const Precondition& need : absence.needs) {
+        for (const Obstacle& obstacle : need.obstacles) {
+            if (cluster.Has(obstacle.server) && std::ranges::count(suspects, obstacle.server) == 0)
+                suspects.push_back(obstacle.server);
+        }
+    }
+    std::vector<std::vector<Command>> actions;
+    if (leader) {
+        for (const NodeId id : cluster.server(*leader).node().configuration().voters) {
+            if (id != *leader) actions.push_back({TransferLeadershipCommand{id}});
+        }
+    }
+    for (const NodeId id : suspects) {
+        actions.push_back({Crash{id}});
+        actions.push_back({Crash{id}, Restart{id}});
+    }
+    return actions;
+}
+
+}  // namespace
+
+std::string SuggestedFix::Text() const {
+    std::string text;
+    for (const Command& act : actions) text += (text.empty() ? "" : "; ") + Print(act);
+    return actions.empty() ? "run " + PrintDuration(after) : text;
+}
+
+FixSearch::FixSearch(const Cluster& cluster, const Goal& goal, const WhyNotResult& absence)
+    : start_(cluster),
+      goal_(goal),
+      within_(std::clamp(2 * (StableAfter(cluster) + cluster.options().node.suspect_after),
+                         10 * kSecond, kMaxDuration)),
+      operations_(OperatorActions(cluster, absence)),
+      slow_disk_(HasObstacle(absence, Obstacle::Kind::kSlowDisk)),
+      trial_({.voters = 1}),
+      watch_(cluster, goal) {
+    start_.ClearEvents();
+    start_.SetRecording(false);
+    for (const Precondition& need : absence.needs) {
+        for (const Obstacle& obstacle : need.obstacles) {
+            for (const Command& repair : obstacle.repairs) {
+                // Three entries that are missing need the same write three times.
+                if (std::ranges::count(repairs_, repair) <
+                    std::ranges::count(obstacle.repairs, repair))
+                    repairs_.push_back(repair);
+            }
+        }
+    }
+    named_ = repairs_.size();
+    if (!cluster.network().cuts().empty()) repairs_.emplace_back(Heal{});
+    const NodeId wanted = goal.kind == Goal::Kind::kLeader ? goal.server
+                          : goal.kind == Goal::Kind::kVote ? goal.candidate
+                                                           : NodeId{};
+    // Leadership can be transferred only once there is a leader and the target is back.
+    const Micros later = cluster.now() + 4 * cluster.options().node.LongestWait();
+    if (wanted != NodeId{})
+        repairs_.emplace_back(At{later - later % kMillisecond, TransferLeadershipCommand{wanted}});
+    if (absence.needs.empty() || cluster.recorded()) phase_ = Phase::kOver;
+    Try({});
+}
+
+void FixSearch::Try(const std::vector<Command>& actions) {
+    trial_ = start_;
+    tried_.clear();
+    for (const Command& act : actions) {
+        if (!trial_.Do(act)) tried_.push_back(act);
+    }
+    watch_ = GoalWatch(trial_, goal_);
+    spent_ += 20 * start_.servers().size() + start_.requests().size();  // What a copy costs.
+}
+
+void FixSearch::Work(EventId events) {
+    for (const EventId last = spent_ + events; !over() && spent_ < last;) {
+        const auto due = trial_.NextDue();
+        // `run` does everything that is due at its last instant, so the goal must outlast that.
+        const bool reached = due != trial_.now() && watch_.Reached(trial_);
+        if (reached || !due || *due > start_.now() + within_) {
+            const bool unsafe = trial_.violations().size() > start_.violations().size();
+            AfterTrial(reached && (tried_.empty() || !unsafe));
+        } else {
+            const EventId before = trial_.last_event();
+            trial_.StepEvent();
+            spent_ += 1 + trial_.last_event() - before;
+        }
+        if (spent_ >= kEventsMax) phase_ = Phase::kOver;
+    }
+}
+
+void FixSearch::AfterTrial(bool reached) {
+    if (reached) Keep({tried_, trial_.now() - start_.now()});
+    if (TryNext(reached)) return;
+    phase_ = Phase::kOver;
+    std::ranges::stable_sort(found_, {},
+                             [](const SuggestedFix& one) { return one.actions.size(); });
+}
+
+void FixSearch::Keep(SuggestedFix fix) {
+    if (phase_ == Phase::kFewer) found_.pop_back();
+    // Once waiting works, only what is much faster is of interest.
+    if (phase_ == Phase::kWaiting) within_ = fix.after / 2;
+    // One transfer stands for all, and what adds to a known fix is no new one.
+    const bool known = std::ranges::any_of(found_, [&](const SuggestedFix& other) {
+        if (other.actions.empty() || fix.actions.empty()) return other.actions == fix.actions;
+        if (other.actions.back().Is<TransferLeadershipCommand>() &&
+            fix.actions.back().Is<TransferLeadershipCommand>())
+            return true;
+        return std::ranges::all_of(other.actions, [&](const Command& act) {
+            return std::ranges::count(fix.actions, act) > 0;
+        });
+    });
+    if (!known) found_.push_back(std::move(fix));
+}
+
+bool FixSearch::TryNext(bool reached) {
+    constexpr std::size_t kEnough = 4;
+    const bool helped = !found_.empty() && !found_.back().actions.empty();
+    if (phase_ == Phase::kWaiting) {
+        if (reached && !slow_disk_) return false;
+        phase_ = Phase::kAlone;
+    }
+    if (phase_ == Phase::kAlone) {
+        const bool more = next_ < (helped ? named_ : repairs_.size()) && found_.size() < kEnough;
+        if (more || !helped) {
+            if (!more) phase_ = Phase::kTogether;
+            Try(more ? std::vector{repairs_[next_++]} : repairs_);
+            return true;
+        }
+    }
+    if (phase_ == Phase::kTogether && reached) {
+        phase_ = Phase::kFewer;
+        next_ = tried_.size();
+    }
+    if (phase_ == Phase::kFewer && next_ > 0 && found_.back().actions.size() > 1) {
+        std::vector<Command> fewer = found_.back().actions;
+        next_ = std::min(next_, fewer.size()) - 1;
+        fewer.erase(fewer.begin() + static_cast<std::ptrdiff_t>(next_));
+        Try(fewer);
+        return true;
+    }
+    if (phase_ != Phase::kOperator) next_ = 0;
+    phase_ = Phase::kOperator;
+    if (next_ == operations_.size() || found_.size() >= kEnough) return false;
+    Try(operations_[next_++]);
+    return true;
+}
+
+LocalizedText FixSearch::Summary() const {
+    const FormatArg time{"time", PrintDuration(within_)};
+    if (start_.recorded()) return _("Nothing can be tried on a recording.");
+    if (!over()) return _("Trying it on copies of the cluster…");
+    if (found_.empty() && spent_ >= kEventsMax)
+        return _("Too much happens in this cluster to try it all.");
+    if (found_.empty())
+        return FormatText(_("Nothing that was tried leads there within {time}."), {time});
+    if (found_.back().actions.empty()) return _("Waiting: it comes by itself.");
+    if (found_.front().actions.empty()) return _("Waiting works, but there are faster fixes:");
+    if (found_.back().actions.size() == 1) return _("One act is enough:");
+    if (found_.size() > 1) return _("Each of these worked on a copy of the cluster:");
+    return FormatText(
+        _("No single action that was tried worked within {time}, but these did together:"), {time});
+}
+
+std::string FormatWhyNotResult(const WhyNotResult& absence, const FixSearch& search,
+                               Language language) {
+    std::string text = absence.question.In(language) + "\n";
+    if (absence.refusal) return text + "  " + absence.refusal->error.In(language) + "\n";
+    if (absence.reached) return text + "  " + kGoalReachedText.In(language) + "\n";
+    for (const Precondition& need : absence.needs) {
+        text += (need.obstacles.empty() ? "  [x] " : "  [ ] ") + need.text.In(language) + "\n";
+        for (const Obstacle& obstacle : need.obstacles)
+            text += "      - " + obstacle.text.In(language) + "\n";
+        if (need.obstacles.empty() || need.source.rule.empty()) continue;
+        text += std::string("      ") +
+                AppendCitation(need.source.rule.In(language), need.source, language) + "\n";
+    }
+    text += std::string(kWhatHelps.In(language)) + " " + search.Summary().In(language) + "\n";
+    for (const SuggestedFix& fix : search.found()) {
+        text += "  " + fix.Text() + "  # " +
+                FormatText(kHelpsAfter, {{"time", PrintDuration(fix.after)}}).In(language) + "\n";
+    }
+    return text;
+}
+
+}  // namespace raft::sim

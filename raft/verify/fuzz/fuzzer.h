@@ -1,0 +1,121 @@
+// The simulation fuzzer and its shrinker. One seed deterministically generates a cluster, its
+// options, a workload and faults (swarm testing).
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "raft/protocol/rules.h"
+#include "raft/sim/cluster/cluster.h"
+#include "raft/sim/cluster/command.h"
+#include "raft/sim/cluster/time.h"
+
+namespace raft::sim {
+
+// ---- Fuzzing ----
+//
+// A run has two phases. The fault phase checks safety after every event. The recovery phase repairs
+// all faults and also checks liveness: the cluster must elect a leader and commit.
+//
+// The fuzzer stays within Raft's fault model: it never wipes a disk or forces a timer, keeps clock
+// drift within the bound when leases depend on it, and never retries a command outside a session.
+//
+// Dissertation Figure 3.2 (safety) and §3.9 (progress once timing is back within bounds).
+
+struct FuzzOptions {
+    std::optional<std::uint32_t>
+        servers{};  // Exactly this many voters and no other servers; nullopt: random.
+    Micros fault_duration = 3 * kSecond;     // Virtual duration of the fault phase.
+    Micros recovery_duration = 2 * kSecond;  // Time allowed to elect a leader and commit a command.
+    Rules broken{};  // Bugs injected from the start. The run is biased toward exposing them.
+    // Index into `Profiles()`. If nonzero, the profile replaces the random protocol options, and
+    // all durations are scaled to its timeouts.
+    std::uint8_t like = 0;
+    bool record_script = true;  // If false (faster), only a failing run records its script.
+};
+
+// A command and the virtual time at which it runs.
+struct TimedCommand {
+    Micros at = 0;
+    Command command{};
+};
+
+// The commands that reproduce one run, in nondecreasing order of time.
+struct FuzzScript {
+    std::vector<TimedCommand> commands{};
+    // Start of the recovery phase; nullopt if only safety is checked.
+    std::optional<Micros> recovery_start{};
+    Micros ends_at = 0;
+};
+
+// A safety violation or liveness failure that a run found.
+struct FuzzFailure {
+    enum class Kind : std::uint8_t { kSafety, kLiveness };
+
+    Kind kind = Kind::kSafety;
+    // "Election Safety", "No Leader". Failures with equal names count as the same.
+    std::string name{};
+    std::string detail{};  // One sentence.
+    // A condition that demonstrates the failure, for the script's final `expect`.
+    Condition shown{};
+};
+
+// The outcome of one run, with counts of events and delivered messages and the highest term and
+// commit index of any server.
+struct FuzzResult {
+    std::optional<FuzzFailure> failure{};  // nullopt if the run passed.
+    FuzzScript script{};                   // Reproduces the run; see `FuzzOptions::record_script`.
+    std::uint64_t events = 0;
+    std::uint64_t delivered = 0;
+    Term highest_term = 0;
+    Index committed = 0;
+};
+
+// Generates, executes and checks the run for `seed`.
+[[nodiscard]] FuzzResult RunFuzzer(std::uint64_t seed, const FuzzOptions& options = {});
+
+// Replays `script` on a new cluster and returns its failure, if any. Modifies `script`: commands of
+// the fault phase that are now rejected are removed, and a violation in that phase truncates it. If
+// recovery is incomplete or one of its commands is rejected, no liveness failure is reported.
+[[nodiscard]] std::optional<FuzzFailure> ReplayFuzzScript(FuzzScript& script);
+
+// If the failing `script` uses the profile of a real system, and passes once that system's known
+// deviation from Raft is disabled, returns a sentence that names the deviation. Otherwise returns
+// "".
+[[nodiscard]] std::string KnownDeviationBehind(const FuzzScript& script);
+
+// Converts `script` to ordinary commands, with `run` for the time between them. If there is a
+// `failure`, the last command is an `expect` that demonstrates it.
+[[nodiscard]] std::vector<Command> ToScriptCommands(const FuzzScript& script,
+                                                    const std::optional<FuzzFailure>& failure);
+
+// ---- Shrinking ----
+//
+// The shrinker minimizes a failing script by delta debugging (Zeller). It removes halves, quarters
+// and finally single commands as long as the same property fails. It then tries fewer servers,
+// fewer and rounder waits, and simpler commands, and repeats until nothing changes. Removing a
+// command does not move the others in time, so the rest of the run changes as little as possible.
+
+struct ShrinkOptions {
+    std::size_t replays_max = 8000;  // Budget; takes a few seconds at most.
+    std::size_t lines_wanted = 15;   // Above this many lines, other seeds are tried too.
+    std::size_t lines_max = 25;      // Above this many lines, waits are folded into `at` commands.
+};
+
+struct ShrinkResult {
+    FuzzScript script{};
+    FuzzFailure failure{};
+    // `script` in its final written form. The last command expects the failure.
+    std::vector<Command> commands{};
+    std::size_t replays = 0;
+};
+
+// Returns the smallest script found that fails in the same way. REQUIRES: `script` fails with
+// `failure`.
+[[nodiscard]] ShrinkResult Shrink(FuzzScript script, FuzzFailure failure,
+                                  const ShrinkOptions& options = {});
+
+}  // namespace raft::sim

@@ -1,0 +1,296 @@
+// The fuzzer's shrinker: minimizes a failing script, verifying each simplification by replay.
+
+#include <algorithm>
+#include <array>
+#include <memory>
+#include <utility>
+#include <vector>
+
+#include "raft/sim/script/client_commands.h"
+#include "raft/sim/script/expect_commands.h"
+#include "raft/sim/script/fault_commands.h"
+#include "raft/sim/script/message_commands.h"
+#include "raft/sim/script/setup_commands.h"
+#include "raft/sim/script/time_commands.h"
+#include "raft/verify/fuzz/fuzzer.h"
+
+namespace raft::sim {
+
+namespace {
+
+// Counts the commands that must not be removed, or the run would fail for a different reason: the
+// clock drift bound and the system profile.
+std::size_t CountRequiredCommands(const FuzzScript& script) {
+    return static_cast<std::size_t>(std::count_if(
+        script.commands.begin(), script.commands.end(), [](const TimedCommand& timed) {
+            if (timed.command.Is<UseProfile>()) return true;
+            const auto* set = timed.command.As<SetOption>();
+            return set != nullptr && set->name == OptionName::kClockDriftBound;
+        }));
+}
+
+class Shrinker {
+  public:
+    Shrinker(FuzzScript script, FuzzFailure failure, const ShrinkOptions& options)
+        : options_(options), best_{std::move(script), std::move(failure), {}, 0} {
+        // A safety violation needs no recovery phase, even if it happened in one.
+        if (Safety()) best_.script.recovery_start.reset();
+        (void)Try(best_.script);  // Truncates the script at the failure.
+    }
+
+    ShrinkResult Run() {
+        std::size_t before = 0;
+        do {
+            before = best_.replays;
+            changed_ = false;
+            RemoveChunks();
+            FewerServers();
+            LessTime();
+            SimplerCommands();
+            if (!changed_ && Lines() > options_.lines_wanted) RemovePairs();
+            while (!changed_ && !OutOfBudget() && Lines() > Wanted()) OtherSeeds();
+        } while (changed_ && !OutOfBudget() && best_.replays > before);
+        Write();
+        return std::move(best_);
+    }
+
+  private:
+    [[nodiscard]] bool Safety() const { return best_.failure.kind == FuzzFailure::Kind::kSafety; }
+    [[nodiscard]] bool OutOfBudget() const { return best_.replays >= options_.replays_max; }
+    [[nodiscard]] std::size_t Lines() const {
+        return ToScriptCommands(best_.script, best_.failure).size();
+    }
+    [[nodiscard]] std::vector<TimedCommand>& commands() { return best_.script.commands; }
+
+    // Replays `script` and makes it the best so far if it fails in the same way.
+    bool Try(FuzzScript script) {
+        if (OutOfBudget() || CountRequiredCommands(script) != CountRequiredCommands(best_.script))
+            return false;
+        best_.replays += 1;
+        auto failure = ReplayFuzzScript(script);
+        if (!failure.has_value() || failure->kind != best_.failure.kind ||
+            failure->name != best_.failure.name) {
+            return false;
+        }
+        best_.script = std::move(script);
+        best_.failure = std::move(*failure);
+        changed_ = true;
+        return true;
+    }
+
+    [[nodiscard]] FuzzScript Without(std::size_t from, std::size_t count) const {
+        FuzzScript script = best_.script;
+        const auto first = script.commands.begin() + static_cast<std::ptrdiff_t>(from);
+        script.commands.erase(first, first + static_cast<std::ptrdiff_t>(count));
+        return script;
+    }
+
+    // Removes halves first and single commands last. Works backward, because late commands matter
+    // least.
+    void RemoveChunks() {
+        for (std::size_t size = std::max<std::size_t>(commands().size() / 2, 1);; size /= 2) {
+            std::size_t end = commands().size();
+            while (end > 0 && !OutOfBudget()) {
+                const std::size_t from = end > size ? end - size : 0;
+                (void)Try(Without(from, end - from));
+                end = std::min(from, commands().size());
+            }
+            if (size <= 1) return;
+        }
+    }
+
+    // Removes pairs that cannot be removed separately, such as a crash and its restart.
+    void RemovePairs() {
+        for (std::size_t j = commands().size(); j-- > 1;) {
+            for (std::size_t i = 0; i < j && j < commands().size() && !OutOfBudget(); ++i) {
+                FuzzScript script = Without(j, 1);
+                script.commands.erase(script.commands.begin() + static_cast<std::ptrdiff_t>(i));
+                if (Try(std::move(script))) break;
+            }
+        }
+    }
+
+    void FewerServers() {
+        while (!OutOfBudget()) {
+            FuzzScript script = best_.script;
+            if (script.commands.empty()) return;
+            const auto* make = script.commands.front().command.As<MakeCluster>();
+            if (make == nullptr) return;
+            ClusterShape shape = make->shape;
+            if (shape.spare > 0) {
+                shape.spare -= 1;
+            } else if (shape.learners > 0) {
+                shape.learners -= 1;
+            } else if (shape.voters > 1) {
+                shape.voters -= 1;
+            } else {
+                return;
+            }
+            script.commands.front().command = MakeCluster{shape};
+            if (!Try(std::move(script))) return;
+        }
+    }
+
+    // Returns the script with everything from command `i` on moved earlier by `by`.
+    [[nodiscard]] FuzzScript Earlier(std::size_t i, Micros by) const {
+        FuzzScript script = best_.script;
+        for (; i < script.commands.size(); ++i) script.commands[i].at -= by;
+        if (script.recovery_start.has_value()) *script.recovery_start -= by;
+        script.ends_at -= by;
+        return script;
+    }
+
+    void LessTime() {
+        for (std::size_t i = 0; i < commands().size() && !OutOfBudget(); ++i) {
+            const Micros at = commands()[i].at;
+            const Micros gap = at - (i == 0 ? 0 : commands()[i - 1].at);
+            if (gap == 0 || at > best_.script.recovery_start.value_or(at)) continue;
+            if (Try(Earlier(i, gap))) continue;
+            if (i + 1 < commands().size() && TryAt(i, commands()[i + 1].at)) continue;
+            if (TryAt(i, at - gap)) continue;
+            RoundGap(i, gap);
+        }
+        if (!Safety()) return;
+        // Shorten the final wait.
+        const Micros last = commands().empty() ? 0 : commands().back().at;
+        constexpr std::array<Micros, 8> kWaits{10, 20, 50, 100, 200, 500, 1000, 2000};
+        for (const Micros wait : kWaits) {
+            FuzzScript script = best_.script;
+            script.ends_at = last + wait * kMillisecond;
+            if (script.ends_at >= best_.script.ends_at || Try(std::move(script))) return;
+        }
+    }
+
+    // Tries moving command `i` to time `at`, if that saves a line.
+    bool TryAt(std::size_t i, Micros at) {
+        FuzzScript script = best_.script;
+        script.commands[i].at = at;
+        if (ToScriptCommands(script, best_.failure).size() >= Lines()) return false;
+        return Try(std::move(script));
+    }
+
+    // Tries rounding the wait before command `i`.
+    void RoundGap(std::size_t i, Micros gap) {
+        for (Micros unit = kSecond; unit >= kMillisecond; unit /= 10) {
+            const Micros rest = gap % unit;
+            if (rest == 0) return;
+            if (gap > unit && Try(Earlier(i, rest))) return;
+            if (Try(Earlier(i, rest - unit))) return;
+        }
+    }
+
+    void TryCommand(std::size_t i, const Command& command) {
+        if (i >= commands().size()) return;
+        FuzzScript script = best_.script;
+        script.commands[i].command = command;
+        (void)Try(std::move(script));
+    }
+
+    void SimplerCommands() {
+        for (std::size_t i = 0; i < commands().size() && !OutOfBudget(); ++i) {
+            const Command command = commands()[i].command;
+            if (const auto* crash = command.As<Crash>(); crash && crash->at.has_value()) {
+                TryCommand(i, Crash{crash->server, std::nullopt});
+            } else if (const auto* set = command.As<SetOption>()) {
+                SimplerOption(i, *set);
+            } else if (const auto* ask = command.As<ClientCommand>()) {
+                ClientCommand simpler = *ask;
+                simpler.no_session = false;
+                simpler.as = std::nullopt;
+                if (simpler != *ask) TryCommand(i, simpler);
+            } else if (const auto* hold = command.As<Hold>()) {
+                if (hold->filter.type.has_value()) {
+                    TryCommand(i, Hold{{std::nullopt, hold->filter.from, hold->filter.to}});
+                }
+            }
+        }
+    }
+
+    void SimplerOption(std::size_t i, SetOption set) {
+        // Replace a range with a single round duration.
+        if (set.range.low == set.range.high && set.range.low % (10 * kMillisecond) == 0) return;
+        if (set.name == OptionName::kElectionTimeout) return;
+        const Micros middle = (set.range.low + set.range.high) / 2;
+        const Micros unit = middle < 10 * kMillisecond ? kMillisecond : 10 * kMillisecond;
+        const Micros round = (middle + unit / 2) / unit * unit;
+        if (set.range == Range{round, round}) return;
+        set.range = {round, round};
+        TryCommand(i, set);
+    }
+
+    // Returns the line count above which to try other seeds. It is higher after the first round.
+    [[nodiscard]] std::size_t Wanted() const {
+        return seeds_tried_ == 0 ? options_.lines_wanted : options_.lines_max;
+    }
+
+    // Retries removals with other seeds: a command needed with one seed may be unnecessary with
+    // another.
+    void OtherSeeds() {
+        constexpr std::uint64_t kSeeds = 6;
+        for (std::size_t size = std::max<std::size_t>(commands().size() / 4, 1);; size /= 2) {
+            for (std::size_t end = commands().size(); end > 0;) {
+                const std::size_t from = end > size ? end - size : 0;
+                for (std::uint64_t seed = 1; seed <= kSeeds; ++seed) {
+                    if (OutOfBudget()) return;
+                    if (TryWithSeed(Without(from, end - from), seeds_tried_ + seed)) break;
+                }
+                end = std::min(from, commands().size());
+            }
+            if (size <= 1) break;
+        }
+        seeds_tried_ += kSeeds;
+    }
+
+    bool TryWithSeed(FuzzScript script, std::uint64_t seed) {
+        for (TimedCommand& timed : script.commands) {
+            if (timed.command.Is<SetSeed>()) timed.command = SetSeed{seed};
+        }
+        return Try(std::move(script));
+    }
+
+    // Writes `at 250ms crash S1` instead of a `run` line and a command line.
+    [[nodiscard]] std::vector<Command> WithAtCommands() const {
+        std::vector<Command> commands;
+        for (const TimedCommand& timed : best_.script.commands) {
+            if (timed.at == 0) {
+                commands.push_back(timed.command);
+            } else {
+                commands.emplace_back(At{timed.at, timed.command});
+            }
+        }
+        if (Safety()) {
+            commands.emplace_back(RunUntilHolds{best_.failure.shown, best_.script.ends_at});
+        } else {
+            commands.emplace_back(RunFor{best_.script.ends_at});
+        }
+        commands.emplace_back(ExpectCondition{best_.failure.shown});
+        return commands;
+    }
+
+    void Write() {
+        best_.commands = ToScriptCommands(best_.script, best_.failure);
+        if (best_.commands.size() <= options_.lines_max) return;
+        // `at` can reorder things that happen at the same time, so verify that the script still
+        // fails.
+        std::vector<Command> shorter = WithAtCommands();
+        Cluster cluster;
+        cluster.SetRecording(false);
+        const bool fails = std::none_of(shorter.begin(), shorter.end(), [&](const Command& c) {
+            return cluster.Do(c).has_value();
+        });
+        if (fails) best_.commands = std::move(shorter);
+    }
+
+    ShrinkOptions options_;
+    ShrinkResult best_;
+    bool changed_ = false;
+    std::uint64_t seeds_tried_ = 0;
+};
+
+}  // namespace
+
+ShrinkResult Shrink(FuzzScript script, FuzzFailure failure, const ShrinkOptions& options) {
+    return Shrinker(std::move(script), std::move(failure), options).Run();
+}
+
+}  // namespace raft::sim

@@ -1,0 +1,275 @@
+// Which sentences tell a step, and where the broken rule and the right one part.
+#include "raft/verify/model_check/counterexample.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "raft/sim/events/describe.h"
+
+namespace raft::sim {
+
+namespace {
+
+LocalizedText WrongOfStep(const Counterexample::Step& step) {
+    if (step.wrong.empty()) return _("Here the broken rule leaves something out.");
+    return FormatText(_("Here the broken rule decides: {what}"), {{"what", step.wrong}});
+}
+
+LocalizedText RightOfStep(const Counterexample::Step& step) {
+    if (step.right.empty()) return _("With the right rule, that would not have happened here.");
+    return FormatText(_("With the right rule, instead: {what}"), {{"what", step.right}});
+}
+
+template <class One>
+const One* InsideEvent(const Event& event) {
+    const auto* const inside = std::get_if<raft::Event>(&event.body);
+    return inside == nullptr ? nullptr : std::get_if<One>(inside);
+}
+
+// How well it sums a step up; 0: it is left out.
+int RankInStep(const Event& event) {
+    if (std::holds_alternative<CommandEvent>(event.body) ||
+        std::holds_alternative<StallEvent>(event.body) ||
+        std::holds_alternative<ViolationEvent>(event.body))
+        return 0;
+    if (const auto* message = std::get_if<MessageEvent>(&event.body)) {
+        return message->fate == MessageFate::kDelivered || message->fate == MessageFate::kDuplicated
+                   ? 1
+                   : 0;
+    }
+    if (const auto* life = std::get_if<LifecycleEvent>(&event.body))
+        return life->change == LifecycleChange::kCrashed ? 8 : 5;
+    if (const auto* request = std::get_if<RequestEvent>(&event.body))
+        return request->step == RequestStep::kAnswered   ? 7
+               : request->step == RequestStep::kAppended ? 0
+                                                         : 5;
+    if (const auto* role = InsideEvent<RoleChanged>(event))
+        return role->reason == RoleReason::kStarted ? 0 : role->to == Role::kFollower ? 3 : 6;
+    if (InsideEvent<CommitAdvanced>(event) != nullptr) return 6;
+    if (InsideEvent<VoteJudged>(event) != nullptr || InsideEvent<LogChanged>(event) != nullptr ||
+        InsideEvent<ChangeJudged>(event) != nullptr)
+        return 4;
+    if (InsideEvent<AppendJudged>(event) != nullptr ||
+        InsideEvent<ProgressJudged>(event) != nullptr)
+        return 3;
+    if (const auto* vote = InsideEvent<VoteCounted>(event);
+        vote != nullptr && vote->voter == event.server)
+        return 0;
+    if (const auto* term = InsideEvent<TermChanged>(event); term != nullptr && !term->source)
+        return 0;
+    if (InsideEvent<LeaderChanged>(event) != nullptr) return 0;
+    return ImportanceOf(event) == EventImportance::kDetail ? 0 : 2;
+}
+
+// What no event says of a move; empty where they say it all.
+LocalizedText PrefaceOf(const Move& move, const Cluster& cluster) {
+    const NodeId server{move.server + 1U};
+    if (move.torn)
+        return About(server, _("{server} crashed at the end of this step: what it sent had left, "
+                               "but what it wrote in this step had not reached the disk."));
+    if (move.kind == Move::Kind::kHeartbeat)
+        return About(server, _("{server} sent a round of heartbeats."));
+    if (move.kind == Move::Kind::kRequest)
+        return About(server, _("The request of a waiting client reached {server}."));
+    if (move.kind != Move::Kind::kWait) return {};
+    std::string leaps;
+    for (std::uint32_t i = 0; i < cluster.servers().size(); ++i) {
+        leaps += (i == 0 ? "" : ", ") + PrintServer(NodeId{i + 1}) + " " +
+                 PrintDuration(LeapOf(cluster.options().node, move.number >> (2 * i)));
+    }
+    return FormatText(_("Time passed, on clocks that differ no more than is allowed: {leaps}."),
+                      {{"leaps", LocalizedText(leaps)}});
+}
+
+// The broken cluster, and the mended one for as long as both do the same.
+class SideBySide {
+  public:
+    explicit SideBySide(const InHand& hand)
+        : broken_(hand.cluster),
+          mended_(Mended(hand.cluster)),
+          known_(hand.cluster.violations().size()) {
+        example_.broken = broken_.options().node.rules;
+        example_.before = hand.taken;
+    }
+
+    void Follow(const Witness& run) {
+        for (std::size_t i = 0; i < run.steps.size(); ++i)
+            Add(run.steps[i], PrefaceOf(run.moves[i], broken_), 1);
+    }
+
+    void Add(const ScriptLines& lines, const LocalizedText& preface, int least_rank) {
+        Counterexample::Step& step = example_.steps.emplace_back();
+        step.lines = lines;
+        broken_.ClearEvents();
+        (void)DoLines(broken_, lines);
+        if (!preface.empty()) step.told.push_back(preface);
+        int best = 0;
+        for (const Event& event : broken_.events()) {
+            const int rank = RankInStep(event);
+            if (rank >= least_rank) step.told.push_back(DescribeInAllLanguages(event));
+            if (rank > std::exchange(best, std::max(best, rank)))
+                step.gist = DescribeInAllLanguages(event);
+        }
+        if (!preface.empty()) step.gist = preface;
+        if (!parted_) Compare(step);
+    }
+
+    Counterexample Finish() {
+        for (std::size_t i = known_; i < broken_.violations().size(); ++i) {
+            const Violation& harm = broken_.violations()[i];
+            const Event event{.server = harm.server,
+                              .body = ViolationEvent{raft::NameOf(harm.property), harm.detail}};
+            example_.outcome.push_back(
+                harm.detail.english().ends_with('.')
+                    ? DescribeInAllLanguages(event)
+                    : FormatText(_("{harm}."), {{"harm", DescribeInAllLanguages(event)}}));
+            example_.expected.push_back("expect violation " +
+                                        PrintText(raft::NameOf(harm.property)));
+        }
+        return std::move(example_);
+    }
+
+  private:
+    // The first event of one cluster that the other did not have; null: there is none.
+    [[nodiscard]] const Event* FirstOnlyIn(const Cluster& one, const Cluster& other,
+                                           bool timers) const {
+        for (const Event& event : one.events()) {
+            if (!timers && InsideEvent<TimerRestarted>(event) != nullptr) continue;
+            const bool decides = !std::holds_alternative<CommandEvent>(event.body) &&
+                                 !std::holds_alternative<ViolationEvent>(event.body) &&
+                                 InsideEvent<LeaderChanged>(event) == nullptr;
+            if (!decides || (disks_differ_ && std::holds_alternative<PersistEvent>(event.body)))
+                continue;
+            const auto same = [&](const Event& its) {
+                return its.at == event.at && Describe(its).text == Describe(event).text;
+            };
+            if (std::ranges::none_of(other.events(), same)) return &event;
+        }
+        return nullptr;
+    }
+
+    void Compare(Counterexample::Step& step) {
+        mended_.ClearEvents();
+        const Outcome refused = DoLines(mended_, step.lines);
+        const Event* const right = FirstOnlyIn(mended_, broken_, true);
+        // A verdict is set against a verdict, not against the timer that was restarted on its way.
+        const bool verdict = right != nullptr && InsideEvent<AppendJudged>(*right) != nullptr;
+        const Event* const wrong = FirstOnlyIn(broken_, mended_, !verdict);
+        if (wrong != nullptr && (right == nullptr || wrong->at <= right->at))
+            step.wrong = DescribeInAllLanguages(*wrong);
+        if (right != nullptr && (wrong == nullptr || right->at <= wrong->at))
+            step.right = DescribeInAllLanguages(*right);
+        if (refused) step.right = FormatText(_("{harm}."), {{"harm", refused->error}});
+        // No event speaks of serial numbers.
+        if (!std::ranges::equal(broken_.clients(), mended_.clients(), {}, &Client::serial,
+                                &Client::serial)) {
+            step.wrong = _("The command went into the log without a serial number.");
+            step.right = _("It had one, in a session, by which a repetition is known.");
+        }
+        // What differs on a disk alone shows later; that step is marked, too.
+        const bool on_disk = wrong != nullptr && std::holds_alternative<PersistEvent>(wrong->body);
+        disks_differ_ = disks_differ_ || on_disk;
+        parted_ = step.parts() && !on_disk;
+    }
+
+    Cluster broken_;
+    Cluster mended_;
+    std::size_t known_;  // Violations from before the run.
+    bool disks_differ_ = false;
+    bool parted_ = false;
+    Counterexample example_{};
+};
+
+std::string SayLine(const LocalizedText& text) {
+    LocalizedText written(text.english());
+    for (std::size_t i = 1; i < Languages().size(); ++i)
+        written.Write(static_cast<Language>(i), text.In(static_cast<Language>(i)));
+    return "say " + PrintPhrase(written);
+}
+
+std::vector<LocalizedText> MoralOf(const Counterexample& example) {
+    std::vector<LocalizedText> moral = example.outcome;
+    if (moral.empty() || std::ranges::none_of(example.steps, &Counterexample::Step::parts))
+        return moral;
+    for (const Rule rule : BrokenOf(example.broken)) {
+        moral.push_back(FormatText(_("The rule that was broken, {row}: {rule}"),
+                                   {{"row", RowOf(rule)}, {"rule", CorrectRuleText(rule)}}));
+    }
+    return moral;
+}
+
+}  // namespace
+
+ScriptLines Counterexample::Lines(bool with_texts) const {
+    ScriptLines lines = before;
+    const auto say = [&](const LocalizedText& text) {
+        if (with_texts) lines.push_back(SayLine(text));
+    };
+    for (const Step& step : steps) {
+        lines.insert(lines.end(), step.lines.begin(), step.lines.end());
+        if (step.gist != step.wrong) say(step.gist);
+        if (!step.parts()) continue;
+        if (with_texts) lines.emplace_back("bookmark \"broken rule\"");
+        say(WrongOfStep(step));
+        say(RightOfStep(step));
+    }
+    lines.insert(lines.end(), expected.begin(), expected.end());
+    for (const LocalizedText& sentence : MoralOf(*this)) say(sentence);
+    lines.insert(lines.end(), after.begin(), after.end());
+    return lines;
+}
+
+std::string Counterexample::Text(Language language) const {
+    constexpr std::size_t kMargin = 5;
+    std::string text;
+    const auto print = [&](std::string mark, const std::vector<LocalizedText>& sentences) {
+        for (const LocalizedText& sentence : sentences) {
+            mark.insert(0, kMargin - mark.size(), ' ');
+            text += std::exchange(mark, "") + sentence.In(language) + "\n";
+        }
+    };
+    for (std::size_t i = 0; i < steps.size(); ++i) {
+        const Step& step = steps[i];
+        print(std::to_string(i + 1) + ". ", step.told);
+        if (!step.parts()) continue;
+        print(">> ", {WrongOfStep(step)});
+        print(">> ", {RightOfStep(step)});
+    }
+    for (const LocalizedText& sentence : MoralOf(*this)) text += "\n" + sentence.In(language);
+    return outcome.empty() ? text : text + "\n";
+}
+
+Counterexample CounterexampleOf(const InHand& hand, const Witness& run) {
+    SideBySide both(hand);
+    both.Follow(run);
+    Counterexample example = both.Finish();
+    example.after = hand.given_back;
+    return example;
+}
+
+Counterexample CounterexampleOf(const InHand& hand, const Lasso& lasso) {
+    constexpr int kTurningPoints = 4;
+    SideBySide both(hand);
+    both.Follow(lasso.stem);
+    ScriptLines calm = lasso.calm;
+    calm.push_back("run " + PrintDuration(lasso.lead_in));
+    both.Add(calm,
+             _("What was in flight is lost. From now on the cluster is left alone, and loses no "
+               "message."),
+             kTurningPoints);
+    const FormatArg period("period", PrintDuration(lasso.period));
+    both.Add({"run " + PrintDuration(lasso.period)},
+             FormatText(_("One round of the cycle, which takes {period}."), {period}),
+             lasso.terms > 0 ? kTurningPoints : 3);
+    Counterexample example = both.Finish();
+    example.expected = {"run " + PrintDuration(PatienceOf(hand.cluster)),
+                        "expect violation " + PrintText(kLivenessName)};
+    example.outcome = {FormatText(
+        lasso.terms > 0
+            ? _("The same comes round every {period}, in ever higher terms: no leader stays.")
+            : _("The same comes round every {period}: what is in the log is not committed."),
+        {period})};
+    return example;
+}
+
+}  // namespace raft::sim

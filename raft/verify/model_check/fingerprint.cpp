@@ -1,0 +1,160 @@
+// Field by field. What has no order is summed, so that other names give no other order.
+#include "raft/verify/model_check/fingerprint.h"
+
+#include <algorithm>
+
+namespace raft {
+
+// No rule tells ages apart that are beyond all timeouts.
+static Micros AgeOn(const Node& node, Micros moment) {
+    return std::min(node.clock() - moment,
+                    std::max(node.options().election_timeout_min, node.options().QuorumTimeout()));
+}
+
+static Micros LeftOn(const Node& node, Micros moment) {
+    return std::max<Micros>(moment - node.clock(), 0);
+}
+
+bool LooksAtClocks(const NodeOptions& options) {
+    return options.check_quorum || options.prevote == PreVote::kOn || options.lease != 0;
+}
+
+void Fingerprint::Put(std::string_view text) {
+    Put(text.size());
+    for (const char c : text) Put(static_cast<unsigned char>(c));
+}
+
+void Fingerprint::Put(std::optional<NodeId> id) {
+    const std::uint32_t number = Number(id.value_or(NodeId{}));
+    Put(number < names_.size() ? names_[number] : number);
+}
+
+void Fingerprint::Put(const std::vector<NodeId>& set) {
+    std::uint64_t sum = 0;
+    for (const NodeId id : set) sum += Fingerprint(names_).Add(id).value();
+    Put(sum);
+}
+
+void Fingerprint::Put(EntryId id) {
+    Add(id.term, id.index);
+}
+
+void Fingerprint::Put(const Configuration& configuration) {
+    Add(configuration.voters, configuration.outgoing, configuration.learners);
+}
+
+void Fingerprint::Put(const Entry& entry) {
+    Add(entry.term, entry.noop() ? 0 : entry.payload->index());
+    if (const auto* configuration = entry.configuration()) Put(*configuration);
+    if (const auto* session = entry.session()) Add(Number(session->client), session->after);
+    if (const auto* command = entry.command()) {
+        const Operation& what = command->operation;
+        Add(Number(command->client), command->serial, static_cast<int>(what.kind), what.key,
+            what.value, what.amount);
+    }
+}
+
+void Fingerprint::Put(const Log& log) {
+    Add(log.base(), log.last());
+    for (Index index = log.first_index(); index <= log.last_index(); ++index) Put(log.At(index));
+}
+
+void Fingerprint::Put(const Message& message) {
+    Add(message.from, message.to, static_cast<int>(TypeOf(message)));
+    Message copy = message;
+    for (const MessageField& field : FieldsOf(copy)) {
+        std::visit(
+            [this]<class Value>(const Value* value) {
+                if constexpr (std::is_integral_v<Value>) {
+                    this->Put(*value);
+                } else if constexpr (std::is_same_v<Value, Entries>) {
+                    for (const Entry& entry : *value) this->Put(entry);
+                } else if (*value != nullptr) {
+                    this->Put(**value);
+                }
+            },
+            field.value);
+    }
+}
+
+// Left out, since the election timer may fire at any time: election_timeout_, election_elapsed_,
+// fixed_timeout_, random_. As the same in every state: initial_. As told by the log's base:
+// snapshot_. As empty between two inputs: ready_, hard_state_unsaved_, first_unsaved_,
+// snapshot_unsaved_. As deciding nothing: last_write_number_, slice_, slice_first_.
+void Fingerprint::Put(const Node& node) {
+    Add(node.id_, node.current_term_, node.voted_for_, node.log_, node.commit_index_,
+        node.last_applied_, node.last_applying_, node.saved_index_, node.pending_writes_.size(),
+        node.state_.index(), node.leader_, *node.configurations_.front().configuration,
+        node.forwarded_.size());
+    for (const std::uint64_t read : node.forwarded_) Put(read);
+    if (const auto& chunks = node.incoming_)
+        Add(chunks->leader, chunks->last_included, chunks->data);
+    for (const VoteReplies* votes : {node.candidate(), node.precandidate()}) {
+        if (votes != nullptr) Add(votes->granted, votes->rejected);
+    }
+    if (LooksAtClocks(node.options_))
+        Add(AgeOn(node, node.leader_heard_at_), AgeOn(node, node.restarted_at_));
+    // A follower's lease is counted from a moment that has travelled in messages.
+    if (node.options_.lease != 0) Add(node.clock_, node.started_at_);
+    Add(LeftOn(node, node.lease_until_), LeftOn(node, node.shortened_leases_until_));
+    if (const Leader* leader = node.leading()) PutLeader(node, *leader);
+}
+
+// Left out, since only events and pictures tell of them: votes, held_back, removed_lease_holder.
+void Fingerprint::PutLeader(const Node& node, const Leader& leader) {
+    std::uint64_t others = 0;
+    for (const Progress& progress : leader.progress) {
+        Fingerprint one(names_);
+        one.PutProgress(node, progress);
+        others += one.value();
+    }
+    if (const auto& change = leader.change) {
+        Add(change->target, change->joint);
+        for (const CatchUp& one : change->newcomers) {
+            others +=
+                Fingerprint(names_)
+                    .Add(one.server, one.round, one.target, one.caught_up, node.clock() - one.began)
+                    .value();
+        }
+    }
+    Add(others, leader.round, leader.since_heartbeat, leader.sent_timeout_now,
+        LeftOn(node, leader.older_leases_until), LeftOn(node, leader.commit_again_at));
+    if (const auto& transfer = leader.transfer)
+        Add(transfer->target, transfer->told, LeftOn(node, transfer->until));
+    for (const PendingRead& read : leader.reads) Add(read.read, read.from, read.index, read.round);
+    if (!node.options().check_quorum) return;
+    Add(LeftOn(node, leader.quorum_due), leader.lease_from_round);
+    for (std::uint64_t back = 0; back < leader.round && back < Leader::kRoundsKept; ++back) {
+        Put(AgeOn(node, leader.round_start.at((leader.round - back) % Leader::kRoundsKept)));
+    }
+}
+
+void Fingerprint::PutProgress(const Node& node, const Progress& progress) {
+    Add(progress.id, static_cast<int>(progress.state), progress.next, progress.match,
+        progress.probe_sent, progress.match_round, progress.reset_round, progress.needs_resend,
+        LeftOn(node, progress.lease_until));
+    if (progress.sending != nullptr)
+        Add(progress.sending->last_included, progress.stored, progress.chunk_sent);
+    const NodeOptions& options = node.options();
+    if (options.inflight != 0) {
+        for (const Index last : progress.inflight) Put(last);
+    }
+    // A read that is still to come waits for a round that is still to come.
+    if (options.check_quorum || !node.leading()->reads.empty()) Put(progress.acked_round);
+    if (options.check_quorum)
+        Add(AgeOn(node, progress.heard_at), AgeOn(node, progress.acked_since));
+    if (options.lease != 0) Put(progress.lease_since);
+}
+
+void Fingerprint::Put(const SafetyMonitor& monitor) {
+    Add(monitor.committed_, monitor.marks_.size());
+    for (const auto& mark : monitor.marks_) Add(mark.index, mark.term);
+    std::uint64_t sum = 0;
+    for (const auto& one : monitor.leaders_)
+        sum += Fingerprint(names_).Add(one.term, one.leader).value();
+    for (const auto& one : monitor.early_)
+        sum += Fingerprint(names_).Add(one.server, one.index, one.entry).value();
+    Put(sum);
+}
+
+}  // namespace raft

@@ -1,0 +1,214 @@
+// What is searched for a question, and what may be said of the result.
+#include "raft/verify/model_check/inquiry.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "raft/sim/script/token_reader.h"
+
+namespace raft::sim {
+
+static std::string WithThousands(std::uint32_t number) {
+    std::string digits = std::to_string(number);
+    for (std::size_t at = digits.size(); at > 3; at -= 3) digits.insert(at - 3, ",");
+    return digits;
+}
+
+static LocalizedText ListOfOmissions(const std::vector<Omission>& omissions) {
+    LocalizedText list;
+    for (const Omission& one : omissions) {
+        list = list.empty() ? LocalizedText(one.text)
+                            : FormatText(_("{list}; {more}"), {{"list", list}, {"more", one.text}});
+    }
+    return list;
+}
+
+Query QueryOfCase(const SearchCase& one, const Rules& broken) {
+    return {.set_up = SetUpLines(one, broken),
+            .bounds = one.bounds,
+            .cycles = std::ranges::any_of(BrokenOf(broken), GuardsLiveness)};
+}
+
+Query QueryOfText(std::string_view text, const Cluster& here) {
+    const std::vector<std::string_view> words = SplitWords(text);
+    const auto rule = words.size() == 2 ? RuleNamed(words[1]) : std::nullopt;
+    if (rule && (EqualsIgnoreCase(words[0], "break") || EqualsIgnoreCase(words[0], "mend"))) {
+        Rules broken;
+        broken.Set(*rule, true);
+        if (EqualsIgnoreCase(words[0], "break")) return QueryOfCase(CaseFor(broken), broken);
+        Query mended = QueryOfCase(CaseFor(broken), {});
+        mended.narrows = mended.bounds.in_flight == kNoBound;
+        return mended;
+    }
+    Query query{.cluster = here, .bounds = BoundsFrom(here.options().node), .narrows = true};
+    if (!words.empty()) query.sought = text;
+    // Heartbeats multiply the states of a larger cluster. What asks for progress needs them.
+    const auto sought = ReadSought(query.sought, here);
+    const bool of_loss = std::holds_alternative<Sought>(sought) &&
+                         std::get<Sought>(sought).kind != Sought::Kind::kFacts;
+    if (of_loss && here.servers().size() > 3 && !here.options().node.rules.AnyBroken())
+        query.bounds.heartbeats = 0;
+    return query;
+}
+
+Inquiry::Inquiry(Query query) : query_(std::move(query)) {
+    if (const Outcome refused = DoLines(query_.cluster, query_.set_up)) {
+        Conclude(Answer::kRefused, refused->error);
+        return;
+    }
+    const auto sought = ReadSought(query_.sought, query_.cluster);
+    const auto hand = TakeInHand(query_.cluster, query_.bounds);
+    for (const LocalizedText* why :
+         {std::get_if<LocalizedText>(&sought), std::get_if<LocalizedText>(&hand)}) {
+        if (why != nullptr) Conclude(Answer::kRefused, *why);
+    }
+    if (answer_ == Answer::kRefused) return;
+    sought_ = std::get<Sought>(sought);
+    hand_ = std::get<InHand>(hand);
+    if (sought_.HoldsIn(query_.cluster)) {
+        Conclude(Answer::kYes, _("Yes: it is so already."));
+        return;
+    }
+    explorer_.emplace(hand_.cluster, query_.bounds, sought_,
+                      query_.memory / (query_.narrows ? 4 : 1), Reductions{}, query_.shard);
+    waiting_requests_ = explorer_->space().workload().waiting().size();
+}
+
+void Inquiry::Conclude(Answer answer, LocalizedText headline) {
+    answer_ = answer;
+    headline_ = std::move(headline);
+    explorer_.reset();
+}
+
+void Inquiry::Found(Counterexample example, const LocalizedText& headline) {
+    example.before.insert(example.before.begin(), query_.set_up.begin(), query_.set_up.end());
+    found_ = std::move(example);
+    Conclude(Answer::kYes, headline);
+}
+
+void Inquiry::Cancel() {
+    if (answer_ != Answer::kSearching) return;
+    omissions_ = OmissionsOf(query_.cluster, hand_.cluster, explorer_->space());
+    Conclude(Answer::kUndecided,
+             FormatText(_("Undecided: stopped. Not within {steps} steps."), {{"steps", depth_}}));
+}
+
+void Inquiry::TryCycle() {
+    const auto lasso = LassoAt(hand_.cluster, *explorer_, cycles_tried_++);
+    if (!lasso) return;
+    const std::size_t steps = lasso->stem.steps.size();
+    Found(CounterexampleOf(hand_, *lasso),
+          FormatText(steps == 0 ? _("Yes: a cycle without progress, right from the beginning.")
+                                : _("Yes: a cycle without progress, after step {steps}."),
+                     {{"steps", steps}}));
+}
+
+void Inquiry::OnExhausted() {
+    if (!omissions_.empty()) {
+        headline_names_omissions_ = true;
+        return Conclude(
+            Answer::kUndecided,
+            FormatText(_("Undecided: not found within these bounds, but the search leaves "
+                         "out {what}."),
+                       {{"what", ListOfOmissions(omissions_)}}));
+    }
+    Conclude(Answer::kNo,
+             query_.shard.count > 1
+                 ? _("Not in this shard. It is ruled out within these bounds only if all shards "
+                     "say so.")
+             : LooksAtClocks(query_.cluster.options().node)
+                 ? _("Not within these bounds, in which time passes only in leaps of a whole "
+                     "election timeout or lease.")
+                 : _("Not within these bounds: every run was tried."));
+}
+
+void Inquiry::OnFound() {
+    const auto run = WitnessOf(hand_.cluster, *explorer_, sought_);
+    if (!run)
+        return Conclude(Answer::kUndecided,
+                        _("Undecided: a replay did not confirm the run that was found."));
+    const std::size_t steps = run->steps.size();
+    Found(CounterexampleOf(hand_, *run),
+          FormatText(steps == 0   ? _("Yes, as soon as the work in progress is finished.")
+                     : steps == 1 ? _("Yes, in one step.")
+                     : query_.shard.count > 1
+                         ? _("Yes, in {steps} steps. Another shard may have a shorter run.")
+                     : !omissions_.empty()
+                         ? _("Yes, in {steps} steps.")
+                         : _("Yes, in {steps} steps. No run within these bounds is shorter."),
+                     {{"steps", steps}}));
+}
+
+void Inquiry::OnEnd() {
+    omissions_ = OmissionsOf(query_.cluster, hand_.cluster, explorer_->space());
+    if (explorer_->status() == Explorer::Status::kNone) return OnExhausted();
+    if (explorer_->status() == Explorer::Status::kFound) return OnFound();
+    if (!query_.narrows || wide_depth_) {
+        return Conclude(Answer::kUndecided,
+                        FormatText(_("Undecided: the memory is used up. Not within {steps} steps."),
+                                   {{"steps", depth_}}));
+    }
+    wide_depth_ = std::exchange(depth_, 0);
+    query_.bounds.in_flight = FewInFlight(hand_.cluster.servers().size());
+    explorer_.emplace(hand_.cluster, query_.bounds, sought_, query_.memory);
+}
+
+Inquiry::Answer Inquiry::Work(std::size_t blocks, const ForEachTask& for_each) {
+    if (answer_ != Answer::kSearching) return answer_;
+    states_ = explorer_->states();
+    if (query_.cycles && cycles_tried_ < states_) {
+        TryCycle();
+        return answer_;
+    }
+    depth_ = explorer_->depth();
+    if (explorer_->status() == Explorer::Status::kSearching) {
+        explorer_->Work(blocks, for_each);
+    } else {
+        OnEnd();
+    }
+    return answer_;
+}
+
+LocalizedText Inquiry::Headline() const {
+    if (answer_ != Answer::kSearching) return headline_;
+    return FormatText(_("Searching: {states} states, nothing up to step {steps}…"),
+                      {{"states", WithThousands(states_)}, {"steps", depth_}});
+}
+
+std::vector<std::string> Inquiry::SmallPrint(Language language) const {
+    if (states_ == 0) return {};
+    std::string set_up;
+    for (const std::string& line : query_.set_up) set_up += (set_up.empty() ? "" : ", ") + line;
+    std::vector<std::string> lines{
+        FormatText(set_up.empty() ? _("From here, with all links mended and any server free to run "
+                                      "again. States: {states}.")
+                                  : _("From the beginning: {lines}. States: {states}."),
+                   {{"lines", LocalizedText(set_up)}, {"states", WithThousands(states_)}})
+            .In(language),
+        FormatText(_("Bounds: {bounds}. Any message may be late or lost."),
+                   {{"bounds", LocalizedText(BoundsText(query_.bounds, language))}})
+            .In(language)};
+    if (waiting_requests_ > 0)
+        lines.emplace_back(_("Requests that already wait are included. Each may be accepted once "
+                             "more, or once for each copy in flight; any further time counts as a "
+                             "client retry.")
+                               .In(language));
+    if (!omissions_.empty() && !headline_names_omissions_)
+        lines.push_back(
+            FormatText(_("The search leaves out {what}."), {{"what", ListOfOmissions(omissions_)}})
+                .In(language));
+    if (wide_depth_)
+        lines.push_back(
+            FormatText(_("With any number of messages in flight: not within {steps} steps."),
+                       {{"steps", *wide_depth_}})
+                .In(language));
+    return lines;
+}
+
+const char* WordOfAnswer(Inquiry::Answer answer) {
+    return answer == Inquiry::Answer::kYes  ? "yes"
+           : answer == Inquiry::Answer::kNo ? "no"
+                                            : "undecided";
+}
+
+}  // namespace raft::sim

@@ -1,0 +1,114 @@
+// Leaving a cluster alone in every way, and looking for a period in what it does.
+#include "raft/verify/model_check/lasso.h"
+
+#include <algorithm>
+#include <numeric>
+#include <utility>
+
+#include "raft/sim/cluster/print.h"
+
+namespace raft::sim {
+
+namespace {
+
+// `order` gives each server its place among timeouts that are spread over their range.
+ScriptLines CalmLines(const Cluster& cluster, std::uint32_t down,
+                      const std::vector<Micros>& order) {
+    const NodeOptions& options = cluster.options().node;
+    const Range latency = cluster.options().latency;
+    ScriptLines lines{"drop all", "set latency " + PrintDuration((latency.low + latency.high) / 2)};
+    if (const Range fsync = cluster.options().fsync; fsync.low < fsync.high)
+        lines.push_back("set fsync " + PrintDuration((fsync.low + fsync.high) / 2));
+    if (down != 0) lines.push_back("crash " + PrintServer(NodeId{down}));
+    const Micros apart =
+        (options.election_timeout_max - options.election_timeout_min) / std::ssize(order);
+    for (std::uint32_t i = 0; i < order.size() && !options.rules.Broken(Rule::kRandomTimeouts);
+         ++i) {
+        lines.push_back("timer " + PrintServer(NodeId{i + 1}) + " " +
+                        PrintDuration(options.election_timeout_min + order[i] * apart));
+    }
+    lines.insert(lines.end(), {"set delivery auto", "set clock auto"});
+    return lines;
+}
+
+bool StandsStillAlone(Cluster cluster) {
+    cluster.SetRecording(false);
+    cluster.RunUntil(cluster.now() + PatienceOf(cluster));
+    return !cluster.stalls().empty();
+}
+
+std::uint64_t PhaseOfCycle(const Cluster& cluster) {
+    Fingerprint print;
+    for (const Server& server : cluster.servers()) {
+        if (!server.up()) continue;
+        const Node& node = server.node();
+        print.Add(static_cast<int>(node.role()), node.voted_for(),
+                  cluster.highest_term() - node.current_term(),
+                  server.UntilTimer(cluster.now()).value_or(-1),
+                  node.commit_index() < node.log().last_index());
+    }
+    for (const InFlightMessage* flight : cluster.network().InFlight()) {
+        const Message& message = flight->message;
+        print.Add(message.from, message.to, message.body.index(), flight->due_at - cluster.now());
+    }
+    return print.value();
+}
+
+// Fills in the cycle. False: there is none, or it is that of a healthy cluster.
+bool FindPeriod(Cluster cluster, Lasso& lasso) {
+    constexpr std::size_t kMoments = 6000;
+    std::vector<std::uint64_t> phases;
+    std::vector<std::pair<Micros, Term>> moments;
+    const Micros began = cluster.now();
+    cluster.SetRecording(false);
+    while (phases.size() < kMoments) {
+        phases.push_back(PhaseOfCycle(cluster));
+        moments.emplace_back(cluster.now(), cluster.highest_term());
+        const auto due = cluster.NextDue();
+        if (!due) return false;
+        cluster.RunUntil(*due);
+    }
+    for (std::size_t length = 1; length * kLassoRounds < kMoments / 2; ++length) {
+        std::size_t first = kMoments - length;
+        while (first > 0 && phases[first - 1] == phases[first - 1 + length]) --first;
+        if (first > kMoments / 2) continue;
+        lasso.lead_in = moments[first].first - began;
+        lasso.period = moments[first + length].first - moments[first].first;
+        lasso.terms = moments[first + length].second - moments[first].second;
+        if (lasso.terms > 0 || !cluster.leader()) return true;
+        const Node& leader = cluster.server(*cluster.leader()).node();
+        return leader.commit_index() < leader.log().last_index();
+    }
+    return false;
+}
+
+}  // namespace
+
+Cluster Mended(Cluster cluster) {
+    for (const Rule rule : BrokenOf(cluster.options().node.rules)) {
+        (void)DoLines(cluster, {std::string("mend ") + RowOf(rule)});
+    }
+    cluster.ClearEvents();
+    return cluster;
+}
+
+std::optional<Lasso> LassoAt(const Cluster& start, const Explorer& explorer, std::uint32_t state) {
+    auto stem = Enact(start, explorer.space(), explorer.WayTo(state), true);
+    if (!stem) return std::nullopt;
+    Lasso lasso{*std::move(stem)};
+    lasso.stem.end.ClearEvents();
+    std::vector<Micros> order(start.servers().size());
+    std::iota(order.begin(), order.end(), 0);
+    for (std::uint32_t down = 0; down <= order.size(); ++down) {
+        for (std::size_t turn = 0; turn < order.size(); ++turn) {
+            Cluster alone = lasso.stem.end;
+            lasso.calm = CalmLines(alone, down, order);
+            std::rotate(order.begin(), order.begin() + 1, order.end());
+            if (DoLines(alone, lasso.calm) || !StandsStillAlone(alone)) continue;
+            if (!StandsStillAlone(Mended(alone)) && FindPeriod(alone, lasso)) return lasso;
+        }
+    }
+    return std::nullopt;
+}
+
+}  // namespace raft::sim

@@ -1,0 +1,124 @@
+// One test for each part of a cluster's state that a search does not model.
+#include "raft/verify/model_check/omissions.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace raft::sim {
+
+namespace {
+
+bool HasScheduledAction(const Cluster& cluster) {
+    return std::ranges::any_of(cluster.simulation().scheduled,
+                               [](const ScheduledCommand& one) { return IsAction(one.command); });
+}
+
+bool HasRunningLoad(const Cluster& cluster) {
+    return cluster.load().per_second != 0;
+}
+
+// A request that is retried may reach any server anyway.
+bool MayForwardRequest(const Cluster& start, const Workload& workload) {
+    return start.options().forward &&
+           std::ranges::any_of(workload.waiting(), [](const WaitingRequest& one) {
+               return one.request.once && one.request.waiting() && !one.request.read;
+           });
+}
+
+// The answer to a request outside of the client's queue can open or close the queue's session.
+bool MayChangeSession(const Cluster& start) {
+    return std::ranges::any_of(start.requests(), [&](const Request& request) {
+        const bool in_session =
+            request.serial != 0 || std::get_if<OpenSession>(request.payload.get()) != nullptr;
+        const auto is_queued = [&](const Request& other) {
+            return other.client == request.client && !other.asked;
+        };
+        return request.once && request.waiting() && in_session &&
+               std::ranges::any_of(start.requests(), is_queued);
+    });
+}
+
+// The search does not compare the values in these answers. They are right if every server applies
+// the same committed log and executes each command once, so a wrong one only goes unnoticed if
+// that is not checked as well, or does not hold.
+bool HasUncheckedAnswer(const Cluster& start, const Sought& sought) {
+    if (sought.kind != Sought::Kind::kHarm ||
+        (sought.harms & HarmOf(Property::kLinearizability)) == 0)
+        return false;
+    const Rules& rules = start.options().node.rules;
+    const bool implied = sought.harms == kAnyHarm && !rules.Broken(Rule::kApplyCommittedOnly) &&
+                         !rules.Broken(Rule::kRetryInSession);
+    return !implied && std::ranges::any_of(start.requests(), &Request::waiting);
+}
+
+// TakeInHand lets every server finish its work. A run in which a server does not is covered by one
+// in which its messages are lost, unless a crash discards the work or the goal can see the result.
+bool NeedsUnfinishedWork(const Cluster& cluster, const Cluster& start, const StateSpace& space) {
+    const auto share = [&](const Server& one) {
+        return space.sought().ShareOf(one.node(), one.up());
+    };
+    return std::ranges::any_of(cluster.servers(), [&](const Server& server) {
+        const bool unfinished = server.disk().outstanding() || server.stage().has_value();
+        return (unfinished && space.bounds().crashes > 0) ||
+               share(server) != share(start.server(server.id()));
+    });
+}
+
+// At time 0 all timers begin together, and leaps of the clocks are a bound like any other.
+bool HasRunningTimer(const Cluster& cluster) {
+    const NodeOptions& options = cluster.options().node;
+    return std::ranges::any_of(cluster.servers(), [&](const Server& server) {
+        const Leader* const leader = server.node().leading();
+        if (leader != nullptr && (leader->transfer || leader->change)) return true;
+        return LooksAtClocks(options) &&
+               (cluster.now() > 0 || server.clock().rate() != kRatioOne ||
+                server.node().election_timeout() < options.election_timeout_min);
+    });
+}
+
+bool HasAutopilot(const ClusterOptions& options) {
+    return options.evict_after != 0 || options.rejoin_after != 0 || options.admit_after != 0 ||
+           options.auto_join;
+}
+
+}  // namespace
+
+std::vector<Omission> OmissionsOf(const Cluster& cluster, const Cluster& start,
+                                  const StateSpace& space) {
+    const ClusterOptions& options = cluster.options();
+    const StateSpace::Observed& observed = space.observed();
+    const std::pair<bool, Omission> all[] = {
+        {HasScheduledAction(cluster), {"scheduled", _("the commands scheduled with at")}},
+        {HasRunningLoad(cluster), {"load", _("the commands of the running load")}},
+        {space.workload().truncated(), {"requests", _("all but eight of the waiting requests")}},
+        {MayForwardRequest(start, space.workload()),
+         {"forwarding", _("the forwarding of a request that was sent to one server")}},
+        {observed.expired || MayChangeSession(start),
+         {"sessions", _("a client session that expires or is opened again")}},
+        {HasUncheckedAnswer(start, space.sought()),
+         {"answers", _("the values returned to waiting clients")}},
+        {observed.equal_messages, {"duplicates", _("the second of two equal messages in flight")}},
+        {NeedsUnfinishedWork(cluster, start, space),
+         {"unfinished",
+          _("runs in which a server does not first finish its queued inputs and disk writes")}},
+        {observed.changed_by_write && space.sought().kind == Sought::Kind::kFacts,
+         {"disk", _("the state of a sole voter while it writes to its disk")}},
+        {options.apply == Drive::kManual,
+         {"apply", _("runs in which committed entries are applied late")}},
+        {options.snapshot_every != 0 && observed.uncompacted >= options.snapshot_every,
+         {"compaction", _("automatic log compaction")}},
+        {HasAutopilot(options), {"autopilot", _("automatic membership changes")}},
+        {std::ranges::any_of(cluster.servers(), &Server::stopping),
+         {"stop", _("the shutdown of a leader that is transferring leadership")}},
+        {HasRunningTimer(cluster),
+         {"timers", _("the exact times at which timers and leases expire")}},
+    };
+    static_assert(kWaitingRequestsMax == 8, "a text above names this number");
+    std::vector<Omission> omissions;
+    for (const auto& [present, omission] : all) {
+        if (present) omissions.push_back(omission);
+    }
+    return omissions;
+}
+
+}  // namespace raft::sim

@@ -1,0 +1,336 @@
+// Step, persist, send and apply, as in raft/sim/cluster/server_stages.cpp, but without time or
+// events.
+#include "raft/verify/model_check/replica.h"
+
+#include <algorithm>
+#include <iterator>
+#include <memory>
+#include <utility>
+
+namespace raft::sim {
+
+// Above the numbers of the reads that were there before the search.
+constexpr std::uint64_t kFirstExploredRead = std::uint64_t{1} << 40U;
+
+bool TimerCanFire(const Node& node) {
+    const NodeOptions& options = node.options();
+    if (!options.HasLeases() || options.rules.Broken(Rule::kHeartbeatResetsTimer)) return true;
+    return node.LeaderStickiness().value_or(VoteVerdict::kLeaderNamed) == VoteVerdict::kLeaderNamed;
+}
+
+Micros LeapOf(const NodeOptions& options, std::uint32_t bits) {
+    const bool fast = (bits & 1U) != 0;
+    const PartsPerMillion drift = options.clock_drift_bound;
+    if ((bits & 2U) != 0) return fast ? options.lease * drift / kRatioOne : options.lease;
+    const Micros timeout = options.election_timeout_min;
+    return fast ? timeout : (timeout * kRatioOne + drift - 1) / drift;
+}
+
+std::optional<MembershipChange> ChangeTo(const Node& leader, std::uint32_t voters) {
+    std::vector<NodeId> wanted;
+    for (std::uint32_t i = 0; i < kExploredServersMax; ++i) {
+        if ((voters >> i & 1U) != 0) wanted.push_back(NodeId{i + 1});
+    }
+    std::vector<NodeId> differ;
+    std::ranges::set_symmetric_difference(wanted, leader.configuration().voters,
+                                          std::back_inserter(differ));
+    if (differ.size() == 1) {
+        return MembershipChange{
+            Contains(wanted, differ[0]) ? ChangeKind::kAddNow : ChangeKind::kRemove, differ[0]};
+    }
+    if (leader.options().membership != Membership::kJoint) return std::nullopt;
+    return MembershipChange{ChangeKind::kReplace, {}, wanted};
+}
+
+ReadMode ReadModeUnder(const NodeOptions& options) {
+    if (!options.HasLeases()) return ReadMode::kReadIndex;
+    return options.lease == 0 ? ReadMode::kLease : ReadMode::kFollowerLease;
+}
+
+// The index of the last write to `key` that any client can know to be done. It is an upper bound
+// for a read that waits, since the client may have learned of the write after the read began.
+static Index LastKnownWrite(const Cluster& cluster, const std::string& key) {
+    const Log& log = cluster.simulation().safety.committed();
+    Index index = 0;
+    for (const Client& client : cluster.clients()) index = std::max(index, client.seen.index);
+    for (index = std::min(index, log.last_index()); index > log.base().index; --index) {
+        const raft::Command* const command = log.At(index).command();
+        if (command != nullptr && command->operation.key == key) break;
+    }
+    return index;
+}
+
+Workload::Workload(const Cluster& start, const Bounds& bounds)
+    : bounds_(bounds), sessions_(!start.options().node.rules.Broken(Rule::kRetryInSession)) {
+    if (!start.clients().empty()) clients_ = Number(start.clients().back().id);
+    if (start.highest_term() > 0 || clients_ > 0) key_ = "key" + std::to_string(clients_ + 1);
+    for (const Request& request : start.requests()) {
+        last_request_ = request.id;
+        const bool of_load = request.load && start.load().per_second != 0;
+        const bool local = request.read && !IsConfirmed(*request.read);
+        if (request.asked && !of_load && !local) AddSent(start, request);
+    }
+    for (const Client& client : start.clients()) AddQueued(start, client);
+}
+
+void Workload::Add(WaitingRequest request) {
+    truncated_ = waiting_.size() == kWaitingRequestsMax;
+    if (!truncated_) waiting_.push_back(std::move(request));
+}
+
+void Workload::AddSent(const Cluster& start, const Request& request) {
+    WaitingRequest one{request};
+    if (request.read && request.waiting()) one.oldest_state = LastKnownWrite(start, request.key);
+    std::vector<NodeId> copies;
+    for (const HeldRequest& held : start.simulation().clients.held()) {
+        if (held.request == request.id) copies.push_back(held.server);
+    }
+    if (request.waiting() && !request.once) {
+        one.arrivals = static_cast<std::uint8_t>(std::clamp<std::size_t>(copies.size(), 1, 255));
+        return Add(one);
+    }
+    for (const NodeId server : copies) {
+        one.only_to = server;
+        Add(one);
+    }
+    // A read that its server already has does not arrive again, but its answer is checked.
+    if (copies.empty() && one.oldest_state > 0) {
+        one.only_to = request.server;
+        one.arrivals = 0;
+        Add(one);
+    }
+}
+
+// A session has one command under way at a time, and the first waits for the session to open.
+void Workload::AddQueued(const Cluster& start, const Client& client) {
+    const auto bit_of = [&](RequestId id) {
+        const auto position = PositionOf(id);
+        return static_cast<std::uint8_t>(position ? 1U << *position : 0U);
+    };
+    std::uint8_t after = 0;
+    for (const WaitingRequest& one : waiting_) {
+        const bool opens = !one.only_to && one.request.client == client.id &&
+                           std::get_if<OpenSession>(one.request.payload.get()) != nullptr;
+        if (opens) after |= bit_of(one.request.id);
+    }
+    for (const RequestId id : client.queue) {
+        const Request* const request = start.simulation().clients.RequestOf(id);
+        if (request != nullptr && !request->asked && after != 0)
+            Add({.request = *request, .after = after});
+        after = bit_of(id);
+    }
+}
+
+std::optional<std::uint8_t> Workload::PositionOf(RequestId id) const {
+    for (std::size_t i = 0; i < waiting_.size(); ++i) {
+        if (waiting_[i].request.id == id) return static_cast<std::uint8_t>(i);
+    }
+    return std::nullopt;
+}
+
+std::optional<std::uint8_t> Workload::BlockingPositionOf(RequestId id) const {
+    const auto position = PositionOf(id);
+    const auto follows = [&](const WaitingRequest& one) {
+        return (one.after >> *position & 1) != 0;
+    };
+    return position && std::ranges::any_of(waiting_, follows) ? position : std::nullopt;
+}
+
+raft::Command Workload::CommandAt(std::uint32_t number) const {
+    const ClientId client{clients_ + 1 + number};
+    if (number == 0 && bounds_.retries > 0) {
+        return {{Operation::Kind::kIncrement, "n" + key_.substr(1), "", 1},
+                client,
+                sessions_ ? 1U : 0U};
+    }
+    return {{Operation::Kind::kPut, key_, std::to_string(number + 1)}, client};
+}
+
+ClientId Workload::ReaderAt(std::uint32_t number) const {
+    return ClientId{clients_ + 1 + bounds_.commands + number};
+}
+
+Replica::Replica(const Server& server, const Cluster& cluster, const Workload& workload)
+    : node_(server.node()),
+      disk_(server.disk()),
+      machine_(server.machine()),
+      up_(server.up()),
+      restarts_fresh_(cluster.options().restart_fresh),
+      fails_at_step_down_(cluster.options().error_at_step_down),
+      sessions_max_(cluster.options().sessions),
+      apply_until_(server.apply_until()) {
+    if (up_ && server.TimeSinceLastTick(cluster.now()) > 0)
+        node_.Tick(server.TimeSinceLastTick(cluster.now()));
+    for (const UnansweredRequest& pending : server.pending()) {
+        if (const auto position = workload.BlockingPositionOf(pending.request))
+            blocking_.push_back({pending.entry, *position});
+    }
+    for (const WaitingRead& read : server.reads()) {
+        if (const auto position = workload.PositionOf(read.request))
+            reads_.push_back(
+                {read.request, read.index, workload.waiting()[*position].oldest_state});
+    }
+}
+
+void Replica::ForgetPending() {
+    pending_.clear();
+    blocking_.clear();
+}
+
+void Replica::Restart() {
+    if (restarts_fresh_) disk_.Wipe();
+    node_.Restart(disk_.durable());
+    node_.DiscardReady();  // As in Servers::RestartNow: a restart applies nothing, even with G13.
+    machine_ = MachineFromSnapshot(disk_.durable().snapshot.get());
+    up_ = true;
+    apply_until_ = machine_.last_applied();
+    last_put_ = 0;
+    ForgetPending();
+    reads_.clear();
+}
+
+void Replica::Propose(raft::Command command) {
+    if (command.serial != 0)
+        node_.Propose(std::make_shared<const Payload>(OpenSession{command.client}));
+    const ProposeResult result = node_.Propose(std::make_shared<const Payload>(std::move(command)));
+    if (result.accepted) pending_.push_back(result.entry);
+}
+
+// As Clients::Propose and Clients::StartRead.
+void Replica::Receive(const WaitingRequest& waiting, const Workload& workload) {
+    const Request& request = waiting.request;
+    if (request.read) {
+        std::erase_if(reads_, [&](const OpenRead& read) { return read.id == request.id; });
+        reads_.push_back({request.id, std::nullopt, waiting.oldest_state});
+        return node_.Read(*request.read, request.id);
+    }
+    if (request.opens) {
+        node_.Propose(
+            std::make_shared<const Payload>(OpenSession{request.client, request.serial - 1}));
+    }
+    const ProposeResult result = node_.Propose(request.payload);
+    const auto position = workload.BlockingPositionOf(request.id);
+    if (result.accepted && position) blocking_.push_back({result.entry, *position});
+}
+
+void Replica::Feed(const Move& move, const Message* message, const Workload& workload) {
+    const NodeOptions& options = node_.options();
+    switch (move.kind) {
+        case Move::Kind::kDeliver:
+            return node_.Step(*message);
+        case Move::Kind::kTimeout:
+            if (TimerCanFire(node_)) node_.Campaign(RoleReason::kManualCampaign);
+            return;
+        case Move::Kind::kHeartbeat:
+            return node_.Heartbeat();
+        case Move::Kind::kCommand:
+        case Move::Kind::kRetry:
+            Propose(workload.CommandAt(move.number));
+            if (!workload.watched()) pending_.clear();
+            return;
+        case Move::Kind::kRead:
+            reads_.push_back({kFirstExploredRead + move.number});
+            return node_.Read(ReadModeUnder(options), kFirstExploredRead + move.number);
+        case Move::Kind::kRequest:
+            return Receive(workload.waiting()[move.number], workload);
+        case Move::Kind::kChange:
+            if (const auto change = ChangeTo(node_, move.number)) node_.ChangeMembership(*change);
+            return;
+        case Move::Kind::kWait:
+            return node_.Tick(LeapOf(options, move.number));
+        case Move::Kind::kCrash:
+        case Move::Kind::kRestart:
+            return Restart();
+    }
+}
+
+Deeds Replica::Take(const Move& move, const Message* message, const Workload& workload) {
+    Deeds deeds;
+    if (!up_ && move.kind != Move::Kind::kRestart) return deeds;
+    if (move.kind == Move::Kind::kRead) deeds.asked = move.number;
+    if (move.kind == Move::Kind::kRequest) deeds.arrived = move.number;
+    Feed(move, message, workload);
+    Ready ready;
+    for (bool first = true;; first = false) {
+        node_.TakeReady(ready);
+        std::ranges::copy_if(ready.events, std::back_inserter(deeds.events),
+                             &SafetyMonitor::IsRelevantEvent);
+        std::ranges::move(ready.messages, std::back_inserter(deeds.sent));
+        for (const raft::Event& event : ready.events) {
+            const auto* const role = std::get_if<RoleChanged>(&event);
+            if (role != nullptr && role->from == Role::kLeader && fails_at_step_down_)
+                ForgetPending();
+            if (!first && (role != nullptr || std::holds_alternative<CommitAdvanced>(event)))
+                deeds.changed_by_write = true;
+        }
+        Apply(ready, workload, deeds);
+        if (first) deeds.ahead = ready.must_save() && (!deeds.sent.empty() || !deeds.early.empty());
+        if (move.torn) return deeds;
+        std::ranges::move(ready.messages_after_persist, std::back_inserter(deeds.sent));
+        if (!ready.must_save()) return deeds;
+        disk_.Add({ready.write_number, ready.hard_state, ready.snapshot, ready.first_changed,
+                   ready.entries});
+        node_.Saved(disk_.FinishAll().number);
+    }
+}
+
+void Replica::Apply(const Ready& ready, const Workload& workload, Deeds& deeds) {
+    const Log& log = node_.log();
+    std::erase_if(pending_, [&](EntryId entry) { return !log.Matches(entry); });
+    std::erase_if(blocking_, [&](const BlockingEntry& one) { return !log.Matches(one.entry); });
+    if (ready.restore) {
+        machine_ = MachineFromSnapshot(ready.snapshot.get());
+        apply_until_ = machine_.last_applied();
+    }
+    if (ready.apply_last != 0) apply_until_ = ready.apply_last;
+    for (const ReadState& state : ready.reads) {
+        const auto open = std::ranges::find(reads_, state.read, &OpenRead::id);
+        if (open == reads_.end()) continue;
+        open->index = state.index;
+        if (state.failed) reads_.erase(open);
+    }
+    while (machine_.last_applied() < std::min(apply_until_, log.last_index())) {
+        const Index index = machine_.last_applied() + 1;
+        const Entry& entry = log.At(index);
+        const ApplyResult result = machine_.Apply(index, entry, sessions_max_);
+        node_.Applied(index);
+        if (index > node_.commit_index()) deeds.early.push_back(index);
+        const bool put =
+            entry.command() != nullptr && entry.command()->operation.key == workload.key();
+        const bool answered = std::erase(pending_, EntryId{entry.term, index}) > 0;
+        if (put) last_put_ = index;
+        if (answered && put) deeds.written = index;
+        if (answered && !put && !deeds.counted) deeds.counted = result.value;
+        std::erase_if(blocking_, [&](const BlockingEntry& one) {
+            if (one.entry.index != index) return false;
+            if (result.verdict == ApplyVerdict::kExpired) {
+                deeds.expired = true;
+            } else {
+                deeds.answered |= static_cast<std::uint8_t>(1U << one.position);
+            }
+            return true;
+        });
+        AnswerReads(deeds);
+    }
+    AnswerReads(deeds);
+}
+
+void Replica::AnswerReads(Deeds& deeds) {
+    std::erase_if(reads_, [&](const OpenRead& read) {
+        if (!read.index || *read.index > machine_.last_applied()) return false;
+        if (read.id >= kFirstExploredRead)
+            deeds.read.emplace_back(read.id - kFirstExploredRead, last_put_);
+        if (machine_.last_applied() < read.oldest_state) deeds.stale = true;
+        return true;
+    });
+}
+
+// Between moves the disk has the node's log, and the machine what follows from that.
+void Replica::AddTo(Fingerprint& print) const {
+    print.Add(node_, up_, disk_.durable().hard.vote, last_put_, pending_.size());
+    for (const EntryId entry : pending_) print.Add(entry);
+    for (const BlockingEntry& one : blocking_) print.Add(one.entry, one.position);
+    for (const OpenRead& read : reads_) print.Add(read.id, read.index.value_or(kNumberMax));
+}
+
+}  // namespace raft::sim

@@ -1,0 +1,186 @@
+// Questions are read, and answered from what each server adds.
+#include "raft/verify/model_check/sought.h"
+
+#include <algorithm>
+#include <optional>
+#include <string>
+
+#include "raft/sim/script/token_reader.h"
+
+namespace raft::sim {
+
+namespace {
+
+constexpr std::uint32_t kHoldsEntry = 1;
+constexpr std::uint32_t kCommitsOther = 2;
+constexpr std::size_t kSoughtFactsMax = 32;
+
+bool IsLogItem(const Entry& entry, const LogItem& item) {
+    return entry.term == item.term && (!item.entry || PrintEntry(entry) == PrintEntry(*item.entry));
+}
+
+// Whether this server makes the fact true. Nothing for facts that no single server's state decides.
+std::optional<bool> BearsOut(const Fact& fact, const Node& node, bool up) {
+    using enum Fact::Kind;
+    const bool meant = fact.server == node.id();
+    const bool leads = up && node.leading() != nullptr;
+    const Log& log = node.log();
+    const auto entries = [&] {
+        return log.Slice(log.first_index(), static_cast<std::size_t>(log.last_index()));
+    };
+    switch (fact.kind) {
+        case kLeader:
+        case kLeaders:
+            return leads;
+        case kLeaderIs:
+            return meant && leads;
+        case kRole:
+            if (fact.role == Fact::RoleWord::kCrashed) return std::nullopt;
+            return meant && up && RoleWordOf(node) == fact.role;
+        case kTerm:
+            return node.current_term() >= fact.number;
+        case kServerTerm:
+            return meant && node.current_term() == fact.number;
+        case kServerCommit:
+            return meant && node.commit_index() >= fact.number;
+        case kServerApplied:
+            return meant && node.last_applied() >= fact.number;
+        case kVoted:
+            return meant && node.voted_for() == fact.to;
+        case kLog:
+            return meant && std::ranges::equal(entries(), fact.log, IsLogItem);
+        case kHolds:
+            if (fact.server == NodeId{}) return std::nullopt;
+            return meant && std::ranges::any_of(entries(), [&](const Entry& entry) {
+                       return IsLogItem(entry, fact.log.front());
+                   });
+        default:
+            return std::nullopt;
+    }
+}
+
+// The committed one, else that of the most up-to-date log that reaches so far.
+std::variant<Sought, LocalizedText> LossOfEntry(Index index, const Cluster& cluster) {
+    const Log* best = nullptr;
+    for (const Server& server : cluster.servers()) {
+        const Log& log = server.node().log();
+        if (log.TermAt(index) && (best == nullptr || log.last() > best->last())) best = &log;
+    }
+    const Log& committed = cluster.simulation().safety.committed();
+    if (committed.TermAt(index)) best = &committed;
+    if (best == nullptr || index == 0)
+        return FormatText(_("no log has an entry {index} now"), {{"index", index}});
+    return Sought{.kind = Sought::Kind::kLost, .entry = {*best->TermAt(index), index}};
+}
+
+std::variant<Sought, LocalizedText> SoughtOf(const Condition& condition, const Cluster& cluster) {
+    const Fact& first = condition.facts.front();
+    if (condition.facts.size() == 1 && first.kind == Fact::Kind::kViolation && !first.negated) {
+        if (first.name.empty()) return Sought{};
+        for (std::size_t i = 0; i < kProperties; ++i) {
+            const auto property = static_cast<Property>(i);
+            if (first.name == raft::NameOf(property)) return Sought{.harms = HarmOf(property)};
+        }
+    }
+    for (std::size_t i = 0; i < condition.facts.size(); ++i) {
+        const Fact& fact = condition.facts[i];
+        if (i < kSoughtFactsMax &&
+            BearsOut(fact, cluster.servers().front().node(), true).has_value())
+            continue;
+        return FormatText(
+            _("a search cannot look for \"{fact}\" here; ask for a server's role, term, "
+              "vote, log or commit, or for a violation alone"),
+            {{"fact", PrintCondition({{fact}})}});
+    }
+    return Sought{.kind = Sought::Kind::kFacts, .facts = condition.facts};
+}
+
+}  // namespace
+
+Harms HarmsIn(const SafetyMonitor& monitor) {
+    Harms harms = 0;
+    for (const Violation& violation : monitor.violations()) harms |= HarmOf(violation.property);
+    return harms;
+}
+
+std::uint32_t Sought::ShareOf(const Node& node, bool up) const {
+    const bool commits = node.commit_index() >= entry.index;
+    if (kind == Kind::kProgress) return commits ? 1 : 0;
+    if (kind == Kind::kLost) {
+        if (entry.index < node.log().base().index || node.log().Matches(entry)) return kHoldsEntry;
+        return commits ? kCommitsOther : 0;
+    }
+    std::uint32_t share = 0;
+    for (std::size_t i = 0; i < facts.size(); ++i) {
+        if (BearsOut(facts[i], node, up) == true) share |= 1U << i;
+    }
+    return share;
+}
+
+bool Sought::Holds(std::span<const std::uint32_t> shares, Harms done) const {
+    if (kind == Kind::kHarm) return (done & harms) != 0;
+    const auto count = [&](std::uint32_t bit) {
+        return static_cast<std::uint64_t>(
+            std::ranges::count_if(shares, [&](std::uint32_t share) { return (share & bit) != 0; }));
+    };
+    if (kind == Kind::kProgress) return done == 0 && count(1) > 0;
+    if (kind == Kind::kLost) return count(kHoldsEntry) == 0 || count(kCommitsOther) > 0;
+    for (std::size_t i = 0; i < facts.size(); ++i) {
+        const std::uint64_t servers = count(1U << i);
+        const bool so =
+            facts[i].kind == Fact::Kind::kLeaders ? servers == facts[i].number : servers > 0;
+        if (so == facts[i].negated) return false;
+    }
+    return true;
+}
+
+bool Sought::HoldsIn(const Cluster& cluster) const {
+    if (kind == Kind::kFacts)
+        return std::ranges::all_of(facts, [&](const Fact& fact) { return cluster.Holds(fact); });
+    std::vector<std::uint32_t> shares;
+    for (const Server& server : cluster.servers())
+        shares.push_back(ShareOf(server.node(), server.up()));
+    return Holds(shares, HarmsIn(cluster.simulation().safety));
+}
+
+bool Sought::Mentions(NodeId server) const {
+    // A configuration in a log can name anybody.
+    const auto names_members = [](const LogItem& item) {
+        return item.entry && item.entry->configuration() != nullptr;
+    };
+    return std::ranges::any_of(facts, [&](const Fact& fact) {
+        return fact.server == server || fact.to == server ||
+               std::ranges::any_of(fact.log, names_members);
+    });
+}
+
+std::variant<Sought, LocalizedText> ReadSought(std::string_view text, const Cluster& cluster) {
+    const std::vector<std::string_view> words = SplitWords(text);
+    const auto is = [&](std::string_view form) {
+        return std::ranges::equal(words, SplitWords(form),
+                                  [](std::string_view word, std::string_view wanted) {
+                                      return wanted == "*" || EqualsIgnoreCase(word, wanted);
+                                  });
+    };
+    if (is("two leaders in one term")) return Sought{.harms = HarmOf(Property::kElectionSafety)};
+    if (is("entry * lost")) {
+        if (const auto index = ParseExactNumber<Index>(words[1]))
+            return LossOfEntry(*index, cluster);
+    }
+    const std::string plain = is("two leaders") ? "leaders 2"
+                              : is("* leads")   ? "leader " + std::string(words[0])
+                                                : std::string(text);
+    TokenReader reader(plain, ParseContext{});
+    const Condition condition = ReadCondition(reader);
+    reader.TakeEnd();
+    if (reader.failed()) {
+        return FormatText(
+            _("\"{text}\" is no condition; try two leaders, entry 2 lost, S3 leads, S1 "
+              "commit 2, or violation"),
+            {{"text", text}});
+    }
+    if (const Outcome unknown = cluster.CheckServersExist(condition)) return unknown->error;
+    return SoughtOf(condition, cluster);
+}
+
+}  // namespace raft::sim

@@ -1,0 +1,217 @@
+// Moves become commands.
+#include "raft/verify/model_check/witness.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "raft/sim/events/why_not.h"
+#include "raft/sim/script/message_commands.h"
+#include "raft/sim/script/protocol_commands.h"
+#include "raft/sim/script/script.h"
+
+namespace raft::sim {
+
+namespace {
+
+LocalizedText WhyNoSearch(const Cluster& cluster) {
+    constexpr std::size_t kFlightsMax = 40;
+    constexpr Index kEntriesMax = 500;
+    if (cluster.options().hidden_rule != 0) return kHiddenBugText;
+    if (cluster.recorded())
+        return _(
+            "this is a recording, and stays as it was; raftarium explain --as-script makes a "
+            "cluster to play with");
+    bool large =
+        cluster.servers().size() > kExploredServersMax || cluster.network().size() > kFlightsMax;
+    for (const Server& server : cluster.servers()) {
+        large = large || server.node().log().last_index() > kEntriesMax;
+        if (server.crash_at())
+            return About(server.id(), _("{server} is about to crash; let that happen first"));
+    }
+    if (!large) return {};
+    return FormatText(
+        _("a search begins with at most {servers} servers, {messages} messages in flight and "
+          "{entries} entries"),
+        {{"servers", kExploredServersMax}, {"messages", kFlightsMax}, {"entries", kEntriesMax}});
+}
+
+// The oldest that is this message of the search; 0: none is.
+MessageId FlightLike(const Cluster& cluster, const StateSpace& space, std::uint32_t number) {
+    const auto print = [&](Message message) {
+        // The simulation has its own numbers for the reads that the search adds.
+        const auto unify = [&](std::uint64_t& read) {
+            read = std::min(read, space.workload().last_request() + 1);
+        };
+        if (auto* request = std::get_if<ReadIndex>(&message.body)) unify(request->read);
+        if (auto* reply = std::get_if<ReadIndexReply>(&message.body)) unify(reply->read);
+        return Fingerprint().Add(space.Essence(std::move(message))).value();
+    };
+    const std::uint64_t wanted = print(space.message(number));
+    for (const InFlightMessage* flight : cluster.network().InFlight()) {
+        if (print(flight->message) == wanted) return flight->id;
+    }
+    return 0;
+}
+
+ScriptLines LinesOfWait(const Cluster& cluster, std::uint32_t leaps) {
+    ScriptLines lines;
+    for (const Server& server : cluster.servers()) {
+        const Micros leap = LeapOf(cluster.options().node, std::exchange(leaps, leaps >> 2U));
+        if (!server.up()) continue;
+        lines.push_back("set tick " + PrintDuration(leap));
+        lines.push_back("tick " + PrintServer(server.id()));
+    }
+    return lines;
+}
+
+ScriptLines LinesOfInput(const Cluster& cluster, const Workload& workload, const Move& move,
+                         MessageId message) {
+    const NodeId id{move.server + 1U};
+    const std::string server = PrintServer(id);
+    switch (move.kind) {
+        case Move::Kind::kDeliver:
+            if (!move.doubled) return {"deliver #" + std::to_string(message)};
+            return {"duplicate #" + std::to_string(message), "deliver #" + std::to_string(message)};
+        case Move::Kind::kTimeout:
+            return {"timeout " + server};
+        case Move::Kind::kHeartbeat:
+            return {"heartbeat " + server};
+        case Move::Kind::kCommand: {
+            const raft::Command command = workload.CommandAt(move.number);
+            const bool put = command.operation.kind == Operation::Kind::kPut;
+            return {PrintOperation(command.operation) + " to " + server + " as " +
+                    PrintClient(command.client) + (put ? " no-session" : "")};
+        }
+        case Move::Kind::kRetry:
+            return {"retry " + PrintClient(workload.CommandAt(0).client) + " to " + server};
+        case Move::Kind::kRead:
+            return {"get " + workload.key() + " from " + server + " as " +
+                    PrintClient(workload.ReaderAt(move.number)) + " mode " +
+                    NameOf(ReadModeUnder(cluster.options().node))};
+        case Move::Kind::kRequest:
+            return {DeliverRequest{workload.waiting()[move.number].request.id, id}.Text()};
+        case Move::Kind::kChange:
+            if (const auto change = ChangeTo(cluster.server(id).node(), move.number))
+                return {ChangeMembers{*change, id}.Text()};
+            return {};
+        case Move::Kind::kCrash:
+            return {"crash " + server, "restart " + server};
+        case Move::Kind::kWait:
+            return LinesOfWait(cluster, move.number);
+        case Move::Kind::kRestart:
+            return {"restart " + server};
+    }
+    RAFT_CHECK(false);
+}
+
+// What the last step sends stays in flight.
+std::optional<Witness> Tidied(const Cluster& start, Witness run,
+                              const std::vector<MessageId>& delivered) {
+    run.end = start;
+    for (ScriptLines& step : run.steps) {
+        ScriptLines before;
+        for (const InFlightMessage* flight : run.end.network().InFlight()) {
+            if (std::ranges::count(delivered, flight->id) == 0)
+                before.push_back("drop #" + std::to_string(flight->id));
+        }
+        before.emplace_back("run 10ms");
+        step.insert(step.begin(), before.begin(), before.end());
+        if (DoLines(run.end, step)) return std::nullopt;
+    }
+    return run;
+}
+
+}  // namespace
+
+Outcome DoLines(Cluster& cluster, const ScriptLines& lines) {
+    for (const std::string& line : lines) {
+        const std::optional<ParseResult> parsed = ParseLine(line);
+        if (!parsed) continue;
+        if (const auto* error = std::get_if<SyntaxError>(&*parsed)) return Refused(error->error);
+        if (Outcome refused = cluster.Do(std::get<Command>(*parsed))) return refused;
+    }
+    return std::nullopt;
+}
+
+std::variant<InHand, LocalizedText> TakeInHand(const Cluster& cluster, const Bounds& bounds) {
+    if (LocalizedText why = WhyNoSearch(cluster); !why.empty()) return why;
+    InHand hand{cluster};
+    hand.cluster.SetRecording(true);
+    Outcome refused;
+    const auto take = [&](bool needed, const std::string& line, const std::string& back = "") {
+        if (!needed || refused) return;
+        refused = DoLines(hand.cluster, {line});
+        hand.taken.push_back(line);
+        if (!back.empty()) hand.given_back.insert(hand.given_back.begin(), back);
+    };
+    const ClusterOptions& options = cluster.options();
+    // First, so that no client reacts to what the following lines let the servers finish.
+    const bool clients_active = cluster.simulation().clients.in_transit() > 0 ||
+                                std::ranges::any_of(cluster.requests(), &Request::waiting);
+    take(clients_active && options.requests == DriveMode::kAuto, "set requests manual",
+         "set requests auto");
+    take(options.delivery == DriveMode::kAuto, "set delivery manual", "set delivery auto");
+    take(options.clock == DriveMode::kAuto, "set clock manual", "set clock auto");
+    take(options.persist == DriveMode::kManual, "set persist auto", "set persist manual");
+    take(options.apply == DriveMode::kManual, "set apply auto", "set apply manual");
+    take(options.snapshot_every != 0, "set snapshot-every 0",
+         "set snapshot-every " + std::to_string(options.snapshot_every));
+    take(!cluster.network().cuts().empty(), "heal");
+    take(cluster.simulation().stepping_by_stages, "run 0ms");
+    for (const Server& server : hand.cluster.servers()) {
+        const std::string name = PrintServer(server.id());
+        // A write that began before `set persist manual` is still under way.
+        take(server.disk().outstanding(), "persist " + name);
+        take(server.paused(), "resume " + name);
+        // However far the clocks leap, when an election timer fires stays a choice.
+        take(bounds.waits > 0, "timer " + name + " 3600s", "timer " + name + " random");
+        take(server.UntilTimer(cluster.now()) == 0, "tick " + name);
+    }
+    if (refused) return refused->error;
+    if (LocalizedText why = WhyNoSearch(hand.cluster); !why.empty()) return why;
+    hand.cluster.ClearEvents();
+    return hand;
+}
+
+std::optional<Witness> Enact(const Cluster& start, const StateSpace& space,
+                             const std::vector<Move>& moves, bool tidy) {
+    Witness run{moves, {}, start};
+    std::vector<MessageId> delivered;
+    for (const Move& move : moves) {
+        if (move.kind == Move::Kind::kTimeout &&
+            !TimerCanFire(run.end.servers()[move.server].node()))
+            return std::nullopt;
+        delivered.push_back(
+            move.kind == Move::Kind::kDeliver ? FlightLike(run.end, space, move.number) : 0);
+        ScriptLines lines = LinesOfInput(run.end, space.workload(), move, delivered.back());
+        const bool new_request = move.kind == Move::Kind::kCommand ||
+                                 move.kind == Move::Kind::kRetry || move.kind == Move::Kind::kRead;
+        if (new_request && run.end.options().requests == DriveMode::kManual) {
+            const RequestId next =
+                run.end.requests().empty() ? 1 : run.end.requests().back().id + 1;
+            lines.push_back(DeliverRequest{next, NodeId{move.server + 1U}}.Text());
+        }
+        if (move.torn) {
+            const std::string server = PrintServer(NodeId{move.server + 1U});
+            lines.insert(lines.begin(), "set persist manual");
+            lines.insert(lines.end(), {"crash " + server, "restart " + server, "set persist auto"});
+        }
+        if (DoLines(run.end, lines)) return std::nullopt;
+        run.steps.push_back(std::move(lines));
+    }
+    if (tidy) return Tidied(start, std::move(run), delivered);
+    return run;
+}
+
+std::optional<Witness> WitnessOf(const Cluster& start, const Explorer& explorer,
+                                 const Sought& sought) {
+    const std::vector<Move> moves = explorer.WayTo(explorer.states() - 1);
+    // While time passes, scheduled commands are executed, which can spoil the tidy run.
+    for (const bool tidy : {true, false}) {
+        auto run = Enact(start, explorer.space(), moves, tidy);
+        if (run && sought.HoldsIn(run->end)) return run;
+    }
+    return std::nullopt;
+}
+
+}  // namespace raft::sim

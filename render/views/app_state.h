@@ -1,0 +1,124 @@
+// The application state that views receive each frame in addition to the cluster.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "raft/course/narration.h"
+#include "raft/course/systems_guide.h"
+#include "raft/sim/history/history.h"
+#include "render/views/intent.h"
+#include "render/views/panels/story.h"
+#include "render/views/speed.h"
+#include "render/widgets/display_list.h"
+
+namespace render {
+
+using raft::sim::Game;
+using raft::sim::kChallengeId;
+using raft::sim::kHiddenBugPrefix;
+using raft::sim::kPracticePrefix;
+using raft::sim::Narration;
+using raft::sim::Scenario;
+using raft::sim::Topic;
+
+// One field of a JSON object. A string value has no quotes.
+struct JsonField {
+    std::string name{};
+    std::string value{};
+};
+
+// The progress of fuzzing clusters like the current one. Fuzzing stops at the first failure.
+struct FuzzProgress {
+    std::uint32_t all = 0;
+    std::uint32_t done = 0;
+    std::uint64_t events = 0;
+    bool cancelled = false;
+    std::string failure{};        // The failure's name; empty if none was found.
+    raft::sim::Micros lived = 0;  // Total virtual time of all runs.
+    // Whether the rules come from the student's answers, and which of them the failure depends on.
+    bool yours = false;
+    std::vector<raft::Rule> blamed{};
+
+    [[nodiscard]] bool over() const { return cancelled || done == all || !failure.empty(); }
+};
+
+// Describes a job that the user waits for. An empty `what` means replaying a saved session.
+struct JobStatus {
+    raft::LocalizedText what{};
+    // The virtual time range to simulate; both are 0 if unknown.
+    raft::sim::Micros from = 0;
+    raft::sim::Micros until = 0;
+    raft::LocalizedText detail{};  // Progress text for a job that does not simulate a cluster.
+};
+
+// A rendered figure, or null and the reason why it cannot be rendered.
+struct FigurePreview {
+    std::shared_ptr<const DisplayList> sketch{};
+    raft::LocalizedText why_not{};
+};
+
+// The input of all views for one frame. Built in app/session/frame.cpp.
+struct AppState {
+    // Not const because queries about the past may re-simulate it. Views never change what
+    // happened.
+    raft::sim::History& history;
+    Story& story;
+    // Returns any past or future event of the current branch, or null. The pointer stays valid for
+    // about twenty further lookups.
+    std::function<const raft::sim::Event*(raft::sim::EventId)> find{};
+    // Opens a file picker on platforms without file paths; empty elsewhere.
+    std::function<void()> choose_file{};
+    // Return a server, message, event or entry in the external JSON format, and its non-nested
+    // fields.
+    std::function<std::string(const Target&)> json = [](const Target&) { return std::string(); };
+    std::function<std::vector<JsonField>(const Target&)> fields = [](const Target&) {
+        return std::vector<JsonField>();
+    };
+    // Returns the default path for saving this run with the given file extension.
+    std::function<std::string(const std::string&)> save_as = [](const std::string&) {
+        return std::string();
+    };
+    // Renders a figure at the current position.
+    std::function<FigurePreview(const FigureRequest&)> figure = [](const FigureRequest&) {
+        return FigurePreview();
+    };
+    bool writes_pdf = true;
+    bool shows_folders = false;     // Whether `ShowFigureFolder` is supported.
+    raft::LocalizedText title{};    // The title of the open script.
+    std::string source{};           // Its file path or scenario id.
+    bool modified = false;          // The user has issued a command since it was opened.
+    bool continued = false;         // The session was restored from disk.
+    raft::LocalizedText unsaved{};  // Why saving currently fails; empty if it works.
+
+    // Playback.
+    bool playing = false;
+    Speed speed = kSpeedDefault;
+    bool at_end = false;  // No further event will happen without a command.
+    Notice notice{};
+    Narration narration{};
+    std::string last_command{};  // The user's last command, such as "crash S3".
+    // The commands that undo and redo would affect; empty if there is none.
+    std::string undo{};
+    std::string redo{};
+    // The error in a damaged file and a description of its readable part. Null unless the user has
+    // yet to decide whether to open it.
+    const raft::LocalizedText* damage = nullptr;
+    const raft::LocalizedText* good_part = nullptr;
+    // The cluster that a running job simulates, or null. `fuzz_progress` is null unless fuzzing.
+    const raft::sim::Cluster* at_work = nullptr;
+    JobStatus work{};
+    const FuzzProgress* fuzz_progress = nullptr;
+    Game game{};
+    // All scenarios by name, and their topics in teaching order.
+    std::span<const Scenario> scenarios{};
+    std::span<const Topic> course{};
+    // Loads the guide to real systems on first use; null if it is unavailable.
+    std::span<const raft::sim::SystemsGuideSection> (*field_guide)() = nullptr;
+};
+
+}  // namespace render

@@ -1,0 +1,168 @@
+// Maps cluster state to displayed roles, hues and log cell labels.
+
+#include "render/views/cluster_display.h"
+
+#include "raft/sim/script/script.h"
+
+namespace render {
+
+namespace {
+
+// Formats server numbers as a set: "{1, 2, 3}".
+std::string DigitsOf(const std::vector<raft::NodeId>& ids) {
+    std::string text;
+    for (const raft::NodeId id : ids)
+        text += (text.empty() ? "" : ", ") + std::to_string(raft::Number(id));
+    return "{" + text + "}";
+}
+
+// Returns a short label for a log cell: "x=1", "{1, 2, 3}", or if joint "{1, 2, 3}→{1, 4, 5}".
+std::string Label(const raft::Entry& entry, const Translator& translator) {
+    if (entry.noop()) return translator.Say(_("no-op"));
+    if (const auto* session = entry.session()) {
+        return "+" + raft::sim::PrintClient(session->client);
+    }
+    if (const auto* members = entry.configuration()) {
+        const std::string old = members->joint() ? DigitsOf(members->outgoing) + "→" : "";
+        const std::string learners =
+            members->learners.empty() ? "" : "+" + DigitsOf(members->learners);
+        return old + DigitsOf(members->voters) + learners;
+    }
+    return raft::sim::PrintEntryContent(entry);
+}
+
+}  // namespace
+
+std::size_t HueOf(raft::Term term) {
+    return term == 0 ? kNoTermHue : static_cast<std::size_t>(term - 1);
+}
+
+Slot SlotOf(const raft::sim::Cluster& cluster, raft::NodeId id) {
+    return cluster.Has(id) ? static_cast<Slot>(raft::Number(id) - 1) : kOutside;
+}
+
+raft::NodeId NodeAt(std::uint64_t slot) {
+    return static_cast<raft::NodeId>(slot + 1);
+}
+
+static DisplayRole MarkOfRole(raft::Role role) {
+    switch (role) {
+        case raft::Role::kFollower:
+            return DisplayRole::kFollower;
+        case raft::Role::kPreCandidate:
+            return DisplayRole::kPreCandidate;
+        case raft::Role::kCandidate:
+            return DisplayRole::kCandidate;
+        case raft::Role::kLeader:
+            return DisplayRole::kLeader;
+    }
+    RAFT_CHECK(false);
+}
+
+DisplayRole RoleOf(const raft::sim::Server& server) {
+    if (!server.up()) return DisplayRole::kDown;
+    if (!server.known()) return DisplayRole::kUnknown;
+    const raft::Node& node = server.node();
+    if (node.role() != raft::Role::kFollower) {
+        return MarkOfRole(node.role());
+    }
+    const auto& configuration = node.configuration();
+    const bool learner =
+        configuration.IsLearner(server.id()) && !configuration.IsVoter(server.id());
+    return learner ? DisplayRole::kLearner : DisplayRole::kFollower;
+}
+
+DisplayRole DisplayRoleOf(const raft::sim::Server& server) {
+    return server.up() && server.paused() ? DisplayRole::kPaused : RoleOf(server);
+}
+
+static MsgId TitleOf(DisplayRole mark) {
+    switch (mark) {
+        case DisplayRole::kFollower:
+            return _("Follower");
+        case DisplayRole::kPreCandidate:
+            return _("Pre-candidate");
+        case DisplayRole::kCandidate:
+            return _("Candidate");
+        case DisplayRole::kLeader:
+            return _("Leader");
+        case DisplayRole::kLearner:
+            return _("Learner");
+        case DisplayRole::kPaused:
+            return _("Paused");
+        case DisplayRole::kDown:
+            return _("Crashed");
+        case DisplayRole::kUnknown:
+            return _("Not known");
+    }
+    RAFT_CHECK(false);
+}
+
+std::string TermNumber(const View& view, raft::Term term) {
+    return term == 0 && view.cluster.recorded() ? "?" : std::to_string(term);
+}
+
+bool DrawNotRecorded(const View& view, const Rect& area) {
+    if (!view.cluster.recorded()) return false;
+    const MsgId why =
+        _("The logs of this run do not say what this view shows. See ring, terms, diagram and "
+          "story.");
+    if (view.panel != nullptr) view.panel->fit_error = why;
+    const Theme& theme = view.theme;
+    const Rect room = area.Inset(theme.space.large);
+    BeginPanel("###not-recorded", area, theme.panel);
+    DrawWrappedText(view, room.min, view.Say(why), FontKind::kRegular, theme.type.body,
+                    theme.ink_soft, room.width());
+    EndPanel();
+    return true;
+}
+
+std::string RoleTitle(DisplayRole mark, const Translator& translator) {
+    return translator.Say(TitleOf(mark));
+}
+
+raft::Answer AnswerOf(const raft::Node& holder, raft::NodeId id) {
+    if (const auto* leader = holder.leading()) {
+        const raft::Index newest = holder.log().last_index();
+        const raft::Progress* const known = leader->Of(id);
+        const bool has = id == holder.id() ? holder.saved_index() >= newest
+                                           : known != nullptr && known->match >= newest;
+        return has ? raft::Answer::kYes : raft::Answer::kNone;
+    }
+    if (holder.candidate() != nullptr) return holder.candidate()->Of(id);
+    return holder.precandidate() != nullptr ? holder.precandidate()->Of(id) : raft::Answer::kNone;
+}
+
+const raft::sim::Server* ServerAt(const raft::sim::Cluster& cluster, const Target& target) {
+    if (target.kind != TargetKind::kServer) return nullptr;
+    if (target.first >= cluster.servers().size()) return nullptr;
+    return &cluster.servers()[target.first];
+}
+
+const raft::sim::InFlightMessage* FlightAt(const raft::sim::Cluster& cluster,
+                                           const Target& target) {
+    if (target.kind != TargetKind::kMessage) return nullptr;
+    return cluster.network().Find(target.first);
+}
+
+EntryCell CellOf(const View& view, const raft::Node& node, raft::Index index) {
+    const raft::Entry& entry = node.log().At(index);
+    return {.index = index,
+            .term_hue = HueOf(entry.term),
+            .label = Label(entry, view.translator),
+            .sublabel = "t" + std::to_string(entry.term),
+            .committed = view.cluster.IsCommitted(node.log(), index),
+            .applied = index <= node.last_applied(),
+            .saved = index <= node.saved_index()};
+}
+
+std::vector<raft::Rule> BrokenRulesIn(const raft::Rules& rules) {
+    std::vector<raft::Rule> broken;
+    for (std::size_t i = 0; i < raft::kRules; ++i) {
+        const auto rule = static_cast<raft::Rule>(i);
+        if (rules.Broken(rule)) broken.push_back(rule);
+    }
+    return broken;
+}
+
+}  // namespace render

@@ -1,0 +1,254 @@
+// The review page ("What I know"): cards of the rules that the course has covered, with links to
+// replay or practice each one.
+
+#include "render/views/course/review_page.h"
+
+#include <algorithm>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "raft/sim/script/script.h"
+#include "render/views/course/lesson.h"
+#include "render/views/shapes.h"
+
+namespace render {
+
+namespace {
+
+// Writes paragraphs from top to bottom; only measures if `canvas` is null.
+struct CardText {
+    const UiContext& ui_context;
+    Canvas* canvas;
+    Vec2 at;
+    float width;
+
+    void Write(const std::string& text, const TextStyle& style) {
+        for (const std::string_view line :
+             WrapLines(FontOf(ui_context.fonts, style.font), style.size, text, width)) {
+            if (canvas != nullptr) canvas->Text(at + Vec2{0, style.size * 0.6F}, line, style);
+            at.y += style.size * 1.15F;
+        }
+        at.y += ui_context.theme.space.tight;
+    }
+};
+
+void DrawCardPicture(const Theme& theme, Canvas& canvas, const DisplayList* picture,
+                     const Rect& box) {
+    // Figures are drawn for a white background.
+    FramedRect(canvas, box, theme.radius, {255, 255, 255, 255}, {theme.border, theme.thin});
+    if (picture == nullptr) return;
+    const Rect drawn = picture->Bounds();
+    const Rect room = box.Inset(theme.space.small);
+    const float scale = std::min(room.width() / drawn.width(), room.height() / drawn.height());
+    if (scale > 0) picture->DrawOn(canvas, room.center() - drawn.center() * scale, scale);
+}
+
+struct KnowledgePage {
+    std::vector<std::string> made_of{};  // Cache key: rules, mistakes and language.
+    std::vector<ReviewCard> cards{};
+    bool saved = false;  // The current notice is about this page's export.
+};
+
+void LeaveFor(const View& view, std::string_view prefix, std::string_view id) {
+    view.PostIntent(OpenScenario{std::string(prefix).append(id)});
+    view.ui.start_open = view.ui.review_open = false;
+}
+
+void DrawCardLinks(const View& view, const ReviewCard& card, Vec2 at) {
+    const Theme& theme = view.theme;
+    const TextStyle style{theme.accent, theme.type.body, FontKind::kSemiBold};
+    const LinkResult run = TextLink(view, "###see", view.Say(_("See the run")), at, style);
+    if (run.clicked) LeaveFor(view, raft::sim::kRuleLessonPrefix, card.rule->id);
+    at.x += run.width + theme.space.large;
+    const LinkResult build = TextLink(view, "###build", view.Say(_("Build an answer")), at, style);
+    if (build.clicked) LeaveFor(view, raft::sim::kRulePuzzlePrefix, card.rule->id);
+    at.x += build.width + theme.space.medium;
+    const raft::sim::Day days = card.standing.due - std::min(card.standing.due, view.ui.today);
+    const MsgId due = days == 0   ? _("due now")
+                      : days == 1 ? _("due tomorrow")
+                                  : _("due in {n} days");
+    WindowCanvas(view).Text(at, view.translator.Say(due, {{"n", std::to_string(days)}}),
+                            {theme.ink_soft, theme.type.small});
+}
+
+void DrawReviewCards(const View& view, KnowledgePage& page, const Rect& area) {
+    const Theme& theme = view.theme;
+    BeginPanel("###cards", area, theme.panel, true);
+    const auto keys = [](ImGuiKey down, ImGuiKey up) {
+        return static_cast<float>(ImGui::IsKeyPressed(down) - ImGui::IsKeyPressed(up));
+    };
+    const float turned = keys(ImGuiKey_PageDown, ImGuiKey_PageUp) * 0.9F +
+                         keys(ImGuiKey_DownArrow, ImGuiKey_UpArrow) * 0.15F;
+    if (turned != 0) ImGui::SetScrollY(ImGui::GetScrollY() + turned * area.height());
+    ImguiCanvas canvas = WindowCanvas(view);
+    const float width = area.width() - ImGui::GetStyle().ScrollbarSize - theme.space.small;
+    Vec2 at = FromImgui(ImGui::GetCursorScreenPos());
+    bool drew = false;  // A figure needs a simulation, so render at most one per frame.
+    for (ReviewCard& card : page.cards) {
+        const float tall = DrawReviewCard(view, nullptr, card, view.ui.language, at, width);
+        const float links = card.rule != nullptr ? theme.type.body * 2.2F : 0;
+        if (at.y < area.max.y && at.y + tall + links > area.min.y) {
+            if (card.rule != nullptr && card.picture == nullptr && !std::exchange(drew, true)) {
+                card.picture = view.app_state.figure({.rule = std::string(card.rule->id)}).sketch;
+                view.ui.wants_frame = card.picture != nullptr;
+            }
+            DrawReviewCard(view, &canvas, card, view.ui.language, at, width);
+            ImGui::PushID(static_cast<int>(&card - page.cards.data()));
+            if (card.rule != nullptr)
+                DrawCardLinks(view, card, at + Vec2{0, tall + theme.type.body * 0.5F});
+            ImGui::PopID();
+        }
+        at.y += tall + links;
+    }
+    ImGui::SetCursorScreenPos(ToImgui(at));
+    ImGui::Dummy({1, 1});
+    EndPanel();
+}
+
+// Draws the practice button, the name field and the export buttons. Returns the bottom y.
+float DrawKnowledgeTools(const View& view, KnowledgePage& page, Vec2 at, float width) {
+    const Theme& theme = view.theme;
+    const float gap = theme.space.small;
+    const float tall = 34 * theme.scale;
+    const bool narrow = IsNarrow({at, at + Vec2{width, 0}}, theme);
+    const auto due = view.ui.knowledge.Due(view.ui.today);
+    const float first = narrow ? width : width * 0.3F;
+    if (TextButton(view, "###due",
+                   view.Say(due.empty() ? _("Nothing is due today") : _("Practise what is due")),
+                   {at, at + Vec2{first, tall}},
+                   {.primary = !due.empty(), .enabled = !due.empty()})) {
+        LeaveFor(view, raft::sim::kRulePuzzlePrefix, due.front()->id);
+    }
+    float right = at.x + width;
+    at = at + (narrow ? Vec2{0, tall + gap} : Vec2{width * 0.45F, 0});
+    const auto save = [&](const char* id, const MsgId& words, const char* ending) {
+        const Rect box{{right - 92 * theme.scale, at.y}, {right, at.y + tall}};
+        right = box.min.x - gap;
+        if (!TextButton(view, id, view.Say(words), box)) return;
+        view.PostIntent(SaveFigure{{.knowledge = true}, "what-i-know", {ending}});
+        page.saved = true;
+    };
+    save("###svg", _("Save SVG"), ".svg");
+    if (view.app_state.writes_pdf) save("###pdf", _("Save PDF"), ".pdf");
+    const FontScope font(view, FontKind::kRegular, theme.type.small);
+    PositionNextField({at, {right, at.y + tall}}, theme.type.small, gap);
+    ImGui::InputTextWithHint("###student", view.Say(_("your name, to hand it in")),
+                             view.ui.student.data(), view.ui.student.size());
+    ImGui::PopStyleVar();
+    return at.y + tall + gap;
+}
+
+}  // namespace
+
+std::vector<ReviewCard> ReviewCards(const raft::sim::ReviewState& knowledge,
+                                    std::span<const Scenario> scenarios) {
+    std::vector<ReviewCard> cards;
+    for (const Scenario& lesson : scenarios) {
+        for (const raft::sim::RuleCard& rule : raft::sim::RuleCards()) {
+            if (rule.lesson != lesson.lesson) continue;
+            if (const auto standing = knowledge.ScheduleOf(rule))
+                cards.push_back({&rule, *standing});
+        }
+        const auto here = [&](const std::string& line) {
+            return line.starts_with(lesson.lesson + " ");
+        };
+        if (std::ranges::none_of(knowledge.mistakes, here)) continue;
+        const auto script = std::get<raft::sim::Script>(raft::sim::ParseScript(lesson.text));
+        for (auto& refuted : knowledge.RefutedBeliefsIn(lesson.lesson, script))
+            cards.push_back({.refuted = std::move(refuted)});
+    }
+    return cards;
+}
+
+float DrawReviewCard(const UiContext& ui_context, Canvas* canvas, const ReviewCard& card,
+                     Language language, Vec2 corner, float width) {
+    const Theme& theme = ui_context.theme;
+    const float gap = theme.space.medium;
+    const bool paper = ui_context.paper != nullptr;
+    const float small = paper ? theme.type.small : theme.type.body;
+    if (card.rule == nullptr) {
+        CardText text{ui_context, canvas, corner + Vec2{gap, 0}, width - gap};
+        text.Write(card.refuted.question.In(language), {theme.ink_soft, small});
+        text.Write(raft::FormatText(_("I thought: {thought}"), {{"thought", card.refuted.thought}})
+                       .In(language),
+                   {theme.ink, small, FontKind::kSemiBold});
+        text.Write(
+            raft::FormatText(_("And then: {then}"), {{"then", card.refuted.then}}).In(language),
+            {theme.ink, small});
+        if (canvas != nullptr)
+            canvas->FillRect({corner, {corner.x + 2 * theme.line, text.at.y}}, 0, theme.alarm);
+        return text.at.y - corner.y + gap;
+    }
+    const raft::sim::RuleCard& rule = *card.rule;
+    const bool below = width < 560 * theme.scale;
+    const float wide = below ? width : width * 0.36F;
+    CardText text{ui_context, canvas, corner + Vec2{0, gap}, below ? width : width - wide - gap};
+    // Exams in any language use the paper's English names.
+    const std::string name = rule.name.In(language);
+    text.Write(language == Language::kEnglish ? name : name + " · " + rule.name.english(),
+               {theme.accent, small * 1.15F, FontKind::kSemiBold});
+    text.Write(rule.rule.In(language), {theme.ink, small * 1.1F, FontKind::kSemiBold});
+    text.Write(rule.why.In(language), {theme.ink, small});
+    const MsgId source = card.standing.streak > 0
+                             ? _("Lesson {n} · {section} · answers built in a row: {right}")
+                             : _("Lesson {n} · {section}");
+    text.Write(raft::FormatText(
+                   source,
+                   {{"n", rule.lesson}, {"section", rule.section}, {"right", card.standing.streak}})
+                   .In(language),
+               {theme.ink_soft, small * 0.9F});
+    const Vec2 top{corner.x + width - wide, below ? text.at.y : corner.y + gap};
+    const Rect box{
+        top, top + Vec2{wide, wide * (std::string_view(rule.view) == "ring" ? 0.72F : 0.56F)}};
+    if (canvas != nullptr) {
+        canvas->Line(corner, corner + Vec2{width, 0}, {theme.border, theme.thin});
+        DrawCardPicture(theme, *canvas, card.picture.get(), box);
+    }
+    return std::max(text.at.y, box.max.y) - corner.y + theme.space.small;
+}
+
+raft::LocalizedText KnowledgeSummary(const UiState& ui) {
+    const auto all = raft::sim::RuleCards();
+    const auto met = std::ranges::count_if(
+        all, [&](const auto& card) { return ui.knowledge.ScheduleOf(card).has_value(); });
+    if (met == 0) return _("Each rule that you meet in a lesson will stand here.");
+    return raft::FormatText(
+        _("{met} of {all} rules, {due} due for practice"),
+        {{"met", met}, {"all", all.size()}, {"due", ui.knowledge.Due(ui.today).size()}});
+}
+
+void DrawReviewPage(const View& view, Vec2 screen) {
+    const Theme& theme = view.theme;
+    UiState& ui = view.ui;
+    auto& page = view.SessionViewState<KnowledgePage>();
+    std::vector<std::string> made_of = ui.knowledge.rules;
+    made_of.insert(made_of.end(), ui.knowledge.mistakes.begin(), ui.knowledge.mistakes.end());
+    made_of.emplace_back(raft::CodeOf(ui.language));
+    if (made_of != page.made_of)
+        page = {made_of, ReviewCards(ui.knowledge, view.app_state.scenarios)};
+
+    const float width = std::min(screen.x - 2 * theme.space.large, 960 * theme.scale);
+    ImguiCanvas canvas = WindowCanvas(view);
+    CardText text{view, &canvas, {(screen.x - width) / 2, theme.space.large}, width};
+    const TextStyle soft{theme.ink_soft, theme.type.body, FontKind::kSemiBold};
+    const char* const back = view.Say(_("All lessons"));
+    if (TextLink(view, "###lessons", back,
+                 text.at + Vec2{width - canvas.MeasureText(back, soft).x, theme.type.title * 0.8F},
+                 soft)
+            .clicked) {
+        ui.review_open = page.saved = false;
+    }
+    text.Write(view.Say(_("What I know")),
+               {theme.ink, theme.type.title * 1.3F, FontKind::kSemiBold});
+    text.Write(KnowledgeSummary(ui).In(ui.language), {theme.ink_soft, theme.type.body});
+    if (page.cards.empty()) return;
+    text.at.y = DrawKnowledgeTools(view, page, text.at + Vec2{0, theme.space.tight}, width);
+    const Notice& notice = view.app_state.notice;
+    if (page.saved && notice.answers)
+        text.Write(notice.text.In(ui.language),
+                   {notice.tone == Tone::kBad ? theme.alarm : theme.good, theme.type.small});
+    if (text.at.y < screen.y) DrawReviewCards(view, page, {text.at, {text.at.x + width, screen.y}});
+}
+
+}  // namespace render

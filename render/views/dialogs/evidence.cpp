@@ -1,0 +1,315 @@
+// The evidence dialog of a top bar badge: whether a safety property holds, or how it was violated.
+#include <algorithm>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "raft/sim/script/protocol_commands.h"
+#include "raft/sim/script/script.h"
+#include "render/views/cluster_display.h"
+#include "render/views/shapes.h"
+#include "render/views/views.h"
+
+namespace render {
+
+namespace {
+
+using raft::Index;
+using raft::Property;
+using raft::sim::Cluster;
+using raft::sim::Event;
+
+constexpr float kEvidenceWide = 620;
+constexpr float kEvidenceName = 78;
+constexpr float kEvidenceCell = 26;
+constexpr Index kEvidenceColumns = 8;
+
+struct EvidenceState {
+    float height = 0;  // Content height in unscaled pixels; 0 until first drawn.
+};
+
+// ---- Violations ----
+
+// Returns the event that reported `violation`, or null if the story no longer has it.
+const Event* EventOf(const Story& story, const raft::Violation& violation) {
+    const auto found =
+        std::find_if(story.told().begin(), story.told().end(), [&](const Event& event) {
+            const auto* told = std::get_if<raft::sim::ViolationEvent>(&event.body);
+            return told != nullptr && told->name == raft::NameOf(violation.property) &&
+                   told->detail == violation.detail;
+        });
+    return found == story.told().end() ? nullptr : &*found;
+}
+
+// Draws the "go there" and "why?" links for an event on their own line.
+void DrawEventLinks(TextColumn& column, const std::string& id, raft::sim::EventId event) {
+    const View& view = column.view;
+    const Theme& theme = view.theme;
+    const TextStyle style{theme.accent, theme.type.small, FontKind::kSemiBold};
+    const Vec2 at = column.at + Vec2{0, theme.type.small * 0.7F};
+    ImGui::PushID(id.c_str());
+    const LinkResult there = TextLink(view, "###go-there", view.Say(_("go there")), at, style);
+    if (there.clicked) view.PostIntent(GoToEvent{event});
+    TooltipForLastItem(view, view.Say(_("Go to this moment")));
+    const Vec2 next = at + Vec2{there.width + theme.space.large, 0};
+    if (TextLink(view, "###why", view.Say(_("why?")), next, style).clicked) {
+        view.PostIntent(AskWhy{event});
+        view.ui.evidence_of.clear();
+    }
+    ImGui::PopID();
+    column.at.y += theme.type.small * 1.4F + theme.space.tight;
+}
+
+void DrawViolation(TextColumn& column, const raft::Violation& violation, std::size_t number) {
+    const View& view = column.view;
+    const Theme& theme = view.theme;
+    const Event* event = EventOf(view.app_state.story, violation);
+    column.Say((event == nullptr ? "" : TimeText(event->at) + "  ") +
+                   view.translator.Say(violation.detail),
+               FontKind::kSemiBold, theme.type.small, theme.alarm);
+    if (event != nullptr) DrawEventLinks(column, "case" + std::to_string(number), event->id);
+    const Event* other = violation.conflicting_event == 0
+                             ? nullptr
+                             : view.app_state.find(violation.conflicting_event);
+    if (other == nullptr) return;
+    column.SaySoftly(view.Say(_("clashes with")));
+    column.Say(TimeText(other->at) + "  " + view.translator.Tell(*other).text, FontKind::kRegular,
+               theme.type.small, theme.ink);
+    DrawEventLinks(column, "other" + std::to_string(number), violation.conflicting_event);
+}
+
+// Draws the first few violations of `property` and returns their total number.
+std::size_t DrawViolations(TextColumn& column, Property property) {
+    constexpr std::size_t kDrawnMax = 4;
+    std::size_t count = 0;
+    for (const raft::Violation& violation : column.view.cluster.violations()) {
+        if (violation.property != property) continue;
+        if (count < kDrawnMax) DrawViolation(column, violation, count);
+        count += 1;
+    }
+    if (count > kDrawnMax) {
+        column.SaySoftly("+ " + std::to_string(count - kDrawnMax) + " " +
+                         column.view.Say(_("more like it")));
+    }
+    return count;
+}
+
+// ---- The logs side by side ----
+
+// Returns the first index at which two servers have different entries, or 0 if there is none.
+Index FirstDifference(const Cluster& cluster) {
+    Index first = 1;
+    Index last = 0;
+    for (const auto& server : cluster.servers()) {
+        first = std::max(first, server.node().log().first_index());
+        last = std::max(last, server.node().log().last_index());
+    }
+    for (Index index = first; index <= last; ++index) {
+        const raft::Entry* seen = nullptr;
+        for (const auto& server : cluster.servers()) {
+            const raft::Log& log = server.node().log();
+            if (index > log.last_index()) continue;
+            const raft::Entry& entry = log.At(index);
+            const bool same = seen == nullptr ||
+                              (seen->term == entry.term && raft::sim::PrintEntryContent(*seen) ==
+                                                               raft::sim::PrintEntryContent(entry));
+            if (!same) return index;
+            seen = &entry;
+        }
+    }
+    return 0;
+}
+
+void DrawClashingLogs(TextColumn& column) {
+    const View& view = column.view;
+    const Theme& theme = view.theme;
+    const Index differs = FirstDifference(view.cluster);
+    Index middle = differs;
+    if (middle == 0) {
+        for (const auto& server : view.cluster.servers()) {
+            middle = std::max(middle, server.node().log().last_index());
+        }
+    }
+    const Index first = middle > kEvidenceColumns / 2 ? middle - kEvidenceColumns / 2 : 1;
+    ImguiCanvas canvas = WindowCanvas(view);
+    const float name = kEvidenceName * theme.scale;
+    LogRowLayout log;
+    log.first = first;
+    log.columns = kEvidenceColumns;
+    log.pitch = (column.width - name) / static_cast<float>(kEvidenceColumns);
+    log.height = kEvidenceCell * theme.scale;
+    log.row = log.height + theme.space.small;
+    column.at.y += theme.space.tight;
+    const float top = column.at.y;
+    log.corner = {column.at.x + name, top + theme.type.small * 1.5F};
+    for (Index i = first; i < first + kEvidenceColumns; ++i) {
+        canvas.Text({ColumnLeftX(log, i) + log.pitch / 2, top + theme.type.small / 2},
+                    std::to_string(i),
+                    {theme.ink_soft, theme.type.small, FontKind::kSemiBold, Align::kCenter});
+    }
+    for (const auto& server : view.cluster.servers()) {
+        DrawEllipsized(canvas, {column.at.x, log.corner.y + log.height / 2},
+                       view.translator.Server(server.id()),
+                       {theme.ink, theme.type.small, FontKind::kSemiBold},
+                       name - theme.space.small);
+        DrawLog(view, canvas, server.node(), log);
+        log.corner.y += log.row;
+    }
+    column.at.y = log.corner.y;
+    if (differs >= first && differs < first + kEvidenceColumns) {
+        const float x = ColumnLeftX(log, differs);
+        canvas.StrokeRect({{x - theme.scale, top}, {x + log.pitch + theme.scale, column.at.y}},
+                          theme.radius, {theme.alarm, theme.line * 1.4F});
+    }
+    column.at.y += theme.space.small;
+}
+
+// ---- Verdict and rules ----
+
+void DrawEvidenceVerdict(TextColumn& column, Property property) {
+    const View& view = column.view;
+    const Theme& theme = view.theme;
+    const auto& violations = view.cluster.violations();
+    const auto count =
+        std::count_if(violations.begin(), violations.end(),
+                      [&](const auto& violation) { return violation.property == property; });
+    const bool holds = count == 0;
+    const std::string text = view.translator.Say(
+        holds        ? _("Holds: judged after every event, {n} so far.")
+        : count == 1 ? _("Violated once.")
+                     : _("Violated {n} times."),
+        {{"n",
+          std::to_string(holds ? view.cluster.last_event() : static_cast<std::uint64_t>(count))}});
+    ImguiCanvas canvas = WindowCanvas(view);
+    const Color ink = holds ? theme.good : theme.alarm;
+    const float tall = theme.type.body * 2;
+    const Rect box{column.at, column.at + Vec2{column.width, tall}};
+    canvas.FillRect(box, theme.radius, holds ? theme.good_soft : theme.alarm_soft);
+    const float y = box.center().y;
+    DrawIcon(canvas, holds ? Icon::kCheck : Icon::kWarning, {box.min.x + theme.space.large, y},
+             14 * theme.scale, ink);
+    DrawEllipsized(canvas, {box.min.x + 2 * theme.space.large, y}, text,
+                   {ink, theme.type.body, FontKind::kSemiBold},
+                   box.width() - 3 * theme.space.large);
+    column.at.y += tall + theme.space.medium;
+}
+
+// Lists the injected bugs. If there is only one, offers a button that removes it.
+void DrawBrokenRules(TextColumn& column, bool violated) {
+    const View& view = column.view;
+    const Theme& theme = view.theme;
+    const std::vector<raft::Rule> broken = BrokenRulesIn(view.cluster.options().node.rules);
+    if (broken.empty()) {
+        if (violated) {
+            column.SaySoftly(
+                view.Say(_("No rule is broken on purpose: this would be a fault of the program.")));
+        }
+        return;
+    }
+    std::string rows;
+    for (const raft::Rule rule : broken) {
+        rows += (rows.empty() ? "" : " ") + std::string(raft::RowOf(rule));
+    }
+    const bool one = broken.size() == 1;
+    column.Say(view.translator.Say(
+                   one ? _("{row} is broken on purpose: {name}.") : _("Broken on purpose: {rows}."),
+                   {{"row", rows}, {"rows", rows}, {"name", raft::NameOf(broken[0])}}),
+               FontKind::kSemiBold, theme.type.small, theme.ink);
+    if (!one) return;
+    const Rect button{column.at, column.at + Vec2{170, 32} * theme.scale};
+    if (TextButton(view, "###mend", view.Say(_("Mend the rule")), button)) {
+        view.Do(raft::sim::BreakRule{broken[0], false});
+    }
+    column.at.y += button.height() + theme.space.small;
+}
+
+void DrawEvidenceContent(TextColumn& column, Property property) {
+    const View& view = column.view;
+    const Theme& theme = view.theme;
+    const PropertyStatement& promise = PropertyStatementOf(property);
+    column.Say(view.translator.Say(promise.text), FontKind::kRegular, theme.type.body, theme.ink);
+    column.SaySoftly(view.translator.Say(_("paper {section}"), {{"section", promise.source}}));
+    if (property == Property::kLinearizability) {
+        column.SaySoftly(view.Say(
+            _("Judged are commands, and reads that promise the newest value. Reads by local, "
+              "snapshot or validated do not: they may return an old one.")));
+    }
+    column.at.y += theme.space.small;
+    DrawEvidenceVerdict(column, property);
+    const bool violated = DrawViolations(column, property) > 0;
+    if (violated) {
+        const Rect button{column.at, column.at + Vec2{170, 32} * theme.scale};
+        if (TextButton(view, "###when-lost", view.Say(_("When was it lost?")), button)) {
+            view.ui.risk_open = true;
+            view.ui.evidence_of.clear();
+        }
+        column.at.y = button.max.y + theme.space.small;
+    }
+    const bool about_logs =
+        property != Property::kElectionSafety && property != Property::kLinearizability;
+    if (violated && about_logs) DrawClashingLogs(column);
+    DrawBrokenRules(column, violated);
+}
+
+}  // namespace
+
+PropertyStatement PropertyStatementOf(Property property) {
+    switch (property) {
+        case Property::kElectionSafety:
+            return {_("At most one leader can be elected in a term."), "Fig. 3, §5.2"};
+        case Property::kLeaderAppendOnly:
+            return {_("A leader never removes or replaces entries of its own log."),
+                    "Fig. 3, §5.3"};
+        case Property::kLogMatching:
+            return {_("Two logs with an entry of the same index and term are the same up to it."),
+                    "Fig. 3, §5.3"};
+        case Property::kLeaderCompleteness:
+            return {_("What is committed in a term is in the logs of all leaders of later terms."),
+                    "Fig. 3, §5.4"};
+        case Property::kStateMachineSafety:
+            return {_("No two servers apply different entries at the same index."),
+                    "Fig. 3, §5.4.3"};
+        case Property::kLinearizability:
+            return {_("To its clients the cluster is one machine that does every operation once, "
+                      "in one "
+                      "order."),
+                    "§8"};
+    }
+    RAFT_CHECK(false);
+}
+
+void DrawEvidence(const View& view, Vec2 screen) {
+    const Theme& theme = view.theme;
+    std::string& open = view.ui.evidence_of;
+    std::size_t number = 0;
+    while (number < raft::kProperties && open != raft::NameOf(static_cast<Property>(number))) {
+        number += 1;
+    }
+    if (number == raft::kProperties) return;
+    const auto property = static_cast<Property>(number);
+    float& height = view.ViewState<EvidenceState>().height;
+    const float wide = std::min(kEvidenceWide * theme.scale, screen.x - 2 * theme.space.huge);
+    // Size the dialog by the content's height in the previous frame.
+    const float most = screen.y - 2 * theme.space.huge;
+    const float tall = std::min(height > 0 ? height * theme.scale : most, most);
+    if (!BeginDialog(view, "###evidence-sheet", screen * 0.5F, {0.5F, 0.5F}, {wide, tall})) {
+        open.clear();
+    }
+    const Vec2 top = DrawDialogTitle(view, view.translator.Say(raft::NamesOf(property)));
+    const Vec2 corner = FromImgui(ImGui::GetWindowPos());
+    const Rect body{top, corner + Vec2{wide - theme.space.small, tall - theme.space.small}};
+    BeginPanel("###evidence-body", body, theme.raised, true);
+    TextColumn column{view, FromImgui(ImGui::GetCursorScreenPos()),
+                      wide - 2 * theme.space.large - theme.space.medium, theme.space.tight};
+    const float start = column.at.y;
+    DrawEvidenceContent(column, property);
+    const float used = column.at.y - start;
+    ImGui::SetCursorScreenPos({top.x, start});
+    ImGui::Dummy({1, std::max(used, 1.0F)});
+    EndPanel();
+    height = (used + (top.y - corner.y) + theme.space.large) / theme.scale;
+    if (DialogCloseButton(view)) open.clear();
+    EndDialog();
+}
+
+}  // namespace render

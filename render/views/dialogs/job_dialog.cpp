@@ -1,0 +1,185 @@
+// The job dialog: progress, result and the Cancel button of a long simulation or of fuzzing.
+#include <algorithm>
+#include <cmath>
+#include <optional>
+#include <string>
+
+#include "render/views/cluster_display.h"
+#include "render/views/views.h"
+
+namespace render {
+
+namespace {
+
+// Draws a progress bar, which is indeterminate if `fraction` is nullopt.
+void DrawProgress(const View& view, const Rect& bar, std::optional<float> fraction, Color ink) {
+    ImguiCanvas canvas = WindowCanvas(view);
+    canvas.FillRect(bar, bar.height() / 2, view.theme.track);
+    Rect full = bar;
+    if (fraction) {
+        full.max.x = bar.min.x + bar.width() * Clamp(*fraction, 0.0F, 1.0F);
+    } else {
+        const auto turn = static_cast<float>(std::fmod(ImGui::GetTime() * 0.5, 1.0));
+        const float at = view.ui.reduced_motion ? 0.5F : std::abs(2 * turn - 1);
+        const float piece = bar.width() * 0.25F;
+        full.min.x = bar.min.x + at * (bar.width() - piece);
+        full.max.x = full.min.x + piece;
+    }
+    if (full.width() > bar.height()) canvas.FillRect(full, bar.height() / 2, ink);
+}
+
+// Formats a duration coarsely: "45 s", "14 min", "3 h".
+std::string LivedText(const View& view, raft::sim::Micros lived) {
+    const auto seconds = static_cast<std::uint64_t>(lived / raft::sim::kSecond);
+    const MsgId text = seconds < 120 ? _("{n} s") : seconds < 7200 ? _("{n} min") : _("{n} h");
+    const std::uint64_t unit = seconds < 120 ? 1 : seconds < 7200 ? 60 : 3600;
+    return view.translator.Say(text, {{"n", std::to_string(seconds / unit)}});
+}
+
+// Returns the statement of the violated safety property, or else that of liveness.
+MsgId ViolatedStatement(const FuzzProgress& check) {
+    for (std::size_t i = 0; i < raft::kProperties; ++i) {
+        const auto property = static_cast<raft::Property>(i);
+        if (raft::NamesOf(property).english() == check.failure)
+            return PropertyStatementOf(property).text;
+    }
+    return _("When all is calm again, a leader is elected, and commits.");
+}
+
+std::string OwnRulesFuzzTitle(const View& view, const FuzzProgress& check) {
+    if (!check.failure.empty()) {
+        return view.translator.Say(_("Your Raft fell in storm {n}"),
+                                   {{"n", GroupDigits(check.done)}});
+    }
+    return view.Say(check.over() ? _("Your Raft lives") : _("Your Raft in the storms"));
+}
+
+std::string OwnRulesFuzzDetail(const View& view, const FuzzProgress& check) {
+    const auto& translator = view.translator;
+    const FormatArgs gaps = {{"done", GroupDigits(check.done)},
+                             {"all", GroupDigits(check.all)},
+                             {"lived", LivedText(view, check.lived)}};
+    if (!check.failure.empty()) {
+        std::string text = translator.Say(_("It lived for {lived}. Then this was broken:"), gaps) +
+                           "\n" + view.Say(ViolatedStatement(check));
+        if (check.blamed.empty()) return text;
+        return text + "\n\n" + view.Say(_("What it died of:")) + "\n" +
+               view.Say(raft::BugDescription(check.blamed.front()));
+    }
+    if (!check.over() || check.cancelled) {
+        return translator.Say(
+            _("{done} of {all} storms: {lived} of crashes, cuts and lost messages"), gaps);
+    }
+    const auto& yours = view.app_state.narration.yours;
+    const std::string text =
+        translator.Say(_("{all} storms, {lived} of crashes, cuts and lost messages."), gaps) + "\n";
+    if (!yours || !yours->AnyBroken()) {
+        return text + view.Say(_("Nothing was ever lost: your answers are Raft."));
+    }
+    return text + view.Say(_("That was luck. One answer is not Raft's:")) + "\n" +
+           view.Say(raft::BugDescription(BrokenRulesIn(*yours).front()));
+}
+
+// Returns the fraction of the job's virtual time that has been simulated; nullopt if unknown.
+std::optional<float> ShareOfTime(const View& view) {
+    const auto& [what, from, until, detail] = view.app_state.work;
+    if (until <= from) return std::nullopt;
+    return static_cast<float>(view.app_state.at_work->now() - from) /
+           static_cast<float>(until - from);
+}
+
+std::string TitleOfWork(const View& view) {
+    if (view.app_state.at_work != nullptr) {
+        const raft::LocalizedText& what = view.app_state.work.what;
+        return view.translator.Say(what.empty() ? raft::LocalizedText(_("Living the session again"))
+                                                : what);
+    }
+    const FuzzProgress& check = *view.app_state.fuzz_progress;
+    if (check.yours) return OwnRulesFuzzTitle(view, check);
+    return view.Say(check.over() ? _("Random runs checked") : _("Checking random runs"));
+}
+
+std::string DetailOfWork(const View& view) {
+    if (!view.app_state.work.detail.empty()) return view.translator.Say(view.app_state.work.detail);
+    if (const raft::sim::Cluster* at_work = view.app_state.at_work) {
+        const raft::sim::Micros until = view.app_state.work.until;
+        return view.translator.Say(until > 0 ? _("{events} events so far, up to {time} of {until}")
+                                             : _("{events} events so far, up to {time}"),
+                                   {{"events", GroupDigits(at_work->last_event())},
+                                    {"time", TimeText(at_work->now())},
+                                    {"until", TimeText(until)}});
+    }
+    const FuzzProgress& check = *view.app_state.fuzz_progress;
+    if (check.yours) return OwnRulesFuzzDetail(view, check);
+    return view.translator.Say(
+        !check.failure.empty() ? _("Run {done} found: {name}.")
+        : check.cancelled      ? _("Stopped after {done} runs: nothing found so far.")
+        : check.over()         ? _("{done} runs, {events} events: nothing that Raft rules out.")
+                               : _("{done} of {all} runs, {events} events"),
+        {{"done", GroupDigits(check.done)},
+         {"all", GroupDigits(check.all)},
+         {"events", GroupDigits(check.events)},
+         {"name", check.failure}});
+}
+
+}  // namespace
+
+bool IsJobActive(const View& view) {
+    return view.app_state.at_work != nullptr || view.app_state.fuzz_progress != nullptr;
+}
+
+void DrawJobDialog(const View& view, Vec2 screen) {
+    if (!IsJobActive(view)) return;
+    const Theme& theme = view.theme;
+    const FuzzProgress* const check =
+        view.app_state.at_work == nullptr ? view.app_state.fuzz_progress : nullptr;
+    const bool over = check != nullptr && check->over();
+    const bool found = check != nullptr && !check->failure.empty();
+    if (!over) view.ui.wants_frame = true;
+    const std::string detail = DetailOfWork(view);
+    const bool yours = check != nullptr && check->yours;
+    const float letters = yours ? theme.type.large : theme.type.body;
+    const float wide =
+        std::min((yours ? 620.0F : 460.0F) * theme.scale, screen.x - 2 * theme.space.huge);
+    const float room = wide - 2 * theme.space.large;
+    const float words = WrappedHeight(view, detail, FontKind::kRegular, letters, room);
+    const float bar = 10 * theme.scale;
+    const float line = 34 * theme.scale;
+    const float tall = theme.type.title + theme.space.medium + bar + theme.space.medium + words +
+                       theme.space.large + line + 2 * theme.space.large;
+    // Ignore the result: a click outside does not cancel the job.
+    BeginDialog(view, "###work-sheet", screen * 0.5F, {0.5F, 0.5F}, {wide, tall});
+    Vec2 at = DrawDialogTitle(view, TitleOfWork(view));
+    std::optional<float> fraction;
+    if (check != nullptr)
+        fraction = static_cast<float>(check->done) / static_cast<float>(check->all);
+    if (check == nullptr) fraction = ShareOfTime(view);
+    DrawProgress(view, {at, at + Vec2{room, bar}}, fraction,
+                 found  ? theme.alarm
+                 : over ? theme.good
+                        : theme.accent);
+    at.y += bar + theme.space.medium;
+    DrawWrappedText(view, at, detail, FontKind::kRegular, letters,
+                    found && !yours ? theme.alarm : theme.ink, room);
+    at.y += words + theme.space.large;
+    const bool fell = yours && found;
+    const float button = (fell ? 190 : 130) * theme.scale;
+    const MsgId end = fell ? _("Change that answer") : over ? _("Close") : _("Cancel");
+    if (TextButton(view, "###end-work", view.Say(end), {at, at + Vec2{button, line}},
+                   {.primary = !found})) {
+        view.PostIntent(fell ? Intent(ChangeAnswer{}) : Intent(CancelJob{}));
+    }
+    if (found) {
+        at.x += button + theme.space.medium;
+        const float most = room - button - theme.space.medium;
+        if (TextButton(view, "###open-found",
+                       view.Say(fell ? _("See how it fell") : _("Open it as a script")),
+                       {at, at + Vec2{std::min(200 * theme.scale, most), line}},
+                       {.primary = true})) {
+            view.PostIntent(OpenFailingRun{});
+        }
+    }
+    EndDialog();
+}
+
+}  // namespace render

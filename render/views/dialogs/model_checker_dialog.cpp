@@ -1,0 +1,251 @@
+// The model checker dialog ("Can this happen?"): finds a run that reaches a condition, or reports
+// the bounds within which none does.
+//
+// The search runs only while the dialog is drawn, a slice in each frame.
+#include <algorithm>
+#include <array>
+#include <memory>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "raft/course/referee.h"
+#include "raft/verify/model_check/inquiry.h"
+#include "render/views/actions.h"
+#include "render/views/panels/why_not_card.h"
+#include "render/views/views.h"
+
+namespace render {
+
+namespace {
+
+using raft::sim::Inquiry;
+
+struct SearchState {
+    std::array<char, 200> typed{};
+    std::string asked{};
+    raft::sim::Bounds bounds{};
+    std::shared_ptr<Inquiry> inquiry{};
+    raft::sim::EventId asked_after = 0;
+    bool shows_bounds = false;
+    float height = 0;  // Of what was drawn last.
+};
+
+class ModelCheckerDialog {
+  public:
+    explicit ModelCheckerDialog(const View& view) : view_(view) {}
+
+    void Draw() {
+        const Vec2 first = at_;
+        if (!view_.ui.search_text.empty()) Ask(std::exchange(view_.ui.search_text, {}));
+        const std::vector<std::string_view> words = raft::sim::SplitWords(state_.asked);
+        OfRule() ? DrawRule(*raft::RuleNamed(words[1])) : DrawQuestion();
+        if (state_.inquiry != nullptr) {
+            Search();
+            DrawAnswer();
+        }
+        EndRow();
+        const float height = at_.y - first.y;
+        if (std::abs(std::exchange(state_.height, height) - height) > 1)
+            view_.ui.wants_frame = true;
+        ImGui::SetCursorScreenPos({first.x, first.y});
+        ImGui::Dummy({1, height});
+    }
+
+  private:
+    [[nodiscard]] bool OfRule() const {
+        return state_.inquiry != nullptr && !state_.inquiry->query().set_up.empty();
+    }
+
+    void Ask(const std::string& text, bool same_bounds = false) {
+        raft::sim::Query query = QueryOfText(text, view_.cluster);
+        if (same_bounds) query.bounds = state_.bounds;
+        state_.bounds = query.bounds;
+        state_.asked = text;
+        state_.asked_after = view_.cluster.last_event();
+        SetFieldText(state_.typed, text);
+        state_.inquiry = std::make_shared<Inquiry>(std::move(query));
+        view_.ui.wants_frame = true;
+        view_.PostIntent(Pause{});
+    }
+
+    void Search() {
+        constexpr std::size_t kBlocksPerFrame = 24;
+        if (!OfRule() && state_.asked_after != view_.cluster.last_event()) Ask(state_.asked, true);
+        Inquiry& inquiry = *state_.inquiry;
+        while (inquiry.answer() == Inquiry::Answer::kSearching) {
+            inquiry.Work(inquiry.query().cluster.servers().size() > 3 ? kBlocksPerFrame / 4
+                                                                      : kBlocksPerFrame);
+            view_.ui.wants_frame = true;
+            if (!view_.ui.still) break;
+        }
+    }
+
+    // ---- Things follow each other like words ----
+
+    Rect Position(float width) {
+        if (at_.x > left_ && at_.x + width > left_ + width_) EndRow();
+        const Rect box{at_, at_ + Vec2{std::min(width, width_), tall_}};
+        at_.x += width + theme_.space.small;
+        return box;
+    }
+    void EndRow() {
+        if (at_.x > left_) at_ = {left_, at_.y + tall_ + theme_.space.small};
+    }
+    bool Button(const std::string& id, const std::string& text, ButtonStyle look = {}) {
+        const float width =
+            canvas_.MeasureText(text, {theme_.ink, theme_.type.small, FontKind::kSemiBold}).x;
+        return TextButton(view_, ("###" + id).c_str(), text,
+                          Position(width + 2 * theme_.space.medium), look);
+    }
+    void Paragraph(const std::string& text, float size, Color ink,
+                   FontKind font = FontKind::kRegular) {
+        EndRow();
+        DrawWrappedText(view_, at_, text, font, size, ink, width_);
+        at_.y += WrappedHeight(view_, text, font, size, width_) + theme_.space.small;
+    }
+
+    void Offer(const std::string& text, const raft::LocalizedText& label) {
+        if (Button(text, view_.translator.Say(label), {.on = text == state_.asked})) Ask(text);
+    }
+
+    void DrawRule(raft::Rule rule) {
+        Paragraph(view_.translator.Say(raft::CorrectRuleText(rule)), theme_.type.body, theme_.ink);
+        const std::string row = raft::RowOf(rule);
+        Offer("break " + row, _("Harm without this rule?"));
+        // That no cycle is found says little: where all may be lost, nothing makes progress.
+        if (!GuardsLiveness(rule)) Offer("mend " + row, _("Harm with it?"));
+    }
+
+    void DrawQuestion() {
+        if (state_.inquiry == nullptr)
+            Paragraph(view_.Say(_("Choose or type a condition. Every run from here is tried, the "
+                                  "shortest first.")),
+                      theme_.type.small, theme_.ink_soft);
+        if (ImGui::IsWindowAppearing() && state_.inquiry == nullptr) ImGui::SetKeyboardFocusHere();
+        if (TextField(view_, "###sought", Position(width_), state_.typed, FontKind::kMono))
+            Ask(state_.typed.data());
+        Offer("two leaders", _("two leaders"));
+        Offer("two leaders in one term", _("two leaders in one term"));
+        const auto& servers = view_.cluster.servers();
+        const auto last = [](const raft::sim::Server& one) { return one.node().log().last(); };
+        if (const raft::Index index = last(*std::ranges::max_element(servers, {}, last)).index) {
+            Offer("entry " + std::to_string(index) + " lost",
+                  raft::FormatText(_("entry {index} lost"), {{"index", index}}));
+        }
+        Offer("violation", _("a property is violated"));
+        EndRow();
+        for (const raft::sim::Server& server : servers) {
+            if (server.node().leading() != nullptr ||
+                servers.size() > raft::sim::kExploredServersMax)
+                continue;
+            Offer(raft::sim::PrintServer(server.id()) + " leads",
+                  raft::sim::About(server.id(), _("{server} is elected")));
+        }
+    }
+
+    void DrawAnswer() {
+        const std::shared_ptr<Inquiry> inquiry = state_.inquiry;
+        const bool refused = inquiry->answer() == Inquiry::Answer::kRefused;
+        EndRow();
+        at_.y += theme_.space.medium;
+        Paragraph(view_.translator.Say(inquiry->Headline()), theme_.type.body,
+                  refused ? theme_.alarm : theme_.ink, FontKind::kSemiBold);
+        const auto& found = inquiry->found();
+        if (found && !found->outcome.empty())
+            Paragraph(view_.translator.Say(found->outcome.front()), theme_.type.small,
+                      theme_.alarm);
+        for (const std::string& line : inquiry->SmallPrint(view_.ui.language))
+            Paragraph(line, theme_.type.small, theme_.ink_soft);
+        if (inquiry->states() == 0) return;
+        if (found) DrawWaysOn(*found);
+        if (inquiry->answer() == Inquiry::Answer::kSearching &&
+            Button("stop", view_.Say(_("Stop searching"))))
+            inquiry->Cancel();
+        if (Button("bounds", view_.Say(_("Other bounds")), {.on = state_.shows_bounds}))
+            state_.shows_bounds = !state_.shows_bounds;
+        EndRow();
+        if (state_.shows_bounds) DrawBounds();
+    }
+
+    void DrawWaysOn(const raft::sim::Counterexample& found) {
+        const auto commands = [&](bool with_texts) {
+            std::vector<raft::sim::Command> all;
+            for (const std::string& line : found.Lines(with_texts))
+                all.push_back(std::get<raft::sim::Command>(*raft::sim::ParseLine(line)));
+            return all;
+        };
+        if (!found.steps.empty() &&
+            Button("watch", view_.Say(_("Watch the run")), {.primary = true})) {
+            view_.PostIntent(WatchRun{commands(true), !OfRule()});
+            view_.ui.search_open = false;
+        }
+        if (OfRule() || view_.InLesson() || !Button("branch", view_.Say(_("Do it in a branch"))))
+            return;
+        if (view_.app_state.narration.state != Narration::State::kNothing)
+            view_.PostIntent(NarratorRequest{NarratorRequest::Wish::kFreely});
+        DoInBranch(view_, "found", commands(false));
+        view_.ui.search_open = false;
+    }
+
+    void DrawBounds() {
+        const float columns = width_ > 440 * theme_.scale ? 2 : 1;
+        for (const raft::sim::BoundRow& row : raft::sim::BoundRows()) {
+            std::uint32_t& most = state_.bounds.*row.bound;
+            if (most == raft::sim::kNoBound) continue;
+            const Rect cell = Position(width_ / columns - theme_.space.small);
+            const auto button = [&](const char* sign, float position, bool enabled) {
+                const Vec2 corner = cell.min + Vec2{position * tall_, 0};
+                return TextButton(view_, (std::string("###") + sign + row.name).c_str(), sign,
+                                  {corner, corner + Vec2{tall_, tall_}}, {.enabled = enabled});
+            };
+            const std::uint32_t before = most;
+            if (button("-", 0, most > 0)) most -= 1;
+            if (button("+", 2, most < row.most)) most += 1;
+            canvas_.Text(cell.min + Vec2{1.5F, 0.5F} * tall_, std::to_string(most),
+                         {theme_.ink, theme_.type.small, FontKind::kSemiBold, Align::kCenter});
+            DrawEllipsized(canvas_, cell.min + Vec2{3.3F, 0.5F} * tall_, view_.Say(row.counts),
+                           {theme_.ink, theme_.type.small}, cell.width() - 3.3F * tall_);
+            if (most != before) Ask(state_.asked, true);
+        }
+        EndRow();
+    }
+
+    const View& view_;
+    const Theme& theme_ = view_.theme;
+    SearchState& state_ = view_.SessionViewState<SearchState>();
+    ImguiCanvas canvas_ = WindowCanvas(view_);
+    Vec2 at_ = FromImgui(ImGui::GetCursorScreenPos());
+    const float left_ = at_.x;
+    const float width_ = ImGui::GetWindowWidth() - theme_.space.large;
+    const float tall_ = 30 * theme_.scale;
+};
+
+}  // namespace
+
+void DrawModelCheckerDialog(const View& view, Vec2 screen) {
+    auto& state = view.SessionViewState<SearchState>();
+    if (!view.ui.search_open) {
+        state = {};
+        return;
+    }
+    const Theme& theme = view.theme;
+    const float margin = theme.space.large;
+    const float top = Clamp((screen.y - 600 * theme.scale) / 2, margin, screen.y / 5);
+    const float tall = std::max(state.height, 100 * theme.scale) + theme.type.title +
+                       theme.space.medium + 2 * margin;
+    const Vec2 size{std::min(660 * theme.scale, screen.x - 2 * margin),
+                    std::min(tall, screen.y - top - margin)};
+    bool open = BeginDialog(view, "###search", {screen.x / 2, top}, {0.5F, 0}, size);
+    const Vec2 corner = DrawDialogTitle(view, view.Say(_("Can this happen?")));
+    if (DialogCloseButton(view)) open = false;
+    const Vec2 end =
+        FromImgui(ImGui::GetWindowPos()) + size - Vec2{theme.space.tight, theme.space.small};
+    BeginPanel("###search-body", {corner, end}, theme.raised, true);
+    ModelCheckerDialog(view).Draw();
+    EndPanel();
+    EndDialog();
+    if (!open) view.ui.search_open = false;
+}
+
+}  // namespace render

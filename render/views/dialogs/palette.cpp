@@ -1,0 +1,485 @@
+// The command palette: fuzzy search over actions, commands, servers, branches, scenarios and
+// glossary terms, best match first.
+#include <algorithm>
+#include <array>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "raft/sim/script/command_table.h"
+#include "raft/sim/script/history_commands.h"
+#include "raft/sim/script/script.h"
+#include "render/views/actions.h"
+#include "render/views/cluster_display.h"
+#include "render/views/views.h"
+#include "render/widgets/fuzzy_match.h"
+
+namespace render {
+
+namespace {
+
+constexpr float kPaletteRow = 30;
+
+enum class PaletteKind : std::uint8_t {
+    kRun,      // The text is a complete command.
+    kCommand,  // A completion of the text.
+    kAction,
+    kScenario,
+    kServer,
+    kBookmark,
+    kBranch,
+    kWord  // A glossary term.
+};
+MsgId TitleOf(PaletteKind kind) {
+    switch (kind) {
+        case PaletteKind::kRun:
+            return _("run");
+        case PaletteKind::kCommand:
+            return _("command");
+        case PaletteKind::kAction:
+            return _("action");
+        case PaletteKind::kScenario:
+            return _("scenario");
+        case PaletteKind::kServer:
+            return _("server");
+        case PaletteKind::kBookmark:
+            return _("bookmark");
+        case PaletteKind::kBranch:
+            return _("branch");
+        case PaletteKind::kWord:
+            return _("glossary");
+    }
+    RAFT_CHECK(false);
+}
+
+struct PaletteRow {
+    PaletteKind kind = PaletteKind::kCommand;
+    std::string title{};
+    std::string about{};
+    std::string fill{};  // The text after completing this row; empty if it has no completion.
+    // Enter runs whichever of these is set. If neither is, Enter completes the row.
+    const ActionSpec* action = nullptr;
+    std::optional<Intent> intent{};
+
+    [[nodiscard]] bool is_command() const {
+        return kind == PaletteKind::kRun || kind == PaletteKind::kCommand;
+    }
+};
+
+struct Palette {
+    bool open = false;
+    std::array<char, 512> text{};  // NUL-terminated.
+    std::size_t row = 0;
+    std::string fill{};  // Replacement text to apply in the field's next callback.
+};
+
+// ---- Search ----
+
+std::string FirstWord(std::string_view text) {
+    const std::size_t begin = std::min(text.find_first_not_of(' '), text.size());
+    return std::string(text.substr(begin, text.find(' ', begin) - begin));
+}
+
+class PaletteSearch {
+  public:
+    PaletteSearch(const View& view, std::string_view text)
+        : view_(view), text_(text), there_(view) {}
+
+    std::vector<PaletteRow> Rows() {
+        constexpr std::size_t kRowsMax = 60;
+        AddRecent();
+        AddActions();
+        AddCommands();
+        AddPlaces();
+        AddScenarios();
+        AddWords();
+        std::stable_sort(found_.begin(), found_.end(),
+                         [](const Found& a, const Found& b) { return a.fit > b.fit; });
+        if (!IsBlank(text_) && found_.size() > kRowsMax) found_.resize(kRowsMax);
+        std::vector<PaletteRow> rows;
+        for (Found& one : found_) rows.push_back(std::move(one.row));
+        return rows;
+    }
+
+  private:
+    struct Found {
+        int fit = 0;
+        PaletteRow row{};
+    };
+
+    void Add(int fit, PaletteRow row) {
+        if (fit > 0) found_.push_back({fit, std::move(row)});
+    }
+    // Returns the best score over all languages. A blank query matches everything equally.
+    [[nodiscard]] int FitOf(const raft::LocalizedText& title,
+                            const raft::LocalizedText& about) const {
+        if (IsBlank(text_)) return 1;
+        int best = 0;
+        for (std::size_t i = 0; i < raft::Languages().size(); ++i) {
+            const auto language = static_cast<Language>(i);
+            best = std::max(best, MatchScore(text_, title.In(language), about.In(language)));
+        }
+        return best;
+    }
+    [[nodiscard]] int FitOf(std::string_view title) const {
+        return IsBlank(text_) ? 1 : MatchScore(text_, title, "");
+    }
+
+    // Adds the most recently typed commands.
+    void AddRecent() {
+        constexpr std::size_t kRecent = 3;
+        if (!IsBlank(text_)) return;
+        const auto& history = view_.ui.command_history;
+        for (std::size_t i = 0; i < std::min(history.size(), kRecent); ++i) {
+            const std::string& text = history[history.size() - 1 - i];
+            Add(2, {.kind = PaletteKind::kRun,
+                    .title = text,
+                    .fill = text,
+                    .intent = ParseTypedInput(view_, text).wish});
+        }
+    }
+
+    void AddActions() {
+        for (const ActionSpec& action : Actions()) {
+            if (action.name == Action::kPalette) continue;
+            Add(FitOf(action.title, action.about), {.kind = PaletteKind::kAction,
+                                                    .title = view_.translator.Say(action.title),
+                                                    .about = view_.translator.Say(action.about),
+                                                    .action = &action});
+        }
+    }
+
+    void AddCommands() {
+        const std::string text(text_);
+        const Language language = view_.ui.language;
+        TypedInput typed = ParseTypedInput(view_, text);
+        const bool whole = typed.wish && !typed.error;
+        if (whole && std::holds_alternative<Explain>(*typed.wish)) {
+            AddExplained(text);
+        } else if (whole) {
+            Add(1000, {.kind = PaletteKind::kRun,
+                       .title = std::move(typed.shown),
+                       .about = typed.about.In(language),
+                       .intent = std::move(typed.wish)});
+        }
+        for (const auto& completion : raft::sim::Suggest(text, there_.names())) {
+            // Rank a completion of the typed prefix above an action with the same prefix.
+            const bool goes_on = !IsBlank(text) && Lower(completion.line).starts_with(Lower(text));
+            const int fit = FitOf(raft::LocalizedText(completion.shown), completion.about);
+            Add(std::max(fit, goes_on ? 16 : 1), {.kind = PaletteKind::kCommand,
+                                                  .title = completion.shown,
+                                                  .about = completion.about.In(language),
+                                                  .fill = completion.line});
+        }
+    }
+
+    // For `help X` the footer shows the help, and Enter starts typing X.
+    void AddExplained(const std::string& text) {
+        const auto words = raft::sim::SplitWords(text);
+        // All topics are already listed as completions.
+        if (words.size() == 1 && text.ends_with(' ')) return;
+        Add(1000, {.title = text, .fill = std::string(words.back()).append(" ")});
+    }
+
+    void AddPlaces() {
+        using raft::sim::GoTo;
+        for (const auto& server : view_.cluster.servers()) {
+            const std::string name = view_.translator.Server(server.id());
+            Add(std::max(FitOf(raft::sim::PrintServer(server.id())), FitOf(name)),
+                {.kind = PaletteKind::kServer,
+                 .title = name,
+                 .intent = Select{{TargetKind::kServer, SlotOf(view_.cluster, server.id()), 0}}});
+        }
+        for (const std::string& text : there_.bookmarks) {
+            const GoTo command{.kind = GoTo::Kind::kBookmark, .bookmark = text};
+            Add(FitOf(text), {.kind = PaletteKind::kBookmark,
+                              .title = text,
+                              .intent = raft::sim::Command(command)});
+        }
+        for (const std::string& name : there_.branches) {
+            const raft::sim::SwitchBranch command{name};
+            Add(FitOf(name), {.kind = PaletteKind::kBranch,
+                              .title = name,
+                              .intent = raft::sim::Command(command)});
+        }
+    }
+
+    void AddScenarios() {
+        const Language language = view_.ui.language;
+        for (const Scenario& scenario : view_.app_state.scenarios) {
+            Add(std::max(FitOf(scenario.title, scenario.summary), FitOf(scenario.id)),
+                {.kind = PaletteKind::kScenario,
+                 .title = scenario.title.In(language),
+                 .about = scenario.summary.In(language),
+                 .intent = OpenScenario{scenario.id}});
+        }
+    }
+
+    // Adds glossary terms. Typing "glossary" lists all of them.
+    void AddWords() {
+        if (IsBlank(text_)) return;
+        const Language language = view_.ui.language;
+        const int all = FitOf(TitleOf(PaletteKind::kWord), {}) > 0 ? 1 : 0;
+        for (const GlossaryEntry& entry : Glossary()) {
+            std::string about = entry.meaning.In(language);
+            if (*entry.source != '\0') about += " " + std::string(entry.source);
+            Add(std::max(FitOf(entry.word, {}), all), {.kind = PaletteKind::kWord,
+                                                       .title = entry.word.In(language),
+                                                       .about = std::move(about),
+                                                       .fill = entry.word.In(language)});
+        }
+    }
+
+    const View& view_;
+    std::string_view text_;
+    NamesInScope there_;
+    std::vector<Found> found_{};
+};
+
+// Returns the help text for a row's command. After `set`, `help` or `like`, returns the help for
+// the topic that follows, such as the option in `set loss 5%`.
+std::string PaletteHelp(const PaletteRow& row, Language language) {
+    const std::string& text = row.fill.empty() ? row.title : row.fill;
+    const std::string word = FirstWord(text);
+    if (word == "set" || word == "help" || word == "like") {
+        const std::string rest = text.substr(word.size());
+        raft::sim::TokenReader reader(rest, {});
+        const std::string_view explained = raft::sim::ReadHelpTopic(reader);
+        if (auto help = raft::sim::Help(explained, language)) return *help;
+    }
+    return raft::sim::Help(word, language).value_or("");
+}
+
+void DoPaletteRow(const View& view, Palette& palette, const PaletteRow& row) {
+    constexpr std::size_t kRememberedMax = 100;
+    if (row.action == nullptr && !row.intent) {
+        palette.fill = row.fill;
+        return;
+    }
+    UiState& ui = view.ui;
+    ui.palette_open = false;
+    if (row.action != nullptr) return Perform(view, *row.action);
+    // Add it to the history shared with the command line.
+    std::string text = row.kind == PaletteKind::kRun ? row.title : "";
+    if (const auto* typed = std::get_if<RunCommandText>(&*row.intent)) text = typed->text;
+    if (const auto* command = std::get_if<raft::sim::Command>(&*row.intent)) {
+        text = raft::sim::Print(*command);
+    }
+    std::vector<std::string>& history = ui.command_history;
+    if (!text.empty()) history.push_back(std::move(text));
+    if (history.size() > kRememberedMax) history.erase(history.begin());
+    if (std::holds_alternative<OpenScenario>(*row.intent)) CloseDialogs(ui);
+    ui.start_open = false;
+    view.PostIntent(*row.intent);
+}
+
+// ---- The text field ----
+
+// The user data of the field's callback.
+struct PaletteTyping {
+    const View& view;
+    Palette& palette;
+    int steps = 0;  // Rows to move down; negative for up.
+};
+
+// Handles the arrow keys and Tab, which the text field would otherwise consume.
+int OnPaletteKey(ImGuiInputTextCallbackData* data) {
+    auto& typing = *static_cast<PaletteTyping*>(data->UserData);
+    Palette& palette = typing.palette;
+    if (data->EventFlag == ImGuiInputTextFlags_CallbackEdit) palette.row = 0;
+    if (data->EventFlag == ImGuiInputTextFlags_CallbackHistory) {
+        typing.steps += data->EventKey == ImGuiKey_UpArrow ? -1 : 1;
+    }
+    if (data->EventFlag == ImGuiInputTextFlags_CallbackCompletion) {
+        const auto rows = PaletteSearch(typing.view, data->Buf).Rows();
+        if (palette.row < rows.size()) palette.fill = rows[palette.row].fill;
+    }
+    if (palette.fill.empty()) return 0;
+    data->DeleteChars(0, data->BufTextLen);
+    data->InsertChars(0, palette.fill.c_str());
+    data->ClearSelection();
+    palette.fill.clear();
+    palette.row = 0;
+    return 0;
+}
+
+// Returns true on Enter.
+bool DrawPaletteField(const View& view, PaletteTyping& typing, const Rect& rect) {
+    const Theme& theme = view.theme;
+    const FontScope font(view, FontKind::kMono, theme.type.body);
+    PositionNextField(rect, theme.type.body, theme.space.medium);
+    if (!ImGui::IsAnyItemActive() && !EscapePressed()) ImGui::SetKeyboardFocusHere();
+    const bool entered =
+        ImGui::InputTextWithHint(
+            "###palette-text", view.Say(_("A command, or what you want to do")),
+            typing.palette.text.data(), typing.palette.text.size(),
+            ImGuiInputTextFlags_EnterReturnsTrue | ImGuiInputTextFlags_CallbackHistory |
+                ImGuiInputTextFlags_CallbackCompletion | ImGuiInputTextFlags_CallbackEdit |
+                ImGuiInputTextFlags_CallbackAlways,
+            OnPaletteKey, &typing) ||
+        FieldMissedEnter();
+    ImGui::PopStyleVar();
+    return entered;
+}
+
+// Draws the syntax error below the field and underlines its column. The font is monospaced.
+void DrawPaletteError(const View& view, const Palette& palette, const Rect& field) {
+    const Theme& theme = view.theme;
+    ImguiCanvas canvas = WindowCanvas(view);
+    const std::string_view text = palette.text.data();
+    const auto error = ParseTypedInput(view, text).error;
+    if (!error) {
+        canvas.Text({field.min.x, field.max.y + kPaletteRow * theme.scale / 2},
+                    view.Say(_("Nothing fits. Esc closes.")), {theme.ink_soft, theme.type.small});
+        return;
+    }
+    const TextStyle letters{theme.ink, theme.type.body, FontKind::kMono};
+    std::size_t bytes = 0;
+    for (int column = 1; bytes < text.size() && column < error->column; ++column) {
+        do ++bytes;
+        while (bytes < text.size() && (static_cast<unsigned char>(text[bytes]) & 0xC0U) == 0x80U);
+    }
+    const float before = canvas.MeasureText(text.substr(0, bytes), letters).x;
+    const float letter = canvas.MeasureText("m", letters).x;
+    const float x = std::min(field.min.x + theme.space.medium + before, field.max.x - letter);
+    const float y = field.max.y - theme.space.tight;
+    canvas.FillRect({{x, y - theme.thick / 2}, {x + letter, y + theme.thick / 2}}, 1, theme.alarm);
+    DrawWrappedText(view, {field.min.x, field.max.y + theme.space.small},
+                    error->error.In(view.ui.language), FontKind::kRegular, theme.type.small,
+                    theme.alarm, field.width());
+}
+
+// ---- The rows ----
+
+// Returns true when clicked.
+bool DrawPaletteRow(const View& view, const PaletteRow& row, std::size_t position, bool chosen,
+                    float width) {
+    const Theme& theme = view.theme;
+    ImguiCanvas canvas = WindowCanvas(view);
+    const Vec2 corner = FromImgui(ImGui::GetCursorScreenPos());
+    const Rect box{corner, corner + Vec2{width, kPaletteRow * theme.scale}};
+    ImGui::PushID(static_cast<int>(position));
+    const bool clicked = ImGui::InvisibleButton("###row", {width, box.height()});
+    ImGui::PopID();
+    if (chosen || ImGui::IsItemHovered()) {
+        canvas.FillRect(box, theme.radius_small, chosen ? theme.accent_soft : theme.hovered);
+    }
+    const MsgId why_not = row.action != nullptr ? DisabledReason(view, *row.action) : MsgId();
+    const float y = box.center().y;
+    float right = box.max.x - theme.space.small;
+    const std::string key =
+        row.action != nullptr ? ShortcutLabel(*row.action, view.ui.language) : "";
+    const std::string aside = !key.empty() ? key : view.Say(TitleOf(row.kind));
+    const TextStyle beside{key.empty() ? theme.ink_soft : theme.ink, theme.type.tiny,
+                           key.empty() ? FontKind::kRegular : FontKind::kMono, Align::kRight};
+    canvas.Text({right, y}, aside, beside);
+    right -= canvas.MeasureText(aside, beside).x + theme.space.medium;
+    const TextStyle title{why_not.empty() ? theme.ink : theme.ink_soft, theme.type.small,
+                          row.is_command() ? FontKind::kMono : FontKind::kSemiBold};
+    const float left = box.min.x + theme.space.small;
+    const float named = std::min(canvas.MeasureText(row.title, title).x, (right - left) * 0.62F);
+    DrawEllipsized(canvas, {left, y}, row.title, title, named + 1);
+    const float about = left + named + theme.space.medium;
+    DrawEllipsized(canvas, {about, y}, why_not.empty() ? row.about : view.Say(why_not),
+                   {theme.ink_soft, theme.type.tiny}, std::max(right - about, 0.0F));
+    return clicked;
+}
+
+// Returns true if a row was clicked, which also selects it.
+bool DrawPaletteRows(const View& view, Palette& palette, const std::vector<PaletteRow>& rows,
+                     const Rect& body) {
+    const Theme& theme = view.theme;
+    BeginPanel("###palette-rows", body, theme.raised, true);
+    ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, {0, 0});
+    const float width = ImGui::GetContentRegionAvail().x;
+    const float pitch = kPaletteRow * theme.scale;
+    bool clicked = false;
+    for (std::size_t i = 0; i < rows.size(); ++i) {
+        const float y = ImGui::GetCursorScreenPos().y;
+        const bool chosen = i == palette.row;
+        // Rows outside the viewport only reserve their height.
+        if (y + pitch < body.min.y || y > body.max.y) {
+            ImGui::Dummy({width, pitch});
+        } else if (DrawPaletteRow(view, rows[i], i, chosen, width)) {
+            palette.row = i;
+            clicked = true;
+        }
+        const bool hidden = y < body.min.y - 1 || y + pitch > body.max.y + 1;
+        if (chosen && hidden && !ImGui::IsWindowHovered()) {
+            ImGui::SetScrollFromPosY(y + pitch / 2 - body.min.y, 0.5F);
+        }
+    }
+    ImGui::PopStyleVar();
+    EndPanel();
+    return clicked;
+}
+
+// Draws the footer with help for the selected row. Returns its top y.
+float DrawPaletteHelp(const View& view, const PaletteRow* row, const Rect& rect) {
+    constexpr float kRowsLeast = 3;
+    const Theme& theme = view.theme;
+    ImguiCanvas canvas = WindowCanvas(view);
+    const float size = theme.type.tiny;
+    const float line = size * 1.4F;
+    canvas.Text({rect.min.x, rect.max.y - line / 2},
+                view.Say(_("↑ ↓ choose   Tab complete   Enter do   Esc close")),
+                {theme.ink_soft, size});
+    float top = rect.max.y - line - theme.space.small;
+    if (row == nullptr) return top;
+    const std::string help = row->is_command() ? PaletteHelp(*row, view.ui.language) : "";
+    const std::string& text = help.empty() ? row->about : help;
+    if (text.empty()) return top;
+    const float width = rect.width() - theme.space.medium;
+    const float whole = WrappedHeight(view, text, FontKind::kRegular, size, width);
+    const float tall = std::min(whole, rect.height() - kRowsLeast * kPaletteRow * theme.scale);
+    top -= tall + theme.space.small;
+    canvas.Line({rect.min.x, top}, {rect.max.x, top}, {theme.border, theme.thin});
+    const Vec2 corner{rect.min.x, top + theme.space.tight};
+    BeginPanel("###palette-help", {corner, {rect.max.x, corner.y + tall}}, theme.raised, true);
+    DrawWrappedText(view, FromImgui(ImGui::GetCursorScreenPos()), text, FontKind::kRegular, size,
+                    theme.ink_soft, width);
+    ImGui::Dummy({1, whole});
+    EndPanel();
+    return top;
+}
+
+}  // namespace
+
+void DrawPalette(const View& view, Vec2 screen) {
+    UiState& ui = view.ui;
+    auto& palette = view.ViewState<Palette>();
+    if (palette.open != ui.palette_open) palette = {.open = ui.palette_open};
+    if (!ui.palette_open) return;
+    if (!ui.palette_text.empty()) palette.fill = std::exchange(ui.palette_text, {});
+    const Theme& theme = view.theme;
+    const Vec2 size{std::min(680 * theme.scale, screen.x - 2 * theme.space.large),
+                    std::min(520 * theme.scale, screen.y * 0.82F)};
+    const Vec2 at{screen.x / 2, screen.y * 0.08F};
+    bool open = BeginDialog(view, "###palette", at, {0.5F, 0}, size);
+    const Vec2 corner = FromImgui(ImGui::GetCursorScreenPos());
+    const Rect inner{corner, corner + size - Vec2{2, 2} * theme.space.large};
+    const Rect field{inner.min, {inner.max.x, inner.min.y + 38 * theme.scale}};
+    PaletteTyping typing{view, palette};
+    bool chosen = DrawPaletteField(view, typing, field);
+    const std::vector<PaletteRow> rows = PaletteSearch(view, palette.text.data()).Rows();
+    const auto count = static_cast<int>(rows.size());
+    if (count > 0) {
+        const int row = static_cast<int>(palette.row) + typing.steps % count + count;
+        palette.row = static_cast<std::size_t>(row % count);
+    }
+    const Rect below{{inner.min.x, field.max.y + theme.space.small}, inner.max};
+    const float foot = DrawPaletteHelp(view, count > 0 ? &rows[palette.row] : nullptr, below);
+    if (count == 0) {
+        DrawPaletteError(view, palette, field);
+    } else {
+        const Rect body{below.min, {below.max.x, foot - theme.space.tight}};
+        chosen = DrawPaletteRows(view, palette, rows, body) || chosen;
+    }
+    if (EscapePressed() && !ImGui::IsWindowAppearing()) open = false;
+    EndDialog();
+    if (!open) ui.palette_open = false;
+    if (chosen && count > 0) DoPaletteRow(view, palette, rows[palette.row]);
+}
+
+}  // namespace render

@@ -1,0 +1,89 @@
+// Parses input from the palette or the command line: a command, or a query that opens a view.
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "raft/sim/history/history_queries.h"
+#include "raft/sim/script/command_table.h"
+#include "raft/sim/script/token_reader.h"
+#include "raft/sim/script/why_not_command.h"
+#include "raft/verify/experiment/experiment_plan.h"
+#include "render/views/actions.h"
+
+namespace render {
+
+namespace sim = raft::sim;
+
+NamesInScope::NamesInScope(const View& view) {
+    for (const auto& branch : view.app_state.history.branches()) {
+        if (branch.pruned) continue;
+        branches.push_back(branch.name);
+        for (const auto& bookmark : branch.bookmarks) bookmarks.push_back(bookmark.text);
+    }
+    servers = static_cast<std::uint32_t>(view.cluster.servers().size());
+}
+
+namespace {
+
+// Parses the arguments of the query `word`. The result is valid only if `reader` has not failed.
+Intent ReadQuestion(const View& view, sim::TokenReader& reader, std::string_view word) {
+    sim::History& history = view.app_state.history;
+    if (word == "explore") return OpenModelChecker{std::string(reader.TakeRest())};
+    if (word == "why" && reader.TakeWord("not")) {
+        if (view.InLesson())
+            reader.Fail(
+                0, _("why not is answered in the laboratory; \"try it yourself\" leads there"));
+        return sim::Command(sim::AskWhyNot{sim::ReadGoal(reader)});
+    }
+    if (word == "why") return AskWhy{sim::ReadEvent(reader, history)};
+    if (word == "compare") {
+        const auto [left, right] = sim::ReadBranchPair(reader, history);
+        const auto& branches = history.branches();
+        return CompareBranches{left == history.branch() ? "" : branches[left].name,
+                               branches[right].name};
+    }
+    if (word == "experiment") return ShowExperiment{sim::ReadPlan(reader).Text()};
+    if (word == "branches") {
+        reader.TakeEnd();
+        return ShowBranches{};
+    }
+    const std::size_t at = reader.Offset();
+    const std::string about(sim::ReadHelpTopic(reader));
+    reader.TakeEnd();
+    if (!about.empty() && !sim::Help(about)) {
+        reader.Fail(at, raft::FormatText(_("there is no command \"{word}\"; help lists them all"),
+                                         {{"word", about}}));
+    }
+    return Explain{"help " + about};
+}
+
+}  // namespace
+
+TypedInput ParseTypedInput(const View& view, std::string_view text) {
+    const NamesInScope there(view);
+    sim::TokenReader reader(text, there.names());
+    const std::size_t at = reader.Offset();
+    const sim::CommandSpec* const row = sim::FindCommand(reader.TakeAnyWord());
+    const MsgId why_not = row == nullptr ? MsgId() : sim::WhyNotInteractive(*row);
+    if (!why_not.empty()) {
+        reader.Fail(at, raft::FormatText(why_not, {{"word", row->word}}));
+        return {.error = sim::ToSyntaxError(reader)};
+    }
+    if (row != nullptr && row->parse == nullptr) {
+        Intent wish = ReadQuestion(view, reader, row->word);
+        if (reader.failed()) return {.error = sim::ToSyntaxError(reader)};
+        return {.wish = std::move(wish), .shown = std::string(text), .about = row->sentence};
+    }
+    const auto parsed = sim::ParseLine(text, there.names());
+    if (!parsed) return {};
+    TypedInput typed{.wish = RunCommandText{std::string(text)}};
+    if (const auto* error = std::get_if<sim::SyntaxError>(&*parsed)) {
+        typed.error = *error;
+    } else {
+        typed.shown = sim::Print(std::get<sim::Command>(*parsed));
+        typed.about = row->sentence;
+    }
+    return typed;
+}
+
+}  // namespace render

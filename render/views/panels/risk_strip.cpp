@@ -1,0 +1,309 @@
+// The risk strip ("When was it lost?"): for each point of the timeline, the fraction of random
+// rollouts that fail.
+//
+// Rollouts run only while the strip is drawn, a few in each frame.
+
+#include <cmath>
+#include <utility>
+
+#include "imgui.h"
+#include "raft/sim/events/why_not.h"
+#include "raft/verify/fuzz/rollouts.h"
+#include "raft/verify/model_check/loss_marks.h"
+#include "render/views/panels/timeline_data.h"
+#include "render/views/panels/why_not_card.h"
+#include "render/views/views.h"
+
+namespace render {
+
+namespace {
+
+using raft::sim::FailureKind;
+using raft::sim::RiskSample;
+
+struct RiskStripState {
+    FailureKind failure_kind = FailureKind::kViolation;
+    raft::sim::RiskCurve curve{};
+    raft::sim::LossMarks marks{};
+    std::optional<raft::sim::TurningPointSearch>
+        turn{};                            // The search for the clicked jump's cause.
+    std::vector<std::uint64_t> turn_on{};  // Identifies the branch that it ran on.
+    int drawn_in = -2;                     // The last frame in which it was drawn.
+};
+
+MsgId HazardName(FailureKind failure_kind) {
+    switch (failure_kind) {
+        case FailureKind::kViolation:
+            return _("a property is violated");
+        case FailureKind::kNoLeader:
+            return _("no leader comes");
+        case FailureKind::kWaiting:
+            return _("the client waits in vain");
+    }
+    RAFT_CHECK(false);
+}
+
+class RiskStrip {
+  public:
+    RiskStrip(const View& view, const Rect& area)
+        : view_(view),
+          area_(area),
+          // Align with the timeline's lanes, and leave space above for markers.
+          plot_{area.min + Vec2{60, 30} * theme_.scale, area.max - Vec2{14, 35} * theme_.scale} {}
+
+    void Draw() {
+        DrawHead();
+        if (view_.cluster.options().hidden_rule != 0)
+            return Line(0, view_.Say(raft::sim::kHiddenBugText), theme_.ink);
+        const std::vector<std::uint64_t> on{history_.beginnings(), history_.branch(),
+                                            history_.branches()[history_.branch()].cuts};
+        if (std::exchange(state_.turn_on, on) != on) state_.turn.reset();
+        const bool searches =
+            state_.turn && !state_.turn->Work(history_, EventBudgetPerFrame(view_));
+        raft::sim::Range range{static_cast<raft::Micros>(std::max(range_.from, 0.0)),
+                               static_cast<raft::Micros>(range_.to)};
+        if (view_.app_state.narration.ran_ahead) range.high = std::min(range.high, history_.now());
+        const bool whole = !searches && state_.curve.Work(history_, state_.failure_kind, range,
+                                                          EventBudgetPerFrame(view_));
+        if (!whole) view_.ui.wants_frame = true;
+        if (searches) {
+            Line(0, view_.Say(_("Looking for the event that made the difference…")),
+                 theme_.ink_soft);
+        } else {
+            state_.turn ? DrawTurn(*state_.turn) : DrawMeaning();
+        }
+        DrawCurve();
+        if (whole && state_.failure_kind == FailureKind::kViolation) DrawMarks();
+        if (!tip_.empty()) DrawTooltip(view_, {&tip_, 1});
+    }
+
+  private:
+    [[nodiscard]] float XAt(raft::Micros at) const {
+        const auto share =
+            static_cast<float>((static_cast<double>(at) - range_.from) / range_.length());
+        return plot_.min.x + Clamp(share, 0.0F, 1.0F) * plot_.width();
+    }
+    [[nodiscard]] float LineY(float row) const {
+        return plot_.max.y + (10 + 15 * row) * theme_.scale;
+    }
+    void Line(float row, const std::string& text, Color ink, float taken = 0) {
+        DrawEllipsized(canvas_, {plot_.min.x, LineY(row)}, text, {ink, theme_.type.tiny},
+                       plot_.width() - taken);
+    }
+
+    void DrawHead() {
+        canvas_.Line(area_.min, {area_.max.x, area_.min.y}, {theme_.border, theme_.thin});
+        Vec2 at = area_.min + Vec2{theme_.space.large, 12 * theme_.scale};
+        const TextStyle style{theme_.ink, theme_.type.small, FontKind::kSemiBold};
+        const char* const title = view_.Say(_("When was it lost?"));
+        canvas_.Text(at, title, style);
+        at.x += canvas_.MeasureText(title, style).x + theme_.space.large;
+        const float half = 10 * theme_.scale;
+        for (const FailureKind failure_kind :
+             {FailureKind::kViolation, FailureKind::kNoLeader, FailureKind::kWaiting}) {
+            const std::string name = view_.translator.Say(HazardName(failure_kind));
+            const float wide = canvas_.MeasureText(name, style).x + 2 * theme_.space.medium;
+            const std::string id = std::string("###") + HazardName(failure_kind).english();
+            if (TextButton(view_, id.c_str(), name, {at - Vec2{0, half}, at + Vec2{wide, half}},
+                           {.on = failure_kind == state_.failure_kind, .bare = true})) {
+                state_.failure_kind = failure_kind;
+                state_.turn.reset();
+            }
+            at.x += wide + theme_.space.tight;
+        }
+        const Vec2 cross{plot_.max.x - half, at.y};
+        if (IconButton(view_, "###lost-cross", Icon::kCross, Rect{cross, cross}.Inset(-half),
+                       {.bare = true}))
+            view_.ui.risk_open = false;
+    }
+
+    void DrawMeaning() {
+        Line(0,
+             view_.translator.Say(
+                 _("From each moment, {n} futures of {time} with random faults and repairs; the "
+                   "height is the share in which {hazard}."),
+                 {{"n", std::to_string(raft::sim::kRolloutsPerSample)},
+                  {"time", DurationText(raft::sim::Rollout::DurationFor(view_.cluster))},
+                  {"hazard", view_.translator.Say(HazardName(state_.failure_kind))}}),
+             theme_.ink_soft);
+        Line(1,
+             view_.Say(_("It shows what is likely, not what is wrong: 0% proves nothing. A dot "
+                         "marks a jump; click it for its event.")),
+             theme_.ink_soft);
+    }
+
+    void DrawTurn(const raft::sim::TurningPointSearch& turn) {
+        const RiskSample& before = turn.before();
+        float taken = 0;
+        const auto link = [&](const char* id, const MsgId& words) {
+            const TextStyle style{theme_.accent, theme_.type.small, FontKind::kSemiBold};
+            taken += canvas_.MeasureText(view_.Say(words), style).x + theme_.space.large;
+            return TextLink(view_, id, view_.Say(words),
+                            {plot_.max.x - taken + theme_.space.large, LineY(0)}, style)
+                .clicked;
+        };
+        if (turn.after().failures > before.failures && !before.passing_commands.empty() &&
+            link("###saved", _("play a future that goes well")))
+            PlaySaved(before);
+        static_assert(raft::sim::kRolloutsPerSample == 100, "counts are told as percent");
+        const std::string head =
+            std::to_string(before.failures) + "% → " + std::to_string(turn.after().failures) +
+            "% · " + TimeText(turn.event() ? turn.event()->at : turn.after().cluster.now()) + " · ";
+        if (!turn.event() || !IsSignificantChange(before, turn.after())) {
+            return Line(
+                0, head + view_.Say(_("No single event makes this jump: it comes step by step.")),
+                theme_.ink, taken);
+        }
+        if (link("###turn-why", _("why?"))) view_.PostIntent(AskWhy{turn.event()->id});
+        const raft::sim::EventDescription told = view_.translator.Tell(*turn.event());
+        Line(0, head + told.text, theme_.ink, taken);
+        const raft::sim::RuleCitation source{{}, told.paper.c_str(), told.dissertation.c_str()};
+        Line(1, AppendCitation(told.rule, source, view_.ui.language), theme_.ink_soft);
+    }
+
+    void PlaySaved(const RiskSample& from) {
+        // The rollout began either right after an event, or at a sampled time after all events of
+        // that time.
+        const raft::Micros at = from.cluster.now();
+        const bool whole = history_.At(history_.CursorAt(history_.branch(), at)).last_event() ==
+                           from.cluster.last_event();
+        const Intent there =
+            whole ? Intent(GoToTime{at}) : Intent(GoToEvent{from.cluster.last_event()});
+        // Leave the narration, which would pause playback and describes the other branch.
+        if (view_.app_state.narration.state != Narration::State::kNothing)
+            view_.PostIntent(NarratorRequest{NarratorRequest::Wish::kFreely});
+        view_.PostIntent(there);
+        DoInBranch(view_, "saved", from.passing_commands);
+        view_.PostIntent(there);
+        view_.PostIntent(Play{});
+    }
+
+    void DrawCurve() {
+        canvas_.FillRect(plot_, 0, theme_.stage);
+        const TextStyle label{theme_.ink_soft, theme_.type.tiny * 0.92F, FontKind::kRegular,
+                              Align::kRight};
+        canvas_.Text(plot_.min + Vec2{-theme_.space.small, 3 * theme_.scale}, "100%", label);
+        canvas_.Text({plot_.min.x - theme_.space.small, plot_.max.y - 3 * theme_.scale}, "0%",
+                     label);
+        const auto& moments = state_.curve.moments();
+        const RiskSample* before = nullptr;
+        for (auto one = moments.begin(); one != moments.end(); ++one) {
+            const RiskSample& here = one->second;
+            if (here.completed == 0) continue;
+            const float x = XAt(one->first);
+            const float right =
+                std::next(one) == moments.end() ? x + 3 * theme_.scale : XAt(std::next(one)->first);
+            const float y = plot_.max.y - plot_.height() * static_cast<float>(here.failures) /
+                                              static_cast<float>(here.completed);
+            // Paler while few rollouts have finished.
+            const float sure = static_cast<float>(here.completed) / raft::sim::kRolloutsPerSample;
+            canvas_.FillRect({{x, y}, {right, plot_.max.y}}, 0,
+                             theme_.alarm.WithAlpha(0.12F + 0.25F * sure));
+            canvas_.Line({x, y}, {right, y},
+                         {here.failures > 0 ? theme_.alarm : theme_.good, theme_.line});
+            ImGui::PushID(std::to_string(one->first).c_str());
+            if (before != nullptr && IsSignificantChange(*before, here)) DrawJump(x, *before, here);
+            ImGui::PopID();
+            if (ImGui::IsWindowHovered() && Rect{{x, plot_.min.y}, {right, plot_.max.y}}.Contains(
+                                                FromImgui(ImGui::GetMousePos()))) {
+                tip_ = view_.translator.Say(_("{time}: {lost} of {n} futures go wrong"),
+                                            {{"time", TimeText(one->first)},
+                                             {"lost", std::to_string(here.failures)},
+                                             {"n", std::to_string(here.completed)}});
+            }
+            before = &here;
+        }
+        if (!range_.Holds(static_cast<double>(history_.now()))) return;
+        const float now = XAt(history_.now());
+        canvas_.Line({now, plot_.min.y}, {now, plot_.max.y}, {theme_.accent, theme_.line});
+    }
+
+    void DrawMarks() {
+        using raft::sim::LossMarks;
+        while (!state_.marks.Work(state_.curve.moments())) {
+            view_.ui.wants_frame = true;
+            if (!view_.ui.still) return;
+        }
+        if (const auto at = state_.marks.can_be_lost()) {
+            DrawMark(
+                *at, 0, _("from here it can be lost"),
+                raft::FormatText(_("A run to a violation is known: a random one, or one of up to "
+                                   "{steps} steps."),
+                                 {{"steps", LossMarks::kSteps}}));
+        }
+        if (const auto at = state_.marks.cannot_be_saved()) {
+            const raft::sim::Bounds bounds = LossMarks::SavingBounds(view_.cluster);
+            DrawMark(*at, 1, _("from here it cannot be saved"),
+                     raft::FormatText(
+                         _("No run of up to {terms} new terms commits anything more without "
+                           "a violation."),
+                         {{"terms", bounds.terms}}));
+        }
+    }
+
+    // Draws a flag in the upper (`row` 0) or lower half of the plot.
+    void DrawMark(raft::Micros at, float row, const MsgId& name,
+                  const raft::LocalizedText& meaning) {
+        const TextStyle style{theme_.panel, theme_.type.tiny, FontKind::kSemiBold, Align::kCenter};
+        const Vec2 size{canvas_.MeasureText(view_.Say(name), style).x + theme_.space.medium,
+                        plot_.height() / 2};
+        const float x = XAt(at);
+        const Vec2 corner{x + size.x > plot_.max.x ? x - size.x : x, plot_.min.y + row * size.y};
+        const Rect flag{corner, corner + size};
+        canvas_.Line({x, plot_.min.y}, {x, plot_.max.y}, {theme_.ink, theme_.line});
+        canvas_.FillRect(flag, 0, theme_.ink);
+        canvas_.Text(flag.center(), view_.Say(name), style);
+        if (ImGui::IsWindowHovered() && flag.Contains(FromImgui(ImGui::GetMousePos())))
+            tip_ = view_.translator.Say(meaning);
+    }
+
+    void DrawJump(float x, const RiskSample& before, const RiskSample& after) {
+        const float reach = 8 * theme_.scale;
+        if (InvisibleButtonAt("###jump",
+                              {{x - reach, plot_.min.y - reach}, {x + reach, plot_.max.y}})) {
+            state_.turn.emplace(before, after, state_.failure_kind);
+            view_.ui.wants_frame = true;
+        }
+        if (ImGui::IsItemHovered()) ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
+        canvas_.Disc({x, plot_.min.y - 2 * theme_.scale},
+                     (ImGui::IsItemHovered() ? 5.0F : 4.0F) * theme_.scale, theme_.accent);
+    }
+
+    const View& view_;
+    const Theme& theme_ = view_.theme;
+    raft::sim::History& history_ = view_.app_state.history;
+    RiskStripState& state_ = view_.SessionViewState<RiskStripState>();
+    const TimelineRange range_ = RangeInView(view_);
+    ImguiCanvas canvas_ = WindowCanvas(view_);
+    const Rect area_;
+    const Rect plot_;
+    std::string tip_{};
+};
+
+}  // namespace
+
+float RiskStripHeight(const View& view, Vec2 screen) {
+    const float height = std::round(96 * view.theme.scale);
+    return view.ui.risk_open && !view.ui.alone && !view.InLesson() && screen.y >= 4 * height
+               ? height
+               : 0;
+}
+
+void DrawRiskStrip(const View& view, const Rect& area) {
+    auto& state = view.SessionViewState<RiskStripState>();
+    // When newly opened, show the whole run and select the kind of failure that it has.
+    if (std::exchange(state.drawn_in, ImGui::GetFrameCount()) + 1 < ImGui::GetFrameCount()) {
+        if (view.cluster.now() > 0) ShowWholeRun(view);
+        const auto overdue = OverdueGoal(view.cluster);
+        state.turn.reset();
+        state.failure_kind =
+            !overdue || !view.cluster.violations().empty()      ? FailureKind::kViolation
+            : overdue->kind == raft::sim::Goal::Kind::kAnswered ? FailureKind::kWaiting
+                                                                : FailureKind::kNoLeader;
+    }
+    BeginPanel("###lost", area, view.theme.panel);
+    RiskStrip(view, area).Draw();
+    EndPanel();
+}
+
+}  // namespace render

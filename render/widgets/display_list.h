@@ -1,0 +1,88 @@
+// A display list: a canvas that records shapes and can replay them on any canvas at any scale.
+//
+// Clipping is resolved while recording, because vector editors lose clipped content. Lines and
+// filled rectangles are cut to the clip; any other shape is kept whole if its center is inside.
+#pragma once
+
+#include <functional>
+#include <map>
+#include <string>
+#include <tuple>
+#include <vector>
+
+#include "render/widgets/canvas.h"
+
+namespace render {
+
+class DisplayList final : public Canvas {
+  public:
+    // `metrics` measures text. It must stay alive only while shapes are being recorded.
+    explicit DisplayList(Canvas& metrics) : metrics_(metrics) {}
+
+    void Disc(Vec2 center, float radius, Color fill) override;
+    void Arc(Vec2 center, float radius, Turns turns, const Stroke& stroke) override;
+    void Line(Vec2 from, Vec2 to, const Stroke& stroke) override;
+    void Polyline(std::span<const Vec2> points, const Stroke& stroke) override;
+    void FillRect(const Rect& rect, float corner_radius, Color fill) override;
+    void StrokeRect(const Rect& rect, float corner_radius, const Stroke& stroke) override;
+    void Polygon(std::span<const Vec2> points, Color fill) override;
+    void Text(Vec2 at, std::string_view text, const TextStyle& style) override;
+    // Results are cached, so text drawn or measured earlier can be measured after `metrics` is
+    // gone.
+    [[nodiscard]] Vec2 MeasureText(std::string_view text, const TextStyle& style) override;
+    void PushClip(const Rect& rect) override;
+    void PopClip() override;
+    void BeginRotation(Vec2 around, float turns) override;
+    void EndRotation() override;
+
+    // Replays all shapes on `canvas`, scaled by `scale`, with the origin at `at`.
+    void DrawOn(Canvas& canvas, Vec2 at = {}, float scale = 1) const;
+
+    // The bounding box of each shape (several for a slanted line), and the union of them all.
+    [[nodiscard]] const std::vector<Rect>& boxes() const { return boxes_; }
+    [[nodiscard]] Rect Bounds() const;
+    // Whether some text fell below its clip, which means that the drawing needs more height.
+    [[nodiscard]] bool overflows() const { return overflows_; }
+
+    // The part of the drawing to export.
+    [[nodiscard]] const Rect& area() const { return area_; }
+    void set_area(const Rect& area) { area_ = area; }
+
+  private:
+    // Scaling and translation to the target canvas.
+    struct Transform {
+        Vec2 at{};
+        float scale = 1;
+
+        [[nodiscard]] float operator()(float length) const { return length * scale; }
+        [[nodiscard]] Vec2 operator()(Vec2 point) const { return at + point * scale; }
+        [[nodiscard]] Rect operator()(const Rect& rect) const {
+            return {(*this)(rect.min), (*this)(rect.max)};
+        }
+        [[nodiscard]] Stroke operator()(const Stroke& stroke) const {
+            return {stroke.color, stroke.width * scale, stroke.dash * scale, stroke.gap * scale};
+        }
+        [[nodiscard]] std::vector<Vec2> operator()(std::vector<Vec2> points) const {
+            for (Vec2& point : points) point = (*this)(point);
+            return points;
+        }
+    };
+
+    using Shape = std::function<void(Canvas&, const Transform&)>;
+
+    // Records `shape` unless the center of `box` is outside the clip.
+    void Add(const Rect& box, Shape shape);
+    void Cover(Rect box);
+
+    Canvas& metrics_;
+    std::vector<Shape> shapes_{};
+    std::vector<Rect> boxes_{};
+    std::vector<Rect> clips_{{{-1e6F, -1e6F}, {1e6F, 1e6F}}};  // A stack, innermost last.
+    Vec2 rotation_center_{};
+    float rotation_ = 0;
+    bool overflows_ = false;
+    std::map<std::tuple<std::string, float, FontKind>, Vec2> measured_{};
+    Rect area_{};
+};
+
+}  // namespace render

@@ -1,0 +1,58 @@
+// Vector icons for buttons, roles and events, drawn without an icon font.
+#pragma once
+
+#include <cstdint>
+
+#include "render/widgets/canvas.h"
+
+namespace render {
+
+enum class Icon : std::uint8_t {
+    kLogo,
+    kCrown,
+    kCross,
+    kCheck,
+    kQuestion,
+    kPause,
+    kPlay,
+    kStep,
+    kBack,
+    kToStart,
+    kToEnd,
+    kRestart,
+    kSun,
+    kMoon,
+    kInfo,
+    kCaretDown,
+    kCaretLeft,
+    kCaretRight,
+    kDisk,
+    kBolt,
+    kEnvelope,
+    kBallot,
+    kLog,
+    kPerson,
+    kScissors,
+    kWarning,
+    kUpArrow,
+    kUndo,
+    kRedo,
+    kStar,
+    kExport,
+    kPencil,
+    kCompare,
+    kBin,
+    kPlus,
+    kMinus,
+    kGoThere,
+    kBranch,
+    kTimeline,
+    kEnlarge,
+    kMenu,
+    kProjector
+};
+
+// Draws `icon` inside a square of side `size` around `center`.
+void DrawIcon(Canvas& canvas, Icon icon, Vec2 center, float size, Color color);
+
+}  // namespace render

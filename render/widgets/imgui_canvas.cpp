@@ -1,0 +1,215 @@
+// Implements `Canvas` on a Dear ImGui draw list, and batched lines as raw quads.
+#include "render/widgets/imgui_canvas.h"
+
+#include <algorithm>
+#include <cfloat>
+#include <cmath>
+
+namespace render {
+
+// ---- Many thin lines at once ----
+
+namespace {
+
+constexpr int kCorners = 4;
+constexpr int kIndices = 6;  // Two triangles.
+
+}  // namespace
+
+LineBatch::LineBatch(ImDrawList& list) : list_(list), white_(ImGui::GetFontTexUvWhitePixel()) {
+    const ImFontAtlas* atlas = ImGui::GetIO().Fonts;
+    if ((atlas->Flags & ImFontAtlasFlags_NoBakedLines) == 0 &&
+        (list.Flags & ImDrawListFlags_AntiAliasedLinesUseTex) != 0) {
+        line_textures_ = atlas->TexUvLines;
+    }
+}
+
+void LineBatch::Line(Vec2 from, Vec2 to, float width, Color color) {
+    const Vec2 along = to - from;
+    const float squared = along.x * along.x + along.y * along.y;
+    if (squared <= 0) return;
+    if (width < 1) {
+        color = color.WithAlpha(width);
+        width = 1;
+    }
+    // The line texture has a transparent pixel at each edge, so the quad is that much wider.
+    const float half = width / 2 + (line_textures_ != nullptr ? 1 : 0);
+    const float factor = half / std::sqrt(squared);
+    const Vec2 aside{-along.y * factor, along.x * factor};
+    ImVec2 uv_left = white_;
+    ImVec2 uv_right = white_;
+    if (line_textures_ != nullptr) {
+        const int widest = IM_DRAWLIST_TEX_LINES_WIDTH_MAX;
+        const ImVec4& uv = line_textures_[std::min(static_cast<int>(std::lround(width)), widest)];
+        uv_left = {uv.x, uv.y};
+        uv_right = {uv.z, uv.w};
+    }
+    const ImU32 packed = ToImgui(color);
+    list_.PrimReserve(kIndices, kCorners);
+    list_.PrimQuadUV(ToImgui(from + aside), ToImgui(to + aside), ToImgui(to - aside),
+                     ToImgui(from - aside), uv_left, uv_left, uv_right, uv_right, packed);
+}
+
+void LineBatch::Dot(Vec2 center, float radius, Color color) {
+    list_.PrimReserve(kIndices, kCorners);
+    list_.PrimRect({center.x - radius, center.y - radius}, {center.x + radius, center.y + radius},
+                   ToImgui(color));
+}
+
+// ---- The canvas ----
+
+namespace {
+
+// Converts turns from twelve o'clock to an ImGui angle, in radians from three o'clock.
+float ToAngle(float turns) {
+    return (turns - 0.25F) * 2 * kPi;
+}
+
+// Draws the dashes of one segment, starting `phase` pixels into the pattern. Returns the next
+// phase.
+float DashPiece(ImDrawList& list, Vec2 from, Vec2 to, const Stroke& stroke, float phase) {
+    const float length = Distance(from, to);
+    const float period = stroke.dash + stroke.gap;
+    for (float at = -phase; at < length; at += period) {
+        const float start = std::max(at, 0.0F);
+        const float end = std::min(at + stroke.dash, length);
+        if (end <= start) continue;
+        list.AddLine(ToImgui(Lerp(from, to, start / length)), ToImgui(Lerp(from, to, end / length)),
+                     ToImgui(stroke.color), stroke.width);
+    }
+    return std::fmod(phase + length, period);
+}
+
+}  // namespace
+
+ImVec4 ToImguiVec4(Color c) {
+    constexpr float kFull = 255;
+    return {static_cast<float>(c.r) / kFull, static_cast<float>(c.g) / kFull,
+            static_cast<float>(c.b) / kFull, static_cast<float>(c.a) / kFull};
+}
+
+ImFont* FontOf(const UiFonts& fonts, FontKind kind) {
+    ImFont* font = fonts.regular;
+    if (kind == FontKind::kSemiBold) font = fonts.semibold;
+    if (kind == FontKind::kMono) font = fonts.mono;
+    return font != nullptr ? font : ImGui::GetFont();
+}
+
+void ImguiCanvas::Disc(Vec2 center, float radius, Color fill) {
+    DrawToExportCanvas([&](Canvas& paper) { paper.Disc(center, radius, fill); });
+    list_.AddCircleFilled(ToImgui(center), radius, ToImgui(fill));
+}
+
+void ImguiCanvas::Arc(Vec2 center, float radius, Turns turns, const Stroke& stroke) {
+    DrawToExportCanvas([&](Canvas& paper) { paper.Arc(center, radius, turns, stroke); });
+    const bool closed = turns.to - turns.from >= 1;
+    if (closed && stroke.dash <= 0) {
+        list_.AddCircle(ToImgui(center), radius, ToImgui(stroke.color), 0, stroke.width);
+        return;
+    }
+    list_.PathArcTo(ToImgui(center), radius, ToAngle(turns.from), ToAngle(turns.to));
+    StrokePath(stroke, false);
+}
+
+void ImguiCanvas::Line(Vec2 from, Vec2 to, const Stroke& stroke) {
+    DrawToExportCanvas([&](Canvas& paper) { paper.Line(from, to, stroke); });
+    if (stroke.dash > 0) {
+        DashPiece(list_, from, to, stroke, 0);
+    } else {
+        list_.AddLine(ToImgui(from), ToImgui(to), ToImgui(stroke.color), stroke.width);
+    }
+}
+
+void ImguiCanvas::Polyline(std::span<const Vec2> points, const Stroke& stroke) {
+    DrawToExportCanvas([&](Canvas& paper) { paper.Polyline(points, stroke); });
+    for (const Vec2 point : points) list_.PathLineTo(ToImgui(point));
+    StrokePath(stroke, false);
+}
+
+void ImguiCanvas::FillRect(const Rect& rect, float corner_radius, Color fill) {
+    DrawToExportCanvas([&](Canvas& paper) { paper.FillRect(rect, corner_radius, fill); });
+    list_.AddRectFilled(ToImgui(rect.min), ToImgui(rect.max), ToImgui(fill), corner_radius);
+}
+
+void ImguiCanvas::StrokeRect(const Rect& rect, float corner_radius, const Stroke& stroke) {
+    DrawToExportCanvas([&](Canvas& paper) { paper.StrokeRect(rect, corner_radius, stroke); });
+    // Half a pixel inwards, as ImGui's own AddRect does, so that thin borders stay crisp.
+    const Rect inner = rect.Inset(0.5F);
+    list_.PathRect(ToImgui(inner.min), ToImgui(inner.max), corner_radius);
+    StrokePath(stroke, true);
+}
+
+void ImguiCanvas::Polygon(std::span<const Vec2> points, Color fill) {
+    DrawToExportCanvas([&](Canvas& paper) { paper.Polygon(points, fill); });
+    for (const Vec2 point : points) list_.PathLineTo(ToImgui(point));
+    list_.PathFillConvex(ToImgui(fill));
+}
+
+void ImguiCanvas::Text(Vec2 at, std::string_view text, const TextStyle& style) {
+    if (text.empty()) return;
+    DrawToExportCanvas([&](Canvas& paper) { paper.Text(at, text, style); });
+    float x = at.x;
+    if (style.align != Align::kLeft) x -= MeasureText(text, style).x * AlignFraction(style.align);
+    const ImVec2 corner{std::round(x), std::round(at.y - style.size / 2)};
+    list_.AddText(FontOf(fonts_, style.font), style.size, corner, ToImgui(style.color), text.data(),
+                  text.data() + text.size());
+}
+
+Vec2 ImguiCanvas::MeasureText(std::string_view text, const TextStyle& style) {
+    // An empty view may have a null end, which ImGui would take for a NUL-terminated string.
+    if (text.empty()) return {0, style.size};
+    return FromImgui(
+        FontOf(fonts_, style.font)
+            ->CalcTextSizeA(style.size, FLT_MAX, 0, text.data(), text.data() + text.size()));
+}
+
+void ImguiCanvas::PushClip(const Rect& rect) {
+    list_.PushClipRect(ToImgui(rect.min), ToImgui(rect.max), true);
+}
+
+void ImguiCanvas::PopClip() {
+    list_.PopClipRect();
+}
+
+void ImguiCanvas::BeginRotation(Vec2 around, float turns) {
+    DrawToExportCanvas([&](Canvas& paper) { paper.BeginRotation(around, turns); });
+    rotation_center_ = around;
+    rotation_ = turns;
+    first_rotated_vertex_ = list_.VtxBuffer.Size;
+}
+
+void ImguiCanvas::EndRotation() {
+    DrawToExportCanvas([&](Canvas& paper) { paper.EndRotation(); });
+    const float angle = rotation_ * 2 * kPi;
+    const float sine = std::sin(angle);
+    const float cosine = std::cos(angle);
+    for (int i = first_rotated_vertex_; i < list_.VtxBuffer.Size; ++i) {
+        ImVec2& at = list_.VtxBuffer[i].pos;
+        const Vec2 from = FromImgui(at) - rotation_center_;
+        at = ToImgui(rotation_center_ +
+                     Vec2{from.x * cosine - from.y * sine, from.x * sine + from.y * cosine});
+    }
+}
+
+void ImguiCanvas::StrokePath(const Stroke& stroke, bool closed) {
+    if (stroke.dash <= 0) {
+        const ImDrawFlags flags = closed ? ImDrawFlags_Closed : ImDrawFlags_None;
+#if IMGUI_VERSION_NUM >= 19280  // In 1.92.8 the last two changed places.
+        list_.PathStroke(ToImgui(stroke.color), stroke.width, flags);
+#else
+        list_.PathStroke(ToImgui(stroke.color), flags, stroke.width);
+#endif
+        return;
+    }
+    // AddLine also uses the draw list's path, so copy the points out first.
+    points_.clear();
+    for (const ImVec2& point : list_._Path) points_.push_back(FromImgui(point));
+    list_.PathClear();
+    if (closed && !points_.empty()) points_.push_back(points_.front());
+    float phase = 0;
+    for (std::size_t i = 0; i + 1 < points_.size(); ++i) {
+        phase = DashPiece(list_, points_[i], points_[i + 1], stroke, phase);
+    }
+}
+
+}  // namespace render

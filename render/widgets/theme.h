@@ -1,0 +1,144 @@
+// The colors, font sizes and spacing of the UI, named by purpose.
+// Terms, neutral marks and alarms share no color: red always means a violation or a fault.
+#pragma once
+
+#include <algorithm>
+#include <array>
+#include <cstddef>
+#include <optional>
+#include <string_view>
+
+#include "imgui.h"
+#include "render/widgets/geometry.h"
+
+namespace render {
+
+// `kProjector` is dark on white with strong lines, and scales everything by 1.5.
+enum class ThemeKind { kLight, kDark, kProjector };
+inline constexpr std::array kThemeKinds{ThemeKind::kLight, ThemeKind::kDark, ThemeKind::kProjector};
+// Convert to and from the name used in flags, settings and links: "light", "dark", "projector".
+[[nodiscard]] std::string_view NameOf(ThemeKind kind);
+[[nodiscard]] std::optional<ThemeKind> ThemeNamed(std::string_view name);
+
+// The hue index of something that has no term yet; it selects a neutral color.
+inline constexpr std::size_t kNoTermHue = static_cast<std::size_t>(-1);
+
+// The colors of one Raft term: `fill` for servers and entries, and the stronger `rim` for outlines
+// and small marks.
+struct TermHue {
+    Color fill{};
+    Color rim{};
+};
+
+// Font sizes as line heights in logical pixels at scale 1, from the highest ascender to the lowest
+// descender. Glyphs are about a fifth smaller than at the same nominal size in other software.
+struct TypeScale {
+    float tiny = 12.5F;
+    float small = 14;
+    float body = 15.5F;
+    float large = 17;
+    float title = 18.5F;
+    float clock = 20;
+};
+
+struct SpaceScale {
+    float hair = 2;
+    float tight = 4;
+    float small = 8;
+    float medium = 12;
+    float large = 16;
+    float huge = 24;
+};
+
+struct Theme {
+    bool dark = false;
+    float scale = 1;  // Already applied to every size below.
+
+    // Backgrounds, from back to front.
+    Color stage{};    // Behind the ring.
+    Color panel{};    // Behind panels and bars.
+    Color card{};     // Boxes on a panel.
+    Color raised{};   // Buttons, pills and captions.
+    Color hovered{};  // A raised surface under the pointer.
+    Color border{};
+    Color track{};  // Empty log rows and the unfilled part of a timer.
+
+    // Text colors.
+    Color ink{};            // On stage, panel, card and raised.
+    Color ink_soft{};       // Labels and secondary text there.
+    Color ink_on_term{};    // On any term's fill.
+    Color ink_on_accent{};  // On accent.
+    Color tooltip_fill{};   // Tooltip background; its title and body colors follow.
+    Color tooltip_ink{};
+    Color tooltip_soft{};
+
+    // Clickable and selected items, and the play button.
+    Color accent{};
+    Color accent_soft{};  // A tinted background, as of the "why" card.
+    Color accent_border{};
+
+    // Properties that hold, granted votes and committed entries.
+    Color good{};
+    Color good_soft{};
+
+    // Faults and violations.
+    Color alarm{};
+    Color alarm_soft{};
+    Color stamp{};  // The banner shown on screen and in exports while a bug is injected.
+
+    // For presentations: the large caption below the stage, and the pointer trail.
+    Color caption_fill{};
+    Color caption_ink{};
+    Color trail{};
+
+    // The three kinds of server input: a text and outline color, and a matching fill.
+    Color request{};
+    Color request_soft{};
+    Color message_in{};
+    Color message_in_soft{};
+    Color tick{};
+    Color tick_soft{};
+
+    // The old and new configurations in joint consensus.
+    Color quorum_old{};
+    Color quorum_new{};
+
+    // Crashed servers, links and neutral messages.
+    Color down_fill{};
+    Color down_rim{};
+    Color link{};
+    Color message{};
+
+    std::array<TermHue, 18> terms{};
+    TermHue no_term{};
+
+    TypeScale type{};
+    SpaceScale space{};
+    float radius_small = 4;
+    float radius = 6;
+    float radius_large = 10;
+    float thin = 1;
+    float line = 1.5F;
+    float thick = 3;
+
+    // Returns `terms[hue % terms.size()]`, or `no_term` for `kNoTermHue`.
+    [[nodiscard]] const TermHue& Term(std::size_t hue) const;
+};
+
+// Returns the theme with all sizes multiplied by `scale`, and by a further 1.5 for `kProjector`.
+[[nodiscard]] Theme MakeTheme(ThemeKind kind, float scale = 1);
+
+// ---- Dear ImGui styling ----
+
+// Fonts that the app has loaded into ImGui's atlas. Null means ImGui's current font.
+struct UiFonts {
+    ImFont* regular = nullptr;
+    ImFont* semibold = nullptr;
+    ImFont* mono = nullptr;
+};
+
+// Sets ImGui::GetStyle() from `theme`. Must be called whenever the theme or scale changes, and is
+// cheap enough to call every frame.
+void ApplyStyle(const Theme& theme);
+
+}  // namespace render

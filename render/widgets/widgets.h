@@ -1,0 +1,162 @@
+// Themed widgets built on Dear ImGui: wrapped text, panels, buttons, dialogs and tooltips.
+#pragma once
+
+#include <cstddef>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "imgui.h"
+#include "render/widgets/icons.h"
+#include "render/widgets/imgui_canvas.h"
+#include "render/widgets/theme.h"
+
+namespace render {
+
+// ---- Line wrapping ----
+//
+// Dear ImGui wraps only at spaces, which Chinese text rarely has. This code also wraps between any
+// two Chinese characters, except before closing or after opening punctuation.
+
+// Splits `text` into lines of at most `width` pixels. Returns views into `text` without trailing
+// spaces. A word longer than a line is split.
+[[nodiscard]] std::vector<std::string_view> WrapLines(ImFont* font, float size,
+                                                      std::string_view text, float width);
+
+// Returns whether the UTF-8 `text` contains a CJK character.
+[[nodiscard]] bool HasChinese(std::string_view text);
+
+// ---- Panels, buttons, links ----
+
+// The theme, fonts and drawing mode that every widget needs.
+struct UiContext {
+    const Theme& theme;
+    const UiFonts& fonts;
+    bool tooltips = true;     // Whether tooltips may be shown.
+    bool controls = true;     // False in figures and videos: controls are not drawn.
+    Canvas* paper = nullptr;  // Export canvas of a figure, which gets a copy of all shapes.
+};
+
+// Sets the font and size of ImGui's own text until the end of the scope.
+class FontScope {
+  public:
+    FontScope(const UiContext& ui_context, FontKind kind, float size);
+    ~FontScope();
+    FontScope(const FontScope&) = delete;
+    FontScope& operator=(const FontScope&) = delete;
+};
+
+// Flags for a window without decoration, dragging, saved settings or keyboard navigation.
+inline constexpr ImGuiWindowFlags kBareWindow =
+    ImGuiWindowFlags_NoDecoration | ImGuiWindowFlags_NoMove | ImGuiWindowFlags_NoSavedSettings |
+    ImGuiWindowFlags_NoNav;
+
+// Begins a child window that covers `rect` with background `fill`; `WindowCanvas` then draws into
+// it. Must be paired with `EndPanel`.
+void BeginPanel(const char* id, const Rect& rect, Color fill, bool scrolls = false);
+void EndPanel();
+
+// Returns a canvas that draws into the current ImGui window.
+[[nodiscard]] ImguiCanvas WindowCanvas(const UiContext& ui_context);
+
+// Returns the height of `text` when wrapped to `width`.
+[[nodiscard]] float WrappedHeight(const UiContext& ui_context, std::string_view text, FontKind font,
+                                  float size, float width);
+// Draws `text` wrapped to `width`, with its top left at `corner`.
+void DrawWrappedText(const UiContext& ui_context, Vec2 corner, std::string_view text, FontKind font,
+                     float size, Color color, float width);
+// Returns `text`, truncated and followed by "..." if it is wider than `width`.
+[[nodiscard]] std::string Ellipsize(Canvas& canvas, std::string_view text, const TextStyle& style,
+                                    float width);
+// Draws one line of text, ellipsized to `width`.
+void DrawEllipsized(Canvas& canvas, Vec2 at, std::string_view text, const TextStyle& style,
+                    float width);
+
+// Shows a one-sentence tooltip while the last ImGui item is hovered.
+void TooltipForLastItem(const UiContext& ui_context, const char* text);
+
+// Adds an invisible button that covers `rect`. Returns true when clicked.
+bool InvisibleButtonAt(const char* id, const Rect& rect);
+
+struct ButtonStyle {
+    bool primary = false;  // Filled with the accent color.
+    bool on = false;       // A toggle in its on state.
+    bool bare = false;     // No border, and no background unless hovered or on.
+    bool enabled = true;   // A disabled button is dimmed and ignores clicks.
+};
+
+// Draw a button in `rect` and return true when it is clicked. ImGui and tests identify it by `id`.
+[[nodiscard]] bool IconButton(const UiContext& ui_context, const char* id, Icon icon,
+                              const Rect& rect, ButtonStyle look = {});
+[[nodiscard]] bool TextButton(const UiContext& ui_context, const char* id, std::string_view text,
+                              const Rect& rect, ButtonStyle look = {});
+// The result of `TextLink`, which draws clickable text with its left end and vertical center at
+// `at`.
+struct LinkResult {
+    bool clicked = false;
+    float width = 0;
+};
+LinkResult TextLink(const UiContext& ui_context, const char* id, std::string_view text, Vec2 at,
+                    const TextStyle& style);
+
+// Draws a slider with its knob at `fraction`, in [0, 1]. Returns the fraction under the pointer
+// while the slider is held, else nullopt. The track becomes ImGui's last item.
+std::optional<float> Slider(const UiContext& ui_context, const char* id, const Rect& rect,
+                            float fraction);
+
+// ---- Keyboard navigation ----
+
+// Returns whether Escape was pressed in this frame, ignoring key repeat.
+[[nodiscard]] bool EscapePressed();
+
+// A row index that means "no row is selected yet".
+inline constexpr std::size_t kNoRow = static_cast<std::size_t>(-1);
+// Moves `row` within [0, `rows`) on the up and down keys, wrapping at the ends if `round` is set.
+// Returns whether it changed.
+bool NavigateRows(std::size_t& row, std::size_t rows, bool round = true);
+// Like `NavigateRows` for the left and right keys; always wraps.
+bool NavigateColumns(std::size_t& column, std::size_t columns);
+
+// ---- Dialogs ----
+
+// Begins a dialog window above the panels. `pivot` is a point of the dialog, as fractions of
+// `size`, that is placed at `at`. Returns false if the user clicked outside, in which case the
+// caller should close the dialog. Call `EndDialog` in either case.
+bool BeginDialog(const UiContext& ui_context, const char* id, Vec2 at, Vec2 pivot, Vec2 size);
+void EndDialog();
+
+// Draws the heading and returns the top left corner of the content.
+Vec2 DrawDialogTitle(const UiContext& ui_context, std::string_view text);
+
+// Draws the close button in the upper right corner. Returns true when clicked.
+[[nodiscard]] bool DialogCloseButton(const UiContext& ui_context);
+
+// Makes ImGui's next text field fill `rect`, for font size `size` and left padding `margin`. The
+// caller must call ImGui::PopStyleVar after the field.
+void PositionNextField(const Rect& rect, float size, float margin);
+// Edits the NUL-terminated buffer `text`. Returns true on Enter.
+[[nodiscard]] bool TextField(const UiContext& ui_context, const char* id, const Rect& rect,
+                             std::span<char> text, FontKind font, ImGuiInputTextFlags flags = 0);
+// A `TextField` that takes keyboard focus and selects its content.
+[[nodiscard]] bool FocusedTextField(const UiContext& ui_context, const Rect& rect,
+                                    std::span<char> text);
+// Copies `text` into `field`, NUL-terminated and truncated at a UTF-8 boundary.
+void SetFieldText(std::span<char> field, std::string_view text);
+
+// Returns the lower left corner for a dialog of `size` above `anchor`, kept on the screen. An
+// anchor of {0, 0} means none; the dialog then goes to the lower left.
+[[nodiscard]] Vec2 AboveAnchor(const UiContext& ui_context, Vec2 anchor, Vec2 size, Vec2 screen);
+
+// ---- Tooltips ----
+
+// Draws a tooltip at the pointer, kept inside the window. The first line is the title. Does nothing
+// if `lines` is empty.
+void DrawTooltip(const UiContext& ui_context, std::span<const std::string> lines);
+
+// Returns whether Enter was pressed in the last text field. Works around Dear ImGui 1.92.8, where a
+// field reports Enter only from the second frame after it gains focus.
+[[nodiscard]] bool FieldMissedEnter();
+
+}  // namespace render

@@ -1,0 +1,39 @@
+#!/bin/bash
+# That the guides are true: their examples play, and what they name exists.
+#
+# Goal:   nobody copies a lesson's name, a path or a command from a guide in vain.
+# Method: play the example, whole and as the guide shows it; look up each name in a guide.
+set -uo pipefail
+. "$(dirname "$0")/program.sh"
+
+sed -n '/^# title:/,/^```$/p' docs/writing-lessons.md | sed '$d' >"$folder/short.raft"
+for lesson in docs/example-lesson.raft "$folder/short.raft"; do
+    "$program" run "$lesson" >/dev/null 2>"$folder/err" || fail "$(cat "$folder/err")"
+done
+
+sed -n '/^# title:/,/^```$/p' docs/figures.md | sed '$d' >"$folder/figures.raft"
+"$program" render "$folder/figures.raft" --into "$folder" >/dev/null || fail "no figures"
+
+"$program" list >"$folder/list"
+for guide in docs/*.md; do
+    # Names of lessons, also behind a # and in the middle of a command.
+    for name in $(grep -oE '\blesson-[0-9]+[a-z]?(-[a-z]+)+' "$guide" | sort -u); do
+        grep -qE "^ *$name " "$folder/list" || fail "$guide: there is no lesson $name"
+    done
+    for path in $(grep -oE '\b(app|assets|docs|render|raft|tests)/[a-z][A-Za-z0-9_/.-]*[a-z]' \
+        "$guide" | sort -u); do
+        [ -e "$path" ] || fail "$guide: there is no $path"
+    done
+    for link in $(grep -oE '\]\([^)#:]+\)' "$guide" | tr -d ']()' | sort -u); do
+        [ -e "docs/$link" ] || fail "$guide: the link $link leads nowhere"
+    done
+done
+
+# Each lesson has its row in the guides for teachers.
+for name in $(grep -oE '\blesson-[0-9]+-[a-z-]+' "$folder/list"); do
+    for guide in docs/teaching*.md; do
+        grep -q "^| .*\`$name\`" "$guide" || fail "$guide: $name is missing"
+    done
+done
+
+exit $((failures > 0))

@@ -1,0 +1,68 @@
+#!/bin/bash
+# What people take home is whole: an archive and a Debian package, the same whenever they are made.
+#
+# Goal:   manual page, menus and completion know what the program knows; nothing is missing that a
+#         machine without our source would need.
+# Method: pack this program, unpack it again, and ask the programs that will read it.
+set -uo pipefail
+. "$(dirname "$0")/program.sh"
+require help2man dpkg-deb desktop-file-validate
+export SOURCE_DATE_EPOCH=1700000000
+
+app/packaging/pack "$program" "$folder/first" >/dev/null &
+app/packaging/pack "$program" "$folder/second" >/dev/null || fail "it cannot be packed"
+wait $! || fail "it cannot be packed"
+diff -r "$folder/first" "$folder/second" || fail "the same program makes other packages"
+cd "$folder" || exit 1
+
+# ---- The archive ----
+
+tar -xzf first/*.tar.gz
+cmp raftarium-*/bin/raftarium "$program" || fail "the archive lacks the program"
+grep -q 'with glibc 2\.[0-9]* or newer' raftarium-*/README.txt || fail "the archive does not say how to begin"
+
+# ---- The Debian package: the same below /usr, and what Debian asks for ----
+
+dpkg-deb -R first/*.deb deb || fail "that is no Debian package"
+others=$(diff -r deb/usr raftarium-* | grep -v ': \(LICENSE\|README.txt\|changelog.gz\)$')
+[ -z "$others" ] || fail "the two hold different things: $others"
+grep -q '^Depends: libc6 (>= [0-9.]*)$' deb/DEBIAN/control || fail "$(cat deb/DEBIAN/control)"
+(cd deb && md5sum --quiet -c DEBIAN/md5sums) || fail "wrong sums"
+commands=$("$program" --help | sed -n 's/^  raftarium \([a-z]\+\) .*/\1/p')
+[ "$(wc -w <<<"$commands")" -ge 6 ] || fail "the help names few commands: $commands"
+zcat deb/usr/share/man/man1/raftarium.1.gz >page
+for command in $commands; do
+    grep -q "^.SH \"RAFTARIUM ${command^^}\"" page || fail "the manual page lacks $command"
+done
+grep -q 'fB\\-\\-figure' page || fail "the manual page lacks options"
+for needed in "Omar Cornut" "Camilla L" "Cairo" "Open Font License"; do
+    grep -qi "$needed" deb/usr/share/doc/raftarium/copyright || fail "no licence of $needed"
+done
+desktop-file-validate deb/usr/share/applications/raftarium.desktop || fail "no menu takes that"
+
+# ---- Completion ----
+
+# shellcheck source=app/packaging/completion.bash
+. deb/usr/share/bash-completion/completions/raftarium
+# offers WORDS... : what bash would offer for the last of them.
+offers() {
+    COMP_WORDS=(raftarium "$@") COMP_CWORD=$# COMPREPLY=()
+    _raftarium "$program" "${COMP_WORDS[-1]}" "${COMP_WORDS[-2]}"
+    echo "${COMPREPLY[*]}"
+}
+# completes EXPECTED WORDS...
+completes() {
+    local offered
+    offered=$(offers "${@:2}")
+    [ "$offered" = "$1" ] || fail "${*:2} is completed to: $offered"
+}
+touch 'my $(touch bad) script.raft'
+completes "export" expo
+completes "leader-crash" run leader-c
+completes "my \$(touch bad) script.raft" run my
+completes "--length" render leader-crash --len
+completes "light dark projector" render leader-crash --theme ""
+completes "inside inspector" render leader-crash --view in
+completes "" render leader-crash -o lead
+[ ! -e bad ] || fail "the name of a file was taken for a command"
+exit $((failures > 0))

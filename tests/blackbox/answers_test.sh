@@ -1,0 +1,47 @@
+#!/bin/bash
+# That whatever a beginner's program does ends in one sentence, and in a file that opens.
+set -uo pipefail
+. "$(dirname "$0")/../app/program.sh"
+cd "$folder" || exit 1
+# ends CODE TEXT ARGUMENT...
+ends() {
+    "$program" test --jobs 1 --seeds 1 "${@:3}" >said 2>&1
+    [ $? = "$1" ] && grep -aqF -- "$2" said || fail "${*:3}: $(cat said)"
+    [ "$1" = 1 ] || return
+    "$program" run storm-elections-1.raft >said 2>&1
+    grep -q FAILED said || fail "the file of ${*:3}: $(cat said)"
+}
+answering() { ends 1 "$1" -- sh -c 'while read -r line; do echo "$0"; done' "$2"; }
+follower='"role":"follower","term":0'
+
+ends 2 "test needs your server"
+# A verdict never rests on zero runs.
+ends 2 "gets none of the seeds 1..1" --shard 7/16 false
+ends 2 "longer than 0" --time 0s false
+ends 1 "exit code 1" --time 1us false
+"$program" test --shard 600/700 false 2>&1 | grep -q passed && fail "a shard beyond the default seeds passed"
+ends 2 "cannot start ./nothing" ./nothing
+ends 2 "elections, log, disk or snapshots" --stage votes cat
+printf '# storm: log 1 3\n# step: 1 wait 4\n' >damaged.raft
+ends 2 "line 2 of the storm" --replay damaged.raft cat
+ends 1 "exit code 3" -- sh -c 'exit 3'
+ends 1 "| last words" -- sh -c 'printf "last words \377\"\n" >&2'
+ends 1 "longer than 100 kB" cat /dev/zero
+ends 1 'but no "type"' cat
+answering "print your own notes on standard error" hello
+answering "is no JSON object" "{\"keep\":$(printf '[%.0s' {1..30000})$(printf ']%.0s' {1..30000})}"
+answering "several lines" "{$follower}"$'\n'"{$follower}"
+answering '"role" must be' '{"role":"Leader","term":1}'
+answering '"term" must be a whole number' '{"role":"leader","term":-1}'
+answering '"to" must be one of its peers' "{$follower,\"send\":[{\"type\":\"Hi\",\"to\":7}]}"
+answering '"voteGranted" must be' "{$follower,\"send\":[{\"type\":\"RequestVoteReply\",\"to\":2,\"term\":0}]}"
+answering 'dummy entry' "{$follower,\"keep\":{\"log\":[{\"term\":0}]}}"
+answering 'applies index 2 after index 0' "{$follower,\"apply\":[{\"index\":2}]}"
+answering 'not there in the log' "{$follower,\"apply\":[{\"index\":1}]}"
+answering 'no state machine held' \
+    "{$follower,\"keep\":{\"log\":[],\"snapshot\":{\"lastIncludedIndex\":999999999,\"lastIncludedTerm\":1,\"data\":\"\"}}}"
+answering 'both elected in term 1' '{"role":"leader","term":1}'
+answering 'No winner' '{"role":"candidate","term":1}'
+[ -z "${RAFTARIUM_FULL:-}" ] || ends 1 "and flush it" sleep 100
+
+exit $((failures > 0))

@@ -1,0 +1,55 @@
+#!/bin/bash
+# That storms pass a right Raft, break a wrong one, and name the rule.
+#
+# Method: small_raft.py with one bug at a time, from the first seed on.
+set -uo pipefail
+. "$(dirname "$0")/../app/program.sh"
+raft=("$(python3 -c 'import sys; print(sys.executable)')" -S "$PWD/tests/blackbox/small_raft.py")
+cd "$folder" || exit 1
+storm() { "$program" test --jobs 1 "$@" >said 2>&1; }
+says() { grep -q -- "$1" said || fail "it does not say '$1': $(cat said)"; }
+
+storm --seeds 1..6 -- "${raft[@]}" && [ "$(grep -c passed said) $(wc -l <said)" = "4 4" ] || fail "a right one: $(cat said)"
+
+# finds BUG STAGE MOST_STEPS TEXT
+finds() {
+    storm --stage "$2" --seeds 1..200 --out "$1" -- "${raft[@]}" "$1"
+    [ $? = 1 ] || fail "$1 was not found"
+    says "$4"
+    says "gave the same answers"
+    [ "$(grep -c '^# step' "$1"/*.raft)" -le "$3" ] || fail "$1 takes more than $3 steps"
+    local verdict detail
+    verdict=$(grep ^FAILED said)
+    storm --replay "$1"/*.raft -- "${raft[@]}" "$1"
+    says "$verdict"
+    storm --replay "$1"/*.raft -- "${raft[@]}" || fail "$1, mended: $(cat said)"
+    # The monitor of the window finds the same in the recording.
+    "$program" run "$1"/*.raft 2>&1 | grep -v FAILED >said
+    detail=${verdict#*: }
+    [[ ! $verdict =~ Safety|Completeness|Matching ]] || says "${detail%.}"
+}
+finds heartbeat log 20 '(§5.3): AppendEntries of the present term succeeds'
+finds truncate log 20 '(§5.3): Entries are removed only'
+finds length log 20 '(§5.4.1): A vote goes only'
+finds old-term log 30 '(§5.4.2): A leader commits by counting'
+finds old-reply elections 15 '(§5.2): A candidate wins'
+finds vote-lost disk 12 'its disk does not say so'
+if [ -n "${RAFTARIUM_FULL:-}" ]; then
+    finds match log 20 '(§5.3): A leader commits what a majority'
+    finds old-snapshot snapshots 20 'goes back to a snapshot'
+    finds same-timeout elections 1 'No winner'
+fi
+
+"$program" run --all length/*.raft >said
+says 'AppendEntriesReply #'
+
+storm --stage elections --out unseeded -- "${raft[@]}" old-reply unseeded
+says "recorded as it happened"
+
+# A crash is the end of a process.
+storm --stage disk --seeds 1..3 --servers 3 --json -- sh -c 'echo $$ >>pids; exec "$@"' sh "${raft[@]}"
+says "\"crashes\":$(($(wc -l <pids) - 3)),"
+[ "$(wc -l <pids)" -gt 3 ] || fail "nothing crashed"
+for pid in $(cat pids); do [ ! -d "/proc/$pid" ] || fail "process $pid is left"; done
+
+exit $((failures > 0))

@@ -1,0 +1,12 @@
+#!/bin/bash
+# That etcd's library passes every stage, and departs from no rule: storms accuse no right Raft.
+set -uo pipefail
+. "$(dirname "$0")/../app/program.sh"
+require go
+[ -d /usr/share/gocode/src/go.etcd.io/etcd/raft ] || skip "golang-etcd-server-dev is not installed"
+seeds=20
+[ -z "${RAFTARIUM_FULL:-}" ] || seeds=2500
+GO111MODULE=off GOPATH=/usr/share/gocode go build -o "$folder/etcd" docs/your-raft/etcd/server.go || exit 1
+cd "$folder" || exit 1
+"$program" test --jobs 1 --seeds "1..$seeds" --json ./etcd | tee said
+[ "$(grep -c '"departures":0,"failures":0' said)" = 4 ]

@@ -1,0 +1,9 @@
+#!/bin/bash
+# That libraft 0.15 passes the elections, and that storms find in it what findings/ shows without them.
+set -uo pipefail
+. "$(dirname "$0")/../app/program.sh"
+pkg-config --exists 'raft = 0.15.0' jansson || skip "libraft-dev 0.15.0 or libjansson-dev is missing"
+cc -o "$folder/libraft" docs/your-raft/libraft/server.c -lraft -ljansson || exit 1
+cd "$folder" || exit 1
+"$program" test --jobs 1 --seeds 1..30 ./libraft | tee said
+grep -q '^elections: passed' said && grep -q 'than the rule of §5.4.2' said

@@ -1,0 +1,287 @@
+// The house rules that a machine can check: rooms, the purity of the core, files that are named.
+//
+// Goal:   keep raft/ free of I/O, time, randomness and threads; each room uses only those below it.
+// Method: read every file once and look for what its folder forbids, and for names of files.
+#include <doctest/doctest.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <fstream>
+#include <iostream>
+#include <map>
+#include <regex>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace {
+
+struct Ban {
+    std::string_view folder;  // Applies to every file whose path starts so.
+    std::string_view text;
+    std::string_view because;
+};
+
+// clang-format off
+constexpr Ban kBans[] = {
+    {"raft/",   "\"render/",   "the model does not know the picture"},
+    {"raft/",   "\"app/",      "the model does not know the program"},
+    {"raft/",   "imgui",       "the model does not know the picture"},
+    {"raft/",   "<chrono>",    "time is Micros on the cluster's clock"},
+    {"raft/",   "<random>",    "randomness comes from raft/sim/cluster/rng.h"},
+    {"raft/",   "<thread>",    "the cluster is single-threaded"},
+    {"raft/",   "<atomic>",    "the cluster is single-threaded"},
+    {"raft/",   "<mutex>",     "the cluster is single-threaded"},
+    {"raft/",   "<iostream>",  "the model does no I/O"},
+    {"raft/",   "<fstream>",   "the model does no I/O"},
+    {"raft/",   "unordered_",  "its iteration order is not part of the seed"},
+    {"raft/",   "throw ",      "a rule says no with a value, a bug stops at RAFT_CHECK"},
+    {"raft/",   "getenv",      "a run depends on its seed and its commands alone"},
+    {"raft/",   "std::rand",   "randomness comes from raft/sim/cluster/rng.h"},
+    {"render/", "\"app/",      "a view does not know the program"},
+    {"render/", "GLFW",        "a view draws the same picture without a window"},
+    {"render/", "<chrono>",    "a picture is a function of the cluster, not of when it is drawn"},
+    {"render/", "std::clamp",  "undefined where a small window crosses its bounds; take Clamp"},
+    {"render/widgets/", "\"raft/", "the kit does not know Raft"},
+    {"app/",    "AddCircle",   "drawing goes through render::Canvas"},
+    {"",        "// So many",  "English says \"how many\", or \"this many\""},
+    {"",        " sitting",    "it is called a session"},
+    {"",        "FIX" "ME",    "finish it before it is merged"},
+};
+// clang-format on
+
+constexpr std::size_t kColumnsMax = 100;
+constexpr std::size_t kFunctionLinesMax = 70;
+
+std::size_t Columns(const std::string& line) {  // UTF-8: count the bytes that start a character.
+    return static_cast<std::size_t>(std::count_if(line.begin(), line.end(), [](char c) {
+        return (static_cast<unsigned char>(c) & 0xC0U) != 0x80U;
+    }));
+}
+
+bool HasChinese(const std::string& code) {  // UTF-8: the first bytes of U+4000 to U+9FFF.
+    return code.find_first_of("\xE4\xE5\xE6\xE7\xE8\xE9") != std::string::npos;
+}
+
+// The rooms of raft/ from the bottom up: each includes only itself and those below it.
+constexpr std::string_view kLadder[] = {"raft/base/",
+                                        "raft/protocol/",
+                                        "raft/sim/cluster/",
+                                        "raft/sim/script/",
+                                        "raft/verify/experiment/",
+                                        "raft/sim/history/",
+                                        "raft/sim/events/",
+                                        "raft/verify/fuzz/",
+                                        "raft/verify/model_check/",
+                                        "raft/course/",
+                                        "raft/logs/"};
+
+std::size_t RungOf(std::string_view path) {
+    std::size_t rung = std::size(kLadder) - 1;
+    while (rung > 0 && !path.starts_with(kLadder[rung])) --rung;
+    return rung;
+}
+
+bool ReachesUp(const std::string& path, std::string_view line) {
+    constexpr std::string_view kInclude = "#include \"";
+    if (!path.starts_with("raft/") || !line.starts_with(kInclude)) return false;
+    line.remove_prefix(kInclude.size());
+    return RungOf(line) > RungOf(path);
+}
+
+// Whether a line ends the head of a function, free or in a class. Test cases are let off, since a
+// story is best told in one go.
+bool OpensFunction(const std::string& line) {
+    return line.ends_with('{') && line.find(')') != std::string::npos &&
+           line.find("TEST_CASE") == std::string::npos && line.find("\") {") == std::string::npos;
+}
+
+int Complaints(const std::string& path) {
+    int complaints = 0;
+    const auto complain = [&](std::size_t line, const std::string& what) {
+        std::cerr << path << ":" << line << ": " << what << "\n";
+        complaints += 1;
+    };
+    std::ifstream file(path);
+    std::string line;
+    std::size_t number = 0;
+    std::size_t counted = 0;
+    bool in_row = false;
+    bool after_case = false;
+    std::vector<std::size_t> opened;  // The count at each open brace; 0 where it is no function's.
+    while (std::getline(file, line)) {
+        number += 1;
+        if (number == 1 && !line.starts_with("// ")) {
+            complain(number, "a file opens with one sentence on its purpose");
+        }
+        const std::string code = line.substr(0, line.find("  //"));
+        // `case A: return ...;` is a row of a table, and makes no function harder to follow.
+        const bool is_case = code.find(" case ") != std::string::npos && code.ends_with(':');
+        in_row = is_case || (in_row && (!after_case || code.find(" return ") != std::string::npos));
+        after_case = is_case;
+        counted += in_row ? 0 : 1;
+        in_row = in_row && !code.ends_with(';');
+        for (const char c : code) {
+            if (c == '{') opened.push_back(OpensFunction(code) ? counted : 0);
+            if (c != '}' || opened.empty()) continue;
+            if (opened.back() != 0 && counted - opened.back() > kFunctionLinesMax) {
+                complain(number, "the function that ends here is over 70 lines: name a part of it");
+            }
+            opened.pop_back();
+        }
+        if (line == "}") opened.clear();  // Braces in texts need not come in pairs.
+        if (Columns(line) > kColumnsMax) complain(number, "over 100 columns");
+        if (line.ends_with(' ')) complain(number, "trailing space");
+        if (!path.starts_with("tests/") && HasChinese(line.substr(0, line.find("//")))) {
+            complain(number, "Chinese belongs in assets/translations, where translators find it");
+        }
+        if (ReachesUp(path, line)) complain(number, "this room is above the one that includes it");
+        for (const Ban& ban : kBans) {
+            if (path.starts_with(ban.folder) && line.find(ban.text) != std::string::npos) {
+                complain(number, std::string(ban.text) + ": " + std::string(ban.because));
+            }
+        }
+    }
+    return complaints;
+}
+
+// Files that a text names with their folders, but that do not exist.
+int MissingFiles(const std::string& path) {
+    static const std::regex kName(
+        R"(\b(raft|render|app|tests|third_party|assets)/[\w/.-]*\.(h|cpp|sh|py|md|txt|cmake)\b)");
+    int missing = 0;
+    std::ifstream file(path);
+    std::string line;
+    for (std::size_t number = 1; std::getline(file, line); ++number) {
+        std::smatch found;
+        for (std::string rest = line; std::regex_search(rest, found, kName);
+             rest = found.suffix()) {
+            if (std::filesystem::exists(found.str())) continue;
+            std::cerr << path << ":" << number << ": there is no " << found.str() << "\n";
+            missing += 1;
+        }
+    }
+    return missing;
+}
+
+// What a header declares, or a source defines in its unnamed namespaces: the name, and of a
+// function the types that it takes.
+std::multimap<std::string, std::string> NamesIn(const std::string& path) {
+    static const std::regex kType(R"(^(?:struct|class|enum class|enum) (\w+))");
+    static const std::regex kOther(R"(^[\w\[][^=({]*[ &*](\w+)(\(.*| =|\{|\[))");
+    static const std::regex kParameter(R"( \w+( = [^,)]*)?(?=[,)]))");
+    std::multimap<std::string, std::string> names;
+    std::ifstream file(path);
+    bool inside = path.ends_with(".h");
+    for (std::string line; std::getline(file, line);) {
+        if (line == "namespace {" || line == "}  // namespace") inside = line.back() == '{';
+        std::smatch found;
+        if (!inside || line.starts_with("template") || line.starts_with("using") ||
+            line.starts_with("namespace"))
+            continue;
+        if (std::regex_search(line, found, kType)) {
+            names.emplace(found[1], "");
+        } else if (std::regex_search(line, found, kOther)) {
+            const std::string rest = found[2];
+            names.emplace(found[1], rest[0] == '(' ? std::regex_replace(rest, kParameter, "") : "");
+        }
+    }
+    return names;
+}
+
+}  // namespace
+
+// Sources are compiled many at a time, and a new file can shift which are compiled together.
+TEST_CASE("house rules: a name that a source keeps to itself is nowhere else in its library") {
+    for (const char* folder : {"raft", "render", "app"}) {
+        struct Known {
+            std::string path;
+            std::string takes;
+        };
+        std::multimap<std::string, Known> known;
+        for (const auto& file : std::filesystem::recursive_directory_iterator(folder)) {
+            const std::string path = file.path().generic_string();
+            if (!(path.ends_with(".cpp") || path.ends_with(".h")) || path.ends_with("/main.cpp"))
+                continue;
+            for (const auto& [name, takes] : NamesIn(path)) {
+                for (auto [one, end] = known.equal_range(name); one != end; ++one) {
+                    const Known& other = one->second;
+                    const bool overloads =
+                        !takes.empty() && !other.takes.empty() && takes != other.takes;
+                    const bool both_public = path.ends_with(".h") && other.path.ends_with(".h");
+                    if (other.path != path && !overloads && !both_public) {
+                        const std::string conflicting_event =
+                            name + " is in " + path + " and " + other.path;
+                        FAIL_CHECK(conflicting_event);
+                    }
+                }
+                known.emplace(name, Known{path, takes});
+            }
+        }
+    }
+}
+
+TEST_CASE("house rules: every source file keeps to its folder's bans and to a readable layout") {
+    int complaints = 0;
+    for (const char* folder : {"raft", "render", "app", "tests"}) {
+        if (!std::filesystem::exists(folder)) continue;
+        for (const auto& file : std::filesystem::recursive_directory_iterator(folder)) {
+            const std::string path = file.path().generic_string();
+            const bool source = path.ends_with(".h") || path.ends_with(".cpp");
+            if (source && !path.ends_with("tidy_test.cpp")) complaints += Complaints(path);
+        }
+    }
+    CHECK(complaints == 0);
+}
+
+TEST_CASE("house rules: every file that documents and comments name is there") {
+    int missing = 0;
+    for (const char* page :
+         {"README.md", "ARCHITECTURE.md", "CONTRIBUTING.md", "third_party/README.md"}) {
+        missing += MissingFiles(page);
+    }
+    for (const char* folder : {"raft", "render", "app", "tests"}) {
+        for (const auto& file : std::filesystem::recursive_directory_iterator(folder)) {
+            const std::string path = file.path().generic_string();
+            if (path.ends_with(".h") || path.ends_with(".cpp")) missing += MissingFiles(path);
+        }
+    }
+    CHECK(missing == 0);
+}
+
+TEST_CASE("house rules: the name of a file is enough to find it") {
+    std::map<std::string, std::string> known;
+    for (const char* folder : {"raft", "render", "app"}) {
+        for (const auto& file : std::filesystem::recursive_directory_iterator(folder)) {
+            const std::string name = file.path().filename().string();
+            if (!file.is_regular_file() || name == "main.cpp") continue;
+            const bool first = known.emplace(name, file.path().string()).second;
+            CHECK_MESSAGE(first, (file.path().string() + " is called like " + known[name]));
+        }
+    }
+}
+
+TEST_CASE(
+    "house rules: a search tells states apart by all that a server remembers, or says why not") {
+    const auto text_of = [](const char* path) {
+        std::string text;
+        std::getline(std::ifstream(path), text, '\0');
+        return text;
+    };
+    const std::string print = text_of("raft/verify/model_check/fingerprint.cpp");
+    const std::regex field(R"(\n    \w[^(\n=/]* (\w+)(\{\}| = [^;(]+)?;)");
+    for (const auto& [path, begin] : {std::pair{"raft/protocol/node.h", "  private:"},
+                                      {"raft/protocol/roles.h", "struct Leader {"},
+                                      {"raft/protocol/progress.h", "struct Progress {"}}) {
+        std::string text = text_of(path);
+        text.erase(0, text.find(begin));
+        int fields = 0;
+        for (std::sregex_iterator one(text.begin(), text.end(), field), end; one != end; ++one) {
+            const std::string name = (*one)[1];
+            const std::string missing = name + " of " + path + " is not in fingerprint.cpp";
+            fields += 1;
+            CHECK_MESSAGE(std::regex_search(print, std::regex("\\b" + name + "\\b")), missing);
+        }
+        CHECK(fields > 10);
+    }
+}

@@ -1,0 +1,172 @@
+// Goal:   a text is said in each language, with its gaps filled and set as that language is set;
+//         what a language lacks is said in English.
+// Method: texts that assets/translations/zh.po has, texts that it lacks, and bare patterns.
+#include "raft/base/i18n.h"
+
+#include <doctest/doctest.h>
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <type_traits>
+
+#include "tests/chinese.h"
+
+namespace raft::words_test {
+
+namespace {
+
+// A pattern with the same in each of its gaps.
+std::string Filled(std::string_view pattern, const std::string& what,
+                   Language language = kChinese) {
+    return FormatPattern(pattern, language, [&](std::string_view /*name*/) { return what; });
+}
+
+}  // namespace
+
+TEST_CASE("words: languages go by their codes, and English is the first") {
+    CHECK(Languages().front() == "en");
+    CHECK(LanguageOf("en") == Language::kEnglish);
+    CHECK(CodeOf(kChinese) == "zh");
+    CHECK_FALSE(LanguageOf("").has_value());
+    CHECK_FALSE(LanguageOf("zz").has_value());
+}
+
+TEST_CASE("words: a text is said in English as it stands, and in Chinese by the file of words") {
+    const MsgId leads = _("no server leads now");
+    CHECK(std::string(leads.english()) == "no server leads now");
+    CHECK(std::string(leads.In(Language::kEnglish)) == "no server leads now");
+    CHECK(std::string(leads.In(kChinese)) == "现在没有领导者");
+    CHECK(LocalizedText(leads).In(kChinese) == "现在没有领导者");
+}
+
+TEST_CASE("words: what a language lacks is said in English") {
+    const MsgId lacking = _("no file of words has {what}");
+    CHECK(std::string(lacking.In(kChinese)) == lacking.english());
+    CHECK(FormatText(lacking, {{"what", "this"}}).In(kChinese) == "no file of words has this");
+    // Before the first text of a file, and behind its last.
+    CHECK(std::string(_("\x01").In(kChinese)) == "\x01");
+    CHECK(std::string(_("\x7f").In(kChinese)) == "\x7f");
+    CHECK(std::string(MsgId().In(kChinese)).empty());
+}
+
+TEST_CASE("words: a context tells apart what is one text in English") {
+    const MsgId messages = _("nothing is held");
+    const MsgId error = _("nothing is held", "an error");
+    CHECK(std::string(messages.english()) == error.english());
+    CHECK(std::string(messages.In(kChinese)) == "没有被扣住的消息");
+    CHECK(std::string(error.In(kChinese)) == "没有扣留任何消息");
+    CHECK_FALSE(messages == error);
+    CHECK(std::string(_("nothing is held", "no such context").In(kChinese)) == "nothing is held");
+}
+
+TEST_CASE("words: a gap is filled with what is the same in each language, or differs") {
+    const LocalizedText same =
+        FormatText(_("{server} is in term {term}"), {{"server", "S1"}, {"term", 3}});
+    CHECK(same.english() == "S1 is in term 3");
+    CHECK(same.In(kChinese) == "S1 在任期 3");
+
+    const LocalizedText differs =
+        FormatText(_("expected \"{condition}\", but {found}"),
+                   {{"condition", "leader"}, {"found", _("no server leads")}});
+    CHECK(differs.english() == "expected \"leader\", but no server leads");
+    CHECK(differs.In(kChinese) == "应为“leader”，但是没有领导者");
+}
+
+TEST_CASE("words: what is put together fills a gap of its own, and is not filled again") {
+    const LocalizedText inner =
+        FormatText(_("{server} is the leader"), {{"server", "{condition}"}});
+    const LocalizedText outer = FormatText(_("expected \"{condition}\", but {found}"),
+                                           {{"found", inner}, {"condition", "S2 leader"}});
+
+    CHECK(outer.english() == "expected \"S2 leader\", but {condition} is the leader");
+    CHECK(outer.In(kChinese) == "应为“S2 leader”，但是 {condition} 是领导者");
+}
+
+TEST_CASE("words: braces that are no gap stay, closed or not") {
+    const LocalizedText filled = FormatText(_("{S1 S2} and {x} and {"), {{"x", 1}});
+    CHECK(filled.english() == "{S1 S2} and 1 and {");
+    CHECK(filled.In(kChinese) == "{S1 S2} and 1 and {");
+    CHECK(FormatText({}, {}).empty());
+    CHECK(FormatText({}, {}).english().empty());
+}
+
+TEST_CASE("words: in Chinese a blank parts Chinese and Latin characters at a gap, English stays") {
+    CHECK(Filled("at{what}of", "S1", Language::kEnglish) == "atS1of");
+    CHECK(Filled("at{what}of", "键", Language::kEnglish) == "at键of");
+
+    CHECK(Filled("在{what}的", "S1") == "在 S1 的");
+    CHECK(Filled("在{what}的", "#17") == "在 #17 的");
+    CHECK(Filled("在{what}的", "{S1}") == "在 {S1} 的");
+    CHECK(Filled("在{what}的", "5%") == "在 5% 的");
+    CHECK(Filled("在{what}的", " S1 ") == "在 S1 的");
+    CHECK(Filled("在{what}的", "中文") == "在中文的");
+    CHECK(Filled("在{what}的", "“S1”") == "在“S1”的");
+    CHECK(Filled("在{what}的", "") == "在的");
+    // A blank beside a gap goes where Chinese fills it.
+    CHECK(Filled("在 {what} 的", "S1") == "在 S1 的");
+    CHECK(Filled("在 {what} 的", "中文") == "在中文的");
+    CHECK(Filled("{a}1", "键") == "键 1");
+}
+
+TEST_CASE("words: who fills a pattern is told what stands between its gaps") {
+    const auto between = [](std::string_view text) { return "<" + std::string(text) + ">"; };
+    const auto filling = [](std::string_view name) -> std::optional<std::string> {
+        if (name != "x") return std::nullopt;
+        return "1";
+    };
+    CHECK(FormatPattern("a {x} b {y}", Language::kEnglish, filling, between) == "<a >1< b >{y}<>");
+}
+
+TEST_CASE(
+    "words: of a long name a sentence quotes the beginning and the end, in whole characters") {
+    const auto quoted = [](const std::string& name) {
+        return FormatText(_("{name}"), {{"name", name}}).english();
+    };
+    const std::string usual(160, 'a');
+    CHECK(quoted(usual) == usual);
+    CHECK(quoted("b" + usual + "c") ==
+          "b" + std::string(79, 'a') + "…" + std::string(79, 'a') + "c");
+
+    std::string chinese;
+    for (int i = 0; i < 1000; ++i) chinese += "键";
+    const std::string excerpt = quoted("a" + chinese);
+    CHECK(excerpt.size() < 170);
+    CHECK(excerpt == "a" + chinese.substr(0, 78) + "…" + chinese.substr(0, 78));
+    // What was put together is a sentence, and stays whole.
+    CHECK(FormatText(_("{all}"), {{"all", LocalizedText(chinese)}}).english() == chinese);
+}
+
+TEST_CASE("words: an author's text is the same in each language, until it is written in one") {
+    LocalizedText text(std::string("Watch {S1}."));
+    CHECK(text.In(kChinese) == "Watch {S1}.");
+    CHECK(text.LiteralIn(kChinese) == nullptr);
+    REQUIRE(text.LiteralIn(Language::kEnglish) != nullptr);
+    CHECK(*text.LiteralIn(Language::kEnglish) == "Watch {S1}.");
+
+    const LocalizedText before = text;
+    text.Write(kChinese, "注意 {S1}。");
+    CHECK(text.english() == "Watch {S1}.");
+    CHECK(text.In(kChinese) == "注意 {S1}。");
+    CHECK_FALSE(text == before);
+    CHECK(text == Written("Watch {S1}.", "注意 {S1}。"));
+
+    CHECK(LocalizedText(_("no server leads now")).LiteralIn(Language::kEnglish) == nullptr);
+}
+
+TEST_CASE("words: phrases are equal when they say the same of the same") {
+    const auto in_term = [](int term) {
+        return FormatText(_("{server} is in term {term}"), {{"server", "S1"}, {"term", term}});
+    };
+    CHECK(in_term(3) == in_term(3));
+    CHECK_FALSE(in_term(3) == in_term(4));
+    CHECK_FALSE(in_term(3) == LocalizedText(in_term(3).english()));
+}
+
+// Only `_` makes a text of the program, so that every one of them is found for translation.
+static_assert(!std::is_convertible_v<std::string, LocalizedText>);
+static_assert(!std::is_convertible_v<const char*, LocalizedText>);
+static_assert(!std::is_constructible_v<MsgId, const char*>);
+static_assert(std::is_convertible_v<MsgId, LocalizedText>);
+
+}  // namespace raft::words_test
