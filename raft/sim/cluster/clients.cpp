@@ -149,10 +149,10 @@ void Clients::SendRequest(Simulation& sim, RequestId id, NodeId server, RequestS
         sim.event_queue.Add(sim.now + sim.options.node.election_timeout_max,
                             QueueItem::Kind::kRetry, request.attempt, id);
     }
-    ScheduleArrival(sim, server, id);
+    TransmitRequest(sim, server, id);
 }
 
-void Clients::ScheduleArrival(Simulation& sim, NodeId server, RequestId id) {
+void Clients::TransmitRequest(Simulation& sim, NodeId server, RequestId id) {
     if (sim.options.requests == DriveMode::kManual) return held_.push_back({id, server});
     if (sim.options.clock == DriveMode::kManual)
         return DeliverRequest(sim, server, id, Stepping::kByStages);
@@ -516,7 +516,7 @@ void Clients::ForwardOrReject(Simulation& sim, Request& request, NodeId server,
         request.hops += 1;
         request.cause = EmitRequestEvent(sim, request, RequestStep::kForwarded, cause, leader);
         request.server = *leader;
-        return ScheduleArrival(sim, *leader, request.id);
+        return TransmitRequest(sim, *leader, request.id);
     }
     Reply reply{request.id, request.attempt, server, RequestStatus::kRefused, leader};
     reply.cause = cause;

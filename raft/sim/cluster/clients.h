@@ -218,7 +218,7 @@ class Clients {
     void OnReply(Simulation& sim, const Reply& reply);
     void OnRejected(Simulation& sim, Request& request, const Reply& reply);
     void FinishRequest(Simulation& sim, Request& request, const Reply& reply);
-    void ScheduleArrival(Simulation& sim, NodeId server, RequestId id);
+    void TransmitRequest(Simulation& sim, NodeId server, RequestId id);
     void ScheduleArrival(Simulation& sim, NodeId server, RequestId id);
     // Handles a request at a non-leader: forwards it to the leader or rejects it.
     void ForwardOrReject(Simulation& sim, Request& request, NodeId server,

@@ -357,7 +357,7 @@ class WhyNotAnalyzer {
         for (const MessageFilter& hold : network_.holds()) {
             const auto held = [&](MessageType request) {
                 const auto reply = static_cast<MessageType>(static_cast<int>(request) + 1);
-                return Inside({request, from, to}, hold) || Inside({reply, to, from}, hold);
+                return IsSubsetOf({request, from, to}, hold) || IsSubsetOf({reply, to, from}, hold);
             };
             if (std::ranges::none_of(RequestsOf(traffic, from, to), held)) continue;
             But({kHeld, from, to}, _("Messages between {a} and {b} are held."), {A(from), B(to)},
@@ -531,7 +531,7 @@ class WhyNotAnalyzer {
                            NodeOf(*leader).leading()->Of(id) != nullptr && Reaches(*leader, id);
         if (!beats) return std::nullopt;
         const bool held = std::ranges::any_of(network_.holds(), [&](const MessageFilter& hold) {
-            return Inside({MessageType::kAppendEntries, *leader, id}, hold);
+            return IsSubsetOf({MessageType::kAppendEntries, *leader, id}, hold);
         });
         const bool lost = LinkOf(*leader, id).loss.value_or(options_.loss) == kRatioOne;
         const bool blocked =

@@ -67,7 +67,7 @@ Workload::Workload(const Cluster& start, const Bounds& bounds)
     for (const Request& request : start.requests()) {
         last_request_ = request.id;
         const bool of_load = request.load && start.load().per_second != 0;
-        const bool local = request.read && !IsConfirmed(*request.read);
+        const bool local = request.read && !NeedsConfirmation(*request.read);
         if (request.asked && !of_load && !local) AddSent(start, request);
     }
     for (const Client& client : start.clients()) AddQueued(start, client);
@@ -204,7 +204,7 @@ void Replica::Receive(const WaitingRequest& waiting, const Workload& workload) {
         reads_.push_back({request.id, std::nullopt, waiting.oldest_state});
         return node_.Read(*request.read, request.id);
     }
-    if (request.opens) {
+    if (request.opens_session) {
         node_.Propose(
             std::make_shared<const Payload>(OpenSession{request.client, request.serial - 1}));
     }
