@@ -23,12 +23,12 @@ namespace {
 
 using raft::sim::Inquiry;
 
-// The same on every machine, since it decides which of equally short runs is found.
+// Fixed, because it determines which of several equally short traces is found.
 constexpr std::uint32_t kBlocksAtOnce = 32;
 
 struct ExploreStart {
     raft::sim::Query query{};
-    std::string way{};  // The script that leads to its cluster.
+    std::string way{};  // The script that leads to the initial state.
 };
 
 Result<ExploreStart> StartAfterFile(const ExploreOptions& options) {
@@ -76,7 +76,7 @@ void OnThreads(std::size_t jobs, std::size_t count, const std::function<void(std
     for (std::thread& helper : helpers) helper.join();
 }
 
-// False: somebody has ended it.
+// Returns false if a signal interrupted the search.
 bool SearchToEnd(Inquiry& inquiry, const ExploreOptions& options) {
     using std::chrono::steady_clock;
     const TerminationSignals signals([] {});

@@ -10,7 +10,7 @@ namespace raft::sim {
 
 namespace {
 
-// A later change that is still open takes nothing from it, nor does an election.
+// Returns the latest committed configuration, ignoring uncommitted changes and elections.
 const Configuration& CommittedMembers(const Cluster& cluster) {
     const Node* best = &cluster.servers().front().node();
     for (const Server& one : cluster.servers()) {
@@ -98,7 +98,7 @@ bool GoalWatch::Reached(const Cluster& cluster) const {
         case Goal::Kind::kCommit:
             return node(goal_.server).commit_index() >= goal_.index;
         case Goal::Kind::kApplied:
-            // A recording has no machines, and does not tell the two apart.
+            // An imported trace has no state machines, so committed counts as applied.
             if (cluster.recorded())
                 return cluster.server(goal_.server).node().commit_index() >= goal_.index;
             return cluster.server(goal_.server).machine().last_applied() >= goal_.index;

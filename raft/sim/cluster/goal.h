@@ -1,4 +1,4 @@
-// Something that ought to come about in a cluster: what `why not` asks about.
+// Goals: the states of a cluster that `why not` can ask about.
 #pragma once
 
 #include <cstdint>
@@ -14,14 +14,14 @@ struct Request;
 
 struct Goal {
     enum class Kind : std::uint8_t {
-        kLeader,    // `server` runs, leads and is not replaced; anybody, if that is nobody.
-        kStable,    // Such a leader has led for StableAfter without a pause.
+        kLeader,    // `server` (any server if unset) is running, leads and has not been replaced.
+        kStable,    // Such a leader has led without a pause for `StableAfter`.
         kCommit,    // The commitIndex of `server` is at least `index`.
-        kApplied,   // Likewise its lastApplied.
+        kApplied,   // The lastApplied of `server` is at least `index`.
         kVote,      // `server` has saved its vote for `candidate`, which is still candidate or
                     // leader in the term of that vote.
-        kAnswered,  // `client` is told that its request is done.
-        kMember,    // `server` votes, by the latest committed configuration.
+        kAnswered,  // The request of `client` is acknowledged.
+        kMember,    // `server` is a voter in the latest committed configuration.
     };
     Kind kind = Kind::kLeader;
     NodeId server{};
@@ -32,7 +32,7 @@ struct Goal {
     bool operator==(const Goal&) const = default;
 };
 
-// Of the leaders that are neither down nor paused, the one of the highest term.
+// Returns the leader with the highest term that is neither down nor paused, or nullopt.
 [[nodiscard]] std::optional<NodeId> RunningLeader(const Cluster& cluster);
 
 // The term of a leader that was elected in a later term than this server's, whether or not that
@@ -42,25 +42,25 @@ struct Goal {
 // How long a leader must have led to count as stable: ten election timeouts.
 [[nodiscard]] Micros StableAfter(const Cluster& cluster);
 
-// What this client has waited for longest, else what it asked last; null: it has asked nothing.
+// Returns the client's oldest pending request, otherwise its latest one, or null if it has none.
 [[nodiscard]] const Request* CurrentRequestOf(const Cluster& cluster, ClientId client);
-// Of all clients; null: nobody waits.
+// Returns the oldest pending request of any client, or null.
 [[nodiscard]] const Request* LongestWaiting(const Cluster& cluster);
 
-// Tells when a goal is reached while a cluster runs. REQUIRES: it has the servers that are named.
+// Detects when a running cluster reaches a goal. REQUIRES: the servers named in the goal exist.
 class GoalWatch {
   public:
     GoalWatch(const Cluster& cluster, const Goal& goal);
 
-    // To be asked after every step.
+    // Call after every step.
     [[nodiscard]] bool Reached(const Cluster& cluster) const;
 
   private:
     Goal goal_;
-    std::vector<std::uint64_t> requests_{};  // The one that is meant, and its repetitions.
+    std::vector<std::uint64_t> requests_{};  // The request in question and its retries.
 };
 
-// What the cluster has waited for longer than its own timeouts explain; nothing while it moves.
+// Returns the goal for which the cluster has waited longer than its timeouts explain, or nullopt.
 [[nodiscard]] std::optional<Goal> OverdueGoal(const Cluster& cluster);
 
 }  // namespace raft::sim

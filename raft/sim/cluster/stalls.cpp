@@ -1,10 +1,10 @@
-// Standstills: no leader, one after the other, or one that gets nothing done.
+// Stall detection: no leader, leader churn, or a leader that makes no progress.
 //
-// Nothing is added to the agenda for this: as long as nothing happens, nothing changes, so it is
-// enough to look when time moves on past the first moment at which something can have stood still
-// for too long.
+// The detector schedules no events. State changes only at events, so it is enough to check when
+// time advances past the earliest point at which a stall can be due.
 //
-// Rule: §3.9 (timing and availability), §3.4 (split votes), §3.6.2 (entries of earlier terms).
+// Dissertation §3.9 (timing and availability), §3.4 (split votes), §3.6.2 (entries of earlier
+// terms).
 
 #include "raft/sim/cluster/stalls.h"
 
@@ -18,7 +18,7 @@ namespace raft::sim {
 namespace {
 
 constexpr std::size_t kStallsMax = 100;
-// Votes are split a few times in a row, and messages are lost a few times in a row.
+// Allows for a few consecutive split votes or lost messages.
 constexpr Micros kTimeoutsToWait = 5;
 
 bool Runs(const Server& server) {
@@ -46,7 +46,7 @@ struct QuorumReach {
     std::uint32_t needed = 0;
 };
 
-// ---- How long it may take, and why it took longer ----
+// ---- Time limits and causes ----
 
 // The latest configuration that any server knows: the one that an election has to win.
 const Configuration& LatestMembers(const Simulation& sim) {
@@ -57,7 +57,7 @@ const Configuration& LatestMembers(const Simulation& sim) {
     return latest->node().configuration();
 }
 
-// Whether the votes of those that it reaches, and that reach it, can make it the leader.
+// Whether the votes of the servers connected to `candidate` can elect it.
 bool CanWin(const Simulation& sim, const Server& candidate, const Configuration& members) {
     if (!Runs(candidate) || !members.IsVoter(candidate.id())) return false;
     const EntryId last = candidate.node().log().last();
@@ -86,10 +86,10 @@ Micros MessageAndWrite(const Simulation& sim, Micros timeout) {
     return latency + fsync;
 }
 
-// How long the cluster may need to get over what was done to it.
+// How long the cluster may take to recover from a disturbance.
 Micros GracePeriod(const Simulation& sim) {
     const Configuration& members = LatestMembers(sim);
-    std::optional<Micros> timeout;  // Of the first one that will win.
+    std::optional<Micros> timeout;  // The shortest among the servers that can win.
     for (const Server& server : sim.servers) {
         if (!CanWin(sim, server, members)) continue;
         const Micros own = server.ElectionTimeoutMax();
@@ -99,7 +99,7 @@ Micros GracePeriod(const Simulation& sim) {
     return std::max(kMinStallDuration, kTimeoutsToWait * std::max(timeout.value_or(0), delay));
 }
 
-// How long replication may make no progress. It is shorter than Patience: it needs no election.
+// How long replication may make no progress. Unlike `GracePeriod`, it allows for no election.
 Micros ProgressLimit(const Simulation& sim, const Server& leader) {
     const NodeOptions& options = sim.options.node;
     const PartsPerMillion rate = std::clamp<PartsPerMillion>(leader.clock().rate(), 1, kRatioOne);
@@ -231,7 +231,7 @@ bool HasSlowDisk(const Simulation& sim, const Server& server) {
     return WriteTime(sim, server) > sim.options.node.election_timeout_max;
 }
 
-// ---- What happens ----
+// ---- Recording events ----
 
 void StallDetector::WatchRole(Simulation& sim, const Server& server, const RoleChanged& change,
                               EventId id) {
@@ -255,7 +255,7 @@ void StallDetector::WatchRole(Simulation& sim, const Server& server, const RoleC
     leader_since_ = sim.now;
     last_won_term_ = change.term;
 
-    // The place of the oldest of the last few is the one for this one.
+    // Overwrite the oldest element of the ring buffer.
     Micros& oldest = elected_at_[elected_ % kLeadersInARow];
     const Micros previous = elected_at_[(elected_ + kLeadersInARow - 1) % kLeadersInARow];
     if (reported_churn_ && (elected_ == 0 || sim.now - previous >= GracePeriod(sim)))
@@ -300,13 +300,13 @@ void StallDetector::WatchHeldBack(const Simulation& sim, const Server& server, I
     reported_held_back_ = false;
 }
 
-// ---- What does not ----
+// ---- Checking for stalls ----
 
 void StallDetector::CheckForStalls(Simulation& sim, Micros until) {
     while (next_check_at_ <= until) {
         sim.SetNow(next_check_at_);  // Nothing has happened since, and nothing has changed.
         next_check_at_ += kMinStallDuration;
-        // What waits for a person's hand may wait.
+        // Waiting for the user in a manual mode is not a stall.
         const bool by_hand =
             sim.options.clock == DriveMode::kManual || sim.options.delivery == DriveMode::kManual ||
             sim.options.persist == DriveMode::kManual || sim.options.requests == DriveMode::kManual;
@@ -382,7 +382,7 @@ void StallDetector::CheckCommitHeldBack(Simulation& sim) {
     if (committed >= held_index_) {
         held_back_.reset();
     } else if (!Runs(leader)) {
-        held_since_ = sim.now;  // A process that stands still is no fault of the rule.
+        held_since_ = sim.now;  // Time in which the leader is paused does not count.
     } else if (LastsTooLong(sim, held_since_, kMinStallDuration)) {
         reported_held_back_ = true;
         ReportStall(sim,
@@ -393,9 +393,9 @@ void StallDetector::CheckCommitHeldBack(Simulation& sim) {
 }
 
 void StallDetector::CheckLeaderIsolated(Simulation& sim, Micros grace_period) {
-    const Server* leader = nullptr;  // Of several, who heard a majority last.
+    const Server* leader = nullptr;  // Of several leaders, the last to hear a majority.
     Micros heard = 0;
-    bool changes = false;  // Members wait for their change.
+    bool changes = false;  // A membership change is uncommitted.
     for (const Server& one : sim.servers) {
         if (!Runs(one) || one.node().leading() == nullptr) continue;
         changes = changes || one.node().configuration_index() > one.node().commit_index();
@@ -404,7 +404,7 @@ void StallDetector::CheckLeaderIsolated(Simulation& sim, Micros grace_period) {
         leader = &one;
         heard = at;
     }
-    // One silence is one standstill.
+    // Report each period of isolation only once.
     if (leader == nullptr || heard <= reported_alone_at_) return;
     const auto first = std::find_if(sim.clients.requests().begin(), sim.clients.requests().end(),
                                     [](const Request& request) { return request.waiting(); });

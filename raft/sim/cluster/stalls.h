@@ -1,4 +1,4 @@
-// Standstills: times in which nothing wrong is done, but nothing gets done either.
+// Detects stalls (loss of liveness): periods in which the cluster is safe but makes no progress.
 #pragma once
 
 #include <array>
@@ -14,21 +14,20 @@ namespace raft::sim {
 
 struct Simulation;
 
-// The name under which one is asked for; it is none of the safety properties.
+// The property name for stalls, as in `expect violation`. It is not a safety property.
 inline constexpr const char* kLivenessName = "Liveness";
 
-// A cluster stands still when it has been left alone for longer than it may need to help itself
-// (its patience), and nobody leads, or something waits for a leader that hears no majority, or a
-// client or running follower that can reach a majority makes no progress. A few moments and counts
-// are kept as things happen; they are looked at when time has passed so far that one of them can
-// mean a standstill.
+// A cluster is stalled if it has been undisturbed for longer than its grace period and there is no
+// leader, or work waits on a leader that hears no majority, or a client or running follower that
+// can reach a majority makes no progress. The detector records a few timestamps and counters as
+// events occur, and examines them only when enough time has passed for a stall.
 //
-// Rule:   §3.9 (availability needs a leader that stays), §3.4 (elections), §3.6.2 (commitment).
+// Dissertation §3.9 (availability needs a stable leader), §3.4 (elections), §3.6.2 (commitment).
 
-// The least time without progress that counts as a standstill.
+// The shortest time without progress that counts as a stall.
 constexpr Micros kMinStallDuration = 2 * kSecond;
 
-// This many leaders within twice the patience are a standstill.
+// This many leaders within two grace periods count as a stall (leader churn).
 constexpr std::size_t kLeadersInARow = 5;
 
 // The longest that a write to this server's disk takes, including the write in progress.
@@ -39,10 +38,10 @@ constexpr std::size_t kLeadersInARow = 5;
 
 class StallDetector {
   public:
-    // The first hundred.
+    // The first 100 stalls reported.
     [[nodiscard]] const std::vector<StallEvent>& all() const { return stalls_; }
     [[nodiscard]] Micros next_check_at() const { return next_check_at_; }
-    // How many elections in a row nobody has won.
+    // The number of consecutive elections without a winner.
     [[nodiscard]] std::uint32_t elections() const { return elections_; }
 
     // The term of the most recent election that was won, and since when its winner has led without
@@ -50,26 +49,26 @@ class StallDetector {
     [[nodiscard]] Term last_won_term() const { return last_won_term_; }
     [[nodiscard]] Micros leader_since() const { return leader_since_; }
 
-    // Of standstills that were said: whether they go on.
+    // Whether a reported stall of each kind is still going on.
     [[nodiscard]] bool reported_no_leader() const { return reported_no_leader_; }
     [[nodiscard]] bool LeaderChurnContinues(const Simulation& sim) const;
     [[nodiscard]] bool StillHeldBack(const Server& leader) const;
     [[nodiscard]] bool StillStuck(const Server& leader) const;
     // The committed index that this server has been reported not to reach; 0 if there is none.
     [[nodiscard]] Index LagsBehind(NodeId follower) const;
-    // Whether the cluster has been left alone since then for longer than its patience.
+    // Whether a full grace period has passed since both `since` and the last disturbance.
     [[nodiscard]] bool ExceedsGracePeriod(const Simulation& sim, Micros since) const;
 
-    // Something was done to the cluster.
+    // Records an external action on the cluster, which restarts the grace period.
     void MarkDisturbed(Micros now) { disturbed_at_ = now; }
     void WatchRole(Simulation& sim, const Server& server, const RoleChanged& change, EventId id);
-    // A server stops or is cut off on purpose.
+    // Called when a server is deliberately stopped or cut off.
     void WatchFault(const Simulation& sim, const Server& server);
     void WatchCrash(const Simulation& sim, const Server& server);
     void WatchResume(const Simulation& sim, const Server& server);
-    // The leader may not commit this index, and needs an entry of its own term for it.
+    // Called when the leader cannot commit `index` until it has an entry of its own term.
     void WatchHeldBack(const Simulation& sim, const Server& server, Index index);
-    // Time is about to move on to `until`: notes what has stood still for too long by then.
+    // Called before time advances to `until`. Reports the stalls that are due by then.
     void CheckForStalls(Simulation& sim, Micros until);
 
   private:
@@ -87,8 +86,8 @@ class StallDetector {
         bool Advance(const Progress& progress, Index gap);
     };
 
-    // Whether what has been so since then is a standstill by now; if not, it is looked at again at
-    // the moment when it will be one.
+    // Returns whether a condition that has held since `since` is a stall by now. If not, schedules
+    // a check for the time at which it will be.
     bool LastsTooLong(const Simulation& sim, Micros since, Micros grace_period);
     void CheckNoLeader(Simulation& sim, Micros grace_period);
     void CheckCommitHeldBack(Simulation& sim);
@@ -102,31 +101,30 @@ class StallDetector {
                      EventId cause);
 
     std::vector<StallEvent> stalls_{};
-    // Nothing that is not known yet can be a standstill before this moment.
+    // No new stall can be due before this time.
     Micros next_check_at_ = kMinStallDuration;
-    // Something was done to the cluster last, and it has its time anew to get over that.
+    // The time of the last external action on the cluster.
     Micros disturbed_at_ = 0;
 
-    // No leader: since when, and the elections that nobody won, by their terms.
+    // No leader: when there last was one, and the failed elections since, counted by term.
     Micros led_until_ = 0;
     Term last_candidacy_ = 0;
     std::uint32_t elections_ = 0;
     bool reported_no_leader_ = false;
 
-    // Leaders that follow each other: when the last ones were elected, by their count modulo the
-    // size. A fault of one, or an election that was asked for, begins the count anew.
+    // Leader churn: a ring buffer of the latest election times. A leader fault or a requested
+    // election resets the count.
     std::array<Micros, kLeadersInARow> elected_at_{};
     std::uint32_t elected_ = 0;
     bool reported_churn_ = false;
 
-    // A leader that has no entry of its own term: since when that holds something back, and up to
-    // which index it does.
+    // A leader without an entry of its own term: the index it cannot commit, and since when.
     std::optional<NodeId> held_back_{};
     Index held_index_ = 0;
     Micros held_since_ = 0;
     bool reported_held_back_ = false;
 
-    // When it was said last that a leader hears no majority.
+    // When an isolated leader was last reported, or -1.
     Micros reported_alone_at_ = -1;
 
     Micros leader_since_ = 0;

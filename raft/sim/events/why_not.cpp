@@ -1,4 +1,4 @@
-// Follows a goal back through what it needs, and words what is missing.
+// Traces a goal back through its preconditions and describes the unmet ones.
 
 #include "raft/sim/events/why_not.h"
 
@@ -125,7 +125,7 @@ MsgId QuestionAbout(const Goal& goal) {
     RAFT_CHECK(false);
 }
 
-// Collects the needs of one goal. Obstacles go to the need that was named last.
+// Collects the preconditions of one goal. Each obstacle is added to the latest precondition.
 class WhyNotAnalyzer {
   public:
     WhyNotAnalyzer(const Cluster& cluster, History* history)
@@ -158,7 +158,7 @@ class WhyNotAnalyzer {
                 Joining(goal.server);
                 break;
         }
-        // Where terms keep rising, nothing else gets its time.
+        // While terms keep rising, nothing else has time to finish.
         const StallDetector& stalls = cluster_.simulation().stalls;
         // Elections that have not deposed the current leader are no reason.
         const bool restless = stalls.LeaderChurnContinues(cluster_.simulation()) ||
@@ -174,8 +174,7 @@ class WhyNotAnalyzer {
         return std::move(needs_);
     }
 
-    // Only by terms, votes and logs: a recording knows no timer, and nothing that a leader
-    // believes.
+    // Analyzes an imported trace by terms, votes and logs only: it has no timers or leader state.
     std::vector<Precondition> IntoRecording(const Goal& goal) {
         if (goal.kind == Goal::Kind::kVote) {
             RecordedVote(goal.server, goal.candidate);
@@ -238,7 +237,7 @@ class WhyNotAnalyzer {
         needs_.back().obstacles.push_back(std::move(what));
     }
     [[nodiscard]] bool Met() const { return needs_.back().obstacles.empty(); }
-    // For what goes without saying as long as it is so.
+    // Omits a precondition that is worth mentioning only when it is not met.
     void DropIfMet() {
         if (Met()) needs_.pop_back();
     }
@@ -391,7 +390,7 @@ class WhyNotAnalyzer {
 
     void Quality(NodeId from, NodeId to, bool votes) {
         const LinkSettings own = LinkOf(from, to);
-        // Asking again makes up for smaller losses, but three heartbeats in a row are soon lost.
+        // Retries make up for low loss rates, but even those soon lose three heartbeats in a row.
         if (const PartsPerMillion loss = own.loss.value_or(options_.loss);
             loss >= (staying_ ? kRatioOne / 50 : kRatioOne / 4)) {
             But({kLossy, from, to}, _("The link {a} – {b} loses {share} of its messages."),
@@ -454,7 +453,7 @@ class WhyNotAnalyzer {
                 ballot};
     }
 
-    // A copy of the voter takes the request, now.
+    // Sends the RequestVote to a copy of the voter and returns its decision.
     [[nodiscard]] VoteJudged Asked(NodeId voter, NodeId candidate, Term term, bool pre) const {
         if (!Works(voter)) return ByBallot(voter, candidate, term);
         Node copy = NodeOf(voter);
@@ -469,7 +468,7 @@ class WhyNotAnalyzer {
         return {};  // It is the candidate itself.
     }
 
-    // In a term to come: terms rise by themselves until nobody has voted.
+    // Asks for the vote in a future term, in which nobody has voted yet.
     [[nodiscard]] VoteJudged AskedLater(NodeId voter, NodeId candidate) const {
         return Asked(voter, candidate, cluster_.highest_term() + 1,
                      options_.node.prevote != PreVote::kOff);
@@ -501,7 +500,7 @@ class WhyNotAnalyzer {
                             options_.node.vote_needs_both) == VoteVerdict::kGranted;
     }
 
-    // Who is nearest to winning, of those that do not lead now.
+    // Returns the server most likely to win the next election.
     [[nodiscard]] NodeId Favourite() const {
         NodeId best{1};
         std::tuple<bool, bool, bool, bool, std::ptrdiff_t, Micros> best_rank{};
@@ -524,7 +523,7 @@ class WhyNotAnalyzer {
         return best;
     }
 
-    // The leader whose heartbeats keep its timer from firing.
+    // Returns the leader whose heartbeats keep resetting the election timer of `id`, if any.
     [[nodiscard]] std::optional<NodeId> Heard(NodeId id) const {
         const auto leader = NodeOf(id).leader();
         const bool beats = leader && Works(*leader) && NodeOf(*leader).leading() != nullptr &&
@@ -552,7 +551,7 @@ class WhyNotAnalyzer {
         const auto leader = RunningLeader(cluster_);
         Command add = ChangeMembers{change};
         if (!leader || NodeOf(*leader).JudgeChange(change) != ChangeVerdict::kAccepted) {
-            // It would be refused now: the other mends get their time first.
+            // The change would be rejected now, so schedule it after the other repairs.
             const Micros wait =
                 leader ? options_.node.election_timeout_max : 4 * options_.node.LongestWait();
             add = At{(cluster_.now() + wait) / kMillisecond * kMillisecond, add};
@@ -564,7 +563,7 @@ class WhyNotAnalyzer {
             {A(id), B(judge), {"members", PrintConfiguration(members)}}, {add});
     }
 
-    // `named`: it is this server that is wanted, and no other.
+    // `named` means that the goal requires this particular server to be elected.
     void Standing(NodeId id, bool named) {
         const Node& node = NodeOf(id);
         Needs(named ? _("{a} must stand for election.")
@@ -616,7 +615,7 @@ class WhyNotAnalyzer {
             if (needs_.back().obstacles.size() == before) willing.push_back(voter);
         }
         if (!Most(id, [&](NodeId voter) { return Contains(willing, voter); })) return;
-        // A fault that a majority can do without is no reason.
+        // Faults are not obstacles if a majority is available despite them.
         needs_.back().obstacles.clear();
         needs_.back().source = kNeedsVotes;
         if (!Works(id) || SlowDisk(id)) return DropIfMet();
@@ -695,7 +694,7 @@ class WhyNotAnalyzer {
         DiskOf(leader);
     }
 
-    // Who leads, `rather` if that one does; else what an election needs.
+    // Returns the leader, preferring `rather`. If there is none, explains the election.
     std::optional<NodeId> Leading(NodeId rather = {}) {
         const auto leader =
             Works(rather) && NodeOf(rather).leading() != nullptr ? rather : RunningLeader(cluster_);
@@ -729,7 +728,7 @@ class WhyNotAnalyzer {
         return true;
     }
 
-    // Where the leader hears no majority and others could: why they do not replace it.
+    // If the leader is cut off from a majority, explains why the others do not replace it.
     void Succession(NodeId leader) {
         const auto connected = [&](NodeId id) {
             return Most(id, [&](NodeId other) { return Talks(id, other); });
@@ -748,7 +747,7 @@ class WhyNotAnalyzer {
             {SetOption{.name = OptionName::kCheckQuorum, .on = true}});
     }
 
-    // A term gets there directly, or by way of one more server.
+    // Whether a term can travel from `from` to `to`, directly or through one other server.
     [[nodiscard]] bool Passes(NodeId from, NodeId to) const {
         return std::ranges::any_of(cluster_.servers(), [&](const Server& via) {
             return Reaches(from, via.id()) && Reaches(via.id(), to);
@@ -768,7 +767,7 @@ class WhyNotAnalyzer {
         });
     }
 
-    // `stable`: nothing else is wanted, so a server that is no member can be done without.
+    // `stable` means that a stable leader is the only goal, so a non-member may be crashed.
     void Staying(bool stable) {
         staying_ = true;
         const auto leads = RunningLeader(cluster_);
@@ -818,7 +817,8 @@ class WhyNotAnalyzer {
 
     // ---- Entries ----
 
-    // What is between a leader and the voters that have not `answered`, if too few are left.
+    // Reports what blocks the voters that have not `answered`, unless a majority remains without
+    // them.
     template <class Test>
     void Unreached(NodeId leader, bool writes, const Test& answered) {
         std::vector<NodeId> free;
@@ -910,7 +910,7 @@ class WhyNotAnalyzer {
             {A(id), B(leader), {"index", compacted}}, std::move(repairs));
     }
 
-    // It is no key that scenarios use, and no client whose answer somebody waits for.
+    // A write whose key no scenario uses and whose client nobody waits for.
     static Command AnyWrite() {
         return ClientCommand{
             .operation = {.key = "k", .value = "1"}, .as = ClientId{9}, .no_session = true};
@@ -927,7 +927,7 @@ class WhyNotAnalyzer {
         const auto& violations = cluster_.violations();
         if (cluster_.simulation().safety.committed().last_index() < index || violations.empty())
             return;
-        // Another write would fill the place, and bring nothing back.
+        // Another write would fill the index without restoring the lost entry.
         needs_.back().obstacles.back().repairs.clear();
         needs_.back().source = kNeedsDisks;
         But({kNoEntry, id, {}, index}, _("It was committed once, and is lost: {detail}."),
@@ -978,7 +978,7 @@ class WhyNotAnalyzer {
         Succession(leader);
     }
 
-    // A new leader neither answers reads nor changes members before that.
+    // A new leader must commit an entry of its term before it serves reads or changes membership.
     void FirstCommit(NodeId leader) {
         const Log& log = NodeOf(leader).log();
         if (log.last().term != NodeOf(leader).current_term()) return OwnEntry(leader);
@@ -1021,9 +1021,9 @@ class WhyNotAnalyzer {
                 {{"n", applied}, {"index", index}});
     }
 
-    // ---- Recordings ----
+    // ---- Imported traces ----
 
-    // Returns the term in which it asks, or would ask next.
+    // Returns the term in which `id` is campaigning, or would campaign next.
     Term RecordedStanding(NodeId id) {
         Running(id);
         Needs(_("{a} must be a candidate."), {A(id)}, kNeedsTimeout);
@@ -1129,7 +1129,7 @@ class WhyNotAnalyzer {
     }
 
     void Writing(const Request& request) {
-        // Who asks again finds the leader; who asks once is bound to that server.
+        // A client that retries finds the leader; one that does not is bound to its server.
         if (const auto asked = request.once ? request.server : RunningLeader(cluster_)) {
             for (const UnansweredRequest& pending : cluster_.server(*asked).pending()) {
                 if (pending.request == request.id) return Applying(*asked, pending.entry.index);
@@ -1206,7 +1206,7 @@ class WhyNotAnalyzer {
     const Network& network_ = cluster_.network();
     const ClusterOptions& options_ = cluster_.options();
     History* history_;
-    bool staying_ = false;  // What is asked is whether a leader stays.
+    bool staying_ = false;  // The question is whether a leader remains stable.
     bool own_disk_named_ = false;
     std::vector<Precondition> needs_{};
 };

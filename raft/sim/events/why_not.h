@@ -1,7 +1,7 @@
-// Why something has not happened: what would have to be true, and which part of that is not.
+// The "why not" analysis: lists the preconditions of a goal and what currently blocks each.
 //
-// No rule is written down a second time here. A vote is judged by a copy of the voter, a majority
-// by the configuration, a commit by JudgeCommit, a change of members by the leader.
+// It reuses the protocol's own decisions: a copy of the voter judges a vote, the configuration a
+// majority, `JudgeCommit` a commit, and the leader a membership change.
 #pragma once
 
 #include <cstdint>
@@ -16,20 +16,20 @@ namespace raft::sim {
 
 class History;
 
-// One thing that stands in the way.
+// One reason why a precondition is not met.
 struct Obstacle {
     enum class Kind : std::uint8_t {
         kDown,
         kPaused,
-        kCut,   // From `server` to `other`,
-        kHeld,  // and so are these.
+        kCut,   // The link from `server` to `other` is cut.
+        kHeld,  // Messages between `server` and `other` are held.
         kLossy,
         kSlow,
         kSlowDisk,   // A write of `server` takes longer than an election timeout.
         kRefuses,    // `server` would not vote for `other` now.
-        kOutside,    // `server` is no voter, or not even a member, in the eyes of `other`.
+        kOutside,    // `server` is not a voter in the configuration of `other`.
         kFollows,    // `server` hears the leader `other`.
-        kDisturbs,   // `server` stands for election against `other`.
+        kDisturbs,   // `server` disrupts the leader `other` with elections.
         kNewerTerm,  // `server` is in a later term than `other`.
         kReplaced,   // `server` acts as leader, but a later term has had one.
         kNoEntry,    // The log of `server` ends before `index`.
@@ -37,19 +37,20 @@ struct Obstacle {
         kBehind,     // `other` does not know that `server` holds `index`.
         kDiverged,   // `server` has committed another entry at `index` than the leader `other` has.
         kSnapshot,   // `other` is sending `server` a snapshot.
-        kNotAsked,   // No request, or change of members, is under way.
-        kSetting,    // An option, or a broken rule.
-        kTime,       // It passes by itself.
+        kNotAsked,   // No client request or membership change is in progress.
+        kSetting,    // An option or an injected bug.
+        kTime,       // Only time has to pass.
     };
     Kind kind = Kind::kTime;
     NodeId server{};
     NodeId other{};
     Index index = 0;
     LocalizedText text{};
-    std::vector<Command> repairs{};  // What takes it away; none where only time or other mends can.
+    // Commands that remove it; empty if only time or other repairs can.
+    std::vector<Command> repairs{};
 };
 
-// Something that has to be true. It is, if nothing stands in its way.
+// A condition that the goal requires. It is met if `obstacles` is empty.
 struct Precondition {
     LocalizedText text{};
     RuleCitation source{};
@@ -58,19 +59,21 @@ struct Precondition {
 
 struct WhyNotResult {
     LocalizedText question{};
-    Outcome refusal{};     // It cannot be asked here.
-    bool reached = false;  // Nothing is absent.
+    Outcome refusal{};     // Set if the question cannot be answered for this cluster.
+    bool reached = false;  // The goal already holds.
     std::vector<Precondition> needs{};
 };
 
-// With the history that the cluster stands in, the answer says since when a fault has been there.
+// Analyzes why `goal` does not hold. If `history` is given, faults are reported with their start
+// time.
 [[nodiscard]] WhyNotResult ExplainWhyNot(const Cluster& cluster, const Goal& goal,
                                          History* history = nullptr);
 
-// The question with the first obstacle that does not pass by itself.
+// Returns the question, followed by the first obstacle that has a repair and is not `kTime`, if
+// any.
 [[nodiscard]] LocalizedText SummarizeWhyNot(const WhyNotResult& absence);
 
-// "The rule. (paper §5.2 · dissertation §3.4)"
+// Appends the citation: "The rule. (paper §5.2 · dissertation §3.4)".
 [[nodiscard]] std::string AppendCitation(const std::string& rule, const RuleCitation& source,
                                          Language language);
 

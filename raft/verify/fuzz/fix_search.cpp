@@ -1,4 +1,4 @@
-// Trials of what might help, a few events at a time.
+// Runs the trials of the fix search, a bounded number of events at a time.
 
 #include "raft/verify/fuzz/fix_search.h"
 
@@ -19,8 +19,8 @@ bool HasObstacle(const WhyNotResult& absence, Obstacle::Kind kind) {
     });
 }
 
-// Crashing or restarting the leader and the servers that the answer names, and transferring
-// leadership to each voter.
+// Returns trials that crash or restart the leader and the servers named by obstacles, and that
+// transfer leadership to each voter.
 std::vector<std::vector<Command>> OperatorActions(const Cluster& cluster,
                                                   const WhyNotResult& absence) {
     // A new leader's no-op would fill a missing index, which is not what was asked for.
@@ -128,7 +128,8 @@ void FixSearch::Keep(SuggestedFix fix) {
     if (phase_ == Phase::kFewer) found_.pop_back();
     // Once waiting works, only what is much faster is of interest.
     if (phase_ == Phase::kWaiting) within_ = fix.after / 2;
-    // One transfer stands for all, and what adds to a known fix is no new one.
+    // Skip duplicates: all leadership transfers count as one fix, and so do supersets of a known
+    // fix.
     const bool known = std::ranges::any_of(found_, [&](const SuggestedFix& other) {
         if (other.actions.empty() || fix.actions.empty()) return other.actions == fix.actions;
         if (other.actions.back().Is<TransferLeadershipCommand>() &&

@@ -1,4 +1,4 @@
-// What would help: the fewest acts that lead to a goal, found by trying them on copies.
+// Searches for small sets of actions that reach a goal, by trying them on copies of the cluster.
 #pragma once
 
 #include <optional>
@@ -10,20 +10,20 @@
 namespace raft::sim {
 
 struct SuggestedFix {
-    std::vector<Command> actions{};  // All at once; none: waiting is enough.
-    Micros after = 0;                // Then the goal is reached this much later.
+    std::vector<Command> actions{};  // Executed together; empty if waiting is enough.
+    Micros after = 0;                // The time from then until the goal is reached.
 
-    // "heal S1 S4; restart S2", or "run 20ms".
+    // Formats the fix as commands: "heal S1 S4; restart S2", or "run 20ms".
     [[nodiscard]] std::string Text() const;
 };
 
-// It tries waiting; then each mend that the answer names, alone; then all of them together, and
-// leaves out one after the other as long as the goal is still reached. Last it tries what operators
-// do without a diagnosis: crash, restart, transfer leadership. A trial that violates a safety
-// property is never suggested.
+// An incremental search. It tries waiting; then each repair from the why-not analysis alone; then
+// all repairs together, removing one at a time while the goal is still reached. Finally it tries
+// generic operator actions: crash, restart and leadership transfer. Actions that lead to a safety
+// violation are never suggested.
 class FixSearch {
   public:
-    // REQUIRES: `absence` is the answer about this goal in this cluster.
+    // REQUIRES: `absence` is the result of `ExplainWhyNot` for this cluster and goal.
     FixSearch(const Cluster& cluster, const Goal& goal, const WhyNotResult& absence);
 
     // Simulates about this many events.
@@ -32,12 +32,12 @@ class FixSearch {
 
     [[nodiscard]] bool over() const { return phase_ == Phase::kOver; }
     [[nodiscard]] const std::vector<SuggestedFix>& found() const { return found_; }
-    // The sentence that stands above what was found.
+    // Returns the sentence shown above the list of fixes.
     [[nodiscard]] LocalizedText Summary() const;
 
   private:
     enum class Phase : std::uint8_t { kWaiting, kAlone, kTogether, kFewer, kOperator, kOver };
-    static constexpr EventId kEventsMax = 20'000'000;  // Of all trials: a second or two.
+    static constexpr EventId kEventsMax = 20'000'000;  // Over all trials; takes a second or two.
 
     void Try(const std::vector<Command>& actions);
     void AfterTrial(bool reached);
@@ -49,12 +49,12 @@ class FixSearch {
     Goal goal_;
     Micros within_;
     std::vector<Command> repairs_{};
-    // How many of them the answer names. The rest are drastic or slow, and tried only if needed.
+    // How many of `repairs_` come from the analysis. The rest are drastic or slow fallbacks.
     std::size_t named_ = 0;
     std::vector<std::vector<Command>> operations_{};  // The trials of kOperator.
     bool slow_disk_ = false;  // Waiting may work, but only once a slow disk has answered.
     Phase phase_ = Phase::kWaiting;
-    std::size_t next_ = 0;  // The mend to be tried alone, or the act to be left out.
+    std::size_t next_ = 0;  // Index of the next repair to try alone, or of the action to remove.
     EventId spent_ = 0;
     std::vector<SuggestedFix> found_{};
 
@@ -63,7 +63,7 @@ class FixSearch {
     std::vector<Command> tried_{};
 };
 
-// The whole answer for a terminal. REQUIRES: the search is over.
+// Formats the analysis and the fixes for a terminal. REQUIRES: `search.over()`.
 [[nodiscard]] std::string FormatWhyNotResult(const WhyNotResult& absence, const FixSearch& search,
                                              Language language);
 

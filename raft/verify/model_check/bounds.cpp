@@ -1,4 +1,4 @@
-// The names of the bounds, and where to look for the harm of each rule.
+// The table of bounds, and a small model for each injectable bug.
 #include "raft/verify/model_check/bounds.h"
 
 #include "raft/base/check.h"

@@ -1,4 +1,4 @@
-// How far a search goes: what may happen in one run, and how often.
+// The bounds of a model-checking run: which actions a trace may contain, and how many of each.
 #pragma once
 
 #include <cstdint>
@@ -15,8 +15,8 @@ namespace raft::sim {
 inline constexpr std::uint32_t kNoBound = 999;
 inline constexpr std::uint32_t kExploredServersMax = 7;
 
-// All count from where the search begins. Any message may be late, overtaken or lost, without a
-// bound: one that never arrives is lost.
+// Upper limits per trace, counted from the initial state; `kNoBound` means unlimited. Messages may
+// always be delayed, reordered or lost (a lost message is one that is never delivered).
 struct Bounds {
     std::uint32_t terms = 2;
     std::uint32_t timeouts = kNoBound;
@@ -28,39 +28,41 @@ struct Bounds {
     std::uint32_t retries = 0;
     std::uint32_t changes = 0;
     std::uint32_t waits = 0;
-    std::uint32_t in_flight = kNoBound;  // Where there are more, any of them are lost.
+    std::uint32_t in_flight = kNoBound;  // Any excess messages are lost.
     std::uint32_t steps = kNoBound;
 
     bool operator==(const Bounds&) const = default;
 };
 
+// Describes one field of `Bounds` for the command line and the UI.
 struct BoundRow {
-    const char* name;  // Of its flag.
+    const char* name;  // The name of its command-line flag.
     std::uint32_t Bounds::*bound;
-    MsgId counts;  // "new terms"
+    MsgId counts;  // What it counts, such as "new terms".
     std::uint32_t most;
 };
 [[nodiscard]] std::span<const BoundRow> BoundRows();
 
-// "new terms ≤ 2, crashes ≤ 1; no commands, reads".
+// Formats the bounds, for example "new terms ≤ 2, crashes ≤ 1; no commands, reads".
 [[nodiscard]] std::string BoundsText(const Bounds& bounds, Language language);
 
-// For a search from the middle of a run: a little of all that can matter under these options.
+// Returns small default bounds for a search that starts in the middle of a run with `options`.
 [[nodiscard]] Bounds BoundsFrom(const NodeOptions& options);
-// As few as an election needs, but two at least.
+// Returns a reduced `in_flight` bound: the fewest messages that an election needs, but at least 2.
 [[nodiscard]] constexpr std::uint32_t FewInFlight(std::size_t servers) {
     return servers > 5 ? 3 : 2;
 }
 
-// A cluster to begin with, and its bounds.
+// The initial cluster and the bounds of a search.
 struct SearchCase {
     std::uint32_t servers = 3;
-    std::vector<std::string> settings{};  // What stands behind `set`.
+    std::vector<std::string> settings{};  // Arguments of `set` commands.
     Bounds bounds{};
 };
-// A small case in which the first of these rules matters. It says where to look, not what is found.
+// Returns a small model in which the first injected bug of `broken` can take effect, or a default
+// model if there is none.
 [[nodiscard]] SearchCase CaseFor(const Rules& broken);
-// The lines of a script that make its cluster.
+// Returns the script lines that create the model's cluster and inject the bugs of `broken`.
 [[nodiscard]] std::vector<std::string> SetUpLines(const SearchCase& one, const Rules& broken);
 
 [[nodiscard]] std::vector<Rule> BrokenOf(const Rules& rules);

@@ -1,4 +1,4 @@
-// Which sentences tell a step, and where the broken rule and the right one part.
+// Selects the sentences for each step, and finds where the buggy and bug-free clusters diverge.
 #include "raft/verify/model_check/counterexample.h"
 
 #include <algorithm>
@@ -26,7 +26,7 @@ const One* InsideEvent(const Event& event) {
     return inside == nullptr ? nullptr : std::get_if<One>(inside);
 }
 
-// How well it sums a step up; 0: it is left out.
+// Ranks how well `event` summarizes its step; 0 means that it is omitted.
 int RankInStep(const Event& event) {
     if (std::holds_alternative<CommandEvent>(event.body) ||
         std::holds_alternative<StallEvent>(event.body) ||
@@ -61,7 +61,7 @@ int RankInStep(const Event& event) {
     return ImportanceOf(event) == EventImportance::kDetail ? 0 : 2;
 }
 
-// What no event says of a move; empty where they say it all.
+// Describes the part of a move that no event reports; empty if there is none.
 LocalizedText PrefaceOf(const Move& move, const Cluster& cluster) {
     const NodeId server{move.server + 1U};
     if (move.torn)
@@ -81,7 +81,7 @@ LocalizedText PrefaceOf(const Move& move, const Cluster& cluster) {
                       {{"leaps", LocalizedText(leaps)}});
 }
 
-// The broken cluster, and the mended one for as long as both do the same.
+// Replays a trace on the buggy cluster and, until they diverge, on a bug-free copy.
 class SideBySide {
   public:
     explicit SideBySide(const InHand& hand)
@@ -130,7 +130,7 @@ class SideBySide {
     }
 
   private:
-    // The first event of one cluster that the other did not have; null: there is none.
+    // Returns the first event of `one` that `other` did not have, or null.
     [[nodiscard]] const Event* FirstOnlyIn(const Cluster& one, const Cluster& other,
                                            bool timers) const {
         for (const Event& event : one.events()) {
@@ -152,7 +152,7 @@ class SideBySide {
         mended_.ClearEvents();
         const Outcome refused = DoLines(mended_, step.lines);
         const Event* const right = FirstOnlyIn(mended_, broken_, true);
-        // A verdict is set against a verdict, not against the timer that was restarted on its way.
+        // Compare a verdict with a verdict, not with the timer reset that accompanied it.
         const bool verdict = right != nullptr && InsideEvent<AppendJudged>(*right) != nullptr;
         const Event* const wrong = FirstOnlyIn(broken_, mended_, !verdict);
         if (wrong != nullptr && (right == nullptr || wrong->at <= right->at))
@@ -166,7 +166,7 @@ class SideBySide {
             step.wrong = _("The command went into the log without a serial number.");
             step.right = _("It had one, in a session, by which a repetition is known.");
         }
-        // What differs on a disk alone shows later; that step is marked, too.
+        // A difference on disk takes effect only later, so keep comparing and mark that step too.
         const bool on_disk = wrong != nullptr && std::holds_alternative<PersistEvent>(wrong->body);
         disks_differ_ = disks_differ_ || on_disk;
         parted_ = step.parts() && !on_disk;

@@ -1,5 +1,7 @@
-// A run that a search has found, in the story's sentences, with the step where a broken rule first
-// decides otherwise. That step is tried, not known: a mended cluster goes the same way beside it.
+// Describes a trace found by the model checker, as text or as a script.
+//
+// The step at which an injected bug first takes effect is found by replaying the trace on a
+// bug-free copy of the cluster and comparing the events.
 #pragma once
 
 #include <string>
@@ -12,9 +14,10 @@ namespace raft::sim {
 struct Counterexample {
     struct Step {
         ScriptLines lines{};
-        std::vector<LocalizedText> told{};  // All that matters of it,
-        LocalizedText gist{};               // and the one sentence for its page.
-        // Where the two clusters part: what only the broken one did, and only the mended one.
+        std::vector<LocalizedText> told{};  // All relevant events of the step.
+        LocalizedText gist{};               // The sentence shown during playback.
+        // Where the clusters diverge: what only the buggy cluster did (`wrong`), and what only the
+        // bug-free one did (`right`). Both are empty in other steps.
         LocalizedText wrong{};
         LocalizedText right{};
 
@@ -23,18 +26,18 @@ struct Counterexample {
     Rules broken{};
     ScriptLines before{};
     std::vector<Step> steps{};
-    std::vector<LocalizedText> outcome{};  // The harm, if any was done.
-    ScriptLines expected{};                // Lines that check it.
-    ScriptLines after{};                   // These let the cluster run by itself again.
+    std::vector<LocalizedText> outcome{};  // Descriptions of the violations, if any.
+    ScriptLines expected{};                // Script lines that assert the violations.
+    ScriptLines after{};                   // Script lines that resume automatic operation.
 
-    // Its commands; `with_texts`, a page for each step, in all languages.
+    // Returns the trace as a script. `with_texts` adds a `say` line per step, in all languages.
     [[nodiscard]] ScriptLines Lines(bool with_texts) const;
-    // For a terminal: numbered steps, a sentence a line.
+    // Formats the trace for a terminal: numbered steps, one sentence per line.
     [[nodiscard]] std::string Text(Language language) const;
 };
 
 [[nodiscard]] Counterexample CounterexampleOf(const InHand& hand, const Witness& run);
-// Two more steps follow those of the stem: into the cycle, and once around it.
+// Describes a lasso: the steps of its stem, one step into the cycle, and one step around it.
 [[nodiscard]] Counterexample CounterexampleOf(const InHand& hand, const Lasso& lasso);
 
 }  // namespace raft::sim

@@ -1,4 +1,4 @@
-// Every move that one state allows, and the state that it leads to: where a search spends its time.
+// Successor generation: every enabled move of a state. This is the model checker's hot path.
 #include <algorithm>
 #include <array>
 #include <span>
@@ -31,7 +31,7 @@ class StateSpace::Expansion {
     Expansion(const StateSpace& space, const std::uint32_t* row, const Arrival& arrival,
               Successors& out)
         : space_(space), row_(row), last_move_(arrival.move), out_(out) {
-        // Where states are cut short or left out, the other order may not be there.
+        // Pruning is unsound if states are truncated or skipped: the other order may be missing.
         const bool whole =
             bounds_.in_flight == kNoBound && space.sought_.kind != Sought::Kind::kProgress;
         if (whole && space.reductions_.one_order && arrival.before != kNone &&
@@ -57,7 +57,7 @@ class StateSpace::Expansion {
   private:
     using enum Move::Kind;
 
-    // Three bits for each kind of move; of deliveries the doubled ones count.
+    // The bounds counter has three bits per move kind. Deliveries count only if duplicated.
     static constexpr std::uint32_t One(Move::Kind kind) {
         return 1U << (3 * static_cast<unsigned>(kind));
     }
@@ -126,7 +126,8 @@ class StateSpace::Expansion {
     }
 
     // Move pruning: the parent tried this move before the one that led here, and the two commute.
-    // So the same state follows an elder sibling, and by induction on their numbers none is missed.
+    // So the same state follows an earlier sibling, and by induction on state numbers none is
+    // missed.
     [[nodiscard]] bool IsMetOtherwise(const Move& move, const Effect& effect) const {
         const auto turn = [](const Move& one) {
             return one.kind == kDeliver ? one.number : kNone / 2 + one.server;
@@ -134,12 +135,12 @@ class StateSpace::Expansion {
         if (last_effect_ == nullptr || move.server == last_move_.server ||
             turn(move) > turn(last_move_))
             return false;
-        // The record minds the order, and so do the numbers of commands and reads.
+        // The safety record and the numbering of commands and reads depend on the order.
         if (effect.deeds != kNone && last_effect_->deeds != kNone) return false;
         return !Touches(move, effect, last_move_) && !Touches(last_move_, *last_effect_, move);
     }
 
-    // Whether it can matter to the move of another server that this one was made before.
+    // Whether executing `move` first can affect `other`, which is a move of another server.
     [[nodiscard]] bool Touches(const Move& move, const Effect& effect, const Move& other) const {
         const bool sends_there = (effect.receivers >> other.server & 1) != 0;
         if (sends_there && (other.torn || other.kind == kCrash)) return true;
@@ -167,7 +168,7 @@ class StateSpace::Expansion {
         Finish(all);
     }
 
-    // Null if there is none, or none is known.
+    // Returns null if the move has no effect or on a cache miss.
     const Effect* EffectOf(std::uint32_t state, const Move& move) {
         const Unknown asked{Unknown::Kind::kEffect, state, 0, move};
         const Effect* const effect = space_.effects_.Find(space_.KeyOf(asked));
@@ -182,14 +183,14 @@ class StateSpace::Expansion {
         return verdict;
     }
 
-    // ---- The next row is made where it will stay ----
+    // ---- Building the successor in place in the output buffer ----
 
     void EnsureCapacity(std::size_t length) {
         if (out_.rows.size() < out_.used + length) out_.rows.resize(2 * (out_.used + length));
         next_ = &out_.rows[out_.used];
     }
 
-    // All but its messages.
+    // Starts the successor as a copy of the current state without its messages.
     void Begin(std::uint32_t cost) {
         EnsureCapacity(row_[0]);
         next_[kSpent] = row_[kSpent] + cost;
@@ -219,14 +220,14 @@ class StateSpace::Expansion {
         }
     }
 
-    // Those that are still in flight, and those that were sent.
+    // Adds the messages that remain in flight and those just sent.
     void PutMessages(const Move& move) {
         // As in the simulation, a crash loses what is on its way to the server.
         const std::uint32_t crashed = move.torn || move.kind == kCrash ? move.server : kNone;
         const std::uint32_t taken = move.kind == kDeliver && !move.doubled ? move.number : kNone;
         const auto stays = [&](std::uint32_t message) {
             const MessageFacts& facts = space_.message_facts_[message];
-            // Without branches, which nothing could predict.
+            // Branch-free, because these conditions are unpredictable.
             const int dead = int{ages_[facts.to] >= facts.receiver_age} &
                              int{ages_[facts.from] >= facts.sender_age};
             return static_cast<std::uint32_t>(
@@ -245,7 +246,7 @@ class StateSpace::Expansion {
         next_[0] = length;
     }
 
-    // In its place among those of a row this long, unless it is there. Returns the new length.
+    // Inserts `message` in order into a row of `length`, unless present. Returns the new length.
     std::uint32_t Insert(std::uint32_t message, std::uint32_t length) {
         EnsureCapacity(length + 1);
         std::uint32_t position = length;
@@ -274,7 +275,7 @@ class StateSpace::Expansion {
         KeepEachChoice(head_, move, sought);
     }
 
-    // More messages than may be in flight: one state for each choice of those that stay.
+    // The `in_flight` bound is exceeded: emits one successor per subset of surviving messages.
     void KeepEachChoice(std::size_t from, const Move& move, bool sought) {
         if (chosen_.size() == head_ + bounds_.in_flight) {
             chosen_[0] = head_ + bounds_.in_flight;
@@ -305,8 +306,8 @@ class StateSpace::Expansion {
     const Effect* last_effect_ = nullptr;  // Null: nothing is pruned.
     Successors& out_;
     std::uint32_t* next_ = nullptr;
-    std::array<std::uint64_t, kExploredServersMax> ages_{};     // Of its servers.
-    std::array<const Effect*, kExploredServersMax> effects_{};  // That lead there: `senders_`.
+    std::array<std::uint64_t, kExploredServersMax> ages_{};  // The ages of the successor's servers.
+    std::array<const Effect*, kExploredServersMax> effects_{};  // The first `senders_` are valid.
     std::size_t senders_ = 0;
     Harms harms_ = 0;
     Rows crowded_{};

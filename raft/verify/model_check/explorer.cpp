@@ -1,4 +1,4 @@
-// A piece of work: expand blocks side by side, sift their successors shard by shard, queue the new.
+// One search slice: expand blocks in parallel, deduplicate per hash shard, enqueue the new states.
 #include "raft/verify/model_check/explorer.h"
 
 #include <algorithm>
@@ -6,7 +6,7 @@
 
 namespace raft::sim {
 
-// The other order of two moves may lead through a state that another shard has taken.
+// Sharding disables move pruning: the other order may pass through a state of another shard.
 static Reductions ReductionsFor(SearchShard part, Reductions reductions) {
     reductions.one_order = reductions.one_order && part.count == 1;
     return reductions;
@@ -53,7 +53,7 @@ void Explorer::Begin(Task& task, const Block& block) {
         task.parents.push_back({row});
 }
 
-// To be called again while it leaves something unknown.
+// Must be called again after `Learn` if it reports cache misses.
 void Explorer::Expand(Task& task) const {
     const auto& all = task.successors.all;
     task.successors.unknown.clear();
@@ -85,7 +85,7 @@ void Explorer::Sift(std::size_t shard, std::size_t tasks) {
     }
 }
 
-// In the order of parents and of their moves, on which the pruning of moves counts.
+// Enqueues in the order of parents and their moves; move pruning relies on that order.
 void Explorer::Collect(const Task& task) {
     std::vector<std::uint8_t> fresh(task.successors.all.size());
     for (const auto& candidates : task.by_shard) {
@@ -105,7 +105,7 @@ void Explorer::Collect(const Task& task) {
         std::span(task.block->rows).size_bytes() + std::span(task.block->arrivals).size_bytes();
 }
 
-// Neighbours stay together: their futures have most in common.
+// Each shard keeps a contiguous range, because adjacent states share the most successors.
 void Explorer::KeepOwnPart() {
     if (part_.count == 1 || waiting_.size() / 2 < part_.count) return;
     std::deque<Block> all = std::exchange(waiting_, {});
@@ -129,7 +129,7 @@ void Explorer::WorkOff(std::size_t blocks, const ForEachTask& for_each) {
         Begin(tasks_[i], waiting_[i]);
         Expand(tasks_[i]);
     });
-    // As if one block came after the other, so that their number changes nothing.
+    // Resolve cache misses in block order, so that the result does not depend on `blocks`.
     std::size_t done = 0;
     for (; done < blocks; ++done) {
         Task& task = tasks_[done];
@@ -155,7 +155,7 @@ Explorer::Status Explorer::Work(std::size_t blocks, const ForEachTask& for_each)
     std::size_t left = 0;
     while (left < std::min(blocks, waiting_.size()) && waiting_[left].depth == depth_) ++left;
     most_blocks_ = std::max(most_blocks_, left);
-    // Alone, a few at a time: their successors then stay in the processor's cache.
+    // On a single thread, small batches keep the successors in the CPU cache.
     constexpr std::size_t kFew = 4;
     while (left > 0) {
         const std::size_t now = for_each ? left : std::min(left, kFew);
@@ -175,11 +175,11 @@ Explorer::Status Explorer::Work(std::size_t blocks, const ForEachTask& for_each)
 }
 
 std::uint64_t Explorer::bytes() const {
-    // A tenth more than their contents: what the allocator adds.
+    // Adds 10% for allocator overhead.
     std::uint64_t bytes =
         (std::uint64_t{states()} * sizeof(Origin) + waiting_bytes_) / 10 * 11 + space_.bytes();
     for (const auto& shard : met_) bytes += shard.bytes();
-    // What follows the states of a block, counted generously.
+    // A generous estimate for the successor buffers.
     return bytes + most_blocks_ * kBlockStates * 2000;
 }
 

@@ -1,7 +1,8 @@
-// Breadth-first search through all runs of a small cluster: the first that is found is a shortest.
+// The model checker's breadth-first search, which finds a shortest trace to the target.
 //
-// Of a state that was met only its fingerprint and its parent are kept, as in TLC. The work is done
-// in pieces, whose tasks the caller may give to threads; what is found depends on neither.
+// As in TLC, only the fingerprint and the parent of a visited state are stored. The search is
+// incremental and can use several threads; its result does not depend on the slicing or the
+// threads.
 #pragma once
 
 #include <array>
@@ -15,14 +16,16 @@
 
 namespace raft::sim {
 
-// Calls `task` with every number below `count`, in any order or at the same time, and waits.
+// A parallel for loop: calls `task(i)` for every i < `count`, in any order, and waits for all
+// calls.
 using ForEachTask =
     std::function<void(std::size_t count, const std::function<void(std::size_t)>& task)>;
 
-// One of several searches that never talk. All begin alike; from the first depth with enough states
-// each follows only its part of them. Runs meet again, so many states are in several shards.
+// One of several independent searches. All explore the same states up to the first depth with a
+// large enough frontier, and then each continues with its part of it. Traces converge, so many
+// states are visited by more than one shard.
 struct SearchShard {
-    std::uint64_t number = 0;  // Below `count`.
+    std::uint64_t number = 0;  // Less than `count`.
     std::uint64_t count = 1;
 };
 
@@ -31,27 +34,27 @@ class Explorer {
     enum class Status : std::uint8_t {
         kSearching,
         kFound,
-        kNone,  // Every run within the bounds was tried.
-        kFull,  // The memory is used up.
+        kNone,  // The bounded state space is exhausted, and the target was not reached.
+        kFull,  // The memory limit was reached.
     };
 
-    // `memory` is in bytes, counted after each piece. REQUIRES: as for StateSpace, and no bound is
-    // above the `most` of its row.
+    // `memory` is a limit in bytes, checked after each call of `Work`. REQUIRES: as for
+    // `StateSpace`, and no bound exceeds the maximum in `BoundRows()`.
     Explorer(const Cluster& start, const Bounds& bounds, const Sought& sought, std::uint64_t memory,
              Reductions reductions = {}, SearchShard part = {});
 
-    // One piece: this many blocks of 256 states.
+    // Expands up to `blocks` blocks of 256 frontier states, and returns the new status.
     Status Work(std::size_t blocks, const ForEachTask& for_each = nullptr);
 
     [[nodiscard]] Status status() const { return status_; }
-    // The distinct ones met so far. They are numbered from 0, the nearest first.
+    // The number of distinct states visited. States are numbered from 0 in breadth-first order.
     [[nodiscard]] std::uint32_t states() const {
         return static_cast<std::uint32_t>(origins_.size());
     }
-    // Every run of up to this many steps has been tried in vain.
+    // No trace of up to this many steps reaches the target.
     [[nodiscard]] std::uint32_t depth() const { return depth_; }
     [[nodiscard]] std::uint64_t bytes() const;
-    // A shortest run to that state. What was found is the last one.
+    // Returns a shortest trace to `state`. After `kFound`, the target is state `states() - 1`.
     [[nodiscard]] std::vector<Move> WayTo(std::uint32_t state) const;
     [[nodiscard]] const StateSpace& space() const { return space_; }
 
@@ -61,18 +64,18 @@ class Explorer {
 
     struct Origin {
         std::uint32_t parent = 0;
-        std::uint32_t choice = 0;  // Which of its successors.
+        std::uint32_t choice = 0;  // Index among the parent's successors.
     };
-    // States of one depth that wait, with numbers from `first` on.
+    // Frontier states of one depth, numbered consecutively from `first`.
     struct Block {
         std::uint32_t depth = 0;
         std::uint32_t first = 0;
         std::vector<StateSpace::Arrival> arrivals{};
         StateSpace::Rows rows{};
     };
-    // The work on one block.
+    // The expansion of one block.
     struct Task {
-        // Its successors are those from `first` to before `last`, once it is `done`.
+        // Once `done` is set, the parent's successors have the indexes [`first`, `last`).
         struct Parent {
             const std::uint32_t* row = nullptr;
             std::uint32_t first = 0;
@@ -86,14 +89,15 @@ class Explorer {
         const Block* block = nullptr;
         std::vector<Parent> parents{};
         StateSpace::Successors successors{};
-        std::array<std::vector<Candidate>, kShards> by_shard{};  // After Sift, the new ones.
+        // After `Sift`: only unvisited ones.
+        std::array<std::vector<Candidate>, kShards> by_shard{};
         std::optional<Origin> found{};
     };
 
     static std::size_t ShardOf(std::uint64_t print) {
         return static_cast<std::size_t>(print >> 56U) % kShards;
     }
-    // The first that wait. REQUIRES: they are of one depth.
+    // Expands the first `blocks` blocks of the frontier. REQUIRES: they have the same depth.
     void WorkOff(std::size_t blocks, const ForEachTask& for_each);
     static void Begin(Task& task, const Block& block);
     void Expand(Task& task) const;
@@ -106,7 +110,7 @@ class Explorer {
     StateSpace space_;
     std::uint32_t steps_max_;
     std::uint64_t memory_;
-    SearchShard part_;  // One of one, once the rest has been left to others.
+    SearchShard part_;  // Reset to a single shard once the frontier has been split.
     Status status_ = Status::kSearching;
     std::uint32_t depth_ = 0;
     std::array<PrintTable<std::monostate>, kShards> met_{};
@@ -114,7 +118,7 @@ class Explorer {
     std::deque<Block> waiting_{};
     std::uint64_t waiting_bytes_ = 0;
     std::vector<Task> tasks_{};
-    std::size_t most_blocks_ = 0;  // Of one piece.
+    std::size_t most_blocks_ = 0;  // The most blocks expanded by one call of `Work`.
 };
 
 }  // namespace raft::sim

@@ -1,11 +1,11 @@
-// Field by field. What has no order is summed, so that other names give no other order.
+// Hashes state field by field. Sets are summed, so that permuting ids cannot change their order.
 #include "raft/verify/model_check/fingerprint.h"
 
 #include <algorithm>
 
 namespace raft {
 
-// No rule tells ages apart that are beyond all timeouts.
+// Ages beyond all timeouts are equivalent, so they are capped.
 static Micros AgeOn(const Node& node, Micros moment) {
     return std::min(node.clock() - moment,
                     std::max(node.options().election_timeout_min, node.options().QuorumTimeout()));
@@ -77,10 +77,10 @@ void Fingerprint::Put(const Message& message) {
     }
 }
 
-// Left out, since the election timer may fire at any time: election_timeout_, election_elapsed_,
-// fixed_timeout_, random_. As the same in every state: initial_. As told by the log's base:
-// snapshot_. As empty between two inputs: ready_, hard_state_unsaved_, first_unsaved_,
-// snapshot_unsaved_. As deciding nothing: last_write_number_, slice_, slice_first_.
+// Omitted because the election timer may fire at any time: election_timeout_, election_elapsed_,
+// fixed_timeout_, random_. Equal in all states: initial_. Implied by the log's base: snapshot_.
+// Empty between inputs: ready_, hard_state_unsaved_, first_unsaved_, snapshot_unsaved_. Without
+// effect on behavior: last_write_number_, slice_, slice_first_.
 void Fingerprint::Put(const Node& node) {
     Add(node.id_, node.current_term_, node.voted_for_, node.log_, node.commit_index_,
         node.last_applied_, node.last_applying_, node.saved_index_, node.pending_writes_.size(),
@@ -94,13 +94,13 @@ void Fingerprint::Put(const Node& node) {
     }
     if (LooksAtClocks(node.options_))
         Add(AgeOn(node, node.leader_heard_at_), AgeOn(node, node.restarted_at_));
-    // A follower's lease is counted from a moment that has travelled in messages.
+    // A follower lease starts at a timestamp that is carried in messages.
     if (node.options_.lease != 0) Add(node.clock_, node.started_at_);
     Add(LeftOn(node, node.lease_until_), LeftOn(node, node.shortened_leases_until_));
     if (const Leader* leader = node.leading()) PutLeader(node, *leader);
 }
 
-// Left out, since only events and pictures tell of them: votes, held_back, removed_lease_holder.
+// Omitted because only events and views use them: votes, held_back, removed_lease_holder.
 void Fingerprint::PutLeader(const Node& node, const Leader& leader) {
     std::uint64_t others = 0;
     for (const Progress& progress : leader.progress) {

@@ -1,7 +1,7 @@
-// What tells two states apart, as 64 bits: all that can decide anything later, and nothing else.
+// A 64-bit hash of exactly the state that can affect future behavior.
 //
-// Whoever gives a Node or the SafetyMonitor more to remember adds it here, or a search takes
-// different states for one. tests/lint asks for it.
+// Every new field of `Node` or `SafetyMonitor` must be added to the fingerprint, or the model
+// checker will treat different states as equal. tests/lint checks this for `Node`.
 #pragma once
 
 #include <array>
@@ -15,19 +15,20 @@
 
 namespace raft {
 
-// One to one; every bit of the result depends on all of `x` (the last step of SplitMix64).
+// The SplitMix64 finalizer: a bijection in which every output bit depends on all of `x`.
 [[nodiscard]] constexpr std::uint64_t Scrambled(std::uint64_t x) {
     x = (x ^ (x >> 30U)) * 0xBF58476D1CE4E5B9U;
     x = (x ^ (x >> 27U)) * 0x94D049BB133111EBU;
     return x ^ (x >> 31U);
 }
 
-// Whether any rule but the timers themselves looks at a clock under these options.
+// Returns whether any rule other than the timers reads a clock (CheckQuorum, PreVote or leases).
 [[nodiscard]] bool LooksAtClocks(const NodeOptions& options);
 
 class Fingerprint {
   public:
-    // The number under which each server is taken down, by its own. Higher ones keep theirs.
+    // A permutation of server ids for symmetry reduction: id i is hashed as element i. Ids above 7
+    // are unchanged.
     using Renaming = std::array<std::uint8_t, 8>;
     static constexpr Renaming kOwnNames{0, 1, 2, 3, 4, 5, 6, 7};
 

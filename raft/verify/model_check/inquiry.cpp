@@ -1,4 +1,4 @@
-// What is searched for a question, and what may be said of the result.
+// Builds queries, drives the search and words its result.
 #include "raft/verify/model_check/inquiry.h"
 
 #include <algorithm>
@@ -42,7 +42,8 @@ Query QueryOfText(std::string_view text, const Cluster& here) {
     }
     Query query{.cluster = here, .bounds = BoundsFrom(here.options().node), .narrows = true};
     if (!words.empty()) query.sought = text;
-    // Heartbeats multiply the states of a larger cluster. What asks for progress needs them.
+    // Heartbeats multiply the states of larger clusters, but targets that need progress require
+    // them.
     const auto sought = ReadSought(query.sought, here);
     const bool of_loss = std::holds_alternative<Sought>(sought) &&
                          std::get<Sought>(sought).kind != Sought::Kind::kFacts;

@@ -1,4 +1,5 @@
-// "Can this happen?", from the question to the answer in words: for window, drive and `explore`.
+// A complete model-checking job, from the query to the worded result. Used by the model checker
+// dialog, `drive` and `explore`.
 #pragma once
 
 #include <cstdint>
@@ -14,45 +15,48 @@ namespace raft::sim {
 
 struct Query {
     Cluster cluster{};
-    ScriptLines set_up{};              // Done on it first.
-    std::string sought = "violation";  // For ReadSought.
+    ScriptLines set_up{};              // Executed on `cluster` before the search.
+    std::string sought = "violation";  // The target, in the syntax of `ReadSought`.
     Bounds bounds{};
     std::uint64_t memory = std::uint64_t{256} << 20U;
-    bool narrows = false;  // If there are too many states, again with few messages in flight.
-    bool cycles = false;   // A cycle without progress is harm, too.
-    SearchShard shard{};   // Not together with `narrows`.
+    bool narrows = false;  // If memory runs out, retry with a small `in_flight` bound.
+    bool cycles = false;   // Also search for cycles without progress (liveness violations).
+    SearchShard shard{};   // Cannot be combined with `narrows`.
 };
 
-// Whether a new cluster comes to harm.
+// Returns the query whether a new cluster with the bugs of `broken` can reach a violation.
 [[nodiscard]] Query QueryOfCase(const SearchCase& one, const Rules& broken);
-// What stands behind `explore`: a condition, to be reached from here; or "break G2" or "mend G2",
-// the small case of that rule, without it or with it.
+// Builds a query from the argument of `explore`: either a condition to be reached from `here`, or
+// "break G2" or "mend G2", which check that rule's small model with or without the bug.
 [[nodiscard]] Query QueryOfText(std::string_view text, const Cluster& here);
 
+// Runs one query incrementally, and confirms a trace by replaying it in the simulator.
 class Inquiry {
   public:
     enum class Answer : std::uint8_t {
         kSearching,
         kYes,
-        kNo,         // Within the bounds, and with no omissions.
-        kUndecided,  // Stopped, out of memory, or not found by a search with omissions.
+        kNo,  // Unreachable within the bounds, and the model has no omissions.
+        // Cancelled, out of memory, not confirmed by replay, or not found in a model with
+        // omissions.
+        kUndecided,
         kRefused,
     };
 
     explicit Inquiry(Query query);
 
-    // One piece, as in Explorer::Work.
+    // Does one slice of the search (see `Explorer::Work`) and returns the current answer.
     Answer Work(std::size_t blocks, const ForEachTask& for_each = nullptr);
     void Cancel();
 
     [[nodiscard]] const Query& query() const { return query_; }
     [[nodiscard]] Answer answer() const { return answer_; }
-    // One sentence: how far it has come, the answer, or why there is none.
+    // Returns one sentence: the progress so far, the answer, or why there is no answer.
     [[nodiscard]] LocalizedText Headline() const;
-    // What was searched, and within which bounds.
+    // Returns lines that state the initial state, the bounds and the omissions of the search.
     [[nodiscard]] std::vector<std::string> SmallPrint(Language language) const;
     [[nodiscard]] const std::optional<Counterexample>& found() const { return found_; }
-    // What the cluster has and the search does not model. Complete once the search has ended.
+    // The parts of the cluster that are not modeled. Complete once the search has ended.
     [[nodiscard]] const std::vector<Omission>& omissions() const { return omissions_; }
     [[nodiscard]] std::uint32_t states() const { return states_; }
     [[nodiscard]] std::uint32_t depth() const { return depth_; }
@@ -74,14 +78,14 @@ class Inquiry {
     std::optional<Counterexample> found_{};
     std::vector<Omission> omissions_{};
     bool headline_names_omissions_ = false;
-    std::size_t waiting_requests_ = 0;  // That the search models.
+    std::size_t waiting_requests_ = 0;  // Pending client requests included in the model.
     std::uint32_t states_ = 0;
     std::uint32_t depth_ = 0;
-    std::uint32_t cycles_tried_ = 0;             // From this many states.
-    std::optional<std::uint32_t> wide_depth_{};  // How far it came before it narrowed.
+    std::uint32_t cycles_tried_ = 0;             // States checked for a cycle so far.
+    std::optional<std::uint32_t> wide_depth_{};  // Depth reached before `in_flight` was reduced.
 };
 
-// "yes", "no", "undecided": for programs.
+// Returns "yes", "no" or "undecided", for machine-readable output.
 [[nodiscard]] const char* WordOfAnswer(Inquiry::Answer answer);
 
 }  // namespace raft::sim

@@ -1,4 +1,4 @@
-// Leaving a cluster alone in every way, and looking for a period in what it does.
+// Runs a state under several fair schedules and looks for periodic behavior.
 #include "raft/verify/model_check/lasso.h"
 
 #include <algorithm>
@@ -11,7 +11,7 @@ namespace raft::sim {
 
 namespace {
 
-// `order` gives each server its place among timeouts that are spread over their range.
+// `order` ranks the servers' election timeouts, which are spread evenly over their range.
 ScriptLines CalmLines(const Cluster& cluster, std::uint32_t down,
                       const std::vector<Micros>& order) {
     const NodeOptions& options = cluster.options().node;
@@ -54,7 +54,7 @@ std::uint64_t PhaseOfCycle(const Cluster& cluster) {
     return print.value();
 }
 
-// Fills in the cycle. False: there is none, or it is that of a healthy cluster.
+// Fills in the cycle of `lasso`. Returns false if there is none or the cluster is healthy.
 bool FindPeriod(Cluster cluster, Lasso& lasso) {
     constexpr std::size_t kMoments = 6000;
     std::vector<std::uint64_t> phases;

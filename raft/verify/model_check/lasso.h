@@ -1,8 +1,8 @@
-// The harm of a rule that guards progress: a shortest way into a cycle that repeats.
+// Liveness counterexamples: a shortest trace (the stem) into a cycle without progress.
 //
-// Where any message may be lost, no protocol makes progress. So from each state, nearest first, the
-// cluster is left alone: nothing is lost, at most one server is down, and nothing is random. A
-// cycle counts if the same cluster with all its rules gets on.
+// No protocol makes progress if every message may be lost. So from each state, in breadth-first
+// order, the cluster is run under fair conditions: no message loss, at most one server down, and no
+// randomness. A cycle counts only if the same cluster without injected bugs makes progress.
 #pragma once
 
 #include <cstdint>
@@ -12,28 +12,28 @@
 
 namespace raft::sim {
 
-// A cycle was seen to come round this often: the same roles, votes, timers and messages, while
-// terms and logs may grow.
+// How many repetitions establish a cycle. Roles, votes, timers and messages must repeat; terms and
+// logs may grow.
 inline constexpr std::size_t kLassoRounds = 10;
 
-// For how long a cluster is left alone to see whether it gets on.
+// Returns how long a cluster is run to see whether it makes progress.
 [[nodiscard]] inline Micros PatienceOf(const Cluster& cluster) {
     return 20 * cluster.options().node.election_timeout_max;
 }
 
 struct Lasso {
     Witness stem;
-    ScriptLines calm{};  // These leave it alone.
-    Micros lead_in = 0;  // From there to where the cycle begins.
+    ScriptLines calm{};  // Script lines that establish the fair conditions.
+    Micros lead_in = 0;  // Time from the end of the stem to the start of the cycle.
     Micros period = 0;
-    Term terms = 0;  // That go by in each round.
+    Term terms = 0;  // The increase in term per period.
 };
 
-// Whether one begins at this state of the explorer.
+// Returns a lasso whose stem ends in `state`, or nullopt if none is found.
 [[nodiscard]] std::optional<Lasso> LassoAt(const Cluster& start, const Explorer& explorer,
                                            std::uint32_t state);
 
-// The same cluster with no rule broken.
+// Returns `cluster` with all injected bugs removed.
 [[nodiscard]] Cluster Mended(Cluster cluster);
 
 }  // namespace raft::sim

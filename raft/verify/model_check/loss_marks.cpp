@@ -1,4 +1,4 @@
-// A search that runs out of memory or leaves something out proves nothing, and moves no mark.
+// Computes the risk marks. A search that is inconclusive (memory, omissions) moves no mark.
 #include "raft/verify/model_check/loss_marks.h"
 
 #include <algorithm>
@@ -10,7 +10,7 @@
 
 namespace raft::sim {
 
-// No heartbeats: what they would send again, a new leader sends, too.
+// Heartbeats are omitted: a new leader also sends whatever they would resend.
 Bounds LossMarks::SavingBounds(const Cluster& cluster) {
     return {.commands = 1, .waits = LooksAtClocks(cluster.options().node) ? 2U : 0U};
 }

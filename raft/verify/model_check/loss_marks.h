@@ -1,4 +1,4 @@
-// Two marks on the curve of "when was it lost?" that chance cannot set, but a search can.
+// Model-checks two points on the risk-over-time curve that random rollouts cannot establish.
 #pragma once
 
 #include <map>
@@ -13,23 +13,26 @@ namespace raft::sim {
 
 class LossMarks {
   public:
-    // Of the runs that the first mark is about. Without a bound it would stand at the beginning.
+    // The trace length for `can_be_lost`. Without a bound, that mark would be at the start of the
+    // run.
     static constexpr std::uint32_t kSteps = 6;
 
-    // One piece. True: nothing is left. REQUIRES: a finished curve of Hazard::kViolation.
+    // Does one slice of work and returns true when finished. REQUIRES: `moments` is a complete
+    // curve for safety violations.
     bool Work(const std::map<Micros, RiskSample>& moments);
 
-    // From this moment on a run to a violation is known: a random one, or one of kSteps steps.
+    // From this time on, a trace to a violation is known: a rollout, or one of at most `kSteps`
+    // steps.
     [[nodiscard]] std::optional<Micros> can_be_lost() const { return can_be_lost_; }
-    // From this one on, no run within SavingBounds commits another entry without a violation.
+    // From this time on, no trace within `SavingBounds` commits another entry without a violation.
     [[nodiscard]] std::optional<Micros> cannot_be_saved() const { return cannot_be_saved_; }
     [[nodiscard]] static Bounds SavingBounds(const Cluster& cluster);
 
   private:
-    // Each mark walks back in time for as long as a search bears it out.
+    // The mark being computed. Each mark moves back in time for as long as a search confirms it.
     enum class Walk : std::uint8_t { kLost, kSaved, kOver };
 
-    // Nothing while it searches.
+    // Returns whether the current mark holds at `moment`, or nullopt while the search is running.
     std::optional<bool> Bears(const RiskSample& moment);
 
     Walk walk_ = Walk::kLost;

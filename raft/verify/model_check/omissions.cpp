@@ -64,7 +64,7 @@ bool NeedsUnfinishedWork(const Cluster& cluster, const Cluster& start, const Sta
     });
 }
 
-// At time 0 all timers begin together, and leaps of the clocks are a bound like any other.
+// At time 0 all timers start together, and clock jumps are an ordinary bound.
 bool HasRunningTimer(const Cluster& cluster) {
     const NodeOptions& options = cluster.options().node;
     return std::ranges::any_of(cluster.servers(), [&](const Server& server) {

@@ -1,4 +1,5 @@
-// What a cluster has that a search does not model. While there is any, "not found" proves nothing.
+// The parts of a cluster that the model checker does not model. If there are any, a search that
+// finds nothing proves nothing.
 //
 // docs/exploring.md lists every part of a cluster's state and how a search treats it.
 #pragma once
@@ -10,12 +11,13 @@
 namespace raft::sim {
 
 struct Omission {
-    const char* name;  // For programs: "load".
+    const char* name;  // Machine-readable, such as "load".
     MsgId text;        // Completes "the search leaves out ...".
 };
 
-// What can lead `cluster` to states that `space` lacks, in a fixed order. `start` is `cluster`
-// after TakeInHand, and `space` begins there. The list can grow while the search goes on.
+// Returns, in a fixed order, what can lead `cluster` to states outside `space`. `start` is
+// `cluster` after `TakeInHand`, and is the initial state of `space`. The list can grow during the
+// search.
 [[nodiscard]] std::vector<Omission> OmissionsOf(const Cluster& cluster, const Cluster& start,
                                                 const StateSpace& space);
 

@@ -1,4 +1,4 @@
-// A hash table for keys that are fingerprints: open addressing, and nothing is ever taken out.
+// An insert-only hash table with open addressing, keyed by 64-bit fingerprints.
 #pragma once
 
 #include <cstddef>
@@ -11,12 +11,12 @@ namespace raft::sim {
 template <class Value>
 class PrintTable {
   public:
-    // Null if it is not there. Good until the next Add.
+    // Returns null if the key is absent. The pointer is valid until the next `Add`.
     [[nodiscard]] const Value* Find(std::uint64_t print) const {
         const Cell& cell = cells_[PlaceOf(KeyOf(print))];
         return cell.key == 0 ? nullptr : &cell.value;
     }
-    // False: it was there, and stays as it was.
+    // Returns false, and keeps the old value, if the key is already present.
     bool Add(std::uint64_t print, const Value& value = {}) {
         Cell& cell = cells_[PlaceOf(KeyOf(print))];
         if (cell.key != 0) return false;
@@ -24,11 +24,11 @@ class PrintTable {
         if (++size_ > cells_.size() / 4 * 3) Grow();
         return true;
     }
-    // Memory is slow, but can fetch many places at a time.
+    // Prefetches the key's slot, so that the cache misses of several lookups overlap.
     void Prefetch(std::uint64_t print) const {
         __builtin_prefetch(&cells_[static_cast<std::size_t>(print) & mask_]);
     }
-    // What it takes, or will take once it has grown if that is near.
+    // Memory use in bytes; doubled if the table is about to grow.
     [[nodiscard]] std::uint64_t bytes() const {
         return std::uint64_t{cells_.size()} * sizeof(Cell) *
                (size_ > cells_.size() / 32 * 23 ? 2 : 1);
@@ -36,7 +36,7 @@ class PrintTable {
 
   private:
     struct Cell {
-        std::uint64_t key = 0;  // 0: free.
+        std::uint64_t key = 0;  // 0 marks an empty cell.
         [[no_unique_address]] Value value{};
     };
 

@@ -1,5 +1,5 @@
-// Step, persist, send and apply, as in raft/sim/cluster/server_stages.cpp, but without time or
-// events.
+// Step, persist, send and apply, as in raft/sim/cluster/server_stages.cpp, but without simulated
+// time or cluster events.
 #include "raft/verify/model_check/replica.h"
 
 #include <algorithm>
@@ -325,7 +325,7 @@ void Replica::AnswerReads(Deeds& deeds) {
     });
 }
 
-// Between moves the disk has the node's log, and the machine what follows from that.
+// Between moves, the disk and the state machine follow from the node's log, so they are not hashed.
 void Replica::AddTo(Fingerprint& print) const {
     print.Add(node_, up_, disk_.durable().hard.vote, last_put_, pending_.size());
     for (const EntryId entry : pending_) print.Add(entry);

@@ -1,4 +1,5 @@
-// One server as a search sees it: the protocol's own Node, which takes one input whole in a move.
+// The model of one server: the real `Node` with its disk and state machine. It handles each input
+// atomically, in one move.
 #pragma once
 
 #include <cstdint>
@@ -13,37 +14,40 @@
 
 namespace raft::sim {
 
-// One step of a run.
+// One transition of the model, that is, one step of a trace.
 struct Move {
     enum class Kind : std::uint8_t {
-        kDeliver,  // The message `number`.
+        kDeliver,  // Delivers message `number`.
         kTimeout,
         kHeartbeat,
-        kCommand,  // The run's `number`-th, from 0.
-        kRetry,    // Of the first command.
-        kRead,     // The run's `number`-th.
-        kChange,   // To the voters whose bits are set in `number`.
-        kCrash,    // And a restart at once: to be down for long is to lose messages.
-        kWait,     // Time passes for all. Two bits of `number` a server say how much: LeapOf.
-        kRestart,  // Of a server that was down at the beginning.
-        kRequest,  // Workload::waiting()[number] reaches the server.
+        kCommand,  // Proposes the trace's command `number`, counted from 0.
+        kRetry,    // Retries the first command.
+        kRead,     // Starts the trace's read `number`.
+        kChange,   // Changes the membership to the voters in the bit mask `number`.
+        kCrash,    // Crashes and restarts at once; downtime is modeled as message loss.
+        kWait,     // Advances all clocks. `number` has two bits per server; see `LeapOf`.
+        kRestart,  // Restarts a server that was down in the initial state.
+        kRequest,  // Delivers `Workload::waiting()[number]` to the server.
     };
     Kind kind = Kind::kDeliver;
     std::uint8_t server = 0;  // S1 is 0.
-    bool torn = false;        // The server sends what need not wait, and crashes before its write.
-    bool doubled = false;     // A copy of the message stays in flight.
+    bool torn = false;     // Sends what need not wait for the disk, then crashes before the write.
+    bool doubled = false;  // A copy of the message stays in flight.
     std::uint32_t number = 0;
 };
 
-// At any time, which allows more than clocks do. But leases count on it that whoever has just heard
-// a leader does not stand itself.
+// Returns whether the election timer may fire. The model allows that at any time, which
+// over-approximates real clocks, except that with leases a server that has just heard from a leader
+// must not campaign.
 [[nodiscard]] bool TimerCanFire(const Node& node);
-// How far a clock goes in a wait. Bit 0: it is the fastest that the drift bound allows, else the
-// slowest. Bit 1: the wait is as long as a follower's lease, else as an election timeout.
+// Returns how far a clock advances in a `kWait` move. Bit 0 selects the fastest clock within the
+// drift bound (otherwise the slowest). Bit 1 selects a follower lease as the duration (otherwise an
+// election timeout).
 [[nodiscard]] Micros LeapOf(const NodeOptions& options, std::uint32_t bits);
-// What this leader is asked for, to get to these voters; nothing if no single change does that.
+// Returns the change that takes `leader` to the voters in the bit mask `voters`, or nullopt if no
+// single change does.
 [[nodiscard]] std::optional<MembershipChange> ChangeTo(const Node& leader, std::uint32_t voters);
-// The boldest one that the options allow.
+// Returns the most aggressive read mode that `options` allow.
 [[nodiscard]] ReadMode ReadModeUnder(const NodeOptions& options);
 
 // A client request that is unanswered or in flight when the search begins.
@@ -51,38 +55,39 @@ struct WaitingRequest {
     Request request{};
     // Set if it only arrives at this server. Otherwise its client retries, at any server.
     std::optional<NodeId> only_to{};
-    std::uint8_t arrivals = 1;  // How often a server may accept it without spending a retry.
-    // A bit for each position in Workload::waiting(). If any is set, its client sends it only once
-    // one of those requests is answered.
+    std::uint8_t arrivals = 1;  // How often it may be accepted without counting as a retry.
+    // A bit mask of positions in `Workload::waiting()`. If nonzero, the client sends this request
+    // only after one of those is answered.
     std::uint8_t after = 0;
-    Index oldest_state = 0;  // Of a read: an answer from before this index may be stale.
+    Index oldest_state = 0;  // For reads: an answer from before this index may be stale.
 };
 
 inline constexpr std::size_t kWaitingRequestsMax = 8;
 
-// What clients ask for in a search: the requests that wait at its beginning, and new ones. Each new
-// request has a new client, and all have a new key.
+// The client requests of a search: those pending in the initial state, and new ones. Each new
+// request has its own client, and they use fresh keys.
 class Workload {
   public:
-    // REQUIRES: `start` comes from TakeInHand.
+    // REQUIRES: `start` comes from `TakeInHand`.
     Workload(const Cluster& start, const Bounds& bounds);
 
-    // A put; but where retries are allowed the first one counts, which shows if it is done twice.
+    // Returns a put. If retries are allowed, command 0 is an increment instead, which reveals
+    // duplicate execution.
     [[nodiscard]] raft::Command CommandAt(std::uint32_t number) const;
     [[nodiscard]] ClientId ReaderAt(std::uint32_t number) const;
     [[nodiscard]] const std::string& key() const { return key_; }
-    // Whether anything can contradict what a writer is told.
+    // Whether replies to writes must be tracked, because a read or a retry could contradict them.
     [[nodiscard]] bool watched() const { return bounds_.reads + bounds_.retries > 0; }
 
-    // At most kWaitingRequestsMax. Requests of a running load and local reads are not among them.
+    // At most `kWaitingRequestsMax`. Excludes local reads and the requests of a running load.
     [[nodiscard]] const std::vector<WaitingRequest>& waiting() const { return waiting_; }
-    // Whether more requests wait than that.
+    // Whether pending requests were left out because of that limit.
     [[nodiscard]] bool truncated() const { return truncated_; }
-    // The first position of this request in waiting(); nothing if it is not there.
+    // Returns the first position of request `id` in `waiting()`, or nullopt.
     [[nodiscard]] std::optional<std::uint8_t> PositionOf(RequestId id) const;
-    // The same, but only if its client has another request to send once this one is answered.
+    // Like `PositionOf`, but nullopt unless another request of the client waits for this one.
     [[nodiscard]] std::optional<std::uint8_t> BlockingPositionOf(RequestId id) const;
-    // The highest number of a request from before the search; 0 if there is none.
+    // The highest request id from before the search, or 0 if there is none.
     [[nodiscard]] RequestId last_request() const { return last_request_; }
 
   private:
@@ -92,38 +97,40 @@ class Workload {
 
     Bounds bounds_;
     bool sessions_;
-    std::uint32_t clients_ = 0;  // That were there before.
+    std::uint32_t clients_ = 0;  // Clients that existed before the search.
     std::string key_ = "x";
     std::vector<WaitingRequest> waiting_{};
     bool truncated_ = false;
     RequestId last_request_ = 0;
 };
 
-// What a server did in one move, as far as others can tell.
+// The externally visible output of one server in one move.
 struct Deeds {
     std::vector<Message> sent{};
-    std::vector<raft::Event> events{};     // That the safety monitor cares for.
-    std::vector<Index> early{};            // Applied, and not committed.
-    Index written = 0;                     // A client was told that the put at this index is done.
-    std::optional<std::string> counted{};  // What the client that counts was told.
-    std::optional<std::uint32_t> asked{};  // This read began.
-    std::vector<std::pair<std::uint32_t, Index>> read{};  // These saw the put at that index.
-    bool ahead = false;             // Something got out before the move's first write was done.
+    std::vector<raft::Event> events{};     // Those relevant to the safety monitor.
+    std::vector<Index> early{};            // Indexes applied before they were committed.
+    Index written = 0;                     // The index of a put that was acknowledged, or 0.
+    std::optional<std::string> counted{};  // The result returned for the increment.
+    std::optional<std::uint32_t> asked{};  // The number of the read that started.
+    // Answered reads: the read's number, and the index of the put that it saw.
+    std::vector<std::pair<std::uint32_t, Index>> read{};
+    bool ahead = false;             // Output was visible before the move's first write finished.
     bool changed_by_write = false;  // A finished write changed its role or commit index.
-    // About Workload::waiting():
+    // The remaining fields refer to `Workload::waiting()`.
     std::optional<std::uint32_t> arrived{};  // This request reached the server.
     std::uint8_t answered = 0;               // A bit for each blocking request that was answered.
     bool expired = false;                    // A blocking request found its session expired.
     bool stale = false;                      // A read was answered from before its oldest_state.
 };
 
+// A copyable server state on which moves are executed.
 class Replica {
   public:
-    // REQUIRES: it rests, and no timer is due.
+    // REQUIRES: `server` is idle, and none of its timers is due.
     Replica(const Server& server, const Cluster& cluster, const Workload& workload);
 
-    // `message` is that of a kDeliver. A torn move ends right before its crash. What the server
-    // cannot do now changes nothing.
+    // Executes `move`; `message` is used only by `kDeliver`. A torn move stops just before its
+    // crash. A move that is not enabled changes nothing.
     [[nodiscard]] Deeds Take(const Move& move, const Message* message, const Workload& workload);
     void Restart();
 
@@ -133,7 +140,7 @@ class Replica {
 
   private:
     struct OpenRead {
-        std::uint64_t id = 0;  // The node's number for it.
+        std::uint64_t id = 0;  // The id passed to `Node::Read`.
         std::optional<Index> index{};
         Index oldest_state = 0;  // As in WaitingRequest.
     };
@@ -158,8 +165,8 @@ class Replica {
     bool fails_at_step_down_;
     std::uint32_t sessions_max_;
     Index apply_until_;
-    Index last_put_ = 0;              // Of the workload's, the last that was applied.
-    std::vector<EntryId> pending_{};  // Commands whose clients wait here.
+    Index last_put_ = 0;              // Index of the last applied put of the workload.
+    std::vector<EntryId> pending_{};  // Entries whose clients wait for a reply from this server.
     std::vector<BlockingEntry> blocking_{};
     std::vector<OpenRead> reads_{};
 };

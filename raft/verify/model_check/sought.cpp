@@ -1,4 +1,4 @@
-// Questions are read, and answered from what each server adds.
+// Parses target predicates and evaluates them from per-server contributions.
 #include "raft/verify/model_check/sought.h"
 
 #include <algorithm>
@@ -19,7 +19,7 @@ bool IsLogItem(const Entry& entry, const LogItem& item) {
     return entry.term == item.term && (!item.entry || PrintEntry(entry) == PrintEntry(*item.entry));
 }
 
-// Whether this server makes the fact true. Nothing for facts that no single server's state decides.
+// Returns whether this server makes `fact` true, or nullopt if no single server's state decides it.
 std::optional<bool> BearsOut(const Fact& fact, const Node& node, bool up) {
     using enum Fact::Kind;
     const bool meant = fact.server == node.id();
@@ -59,7 +59,7 @@ std::optional<bool> BearsOut(const Fact& fact, const Node& node, bool up) {
     }
 }
 
-// The committed one, else that of the most up-to-date log that reaches so far.
+// Targets the committed entry at `index`, or else that of the most up-to-date log that has one.
 std::variant<Sought, LocalizedText> LossOfEntry(Index index, const Cluster& cluster) {
     const Log* best = nullptr;
     for (const Server& server : cluster.servers()) {

@@ -1,4 +1,5 @@
-// What a search looks for: "two leaders", "entry 2 lost", "S5 leads", or a condition of `expect`.
+// The target predicate of a search: "two leaders", "entry 2 lost", "S5 leads", or a condition of
+// `expect`.
 #pragma once
 
 #include <cstdint>
@@ -11,7 +12,7 @@
 
 namespace raft::sim {
 
-// A bit for each Property.
+// A bit mask with one bit per `Property`.
 using Harms = std::uint8_t;
 inline constexpr Harms kAnyHarm = (1U << kProperties) - 1;
 [[nodiscard]] constexpr Harms HarmOf(Property property) {
@@ -21,25 +22,27 @@ inline constexpr Harms kAnyHarm = (1U << kProperties) - 1;
 
 struct Sought {
     enum class Kind : std::uint8_t {
-        kHarm,      // One of `harms` is violated.
-        kFacts,     // All `facts` hold.
-        kLost,      // No log has `entry` any more, or a server has committed another in its place.
-        kProgress,  // A server commits `entry.index`, and nothing was violated on the way.
+        kHarm,   // One of the properties in `harms` is violated.
+        kFacts,  // All `facts` hold.
+        kLost,   // No log contains `entry`, or a server has committed another entry at its index.
+        kProgress,  // A server commits `entry.index` without any violation on the way.
     };
     Kind kind = Kind::kHarm;
     Harms harms = kAnyHarm;
     std::vector<Fact> facts{};
     EntryId entry{};
 
-    // What one server adds to the answer, as bits: so it is asked once for each of its states.
+    // Returns one server's contribution to the predicate as a bit mask, which can be cached per
+    // server state. `Holds` combines the masks of all servers with the violated properties.
     [[nodiscard]] std::uint32_t ShareOf(const Node& node, bool up) const;
     [[nodiscard]] bool Holds(std::span<const std::uint32_t> shares, Harms done) const;
-    // The same, by the cluster's own monitors and conditions.
+    // Evaluates the predicate on a simulated cluster, using its own monitors and conditions.
     [[nodiscard]] bool HoldsIn(const Cluster& cluster) const;
     [[nodiscard]] bool Mentions(NodeId server) const;
 };
 
-// What the text asks of this cluster, or one sentence on why it cannot be searched for.
+// Parses `text` as a target for `cluster`. Returns an error message if it is invalid or
+// unsupported.
 [[nodiscard]] std::variant<Sought, LocalizedText> ReadSought(std::string_view text,
                                                              const Cluster& cluster);
 

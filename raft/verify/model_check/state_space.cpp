@@ -1,4 +1,4 @@
-// Numbering the parts, and asking the protocol and the safety monitor about each, once.
+// Interns state components, and caches the protocol's and the safety monitor's results for them.
 #include "raft/verify/model_check/state_space.h"
 
 #include <algorithm>
@@ -12,7 +12,7 @@ std::uint64_t AgeOfRole(Term term, Role role) {
     return 3 * term + (role == Role::kCandidate ? 0 : role == Role::kLeader ? 1 : 2);
 }
 
-// As if there were no other servers than these.
+// Passes `event` to `monitor` as if `node` and `other` were the only servers.
 void ShowMonitor(SafetyMonitor& monitor, const raft::Event& event, const Node& node,
                  const Node* other = nullptr) {
     std::array<const Node*, kExploredServersMax> nodes{};
@@ -51,8 +51,8 @@ StateSpace::StateSpace(const Cluster& start, const Bounds& bounds, Sought sought
     first_[0] = static_cast<std::uint32_t>(first_.size());
 }
 
-// Any group of renamings would be right that the question does not notice. Those pay that leave the
-// servers as they are at the beginning.
+// Any permutation group under which the target is invariant is sound. The useful permutations are
+// those that leave the initial server states unchanged.
 void StateSpace::FindRenamings(const Cluster& start) {
     constexpr std::uint8_t kRenamedMax = 5;
     const auto print_under = [&](const Fingerprint::Renaming& names) {
@@ -134,7 +134,7 @@ std::uint32_t StateSpace::NumberOf(const Record& record) {
     return number;
 }
 
-// A made-up message, and the answer to it, can be for a server that is not there.
+// An injected message, or the reply to it, can be addressed to a server that does not exist.
 bool StateSpace::IsInside(const Message& message) const {
     return Number(message.to) >= 1 && Number(message.to) <= servers_;
 }
@@ -143,21 +143,22 @@ StateSpace::MessageFacts StateSpace::FactsOf(const Message& message) const {
     MessageFacts facts{.to = static_cast<std::uint8_t>(Number(message.to) - 1)};
     const Rules& rules = options_.rules;
     const bool terms_count = !rules.Broken(Rule::kIgnoreStaleReplies);
-    // Under CheckQuorum even its refusal is a sign of life.
+    // With CheckQuorum, even the rejection of a stale AppendEntries shows that its sender is alive.
     const bool old_appends_count = rules.Broken(Rule::kRejectStaleLeader) || options_.check_quorum;
     if (!reductions_.dead_messages || !terms_count || Number(message.from) - 1 >= servers_)
         return facts;
     facts.from = static_cast<std::uint8_t>(Number(message.from) - 1);
     const MessageType type = TypeOf(message);
     if (type == MessageType::kRequestVoteReply) {
-        // A refusal tells nothing but its term: a lost election is not given up.
+        // A rejection carries only its term: a candidate does not give up a lost election.
         const bool granted = std::get<RequestVoteReply>(message.body).granted;
         facts.receiver_age = AgeOfRole(message.term, granted ? Role::kLeader : Role::kCandidate);
     } else if (type == MessageType::kAppendEntriesReply) {
         facts.receiver_age = AgeOfRole(message.term, Role::kFollower);
     } else if (type == MessageType::kRequestVote ||
                (type == MessageType::kAppendEntries && !old_appends_count)) {
-        // An old request is refused, and so its sender learns a term; unless it is in the last one.
+        // Rejecting a stale request tells its sender a newer term, unless it is already in the last
+        // term.
         facts.receiver_age = AgeOfRole(message.term + 1, Role::kCandidate);
         facts.sender_age = AgeOfRole(last_term_, Role::kCandidate);
     }
@@ -211,8 +212,8 @@ StateSpace::Verdict StateSpace::RecordAfter(Record record, const Node& node, con
     if (deeds.stale && sought_.kind == Sought::Kind::kHarm)
         record.harms |= HarmOf(Property::kLinearizability);
 
-    // Linearizable in the order of the log: a read sees every put that was known when it began, and
-    // what is asked for twice is done once.
+    // Check linearizability in log order: a read must see every put that was observed before it
+    // began, and a retried command must execute once.
     bool linearizable = record.counted || deeds.counted.value_or("1") == "1";
     record.counted = record.counted || deeds.counted.has_value();
     if (deeds.asked) record.owed.at(*deeds.asked) = record.known;

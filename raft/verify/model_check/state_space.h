@@ -1,11 +1,12 @@
-// All states of a small cluster as rows of numbers, and what can follow each.
+// The model's state encoding and successor function.
 //
-// Millions of them are made of a few thousand parts: states of one server, messages, and records of
-// what was promised. Each part is kept once and numbered, and what the protocol or the safety
-// monitor makes of it is worked out once (Learn). The rest is looking up (Expand).
+// Millions of states share a few thousand components: server states, messages and safety records.
+// Each component is interned, and the protocol's or the safety monitor's result for it is computed
+// once (`Learn`). Generating successors (`Expand`) then takes only table lookups.
 //
-// A part has a fingerprint for every renaming of the servers. A state's is the least of the sums of
-// its parts', so states that differ by names alone are one, and no Node is ever renamed.
+// Symmetry reduction: each component has a fingerprint per permutation of the server ids. A state's
+// fingerprint is the minimum, over the permutations, of the sum of its components' fingerprints, so
+// symmetric states are merged without permuting any `Node`.
 #pragma once
 
 #include <array>
@@ -20,17 +21,18 @@
 
 namespace raft::sim {
 
-// What saves work, and changes no answer. Tests turn it off to show that.
+// State-space reductions. None changes the result; tests disable them to verify that.
 struct Reductions {
     bool symmetry = true;
-    bool dead_messages = true;  // One that can change nothing any more is lost at once.
-    bool one_order = true;      // Of two moves that commute, only one order is tried.
+    bool dead_messages = true;  // Drop messages that can no longer have an effect.
+    bool one_order = true;      // Try only one order of two commuting moves.
 };
 
 class StateSpace {
   public:
-    // A row: its own length, what is spent of the bounds, the record, each server, and the messages
-    // in flight in rising order. Two equal messages are one; to deliver it twice is to double it.
+    // Encoded states, concatenated. One state (a row) is: its length, the used part of the bounds,
+    // the safety record, one id per server, and the ids of the messages in flight in ascending
+    // order. Equal messages are merged, so delivering one twice counts as a duplication.
     using Rows = std::vector<std::uint32_t>;
 
     static constexpr std::uint32_t kNone = ~0U;
@@ -38,21 +40,21 @@ class StateSpace {
     // How a state was reached.
     struct Arrival {
         Move move{};
-        std::uint32_t before = kNone;  // The state of the server that moved; kNone: none did.
+        std::uint32_t before = kNone;  // The previous state of the server that moved, or `kNone`.
     };
     struct Successor {
         std::uint64_t print = 0;
         Arrival arrival{};
-        std::uint32_t row = 0;  // Where it begins in `rows`.
+        std::uint32_t row = 0;  // Offset in `Successors::rows`.
         bool sought = false;
     };
-    // Something that has not been worked out yet.
+    // A cache miss: a result that `Learn` must compute before a state can be expanded.
     struct Unknown {
         enum class Kind : std::uint8_t {
-            kEffect,        // Of `move` on the server's state `first`.
-            kRecord,        // What the deeds `second` make of the record `first`.
-            kCompleteness,  // Of the leader `second`, by the record `first`.
-            kMatching,      // Of the logs of two servers' states.
+            kEffect,        // The effect of `move` on server state `first`.
+            kRecord,        // The safety record `first` after the output `second`.
+            kCompleteness,  // Leader Completeness of server state `second`, given record `first`.
+            kMatching,      // Log Matching between two server states.
         };
         Kind kind = Kind::kEffect;
         std::uint32_t first = 0;
@@ -61,32 +63,32 @@ class StateSpace {
     };
     struct Successors {
         std::vector<Successor> all{};
-        Rows rows{};  // Longer than what is `used`.
+        Rows rows{};  // Only the first `used` elements are valid.
         std::size_t used = 0;
         std::vector<Unknown> unknown{};
     };
 
-    // Where the states met so far touch something that is not modelled: see omissions.h.
+    // Signs of unmodeled behavior in the states visited so far; see `OmissionsOf`.
     struct Observed {
-        bool equal_messages = false;    // Two were in flight at the beginning, and count as one.
+        bool equal_messages = false;    // Two equal initial messages were merged.
         bool changed_by_write = false;  // As in Deeds.
         bool expired = false;           // As in Deeds.
         Index uncompacted = 0;          // The most applied entries that a server had in its log.
     };
 
-    // REQUIRES: the cluster was taken in hand (raft/verify/model_check/witness.h).
+    // REQUIRES: `start` comes from `TakeInHand`.
     StateSpace(const Cluster& start, const Bounds& bounds, Sought sought, Reductions reductions);
 
     [[nodiscard]] const Rows& first() const { return first_; }
     [[nodiscard]] std::uint64_t PrintOf(const std::uint32_t* row) const;
-    // Adds all that can follow the row, always in the same order; or, if it returns false, what is
-    // unknown instead. Many threads may call it at a time, while nobody calls Learn.
-    // Left out is what also follows a state that a breadth-first search has met before this one.
+    // Appends the successors of `row` to `out` in a deterministic order. On a cache miss, appends
+    // only to `out.unknown` and returns false. May omit successors that also follow a state earlier
+    // in breadth-first order. Thread-safe as long as `Learn` is not running.
     bool Expand(const std::uint32_t* row, const Arrival& arrival, Successors& out) const;
     void Learn(const Unknown& unknown);
 
     [[nodiscard]] const Message& message(std::uint32_t number) const { return messages_[number]; }
-    // The message without what no server will look at.
+    // Returns `message` with the fields cleared that no server will read.
     [[nodiscard]] Message Essence(Message message) const;
     [[nodiscard]] const Workload& workload() const { return workload_; }
     [[nodiscard]] const Bounds& bounds() const { return bounds_; }
@@ -100,48 +102,49 @@ class StateSpace {
     static constexpr std::size_t kSpent = 1;
     static constexpr std::size_t kRecord = 2;
     static constexpr std::size_t kServers = 3;
-    static constexpr std::size_t kLanes = 6;  // Renamings are summed this many at a time.
+    static constexpr std::size_t kLanes = 6;  // Permutations are summed in batches of this size.
 
-    // The parts of one kind.
+    // The intern table for one kind of component.
     struct Numbering {
         PrintTable<std::uint32_t> numbers{};
-        std::vector<std::uint64_t> prints{};  // By number, then by renaming.
+        std::vector<std::uint64_t> prints{};  // Indexed by component, then by permutation.
     };
-    // What Expand needs of a server's state,
+    // What `Expand` needs to know about a server state.
     struct ServerFacts {
-        std::uint64_t age = 0;  // Never falls: by term, and in it candidate, leader, follower.
-        std::uint64_t log = 0;  // Its fingerprint.
+        std::uint64_t age = 0;  // Monotonic: ordered by term, then candidate < leader < follower.
+        std::uint64_t log = 0;  // The fingerprint of the log.
         std::uint32_t share = 0;
         bool up = true;
         bool leads = false;
     };
-    // and of a message, which is dead once receiver and sender have both reached these ages.
+    // What `Expand` needs to know about a message. The message is dead once its receiver and its
+    // sender have both reached these ages.
     struct MessageFacts {
         std::uint64_t receiver_age = ~std::uint64_t{0};
         std::uint64_t sender_age = 0;
         std::uint8_t to = 0;
         std::uint8_t from = 0;
     };
-    // What was promised so far.
+    // The history needed to check safety properties and linearizability.
     struct Record {
         SafetyMonitor monitor{};
         Harms harms = 0;
-        bool counted = false;         // The client that counts has its answer.
-        Index known = 0;              // The last put that any client knows to be done,
-        std::array<Index, 8> owed{};  // and what that was when each open read began.
-        // For each of Workload::waiting(): how many of its arrivals are used, and a bit if
-        // answered.
+        bool counted = false;         // The increment has been answered.
+        Index known = 0;              // The index of the last put that any client has observed.
+        std::array<Index, 8> owed{};  // The value of `known` when each open read began.
+        // For each of `Workload::waiting()`: the arrivals used, and one bit in `answered`.
         std::array<std::uint8_t, kWaitingRequestsMax> arrived{};
         std::uint8_t answered = 0;
     };
     struct Effect {
-        std::uint32_t next = kNone;   // The server's state; kNone: the move is none, or too far.
-        std::uint32_t seen = 0;       // The same before the crash of a torn move.
-        std::uint32_t deeds = kNone;  // kNone: nothing for the record.
-        std::uint32_t sent_from = 0;  // In sent_.
+        // The new server state; `kNone` for a no-op or a move beyond the bounds.
+        std::uint32_t next = kNone;
+        std::uint32_t seen = 0;       // The server state before the crash of a torn move.
+        std::uint32_t deeds = kNone;  // Index in `deeds_`; `kNone` if the record is unaffected.
+        std::uint32_t sent_from = 0;  // The messages sent are [`sent_from`, `sent_to`) of `sent_`.
         std::uint32_t sent_to = 0;
-        std::uint8_t receivers = 0;  // A bit for each.
-        bool tears = false;          // Torn, it would be more than a plain crash.
+        std::uint8_t receivers = 0;  // One bit per server.
+        bool tears = false;          // The torn variant differs from a plain crash.
     };
     struct Verdict {
         std::uint32_t record = 0;
@@ -197,7 +200,7 @@ inline std::uint64_t StateSpace::KeyOf(const Unknown& unknown) const {
             ? move.number << 5U | static_cast<std::uint32_t>(move.kind) << 1U |
                   (move.torn ? 1U : 0U)
             : unknown.second << 2U | static_cast<std::uint32_t>(unknown.kind);
-    // One to one, and its low bits depend on all others.
+    // A bijection whose low bits depend on all input bits.
     return std::rotl((std::uint64_t{unknown.first} << 32U | rest) * 0x9E3779B97F4A7C15U, 24);
 }
 

@@ -1,4 +1,4 @@
-// Moves become commands.
+// Translates the model's moves into script commands.
 #include "raft/verify/model_check/witness.h"
 
 #include <algorithm>
@@ -35,7 +35,7 @@ LocalizedText WhyNoSearch(const Cluster& cluster) {
         {{"servers", kExploredServersMax}, {"messages", kFlightsMax}, {"entries", kEntriesMax}});
 }
 
-// The oldest that is this message of the search; 0: none is.
+// Returns the oldest message in flight that equals the model's message `number`, or 0.
 MessageId FlightLike(const Cluster& cluster, const StateSpace& space, std::uint32_t number) {
     const auto print = [&](Message message) {
         // The simulation has its own numbers for the reads that the search adds.
@@ -104,7 +104,7 @@ ScriptLines LinesOfInput(const Cluster& cluster, const Workload& workload, const
     RAFT_CHECK(false);
 }
 
-// What the last step sends stays in flight.
+// Drops undelivered messages and adds pauses. Messages sent by the last step stay in flight.
 std::optional<Witness> Tidied(const Cluster& start, Witness run,
                               const std::vector<MessageId>& delivered) {
     run.end = start;
@@ -163,7 +163,7 @@ std::variant<InHand, LocalizedText> TakeInHand(const Cluster& cluster, const Bou
         // A write that began before `set persist manual` is still under way.
         take(server.disk().outstanding(), "persist " + name);
         take(server.paused(), "resume " + name);
-        // However far the clocks leap, when an election timer fires stays a choice.
+        // Keep clock jumps from firing election timers; a timeout remains a separate move.
         take(bounds.waits > 0, "timer " + name + " 3600s", "timer " + name + " random");
         take(server.UntilTimer(cluster.now()) == 0, "tick " + name);
     }

@@ -1,6 +1,6 @@
-// Between a search and the simulation: where it begins, and what it found, as lines of a script.
+// Connects the model checker to the simulator: prepares the initial state and replays traces.
 //
-// A run counts only once a real Cluster has done these lines, and its own monitors agree.
+// A trace is reported only after a real `Cluster` has executed it and its own monitors agree.
 #pragma once
 
 #include <optional>
@@ -14,30 +14,32 @@ namespace raft::sim {
 
 using ScriptLines = std::vector<std::string>;
 
-// Up to the first that is refused, or is no command.
+// Executes `lines`, and stops with an error at the first one that is rejected or does not parse.
 Outcome DoLines(Cluster& cluster, const ScriptLines& lines);
 
-// A cluster whose links are whole and in which nothing happens by itself.
+// A cluster prepared for model checking: all links are healed, and nothing happens automatically.
 struct InHand {
     Cluster cluster;
-    ScriptLines taken{};       // What made it so,
-    ScriptLines given_back{};  // and what lets it run again.
+    ScriptLines taken{};       // The script lines that prepared it.
+    ScriptLines given_back{};  // The script lines that resume automatic operation.
 };
-// Or one sentence on why no search can begin there.
+// Prepares a copy of `cluster` for a search, or returns why no search can start from it.
 [[nodiscard]] std::variant<InHand, LocalizedText> TakeInHand(const Cluster& cluster,
                                                              const Bounds& bounds);
 
+// A trace replayed in the simulator, with the resulting cluster.
 struct Witness {
     std::vector<Move> moves{};
-    std::vector<ScriptLines> steps{};  // One for each move.
+    std::vector<ScriptLines> steps{};  // The script lines of each move.
     Cluster end;
 };
-// Nothing if the cluster cannot make these moves. In a `tidy` run what never arrives is dropped at
-// once, and a little time passes before each step, for the eye alone: the servers' clocks stand.
+// Replays `moves` from `start`; returns nullopt if the cluster cannot execute them. For
+// readability, `tidy` drops undelivered messages at once and lets 10 ms pass before each step (the
+// servers' clocks do not advance).
 [[nodiscard]] std::optional<Witness> Enact(const Cluster& start, const StateSpace& space,
                                            const std::vector<Move>& moves, bool tidy);
-// What the explorer has found. Nothing if the cluster goes another way, because of something in
-// omissions.h, or if a read that the search took for stale is linearizable.
+// Replays the trace that `explorer` found. Returns nullopt if the simulator diverges because of an
+// omission (see `OmissionsOf`), or if a read that the search considered stale is linearizable.
 [[nodiscard]] std::optional<Witness> WitnessOf(const Cluster& start, const Explorer& explorer,
                                                const Sought& sought);
 

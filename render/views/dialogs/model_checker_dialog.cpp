@@ -28,7 +28,7 @@ struct SearchState {
     std::shared_ptr<Inquiry> inquiry{};
     raft::sim::EventId asked_after = 0;
     bool shows_bounds = false;
-    float height = 0;  // Of what was drawn last.
+    float height = 0;  // Content height in the previous frame.
 };
 
 class ModelCheckerDialog {
@@ -81,7 +81,7 @@ class ModelCheckerDialog {
         }
     }
 
-    // ---- Things follow each other like words ----
+    // ---- Flow layout: left to right, with wrapping ----
 
     Rect Position(float width) {
         if (at_.x > left_ && at_.x + width > left_ + width_) EndRow();
@@ -113,7 +113,7 @@ class ModelCheckerDialog {
         Paragraph(view_.translator.Say(raft::CorrectRuleText(rule)), theme_.type.body, theme_.ink);
         const std::string row = raft::RowOf(rule);
         Offer("break " + row, _("Harm without this rule?"));
-        // That no cycle is found says little: where all may be lost, nothing makes progress.
+        // Not offered for liveness rules, where finding no cycle would prove little.
         if (!GuardsLiveness(rule)) Offer("mend " + row, _("Harm with it?"));
     }
 

@@ -14,16 +14,16 @@ namespace render {
 
 namespace {
 
-// An answer that is made anew only when the cluster has moved.
+// A why-not result that is recomputed only when the goal or the history position changes.
 struct CachedWhyNot {
     raft::sim::Goal goal{};
     std::vector<std::uint64_t> where{};
-    int frames = 0;  // Since it was made.
+    int frames = 0;  // Frames since it was computed.
     raft::sim::WhyNotResult absence{};
 
-    // True: it is new.
+    // Returns true if the result was recomputed.
     bool Refresh(const View& view, const raft::sim::Goal& wanted) {
-        constexpr int kReadable = 20;  // While the clock runs, numbers would flicker.
+        constexpr int kReadable = 20;  // In frames; keeps numbers from flickering during playback.
         raft::sim::History& history = view.app_state.history;
         const raft::sim::Position position = history.position();
         const std::vector<std::uint64_t> here{history.jumps(), history.branch(), position.moves(),
@@ -41,9 +41,9 @@ struct WhyNotState {
     CachedWhyNot card{};
     CachedWhyNot badge{};
     std::optional<raft::sim::FixSearch> search{};
-    std::optional<raft::sim::Goal> told{};  // By the text that waits.
+    std::optional<raft::sim::Goal> told{};  // The goal set by the current narration step.
     bool begun = false;
-    float helps = 0;  // How tall "what would help" was in the last picture.
+    float helps = 0;  // Height of the suggested fixes in the previous frame.
 };
 
 void DrawNeed(TextColumn& column, const raft::sim::Precondition& need) {
@@ -105,7 +105,7 @@ void DrawFixes(TextColumn& column, WhyNotState& state) {
     const View& view = column.view;
     column.Say(view.Say(raft::sim::kWhatHelps), FontKind::kSemiBold, view.theme.type.body,
                view.theme.ink);
-    // What helped a moment ago need not help now.
+    // Fixes become outdated while the simulation runs.
     if (view.app_state.playing)
         return column.SaySoftly(view.Say(_("Hold the clock to have it tried.")));
     if (!state.search) state.search.emplace(view.cluster, state.card.goal, state.card.absence);
@@ -117,7 +117,7 @@ void DrawFixes(TextColumn& column, WhyNotState& state) {
     for (const raft::sim::SuggestedFix& fix : state.search->found()) DrawFix(column, fix);
 }
 
-// A part of the card that scrolls by itself. Returns how tall its content is.
+// Draws a separately scrolling part of the card. Returns the height of its content.
 template <class Draw>
 float DrawCardPart(const View& view, const char* id, const Rect& area, float indent, Draw draw) {
     const Theme& theme = view.theme;
@@ -144,7 +144,7 @@ void OpenWhyNot(const View& view, const raft::sim::Goal& goal) {
 void FollowWhyNot(const View& view) {
     auto& state = view.SessionViewState<WhyNotState>();
     const auto& told = view.app_state.narration.why_not;
-    // What was asked of another session is over.
+    // Discard a question that belongs to another session.
     if ((!state.begun && !view.ui.still) || state.told != told) view.ui.why_not = told;
     if (view.InLesson()) view.ui.why_not.reset();
     state.begun = true;
@@ -167,7 +167,7 @@ void DrawWhyNotCard(const View& view, const Rect& area) {
     if (IconButton(view, "###why-not-cross", Icon::kCross, {cross, cross + Vec2{side, side}},
                    {.bare = true}))
         view.ui.why_not.reset();
-    // What would help stays in sight, however long the answer is.
+    // The suggested fixes stay visible however long the analysis is.
     const float foot = absence.needs.empty() || view.cluster.recorded()
                            ? 0
                            : std::min(state.helps + theme.space.small, area.height() * 0.45F);
