@@ -15,7 +15,7 @@ const running = new Promise(resolve => { beginToRun = resolve; });
 
 // A sentence over the canvas, until it is closed; `text` can be taken from there.
 const aside = document.querySelector('aside');
-function remark(english, inChinese, text = '') {
+function notify(english, inChinese, text = '') {
   aside.querySelector('span').textContent = chinese ? inChinese : english;
   aside.querySelector('output').textContent = text;
   aside.hidden = false;
@@ -268,7 +268,7 @@ async function copy(text) {
   } catch {
     // On plain http there is only the older way, which copies what is selected.
   }
-  remark('This browser lets the page copy nothing; please copy it from here:',
+  notify('This browser lets the page copy nothing; please copy it from here:',
          '浏览器不允许本页复制；请从这里手动复制：', text);
   const focused = document.activeElement;
   getSelection().selectAllChildren(aside.querySelector('output'));
@@ -314,7 +314,7 @@ let kept = null;  // Null: nothing is. In a course page that is as it should be:
 let changed = false;
 
 function notKept() {
-  remark("The browser's storage does not answer, so what you do now is not kept; what was kept " +
+  notify("The browser's storage does not answer, so what you do now is not kept; what was kept " +
              'before stays, and a new tab may find it.',
          '浏览器的存储没有响应，现在做的事不会保存；以前保存的还在，可以换一个标签页再试。');
 }
@@ -466,7 +466,7 @@ async function followLanguage() {
   words = fetchWords();
   const bytes = await words;
   if (!bytes) {
-    return remark('The Chinese words (chinese.bin) did not come; please load the page again.',
+    return notify('The Chinese words (chinese.bin) did not come; please load the page again.',
                   '中文文本（chinese.bin）没有载入；请重新载入网页。');
   }
   bringWords(program, bytes);

@@ -217,7 +217,7 @@ TEST_CASE("built answers: the puzzle of each rule can be solved in every dress, 
         const Asked asked(card.id, 1);
         BuiltAnswer solution = asked.question.Solution(asked.cluster);
         if (!asked.question.build.uses_pieces()) continue;
-        // With the rule in force, the same steps do no harm.
+        // With the rule in force, the same steps violate nothing.
         if (!Model(asked).broken.empty()) CHECK_FALSE(Asked(card.id, 1, true).Right(solution));
         if (asked.question.build.kind == BuildAnswer::Kind::kSteps)
             CHECK_FALSE(AnyRight(asked, {}, solution.size() - 1));
@@ -261,7 +261,7 @@ TEST_CASE(
                  });
 }
 
-TEST_CASE("built answers: an order is right where the model comes to harm") {
+TEST_CASE("built answers: an order is right where the model reaches a violation") {
     CheckAgainst({"own-term"},
                  [](const Asked& asked, BuiltAnswer& answer, practice::ExerciseRng& rng) {
                      std::swap(answer[rng.Below(answer.size())], answer[rng.Below(answer.size())]);
@@ -270,7 +270,7 @@ TEST_CASE("built answers: an order is right where the model comes to harm") {
                  });
 }
 
-TEST_CASE("built answers: a few steps are right where the model comes to harm, and none is spare") {
+TEST_CASE("built answers: a few steps are right where the model reaches a violation, and none is spare") {
     CheckAgainst({"one-vote", "up-to-date", "completeness", "vote-on-disk"},
                  [](const Asked& asked, BuiltAnswer& answer, practice::ExerciseRng& rng) {
                      const bool spare = rng.Below(8) == 0;

@@ -56,9 +56,9 @@ says "not in the order of time" explain back.log
 # The simulated cluster has the real one's leaders; without the faults it keeps the first.
 "$program" explain "$logs"/etcd-text/*.gz --as-script >try.raft
 grep -q '^like etcd' try.raft && ! grep -q 'another leader' try.raft || fail "the script: $(cat try.raft)"
-grep -vE '^(crash|restart|pause|resume|isolate|heal|transfer)' try.raft >calm.raft
-echo "expect term 1" >>calm.raft
-"$program" run calm.raft >/dev/null || fail "leaders change without a fault"
+grep -vE '^(crash|restart|pause|resume|isolate|heal|transfer)' try.raft >no-faults.raft
+echo "expect term 1" >>no-faults.raft
+"$program" run no-faults.raft >/dev/null || fail "leaders change without a fault"
 
 says "led before, and its log is missing" explain "$logs"/etcd-text/s[12].log.gz
 says "no leader was elected in these terms" explain plain --terms 900

@@ -52,7 +52,7 @@ again -o pixels.png
 "$program" render leader-crash --figure diagram --to 300ms -o range.svg >range.said
 grep -q "at 300.0 ms" range.said || fail "the description is of another moment: $(cat range.said)"
 
-# The gallery is as the program draws it; assets/gallery/draw draws it anew.
+# The gallery matches the program's output; assets/gallery/draw regenerates it.
 for script in "$root"/assets/gallery/*.raft; do
     "$program" render "$script" --into drawn >/dev/null
 done

@@ -36,7 +36,7 @@ using raft::sim::History;
 
 constexpr std::chrono::milliseconds kLong{60'000};
 
-// What shows the harm that is done without a rule.
+// The script that shows the violation caused by a missing rule.
 struct Demonstration {
     Rule rule{};
     std::string id{};

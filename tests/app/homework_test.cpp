@@ -184,7 +184,7 @@ TEST_CASE("homework: handed in again it is the same file, and nobody else's") {
     std::filesystem::current_path(before);
 }
 
-TEST_CASE("homework: a file that is not what it seems gets a remark, and the others are graded") {
+TEST_CASE("homework: a file that is not what it seems gets a note, and the others are graded") {
     const Folder folder;
     const std::string good = SessionText(Read(0, {"pause S3", "timeout S1"}), "A");
     const auto changed = [&](const std::string& from, const std::string& to) {

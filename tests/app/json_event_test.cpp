@@ -143,7 +143,7 @@ TEST_CASE("json events: what is said has its Chinese beside it, where there is o
           R"("text":"S1 waits.","text_zh":"S1 在等待。"})");
 }
 
-TEST_CASE("json events: violations name the event that they clash with, standstills their cause") {
+TEST_CASE("json events: violations name the event that they clash with, stalls their cause") {
     CHECK(FieldsOf(raft::sim::ViolationEvent{"Linearizability", raft::LocalizedText("C2 read x=1."),
                                              5}) ==
           R"("name":"Linearizability","detail":"C2 read x=1.","clash":5})");

@@ -185,7 +185,7 @@ TEST_CASE("json: a read says how it reads, and what") {
           R"("index":null,"term":null,"status":"waiting","value":null})");
 }
 
-TEST_CASE("json: broken rules are listed until they are mended") {
+TEST_CASE("json: broken rules are listed until they are restored") {
     CHECK(Line(After({"break G16", "break count-old-terms", "state"}).at("broken")) ==
           R"(["G1","G16"])");
     CHECK(Line(After({"break G16", "break G1", "mend G1", "state"}).at("broken")) == R"(["G16"])");

@@ -403,7 +403,7 @@ TEST_CASE("lessons: trying something leads to a branch, and back to the same tex
     GoOnToEnd(session);
 }
 
-TEST_CASE("lessons: as a film, texts go on by themselves; else nothing moves without the reader") {
+TEST_CASE("lessons: as a video, texts go on by themselves; else nothing moves without the reader") {
     Session session = Told("first-election");
     const std::string text = session.narration().text.english();
     PlayFor(session, 20 * kSecond);

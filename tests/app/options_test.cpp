@@ -73,7 +73,7 @@ TEST_CASE("options: run, drive, list and render each have their own") {
     CHECK(message.select == render::Target{render::TargetKind::kMessage, 17, 0});
 }
 
-TEST_CASE("options: a film has its moments, its speed and its pictures a second") {
+TEST_CASE("options: a video has a time range, a speed and a frame rate") {
     const auto video = ParseResult<RenderOptions>({"render", "x", "-o", "x.mp4", "--from", "100ms",
                                                    "--to", "600ms", "--speed", "0.1"})
                            .video.value_or(VideoOptions());

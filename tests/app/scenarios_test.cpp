@@ -115,7 +115,7 @@ TEST_CASE("scenarios: each passes all that it expects, and violates only what it
     }
 }
 
-TEST_CASE("scenarios: one about a broken rule breaks that rule, and the monitor sees the harm") {
+TEST_CASE("scenarios: one about a broken rule breaks that rule, and the monitor sees the violation") {
     for (const Scenario& scenario : Scenarios()) {
         for (const std::string& row : scenario.covers) {
             if (row.front() != 'G' || !scenario.lesson.empty()) continue;
@@ -133,7 +133,7 @@ TEST_CASE("scenarios: one about a broken rule breaks that rule, and the monitor 
     }
 }
 
-TEST_CASE("scenarios: with the rule in force no harm is done, and what it led to is missed") {
+TEST_CASE("scenarios: with the rule in force nothing is violated, and what it led to is missed") {
     int tried = 0;
     for (const Scenario& scenario : Scenarios()) {
         INFO(scenario.id);

@@ -176,7 +176,7 @@ TEST_CASE("session: stepping towards what never comes ends with a notice") {
     CHECK(session.notice().text.english() == "no further commit came");
 }
 
-TEST_CASE("session: beginning anew with `cluster` forgets all that was") {
+TEST_CASE("session: starting over with `cluster` forgets all that was") {
     Session session = Started("run 1s\n");
     session.Advance(100 * kMillisecond);
     const std::size_t session_id = session.id();
@@ -190,7 +190,7 @@ TEST_CASE("session: beginning anew with `cluster` forgets all that was") {
     CHECK(session.history().branches().size() == 1);
 }
 
-TEST_CASE("session: beginning anew and opening another scenario start from nothing") {
+TEST_CASE("session: starting over and opening another scenario start from nothing") {
     Session session = Started("run 1s\n");
     session.Advance(500 * kMillisecond);
     session.Apply(render::RunCommandText{"crash S1"});

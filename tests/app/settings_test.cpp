@@ -68,7 +68,7 @@ TEST_CASE("settings: a value that makes no sense is named and left, the others a
     CHECK(SettingsText(ui) == SettingsText(UiState()));
 }
 
-TEST_CASE("settings: no text whatever harms more than the values that it names") {
+TEST_CASE("settings: a corrupt file affects only the values that it names") {
     const std::string good = SettingsText(Unusual());
     std::mt19937 random(1);  // Of the test alone.
     for (int i = 0; i < 2000; ++i) {

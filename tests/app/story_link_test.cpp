@@ -83,7 +83,7 @@ TEST_CASE("story link: without a window, a link to a moment is the way there") {
           StateOf(Lived("cluster 3\nrun 400ms\ncrash S2\nrun 5ms\n").cluster()));
 }
 
-TEST_CASE("symptoms: while a text waits, a remedy and a future that goes well can be lived") {
+TEST_CASE("symptoms: while a text waits, a suggested fix and a good rollout can be run") {
     const NoScreen screen(1280, 720);
     render::UiState ui;
     ui.still = ui.hints_off = true;

@@ -6,23 +6,23 @@ set -uo pipefail
 . "$(dirname "$0")/../app/program.sh"
 raft=("$(python3 -c 'import sys; print(sys.executable)')" -S "$PWD/tests/blackbox/small_raft.py")
 cd "$folder" || exit 1
-storm() { "$program" test --jobs 1 "$@" >said 2>&1; }
+run_test() { "$program" test --jobs 1 "$@" >said 2>&1; }
 says() { grep -q -- "$1" said || fail "it does not say '$1': $(cat said)"; }
 
-storm --seeds 1..6 -- "${raft[@]}" && [ "$(grep -c passed said) $(wc -l <said)" = "4 4" ] || fail "a right one: $(cat said)"
+run_test --seeds 1..6 -- "${raft[@]}" && [ "$(grep -c passed said) $(wc -l <said)" = "4 4" ] || fail "a right one: $(cat said)"
 
 # finds BUG STAGE MOST_STEPS TEXT
 finds() {
-    storm --stage "$2" --seeds 1..200 --out "$1" -- "${raft[@]}" "$1"
+    run_test --stage "$2" --seeds 1..200 --out "$1" -- "${raft[@]}" "$1"
     [ $? = 1 ] || fail "$1 was not found"
     says "$4"
     says "gave the same answers"
     [ "$(grep -c '^# step' "$1"/*.raft)" -le "$3" ] || fail "$1 takes more than $3 steps"
     local verdict detail
     verdict=$(grep ^FAILED said)
-    storm --replay "$1"/*.raft -- "${raft[@]}" "$1"
+    run_test --replay "$1"/*.raft -- "${raft[@]}" "$1"
     says "$verdict"
-    storm --replay "$1"/*.raft -- "${raft[@]}" || fail "$1, mended: $(cat said)"
+    run_test --replay "$1"/*.raft -- "${raft[@]}" || fail "$1, fixed: $(cat said)"
     # The monitor of the window finds the same in the recording.
     "$program" run "$1"/*.raft 2>&1 | grep -v FAILED >said
     detail=${verdict#*: }
@@ -43,11 +43,11 @@ fi
 "$program" run --all length/*.raft >said
 says 'AppendEntriesReply #'
 
-storm --stage elections --out unseeded -- "${raft[@]}" old-reply unseeded
+run_test --stage elections --out unseeded -- "${raft[@]}" old-reply unseeded
 says "recorded as it happened"
 
 # A crash is the end of a process.
-storm --stage disk --seeds 1..3 --servers 3 --json -- sh -c 'echo $$ >>pids; exec "$@"' sh "${raft[@]}"
+run_test --stage disk --seeds 1..3 --servers 3 --json -- sh -c 'echo $$ >>pids; exec "$@"' sh "${raft[@]}"
 says "\"crashes\":$(($(wc -l <pids) - 3)),"
 [ "$(wc -l <pids)" -gt 3 ] || fail "nothing crashed"
 for pid in $(cat pids); do [ ! -d "/proc/$pid" ] || fail "process $pid is left"; done

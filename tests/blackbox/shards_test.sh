@@ -7,7 +7,7 @@ inputs() { grep -oE '"inputs":[0-9]+' | awk -F: '{ sum += $2 } END { print sum }
 
 call=(test --stage elections --seeds 1..7 --servers 3 --jobs 1 --json python3 tests/blackbox/small_raft.py)
 whole=$("$program" "${call[@]}" | inputs)
-[ "$whole" -gt 0 ] && [ "$(shards "${call[@]}" | inputs)" = "$whole" ] || fail "storm"
+[ "$whole" -gt 0 ] && [ "$(shards "${call[@]}" | inputs)" = "$whole" ] || fail "the shards of raftarium test do not add up"
 
 "$program" experiment failover runs 20 --csv >"$folder/whole" || fail "no experiment"
 diff <(shards experiment failover runs 20 | sort) <(sort "$folder/whole") || fail "experiment"

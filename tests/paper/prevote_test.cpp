@@ -150,7 +150,7 @@ TEST_CASE("§9.6: a cluster whose leader has failed elects another one with pre-
     CHECK(network[S2].node.current_term() > 1);
 }
 
-TEST_CASE("§4.2.3: pre-votes that look at the log alone do not keep a removed server from harm") {
+TEST_CASE("§4.2.3: pre-votes that look at the log alone do not stop a disruptive removed server") {
     // S4 leads and has just appended the change that removes S1; no other log holds it yet, so S1's
     // is as up-to-date as those of S2 and S3, which hear S4 well.
     for (const bool log_only : {true, false}) {

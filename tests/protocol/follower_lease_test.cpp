@@ -193,7 +193,7 @@ TEST_CASE("grant: followers take turns, so that not all leases end at once") {
     CHECK(first != second);
 }
 
-TEST_CASE("grant: one that is over is given anew, whoever's turn it is") {
+TEST_CASE("grant: an expired one is granted again, whoever's turn it is") {
     Server server = LeaderOf(3);
     for (const NodeId id : {S2, S3}) Confirms(server, id, 7777);
     server.Heartbeat();

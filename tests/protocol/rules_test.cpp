@@ -55,7 +55,7 @@ TEST_CASE("rules: each has a row and a name, by which it is found whatever the l
     CHECK_FALSE(RuleNamed("count-old").has_value());
 }
 
-TEST_CASE("rules: none is broken to begin with, and each is broken and mended alone") {
+TEST_CASE("rules: none is broken to begin with, and each is broken and restored alone") {
     Rules rules;
     CHECK_FALSE(rules.AnyBroken());
     rules.Set(Rule::kVoteOnDisk, true);

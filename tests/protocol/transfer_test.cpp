@@ -166,7 +166,7 @@ TEST_CASE("timeout now: its receiver stands at once, without asking, and says fo
     CHECK(requests[0] == RequestVote{{1, 1}, false, true});
 }
 
-TEST_CASE("timeout now: an election that follows on its own is nobody's errand") {
+TEST_CASE("timeout now: a later election by timeout is not part of the transfer") {
     Server server = FollowerOfS1();
     server.Step({S1, S2, 1, TimeoutNow{}});
 

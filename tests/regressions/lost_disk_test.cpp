@@ -61,7 +61,7 @@ TEST_CASE("lost disk: a log that lost only its end is found out, too") {
     CHECK(TimesLost(cluster) == 1);
 }
 
-TEST_CASE("lost disk: removed and added anew, the server votes only with the log") {
+TEST_CASE("lost disk: removed and added again, the server votes only with the log") {
     for (const char* way : {"set membership joint", "set membership single"}) {
         CAPTURE(way);
         Cluster cluster = Led(way);

@@ -13,7 +13,7 @@
 
 namespace raft::sim::member_again_test {
 
-TEST_CASE("membership: what a server answered before it left is not said by who joins anew") {
+TEST_CASE("membership: a reply sent before a server left is ignored after it rejoins") {
     Cluster cluster({.voters = 3, .learners = 0, .spare = 0}, 5);
     Do(cluster, {"set prevote on",
                  "set checkquorum on",

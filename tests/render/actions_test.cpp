@@ -30,7 +30,7 @@ struct Effect {
     bool operator==(const Effect&) const = default;
 };
 
-// S1 leads, S3 or a message is selected, and there is something to mend, to undo and to forget.
+// S1 leads, S3 or a message is selected, and there is something to heal, to undo and to forget.
 struct Desk : HeadlessScreen {
     explicit Desk(const ActionSpec* action = nullptr, Vec2 size = {1280, 720})
         : HeadlessScreen(size) {

@@ -101,7 +101,7 @@ TEST_CASE("bars: language, theme, menu, help and evidence are a click away") {
 
 // ---- The clock's row ----
 
-TEST_CASE("bars: to the beginning, back, on, to the end, and the scenario anew") {
+TEST_CASE("bars: to the beginning, back, on, to the end, and restart the scenario") {
     HeadlessScreen screen;
     screen.Frame();
     CHECK(ClickBelow(screen, {"###start"}) == Does(GoTo{.kind = GoTo::Kind::kStart}));

@@ -105,7 +105,7 @@ TEST_CASE("lesson: a digit chooses the answer that says it") {
     CHECK(lesson.Press(ImGuiKey_1).empty());
 }
 
-TEST_CASE("lesson: on a telephone the answers leave the button below them free") {
+TEST_CASE("lesson: on a phone the answers leave the button below them free") {
     Lesson phone(State::kAsks, {390, 844});
     Narration& narration = phone.app_state.narration;
     narration.text = raft::LocalizedText("Each has one vote. S3 has its own, and S2's.");

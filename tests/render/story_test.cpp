@@ -34,7 +34,7 @@ raft::sim::EventId LastElection(const HeadlessScreen& screen) {
     return last->id;
 }
 
-// What clicks every few pixels down the stage want, so far from its left edge; each time anew.
+// The intents of independent clicks every few pixels down the stage, this far from its left edge.
 template <typename T>
 std::vector<T> ClicksDown(HeadlessScreen& screen, float from_left) {
     std::vector<T> all;

@@ -318,7 +318,7 @@ TEST_CASE("timeline data: the cone of an event is its causes and what follows, n
     CHECK(one.Look().event == 0);
 }
 
-TEST_CASE("timeline data: a kept picture is the picture that would be made anew") {
+TEST_CASE("timeline data: cached data equals freshly computed data") {
     Onlooker one("run until leader\nload 50/s\nrun 300ms\n");
     for (const char* next :
          {"", "crash S2\n", "goto 200ms\n", "bookmark \"here\"\n", "branch other\nrun 10ms\n"}) {

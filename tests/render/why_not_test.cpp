@@ -22,7 +22,7 @@ int Settle(HeadlessScreen& screen) {
 
 }  // namespace
 
-TEST_CASE("why not: the badge of a standstill says why, and a remedy is done in a branch") {
+TEST_CASE("why not: the badge of a stall says why, and a suggested fix runs in a branch") {
     HeadlessScreen screen;
     screen.Play(kStuck);
     Settle(screen);

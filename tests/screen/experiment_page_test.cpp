@@ -118,7 +118,7 @@ TEST_CASE("experiment page: a click on a point opens that run, whose end leads b
     CHECK(visitor.ui.experiment_open);
 }
 
-TEST_CASE("experiment page: no word lies on another, on a telephone either") {
+TEST_CASE("experiment page: no word lies on another, on a phone either") {
     for (const render::Vec2 size : {render::Vec2{1280, 720}, render::Vec2{390, 800}}) {
         Visitor visitor(size);
         for (const char* const line :

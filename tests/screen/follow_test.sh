@@ -21,7 +21,7 @@ open_window "$lesson"
 say space
 wait_for "the question" shows first
 write second >"$lesson"
-wait_for "a file that was written anew" shows second
+wait_for "a file that was rewritten" shows second
 write third >"$folder/new" && mv "$folder/new" "$lesson"
 wait_for "a file that took its place" shows third
 write wrong | sed 's/^choice/chioce/' >"$lesson"

@@ -150,7 +150,7 @@ TEST_CASE("learning: a commit line is dragged, and the first try says when the r
     CHECK(student.ui.knowledge.rules == std::vector<std::string>{"majority 20002 1"});
 }
 
-TEST_CASE("learning: each puzzle can be read on a telephone, answered wrongly, and shown") {
+TEST_CASE("learning: each puzzle can be read on a phone, answered wrongly, and shown") {
     for (const raft::sim::RuleCard& card : raft::sim::RuleCards()) {
         CAPTURE(std::string(card.id));
         Student student(std::string(raft::sim::kRulePuzzlePrefix).append(card.id), {390, 844});
@@ -167,7 +167,7 @@ TEST_CASE("learning: each puzzle can be read on a telephone, answered wrongly, a
     }
 }
 
-TEST_CASE("learning: on a telephone, what a text speaks of is on the screen") {
+TEST_CASE("learning: on a phone, what a text speaks of is on the screen") {
     {
         Student student("lesson-17-an-honest-old-answer", {390, 844});
         student.ReadUpTo("S1 was honest");
@@ -226,7 +226,7 @@ TEST_CASE("learning: a server's menu is short, and stays above the task") {
     CHECK_FALSE(Student::Sees("Crash it"));
 }
 
-TEST_CASE("learning: trying it keeps the lesson's calm, and the panels come when asked for") {
+TEST_CASE("learning: trying it keeps the lesson's plain layout, and the panels come when asked for") {
     Student student("lesson-04-when-is-it-done");
     student.ReadUpTo("S2 has it, and tells");
     student.Click("yourself");

@@ -19,7 +19,7 @@ printf '# raftarium session\n# scenario: %s\ncrash S2\n# end\n' "$folder/secret.
     >"$folder/foreign.raft"
 # The colour of an alarm in the top row.
 alarm() { import -window root -crop 1600x1+0+20 -depth 8 txt:- | grep '#FDEBEA'; }
-calm() { ! alarm >/dev/null; }
+no_alarm() { ! alarm >/dev/null; }
 full() {
     cat /dev/zero >>"$small/fill"
     alarm
@@ -29,7 +29,7 @@ say ctrl+r
 say 3 c
 wait_for "a crash after Restart" kept '^crash S3$'
 kept 'Secret' && fail "Restart has opened the file that a foreign session names"
-calm || fail "an alarm on the screen before the disk is full"
+no_alarm || fail "an alarm on the screen before the disk is full"
 cat /dev/zero >"$small/fill" 2>/dev/null
 say 5 c
 wait_for "the screen to say that nothing is saved" full
@@ -37,5 +37,5 @@ picture unsaved
 kept '^crash S5$' && fail "the disk was not full"
 rm "$small/fill"
 wait_for "saving to go on" kept '^crash S5$'
-wait_for "the screen to be calm again" calm
+wait_for "the alarm to disappear" no_alarm
 end_by TERM

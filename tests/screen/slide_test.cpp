@@ -77,7 +77,7 @@ TEST_CASE("render: no view has words of the window, neither empty nor in the mid
     CHECK(WordOfWindowIn(TextOf(WordsOf(lesson, {"a.gif"}))) == "");
 }
 
-TEST_CASE("render: the letters of a film's title and caption are a thirtieth of its height") {
+TEST_CASE("render: the letters of a video's title and caption are a thirtieth of its height") {
     Session session{LoadScript("leader-crash").value()};
     int large = 0;
     for (const WrittenWord& word : WordsOf(session, {"a.mp4", "--title", "Takeover"})) {

@@ -84,7 +84,7 @@ picture task-4-proposals
 
 # 5. Heal; 6. the one that fell behind asks for votes and is refused: find out why.
 say shift+x
-wait_for "mended links" kept '^heal'
+wait_for "healed links" kept '^heal'
 say "${other#S}"
 say t
 wait_for "the election timer of $other" kept "^timeout $other\$"
@@ -128,7 +128,7 @@ exported=$(find "$here" -name '*.raft' | head -1)
 [ -n "$exported" ] || fail "nothing was exported"
 "$program" run "$exported" >/dev/null || fail "what was exported cannot be played"
 
-# And as a figure, and as a film of what happens next.
+# And as a figure, and as a video of what happens next.
 say F9
 settle
 say Return
@@ -141,7 +141,7 @@ say space
 sleep 3
 say space
 say F12
-wait_for "a film" has gif
+wait_for "a video" has gif
 
 # 10. Reopen, after the worst that can happen.
 before=$(grep -vc '^#' "$saved")

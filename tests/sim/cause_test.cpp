@@ -101,7 +101,7 @@ TEST_CASE("cause: a cut is why the election timer runs out behind it") {
     Cluster parted = Led(kS3);
     Do(parted, {"partition {S1 S2} {S3}"});
     CHECK(WhyTimedOut(parted, kS3) == "lost AppendEntries < cut < partition {S1 S2} {S3}");
-    // Mended and cut again: the second one.
+    // Healed and cut again: the second one.
     Cluster twice = Led();
     Do(twice, {"cut S1 S2", "heal", "cut S1 -> S2"});
     CHECK(WhyTimedOut(twice, kS2) == "lost AppendEntries < cut < cut S1 -> S2");

@@ -162,7 +162,7 @@ TEST_CASE("events: what a command does at once has the command as its cause") {
     CHECK(cluster.events()[2].cause == cluster.events()[0].id);
 }
 
-TEST_CASE("cluster: begins anew with \"cluster\", but for its seed and the numbers of its events") {
+TEST_CASE("cluster: is reset with \"cluster\", but for its seed and the numbers of its events") {
     Cluster cluster({}, 11);
     Do(cluster, {"set latency 50ms", "run 2s", "put x 1", "at 3s crash S1"});
     const EventId last = cluster.last_event();

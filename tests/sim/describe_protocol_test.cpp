@@ -384,7 +384,7 @@ TEST_CASE("describe: what breaks a rule on purpose says which one, and is bad ne
     }
 }
 
-TEST_CASE("describe: standstills are headlines, chunks and renewals are details") {
+TEST_CASE("describe: stalls are headlines, chunks and renewals are details") {
     CHECK(ImportanceOf(Outside({}, StallEvent{})) == EventImportance::kHeadline);
     CHECK(ImportanceOf(Inside(S1, SnapshotTaken{})) == EventImportance::kNormal);
     CHECK(ImportanceOf(Inside(S1, SnapshotJudged{})) == EventImportance::kNormal);

@@ -1,6 +1,6 @@
 // `like`, and what real systems build around the protocol.
 //
-// Goal:   the edges that the measured facts (tests/paper/field_test.cpp) do not reach.
+// Goal:   the edges that the measured facts (tests/paper/real_systems_test.cpp) do not reach.
 // Method: scripts; random runs of each profile.
 #include <doctest/doctest.h>
 

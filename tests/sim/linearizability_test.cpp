@@ -235,7 +235,7 @@ TEST_CASE("linearizability: what is not under way is passed over") {
     CHECK(history.monitor.pending() == 0);
 }
 
-TEST_CASE("linearizability: after a clash the key starts anew, and is watched again") {
+TEST_CASE("linearizability: after a clash the key is reset, and is watched again") {
     History history = AfterPut("1");
     const OperationId conflicting_event = history.Read(2, 30);
     CHECK_FALSE(history.Fits(conflicting_event, "7", 40));

@@ -122,7 +122,7 @@ TEST_CASE("transfer: what cannot be done is refused with a sentence") {
     Do(cluster, {"run 1s", "expect leader S1", "transfer S3", "run 200ms", "expect leader S3"});
 }
 
-TEST_CASE("break: holds for every server, until it is mended") {
+TEST_CASE("break: holds for every server, until the rule is restored") {
     Cluster cluster(ClusterShape{.voters = 3, .learners = 0, .spare = 0});
 
     Do(cluster, {"break G1", "break vote-without-log-check"});

@@ -142,7 +142,7 @@ TEST_CASE(
     CHECK_FALSE(network.at(made_up).due().has_value());  // Waits for "deliver" always.
 }
 
-TEST_CASE("network: a cut is one way, known by direction, and mended by direction") {
+TEST_CASE("network: a cut is one way, known by direction, and healed by direction") {
     Network network(3, 1);
     CHECK(network.Cut(kS1, kS2));
     CHECK_FALSE(network.Cut(kS1, kS2));

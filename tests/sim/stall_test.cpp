@@ -66,7 +66,7 @@ TEST_CASE("stall: two seconds without a leader are said at that moment, once") {
     }
     Do(cluster, {"expect violation \"Liveness\"", "expect not violation"});
 
-    // The next standstill is another one.
+    // The next stall is another one.
     Do(cluster, {"restart S1", "run until leader", "crash S1", "crash S3", "run 3s"});
     CHECK(cluster.stalls().size() == 2);
 }

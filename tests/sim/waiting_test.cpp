@@ -47,7 +47,7 @@ TEST_CASE("cancel: leaves nothing due, and no event") {
     CHECK(RefusalOf(cluster, "step") == "nothing is due");
 }
 
-TEST_CASE("step violation: goes to the next broken property, and to the next standstill") {
+TEST_CASE("step violation: goes to the next broken property, and to the next stall") {
     Cluster broken = ByHand(3);
     Do(broken, {"timeout S1", "deliver all", "put x 1 no-session", "deliver S1 -> S2 all",
                 "deliver S2 -> S1 all", "timeout S3",

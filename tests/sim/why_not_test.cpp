@@ -69,7 +69,7 @@ bool IsSo(const Cluster& cluster, const Goal& goal, const Obstacle& said) {
         case kDown:
         case kPaused:
         case kHeld:
-            return !Cluster(cluster).Do(said.repairs.at(0));  // Else there is nothing to mend.
+            return !Cluster(cluster).Do(said.repairs.at(0));  // Else there is nothing to repair.
         case kCut:
             return !Canvass(cluster, said.other, said.server, true);
         case kRefuses:

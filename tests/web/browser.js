@@ -121,7 +121,7 @@ class Browser {
   devtools(cmd, params = {}) { return this.send('/goog/cdp/execute', {cmd, params}); }
   async picture() { return Buffer.from(await this.send('/screenshot'), 'base64'); }
 
-  // To another page; without `url`, to this one anew. Drivers do not always wait for it.
+  // Navigates to `url`, or reloads without one. Drivers do not always wait for it.
   async go(url) {
     await this.script('document.title = "left"');
     await (url ? this.send('/url', {url}) : this.send('/refresh', {}));

@@ -18,7 +18,7 @@ after(() => browser?.close());
 
 // ---- Tools ----
 
-// In the page, before all else: a telephone's size, whatever the window's is, and notes for us.
+// In the page, before all else: a phone's size, whatever the window's is, and notes for us.
 function prelude({size = [360, 560], language = 'en-US', offline = false}) {
   document.write(`<style>#canvas { width: ${size[0]}px; height: ${size[1]}px }</style>`);
   Object.defineProperty(navigator, 'language', {value: language});
@@ -515,7 +515,7 @@ butInWebKit('the browser keeps its keys, and ours have others', async () => {
   assert.deepEqual(await run(() => taken), ['k', 'Escape']);
   assert.equal(await ask('state'), before);
   await press('Shift+R');
-  await until('the scenario anew', async () => JSON.parse(await ask('state S1')).servers[0].up);
+  await until('the scenario to restart', async () => JSON.parse(await ask('state S1')).servers[0].up);
 });
 
 for (const host of ['127.0.0.1', 'plain.test']) {

@@ -80,7 +80,7 @@ TEST_CASE("student: what was wrong in a lesson is practised next, until it is ri
     CHECK(NextExercise(answers) != Exercise::kWhoMustAgree);
 }
 
-TEST_CASE("student: little is kept, and nothing that is kept does harm") {
+TEST_CASE("student: little is saved, and any saved text is safe to load") {
     Answers answers = {"", "-", "+M8 nonsense", "who-can-win"};
     Practise(answers, 1'000, "M8");
     CHECK(answers.size() == 100);

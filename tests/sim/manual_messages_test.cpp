@@ -117,7 +117,7 @@ TEST_CASE("cut: what arrives while it stands is lost, by hand as by itself") {
     CHECK(lost.back().fate == MessageFate::kLost);
     CHECK(lost.back().loss == LossReason::kCut);
 
-    // Mended before it arrives, it never mattered.
+    // A cut that is healed before the message arrives has no effect.
     Cluster mended({.voters = 3, .learners = 0, .spare = 0});
     Do(mended, {"set latency 10ms", "set fsync 0ms", "isolate S1", "timeout S1", "run 5ms",
                 "heal S1 S2", "run 15ms", "expect leader S1"});

@@ -81,7 +81,7 @@ TEST_CASE("random check: each slice does at least one run, and it ends with the 
     CHECK(check.runs().failure.empty());
 }
 
-TEST_CASE("random check: with a rule broken it finds a script that shows the harm") {
+TEST_CASE("random check: with a rule broken it finds a script that shows the violation") {
     raft::Rules broken;
     broken.Set(raft::Rule::kVoteForUpToDateLog, true);
     FuzzJob check(5, broken, 3000);

@@ -192,7 +192,7 @@ std::multimap<std::string, std::string> NamesIn(const std::string& path) {
 }  // namespace
 
 // Sources are compiled many at a time, and a new file can shift which are compiled together.
-TEST_CASE("house rules: a name that a source keeps to itself is nowhere else in its library") {
+TEST_CASE("lint: a name that a source keeps to itself is nowhere else in its library") {
     for (const char* folder : {"raft", "render", "app"}) {
         struct Known {
             std::string path;
@@ -221,20 +221,20 @@ TEST_CASE("house rules: a name that a source keeps to itself is nowhere else in 
     }
 }
 
-TEST_CASE("house rules: every source file keeps to its folder's bans and to a readable layout") {
+TEST_CASE("lint: every source file keeps to its folder's bans and to a readable layout") {
     int complaints = 0;
     for (const char* folder : {"raft", "render", "app", "tests"}) {
         if (!std::filesystem::exists(folder)) continue;
         for (const auto& file : std::filesystem::recursive_directory_iterator(folder)) {
             const std::string path = file.path().generic_string();
             const bool source = path.ends_with(".h") || path.ends_with(".cpp");
-            if (source && !path.ends_with("tidy_test.cpp")) complaints += Complaints(path);
+            if (source && !path.ends_with("source_rules_test.cpp")) complaints += Complaints(path);
         }
     }
     CHECK(complaints == 0);
 }
 
-TEST_CASE("house rules: every file that documents and comments name is there") {
+TEST_CASE("lint: every file that documents and comments name is there") {
     int missing = 0;
     for (const char* page :
          {"README.md", "ARCHITECTURE.md", "CONTRIBUTING.md", "third_party/README.md"}) {
@@ -249,7 +249,7 @@ TEST_CASE("house rules: every file that documents and comments name is there") {
     CHECK(missing == 0);
 }
 
-TEST_CASE("house rules: the name of a file is enough to find it") {
+TEST_CASE("lint: the name of a file is enough to find it") {
     std::map<std::string, std::string> known;
     for (const char* folder : {"raft", "render", "app"}) {
         for (const auto& file : std::filesystem::recursive_directory_iterator(folder)) {
@@ -262,7 +262,7 @@ TEST_CASE("house rules: the name of a file is enough to find it") {
 }
 
 TEST_CASE(
-    "house rules: a search tells states apart by all that a server remembers, or says why not") {
+    "lint: a search tells states apart by all that a server remembers, or says why not") {
     const auto text_of = [](const char* path) {
         std::string text;
         std::getline(std::ifstream(path), text, '\0');

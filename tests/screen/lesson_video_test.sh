@@ -13,13 +13,13 @@ printf '# title: Short\n# lesson: 99\ncluster 3\nsay "One."\nsay "Two."\nsay "Th
 open_window "$lesson"
 say Next
 say F12
-picture lesson-film
+picture lesson-video
 say Next
 say F12
 "$program" render "$lesson" --page 2..3 --size $size -o ../wanted.gif >/dev/null ||
-    fail "no film of two texts"
+    fail "no video of two texts"
 is_there() { cmp ./*.gif ../wanted.gif; }
-wait_for "the film of the second and the third text" is_there
+wait_for "the video of the second and the third text" is_there
 # A second and a half each, and one picture between them.
 hundredths=$(identify -format '%T\n' ../wanted.gif | awk '{ sum += $1 } END { print sum }')
 [ "$hundredths" = 305 ] || fail "two short texts take $hundredths hundredths of a second"

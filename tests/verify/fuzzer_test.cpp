@@ -34,7 +34,7 @@ std::string Text(const FuzzResult& result) {
 
 }  // namespace
 
-TEST_CASE("swarm: random runs with faults stay safe, and calm brings a leader and commits") {
+TEST_CASE("fuzzer: random runs with faults stay safe, and recovery brings a leader and commits") {
     std::uint64_t delivered = 0;
     std::uint64_t committed = 0;
     Term terms = 0;
@@ -55,7 +55,7 @@ TEST_CASE("swarm: random runs with faults stay safe, and calm brings a leader an
                     << ", terms " << terms);
 }
 
-TEST_CASE("swarm: the same seed gives the same run, to the last event") {
+TEST_CASE("fuzzer: the same seed gives the same run, to the last event") {
     for (std::uint64_t seed = 1; seed <= 20; ++seed) {
         const FuzzResult first = RunFuzzer(seed);
         const FuzzResult second = RunFuzzer(seed);
@@ -65,7 +65,7 @@ TEST_CASE("swarm: the same seed gives the same run, to the last event") {
     }
 }
 
-TEST_CASE("swarm: without its script a run is the same, and one that fails has it") {
+TEST_CASE("fuzzer: without its script a run is the same, and one that fails has it") {
     FuzzOptions options;
     options.broken.Set(Rule::kVoteForUpToDateLog, true);
     int failed = 0;
@@ -82,7 +82,7 @@ TEST_CASE("swarm: without its script a run is the same, and one that fails has i
     CHECK(failed < 40);
 }
 
-TEST_CASE("swarm: the script of a run repeats it on a fresh cluster") {
+TEST_CASE("fuzzer: the script of a run repeats it on a fresh cluster") {
     for (std::uint64_t seed = 1; seed <= 20; ++seed) {
         const FuzzResult result = RunFuzzer(seed);
         Cluster again;

@@ -1,8 +1,8 @@
 #!/bin/bash
 # Films open in programs that are not ours, are as long as they should be, and are whole or not there.
 #
-# Goal:   virtual time decides what a film shows; whatever goes wrong, the older file stays.
-# Method: read films with identify, webpinfo and ffprobe; let ffmpeg be missing, or die; stop the
+# Goal:   virtual time decides what a video shows; whatever goes wrong, the older file stays.
+# Method: read videos with identify, webpinfo and ffprobe; let ffmpeg be missing, or die; stop the
 #         program in the middle.
 set -uo pipefail
 . "$(dirname "$0")/program.sh"
@@ -11,40 +11,40 @@ require_egl "$program"
 cd "$folder" || exit 1
 # In hundredths of a second.
 lasts() { identify -format '%T\n' "$1" | awk '{ sum += $1 } END { print sum }'; }
-# film OUT OPTIONS... : two seconds.
-film() {
+# video OUT OPTIONS... : two seconds.
+video() {
     local out=$1
     shift
     "$program" render first-election -o "$out" --from 200ms --to 300ms --size 321x241 "$@" >/dev/null 2>err
 }
 
-film a.gif || fail "no GIF: $(cat err)"
+video a.gif || fail "no GIF: $(cat err)"
 [ ! -s err ] || fail "it says something where nobody has a terminal: $(cat err)"
 
 # ---- Whole, and as long as they should be: both the first moment and the last are seen ----
 
-film a.webp || fail "no WebP: $(cat err)"
+video a.webp || fail "no WebP: $(cat err)"
 for kind in gif webp; do
-    film "b.$kind" && cmp "a.$kind" "b.$kind" || fail "the same call gives another .$kind"
+    video "b.$kind" && cmp "a.$kind" "b.$kind" || fail "the same call gives another .$kind"
 done
-[ "$(od -An -c -N4 a.png | tr -d ' ')" = '211PNG' ] || fail "no last picture beside the film"
+[ "$(od -An -c -N4 a.png | tr -d ' ')" = '211PNG' ] || fail "no last picture beside the video"
 [ "$(lasts a.gif)" = 205 ] || fail "a GIF of $(lasts a.gif) hundredths of a second"
 shown=$(webpinfo a.webp | awk '/Duration:/ { n += 1; sum += $2 } END { print n, sum }')
 [ "$shown" = "41 2050" ] || fail "a WebP with pictures and milliseconds: $shown"
 for kind in mp4 webm; do
-    film "a.$kind" || fail "no .$kind: $(cat err)"
+    video "a.$kind" || fail "no .$kind: $(cat err)"
     shown=$(ffprobe -v error -count_frames -of csv=p=0 \
         -show_entries stream=width,height,pix_fmt,nb_read_frames "a.$kind")
     [ "$shown" = 320,240,yuv420p,61 ] || fail ".$kind: $shown"
 done
-film texts.webp --captions || fail "no film with texts: $(cat err)"
+video texts.webp --captions || fail "no video with texts: $(cat err)"
 "$program" render leader-crash -o long.gif --from election:2 --to election:2 --length 3s \
     --size 320x240 >said
 [ "$(lasts long.gif)" = 300 ] || fail "--length 3s lasts $(lasts long.gif) hundredths"
-grep -q "S2 leads term 2" said || fail "the film of an election ends so: $(cat said)"
+grep -q "S2 leads term 2" said || fail "the video of an election ends so: $(cat said)"
 # The first of an author's captions is gone in the end.
-film one.gif --fps 2 --caption Later
-film two.gif --fps 2 --caption Sooner --caption '@250ms Later'
+video one.gif --fps 2 --caption Later
+video two.gif --fps 2 --caption Sooner --caption '@250ms Later'
 cmp -s one.png two.png && ! cmp -s one.gif two.gif || fail "captions do not follow each other"
 
 # ---- Whole or not there ----
@@ -60,22 +60,22 @@ refuses() {
     [ "$(cat old.mp4)" = old ] && [ "$(ls -A)" = "$before" ] || fail "$*: something was changed"
 }
 mkdir programs
-refuse_without() { PATH=$folder/programs film old.mp4; }
+refuse_without() { PATH=$folder/programs video old.mp4; }
 refuses "need the program ffmpeg, which is not installed" refuse_without
 # Its own end is told in its own words.
 printf '#!/bin/sh\n/usr/bin/head -c 999999 >/dev/null\necho "it: is broken" >&2\nexit 1\n' >programs/ffmpeg
 chmod +x programs/ffmpeg
 refuses "could not make the film: it: is broken" refuse_without
-# Nor does one that is killed leave half a film.
+# Nor does one that is killed leave half a video.
 printf '#!/bin/sh\n/usr/bin/head -c 999999 >/dev/null\nkill -9 $$\n' >programs/ffmpeg
 refuses "ended before the film did" refuse_without
-refuses "before the caption" film old.mp4 --caption '@9s Never'
-refuses "No such file" film none/a.gif
+refuses "before the caption" video old.mp4 --caption '@9s Never'
+refuses "No such file" video none/a.gif
 # The last picture takes nobody's place but that of another one.
-film a.gif && [ ! -s err ] || fail "a film in place of itself: $(cat err)"
+video a.gif && [ ! -s err ] || fail "a video in place of itself: $(cat err)"
 echo mine >a.png
-film a.gif && grep -q "a.png is no film's last picture, so it stays" err || fail "it says: $(cat err)"
-[ "$(cat a.png)" = mine ] || fail "a film has replaced a picture that was not its own"
+video a.gif && grep -q "a.png is no film's last picture, so it stays" err || fail "it says: $(cat err)"
+[ "$(cat a.png)" = mine ] || fail "a video has replaced a picture that was not its own"
 refuses "the script ends before" "$program" render first-election -o old.mp4 --from 100s 2>err
 printf 'run 1s\n' >mute.raft
 refuses "no text comes" "$program" render mute.raft -o old.mp4 --captions 2>err
@@ -88,5 +88,5 @@ sleep 1
 kill -TERM $!
 wait $!
 [ $? = 130 ] && [ ! -s err ] || fail "ended in the middle, it says: $(cat err)"
-[ "$(cat old.gif)" = old ] && [ "$(ls -A)" = "$before" ] || fail "half a film was left: $(ls -A)"
+[ "$(cat old.gif)" = old ] && [ "$(ls -A)" = "$before" ] || fail "half a video was left: $(ls -A)"
 exit $((failures > 0))

@@ -1,6 +1,6 @@
 // That `like` behaves as the real systems were measured to.
 //
-// Goal:   the facts of field_facts.txt, and the times of failover (docs/in-the-field.md).
+// Goal:   the facts of real_systems_facts.txt, and the times of failover (docs/in-the-field.md).
 // Method: each fact with five seeds; 200 failovers of each system. With -s it prints the figures.
 #include <doctest/doctest.h>
 
@@ -32,7 +32,7 @@ bool Holds(Cluster& cluster, const std::string& script) {
 }  // namespace
 
 TEST_CASE("field: the measured facts hold by like alone") {
-    std::ifstream facts("tests/paper/field_facts.txt");
+    std::ifstream facts("tests/paper/real_systems_facts.txt");
     int all = 0;
     std::string not_always;
     for (std::string line; std::getline(facts, line);) {
