@@ -1,4 +1,5 @@
-# Raftarium: three libraries, one for each top-level folder (raft, render, app), the program, and their tests.
+# Builds Raftarium: one library per top-level folder (raft, render, app), the executable and the
+# tests.
 cmake_minimum_required(VERSION 3.25)
 project(raftarium VERSION 0.1.0 LANGUAGES C CXX ASM)
 

@@ -1,7 +1,8 @@
-# The tests: one program for each folder here, every script *_test.sh, the benchmarks, the fuzzers.
+# Registers the tests: one executable per folder, every *_test.sh script, the benchmarks and the
+# fuzzers.
 #
-# A new file or folder is picked up by its name alone. A script gets the path of the program as its
-# first argument, runs in the root of the source, and can skip itself with tests/skip.sh.
+# New files are picked up by name. A script runs in the source root, receives the path of raftarium
+# as its first argument, and can skip itself with tests/skip.sh.
 include(${PROJECT_SOURCE_DIR}/third_party/doctest.cmake)
 if(NOT doctest_FOUND)
     # Whoever has only run the program can work on it all the same.

@@ -1,4 +1,4 @@
-// That a sentence stands in both languages, and speaks of the same things in each.
+// Checks that the English and Chinese versions of a message are complete and consistent.
 #pragma once
 
 #include <doctest/doctest.h>
@@ -14,14 +14,14 @@
 
 inline const raft::Language kChinese = raft::LanguageOf("zh").value();
 
-// What an author wrote in both languages.
+// Returns a text with the given English and Chinese versions.
 inline raft::LocalizedText Written(std::string english, std::string chinese) {
     raft::LocalizedText phrase(std::move(english));
     phrase.Write(kChinese, std::move(chinese));
     return phrase;
 }
 
-// Names and numbers, sorted: "S9", "#17", "1.5", "G16", "12.5ms".
+// Returns the names and numbers in `text`, sorted: "S9", "#17", "1.5", "G16", "12.5ms".
 inline std::vector<std::string> NamesAndNumbersIn(std::string_view text) {
     const auto part = [](char c) {
         const auto byte = static_cast<unsigned char>(c);
@@ -48,7 +48,7 @@ inline bool HasChinese(std::string_view text) {
     });
 }
 
-// A {gap} that nobody filled.
+// Returns true if `text` contains an unfilled {placeholder}.
 inline bool HasGap(std::string_view text) {
     for (std::size_t at = text.find('{'); at < text.size(); at = text.find('{', at + 1)) {
         std::size_t end = at + 1;
@@ -58,7 +58,7 @@ inline bool HasGap(std::string_view text) {
     return false;
 }
 
-// Chinese and Latin characters that touch: "任期3", "S1的".
+// Returns true if a Chinese and a Latin character are adjacent: "任期3", "S1的".
 inline bool Touches(std::string_view text) {
     const auto latin = [](char c) { return std::isalnum(static_cast<unsigned char>(c)) != 0; };
     for (std::size_t at = 0; at < text.size(); ++at) {

@@ -1,9 +1,9 @@
-// ImGui without a graphics card: its textures are accepted and thrown away, as a backend would.
+// Runs Dear ImGui without a GPU: texture uploads are acknowledged and discarded.
 #pragma once
 
 #include "imgui.h"
 
-// One ImGui context for as long as it lives.
+// Owns one ImGui context for its lifetime.
 class NoScreen {
   public:
     NoScreen(float width, float height) {
@@ -23,7 +23,7 @@ class NoScreen {
     NoScreen(const NoScreen&) = delete;
     NoScreen& operator=(const NoScreen&) = delete;
 
-    // After each frame.
+    // Acknowledges pending texture requests. Call after each frame.
     static void TakeTextures(bool at_end = false) {
         for (ImTextureData* texture : ImGui::GetPlatformIO().Textures) {
             const bool gone = at_end || texture->Status == ImTextureStatus_WantDestroy;

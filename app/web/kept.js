@@ -1,8 +1,7 @@
-// The program's own files, kept in the browser's database from one visit to the next.
+// Persists the program's files in the browser's database between visits.
 //
-// WebKit freezes a page that is left, with any transaction that it has open, and the next visit
-// waits for that for ever. So each transaction here is committed at once, and needs the page no
-// more.
+// WebKit freezes a page that the user leaves, together with its open transactions, and the next
+// visit then blocks forever. Each transaction is therefore committed immediately.
 'use strict';
 
 // Each tab keeps a session of its own.

@@ -1,4 +1,4 @@
-// Fetches the program and unpacks it as it comes; where that cannot be, says why in one sentence.
+// Downloads and decompresses the program as a stream. Shows a one-line error if that fails.
 'use strict';
 
 const canvas = document.querySelector('canvas');

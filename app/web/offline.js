@@ -1,4 +1,4 @@
-// Keeps the page for when there is no network. A new version is taken at the next visit, whole.
+// Caches the web app for offline use. A new version replaces it as a whole on the next visit.
 'use strict';
 
 const kCache = 'raftarium-@VERSION@';

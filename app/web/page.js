@@ -1,6 +1,5 @@
-// What a browser brings to the program: the canvas and its size, pointer and fingers, keys and
-// text, files, and the address that says what to open. It goes on where load.js ends, and knows its
-// names.
+// Connects the program to the browser: the canvas and its size, mouse and touch input, keys and
+// text, files, and the URL that selects what to open. Runs after load.js and shares its scope.
 'use strict';
 
 const typing = document.querySelector('textarea');

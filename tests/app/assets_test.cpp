@@ -1,7 +1,7 @@
-// The embedded files are those of assets/, byte for byte.
+// Tests that the embedded files equal those in assets/, byte for byte.
 //
-// Goal:   a program that is carried elsewhere has the same scenarios and words as its source.
-// Method: compare the table with the folder, both ways; fonts are there where the build had them.
+// Compares the table with the folder in both directions. Fonts must be present if the build had
+// them.
 #include "app/session/assets.h"
 
 #include <doctest/doctest.h>

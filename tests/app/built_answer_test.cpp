@@ -1,7 +1,7 @@
-// Answers that are built: the protocol's verdict against judges that know nothing of its code.
+// Tests the grading of constructed puzzle answers against an independent model.
 //
-// Method: the judges here read the text of a puzzle, with a model of their own in which whoever can
-//         reach each other comes to rest at once.
+// The model reads the puzzle's text and shares no code with the protocol. In it, connected servers
+// converge instantly.
 #include "raft/course/built_answer.h"
 
 #include <doctest/doctest.h>

@@ -1,8 +1,7 @@
 #!/bin/bash
-# The same seed gives the same events, byte for byte, twice.
+# Tests that the same script and seed produce identical events.
 #
-# Goal:   a run can be rebuilt from its script and seed.
-# Method: every shipped scenario under three seeds, twice. tests/determinism compares compilers.
+# Runs every built-in scenario twice under three seeds. tests/determinism compares compilers.
 set -euo pipefail
 export LC_ALL=C  # What it says is compared, in English.
 program=$1

@@ -1,8 +1,6 @@
 #!/bin/bash
-# That the guides are true: their examples play, and what they name exists.
-#
-# Goal:   nobody copies a lesson's name, a path or a command from a guide in vain.
-# Method: play the example, whole and as the guide shows it; look up each name in a guide.
+# Tests that the examples in the guides run, and that the lessons, paths and commands they name
+# exist.
 set -uo pipefail
 . "$(dirname "$0")/program.sh"
 

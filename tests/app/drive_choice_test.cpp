@@ -1,7 +1,6 @@
-// `drive` for a program that runs many clusters, or long ones: less of each answer, other seeds.
+// Tests the `drive` options for long or repeated runs: filtered replies and other seeds.
 //
-// Goal:   whoever asks for a part gets that part, and hears how much was left out.
-// Method: the same run asked for whole and in part.
+// A filtered reply must match the full one and report how much was omitted.
 #include <doctest/doctest.h>
 
 #include <algorithm>

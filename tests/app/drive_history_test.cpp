@@ -1,7 +1,5 @@
-// `drive` with a history: jumps, branches, bookmarks, undo, and the questions about them.
-//
-// Goal:   a program outside can go back, try otherwise, compare and ask why.
-// Method: lines and their answers.
+// Tests the history commands and queries of `drive`: seeking, branches, bookmarks, undo, comparison
+// and causes.
 #include <doctest/doctest.h>
 
 #include <string>

@@ -1,7 +1,6 @@
-// Commands in, JSON out: codes, columns, and that nothing at all brings it down.
+// Tests the `drive` protocol: reply format, error codes and columns.
 //
-// Goal:   a program outside can rely on the form of every answer, whatever it sends.
-// Method: lines and their answers; then thousands of random lines, of words and of bytes.
+// Also sends thousands of random lines, of words and of bytes; each must get a well-formed reply.
 #include "app/session/drive.h"
 
 #include <doctest/doctest.h>

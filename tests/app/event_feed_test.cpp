@@ -1,7 +1,4 @@
-// The story: what is kept, what is worded, and that neither grows without bound.
-//
-// Goal:   a frame's lines are the last ones, complete and in order, however long the run.
-// Method: feed made-up events, of which every third is a detail.
+// Tests the event feed: the latest lines are complete and ordered, and memory is bounded.
 #include "render/views/panels/story.h"
 
 #include <doctest/doctest.h>

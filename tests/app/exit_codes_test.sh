@@ -1,8 +1,7 @@
 #!/bin/bash
-# What the program ends with, and that a wrong call gets one sentence on standard error.
+# Tests exit codes, and that a usage error prints one line on standard error.
 #
-# Goal:   0 for done, 1 for an expectation that fails, 2 for a wrong flag, file or script.
-# Method: call it as a person in a hurry would.
+# 0: success. 1: a failed expectation. 2: an invalid flag, file or script.
 set -uo pipefail
 . "$(dirname "$0")/program.sh"
 

@@ -1,5 +1,5 @@
 #!/bin/bash
-# raftarium experiment from a shell: its table, its files, and what it refuses.
+# Tests `raftarium experiment`: its table, its output files and its usage errors.
 source "$(dirname "$0")/program.sh"
 cd "$folder" || exit 1
 

@@ -1,5 +1,5 @@
 #!/bin/bash
-# raftarium explain on logs of real clusters that known harm was done to (logs/*/truth.txt).
+# Tests `raftarium explain` on logs of real clusters with known injected faults (logs/*/truth.txt).
 . "$(dirname "$0")/program.sh"
 logs=$PWD/tests/app/logs
 guide=$PWD/docs/explain.md

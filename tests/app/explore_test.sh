@@ -1,7 +1,8 @@
 #!/bin/bash
-# What `raftarium explore` ends with and writes.
+# Tests the exit codes and output of `raftarium explore`.
 #
-# Goal:   0 none, 1 found, 2 wrong use, 3 undecided; the script does the harm; threads change nothing.
+# 0: nothing found. 1: found. 2: usage error. 3: undecided. The script that it writes must reproduce
+# the violation, and the number of threads must not affect the result.
 set -uo pipefail
 . "$(dirname "$0")/program.sh"
 cd "$folder" || exit 1

@@ -1,8 +1,7 @@
-// Figures: views alone on paper, the same everywhere.
+// Tests figure export.
 //
-// Goal:   a figure shows what its view shows and no control, is the same file each time, and
-//         whatever a run contains, it is a file that other programs can read.
-// Method: SVG files of known runs are read, and compared with those in tests/golden/figures.
+// A figure must show its view without controls, be deterministic, and be well-formed for any run.
+// SVG files of known runs are compared with tests/golden/figures.
 #include "app/export/figure.h"
 
 #include <doctest/doctest.h>

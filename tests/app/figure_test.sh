@@ -1,9 +1,8 @@
 #!/bin/bash
-# Figures open in programs that we did not write, and say there what they say here.
+# Tests exported figures with third-party tools: xmllint, rsvg-convert and poppler.
 #
-# Goal:   SVG and PDF are well-formed; fonts are embedded and never of Type 3; every word is found
-#         in both; the same call gives the same bytes; a failure leaves the older file.
-# Method: xmllint, rsvg-convert and poppler's tools on figures of a demonstration.
+# SVG and PDF must be well-formed, deterministic and contain every word. Fonts must be embedded and
+# not Type 3. A failed export must leave the existing file unchanged.
 set -euo pipefail
 root=$(realpath "$(dirname "$0")/../..")
 source "$(dirname "$0")/program.sh"

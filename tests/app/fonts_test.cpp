@@ -1,9 +1,7 @@
-// Every character that the program can show is in every font that it could be shown in.
+// Tests that the fonts cover every character that the program can show, in every language.
 //
-// Goal:   no question marks on the screen, in no language; a clock that does not jitter as it runs;
-//         a program that can still be carried about.
-// Method: asks ImGui's fonts, without a window, for the characters of our texts, which the build
-//         collects, and of the embedded files; measures digits; counts bytes.
+// Also checks that digits have equal width, so that the clock does not jitter, and that the fonts
+// stay small. Queries ImGui's fonts without a window.
 #include <doctest/doctest.h>
 
 #include <algorithm>

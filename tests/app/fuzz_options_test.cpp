@@ -1,7 +1,4 @@
-// The command line of `raftarium fuzz`, and which seeds a shard gets.
-//
-// Goal:   every flag reaches its option, and shards part the seeds: each seed in exactly one.
-// Method: parse calls as main gets them; list the seeds of all shards of odd ranges.
+// Tests option parsing for `raftarium fuzz`, and that shards partition the seed range.
 #include <doctest/doctest.h>
 
 #include <cstdint>

@@ -1,8 +1,8 @@
 #!/bin/bash
-# What `raftarium fuzz` ends with and writes: exit codes, JSON lines, shards and scripts.
+# Tests the exit codes, JSON output, shards and failure scripts of `raftarium fuzz`.
 #
-# Goal:   0 nothing found, 1 found, 2 wrong use; a failure's script fails again, shards add up.
-# Method: few seeds of the correct protocol, then a broken rule that nearly every seed shows.
+# 0: nothing found. 1: found. 2: usage error. A failure's script must fail again. Uses a few seeds
+# of the correct protocol, then an injected bug that nearly every seed exposes.
 set -uo pipefail
 . "$(dirname "$0")/program.sh"
 

@@ -1,10 +1,8 @@
-// Games in the laboratory.
+// Tests the sandbox games.
 //
-// Goal:   in the dare each rule is found to have stood in the way once its lack would have done
-//         harm, and nothing that is allowed violates anything; a rule that is missing in secret can
-//         be found out, and is named nowhere.
-// Method: the demonstrations of broken rules, played with the rule in force or missing in secret;
-//         attacks as somebody would try them; random ones.
+// In the challenge, a rule is credited once its absence would have caused a violation, and no
+// allowed move violates a property. A secretly disabled rule must be discoverable and never named.
+// Uses the bug scenarios, hand-written attacks and random ones.
 #include "raft/course/referee.h"
 
 #include <doctest/doctest.h>

@@ -1,9 +1,7 @@
-// What a teacher has on the disk: folders as course systems pack them, and files as editors, mails
-// and students leave them.
+// Tests grading of submissions on disk, as course systems, editors and mail clients deliver them.
 //
-// Goal:   nobody's work is missed or lost, no file stops the others, and the table says what is
-// true. Method: a short lesson that was handed in, packed, copied, changed and made heavy in many
-// ways.
+// One short submission is archived, copied, altered and made expensive in many ways. No submission
+// may be missed, and a bad file must not affect the others.
 #include <doctest/doctest.h>
 
 #include <algorithm>

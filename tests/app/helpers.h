@@ -1,4 +1,4 @@
-// What the tests of the program share: scripts from text, and runs as lines of JSON.
+// Helpers for the application tests: loading scripts and serializing runs as JSON lines.
 #pragma once
 
 #include <doctest/doctest.h>
@@ -19,14 +19,14 @@ namespace app {
 
 using Lines = std::vector<std::string>;
 
-// The text must be a script.
+// Parses `text` as a script. Fails the test on a syntax error.
 inline LoadedScript ScriptOf(std::string_view text) {
     auto loaded = LoadScriptText("test.raft", text);
     REQUIRE_MESSAGE(loaded.ok(), (loaded.ok() ? std::string() : loaded.error().english()));
     return loaded.value();
 }
 
-// The script played to its end; everything that it expects must hold.
+// Returns a session that has run `script` to its end. Fails the test if the script fails.
 inline Session Lived(std::string_view script) {
     Session session(ScriptOf(script));
     session.FinishScript();
@@ -37,7 +37,7 @@ inline Session Lived(std::string_view script) {
 
 constexpr raft::sim::Micros kFrame = 16'666;
 
-// Plays on, in frames of a sixtieth of a second.
+// Plays the session for `length`, in frames of 1/60 s.
 inline void PlayFor(Session& session, raft::sim::Micros length) {
     session.Play();
     for (raft::sim::Micros passed = 0; passed < length; passed += kFrame) {
@@ -51,12 +51,12 @@ inline std::string Joined(const Lines& lines) {
     return text;
 }
 
-// The whole cluster as one line: what two equal runs agree on.
+// Returns the cluster's state as one line of JSON, for comparing runs.
 inline std::string StateOf(const raft::sim::Cluster& cluster) {
     return Line(StateJson(cluster));
 }
 
-// The clusters at the ends of all branches.
+// Returns the cluster's state at the end of each branch.
 inline Lines EndsOf(raft::sim::History& history) {
     Lines lines;
     for (raft::sim::BranchId id = 0; id < history.branches().size(); ++id) {
@@ -68,7 +68,7 @@ inline Lines EndsOf(raft::sim::History& history) {
     return lines;
 }
 
-// Every event that the session has kept, as lines of JSON.
+// Returns the session's recorded events, one line of JSON each.
 inline Lines EventsOf(const Session& session) {
     Lines lines;
     for (raft::sim::EventId id = 1; id <= session.cluster().last_event(); ++id) {

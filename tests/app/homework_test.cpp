@@ -1,8 +1,7 @@
-// Lessons as homework: left and gone on with, handed in, and graded.
+// Tests lessons as homework: resuming, submitting and grading.
 //
-// Goal:   what was answered and reached is known again whenever the lesson goes on, and a teacher
-//         learns it from the file alone; a file that is not what it seems gets a remark.
-// Method: a short lesson, read by readers who know it, who don't, and who cheat.
+// Answers and progress must be recoverable from the file alone, and a suspicious file must be
+// flagged. Simulates students who answer correctly, answer wrongly and cheat.
 #include "raft/course/homework.h"
 
 #include <doctest/doctest.h>

@@ -1,9 +1,8 @@
 #!/bin/bash
-# Whatever is given to the program, it ends, in little memory, and says little.
+# Tests that the program terminates with little memory and a short error on pathological input.
 #
-# Goal:   devices without an end, pipes without a writer, and words as long as a film get one short
-#         sentence; what a person pipes in on purpose is read.
-# Method: real ones, within a time and a memory that an endless reader would exceed.
+# Covers endless devices, pipes without a writer and very long words, under time and memory limits.
+# Input that is piped in on purpose must still be read.
 set -uo pipefail
 . "$(dirname "$0")/program.sh"
 cd "$folder" || exit 1

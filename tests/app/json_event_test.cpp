@@ -1,7 +1,4 @@
-// Events in JSON: the fields of what happens inside servers, and a word for every reason.
-//
-// Goal:   a program outside can rely on every field's name, and tell every reason from the others.
-// Method: events made by hand, their fields compared with the exact text; then every enumerator.
+// Tests the JSON form of server events: exact field names, and a distinct name for every reason.
 #include <doctest/doctest.h>
 
 #include <set>

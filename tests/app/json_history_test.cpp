@@ -1,7 +1,4 @@
-// Why chains and comparisons of branches as programs outside are told about them.
-//
-// Goal:   what is compared and told is what is in the history.
-// Method: two branches, brought there by commands as a person types them.
+// Tests the JSON form of cause chains and branch comparisons, on a history with two branches.
 #include <doctest/doctest.h>
 
 #include "app/session/json.h"

@@ -1,7 +1,4 @@
-// JSON, field by field: what programs outside rely on.
-//
-// Goal:   names, order and null-ness of every field are fixed.
-// Method: bring a cluster into a known state by hand, and compare its JSON with the exact text.
+// Tests the JSON form of cluster state: the name, order and nullability of every field.
 #include "app/session/json.h"
 
 #include <doctest/doctest.h>

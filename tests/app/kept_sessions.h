@@ -1,5 +1,4 @@
-// What the tests of kept sessions share: a folder of their own, and a session with something to
-// lose.
+// Fixtures for tests of saved sessions: a temporary directory and a non-trivial session.
 #pragma once
 
 #include <unistd.h>
@@ -41,7 +40,7 @@ class Folder {
     std::string path_{};
 };
 
-// Something to lose: acts, a branch, a bookmark, and a scenario that is not over.
+// Returns a session with user commands, a branch, a bookmark and an unfinished scenario.
 inline Session Sitting() {
     LoadedScript script = ScriptOf("seed 3\nrun 100ms\nrun 100s\ncrash S1\n");
     script.source = kDefaultScenario;

@@ -1,8 +1,7 @@
-// Lessons as their reader meets them.
+// Tests lessons from the student's side, at 60 frames per second.
 //
-// Goal:   every lesson can be gone through, with Page Down alone, answering wrong each time, and
-//         doing its tasks in another way than the author's; wrong answers lead to other runs.
-// Method: read what the screen is told, and do what it asks for, in pictures of a sixtieth second.
+// Every lesson must be completable with Page Down alone, with wrong answers throughout, and with
+// solutions other than the author's. Wrong answers must lead to different runs.
 #include <doctest/doctest.h>
 
 #include <map>

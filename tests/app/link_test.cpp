@@ -1,9 +1,7 @@
-// Links: whatever one sees, its address shows the same to somebody else.
+// Tests that a shared link is short and restores the same cluster and lesson text.
 //
-// Goal:   a link leads to exactly this cluster, with the same text waiting, is short, and anything
-//         else that is pasted gets a sentence.
-// Method: every text of every scenario, moments in between, and random sessions are written as
-//         links, read again, opened, and compared.
+// Round-trips every text of every scenario, the times in between, and random sessions. An invalid
+// link must produce an error message.
 #include <doctest/doctest.h>
 
 #include <array>

@@ -1,9 +1,8 @@
 #!/bin/bash
-# How much the program may hold: any number of branches, and never more than 2 GB.
+# Tests the 2 GB memory limit through `drive`, using the memory usage that the system reports.
 #
-# Goal:   a command that would take too much ends with one sentence, and all is as it was before;
-#         hundreds of branches, made or undone, are no trouble.
-# Method: drive it as a program would, and read what the system says of its memory.
+# A command that would exceed it must fail with one message and no effect. Hundreds of branches,
+# created or undone, must fit.
 set -uo pipefail
 . "$(dirname "$0")/program.sh"
 

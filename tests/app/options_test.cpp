@@ -1,7 +1,4 @@
-// The command line: what each call means, and one sentence for what means nothing.
-//
-// Goal:   every flag reaches its option; a wrong one is named, never ignored.
-// Method: parse calls as main gets them.
+// Tests command-line parsing: every flag sets its option, and an invalid one is reported by name.
 #include "app/cli/command_line.h"
 #include "tests/chinese.h"
 

@@ -1,9 +1,8 @@
 #!/bin/bash
-# What is written stays whole, goes where it was sent, and says so when it cannot.
+# Tests that output files are written atomically and that write errors are reported.
 #
-# Goal:   a file is written whole or left as it was; a link, a mode, a device stay what they are;
-#         whoever prints into a full disk hears of it.
-# Method: real links and pipes, and /dev/full. privileged_test.sh covers full disks and device nodes.
+# Links, file modes and devices must be preserved. Uses real links, pipes and /dev/full.
+# privileged_test.sh covers full disks and device nodes.
 set -uo pipefail
 . "$(dirname "$0")/program.sh"
 cd "$folder" || exit 1

@@ -1,9 +1,8 @@
 #!/bin/bash
-# What people take home is whole: an archive and a Debian package, the same whenever they are made.
+# Tests that the release archive and the Debian package are complete and reproducible.
 #
-# Goal:   manual page, menus and completion know what the program knows; nothing is missing that a
-#         machine without our source would need.
-# Method: pack this program, unpack it again, and ask the programs that will read it.
+# Unpacks both, and checks the man page, menu entries and shell completion with the tools that read
+# them.
 set -uo pipefail
 . "$(dirname "$0")/program.sh"
 require help2man dpkg-deb desktop-file-validate

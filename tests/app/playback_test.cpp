@@ -1,7 +1,4 @@
-// The clock's speed: exact whatever the frames, and readable.
-//
-// Goal:   virtual time depends on how much real time has passed, never on how it was cut.
-// Method: hand the same second over in different frames, at several speeds.
+// Tests playback speed: virtual time depends only on elapsed real time, not on the frame rate.
 #include "render/views/speed.h"
 
 #include <doctest/doctest.h>

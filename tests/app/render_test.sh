@@ -1,8 +1,5 @@
 #!/bin/bash
-# Pictures without a display: the right size, the same twice, and different where they should be.
-#
-# Goal:   `raftarium render` needs no display and is deterministic, pixel by pixel.
-# Method: compare files; the size stands in a PNG's header.
+# Tests that `raftarium render` needs no display, writes the requested size and is deterministic.
 set -euo pipefail
 . "$(dirname "$0")/program.sh"
 unset DISPLAY WAYLAND_DISPLAY

@@ -1,7 +1,6 @@
-// Which sessions are kept beside the last one, and what may take the place of which.
+// Tests the rotation of autosaved sessions.
 //
-// Goal:   a kept session is overwritten by nothing but itself, and goes only for want of room.
-// Method: a folder of its own; sessions that follow each other in it.
+// A saved session may be overwritten only by itself, and is evicted only when no slot is free.
 #include <doctest/doctest.h>
 
 #include <filesystem>

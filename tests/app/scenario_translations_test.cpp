@@ -1,8 +1,6 @@
-// The words of the scenarios, in both languages.
+// Tests the Chinese translation of the built-in scenarios.
 //
-// Goal:   whoever teaches in Chinese reads and hears all that the English ones say: every title,
-//         every summary and every line that is said, with the same servers and numbers.
-// Method: look at each line of each embedded scenario, as the program does, and at its characters.
+// Every title, summary and narration line must be translated, with the same servers and numbers.
 #include <doctest/doctest.h>
 
 #include <algorithm>

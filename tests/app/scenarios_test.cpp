@@ -1,10 +1,8 @@
-// The scenarios that come along, and how scripts are found and named.
+// Tests the built-in scenarios, and how scripts are looked up by name.
 //
-// Goal:   every shipped scenario is understood, says what it covers, and passes its expectations;
-//         together they cover the table, and so do the lessons; and what a broken rule does, the
-//         rule itself prevents.
-// Method: play each of them to its end, as `raftarium run` does; those that break a rule also
-//         without the lines that break it.
+// Every scenario must parse, declare its topics and meet its expectations. The scenarios, and also
+// the lessons, must cover the topic table. A scenario that injects a bug is also run without it,
+// and must then violate nothing.
 #include "app/session/scenarios.h"
 
 #include <doctest/doctest.h>

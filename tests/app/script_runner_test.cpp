@@ -1,7 +1,4 @@
-// Scripts along a clock: what waits, what fails, and that pieces of time make no difference.
-//
-// Goal:   the same script goes through the same states, in one go or in crumbs of time.
-// Method: run small scripts with limits of different lengths, and compare clusters.
+// Tests the script runner: waiting, failures, and identical results however time is sliced.
 #include "raft/sim/history/script_runner.h"
 
 #include <doctest/doctest.h>

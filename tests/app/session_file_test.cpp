@@ -1,8 +1,7 @@
-// Sittings on disk: kept as they go, opened again, moved up, and what is good of damaged ones.
+// Tests session files: autosave, reopening, rotation and recovery.
 //
-// Goal:   whatever happens to the program or to the file, what was there is opened, or one sentence
-//         says what is wrong and the good part is offered.
-// Method: a folder of its own; sessions that are followed, cut off, spoiled and killed.
+// After a kill, truncation or corruption the session must either open, or report the problem and
+// offer the valid prefix.
 #include "app/session/session_file.h"
 
 #include <doctest/doctest.h>

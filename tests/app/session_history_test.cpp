@@ -1,7 +1,7 @@
-// Going back in a session: what is told, what comes again, and what a person can take back.
+// Tests time travel in a session: replay, event descriptions and undo.
 //
-// Goal:   looking at the past changes nothing, acting in it begins a branch, and nothing is lost.
-// Method: play scripts, go elsewhere by every way there is, and compare clusters and stories.
+// Viewing the past must change nothing, a command in the past must start a branch, and nothing may
+// be lost.
 #include <doctest/doctest.h>
 
 #include <string>

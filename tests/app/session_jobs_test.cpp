@@ -1,7 +1,7 @@
-// Work beside the window: it goes on slice by slice, says how far it is, and ends when told.
+// Tests incremental jobs: they run in time slices, report progress and can be cancelled.
 //
-// Goal:   nothing blocks the window, and what is cancelled leaves the session as it was.
-// Method: slices of no length, so that each Advance does as little as it can.
+// Cancelling must leave the session unchanged. Slices have zero length, so each `Advance` does the
+// minimum of work.
 #include "app/session/session.h"
 
 #include <filesystem>

@@ -1,7 +1,6 @@
-// A session: the same run at any frame rate, commands of the user, steps, and the script it leaves.
+// Tests `Session`: user commands, stepping, the saved script and frame-rate independence.
 //
-// Goal:   the clock that a person holds decides nothing but when they look.
-// Method: play the same session at 10, 60 and 240 frames a second, and compare events and state.
+// The same session at 10, 60 and 240 frames per second must give the same events and state.
 #include "app/session/session.h"
 
 #include <doctest/doctest.h>

@@ -1,4 +1,4 @@
-// What is remembered of the looks: every value there and back, and nothing believed that is wrong.
+// Tests saved UI settings: every value round-trips, and invalid values are ignored.
 #include "app/session/settings.h"
 #include "render/views/views.h"
 

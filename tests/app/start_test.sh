@@ -1,8 +1,7 @@
 #!/bin/bash
-# app/run without a display: a command of the program goes to the program, a scenario becomes pictures.
+# Tests app/run without a display: subcommands are forwarded, and a scenario is rendered to images.
 #
-# Goal:   no command is taken for a file to be drawn, also none that is added later.
-# Method: app/run in a folder of its own, where nothing has to be built, and the program's own help.
+# The subcommands are taken from the program's help, so that new ones are covered too.
 set -uo pipefail
 . "$(dirname "$0")/program.sh"
 unset DISPLAY WAYLAND_DISPLAY

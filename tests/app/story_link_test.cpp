@@ -1,5 +1,6 @@
-// Goal:   each question from the trackers has its answer, and can be sent whole as a link.
-// Method: they are packed, opened from their links and read to their last text.
+// Tests the scenarios that answer questions from issue trackers.
+//
+// Each is packed into a link, opened from it and read to its last text.
 #include <doctest/doctest.h>
 
 #include <map>

@@ -1,7 +1,7 @@
-// The guide to real systems, and their speed.
+// Tests the guide to real systems, docs/in-the-field.md.
 //
-// Goal:   each link of docs/in-the-field.md plays, and its translation has the same figures.
-// Method: read the guide as the window does, and live each row's script.
+// Parses the guide as the UI does and runs each row's script. The translation must have the same
+// numbers.
 #include <doctest/doctest.h>
 
 #include <algorithm>

@@ -1,9 +1,8 @@
 #!/bin/bash
-# Films open in programs that are not ours, are as long as they should be, and are whole or not there.
+# Tests exported videos with third-party tools: identify, webpinfo and ffprobe.
 #
-# Goal:   virtual time decides what a video shows; whatever goes wrong, the older file stays.
-# Method: read videos with identify, webpinfo and ffprobe; let ffmpeg be missing, or die; stop the
-#         program in the middle.
+# Content and length must depend only on virtual time. The existing file must survive if ffmpeg is
+# missing or dies, or if the program is interrupted.
 set -uo pipefail
 . "$(dirname "$0")/program.sh"
 require identify webpinfo ffmpeg ffprobe

@@ -1,8 +1,7 @@
-// The reader's own Raft: answers that nobody judges become the rules of clusters in random runs.
+// Tests fuzzing a Raft variant built from the student's answers.
 //
-// Goal:   each answer that is not Raft's kills the cluster by itself, and is named as what it died
-//         of; with none of them it lives.
-// Method: the questions are answered as a reader would, all as Raft does but one.
+// Each non-Raft answer alone must cause a failure and be blamed for it. Raft's own answers must
+// pass.
 #include <doctest/doctest.h>
 
 #include <algorithm>

@@ -1,7 +1,7 @@
-// Goal:   enlarging keeps what is under the pointer under it, stays on the screen, and arrives;
-// full
-//         screen finds the monitor that the window is on.
-// Method: the pure parts, and draw data as ImGui hands it over.
+// Tests zooming and full screen.
+//
+// Zooming must keep the point under the pointer fixed, stay on screen and converge. Full screen
+// must choose the monitor that the window is on.
 #include "app/desktop/window.h"
 #include "app/session/main_loop.h"
 

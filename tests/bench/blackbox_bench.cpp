@@ -1,7 +1,7 @@
-// What an input costs when the server is a process, against a server of ours.
+// Benchmarks one input to an external server process against one to the built-in server.
 //
-// One iteration is one heartbeat that a follower takes and answers. The process is `cat`, so this
-// is the pipe alone; `cpu` counts both of its ends.
+// One iteration is a heartbeat and the follower's reply. The process is `cat`, so only the pipe is
+// measured; `cpu` counts both of its ends.
 #include <benchmark/benchmark.h>
 #include <sys/resource.h>
 

@@ -1,8 +1,7 @@
-// How fast a simulated cluster runs and how cheaply it is copied.
+// Benchmarks running and copying a simulated cluster, with event recording off.
 //
-// With recording off, as in mass runs. Here every message is drawn a latency, waits in the agenda,
-// passes a server's queue and six stages, and disks take their time: what node_bench.cpp leaves
-// out.
+// Unlike node_bench.cpp, this includes message latency, the event queue, each server's input queue
+// and six stages, and disk latency.
 #include <benchmark/benchmark.h>
 
 #include <cstdint>

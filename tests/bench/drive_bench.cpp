@@ -1,5 +1,5 @@
-// What an answer of `raftarium drive` to a jump takes: 20 seconds under 300 commands a second, and
-// then forward, from 5 s to 19 s. Counters: how many events the answer has, and its kilobytes.
+// Benchmarks the reply of `raftarium drive` to a seek from 5 s to 19 s, in a 20 s run at 300
+// commands per second. Counters: the reply's events and kilobytes.
 #include <benchmark/benchmark.h>
 
 #include <string>

@@ -1,4 +1,4 @@
-// What experiments cost: a thousand elections, and virtual seconds of a calm cluster.
+// Benchmarks experiments: a thousand elections, and virtual seconds of a fault-free cluster.
 #include <benchmark/benchmark.h>
 
 #include <cstdint>

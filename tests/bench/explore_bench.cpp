@@ -1,4 +1,4 @@
-// How many distinct states a search meets on one core, and what each of them takes.
+// Benchmarks the model checker: distinct states on one core, and the cost of each.
 #include <benchmark/benchmark.h>
 
 #include <cstdint>

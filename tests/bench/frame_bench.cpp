@@ -1,7 +1,7 @@
-// What one picture costs the processor: time moved on, presented, and turned into draw lists.
+// Benchmarks the CPU cost of one frame: advancing time, presenting and building draw lists.
 //
-// Without a graphics card: textures are accepted and thrown away, as a backend would take them.
-// Allowed are 2 ms with 5 servers and 5 ms with 51 servers and 1000 messages in flight.
+// No GPU is used. The budget is 2 ms with 5 servers, and 5 ms with 51 servers and 1000 messages in
+// flight.
 #include <benchmark/benchmark.h>
 
 #include <array>

@@ -1,7 +1,7 @@
-// How many random runs `raftarium fuzz` gets through on one core.
+// Benchmarks the single-core throughput of `raftarium fuzz`.
 //
-// One iteration is one seed: a cluster drawn, three virtual seconds of faults and two of calm, with
-// safety and linearizability judged at every event.
+// One iteration is one seed: a random cluster, three virtual seconds of faults and two of recovery,
+// with safety and linearizability checked at every event.
 #include <benchmark/benchmark.h>
 
 #include <cstdint>

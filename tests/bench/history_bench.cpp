@@ -1,10 +1,10 @@
-// How long it takes to go anywhere in a long run, and how much memory its history holds.
+// Benchmarks seek time and memory use of a long history.
 //
-// One round of JumpAnywhere is 1,000 jumps to random moments of a run of so many events: 5 servers
-// under 200 commands a second, with a crash and a restart every two seconds. Counters: the median
-// and the worst jump in milliseconds, and megabytes that the history takes, checkpoints, notes and
-// all. StepBack is one event back at the run's end, again and again. Live is how many events a
-// second are lived and taken down, for comparison with LoadedCluster.
+// JumpAnywhere makes 1,000 random seeks in a run with the given number of events (5 servers, 200
+// commands per second, a crash and restart every two seconds). Its counters are the median and
+// worst seek in milliseconds, and the history's total megabytes. StepBack repeatedly steps back one
+// event at the end of the run. Live measures events simulated and indexed per second, for
+// comparison with LoadedCluster.
 #include <benchmark/benchmark.h>
 #include <malloc.h>
 

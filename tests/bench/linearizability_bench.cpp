@@ -1,4 +1,4 @@
-// How fast answers to clients are judged, in operations per CPU second of one core.
+// Benchmarks the linearizability checker, in operations per CPU second on one core.
 #include <benchmark/benchmark.h>
 
 #include <cstdint>

@@ -1,8 +1,7 @@
-// How fast the protocol itself is: clusters of bare Nodes that hand each other their messages.
+// Benchmarks the protocol alone, with bare `Node`s that exchange messages directly.
 //
-// No clock, disk or network: every write is durable at once and every message arrives at once, so
-// what is measured is Step, Propose, Tick and TakeReady, events with their reasons included.
-// Messages and commits are per CPU second of one core.
+// Writes and deliveries are instant, so this measures `Step`, `Propose`, `Tick` and `TakeReady`,
+// including event creation. Messages and commits are per CPU second on one core.
 #include <benchmark/benchmark.h>
 
 #include <cstdint>

@@ -1,7 +1,8 @@
-// How long a slow telephone waits at its first visit: 1.5 Mbit/s, 150 ms to the server and back, a
-// quarter of this machine's speed. In Chromium, from a server that packs nothing.
+// Measures the first page load on a slow phone: 1.5 Mbit/s, 150 ms round trip, and a quarter of the
+// host's CPU speed. Uses Chromium and a server without compression.
 //
-// Usage: node tests/bench/page_bench.js [#LINK] FOLDER...     built pages, measured in turns
+// Usage: node tests/bench/page_bench.js [#LINK] FOLDER...
+// Each FOLDER is a built web app; they are measured alternately.
 'use strict';
 const {Browser, serve} = require('../web/browser.js');
 

@@ -1,6 +1,6 @@
-// What a picture costs while "When was it lost?" streams in: allowed are 2 ms with five servers.
+// Benchmarks frames while the risk curve is being computed. The budget is 2 ms with five servers.
 //
-// One iteration is a whole curve. The counters are of its pictures, in processor time.
+// One iteration is a whole curve. The counters are the CPU time of its frames.
 #include <benchmark/benchmark.h>
 
 #include <algorithm>

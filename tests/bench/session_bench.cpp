@@ -1,6 +1,7 @@
-// What keeping a session costs a picture: its text after ten thousand acts. And how much memory an
-// hour takes that a window is left open under a load, with the longest of 100 jumps into it;
-// RAFTARIUM_HOURS=8 leaves it open for longer.
+// Benchmarks serializing a session of 10,000 commands, and a session left running under load.
+//
+// The latter reports memory use after one hour and the slowest of 100 seeks. RAFTARIUM_HOURS=8 runs
+// it for longer.
 #include <benchmark/benchmark.h>
 #include <malloc.h>
 

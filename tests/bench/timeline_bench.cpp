@@ -1,9 +1,8 @@
-// What the timeline costs the processor in every picture: what there is to see, and drawing it.
+// Benchmarks the per-frame CPU cost of building and drawing the timeline.
 //
-// Seven servers under load for ten virtual minutes, of which some are crashed now and then. The
-// range moves a little every time, as it does while one drags it, so that no picture is kept.
-// Allowed is 1 ms to look at the last 400 ms while time passes, 2 ms for the whole run, and 1.5 ms
-// to draw ten thousand messages.
+// Seven servers run under load for ten virtual minutes, with occasional crashes. The visible range
+// moves every frame, which defeats the cache. The budget is 1 ms for the last 400 ms during
+// playback, 2 ms for the whole run, and 1.5 ms to draw 10,000 messages.
 #include <benchmark/benchmark.h>
 
 #include <cstdint>

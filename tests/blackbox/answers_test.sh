@@ -1,5 +1,5 @@
 #!/bin/bash
-# That whatever a beginner's program does ends in one sentence, and in a file that opens.
+# Tests that a misbehaving server under `raftarium test` yields a one-line error and a valid script.
 set -uo pipefail
 . "$(dirname "$0")/../app/program.sh"
 cd "$folder" || exit 1

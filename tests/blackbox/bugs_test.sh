@@ -1,7 +1,7 @@
 #!/bin/bash
-# That storms pass a right Raft, break a wrong one, and name the rule.
+# Tests that `raftarium test` passes a correct Raft, fails a buggy one and names the broken rule.
 #
-# Method: small_raft.py with one bug at a time, from the first seed on.
+# Runs small_raft.py with one bug at a time, starting from the first seed.
 set -uo pipefail
 . "$(dirname "$0")/../app/program.sh"
 raft=("$(python3 -c 'import sys; print(sys.executable)')" -S "$PWD/tests/blackbox/small_raft.py")

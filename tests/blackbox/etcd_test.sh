@@ -1,5 +1,5 @@
 #!/bin/bash
-# That etcd's library passes every stage, and departs from no rule: storms accuse no right Raft.
+# Tests for false positives: etcd's Raft library must pass every stage without a deviation.
 set -uo pipefail
 . "$(dirname "$0")/../app/program.sh"
 require go

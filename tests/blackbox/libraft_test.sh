@@ -1,5 +1,6 @@
 #!/bin/bash
-# That libraft 0.15 passes the elections, and that storms find in it what findings/ shows without them.
+# Tests that libraft 0.15 passes the elections stage, and that `raftarium test` finds the bugs that
+# findings/ reproduces independently.
 set -uo pipefail
 . "$(dirname "$0")/../app/program.sh"
 pkg-config --exists 'raft = 0.15.0' jansson || skip "libraft-dev 0.15.0 or libjansson-dev is missing"

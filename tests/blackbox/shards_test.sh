@@ -1,5 +1,5 @@
 #!/bin/bash
-# That shards, one after the other, say what the whole says.
+# Tests that the shards of a run together give the same result as the unsharded run.
 set -uo pipefail
 . "$(dirname "$0")/../app/program.sh"
 shards() { for shard in 1 2 3; do "$program" "$@" --shard $shard/3; done; }

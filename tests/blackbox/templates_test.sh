@@ -1,5 +1,6 @@
 #!/bin/bash
-# That each template does what its README says: it builds, votes once a term, and fails its storm.
+# Tests that each template matches its README: it builds, votes once per term and fails `raftarium
+# test`.
 #
 # Only `tests/run --full` tests the templates that need a compiler.
 set -uo pipefail

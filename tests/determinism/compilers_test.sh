@@ -1,9 +1,8 @@
 #!/bin/bash
-# GCC's and Clang's builds run every seed alike: the same events, byte for byte.
+# Tests that the GCC and Clang builds produce identical events for the same script and seed.
 #
-# Goal:   a run can be rebuilt anywhere from its script and seed.
-# Method: tell_runs of this build and the one that RAFTARIUM_OTHER_RUNS names tell every shipped
-#         scenario and some random runs. The other one's sanitizers change nothing that it says.
+# Compares this build's tell_runs with the one named by RAFTARIUM_OTHER_RUNS, on every built-in
+# scenario and some random runs. The other build's sanitizers do not affect its output.
 set -euo pipefail
 . tests/skip.sh
 own=$(dirname "$1")/tell_runs

@@ -1,7 +1,9 @@
-// Tells runs in full, event by event: whichever compiler built it, the text has to be the same.
+// Prints runs event by event. The output must not depend on the compiler.
 //
-// Usage: tell_runs SCRIPT...     each under three seeds, and random runs with faults: some in full,
-// a thousand in a line
+// Usage: tell_runs SCRIPT...
+//
+// Runs each script under three seeds, then random runs with faults: some in full, and a thousand
+// summarized in a line.
 #include <cinttypes>
 #include <cstdio>
 #include <fstream>

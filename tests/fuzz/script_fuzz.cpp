@@ -1,4 +1,4 @@
-// Any bytes at all, as a script: the parser never falls, and what parses is printed faithfully.
+// Fuzz target for the script parser: no input may crash it, and parsed commands must round-trip.
 #include <cstddef>
 #include <cstdint>
 #include <string>

@@ -1,8 +1,7 @@
 #!/bin/bash
-# The optimized program needs libc and libm, and no other library, and stays small.
+# Checks that the release binary is small and links only libc and libm.
 #
-# Goal:   one file that can be carried to any machine; a driver's libraries are opened at run time.
-# Method: reads the names that the program asks the loader for, and its size.
+# Graphics driver libraries are loaded at run time, so the one file runs on any machine.
 set -euo pipefail
 . tests/skip.sh
 program=$1

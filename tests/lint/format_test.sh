@@ -1,8 +1,5 @@
 #!/bin/bash
-# Every source of ours is laid out as clang-format 14 would lay it out.
-#
-# Goal:   nobody argues about layout, and a diff shows only what was changed.
-# Method: a dry run over all sources; other versions of clang-format differ, so only 14 is asked.
+# Checks all sources with clang-format 14. Other versions format differently and are not used.
 set -euo pipefail
 . tests/skip.sh
 require clang-format-14

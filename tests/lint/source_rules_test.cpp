@@ -1,7 +1,7 @@
-// The house rules that a machine can check: rooms, the purity of the core, files that are named.
+// Lint checks on the source tree: layering, layout, unique names and references to files.
 //
-// Goal:   keep raft/ free of I/O, time, randomness and threads; each room uses only those below it.
-// Method: read every file once and look for what its folder forbids, and for names of files.
+// raft/ must be free of I/O, clocks, randomness and threads, and each of its modules may include
+// only the modules below it.
 #include <doctest/doctest.h>
 
 #include <algorithm>

@@ -1,8 +1,8 @@
 #!/bin/bash
-# The sources of libraries come from upstream's archive if its hash fits, else from the distribution;
-# and whoever has only run the program can configure a build to work in.
+# Tests third_party/fetch.cmake, and that a user who has only run the program can configure a build.
 #
-# Method: third_party/fetch.cmake by itself, with an archive that is made here.
+# A library's source must come from the upstream archive if its hash matches, otherwise from the
+# distribution. The test creates its own archive.
 set -euo pipefail
 . tests/skip.sh
 folder=$(mktemp -d)

@@ -1,9 +1,8 @@
 #!/bin/bash
-# The languages of the program have what the code says, and Chinese has all of it.
+# Checks that the translations match the source, and that the Chinese one is complete.
 #
-# Goal:   no text is forgotten, and a translation names no value that the code does not give.
-# Method: assets/translations/update, run on a copy, must not change Chinese; names in braces are compared.
-#         Any other language may have as few texts as it likes.
+# Running assets/translations/update on a copy must not change the Chinese catalog, and a
+# translation may use only placeholders that the code supplies. Other languages may be incomplete.
 set -euo pipefail
 
 copy=$(mktemp -d)

@@ -1,6 +1,7 @@
-// What the protocol's tests share: a world around a Node, and several of them.
+// Test fixtures for the protocol: one `Node` with its environment, and a network of them.
 //
-// No clock and no chance: a test decides what is saved, delivered, lost or repeated, and when.
+// There is no real clock and no randomness: the test decides what is persisted, delivered, dropped
+// or duplicated, and when.
 #pragma once
 
 #include <algorithm>
@@ -21,7 +22,7 @@ namespace raft {
 
 // ---- One server ----
 
-// How a server is before the test begins. The term is at least that of the last entry.
+// The initial state of a `Server`. The term is raised to at least that of the last log entry.
 struct Setting {
     NodeId id = S1;
     std::uint32_t servers = 5;
@@ -34,8 +35,7 @@ struct Setting {
     std::shared_ptr<const Configuration> configuration{};  // Null: S1 to S<servers> vote.
 };
 
-// A Node with a disk, a state machine and an outbox. Every input first clears what the one before
-// has left in `out` and `events`.
+// A `Node` with a disk, a state machine and an outbox. Each input first clears `out` and `events`.
 class Server {
   public:
     explicit Server(const Setting& setting)
@@ -52,7 +52,7 @@ class Server {
         Take();
     }
 
-    // Into a state by hand.
+    // Forces the server into the given state.
     void Become(const GivenState& given) {
         disk = given.disk;
         node.Become(given);
@@ -89,7 +89,8 @@ class Server {
         Take();
     }
 
-    // The oldest write becomes durable, and what waited for it leaves. No-op without one.
+    // Makes the oldest pending write durable and sends the messages that waited for it. Does
+    // nothing if no write is pending.
     void SaveOne() {
         if (writes_.empty()) return;
         const Write write = std::move(writes_.front());
@@ -109,7 +110,7 @@ class Server {
     }
     [[nodiscard]] std::size_t writes_under_way() const { return writes_.size(); }
 
-    // Its machine's state takes the place of the log up to what is applied.
+    // Replaces the applied prefix of the log with a snapshot of the state machine.
     void Compact() {
         Clear();
         node.Compact(node.last_applied(), std::make_shared<const std::string>(machine.Save()));
@@ -133,7 +134,7 @@ class Server {
         return reason;
     }
 
-    // Loses what was not on disk yet, and starts again.
+    // Discards everything that is not durable and restarts from the disk.
     void Restart() {
         Clear();
         writes_.clear();
@@ -144,7 +145,7 @@ class Server {
         Take();
     }
 
-    // The events of one kind since the last input.
+    // Returns the events of one type since the last input.
     template <typename OneEvent>
     [[nodiscard]] std::vector<OneEvent> Events() const {
         std::vector<OneEvent> found;
@@ -235,11 +236,11 @@ class Server {
 
 // ---- Several servers ----
 
-// S1 to S<n> and the messages between them, which go where the test sends them. Every step is
-// watched by the safety monitor.
+// Servers S1 to S<n> and the messages in flight between them. The test controls delivery, and the
+// safety monitor checks every step.
 class Network {
   public:
-    // The first `servers` vote, then come `spare` ones that know of no configuration.
+    // The first `servers` are voters. They are followed by `spare` servers without a configuration.
     explicit Network(std::uint32_t servers, const NodeOptions& options = {},
                      std::uint32_t spare = 0) {
         const auto nobody = std::make_shared<const Configuration>();
@@ -251,8 +252,8 @@ class Network {
     Server& operator[](NodeId id) { return servers_[Number(id) - 1]; }
     [[nodiscard]] std::vector<Server>& servers() { return servers_; }
 
-    // Takes what the servers have sent, and shows the monitor what they have done. To be called
-    // after an input that the test gave a server itself.
+    // Collects the servers' outgoing messages and passes their events to the monitor. Call it after
+    // giving an input directly to a server.
     void Collect() {
         std::vector<const Node*> nodes;
         for (const Server& server : servers_) nodes.push_back(&server.node);
@@ -267,13 +268,13 @@ class Network {
         }
     }
 
-    // One message arrives; what it leads to is collected.
+    // Delivers one message and collects the output.
     void Deliver(const Message& message) {
         (*this)[message.to].Step(message);
         Collect();
     }
-    // Messages arrive in the order in which they were sent, until none is left. What goes to or
-    // comes from a server that is cut off is lost.
+    // Delivers messages in send order until none is left. Messages to or from a server in `cut_off`
+    // are dropped.
     void DeliverAll() {
         Collect();
         while (!flying.empty()) {
@@ -287,7 +288,7 @@ class Network {
         flying.clear();
     }
 
-    // It stands, and all who can hear it answer.
+    // Starts an election on `id` and delivers all messages.
     void Elect(NodeId id) {
         (*this)[id].Campaign();
         DeliverAll();

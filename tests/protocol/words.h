@@ -1,4 +1,4 @@
-// Short words for logs, configurations and messages, for the protocol's tests.
+// Shorthand constructors for logs, configurations and messages in protocol tests.
 #pragma once
 
 #include <cstdint>
@@ -22,7 +22,7 @@ constexpr NodeId S6{6};
 
 // ---- Logs ----
 
-// The term of each entry, from index 1 on: how the paper draws a log.
+// The term of each entry, starting at index 1, as the paper draws logs.
 using Terms = std::vector<Term>;
 
 inline std::shared_ptr<const Payload> Put(std::string key, std::string value) {
@@ -32,7 +32,7 @@ inline std::shared_ptr<const Payload> Put(std::string key, std::string value) {
     return std::make_shared<const Payload>(std::move(command));
 }
 
-// The entry at an index. What it holds follows from its term and index, as in any run (§3.5).
+// Returns an entry whose payload is determined by its term and index, as in any real run (§3.5).
 inline Entry EntryAt(EntryId id) {
     return {id.term, Put("k" + std::to_string(id.index), std::to_string(id.term))};
 }
@@ -51,14 +51,14 @@ inline Terms TermsOf(const Log& log) {
 
 // ---- Configurations ----
 
-// S1 to S<count>, all voting.
+// Returns a configuration in which S1 to S<count> are voters.
 inline std::shared_ptr<const Configuration> VotersUpTo(std::uint32_t count) {
     Configuration configuration;
     for (std::uint32_t n = 1; n <= count; ++n) configuration.voters.push_back(NodeId{n});
     return std::make_shared<const Configuration>(std::move(configuration));
 }
 
-// Voters, the old half while joint, and learners.
+// Returns a configuration from its voters, its old voters (if joint) and its learners.
 inline std::shared_ptr<const Configuration> These(std::vector<NodeId> voters,
                                                   std::vector<NodeId> outgoing = {},
                                                   std::vector<NodeId> learners = {}) {
@@ -111,7 +111,7 @@ inline Message Accept(Route route, Index match) {
     return {route.from, route.to, route.term, reply};
 }
 
-// The same with all that it can say.
+// The fields of a successful AppendEntries reply, for `AcceptRound`.
 struct AcceptParts {
     Index match = 0;
     std::uint64_t round = 1;
@@ -143,14 +143,14 @@ inline Message Refuse(Route route, RefusalParts parts) {
     return {route.from, route.to, route.term, reply};
 }
 
-// The same of a later round.
+// Like `Refuse`, for the given heartbeat round.
 inline Message RefuseRound(Route route, RefusalParts parts, std::uint64_t round) {
     Message message = Refuse(route, parts);
     std::get<AppendEntriesReply>(message.body).round = round;
     return message;
 }
 
-// One entry after prev.
+// Returns an AppendEntries request with one entry after `prev`.
 inline Message AppendOne(Route route, EntryId prev, Entry entry) {
     AppendEntries append;
     append.prev = prev;
@@ -159,7 +159,7 @@ inline Message AppendOne(Route route, EntryId prev, Entry entry) {
     return {route.from, route.to, route.term, std::move(append)};
 }
 
-// A snapshot, or one chunk of it.
+// The fields of an InstallSnapshot request: a whole snapshot or one chunk.
 struct ChunkParts {
     EntryId last{};
     std::uint64_t offset = 0;
@@ -179,7 +179,7 @@ inline Message Chunk(Route route, const ChunkParts& parts) {
     return {route.from, route.to, route.term, std::move(install)};
 }
 
-// The messages of one kind, in order.
+// Returns the bodies of all messages of type `Body`, in order.
 template <typename Body>
 std::vector<Body> BodiesOf(const std::vector<Message>& messages) {
     std::vector<Body> bodies;
@@ -189,7 +189,7 @@ std::vector<Body> BodiesOf(const std::vector<Message>& messages) {
     return bodies;
 }
 
-// The same, of those that go to one server.
+// Like `BodiesOf`, but only for messages addressed to `to`.
 template <typename Body>
 std::vector<Body> BodiesTo(NodeId to, const std::vector<Message>& messages) {
     std::vector<Message> its;

@@ -1,4 +1,4 @@
-// How colours look: to which contrast, to whom, and how far apart.
+// Color metrics for theme tests: contrast, perceptual distance and color blindness.
 #pragma once
 
 #include <array>
@@ -9,7 +9,7 @@
 
 namespace render {
 
-// WCAG 2's ratio of luminances, from 1 to 21.
+// Returns the WCAG 2 contrast ratio, from 1 to 21.
 [[nodiscard]] double Contrast(Color a, Color b);
 
 // CIE L*a*b* in polar form: hue in degrees, red about 30, yellow 90, green 150, blue 270.
@@ -20,7 +20,7 @@ struct Polar {
 };
 [[nodiscard]] Polar PolarOf(Color color);
 
-// A way of seeing: the usual one, and three in which one kind of cone is missing.
+// A model of color vision: normal, or one of three in which one type of cone is missing.
 struct Eye {
     std::string_view name{};
     std::array<double, 9> matrix{};  // Rows, on linear RGB.
@@ -28,7 +28,7 @@ struct Eye {
 [[nodiscard]] std::span<const Eye> Eyes();
 [[nodiscard]] const Eye& UsualEye();
 
-// CIEDE2000: 2 is just noticed side by side, 10 is told apart at a glance.
+// Returns the CIEDE2000 distance: 2 is just noticeable side by side, 10 is obvious at a glance.
 [[nodiscard]] double Distance(Color a, Color b, const Eye& eye = UsualEye());
 
 }  // namespace render

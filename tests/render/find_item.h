@@ -1,4 +1,4 @@
-// Finds what can be clicked by its id, as a person would: by moving the pointer over the screen.
+// Locates ImGui items by id, by sweeping the pointer across the screen.
 #pragma once
 
 #include <initializer_list>
@@ -10,17 +10,17 @@
 
 namespace render {
 
-// A point of the item whose id is these parts one inside the other, the last one its own:
-// {"branches", "what-if", "###switch"}. The window that it is in does not matter. None: it is
-// nowhere in the area, or something lies over it.
+// Returns a point inside the item with the given id path, outermost part first, such as
+// {"branches", "what-if", "###switch"}. The item may be in any window. Returns nullopt if the item
+// is not in `area` or is covered.
 [[nodiscard]] std::optional<Vec2> FindItem(HeadlessScreen& screen, const Rect& area,
                                            std::initializer_list<const char*> id);
 
-// Clicks it; fails the test when it is not there.
+// Clicks the item. Fails the test if it is not found.
 std::vector<Intent> ClickItem(HeadlessScreen& screen, const Rect& area,
                               std::initializer_list<const char*> id);
 
-// The window's rectangle; empty while there is none of that name.
+// Returns the named window's rectangle, or an empty one if there is no such window.
 [[nodiscard]] Rect WindowRect(const char* name);
 
 }  // namespace render

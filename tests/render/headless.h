@@ -1,4 +1,4 @@
-// The screen without a window: frames of Dear ImGui whose mouse and keyboard a test moves.
+// A headless UI for tests: Dear ImGui frames with simulated mouse and keyboard input.
 #pragma once
 
 #include <functional>
@@ -16,7 +16,8 @@
 
 namespace render {
 
-// One ImGui context for as long as it lives. Intents about looks are carried out as the app does.
+// Owns one ImGui context for its lifetime. Intents that change the UI state are applied as in the
+// application.
 class HeadlessScreen {
   public:
     explicit HeadlessScreen(Vec2 size = {1280, 720});
@@ -30,19 +31,20 @@ class HeadlessScreen {
         .history = history, .story = story, .find = [this](auto id) { return story.Find(id); }};
     UiState ui{};
 
-    // Does these commands, one a line, as a script does; what comes of them is in the story.
+    // Runs the commands in `script`, one per line, and adds their events to `story`.
     void Play(std::string_view script);
 
-    // Draws one frame and returns what the user wanted in it.
+    // Draws one frame and returns the intents that it produced.
     std::vector<Intent> Frame();
 
-    // Draws a part of a view anywhere, such as on a RecordingCanvas.
+    // Calls `draw` with a `View`, so that it can draw onto any canvas, such as a `RecordingCanvas`.
     void Draw(const std::function<void(const View&)>& draw);
-    // Draws frames of one view alone; the shapes of the last one go to `paper`, too.
+    // Draws frames of a single view. The shapes of the last frame are also drawn onto `paper`.
     void DrawOn(Canvas& paper, const std::function<void(const View&)>& draw);
 
     void MoveTo(Vec2 p);
-    // Each takes as many frames as a hand would need at least, and returns all intents of them.
+    // Each of these runs the minimum number of frames for its gesture and returns all their
+    // intents.
     std::vector<Intent> Click(Vec2 p, int button = 0);
     std::vector<Intent> Drag(Vec2 from, Vec2 to);
     std::vector<Intent> Press(ImGuiKey key, bool shift = false, bool ctrl = false);
@@ -50,11 +52,11 @@ class HeadlessScreen {
 
     [[nodiscard]] ScreenLayout Layout() const;
     [[nodiscard]] RingLayout Ring() const;
-    // Whether the last frame says it, however it is broken into lines. Blanks do not count: between
-    // the letters of ImGui's own font there are gaps as wide.
+    // Returns true if the last frame shows `text`. Line breaks and spaces are ignored, because the
+    // gaps between glyphs in ImGui's default font are as wide as a space.
     [[nodiscard]] bool Says(std::string_view text) const;
     [[nodiscard]] bool SaysOnStage(std::string_view text) const;
-    // A number that differs when any vertex of the last frame differs.
+    // Returns a hash of all vertices of the last frame.
     [[nodiscard]] std::uint64_t PictureHash() const;
     [[nodiscard]] int Vertices() const;
 

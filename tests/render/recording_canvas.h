@@ -1,4 +1,4 @@
-// A canvas that keeps what was drawn as a list, so that a test can read a picture.
+// A canvas that records shapes in a list, so that tests can inspect what was drawn.
 #pragma once
 
 #include <cstddef>
@@ -21,7 +21,7 @@ struct Shape {
     std::string text{};
 };
 
-// Every letter is as wide as half of the text's size.
+// Text is measured as if every character were half as wide as the font size.
 class RecordingCanvas final : public Canvas {
   public:
     void Disc(Vec2 center, float radius, Color fill) override;
@@ -35,17 +35,17 @@ class RecordingCanvas final : public Canvas {
     [[nodiscard]] Vec2 MeasureText(std::string_view text, const TextStyle& style) override;
     void PushClip(const Rect& rect) override;
     void PopClip() override;
-    // Shapes are kept as they were before the turn.
+    // Rotation is ignored: shapes are recorded with their unrotated bounds.
     void BeginRotation(Vec2 around, float turns) override;
     void EndRotation() override;
 
     [[nodiscard]] const std::vector<Shape>& shapes() const { return shapes_; }
     [[nodiscard]] std::size_t Count(ShapeKind kind) const;
     [[nodiscard]] std::size_t Count(ShapeKind kind, Color color) const;
-    // Arcs, strokes and lines that are dashed, in that colour.
+    // Counts the dashed arcs, strokes or lines of the given kind and color.
     [[nodiscard]] std::size_t CountDashed(ShapeKind kind, Color color) const;
     [[nodiscard]] bool HasText(std::string_view text) const;
-    // The first shape of the kind and colour; fails the test when there is none.
+    // Returns the first shape of the given kind and color. Fails the test if there is none.
     [[nodiscard]] Shape First(ShapeKind kind, Color color) const;
 
   private:

@@ -1,4 +1,4 @@
-// One number for all that was seen, so that two runs or two builds can be compared.
+// Hashes of rendered output, for comparing two runs or two builds.
 #pragma once
 
 #include <cstddef>
@@ -7,7 +7,7 @@
 
 #include "imgui.h"
 
-// FNV-1a.
+// An incremental 64-bit FNV-1a hash.
 class Digest {
   public:
     void Add(const void* data, std::size_t size) {
@@ -21,7 +21,8 @@ class Digest {
     std::uint64_t value_ = 14695981039346656037ULL;
 };
 
-// Positions and colours of the last frame. Not where letters lie in the atlas: they move there.
+// Hashes the vertex positions and colors of the last frame. Texture coordinates are excluded,
+// because glyphs move within the font atlas.
 inline std::uint64_t DigestOfPicture() {
     Digest digest;
     for (const ImDrawList* list : ImGui::GetDrawData()->CmdLists) {

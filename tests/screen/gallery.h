@@ -1,6 +1,6 @@
-// The pages and panels of the screen, each with what it takes to come to it.
+// The list of all pages and panels of the UI, with the steps that open each.
 //
-// Caller: gallery_test.cpp draws each of them in every theme, language and size.
+// gallery_test.cpp draws each of them in every theme, language and size.
 #pragma once
 
 #include <functional>

@@ -1,7 +1,7 @@
-// The program without its window, and a hand at its mouse and keyboard.
+// Simulated mouse and keyboard input for the application without its window.
 //
-// What the hand does goes the way of the window's callbacks, through app/session/main_loop.h. How
-// many pictures pass meanwhile is the test's choice, none included: so slow is no machine.
+// Input takes the same path as the window's callbacks, through app/session/main_loop.h. The test
+// decides how many frames pass between inputs; zero frames simulates an arbitrarily slow machine.
 #pragma once
 
 #include <string_view>
@@ -19,20 +19,20 @@ class Hand {
   public:
     Hand(Session& session, render::UiState& ui, render::Vec2 size = {1280, 720});
 
-    // The next picture, so much later.
+    // Draws the next frame, `real` microseconds of wall-clock time after the previous one.
     void Picture(raft::sim::Micros real = raft::sim::kSecond / 60);
 
     void MoveTo(render::Vec2 p);
     void Button(int button, bool down);
     void Click(render::Vec2 p, int button = 0);
     void Turn(float wheel);
-    // What a key types comes with it.
+    // Presses or releases `key`. `typed` is the text that the key produces.
     void Key(ImGuiKey key, bool down, std::string_view typed = {});
     void Press(ImGuiKey key, std::string_view typed = {});
     void PressWith(ImGuiKey modifier, ImGuiKey key);
-    // A key that is down has been repeated.
+    // Signals an auto-repeat of a key that is held down.
     void Repeat() { order_.Repeated(); }
-    // One key after the other; the end of a line is Enter.
+    // Types `text` key by key. A newline presses Enter.
     void Type(std::string_view text);
 
   private:

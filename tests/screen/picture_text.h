@@ -1,8 +1,7 @@
-// What can be read in a picture: the words of Dear ImGui's draw lists, and what is wrong with them.
+// Extracts the text of a frame from Dear ImGui's draw lists, and finds clipped or overlapping text.
 //
-// Goal:   no text is cut off at the edge of its panel, and no text lies on another.
-// Method: glyphs are found again in the font atlas by their texture coordinates; so everything that
-//         is written is seen, whoever wrote it.
+// Glyphs are identified by their texture coordinates in the font atlas, so all text is found,
+// regardless of which code drew it.
 #pragma once
 
 #include <string>
@@ -12,7 +11,7 @@
 
 namespace app {
 
-// A piece of text without a gap in it: usually a word, in Chinese a whole label.
+// A run of glyphs without a gap: usually a word, in Chinese a whole label.
 struct WrittenWord {
     std::string text{};
     render::Rect box{};
@@ -34,7 +33,7 @@ struct PictureText {
     std::size_t quads = 0;  // How many have been read.
 };
 
-// Of the frame that ImGui::Render has just finished.
+// Reads the frame that `ImGui::Render` has just finished.
 [[nodiscard]] PictureText ReadPicture();
 
 // The same frame as text for a golden file, in drawing order. Each line has the bounding box in
@@ -42,9 +41,9 @@ struct PictureText {
 // have the same color. It does not depend on how shapes are divided into triangles.
 [[nodiscard]] std::string ScreenAsText();
 
-// Words that a clip cuts off sideways, or in the middle of their height, and are not hidden.
+// Returns the visible words that a clip rectangle cuts off sideways or at mid-height.
 [[nodiscard]] std::vector<std::string> CutOff(const PictureText& picture);
-// Pairs of words of one window that lie on each other, and are not hidden.
+// Returns the pairs of visible words that overlap within one window.
 [[nodiscard]] std::vector<std::string> Overlapping(const PictureText& picture);
 
 }  // namespace app

@@ -1,4 +1,4 @@
-// Events to tell about: what the tests of describe.h share.
+// Sample events shared by the tests of describe.h.
 #pragma once
 
 #include <algorithm>
@@ -15,7 +15,7 @@ constexpr NodeId S1{1};
 constexpr NodeId S3{3};
 constexpr NodeId S5{5};
 
-// Among the kinds that `drive` lists.
+// Returns true if `kind` is one of the event kinds that `drive` lists.
 inline bool IsListed(std::string_view kind) {
     const auto kinds = std::span(kEventKinds);
     return std::find(kinds.begin(), kinds.end(), kind) != kinds.end();

@@ -1,4 +1,4 @@
-// What the tests of the simulation share: commands by their text, and looks at what happened.
+// Helpers for simulator tests: running commands given as text, and querying events.
 #pragma once
 
 #include <doctest/doctest.h>
@@ -21,7 +21,8 @@ constexpr NodeId kS3{3};
 constexpr NodeId kS4{4};
 constexpr NodeId kS5{5};
 
-// Does one line; the text must be a command. A refusal speaks both languages.
+// Runs one command and returns its outcome. Fails the test if `line` does not parse, or if an error
+// message is not correctly translated.
 inline Outcome Try(Cluster& cluster, std::string_view line) {
     const auto parsed = ParseLine(line, {static_cast<std::uint32_t>(cluster.servers().size())});
     REQUIRE(parsed.has_value());
@@ -32,7 +33,7 @@ inline Outcome Try(Cluster& cluster, std::string_view line) {
     return outcome;
 }
 
-// Does lines that must all be done.
+// Runs commands that must all succeed.
 inline void Do(Cluster& cluster, const std::vector<std::string_view>& lines) {
     for (const std::string_view line : lines) {
         const Outcome outcome = Try(cluster, line);
@@ -41,7 +42,7 @@ inline void Do(Cluster& cluster, const std::vector<std::string_view>& lines) {
     }
 }
 
-// The same for commands on one line: "crash S1; run 1s".
+// Like `Do`, for commands separated by semicolons: "crash S1; run 1s".
 inline void DoAll(Cluster& cluster, std::string_view script) {
     for (std::size_t from = 0; from < script.size();) {
         const std::size_t end = std::min(script.find("; ", from), script.size());
@@ -50,13 +51,13 @@ inline void DoAll(Cluster& cluster, std::string_view script) {
     }
 }
 
-// What a line is refused with.
+// Runs one command and returns its English error message, or "" if it succeeds.
 inline std::string RefusalOf(Cluster& cluster, std::string_view line) {
     const Outcome outcome = Try(cluster, line);
     return outcome.has_value() ? outcome->error.english() : "";
 }
 
-// Every event of one kind, in order.
+// Returns all events of type `Body`, in order.
 template <class Body>
 std::vector<Body> All(const Cluster& cluster) {
     std::vector<Body> found;
@@ -66,7 +67,7 @@ std::vector<Body> All(const Cluster& cluster) {
     return found;
 }
 
-// Every event of one kind that a node noted, in order.
+// Returns all events of type `Noted` that a `Node` emitted, in order.
 template <class Noted>
 std::vector<Noted> AllNoted(const Cluster& cluster) {
     std::vector<Noted> found;
@@ -76,7 +77,7 @@ std::vector<Noted> AllNoted(const Cluster& cluster) {
     return found;
 }
 
-// How many messages met this fate.
+// Counts the messages with the given fate.
 inline std::size_t Count(const Cluster& cluster, MessageFate fate) {
     std::size_t count = 0;
     for (const MessageEvent& event : All<MessageEvent>(cluster)) {
@@ -85,8 +86,7 @@ inline std::size_t Count(const Cluster& cluster, MessageFate fate) {
     return count;
 }
 
-// Everything that two runs could differ in, as text: every event with its moment and cause, and
-// where every server stands.
+// Serializes a run for comparison: every event with its time and cause, and every server's state.
 inline std::string Trace(const Cluster& cluster) {
     std::string text;
     for (const Event& event : cluster.events()) {
@@ -111,7 +111,7 @@ inline std::string Trace(const Cluster& cluster) {
     return text + std::to_string(cluster.now());
 }
 
-// A cluster in which nothing happens by itself.
+// Returns a cluster with manual clocks and manual message delivery.
 inline Cluster ByHand(std::uint32_t voters) {
     ClusterOptions options;
     options.clock = DriveMode::kManual;

@@ -1,4 +1,4 @@
-// What tests of histories share: commands by their text, and trees compared from root to ends.
+// Helpers for `History` tests: running commands given as text, and comparing branch trees.
 #pragma once
 
 #include <doctest/doctest.h>
@@ -14,21 +14,22 @@
 
 namespace raft::sim {
 
-// Does one line; the text must be a command.
+// Runs one command and returns its outcome. Fails the test if `line` does not parse.
 Outcome Try(History& history, std::string_view line);
-// Does lines that must all be done.
+// Runs commands that must all succeed.
 void Do(History& history, const std::vector<std::string>& lines);
-// A fresh history in which these lines were done.
+// Returns a new history in which `lines` have been run.
 [[nodiscard]] History Rebuilt(const std::vector<std::string>& lines);
 
-// Everything about a cluster: its state now, and what it does in the next three seconds.
+// Serializes the cluster's current state and its behavior over the next three seconds.
 [[nodiscard]] std::string WholeText(Cluster cluster);
 
-// The first line in which two texts differ, of both; empty when they are the same.
+// Returns the first line that differs, from both texts, or "" if the texts are equal.
 [[nodiscard]] std::string Difference(const std::string& one, const std::string& other);
 
-// That these are the same but for branches that were pruned: names, forks, bookmarks, the cluster
-// at every end, and where one stands. Only half of it with `briefly`: no futures.
+// Checks that two histories are equal apart from pruned branches: names, forks, bookmarks, the
+// cluster at the end of each branch, and the cursor. With `briefly`, future behavior is not
+// compared.
 void CheckSameTree(History& one, History& other, bool briefly = false);
 
 }  // namespace raft::sim

@@ -1,6 +1,4 @@
-// Parts of commands, drawn from a seed: such as a person or a click could make.
-//
-// Caller: script_random_test.cpp.
+// Seeded generators of valid command arguments, for script_random_test.cpp.
 #pragma once
 
 #include <algorithm>
@@ -23,10 +21,10 @@ class Draw {
 
     static constexpr std::uint32_t kServers = 9;
 
-    // Evenly, both ends included.
+    // Returns a uniformly distributed integer in [low, high].
     std::int64_t In(std::int64_t low, std::int64_t high) { return RandomIn(random_, low, high); }
     bool Maybe() { return In(0, 1) == 1; }
-    // Any enumerator up to the last.
+    // Returns a random enumerator up to and including `last`.
     template <typename Enum>
     Enum OneOf(Enum last) {
         return static_cast<Enum>(In(0, static_cast<std::int64_t>(last)));
@@ -63,9 +61,9 @@ class Draw {
     static std::uint32_t Number(NodeId id) { return raft::Number(id); }
     ClientId Client() { return ClientId{static_cast<std::uint32_t>(In(1, kClientsMax))}; }
     std::string Text();
-    // Of a branch or a bookmark.
+    // Returns a name for a branch or a bookmark.
     std::string Title();
-    // Some of the servers from `first` to `last`, at least one.
+    // Returns a non-empty subset of the servers from `first` to `last`.
     std::vector<NodeId> Set(std::uint32_t first, std::uint32_t last);
     Configuration Members(bool may_be_empty = false);
     Operation Change();

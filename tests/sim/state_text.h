@@ -1,4 +1,4 @@
-// A cluster's whole visible state as text, so that two that should be one value can be compared.
+// Serializes a cluster's observable state, so that two clusters can be compared.
 #pragma once
 
 #include <string>
@@ -7,11 +7,11 @@
 
 namespace raft::sim {
 
-// Everything that can be asked of it, but for its recorded events. What cannot be asked (random
-// states, where causes are kept) shows in how it goes on.
+// Returns all observable state except the recorded events. Hidden state (random generators, cause
+// tracking) shows only in how the cluster continues.
 [[nodiscard]] std::string StateText(const Cluster& cluster);
 
-// Every recorded event behind `since`: its number, cause, moment, place and sentence.
+// Returns each recorded event after `since`: its id, cause, time, position and description.
 [[nodiscard]] std::string StoryText(const Cluster& cluster, EventId since = 0);
 
 }  // namespace raft::sim
