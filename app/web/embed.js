@@ -1,10 +1,10 @@
-// Raftarium in a page of yours:
+// Embeds Raftarium in another web page:
 //
 //   <script src="https://where-it-is/embed.js"></script>
 //   <raftarium-view link="#leader-crash&at=300ms" picture="before.svg"></raftarium-view>
 //
-// The picture stands there until somebody clicks it; without one the program comes at once. What you
-// send is a command as in a script, answered as `raftarium drive` answers:
+// The image is shown until it is clicked; without one the program loads immediately. send() takes
+// a script command and returns the same reply as `raftarium drive`:
 //
 //   const view = document.querySelector('raftarium-view');
 //   const {ok, events} = await view.send('crash S1');

@@ -1,4 +1,4 @@
-"""Puts the page together, so that what its first picture needs comes first.
+"""Packs the web app so that the data needed for its first frame is downloaded first.
 
 Usage: pack.py BUILD PAGE
 

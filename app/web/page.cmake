@@ -1,5 +1,6 @@
-# The program as a page: one folder of files that any web server can hold. Each byte is waited for.
-# Numbers of 64 bits that become sizes: a page holds less than 32 of them would count.
+# Builds the web app: a folder of static files that any web server can host. Download size matters.
+#
+# Narrowing 64-bit numbers to sizes is safe here, because the web app's memory fits in 32 bits.
 target_compile_options(project_options INTERFACE -Wno-shorten-64-to-32)
 target_compile_options(imgui PRIVATE -Oz)
 raftarium_part(page_app OF page_core UNIT 8

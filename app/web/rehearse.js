@@ -1,9 +1,9 @@
-// Lets the program draw its first page without a browser, to learn which functions that takes.
+// Profiles the first frames without a browser, to find the functions needed at startup.
 //
 // Usage: node rehearse.js BUILD
 //
 // BUILD has raftarium.js, assets/zh.mo, and counting.wasm by `wasm-split --instrument`; it gets a
-// file N.profile for each visit. A visit that goes another way than these only waits for the rest.
+// file N.profile for each visit. A visit that takes another path waits for the remaining code.
 'use strict';
 const {readFileSync, writeFileSync} = require('fs');
 

@@ -270,7 +270,8 @@ TEST_CASE("built answers: an order is right where the model reaches a violation"
                  });
 }
 
-TEST_CASE("built answers: a few steps are right where the model reaches a violation, and none is spare") {
+TEST_CASE(
+    "built answers: a few steps are right where the model reaches a violation, and none is spare") {
     CheckAgainst({"one-vote", "up-to-date", "completeness", "vote-on-disk"},
                  [](const Asked& asked, BuiltAnswer& answer, practice::ExerciseRng& rng) {
                      const bool spare = rng.Below(8) == 0;

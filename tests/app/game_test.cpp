@@ -34,7 +34,7 @@ using raft::sim::History;
 
 constexpr std::chrono::milliseconds kLong{60'000};
 
-// The script that shows the violation caused by a missing rule.
+// A rule, and the scenario that shows the violation caused by its absence.
 struct Demonstration {
     Rule rule{};
     std::string id{};

@@ -113,7 +113,8 @@ TEST_CASE("scenarios: each passes all that it expects, and violates only what it
     }
 }
 
-TEST_CASE("scenarios: one about a broken rule breaks that rule, and the monitor sees the violation") {
+TEST_CASE(
+    "scenarios: one about a broken rule breaks that rule, and the monitor sees the violation") {
     for (const Scenario& scenario : Scenarios()) {
         for (const std::string& row : scenario.covers) {
             if (row.front() != 'G' || !scenario.lesson.empty()) continue;

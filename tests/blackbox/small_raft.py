@@ -1,4 +1,4 @@
-# A whole Raft for raftarium test, with bugs to switch on: small_raft.py [BUG]
+# A complete Raft server for raftarium test, with optional bugs: small_raft.py [BUG]
 #
 # Six are what Jon Gjengset's "Students' Guide to Raft" (2016) reports from the labs of MIT's 6.824,
 # https://thesquareplanet.com/blog/students-guide-to-raft/, under these headings:

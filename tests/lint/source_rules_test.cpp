@@ -63,7 +63,7 @@ bool HasChinese(const std::string& code) {  // UTF-8: the first bytes of U+4000 
     return code.find_first_of("\xE4\xE5\xE6\xE7\xE8\xE9") != std::string::npos;
 }
 
-// The rooms of raft/ from the bottom up: each includes only itself and those below it.
+// The modules of raft/ from the bottom up: each includes only itself and those below it.
 constexpr std::string_view kLadder[] = {"raft/base/",
                                         "raft/protocol/",
                                         "raft/sim/cluster/",
@@ -135,7 +135,8 @@ int Complaints(const std::string& path) {
         if (!path.starts_with("tests/") && HasChinese(line.substr(0, line.find("//")))) {
             complain(number, "Chinese belongs in assets/translations, where translators find it");
         }
-        if (ReachesUp(path, line)) complain(number, "this room is above the one that includes it");
+        if (ReachesUp(path, line))
+            complain(number, "this module is above the one that includes it");
         for (const Ban& ban : kBans) {
             if (path.starts_with(ban.folder) && line.find(ban.text) != std::string::npos) {
                 complain(number, std::string(ban.text) + ": " + std::string(ban.because));
@@ -261,8 +262,7 @@ TEST_CASE("lint: the name of a file is enough to find it") {
     }
 }
 
-TEST_CASE(
-    "lint: a search tells states apart by all that a server remembers, or says why not") {
+TEST_CASE("lint: a search tells states apart by all that a server remembers, or says why not") {
     const auto text_of = [](const char* path) {
         std::string text;
         std::getline(std::ifstream(path), text, '\0');

@@ -1,7 +1,6 @@
-// What the dissertation claims of newcomers: they catch up before they count.
+// Tests the dissertation's claim that new servers catch up before they vote.
 //
-// Goal:   §4.2.1, Fig. 4.4 (availability) and Fig. 4.5 (rounds); paper 6 (its first issue).
-// Method: three servers and a spare; the test decides who can hear whom and when time passes.
+// Covers §4.2.1, Fig. 4.4 (availability), Fig. 4.5 (rounds) and the first issue in paper 6.
 #include <doctest/doctest.h>
 
 #include "tests/protocol/helpers.h"

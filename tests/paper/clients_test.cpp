@@ -1,7 +1,6 @@
-// What the paper claims of clients' commands: whom to ask, and exactly once.
+// Tests the paper's claims about clients: finding the leader, and exactly-once execution.
 //
-// Goal:   paper 8 and 5.1; dissertation §6.1 to §6.3.
-// Method: a few servers that are asked by hand; a retry is the same entry proposed once more.
+// Covers paper 8 and 5.1, and dissertation §6.1 to §6.3. A retry proposes the same entry again.
 #include <doctest/doctest.h>
 
 #include "tests/protocol/helpers.h"

@@ -1,7 +1,4 @@
-// What the paper claims of terms and elections.
-//
-// Goal:   paper 5.1 (basics) and 5.2 (leader election), one test for each claim.
-// Method: a few servers; the test decides whose timer runs out and which messages arrive.
+// Tests the paper's claims about terms (5.1) and leader election (5.2), one test per claim.
 #include <doctest/doctest.h>
 
 #include "raft/base/random.h"

@@ -1,4 +1,4 @@
-// §9.3 of the paper: how long a cluster is without a leader, beside what was measured there.
+// Compares simulated leader downtime with the measurements in section 9.3 of the paper.
 #include <doctest/doctest.h>
 
 #include "raft/verify/experiment/experiment_report.h"

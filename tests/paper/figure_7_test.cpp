@@ -1,7 +1,7 @@
-// The paper's Figure 7: a new leader among six followers whose logs went wrong in six ways.
+// Reproduces the paper's Figure 7: a new leader repairs six divergent follower logs.
 //
-// Goal:   paper 5.3, Fig. 7 and the optimization described after it; paper 5.4.1 (who could win).
-// Method: seven servers with the logs as drawn; the leader repairs them, the refusals are counted.
+// Covers paper 5.3, including the backtracking optimization (by counting rejections), and 5.4.1
+// (which servers could win).
 #include <doctest/doctest.h>
 
 #include <map>

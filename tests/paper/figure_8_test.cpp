@@ -1,7 +1,6 @@
-// The paper's Figure 8: an entry on a majority that is nevertheless not committed.
+// Reproduces the paper's Figure 8: an entry stored on a majority is still not committed.
 //
-// Goal:   paper 5.4.2, Fig. 8, steps (a) to (e).
-// Method: five servers, each step by hand; no server appends a no-op, as in the figure.
+// Covers paper 5.4.2, steps (a) to (e). As in the figure, no leader appends a no-op.
 #include <doctest/doctest.h>
 
 #include "tests/protocol/helpers.h"

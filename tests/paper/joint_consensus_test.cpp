@@ -1,8 +1,7 @@
-// What the paper claims of changing many members at once: joint consensus.
+// Tests the paper's claims about joint consensus.
 //
-// Goal:   paper 6 (the first half), Fig. 10 and Fig. 11; dissertation §4.3, Fig. 4.2 and Fig. 4.8.
-// Method: S1 to S3 are the old voters, S1 to S5 or S3 to S5 the new ones; the test decides who can
-//         hear whom. What a change passes through is put into logs by hand where that is shorter.
+// Covers the first half of paper 6 with Fig. 10 and 11, and dissertation §4.3 with Fig. 4.2 and
+// 4.8. S1 to S3 are the old voters; S1 to S5 or S3 to S5 are the new ones.
 #include <doctest/doctest.h>
 
 #include "tests/protocol/helpers.h"

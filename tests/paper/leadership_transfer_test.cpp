@@ -1,7 +1,6 @@
-// What the dissertation claims of handing leadership over.
+// Tests the dissertation's claims about leadership transfer, from S1 to S2.
 //
-// Goal:   §3.10, its three steps and what happens when the target fails; §4.2.3 on its exception.
-// Method: three servers; S1 leads and hands over to S2, with messages held back where it matters.
+// Covers the three steps of §3.10, a failing target, and the exception in §4.2.3.
 #include <doctest/doctest.h>
 
 #include "tests/protocol/helpers.h"

@@ -1,8 +1,7 @@
-// What the dissertation claims of changing one server at a time, and of any change's dangers.
+// Tests the dissertation's claims about single-server changes and the risks of any change.
 //
-// Goal:   §4.1 (safety, with its correction of 2015), §4.2.2 (the leader that goes), §4.2.3
-//         (disruptive servers), §4.4; paper 6. Catching up (§4.2.1) has a file of its own.
-// Method: a few servers and one spare; the test decides who can hear whom and when time passes.
+// Covers §4.1 (safety, with the 2015 correction), §4.2.2 (removing the leader), §4.2.3 (disruptive
+// servers), §4.4 and paper 6. catch_up_test.cpp covers §4.2.1.
 #include <doctest/doctest.h>
 
 #include "tests/protocol/helpers.h"

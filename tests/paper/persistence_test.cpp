@@ -1,7 +1,7 @@
-// What the paper claims of crashes: what a server keeps, and what it learns again.
+// Tests the paper's claims about crashes: which state is persisted and which is relearned.
 //
-// Goal:   paper Fig. 2 ("persistent state") and 5.5; dissertation §3.7, §3.8 and Fig. 3.1; §10.2.1.
-// Method: a server whose writes become durable when told, and that restarts from its disk.
+// Covers paper Fig. 2 ("persistent state") and 5.5, and dissertation §3.7, §3.8, Fig. 3.1 and
+// §10.2.1.
 #include <doctest/doctest.h>
 
 #include "tests/protocol/helpers.h"

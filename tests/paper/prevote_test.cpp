@@ -1,7 +1,6 @@
-// What the dissertation claims of servers that rejoin: asking before standing.
+// Tests the dissertation's claims about pre-vote, with a partitioned server that rejoins.
 //
-// Goal:   §9.6, and §4.2.3 on why the log alone does not tell who may disturb.
-// Method: three or four servers; one is cut off while the others work, and then comes back.
+// Covers §9.6, and §4.2.3 on why comparing logs alone does not prevent disruption.
 #include <doctest/doctest.h>
 
 #include "tests/protocol/helpers.h"

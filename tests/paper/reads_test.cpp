@@ -1,7 +1,6 @@
-// What the paper claims of reads that touch no log: current, whoever else may lead by now.
+// Tests the paper's claim that read-only queries can bypass the log without being stale.
 //
-// Goal:   paper 8 (read-only operations); dissertation §6.4, Fig. 6.3 in its steps, and §6.4.1.
-// Method: a few servers; the test decides when heartbeats and their answers arrive.
+// Covers paper 8, and dissertation §6.4, Fig. 6.3 and §6.4.1.
 #include <doctest/doctest.h>
 
 #include "tests/protocol/helpers.h"

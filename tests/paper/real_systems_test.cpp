@@ -1,7 +1,7 @@
-// That `like` behaves as the real systems were measured to.
+// Tests that the `like` profiles match measurements of real systems.
 //
-// Goal:   the facts of real_systems_facts.txt, and the times of failover (docs/in-the-field.md).
-// Method: each fact with five seeds; 200 failovers of each system. With -s it prints the figures.
+// Checks each fact in real_systems_facts.txt with five seeds, and 200 failovers per system against
+// docs/in-the-field.md. Run with -s to print the numbers.
 #include <doctest/doctest.h>
 
 #include <algorithm>

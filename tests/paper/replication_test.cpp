@@ -1,7 +1,4 @@
-// What the paper claims of log replication.
-//
-// Goal:   paper 5.3 (log replication) and 5.5 (crashes of followers), one test for each claim.
-// Method: a few servers; the test decides which messages arrive and who crashes.
+// Tests the paper's claims about log replication (5.3) and follower crashes (5.5).
 #include <doctest/doctest.h>
 
 #include "raft/base/random.h"

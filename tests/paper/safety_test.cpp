@@ -1,8 +1,5 @@
-// What the paper claims of safety: who can be elected, and what can be committed.
-//
-// Goal:   paper 5.4.1 (election restriction) and 5.4.2 (entries from previous terms); Fig. 8 has a
-//         file of its own.
-// Method: a few servers; the test cuts them off and lets them stand.
+// Tests the election restriction (paper 5.4.1) and committing entries from previous terms (5.4.2).
+// figure_8_test.cpp covers Fig. 8.
 #include <doctest/doctest.h>
 
 #include "tests/protocol/helpers.h"

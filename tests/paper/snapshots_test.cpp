@@ -1,7 +1,6 @@
-// What the paper claims of log compaction: snapshots taken, sent and installed.
+// Tests the paper's claims about log compaction: taking, sending and installing snapshots.
 //
-// Goal:   paper 7, Fig. 12 and Fig. 13 (the steps of its receiver); dissertation §5.1, Fig. 5.3.
-// Method: a few servers that compact when told; for the receiver, one server and chunks by hand.
+// Covers paper 7 with Fig. 12 and 13, and dissertation §5.1 with Fig. 5.3.
 #include <doctest/doctest.h>
 
 #include "tests/protocol/helpers.h"

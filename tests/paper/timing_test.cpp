@@ -1,10 +1,8 @@
-// What the paper claims of time: how long a cluster is without a leader after a crash.
+// Tests the paper's claims about downtime after a leader crash.
 //
-// Goal:   paper 5.6 and 9.3, Fig. 16; dissertation §3.9 and §9.3.
-// Method: five simulated servers in virtual time; a leader crashes at a random moment between two
-//         heartbeats, many times over. A vote takes about 5 ms from asking to counting (1 to 2 ms
-//         on the way, 1 ms for the disk, each twice), so the paper's numbers hold in shape, not
-//         exactly.
+// Covers paper 5.6, 9.3 and Fig. 16, and dissertation §3.9 and §9.3. In each of many runs, the
+// leader of five servers crashes at a random time between heartbeats. A vote takes about 5 ms (1 to
+// 2 ms of latency and 1 ms of disk time, each twice), so the results match the paper only in shape.
 #include <doctest/doctest.h>
 
 #include <algorithm>

@@ -1,8 +1,7 @@
-// Whatever arrives, a server lives on and keeps the promises that are its own to keep.
+// Tests that no message can crash a server or break its local invariants.
 //
-// Goal:   §3.4 (one vote a term), Fig. 3.1 (what only rises), and that no field of a message can
-//         stop the program.
-// Method: 200,000 made-up messages, with small and with absurd numbers, into servers in all roles.
+// Sends 200,000 random messages with small and extreme values to servers in all roles. Checks one
+// vote per term (§3.4) and the monotonic variables of Fig. 3.1.
 #include <doctest/doctest.h>
 
 #include <array>

@@ -1,7 +1,6 @@
-// The follower's side of AppendEntries: what is accepted, refused, removed and committed.
+// Tests the follower's side of AppendEntries: accepting, rejecting, truncating and committing.
 //
-// Goal:   §3.5, Fig. 3.1 ("AppendEntries RPC: Receiver implementation"), §3.4 (the timer).
-// Method: one follower with a log, one message, and what its log and its answer are.
+// Covers §3.5, the receiver implementation in Fig. 3.1, and the election timer (§3.4).
 #include <doctest/doctest.h>
 
 #include "tests/protocol/helpers.h"

@@ -1,7 +1,6 @@
-// Newcomers catch up before they vote: rounds, patience, and what happens then.
+// Tests catch-up of new servers (§4.2.1): rounds, timeouts and their outcomes.
 //
-// Goal:   §4.2.1. An election timeout is 100 to 200; a round shorter than 100 is the last.
-// Method: one leader and its clock; the test plays the newcomers' answers.
+// The election timeout is 100 to 200, so a round shorter than 100 is the last one.
 #include <doctest/doctest.h>
 
 #include "tests/protocol/helpers.h"

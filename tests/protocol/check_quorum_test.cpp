@@ -1,7 +1,7 @@
-// CheckQuorum: a leader that hears no majority steps down, and who hears a leader refuses votes.
+// Tests CheckQuorum, with an election timeout of 100.
 //
-// Goal:   §6.2 (a leader's own doubts), §4.2.3 (disruptive servers); each needs the other.
-// Method: one server and its clock; an election timeout is 100.
+// A leader that does not hear from a majority steps down (§6.2), and a server that hears from a
+// leader rejects vote requests (§4.2.3). Each rule needs the other.
 #include <doctest/doctest.h>
 
 #include "tests/protocol/helpers.h"

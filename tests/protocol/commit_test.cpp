@@ -1,7 +1,5 @@
-// How far a leader may commit, as a table.
-//
-// Goal:   §3.5 (a majority stores it) and §3.6.2 (only entries of the leader's own term count).
-// Method: one row for each verdict and its borders, over one log.
+// Table-driven tests of the commit rule: stored on a majority (§3.5) and from the leader's current
+// term (§3.6.2).
 #include "raft/protocol/commit.h"
 
 #include <doctest/doctest.h>

@@ -1,7 +1,5 @@
-// Who votes, and what a majority of them says or has.
-//
-// Goal:   §3.3 and §3.4 (majorities), §4.2.1 (learners count for nothing), §4.3 (joint means both).
-// Method: tables by hand, then the quorum of random voters against a plain sort.
+// Tests configurations and quorums: majorities (§3.3, §3.4), learners (§4.2.1) and joint consensus
+// (§4.3). Quorums of random voter sets are checked against a plain sort.
 #include "raft/protocol/configuration.h"
 
 #include <doctest/doctest.h>

@@ -1,7 +1,6 @@
-// Where real systems depart from the paper inside one server.
+// Tests the `NodeOptions` switches that model how real systems deviate from the paper.
 //
-// Goal:   each switch of NodeOptions does what it says, and the paper holds without it.
-// Method: one server and its clock, with the switch and without; an election timeout is 100.
+// Each is tested on and off, with an election timeout of 100.
 #include <doctest/doctest.h>
 
 #include "tests/protocol/helpers.h"

@@ -1,7 +1,6 @@
-// Elections: who stands, who votes, how votes are counted, and what restarts the timer.
+// Tests elections on a single server: campaigning, voting, counting votes and timer resets.
 //
-// Goal:   §3.4 (elections), §3.6.1 (the election restriction), §3.8 (votes are durable first).
-// Method: one server at a time; the test plays all the others.
+// Covers §3.4, §3.6.1 (the election restriction) and §3.8 (votes are persisted first).
 #include <doctest/doctest.h>
 
 #include "tests/protocol/helpers.h"

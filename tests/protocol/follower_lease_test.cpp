@@ -1,9 +1,8 @@
-// Follower leases: who gets one, how long it lasts, and what a leader must wait for because of it.
+// Tests follower leases (raft-rules 29): granting, expiry and what the leader must wait for.
 //
-// Goal:   raft-rules 29: counted from the follower's own stamp, ending earlier there than on the
-//         leader; commits wait for holders; a new leader waits for what its predecessor granted.
-// Method: a leader whose answers the test plays, and a follower whose grants it plays. A lease
-//         lasts 400 on the follower, 500 on the leader; an election timeout is 1000.
+// A lease is measured from the follower's own timestamp and lasts 400 on the follower and 500 on
+// the leader. Commits wait for lease holders, and a new leader waits for its predecessor's leases.
+// The election timeout is 1000.
 #include <doctest/doctest.h>
 
 #include "tests/protocol/helpers.h"

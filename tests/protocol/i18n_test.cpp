@@ -1,6 +1,4 @@
-// Goal:   a text is said in each language, with its gaps filled and set as that language is set;
-//         what a language lacks is said in English.
-// Method: texts that assets/translations/zh.po has, texts that it lacks, and bare patterns.
+// Tests localization: placeholder substitution, per-language typography and fallback to English.
 #include "raft/base/i18n.h"
 
 #include <doctest/doctest.h>

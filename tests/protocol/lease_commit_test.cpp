@@ -1,9 +1,8 @@
-// What a leader may commit while follower leases are out.
+// Tests committing while follower leases are outstanding (raft-rules 29).
 //
-// Goal:   raft-rules 29: a commit waits until every holder has the entry, or its lease is over;
-//         a new leader waits for the leases of its predecessor.
-// Method: a leader whose answers the test plays. A lease lasts 400 on the follower, 500 on the
-//         leader; an election timeout is 1000.
+// A commit waits until every holder has the entry or its lease expires, and a new leader waits for
+// its predecessor's leases. A lease lasts 400 on the follower and 500 on the leader. The election
+// timeout is 1000.
 #include <doctest/doctest.h>
 
 #include "tests/protocol/helpers.h"

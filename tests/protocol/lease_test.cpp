@@ -1,9 +1,7 @@
-// A leader's lease: how long it may answer reads without asking anybody.
+// Tests leader leases (§6.4.1).
 //
-// Goal:   §6.4.1: from the start of a round that a majority answered, an election timeout divided
-//         by the drift bound; void while leadership may be handed over.
-// Method: one leader, its clock and the answers to its rounds. An election timeout is 1000, the
-//         bound one and a quarter: a lease lasts 800.
+// A lease starts with a heartbeat round that a majority acknowledges, and lasts the election
+// timeout divided by the clock drift bound: here 1000 / 1.25 = 800. A leadership transfer voids it.
 #include <doctest/doctest.h>
 
 #include "tests/protocol/helpers.h"

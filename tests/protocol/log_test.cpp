@@ -1,8 +1,7 @@
-// The replicated log, and that its copies never see each other's changes.
+// Tests `Log`, including that copies are independent of each other.
 //
-// Goal:   §3.5, Fig. 3.6 (Log Matching rests on entries that never change), §5.1 (the base serves
-//         the consistency check).
-// Method: short logs by hand; then many copies changed at random beside plain vectors.
+// Covers §3.5, Fig. 3.6 (Log Matching) and §5.1 (the consistency check at the snapshot boundary).
+// Randomly modified copies are compared with plain vectors.
 #include "raft/protocol/log.h"
 
 #include <doctest/doctest.h>

@@ -1,8 +1,7 @@
-// Changing the membership: which change is accepted, what it appends, and who leads meanwhile.
+// Tests membership changes: which are accepted, what they append, and who leads meanwhile.
 //
-// Goal:   §4.1 (one at a time, the leader's own term first), §4.2.2 (removing the leader), §4.3
-//         (joint consensus).
-// Method: one leader or candidate; the test plays the other servers' answers.
+// Covers §4.1 (one at a time, after a commit in the leader's term), §4.2.2 (removing the leader)
+// and §4.3 (joint consensus).
 #include <doctest/doctest.h>
 
 #include "tests/protocol/helpers.h"

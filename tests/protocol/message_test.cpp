@@ -1,7 +1,6 @@
-// Entries and messages as plain data: what they are called, and when two are the same.
+// Tests the names and equality of every entry and message type.
 //
-// Goal:   Fig. 3.1 (the RPCs), §3.5 (a heartbeat carries no entries), §6.4 (the no-op is an entry).
-// Method: tables over every type.
+// Covers Fig. 3.1 (the RPCs), §3.5 (heartbeats carry no entries) and §6.4 (the no-op entry).
 #include "raft/protocol/message.h"
 
 #include <doctest/doctest.h>

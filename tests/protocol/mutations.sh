@@ -1,17 +1,18 @@
 #!/bin/bash
-# Breaks the protocol one rule at a time and demands that a test goes red each time.
+# Mutation testing: breaks the protocol one rule at a time and requires a test to fail each time.
 #
-# Usage: tests/protocol/mutations.sh            a sample, another one after every change; and all
-#                                           mutations of the sources that changed since the last pass
-#        RAFTARIUM_FULL=1 tests/protocol/mutations.sh     all mutations
-#        tests/protocol/mutations.sh TEXT       only the mutations whose name contains TEXT
+# Usage: tests/protocol/mutations.sh [TEXT]
 #
-# Goal:   a rule is tested when removing it turns a test red.
-# Method: mutations/NAME.txt lists changes of raft/protocol/NAME.cpp: the name of a broken rule, the text as
-#         it is (lines with "- ", which must occur exactly once), the text as it becomes ("+ "). A
-#         change is compiled on its own and linked with all else; the tests of raft run.
-#         Whether its text occurs is asked of every mutation.
-# Exit:   0 when every mutation was noticed; 1 when one was not, or does not fit the source.
+# By default it runs a sample that differs after every change, plus all mutations of the sources
+# that changed since the last pass. RAFTARIUM_FULL=1 runs all mutations. TEXT selects those whose
+# name contains it.
+#
+# mutations/NAME.txt lists the mutations of raft/protocol/NAME.cpp. Each has a name, the original
+# text (lines starting with "- ", which must occur exactly once) and its replacement ("+ "). A
+# mutant is compiled alone and linked into the tests of raft/. That the original text occurs is
+# checked for every mutation, selected or not.
+#
+# Exit status: 0 if every mutation was detected, 1 if one survived or does not match the source.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 

@@ -1,4 +1,4 @@
 #!/bin/bash
-# Each rule of the protocol, broken in a copy, must turn a test red.
+# Runs the protocol's mutation tests; see mutations.sh.
 set -euo pipefail
 exec tests/protocol/mutations.sh

@@ -1,8 +1,5 @@
-// The rules for all servers: terms, restarts, refused nonsense, timers.
-//
-// Goal:   Fig. 3.1, "Rules for Servers: All Servers"; §3.3 (terms), §3.4 (what restarts the
-//         election timer), §3.8 (what survives a restart).
-// Method: one server in each role, one input, and what it is afterwards.
+// Tests the rules for all servers (Fig. 3.1): terms (§3.3), election timer resets (§3.4), restarts
+// (§3.8) and invalid input.
 #include "raft/protocol/node.h"
 
 #include <doctest/doctest.h>

@@ -1,7 +1,6 @@
-// Pre-votes: a server asks whether it could win before it raises its term.
+// Tests pre-vote (§9.6): a server checks that it could win before it increments its term.
 //
-// Goal:   §9.6, with the grant that echoes the term asked about and the refusal that brings one.
-// Method: one server, asking or being asked; the test plays the others.
+// A grant echoes the requested term; a rejection carries the voter's term.
 #include <doctest/doctest.h>
 
 #include "tests/protocol/helpers.h"

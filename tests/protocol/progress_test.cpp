@@ -1,7 +1,7 @@
-// What a leader knows of one follower: nextIndex and matchIndex, and when it may send.
+// Tests `Progress`: nextIndex, matchIndex and when the leader may send.
 //
-// Goal:   Fig. 3.1 (volatile state on leaders), §3.5 (repair), §10.2.1 (pipelining).
-// Method: one Progress, moved by hand; then at random, with its invariant checked.
+// Covers Fig. 3.1, §3.5 (log repair) and §10.2.1 (pipelining), and checks the invariant under
+// random operations.
 #include "raft/protocol/progress.h"
 
 #include <doctest/doctest.h>

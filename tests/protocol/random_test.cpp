@@ -1,7 +1,5 @@
-// The numbers that election timeouts are drawn from: the same on every machine, and spread out.
-//
-// Goal:   §3.4 (randomized timeouts) and that a run depends on its seed alone.
-// Method: published values of the generator, then the range that numbers fall into.
+// Tests the random generator behind election timeouts (§3.4): its published reference values and
+// its range.
 #include "raft/base/random.h"
 
 #include <doctest/doctest.h>

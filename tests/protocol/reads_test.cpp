@@ -1,8 +1,6 @@
-// Reads that touch no log: who may answer, when, and as of which index.
+// Tests ReadIndex reads (§6.4), and pending reads when leadership ends.
 //
-// Goal:   §6.4 (readIndex, a round that begins after the request, the own term first), and what
-//         becomes of reads when leadership ends.
-// Method: one server; the test plays the answers to its rounds.
+// A read needs a commit in the leader's term and a heartbeat round that starts after the request.
 #include <doctest/doctest.h>
 
 #include "tests/protocol/helpers.h"

@@ -1,7 +1,6 @@
-// What a server asks of the world, and what it takes for durable.
+// Tests `Ready`: what a node asks its host to do, and what it treats as durable.
 //
-// Goal:   §3.8 (on disk before it counts), §10.2.1 (what need not wait), Fig. 3.1 (lastApplied).
-// Method: one server; the test saves its writes one by one, late, or never.
+// Covers §3.8, §10.2.1 and lastApplied in Fig. 3.1. Writes complete one by one, late or never.
 #include "raft/protocol/ready.h"
 
 #include <doctest/doctest.h>

@@ -1,7 +1,7 @@
-// The leader's side of replication: what it sends, what answers tell it, when it commits.
+// Tests the leader's side of replication: sending, handling replies and committing.
 //
-// Goal:   §3.5 (replication and repair), §3.6.2 (commitment), §6.4 (the no-op), §10.2.1
-// (pipelines). Method: one leader; the test plays the followers' answers.
+// Covers §3.5 (replication and repair), §3.6.2 (commitment), §6.4 (the no-op) and §10.2.1
+// (pipelining).
 #include <doctest/doctest.h>
 
 #include "tests/protocol/helpers.h"

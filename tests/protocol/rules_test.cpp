@@ -1,8 +1,7 @@
-// The rules that can be broken: each changes one thing at its one place, and nothing else.
+// Tests the injectable bugs: each changes one behavior and nothing else.
 //
-// Goal:   all rows but G14: the wrong behaviour with the rule broken, the right one
-//         without. (G14 is the clients' rule, not a server's.)
-// Method: the same inputs into two servers that differ in the one rule.
+// Gives the same inputs to two servers that differ in one rule. G14 is omitted because it is a
+// client rule.
 #include "raft/protocol/rules.h"
 
 #include <doctest/doctest.h>

@@ -1,8 +1,6 @@
-// What the monitor says about a clash: which earlier event it clashes with; and what it cannot see.
+// Tests which earlier event the safety monitor reports as conflicting, and what it cannot detect.
 //
-// Goal:   Fig. 3.2 where logs begin with a snapshot, where a machine applies too early, and the
-//         numbers of the events that clash.
-// Method: servers put into states by hand, events with numbers, and the violations they lead to.
+// Covers Fig. 3.2 for logs that start with a snapshot and for entries that are applied too early.
 #include <doctest/doctest.h>
 
 #include "raft/protocol/safety.h"

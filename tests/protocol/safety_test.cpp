@@ -1,8 +1,6 @@
-// The monitor of the five properties: it names each violation, and is silent on what is allowed.
+// Tests that the safety monitor reports each violation of Fig. 3.2 and has no false positives.
 //
-// Goal:   Fig. 3.2.
-// Method: servers put into states by hand that only a broken rule could lead to, and the events
-//         that would have led there.
+// Servers are forced into states that only a bug could produce.
 #include "raft/protocol/safety.h"
 
 #include <doctest/doctest.h>

@@ -1,7 +1,5 @@
-// Sending a snapshot: when a follower needs one, chunk by chunk, and what its answers tell.
-//
-// Goal:   §5.1 and raft-rules 17 on the leader's side.
-// Method: a leader whose log is compacted; the test plays the follower's answers.
+// Tests the leader's side of InstallSnapshot: when it sends, chunking and replies (§5.1, raft-rules
+// 17).
 #include <doctest/doctest.h>
 
 #include "tests/protocol/helpers.h"

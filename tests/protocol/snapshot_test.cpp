@@ -1,7 +1,5 @@
-// Snapshots on the server that takes or receives them: compaction, chunks, installing.
-//
-// Goal:   §5.1, Fig. 5.3, and raft-rules 15 to 18: what is kept, refused, stored and forgotten.
-// Method: one server with a log; the test sends the chunks.
+// Tests taking and receiving snapshots: compaction, chunks and installation (§5.1, Fig. 5.3,
+// raft-rules 15 to 18).
 #include <doctest/doctest.h>
 
 #include "tests/protocol/helpers.h"

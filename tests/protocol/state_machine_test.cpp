@@ -1,7 +1,5 @@
-// The key-value machine: what commands do, and that each is done once.
-//
-// Goal:   §2.1 (the same log gives the same state), §6.3 (sessions, serial numbers, expiry).
-// Method: one machine, fed with entries by hand; then two machines with one random log.
+// Tests the key-value state machine: determinism (§2.1), and exactly-once execution with sessions,
+// serial numbers and expiry (§6.3).
 #include "raft/protocol/state_machine.h"
 
 #include <doctest/doctest.h>

@@ -1,7 +1,6 @@
-// Leadership transfer: bringing the target up to date, telling it to stand, giving it up.
+// Tests leadership transfer (§3.10): catching up the target, TimeoutNow and aborting.
 //
-// Goal:   §3.10, and what it must override (§4.2.3, §9.6).
-// Method: a leader with a target, or a target with a leader; then three servers together.
+// A transfer must override the protections of §4.2.3 and §9.6.
 #include <doctest/doctest.h>
 
 #include "tests/protocol/helpers.h"

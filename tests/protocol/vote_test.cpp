@@ -1,7 +1,5 @@
-// Whether a vote is granted, as a table of ballots and candidacies.
-//
-// Goal:   §3.4 (one vote a term, first come, first served) and §3.6.1 (the election restriction).
-// Method: one row for each clause of the rule, and for each border of a clause.
+// Table-driven tests of the vote rule: one vote per term (§3.4) and the election restriction
+// (§3.6.1).
 #include "raft/protocol/vote.h"
 
 #include <doctest/doctest.h>

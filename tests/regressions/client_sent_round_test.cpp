@@ -1,12 +1,9 @@
-// A client never found the leader, because servers that were left out sent it round among them.
+// Regression test: a client never found the leader, because removed servers redirected it in a
+// cycle (§6.2).
 //
-// The bug: after a while without an answer it asked the next server in turn; but the turn went on
-// from wherever it had been sent last. S3 knew of no leader, S4 named S2, S2 knew of none, then S3
-// was next again: S1, which alone was left in the cluster, was never asked. Found by random runs
-// (fuzz --seeds 39926), shrunk.
-//
-// Goal:   §6.2, a client finds the leader in the end, wherever it begins.
-// Method: the shrunk run; the command must be done.
+// After a timeout the client tried the next server in turn, but counted from the last redirect. S3
+// knew no leader, S4 named S2, S2 knew no leader, and S3 was next again. S1, the only remaining
+// member, was never tried. Found by fuzz --seeds 39926, then shrunk.
 #include <doctest/doctest.h>
 
 #include "raft/sim/cluster/cluster.h"

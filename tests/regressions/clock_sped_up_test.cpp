@@ -1,5 +1,5 @@
-// A clock that was made a million times as fast lost its server's timer: what it would show when
-// the timer was due at the old rate did not fit into a number.
+// Regression test: speeding a clock up a millionfold lost the server's timer, because its reading
+// at the old deadline overflowed.
 #include <doctest/doctest.h>
 
 #include "tests/sim/helpers.h"

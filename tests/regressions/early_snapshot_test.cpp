@@ -1,11 +1,7 @@
-// A server that joined late sent snapshots which nobody took.
+// Regression test: a server that joined late sent snapshots that were always rejected (§5.1).
 //
-// The bug: compacted before the first configuration in its log, the snapshot said that nobody votes
-// at all, since the server had begun without a configuration; the receiver refused that as a
-// contradiction, for ever. Found by random runs (fuzz --seeds 94), shrunk.
-//
-// Goal:   §5.1, a follower that is behind catches up through a snapshot, whoever took it.
-// Method: the shrunk run; S2, cut off until the log was compacted, must have applied everything.
+// It had started without a configuration and compacted before the first one in its log, so its
+// snapshot listed no voters. Found by fuzz --seeds 94, then shrunk.
 #include <doctest/doctest.h>
 
 #include "raft/sim/cluster/cluster.h"

@@ -1,11 +1,8 @@
-// Time ran past the moment that it was told, after a crash in mid-input.
+// Regression test: `run` overshot its end time after a server crashed in the middle of an input.
 //
-// The bug: while a person goes by stages, something is due at once. A crash of the one server that
-// stood in mid-input left nothing unfinished, but the cluster still said so; then `run` did the
-// next event, however late it was due. Found by the journal of a history, which came out elsewhere.
-//
-// Goal:   a command that ends what stood in mid-input ends the going by stages, too.
-// Method: a server is crashed or paused in mid-input; what is due next lies ahead, and stays there.
+// During stage-by-stage stepping the next stage is due immediately. Crashing the stepped server
+// left that mode on, so `run` executed the next event however late it was due. Found when a
+// history's script replayed to a different state. Covers both crash and pause.
 #include <doctest/doctest.h>
 
 #include <string>

@@ -1,8 +1,7 @@
-// The first election timers kept the length of the default range when the range was set.
+// Regression test: "set election-timeout" before the first event did not affect the first timers.
 //
-// Goal:   "set election-timeout" before the first event means the first timers, too, wherever
-//         "seed" stands: a script that asked for 20 s had its first election after 0.2 s.
-// Method: the script as it was found, and the same with "seed" at its end.
+// A script that asked for 20 s had its first election after 0.2 s. The position of "seed" in the
+// script must not matter.
 #include <doctest/doctest.h>
 
 #include <string>

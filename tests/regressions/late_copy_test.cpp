@@ -1,13 +1,9 @@
-// A command was executed twice, after its client had opened a second session.
+// Regression test: a command executed twice after its client opened a second session (§6.3).
 //
-// The bug: with few sessions kept, a client's session expired while copies of its command were
-// still on their way; the client opened another one under its name, which knew of no serial number,
-// and a late copy was executed again. And a command that was asked for while an earlier one was
-// being repeated overtook it. Found by random runs (fuzz --seeds 9423 --servers 5; seed 95928),
-// shrunk.
-//
-// Goal:   §6.3, a command is executed at most once, and in the order in which its client sent them.
-// Method: the machine alone, with the log that led to it; and the second run as it was shrunk.
+// The session expired while copies of the command were in flight. The client's new session had no
+// serial number, so a late copy was executed again. In addition, a new command could overtake an
+// earlier one that was being retried. Found by fuzz --seeds 9423 --servers 5 and by seed 95928,
+// then shrunk.
 #include <doctest/doctest.h>
 
 #include <memory>

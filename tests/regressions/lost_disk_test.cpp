@@ -1,11 +1,7 @@
-// A follower whose disk was emptied stayed empty until another server led.
+// Regression test: a follower whose disk was wiped stayed empty until the leader changed (§3.5).
 //
-// The bug: it refused what followed on the entries that it had acknowledged; its leader took each
-// of these refusals for an old answer, and said so in the story.
-//
-// Goal:   §3.5, a leader sends again whatever a follower lacks; and the story says what has
-// happened. Method: a disk is emptied, or loses its end, in a small cluster; with and without a
-// snapshot.
+// It rejected appends after entries that it had acknowledged, and the leader treated and reported
+// each rejection as stale. Covers wiped and truncated disks, with and without a snapshot.
 #include <algorithm>
 
 #include "raft/sim/events/describe.h"

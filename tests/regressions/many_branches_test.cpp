@@ -1,11 +1,7 @@
-// With 256 branches the program stood still for ever.
+// Regression test: the program hung with 256 branches.
 //
-// The bug: each branch kept the copy of the cluster at its fork in any case. Once there were as
-// many of them as a history keeps copies, thinning these out found none that could go, and tried
-// again, and again.
-//
-// Goal:   a history takes any number of branches, and goes to every one of them.
-// Method: a few more branches than copies; then what a branch lived is compared with the same run.
+// Each branch pinned the checkpoint at its fork. Once these filled the checkpoint limit, eviction
+// found nothing to remove and retried forever.
 #include <doctest/doctest.h>
 
 #include <string>

@@ -1,7 +1,7 @@
-// Snapshots that waited for a slow disk doubled the work of every write, each of them.
+// Regression test: each snapshot waiting for a slow disk doubled the cost of every write.
 //
-// Goal:   a run ends in which sixty wait; found by raftarium fuzz --like rabbitmq --seeds 8391.
-// Method: a leader whose disk stands still compacts its log entry by entry.
+// A run with sixty waiting snapshots must finish. Found by raftarium fuzz --like rabbitmq --seeds
+// 8391.
 #include <doctest/doctest.h>
 
 #include <string>

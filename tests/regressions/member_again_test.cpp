@@ -1,12 +1,9 @@
-// A server that left, lost its disk and joined again never got the log.
+// Regression test: a server that left, lost its disk and rejoined never received the log (§3.5,
+// §4.2.1).
 //
-// Reported of raft-rs (tikv/raft-rs#571): an answer that the server had given as a member before
-// arrives after it has joined anew, in the same term. The leader takes it for one of now, and
-// believes that the empty log holds those entries. It sends what follows them, is refused for ever,
-// and takes each refusal for an old one, since it knows better. Our leader did the same.
-//
-// Goal:   §3.5, matchIndex is what a follower is known to hold; §4.2.1, a newcomer gets the log.
-// Method: the answer is held back while its server leaves, is emptied and comes back.
+// Reported for raft-rs (tikv/raft-rs#571); our leader had the same bug. A reply from the earlier
+// membership arrives after the server rejoins in the same term. The leader raises matchIndex, sends
+// the entries after it, and ignores every rejection as stale.
 #include <doctest/doctest.h>
 
 #include "tests/sim/helpers.h"

@@ -1,12 +1,9 @@
-// Three outages in which connected servers got nothing done, and the program saw no standstill.
+// Regression test: three kinds of outage were not reported as stalls (§3.9).
 //
-// The bug: a leader counted as one that works as long as it led. What people told of their clusters
-// was that a leader led on whose answers were lost, that the answers of an old leader kept the vote
-// that a new one needed, and that a server which heard nothing toppled leader after leader.
-//
-// Goal:   §3.9, availability: each is called a standstill, for what it is; a failover of normal
-//         length is none, however long the timeouts are.
-// Method: cut the links that were broken, and let a client wait.
+// Any leader counted as working. The outages, all reported from real clusters: a leader whose
+// replies are lost keeps leading; an old leader's replies block a vote that a new one needs; and a
+// server that receives nothing deposes leader after leader. A normal failover must not count as a
+// stall, however long the timeouts are.
 #include <doctest/doctest.h>
 
 #include "tests/sim/helpers.h"

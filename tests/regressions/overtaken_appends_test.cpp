@@ -1,10 +1,7 @@
-// A leader that pipelines must not stall when appends overtake each other.
+// Regression test: a pipelining leader stalled when appends were reordered (§3.5, §10.2.1).
 //
-// The bug: under a steady stream of commands nextIndex ran ahead, so that no refusal was ever about
-// nextIndex - 1, every refusal counted as out of date, and nothing was committed for ever.
-//
-// Goal:   §3.5, a leader sends again without end; §10.2.1, pipelining.
-// Method: a reordering network and 1,000 commands a second; the commit index must follow the log.
+// Under steady load nextIndex ran ahead, so no rejection referred to nextIndex - 1. All were
+// ignored as stale, and nothing was committed.
 #include <doctest/doctest.h>
 
 #include "raft/sim/cluster/cluster.h"

@@ -1,13 +1,10 @@
-// With pre-votes, half of a cluster had the longer logs and the other half the later term, and
-// nobody was ever elected.
+// Regression test: pre-vote deadlocked when half the cluster had longer logs and the other half a
+// higher term (§9.6).
 //
-// Reported of openraft (databendlabs/openraft#1796): a leader fails while it changes the members.
-// Three servers have its last entry, three have gone on to the next term. The ones refuse the
-// others for their logs, and are refused for their term, which no pre-vote ever raises.
-//
-// Goal:   §9.6, who is refused because of its term learns the later one, and asks again in it.
-// Method: the six servers are put where the report leaves them; the change must be brought to its
-//         end, too.
+// Reported for openraft (databendlabs/openraft#1796). A leader fails during a membership change.
+// Three servers have its last entry and three are in the next term, so each half rejects the other.
+// A server that is rejected for its term must adopt the higher term and retry, and the change must
+// complete.
 #include <doctest/doctest.h>
 
 #include "tests/sim/helpers.h"

@@ -1,11 +1,8 @@
-// A repeated command was executed twice, because its repetition opened the session again.
+// Regression test: a retried command executed twice, because the retry reopened its session (§6.3).
 //
-// The bug: asked of one server, a client's first command carries the opening of its session along;
-// so did its repetition. With few sessions kept, the first one had expired in between, unseen, and
-// with it the memory of the serial number. Found by `raftarium fuzz` (seed 12529), shrunk.
-//
-// Goal:   §6.3, a command is executed at most once, whatever became of its session.
-// Method: the shrunk run; the repetition must be answered as expired.
+// A first command sent to a specific server also opens the session, and so did its retry. The
+// session had expired in between, along with its serial number. The retry must be answered as
+// expired. Found by `raftarium fuzz` (seed 12529), then shrunk.
 #include <doctest/doctest.h>
 
 #include "raft/sim/cluster/cluster.h"

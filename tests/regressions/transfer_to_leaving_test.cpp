@@ -1,12 +1,9 @@
-// A leader refused its clients for the sake of a successor that could not succeed it.
+// Regression test: a leader blocked clients during a transfer to a server that could not lead
+// (§3.10, §4.3).
 //
-// Reported of etcd (etcd-io/etcd#11326): leadership is handed over to a voter that is being made a
-// learner. While the leader waits for it, it takes no commands; the other is told to stand, and may
-// not. Our leader did the same, until it gave up after an election timeout.
-//
-// Goal:   §3.10, a transfer has a target that can lead; §4.3, whoever votes only among the old ones
-//         soon does not vote at all.
-// Method: the transfer is asked for in the joint configuration that demotes its target.
+// Reported for etcd (etcd-io/etcd#11326). The target is being demoted to a learner in a joint
+// configuration, so it cannot campaign. Our leader also rejected commands until it gave up after an
+// election timeout.
 #include <doctest/doctest.h>
 
 #include "tests/sim/helpers.h"

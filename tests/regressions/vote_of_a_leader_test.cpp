@@ -1,13 +1,9 @@
-// A leader that stepped down forgot whom it had voted for, and helped another one into its term.
+// Regression test: a leader that steps down must keep its vote for the term (§3.4, Election Safety
+// in Fig. 3.2).
 //
-// Reported of Hazelcast (hazelcast/hazelcast#16643): a leader that hears no majority any more
-// becomes a follower of the same term. Its vote in that term was cleared on the way, so that a late
-// request could have it a second time.
-//
-// Goal:   §3.4, one vote a term, whatever becomes of the server meanwhile; Fig. 3.2, Election
-//         Safety.
-// Method: S3 stands in the term that S1 wins, and its requests arrive when S1 has stepped down.
-//         With rule G21 broken they are granted, and the term has two leaders.
+// Reported for Hazelcast (hazelcast/hazelcast#16643), which cleared the vote when a leader lost its
+// majority. Here S3 campaigns in the term that S1 wins, and its requests arrive after S1 has
+// stepped down. With bug G21 they are granted, and the term has two leaders.
 #include <doctest/doctest.h>
 
 #include "tests/sim/helpers.h"

@@ -1,12 +1,8 @@
-// A read waited for ever for the word of a server that had been removed.
+// Regression test: a read waited forever for an acknowledgment from a removed server (§6.4).
 //
-// Reported of raft-rs (tikv/raft-rs#345): a leader waits for a majority to confirm a read. Somebody
-// leaves, and those that have answered are enough now; but nobody looks again before the next
-// answer. Where the leader alone is left, none ever comes. Our leader did the same, and took all
-// later reads into the wait.
-//
-// Goal:   §6.4, a read is answered once a majority of those that count has confirmed the leader.
-// Method: of two servers one is down when the read comes, and is removed then.
+// Reported for raft-rs (tikv/raft-rs#345); our leader had the same bug. After the removal the
+// existing acknowledgments form a quorum, but that was rechecked only on the next reply. A sole
+// remaining leader gets no replies, so all later reads blocked too.
 #include <doctest/doctest.h>
 
 #include "tests/sim/helpers.h"

@@ -1,7 +1,5 @@
-// Goal:   what the screen can do is done alike by key, by palette and by menu; no key does two
-//         things; what cannot be done says why.
-// Method: walk the table; frames of ImGui without a window, in a cluster where everything can be
-//         done.
+// Tests the action table: keys, palette and menus behave alike, no key is bound twice, and a
+// disabled action gives a reason.
 #include "render/views/actions.h"
 
 #include <doctest/doctest.h>

@@ -1,7 +1,4 @@
-// Goal:   the rows above and below the panels say what is the case, do what their items say, and
-//         give way in small windows.
-// Method: short scripts; frames of ImGui without a window, whose texts are read and whose items are
-//         found by their ids.
+// Tests the top and bottom bars: their content, their controls and their layout in small windows.
 #include "render/views/views.h"
 
 #include <doctest/doctest.h>

@@ -1,6 +1,4 @@
-// Goal:   every place on the tree of branches is a click away, and is called what it is.
-// Method: small histories; frames of ImGui without a window, whose texts are read and whose items
-//         are found by their ids.
+// Tests the branch tree: every position is correctly labeled and reachable with one click.
 #include "render/views/views.h"
 
 #include <doctest/doctest.h>

@@ -1,6 +1,4 @@
-// Goal:   one sees what each client asked, how it was answered, and when.
-// Method: clusters with clients, played by script; the view's texts are read, its line of time is
-//         pointed at, clicked and dragged.
+// Tests the clients view: requests, replies and their times, and pointer input on its time axis.
 #include <doctest/doctest.h>
 
 #include <algorithm>

@@ -1,5 +1,4 @@
-// Goal:   two branches stand beside each other as they are, and can be left again.
-// Method: a history with two branches; frames of ImGui without a window, whose texts are read.
+// Tests entering and leaving the side-by-side comparison of two branches.
 #include "render/views/views.h"
 
 #include <doctest/doctest.h>

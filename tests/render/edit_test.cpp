@@ -1,6 +1,5 @@
-// Goal:   the sheet that edits a disk begins with what is there; what one types becomes a command
-//         that names the change and nothing else, or one reads why it cannot be.
-// Method: the disk of a paused server, typed into and clicked.
+// Tests the disk editing dialog: it shows the current disk, and produces either a minimal command
+// or an error message.
 #include <doctest/doctest.h>
 
 #include <string>

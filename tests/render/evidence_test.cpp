@@ -1,6 +1,5 @@
-// Goal:   behind a badge stands what it promises, and if it is violated, by whom and against what.
-// Method: a cluster with a broken rule whose logs clash, and one that keeps all promises; the sheet
-//         is read and clicked.
+// Tests the dialog behind a property badge: it states the property and, after a violation, the
+// conflicting parties.
 #include <doctest/doctest.h>
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-// How colours look.
+// Implements the color metrics of eyes.h.
 #include "tests/render/eyes.h"
 
 #include <algorithm>

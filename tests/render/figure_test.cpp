@@ -1,8 +1,7 @@
-// The sheet that makes figures, and drawings that are kept.
+// Tests the figure export dialog and display lists.
 //
-// Goal:   what is chosen is what is shown and what is saved; a figure is of one moment; a drawing
-//         is the same again, at any size.
-// Method: keys and clicks on the screen without a window; a program that notes what it is asked.
+// The preview and the saved file must match the selection and show a single point in time. A
+// display list must replay identically at any size.
 #include <doctest/doctest.h>
 
 #include <array>

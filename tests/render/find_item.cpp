@@ -1,4 +1,4 @@
-// The pointer goes along lines a few pixels apart; ImGui knows what is under it.
+// Sweeps the pointer along lines a few pixels apart and asks ImGui which item is hovered.
 #include "tests/render/find_item.h"
 
 #include <doctest/doctest.h>

@@ -1,8 +1,5 @@
-// Games in the laboratory, as their player meets them.
-//
-// Goal:   the strip says what is to be done, and what came of it; the sheet names the rules that
-//         were met, or those to choose from, and a click is enough.
-// Method: frames without a window, of a game in each of its states.
+// Tests the UI of the sandbox games in each state: the status strip and the dialog that lists
+// rules.
 #include <doctest/doctest.h>
 
 #include "render/views/views.h"

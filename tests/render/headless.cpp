@@ -1,4 +1,4 @@
-// Frames without a backend: textures are accepted and thrown away.
+// Implements `HeadlessScreen`. There is no rendering backend; textures are discarded.
 #include "tests/render/headless.h"
 
 #include <doctest/doctest.h>

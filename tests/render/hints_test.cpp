@@ -1,5 +1,5 @@
-// Goal:   hints come one at a time and once, beside what they speak of; tips explain words.
-// Method: frames of ImGui without a window, in a cluster that a script has played.
+// Tests that hints appear once, one at a time, next to their subject, and that tooltips explain
+// terms.
 #include <doctest/doctest.h>
 
 #include <algorithm>

@@ -1,5 +1,4 @@
-// Goal:   the canvas on ImGui's draw lists draws where it is told: dashes, turns, text, clips.
-// Method: draw into a list of a running frame and look at the bounds of its vertices.
+// Tests the ImGui canvas (dashes, rotation, text, clipping) by checking the bounds of its vertices.
 #include "render/widgets/imgui_canvas.h"
 
 #include <doctest/doctest.h>

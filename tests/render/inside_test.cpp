@@ -1,7 +1,5 @@
-// Goal:   stepping stage by stage shows every stage truly, in every state that a server can be in;
-//         the view fits every place that it can stand in, and its buttons do what they say.
-// Method: a cluster brought to a stage by script; frames of ImGui without a window, whose texts are
-//         read, and whose items are found by their ids.
+// Tests the view of a server's stages: it is accurate in every server state, fits every panel, and
+// its buttons work.
 #include <doctest/doctest.h>
 
 #include <string>

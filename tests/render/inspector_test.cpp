@@ -1,5 +1,4 @@
-// Goal:   of whatever is selected or pointed at, one can read what the cluster knows of it.
-// Method: clusters brought into known states by script; the texts on the screen are read.
+// Tests that the inspector shows the state of the selected or hovered object.
 #include <doctest/doctest.h>
 
 #include "tests/render/find_item.h"

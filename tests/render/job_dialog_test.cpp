@@ -1,5 +1,4 @@
-// Goal:   long work says how far it is and what came of it, and can be ended at any time.
-// Method: its figures, set by hand; frames of ImGui without a window, whose texts are read.
+// Tests the job dialog: it shows progress and the result, and the job can be cancelled at any time.
 #include "render/views/views.h"
 
 #include <doctest/doctest.h>

@@ -1,5 +1,4 @@
-// Goal:   panels fill the window without overlapping, at every size asked for.
-// Method: call the pure layout function for tables of sizes and counts.
+// Tests that panels fill the window without overlapping, for a table of sizes and counts.
 #include "render/views/layout.h"
 
 #include <doctest/doctest.h>

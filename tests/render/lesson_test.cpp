@@ -1,9 +1,7 @@
-// The screen of a lesson.
+// Tests the lesson screen.
 //
-// Goal:   a reader gets on with a key, a click or a presenter's remote; nothing is on the screen
-// that
-//         has not been spoken of, and every word of Raft says what it means.
-// Method: frames without a window that are told what a narrator would tell.
+// A key, a click or a presentation remote advances it. It shows only what the lesson has
+// introduced, and every Raft term has an explanation.
 #include <doctest/doctest.h>
 
 #include <algorithm>

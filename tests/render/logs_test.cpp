@@ -1,6 +1,5 @@
-// Goal:   the newest entries show until the user scrolls, what can be clicked selects, and any
-//         number of rows can be read.
-// Method: play a script; frames of ImGui without a window, whose texts are read.
+// Tests the logs view: it follows the newest entries until the user scrolls, clicks select, and any
+// number of rows is readable.
 #include <doctest/doctest.h>
 
 #include "tests/render/find_item.h"

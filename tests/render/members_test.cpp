@@ -1,7 +1,5 @@
-// Goal:   what is counted, how many are missing and what changes is what the cluster itself says,
-//         and everything on it answers the pointer.
-// Method: changes of the membership, stopped in their middle; frames of ImGui without a window,
-//         whose texts are read, and whose items are found by their ids.
+// Tests the membership view in the middle of changes: its counts match the cluster, and its items
+// respond to the pointer.
 #include <doctest/doctest.h>
 
 #include "tests/render/find_item.h"

@@ -1,6 +1,5 @@
-// Goal:   whatever a context menu offers can be done, and what cannot be done says why.
-// Method: every menu of a cluster in the middle of its work, gone through by arrow keys; each row's
-//         command is given to a copy of the cluster.
+// Tests context menus: every enabled item's command succeeds on a copy of the cluster, and every
+// disabled item gives a reason.
 #include <doctest/doctest.h>
 
 #include <algorithm>

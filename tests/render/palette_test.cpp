@@ -1,6 +1,5 @@
-// Goal:   whatever can be done is found by typing some of it, in either language, and done by
-//         keyboard alone; what is no command says why and where, and stays.
-// Method: frames of ImGui without a window; rows are found by their ids.
+// Tests the command palette: search in either language, keyboard-only use, and error messages that
+// keep the input.
 #include <doctest/doctest.h>
 
 #include <string>

@@ -1,6 +1,5 @@
-// Goal:   the presenter's caption, trail and the lonely stage's hint are there when wished for,
-//         fade, and ask for pictures only as long as they do.
-// Method: frames of ImGui without a window.
+// Tests the presenter's caption, trail and stage-only hint: they appear on request, fade, and
+// request frames only while fading.
 #include <doctest/doctest.h>
 
 #include <string>

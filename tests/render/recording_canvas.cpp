@@ -1,4 +1,4 @@
-// Keeps shapes with their bounds.
+// Implements `RecordingCanvas`, which stores each shape with its bounding box.
 #include "tests/render/recording_canvas.h"
 
 #include <doctest/doctest.h>

@@ -1,6 +1,7 @@
-// Goal:   in every arrangement, for any number of servers and any stage, servers stand on the stage
-//         and apart, no link runs through a server, and messages travel from rim to rim.
-// Method: call the pure layout for tables of sizes and counts.
+// Tests the ring layout for all arrangements, server counts and sizes.
+//
+// Servers must be in bounds and not overlap, no link may cross a server, and messages must travel
+// from edge to edge.
 #include "render/views/stage/ring_layout.h"
 
 #include <doctest/doctest.h>

@@ -1,7 +1,5 @@
-// Goal:   what the pointer does on the ring: select, ask for menus, cut links, move servers, take
-//         them to another side, drop messages; what the ring says, in any arrangement and crowd.
-// Method: play a script; frames of ImGui without a window; the mouse goes to where the layout put
-//         things, and texts are read.
+// Tests the ring view's labels and pointer input: selecting, context menus, cutting links, moving
+// and partitioning servers, and dropping messages.
 #include <doctest/doctest.h>
 
 #include <algorithm>

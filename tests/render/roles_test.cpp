@@ -1,7 +1,5 @@
-// Goal:   every way between two roles is counted as often as it was gone up to the present, on this
-//         branch and nowhere else, and leads to its event; all of it answers the pointer.
-// Method: runs whose changes of role are known, or read from the events themselves; frames of ImGui
-//         without a window, whose items are found by their ids.
+// Tests the role diagram: each transition is counted up to the current time on the current branch,
+// links to its event and responds to the pointer.
 #include <doctest/doctest.h>
 
 #include <algorithm>

@@ -1,6 +1,5 @@
-// Goal:   the screen holds together: keys, bars and panels reach what they are for, and the same
-//         cluster is the same picture, however large both are.
-// Method: frames of ImGui without a window; the mouse goes to where the layout put things.
+// Tests the whole screen: keys, bars and panels are wired up, and the same cluster gives the same
+// frame at any size.
 #include "render/views/screen.h"
 
 #include <doctest/doctest.h>

@@ -1,7 +1,7 @@
-// Goal:   a server's role, timer and majority, a message's type and fate, and what of a log is
-//         committed can be told from shapes, not from colour alone; motions last as long at any
-//         speed.
-// Method: play a script, draw one thing on a RecordingCanvas and read the shapes back.
+// Tests that state is distinguishable by shape, not only by color.
+//
+// Covers roles, timers, majorities, message types and fates, and committed entries, drawn on a
+// `RecordingCanvas`. Animation length must not depend on playback speed.
 #include "render/views/shapes.h"
 
 #include <doctest/doctest.h>

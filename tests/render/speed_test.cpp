@@ -1,5 +1,4 @@
-// Goal:   speeds go in steps from 1/1000 to 10 times, by key and by slider alike.
-// Method: walk the steps in both directions and across the slider.
+// Tests the playback speed steps from 1/1000 to 10, by key and by slider.
 #include "render/views/speed.h"
 
 #include <doctest/doctest.h>

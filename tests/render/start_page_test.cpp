@@ -1,7 +1,5 @@
-// Goal:   a first visitor gets from the start page to a cluster, a lesson or a file, and back; the
-//         picker of scenarios opens them too.
-// Method: frames of ImGui without a window, whose items are found by their ids; two scenarios, and
-//         a folder made for the test.
+// Tests navigation from the start page and the scenario picker to a cluster, a lesson or a file,
+// and back.
 #include <doctest/doctest.h>
 
 #include <filesystem>

@@ -1,5 +1,4 @@
-// Goal:   one reads what happened, asks why, and gets from cause to cause back to what was done.
-// Method: a leader crashes and another one is elected; the story is read and clicked.
+// Tests the event list: reading events and following a chain of causes back to a command.
 #include <doctest/doctest.h>
 
 #include <algorithm>

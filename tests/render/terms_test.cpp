@@ -1,6 +1,5 @@
-// Goal:   each term is there from its first candidate on, with its leader or as one that had none;
-//         the newest are wide enough to read, and one can look back.
-// Method: runs whose terms are known; frames of ImGui without a window, whose words are read.
+// Tests the terms view: each term appears from its first candidate on, with or without a leader;
+// the newest are readable, and older ones can be reached.
 #include <doctest/doctest.h>
 
 #include <algorithm>

@@ -1,5 +1,4 @@
-// Goal:   English breaks at blanks, Chinese between characters, and marks stay where they belong.
-// Method: known sentences, and random pieces in a row, broken at known widths.
+// Tests line breaking: at spaces in English, between characters in Chinese, and around punctuation.
 #include "render/widgets/widgets.h"
 
 #include <doctest/doctest.h>

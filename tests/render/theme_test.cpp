@@ -1,7 +1,7 @@
-// Goal:   text can be read in every theme, terms can be told apart by everyone, no colour has two
-//         meanings, and what is made for the last row is as large as it says.
-// Method: WCAG contrast of every pair of ink and ground; CIEDE2000 distances, also as people see
-//         who lack one kind of cone; hues, for red has one meaning only.
+// Tests the themes for readability and unambiguous colors.
+//
+// Checks the WCAG contrast of all text, CIEDE2000 distances between term colors (also under color
+// blindness), that red has only one meaning, and the sizes meant for the back of a room.
 #include "render/widgets/theme.h"
 
 #include <doctest/doctest.h>

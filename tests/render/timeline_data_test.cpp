@@ -1,7 +1,8 @@
-// Goal:   what happened in a range of time is there to see, once, where and when it was; what is
-//         merged is counted; what lights up is the cone of an event and nothing else. Ticks say
-//         what a ruler would, and zooming keeps the moment under the pointer.
-// Method: histories that scripts live, beside their own events; tables of ranges and moments.
+// Tests the timeline's data model.
+//
+// Each event in range must appear once, at the right lane and time; merged events are counted;
+// exactly the causal cone of an event is highlighted. Also covers axis ticks and zooming around the
+// pointer.
 #include "render/views/panels/timeline_data.h"
 
 #include <doctest/doctest.h>

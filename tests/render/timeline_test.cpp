@@ -1,7 +1,8 @@
-// Goal:   the pointer does on the timeline what a person expects: it goes to events and moments,
-//         scrubs, zooms, pans, and says what it points at; what is written and drawn fits.
-// Method: a run of 320 ms, which fills four fifths of the lanes, in frames of ImGui without a
-//         window; where a click on the axis leads tells which range is in view.
+// Tests pointer input on the timeline (seeking, scrubbing, zooming, panning, tooltips), and that
+// its content fits.
+//
+// The 320 ms run fills four fifths of the lanes. The visible range is inferred from where a click
+// on the axis seeks to.
 #include <doctest/doctest.h>
 
 #include <optional>

@@ -1,5 +1,4 @@
-// Goal:   intents about looks change looks, and only those are claimed.
-// Method: apply one of each kind.
+// Tests that UI intents change the UI state, and that other intents are not consumed.
 #include "render/views/ui_state.h"
 
 #include <doctest/doctest.h>

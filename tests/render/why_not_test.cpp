@@ -1,5 +1,4 @@
-// Goal:   every way to ask "why not?" opens the answer, and what is offered there does help.
-// Method: clusters that stand still; the screen is read and clicked.
+// Tests that every way to ask "why not?" opens the explanation, and that its suggested fixes work.
 #include <doctest/doctest.h>
 
 #include "render/views/actions.h"

@@ -1,9 +1,8 @@
 #!/bin/bash
-# What the window keeps, and what it never overwrites.
+# Tests autosave in the real window.
 #
-# Goal:   a kept session survives a replay that is cancelled or breaks off; a signal to end saves what
-#         was done last.
-# Method: the real window, with kept sessions that take a while to replay.
+# A saved session must survive a cancelled or failed replay, and a termination signal must save the
+# latest changes.
 set -uo pipefail
 program=$1
 . "$(dirname "$0")/window.sh"

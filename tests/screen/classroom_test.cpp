@@ -1,5 +1,4 @@
-// Goal:   a teacher with a projector and a remote meets no surprise.
-// Method: a hand presses the keys, and the words of the picture are read.
+// Tests classroom use with a projector and a presentation remote, using simulated key presses.
 #include <doctest/doctest.h>
 
 #include <string>

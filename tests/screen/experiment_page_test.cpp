@@ -1,4 +1,5 @@
-// The page of experiments as a person meets it: from a lesson, by its sliders, into a run and back.
+// Tests the experiments page end to end: opening it from a lesson, its sliders, and entering and
+// leaving a run.
 #include <doctest/doctest.h>
 
 #include <string>

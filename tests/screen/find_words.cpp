@@ -1,11 +1,11 @@
-// Where a word stands in the window that a kept session opens in: for tests that click it.
+// Prints the screen position of a word in a saved session, for tests that click on it.
 //
 // Usage: find_words FILE WIDTHxHEIGHT PANEL WORD [WHY]
 //
-// FILE is a session, a scenario, or "start" for the start page; PANEL is story, stage, dock,
-// inspector, all, or menu. With WHY the last line of the story that holds it has been asked about;
-// for a menu it says where which server was clicked: S3@640,400. Prints "x y", the middle of the
-// last such word (of a menu: the first one in it); exit code 1 when there is none.
+// FILE is a session, a scenario, or "start" for the start page. PANEL is story, stage, dock,
+// inspector, all or menu. WHY first asks for the cause of the last event line that contains it; for
+// a menu it gives the clicked server and position, as in S3@640,400. Prints "x y", the center of
+// the last match (in a menu, the first). Exits with 1 if there is no match.
 #include <cstdio>
 #include <string>
 

@@ -1,9 +1,8 @@
 #!/bin/bash
-# The window follows a lesson's file while its author writes, and takes nobody's work away.
+# Tests live reloading of a lesson file in the real window.
 #
-# Goal:   what is saved in an editor is shown at the same text, however the editor writes; a file that
-#         is wrong changes nothing; whoever has answered keeps that until Ctrl+R.
-# Method: the real window; what it shows is read from the session that it keeps.
+# However an editor saves the file, the lesson must reload at the same text. An invalid file changes
+# nothing, and existing answers are kept until Ctrl+R. State is read from the autosaved session.
 set -uo pipefail
 program=$1
 . "$(dirname "$0")/window.sh"

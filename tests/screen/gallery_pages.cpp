@@ -1,4 +1,4 @@
-// Every panel and page, with a scenario that fills it.
+// Lists every panel and page, each with a scenario that populates it.
 #include "tests/screen/gallery.h"
 
 #include "render/views/views.h"

@@ -1,4 +1,4 @@
-// Events as GLFW's callbacks make them, on a keyboard of the United States.
+// Generates input events as GLFW's callbacks would, for a US keyboard layout.
 #include "tests/screen/hand.h"
 
 #include <algorithm>

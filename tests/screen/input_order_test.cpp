@@ -1,6 +1,6 @@
-// Goal:   whatever is typed goes where it was going when it was typed, at any frame rate.
-// Method: a hand that is done with everything before the first picture comes; what it did is read
-//         from the session's own script.
+// Tests that typed input reaches its intended target at any frame rate.
+//
+// All input is sent before the first frame, and its effect is read from the session's script.
 #include "app/session/main_loop.h"
 
 #include <doctest/doctest.h>

@@ -1,10 +1,9 @@
 #!/bin/bash
-# Killed at any moment, the window loses at most the last second.
+# Tests that SIGKILL loses at most the last second of work.
 #
-# Goal:   after SIGKILL the kept session is whole and can be played, holds every act that is older than
-#         a second, and the next start goes on with it.
-# Method: one act after the other by key, each another command; a kill at a random moment of the start
-#         or of the acts; then the same session again. RAFTARIUM_KILLS says how often (6).
+# Enters distinct commands by keyboard and kills the program at a random time, possibly during
+# startup. The saved session must be valid and be resumed by the next start. RAFTARIUM_KILLS sets
+# the number of kills (default 6).
 set -uo pipefail
 program=$1
 . "$(dirname "$0")/window.sh"

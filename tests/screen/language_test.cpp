@@ -1,8 +1,7 @@
-// What the screen says, in both languages, and with the names of a class.
+// Tests on-screen text in both languages and with custom server names.
 //
-// Goal:   in Chinese no English word is left, and in a class nobody is called S3; what was said
-//         before the language changed follows it.
-// Method: every scenario at its end is drawn with each view; the words are read from the picture.
+// Every scenario is drawn in each view. No English may remain in Chinese and no default name such
+// as S3 with custom names, and earlier text must follow a change of language.
 #include <doctest/doctest.h>
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-// The course as a student meets it who makes mistakes: verdicts, help, and what stays.
+// Tests the course as a student who makes mistakes: feedback, help and saved progress.
 #include "app/session/learning.h"
 
 #include <doctest/doctest.h>
@@ -226,7 +226,7 @@ TEST_CASE("learning: a server's menu is short, and stays above the task") {
     CHECK_FALSE(Student::Sees("Crash it"));
 }
 
-TEST_CASE("learning: trying it keeps the lesson's plain layout, and the panels come when asked for") {
+TEST_CASE("learning: trying it keeps the lesson's plain layout; panels appear on request") {
     Student student("lesson-04-when-is-it-done");
     student.ReadUpTo("S2 has it, and tells");
     student.Click("yourself");

@@ -1,7 +1,7 @@
 #!/bin/bash
-# F12 in a lesson films the lesson: its picture and its texts, each as long as it takes to read.
+# Tests that F12 in a lesson records a video that shows each text for its reading time.
 #
-# Method: two texts in the real window; the film ends as that of `render --page` does.
+# Records two texts in the real window; the video must end like that of `render --page`.
 set -uo pipefail
 program=$1
 . "$(dirname "$0")/window.sh"

@@ -1,10 +1,8 @@
 #!/bin/bash
-# What takes minutes: the window is there meanwhile, goes on when it is cancelled, and ends when told.
+# Tests that the window opens, responds, cancels and quits during very long jobs.
 #
-# Goal:   links, scripts and typed commands that let very much happen never keep the window from
-#         opening, answering and ending; in a terminal the first Ctrl+C ends every call.
-# Method: an hour under the heaviest load, by every way there is. It would take many minutes, so that
-#         whatever ends here was ended.
+# Starts an hour of maximum load by link, script and typed command; that would take many minutes to
+# finish by itself. In a terminal, the first Ctrl+C must end any invocation.
 set -uo pipefail
 program=$1
 . "$(dirname "$0")/window.sh"

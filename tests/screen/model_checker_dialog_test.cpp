@@ -1,4 +1,5 @@
-// "Can this happen?" as a person meets it: from a text's link, into the run and back; in a branch.
+// Tests the model checker dialog end to end: opening it from a lesson link, entering and leaving
+// the run that it finds, and using a branch.
 #include <doctest/doctest.h>
 
 #include <string>

@@ -1,22 +1,15 @@
-// A monkey at mouse and keyboard: whatever it does, Escape and Restart lead out of it. And a reader
-// of lessons who does anything at any time, and closes the program in the middle.
+// Monkey testing: random mouse and keyboard input to the application without its window.
 //
-// Usage: monkey [INPUTS [SEED]]
-//        monkey read [INPUTS [SEED]]
+// Usage: monkey [read] [INPUTS [SEED]]
 //
-// Goal:   no input crashes or freezes the program, nor leaves it where a person is stuck, nor makes
-// it
-//         slow or large.
-//         Nothing that a reader has answered is lost or added, and every lesson can be read to its
-//         end.
-// Method: random clicks, drags, keys and words, at any frame rate, in the program without its
-// window.
-//         Each round ends with Escape, Restart and a command, which the session has to keep; of a
-//         reader, with the rest of the lesson. Runs
-//         are processes of their own, so that a crash is an answer like any other; the inputs of
-//         one that fails are left out as long as it still fails, and printed. Exit code 1 when one
-//         has failed. What each run looked like is printed as a digest, so that two builds can be
-//         compared.
+// No input may crash, freeze, slow down or bloat the program, or leave the user stuck: each round
+// ends with Escape, Restart and a command that the session must record. With `read`, the monkey
+// takes lessons and quits midway; no answer may be lost or added, and the lesson must remain
+// completable.
+//
+// Each run is a separate process, so crashes are reported like other failures. A failing input
+// sequence is shrunk and printed, and the exit status is 1. A digest of each run's frames is
+// printed for comparing builds.
 #include <sys/mman.h>
 #include <sys/resource.h>
 #include <sys/wait.h>

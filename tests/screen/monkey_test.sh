@@ -1,11 +1,9 @@
 #!/bin/bash
-# A monkey at mouse and keyboard never gets the program stuck: Escape, Restart and a command work.
+# Monkey testing: random input must not crash, freeze or bloat the program, or corrupt a lesson.
 #
-# Goal:   no input crashes or freezes it, makes it slow or large, or leaves what one cannot get out of;
-#         no lesson loses an answer, adds one, or its end.
-# Method: most of it without the window (monkey.cpp), where it is fast and can be played again; then
-#         some in the real one. RAFTARIUM_MONKEY is the number of inputs, RAFTARIUM_MONKEY_SEED where
-#         they begin.
+# Most of it runs without a window (see monkey.cpp), where it is fast and reproducible; some runs in
+# the real window. RAFTARIUM_MONKEY sets the number of inputs, and RAFTARIUM_MONKEY_SEED the first
+# seed.
 set -uo pipefail
 program=$1
 inputs=${RAFTARIUM_MONKEY:-480} seed=${RAFTARIUM_MONKEY_SEED:-1}

@@ -1,4 +1,4 @@
-// Glyphs to words, and words against words.
+// Groups glyphs into words, and detects clipped and overlapping words.
 #include "tests/screen/picture_text.h"
 
 #include <algorithm>

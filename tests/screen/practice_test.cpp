@@ -1,5 +1,4 @@
-// Goal:   what one answers decides which exercise comes next, and how hard it is.
-// Method: a hand answers with keys, wrong first, and goes on to the end and beyond.
+// Tests that a student's answers determine the next exercise and its difficulty.
 #include <doctest/doctest.h>
 
 #include <algorithm>

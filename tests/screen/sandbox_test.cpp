@@ -1,5 +1,5 @@
-// Goal:   who leaves a lesson to try something finds what the lesson showed.
-// Method: a hand opens a lesson after a scenario that wishes for another view.
+// Tests that leaving a lesson for the sandbox keeps the lesson's view, even after a scenario that
+// asked for another.
 #include <doctest/doctest.h>
 
 #include "app/session/scenarios.h"

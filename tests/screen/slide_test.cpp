@@ -1,8 +1,5 @@
-// What is rendered for an audience has nothing of the window in it.
-//
-// Goal:   no hint, key, button or link in a film, a picture of the stage alone, or a figure; a
-//         film's title and caption can be read from far away.
-// Method: every view is drawn as a call of `render` wants it, and its words are read.
+// Tests that videos, stage-only images and figures contain no hints, keys, buttons or links, and
+// that video titles and captions are large enough.
 #include <doctest/doctest.h>
 
 #include <string>

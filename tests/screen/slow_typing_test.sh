@@ -1,9 +1,8 @@
 #!/bin/bash
-# Whoever types while the window stands still finds every letter where it was meant to go.
+# Tests that keys typed after `/` or Ctrl+K are treated as text, not shortcuts, on a slow machine.
 #
-# Goal:   on a slow machine letters behind `/` or Ctrl+K are text, not keys that crash servers.
-# Method: the program is stopped while xdotool types, so that all of it comes before one picture; what
-#         was done is read from the session's own script.
+# The program is stopped while xdotool types, so all input arrives before one frame. The result is
+# read from the session's script.
 set -uo pipefail
 program=$1
 . "$(dirname "$0")/window.sh"

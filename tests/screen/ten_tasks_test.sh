@@ -1,11 +1,9 @@
 #!/bin/bash
-# Ten tasks in the real window, as somebody would do them who has never seen it.
+# End-to-end test of ten beginner tasks in the real window, using Xvfb and xdotool.
 #
-# Goal:   watch an election, crash the leader, cut off two servers, propose on both sides, heal, find
-#         why a vote was refused, go back to it, try otherwise, save, and reopen: all of it works by
-#         pointer and keys, and the kept session tells it.
-# Method: Xvfb and xdotool. Where to click is asked of find_words, which draws the kept session as
-#         the window does; what happened is read from the session's script, played again.
+# The tasks: watch an election, crash the leader, partition two servers, propose on both sides,
+# heal, find why a vote was rejected, go back to it, try something else, save and reopen. find_words
+# supplies the click positions, and results are checked by replaying the saved session.
 set -uo pipefail
 program=$1
 . "$(dirname "$0")/window.sh"

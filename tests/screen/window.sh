@@ -1,8 +1,8 @@
-# A real window under a virtual display, for the tests that source this file.
+# Common set-up for tests of the real window. Source this file.
 #
-# It needs $program (the path of raftarium), starts Xvfb, and gives the program a home of its own
-# below $folder, which goes at the end of the test. Where a tool is missing, the test is skipped.
-# RAFTARIUM_PICTURES names a folder for the pictures that `picture` takes.
+# Requires $program, the path of raftarium. Starts Xvfb and gives the program a temporary home under
+# $folder. Skips the test if a tool is missing. RAFTARIUM_PICTURES names a folder for the
+# screenshots that `picture` takes.
 . tests/skip.sh
 require Xvfb xdotool
 program=$(realpath "$program")

@@ -1,10 +1,9 @@
 #!/bin/bash
-# The real window under a virtual display: it opens, takes mouse and keys, and keeps what was done.
+# Tests the real window with Xvfb and xdotool: faults, proposals, stepping, branching, and recovery
+# after a kill.
 #
-# Goal:   a person can crash the leader, cut links, propose and step; go back, try something else on a
-#         branch, and find all of it again after the program was killed; the saved script says so.
-# Method: Xvfb and xdotool at the places where the layout puts the servers of a 1600x900 window.
-#         What happened is read from the session's own script, and that script is played again.
+# Click positions assume a 1600x900 window. Results are checked by reading and replaying the saved
+# session.
 set -uo pipefail
 program=$1
 . "$(dirname "$0")/window.sh"

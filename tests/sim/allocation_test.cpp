@@ -1,6 +1,6 @@
-// Goal:   an idle cluster, which only beats its heart, uses no fresh memory once it has run a
-// while. Method: this program's operator new counts; run with recording off, count over ten
-// seconds.
+// Tests that an idle cluster with recording off allocates no memory after warm-up.
+//
+// Replaces `operator new` to count allocations over ten virtual seconds.
 #include <doctest/doctest.h>
 
 #include <cstdlib>

@@ -1,5 +1,4 @@
-// Goal:   two futures of one past: where they part, what was done there, and how they differ now.
-// Method: branch a small history in known places; compare logs by hand.
+// Tests branch comparison: the divergence point, the commands given there, and the differences now.
 #include "raft/sim/history/history_queries.h"
 
 #include <doctest/doctest.h>

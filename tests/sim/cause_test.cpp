@@ -1,6 +1,7 @@
-// Goal:   asked why an election began, the chain of causes ends at what was done to the leader or
-//         its messages; where nothing was, at the last thing that kept the timer from running out.
-// Method: a cluster with a leader, one fault each; then back from the next timer that runs out.
+// Tests the cause chain of an election.
+//
+// It must end at the fault injected into the leader or its messages or, without a fault, at the
+// last reset of the election timer.
 #include <doctest/doctest.h>
 
 #include <algorithm>

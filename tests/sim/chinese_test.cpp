@@ -1,7 +1,8 @@
-// Goal:   whatever is refused, misunderstood or explained, is so in Chinese as well, about the same
-//         servers and numbers, with no gap left open.
-// Method: every refusal of a cluster and of a history; every line of the fuzzer's script, damaged
-//         word by word; the help of every word. (Other tests' refusals are checked by `Try`.)
+// Tests that error and help messages are translated into Chinese, with the same servers and numbers
+// and no unfilled placeholder.
+//
+// Covers cluster and history errors, word-by-word corruptions of the fuzzer's script, and all help
+// texts. `Try` checks the errors in other tests.
 #include <doctest/doctest.h>
 
 #include <string>

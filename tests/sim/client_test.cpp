@@ -1,6 +1,5 @@
-// Goal:   §6.2, §6.3: a client finds the leader, asks again when it must, and its command is
-//         executed once; outside of a session it can be executed twice.
-// Method: clusters of three, by hand where the order matters.
+// Tests simulated clients (§6.2, §6.3): finding the leader, retries and exactly-once execution.
+// Without a session a command may execute twice.
 #include "raft/sim/cluster/clients.h"
 
 #include <doctest/doctest.h>

@@ -1,7 +1,7 @@
-// Goal:   a cluster is a value: the same seed and commands give the same events, a copy goes on to
-//         the same future, and how time is cut into pieces changes nothing. Every event has a
-//         cause.
-// Method: run two clusters that should agree and compare everything that happened.
+// Tests that `Cluster` is deterministic and has value semantics.
+//
+// The same seed and commands give the same events, a copy has the same future, time slicing has no
+// effect, and every event has a cause.
 #include "raft/sim/cluster/cluster.h"
 
 #include <doctest/doctest.h>

@@ -1,5 +1,4 @@
-// Goal:   two commands are the same when they say the same, however they share memory.
-// Method: equal contents in separate memory, then one difference at a time.
+// Tests that commands compare by value, regardless of shared memory.
 #include "raft/sim/cluster/command.h"
 
 #include <doctest/doctest.h>

@@ -1,6 +1,7 @@
-// Goal:   conditions say what is so, "run until" stops at the first event after which they are, and
-//         a check that fails says what is there instead and leaves the cluster as it was.
-// Method: a cluster of three with a known leader; conditions that hold, and that do not.
+// Tests conditions, "run until" and expectations.
+//
+// "run until" stops at the first event that satisfies the condition. A failed expectation reports
+// the actual state and leaves the cluster unchanged.
 #include <doctest/doctest.h>
 
 #include "raft/sim/script/expect_commands.h"

@@ -1,7 +1,7 @@
-// Goal:   pre-votes, CheckQuorum, snapshots, membership, transfer and reads are told with the
-// values
-//         that were compared, with their sources (§4 to §6, §9.6); broken rules are called so.
-// Method: rows of (event, kind, sentence, sources), in English; the same filled in Chinese.
+// Tests the descriptions of pre-vote, CheckQuorum, snapshot, membership, transfer and read events.
+//
+// Each must give the compared values and its source (§4 to §6, §9.6), and identify injected bugs,
+// in English and Chinese.
 #include <doctest/doctest.h>
 
 #include <memory>

@@ -1,5 +1,4 @@
-// Goal:   no reason is told in the words of another one, nor without words.
-// Method: every enumerator of every reason, in both languages.
+// Tests that every reason enumerator has a distinct, non-empty description in both languages.
 #include "raft/sim/events/describe.h"
 
 #include <doctest/doctest.h>

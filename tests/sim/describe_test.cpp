@@ -1,5 +1,4 @@
-// Goal:   every event has one whole, true sentence, with the rule behind it and where that stands.
-// Method: rows of (event, kind, sentence, sources), in English; the same filled in Chinese.
+// Table-driven tests of event descriptions, with their rules and citations, in English and Chinese.
 #include "raft/sim/events/describe.h"
 
 #include <doctest/doctest.h>

@@ -1,5 +1,5 @@
-// Goal:   §3.8: a write counts once it is on disk, not before; §10.2.1: writing goes on in
-// parallel. Method: hand writes to a Disk, let an fsync end, crash, and look at what is durable.
+// Tests `Disk`: a write is durable only after its fsync (§3.8), and writes proceed in parallel
+// (§10.2.1).
 #include "raft/sim/cluster/server.h"
 
 #include <doctest/doctest.h>

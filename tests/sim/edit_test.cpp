@@ -1,7 +1,7 @@
-// Goal:   a server that stands still can be edited by hand, and what follows is what Raft makes of
-//         such a disk: nothing else of the server is left, and the monitors say what broke.
-// Method: single edits of paused and of crashed servers, each part of a disk looked at; then
-//         thousands of runs with random edits at random moments.
+// Tests editing the disk of a paused or crashed server.
+//
+// The server must continue from the edited disk alone, and the monitors must report any violation.
+// Includes thousands of runs with random edits.
 #include <doctest/doctest.h>
 
 #include <memory>

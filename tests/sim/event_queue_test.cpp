@@ -1,4 +1,5 @@
-// The agenda keeps its order across its two parts, the sorted few and the heap.
+// Tests that the event queue keeps its order across its two parts, the short sorted list and the
+// heap.
 #include <doctest/doctest.h>
 
 #include <cstdint>

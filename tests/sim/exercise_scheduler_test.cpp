@@ -1,5 +1,5 @@
-// Goal:   Exercises follow the student: what was refuted returns, what is known rests.
-// Method: students who are right, but for one belief, answer what they are given.
+// Tests exercise scheduling with simulated students who hold one misconception: missed topics
+// recur, and mastered ones do not.
 #include "raft/course/exercise_scheduler.h"
 
 #include <doctest/doctest.h>
@@ -80,7 +80,7 @@ TEST_CASE("student: what was wrong in a lesson is practised next, until it is ri
     CHECK(NextExercise(answers) != Exercise::kWhoMustAgree);
 }
 
-TEST_CASE("student: little is saved, and any saved text is safe to load") {
+TEST_CASE("student: saved answers are bounded, and invalid ones are tolerated") {
     Answers answers = {"", "-", "+M8 nonsense", "who-can-win"};
     Practise(answers, 1'000, "M8");
     CHECK(answers.size() == 100);

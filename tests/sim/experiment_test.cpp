@@ -1,5 +1,4 @@
-// Goal:   experiments measure what they say, and each of their runs can be lived again.
-// Method: settings whose results can be worked out by hand; scripts played on a fresh cluster.
+// Tests experiments against results computed by hand, and that each of their runs can be replayed.
 #include <doctest/doctest.h>
 
 #include <string>

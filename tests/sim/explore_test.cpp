@@ -1,6 +1,8 @@
-// Goal:   a search misses no run and invents none, and what it finds is short and well told.
-// Method: its states against those of whole clusters tried by brute force, and of TLC; each broken
-//         rule's run is done again, also with each step left out and with the rule mended.
+// Tests that the model checker is sound and complete, and that its counterexamples are short and
+// well described.
+//
+// Its states are compared with a brute-force search of whole clusters and with TLC. Each bug's
+// counterexample is replayed as is, with each step removed, and with the bug fixed.
 #include <doctest/doctest.h>
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-// Commands to a history by their text, and two trees compared.
+// Implements the `History` test helpers of history_helpers.h.
 #include "tests/sim/history_helpers.h"
 
 #include <sstream>

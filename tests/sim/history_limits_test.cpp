@@ -1,7 +1,7 @@
-// A long run's history stays within its limits, and loses nothing by that.
+// Tests that a long history stays within its memory limits.
 //
-// Goal:   checkpoints thin out, notes are let go, and every moment and every note is found again.
-// Method: limits that a run of some seconds goes far beyond.
+// Checkpoints and event summaries are evicted, yet every position and summary must remain
+// recoverable.
 #include <doctest/doctest.h>
 #include <malloc.h>
 

@@ -1,8 +1,7 @@
-// Goal:   whatever a person does, the script of it rebuilds every branch, bit for bit, and going
-//         back and forth changes nothing.
-// Method: 1,000 sessions drawn from a seed: shapes, options, faults, requests, messages by hand,
-//         moves by lengths, events and stages, jumps, branches, bookmarks; each is written, done
-//         again in a fresh history, and compared. Then 100 jumps, and it is compared once more.
+// Randomized test: a history's script rebuilds every branch exactly, and seeking changes nothing.
+//
+// Generates 1,000 sessions with faults, requests, manual messages, steps, seeks, branches and
+// bookmarks. Each is replayed in a new history and compared, before and after 100 further seeks.
 #include <doctest/doctest.h>
 
 #include <string>

@@ -1,5 +1,4 @@
-// Goal:   what a history writes down rebuilds it, bit for bit, with all its branches.
-// Method: histories with acts in odd places are written, done again line by line, and compared.
+// Tests that the script written by a history rebuilds it exactly, with all its branches.
 #include "raft/sim/history/history_script.h"
 
 #include <algorithm>

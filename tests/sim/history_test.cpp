@@ -1,6 +1,7 @@
-// Goal:   §6.3, §6.4: what clients are told is judged as one history; a broken rule that shows in
-//         answers is found, and honest runs, repetitions included, raise no alarm.
-// Method: clusters of three; the harm made by hand, and long runs with faults that must be clean.
+// Tests linearizability checking of a cluster's client history (§6.3, §6.4).
+//
+// A bug that affects replies must be detected. Long correct runs with faults and retries must raise
+// no alarm.
 #include <doctest/doctest.h>
 
 #include "tests/sim/helpers.h"

@@ -1,7 +1,7 @@
-// `like`, and what real systems build around the protocol.
+// Tests the `like` profiles and the features that real systems add around the protocol.
 //
-// Goal:   the edges that the measured facts (tests/paper/real_systems_test.cpp) do not reach.
-// Method: scripts; random runs of each profile.
+// Covers edge cases that tests/paper/real_systems_test.cpp does not, and random runs of each
+// profile.
 #include <doctest/doctest.h>
 
 #include <algorithm>

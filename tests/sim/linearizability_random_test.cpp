@@ -1,7 +1,6 @@
-// The monitor of answers against the definition itself: all orders, tried one by one.
+// Compares the linearizability checker with a brute-force search over all orders (§6.3, §6.4).
 //
-// Goal:   §6.3, §6.4: an answer is let pass exactly if some order of the operations explains it.
-// Method: short random histories on one key, some answers wrong; after each answer both are asked.
+// Uses short random histories on one key, with some wrong replies, and compares after each reply.
 #include <doctest/doctest.h>
 
 #include <cstdint>

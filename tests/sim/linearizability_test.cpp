@@ -1,7 +1,6 @@
-// Hand-made histories of clients, and what the monitor says of them.
+// Tests the linearizability checker on hand-written histories (§6.3, §6.4).
 //
-// Goal:   §6.3 (executed once), §6.4 (no stale reads): what fits passes, a clash names both sides.
-// Method: askings and answers at given moments; then long runs, where the monitor must stay small.
+// A violation must name both conflicting operations, and memory must stay small in long runs.
 #include "raft/sim/cluster/linearizability.h"
 
 #include <doctest/doctest.h>

@@ -1,5 +1,7 @@
-// Goal:   logs give one clock, no reason that they do not prove, and a run; and no bytes do harm.
-// Method: short logs written by hand. Real ones are in tests/app/explain_test.sh.
+// Tests log import on short hand-written logs: clock alignment, no unproven causes, replay, and
+// robustness to arbitrary bytes.
+//
+// tests/app/explain_test.sh covers real logs.
 #include <doctest/doctest.h>
 
 #include <algorithm>

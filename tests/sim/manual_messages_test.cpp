@@ -1,5 +1,6 @@
-// Goal:   messages by hand: delivered, dropped, duplicated, delayed, held and released as told.
-// Method: three servers by hand with two vote requests on their way, #1 to S2 and #2 to S3.
+// Tests the commands that deliver, drop, duplicate, delay, hold and release messages.
+//
+// The fixture has three servers in manual mode and two vote requests in flight: #1 to S2, #2 to S3.
 #include <doctest/doctest.h>
 
 #include "raft/sim/script/fault_commands.h"

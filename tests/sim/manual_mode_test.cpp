@@ -1,7 +1,5 @@
-// Goal:   by hand, everything happens in exactly the order that was told: ticks, deliveries,
-// writes,
-//         applying, made-up messages ("By hand" in the language's description).
-// Method: clusters in which nothing happens by itself; one command, then a look at what it did.
+// Tests manual mode: ticks, deliveries, writes, applies and injected messages happen in exactly the
+// order commanded ("By hand" in the language reference).
 #include <doctest/doctest.h>
 
 #include "raft/sim/script/manual_commands.h"

@@ -1,6 +1,5 @@
-// Goal:   §3.10, §4: a person asks for a transfer or a change of members, and is told at once why
-//         it cannot be; whatever holds of options and broken rules holds for every server.
-// Method: small clusters; the commands by their text.
+// Tests the transfer and membership commands (§3.10, §4): impossible requests fail immediately with
+// a reason, and options and bugs apply to every server.
 #include <doctest/doctest.h>
 
 #include "raft/sim/script/protocol_commands.h"

@@ -1,5 +1,4 @@
-// Goal:   messages meet the fate that options, links and hands decide, and lose their way never.
-// Method: a Network of three servers; send, look when each message is due, change something, look.
+// Tests `Network`: options, link states and manual commands determine each message's fate.
 #include "raft/sim/cluster/network.h"
 
 #include <doctest/doctest.h>

@@ -1,6 +1,5 @@
-// Goal:   a cluster knows how far it has come, and the way there does not matter: by stages, by
-//         steps and by letting it run it comes to the same value.
-// Method: count by hand what it counts; copies that go the same way in other pieces.
+// Tests a cluster's position: stepping by stages, stepping by events and running reach the same
+// state.
 #include "raft/sim/cluster/time.h"
 
 #include <doctest/doctest.h>

@@ -1,7 +1,8 @@
-// Goal:   Every exercise can be played, and its right answer is the right one (§3.5, §3.6).
-// Method: a thousand seeds of each kind, a third on each level; each answer is judged again by
-// plain comparisons of logs,
-//         terms and majorities, which share no code with the protocol.
+// Tests that every generated exercise is playable and that its expected answer is correct (§3.5,
+// §3.6).
+//
+// Uses 1,000 seeds per kind, a third at each level. Answers are checked by independent comparisons
+// of logs, terms and majorities.
 #include "raft/course/practice.h"
 
 #include <doctest/doctest.h>

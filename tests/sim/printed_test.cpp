@@ -1,7 +1,7 @@
-// Goal:   what is printed about a run can be typed: logs, members, values, moments. It is the same
-//         then.
-// Method: clusters whose members change, and whose sessions expire, at random; each log is given to
-//         another cluster. What a failed `expect` found is expected in its place.
+// Tests that printed logs, members, values and times can be parsed back unchanged.
+//
+// Uses random membership changes and session expiry. The actual value reported by a failed `expect`
+// must pass when expected instead.
 #include <doctest/doctest.h>
 
 #include <string>

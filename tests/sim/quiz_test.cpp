@@ -1,6 +1,7 @@
-// Goal:   "Be the server" asks what one can get wrong, and calls right what the paper calls right.
-// Method: random runs with faults; each message about to arrive is judged here once more, by plain
-//         comparisons as in Fig. 2 of the paper. Then the moments of the lessons that use it.
+// Tests that "Be the server" asks non-trivial questions and grades them as the paper does.
+//
+// Each message in random runs with faults is checked independently against Fig. 2 of the paper. The
+// lessons' quiz positions are checked too.
 #include "raft/course/quiz.h"
 
 #include <doctest/doctest.h>

@@ -1,4 +1,4 @@
-// Texts, entries, messages, conditions and options from a seed, odd ones included.
+// Generates texts, entries, messages, conditions and options from a seed, including edge cases.
 #include "tests/sim/random_values.h"
 
 #include <iterator>

@@ -1,6 +1,5 @@
-// Goal:   §6.4: a confirmed read shows the latest state, from a leader or through a follower; the
-//         modes that promise less show what they have.
-// Method: clusters of three by hand, where it is plain which server knows what.
+// Tests read modes in a cluster (§6.4): a confirmed read returns the latest state, from the leader
+// or through a follower; weaker modes return local state.
 #include <doctest/doctest.h>
 
 #include "tests/sim/helpers.h"

@@ -1,5 +1,5 @@
-// Goal:   the reason that the story gives is the one that decided: no two conditions share one.
-// Method: small scripts, each of which brings about one condition; what is told of it is read.
+// Tests that an event's description gives the condition that actually decided it, with one script
+// per condition.
 #include <algorithm>
 #include <string>
 

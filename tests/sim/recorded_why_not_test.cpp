@@ -1,4 +1,4 @@
-// A recording with logs: its messages have fields, and "why not" answers by what it tells.
+// Tests imported traces that include logs: their messages have fields, and "why not" uses them.
 #include <doctest/doctest.h>
 
 #include <string>

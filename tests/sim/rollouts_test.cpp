@@ -1,5 +1,5 @@
-// Goal:   the curve of random futures rises where a run was lost, and nowhere under Raft's rules.
-// Method: a disk that is lost at a known moment; the futures are lived again from their commands.
+// Tests that the risk curve rises where a disk is lost, and stays flat under Raft's rules. Rollouts
+// are replayed from their commands.
 #include "raft/verify/fuzz/rollouts.h"
 
 #include <doctest/doctest.h>

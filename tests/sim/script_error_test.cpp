@@ -1,5 +1,4 @@
-// Goal:   a wrong line gets one sentence: its line, its column, what was found, what could stand
-// there. Method: rows of (line, column, sentence); five servers; then whole scripts, and rubbish.
+// Tests syntax errors: each gives the line, the column, what was found and what was expected.
 #include <doctest/doctest.h>
 
 #include <string>

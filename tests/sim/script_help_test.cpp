@@ -1,5 +1,5 @@
-// Goal:   the built-in help is complete, and true: its examples and defaults are what it says.
-// Method: the table that parser and help share, row by row; completions of some beginnings.
+// Tests that the built-in help is complete, that its examples and defaults are correct, and that
+// completion works.
 #include <doctest/doctest.h>
 
 #include <algorithm>

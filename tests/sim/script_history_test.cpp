@@ -1,6 +1,5 @@
-// Goal:   the words of history are read, printed in one form, completed; a wrong one gets a
-// sentence. Method: rows of (what a person types, what is printed), and of (line, column,
-// sentence).
+// Tests the history commands of the script language: parsing, canonical printing, completion and
+// errors.
 #include <doctest/doctest.h>
 
 #include <string>

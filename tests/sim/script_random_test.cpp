@@ -1,5 +1,4 @@
-// Goal:   print and parse undo each other, for commands that nobody thought of.
-// Method: 10,000 commands of every type from a seed; each is printed, parsed, compared, printed
+// Round-trip test: 10,000 random commands of every type are printed, parsed, compared and printed
 // again.
 #include <doctest/doctest.h>
 

@@ -1,5 +1,4 @@
-// Goal:   every command of the language is understood, and printed in one canonical form.
-// Method: rows of (what a person types, what is printed); what is printed parses to the same again.
+// Tests that every script command parses, prints in one canonical form and round-trips.
 #include "raft/sim/script/script.h"
 
 #include <doctest/doctest.h>

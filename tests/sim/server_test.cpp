@@ -1,6 +1,5 @@
-// Goal:   a server's clock is exact, a pause loses nothing but time, and a crash at any stage loses
-//         exactly what was not done before it.
-// Method: clocks alone; then clusters of three, crashed at each stage of one known input.
+// Tests a simulated server: its clock is exact, a pause loses only time, and a crash at any stage
+// loses exactly the unfinished work.
 #include "raft/sim/cluster/server.h"
 
 #include <doctest/doctest.h>

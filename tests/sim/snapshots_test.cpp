@@ -1,6 +1,5 @@
-// Goal:   §5.1: a snapshot takes the place of the log, on the disk and in the machine; whoever is
-//         too far behind for the leader's log gets it whole.
-// Method: clusters of three by hand, with short logs; one that compacts by itself under load.
+// Tests snapshots in a cluster (§5.1): they replace the log on disk and in the state machine, and
+// are sent to followers that lag too far.
 #include <doctest/doctest.h>
 
 #include "tests/sim/helpers.h"

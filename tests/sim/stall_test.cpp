@@ -1,6 +1,5 @@
-// Goal:   §3.9: a cluster that gets nothing done says so, once, and why; one that works says
-//         nothing.
-// Method: make each standstill, and let time pass by the moment at which it counts.
+// Tests stall detection (§3.9): a stalled cluster is reported once, with the cause, and a working
+// one is not reported.
 #include <doctest/doctest.h>
 
 #include "raft/sim/cluster/enum_names.h"

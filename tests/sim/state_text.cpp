@@ -1,4 +1,4 @@
-// A cluster's whole visible state as text.
+// Serializes a cluster's observable state as text.
 #include "tests/sim/state_text.h"
 
 #include <optional>

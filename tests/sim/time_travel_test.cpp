@@ -1,8 +1,7 @@
-// History: going anywhere finds the very same cluster; acting in the past begins a branch.
+// Tests time travel in `History`: seeking restores the exact state, and a command in the past
+// starts a branch.
 //
-// Goal:   nothing that was lived is ever changed or lost by going about in it.
-// Method: pictures of the whole state are taken while a run is lived; then one goes back to their
-//         places, in any order, and compares.
+// States recorded during a run are compared after seeking back to them in arbitrary order.
 #include "raft/sim/history/history.h"
 
 #include <doctest/doctest.h>

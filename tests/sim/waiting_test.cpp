@@ -1,6 +1,5 @@
-// Goal:   what waits can be taken back and waited for: commands for later, the next violation, a
-//         condition that is watched along the way.
-// Method: clusters with one such thing in front of them.
+// Tests scheduled commands and their cancellation, stepping to the next violation, and watched
+// conditions.
 #include <doctest/doctest.h>
 
 #include "raft/sim/cluster/conditions.h"

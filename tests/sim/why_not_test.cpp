@@ -1,7 +1,8 @@
-// Goal:   what `why not` names as missing is missing, and once it is given the thing happens.
-// Method: states out of random runs with faults. Each obstacle is put to the proof on a copy, by
-//         real messages where it can be; then another copy gets the mends that are named, only
-//         those.
+// Tests that each obstacle that `why not` reports is real, and that removing the obstacles
+// suffices.
+//
+// States come from random runs with faults. Each obstacle is verified on a copy, with real messages
+// where possible. Another copy receives only the suggested repairs.
 #include "raft/sim/events/why_not.h"
 
 #include <doctest/doctest.h>

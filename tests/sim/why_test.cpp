@@ -1,6 +1,5 @@
-// Goal:   from an election back through votes, requests and timers to what silenced the leader.
-// Method: five servers elect, their leader is silenced in each of the ways there are, another one
-//         is elected; the chain of its election must end at what was done.
+// Tests that the cause chain of an election leads through votes, requests and timers to the fault
+// that silenced the old leader, for each kind of fault.
 #include "raft/sim/history/history_queries.h"
 
 #include <doctest/doctest.h>

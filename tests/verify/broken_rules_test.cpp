@@ -1,7 +1,5 @@
-// The random runs notice each rule that a lesson may break, and show it by a short script.
-//
-// Goal:   the checks find a mistake if there is one: rows G1 to G24, safety and liveness.
-// Method: runs with one rule broken, seed by seed, until one fails as it should.
+// Tests that the fuzzer detects each injectable bug (G1 to G24, safety and liveness) and shrinks
+// the failure to a short script.
 #include <doctest/doctest.h>
 
 #include <algorithm>

@@ -1,8 +1,8 @@
-// Thousands of random runs with faults, members that change, snapshots, leases and clients of every
-// kind: nothing goes wrong, and when calm returns the cluster elects and commits.
+// Fuzzes the correct protocol with faults, membership changes, snapshots, leases and all kinds of
+// client.
 //
-// Goal:   Fig. 3.2 and §6.3, §6.4 after every event; §3.9 once the faults have ended.
-// Method: RAFTARIUM_SEEDS runs (2000 if unset), a failure printed as a script that repeats it.
+// Checks Fig. 3.2, §6.3 and §6.4 after every event, and liveness (§3.9) once the faults end.
+// RAFTARIUM_SEEDS sets the number of runs (default 2000). A failure is printed as a script.
 #include "raft/verify/fuzz/fuzzer.h"
 
 #include <doctest/doctest.h>

@@ -1,4 +1,4 @@
-// A web server for the page, and Chromium, Firefox or WebKit, all three steered by WebDriver.
+// Serves the web app and controls Chromium, Firefox or WebKit through WebDriver.
 'use strict';
 const {execSync, spawn} = require('child_process');
 const {readFileSync} = require('fs');

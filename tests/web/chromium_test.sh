@@ -1,3 +1,3 @@
 #!/bin/bash
-# The page in Chromium.
+# Runs the web app tests in Chromium.
 exec tests/web/in_browser "$1" chromium

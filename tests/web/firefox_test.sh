@@ -1,3 +1,3 @@
 #!/bin/bash
-# The page in Firefox.
+# Runs the web app tests in Firefox.
 exec tests/web/in_browser "$1" firefox

@@ -1,4 +1,4 @@
-// The built page in one browser, as tests/web/in_browser says. What fails leaves a picture in
+// End-to-end tests of the web app, started by tests/web/in_browser. A failure saves a screenshot in
 // build/.
 'use strict';
 const assert = require('assert/strict');

@@ -1,9 +1,8 @@
 #!/bin/bash
-# What a browser runs goes as it does here: random runs, and every scenario's JSON, byte for byte.
+# Tests that the web build and the native build produce identical runs, so that links are portable.
 #
-# Goal:   a link shows everybody the same cluster.
-# Method: tell_runs and tell_json, compiled for the page, run by node; their output is compared with
-#         that of this build.
+# Runs the web builds of tell_runs and tell_json under node and compares their output with this
+# build's.
 set -euo pipefail
 program=$1
 page=build/web

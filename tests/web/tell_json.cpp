@@ -1,5 +1,5 @@
-// Every scenario's events as JSON, as `raftarium run ID --json` prints them, one scenario after the
-// other: what a page has compiled has to say the same.
+// Prints the events of every scenario as `raftarium run ID --json` does, for comparing the web
+// build with the native one.
 #include <cstdio>
 #include <string>
 

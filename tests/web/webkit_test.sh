@@ -1,3 +1,3 @@
 #!/bin/bash
-# The page in WebKit.
+# Runs the web app tests in WebKit.
 exec tests/web/in_browser "$1" webkit
