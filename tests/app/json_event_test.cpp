@@ -1,7 +1,4 @@
-// Events in JSON: the fields of what happens inside servers, and a word for every reason.
-//
-// Goal:   a program outside can rely on every field's name, and tell every reason from the others.
-// Method: events made by hand, their fields compared with the exact text; then every enumerator.
+// Tests the JSON form of server events: exact field names, and a distinct name for every reason.
 #include <doctest/doctest.h>
 
 #include <set>
@@ -143,7 +140,7 @@ TEST_CASE("json events: what is said has its Chinese beside it, where there is o
           R"("text":"S1 waits.","text_zh":"S1 在等待。"})");
 }
 
-TEST_CASE("json events: violations name the event that they clash with, standstills their cause") {
+TEST_CASE("json events: violations name the event that they clash with, stalls their cause") {
     CHECK(FieldsOf(raft::sim::ViolationEvent{"Linearizability", raft::LocalizedText("C2 read x=1."),
                                              5}) ==
           R"("name":"Linearizability","detail":"C2 read x=1.","clash":5})");

@@ -1,7 +1,4 @@
-// JSON, field by field: what programs outside rely on.
-//
-// Goal:   names, order and null-ness of every field are fixed.
-// Method: bring a cluster into a known state by hand, and compare its JSON with the exact text.
+// Tests the JSON form of cluster state: the name, order and nullability of every field.
 #include "app/session/json.h"
 
 #include <doctest/doctest.h>
@@ -185,7 +182,7 @@ TEST_CASE("json: a read says how it reads, and what") {
           R"("index":null,"term":null,"status":"waiting","value":null})");
 }
 
-TEST_CASE("json: broken rules are listed until they are mended") {
+TEST_CASE("json: broken rules are listed until they are restored") {
     CHECK(Line(After({"break G16", "break count-old-terms", "state"}).at("broken")) ==
           R"(["G1","G16"])");
     CHECK(Line(After({"break G16", "break G1", "mend G1", "state"}).at("broken")) == R"(["G16"])");

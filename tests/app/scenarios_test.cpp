@@ -1,10 +1,8 @@
-// The scenarios that come along, and how scripts are found and named.
+// Tests the built-in scenarios, and how scripts are looked up by name.
 //
-// Goal:   every shipped scenario is understood, says what it covers, and passes its expectations;
-//         together they cover the table, and so do the lessons; and what a broken rule does, the
-//         rule itself prevents.
-// Method: play each of them to its end, as `raftarium run` does; those that break a rule also
-//         without the lines that break it.
+// Every scenario must parse, declare its topics and meet its expectations. The scenarios, and also
+// the lessons, must cover the topic table. A scenario that injects a bug is also run without it,
+// and must then violate nothing.
 #include "app/session/scenarios.h"
 
 #include <doctest/doctest.h>
@@ -115,7 +113,8 @@ TEST_CASE("scenarios: each passes all that it expects, and violates only what it
     }
 }
 
-TEST_CASE("scenarios: one about a broken rule breaks that rule, and the monitor sees the harm") {
+TEST_CASE(
+    "scenarios: one about a broken rule breaks that rule, and the monitor sees the violation") {
     for (const Scenario& scenario : Scenarios()) {
         for (const std::string& row : scenario.covers) {
             if (row.front() != 'G' || !scenario.lesson.empty()) continue;
@@ -133,7 +132,7 @@ TEST_CASE("scenarios: one about a broken rule breaks that rule, and the monitor 
     }
 }
 
-TEST_CASE("scenarios: with the rule in force no harm is done, and what it led to is missed") {
+TEST_CASE("scenarios: with the rule in force nothing is violated, and what it led to is missed") {
     int tried = 0;
     for (const Scenario& scenario : Scenarios()) {
         INFO(scenario.id);

@@ -1,7 +1,6 @@
-// A session: the same run at any frame rate, commands of the user, steps, and the script it leaves.
+// Tests `Session`: user commands, stepping, the saved script and frame-rate independence.
 //
-// Goal:   the clock that a person holds decides nothing but when they look.
-// Method: play the same session at 10, 60 and 240 frames a second, and compare events and state.
+// The same session at 10, 60 and 240 frames per second must give the same events and state.
 #include "app/session/session.h"
 
 #include <doctest/doctest.h>
@@ -176,7 +175,7 @@ TEST_CASE("session: stepping towards what never comes ends with a notice") {
     CHECK(session.notice().text.english() == "no further commit came");
 }
 
-TEST_CASE("session: beginning anew with `cluster` forgets all that was") {
+TEST_CASE("session: starting over with `cluster` forgets all that was") {
     Session session = Started("run 1s\n");
     session.Advance(100 * kMillisecond);
     const std::size_t session_id = session.id();
@@ -190,7 +189,7 @@ TEST_CASE("session: beginning anew with `cluster` forgets all that was") {
     CHECK(session.history().branches().size() == 1);
 }
 
-TEST_CASE("session: beginning anew and opening another scenario start from nothing") {
+TEST_CASE("session: starting over and opening another scenario start from nothing") {
     Session session = Started("run 1s\n");
     session.Advance(500 * kMillisecond);
     session.Apply(render::RunCommandText{"crash S1"});

@@ -1,5 +1,5 @@
 #!/bin/bash
-# That shards, one after the other, say what the whole says.
+# Tests that the shards of a run together give the same result as the unsharded run.
 set -uo pipefail
 . "$(dirname "$0")/../app/program.sh"
 shards() { for shard in 1 2 3; do "$program" "$@" --shard $shard/3; done; }
@@ -7,7 +7,7 @@ inputs() { grep -oE '"inputs":[0-9]+' | awk -F: '{ sum += $2 } END { print sum }
 
 call=(test --stage elections --seeds 1..7 --servers 3 --jobs 1 --json python3 tests/blackbox/small_raft.py)
 whole=$("$program" "${call[@]}" | inputs)
-[ "$whole" -gt 0 ] && [ "$(shards "${call[@]}" | inputs)" = "$whole" ] || fail "storm"
+[ "$whole" -gt 0 ] && [ "$(shards "${call[@]}" | inputs)" = "$whole" ] || fail "the shards of raftarium test do not add up"
 
 "$program" experiment failover runs 20 --csv >"$folder/whole" || fail "no experiment"
 diff <(shards experiment failover runs 20 | sort) <(sort "$folder/whole") || fail "experiment"

@@ -1,7 +1,6 @@
-// What the dissertation claims of servers that rejoin: asking before standing.
+// Tests the dissertation's claims about pre-vote, with a partitioned server that rejoins.
 //
-// Goal:   §9.6, and §4.2.3 on why the log alone does not tell who may disturb.
-// Method: three or four servers; one is cut off while the others work, and then comes back.
+// Covers §9.6, and §4.2.3 on why comparing logs alone does not prevent disruption.
 #include <doctest/doctest.h>
 
 #include "tests/protocol/helpers.h"
@@ -150,7 +149,7 @@ TEST_CASE("§9.6: a cluster whose leader has failed elects another one with pre-
     CHECK(network[S2].node.current_term() > 1);
 }
 
-TEST_CASE("§4.2.3: pre-votes that look at the log alone do not keep a removed server from harm") {
+TEST_CASE("§4.2.3: pre-votes that look at the log alone do not stop a disruptive removed server") {
     // S4 leads and has just appended the change that removes S1; no other log holds it yet, so S1's
     // is as up-to-date as those of S2 and S3, which hear S4 well.
     for (const bool log_only : {true, false}) {

@@ -1,8 +1,7 @@
-// The rules that can be broken: each changes one thing at its one place, and nothing else.
+// Tests the injectable bugs: each changes one behavior and nothing else.
 //
-// Goal:   all rows but G14: the wrong behaviour with the rule broken, the right one
-//         without. (G14 is the clients' rule, not a server's.)
-// Method: the same inputs into two servers that differ in the one rule.
+// Gives the same inputs to two servers that differ in one rule. G14 is omitted because it is a
+// client rule.
 #include "raft/protocol/rules.h"
 
 #include <doctest/doctest.h>
@@ -55,7 +54,7 @@ TEST_CASE("rules: each has a row and a name, by which it is found whatever the l
     CHECK_FALSE(RuleNamed("count-old").has_value());
 }
 
-TEST_CASE("rules: none is broken to begin with, and each is broken and mended alone") {
+TEST_CASE("rules: none is broken to begin with, and each is broken and restored alone") {
     Rules rules;
     CHECK_FALSE(rules.AnyBroken());
     rules.Set(Rule::kVoteOnDisk, true);

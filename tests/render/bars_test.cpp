@@ -1,7 +1,4 @@
-// Goal:   the rows above and below the panels say what is the case, do what their items say, and
-//         give way in small windows.
-// Method: short scripts; frames of ImGui without a window, whose texts are read and whose items are
-//         found by their ids.
+// Tests the top and bottom bars: their content, their controls and their layout in small windows.
 #include "render/views/views.h"
 
 #include <doctest/doctest.h>
@@ -101,7 +98,7 @@ TEST_CASE("bars: language, theme, menu, help and evidence are a click away") {
 
 // ---- The clock's row ----
 
-TEST_CASE("bars: to the beginning, back, on, to the end, and the scenario anew") {
+TEST_CASE("bars: to the beginning, back, on, to the end, and restart the scenario") {
     HeadlessScreen screen;
     screen.Frame();
     CHECK(ClickBelow(screen, {"###start"}) == Does(GoTo{.kind = GoTo::Kind::kStart}));

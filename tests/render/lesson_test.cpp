@@ -1,9 +1,7 @@
-// The screen of a lesson.
+// Tests the lesson screen.
 //
-// Goal:   a reader gets on with a key, a click or a presenter's remote; nothing is on the screen
-// that
-//         has not been spoken of, and every word of Raft says what it means.
-// Method: frames without a window that are told what a narrator would tell.
+// A key, a click or a presentation remote advances it. It shows only what the lesson has
+// introduced, and every Raft term has an explanation.
 #include <doctest/doctest.h>
 
 #include <algorithm>
@@ -105,7 +103,7 @@ TEST_CASE("lesson: a digit chooses the answer that says it") {
     CHECK(lesson.Press(ImGuiKey_1).empty());
 }
 
-TEST_CASE("lesson: on a telephone the answers leave the button below them free") {
+TEST_CASE("lesson: on a phone the answers leave the button below them free") {
     Lesson phone(State::kAsks, {390, 844});
     Narration& narration = phone.app_state.narration;
     narration.text = raft::LocalizedText("Each has one vote. S3 has its own, and S2's.");

@@ -1,5 +1,4 @@
-// Goal:   one reads what happened, asks why, and gets from cause to cause back to what was done.
-// Method: a leader crashes and another one is elected; the story is read and clicked.
+// Tests the event list: reading events and following a chain of causes back to a command.
 #include <doctest/doctest.h>
 
 #include <algorithm>
@@ -34,7 +33,7 @@ raft::sim::EventId LastElection(const HeadlessScreen& screen) {
     return last->id;
 }
 
-// What clicks every few pixels down the stage want, so far from its left edge; each time anew.
+// The intents of independent clicks every few pixels down the stage, this far from its left edge.
 template <typename T>
 std::vector<T> ClicksDown(HeadlessScreen& screen, float from_left) {
     std::vector<T> all;

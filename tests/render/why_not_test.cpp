@@ -1,5 +1,4 @@
-// Goal:   every way to ask "why not?" opens the answer, and what is offered there does help.
-// Method: clusters that stand still; the screen is read and clicked.
+// Tests that every way to ask "why not?" opens the explanation, and that its suggested fixes work.
 #include <doctest/doctest.h>
 
 #include "render/views/actions.h"
@@ -22,7 +21,7 @@ int Settle(HeadlessScreen& screen) {
 
 }  // namespace
 
-TEST_CASE("why not: the badge of a standstill says why, and a remedy is done in a branch") {
+TEST_CASE("why not: the badge of a stall says why, and a suggested fix runs in a branch") {
     HeadlessScreen screen;
     screen.Play(kStuck);
     Settle(screen);

@@ -1,4 +1,5 @@
-// The page of experiments as a person meets it: from a lesson, by its sliders, into a run and back.
+// Tests the experiments page end to end: opening it from a lesson, its sliders, and entering and
+// leaving a run.
 #include <doctest/doctest.h>
 
 #include <string>
@@ -118,7 +119,7 @@ TEST_CASE("experiment page: a click on a point opens that run, whose end leads b
     CHECK(visitor.ui.experiment_open);
 }
 
-TEST_CASE("experiment page: no word lies on another, on a telephone either") {
+TEST_CASE("experiment page: no word lies on another, on a phone either") {
     for (const render::Vec2 size : {render::Vec2{1280, 720}, render::Vec2{390, 800}}) {
         Visitor visitor(size);
         for (const char* const line :

@@ -1,8 +1,5 @@
-// What is rendered for an audience has nothing of the window in it.
-//
-// Goal:   no hint, key, button or link in a film, a picture of the stage alone, or a figure; a
-//         film's title and caption can be read from far away.
-// Method: every view is drawn as a call of `render` wants it, and its words are read.
+// Tests that videos, stage-only images and figures contain no hints, keys, buttons or links, and
+// that video titles and captions are large enough.
 #include <doctest/doctest.h>
 
 #include <string>
@@ -77,7 +74,7 @@ TEST_CASE("render: no view has words of the window, neither empty nor in the mid
     CHECK(WordOfWindowIn(TextOf(WordsOf(lesson, {"a.gif"}))) == "");
 }
 
-TEST_CASE("render: the letters of a film's title and caption are a thirtieth of its height") {
+TEST_CASE("render: the letters of a video's title and caption are a thirtieth of its height") {
     Session session{LoadScript("leader-crash").value()};
     int large = 0;
     for (const WrittenWord& word : WordsOf(session, {"a.mp4", "--title", "Takeover"})) {

@@ -1,11 +1,9 @@
 #!/bin/bash
-# Ten tasks in the real window, as somebody would do them who has never seen it.
+# End-to-end test of ten beginner tasks in the real window, using Xvfb and xdotool.
 #
-# Goal:   watch an election, crash the leader, cut off two servers, propose on both sides, heal, find
-#         why a vote was refused, go back to it, try otherwise, save, and reopen: all of it works by
-#         pointer and keys, and the kept session tells it.
-# Method: Xvfb and xdotool. Where to click is asked of find_words, which draws the kept session as
-#         the window does; what happened is read from the session's script, played again.
+# The tasks: watch an election, crash the leader, partition two servers, propose on both sides,
+# heal, find why a vote was rejected, go back to it, try something else, save and reopen. find_words
+# supplies the click positions, and results are checked by replaying the saved session.
 set -uo pipefail
 program=$1
 . "$(dirname "$0")/window.sh"
@@ -84,7 +82,7 @@ picture task-4-proposals
 
 # 5. Heal; 6. the one that fell behind asks for votes and is refused: find out why.
 say shift+x
-wait_for "mended links" kept '^heal'
+wait_for "healed links" kept '^heal'
 say "${other#S}"
 say t
 wait_for "the election timer of $other" kept "^timeout $other\$"
@@ -128,7 +126,7 @@ exported=$(find "$here" -name '*.raft' | head -1)
 [ -n "$exported" ] || fail "nothing was exported"
 "$program" run "$exported" >/dev/null || fail "what was exported cannot be played"
 
-# And as a figure, and as a film of what happens next.
+# And as a figure, and as a video of what happens next.
 say F9
 settle
 say Return
@@ -141,7 +139,7 @@ say space
 sleep 3
 say space
 say F12
-wait_for "a film" has gif
+wait_for "a video" has gif
 
 # 10. Reopen, after the worst that can happen.
 before=$(grep -vc '^#' "$saved")

@@ -1,6 +1,7 @@
-// Goal:   asked why an election began, the chain of causes ends at what was done to the leader or
-//         its messages; where nothing was, at the last thing that kept the timer from running out.
-// Method: a cluster with a leader, one fault each; then back from the next timer that runs out.
+// Tests the cause chain of an election.
+//
+// It must end at the fault injected into the leader or its messages or, without a fault, at the
+// last reset of the election timer.
 #include <doctest/doctest.h>
 
 #include <algorithm>
@@ -101,7 +102,7 @@ TEST_CASE("cause: a cut is why the election timer runs out behind it") {
     Cluster parted = Led(kS3);
     Do(parted, {"partition {S1 S2} {S3}"});
     CHECK(WhyTimedOut(parted, kS3) == "lost AppendEntries < cut < partition {S1 S2} {S3}");
-    // Mended and cut again: the second one.
+    // Healed and cut again: the second one.
     Cluster twice = Led();
     Do(twice, {"cut S1 S2", "heal", "cut S1 -> S2"});
     CHECK(WhyTimedOut(twice, kS2) == "lost AppendEntries < cut < cut S1 -> S2");

@@ -1,7 +1,7 @@
-// Goal:   a cluster is a value: the same seed and commands give the same events, a copy goes on to
-//         the same future, and how time is cut into pieces changes nothing. Every event has a
-//         cause.
-// Method: run two clusters that should agree and compare everything that happened.
+// Tests that `Cluster` is deterministic and has value semantics.
+//
+// The same seed and commands give the same events, a copy has the same future, time slicing has no
+// effect, and every event has a cause.
 #include "raft/sim/cluster/cluster.h"
 
 #include <doctest/doctest.h>
@@ -162,7 +162,7 @@ TEST_CASE("events: what a command does at once has the command as its cause") {
     CHECK(cluster.events()[2].cause == cluster.events()[0].id);
 }
 
-TEST_CASE("cluster: begins anew with \"cluster\", but for its seed and the numbers of its events") {
+TEST_CASE("cluster: is reset with \"cluster\", but for its seed and the numbers of its events") {
     Cluster cluster({}, 11);
     Do(cluster, {"set latency 50ms", "run 2s", "put x 1", "at 3s crash S1"});
     const EventId last = cluster.last_event();

@@ -1,7 +1,7 @@
-// Goal:   pre-votes, CheckQuorum, snapshots, membership, transfer and reads are told with the
-// values
-//         that were compared, with their sources (§4 to §6, §9.6); broken rules are called so.
-// Method: rows of (event, kind, sentence, sources), in English; the same filled in Chinese.
+// Tests the descriptions of pre-vote, CheckQuorum, snapshot, membership, transfer and read events.
+//
+// Each must give the compared values and its source (§4 to §6, §9.6), and identify injected bugs,
+// in English and Chinese.
 #include <doctest/doctest.h>
 
 #include <memory>
@@ -384,7 +384,7 @@ TEST_CASE("describe: what breaks a rule on purpose says which one, and is bad ne
     }
 }
 
-TEST_CASE("describe: standstills are headlines, chunks and renewals are details") {
+TEST_CASE("describe: stalls are headlines, chunks and renewals are details") {
     CHECK(ImportanceOf(Outside({}, StallEvent{})) == EventImportance::kHeadline);
     CHECK(ImportanceOf(Inside(S1, SnapshotTaken{})) == EventImportance::kNormal);
     CHECK(ImportanceOf(Inside(S1, SnapshotJudged{})) == EventImportance::kNormal);

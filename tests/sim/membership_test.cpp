@@ -1,6 +1,5 @@
-// Goal:   §3.10, §4: a person asks for a transfer or a change of members, and is told at once why
-//         it cannot be; whatever holds of options and broken rules holds for every server.
-// Method: small clusters; the commands by their text.
+// Tests the transfer and membership commands (§3.10, §4): impossible requests fail immediately with
+// a reason, and options and bugs apply to every server.
 #include <doctest/doctest.h>
 
 #include "raft/sim/script/protocol_commands.h"
@@ -122,7 +121,7 @@ TEST_CASE("transfer: what cannot be done is refused with a sentence") {
     Do(cluster, {"run 1s", "expect leader S1", "transfer S3", "run 200ms", "expect leader S3"});
 }
 
-TEST_CASE("break: holds for every server, until it is mended") {
+TEST_CASE("break: holds for every server, until the rule is restored") {
     Cluster cluster(ClusterShape{.voters = 3, .learners = 0, .spare = 0});
 
     Do(cluster, {"break G1", "break vote-without-log-check"});

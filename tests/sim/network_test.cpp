@@ -1,5 +1,4 @@
-// Goal:   messages meet the fate that options, links and hands decide, and lose their way never.
-// Method: a Network of three servers; send, look when each message is due, change something, look.
+// Tests `Network`: options, link states and manual commands determine each message's fate.
 #include "raft/sim/cluster/network.h"
 
 #include <doctest/doctest.h>
@@ -142,7 +141,7 @@ TEST_CASE(
     CHECK_FALSE(network.at(made_up).due().has_value());  // Waits for "deliver" always.
 }
 
-TEST_CASE("network: a cut is one way, known by direction, and mended by direction") {
+TEST_CASE("network: a cut is one way, known by direction, and healed by direction") {
     Network network(3, 1);
     CHECK(network.Cut(kS1, kS2));
     CHECK_FALSE(network.Cut(kS1, kS2));

@@ -1,6 +1,5 @@
-// Goal:   §3.9: a cluster that gets nothing done says so, once, and why; one that works says
-//         nothing.
-// Method: make each standstill, and let time pass by the moment at which it counts.
+// Tests stall detection (§3.9): a stalled cluster is reported once, with the cause, and a working
+// one is not reported.
 #include <doctest/doctest.h>
 
 #include "raft/sim/cluster/enum_names.h"
@@ -66,7 +65,7 @@ TEST_CASE("stall: two seconds without a leader are said at that moment, once") {
     }
     Do(cluster, {"expect violation \"Liveness\"", "expect not violation"});
 
-    // The next standstill is another one.
+    // The next stall is another one.
     Do(cluster, {"restart S1", "run until leader", "crash S1", "crash S3", "run 3s"});
     CHECK(cluster.stalls().size() == 2);
 }

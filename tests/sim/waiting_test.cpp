@@ -1,6 +1,5 @@
-// Goal:   what waits can be taken back and waited for: commands for later, the next violation, a
-//         condition that is watched along the way.
-// Method: clusters with one such thing in front of them.
+// Tests scheduled commands and their cancellation, stepping to the next violation, and watched
+// conditions.
 #include <doctest/doctest.h>
 
 #include "raft/sim/cluster/conditions.h"
@@ -47,7 +46,7 @@ TEST_CASE("cancel: leaves nothing due, and no event") {
     CHECK(RefusalOf(cluster, "step") == "nothing is due");
 }
 
-TEST_CASE("step violation: goes to the next broken property, and to the next standstill") {
+TEST_CASE("step violation: goes to the next broken property, and to the next stall") {
     Cluster broken = ByHand(3);
     Do(broken, {"timeout S1", "deliver all", "put x 1 no-session", "deliver S1 -> S2 all",
                 "deliver S2 -> S1 all", "timeout S3",

@@ -1,4 +1,4 @@
-// A web server for the page, and Chromium, Firefox or WebKit, all three steered by WebDriver.
+// Serves the web app and controls Chromium, Firefox or WebKit through WebDriver.
 'use strict';
 const {execSync, spawn} = require('child_process');
 const {readFileSync} = require('fs');
@@ -121,7 +121,7 @@ class Browser {
   devtools(cmd, params = {}) { return this.send('/goog/cdp/execute', {cmd, params}); }
   async picture() { return Buffer.from(await this.send('/screenshot'), 'base64'); }
 
-  // To another page; without `url`, to this one anew. Drivers do not always wait for it.
+  // Navigates to `url`, or reloads without one. Drivers do not always wait for it.
   async go(url) {
     await this.script('document.title = "left"');
     await (url ? this.send('/url', {url}) : this.send('/refresh', {}));

@@ -1,5 +1,6 @@
-// Goal:   messages by hand: delivered, dropped, duplicated, delayed, held and released as told.
-// Method: three servers by hand with two vote requests on their way, #1 to S2 and #2 to S3.
+// Tests the commands that deliver, drop, duplicate, delay, hold and release messages.
+//
+// The fixture has three servers in manual mode and two vote requests in flight: #1 to S2, #2 to S3.
 #include <doctest/doctest.h>
 
 #include "raft/sim/script/fault_commands.h"
@@ -117,7 +118,7 @@ TEST_CASE("cut: what arrives while it stands is lost, by hand as by itself") {
     CHECK(lost.back().fate == MessageFate::kLost);
     CHECK(lost.back().loss == LossReason::kCut);
 
-    // Mended before it arrives, it never mattered.
+    // A cut that is healed before the message arrives has no effect.
     Cluster mended({.voters = 3, .learners = 0, .spare = 0});
     Do(mended, {"set latency 10ms", "set fsync 0ms", "isolate S1", "timeout S1", "run 5ms",
                 "heal S1 S2", "run 15ms", "expect leader S1"});

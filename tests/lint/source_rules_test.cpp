@@ -1,7 +1,7 @@
-// The house rules that a machine can check: rooms, the purity of the core, files that are named.
+// Lint checks on the source tree: layering, layout, unique names and references to files.
 //
-// Goal:   keep raft/ free of I/O, time, randomness and threads; each room uses only those below it.
-// Method: read every file once and look for what its folder forbids, and for names of files.
+// raft/ must be free of I/O, clocks, randomness and threads, and each of its modules may include
+// only the modules below it.
 #include <doctest/doctest.h>
 
 #include <algorithm>
@@ -63,7 +63,7 @@ bool HasChinese(const std::string& code) {  // UTF-8: the first bytes of U+4000 
     return code.find_first_of("\xE4\xE5\xE6\xE7\xE8\xE9") != std::string::npos;
 }
 
-// The rooms of raft/ from the bottom up: each includes only itself and those below it.
+// The modules of raft/ from the bottom up: each includes only itself and those below it.
 constexpr std::string_view kLadder[] = {"raft/base/",
                                         "raft/protocol/",
                                         "raft/sim/cluster/",
@@ -135,7 +135,8 @@ int Complaints(const std::string& path) {
         if (!path.starts_with("tests/") && HasChinese(line.substr(0, line.find("//")))) {
             complain(number, "Chinese belongs in assets/translations, where translators find it");
         }
-        if (ReachesUp(path, line)) complain(number, "this room is above the one that includes it");
+        if (ReachesUp(path, line))
+            complain(number, "this module is above the one that includes it");
         for (const Ban& ban : kBans) {
             if (path.starts_with(ban.folder) && line.find(ban.text) != std::string::npos) {
                 complain(number, std::string(ban.text) + ": " + std::string(ban.because));
@@ -192,7 +193,7 @@ std::multimap<std::string, std::string> NamesIn(const std::string& path) {
 }  // namespace
 
 // Sources are compiled many at a time, and a new file can shift which are compiled together.
-TEST_CASE("house rules: a name that a source keeps to itself is nowhere else in its library") {
+TEST_CASE("lint: a name that a source keeps to itself is nowhere else in its library") {
     for (const char* folder : {"raft", "render", "app"}) {
         struct Known {
             std::string path;
@@ -221,20 +222,20 @@ TEST_CASE("house rules: a name that a source keeps to itself is nowhere else in 
     }
 }
 
-TEST_CASE("house rules: every source file keeps to its folder's bans and to a readable layout") {
+TEST_CASE("lint: every source file keeps to its folder's bans and to a readable layout") {
     int complaints = 0;
     for (const char* folder : {"raft", "render", "app", "tests"}) {
         if (!std::filesystem::exists(folder)) continue;
         for (const auto& file : std::filesystem::recursive_directory_iterator(folder)) {
             const std::string path = file.path().generic_string();
             const bool source = path.ends_with(".h") || path.ends_with(".cpp");
-            if (source && !path.ends_with("tidy_test.cpp")) complaints += Complaints(path);
+            if (source && !path.ends_with("source_rules_test.cpp")) complaints += Complaints(path);
         }
     }
     CHECK(complaints == 0);
 }
 
-TEST_CASE("house rules: every file that documents and comments name is there") {
+TEST_CASE("lint: every file that documents and comments name is there") {
     int missing = 0;
     for (const char* page :
          {"README.md", "ARCHITECTURE.md", "CONTRIBUTING.md", "third_party/README.md"}) {
@@ -249,7 +250,7 @@ TEST_CASE("house rules: every file that documents and comments name is there") {
     CHECK(missing == 0);
 }
 
-TEST_CASE("house rules: the name of a file is enough to find it") {
+TEST_CASE("lint: the name of a file is enough to find it") {
     std::map<std::string, std::string> known;
     for (const char* folder : {"raft", "render", "app"}) {
         for (const auto& file : std::filesystem::recursive_directory_iterator(folder)) {
@@ -261,8 +262,7 @@ TEST_CASE("house rules: the name of a file is enough to find it") {
     }
 }
 
-TEST_CASE(
-    "house rules: a search tells states apart by all that a server remembers, or says why not") {
+TEST_CASE("lint: a search tells states apart by all that a server remembers, or says why not") {
     const auto text_of = [](const char* path) {
         std::string text;
         std::getline(std::ifstream(path), text, '\0');

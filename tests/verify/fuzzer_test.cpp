@@ -1,8 +1,8 @@
-// Thousands of random runs with faults, members that change, snapshots, leases and clients of every
-// kind: nothing goes wrong, and when calm returns the cluster elects and commits.
+// Fuzzes the correct protocol with faults, membership changes, snapshots, leases and all kinds of
+// client.
 //
-// Goal:   Fig. 3.2 and §6.3, §6.4 after every event; §3.9 once the faults have ended.
-// Method: RAFTARIUM_SEEDS runs (2000 if unset), a failure printed as a script that repeats it.
+// Checks Fig. 3.2, §6.3 and §6.4 after every event, and liveness (§3.9) once the faults end.
+// RAFTARIUM_SEEDS sets the number of runs (default 2000). A failure is printed as a script.
 #include "raft/verify/fuzz/fuzzer.h"
 
 #include <doctest/doctest.h>
@@ -34,7 +34,7 @@ std::string Text(const FuzzResult& result) {
 
 }  // namespace
 
-TEST_CASE("swarm: random runs with faults stay safe, and calm brings a leader and commits") {
+TEST_CASE("fuzzer: random runs with faults stay safe, and recovery brings a leader and commits") {
     std::uint64_t delivered = 0;
     std::uint64_t committed = 0;
     Term terms = 0;
@@ -55,7 +55,7 @@ TEST_CASE("swarm: random runs with faults stay safe, and calm brings a leader an
                     << ", terms " << terms);
 }
 
-TEST_CASE("swarm: the same seed gives the same run, to the last event") {
+TEST_CASE("fuzzer: the same seed gives the same run, to the last event") {
     for (std::uint64_t seed = 1; seed <= 20; ++seed) {
         const FuzzResult first = RunFuzzer(seed);
         const FuzzResult second = RunFuzzer(seed);
@@ -65,7 +65,7 @@ TEST_CASE("swarm: the same seed gives the same run, to the last event") {
     }
 }
 
-TEST_CASE("swarm: without its script a run is the same, and one that fails has it") {
+TEST_CASE("fuzzer: without its script a run is the same, and one that fails has it") {
     FuzzOptions options;
     options.broken.Set(Rule::kVoteForUpToDateLog, true);
     int failed = 0;
@@ -82,7 +82,7 @@ TEST_CASE("swarm: without its script a run is the same, and one that fails has i
     CHECK(failed < 40);
 }
 
-TEST_CASE("swarm: the script of a run repeats it on a fresh cluster") {
+TEST_CASE("fuzzer: the script of a run repeats it on a fresh cluster") {
     for (std::uint64_t seed = 1; seed <= 20; ++seed) {
         const FuzzResult result = RunFuzzer(seed);
         Cluster again;
