@@ -20,7 +20,7 @@ for guide in docs/*.md; do
     for name in $(grep -oE '\blesson-[0-9]+[a-z]?(-[a-z]+)+' "$guide" | sort -u); do
         grep -qE "^ *$name " "$folder/list" || fail "$guide: there is no lesson $name"
     done
-    for path in $(grep -oE '\b(app|assets|docs|render|raft|tests)/[a-z][A-Za-z0-9_/.-]*[a-z]' \
+    for path in $(grep -oP '(?<![\w-])(app|assets|docs|render|raft|tests)/[a-z][A-Za-z0-9_/.-]*[a-z]' \
         "$guide" | sort -u); do
         [ -e "$path" ] || fail "$guide: there is no $path"
     done
