@@ -122,8 +122,9 @@ endforeach()
 # The protocol and the simulation need nothing but the standard library. Where runs and frames spend
 # their time, the compiler does all that it can; the rest is compiled quickly.
 raftarium_part(raft_cluster OF raft SOURCES raft/* raft/sim/cluster/* LEVEL -O3 UNIT 22)
-target_compile_options(raft_cluster PRIVATE
-    $<$<CXX_COMPILER_ID:GNU>:--param=inline-unit-growth=100 --param=max-inline-insns-auto=50>)
+# Every message passes through many small functions, so the simulator gains from more inlining.
+target_compile_options(raft_cluster PRIVATE $<$<CXX_COMPILER_ID:GNU>:--param=inline-unit-growth=300
+    --param=max-inline-insns-auto=160 --param=max-inline-insns-single=400>)
 raftarium_part(raft_runs OF raft SOURCES raft/words/* raft/sim/history/* raft/sim/check/*
     raft/sim/experiment/trial raft/sim/experiment/study LEVEL -O2 UNIT 12)
 raftarium_part(raft_logs OF raft LEVEL -O2 UNIT 3

@@ -24,10 +24,13 @@ void Ready::Clear() {
 
 void Ready::TakeFrom(Ready& other) {
     restore = std::exchange(other.restore, false);
-    messages.swap(other.messages);
-    messages_after_persist.swap(other.messages_after_persist);
-    reads.swap(other.reads);
-    events.swap(other.events);
+    const auto take = [](auto& to, auto& from) {
+        if (!from.empty()) to.swap(from);
+    };
+    take(messages, other.messages);
+    take(messages_after_persist, other.messages_after_persist);
+    take(reads, other.reads);
+    take(events, other.events);
 }
 
 }  // namespace raft

@@ -315,6 +315,7 @@ TEST_CASE("chunks: are stored one after the other, and installed with the last")
     CHECK(JudgementOf(server).verdict == SnapshotVerdict::kStored);
     CHECK(server.node.stored_chunks() == std::uint64_t{2});
     CHECK(AnswerOf(server).stored == 2);
+    CHECK(AnswerOf(server).round == 1);
     CHECK(AnswerOf(server).success);
     CHECK_FALSE(AnswerOf(server).done);
     CHECK(server.node.log().last_index() == 1);
