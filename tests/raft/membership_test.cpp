@@ -253,6 +253,16 @@ TEST_CASE("joint: whoever leads when it is committed appends the new configurati
     CHECK(server.node.configuration_index() == 4);
 }
 
+TEST_CASE("joint: a removed server whose reply commits C_old,new is not sent C_new") {
+    Server server = LeaderOf(VotersUpTo(3));
+    server.Change({ChangeKind::kReplace, {}, {S1}});
+
+    server.Step(Accept({S3, S1, 1}, 2));
+
+    REQUIRE(server.node.configuration() == *These({S1}));
+    CHECK(server.out.empty());
+}
+
 TEST_CASE("joint: a new leader appends it only after an entry of its own term is committed") {
     Server server({.options = Changing(), .log = {1}, .term = 1, .configuration = VotersUpTo(3)});
     server.Step(
