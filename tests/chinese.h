@@ -49,7 +49,7 @@ inline bool HasChinese(std::string_view text) {
 }
 
 // Returns true if `text` contains an unfilled {placeholder}.
-inline bool HasGap(std::string_view text) {
+inline bool HasPlaceholder(std::string_view text) {
     for (std::size_t at = text.find('{'); at < text.size(); at = text.find('{', at + 1)) {
         std::size_t end = at + 1;
         while (end < text.size() && text[end] >= 'a' && text[end] <= 'z') ++end;
@@ -77,7 +77,7 @@ inline void CheckChinese(const raft::LocalizedText& phrase) {
     CAPTURE(chinese);
     CHECK_FALSE(english.empty());
     CHECK(HasChinese(chinese));
-    CHECK_FALSE(HasGap(english));
-    CHECK_FALSE(HasGap(chinese));
+    CHECK_FALSE(HasPlaceholder(english));
+    CHECK_FALSE(HasPlaceholder(chinese));
     CHECK(NamesAndNumbersIn(english) == NamesAndNumbersIn(chinese));
 }

@@ -405,11 +405,11 @@ struct FlagSpec {
     raft::LocalizedText (*read)(ParsedArgs& args, const GivenFlag& given);
 };
 
-// Reads a model checker bound. The flag has the same name as its entry in `BoundRows()`.
+// Reads a model checker bound. The flag has the same name as its entry in `BoundSpecs()`.
 raft::LocalizedText ReadBound(ParsedArgs& args, const GivenFlag& flag) {
     using raft::sim::kNoBound;
     const auto& row =
-        *std::ranges::find(raft::sim::BoundRows(), std::string_view(flag.flag).substr(2),
+        *std::ranges::find(raft::sim::BoundSpecs(), std::string_view(flag.flag).substr(2),
                            [](const auto& one) { return std::string_view(one.name); });
     const bool any = flag.text == "any" && raft::sim::Bounds{}.*row.bound == kNoBound;
     const std::uint32_t most = ParseCount<0>(flag.text).value_or(kNoBound);

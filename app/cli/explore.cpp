@@ -15,19 +15,19 @@
 #include "app/session/json.h"
 #include "app/session/session.h"
 #include "app/session/session_file.h"
-#include "raft/verify/model_check/inquiry.h"
+#include "raft/verify/model_check/model_check_job.h"
 
 namespace app {
 
 namespace {
 
-using raft::sim::Inquiry;
+using raft::sim::ModelCheckJob;
 
 // Fixed, because it determines which of several equally short traces is found.
 constexpr std::uint32_t kBlocksAtOnce = 32;
 
 struct ExploreStart {
-    raft::sim::Query query{};
+    raft::sim::ModelCheckQuery query{};
     std::string way{};  // The script that leads to the initial state.
 };
 
@@ -43,7 +43,7 @@ Result<ExploreStart> StartAfterFile(const ExploreOptions& options) {
     }
     const raft::sim::History& history = session.history();
     return ExploreStart{{.cluster = history.cluster(),
-                         .bounds = raft::sim::BoundsFrom(history.cluster().options().node)},
+                         .bounds = raft::sim::DefaultBoundsFor(history.cluster().options().node)},
                         ReplayScriptText(history, history.cursor(),
                                          session.script().title.english(), session.runner())};
 }
@@ -54,18 +54,19 @@ Result<ExploreStart> StartFromNewCluster(const ExploreOptions& options) {
     raft::sim::Cluster trial;
     for (std::string setting : options.settings) {
         std::ranges::replace(setting, '=', ' ');
-        if (const auto refused = DoLines(trial, {"set " + setting})) {
+        if (const auto refused = ExecuteLines(trial, {"set " + setting})) {
             return Error{raft::FormatText(_("{file}: {sentence}"), {{"file", "--set " + setting},
                                                                     {"sentence", refused->error}})};
         }
         one.settings.push_back(setting);
     }
-    if (raft::LooksAtClocks(trial.options().node)) one.bounds.waits = 1;
+    if (raft::DependsOnClocks(trial.options().node)) one.bounds.waits = 1;
     return ExploreStart{QueryOfCase(one, options.broken),
                         raft::sim::HeaderComments("title", _("What the search found"))};
 }
 
-void OnThreads(std::size_t jobs, std::size_t count, const std::function<void(std::size_t)>& task) {
+void ParallelFor(std::size_t jobs, std::size_t count,
+                 const std::function<void(std::size_t)>& task) {
     std::atomic<std::size_t> next = 0;
     const auto work = [&] {
         for (std::size_t i = next++; i < count; i = next++) task(i);
@@ -77,7 +78,7 @@ void OnThreads(std::size_t jobs, std::size_t count, const std::function<void(std
 }
 
 // Returns false if a signal interrupted the search.
-bool SearchToEnd(Inquiry& inquiry, const ExploreOptions& options) {
+bool SearchToEnd(ModelCheckJob& check_job, const ExploreOptions& options) {
     using std::chrono::steady_clock;
     const TerminationSignals signals([] {});
     const std::size_t jobs = options.jobs != 0 ? options.jobs : std::thread::hardware_concurrency();
@@ -86,31 +87,32 @@ bool SearchToEnd(Inquiry& inquiry, const ExploreOptions& options) {
     auto shown = began;
     raft::sim::ForEachTask for_each;
     if (jobs > 1)
-        for_each = [&](std::size_t count, const auto& task) { OnThreads(jobs, count, task); };
-    while (inquiry.Work(kBlocksAtOnce, for_each) == Inquiry::Answer::kSearching) {
+        for_each = [&](std::size_t count, const auto& task) { ParallelFor(jobs, count, task); };
+    while (check_job.Work(kBlocksAtOnce, for_each) == ModelCheckJob::Answer::kSearching) {
         const auto now = steady_clock::now();
         if (signals.received() ||
             (options.time && now - began >= std::chrono::microseconds(*options.time)))
-            inquiry.Cancel();
+            check_job.Cancel();
         if (!shows_progress || now - shown < std::chrono::milliseconds(200)) continue;
         shown = now;
-        PrintError("\r\033[K" + inquiry.Headline().In(options.language));
+        PrintError("\r\033[K" + check_job.Headline().In(options.language));
     }
     if (shown != began) PrintError("\r\033[K");
     return !signals.received();
 }
 
-std::string FoundScript(std::string way, const Inquiry& inquiry, bool with_texts) {
-    for (const std::string& line : inquiry.found()->Lines(with_texts)) way += line + "\n";
+std::string FoundScript(std::string way, const ModelCheckJob& check_job, bool with_texts) {
+    for (const std::string& line : check_job.found()->Lines(with_texts)) way += line + "\n";
     return with_texts ? way + "pause-here\n" : way;
 }
 
-void PrintInquiry(const Inquiry& inquiry, const std::string& way, const ExploreOptions& options) {
+void PrintModelCheckResult(const ModelCheckJob& check_job, const std::string& way,
+                           const ExploreOptions& options) {
     if (options.json) {
-        Json json = ModelCheckJson(inquiry);
+        Json json = ModelCheckJson(check_job);
         json["shard"] = std::to_string(options.shard) + "/" + std::to_string(options.shards);
         json["cpu_ms"] = std::clock() / (CLOCKS_PER_SEC / 1000);
-        if (inquiry.found()) json["script"] = FoundScript(way, inquiry, false);
+        if (check_job.found()) json["script"] = FoundScript(way, check_job, false);
         return Print(Line(json) + "\n");
     }
     const auto say = [&](const raft::LocalizedText& text) {
@@ -119,15 +121,15 @@ void PrintInquiry(const Inquiry& inquiry, const std::string& way, const ExploreO
     say(raft::FormatText(
         options.sought.empty() ? _("Can harm be done?") : _("Can this happen: {what}?"),
         {{"what", options.sought}}));
-    say(inquiry.Headline());
-    for (const std::string& line : inquiry.SmallPrint(options.language)) Print(line + "\n");
-    if (!inquiry.found()) return;
-    Print("\n" + inquiry.found()->Text(options.language) + "\n");
+    say(check_job.Headline());
+    for (const std::string& line : check_job.ScopeNotes(options.language)) Print(line + "\n");
+    if (!check_job.found()) return;
+    Print("\n" + check_job.found()->Text(options.language) + "\n");
     if (!options.out.empty())
         return say(raft::FormatText(_("To watch it, step by step: raftarium {file}"),
                                     {{"file", raft::LocalizedText(options.out)}}));
     say(_("As a script (-o FILE.raft writes it with its sentences, for the window):"));
-    Print("\n" + FoundScript(way, inquiry, false));
+    Print("\n" + FoundScript(way, check_job, false));
 }
 
 }  // namespace
@@ -145,22 +147,23 @@ int RunExplore(const ExploreOptions& options) {
     for (const auto& [bound, most] : options.bounds) query.bounds.*bound = most;
     if (!options.sought.empty()) query.sought = options.sought;
     query.cycles = query.cycles && options.sought.empty();
-    query.narrows = false;
+    query.retry_with_fewer_messages = false;
     query.shard = {options.shard, options.shards};
     query.memory = std::uint64_t{options.megabytes} << 20U;
 
-    Inquiry inquiry(std::move(query));
-    if (inquiry.answer() == Inquiry::Answer::kRefused)
-        return ReportError(inquiry.Headline(), options.language);
-    const bool whole = SearchToEnd(inquiry, options);
-    if (inquiry.found() && !options.out.empty()) {
-        const auto written = WriteFileAtomically(options.out, FoundScript(way, inquiry, true));
+    ModelCheckJob check_job(std::move(query));
+    if (check_job.answer() == ModelCheckJob::Answer::kRefused)
+        return ReportError(check_job.Headline(), options.language);
+    const bool whole = SearchToEnd(check_job, options);
+    if (check_job.found() && !options.out.empty()) {
+        const auto written = WriteFileAtomically(options.out, FoundScript(way, check_job, true));
         if (!written.ok()) return ReportError(written.error(), options.language);
     }
-    if (!inquiry.found() || !IsStandardOutput(options.out)) PrintInquiry(inquiry, way, options);
+    if (!check_job.found() || !IsStandardOutput(options.out))
+        PrintModelCheckResult(check_job, way, options);
     if (!whole) return kExitInterrupted;
-    if (inquiry.answer() == Inquiry::Answer::kUndecided) return kUndecided;
-    return inquiry.answer() == Inquiry::Answer::kYes ? 1 : 0;
+    if (check_job.answer() == ModelCheckJob::Answer::kUndecided) return kUndecided;
+    return check_job.answer() == ModelCheckJob::Answer::kYes ? 1 : 0;
 }
 
 }  // namespace app

@@ -17,7 +17,7 @@
 #include "raft/sim/script/why_not_command.h"
 #include "raft/verify/experiment/experiment_runner.h"
 #include "raft/verify/fuzz/fix_search.h"
-#include "raft/verify/model_check/inquiry.h"
+#include "raft/verify/model_check/model_check_job.h"
 
 namespace app {
 
@@ -89,11 +89,11 @@ Json WhyNotAnswer(TokenReader& reader, raft::sim::History& history) {
 }
 
 Json ExploreAnswer(TokenReader& reader, const raft::sim::Cluster& cluster) {
-    using raft::sim::Inquiry;
-    Inquiry inquiry(QueryOfText(reader.TakeRest(), cluster));
-    while (inquiry.Work(1) == Inquiry::Answer::kSearching) continue;
-    if (inquiry.answer() != Inquiry::Answer::kRefused) return ModelCheckJson(inquiry);
-    return Failure("refused", inquiry.Headline().english(), std::nullopt);
+    using raft::sim::ModelCheckJob;
+    ModelCheckJob check_job(QueryOfText(reader.TakeRest(), cluster));
+    while (check_job.Work(1) == ModelCheckJob::Answer::kSearching) continue;
+    if (check_job.answer() != ModelCheckJob::Answer::kRefused) return ModelCheckJson(check_job);
+    return Failure("refused", check_job.Headline().english(), std::nullopt);
 }
 
 EventFilter ParseEventFilter(TokenReader& reader) {

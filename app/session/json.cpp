@@ -11,7 +11,7 @@
 #include "raft/sim/history/history_queries.h"
 #include "raft/sim/script/script.h"
 #include "raft/sim/script/token_reader.h"
-#include "raft/verify/model_check/inquiry.h"
+#include "raft/verify/model_check/model_check_job.h"
 
 namespace app {
 
@@ -706,25 +706,26 @@ Json CompareJson(History& history, BranchId left, BranchId right) {
             {"servers", std::move(servers)}};
 }
 
-Json ModelCheckJson(const raft::sim::Inquiry& inquiry) {
+Json ModelCheckJson(const raft::sim::ModelCheckJob& check_job) {
     Json bounds = Json::object();
-    for (const raft::sim::BoundRow& row : raft::sim::BoundRows()) {
-        const std::uint32_t most = inquiry.query().bounds.*row.bound;
+    for (const raft::sim::BoundSpec& row : raft::sim::BoundSpecs()) {
+        const std::uint32_t most = check_job.query().bounds.*row.bound;
         bounds[row.name] = most == raft::sim::kNoBound ? Json() : Json(most);
     }
     Json json = {{"ok", true},
-                 {"answer", WordOfAnswer(inquiry.answer())},
-                 {"text", inquiry.Headline().english()},
-                 {"states", inquiry.states()},
-                 {"depth", inquiry.depth()},
+                 {"answer", ModelCheckAnswerName(check_job.answer())},
+                 {"text", check_job.Headline().english()},
+                 {"states", check_job.states()},
+                 {"depth", check_job.depth()},
                  {"bounds", bounds},
-                 {"scope", inquiry.SmallPrint(raft::Language::kEnglish)},
+                 {"scope", check_job.ScopeNotes(raft::Language::kEnglish)},
                  {"left_out", Json::array()}};
-    for (const raft::sim::Omission& one : inquiry.omissions())
+    for (const raft::sim::Omission& one : check_job.omissions())
         json["left_out"].push_back({{"name", one.name}, {"text", one.text.english()}});
-    if (!inquiry.found()) return json;
+    if (!check_job.found()) return json;
     json["commands"] = Json::array();
-    for (const std::string& line : inquiry.found()->Lines(false)) json["commands"].push_back(line);
+    for (const std::string& line : check_job.found()->Lines(false))
+        json["commands"].push_back(line);
     return json;
 }
 

@@ -12,7 +12,7 @@
 #include "raft/sim/history/history.h"
 
 namespace raft::sim {
-class Inquiry;
+class ModelCheckJob;
 }
 
 namespace app {
@@ -57,6 +57,6 @@ struct LogIndexRange {
 
 // Encodes a model checker result: its verdict, bounds (null: unbounded) and, if a run was found,
 // the commands of that run.
-[[nodiscard]] Json ModelCheckJson(const raft::sim::Inquiry& inquiry);
+[[nodiscard]] Json ModelCheckJson(const raft::sim::ModelCheckJob& check_job);
 
 }  // namespace app

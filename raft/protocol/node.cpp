@@ -63,9 +63,9 @@ Node::Node(NodeId id, std::shared_ptr<const Configuration> initial, const NodeOp
     : id_(id), initial_(std::move(initial)), options_(options), random_(seed) {
     RAFT_CHECK(initial_ != nullptr);
     configurations_.push_back({0, initial_});
-    MakeRoom(ready_.events);
-    MakeRoom(ready_.messages_after_persist);
-    MakeRoom(pending_writes_);
+    EnsureCapacity(ready_.events);
+    EnsureCapacity(ready_.messages_after_persist);
+    EnsureCapacity(pending_writes_);
     ResetElectionTimer(TimerReason::kStarted);
 }
 

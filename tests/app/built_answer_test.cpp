@@ -27,14 +27,14 @@ struct Asked {
     BuiltQuestion question{};
     std::vector<std::string> before{};  // The lines up to the question.
 
-    Asked(std::string_view rule, std::uint64_t seed, bool mended = false) {
+    Asked(std::string_view rule, std::uint64_t seed, bool rule_restored = false) {
         const auto parsed = ParseScript(MakePuzzle(*FindCard(rule), seed));
         if (const auto* wrong = std::get_if<SyntaxError>(&parsed)) FAIL(wrong->error.english());
         const Script& script = std::get<Script>(parsed);
         std::size_t line = 0;
         for (; !script.lines.at(line).command.Is<BuildAnswer>(); ++line) {
             before.push_back(script.lines[line].text);
-            if (mended && before.back().starts_with("break")) continue;
+            if (rule_restored && before.back().starts_with("break")) continue;
             if (const Outcome refused = cluster.Do(script.lines[line].command))
                 FAIL_CHECK(refused->error.english());
         }
@@ -160,7 +160,7 @@ struct Model {
         return true;
     }
 
-    bool DoesHarm(const Asked& asked, const BuiltAnswer& answer) {
+    bool CausesViolation(const Asked& asked, const BuiltAnswer& answer) {
         for (const std::size_t piece : answer) {
             for (const Command& command : asked.question.pieces[piece].does) {
                 if (!Do(Print(command))) return false;
@@ -266,7 +266,7 @@ TEST_CASE("built answers: an order is right where the model reaches a violation"
                  [](const Asked& asked, BuiltAnswer& answer, practice::ExerciseRng& rng) {
                      std::swap(answer[rng.Below(answer.size())], answer[rng.Below(answer.size())]);
                      if (rng.Below(2) == 0) rng.Shuffle(answer);
-                     return Model(asked).DoesHarm(asked, answer);
+                     return Model(asked).CausesViolation(asked, answer);
                  });
 }
 
@@ -279,7 +279,7 @@ TEST_CASE(
                      for (std::size_t& piece : answer) {
                          if (rng.Below(2) == 0) piece = rng.Below(asked.question.pieces.size());
                      }
-                     return !spare && Model(asked).DoesHarm(asked, answer);
+                     return !spare && Model(asked).CausesViolation(asked, answer);
                  });
 }
 

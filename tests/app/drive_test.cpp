@@ -16,9 +16,9 @@ namespace app::drive_test {
 namespace {
 
 // A row of pseudo-random numbers that is the same everywhere.
-class Dice {
+class TestRng {
   public:
-    explicit Dice(std::uint64_t seed) : state_(seed) {}
+    explicit TestRng(std::uint64_t seed) : state_(seed) {}
     std::uint64_t Roll(std::uint64_t sides) {
         state_ = state_ * 6364136223846793005U + 1442695040888963407U;
         return (state_ >> 33U) % sides;
@@ -190,23 +190,23 @@ const std::vector<std::string> kShapes = {
     "state",
     "help T"};
 
-std::string RandomCommand(Dice& dice) {
+std::string RandomCommand(TestRng& rng) {
     static const std::vector<std::string> types = {
         "RequestVote", "RequestVoteReply", "AppendEntries", "AppendEntriesReply",
         "TimeoutNow",  "InstallSnapshot",  "ReadIndex",     "PreVote"};
     std::string line;
-    for (const char c : kShapes[dice.Roll(kShapes.size())]) {
-        const std::string number = std::to_string(1 + dice.Roll(6));
+    for (const char c : kShapes[rng.Roll(kShapes.size())]) {
+        const std::string number = std::to_string(1 + rng.Roll(6));
         if (c == 'S') {
             line += "S" + number;
         } else if (c == 'N') {
             line += number;
         } else if (c == 'D') {
-            line += number + (dice.Roll(2) == 0 ? "ms" : "0ms");
+            line += number + (rng.Roll(2) == 0 ? "ms" : "0ms");
         } else if (c == 'M') {
-            line += "#" + std::to_string(1 + dice.Roll(60));
+            line += "#" + std::to_string(1 + rng.Roll(60));
         } else if (c == 'T') {
-            line += types[dice.Roll(types.size())];
+            line += types[rng.Roll(types.size())];
         } else {
             line += c;
         }
@@ -215,20 +215,20 @@ std::string RandomCommand(Dice& dice) {
 }
 
 // A good line with a word taken out, put in, or cut short.
-std::string Spoiled(Dice& dice, std::string line) {
+std::string Spoiled(TestRng& rng, std::string line) {
     if (line.empty()) return line;
-    const auto at = static_cast<std::size_t>(dice.Roll(line.size()));
-    const std::uint64_t how = dice.Roll(3);
-    if (how == 0) line.erase(at, 1 + dice.Roll(4));
-    if (how == 1) line.insert(at, " " + RandomCommand(dice) + " ");
+    const auto at = static_cast<std::size_t>(rng.Roll(line.size()));
+    const std::uint64_t how = rng.Roll(3);
+    if (how == 0) line.erase(at, 1 + rng.Roll(4));
+    if (how == 1) line.insert(at, " " + RandomCommand(rng) + " ");
     if (how == 2) line.resize(at);
     return line;
 }
 
-std::string RandomBytes(Dice& dice) {
+std::string RandomBytes(TestRng& rng) {
     std::string line;
-    const std::uint64_t count = dice.Roll(40);
-    for (std::uint64_t i = 0; i < count; ++i) line += static_cast<char>(dice.Roll(256));
+    const std::uint64_t count = rng.Roll(40);
+    for (std::uint64_t i = 0; i < count; ++i) line += static_cast<char>(rng.Roll(256));
     return line;
 }
 
@@ -363,12 +363,12 @@ TEST_CASE("drive: members, leaders and snapshots change when told") {
 }
 
 TEST_CASE("drive: ten thousand random lines are all answered, and in form") {
-    Dice dice(42);
+    TestRng rng(42);
     JsonDriver drive;
     int done = 0;
     for (int i = 0; i < 10'000; ++i) {
-        std::string line = i % 8 == 0 ? RandomBytes(dice) : RandomCommand(dice);
-        if (i % 8 == 1) line = Spoiled(dice, line);
+        std::string line = i % 8 == 0 ? RandomBytes(rng) : RandomCommand(rng);
+        if (i % 8 == 1) line = Spoiled(rng, line);
         INFO(line);
         const Json answer = drive.Answer(line);
         const bool good = WellFormed(answer);

@@ -7,7 +7,7 @@
 #include "render/views/translator.h"
 #include "tests/chinese.h"
 
-namespace app::story_test {
+namespace app::event_feed_test {
 
 namespace {
 
@@ -136,4 +136,4 @@ TEST_CASE("text: words of a class keep plurals, capitals, properties and command
           std::string::npos);
 }
 
-}  // namespace app::story_test
+}  // namespace app::event_feed_test

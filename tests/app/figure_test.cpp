@@ -254,7 +254,7 @@ TEST_CASE("figure: bookmarks of several clusters; two leaders; a dark theme has 
     CHECK(Has(svg, "(a) Raft with 3 servers"));
     CHECK(Has(svg, " leads, too, in term 1."));
     CHECK(Has(TriedAs(two, {.moments = {At("election:1")}}), "several clusters"));
-    Session session = Lived(kRun);
+    Session session = PlayedToEnd(kRun);
     render::UiState ui;
     ui.theme = render::ThemeKind::kDark;
     const auto dark = DrawFigure(session, ui, FigureOptions()).value().drawing;
@@ -275,7 +275,7 @@ TEST_CASE("figure: a note stands at its own moment, in its reader's language") {
         CHECK(Has(end, ">leads<"));
         CHECK_FALSE(Has(end, ">asks<"));
     }
-    Session session = Lived("run 1ms\nnote log S1 9 \"x\"\nrender \"a.svg\"\n");
+    Session session = PlayedToEnd("run 1ms\nnote log S1 9 \"x\"\nrender \"a.svg\"\n");
     render::UiState ui;
     const auto warnings = DrawFigure(session, ui, FigureOptions()).value().warnings;
     REQUIRE(warnings.size() == 1);

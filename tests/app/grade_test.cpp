@@ -36,7 +36,7 @@ std::string WorkOf(const std::string& name, const std::string& text = kHead + kQ
     return SessionText(LessonOf(text), name, "2026-12-23T08:18:29Z");
 }
 
-std::string RemarksOn(const GradedSubmission& graded) {
+std::string JoinedNotes(const GradedSubmission& graded) {
     std::string text;
     for (const raft::LocalizedText& note : graded.notes) text += note.english() + "\n";
     return text;
@@ -45,7 +45,7 @@ std::string RemarksOn(const GradedSubmission& graded) {
 // "Anna: ...; Bert: ...": all that is said of each.
 std::string Told(const std::vector<GradedSubmission>& all) {
     std::string text;
-    for (const GradedSubmission& one : all) text += one.name + ": " + RemarksOn(one) + "; ";
+    for (const GradedSubmission& one : all) text += one.name + ": " + JoinedNotes(one) + "; ";
     return text;
 }
 
@@ -93,8 +93,8 @@ TEST_CASE("grade: a folder is taken whole, with the folder of each student") {
     CHECK(all[0].shown == "Anna_12_file/lesson-1-Anna.raft");
     CHECK(all[1].name == "Bert");
     CHECK(all[2].shown == "Carl_14_file");
-    CHECK(Has(RemarksOn(all[2]), "no lesson that was handed in"));
-    CHECK(Has(RemarksOn(all[3]), "unpack it"));
+    CHECK(Has(JoinedNotes(all[2]), "no lesson that was handed in"));
+    CHECK(Has(JoinedNotes(all[3]), "unpack it"));
     CHECK(GradeFiles({folder.At(""), folder.At("Anna_12_file")}).size() == 4);
 }
 
@@ -140,8 +140,8 @@ TEST_CASE("grade: a file that is too heavy is named, and the others are graded")
     REQUIRE(all.size() == 3);
     CHECK_MESSAGE(all[0].notes.empty(), Told(all));
     CHECK(all[0].items.size() == 1);
-    CHECK_MESSAGE(Has(RemarksOn(all[1]), "too heavy"), Told(all));
-    CHECK_MESSAGE(Has(RemarksOn(all[2]), "too heavy"), Told(all));
+    CHECK_MESSAGE(Has(JoinedNotes(all[1]), "too heavy"), Told(all));
+    CHECK_MESSAGE(Has(JoinedNotes(all[2]), "too heavy"), Told(all));
 }
 
 TEST_CASE("grade: a lesson that asks nothing, or cannot go on, says so") {
@@ -151,8 +151,8 @@ TEST_CASE("grade: a lesson that asks nothing, or cannot go on, says so") {
                  WorkOf("Bert", kHead + "say \"One.\"\nrun until S1 crashed\n" + kQuestion));
     const std::vector<GradedSubmission> all = GradeFiles({folder.At("")});
     REQUIRE(all.size() == 2);
-    CHECK_MESSAGE(Has(RemarksOn(all[0]), "asks nothing"), Told(all));
-    CHECK_MESSAGE(Has(RemarksOn(all[1]), "cannot go on: line 6"), Told(all));
+    CHECK_MESSAGE(Has(JoinedNotes(all[0]), "asks nothing"), Told(all));
+    CHECK_MESSAGE(Has(JoinedNotes(all[1]), "cannot go on: line 6"), Told(all));
 }
 
 TEST_CASE("grade: of equal files each is told of the others") {
@@ -162,8 +162,8 @@ TEST_CASE("grade: of equal files each is told of the others") {
     folder.Write("carl.raft", WorkOf("Carl"));
     const std::vector<GradedSubmission> all = GradeFiles({folder.At("")});
     REQUIRE(all.size() == 3);
-    CHECK(RemarksOn(all[0]) == "the same session as bert.raft\n");
-    CHECK(RemarksOn(all[1]) == "the same session as anna.raft\n");
+    CHECK(JoinedNotes(all[0]) == "the same session as bert.raft\n");
+    CHECK(JoinedNotes(all[1]) == "the same session as anna.raft\n");
     CHECK(all[2].notes.empty());
     // Whoever changes a copy cannot cast doubt on the others.
     std::string changed = folder.Read("carl.raft");

@@ -27,7 +27,7 @@ inline LoadedScript ScriptOf(std::string_view text) {
 }
 
 // Returns a session that has run `script` to its end. Fails the test if the script fails.
-inline Session Lived(std::string_view script) {
+inline Session PlayedToEnd(std::string_view script) {
     Session session(ScriptOf(script));
     session.FinishScript();
     const std::string problem = session.problem() ? session.problem()->sentence.english() : "";

@@ -178,7 +178,7 @@ TEST_CASE("homework: handed in again it is the same file, and nobody else's") {
     CHECK(hand_in(session, "Zhang Wei") == "hw-Zhang Wei.raft");
     CHECK(hand_in(Told(), "Zhang Wei") == "hw-Zhang Wei-2.raft");
     CHECK(hand_in(session, "../张/伟") == "hw--张-伟.raft");
-    CHECK_FALSE(HandIn(Sitting(), "A").ok());
+    CHECK_FALSE(HandIn(SessionWithHistory(), "A").ok());
     CHECK(GradeFiles({"."}).size() == 3);
     std::filesystem::current_path(before);
 }

@@ -41,7 +41,7 @@ class Folder {
 };
 
 // Returns a session with user commands, a branch, a bookmark and an unfinished scenario.
-inline Session Sitting() {
+inline Session SessionWithHistory() {
     LoadedScript script = ScriptOf("seed 3\nrun 100ms\nrun 100s\ncrash S1\n");
     script.source = kDefaultScenario;
     Session session(std::move(script));

@@ -22,9 +22,9 @@ using raft::sim::kMillisecond;
 using raft::sim::Micros;
 using State = render::Narration::State;
 
-class Dice {
+class TestRng {
   public:
-    explicit Dice(std::uint64_t seed) : random_(seed) {}
+    explicit TestRng(std::uint64_t seed) : random_(seed) {}
     int In(int low, int high) { return static_cast<int>(raft::RandomIn(random_, low, high)); }
     std::string Server() { return "S" + std::to_string(In(1, 5)); }
 
@@ -33,9 +33,9 @@ class Dice {
 };
 
 // What a person clicks.
-std::string OrdinaryAct(Dice& dice) {
-    const std::string server = dice.Server();
-    switch (dice.In(0, 9)) {
+std::string OrdinaryAct(TestRng& rng) {
+    const std::string server = rng.Server();
+    switch (rng.In(0, 9)) {
         case 0:
         case 1:
             return "crash " + server;
@@ -51,7 +51,7 @@ std::string OrdinaryAct(Dice& dice) {
         case 7:
             return "partition {S1 S2} {S3 S4 S5}";
         default:
-            return "put x " + std::to_string(dice.In(1, 99));
+            return "put x " + std::to_string(rng.In(1, 99));
     }
 }
 
@@ -60,29 +60,29 @@ void Type(Session& session, const std::string& text) {
 }
 
 // What else a person does on the way: time, texts, the past.
-void GoSomewhere(Session& session, Dice& dice) {
+void GoSomewhere(Session& session, TestRng& rng) {
     using render::NarratorRequest;
     const render::Narration told = session.narration();
     const bool tells = told.in_sandbox || told.state != State::kNothing;
-    switch (dice.In(tells ? 0 : 2, 9)) {
+    switch (rng.In(tells ? 0 : 2, 9)) {
         case 0:
             return session.Apply(NarratorRequest{told.in_sandbox ? NarratorRequest::Wish::kReturn
                                                                  : NarratorRequest::Wish::kOn});
         case 1:
             return session.Apply(NarratorRequest{told.in_sandbox ? NarratorRequest::Wish::kReturn
-                                                 : dice.In(0, 1) == 0
+                                                 : rng.In(0, 1) == 0
                                                      ? NarratorRequest::Wish::kBack
                                                      : NarratorRequest::Wish::kFreely});
         case 2:
-            return session.Apply(render::StepEvents{dice.In(1, 9)});
+            return session.Apply(render::StepEvents{rng.In(1, 9)});
         case 3:
-            return Type(session, "back " + std::to_string(dice.In(1, 9)));
+            return Type(session, "back " + std::to_string(rng.In(1, 9)));
         case 4:
-            return Type(session, dice.In(0, 1) == 0 ? "undo" : "step stage");
+            return Type(session, rng.In(0, 1) == 0 ? "undo" : "step stage");
         case 5:
-            return session.Apply(render::GoToTime{dice.In(0, 999) * kMillisecond});
+            return session.Apply(render::GoToTime{rng.In(0, 999) * kMillisecond});
         default:
-            return PlayFor(session, dice.In(1, 300) * kMillisecond);
+            return PlayFor(session, rng.In(1, 300) * kMillisecond);
     }
 }
 
@@ -143,12 +143,12 @@ TEST_CASE("links: every text of every scenario opens by its number, with its que
 }
 
 TEST_CASE("links: any moment of a scenario is its name and the time") {
-    Dice dice(1);
+    TestRng rng(1);
     for (const Scenario& scenario : Scenarios()) {
         INFO(scenario.id);
         Session session(LoadBuiltin(scenario.id).value());
         for (int i = 0; i < 5; ++i) {
-            PlayFor(session, dice.In(1, 500) * kMillisecond);
+            PlayFor(session, rng.In(1, 500) * kMillisecond);
             const std::string text = CheckLinkHere(session);
             CHECK(text ==
                   "#" + scenario.id + "&at=" + raft::sim::PrintDuration(session.cluster().now()));
@@ -159,16 +159,16 @@ TEST_CASE("links: any moment of a scenario is its name and the time") {
 TEST_CASE("links: fifty acts in any scenario are less than 2,000 letters") {
     for (const Scenario& scenario : Scenarios()) {
         INFO(scenario.id);
-        Dice dice(7);
+        TestRng rng(7);
         Session session(LoadBuiltin(scenario.id).value());
         session.Narrate();
         // The texts of a lesson hold its cluster; whoever tries something has it.
         if (!scenario.lesson.empty())
             session.Apply(render::NarratorRequest{render::NarratorRequest::Wish::kFreely});
         for (int actions = 0; actions < 50;) {
-            PlayFor(session, dice.In(1, 400) * kMillisecond);
-            if (dice.In(0, 4) == 0) session.Apply(render::NarratorRequest{});
-            Type(session, OrdinaryAct(dice));
+            PlayFor(session, rng.In(1, 400) * kMillisecond);
+            if (rng.In(0, 4) == 0) session.Apply(render::NarratorRequest{});
+            Type(session, OrdinaryAct(rng));
             actions += session.notice().tone == render::Tone::kBad ? 0 : 1;
         }
         const std::string text = CheckLinkHere(session);
@@ -179,16 +179,16 @@ TEST_CASE("links: fifty acts in any scenario are less than 2,000 letters") {
 TEST_CASE("links: wherever a random session has come to, its link leads to the same cluster") {
     const auto& scenarios = Scenarios();
     for (std::uint64_t seed = 1; seed <= Scaled(1'000); ++seed) {
-        Dice dice(seed);
+        TestRng rng(seed);
         const Scenario& scenario =
-            scenarios[static_cast<std::size_t>(dice.In(0, static_cast<int>(scenarios.size()) - 1))];
+            scenarios[static_cast<std::size_t>(rng.In(0, static_cast<int>(scenarios.size()) - 1))];
         INFO(seed, " ", scenario.id);
         Session session(LoadBuiltin(scenario.id).value());
-        if (dice.In(0, 3) > 0) session.Narrate();
-        if (dice.In(0, 9) == 0) Type(session, "cluster 5");
-        for (int i = dice.In(1, 25); i > 0; --i) {
-            GoSomewhere(session, dice);
-            if (dice.In(0, 2) == 0) Type(session, OrdinaryAct(dice));
+        if (rng.In(0, 3) > 0) session.Narrate();
+        if (rng.In(0, 9) == 0) Type(session, "cluster 5");
+        for (int i = rng.In(1, 25); i > 0; --i) {
+            GoSomewhere(session, rng);
+            if (rng.In(0, 2) == 0) Type(session, OrdinaryAct(rng));
         }
         CheckLinkHere(session);
     }
@@ -197,7 +197,7 @@ TEST_CASE("links: wherever a random session has come to, its link leads to the s
 // Found by random sessions: events are numbered on from cluster to cluster, and the number of the
 // one that a violation clashes with was taken for a part of the cluster, so that no link led there.
 TEST_CASE("links: a violation is found again, whatever another cluster went through before") {
-    Session session = Lived("run 1s\n");
+    Session session = PlayedToEnd("run 1s\n");
     for (const char* act :
          {"cluster 3", "break G10", "timeout S1", "run 50ms", "isolate S1", "timeout S2",
           "run 50ms", "put x 1 to S2", "run 100ms", "get x from S1 as C2", "run 100ms"}) {
@@ -226,11 +226,11 @@ TEST_CASE("links: bytes of any kind are read or refused") {
         "do=", "after=1", "lang=zh", "9", "-", "run", "https://", "crash S1"};
     std::size_t read = 0;
     for (std::uint64_t seed = 1; seed <= Scaled(100'000); ++seed) {
-        Dice dice(seed);
+        TestRng rng(seed);
         std::string text = "#figure-8";
-        for (int i = dice.In(0, 9); i > 0; --i) {
-            if (dice.In(0, 3) == 0) text += static_cast<char>(dice.In(0, 255));
-            text += kPieces.at(static_cast<std::size_t>(dice.In(0, 15)));
+        for (int i = rng.In(0, 9); i > 0; --i) {
+            if (rng.In(0, 3) == 0) text += static_cast<char>(rng.In(0, 255));
+            text += kPieces.at(static_cast<std::size_t>(rng.In(0, 15)));
         }
         const auto link = ParseLink(text);
         if (!link.ok()) continue;

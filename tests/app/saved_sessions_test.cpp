@@ -10,7 +10,7 @@
 #include "app/session/session_file.h"
 #include "tests/app/kept_sessions.h"
 
-namespace app::kept_sessions_test {
+namespace app::saved_sessions_test {
 
 namespace {
 
@@ -22,7 +22,7 @@ using raft::sim::kMillisecond;
 TEST_CASE("kept sessions: another session moves the ones before it up, and five are kept") {
     const Folder folder;
     SessionFile file(folder.last());
-    Session session = Sitting();
+    Session session = SessionWithHistory();
     file.Flush(session);
     const std::string first = folder.Read("last.raft");
     session.Apply(render::OpenScenario{"leader-crash"});
@@ -81,7 +81,7 @@ TEST_CASE("kept sessions: a session goes only for want of room, first one that w
         texts.push_back(write("previous-" + std::to_string(number), head));
     }
     const std::string last = write("last", "# acted: yes\n");
-    Session session = Sitting();
+    Session session = SessionWithHistory();
     {
         SessionFile file(folder.last());
         file.Flush(session);
@@ -117,4 +117,4 @@ TEST_CASE("kept sessions: a session from elsewhere cannot name a file that Resta
     CHECK(opened.value().script().source == "leader-crash");
 }
 
-}  // namespace app::kept_sessions_test
+}  // namespace app::saved_sessions_test

@@ -16,7 +16,7 @@
 #include "tests/app/helpers.h"
 #include "tests/chinese.h"
 
-namespace app::scenario_words_test {
+namespace app::scenario_translations_test {
 
 namespace {
 
@@ -176,4 +176,4 @@ TEST_CASE(
     CHECK(again.value().title.In(kChinese) == "等待");
 }
 
-}  // namespace app::scenario_words_test
+}  // namespace app::scenario_translations_test

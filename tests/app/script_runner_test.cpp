@@ -44,9 +44,9 @@ TEST_CASE("script runner: the same script ends in the same state, whatever the p
         "candidate\n"
         "step message 3\nload 50/s for 200ms\nrun 300ms\n";
     // That nobody leads is noticed between two events.
-    const std::string standstill =
+    const std::string stall_script =
         "cluster 3\ncrash S1\ncrash S2\nrun until violation \"Liveness\"\ncrash S3\n";
-    for (const std::string& text : {script, standstill}) {
+    for (const std::string& text : {script, stall_script}) {
         const std::string whole = StateAfter(text, 10 * raft::sim::kSecond);
         for (const Micros piece : {Micros{137}, 4 * kMillisecond, 100 * kMillisecond}) {
             INFO(piece);

@@ -61,7 +61,7 @@ TEST_CASE("session file: two windows never write into one, and a killed one leav
 TEST_CASE("session file: it is written once a second, whole, and opens where one was") {
     const Folder folder;
     SessionFile file(folder.last());
-    Session session = Sitting();
+    Session session = SessionWithHistory();
     CHECK(file.has_unsaved_changes(session));
     file.Follow(session, kFrame);
     file.Finish();
@@ -122,7 +122,7 @@ TEST_CASE("session file: killed at any moment, the session is there again, a sec
         const pid_t child = fork();
         REQUIRE(child >= 0);
         if (child == 0) {
-            Session session = Sitting();
+            Session session = SessionWithHistory();
             SessionFile file(folder.last());
             session.Play();
             for (std::size_t i = 0; i < kFrames; ++i) {
@@ -183,7 +183,7 @@ TEST_CASE("session file: what is no script gets one sentence that says what it i
 
 TEST_CASE("session file: a session that ends early is told from one that is wrong") {
     const Folder folder;
-    Session session = Sitting();
+    Session session = SessionWithHistory();
     const std::string whole = SessionText(session);
     for (std::size_t size = whole.find("run"); size + 1 < whole.size(); size += 7) {
         folder.Write("cut.raft", whole.substr(0, size));
@@ -207,7 +207,7 @@ TEST_CASE("session file: a session that ends early is told from one that is wron
 
 TEST_CASE("session file: a damaged last session is moved aside, and its good part is offered") {
     const Folder folder;
-    Session session = Sitting();
+    Session session = SessionWithHistory();
     std::string text = SessionText(session);
     for (const bool refused : {false, true}) {
         INFO(refused);
@@ -260,7 +260,7 @@ TEST_CASE("session file: the good part is left alone when nobody wants it") {
 
 TEST_CASE("session file: saved as a script, a run is there again, and begins at its beginning") {
     const Folder folder;
-    Session session = Sitting();
+    Session session = SessionWithHistory();
     CHECK(session.SuggestedPath().ends_with("-1.raft"));
     session.Apply(render::SaveScript{folder.At("mine")});
     REQUIRE(session.notice().tone == render::Tone::kGood);
@@ -279,7 +279,7 @@ TEST_CASE("session file: saved as a script, a run is there again, and begins at 
 TEST_CASE("session file: another file is replaced only by whoever says it twice") {
     const Folder folder;
     folder.Write("notes.raft", "cluster 3\n");
-    Session session = Sitting();
+    Session session = SessionWithHistory();
     session.Apply(render::SaveScript{folder.At("notes.raft")});
     CHECK(session.notice().text.english().find("is there already") != std::string::npos);
     CHECK(folder.Read("notes.raft") == "cluster 3\n");

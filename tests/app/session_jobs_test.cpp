@@ -11,7 +11,7 @@
 #include "app/session/session_file.h"
 #include "tests/app/helpers.h"
 
-namespace app::long_work_test {
+namespace app::session_jobs_test {
 
 namespace {
 
@@ -244,7 +244,7 @@ TEST_CASE("session: under a heavy load a picture brings only so much, and time w
 }
 
 TEST_CASE("long work: dropped logs become a recording, and what is no log changes nothing") {
-    Session session = Lived("cluster 2\n");
+    Session session = PlayedToEnd("cluster 2\n");
     session.OpenDropped({"docs/nothing.log"});
     LookOn(session);
     CHECK(session.cluster().servers().size() == 2);
@@ -260,4 +260,4 @@ TEST_CASE("long work: dropped logs become a recording, and what is no log change
     CHECK(session.cluster().leader() == raft::NodeId{1});
 }
 
-}  // namespace app::long_work_test
+}  // namespace app::session_jobs_test

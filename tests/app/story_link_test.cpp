@@ -81,7 +81,7 @@ TEST_CASE("story link: without a window, a link to a moment is the way there") {
     Session session(LoadScript("#do=cluster+3;400ms;crash+S2;5ms").value());
     session.FinishScript();
     CHECK(StateOf(session.cluster()) ==
-          StateOf(Lived("cluster 3\nrun 400ms\ncrash S2\nrun 5ms\n").cluster()));
+          StateOf(PlayedToEnd("cluster 3\nrun 400ms\ncrash S2\nrun 5ms\n").cluster()));
 }
 
 TEST_CASE("symptoms: while a text waits, a suggested fix and a good rollout can be run") {

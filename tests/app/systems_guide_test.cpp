@@ -11,7 +11,7 @@
 #include "tests/app/helpers.h"
 #include "tests/chinese.h"
 
-namespace app::field_test {
+namespace app::systems_guide_test {
 
 namespace {
 
@@ -56,4 +56,4 @@ TEST_CASE("field: a system brings its speed, until the user chooses one") {
     CHECK(session.speed() == render::kSpeedDefault);
 }
 
-}  // namespace app::field_test
+}  // namespace app::systems_guide_test

@@ -55,7 +55,7 @@ TEST_CASE("golden: the outcome of every scenario, and one example of every kind 
     std::string outcomes = "# Scenario: events, duration; term/commitIndex/last index per server\n";
     std::map<std::string, std::string> examples;
     for (const Scenario& scenario : Scenarios()) {
-        Session session = Lived(scenario.text);
+        Session session = PlayedToEnd(scenario.text);
         outcomes += Summary(scenario, session.cluster());
         ForEachEvent(session, [&](const raft::sim::Event& event) {
             const std::string kind = EventJson(event).at("kind");
@@ -69,7 +69,7 @@ TEST_CASE("golden: the outcome of every scenario, and one example of every kind 
 }
 
 TEST_CASE("golden: the transcript of Figure 8") {
-    Session session = Lived(*FindScenario("figure-8"));
+    Session session = PlayedToEnd(*FindScenario("figure-8"));
     std::string transcript;
     ForEachEvent(session, [&](const raft::sim::Event& event) {
         if (!render::IsMajorEvent(event)) return;
@@ -80,7 +80,7 @@ TEST_CASE("golden: the transcript of Figure 8") {
 }
 
 TEST_CASE("golden: the JSON of a cluster, its branches and the causes of an event") {
-    Session session = Lived("cluster 3\ntimeout S1\nrun 100ms\nput x 1\nrun 100ms\n");
+    Session session = PlayedToEnd("cluster 3\ntimeout S1\nrun 100ms\nput x 1\nrun 100ms\n");
     const Json all{{"state", StateJson(session.history())},
                    {"branches", BranchesJson(session.history())},
                    {"why", WhyJson(session.history(), session.cluster().last_event())}};

@@ -57,7 +57,7 @@ Session AnswerRecord(std::optional<raft::Rule> rule) {
     return session;
 }
 
-const render::FuzzProgress& Storms(Session& session) {
+const render::FuzzProgress& RunOwnRulesFuzzer(Session& session) {
     session.Apply(render::StartFuzzing{10'000, session.narration().yours});
     while (!session.check()->runs().over()) session.Advance(kFrame);
     return session.check()->runs();
@@ -69,7 +69,7 @@ TEST_CASE("your raft: with Raft's own answers it lives") {
     Session session = AnswerRecord(std::nullopt);
     REQUIRE(session.narration().yours);
     CHECK_FALSE(session.narration().yours->AnyBroken());
-    CHECK(Storms(session).failure.empty());
+    CHECK(RunOwnRulesFuzzer(session).failure.empty());
 }
 
 TEST_CASE("your raft: every other answer kills it, and can be changed") {
@@ -79,9 +79,9 @@ TEST_CASE("your raft: every other answer kills it, and can be changed") {
             const std::string text = choice.text.english();
             CAPTURE(text);
             Session session = AnswerRecord(choice.breaks);
-            const render::FuzzProgress& storms = Storms(session);
-            CHECK_FALSE(storms.failure.empty());
-            CHECK(storms.blamed == std::vector{*choice.breaks});
+            const render::FuzzProgress& fuzz_progress = RunOwnRulesFuzzer(session);
+            CHECK_FALSE(fuzz_progress.failure.empty());
+            CHECK(fuzz_progress.blamed == std::vector{*choice.breaks});
 
             session.Apply(render::OpenFailingRun{});
             REQUIRE(&session.front() != &session);

@@ -7,14 +7,14 @@
 
 #include "app/blackbox/test_run.h"
 
-namespace storm_bench {
+namespace blackbox_bench {
 
 constexpr raft::NodeId kFollower{1};
 constexpr const char* kAnswer =
     R"({"role":"follower","term":1,"send":[{"type":"AppendEntriesReply",)"
     R"("to":2,"term":1,"success":true,"matchIndex":0}]})";
 
-void StormOurServer(benchmark::State& state) {
+void BlackboxOurServer(benchmark::State& state) {
     raft::Node node = app::blackbox::MakeReferenceNode(kFollower, 3, {.term = 1}, 0);
     const raft::Message heartbeat{raft::NodeId{2}, kFollower, 1, raft::AppendEntries{}};
     raft::Ready ready;
@@ -23,15 +23,15 @@ void StormOurServer(benchmark::State& state) {
         node.TakeReady(ready);
     }
 }
-BENCHMARK(StormOurServer);
+BENCHMARK(BlackboxOurServer);
 
-void StormReadingAnAnswer(benchmark::State& state) {
+void BlackboxParseReply(benchmark::State& state) {
     for (auto _ : state) {
         if (!app::blackbox::ReadOutput(kAnswer, kFollower, 3).ok())
             return state.SkipWithError("not read");
     }
 }
-BENCHMARK(StormReadingAnAnswer);
+BENCHMARK(BlackboxParseReply);
 
 double CpuSecondsWithChildren() {
     double seconds = 0;
@@ -44,7 +44,7 @@ double CpuSecondsWithChildren() {
     return seconds;
 }
 
-void StormPipe(benchmark::State& state) {
+void BlackboxPipe(benchmark::State& state) {
     const double before = CpuSecondsWithChildren();
     const auto pool = app::blackbox::ProcessPool({"cat"});
     if (!pool.ok()) return state.SkipWithError("no cat");
@@ -52,6 +52,6 @@ void StormPipe(benchmark::State& state) {
     pool.value().end(kFollower);
     state.counters["cpu"] = {CpuSecondsWithChildren() - before, benchmark::Counter::kAvgIterations};
 }
-BENCHMARK(StormPipe);
+BENCHMARK(BlackboxPipe);
 
-}  // namespace storm_bench
+}  // namespace blackbox_bench

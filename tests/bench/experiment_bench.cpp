@@ -13,7 +13,7 @@ void ThousandElections(benchmark::State& state) {
 }
 BENCHMARK(ThousandElections)->Unit(benchmark::kMillisecond);
 
-void CalmLikeEtcd(benchmark::State& state) {
+void FaultFreeLikeEtcd(benchmark::State& state) {
     const auto plan = raft::sim::ParseValidPlan("advice like etcd servers 3 loss 1%");
     const auto setup = TrialSetupOf(plan.settings.front());
     std::uint32_t seed = 0;
@@ -22,6 +22,6 @@ void CalmLikeEtcd(benchmark::State& state) {
     state.counters["virtual_seconds"] = benchmark::Counter(
         static_cast<double>(crash_free_time) / raft::kSecond, benchmark::Counter::kIsRate);
 }
-BENCHMARK(CalmLikeEtcd)->Unit(benchmark::kMillisecond);
+BENCHMARK(FaultFreeLikeEtcd)->Unit(benchmark::kMillisecond);
 
 }  // namespace

@@ -14,7 +14,8 @@ void ExploreStates(benchmark::State& state) {
                                    .commands = 1,
                                    .crashes = 1,
                                    .steps = static_cast<std::uint32_t>(state.range(0))};
-    const auto hand = std::get<raft::sim::InHand>(TakeInHand(raft::sim::Cluster({3}), bounds));
+    const auto hand =
+        std::get<raft::sim::PreparedCluster>(PrepareForSearch(raft::sim::Cluster({3}), bounds));
     double states = 0;
     for (auto _ : state) {
         Explorer explorer(hand.cluster, bounds, {}, 1U << 31U, {.symmetry = state.range(1) != 0});

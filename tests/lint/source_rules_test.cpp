@@ -211,9 +211,9 @@ TEST_CASE("lint: a name that a source keeps to itself is nowhere else in its lib
                         !takes.empty() && !other.takes.empty() && takes != other.takes;
                     const bool both_public = path.ends_with(".h") && other.path.ends_with(".h");
                     if (other.path != path && !overloads && !both_public) {
-                        const std::string conflicting_event =
+                        const std::string duplicate =
                             name + " is in " + path + " and " + other.path;
-                        FAIL_CHECK(conflicting_event);
+                        FAIL_CHECK(duplicate);
                     }
                 }
                 known.emplace(name, Known{path, takes});

@@ -14,7 +14,7 @@
 #include "raft/sim/script/profiles.h"
 #include "tests/sim/helpers.h"
 
-namespace raft::sim::field_test {
+namespace raft::sim::real_systems_test {
 
 namespace {
 
@@ -74,4 +74,4 @@ TEST_CASE("field: failovers lie within the measured range as often as a perfect 
     }
 }
 
-}  // namespace raft::sim::field_test
+}  // namespace raft::sim::real_systems_test

@@ -5,7 +5,7 @@
 
 #include "tests/protocol/helpers.h"
 
-namespace raft::departures_test {
+namespace raft::deviations_test {
 
 namespace {
 
@@ -115,4 +115,4 @@ TEST_CASE("departures: a leader begins with several entries") {
     CHECK(network[S1].node.commit_index() == 3);
 }
 
-}  // namespace raft::departures_test
+}  // namespace raft::deviations_test

@@ -10,7 +10,7 @@
 
 #include "tests/chinese.h"
 
-namespace raft::words_test {
+namespace raft::i18n_test {
 
 namespace {
 
@@ -167,4 +167,4 @@ static_assert(!std::is_convertible_v<const char*, LocalizedText>);
 static_assert(!std::is_constructible_v<MsgId, const char*>);
 static_assert(std::is_convertible_v<MsgId, LocalizedText>);
 
-}  // namespace raft::words_test
+}  // namespace raft::i18n_test

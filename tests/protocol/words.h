@@ -128,13 +128,13 @@ inline Message AcceptRound(Route route, AcceptParts parts) {
     return {route.from, route.to, route.term, reply};
 }
 
-struct RefusalParts {
+struct RejectionParts {
     Index prev_index = 0;
     Term conflict_term = 0;
     Index conflict_index = 0;
 };
 
-inline Message Refuse(Route route, RefusalParts parts) {
+inline Message Refuse(Route route, RejectionParts parts) {
     AppendEntriesReply reply;
     reply.prev_index = parts.prev_index;
     reply.conflict_term = parts.conflict_term;
@@ -144,7 +144,7 @@ inline Message Refuse(Route route, RefusalParts parts) {
 }
 
 // Like `Refuse`, for the given heartbeat round.
-inline Message RefuseRound(Route route, RefusalParts parts, std::uint64_t round) {
+inline Message RefuseRound(Route route, RejectionParts parts, std::uint64_t round) {
     Message message = Refuse(route, parts);
     std::get<AppendEntriesReply>(message.body).round = round;
     return message;

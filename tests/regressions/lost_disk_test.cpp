@@ -12,7 +12,7 @@ namespace raft::sim::lost_disk_test {
 namespace {
 
 std::size_t TimesLost(const Cluster& cluster) {
-    const auto judged = AllNoted<ProgressJudged>(cluster);
+    const auto judged = AllNodeEvents<ProgressJudged>(cluster);
     return static_cast<std::size_t>(std::count_if(
         judged.begin(), judged.end(),
         [](const ProgressJudged& one) { return one.reason == ProgressReason::kLost; }));

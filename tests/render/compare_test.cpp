@@ -137,11 +137,11 @@ TEST_CASE("compare: stays inside the window, with 51 servers too, which scroll")
             screen.MoveTo(dialog.center());
             screen.Frame();
             screen.Frame();
-            const std::uint64_t top = screen.PictureHash();
+            const std::uint64_t top = screen.FrameHash();
             ImGui::GetIO().AddMouseWheelEvent(0, -3);
             screen.Frame();
             screen.Frame();
-            CHECK((screen.PictureHash() != top) == (servers == "51"));
+            CHECK((screen.FrameHash() != top) == (servers == "51"));
         }
     }
 }

@@ -115,7 +115,7 @@ std::span<const Eye> Eyes() {
     return kEyes;
 }
 
-const Eye& UsualEye() {
+const Eye& NormalVision() {
     return kEyes.front();
 }
 

@@ -26,9 +26,9 @@ struct Eye {
     std::array<double, 9> matrix{};  // Rows, on linear RGB.
 };
 [[nodiscard]] std::span<const Eye> Eyes();
-[[nodiscard]] const Eye& UsualEye();
+[[nodiscard]] const Eye& NormalVision();
 
 // Returns the CIEDE2000 distance: 2 is just noticeable side by side, 10 is obvious at a glance.
-[[nodiscard]] double Distance(Color a, Color b, const Eye& eye = UsualEye());
+[[nodiscard]] double Distance(Color a, Color b, const Eye& eye = NormalVision());
 
 }  // namespace render

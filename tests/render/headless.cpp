@@ -184,7 +184,7 @@ bool HeadlessScreen::SaysOnStage(std::string_view text) const {
 
 bool HeadlessScreen::SaysIn(const Rect& area, std::string_view text) {
     std::string said;
-    for (const app::WrittenWord& word : app::ReadPicture().words) {
+    for (const app::WrittenWord& word : app::ReadFrameText().words) {
         if (area.Contains(word.box.center())) said += word.text;
     }
     const auto without_blanks = [](std::string_view all) {
@@ -195,7 +195,7 @@ bool HeadlessScreen::SaysIn(const Rect& area, std::string_view text) {
     return without_blanks(said).find(without_blanks(text)) != std::string::npos;
 }
 
-std::uint64_t HeadlessScreen::PictureHash() const {
+std::uint64_t HeadlessScreen::FrameHash() const {
     std::uint64_t hash = 14695981039346656037ULL;
     for (const ImDrawList* list : ImGui::GetDrawData()->CmdLists) {
         for (const ImDrawVert& vertex : list->VtxBuffer) {

@@ -57,7 +57,7 @@ class HeadlessScreen {
     [[nodiscard]] bool Says(std::string_view text) const;
     [[nodiscard]] bool SaysOnStage(std::string_view text) const;
     // Returns a hash of all vertices of the last frame.
-    [[nodiscard]] std::uint64_t PictureHash() const;
+    [[nodiscard]] std::uint64_t FrameHash() const;
     [[nodiscard]] int Vertices() const;
 
   private:

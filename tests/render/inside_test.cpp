@@ -138,7 +138,7 @@ TEST_CASE("inside: no words lie on others, and the buttons are there, whatever i
             screen.ui.dock_view = ViewById("inside");
             screen.Frame();
             screen.Frame();
-            for (const std::string& pair : app::Overlapping(app::ReadPicture())) {
+            for (const std::string& pair : app::Overlapping(app::ReadFrameText())) {
                 FAIL_CHECK(size.x << " wide: " << pair);
             }
             CHECK(FindItem(screen, {{0, 0}, size}, {"###inside-action-0"}));

@@ -7,7 +7,7 @@
 
 #include "tests/render/find_item.h"
 
-namespace render::work_test {
+namespace render::job_dialog_test {
 
 namespace {
 
@@ -51,4 +51,4 @@ TEST_CASE("work: Escape ends it, and no key acts through its sheet") {
     CHECK(screen.Press(ImGuiKey_Escape) == Intents{CancelJob{}});
 }
 
-}  // namespace render::work_test
+}  // namespace render::job_dialog_test

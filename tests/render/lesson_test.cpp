@@ -183,7 +183,7 @@ TEST_CASE("lesson: however many texts there are, they end above the button") {
     lesson.app_state.narration.hints = {raft::LocalizedText("Who asks first?"),
                                         raft::LocalizedText("Z")};
     lesson.Show();
-    const auto words = app::ReadPicture().words;
+    const auto words = app::ReadFrameText().words;
     const auto find = [&](char letter) {
         const auto at = std::ranges::find_if(
             words, [&](const app::WrittenWord& word) { return word.text.front() == letter; });

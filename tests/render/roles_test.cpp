@@ -156,7 +156,7 @@ TEST_CASE("roles: no words lie on others, however small it gets") {
                 screen.Frame();
                 const ScreenLayout layout = screen.Layout();
                 const Rect& panel = on_stage == ViewById("roles") ? layout.stage : layout.dock;
-                app::PictureText picture = app::ReadPicture();
+                app::FrameText picture = app::ReadFrameText();
                 std::erase_if(picture.words, [&](const app::WrittenWord& word) {
                     return !panel.Contains(word.box.center());
                 });
@@ -189,13 +189,13 @@ TEST_CASE("roles: a token glides to its new state, and stands there at once with
         Show(screen, "cluster 3\nset clock manual\n");
         screen.Play("timeout S2\n");
         screen.Frame();
-        const std::uint64_t first = screen.PictureHash();
+        const std::uint64_t first = screen.FrameHash();
         screen.Frame();
-        CHECK((screen.PictureHash() == first) == still);
+        CHECK((screen.FrameHash() == first) == still);
         for (int i = 0; i < 60; ++i) screen.Frame();
-        const std::uint64_t there = screen.PictureHash();
+        const std::uint64_t there = screen.FrameHash();
         screen.Frame();
-        CHECK(screen.PictureHash() == there);
+        CHECK(screen.FrameHash() == there);
     }
 }
 

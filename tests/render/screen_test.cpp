@@ -127,12 +127,12 @@ TEST_CASE("screen: the story has its lines on the stage and in its own panel at 
 TEST_CASE("screen: two frames of one moment are the same picture") {
     for (const ThemeKind kind : {ThemeKind::kLight, ThemeKind::kDark}) {
         Busy screen(kind);
-        const std::uint64_t first = screen.PictureHash();
+        const std::uint64_t first = screen.FrameHash();
         screen.Frame();
-        CHECK(screen.PictureHash() == first);
+        CHECK(screen.FrameHash() == first);
         screen.Play("run 1ms\n");
         screen.Frame();
-        CHECK(screen.PictureHash() != first);
+        CHECK(screen.FrameHash() != first);
     }
 }
 

@@ -56,7 +56,7 @@ std::optional<std::int64_t> WentTo(const std::vector<Intent>& intents) {
 // What is written in the row of this name on the stage, from left to right.
 std::vector<std::string> RowOf(HeadlessScreen& screen, const std::string& name) {
     const Rect stage = screen.Layout().stage;
-    const auto words = app::ReadPicture().words;
+    const auto words = app::ReadFrameText().words;
     std::optional<float> y;
     std::vector<std::string> row;
     for (const app::WrittenWord& word : words) {

@@ -91,7 +91,7 @@ std::vector<Pair> TextPairs(const Theme& t) {
 }
 
 // The colours that mean neither a term nor a fault, each of which has a hue or a grey of its own.
-std::vector<Color> CalmColors(const Theme& t) {
+std::vector<Color> NonAlarmColors(const Theme& t) {
     return {t.ink,
             t.ink_soft,
             t.accent,
@@ -275,7 +275,7 @@ TEST_CASE("theme: red means a violation or a fault, nothing else") {
             CHECK_FALSE(IsRed(term.fill));
             CHECK_FALSE(IsRed(term.rim));
         }
-        for (const Color color : CalmColors(theme)) {
+        for (const Color color : NonAlarmColors(theme)) {
             CAPTURE(PolarOf(color).hue);
             CAPTURE(PolarOf(color).chroma);
             CHECK_FALSE(IsRed(color));

@@ -79,7 +79,7 @@ struct Bench {
     // Words of the panel.
     [[nodiscard]] bool Reads(const std::string& text) const {
         std::string all;
-        for (const app::WrittenWord& word : app::ReadPicture().words) {
+        for (const app::WrittenWord& word : app::ReadFrameText().words) {
             if (Panel().Contains(word.box.center())) all += word.text;
         }
         return all.find(text) != std::string::npos;
@@ -252,7 +252,7 @@ TEST_CASE("timeline: the names of 51 lanes stand apart") {
     Bench bench("cluster 51\nrun 100ms\n");
     float before = bench.Above();
     std::size_t names = 0;
-    for (const app::WrittenWord& word : app::ReadPicture().words) {
+    for (const app::WrittenWord& word : app::ReadFrameText().words) {
         if (word.text[0] != 'S' || word.box.max.x > 60) continue;
         if (!bench.Panel().Contains(word.box.center()) || word.box.min.y < bench.Above()) continue;
         CHECK(word.box.min.y >= before);

@@ -36,7 +36,7 @@ struct Classroom {
 
 bool Reads(std::string words) {
     std::string all;
-    for (const WrittenWord& word : ReadPicture().words) all += word.text;
+    for (const WrittenWord& word : ReadFrameText().words) all += word.text;
     std::erase(all, ' ');
     std::erase(words, ' ');
     return all.find(words) != all.npos;
@@ -80,7 +80,7 @@ TEST_CASE("classroom: a demonstration's text is as large as a lesson's") {
         room.session.Open(OpenScriptText("a.raft", head + "cluster 3\nsay \"Zoe waits.\"\n"));
         room.Press(theme);
         float tallest = 0;
-        for (const WrittenWord& word : ReadPicture().words) {
+        for (const WrittenWord& word : ReadFrameText().words) {
             if (word.text.starts_with('Z')) tallest = std::max(tallest, word.box.height());
         }
         REQUIRE(tallest > 0);

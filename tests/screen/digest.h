@@ -23,7 +23,7 @@ class Digest {
 
 // Hashes the vertex positions and colors of the last frame. Texture coordinates are excluded,
 // because glyphs move within the font atlas.
-inline std::uint64_t DigestOfPicture() {
+inline std::uint64_t DigestOfFrame() {
     Digest digest;
     for (const ImDrawList* list : ImGui::GetDrawData()->CmdLists) {
         for (const ImDrawVert& vertex : list->VtxBuffer) {

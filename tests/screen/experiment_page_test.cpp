@@ -42,7 +42,7 @@ struct Visitor {
     static render::Vec2 PlaceOf(const std::string& text) {
         std::string all;
         std::vector<render::Vec2> places;
-        for (const WrittenWord& word : ReadPicture().words) {
+        for (const WrittenWord& word : ReadFrameText().words) {
             all += word.text;
             std::erase(all, ' ');
             places.resize(all.size(), word.box.center());
@@ -126,7 +126,7 @@ TEST_CASE("experiment page: no word lies on another, on a phone either") {
              {"figure-16 runs 5", "advice servers 3 runs 1", "failover servers 2 runs 1",
               "messages servers 1,3 down 0 vs load 0/s runs 2 medians"}) {
             visitor.Open(line);
-            CHECK_MESSAGE(Overlapping(ReadPicture()).empty(), line);
+            CHECK_MESSAGE(Overlapping(ReadFrameText()).empty(), line);
         }
     }
 }

@@ -57,7 +57,7 @@ int Find(const std::string& file, PixelSize size, const std::string& panel, cons
     const render::Rect area = PanelOf(panel, size, session.cluster().servers().size());
     bool found = false;
     render::Vec2 at;
-    const PictureText picture = ReadPicture();
+    const FrameText picture = ReadFrameText();
     // A menu is the window that lies over all others.
     const std::size_t top = picture.words.empty() ? 0 : picture.words.back().window;
     for (const WrittenWord& written : picture.words) {

@@ -59,7 +59,7 @@ void DrawAll(OffscreenRenderer& screen, const Look& look) {
     for (const Page& page : Gallery()) {
         const std::string name = page.name + "-" + NameOf(look);
         Draw(screen, page, look);
-        const PictureText picture = ReadPicture();
+        const FrameText picture = ReadFrameText();
         CHECK(picture.words.size() > 3);
         for (const std::string& word : CutOff(picture)) FAIL_CHECK(name << ": " << word);
         for (const std::string& pair : Overlapping(picture)) FAIL_CHECK(name << ": " << pair);
@@ -125,7 +125,7 @@ TEST_CASE("gallery: every text of every lesson can be read, from the back row, t
                  ++page) {
                 session.GoToPage(page);
                 for (int i = 0; i < 3; ++i) screen.value()->Frame(session, ui);
-                const PictureText picture = ReadPicture();
+                const FrameText picture = ReadFrameText();
                 CHECK(picture.words.size() > 3);
                 const std::string where =
                     lesson.id + " page " + std::to_string(page) + " " + NameOf(look);
@@ -160,7 +160,7 @@ TEST_CASE("gallery: every scenario can be drawn in every view, wherever the poin
                         static_cast<float>(kSize.height * (picture % 7 + 1)) / 8);
                     screen.value()->Frame(session, ui);
                 }
-                CHECK(ReadPicture().words.size() > 3);
+                CHECK(ReadFrameText().words.size() > 3);
             }
         }
     }

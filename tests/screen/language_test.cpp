@@ -109,7 +109,7 @@ std::string Written(OffscreenRenderer& screen, Session& session, UiState ui) {
     for (int view = 0; view < static_cast<int>(render::ViewById("story")); ++view) {
         ui.stage_view = static_cast<ViewKind>(view);
         for (int i = 0; i < 3; ++i) screen.Frame(session, ui);
-        for (const WrittenWord& word : ReadPicture().words) {
+        for (const WrittenWord& word : ReadFrameText().words) {
             if (word.box.min.y > kTopBar) all += word.text + "\n";
         }
     }

@@ -47,7 +47,7 @@ struct Student {
     }
     static bool Sees(std::string words) {
         std::string all;
-        for (const WrittenWord& word : ReadPicture().words) all += word.text;
+        for (const WrittenWord& word : ReadFrameText().words) all += word.text;
         std::erase(all, ' ');
         std::erase(words, ' ');
         return all.find(words) != std::string::npos;
@@ -56,7 +56,7 @@ struct Student {
     static render::Vec2 PlaceOf(const std::string& text) {
         std::string all;
         std::vector<render::Vec2> places;
-        for (const WrittenWord& word : ReadPicture().words) {
+        for (const WrittenWord& word : ReadFrameText().words) {
             if (text.size() == 1 && word.text == text) return word.box.center();
             all += word.text;
             std::erase(all, ' ');
@@ -154,7 +154,7 @@ TEST_CASE("learning: each puzzle can be read on a phone, answered wrongly, and s
     for (const raft::sim::RuleCard& card : raft::sim::RuleCards()) {
         CAPTURE(std::string(card.id));
         Student student(std::string(raft::sim::kRulePuzzlePrefix).append(card.id), {390, 844});
-        CHECK(CutOff(ReadPicture()).empty());
+        CHECK(CutOff(ReadFrameText()).empty());
         student.hand.Type("12");
         student.hand.Press(ImGuiKey_Backspace);
         student.Wait(0);
@@ -171,7 +171,7 @@ TEST_CASE("learning: on a phone, what a text speaks of is on the screen") {
     {
         Student student("lesson-17-an-honest-old-answer", {390, 844});
         student.ReadUpTo("S1 was honest");
-        CHECK(CutOff(ReadPicture()).empty());
+        CHECK(CutOff(ReadFrameText()).empty());
     }
     Student student("lesson-09-a-guess-and-a-fact", {390, 844});
     student.ReadUpTo("Another S2");

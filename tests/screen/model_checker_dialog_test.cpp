@@ -6,11 +6,11 @@
 #include <vector>
 
 #include "raft/sim/script/lesson_commands.h"
-#include "raft/verify/model_check/inquiry.h"
+#include "raft/verify/model_check/model_check_job.h"
 #include "tests/screen/hand.h"
 #include "tests/screen/picture_text.h"
 
-namespace app::search_sheet_test {
+namespace app::model_checker_dialog_test {
 
 namespace {
 
@@ -31,7 +31,7 @@ struct Asker {
         Settle();
         std::string all;
         std::vector<render::Vec2> places;
-        for (const WrittenWord& word : ReadPicture().words) {
+        for (const WrittenWord& word : ReadFrameText().words) {
             all += word.text;
             std::erase(all, ' ');
             places.resize(all.size(), word.box.center());
@@ -93,12 +93,12 @@ TEST_CASE("search sheet: every link of a scenario asks what can be searched wher
             if (const auto link = session.narration().link)
                 line = link->As<raft::sim::LessonLink>()->line;
         }
-        const raft::sim::Inquiry inquiry(
+        const raft::sim::ModelCheckJob inquiry(
             QueryOfText(line.substr(line.find(' ')), session.cluster()));
-        CHECK(inquiry.answer() == raft::sim::Inquiry::Answer::kSearching);
+        CHECK(inquiry.answer() == raft::sim::ModelCheckJob::Answer::kSearching);
         links += 1;
     }
     CHECK(links >= 36);
 }
 
-}  // namespace app::search_sheet_test
+}  // namespace app::model_checker_dialog_test

@@ -494,7 +494,7 @@ std::string Try(bool reads, const Inputs& inputs, Report& report) {
         Trial trial(report, reads);
         for (const Input& input : inputs) {
             trial.Do(input);
-            const std::uint64_t picture = DigestOfPicture();
+            const std::uint64_t picture = DigestOfFrame();
             report.seen.Add(&picture, sizeof picture);
             report.input += 1;
         }

@@ -57,7 +57,7 @@ bool IsChinese(unsigned code) {
 // Reads one draw list, command by command.
 class TokenReader {
   public:
-    TokenReader(const ImDrawList& list, const Glyphs& glyphs, std::size_t window, PictureText& out)
+    TokenReader(const ImDrawList& list, const Glyphs& glyphs, std::size_t window, FrameText& out)
         : list_(list), glyphs_(glyphs), window_(window), out_(out) {}
 
     void Read() {
@@ -134,7 +134,7 @@ class TokenReader {
     const ImDrawList& list_;
     const Glyphs& glyphs_;
     std::size_t window_;
-    PictureText& out_;
+    FrameText& out_;
     Rect clip_{};
     WrittenWord word_{};
 };
@@ -149,7 +149,7 @@ bool Empty(const Rect& rect) {
     return rect.width() < 0.5F || rect.height() < 0.5F;
 }
 
-bool Hidden(const PictureText& picture, const WrittenWord& word) {
+bool Hidden(const FrameText& picture, const WrittenWord& word) {
     const Rect seen = Seen(word);
     if (Empty(seen)) return true;
     return std::any_of(picture.covers.begin(), picture.covers.end(), [&](const Cover& cover) {
@@ -248,8 +248,8 @@ std::string ScreenAsText() {
     return writer.Finish();
 }
 
-PictureText ReadPicture() {
-    PictureText picture;
+FrameText ReadFrameText() {
+    FrameText picture;
     const Glyphs glyphs = GlyphsOfAtlas();
     const ImDrawData* data = ImGui::GetDrawData();
     for (int i = 0; i < data->CmdListsCount; ++i) {
@@ -258,7 +258,7 @@ PictureText ReadPicture() {
     return picture;
 }
 
-std::vector<std::string> CutOff(const PictureText& picture) {
+std::vector<std::string> CutOff(const FrameText& picture) {
     std::vector<std::string> found;
     for (const WrittenWord& word : picture.words) {
         const bool aside =
@@ -268,7 +268,7 @@ std::vector<std::string> CutOff(const PictureText& picture) {
     return found;
 }
 
-std::vector<std::string> Overlapping(const PictureText& picture) {
+std::vector<std::string> Overlapping(const FrameText& picture) {
     std::vector<std::string> found;
     std::vector<const WrittenWord*> words;
     for (const WrittenWord& word : picture.words) {

@@ -27,14 +27,14 @@ struct Cover {
     std::size_t order = 0;
 };
 
-struct PictureText {
+struct FrameText {
     std::vector<WrittenWord> words{};
     std::vector<Cover> covers{};
     std::size_t quads = 0;  // How many have been read.
 };
 
 // Reads the frame that `ImGui::Render` has just finished.
-[[nodiscard]] PictureText ReadPicture();
+[[nodiscard]] FrameText ReadFrameText();
 
 // The same frame as text for a golden file, in drawing order. Each line has the bounding box in
 // pixels (left top right bottom) and the color, of a line of text or of consecutive shapes that
@@ -42,8 +42,8 @@ struct PictureText {
 [[nodiscard]] std::string ScreenAsText();
 
 // Returns the visible words that a clip rectangle cuts off sideways or at mid-height.
-[[nodiscard]] std::vector<std::string> CutOff(const PictureText& picture);
+[[nodiscard]] std::vector<std::string> CutOff(const FrameText& picture);
 // Returns the pairs of visible words that overlap within one window.
-[[nodiscard]] std::vector<std::string> Overlapping(const PictureText& picture);
+[[nodiscard]] std::vector<std::string> Overlapping(const FrameText& picture);
 
 }  // namespace app

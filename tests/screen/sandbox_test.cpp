@@ -5,7 +5,7 @@
 #include "app/session/scenarios.h"
 #include "tests/screen/hand.h"
 
-namespace app::laboratory_test {
+namespace app::sandbox_test {
 
 TEST_CASE("laboratory: behind a lesson stand the ring and the logs, whatever was open before") {
     Session session{LoadScript("first-election").value()};
@@ -23,4 +23,4 @@ TEST_CASE("laboratory: behind a lesson stand the ring and the logs, whatever was
     CHECK(ui.dock_view == render::ViewById("terms"));
 }
 
-}  // namespace app::laboratory_test
+}  // namespace app::sandbox_test

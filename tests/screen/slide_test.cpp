@@ -28,7 +28,7 @@ std::vector<WrittenWord> WordsOf(Session& session, std::vector<const char*> call
         ImGui::Render();
         NoScreen::TakeTextures();
     }
-    return ReadPicture().words;
+    return ReadFrameText().words;
 }
 
 std::string TextOf(const std::vector<WrittenWord>& words) {

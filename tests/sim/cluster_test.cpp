@@ -227,7 +227,7 @@ TEST_CASE("time: run, step and at move it exactly, and refuse when nothing is le
     Do(cluster, {"step"});
     CHECK(cluster.now() == due);
     Do(cluster, {"step role", "step message", "step commit"});
-    CHECK(AllNoted<CommitAdvanced>(cluster).size() == 1);
+    CHECK(AllNodeEvents<CommitAdvanced>(cluster).size() == 1);
     Do(cluster, {"step 10", "at 5s crash S1", "run 10s"});
     CHECK_FALSE(cluster.server(kS1).up());
     CHECK(All<LifecycleEvent>(cluster).size() == 1);

@@ -7,7 +7,7 @@
 #include "raft/sim/script/expect_commands.h"
 #include "tests/sim/helpers.h"
 
-namespace raft::sim::check_test {
+namespace raft::sim::conditions_test {
 
 namespace {
 
@@ -119,9 +119,9 @@ TEST_CASE("run until: one that does not come true leaves the cluster as it was")
     CHECK(Trace(cluster) == before);
     Cluster led({.voters = 3, .learners = 0, .spare = 0});
     Do(led, {"run until leader", "run 200ms"});
-    const std::string calm = Trace(led);
+    const std::string trace_before = Trace(led);
     CHECK(RefusalOf(led, "step term").find("did not happen") != std::string::npos);
-    CHECK(Trace(led) == calm);
+    CHECK(Trace(led) == trace_before);
     Cluster still = ByHand(3);
     CHECK(RefusalOf(still, "run until leader") ==
           "\"leader\" did not come true and nothing is left to happen: no server leads");
@@ -144,4 +144,4 @@ TEST_CASE("violation: is noted with what led to it, and can be waited for") {
           std::string::npos);
 }
 
-}  // namespace raft::sim::check_test
+}  // namespace raft::sim::conditions_test

@@ -202,7 +202,7 @@ TEST_CASE("edit: the event says what is on the disk now") {
           "2).");
     CHECK(Describe(edit, kChinese).text ==
           "S3 的磁盘被手工修改：任期 4，给 S1 的投票；日志结束于（任期 2，索引 2）。");
-    for (const RoleChanged& role : AllNoted<RoleChanged>(cluster)) CHECK(role.term == 4);
+    for (const RoleChanged& role : AllNodeEvents<RoleChanged>(cluster)) CHECK(role.term == 4);
 }
 
 TEST_CASE("edit: entries that others hold otherwise are told at once, as what the edit did") {
@@ -274,7 +274,7 @@ void SetUpAnyhow(Cluster& cluster, Draw& draw) {
 TEST_CASE("edit: whatever is edited whenever, the program runs on") {
     std::size_t edits = 0;
     std::size_t clashes = 0;
-    const std::uint64_t seeds = AskedSeeds().value_or(3'000);
+    const std::uint64_t seeds = SeedsFromEnvironment().value_or(3'000);
     for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
         CAPTURE(seed);
         Draw draw(seed);

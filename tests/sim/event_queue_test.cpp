@@ -9,7 +9,7 @@
 #include "raft/base/random.h"
 #include "raft/sim/cluster/time.h"
 
-namespace raft::sim::agenda_test {
+namespace raft::sim::event_queue_test {
 
 TEST_CASE("agenda: by moment, then in order of being added, while it swells and drains") {
     EventQueue event_queue;
@@ -30,4 +30,4 @@ TEST_CASE("agenda: by moment, then in order of being added, while it swells and 
     }
 }
 
-}  // namespace raft::sim::agenda_test
+}  // namespace raft::sim::event_queue_test

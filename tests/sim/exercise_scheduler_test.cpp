@@ -13,7 +13,7 @@
 
 #include "raft/sim/script/script.h"
 
-namespace raft::sim::student_test {
+namespace raft::sim::exercise_scheduler_test {
 
 namespace {
 
@@ -86,4 +86,4 @@ TEST_CASE("student: saved answers are bounded, and invalid ones are tolerated") 
     CHECK(answers.size() == 100);
 }
 
-}  // namespace raft::sim::student_test
+}  // namespace raft::sim::exercise_scheduler_test

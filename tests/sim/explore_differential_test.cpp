@@ -12,14 +12,14 @@
 #include <vector>
 
 #include "raft/sim/cluster/print.h"
-#include "raft/verify/model_check/inquiry.h"
+#include "raft/verify/model_check/model_check_job.h"
 #include "tests/seeds.h"
 
 namespace raft::sim::explore_differential_test {
 
 namespace {
 
-using Answer = Inquiry::Answer;
+using Answer = ModelCheckJob::Answer;
 using ParseContext = std::set<std::string>;
 
 // Lines of a script; "S?" is a random server, and " / " separates lines that belong together.
@@ -118,7 +118,7 @@ struct Run {
             lines[at + 1] = static_cast<char>('1' + Below(std::ssize(cluster.servers())));
         for (lines += " / "; !lines.empty(); lines.erase(0, lines.find(" / ") + 3)) {
             const std::string line = lines.substr(0, lines.find(" / "));
-            if (!DoLines(cluster, {line})) script += line + "\n";
+            if (!ExecuteLines(cluster, {line})) script += line + "\n";
         }
     }
     void DoOneOf(const ScriptLines& choices) {
@@ -246,7 +246,7 @@ Bounds BoundsOf(const Cluster& start, const Cluster& later) {
         }
         used.steps += step ? 1 : 0;
     }
-    used.waits = LooksAtClocks(start.options().node) ? 1 : 0;
+    used.waits = DependsOnClocks(start.options().node) ? 1 : 0;
     return used;
 }
 
@@ -277,30 +277,31 @@ struct Tally {
 // False if the search did not find the goal, which holds in `later`.
 bool Compare(const Cluster& start, const Cluster& later, const std::string& goal, Tally& tally) {
     const Bounds bounds = BoundsOf(start, later);
-    const Sought sought = std::get<Sought>(ReadSought(goal, start));
+    const SearchTarget sought = std::get<SearchTarget>(ParseSearchTarget(goal, start));
     if (sought.HoldsIn(start)) return true;
-    Inquiry inquiry({.cluster = start, .sought = goal, .bounds = bounds});
-    while (inquiry.Work(8) == Answer::kSearching) continue;
-    INFO(goal, "\n", BoundsText(bounds, Language::kEnglish), "\n", inquiry.Headline().english());
+    ModelCheckJob check_job({.cluster = start, .sought = goal, .bounds = bounds});
+    while (check_job.Work(8) == Answer::kSearching) continue;
+    INFO(goal, "\n", BoundsText(bounds, Language::kEnglish), "\n", check_job.Headline().english());
     const ParseContext kinds = KindsOf(start);
-    if (inquiry.answer() == Answer::kRefused) {
+    if (check_job.answer() == Answer::kRefused) {
         CHECK((kinds.contains("armed crash") || start.network().size() > 40));
         tally.refused += 1;
         return false;
     }
-    if (inquiry.answer() == Answer::kYes) {
+    if (check_job.answer() == Answer::kYes) {
         Cluster replay = start;
-        CHECK_FALSE(DoLines(replay, inquiry.found().value().before));
-        for (const auto& step : inquiry.found()->steps) CHECK_FALSE(DoLines(replay, step.lines));
+        CHECK_FALSE(ExecuteLines(replay, check_job.found().value().before));
+        for (const auto& step : check_job.found()->steps)
+            CHECK_FALSE(ExecuteLines(replay, step.lines));
         CHECK(sought.HoldsIn(replay));
-        CHECK_FALSE(DoLines(replay, inquiry.found()->after));
+        CHECK_FALSE(ExecuteLines(replay, check_job.found()->after));
         tally.found += 1;
         for (const std::string& kind : kinds) tally.found_with[kind] += 1;
         return true;
     }
-    CHECK(inquiry.answer() == Answer::kUndecided);
+    CHECK(check_job.answer() == Answer::kUndecided);
     bool excused = false;
-    for (const Omission& omission : inquiry.omissions()) {
+    for (const Omission& omission : check_job.omissions()) {
         if (!ExcusesOf(start, later).contains(omission.name)) continue;
         excused = true;
         tally.omitted_for[omission.name] += 1;

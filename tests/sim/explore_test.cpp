@@ -12,26 +12,26 @@
 #include <vector>
 
 #include "raft/sim/script/script.h"
-#include "raft/verify/model_check/inquiry.h"
-#include "raft/verify/model_check/loss_marks.h"
+#include "raft/verify/model_check/model_check_job.h"
+#include "raft/verify/model_check/risk_marks.h"
 #include "tests/seeds.h"
 
 namespace raft::sim::explore_test {
 
 namespace {
 
-using Answer = Inquiry::Answer;
+using Answer = ModelCheckJob::Answer;
 constexpr Reductions kNoReductions{false, false, false};
 
 Cluster After(const ScriptLines& lines) {
     Cluster cluster;
-    const Outcome refused = DoLines(cluster, lines);
+    const Outcome refused = ExecuteLines(cluster, lines);
     REQUIRE_MESSAGE(!refused, refused->error.english());
     return cluster;
 }
 
 Cluster Held(const ScriptLines& lines, const Bounds& bounds) {
-    return std::get<InHand>(TakeInHand(After(lines), bounds)).cluster;
+    return std::get<PreparedCluster>(PrepareForSearch(After(lines), bounds)).cluster;
 }
 
 Explorer Explored(const Cluster& start, const Bounds& bounds, Reductions reductions = {}) {
@@ -40,10 +40,10 @@ Explorer Explored(const Cluster& start, const Bounds& bounds, Reductions reducti
     return explorer;
 }
 
-Inquiry Asked(const Query& query) {
-    Inquiry inquiry(query);
-    while (inquiry.Work(8) == Answer::kSearching) continue;
-    return inquiry;
+ModelCheckJob Asked(const ModelCheckQuery& query) {
+    ModelCheckJob check_job(query);
+    while (check_job.Work(8) == Answer::kSearching) continue;
+    return check_job;
 }
 
 // As in tests/bench/Grouped.tla, with S1, S2 and S3 called by these letters.
@@ -66,7 +66,7 @@ using Looks = std::map<std::string, std::size_t>;
 Looks LooksOf(const Cluster& start, const Explorer& explorer) {
     Looks looks;
     for (std::uint32_t state = 0; state < explorer.states(); ++state) {
-        const auto run = Enact(start, explorer.space(), explorer.WayTo(state), false);
+        const auto run = ReplayMoves(start, explorer.space(), explorer.TraceTo(state), false);
         REQUIRE(run);
         std::string names = "abc";
         do {
@@ -86,7 +86,7 @@ void BruteForce(const Cluster& cluster, const Bounds& left, std::size_t steps, L
         if (spent != nullptr && (rest.*spent)-- == 0) return;
         Cluster next = cluster;
         next.SetRecording(false);
-        if (!DoLines(next, lines) && next.highest_term() <= left.terms)
+        if (!ExecuteLines(next, lines) && next.highest_term() <= left.terms)
             BruteForce(next, rest, steps + 1, looks);
     };
     for (const InFlightMessage* flight : cluster.network().InFlight())
@@ -178,10 +178,10 @@ TEST_CASE("explore: with every kind of move, pruning loses no state, and the clu
         const Cluster start = Held(lines, bounds);
         const Explorer explorer = Explored(start, bounds);
         CHECK(explorer.status() == Explorer::Status::kNone);
-        CHECK(explorer.states() == Explored(start, bounds, {.one_order = false}).states());
+        CHECK(explorer.states() == Explored(start, bounds, {.prune_commuting = false}).states());
         for (std::uint32_t state = 0; state < explorer.states();
              state += explorer.states() / 200 + 1) {
-            REQUIRE(Enact(start, explorer.space(), explorer.WayTo(state), false));
+            REQUIRE(ReplayMoves(start, explorer.space(), explorer.TraceTo(state), false));
         }
     }
 }
@@ -195,23 +195,24 @@ TEST_CASE("explore: each rule of safety has a shortest run, which needs its ever
         // G12 alone takes as long as all others: RAFTARIUM_SEEDS=2000 has it, too.
         if (row.second > std::max<std::uint64_t>(9, Scaled(20))) continue;
         CAPTURE(row.first);
-        const Query query = QueryOfText("break " + row.first, Cluster());
-        const InHand hand = std::get<InHand>(TakeInHand(After(query.set_up), query.bounds));
+        const ModelCheckQuery query = QueryOfText("break " + row.first, Cluster());
+        const PreparedCluster hand =
+            std::get<PreparedCluster>(PrepareForSearch(After(query.set_up), query.bounds));
         const Explorer explorer = Explored(hand.cluster, query.bounds);
         REQUIRE(explorer.status() == Explorer::Status::kFound);
         const Witness run = WitnessOf(hand.cluster, explorer, {}).value();
         CHECK(run.moves.size() == row.second);
 
-        const auto harms = [&](const Cluster& start, const std::vector<Move>& moves) {
-            const auto other = Enact(start, explorer.space(), moves, false);
+        const auto violated = [&](const Cluster& start, const std::vector<Move>& moves) {
+            const auto other = ReplayMoves(start, explorer.space(), moves, false);
             return other && !other->end.violations().empty();
         };
-        CHECK(harms(hand.cluster, run.moves));
-        CHECK_FALSE(harms(Mended(hand.cluster), run.moves));
+        CHECK(violated(hand.cluster, run.moves));
+        CHECK_FALSE(violated(WithoutBugs(hand.cluster), run.moves));
         for (std::ptrdiff_t i = 0; i < std::ssize(run.moves); ++i) {
             std::vector<Move> fewer = run.moves;
             fewer.erase(fewer.begin() + i);
-            CHECK_FALSE(harms(hand.cluster, fewer));
+            CHECK_FALSE(violated(hand.cluster, fewer));
         }
         const Counterexample told = CounterexampleOf(hand, run);
         CHECK(std::ranges::count_if(told.steps, &Counterexample::Step::parts) ==
@@ -219,13 +220,13 @@ TEST_CASE("explore: each rule of safety has a shortest run, which needs its ever
         const auto marked = std::ranges::find_if(told.steps, &Counterexample::Step::parts);
         CHECK(marked->wrong.english().find("timer") == std::string::npos);
         Cluster again = After(query.set_up);
-        CHECK_FALSE(DoLines(again, told.Lines(false)));
+        CHECK_FALSE(ExecuteLines(again, told.Lines(false)));
         CHECK(again.violations().size() == told.outcome.size());
     }
 }
 
 TEST_CASE("explore: what is found does not depend on the size of the pieces") {
-    const Query query = QueryOfText("break G5", Cluster());
+    const ModelCheckQuery query = QueryOfText("break G5", Cluster());
     const Cluster start = Held(query.set_up, query.bounds);
     const auto found = [&](std::size_t blocks, const ForEachTask& for_each) {
         Explorer explorer(start, query.bounds, {}, 1U << 30U);
@@ -264,10 +265,10 @@ TEST_CASE("explore: a lease of the right length survives the clocks that break o
     for (const bool broken : {false, true}) {
         const Cluster led = After({"cluster 3", "set checkquorum on", broken ? "break G11" : "",
                                    "set clock manual", "timeout S1", "deliver all"});
-        const Inquiry inquiry =
+        const ModelCheckJob check_job =
             Asked({.cluster = led,
                    .bounds = {.terms = 1, .commands = 1, .reads = 1, .waits = 1, .in_flight = 1}});
-        CHECK(inquiry.answer() == (broken ? Answer::kYes : Answer::kNo));
+        CHECK(check_job.answer() == (broken ? Answer::kYes : Answer::kNo));
     }
 }
 
@@ -283,13 +284,13 @@ TEST_CASE("can this happen: from the middle of a run, with a cut, a pause and a 
         {"pigs fly", Answer::kRefused}};
     for (const auto& row : answers) {
         CAPTURE(row.first);
-        const Inquiry inquiry =
+        const ModelCheckJob check_job =
             Asked({.cluster = here, .sought = row.first, .bounds = {.terms = 1}});
-        REQUIRE(inquiry.answer() == row.second);
+        REQUIRE(check_job.answer() == row.second);
         if (row.second != Answer::kYes) continue;
         Cluster later = here;
-        CHECK_FALSE(DoLines(later, inquiry.found()->Lines(false)));
-        CHECK(std::get<Sought>(ReadSought(row.first, here)).HoldsIn(later));
+        CHECK_FALSE(ExecuteLines(later, check_job.found()->Lines(false)));
+        CHECK(std::get<SearchTarget>(ParseSearchTarget(row.first, here)).HoldsIn(later));
         CHECK(later.options() == here.options());
     }
     CHECK(Asked(QueryOfText("", After({"cluster 8"}))).answer() == Answer::kRefused);
@@ -326,13 +327,14 @@ TEST_CASE(
     for (const Case& one : cases) {
         CAPTURE(one.goal);
         Cluster here = After({"cluster 3", "timeout S1", "run 100ms"});
-        REQUIRE_FALSE(DoLines(here, one.lines));
-        const Inquiry inquiry = Asked({.cluster = here, .sought = one.goal, .bounds = one.bounds});
-        CHECK_MESSAGE(inquiry.answer() == one.answer, inquiry.Headline().english());
-        if (!inquiry.found()) continue;
+        REQUIRE_FALSE(ExecuteLines(here, one.lines));
+        const ModelCheckJob check_job =
+            Asked({.cluster = here, .sought = one.goal, .bounds = one.bounds});
+        CHECK_MESSAGE(check_job.answer() == one.answer, check_job.Headline().english());
+        if (!check_job.found()) continue;
         Cluster later = here;
-        CHECK_FALSE(DoLines(later, inquiry.found()->Lines(false)));
-        CHECK(std::get<Sought>(ReadSought(one.goal, here)).HoldsIn(later));
+        CHECK_FALSE(ExecuteLines(later, check_job.found()->Lines(false)));
+        CHECK(std::get<SearchTarget>(ParseSearchTarget(one.goal, here)).HoldsIn(later));
         CHECK(later.options() == here.options());
         later.RunUntil(later.now() + 5 * kSecond);
         const bool crashed = !later.servers().front().up();
@@ -356,18 +358,18 @@ TEST_CASE("explore: what the search does not model is named, and the answer is t
         {"timers", {"transfer S2"}}};
     const auto ask = [](const ScriptLines& lines) {
         Cluster here = After({"cluster 2", "timeout S1", "run 100ms"});
-        REQUIRE_FALSE(DoLines(here, lines));
+        REQUIRE_FALSE(ExecuteLines(here, lines));
         const std::uint32_t steps = lines.front() == "set sessions 1" ? 9 : 2;
         return Asked({.cluster = here, .sought = "term 9", .bounds = {.terms = 0, .steps = steps}});
     };
     for (const auto& row : cases) {
         CAPTURE(row.first);
-        const Inquiry inquiry = ask(row.second);
-        CHECK(inquiry.answer() == Answer::kUndecided);
-        REQUIRE_FALSE(inquiry.omissions().empty());
-        const Omission& first = inquiry.omissions().front();
+        const ModelCheckJob check_job = ask(row.second);
+        CHECK(check_job.answer() == Answer::kUndecided);
+        REQUIRE_FALSE(check_job.omissions().empty());
+        const Omission& first = check_job.omissions().front();
         CHECK(first.name == row.first);
-        CHECK(inquiry.Headline().english().find(first.text.english()) != std::string::npos);
+        CHECK(check_job.Headline().english().find(first.text.english()) != std::string::npos);
     }
     // These cannot matter within the bounds.
     for (const std::string line :
@@ -404,18 +406,18 @@ TEST_CASE("when was it lost: a search moves both marks to before what chance has
         After({"cluster 3", "isolate S3", "timeout S1", "run 50ms", "put y 1", "run 100ms"});
     std::map<Micros, RiskSample> moments;
     for (const char* line : {"crash S1", "wipe S2", "drop all", "wipe S1", "heal"}) {
-        REQUIRE_FALSE(DoLines(cluster, {"drop all", line}));
+        REQUIRE_FALSE(ExecuteLines(cluster, {"drop all", line}));
         moments.emplace(std::ssize(moments), RiskSample{cluster});
     }
     moments.at(4).failures = 1;
-    LossMarks marks;
+    RiskMarks marks;
     while (!marks.Work(moments)) continue;
     CHECK(marks.can_be_lost() == 1);
     CHECK(marks.cannot_be_saved() == 3);
 
     // The search knows nothing of a scheduled command, so it cannot rule out progress.
-    for (auto& [at, moment] : moments) REQUIRE_FALSE(DoLines(moment.cluster, {"at 9s heal"}));
-    LossMarks unsure;
+    for (auto& [at, moment] : moments) REQUIRE_FALSE(ExecuteLines(moment.cluster, {"at 9s heal"}));
+    RiskMarks unsure;
     while (!unsure.Work(moments)) continue;
     CHECK(unsure.cannot_be_saved() == std::nullopt);
 }

@@ -69,7 +69,7 @@ std::vector<Body> All(const Cluster& cluster) {
 
 // Returns all events of type `Noted` that a `Node` emitted, in order.
 template <class Noted>
-std::vector<Noted> AllNoted(const Cluster& cluster) {
+std::vector<Noted> AllNodeEvents(const Cluster& cluster) {
     std::vector<Noted> found;
     for (const raft::Event& event : All<raft::Event>(cluster)) {
         if (const auto* noted = std::get_if<Noted>(&event)) found.push_back(*noted);

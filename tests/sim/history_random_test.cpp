@@ -289,7 +289,7 @@ void CheckSession(std::uint64_t seed) {
 
 TEST_CASE(
     "random sessions: what is written down rebuilds every branch, and going changes nothing") {
-    for (std::uint64_t seed = 1; seed <= AskedSeeds().value_or(1'000); ++seed) {
+    for (std::uint64_t seed = 1; seed <= SeedsFromEnvironment().value_or(1'000); ++seed) {
         CheckSession(seed);
     }
 }

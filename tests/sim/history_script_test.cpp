@@ -6,7 +6,7 @@
 #include "raft/sim/cluster/time.h"
 #include "tests/sim/history_helpers.h"
 
-namespace raft::sim::journal_test {
+namespace raft::sim::history_script_test {
 
 namespace {
 
@@ -195,4 +195,4 @@ TEST_CASE("journal: branches of branches, names, visits, and a pruned one") {
     CheckRebuilds(history);
 }
 
-}  // namespace raft::sim::journal_test
+}  // namespace raft::sim::history_script_test

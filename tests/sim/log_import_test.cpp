@@ -19,7 +19,7 @@
 #include "raft/sim/script/script.h"
 #include "tests/seeds.h"
 
-namespace raft::logs::recording_test {
+namespace raft::logs::log_import_test {
 
 namespace {
 
@@ -228,4 +228,4 @@ TEST_CASE("recording: damaged and mixed logs give an account, and a script that 
     }
 }
 
-}  // namespace raft::logs::recording_test
+}  // namespace raft::logs::log_import_test

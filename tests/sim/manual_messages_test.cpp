@@ -7,7 +7,7 @@
 #include "raft/sim/script/message_commands.h"
 #include "tests/sim/helpers.h"
 
-namespace raft::sim::message_hand_test {
+namespace raft::sim::manual_messages_test {
 
 namespace {
 
@@ -98,7 +98,7 @@ TEST_CASE("duplicate: the second copy has a number of its own, and arrives, too"
     CHECK(events[0].original == 1);
     Do(cluster, {"deliver #1", "deliver #3"});
     // The same candidate asking again is granted again (§3.4).
-    const auto votes = AllNoted<VoteJudged>(cluster);
+    const auto votes = AllNodeEvents<VoteJudged>(cluster);
     REQUIRE(votes.size() == 2);
     CHECK(votes[1].verdict == VoteVerdict::kGranted);
 }
@@ -119,14 +119,14 @@ TEST_CASE("cut: what arrives while it stands is lost, by hand as by itself") {
     CHECK(lost.back().loss == LossReason::kCut);
 
     // A cut that is healed before the message arrives has no effect.
-    Cluster mended({.voters = 3, .learners = 0, .spare = 0});
-    Do(mended, {"set latency 10ms", "set fsync 0ms", "isolate S1", "timeout S1", "run 5ms",
+    Cluster healed({.voters = 3, .learners = 0, .spare = 0});
+    Do(healed, {"set latency 10ms", "set fsync 0ms", "isolate S1", "timeout S1", "run 5ms",
                 "heal S1 S2", "run 15ms", "expect leader S1"});
-    CHECK(mended.network().cuts().size() == 2);
-    Do(mended, {"heal S3 -> S1"});
-    CHECK(mended.network().cuts() == std::vector<Network::Direction>{{kS1, kS3}});
-    Do(mended, {"heal"});
-    CHECK(mended.network().cuts().empty());
+    CHECK(healed.network().cuts().size() == 2);
+    Do(healed, {"heal S3 -> S1"});
+    CHECK(healed.network().cuts() == std::vector<Network::Direction>{{kS1, kS3}});
+    Do(healed, {"heal"});
+    CHECK(healed.network().cuts().empty());
 }
 
 TEST_CASE("partition: says who reaches whom, whatever was cut before") {
@@ -190,4 +190,4 @@ TEST_CASE("idle: holds when nothing is in flight, neither messages nor requests 
     Do(cluster, {"put x 1 no-session", "expect not idle"});
 }
 
-}  // namespace raft::sim::message_hand_test
+}  // namespace raft::sim::manual_messages_test

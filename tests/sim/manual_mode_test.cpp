@@ -5,7 +5,7 @@
 #include "raft/sim/script/manual_commands.h"
 #include "tests/sim/helpers.h"
 
-namespace raft::sim::hand_test {
+namespace raft::sim::manual_mode_test {
 
 TEST_CASE("ticks: a fixed timer of 12 ms fires on the 12th tick after its last restart") {
     Cluster cluster = ByHand(3);
@@ -135,4 +135,4 @@ TEST_CASE("timeout and heartbeat: only where there is such a timer") {
     CHECK(Count(cluster, MessageFate::kSent) == 3);
 }
 
-}  // namespace raft::sim::hand_test
+}  // namespace raft::sim::manual_mode_test

@@ -10,7 +10,7 @@
 #include "tests/sim/helpers.h"
 #include "tests/sim/state_text.h"
 
-namespace raft::sim::place_test {
+namespace raft::sim::position_test {
 
 namespace {
 
@@ -211,4 +211,4 @@ TEST_CASE("place: in random runs, too, inputs that skip the queue do what their 
     }
 }
 
-}  // namespace raft::sim::place_test
+}  // namespace raft::sim::position_test

@@ -227,7 +227,7 @@ void CheckForm(const std::vector<Quiz>& asked) {
         for (const QuizChoice& choice : quiz.choices) texts.push_back(Written(choice));
         for (const std::string& text : texts) {
             CHECK_FALSE(text.empty());
-            CHECK_FALSE(HasGap(text));
+            CHECK_FALSE(HasPlaceholder(text));
         }
         std::sort(texts.begin(), texts.end());
         CHECK(std::adjacent_find(texts.begin(), texts.end()) == texts.end());
@@ -299,7 +299,7 @@ class Run {
             if (quiz.choices.size() == 4) seen.places.at(quiz.right) += 1;
         }
         if (TypeOf(message) == MessageType::kRequestVote) {
-            const auto judged = AllNoted<VoteJudged>(next);
+            const auto judged = AllNodeEvents<VoteJudged>(next);
             REQUIRE(judged.size() == 1);
             const std::string for_leader = WhyForLeader(judged.front().verdict);
             seen.votes += 1;

@@ -118,7 +118,7 @@ TEST_CASE("lease: a leader that holds one answers at once, and refuses none when
     cluster.ClearEvents();
     Do(cluster, {"get x from S1 mode lease", "run 30ms", "expect read C1 x=1"});
     bool held = false;
-    for (const ReadJudged& read : AllNoted<ReadJudged>(cluster)) {
+    for (const ReadJudged& read : AllNodeEvents<ReadJudged>(cluster)) {
         held = held || read.reason == ReadReason::kLeaderLeaseValid;
     }
     CHECK(held);

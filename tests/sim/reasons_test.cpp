@@ -69,7 +69,7 @@ TEST_CASE("reasons: an own old entry that stays uncommitted has a line") {
 TEST_CASE("reasons: ordinary heartbeats and entries hold nothing back") {
     const Cluster cluster =
         After({"seed 3", "cluster 5", "run until leader", "load 50/s for 1s", "run 3s"});
-    CHECK(AllNoted<CommitHeldBack>(cluster).empty());
+    CHECK(AllNodeEvents<CommitHeldBack>(cluster).empty());
 }
 
 TEST_CASE("reasons: a leader without a lease says why it has none") {

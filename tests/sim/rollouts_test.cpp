@@ -8,7 +8,7 @@
 #include "tests/seeds.h"
 #include "tests/sim/helpers.h"
 
-namespace raft::sim::prospects_test {
+namespace raft::sim::rollouts_test {
 
 namespace {
 
@@ -81,4 +81,4 @@ TEST_CASE("rollouts: while no rule is broken, no future violates a property") {
     }
 }
 
-}  // namespace raft::sim::prospects_test
+}  // namespace raft::sim::rollouts_test

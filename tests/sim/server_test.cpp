@@ -78,7 +78,7 @@ TEST_CASE(
     CHECK(cluster.server(kS2).queued() > 100);
     cluster.ClearEvents();
     Do(cluster, {"resume S2", "run 1s"});
-    CHECK(AllNoted<RoleChanged>(cluster).empty());
+    CHECK(AllNodeEvents<RoleChanged>(cluster).empty());
     CHECK(cluster.server(kS2).queued() == 0);
     CHECK(cluster.server(kS2).node().current_term() == 1);
 }
@@ -97,7 +97,7 @@ TEST_CASE("crash at take or step: the message is lost, and the server as if it h
     for (const char* crash : {"crash S1 at take", "crash S1 at step"}) {
         Cluster cluster = BeforeVote(crash);
         CHECK_FALSE(cluster.server(kS1).up());
-        CHECK(AllNoted<VoteJudged>(cluster).empty());
+        CHECK(AllNodeEvents<VoteJudged>(cluster).empty());
         CHECK(cluster.server(kS1).disk().durable().hard.term == 0);
     }
 }
@@ -106,7 +106,7 @@ TEST_CASE(
     "crash at persist: the vote was decided, and is forgotten with all that was not on disk") {
     Cluster cluster = BeforeVote("crash S1 at persist");
     CHECK_FALSE(cluster.server(kS1).up());
-    CHECK(AllNoted<VoteJudged>(cluster).size() == 1);
+    CHECK(AllNodeEvents<VoteJudged>(cluster).size() == 1);
     CHECK(cluster.server(kS1).disk().durable().hard == HardState{});
     CHECK(Count(cluster, MessageFate::kSent) == 0);
 }

@@ -102,15 +102,15 @@ TEST_CASE("watch: what happened before it began does not count, and what must no
     ConditionWatch ever(ConditionOf("sent RequestVote"), 0);
     CHECK_FALSE(later.Holds(cluster.simulation()));
     CHECK(ever.Holds(cluster.simulation()));
-    ConditionWatch calm(ConditionOf("not sent RequestVote"), cluster.last_event());
-    CHECK(calm.Holds(cluster.simulation()));
+    ConditionWatch no_vote_request(ConditionOf("not sent RequestVote"), cluster.last_event());
+    CHECK(no_vote_request.Holds(cluster.simulation()));
     cluster.ClearEvents();
     Do(cluster, {"timeout S3", "run 10ms"});
-    CHECK_FALSE(calm.Holds(cluster.simulation()));
+    CHECK_FALSE(no_vote_request.Holds(cluster.simulation()));
     cluster.ClearEvents();
     Do(cluster, {"run 10ms"});
-    CHECK_FALSE(calm.Holds(cluster.simulation()));
-    CHECK(calm.missing() != nullptr);
+    CHECK_FALSE(no_vote_request.Holds(cluster.simulation()));
+    CHECK(no_vote_request.missing() != nullptr);
 }
 
 }  // namespace raft::sim::waiting_test

@@ -51,7 +51,7 @@ std::optional<VoteVerdict> Canvass(Cluster copy, NodeId voter, NodeId candidate,
         {candidate, voter, term, RequestVote{copy.server(candidate).node().log().last(), pre}}});
     const auto sent = All<MessageEvent>(copy);
     if (!sent.empty()) copy.Do(Deliver{{.id = sent.front().id}});
-    const auto judged = AllNoted<VoteJudged>(copy);
+    const auto judged = AllNodeEvents<VoteJudged>(copy);
     return judged.empty() ? std::nullopt : std::optional(judged.front().verdict);
 }
 
@@ -212,14 +212,15 @@ struct EventOracle {
 std::size_t FollowFixes(const Cluster& cluster, const Goal& goal, const WhyNotResult& absence) {
     FixSearch search(cluster, goal, absence);
     search.Finish();
-    for (const SuggestedFix& remedy : search.found()) {
-        INFO(remedy.Text());
+    for (const SuggestedFix& suggested_fix : search.found()) {
+        INFO(suggested_fix.Text());
         Cluster copy = cluster;
-        if (!remedy.actions.empty()) DoAll(copy, remedy.Text());
+        if (!suggested_fix.actions.empty()) DoAll(copy, suggested_fix.Text());
         const GoalWatch watch(copy, goal);
-        copy.RunUntil(copy.now() + remedy.after);
+        copy.RunUntil(copy.now() + suggested_fix.after);
         CHECK(GoalWatch(watch).Reached(copy));
-        if (!remedy.actions.empty()) CHECK(copy.violations().size() == cluster.violations().size());
+        if (!suggested_fix.actions.empty())
+            CHECK(copy.violations().size() == cluster.violations().size());
     }
     return search.found().size();
 }

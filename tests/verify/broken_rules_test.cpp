@@ -48,7 +48,7 @@ bool ScriptFails(const std::vector<Command>& commands) {
 }
 
 // The same without the broken rule.
-bool FailsMended(FuzzScript script) {
+bool FailsWithRuleRestored(FuzzScript script) {
     std::erase_if(script.commands,
                   [](const TimedCommand& timed) { return timed.command.Is<BreakRule>(); });
     return ReplayFuzzScript(script).has_value();
@@ -58,7 +58,7 @@ bool FailsMended(FuzzScript script) {
 
 // Where runs are counted, for sanitizers, there is no time to search for what only a thousand find.
 TEST_CASE("broken rules: random runs find each, by a short script that only its breaking fails" *
-          doctest::skip(AskedSeeds().has_value())) {
+          doctest::skip(SeedsFromEnvironment().has_value())) {
     for (std::size_t i = 0; i < kRules; ++i) {
         const Rule rule = static_cast<Rule>(i);
         CAPTURE(std::string(RowOf(rule)));
@@ -73,7 +73,7 @@ TEST_CASE("broken rules: random runs find each, by a short script that only its 
             CAPTURE(text);
             CHECK(shrunk.failure.name == result.failure->name);
             CHECK(ScriptFails(shrunk.commands));
-            CHECK_FALSE(FailsMended(shrunk.script));
+            CHECK_FALSE(FailsWithRuleRestored(shrunk.script));
             lines.push_back(shrunk.commands.size());
         }
 

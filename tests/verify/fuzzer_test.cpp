@@ -13,12 +13,12 @@
 #include "raft/sim/script/script.h"
 #include "tests/seeds.h"
 
-namespace raft::sim::swarm_test {
+namespace raft::sim::fuzzer_test {
 
 namespace {
 
 std::uint64_t Seeds() {
-    return AskedSeeds().value_or(2000);
+    return SeedsFromEnvironment().value_or(2000);
 }
 
 std::string Text(const FuzzResult& result) {
@@ -98,4 +98,4 @@ TEST_CASE("fuzzer: the script of a run repeats it on a fresh cluster") {
     }
 }
 
-}  // namespace raft::sim::swarm_test
+}  // namespace raft::sim::fuzzer_test

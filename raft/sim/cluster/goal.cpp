@@ -43,7 +43,7 @@ std::optional<NodeId> RunningLeader(const Cluster& cluster) {
     return best == nullptr ? std::nullopt : std::optional(best->id());
 }
 
-std::optional<Term> ReplacedIn(const Cluster& cluster, NodeId leader) {
+std::optional<Term> SupersedingTerm(const Cluster& cluster, NodeId leader) {
     Term term = cluster.simulation().stalls.last_won_term();
     for (const Server& server : cluster.servers()) {
         if (server.node().leading() != nullptr) term = std::max(term, server.node().current_term());
@@ -51,7 +51,7 @@ std::optional<Term> ReplacedIn(const Cluster& cluster, NodeId leader) {
     return term > cluster.server(leader).node().current_term() ? std::optional(term) : std::nullopt;
 }
 
-Micros StableAfter(const Cluster& cluster) {
+Micros StableLeaderDuration(const Cluster& cluster) {
     return 10 * cluster.options().node.election_timeout_max;
 }
 
@@ -86,7 +86,7 @@ bool GoalWatch::Reached(const Cluster& cluster) const {
     const auto node = [&](NodeId id) -> const Node& { return cluster.server(id).node(); };
     const auto leads = [&](std::optional<NodeId> id) {
         return id && node(*id).leading() != nullptr && cluster.server(*id).up() &&
-               !cluster.server(*id).paused() && !ReplacedIn(cluster, *id);
+               !cluster.server(*id).paused() && !SupersedingTerm(cluster, *id);
     };
     switch (goal_.kind) {
         case Goal::Kind::kLeader:
@@ -94,7 +94,7 @@ bool GoalWatch::Reached(const Cluster& cluster) const {
         case Goal::Kind::kStable:
             return leads(RunningLeader(cluster)) &&
                    cluster.now() - cluster.simulation().stalls.leader_since() >=
-                       StableAfter(cluster);
+                       StableLeaderDuration(cluster);
         case Goal::Kind::kCommit:
             return node(goal_.server).commit_index() >= goal_.index;
         case Goal::Kind::kApplied:

@@ -15,7 +15,7 @@ struct Request;
 struct Goal {
     enum class Kind : std::uint8_t {
         kLeader,    // `server` (any server if unset) is running, leads and has not been replaced.
-        kStable,    // Such a leader has led without a pause for `StableAfter`.
+        kStable,    // Such a leader has led without a pause for `StableLeaderDuration`.
         kCommit,    // The commitIndex of `server` is at least `index`.
         kApplied,   // The lastApplied of `server` is at least `index`.
         kVote,      // `server` has saved its vote for `candidate`, which is still candidate or
@@ -37,10 +37,10 @@ struct Goal {
 
 // The term of a leader that was elected in a later term than this server's, whether or not that
 // leader still runs; nothing if none is known.
-[[nodiscard]] std::optional<Term> ReplacedIn(const Cluster& cluster, NodeId leader);
+[[nodiscard]] std::optional<Term> SupersedingTerm(const Cluster& cluster, NodeId leader);
 
 // How long a leader must have led to count as stable: ten election timeouts.
-[[nodiscard]] Micros StableAfter(const Cluster& cluster);
+[[nodiscard]] Micros StableLeaderDuration(const Cluster& cluster);
 
 // Returns the client's oldest pending request, otherwise its latest one, or null if it has none.
 [[nodiscard]] const Request* CurrentRequestOf(const Cluster& cluster, ClientId client);

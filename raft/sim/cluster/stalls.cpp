@@ -256,21 +256,21 @@ void StallDetector::WatchRole(Simulation& sim, const Server& server, const RoleC
     last_won_term_ = change.term;
 
     // Overwrite the oldest element of the ring buffer.
-    Micros& oldest = elected_at_[elected_ % kLeadersInARow];
-    const Micros previous = elected_at_[(elected_ + kLeadersInARow - 1) % kLeadersInARow];
+    Micros& oldest = elected_at_[elected_ % kLeaderChurnCount];
+    const Micros previous = elected_at_[(elected_ + kLeaderChurnCount - 1) % kLeaderChurnCount];
     if (reported_churn_ && (elected_ == 0 || sim.now - previous >= GracePeriod(sim)))
         reported_churn_ = false;
     oldest = sim.now;
     elected_ += 1;
-    if (elected_ < kLeadersInARow) return;
-    const Micros first = elected_at_[elected_ % kLeadersInARow];
+    if (elected_ < kLeaderChurnCount) return;
+    const Micros first = elected_at_[elected_ % kLeaderChurnCount];
     if (reported_churn_ || sim.now - first > 2 * GracePeriod(sim)) return;
     reported_churn_ = true;
     const bool removed = !server.node().configuration().IsVoter(server.id());
     const StallCause cause = removed ? StallCause::kLeftEarly : StallCause::kDeposed;
     ReportStall(sim,
                 {Stall::kLeaderChurn, cause, sim.now - first,
-                 static_cast<std::uint32_t>(kLeadersInARow - 1)},
+                 static_cast<std::uint32_t>(kLeaderChurnCount - 1)},
                 std::nullopt, id);
 }
 
@@ -318,7 +318,7 @@ void StallDetector::CheckForStalls(Simulation& sim, Micros until) {
         CheckNoLeader(sim, grace_period);
         CheckCommitHeldBack(sim);
         CheckLeaderIsolated(sim, grace_period);
-        LookForNoProgress(sim, grace_period);
+        CheckNoProgress(sim, grace_period);
     }
 }
 
@@ -335,7 +335,7 @@ bool StallDetector::ExceedsGracePeriod(const Simulation& sim, Micros since) cons
 
 bool StallDetector::LeaderChurnContinues(const Simulation& sim) const {
     return reported_churn_ && elected_ > 0 &&
-           sim.now - elected_at_[(elected_ - 1) % kLeadersInARow] < GracePeriod(sim);
+           sim.now - elected_at_[(elected_ - 1) % kLeaderChurnCount] < GracePeriod(sim);
 }
 
 bool StallDetector::StillHeldBack(const Server& leader) const {
@@ -420,7 +420,7 @@ void StallDetector::CheckLeaderIsolated(Simulation& sim, Micros grace_period) {
 
 // Progress is sampled rather than tracked, so that replication pays nothing for it. A stall can
 // therefore have begun up to kMinStallDuration before the time that is reported.
-void StallDetector::LookForNoProgress(Simulation& sim, Micros grace_period) {
+void StallDetector::CheckNoProgress(Simulation& sim, Micros grace_period) {
     const Server* const leader = CurrentLeader(sim);
     if (leader == nullptr || sim.recorded) return;
     const Micros limit = ProgressLimit(sim, *leader);
@@ -428,17 +428,17 @@ void StallDetector::LookForNoProgress(Simulation& sim, Micros grace_period) {
     const bool hears = sim.now - leader->HeardMajorityAt(sim.now) < limit / 2;
     if (!hears) return;
     if (held_back_ != leader->id()) {
-        LookAtCommits(sim, *leader, limit);
+        CheckCommitProgress(sim, *leader, limit);
         // A client may have to wait for an election, and then try one server after another.
         const auto servers = static_cast<Micros>(sim.servers.size());
         const Micros search = servers * sim.options.node.election_timeout_max;
-        LookAtClients(sim, *leader, std::max(grace_period, limit) + search);
+        CheckClientProgress(sim, *leader, std::max(grace_period, limit) + search);
     }
     lags_.resize(sim.servers.size());
-    for (const Server& follower : sim.servers) LookAtFollower(sim, *leader, follower, limit);
+    for (const Server& follower : sim.servers) CheckFollowerProgress(sim, *leader, follower, limit);
 }
 
-void StallDetector::LookAtCommits(Simulation& sim, const Server& leader, Micros limit) {
+void StallDetector::CheckCommitProgress(Simulation& sim, const Server& leader, Micros limit) {
     const Node& node = leader.node();
     const EntryId last = node.log().last();
     if (last.index == node.commit_index() || last.term != node.current_term())
@@ -451,7 +451,7 @@ void StallDetector::LookAtCommits(Simulation& sim, const Server& leader, Micros 
                 leader.causes.role);
 }
 
-void StallDetector::LookAtClients(Simulation& sim, const Server& leader, Micros limit) {
+void StallDetector::CheckClientProgress(Simulation& sim, const Server& leader, Micros limit) {
     if (sim.options.apply == DriveMode::kManual || StillStuck(leader)) return;
     for (const Request& request : sim.clients.requests()) {
         if (!request.waiting()) continue;
@@ -484,8 +484,8 @@ bool StallDetector::Lag::Advance(const Progress& progress, Index gap) {
     return (another || grew) && snapshots <= 2;
 }
 
-void StallDetector::LookAtFollower(Simulation& sim, const Server& leader, const Server& follower,
-                                   Micros limit) {
+void StallDetector::CheckFollowerProgress(Simulation& sim, const Server& leader,
+                                          const Server& follower, Micros limit) {
     Lag& lag = lags_[Number(follower.id()) - 1];
     const Progress* const progress = leader.node().leading()->Of(follower.id());
     const Index committed = leader.node().commit_index();

@@ -28,7 +28,7 @@ inline constexpr const char* kLivenessName = "Liveness";
 constexpr Micros kMinStallDuration = 2 * kSecond;
 
 // This many leaders within two grace periods count as a stall (leader churn).
-constexpr std::size_t kLeadersInARow = 5;
+constexpr std::size_t kLeaderChurnCount = 5;
 
 // The longest that a write to this server's disk takes, including the write in progress.
 [[nodiscard]] Micros WriteTime(const Simulation& sim, const Server& server);
@@ -92,11 +92,11 @@ class StallDetector {
     void CheckNoLeader(Simulation& sim, Micros grace_period);
     void CheckCommitHeldBack(Simulation& sim);
     void CheckLeaderIsolated(Simulation& sim, Micros grace_period);
-    void LookForNoProgress(Simulation& sim, Micros grace_period);
-    void LookAtCommits(Simulation& sim, const Server& leader, Micros limit);
-    void LookAtClients(Simulation& sim, const Server& leader, Micros limit);
-    void LookAtFollower(Simulation& sim, const Server& leader, const Server& follower,
-                        Micros limit);
+    void CheckNoProgress(Simulation& sim, Micros grace_period);
+    void CheckCommitProgress(Simulation& sim, const Server& leader, Micros limit);
+    void CheckClientProgress(Simulation& sim, const Server& leader, Micros limit);
+    void CheckFollowerProgress(Simulation& sim, const Server& leader, const Server& follower,
+                               Micros limit);
     void ReportStall(Simulation& sim, const StallEvent& stall, std::optional<NodeId> server,
                      EventId cause);
 
@@ -114,7 +114,7 @@ class StallDetector {
 
     // Leader churn: a ring buffer of the latest election times. A leader fault or a requested
     // election resets the count.
-    std::array<Micros, kLeadersInARow> elected_at_{};
+    std::array<Micros, kLeaderChurnCount> elected_at_{};
     std::uint32_t elected_ = 0;
     bool reported_churn_ = false;
 

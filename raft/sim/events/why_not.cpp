@@ -131,31 +131,31 @@ class WhyNotAnalyzer {
     WhyNotAnalyzer(const Cluster& cluster, History* history)
         : cluster_(cluster), history_(history) {}
 
-    std::vector<Precondition> Into(const Goal& goal) {
+    std::vector<Precondition> Analyze(const Goal& goal) {
         switch (goal.kind) {
             case Goal::Kind::kLeader:
                 if (const auto old = RunningLeader(cluster_); old && goal.server == NodeId{})
                     Replaced(*old);
-                Election(goal.server == NodeId{} ? Favourite() : goal.server,
+                Election(goal.server == NodeId{} ? LikeliestWinner() : goal.server,
                          goal.server != NodeId{});
                 break;
             case Goal::Kind::kStable:
-                if (const auto leader = Leading()) Lasting(*leader);
+                if (const auto leader = RequireLeader()) ExplainLeaderTenure(*leader);
                 break;
             case Goal::Kind::kCommit:
                 Commit(goal.server, goal.index);
                 break;
             case Goal::Kind::kApplied:
-                Applying(goal.server, goal.index);
+                ExplainApply(goal.server, goal.index);
                 break;
             case Goal::Kind::kVote:
                 Vote(goal.server, goal.candidate);
                 break;
             case Goal::Kind::kAnswered:
-                Answering(goal.client);
+                ExplainClientReply(goal.client);
                 break;
             case Goal::Kind::kMember:
-                Joining(goal.server);
+                ExplainMembership(goal.server);
                 break;
         }
         // While terms keep rising, nothing else has time to finish.
@@ -169,25 +169,26 @@ class WhyNotAnalyzer {
         });
         if (goal.kind == Goal::Kind::kStable ||
             (restless && !explained && goal.kind != Goal::Kind::kVote))
-            Staying(goal.kind == Goal::Kind::kStable);
+            ExplainDisruption(goal.kind == Goal::Kind::kStable);
         Settings(goal);
         return std::move(needs_);
     }
 
     // Analyzes an imported trace by terms, votes and logs only: it has no timers or leader state.
-    std::vector<Precondition> IntoRecording(const Goal& goal) {
+    std::vector<Precondition> AnalyzeImportedTrace(const Goal& goal) {
         if (goal.kind == Goal::Kind::kVote) {
             RecordedVote(goal.server, goal.candidate);
         } else if (goal.kind == Goal::Kind::kLeader) {
-            RecordedElection(goal.server == NodeId{} ? Favourite() : goal.server);
+            RecordedElection(goal.server == NodeId{} ? LikeliestWinner() : goal.server);
         } else {
             RecordedCommit(goal.server, goal.index);
         }
         if (std::ranges::all_of(needs_,
                                 [](const Precondition& need) { return need.obstacles.empty(); })) {
-            Needs(_("{a} must learn of it, and act on it."),
-                  {A(goal.server == NodeId{} ? Favourite() : goal.server)});
-            But({kTime},
+            AddPrecondition(_("{a} must learn of it, and act on it."),
+                            {A(goal.server == NodeId{} ? LikeliestWinner() : goal.server)});
+            AddObstacle(
+                {kTime},
                 _("No rule is in the way: a message has not arrived, or its code does not do it."),
                 {});
         }
@@ -228,10 +229,11 @@ class WhyNotAnalyzer {
                                : LocalizedText()};
     }
 
-    void Needs(const MsgId& text, FormatArgs gaps, const RuleCitation& source = {}) {
+    void AddPrecondition(const MsgId& text, FormatArgs gaps, const RuleCitation& source = {}) {
         needs_.push_back({FormatText(text, gaps), source});
     }
-    void But(Obstacle what, const MsgId& text, FormatArgs gaps, std::vector<Command> repairs = {}) {
+    void AddObstacle(Obstacle what, const MsgId& text, FormatArgs gaps,
+                     std::vector<Command> repairs = {}) {
         what.text = FormatText(text, gaps);
         what.repairs = std::move(repairs);
         needs_.back().obstacles.push_back(std::move(what));
@@ -245,15 +247,17 @@ class WhyNotAnalyzer {
     // ---- Servers and links ----
 
     [[nodiscard]] const Node& NodeOf(NodeId id) const { return cluster_.server(id).node(); }
-    [[nodiscard]] bool Works(NodeId id) const {
+    [[nodiscard]] bool IsRunning(NodeId id) const {
         return cluster_.Has(id) && cluster_.server(id).up() && !cluster_.server(id).paused();
     }
     [[nodiscard]] bool Reaches(NodeId from, NodeId to) const {
-        return Works(to) && !network_.IsCut(from, to);
+        return IsRunning(to) && !network_.IsCut(from, to);
     }
-    [[nodiscard]] bool Talks(NodeId a, NodeId b) const { return Reaches(a, b) && Reaches(b, a); }
+    [[nodiscard]] bool AreConnected(NodeId a, NodeId b) const {
+        return Reaches(a, b) && Reaches(b, a);
+    }
     template <class Test>
-    [[nodiscard]] bool Most(NodeId counter, const Test& test) const {
+    [[nodiscard]] bool MajoritySatisfies(NodeId counter, const Test& test) const {
         return Count(NodeOf(counter).configuration(), [&](NodeId id) {
                    return cluster_.Has(id) && test(id) ? Answer::kYes : Answer::kNo;
                }) == Tally::kWon;
@@ -265,20 +269,20 @@ class WhyNotAnalyzer {
         return voters;
     }
 
-    void Stopped(NodeId id) {
+    void CheckStopped(NodeId id) {
         const Server& server = cluster_.server(id);
         if (!server.up()) {
-            But({kDown, id}, _("{a} is down{since}."), {A(id), Since(server.causes.stop)},
-                {Restart{id}});
+            AddObstacle({kDown, id}, _("{a} is down{since}."), {A(id), Since(server.causes.stop)},
+                        {Restart{id}});
         } else if (server.paused()) {
-            But({kPaused, id}, _("{a} is paused{since}."), {A(id), Since(server.causes.stop)},
-                {Resume{id}});
+            AddObstacle({kPaused, id}, _("{a} is paused{since}."),
+                        {A(id), Since(server.causes.stop)}, {Resume{id}});
         }
     }
 
-    void Running(NodeId id) {
-        Needs(_("{a} must run."), {A(id)});
-        Stopped(id);
+    void RequireRunning(NodeId id) {
+        AddPrecondition(_("{a} must run."), {A(id)});
+        CheckStopped(id);
         DropIfMet();
     }
 
@@ -290,7 +294,7 @@ class WhyNotAnalyzer {
     }
 
     // Names the disk of this server, if it is slow.
-    void DiskOf(NodeId id) {
+    void CheckDisk(NodeId id) {
         if (!SlowDisk(id)) return;
         const Server& server = cluster_.server(id);
         const Range timeout{options_.node.election_timeout_min, options_.node.election_timeout_max};
@@ -306,7 +310,8 @@ class WhyNotAnalyzer {
         if (disk.under_way() && disk.done_at() - cluster_.now() > timeout.high)
             repairs.insert(repairs.end(), {Crash{id}, Restart{id}});
         const bool waits = disk.under_way() && disk.done_at() - disk.began_at() > timeout.high;
-        But({kSlowDisk, id},
+        AddObstacle(
+            {kSlowDisk, id},
             waits ? _("{a} has waited {waited} for a disk write that takes {time}; the election "
                       "timeout is {timeout}.")
                   : _("A disk write of {a} takes up to {time}; the election timeout is {timeout}."),
@@ -340,18 +345,18 @@ class WhyNotAnalyzer {
     }
 
     // What keeps the requests of `from`, or the replies of `to`, from arriving in time.
-    void Between(NodeId from, NodeId to, Traffic traffic = Traffic::kForEntries) {
+    void CheckLink(NodeId from, NodeId to, Traffic traffic = Traffic::kForEntries) {
         if (from == to) return;
-        Stopped(to);
+        CheckStopped(to);
         const bool there = network_.IsCut(from, to);
         const bool back = network_.IsCut(to, from);
         if (there || back) {
             const NodeId a = there ? from : to;
             const NodeId b = there ? to : from;
-            But({kCut, a, b},
-                there && back ? _("The link {a} – {b} is cut{since}.")
-                              : _("Nothing gets from {a} to {b}{since}."),
-                {A(a), B(b), Since(network_.CutEvent(a, b))}, {Heal{Cut{from, to}}});
+            AddObstacle({kCut, a, b},
+                        there && back ? _("The link {a} – {b} is cut{since}.")
+                                      : _("Nothing gets from {a} to {b}{since}."),
+                        {A(a), B(b), Since(network_.CutEvent(a, b))}, {Heal{Cut{from, to}}});
         }
         for (const MessageFilter& hold : network_.holds()) {
             const auto held = [&](MessageType request) {
@@ -359,26 +364,26 @@ class WhyNotAnalyzer {
                 return IsSubsetOf({request, from, to}, hold) || IsSubsetOf({reply, to, from}, hold);
             };
             if (std::ranges::none_of(RequestsOf(traffic, from, to), held)) continue;
-            But({kHeld, from, to}, _("Messages between {a} and {b} are held."), {A(from), B(to)},
-                {Release{hold}});
+            AddObstacle({kHeld, from, to}, _("Messages between {a} and {b} are held."),
+                        {A(from), B(to)}, {Release{hold}});
         }
         const std::size_t named = needs_.back().obstacles.size();
-        Quality(from, to, traffic == Traffic::kForVotes);
+        CheckLinkQuality(from, to, traffic == Traffic::kForVotes);
         if (needs_.back().obstacles.size() > named || options_.reorder) return;
-        Delayed(from, to);
-        Delayed(to, from);
+        CheckDelayedMessage(from, to);
+        CheckDelayedMessage(to, from);
     }
 
     // A link keeps its order, so one late message blocks it even after its latency is back to
     // normal.
-    void Delayed(NodeId from, NodeId to) {
+    void CheckDelayedMessage(NodeId from, NodeId to) {
         Micros last = 0;
         for (const Network::Slot slot : network_.Matching({{}, from, to}))
             last = std::max(last, network_.at(slot).due().value_or(0));
         const Micros left = last - cluster_.now();
         if (left <= options_.node.election_timeout_max) return;
-        But({kSlow, from, to}, _("A message from {a} to {b} arrives only in {time}."),
-            {A(from), B(to), Time("time", left)});
+        AddObstacle({kSlow, from, to}, _("A message from {a} to {b} arrives only in {time}."),
+                    {A(from), B(to), Time("time", left)});
     }
 
     [[nodiscard]] LinkSettings LinkOf(NodeId from, NodeId to) const {
@@ -388,15 +393,15 @@ class WhyNotAnalyzer {
         return {};
     }
 
-    void Quality(NodeId from, NodeId to, bool votes) {
+    void CheckLinkQuality(NodeId from, NodeId to, bool votes) {
         const LinkSettings own = LinkOf(from, to);
         // Retries make up for low loss rates, but even those soon lose three heartbeats in a row.
         if (const PartsPerMillion loss = own.loss.value_or(options_.loss);
             loss >= (staying_ ? kRatioOne / 50 : kRatioOne / 4)) {
-            But({kLossy, from, to}, _("The link {a} – {b} loses {share} of its messages."),
-                {A(from), B(to), {"share", PrintPercent(loss)}},
-                {own.loss ? Command(SetLinkLoss{from, to, 0})
-                          : Command(SetOption{.name = OptionName::kLoss})});
+            AddObstacle({kLossy, from, to}, _("The link {a} – {b} loses {share} of its messages."),
+                        {A(from), B(to), {"share", PrintPercent(loss)}},
+                        {own.loss ? Command(SetLinkLoss{from, to, 0})
+                                  : Command(SetOption{.name = OptionName::kLoss})});
         }
         const auto fsync = [&](NodeId id) {
             return WriteTime(cluster_.simulation(), cluster_.server(id));
@@ -404,7 +409,7 @@ class WhyNotAnalyzer {
         const Micros way = 2 * own.latency.value_or(options_.latency).high;
         const Micros disks = fsync(to) + (votes ? fsync(from) : 0);
         const Range timeout{options_.node.election_timeout_min, options_.node.election_timeout_max};
-        // A slow disk is an obstacle of its own (DiskOf), and no fault of the link.
+        // A slow disk is an obstacle of its own (CheckDisk), and no fault of the link.
         const bool slow_disk = SlowDisk(to) || (votes && SlowDisk(from));
         if (way + (slow_disk ? 0 : disks) < timeout.low) return;
         const Micros enough = std::min(2 * (way + disks), kMaxDuration / 2);
@@ -412,7 +417,8 @@ class WhyNotAnalyzer {
             SetOption{.name = OptionName::kElectionTimeout, .range = {enough, 2 * enough}}};
         if (own.latency && own.latency->high > options_.latency.high)
             repairs.insert(repairs.begin(), SetLinkLatency{from, to, options_.latency});
-        But({kSlow, from, to},
+        AddObstacle(
+            {kSlow, from, to},
             _("An answer of {a} takes up to {way} on the way and {disks} for disks; the election "
               "timeout is {timeout}."),
             {A(to), Time("way", way), Time("disks", disks), {"timeout", PrintRange(timeout)}},
@@ -421,21 +427,21 @@ class WhyNotAnalyzer {
     }
 
     void Settings(const Goal& goal) {
-        Needs(_("The cluster must be left to work."), {});
+        AddPrecondition(_("The cluster must be left to work."), {});
         const bool applies =
             goal.kind == Goal::Kind::kApplied || goal.kind == Goal::Kind::kAnswered;
         for (const OptionName name :
              {OptionName::kClock, OptionName::kDelivery, OptionName::kPersist, OptionName::kApply,
               OptionName::kRequests}) {
             if (ValueOf(options_, name).on || (name == OptionName::kApply && !applies)) continue;
-            But({kSetting}, _("The option {name} is manual: it waits for you."),
-                {{"name", RowOf(name).name}}, {SetOption{.name = name, .on = true}});
+            AddObstacle({kSetting}, _("The option {name} is manual: it waits for you."),
+                        {{"name", RowOf(name).name}}, {SetOption{.name = name, .on = true}});
         }
         for (std::size_t i = 0; i < kRules; ++i) {
             const auto rule = static_cast<Rule>(i);
             if (!options_.node.rules.Broken(rule) || !GuardsLiveness(rule)) continue;
-            But({kSetting}, _("{row} is broken on purpose: {name}."),
-                {{"row", RowOf(rule)}, {"name", NameOf(rule)}}, {BreakRule{rule, false}});
+            AddObstacle({kSetting}, _("{row} is broken on purpose: {name}."),
+                        {{"row", RowOf(rule)}, {"name", NameOf(rule)}}, {BreakRule{rule, false}});
         }
         DropIfMet();
     }
@@ -454,8 +460,9 @@ class WhyNotAnalyzer {
     }
 
     // Sends the RequestVote to a copy of the voter and returns its decision.
-    [[nodiscard]] VoteJudged Asked(NodeId voter, NodeId candidate, Term term, bool pre) const {
-        if (!Works(voter)) return ByBallot(voter, candidate, term);
+    [[nodiscard]] VoteJudged SimulateVote(NodeId voter, NodeId candidate, Term term,
+                                          bool pre) const {
+        if (!IsRunning(voter)) return ByBallot(voter, candidate, term);
         Node copy = NodeOf(voter);
         copy.Tick(cluster_.server(voter).TimeSinceLastTick(cluster_.now()));
         copy.Step({candidate, voter, std::min(term, kNumberMax),
@@ -469,27 +476,27 @@ class WhyNotAnalyzer {
     }
 
     // Asks for the vote in a future term, in which nobody has voted yet.
-    [[nodiscard]] VoteJudged AskedLater(NodeId voter, NodeId candidate) const {
-        return Asked(voter, candidate, cluster_.highest_term() + 1,
-                     options_.node.prevote != PreVote::kOff);
+    [[nodiscard]] VoteJudged SimulateFutureVote(NodeId voter, NodeId candidate) const {
+        return SimulateVote(voter, candidate, cluster_.highest_term() + 1,
+                            options_.node.prevote != PreVote::kOff);
     }
 
-    void Refusing(NodeId voter, const VoteJudged& judged) {
+    void ReportVoteRejection(NodeId voter, const VoteJudged& judged) {
         if (judged.verdict == VoteVerdict::kGranted) return;
         const Candidacy& asks = judged.candidacy;
         std::vector<Command> repairs;
         if (judged.verdict == VoteVerdict::kLogShorter) repairs = {SetOption{OptionName::kVote}};
-        But({kRefuses, voter, asks.candidate}, RefusalOfVote(judged.verdict),
-            {A(voter),
-             B(asks.candidate),
-             {"term", judged.ballot.current_term},
-             {"asked", asks.term},
-             {"vote", PrintServer(judged.ballot.voted_for.value_or(voter))},
-             End("own", judged.ballot.last_entry),
-             End("theirs", asks.last_entry),
-             Time("ago", judged.ago),
-             Time("least", options_.node.election_timeout_min)},
-            std::move(repairs));
+        AddObstacle({kRefuses, voter, asks.candidate}, RefusalOfVote(judged.verdict),
+                    {A(voter),
+                     B(asks.candidate),
+                     {"term", judged.ballot.current_term},
+                     {"asked", asks.term},
+                     {"vote", PrintServer(judged.ballot.voted_for.value_or(voter))},
+                     End("own", judged.ballot.last_entry),
+                     End("theirs", asks.last_entry),
+                     Time("ago", judged.ago),
+                     Time("least", options_.node.election_timeout_min)},
+                    std::move(repairs));
         needs_.back().source =
             judged.verdict >= VoteVerdict::kLeaderHeard ? kNeedsSilence : kNeedsBallot;
     }
@@ -501,21 +508,21 @@ class WhyNotAnalyzer {
     }
 
     // Returns the server most likely to win the next election.
-    [[nodiscard]] NodeId Favourite() const {
+    [[nodiscard]] NodeId LikeliestWinner() const {
         NodeId best{1};
         std::tuple<bool, bool, bool, bool, std::ptrdiff_t, Micros> best_rank{};
         for (const Server& server : cluster_.servers()) {
             const NodeId id = server.id();
             const auto may = [&](NodeId voter) { return LogSuffices(voter, id); };
             const auto can = [&](NodeId voter) {
-                return Talks(id, voter) && may(voter) && !SlowDisk(id) && !SlowDisk(voter);
+                return AreConnected(id, voter) && may(voter) && !SlowDisk(id) && !SlowDisk(voter);
             };
             const bool stands = server.node().election_timer_runs() ||
                                 (server.paused() && server.node().leading() != nullptr);
             const std::tuple rank{stands,
-                                  Most(id, can),
-                                  Most(id, may),
-                                  !Heard(id),
+                                  MajoritySatisfies(id, can),
+                                  MajoritySatisfies(id, may),
+                                  !HeardLeader(id),
                                   std::ranges::count_if(VotersFor(id), can),
                                   -server.UntilTimer(cluster_.now()).value_or(0)};
             if (rank > best_rank) std::tie(best, best_rank) = std::pair(id, rank);
@@ -524,9 +531,9 @@ class WhyNotAnalyzer {
     }
 
     // Returns the leader whose heartbeats keep resetting the election timer of `id`, if any.
-    [[nodiscard]] std::optional<NodeId> Heard(NodeId id) const {
+    [[nodiscard]] std::optional<NodeId> HeardLeader(NodeId id) const {
         const auto leader = NodeOf(id).leader();
-        const bool beats = leader && Works(*leader) && NodeOf(*leader).leading() != nullptr &&
+        const bool beats = leader && IsRunning(*leader) && NodeOf(*leader).leading() != nullptr &&
                            NodeOf(*leader).leading()->Of(id) != nullptr && Reaches(*leader, id);
         if (!beats) return std::nullopt;
         const bool held = std::ranges::any_of(network_.holds(), [&](const MessageFilter& hold) {
@@ -538,13 +545,13 @@ class WhyNotAnalyzer {
         return held || lost || blocked ? std::nullopt : leader;
     }
 
-    void Following(NodeId id, NodeId leader, std::vector<Command> repairs) {
-        But({kFollows, id, leader},
-            _("The heartbeats of {b} keep restarting the election timer of {a}."),
-            {A(id), B(leader)}, std::move(repairs));
+    void ReportFollowing(NodeId id, NodeId leader, std::vector<Command> repairs) {
+        AddObstacle({kFollows, id, leader},
+                    _("The heartbeats of {b} keep restarting the election timer of {a}."),
+                    {A(id), B(leader)}, std::move(repairs));
     }
 
-    void Outside(NodeId id, NodeId judge) {
+    void ReportNonVoter(NodeId id, NodeId judge) {
         const Configuration& members = NodeOf(judge).configuration();
         const bool waits = members.IsLearner(id) && options_.admit_after != 0;
         const MembershipChange change{waits ? ChangeKind::kPromote : ChangeKind::kAdd, id};
@@ -556,120 +563,127 @@ class WhyNotAnalyzer {
                 leader ? options_.node.election_timeout_max : 4 * options_.node.LongestWait();
             add = At{(cluster_.now() + wait) / kMillisecond * kMillisecond, add};
         }
-        But({kOutside, id, judge},
-            members.IsLearner(id)
-                ? _("{a} is only a learner in the configuration of {b}, {members}.")
-                : _("{a} is not in the configuration of {b}, {members}."),
-            {A(id), B(judge), {"members", PrintConfiguration(members)}}, {add});
+        AddObstacle({kOutside, id, judge},
+                    members.IsLearner(id)
+                        ? _("{a} is only a learner in the configuration of {b}, {members}.")
+                        : _("{a} is not in the configuration of {b}, {members}."),
+                    {A(id), B(judge), {"members", PrintConfiguration(members)}}, {add});
     }
 
     // `named` means that the goal requires this particular server to be elected.
-    void Standing(NodeId id, bool named) {
+    void ExplainCandidacy(NodeId id, bool named) {
         const Node& node = NodeOf(id);
-        Needs(named ? _("{a} must stand for election.")
-                    : _("Somebody must stand for election; {a} has the best chance."),
-              {A(id)}, kNeedsTimeout);
-        Stopped(id);
+        AddPrecondition(named ? _("{a} must stand for election.")
+                              : _("Somebody must stand for election; {a} has the best chance."),
+                        {A(id)}, kNeedsTimeout);
+        CheckStopped(id);
         // Its requests wait until its own vote is on disk.
-        if (node.leading() == nullptr) DiskOf(id);
+        if (node.leading() == nullptr) CheckDisk(id);
         if (node.role() != Role::kFollower) return;
-        if (!node.election_timer_runs()) return Outside(id, id);
-        if (const auto leader = Heard(id))
-            return Following(id, *leader, {TransferLeadershipCommand{id}});
-        if (!Works(id)) return;
-        But({kTime, id}, _("The election timer of {a} has {time} to run."),
+        if (!node.election_timer_runs()) return ReportNonVoter(id, id);
+        if (const auto leader = HeardLeader(id))
+            return ReportFollowing(id, *leader, {TransferLeadershipCommand{id}});
+        if (!IsRunning(id)) return;
+        AddObstacle(
+            {kTime, id}, _("The election timer of {a} has {time} to run."),
             {A(id), Time("time", cluster_.server(id).UntilTimer(cluster_.now()).value_or(0))},
             {FireTimeout{id}});
     }
 
     // False unless this server acts as leader although it has been replaced.
     bool Replaced(NodeId id) {
-        const auto term = NodeOf(id).leading() != nullptr ? ReplacedIn(cluster_, id) : std::nullopt;
+        const auto term =
+            NodeOf(id).leading() != nullptr ? SupersedingTerm(cluster_, id) : std::nullopt;
         if (!term) return false;
-        Needs(_("{a}, the leader of term {term}, must not have been replaced."),
-              {A(id), {"term", NodeOf(id).current_term()}}, kNeedsTerm);
-        But({kReplaced, id}, _("Another server was elected in term {term}; {a} does not know yet."),
-            {A(id), {"term", *term}});
+        AddPrecondition(_("{a}, the leader of term {term}, must not have been replaced."),
+                        {A(id), {"term", NodeOf(id).current_term()}}, kNeedsTerm);
+        AddObstacle({kReplaced, id},
+                    _("Another server was elected in term {term}; {a} does not know yet."),
+                    {A(id), {"term", *term}});
         return true;
     }
 
     void Election(NodeId id, bool named) {
         if (named && Replaced(id)) {
-            Stopped(id);
+            CheckStopped(id);
             for (const NodeId voter : VotersFor(id)) {
-                if (NodeOf(voter).current_term() > NodeOf(id).current_term()) Between(id, voter);
+                if (NodeOf(voter).current_term() > NodeOf(id).current_term()) CheckLink(id, voter);
             }
             return;
         }
-        Standing(id, named);
+        ExplainCandidacy(id, named);
         const Node& node = NodeOf(id);
         if (!node.election_timer_runs()) return;
-        Needs(_("{a} needs the votes of {majority}."), {A(id), Majority(node.configuration())},
-              kNeedsVotes);
+        AddPrecondition(_("{a} needs the votes of {majority}."),
+                        {A(id), Majority(node.configuration())}, kNeedsVotes);
         std::vector<NodeId> willing;
         for (const NodeId voter : VotersFor(id)) {
             const std::size_t before = needs_.back().obstacles.size();
-            Between(id, voter, Traffic::kForVotes);
-            if (voter != id) DiskOf(voter);
-            if (Talks(id, voter) || !LogSuffices(voter, id)) Refusing(voter, AskedLater(voter, id));
+            CheckLink(id, voter, Traffic::kForVotes);
+            if (voter != id) CheckDisk(voter);
+            if (AreConnected(id, voter) || !LogSuffices(voter, id))
+                ReportVoteRejection(voter, SimulateFutureVote(voter, id));
             if (needs_.back().obstacles.size() == before) willing.push_back(voter);
         }
-        if (!Most(id, [&](NodeId voter) { return Contains(willing, voter); })) return;
+        if (!MajoritySatisfies(id, [&](NodeId voter) { return Contains(willing, voter); })) return;
         // Faults are not obstacles if a majority is available despite them.
         needs_.back().obstacles.clear();
         needs_.back().source = kNeedsVotes;
-        if (!Works(id) || SlowDisk(id)) return DropIfMet();
+        if (!IsRunning(id) || SlowDisk(id)) return DropIfMet();
         const auto* const votes = node.candidate();
-        But({kTime, id}, _("It has {n} so far; {willing} could elect it."),
+        AddObstacle(
+            {kTime, id}, _("It has {n} so far; {willing} could elect it."),
             {{"n", votes == nullptr ? 0 : votes->granted.size()}, {"willing", PrintSet(willing)}});
         const std::uint32_t elections = cluster_.simulation().stalls.elections();
         if (elections < 2 || RunningLeader(cluster_)) return;
         const Micros least = options_.node.election_timeout_min;
         const Range timeout{least, options_.node.election_timeout_max};
         const bool narrow = timeout.high - least < options_.latency.high;
-        But({narrow ? kSetting : kTime, id},
-            _("{n} elections in a row had no winner; the election timeout is {timeout}."),
-            {{"n", elections}, {"timeout", PrintRange(timeout)}},
-            {narrow ? Command(SetOption{.name = OptionName::kElectionTimeout,
-                                        .range = {least, 2 * least}})
-                    : Command(SetFixedTimeout{id})});
+        AddObstacle({narrow ? kSetting : kTime, id},
+                    _("{n} elections in a row had no winner; the election timeout is {timeout}."),
+                    {{"n", elections}, {"timeout", PrintRange(timeout)}},
+                    {narrow ? Command(SetOption{.name = OptionName::kElectionTimeout,
+                                                .range = {least, 2 * least}})
+                            : Command(SetFixedTimeout{id})});
     }
 
     void Vote(NodeId voter, NodeId id) {
         const Node& node = NodeOf(id);
-        Standing(id, true);
+        ExplainCandidacy(id, true);
         if (node.leading() != nullptr && !Granted(voter, id)) {
-            But({kNotAsked, id}, _("{a} has won term {term} already, and asks for no more votes."),
-                {A(id), {"term", node.current_term()}});
+            AddObstacle({kNotAsked, id},
+                        _("{a} has won term {term} already, and asks for no more votes."),
+                        {A(id), {"term", node.current_term()}});
             Replaced(id);
             return;
         }
-        Needs(_("Its request must reach {a}."), {A(voter)});
-        if (!node.configuration().IsVoter(voter)) Outside(voter, id);
+        AddPrecondition(_("Its request must reach {a}."), {A(voter)});
+        if (!node.configuration().IsVoter(voter)) ReportNonVoter(voter, id);
         const bool asks = node.role() >= Role::kCandidate;
         const bool unsaved = asks && Granted(voter, id);
-        if (!unsaved) Between(id, voter, Traffic::kForVotes);
-        Needs(_("{a} must grant it."), {A(voter)}, kNeedsBallot);
+        if (!unsaved) CheckLink(id, voter, Traffic::kForVotes);
+        AddPrecondition(_("{a} must grant it."), {A(voter)}, kNeedsBallot);
         const bool pre = !asks && options_.node.prevote != PreVote::kOff;
         if (unsaved) {
-            But({kTime, voter, id}, _("{a} has granted it, but the vote is not on its disk yet."),
-                {A(voter)});
+            AddObstacle({kTime, voter, id},
+                        _("{a} has granted it, but the vote is not on its disk yet."), {A(voter)});
         } else {
-            Refusing(voter, Asked(voter, id, node.current_term() + (asks ? 0 : 1), pre));
+            ReportVoteRejection(voter,
+                                SimulateVote(voter, id, node.current_term() + (asks ? 0 : 1), pre));
         }
         if (Met()) {
-            But({kTime, voter, id},
-                !Works(voter) ? _("The term, vote and log of {a} would allow it.")
-                : pre         ? _("{a} would; but {b} needs a majority of pre-votes first.")
+            AddObstacle({kTime, voter, id},
+                        !IsRunning(voter) ? _("The term, vote and log of {a} would allow it.")
+                        : pre ? _("{a} would; but {b} needs a majority of pre-votes first.")
                               : _("{a} would, if the request of {b} arrived now."),
-                {A(voter), B(id)});
+                        {A(voter), B(id)});
         }
         if (!asks && Granted(voter, id)) {
-            But({kTime, voter, id},
-                _("{a} voted for {b} in term {term}, but that election is over."),
-                {A(voter), B(id), {"term", node.current_term()}});
+            AddObstacle({kTime, voter, id},
+                        _("{a} voted for {b} in term {term}, but that election is over."),
+                        {A(voter), B(id), {"term", node.current_term()}});
         }
-        if (voter != id) DiskOf(voter);
+        if (voter != id) CheckDisk(voter);
     }
 
     // Whether the voter's current vote is for this server, in this server's current term.
@@ -678,43 +692,44 @@ class WhyNotAnalyzer {
                NodeOf(voter).current_term() == NodeOf(id).current_term();
     }
 
-    void Lasting(NodeId leader) {
-        if (ReplacedIn(cluster_, leader)) return;
-        Needs(_("{a} must remain leader for ten election timeouts, {time}."),
-              {A(leader), Time("time", StableAfter(cluster_))});
-        But({kTime, leader}, _("{a} has led for {time} so far."),
-            {A(leader),
-             Time("time", cluster_.now() - cluster_.simulation().stalls.leader_since())});
+    void ExplainLeaderTenure(NodeId leader) {
+        if (SupersedingTerm(cluster_, leader)) return;
+        AddPrecondition(_("{a} must remain leader for ten election timeouts, {time}."),
+                        {A(leader), Time("time", StableLeaderDuration(cluster_))});
+        AddObstacle({kTime, leader}, _("{a} has led for {time} so far."),
+                    {A(leader),
+                     Time("time", cluster_.now() - cluster_.simulation().stalls.leader_since())});
     }
 
     // Where leader-disk makes a leader wait for its own slow disk.
     void OwnDisk(NodeId leader, const RuleCitation& source) {
         if (!SlowDisk(leader) || std::exchange(own_disk_named_, true)) return;
-        Needs(_("{a} must finish writing to its own disk."), {A(leader)}, source);
-        DiskOf(leader);
+        AddPrecondition(_("{a} must finish writing to its own disk."), {A(leader)}, source);
+        CheckDisk(leader);
     }
 
     // Returns the leader, preferring `rather`. If there is none, explains the election.
-    std::optional<NodeId> Leading(NodeId rather = {}) {
-        const auto leader =
-            Works(rather) && NodeOf(rather).leading() != nullptr ? rather : RunningLeader(cluster_);
+    std::optional<NodeId> RequireLeader(NodeId rather = {}) {
+        const auto leader = IsRunning(rather) && NodeOf(rather).leading() != nullptr
+                                ? rather
+                                : RunningLeader(cluster_);
         if (leader) {
             const NodeId newest = *RunningLeader(cluster_);
             if (newest == leader && Replaced(newest)) {
-                Election(Favourite(), false);
+                Election(LikeliestWinner(), false);
                 return leader;
             }
-            Needs(newest == leader
-                      ? _("There must be a leader: {a}, in term {term}.")
-                      : _("{a}, the leader of term {term}, must not have been replaced."),
-                  {A(*leader), {"term", NodeOf(*leader).current_term()}}, kNeedsTerm);
-            if (NewerTerm(newest, *leader)) Between(*leader, newest);
+            AddPrecondition(newest == leader
+                                ? _("There must be a leader: {a}, in term {term}.")
+                                : _("{a}, the leader of term {term}, must not have been replaced."),
+                            {A(*leader), {"term", NodeOf(*leader).current_term()}}, kNeedsTerm);
+            if (NewerTerm(newest, *leader)) CheckLink(*leader, newest);
             if (options_.node.leader_disk == LeaderDisk::kBlocks && WaitsForDisk(*leader))
                 OwnDisk(*leader, kNeedsDiskIdle);
         } else {
-            Needs(_("There must be a leader."), {});
-            But({kTime}, _("No running server leads."), {});
-            Election(Favourite(), false);
+            AddPrecondition(_("There must be a leader."), {});
+            AddObstacle({kTime}, _("No running server leads."), {});
+            Election(LikeliestWinner(), false);
         }
         return leader;
     }
@@ -722,29 +737,31 @@ class WhyNotAnalyzer {
     bool NewerTerm(NodeId id, NodeId leader) {
         const Term term = NodeOf(id).current_term();
         if (term <= NodeOf(leader).current_term()) return false;
-        But({kNewerTerm, id, leader},
-            _("{a} is in term {term} already, and takes nothing from {b}."),
-            {A(id), B(leader), {"term", term}});
+        AddObstacle({kNewerTerm, id, leader},
+                    _("{a} is in term {term} already, and takes nothing from {b}."),
+                    {A(id), B(leader), {"term", term}});
         return true;
     }
 
     // If the leader is cut off from a majority, explains why the others do not replace it.
-    void Succession(NodeId leader) {
+    void ExplainTakeover(NodeId leader) {
         const auto connected = [&](NodeId id) {
-            return Most(id, [&](NodeId other) { return Talks(id, other); });
+            return MajoritySatisfies(id, [&](NodeId other) { return AreConnected(id, other); });
         };
         if (options_.node.check_quorum || connected(leader) || RunningLeader(cluster_) != leader)
             return;
-        const NodeId heir = Favourite();
+        const NodeId heir = LikeliestWinner();
         if (!connected(heir)) return;
-        Needs(_("Or {a}, which reaches a majority, must take over."), {A(heir)}, kNeedsTimeout);
-        if (Heard(heir) == leader) Following(heir, leader, {});
+        AddPrecondition(_("Or {a}, which reaches a majority, must take over."), {A(heir)},
+                        kNeedsTimeout);
+        if (HeardLeader(heir) == leader) ReportFollowing(heir, leader, {});
         for (const NodeId voter : VotersFor(heir)) {
-            if (voter != leader && Talks(heir, voter)) Refusing(voter, AskedLater(voter, heir));
+            if (voter != leader && AreConnected(heir, voter))
+                ReportVoteRejection(voter, SimulateFutureVote(voter, heir));
         }
         if (Met()) return DropIfMet();
-        But({kSetting}, _("Without CheckQuorum {a} does not step down by itself."), {A(leader)},
-            {SetOption{.name = OptionName::kCheckQuorum, .on = true}});
+        AddObstacle({kSetting}, _("Without CheckQuorum {a} does not step down by itself."),
+                    {A(leader)}, {SetOption{.name = OptionName::kCheckQuorum, .on = true}});
     }
 
     // Whether a term can travel from `from` to `to`, directly or through one other server.
@@ -757,26 +774,28 @@ class WhyNotAnalyzer {
     // Whether an election of this server would bring a higher term to the leader.
     [[nodiscard]] bool Deposes(NodeId id, NodeId leader) const {
         if (options_.node.prevote != PreVote::kOff) {
-            return Most(id, [&](NodeId voter) {
-                return Talks(id, voter) && AskedLater(voter, id).verdict == VoteVerdict::kGranted;
+            return MajoritySatisfies(id, [&](NodeId voter) {
+                return AreConnected(id, voter) &&
+                       SimulateFutureVote(voter, id).verdict == VoteVerdict::kGranted;
             });
         }
         return std::ranges::any_of(VotersFor(id), [&](NodeId voter) {
             return voter != id && Reaches(id, voter) && Passes(voter, leader) &&
-                   AskedLater(voter, id).verdict < VoteVerdict::kLeaderHeard;
+                   SimulateFutureVote(voter, id).verdict < VoteVerdict::kLeaderHeard;
         });
     }
 
     // `stable` means that a stable leader is the only goal, so a non-member may be crashed.
-    void Staying(bool stable) {
+    void ExplainDisruption(bool stable) {
         staying_ = true;
         const auto leads = RunningLeader(cluster_);
-        const NodeId leader = leads ? *leads : Favourite();
-        Needs(_("Nobody may bring a higher term to {a}."), {A(leader)}, kNeedsTerm);
+        const NodeId leader = leads ? *leads : LikeliestWinner();
+        AddPrecondition(_("Nobody may bring a higher term to {a}."), {A(leader)}, kNeedsTerm);
         const Micros least = options_.node.election_timeout_min;
         if (options_.node.heartbeat + options_.latency.high - options_.latency.low >=
             least + options_.node.suspect_after) {
-            But({kSetting},
+            AddObstacle(
+                {kSetting},
                 _("Heartbeats leave every {time} and take {way}; a follower may wait only "
                   "{least}."),
                 {Time("time", options_.node.heartbeat),
@@ -788,28 +807,29 @@ class WhyNotAnalyzer {
             const NodeId id = server.id();
             if (const PartsPerMillion rate = server.clock().rate();
                 id == leader ? 3 * rate <= 2 * kRatioOne : 2 * rate >= 3 * kRatioOne) {
-                But({kSetting, id}, _("The clock of {a} runs at {rate} times the speed."),
-                    {A(id), {"rate", PrintRate(rate)}}, {SetClockRate{id}});
+                AddObstacle({kSetting, id}, _("The clock of {a} runs at {rate} times the speed."),
+                            {A(id), {"rate", PrintRate(rate)}}, {SetClockRate{id}});
             }
-            if (id == leader || !Works(id) || !server.node().election_timer_runs()) continue;
+            if (id == leader || !IsRunning(id) || !server.node().election_timer_runs()) continue;
             const bool member = NodeOf(leader).configuration().IsMember(id);
             if (member && Reaches(leader, id)) {
                 if (leads && Reaches(id, leader)) NewerTerm(id, leader);
                 if (Deposes(id, leader)) Diverged(id, leader);
-                if (Reaches(id, leader) || Deposes(id, leader)) Between(leader, id);
+                if (Reaches(id, leader) || Deposes(id, leader)) CheckLink(leader, id);
             } else if (Deposes(id, leader)) {
-                But({kDisturbs, id, leader},
-                    _("{a} gets no heartbeats, and calls one election after another."), {A(id)},
-                    {SetOption{.name = OptionName::kPreVote,
-                               .count = static_cast<std::uint32_t>(PreVote::kOn)},
-                     SetOption{.name = OptionName::kCheckQuorum, .on = true}});
+                AddObstacle({kDisturbs, id, leader},
+                            _("{a} gets no heartbeats, and calls one election after another."),
+                            {A(id)},
+                            {SetOption{.name = OptionName::kPreVote,
+                                       .count = static_cast<std::uint32_t>(PreVote::kOn)},
+                             SetOption{.name = OptionName::kCheckQuorum, .on = true}});
                 if (!member && stable)
                     needs_.back().obstacles.back().repairs.emplace_back(Crash{id});
-                member ? Between(leader, id) : Outside(id, leader);
+                member ? CheckLink(leader, id) : ReportNonVoter(id, leader);
             }
         }
         if (options_.node.check_quorum)
-            Hearing(
+            RequireQuorumContact(
                 leader,
                 {_("With CheckQuorum, a leader that hears no majority steps down."), "", "§6.2"},
                 false);
@@ -824,25 +844,25 @@ class WhyNotAnalyzer {
         std::vector<NodeId> free;
         for (const NodeId id : VotersFor(leader)) {
             const std::size_t before = needs_.back().obstacles.size();
-            if (!answered(id)) Between(leader, id);
+            if (!answered(id)) CheckLink(leader, id);
             // A follower's replies, even to heartbeats, wait for its disk.
             const bool disk = writes || (id != leader && WaitsForDisk(id));
             const bool named = id == leader && own_disk_named_;
-            if (!answered(id) && disk && !named) DiskOf(id);
+            if (!answered(id) && disk && !named) CheckDisk(id);
             if (!answered(id)) Diverged(id, leader);
-            if (!answered(id) && Talks(leader, id)) NewerTerm(id, leader);
+            if (!answered(id) && AreConnected(leader, id)) NewerTerm(id, leader);
             if (needs_.back().obstacles.size() == before) free.push_back(id);
         }
-        if (Most(leader, [&](NodeId id) { return Contains(free, id); }))
+        if (MajoritySatisfies(leader, [&](NodeId id) { return Contains(free, id); }))
             needs_.back().obstacles.clear();
     }
 
     // `writes`: an entry must be saved, too; otherwise heartbeats are enough.
-    void Hearing(NodeId leader, const RuleCitation& source, bool writes = true) {
+    void RequireQuorumContact(NodeId leader, const RuleCitation& source, bool writes = true) {
         if (writes && options_.node.leader_disk == LeaderDisk::kFirst)
             OwnDisk(leader, kNeedsDiskFirst);
-        Needs(_("{a} must be able to hear {majority}."),
-              {A(leader), Majority(NodeOf(leader).configuration())}, source);
+        AddPrecondition(_("{a} must be able to hear {majority}."),
+                        {A(leader), Majority(NodeOf(leader).configuration())}, source);
         Unreached(leader, writes, [](NodeId) { return false; });
     }
 
@@ -854,16 +874,17 @@ class WhyNotAnalyzer {
 
     void Behind(NodeId id, NodeId leader, Index index) {
         if (Stored(leader, id) >= index) return;
-        But({kBehind, id, leader, index},
-            id == leader ? _("{a} itself has saved up to index {n}, not yet {index}.")
-                         : _("The matchIndex of {a} is {n}, not yet {index}."),
-            {A(id), {"n", Stored(leader, id)}, {"index", index}});
+        AddObstacle({kBehind, id, leader, index},
+                    id == leader ? _("{a} itself has saved up to index {n}, not yet {index}.")
+                                 : _("The matchIndex of {a} is {n}, not yet {index}."),
+                    {A(id), {"n", Stored(leader, id)}, {"index", index}});
         if (const Progress* const progress = SnapshotUnderWay(leader, id))
             return Installing(leader, *progress);
         const NodeOptions& limits = options_.node;
         const Index window = Index{limits.inflight} * limits.max_entries;
         if (id == leader || window == 0 || index - Stored(leader, id) <= window) return;
-        But({kSetting, id, leader},
+        AddObstacle(
+            {kSetting, id, leader},
             _("With inflight {inflight} and max-entries {entries}, {a} gets at most {n} per round "
               "trip."),
             {A(id), {"inflight", limits.inflight}, {"entries", limits.max_entries}, {"n", window}},
@@ -881,7 +902,8 @@ class WhyNotAnalyzer {
                              (NodeOf(leader).leading() != nullptr &&
                               node.current_term() <= NodeOf(leader).current_term());
         if (!binding || !leaders || leaders == node.log().TermAt(index)) return;
-        But({kDiverged, id, leader, index},
+        AddObstacle(
+            {kDiverged, id, leader, index},
             _("{a} has committed a different entry at index {index} than {b} has, and never "
               "removes a committed entry."),
             {A(id), B(leader), {"index", index}}, {Wipe{id}, Restart{id}});
@@ -890,21 +912,22 @@ class WhyNotAnalyzer {
     void Installing(NodeId leader, const Progress& progress) {
         const NodeId id = progress.id;
         const Index last = progress.sending->last_included.index;
-        But({kSnapshot, id, leader, last},
-            _("{b} is sending {a} a snapshot up to index {index}; {n} of {total} bytes are "
-              "acknowledged."),
-            {A(id),
-             B(leader),
-             {"index", last},
-             {"n", progress.stored},
-             {"total", progress.sending->data->size()}});
+        AddObstacle({kSnapshot, id, leader, last},
+                    _("{b} is sending {a} a snapshot up to index {index}; {n} of {total} bytes are "
+                      "acknowledged."),
+                    {A(id),
+                     B(leader),
+                     {"index", last},
+                     {"n", progress.stored},
+                     {"total", progress.sending->data->size()}});
         const Index compacted = NodeOf(leader).log().base().index;
         if (compacted <= last) return;
         std::vector<Command> repairs;
         if (options_.node.chunk != 0) repairs.emplace_back(SetOption{OptionName::kChunk});
         if (options_.snapshot_every != 0)
             repairs.emplace_back(SetOption{OptionName::kSnapshotEvery});
-        But({kSnapshot, id, leader, compacted},
+        AddObstacle(
+            {kSnapshot, id, leader, compacted},
             _("{b} has since compacted its log up to index {index}, so {a} will need another "
               "snapshot."),
             {A(id), B(leader), {"index", compacted}}, std::move(repairs));
@@ -916,13 +939,14 @@ class WhyNotAnalyzer {
             .operation = {.key = "k", .value = "1"}, .as = ClientId{9}, .no_session = true};
     }
 
-    void Holding(NodeId id, Index index) {
+    void RequireLogEntry(NodeId id, Index index) {
         const Index last = NodeOf(id).log().last_index();
         if (last >= index) return;
-        Needs(_("The leader must have an entry at index {index}."), {{"index", index}},
-              kNeedsLeader);
+        AddPrecondition(_("The leader must have an entry at index {index}."), {{"index", index}},
+                        kNeedsLeader);
         constexpr Index kWritesMax = 10;
-        But({kNoEntry, id, {}, index}, _("The log of {a} ends at index {n}."), {A(id), {"n", last}},
+        AddObstacle(
+            {kNoEntry, id, {}, index}, _("The log of {a} ends at index {n}."), {A(id), {"n", last}},
             std::vector(static_cast<std::size_t>(std::min(index - last, kWritesMax)), AnyWrite()));
         const auto& violations = cluster_.violations();
         if (cluster_.simulation().safety.committed().last_index() < index || violations.empty())
@@ -930,27 +954,27 @@ class WhyNotAnalyzer {
         // Another write would fill the index without restoring the lost entry.
         needs_.back().obstacles.back().repairs.clear();
         needs_.back().source = kNeedsDisks;
-        But({kNoEntry, id, {}, index}, _("It was committed once, and is lost: {detail}."),
-            {{"detail", violations.front().detail}});
+        AddObstacle({kNoEntry, id, {}, index}, _("It was committed once, and is lost: {detail}."),
+                    {{"detail", violations.front().detail}});
     }
 
     void OwnEntry(NodeId leader) {
         const Node& node = NodeOf(leader);
         if (node.log().last().term == node.current_term()) return;
-        Needs(_("{a} must have an entry of its own term, {term}."),
-              {A(leader), {"term", node.current_term()}}, kNeedsOwnTerm);
-        But({kOlderTerm, leader}, _("The last entry of {a} is of term {term}."),
-            {A(leader), {"term", node.log().last().term}}, {AnyWrite()});
+        AddPrecondition(_("{a} must have an entry of its own term, {term}."),
+                        {A(leader), {"term", node.current_term()}}, kNeedsOwnTerm);
+        AddObstacle({kOlderTerm, leader}, _("The last entry of {a} is of term {term}."),
+                    {A(leader), {"term", node.log().last().term}}, {AnyWrite()});
     }
 
-    void Counting(NodeId leader, Index index) {
+    void ExplainReplicaCount(NodeId leader, Index index) {
         const Node& node = NodeOf(leader);
         const Log& log = node.log();
         if (node.commit_index() >= index) return;
         if (index > log.last_index()) {
-            Holding(leader, index);
-            Hearing(leader, kNeedsCopies);
-            return Succession(leader);
+            RequireLogEntry(leader, index);
+            RequireQuorumContact(leader, kNeedsCopies);
+            return ExplainTakeover(leader);
         }
         const bool old =
             JudgeCommit(log, node.current_term(), node.commit_index(), index, options_.node.rules)
@@ -962,20 +986,21 @@ class WhyNotAnalyzer {
             OwnDisk(leader, kNeedsDiskFirst);
         std::vector<NodeId> holders = VotersFor(leader);
         std::erase_if(holders, [&](NodeId id) { return !holds(id); });
-        Needs(_("{majority} must acknowledge index {index}; so far: {holders}."),
-              {Majority(node.configuration()), {"index", index}, {"holders", PrintSet(holders)}},
-              old && has_own ? kNeedsOwnTerm : kNeedsCopies);
+        AddPrecondition(
+            _("{majority} must acknowledge index {index}; so far: {holders}."),
+            {Majority(node.configuration()), {"index", index}, {"holders", PrintSet(holders)}},
+            old && has_own ? kNeedsOwnTerm : kNeedsCopies);
         Unreached(leader, true, holds);
-        if (Met() && !Most(leader, holds)) {
+        if (Met() && !MajoritySatisfies(leader, holds)) {
             for (const NodeId id : VotersFor(leader)) Behind(id, leader, index);
         }
         if (old) OwnEntry(leader);
         if (const Micros until = node.leading()->commit_again_at; until != 0) {
-            Needs(_("No follower without the entry may still have a lease."), {});
-            But({kTime, leader}, _("{a} waits up to {time} for leases to end."),
-                {A(leader), Time("time", until - node.clock())});
+            AddPrecondition(_("No follower without the entry may still have a lease."), {});
+            AddObstacle({kTime, leader}, _("{a} waits up to {time} for leases to end."),
+                        {A(leader), Time("time", until - node.clock())});
         }
-        Succession(leader);
+        ExplainTakeover(leader);
     }
 
     // A new leader must commit an entry of its term before it serves reads or changes membership.
@@ -983,63 +1008,63 @@ class WhyNotAnalyzer {
         const Log& log = NodeOf(leader).log();
         if (log.last().term != NodeOf(leader).current_term()) return OwnEntry(leader);
         if (!log.empty() && log.base().term != log.last().term)
-            Counting(leader, log.FirstIndexOfTermAt(log.last_index()));
+            ExplainReplicaCount(leader, log.FirstIndexOfTermAt(log.last_index()));
     }
 
     void Commit(NodeId id, Index index) {
-        Running(id);
-        const auto leader = Leading(id);
-        const NodeId sender = leader ? *leader : Favourite();
-        leader ? Counting(sender, index) : Holding(sender, index);
+        RequireRunning(id);
+        const auto leader = RequireLeader(id);
+        const NodeId sender = leader ? *leader : LikeliestWinner();
+        leader ? ExplainReplicaCount(sender, index) : RequireLogEntry(sender, index);
         if (sender == id) return;
         if (leader && !NodeOf(sender).configuration().IsMember(id) &&
             NodeOf(sender).JudgeChange({ChangeKind::kAdd, id}) != ChangeVerdict::kAccepted) {
-            return Admitting(sender, id);
+            return ExplainAdmission(sender, id);
         }
-        Needs(_("{a} must get the entry and the commitIndex from {b}."), {A(id), B(sender)},
-              kNeedsLeader);
-        if (!NodeOf(sender).configuration().IsMember(id)) Outside(id, sender);
-        Between(sender, id);
-        if (WaitsForDisk(id)) DiskOf(id);
+        AddPrecondition(_("{a} must get the entry and the commitIndex from {b}."),
+                        {A(id), B(sender)}, kNeedsLeader);
+        if (!NodeOf(sender).configuration().IsMember(id)) ReportNonVoter(id, sender);
+        CheckLink(sender, id);
+        if (WaitsForDisk(id)) CheckDisk(id);
         Diverged(id, sender);
         const bool installs = SnapshotUnderWay(sender, id) != nullptr;
         if (leader && (Met() || installs) && !NewerTerm(id, sender)) Behind(id, sender, index);
-        But({kTime, id}, _("The commitIndex of {a} is {n}, that of {b} is {theirs}."),
-            {A(id),
-             B(sender),
-             {"n", NodeOf(id).commit_index()},
-             {"theirs", NodeOf(sender).commit_index()}});
+        AddObstacle({kTime, id}, _("The commitIndex of {a} is {n}, that of {b} is {theirs}."),
+                    {A(id),
+                     B(sender),
+                     {"n", NodeOf(id).commit_index()},
+                     {"theirs", NodeOf(sender).commit_index()}});
     }
 
-    void Applying(NodeId id, Index index) {
+    void ExplainApply(NodeId id, Index index) {
         if (NodeOf(id).commit_index() < index) return Commit(id, index);
-        Needs(_("{a} must apply what it has committed."), {A(id)});
-        Stopped(id);
+        AddPrecondition(_("{a} must apply what it has committed."), {A(id)});
+        CheckStopped(id);
         const Index applied = cluster_.server(id).machine().last_applied();
         if (applied < index)
-            But({kTime, id}, _("Its lastApplied is {n}, not yet {index}."),
-                {{"n", applied}, {"index", index}});
+            AddObstacle({kTime, id}, _("Its lastApplied is {n}, not yet {index}."),
+                        {{"n", applied}, {"index", index}});
     }
 
     // ---- Imported traces ----
 
     // Returns the term in which `id` is campaigning, or would campaign next.
     Term RecordedStanding(NodeId id) {
-        Running(id);
-        Needs(_("{a} must be a candidate."), {A(id)}, kNeedsTimeout);
+        RequireRunning(id);
+        AddPrecondition(_("{a} must be a candidate."), {A(id)}, kNeedsTimeout);
         if (NodeOf(id).role() >= Role::kCandidate) return NodeOf(id).current_term();
-        But({kTime, id}, _("{a} has not started an election."), {A(id)});
+        AddObstacle({kTime, id}, _("{a} has not started an election."), {A(id)});
         return NodeOf(id).current_term() + 1;
     }
 
     void RecordedRefusal(NodeId voter, NodeId id, Term term) {
-        Stopped(voter);
-        Refusing(voter, ByBallot(voter, id, term));
+        CheckStopped(voter);
+        ReportVoteRejection(voter, ByBallot(voter, id, term));
     }
 
     void RecordedVote(NodeId voter, NodeId id) {
         const Term term = RecordedStanding(id);
-        Needs(_("The rules must let {a} vote for {b}."), {A(voter), B(id)}, kNeedsBallot);
+        AddPrecondition(_("The rules must let {a} vote for {b}."), {A(voter), B(id)}, kNeedsBallot);
         RecordedRefusal(voter, id, term);
     }
 
@@ -1049,24 +1074,25 @@ class WhyNotAnalyzer {
             return voter == id ||
                    (NodeOf(voter).current_term() == term && NodeOf(voter).voted_for() == id);
         };
-        Needs(_("{majority} must vote for {a} in term {term}."),
-              {Majority(NodeOf(id).configuration()), A(id), {"term", term}}, kNeedsBallot);
-        if (Most(id, voted)) return;
+        AddPrecondition(_("{majority} must vote for {a} in term {term}."),
+                        {Majority(NodeOf(id).configuration()), A(id), {"term", term}},
+                        kNeedsBallot);
+        if (MajoritySatisfies(id, voted)) return;
         for (const NodeId voter : VotersFor(id)) {
             if (voted(voter)) continue;
             const std::size_t before = needs_.back().obstacles.size();
             RecordedRefusal(voter, id, term);
             if (needs_.back().obstacles.size() == before)
-                But({kTime, voter}, _("{a} may, but has not."), {A(voter)});
+                AddObstacle({kTime, voter}, _("{a} may, but has not."), {A(voter)});
         }
     }
 
     void RecordedCommit(NodeId id, Index index) {
-        Running(id);
+        RequireRunning(id);
         const auto leader = NodeOf(id).leading() != nullptr ? id : RunningLeader(cluster_);
-        if (!leader) return RecordedElection(Favourite());
+        if (!leader) return RecordedElection(LikeliestWinner());
         const Log& log = NodeOf(*leader).log();
-        if (index > log.last_index()) return Holding(*leader, index);
+        if (index > log.last_index()) return RequireLogEntry(*leader, index);
         const bool open = NodeOf(*leader).commit_index() < index;
         if (open) OwnEntry(*leader);
         if (open && log.last().term == NodeOf(*leader).current_term())
@@ -1074,19 +1100,20 @@ class WhyNotAnalyzer {
         const auto holds = [&](NodeId one) {
             return NodeOf(one).log().TermAt(index) == log.TermAt(index);
         };
-        Needs(_("A majority, and {a} itself, must have the leader's entry at index {index}."),
-              {A(id), {"index", index}}, kNeedsCopies);
+        AddPrecondition(
+            _("A majority, and {a} itself, must have the leader's entry at index {index}."),
+            {A(id), {"index", index}}, kNeedsCopies);
         for (const NodeId one : VotersFor(*leader)) {
-            if (!holds(one) && (one == id || !Most(*leader, holds)))
-                But({kNoEntry, one, {}, index}, _("{a} does not have it."), {A(one)});
+            if (!holds(one) && (one == id || !MajoritySatisfies(*leader, holds)))
+                AddObstacle({kNoEntry, one, {}, index}, _("{a} does not have it."), {A(one)});
         }
     }
 
     // ---- Clients and members ----
 
-    void AskingAgain(const Request& request) {
-        Needs(_("\"{command}\" must be asked again."), {{"command", request.command()}},
-              kNeedsClient);
+    void RequireRetry(const Request& request) {
+        AddPrecondition(_("\"{command}\" must be asked again."), {{"command", request.command()}},
+                        kNeedsClient);
         const ClientId client = request.client;
         Command again = Register{client};
         if (request.read) again = GetValue{.key = request.key, .as = client, .mode = *request.read};
@@ -1097,106 +1124,109 @@ class WhyNotAnalyzer {
             if (!last || request.status == RequestStatus::kExpired)
                 again = ClientCommand{.operation = write->operation, .as = client};
         }
-        But({kNotAsked, request.server}, EndOfRequest(request.status), {A(request.server)},
-            {again});
+        AddObstacle({kNotAsked, request.server}, EndOfRequest(request.status), {A(request.server)},
+                    {again});
     }
 
-    void Answering(ClientId client) {
+    void ExplainClientReply(ClientId client) {
         const Request* request = CurrentRequestOf(cluster_, client);
         if (!request->waiting()) {
-            AskingAgain(*request);
-            if (const auto leader = Leading()) Hearing(*leader, kNeedsCopies);
+            RequireRetry(*request);
+            if (const auto leader = RequireLeader()) RequireQuorumContact(*leader, kNeedsCopies);
             return;
         }
         for (const Request& earlier : cluster_.requests()) {
             if (request->asked || earlier.client != client || !earlier.waiting() ||
                 !earlier.asked || earlier.read)
                 continue;
-            Needs(_("A session does one thing at a time."), {});
-            But({kTime}, _("\"{command}\" comes first."), {{"command", earlier.command()}});
+            AddPrecondition(_("A session does one thing at a time."), {});
+            AddObstacle({kTime}, _("\"{command}\" comes first."), {{"command", earlier.command()}});
             request = &earlier;
         }
-        request->read ? Reading(*request) : Writing(*request);
+        request->read ? ExplainPendingRead(*request) : ExplainPendingWrite(*request);
         const bool late = cluster_.now() - request->asked_at > options_.node.election_timeout_max;
         if (request->once && late && RunningLeader(cluster_) != request->server)
-            AskingAgain(*request);
+            RequireRetry(*request);
         if (!std::ranges::all_of(needs_,
                                  [](const Precondition& need) { return need.obstacles.empty(); }))
             return;
-        Needs(_("Request and answer must arrive."), {}, kNeedsClient);
-        But({kTime}, _("\"{command}\" has been under way for {time}."),
+        AddPrecondition(_("Request and answer must arrive."), {}, kNeedsClient);
+        AddObstacle(
+            {kTime}, _("\"{command}\" has been under way for {time}."),
             {{"command", request->command()}, Time("time", cluster_.now() - request->asked_at)});
     }
 
-    void Writing(const Request& request) {
+    void ExplainPendingWrite(const Request& request) {
         // A client that retries finds the leader; one that does not is bound to its server.
         if (const auto asked = request.once ? request.server : RunningLeader(cluster_)) {
             for (const UnansweredRequest& pending : cluster_.server(*asked).pending()) {
-                if (pending.request == request.id) return Applying(*asked, pending.entry.index);
+                if (pending.request == request.id) return ExplainApply(*asked, pending.entry.index);
             }
-            Running(*asked);
+            RequireRunning(*asked);
         }
-        if (const auto leader = Leading()) {
-            Hearing(*leader, kNeedsCopies);
-            Succession(*leader);
+        if (const auto leader = RequireLeader()) {
+            RequireQuorumContact(*leader, kNeedsCopies);
+            ExplainTakeover(*leader);
         }
     }
 
-    void Reading(const Request& request) {
+    void ExplainPendingRead(const Request& request) {
         for (const WaitingRead& read : cluster_.server(request.server).reads()) {
             if (read.request == request.id && read.index)
-                return Applying(request.server, *read.index);
+                return ExplainApply(request.server, *read.index);
         }
         const bool alone = *request.read >= ReadMode::kValidated;
-        if (request.once || alone) Running(request.server);
+        if (request.once || alone) RequireRunning(request.server);
         if (alone && request.attempt <= 1) return;
-        const auto leader = Leading(request.once ? request.server : NodeId{});
+        const auto leader = RequireLeader(request.once ? request.server : NodeId{});
         if (!leader) return;
         FirstCommit(*leader);
-        Hearing(*leader, kNeedsRound, false);
-        if (!request.once) return Succession(*leader);
+        RequireQuorumContact(*leader, kNeedsRound, false);
+        if (!request.once) return ExplainTakeover(*leader);
         if (request.server == *leader) return;
-        Needs(_("{a} must learn the readIndex from {b}."), {A(request.server), B(*leader)},
-              kNeedsRound);
-        Between(request.server, *leader, Traffic::kForReads);
+        AddPrecondition(_("{a} must learn the readIndex from {b}."),
+                        {A(request.server), B(*leader)}, kNeedsRound);
+        CheckLink(request.server, *leader, Traffic::kForReads);
     }
 
-    void Joining(NodeId id) {
-        if (const auto leader = Leading()) return Admitting(*leader, id);
-        const NodeId next = Favourite();
+    void ExplainMembership(NodeId id) {
+        if (const auto leader = RequireLeader()) return ExplainAdmission(*leader, id);
+        const NodeId next = LikeliestWinner();
         if (NodeOf(next).configuration().IsVoter(id)) return;
-        Needs(_("{b} must have accepted a change that adds {a}."), {A(id), B(next)}, kNeedsChange);
-        Outside(id, next);
-        Running(id);
+        AddPrecondition(_("{b} must have accepted a change that adds {a}."), {A(id), B(next)},
+                        kNeedsChange);
+        ReportNonVoter(id, next);
+        RequireRunning(id);
     }
 
-    void Admitting(NodeId leader, NodeId id) {
+    void ExplainAdmission(NodeId leader, NodeId id) {
         const Node& node = NodeOf(leader);
         if (node.configuration().IsVoter(id))
-            return Counting(leader, std::max(node.configuration_index(), node.commit_index() + 1));
+            return ExplainReplicaCount(
+                leader, std::max(node.configuration_index(), node.commit_index() + 1));
         const auto& change = node.leading()->change;
         const bool asked = change && change->target.IsVoter(id);
         const ChangeVerdict verdict = node.JudgeChange({ChangeKind::kAdd, id});
-        Needs(_("{b} must have accepted a change that adds {a}."), {A(id), B(leader)},
-              kNeedsChange);
-        if (!asked) Outside(id, leader);
+        AddPrecondition(_("{b} must have accepted a change that adds {a}."), {A(id), B(leader)},
+                        kNeedsChange);
+        if (!asked) ReportNonVoter(id, leader);
         if (!asked && verdict != ChangeVerdict::kAccepted) {
-            But({kTime, leader},
-                verdict == ChangeVerdict::kNoOwnCommit
-                    ? _("{a} refuses changes until it has committed an entry of its term.")
-                    : _("{a} refuses while another change, or a handover, is under way."),
-                {A(leader)});
+            AddObstacle({kTime, leader},
+                        verdict == ChangeVerdict::kNoOwnCommit
+                            ? _("{a} refuses changes until it has committed an entry of its term.")
+                            : _("{a} refuses while another change, or a handover, is under way."),
+                        {A(leader)});
         }
         if (verdict == ChangeVerdict::kNoOwnCommit) FirstCommit(leader);
         node.configuration_index() > node.commit_index()
-            ? Counting(leader, node.configuration_index())
-            : Hearing(leader, kNeedsChange);
+            ? ExplainReplicaCount(leader, node.configuration_index())
+            : RequireQuorumContact(leader, kNeedsChange);
         for (const CatchUp& newcomer :
              change ? change->newcomers : std::vector{CatchUp{id, 1, node.log().last_index()}}) {
-            Needs(_("{a} must catch up."), {A(newcomer.server)}, kNeedsCatchUp);
+            AddPrecondition(_("{a} must catch up."), {A(newcomer.server)}, kNeedsCatchUp);
             if (newcomer.caught_up || !cluster_.Has(newcomer.server)) continue;
-            Between(leader, newcomer.server);
-            DiskOf(newcomer.server);
+            CheckLink(leader, newcomer.server);
+            CheckDisk(newcomer.server);
             Diverged(newcomer.server, leader);
             Behind(newcomer.server, leader, newcomer.target);
         }
@@ -1228,22 +1258,23 @@ Outcome WhyUnaskable(const Cluster& cluster, const Goal& goal) {
 }  // namespace
 
 WhyNotResult ExplainWhyNot(const Cluster& cluster, const Goal& goal, History* history) {
-    WhyNotResult absence;
-    absence.question = FormatText(QuestionAbout(goal), {{"a", PrintServer(goal.server)},
-                                                        {"b", PrintServer(goal.candidate)},
-                                                        {"index", goal.index},
-                                                        {"client", PrintClient(goal.client)}});
-    absence.refusal = WhyUnaskable(cluster, goal);
-    if (absence.refusal) return absence;
-    absence.reached = GoalWatch(cluster, goal).Reached(cluster);
-    if (absence.reached) return absence;
-    WhyNotAnalyzer inquiry(cluster, history);
-    absence.needs = cluster.recorded() ? inquiry.IntoRecording(goal) : inquiry.Into(goal);
-    return absence;
+    WhyNotResult analysis;
+    analysis.question = FormatText(QuestionAbout(goal), {{"a", PrintServer(goal.server)},
+                                                         {"b", PrintServer(goal.candidate)},
+                                                         {"index", goal.index},
+                                                         {"client", PrintClient(goal.client)}});
+    analysis.refusal = WhyUnaskable(cluster, goal);
+    if (analysis.refusal) return analysis;
+    analysis.reached = GoalWatch(cluster, goal).Reached(cluster);
+    if (analysis.reached) return analysis;
+    WhyNotAnalyzer analyzer(cluster, history);
+    analysis.needs =
+        cluster.recorded() ? analyzer.AnalyzeImportedTrace(goal) : analyzer.Analyze(goal);
+    return analysis;
 }
 
-LocalizedText SummarizeWhyNot(const WhyNotResult& absence) {
-    for (const Precondition& need : absence.needs) {
+LocalizedText SummarizeWhyNot(const WhyNotResult& analysis) {
+    for (const Precondition& need : analysis.needs) {
         for (const Obstacle& obstacle : need.obstacles) {
             if (obstacle.kind == Obstacle::Kind::kTime || obstacle.repairs.empty()) continue;
             const auto more =
@@ -1252,10 +1283,10 @@ LocalizedText SummarizeWhyNot(const WhyNotResult& absence) {
                 1;
             return FormatText(
                 more > 0 ? _("{question} {reason} +{n} more") : _("{question} {reason}"),
-                {{"question", absence.question}, {"reason", obstacle.text}, {"n", more}});
+                {{"question", analysis.question}, {"reason", obstacle.text}, {"n", more}});
         }
     }
-    return absence.question;
+    return analysis.question;
 }
 
 std::string AppendCitation(const std::string& rule, const RuleCitation& source, Language language) {

@@ -71,7 +71,7 @@ struct WhyNotResult {
 
 // Returns the question, followed by the first obstacle that has a repair and is not `kTime`, if
 // any.
-[[nodiscard]] LocalizedText SummarizeWhyNot(const WhyNotResult& absence);
+[[nodiscard]] LocalizedText SummarizeWhyNot(const WhyNotResult& analysis);
 
 // Appends the citation: "The rule. (paper §5.2 · dissertation §3.4)".
 [[nodiscard]] std::string AppendCitation(const std::string& rule, const RuleCitation& source,

@@ -13,8 +13,8 @@ namespace raft::sim {
 
 namespace {
 
-bool HasObstacle(const WhyNotResult& absence, Obstacle::Kind kind) {
-    return std::ranges::any_of(absence.needs, [&](const Precondition& need) {
+bool HasObstacle(const WhyNotResult& analysis, Obstacle::Kind kind) {
+    return std::ranges::any_of(analysis.needs, [&](const Precondition& need) {
         return std::ranges::count(need.obstacles, kind, &Obstacle::kind) > 0;
     });
 }
@@ -22,13 +22,13 @@ bool HasObstacle(const WhyNotResult& absence, Obstacle::Kind kind) {
 // Returns trials that crash or restart the leader and the servers named by obstacles, and that
 // transfer leadership to each voter.
 std::vector<std::vector<Command>> OperatorActions(const Cluster& cluster,
-                                                  const WhyNotResult& absence) {
+                                                  const WhyNotResult& analysis) {
     // A new leader's no-op would fill a missing index, which is not what was asked for.
-    if (HasObstacle(absence, Obstacle::Kind::kNoEntry)) return {};
+    if (HasObstacle(analysis, Obstacle::Kind::kNoEntry)) return {};
     const auto leader = RunningLeader(cluster);
     std::vector<NodeId> suspects;
     if (leader) suspects.push_back(*leader);
-    for (const Precondition& need : absence.needs) {
+    for (const Precondition& need : analysis.needs) {
         for (const Obstacle& obstacle : need.obstacles) {
             if (cluster.Has(obstacle.server) && std::ranges::count(suspects, obstacle.server) == 0)
                 suspects.push_back(obstacle.server);
@@ -55,18 +55,18 @@ std::string SuggestedFix::Text() const {
     return actions.empty() ? "run " + PrintDuration(after) : text;
 }
 
-FixSearch::FixSearch(const Cluster& cluster, const Goal& goal, const WhyNotResult& absence)
+FixSearch::FixSearch(const Cluster& cluster, const Goal& goal, const WhyNotResult& analysis)
     : start_(cluster),
       goal_(goal),
-      within_(std::clamp(2 * (StableAfter(cluster) + cluster.options().node.suspect_after),
+      within_(std::clamp(2 * (StableLeaderDuration(cluster) + cluster.options().node.suspect_after),
                          10 * kSecond, kMaxDuration)),
-      operations_(OperatorActions(cluster, absence)),
-      slow_disk_(HasObstacle(absence, Obstacle::Kind::kSlowDisk)),
+      operations_(OperatorActions(cluster, analysis)),
+      slow_disk_(HasObstacle(analysis, Obstacle::Kind::kSlowDisk)),
       trial_({.voters = 1}),
       watch_(cluster, goal) {
     start_.ClearEvents();
     start_.SetRecording(false);
-    for (const Precondition& need : absence.needs) {
+    for (const Precondition& need : analysis.needs) {
         for (const Obstacle& obstacle : need.obstacles) {
             for (const Command& repair : obstacle.repairs) {
                 // Three entries that are missing need the same write three times.
@@ -85,7 +85,7 @@ FixSearch::FixSearch(const Cluster& cluster, const Goal& goal, const WhyNotResul
     const Micros later = cluster.now() + 4 * cluster.options().node.LongestWait();
     if (wanted != NodeId{})
         repairs_.emplace_back(At{later - later % kMillisecond, TransferLeadershipCommand{wanted}});
-    if (absence.needs.empty() || cluster.recorded()) phase_ = Phase::kOver;
+    if (analysis.needs.empty() || cluster.recorded()) phase_ = Phase::kOver;
     Try({});
 }
 
@@ -191,12 +191,12 @@ LocalizedText FixSearch::Summary() const {
         _("No single action that was tried worked within {time}, but these did together:"), {time});
 }
 
-std::string FormatWhyNotResult(const WhyNotResult& absence, const FixSearch& search,
+std::string FormatWhyNotResult(const WhyNotResult& analysis, const FixSearch& search,
                                Language language) {
-    std::string text = absence.question.In(language) + "\n";
-    if (absence.refusal) return text + "  " + absence.refusal->error.In(language) + "\n";
-    if (absence.reached) return text + "  " + kGoalReachedText.In(language) + "\n";
-    for (const Precondition& need : absence.needs) {
+    std::string text = analysis.question.In(language) + "\n";
+    if (analysis.refusal) return text + "  " + analysis.refusal->error.In(language) + "\n";
+    if (analysis.reached) return text + "  " + kGoalReachedText.In(language) + "\n";
+    for (const Precondition& need : analysis.needs) {
         text += (need.obstacles.empty() ? "  [x] " : "  [ ] ") + need.text.In(language) + "\n";
         for (const Obstacle& obstacle : need.obstacles)
             text += "      - " + obstacle.text.In(language) + "\n";
@@ -204,10 +204,11 @@ std::string FormatWhyNotResult(const WhyNotResult& absence, const FixSearch& sea
         text += std::string("      ") +
                 AppendCitation(need.source.rule.In(language), need.source, language) + "\n";
     }
-    text += std::string(kWhatHelps.In(language)) + " " + search.Summary().In(language) + "\n";
+    text +=
+        std::string(kSuggestedFixesTitle.In(language)) + " " + search.Summary().In(language) + "\n";
     for (const SuggestedFix& fix : search.found()) {
         text += "  " + fix.Text() + "  # " +
-                FormatText(kHelpsAfter, {{"time", PrintDuration(fix.after)}}).In(language) + "\n";
+                FormatText(kFixDelayText, {{"time", PrintDuration(fix.after)}}).In(language) + "\n";
     }
     return text;
 }

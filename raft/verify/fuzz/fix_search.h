@@ -23,8 +23,8 @@ struct SuggestedFix {
 // violation are never suggested.
 class FixSearch {
   public:
-    // REQUIRES: `absence` is the result of `ExplainWhyNot` for this cluster and goal.
-    FixSearch(const Cluster& cluster, const Goal& goal, const WhyNotResult& absence);
+    // REQUIRES: `analysis` is the result of `ExplainWhyNot` for this cluster and goal.
+    FixSearch(const Cluster& cluster, const Goal& goal, const WhyNotResult& analysis);
 
     // Simulates about this many events.
     void Work(EventId events);
@@ -64,10 +64,10 @@ class FixSearch {
 };
 
 // Formats the analysis and the fixes for a terminal. REQUIRES: `search.over()`.
-[[nodiscard]] std::string FormatWhyNotResult(const WhyNotResult& absence, const FixSearch& search,
+[[nodiscard]] std::string FormatWhyNotResult(const WhyNotResult& analysis, const FixSearch& search,
                                              Language language);
 
-inline constexpr MsgId kWhatHelps = _("What would help?");
-inline constexpr MsgId kHelpsAfter = _("works in {time}");
+inline constexpr MsgId kSuggestedFixesTitle = _("What would help?");
+inline constexpr MsgId kFixDelayText = _("works in {time}");
 
 }  // namespace raft::sim

@@ -6,8 +6,8 @@
 
 namespace raft::sim {
 
-std::span<const BoundRow> BoundRows() {
-    static constexpr BoundRow kRows[] = {
+std::span<const BoundSpec> BoundSpecs() {
+    static constexpr BoundSpec kRows[] = {
         {"terms", &Bounds::terms, _("new terms"), 7},
         {"timeouts", &Bounds::timeouts, _("election timeouts"), 7},
         {"commands", &Bounds::commands, _("client commands"), 7},
@@ -33,7 +33,7 @@ std::string BoundsText(const Bounds& bounds, Language language) {
     };
     std::string some;
     std::string none;
-    for (const BoundRow& row : BoundRows()) {
+    for (const BoundSpec& row : BoundSpecs()) {
         const std::uint32_t most = bounds.*row.bound;
         const std::string name = row.counts.In(language);
         if (most == 0 && row.bound != &Bounds::terms) {
@@ -97,28 +97,29 @@ static SearchCase CaseOfRule(Rule rule) {
 
 SearchCase CaseFor(const Rules& broken) {
     if (!broken.AnyBroken()) return {.bounds = {.commands = 1, .crashes = 1}};
-    return CaseOfRule(BrokenOf(broken).front());
+    return CaseOfRule(BrokenRulesOf(broken).front());
 }
 
-Bounds BoundsFrom(const NodeOptions& options) {
+Bounds DefaultBoundsFor(const NodeOptions& options) {
     Bounds bounds = options.rules.AnyBroken() ? CaseFor(options.rules).bounds : Bounds{};
     bounds.terms = 2;
     bounds.timeouts = 2;
     bounds.heartbeats = 1;
     if (!options.noop) bounds.commands = 1;  // Else no new leader would write anything.
-    bounds.waits = LooksAtClocks(options) ? 1 : 0;
+    bounds.waits = DependsOnClocks(options) ? 1 : 0;
     bounds.in_flight = bounds.steps = kNoBound;
     return bounds;
 }
 
 std::vector<std::string> SetUpLines(const SearchCase& one, const Rules& broken) {
     std::vector<std::string> lines{"cluster " + std::to_string(one.servers)};
-    for (const Rule rule : BrokenOf(broken)) lines.push_back(std::string("break ") + RowOf(rule));
+    for (const Rule rule : BrokenRulesOf(broken))
+        lines.push_back(std::string("break ") + RowOf(rule));
     for (const std::string& setting : one.settings) lines.push_back("set " + setting);
     return lines;
 }
 
-std::vector<Rule> BrokenOf(const Rules& rules) {
+std::vector<Rule> BrokenRulesOf(const Rules& rules) {
     std::vector<Rule> broken;
     for (std::size_t i = 0; i < kRules; ++i) {
         if (rules.Broken(static_cast<Rule>(i))) broken.push_back(static_cast<Rule>(i));

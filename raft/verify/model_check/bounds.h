@@ -35,21 +35,21 @@ struct Bounds {
 };
 
 // Describes one field of `Bounds` for the command line and the UI.
-struct BoundRow {
+struct BoundSpec {
     const char* name;  // The name of its command-line flag.
     std::uint32_t Bounds::*bound;
     MsgId counts;  // What it counts, such as "new terms".
     std::uint32_t most;
 };
-[[nodiscard]] std::span<const BoundRow> BoundRows();
+[[nodiscard]] std::span<const BoundSpec> BoundSpecs();
 
 // Formats the bounds, for example "new terms ≤ 2, crashes ≤ 1; no commands, reads".
 [[nodiscard]] std::string BoundsText(const Bounds& bounds, Language language);
 
 // Returns small default bounds for a search that starts in the middle of a run with `options`.
-[[nodiscard]] Bounds BoundsFrom(const NodeOptions& options);
+[[nodiscard]] Bounds DefaultBoundsFor(const NodeOptions& options);
 // Returns a reduced `in_flight` bound: the fewest messages that an election needs, but at least 2.
-[[nodiscard]] constexpr std::uint32_t FewInFlight(std::size_t servers) {
+[[nodiscard]] constexpr std::uint32_t ReducedInFlightBound(std::size_t servers) {
     return servers > 5 ? 3 : 2;
 }
 
@@ -65,6 +65,6 @@ struct SearchCase {
 // Returns the script lines that create the model's cluster and inject the bugs of `broken`.
 [[nodiscard]] std::vector<std::string> SetUpLines(const SearchCase& one, const Rules& broken);
 
-[[nodiscard]] std::vector<Rule> BrokenOf(const Rules& rules);
+[[nodiscard]] std::vector<Rule> BrokenRulesOf(const Rules& rules);
 
 }  // namespace raft::sim

@@ -75,7 +75,7 @@ LocalizedText PrefaceOf(const Move& move, const Cluster& cluster) {
     std::string leaps;
     for (std::uint32_t i = 0; i < cluster.servers().size(); ++i) {
         leaps += (i == 0 ? "" : ", ") + PrintServer(NodeId{i + 1}) + " " +
-                 PrintDuration(LeapOf(cluster.options().node, move.number >> (2 * i)));
+                 PrintDuration(ClockJumpOf(cluster.options().node, move.number >> (2 * i)));
     }
     return FormatText(_("Time passed, on clocks that differ no more than is allowed: {leaps}."),
                       {{"leaps", LocalizedText(leaps)}});
@@ -84,12 +84,12 @@ LocalizedText PrefaceOf(const Move& move, const Cluster& cluster) {
 // Replays a trace on the buggy cluster and, until they diverge, on a bug-free copy.
 class SideBySide {
   public:
-    explicit SideBySide(const InHand& hand)
-        : broken_(hand.cluster),
-          mended_(Mended(hand.cluster)),
-          known_(hand.cluster.violations().size()) {
+    explicit SideBySide(const PreparedCluster& prepared)
+        : broken_(prepared.cluster),
+          bug_free_(WithoutBugs(prepared.cluster)),
+          known_(prepared.cluster.violations().size()) {
         example_.broken = broken_.options().node.rules;
-        example_.before = hand.taken;
+        example_.before = prepared.taken;
     }
 
     void Follow(const Witness& run) {
@@ -101,30 +101,31 @@ class SideBySide {
         Counterexample::Step& step = example_.steps.emplace_back();
         step.lines = lines;
         broken_.ClearEvents();
-        (void)DoLines(broken_, lines);
-        if (!preface.empty()) step.told.push_back(preface);
+        (void)ExecuteLines(broken_, lines);
+        if (!preface.empty()) step.descriptions.push_back(preface);
         int best = 0;
         for (const Event& event : broken_.events()) {
             const int rank = RankInStep(event);
-            if (rank >= least_rank) step.told.push_back(DescribeInAllLanguages(event));
+            if (rank >= least_rank) step.descriptions.push_back(DescribeInAllLanguages(event));
             if (rank > std::exchange(best, std::max(best, rank)))
-                step.gist = DescribeInAllLanguages(event);
+                step.summary = DescribeInAllLanguages(event);
         }
-        if (!preface.empty()) step.gist = preface;
-        if (!parted_) Compare(step);
+        if (!preface.empty()) step.summary = preface;
+        if (!diverged_) Compare(step);
     }
 
     Counterexample Finish() {
         for (std::size_t i = known_; i < broken_.violations().size(); ++i) {
-            const Violation& harm = broken_.violations()[i];
-            const Event event{.server = harm.server,
-                              .body = ViolationEvent{raft::NameOf(harm.property), harm.detail}};
+            const Violation& violation = broken_.violations()[i];
+            const Event event{
+                .server = violation.server,
+                .body = ViolationEvent{raft::NameOf(violation.property), violation.detail}};
             example_.outcome.push_back(
-                harm.detail.english().ends_with('.')
+                violation.detail.english().ends_with('.')
                     ? DescribeInAllLanguages(event)
                     : FormatText(_("{harm}."), {{"harm", DescribeInAllLanguages(event)}}));
             example_.expected.push_back("expect violation " +
-                                        PrintText(raft::NameOf(harm.property)));
+                                        PrintText(raft::NameOf(violation.property)));
         }
         return std::move(example_);
     }
@@ -149,19 +150,19 @@ class SideBySide {
     }
 
     void Compare(Counterexample::Step& step) {
-        mended_.ClearEvents();
-        const Outcome refused = DoLines(mended_, step.lines);
-        const Event* const right = FirstOnlyIn(mended_, broken_, true);
+        bug_free_.ClearEvents();
+        const Outcome refused = ExecuteLines(bug_free_, step.lines);
+        const Event* const right = FirstOnlyIn(bug_free_, broken_, true);
         // Compare a verdict with a verdict, not with the timer reset that accompanied it.
         const bool verdict = right != nullptr && InsideEvent<AppendJudged>(*right) != nullptr;
-        const Event* const wrong = FirstOnlyIn(broken_, mended_, !verdict);
+        const Event* const wrong = FirstOnlyIn(broken_, bug_free_, !verdict);
         if (wrong != nullptr && (right == nullptr || wrong->at <= right->at))
             step.wrong = DescribeInAllLanguages(*wrong);
         if (right != nullptr && (wrong == nullptr || right->at <= wrong->at))
             step.right = DescribeInAllLanguages(*right);
         if (refused) step.right = FormatText(_("{harm}."), {{"harm", refused->error}});
         // No event speaks of serial numbers.
-        if (!std::ranges::equal(broken_.clients(), mended_.clients(), {}, &Client::serial,
+        if (!std::ranges::equal(broken_.clients(), bug_free_.clients(), {}, &Client::serial,
                                 &Client::serial)) {
             step.wrong = _("The command went into the log without a serial number.");
             step.right = _("It had one, in a session, by which a repetition is known.");
@@ -169,14 +170,14 @@ class SideBySide {
         // A difference on disk takes effect only later, so keep comparing and mark that step too.
         const bool on_disk = wrong != nullptr && std::holds_alternative<PersistEvent>(wrong->body);
         disks_differ_ = disks_differ_ || on_disk;
-        parted_ = step.parts() && !on_disk;
+        diverged_ = step.diverges() && !on_disk;
     }
 
     Cluster broken_;
-    Cluster mended_;
+    Cluster bug_free_;
     std::size_t known_;  // Violations from before the run.
     bool disks_differ_ = false;
-    bool parted_ = false;
+    bool diverged_ = false;
     Counterexample example_{};
 };
 
@@ -189,9 +190,9 @@ std::string SayLine(const LocalizedText& text) {
 
 std::vector<LocalizedText> MoralOf(const Counterexample& example) {
     std::vector<LocalizedText> moral = example.outcome;
-    if (moral.empty() || std::ranges::none_of(example.steps, &Counterexample::Step::parts))
+    if (moral.empty() || std::ranges::none_of(example.steps, &Counterexample::Step::diverges))
         return moral;
-    for (const Rule rule : BrokenOf(example.broken)) {
+    for (const Rule rule : BrokenRulesOf(example.broken)) {
         moral.push_back(FormatText(_("The rule that was broken, {row}: {rule}"),
                                    {{"row", RowOf(rule)}, {"rule", CorrectRuleText(rule)}}));
     }
@@ -207,8 +208,8 @@ ScriptLines Counterexample::Lines(bool with_texts) const {
     };
     for (const Step& step : steps) {
         lines.insert(lines.end(), step.lines.begin(), step.lines.end());
-        if (step.gist != step.wrong) say(step.gist);
-        if (!step.parts()) continue;
+        if (step.summary != step.wrong) say(step.summary);
+        if (!step.diverges()) continue;
         if (with_texts) lines.emplace_back("bookmark \"broken rule\"");
         say(WrongOfStep(step));
         say(RightOfStep(step));
@@ -230,8 +231,8 @@ std::string Counterexample::Text(Language language) const {
     };
     for (std::size_t i = 0; i < steps.size(); ++i) {
         const Step& step = steps[i];
-        print(std::to_string(i + 1) + ". ", step.told);
-        if (!step.parts()) continue;
+        print(std::to_string(i + 1) + ". ", step.descriptions);
+        if (!step.diverges()) continue;
         print(">> ", {WrongOfStep(step)});
         print(">> ", {RightOfStep(step)});
     }
@@ -239,21 +240,21 @@ std::string Counterexample::Text(Language language) const {
     return outcome.empty() ? text : text + "\n";
 }
 
-Counterexample CounterexampleOf(const InHand& hand, const Witness& run) {
-    SideBySide both(hand);
+Counterexample CounterexampleOf(const PreparedCluster& prepared, const Witness& run) {
+    SideBySide both(prepared);
     both.Follow(run);
     Counterexample example = both.Finish();
-    example.after = hand.given_back;
+    example.after = prepared.restore_lines;
     return example;
 }
 
-Counterexample CounterexampleOf(const InHand& hand, const Lasso& lasso) {
+Counterexample CounterexampleOf(const PreparedCluster& prepared, const Lasso& lasso) {
     constexpr int kTurningPoints = 4;
-    SideBySide both(hand);
+    SideBySide both(prepared);
     both.Follow(lasso.stem);
-    ScriptLines calm = lasso.calm;
-    calm.push_back("run " + PrintDuration(lasso.lead_in));
-    both.Add(calm,
+    ScriptLines fair_schedule = lasso.fair_schedule;
+    fair_schedule.push_back("run " + PrintDuration(lasso.lead_in));
+    both.Add(fair_schedule,
              _("What was in flight is lost. From now on the cluster is left alone, and loses no "
                "message."),
              kTurningPoints);
@@ -262,7 +263,7 @@ Counterexample CounterexampleOf(const InHand& hand, const Lasso& lasso) {
              FormatText(_("One round of the cycle, which takes {period}."), {period}),
              lasso.terms > 0 ? kTurningPoints : 3);
     Counterexample example = both.Finish();
-    example.expected = {"run " + PrintDuration(PatienceOf(hand.cluster)),
+    example.expected = {"run " + PrintDuration(LivenessTimeout(prepared.cluster)),
                         "expect violation " + PrintText(kLivenessName)};
     example.outcome = {FormatText(
         lasso.terms > 0

@@ -14,14 +14,14 @@ namespace raft::sim {
 struct Counterexample {
     struct Step {
         ScriptLines lines{};
-        std::vector<LocalizedText> told{};  // All relevant events of the step.
-        LocalizedText gist{};               // The sentence shown during playback.
+        std::vector<LocalizedText> descriptions{};  // All relevant events of the step.
+        LocalizedText summary{};                    // The sentence shown during playback.
         // Where the clusters diverge: what only the buggy cluster did (`wrong`), and what only the
         // bug-free one did (`right`). Both are empty in other steps.
         LocalizedText wrong{};
         LocalizedText right{};
 
-        [[nodiscard]] bool parts() const { return !wrong.empty() || !right.empty(); }
+        [[nodiscard]] bool diverges() const { return !wrong.empty() || !right.empty(); }
     };
     Rules broken{};
     ScriptLines before{};
@@ -36,8 +36,8 @@ struct Counterexample {
     [[nodiscard]] std::string Text(Language language) const;
 };
 
-[[nodiscard]] Counterexample CounterexampleOf(const InHand& hand, const Witness& run);
+[[nodiscard]] Counterexample CounterexampleOf(const PreparedCluster& prepared, const Witness& run);
 // Describes a lasso: the steps of its stem, one step into the cycle, and one step around it.
-[[nodiscard]] Counterexample CounterexampleOf(const InHand& hand, const Lasso& lasso);
+[[nodiscard]] Counterexample CounterexampleOf(const PreparedCluster& prepared, const Lasso& lasso);
 
 }  // namespace raft::sim

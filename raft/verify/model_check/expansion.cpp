@@ -8,22 +8,23 @@
 
 namespace raft::sim {
 
-std::uint64_t StateSpace::PrintOf(const std::uint32_t* row) const {
-    const std::size_t renamings = renamings_.size();
+std::uint64_t StateSpace::StateFingerprint(const std::uint32_t* row) const {
+    const std::size_t permutation_count = permutations_.size();
     const std::size_t messages = kServers + servers_;
     std::uint64_t least = ~std::uint64_t{0};
-    for (std::size_t first = 0; first < renamings; first += kLanes) {
+    for (std::size_t first = 0; first < permutation_count; first += kLanes) {
         std::array<std::uint64_t, kLanes> sums{};
         const auto add = [&](const Numbering& kind, std::uint32_t number) {
-            const std::uint64_t* const prints = &kind.prints[number * renamings + first];
-            for (std::size_t lane = 0; lane < kLanes; ++lane) sums[lane] += prints[lane];
+            const std::uint64_t* const fingerprints =
+                &kind.fingerprints[number * permutation_count + first];
+            for (std::size_t lane = 0; lane < kLanes; ++lane) sums[lane] += fingerprints[lane];
         };
         add(record_numbers_, row[kRecord]);
         for (std::size_t i = kServers; i < messages; ++i) add(replica_numbers_, row[i]);
         for (std::size_t i = messages; i < row[0]; ++i) add(message_numbers_, row[i]);
         for (const std::uint64_t sum : sums) least = std::min(least, sum);
     }
-    return Scrambled(least + row[kSpent] * 0x9E3779B97F4A7C15U);
+    return Mix64(least + row[kSpent] * 0x9E3779B97F4A7C15U);
 }
 
 class StateSpace::Expansion {
@@ -32,9 +33,9 @@ class StateSpace::Expansion {
               Successors& out)
         : space_(space), row_(row), last_move_(arrival.move), out_(out) {
         // Pruning is unsound if states are truncated or skipped: the other order may be missing.
-        const bool whole =
-            bounds_.in_flight == kNoBound && space.sought_.kind != Sought::Kind::kProgress;
-        if (whole && space.reductions_.one_order && arrival.before != kNone &&
+        const bool whole = bounds_.in_flight == kNoBound &&
+                           space.search_target_.kind != SearchTarget::Kind::kProgress;
+        if (whole && space.reductions_.prune_commuting && arrival.before != kNone &&
             last_move_.kind != kWait)
             last_effect_ = EffectOf(arrival.before, last_move_);
     }
@@ -43,7 +44,7 @@ class StateSpace::Expansion {
         for (std::size_t i = head_; i < row_[0]; ++i) {
             Move move{.server = space_.message_facts_[row_[i]].to, .number = row_[i]};
             Try(move, 0);
-            move.doubled = true;
+            move.duplicated = true;
             if (Spent(kDeliver) < bounds_.duplicates) Try(move, One(kDeliver));
         }
         for (std::uint8_t server = 0; server < space_.servers_; ++server) TryServer(server);
@@ -115,12 +116,12 @@ class StateSpace::Expansion {
         for (;; move.torn = true, cost += One(kCrash)) {
             const Effect* const effect = EffectOf(row_[kServers + move.server], move);
             if (effect == nullptr) return;
-            if (!IsMetOtherwise(move, *effect)) {
+            if (!IsPruned(move, *effect)) {
                 Begin(cost);
                 Take(move.server, *effect);
                 Finish(move);
             }
-            if (!effect->tears || move.torn || move.doubled || Spent(kCrash) >= bounds_.crashes)
+            if (!effect->tears || move.torn || move.duplicated || Spent(kCrash) >= bounds_.crashes)
                 return;
         }
     }
@@ -128,7 +129,7 @@ class StateSpace::Expansion {
     // Move pruning: the parent tried this move before the one that led here, and the two commute.
     // So the same state follows an earlier sibling, and by induction on state numbers none is
     // missed.
-    [[nodiscard]] bool IsMetOtherwise(const Move& move, const Effect& effect) const {
+    [[nodiscard]] bool IsPruned(const Move& move, const Effect& effect) const {
         const auto turn = [](const Move& one) {
             return one.kind == kDeliver ? one.number : kNone / 2 + one.server;
         };
@@ -136,7 +137,7 @@ class StateSpace::Expansion {
             turn(move) > turn(last_move_))
             return false;
         // The safety record and the numbering of commands and reads depend on the order.
-        if (effect.deeds != kNone && last_effect_->deeds != kNone) return false;
+        if (effect.output != kNone && last_effect_->output != kNone) return false;
         return !Touches(move, effect, last_move_) && !Touches(last_move_, *last_effect_, move);
     }
 
@@ -170,16 +171,16 @@ class StateSpace::Expansion {
 
     // Returns null if the move has no effect or on a cache miss.
     const Effect* EffectOf(std::uint32_t state, const Move& move) {
-        const Unknown asked{Unknown::Kind::kEffect, state, 0, move};
+        const CacheMiss asked{CacheMiss::Kind::kEffect, state, 0, move};
         const Effect* const effect = space_.effects_.Find(space_.KeyOf(asked));
         if (effect == nullptr) out_.unknown.push_back(asked);
         return effect == nullptr || effect->next == kNone ? nullptr : effect;
     }
 
-    const Verdict* Judge(const Unknown& asked) {
+    const Verdict* Judge(const CacheMiss& asked) {
         const Verdict* const verdict = space_.verdicts_.Find(space_.KeyOf(asked));
         if (verdict == nullptr) out_.unknown.push_back(asked);
-        if (verdict != nullptr) harms_ |= verdict->harms;
+        if (verdict != nullptr) violated_ |= verdict->violated;
         return verdict;
     }
 
@@ -197,7 +198,7 @@ class StateSpace::Expansion {
         next_[kRecord] = row_[kRecord];
         for (std::size_t i = 0; i < space_.servers_; ++i) Put(i, row_[kServers + i]);
         senders_ = 0;
-        harms_ = 0;
+        violated_ = 0;
     }
 
     void Put(std::size_t server, std::uint32_t state) {
@@ -208,15 +209,16 @@ class StateSpace::Expansion {
     void Take(std::uint8_t server, const Effect& effect) {
         Put(server, effect.next);
         effects_[senders_++] = &effect;
-        if (effect.deeds == kNone) return;
-        if (const Verdict* verdict = Judge({Unknown::Kind::kRecord, next_[kRecord], effect.deeds}))
+        if (effect.output == kNone) return;
+        if (const Verdict* verdict =
+                Judge({CacheMiss::Kind::kRecord, next_[kRecord], effect.output}))
             next_[kRecord] = verdict->record;
         for (std::size_t other = 0; other < space_.servers_; ++other) {
             if (other == server) continue;
             const std::uint32_t state = next_[kServers + other];
-            Judge({Unknown::Kind::kMatching, effect.seen, state});
+            Judge({CacheMiss::Kind::kMatching, effect.seen, state});
             if (next_[kRecord] != row_[kRecord] && FactsIn(next_, other).leads)
-                Judge({Unknown::Kind::kCompleteness, next_[kRecord], state});
+                Judge({CacheMiss::Kind::kCompleteness, next_[kRecord], state});
         }
     }
 
@@ -224,7 +226,7 @@ class StateSpace::Expansion {
     void PutMessages(const Move& move) {
         // As in the simulation, a crash loses what is on its way to the server.
         const std::uint32_t crashed = move.torn || move.kind == kCrash ? move.server : kNone;
-        const std::uint32_t taken = move.kind == kDeliver && !move.doubled ? move.number : kNone;
+        const std::uint32_t taken = move.kind == kDeliver && !move.duplicated ? move.number : kNone;
         const auto stays = [&](std::uint32_t message) {
             const MessageFacts& facts = space_.message_facts_[message];
             // Branch-free, because these conditions are unpredictable.
@@ -256,18 +258,19 @@ class StateSpace::Expansion {
         return length + 1;
     }
 
-    [[nodiscard]] bool IsSought() const {
-        if (harms_ == 0 && space_.sought_.kind == Sought::Kind::kHarm) return false;
+    [[nodiscard]] bool IsTarget() const {
+        if (violated_ == 0 && space_.search_target_.kind == SearchTarget::Kind::kViolation)
+            return false;
         std::array<std::uint32_t, kExploredServersMax> shares{};
         for (std::size_t i = 0; i < space_.servers_; ++i) shares[i] = FactsIn(next_, i).share;
-        return space_.sought_.Holds({shares.data(), space_.servers_}, harms_);
+        return space_.search_target_.Holds({shares.data(), space_.servers_}, violated_);
     }
 
     void Finish(const Move& move) {
-        if (harms_ != 0 && space_.sought_.kind == Sought::Kind::kProgress) return;
+        if (violated_ != 0 && space_.search_target_.kind == SearchTarget::Kind::kProgress) return;
         PutMessages(move);
         const std::uint32_t length = next_[0];
-        const bool sought = IsSought();
+        const bool sought = IsTarget();
         if (length - head_ <= bounds_.in_flight || bounds_.in_flight == kNoBound)
             return Keep(move, sought);
         crowded_.assign(next_, next_ + length);
@@ -291,7 +294,7 @@ class StateSpace::Expansion {
     }
 
     void Keep(const Move& move, bool sought) {
-        out_.all.push_back({space_.PrintOf(next_),
+        out_.all.push_back({space_.StateFingerprint(next_),
                             {move, row_[kServers + move.server]},
                             static_cast<std::uint32_t>(out_.used),
                             sought});
@@ -309,7 +312,7 @@ class StateSpace::Expansion {
     std::array<std::uint64_t, kExploredServersMax> ages_{};  // The ages of the successor's servers.
     std::array<const Effect*, kExploredServersMax> effects_{};  // The first `senders_` are valid.
     std::size_t senders_ = 0;
-    Harms harms_ = 0;
+    ViolationMask violated_ = 0;
     Rows crowded_{};
     Rows chosen_{};
 };

@@ -8,20 +8,20 @@ namespace raft::sim {
 
 // Sharding disables move pruning: the other order may pass through a state of another shard.
 static Reductions ReductionsFor(SearchShard part, Reductions reductions) {
-    reductions.one_order = reductions.one_order && part.count == 1;
+    reductions.prune_commuting = reductions.prune_commuting && part.count == 1;
     return reductions;
 }
 
-Explorer::Explorer(const Cluster& start, const Bounds& bounds, const Sought& sought,
+Explorer::Explorer(const Cluster& start, const Bounds& bounds, const SearchTarget& sought,
                    std::uint64_t memory, Reductions reductions, SearchShard part)
     : space_(start, bounds, sought, ReductionsFor(part, reductions)),
       steps_max_(bounds.steps),
       memory_(memory),
       part_(part) {
-    const std::uint64_t print = space_.PrintOf(space_.first().data());
-    met_[ShardOf(print)].Add(print);
+    const std::uint64_t fingerprint = space_.StateFingerprint(space_.first().data());
+    visited_[ShardOf(fingerprint)].Add(fingerprint);
     Enqueue(space_.first().data(), {}, {}, 0);
-    const bool spoilt = sought.kind == Sought::Kind::kProgress && !start.violations().empty();
+    const bool spoilt = sought.kind == SearchTarget::Kind::kProgress && !start.violations().empty();
     if (steps_max_ == 0 || spoilt) status_ = Status::kNone;
     if (sought.HoldsIn(start)) status_ = Status::kFound;
 }
@@ -53,7 +53,7 @@ void Explorer::Begin(Task& task, const Block& block) {
         task.parents.push_back({row});
 }
 
-// Must be called again after `Learn` if it reports cache misses.
+// Must be called again after `ResolveMiss` if it reports cache misses.
 void Explorer::Expand(Task& task) const {
     const auto& all = task.successors.all;
     task.successors.unknown.clear();
@@ -68,20 +68,21 @@ void Explorer::Expand(Task& task) const {
     std::uint32_t state = task.block->first;
     for (const Task::Parent& parent : task.parents) {
         for (std::uint32_t i = parent.first; i < parent.last; ++i) {
-            task.by_shard[ShardOf(all[i].print)].push_back({all[i].print, i});
+            task.by_shard[ShardOf(all[i].fingerprint)].push_back({all[i].fingerprint, i});
             if (all[i].sought && !task.found) task.found = {state, i - parent.first};
         }
         state += 1;
     }
 }
 
-void Explorer::Sift(std::size_t shard, std::size_t tasks) {
-    auto& met = met_[shard];
+void Explorer::Deduplicate(std::size_t shard, std::size_t tasks) {
+    auto& met = visited_[shard];
     for (std::size_t i = 0; i < tasks; ++i) {
         auto& candidates = tasks_[i].by_shard[shard];
         for (const Task::Candidate& one : tasks_[std::min(i + 1, tasks - 1)].by_shard[shard])
-            met.Prefetch(one.print);
-        std::erase_if(candidates, [&](const Task::Candidate& one) { return !met.Add(one.print); });
+            met.Prefetch(one.fingerprint);
+        std::erase_if(candidates,
+                      [&](const Task::Candidate& one) { return !met.Add(one.fingerprint); });
     }
 }
 
@@ -106,7 +107,7 @@ void Explorer::Collect(const Task& task) {
 }
 
 // Each shard keeps a contiguous range, because adjacent states share the most successors.
-void Explorer::KeepOwnPart() {
+void Explorer::KeepOwnShard() {
     if (part_.count == 1 || waiting_.size() / 2 < part_.count) return;
     std::deque<Block> all = std::exchange(waiting_, {});
     waiting_bytes_ = 0;
@@ -119,7 +120,7 @@ void Explorer::KeepOwnPart() {
     part_ = {};
 }
 
-void Explorer::WorkOff(std::size_t blocks, const ForEachTask& for_each) {
+void Explorer::ExpandFrontier(std::size_t blocks, const ForEachTask& for_each) {
     const auto each = [&](std::size_t count, const std::function<void(std::size_t)>& task) {
         if (for_each) return for_each(count, task);
         for (std::size_t i = 0; i < count; ++i) task(i);
@@ -135,12 +136,12 @@ void Explorer::WorkOff(std::size_t blocks, const ForEachTask& for_each) {
         Task& task = tasks_[done];
         if (!task.successors.unknown.empty()) Expand(task);
         while (!task.successors.unknown.empty()) {
-            for (const auto& unknown : task.successors.unknown) space_.Learn(unknown);
+            for (const auto& unknown : task.successors.unknown) space_.ResolveMiss(unknown);
             Expand(task);
         }
         if (task.found) break;
     }
-    each(kShards, [&](std::size_t shard) { Sift(shard, done); });
+    each(kShards, [&](std::size_t shard) { Deduplicate(shard, done); });
     for (std::size_t i = 0; i < done; ++i) {
         Collect(tasks_[i]);
         waiting_.pop_front();
@@ -159,13 +160,13 @@ Explorer::Status Explorer::Work(std::size_t blocks, const ForEachTask& for_each)
     constexpr std::size_t kFew = 4;
     while (left > 0) {
         const std::size_t now = for_each ? left : std::min(left, kFew);
-        WorkOff(now, for_each);
+        ExpandFrontier(now, for_each);
         if (status_ == Status::kFound) return status_;
         left -= now;
     }
     if (!waiting_.empty() && waiting_.front().depth != depth_) {
         depth_ = waiting_.front().depth;
-        KeepOwnPart();
+        KeepOwnShard();
     }
     if (waiting_.empty() || (steps_max_ != kNoBound && depth_ == steps_max_))
         return status_ = Status::kNone;
@@ -178,12 +179,12 @@ std::uint64_t Explorer::bytes() const {
     // Adds 10% for allocator overhead.
     std::uint64_t bytes =
         (std::uint64_t{states()} * sizeof(Origin) + waiting_bytes_) / 10 * 11 + space_.bytes();
-    for (const auto& shard : met_) bytes += shard.bytes();
+    for (const auto& shard : visited_) bytes += shard.bytes();
     // A generous estimate for the successor buffers.
     return bytes + most_blocks_ * kBlockStates * 2000;
 }
 
-std::vector<Move> Explorer::WayTo(std::uint32_t state) const {
+std::vector<Move> Explorer::TraceTo(std::uint32_t state) const {
     std::vector<std::uint32_t> choices;
     for (; state != 0; state = origins_[state].parent) choices.push_back(origins_[state].choice);
     std::vector<Move> way;

@@ -39,9 +39,9 @@ class Explorer {
     };
 
     // `memory` is a limit in bytes, checked after each call of `Work`. REQUIRES: as for
-    // `StateSpace`, and no bound exceeds the maximum in `BoundRows()`.
-    Explorer(const Cluster& start, const Bounds& bounds, const Sought& sought, std::uint64_t memory,
-             Reductions reductions = {}, SearchShard part = {});
+    // `StateSpace`, and no bound exceeds the maximum in `BoundSpecs()`.
+    Explorer(const Cluster& start, const Bounds& bounds, const SearchTarget& sought,
+             std::uint64_t memory, Reductions reductions = {}, SearchShard part = {});
 
     // Expands up to `blocks` blocks of 256 frontier states, and returns the new status.
     Status Work(std::size_t blocks, const ForEachTask& for_each = nullptr);
@@ -55,7 +55,7 @@ class Explorer {
     [[nodiscard]] std::uint32_t depth() const { return depth_; }
     [[nodiscard]] std::uint64_t bytes() const;
     // Returns a shortest trace to `state`. After `kFound`, the target is state `states() - 1`.
-    [[nodiscard]] std::vector<Move> WayTo(std::uint32_t state) const;
+    [[nodiscard]] std::vector<Move> TraceTo(std::uint32_t state) const;
     [[nodiscard]] const StateSpace& space() const { return space_; }
 
   private:
@@ -83,27 +83,27 @@ class Explorer {
             bool done = false;
         };
         struct Candidate {
-            std::uint64_t print = 0;
+            std::uint64_t fingerprint = 0;
             std::uint32_t successor = 0;
         };
         const Block* block = nullptr;
         std::vector<Parent> parents{};
         StateSpace::Successors successors{};
-        // After `Sift`: only unvisited ones.
+        // After `Deduplicate`: only unvisited ones.
         std::array<std::vector<Candidate>, kShards> by_shard{};
         std::optional<Origin> found{};
     };
 
-    static std::size_t ShardOf(std::uint64_t print) {
-        return static_cast<std::size_t>(print >> 56U) % kShards;
+    static std::size_t ShardOf(std::uint64_t fingerprint) {
+        return static_cast<std::size_t>(fingerprint >> 56U) % kShards;
     }
     // Expands the first `blocks` blocks of the frontier. REQUIRES: they have the same depth.
-    void WorkOff(std::size_t blocks, const ForEachTask& for_each);
+    void ExpandFrontier(std::size_t blocks, const ForEachTask& for_each);
     static void Begin(Task& task, const Block& block);
     void Expand(Task& task) const;
-    void Sift(std::size_t shard, std::size_t tasks);
+    void Deduplicate(std::size_t shard, std::size_t tasks);
     void Collect(const Task& task);
-    void KeepOwnPart();
+    void KeepOwnShard();
     void Enqueue(const std::uint32_t* row, const StateSpace::Arrival& arrival, Origin origin,
                  std::uint32_t depth);
 
@@ -113,7 +113,7 @@ class Explorer {
     SearchShard part_;  // Reset to a single shard once the frontier has been split.
     Status status_ = Status::kSearching;
     std::uint32_t depth_ = 0;
-    std::array<PrintTable<std::monostate>, kShards> met_{};
+    std::array<FingerprintTable<std::monostate>, kShards> visited_{};
     std::deque<Origin> origins_{};
     std::deque<Block> waiting_{};
     std::uint64_t waiting_bytes_ = 0;

@@ -15,7 +15,7 @@ static Micros LeftOn(const Node& node, Micros moment) {
     return std::max<Micros>(moment - node.clock(), 0);
 }
 
-bool LooksAtClocks(const NodeOptions& options) {
+bool DependsOnClocks(const NodeOptions& options) {
     return options.check_quorum || options.prevote == PreVote::kOn || options.lease != 0;
 }
 
@@ -92,7 +92,7 @@ void Fingerprint::Put(const Node& node) {
     for (const VoteReplies* votes : {node.candidate(), node.precandidate()}) {
         if (votes != nullptr) Add(votes->granted, votes->rejected);
     }
-    if (LooksAtClocks(node.options_))
+    if (DependsOnClocks(node.options_))
         Add(AgeOn(node, node.leader_heard_at_), AgeOn(node, node.restarted_at_));
     // A follower lease starts at a timestamp that is carried in messages.
     if (node.options_.lease != 0) Add(node.clock_, node.started_at_);
@@ -120,7 +120,7 @@ void Fingerprint::PutLeader(const Node& node, const Leader& leader) {
     Add(others, leader.round, leader.since_heartbeat, leader.sent_timeout_now,
         LeftOn(node, leader.older_leases_until), LeftOn(node, leader.commit_again_at));
     if (const auto& transfer = leader.transfer)
-        Add(transfer->target, transfer->told, LeftOn(node, transfer->until));
+        Add(transfer->target, transfer->descriptions, LeftOn(node, transfer->until));
     for (const PendingRead& read : leader.reads) Add(read.read, read.from, read.index, read.round);
     if (!node.options().check_quorum) return;
     Add(LeftOn(node, leader.quorum_due), leader.lease_from_round);

@@ -16,23 +16,23 @@
 namespace raft {
 
 // The SplitMix64 finalizer: a bijection in which every output bit depends on all of `x`.
-[[nodiscard]] constexpr std::uint64_t Scrambled(std::uint64_t x) {
+[[nodiscard]] constexpr std::uint64_t Mix64(std::uint64_t x) {
     x = (x ^ (x >> 30U)) * 0xBF58476D1CE4E5B9U;
     x = (x ^ (x >> 27U)) * 0x94D049BB133111EBU;
     return x ^ (x >> 31U);
 }
 
 // Returns whether any rule other than the timers reads a clock (CheckQuorum, PreVote or leases).
-[[nodiscard]] bool LooksAtClocks(const NodeOptions& options);
+[[nodiscard]] bool DependsOnClocks(const NodeOptions& options);
 
 class Fingerprint {
   public:
     // A permutation of server ids for symmetry reduction: id i is hashed as element i. Ids above 7
     // are unchanged.
-    using Renaming = std::array<std::uint8_t, 8>;
-    static constexpr Renaming kOwnNames{0, 1, 2, 3, 4, 5, 6, 7};
+    using IdPermutation = std::array<std::uint8_t, 8>;
+    static constexpr IdPermutation kIdentityPermutation{0, 1, 2, 3, 4, 5, 6, 7};
 
-    explicit Fingerprint(const Renaming& names = kOwnNames) : names_(names) {}
+    explicit Fingerprint(const IdPermutation& names = kIdentityPermutation) : names_(names) {}
 
     template <class... Each>
     Fingerprint& Add(const Each&... each) {
@@ -43,7 +43,7 @@ class Fingerprint {
 
   private:
     void Put(std::integral auto number) {
-        value_ = Scrambled(value_ + 0x9E3779B97F4A7C15U + static_cast<std::uint64_t>(number));
+        value_ = Mix64(value_ + 0x9E3779B97F4A7C15U + static_cast<std::uint64_t>(number));
     }
     void Put(std::string_view text);
     void Put(std::optional<NodeId> id);
@@ -58,7 +58,7 @@ class Fingerprint {
     void PutLeader(const Node& node, const Leader& leader);
     void PutProgress(const Node& node, const Progress& progress);
 
-    Renaming names_;
+    IdPermutation names_;
     std::uint64_t value_ = 0;
 };
 

@@ -12,8 +12,8 @@ namespace raft::sim {
 namespace {
 
 // `order` ranks the servers' election timeouts, which are spread evenly over their range.
-ScriptLines CalmLines(const Cluster& cluster, std::uint32_t down,
-                      const std::vector<Micros>& order) {
+ScriptLines FairScheduleLines(const Cluster& cluster, std::uint32_t down,
+                              const std::vector<Micros>& order) {
     const NodeOptions& options = cluster.options().node;
     const Range latency = cluster.options().latency;
     ScriptLines lines{"drop all", "set latency " + PrintDuration((latency.low + latency.high) / 2)};
@@ -31,27 +31,28 @@ ScriptLines CalmLines(const Cluster& cluster, std::uint32_t down,
     return lines;
 }
 
-bool StandsStillAlone(Cluster cluster) {
+bool StallsWhenUndisturbed(Cluster cluster) {
     cluster.SetRecording(false);
-    cluster.RunUntil(cluster.now() + PatienceOf(cluster));
+    cluster.RunUntil(cluster.now() + LivenessTimeout(cluster));
     return !cluster.stalls().empty();
 }
 
 std::uint64_t PhaseOfCycle(const Cluster& cluster) {
-    Fingerprint print;
+    Fingerprint fingerprint;
     for (const Server& server : cluster.servers()) {
         if (!server.up()) continue;
         const Node& node = server.node();
-        print.Add(static_cast<int>(node.role()), node.voted_for(),
-                  cluster.highest_term() - node.current_term(),
-                  server.UntilTimer(cluster.now()).value_or(-1),
-                  node.commit_index() < node.log().last_index());
+        fingerprint.Add(static_cast<int>(node.role()), node.voted_for(),
+                        cluster.highest_term() - node.current_term(),
+                        server.UntilTimer(cluster.now()).value_or(-1),
+                        node.commit_index() < node.log().last_index());
     }
     for (const InFlightMessage* flight : cluster.network().InFlight()) {
         const Message& message = flight->message;
-        print.Add(message.from, message.to, message.body.index(), flight->due_at - cluster.now());
+        fingerprint.Add(message.from, message.to, message.body.index(),
+                        flight->due_at - cluster.now());
     }
-    return print.value();
+    return fingerprint.value();
 }
 
 // Fills in the cycle of `lasso`. Returns false if there is none or the cluster is healthy.
@@ -84,16 +85,16 @@ bool FindPeriod(Cluster cluster, Lasso& lasso) {
 
 }  // namespace
 
-Cluster Mended(Cluster cluster) {
-    for (const Rule rule : BrokenOf(cluster.options().node.rules)) {
-        (void)DoLines(cluster, {std::string("mend ") + RowOf(rule)});
+Cluster WithoutBugs(Cluster cluster) {
+    for (const Rule rule : BrokenRulesOf(cluster.options().node.rules)) {
+        (void)ExecuteLines(cluster, {std::string("mend ") + RowOf(rule)});
     }
     cluster.ClearEvents();
     return cluster;
 }
 
 std::optional<Lasso> LassoAt(const Cluster& start, const Explorer& explorer, std::uint32_t state) {
-    auto stem = Enact(start, explorer.space(), explorer.WayTo(state), true);
+    auto stem = ReplayMoves(start, explorer.space(), explorer.TraceTo(state), true);
     if (!stem) return std::nullopt;
     Lasso lasso{*std::move(stem)};
     lasso.stem.end.ClearEvents();
@@ -102,10 +103,11 @@ std::optional<Lasso> LassoAt(const Cluster& start, const Explorer& explorer, std
     for (std::uint32_t down = 0; down <= order.size(); ++down) {
         for (std::size_t turn = 0; turn < order.size(); ++turn) {
             Cluster alone = lasso.stem.end;
-            lasso.calm = CalmLines(alone, down, order);
+            lasso.fair_schedule = FairScheduleLines(alone, down, order);
             std::rotate(order.begin(), order.begin() + 1, order.end());
-            if (DoLines(alone, lasso.calm) || !StandsStillAlone(alone)) continue;
-            if (!StandsStillAlone(Mended(alone)) && FindPeriod(alone, lasso)) return lasso;
+            if (ExecuteLines(alone, lasso.fair_schedule) || !StallsWhenUndisturbed(alone)) continue;
+            if (!StallsWhenUndisturbed(WithoutBugs(alone)) && FindPeriod(alone, lasso))
+                return lasso;
         }
     }
     return std::nullopt;

@@ -17,14 +17,14 @@ namespace raft::sim {
 inline constexpr std::size_t kLassoRounds = 10;
 
 // Returns how long a cluster is run to see whether it makes progress.
-[[nodiscard]] inline Micros PatienceOf(const Cluster& cluster) {
+[[nodiscard]] inline Micros LivenessTimeout(const Cluster& cluster) {
     return 20 * cluster.options().node.election_timeout_max;
 }
 
 struct Lasso {
     Witness stem;
-    ScriptLines calm{};  // Script lines that establish the fair conditions.
-    Micros lead_in = 0;  // Time from the end of the stem to the start of the cycle.
+    ScriptLines fair_schedule{};  // Script lines that establish the fair conditions.
+    Micros lead_in = 0;           // Time from the end of the stem to the start of the cycle.
     Micros period = 0;
     Term terms = 0;  // The increase in term per period.
 };
@@ -34,6 +34,6 @@ struct Lasso {
                                            std::uint32_t state);
 
 // Returns `cluster` with all injected bugs removed.
-[[nodiscard]] Cluster Mended(Cluster cluster);
+[[nodiscard]] Cluster WithoutBugs(Cluster cluster);
 
 }  // namespace raft::sim

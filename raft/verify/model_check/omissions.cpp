@@ -41,21 +41,23 @@ bool MayChangeSession(const Cluster& start) {
 // The search does not compare the values in these answers. They are right if every server applies
 // the same committed log and executes each command once, so a wrong one only goes unnoticed if
 // that is not checked as well, or does not hold.
-bool HasUncheckedAnswer(const Cluster& start, const Sought& sought) {
-    if (sought.kind != Sought::Kind::kHarm ||
-        (sought.harms & HarmOf(Property::kLinearizability)) == 0)
+bool HasUncheckedAnswer(const Cluster& start, const SearchTarget& sought) {
+    if (sought.kind != SearchTarget::Kind::kViolation ||
+        (sought.violated & ViolationBit(Property::kLinearizability)) == 0)
         return false;
     const Rules& rules = start.options().node.rules;
-    const bool implied = sought.harms == kAnyHarm && !rules.Broken(Rule::kApplyCommittedOnly) &&
+    const bool implied = sought.violated == kAnyViolation &&
+                         !rules.Broken(Rule::kApplyCommittedOnly) &&
                          !rules.Broken(Rule::kRetryInSession);
     return !implied && std::ranges::any_of(start.requests(), &Request::waiting);
 }
 
-// TakeInHand lets every server finish its work. A run in which a server does not is covered by one
-// in which its messages are lost, unless a crash discards the work or the goal can see the result.
+// PrepareForSearch lets every server finish its work. A run in which a server does not is covered
+// by one in which its messages are lost, unless a crash discards the work or the goal can see the
+// result.
 bool NeedsUnfinishedWork(const Cluster& cluster, const Cluster& start, const StateSpace& space) {
     const auto share = [&](const Server& one) {
-        return space.sought().ShareOf(one.node(), one.up());
+        return space.sought().ContributionOf(one.node(), one.up());
     };
     return std::ranges::any_of(cluster.servers(), [&](const Server& server) {
         const bool unfinished = server.disk().outstanding() || server.stage().has_value();
@@ -70,7 +72,7 @@ bool HasRunningTimer(const Cluster& cluster) {
     return std::ranges::any_of(cluster.servers(), [&](const Server& server) {
         const Leader* const leader = server.node().leading();
         if (leader != nullptr && (leader->transfer || leader->change)) return true;
-        return LooksAtClocks(options) &&
+        return DependsOnClocks(options) &&
                (cluster.now() > 0 || server.clock().rate() != kRatioOne ||
                 server.node().election_timeout() < options.election_timeout_min);
     });
@@ -101,7 +103,7 @@ std::vector<Omission> OmissionsOf(const Cluster& cluster, const Cluster& start,
         {NeedsUnfinishedWork(cluster, start, space),
          {"unfinished",
           _("runs in which a server does not first finish its queued inputs and disk writes")}},
-        {observed.changed_by_write && space.sought().kind == Sought::Kind::kFacts,
+        {observed.changed_by_write && space.sought().kind == SearchTarget::Kind::kFacts,
          {"disk", _("the state of a sole voter while it writes to its disk")}},
         {options.apply == DriveMode::kManual,
          {"apply", _("runs in which committed entries are applied late")}},

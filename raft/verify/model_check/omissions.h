@@ -16,8 +16,8 @@ struct Omission {
 };
 
 // Returns, in a fixed order, what can lead `cluster` to states outside `space`. `start` is
-// `cluster` after `TakeInHand`, and is the initial state of `space`. The list can grow during the
-// search.
+// `cluster` after `PrepareForSearch`, and is the initial state of `space`. The list can grow during
+// the search.
 [[nodiscard]] std::vector<Omission> OmissionsOf(const Cluster& cluster, const Cluster& start,
                                                 const StateSpace& space);
 

@@ -18,7 +18,7 @@ bool TimerCanFire(const Node& node) {
     return node.LeaderStickiness().value_or(VoteVerdict::kLeaderNamed) == VoteVerdict::kLeaderNamed;
 }
 
-Micros LeapOf(const NodeOptions& options, std::uint32_t bits) {
+Micros ClockJumpOf(const NodeOptions& options, std::uint32_t bits) {
     const bool fast = (bits & 1U) != 0;
     const PartsPerMillion drift = options.clock_drift_bound;
     if ((bits & 2U) != 0) return fast ? options.lease * drift / kRatioOne : options.lease;
@@ -237,44 +237,45 @@ void Replica::Feed(const Move& move, const Message* message, const Workload& wor
             if (const auto change = ChangeTo(node_, move.number)) node_.ChangeMembership(*change);
             return;
         case Move::Kind::kWait:
-            return node_.Tick(LeapOf(options, move.number));
+            return node_.Tick(ClockJumpOf(options, move.number));
         case Move::Kind::kCrash:
         case Move::Kind::kRestart:
             return Restart();
     }
 }
 
-Deeds Replica::Take(const Move& move, const Message* message, const Workload& workload) {
-    Deeds deeds;
-    if (!up_ && move.kind != Move::Kind::kRestart) return deeds;
-    if (move.kind == Move::Kind::kRead) deeds.asked = move.number;
-    if (move.kind == Move::Kind::kRequest) deeds.arrived = move.number;
+MoveOutput Replica::Take(const Move& move, const Message* message, const Workload& workload) {
+    MoveOutput output;
+    if (!up_ && move.kind != Move::Kind::kRestart) return output;
+    if (move.kind == Move::Kind::kRead) output.asked = move.number;
+    if (move.kind == Move::Kind::kRequest) output.arrived = move.number;
     Feed(move, message, workload);
     Ready ready;
     for (bool first = true;; first = false) {
         node_.TakeReady(ready);
-        std::ranges::copy_if(ready.events, std::back_inserter(deeds.events),
+        std::ranges::copy_if(ready.events, std::back_inserter(output.events),
                              &SafetyMonitor::IsRelevantEvent);
-        std::ranges::move(ready.messages, std::back_inserter(deeds.sent));
+        std::ranges::move(ready.messages, std::back_inserter(output.sent));
         for (const raft::Event& event : ready.events) {
             const auto* const role = std::get_if<RoleChanged>(&event);
             if (role != nullptr && role->from == Role::kLeader && fails_at_step_down_)
                 ForgetPending();
             if (!first && (role != nullptr || std::holds_alternative<CommitAdvanced>(event)))
-                deeds.changed_by_write = true;
+                output.changed_by_write = true;
         }
-        Apply(ready, workload, deeds);
-        if (first) deeds.ahead = ready.must_save() && (!deeds.sent.empty() || !deeds.early.empty());
-        if (move.torn) return deeds;
-        std::ranges::move(ready.messages_after_persist, std::back_inserter(deeds.sent));
-        if (!ready.must_save()) return deeds;
+        Apply(ready, workload, output);
+        if (first)
+            output.ahead = ready.must_save() && (!output.sent.empty() || !output.early.empty());
+        if (move.torn) return output;
+        std::ranges::move(ready.messages_after_persist, std::back_inserter(output.sent));
+        if (!ready.must_save()) return output;
         disk_.Add({ready.write_number, ready.hard_state, ready.snapshot, ready.first_changed,
                    ready.entries});
         node_.Saved(disk_.FinishAll().number);
     }
 }
 
-void Replica::Apply(const Ready& ready, const Workload& workload, Deeds& deeds) {
+void Replica::Apply(const Ready& ready, const Workload& workload, MoveOutput& output) {
     const Log& log = node_.log();
     std::erase_if(pending_, [&](EntryId entry) { return !log.Matches(entry); });
     std::erase_if(blocking_, [&](const BlockingEntry& one) { return !log.Matches(one.entry); });
@@ -294,43 +295,43 @@ void Replica::Apply(const Ready& ready, const Workload& workload, Deeds& deeds) 
         const Entry& entry = log.At(index);
         const ApplyResult result = machine_.Apply(index, entry, sessions_max_);
         node_.Applied(index);
-        if (index > node_.commit_index()) deeds.early.push_back(index);
+        if (index > node_.commit_index()) output.early.push_back(index);
         const bool put =
             entry.command() != nullptr && entry.command()->operation.key == workload.key();
         const bool answered = std::erase(pending_, EntryId{entry.term, index}) > 0;
         if (put) last_put_ = index;
-        if (answered && put) deeds.written = index;
-        if (answered && !put && !deeds.counted) deeds.counted = result.value;
+        if (answered && put) output.written = index;
+        if (answered && !put && !output.counted) output.counted = result.value;
         std::erase_if(blocking_, [&](const BlockingEntry& one) {
             if (one.entry.index != index) return false;
             if (result.verdict == ApplyVerdict::kExpired) {
-                deeds.expired = true;
+                output.expired = true;
             } else {
-                deeds.answered |= static_cast<std::uint8_t>(1U << one.position);
+                output.answered |= static_cast<std::uint8_t>(1U << one.position);
             }
             return true;
         });
-        AnswerReads(deeds);
+        AnswerReads(output);
     }
-    AnswerReads(deeds);
+    AnswerReads(output);
 }
 
-void Replica::AnswerReads(Deeds& deeds) {
+void Replica::AnswerReads(MoveOutput& output) {
     std::erase_if(reads_, [&](const OpenRead& read) {
         if (!read.index || *read.index > machine_.last_applied()) return false;
         if (read.id >= kFirstExploredRead)
-            deeds.read.emplace_back(read.id - kFirstExploredRead, last_put_);
-        if (machine_.last_applied() < read.oldest_state) deeds.stale = true;
+            output.read.emplace_back(read.id - kFirstExploredRead, last_put_);
+        if (machine_.last_applied() < read.oldest_state) output.stale = true;
         return true;
     });
 }
 
 // Between moves, the disk and the state machine follow from the node's log, so they are not hashed.
-void Replica::AddTo(Fingerprint& print) const {
-    print.Add(node_, up_, disk_.durable().hard.vote, last_put_, pending_.size());
-    for (const EntryId entry : pending_) print.Add(entry);
-    for (const BlockingEntry& one : blocking_) print.Add(one.entry, one.position);
-    for (const OpenRead& read : reads_) print.Add(read.id, read.index.value_or(kNumberMax));
+void Replica::AddTo(Fingerprint& fingerprint) const {
+    fingerprint.Add(node_, up_, disk_.durable().hard.vote, last_put_, pending_.size());
+    for (const EntryId entry : pending_) fingerprint.Add(entry);
+    for (const BlockingEntry& one : blocking_) fingerprint.Add(one.entry, one.position);
+    for (const OpenRead& read : reads_) fingerprint.Add(read.id, read.index.value_or(kNumberMax));
 }
 
 }  // namespace raft::sim

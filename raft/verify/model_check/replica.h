@@ -25,14 +25,14 @@ struct Move {
         kRead,     // Starts the trace's read `number`.
         kChange,   // Changes the membership to the voters in the bit mask `number`.
         kCrash,    // Crashes and restarts at once; downtime is modeled as message loss.
-        kWait,     // Advances all clocks. `number` has two bits per server; see `LeapOf`.
+        kWait,     // Advances all clocks. `number` has two bits per server; see `ClockJumpOf`.
         kRestart,  // Restarts a server that was down in the initial state.
         kRequest,  // Delivers `Workload::waiting()[number]` to the server.
     };
     Kind kind = Kind::kDeliver;
     std::uint8_t server = 0;  // S1 is 0.
-    bool torn = false;     // Sends what need not wait for the disk, then crashes before the write.
-    bool doubled = false;  // A copy of the message stays in flight.
+    bool torn = false;  // Sends what need not wait for the disk, then crashes before the write.
+    bool duplicated = false;  // A copy of the message stays in flight.
     std::uint32_t number = 0;
 };
 
@@ -43,7 +43,7 @@ struct Move {
 // Returns how far a clock advances in a `kWait` move. Bit 0 selects the fastest clock within the
 // drift bound (otherwise the slowest). Bit 1 selects a follower lease as the duration (otherwise an
 // election timeout).
-[[nodiscard]] Micros LeapOf(const NodeOptions& options, std::uint32_t bits);
+[[nodiscard]] Micros ClockJumpOf(const NodeOptions& options, std::uint32_t bits);
 // Returns the change that takes `leader` to the voters in the bit mask `voters`, or nullopt if no
 // single change does.
 [[nodiscard]] std::optional<MembershipChange> ChangeTo(const Node& leader, std::uint32_t voters);
@@ -68,7 +68,7 @@ inline constexpr std::size_t kWaitingRequestsMax = 8;
 // request has its own client, and they use fresh keys.
 class Workload {
   public:
-    // REQUIRES: `start` comes from `TakeInHand`.
+    // REQUIRES: `start` comes from `PrepareForSearch`.
     Workload(const Cluster& start, const Bounds& bounds);
 
     // Returns a put. If retries are allowed, command 0 is an increment instead, which reveals
@@ -105,7 +105,7 @@ class Workload {
 };
 
 // The externally visible output of one server in one move.
-struct Deeds {
+struct MoveOutput {
     std::vector<Message> sent{};
     std::vector<raft::Event> events{};     // Those relevant to the safety monitor.
     std::vector<Index> early{};            // Indexes applied before they were committed.
@@ -131,12 +131,13 @@ class Replica {
 
     // Executes `move`; `message` is used only by `kDeliver`. A torn move stops just before its
     // crash. A move that is not enabled changes nothing.
-    [[nodiscard]] Deeds Take(const Move& move, const Message* message, const Workload& workload);
+    [[nodiscard]] MoveOutput Take(const Move& move, const Message* message,
+                                  const Workload& workload);
     void Restart();
 
     [[nodiscard]] const Node& node() const { return node_; }
     [[nodiscard]] bool up() const { return up_; }
-    void AddTo(Fingerprint& print) const;
+    void AddTo(Fingerprint& fingerprint) const;
 
   private:
     struct OpenRead {
@@ -154,8 +155,8 @@ class Replica {
     void Propose(raft::Command command);
     void Receive(const WaitingRequest& waiting, const Workload& workload);
     void ForgetPending();
-    void Apply(const Ready& ready, const Workload& workload, Deeds& deeds);
-    void AnswerReads(Deeds& deeds);
+    void Apply(const Ready& ready, const Workload& workload, MoveOutput& output);
+    void AnswerReads(MoveOutput& output);
 
     Node node_;
     Disk disk_;

@@ -2,7 +2,7 @@
 //
 // Millions of states share a few thousand components: server states, messages and safety records.
 // Each component is interned, and the protocol's or the safety monitor's result for it is computed
-// once (`Learn`). Generating successors (`Expand`) then takes only table lookups.
+// once (`ResolveMiss`). Generating successors (`Expand`) then takes only table lookups.
 //
 // Symmetry reduction: each component has a fingerprint per permutation of the server ids. A state's
 // fingerprint is the minimum, over the permutations, of the sum of its components' fingerprints, so
@@ -15,17 +15,17 @@
 #include <deque>
 #include <vector>
 
-#include "raft/verify/model_check/print_table.h"
+#include "raft/verify/model_check/fingerprint_table.h"
 #include "raft/verify/model_check/replica.h"
-#include "raft/verify/model_check/sought.h"
+#include "raft/verify/model_check/search_target.h"
 
 namespace raft::sim {
 
 // State-space reductions. None changes the result; tests disable them to verify that.
 struct Reductions {
     bool symmetry = true;
-    bool dead_messages = true;  // Drop messages that can no longer have an effect.
-    bool one_order = true;      // Try only one order of two commuting moves.
+    bool dead_messages = true;    // Drop messages that can no longer have an effect.
+    bool prune_commuting = true;  // Try only one order of two commuting moves.
 };
 
 class StateSpace {
@@ -43,13 +43,13 @@ class StateSpace {
         std::uint32_t before = kNone;  // The previous state of the server that moved, or `kNone`.
     };
     struct Successor {
-        std::uint64_t print = 0;
+        std::uint64_t fingerprint = 0;
         Arrival arrival{};
         std::uint32_t row = 0;  // Offset in `Successors::rows`.
         bool sought = false;
     };
-    // A cache miss: a result that `Learn` must compute before a state can be expanded.
-    struct Unknown {
+    // A cache miss: a result that `ResolveMiss` must compute before a state can be expanded.
+    struct CacheMiss {
         enum class Kind : std::uint8_t {
             kEffect,        // The effect of `move` on server state `first`.
             kRecord,        // The safety record `first` after the output `second`.
@@ -65,7 +65,7 @@ class StateSpace {
         std::vector<Successor> all{};
         Rows rows{};  // Only the first `used` elements are valid.
         std::size_t used = 0;
-        std::vector<Unknown> unknown{};
+        std::vector<CacheMiss> unknown{};
     };
 
     // Signs of unmodeled behavior in the states visited so far; see `OmissionsOf`.
@@ -76,23 +76,24 @@ class StateSpace {
         Index uncompacted = 0;          // The most applied entries that a server had in its log.
     };
 
-    // REQUIRES: `start` comes from `TakeInHand`.
-    StateSpace(const Cluster& start, const Bounds& bounds, Sought sought, Reductions reductions);
+    // REQUIRES: `start` comes from `PrepareForSearch`.
+    StateSpace(const Cluster& start, const Bounds& bounds, SearchTarget sought,
+               Reductions reductions);
 
     [[nodiscard]] const Rows& first() const { return first_; }
-    [[nodiscard]] std::uint64_t PrintOf(const std::uint32_t* row) const;
+    [[nodiscard]] std::uint64_t StateFingerprint(const std::uint32_t* row) const;
     // Appends the successors of `row` to `out` in a deterministic order. On a cache miss, appends
     // only to `out.unknown` and returns false. May omit successors that also follow a state earlier
-    // in breadth-first order. Thread-safe as long as `Learn` is not running.
+    // in breadth-first order. Thread-safe as long as `ResolveMiss` is not running.
     bool Expand(const std::uint32_t* row, const Arrival& arrival, Successors& out) const;
-    void Learn(const Unknown& unknown);
+    void ResolveMiss(const CacheMiss& unknown);
 
     [[nodiscard]] const Message& message(std::uint32_t number) const { return messages_[number]; }
     // Returns `message` with the fields cleared that no server will read.
-    [[nodiscard]] Message Essence(Message message) const;
+    [[nodiscard]] Message Canonicalize(Message message) const;
     [[nodiscard]] const Workload& workload() const { return workload_; }
     [[nodiscard]] const Bounds& bounds() const { return bounds_; }
-    [[nodiscard]] const Sought& sought() const { return sought_; }
+    [[nodiscard]] const SearchTarget& sought() const { return search_target_; }
     [[nodiscard]] const Observed& observed() const { return observed_; }
     [[nodiscard]] std::uint64_t bytes() const;
 
@@ -106,8 +107,8 @@ class StateSpace {
 
     // The intern table for one kind of component.
     struct Numbering {
-        PrintTable<std::uint32_t> numbers{};
-        std::vector<std::uint64_t> prints{};  // Indexed by component, then by permutation.
+        FingerprintTable<std::uint32_t> numbers{};
+        std::vector<std::uint64_t> fingerprints{};  // Indexed by component, then by permutation.
     };
     // What `Expand` needs to know about a server state.
     struct ServerFacts {
@@ -128,7 +129,7 @@ class StateSpace {
     // The history needed to check safety properties and linearizability.
     struct Record {
         SafetyMonitor monitor{};
-        Harms harms = 0;
+        ViolationMask violated = 0;
         bool counted = false;         // The increment has been answered.
         Index known = 0;              // The index of the last put that any client has observed.
         std::array<Index, 8> owed{};  // The value of `known` when each open read began.
@@ -139,19 +140,19 @@ class StateSpace {
     struct Effect {
         // The new server state; `kNone` for a no-op or a move beyond the bounds.
         std::uint32_t next = kNone;
-        std::uint32_t seen = 0;       // The server state before the crash of a torn move.
-        std::uint32_t deeds = kNone;  // Index in `deeds_`; `kNone` if the record is unaffected.
-        std::uint32_t sent_from = 0;  // The messages sent are [`sent_from`, `sent_to`) of `sent_`.
+        std::uint32_t seen = 0;        // The server state before the crash of a torn move.
+        std::uint32_t output = kNone;  // Index in `outputs_`; `kNone` if the record is unaffected.
+        std::uint32_t sent_from = 0;   // The messages sent are [`sent_from`, `sent_to`) of `sent_`.
         std::uint32_t sent_to = 0;
         std::uint8_t receivers = 0;  // One bit per server.
         bool tears = false;          // The torn variant differs from a plain crash.
     };
     struct Verdict {
         std::uint32_t record = 0;
-        Harms harms = 0;
+        ViolationMask violated = 0;
     };
 
-    void FindRenamings(const Cluster& start);
+    void FindSymmetries(const Cluster& start);
     template <class AddTo>
     std::uint32_t NumberIn(Numbering& numbering, const AddTo& add_to);
     std::uint32_t NumberOf(const Replica& replica);
@@ -159,19 +160,19 @@ class StateSpace {
     std::uint32_t NumberOf(const Record& record);
     [[nodiscard]] MessageFacts FactsOf(const Message& message) const;
     [[nodiscard]] bool IsInside(const Message& message) const;
-    [[nodiscard]] std::uint64_t KeyOf(const Unknown& unknown) const;
+    [[nodiscard]] std::uint64_t KeyOf(const CacheMiss& unknown) const;
     Effect EffectOf(std::uint32_t state, const Move& move);
-    Verdict RecordAfter(Record record, const Node& node, const Deeds& deeds);
-    Verdict VerdictOn(const Unknown& unknown);
+    Verdict RecordAfter(Record record, const Node& node, const MoveOutput& output);
+    Verdict VerdictOn(const CacheMiss& unknown);
 
     Bounds bounds_;
-    Sought sought_;
+    SearchTarget search_target_;
     Reductions reductions_;
     NodeOptions options_;
     Workload workload_;
     std::uint8_t servers_;
     Term last_term_;
-    std::vector<Fingerprint::Renaming> renamings_{};
+    std::vector<Fingerprint::IdPermutation> permutations_{};
     Rows first_{};
     Observed observed_{};
 
@@ -184,19 +185,19 @@ class StateSpace {
     Numbering record_numbers_{};
     std::deque<Record> records_{};
 
-    PrintTable<Effect> effects_{};
-    PrintTable<Verdict> verdicts_{};
+    FingerprintTable<Effect> effects_{};
+    FingerprintTable<Verdict> verdicts_{};
     std::vector<std::uint32_t> sent_{};
-    std::deque<std::pair<std::uint32_t, Deeds>> deeds_{};  // With the state of their server.
+    std::deque<std::pair<std::uint32_t, MoveOutput>> outputs_{};  // With the state of their server.
 };
 
-inline std::uint64_t StateSpace::KeyOf(const Unknown& unknown) const {
-    if (unknown.kind == Unknown::Kind::kMatching) {
+inline std::uint64_t StateSpace::KeyOf(const CacheMiss& unknown) const {
+    if (unknown.kind == CacheMiss::Kind::kMatching) {
         return server_facts_[unknown.first].log + server_facts_[unknown.second].log;
     }
     const Move& move = unknown.move;
     const std::uint32_t rest =
-        unknown.kind == Unknown::Kind::kEffect
+        unknown.kind == CacheMiss::Kind::kEffect
             ? move.number << 5U | static_cast<std::uint32_t>(move.kind) << 1U |
                   (move.torn ? 1U : 0U)
             : unknown.second << 2U | static_cast<std::uint32_t>(unknown.kind);

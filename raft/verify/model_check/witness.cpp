@@ -44,7 +44,7 @@ MessageId FlightLike(const Cluster& cluster, const StateSpace& space, std::uint3
         };
         if (auto* request = std::get_if<ReadIndex>(&message.body)) unify(request->read);
         if (auto* reply = std::get_if<ReadIndexReply>(&message.body)) unify(reply->read);
-        return Fingerprint().Add(space.Essence(std::move(message))).value();
+        return Fingerprint().Add(space.Canonicalize(std::move(message))).value();
     };
     const std::uint64_t wanted = print(space.message(number));
     for (const InFlightMessage* flight : cluster.network().InFlight()) {
@@ -56,7 +56,7 @@ MessageId FlightLike(const Cluster& cluster, const StateSpace& space, std::uint3
 ScriptLines LinesOfWait(const Cluster& cluster, std::uint32_t leaps) {
     ScriptLines lines;
     for (const Server& server : cluster.servers()) {
-        const Micros leap = LeapOf(cluster.options().node, std::exchange(leaps, leaps >> 2U));
+        const Micros leap = ClockJumpOf(cluster.options().node, std::exchange(leaps, leaps >> 2U));
         if (!server.up()) continue;
         lines.push_back("set tick " + PrintDuration(leap));
         lines.push_back("tick " + PrintServer(server.id()));
@@ -70,7 +70,7 @@ ScriptLines LinesOfInput(const Cluster& cluster, const Workload& workload, const
     const std::string server = PrintServer(id);
     switch (move.kind) {
         case Move::Kind::kDeliver:
-            if (!move.doubled) return {"deliver #" + std::to_string(message)};
+            if (!move.duplicated) return {"deliver #" + std::to_string(message)};
             return {"duplicate #" + std::to_string(message), "deliver #" + std::to_string(message)};
         case Move::Kind::kTimeout:
             return {"timeout " + server};
@@ -116,14 +116,14 @@ std::optional<Witness> Tidied(const Cluster& start, Witness run,
         }
         before.emplace_back("run 10ms");
         step.insert(step.begin(), before.begin(), before.end());
-        if (DoLines(run.end, step)) return std::nullopt;
+        if (ExecuteLines(run.end, step)) return std::nullopt;
     }
     return run;
 }
 
 }  // namespace
 
-Outcome DoLines(Cluster& cluster, const ScriptLines& lines) {
+Outcome ExecuteLines(Cluster& cluster, const ScriptLines& lines) {
     for (const std::string& line : lines) {
         const std::optional<ParseResult> parsed = ParseLine(line);
         if (!parsed) continue;
@@ -133,16 +133,17 @@ Outcome DoLines(Cluster& cluster, const ScriptLines& lines) {
     return std::nullopt;
 }
 
-std::variant<InHand, LocalizedText> TakeInHand(const Cluster& cluster, const Bounds& bounds) {
+std::variant<PreparedCluster, LocalizedText> PrepareForSearch(const Cluster& cluster,
+                                                              const Bounds& bounds) {
     if (LocalizedText why = WhyNoSearch(cluster); !why.empty()) return why;
-    InHand hand{cluster};
-    hand.cluster.SetRecording(true);
+    PreparedCluster prepared{cluster};
+    prepared.cluster.SetRecording(true);
     Outcome refused;
     const auto take = [&](bool needed, const std::string& line, const std::string& back = "") {
         if (!needed || refused) return;
-        refused = DoLines(hand.cluster, {line});
-        hand.taken.push_back(line);
-        if (!back.empty()) hand.given_back.insert(hand.given_back.begin(), back);
+        refused = ExecuteLines(prepared.cluster, {line});
+        prepared.taken.push_back(line);
+        if (!back.empty()) prepared.restore_lines.insert(prepared.restore_lines.begin(), back);
     };
     const ClusterOptions& options = cluster.options();
     // First, so that no client reacts to what the following lines let the servers finish.
@@ -158,7 +159,7 @@ std::variant<InHand, LocalizedText> TakeInHand(const Cluster& cluster, const Bou
          "set snapshot-every " + std::to_string(options.snapshot_every));
     take(!cluster.network().cuts().empty(), "heal");
     take(cluster.simulation().stepping_by_stages, "run 0ms");
-    for (const Server& server : hand.cluster.servers()) {
+    for (const Server& server : prepared.cluster.servers()) {
         const std::string name = PrintServer(server.id());
         // A write that began before `set persist manual` is still under way.
         take(server.disk().outstanding(), "persist " + name);
@@ -168,13 +169,13 @@ std::variant<InHand, LocalizedText> TakeInHand(const Cluster& cluster, const Bou
         take(server.UntilTimer(cluster.now()) == 0, "tick " + name);
     }
     if (refused) return refused->error;
-    if (LocalizedText why = WhyNoSearch(hand.cluster); !why.empty()) return why;
-    hand.cluster.ClearEvents();
-    return hand;
+    if (LocalizedText why = WhyNoSearch(prepared.cluster); !why.empty()) return why;
+    prepared.cluster.ClearEvents();
+    return prepared;
 }
 
-std::optional<Witness> Enact(const Cluster& start, const StateSpace& space,
-                             const std::vector<Move>& moves, bool tidy) {
+std::optional<Witness> ReplayMoves(const Cluster& start, const StateSpace& space,
+                                   const std::vector<Move>& moves, bool tidy) {
     Witness run{moves, {}, start};
     std::vector<MessageId> delivered;
     for (const Move& move : moves) {
@@ -196,7 +197,7 @@ std::optional<Witness> Enact(const Cluster& start, const StateSpace& space,
             lines.insert(lines.begin(), "set persist manual");
             lines.insert(lines.end(), {"crash " + server, "restart " + server, "set persist auto"});
         }
-        if (DoLines(run.end, lines)) return std::nullopt;
+        if (ExecuteLines(run.end, lines)) return std::nullopt;
         run.steps.push_back(std::move(lines));
     }
     if (tidy) return Tidied(start, std::move(run), delivered);
@@ -204,11 +205,11 @@ std::optional<Witness> Enact(const Cluster& start, const StateSpace& space,
 }
 
 std::optional<Witness> WitnessOf(const Cluster& start, const Explorer& explorer,
-                                 const Sought& sought) {
-    const std::vector<Move> moves = explorer.WayTo(explorer.states() - 1);
+                                 const SearchTarget& sought) {
+    const std::vector<Move> moves = explorer.TraceTo(explorer.states() - 1);
     // While time passes, scheduled commands are executed, which can spoil the tidy run.
     for (const bool tidy : {true, false}) {
-        auto run = Enact(start, explorer.space(), moves, tidy);
+        auto run = ReplayMoves(start, explorer.space(), moves, tidy);
         if (run && sought.HoldsIn(run->end)) return run;
     }
     return std::nullopt;

@@ -15,17 +15,17 @@ namespace raft::sim {
 using ScriptLines = std::vector<std::string>;
 
 // Executes `lines`, and stops with an error at the first one that is rejected or does not parse.
-Outcome DoLines(Cluster& cluster, const ScriptLines& lines);
+Outcome ExecuteLines(Cluster& cluster, const ScriptLines& lines);
 
 // A cluster prepared for model checking: all links are healed, and nothing happens automatically.
-struct InHand {
+struct PreparedCluster {
     Cluster cluster;
-    ScriptLines taken{};       // The script lines that prepared it.
-    ScriptLines given_back{};  // The script lines that resume automatic operation.
+    ScriptLines taken{};          // The script lines that prepared it.
+    ScriptLines restore_lines{};  // The script lines that resume automatic operation.
 };
 // Prepares a copy of `cluster` for a search, or returns why no search can start from it.
-[[nodiscard]] std::variant<InHand, LocalizedText> TakeInHand(const Cluster& cluster,
-                                                             const Bounds& bounds);
+[[nodiscard]] std::variant<PreparedCluster, LocalizedText> PrepareForSearch(const Cluster& cluster,
+                                                                            const Bounds& bounds);
 
 // A trace replayed in the simulator, with the resulting cluster.
 struct Witness {
@@ -36,11 +36,11 @@ struct Witness {
 // Replays `moves` from `start`; returns nullopt if the cluster cannot execute them. For
 // readability, `tidy` drops undelivered messages at once and lets 10 ms pass before each step (the
 // servers' clocks do not advance).
-[[nodiscard]] std::optional<Witness> Enact(const Cluster& start, const StateSpace& space,
-                                           const std::vector<Move>& moves, bool tidy);
+[[nodiscard]] std::optional<Witness> ReplayMoves(const Cluster& start, const StateSpace& space,
+                                                 const std::vector<Move>& moves, bool tidy);
 // Replays the trace that `explorer` found. Returns nullopt if the simulator diverges because of an
 // omission (see `OmissionsOf`), or if a read that the search considered stale is linearizable.
 [[nodiscard]] std::optional<Witness> WitnessOf(const Cluster& start, const Explorer& explorer,
-                                               const Sought& sought);
+                                               const SearchTarget& sought);
 
 }  // namespace raft::sim

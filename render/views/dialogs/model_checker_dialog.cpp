@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "raft/course/referee.h"
-#include "raft/verify/model_check/inquiry.h"
+#include "raft/verify/model_check/model_check_job.h"
 #include "render/views/actions.h"
 #include "render/views/panels/why_not_card.h"
 #include "render/views/views.h"
@@ -19,13 +19,13 @@ namespace render {
 
 namespace {
 
-using raft::sim::Inquiry;
+using raft::sim::ModelCheckJob;
 
 struct SearchState {
     std::array<char, 200> typed{};
     std::string asked{};
     raft::sim::Bounds bounds{};
-    std::shared_ptr<Inquiry> inquiry{};
+    std::shared_ptr<ModelCheckJob> check_job{};
     raft::sim::EventId asked_after = 0;
     bool shows_bounds = false;
     float height = 0;  // Content height in the previous frame.
@@ -40,7 +40,7 @@ class ModelCheckerDialog {
         if (!view_.ui.search_text.empty()) Ask(std::exchange(view_.ui.search_text, {}));
         const std::vector<std::string_view> words = raft::sim::SplitWords(state_.asked);
         OfRule() ? DrawRule(*raft::RuleNamed(words[1])) : DrawQuestion();
-        if (state_.inquiry != nullptr) {
+        if (state_.check_job != nullptr) {
             Search();
             DrawAnswer();
         }
@@ -54,17 +54,17 @@ class ModelCheckerDialog {
 
   private:
     [[nodiscard]] bool OfRule() const {
-        return state_.inquiry != nullptr && !state_.inquiry->query().set_up.empty();
+        return state_.check_job != nullptr && !state_.check_job->query().set_up.empty();
     }
 
     void Ask(const std::string& text, bool same_bounds = false) {
-        raft::sim::Query query = QueryOfText(text, view_.cluster);
+        raft::sim::ModelCheckQuery query = QueryOfText(text, view_.cluster);
         if (same_bounds) query.bounds = state_.bounds;
         state_.bounds = query.bounds;
         state_.asked = text;
         state_.asked_after = view_.cluster.last_event();
         SetFieldText(state_.typed, text);
-        state_.inquiry = std::make_shared<Inquiry>(std::move(query));
+        state_.check_job = std::make_shared<ModelCheckJob>(std::move(query));
         view_.ui.wants_frame = true;
         view_.PostIntent(Pause{});
     }
@@ -72,10 +72,10 @@ class ModelCheckerDialog {
     void Search() {
         constexpr std::size_t kBlocksPerFrame = 24;
         if (!OfRule() && state_.asked_after != view_.cluster.last_event()) Ask(state_.asked, true);
-        Inquiry& inquiry = *state_.inquiry;
-        while (inquiry.answer() == Inquiry::Answer::kSearching) {
-            inquiry.Work(inquiry.query().cluster.servers().size() > 3 ? kBlocksPerFrame / 4
-                                                                      : kBlocksPerFrame);
+        ModelCheckJob& check_job = *state_.check_job;
+        while (check_job.answer() == ModelCheckJob::Answer::kSearching) {
+            check_job.Work(check_job.query().cluster.servers().size() > 3 ? kBlocksPerFrame / 4
+                                                                          : kBlocksPerFrame);
             view_.ui.wants_frame = true;
             if (!view_.ui.still) break;
         }
@@ -118,11 +118,12 @@ class ModelCheckerDialog {
     }
 
     void DrawQuestion() {
-        if (state_.inquiry == nullptr)
+        if (state_.check_job == nullptr)
             Paragraph(view_.Say(_("Choose or type a condition. Every run from here is tried, the "
                                   "shortest first.")),
                       theme_.type.small, theme_.ink_soft);
-        if (ImGui::IsWindowAppearing() && state_.inquiry == nullptr) ImGui::SetKeyboardFocusHere();
+        if (ImGui::IsWindowAppearing() && state_.check_job == nullptr)
+            ImGui::SetKeyboardFocusHere();
         if (TextField(view_, "###sought", Position(width_), state_.typed, FontKind::kMono))
             Ask(state_.typed.data());
         Offer("two leaders", _("two leaders"));
@@ -145,23 +146,23 @@ class ModelCheckerDialog {
     }
 
     void DrawAnswer() {
-        const std::shared_ptr<Inquiry> inquiry = state_.inquiry;
-        const bool refused = inquiry->answer() == Inquiry::Answer::kRefused;
+        const std::shared_ptr<ModelCheckJob> check_job = state_.check_job;
+        const bool refused = check_job->answer() == ModelCheckJob::Answer::kRefused;
         EndRow();
         at_.y += theme_.space.medium;
-        Paragraph(view_.translator.Say(inquiry->Headline()), theme_.type.body,
+        Paragraph(view_.translator.Say(check_job->Headline()), theme_.type.body,
                   refused ? theme_.alarm : theme_.ink, FontKind::kSemiBold);
-        const auto& found = inquiry->found();
+        const auto& found = check_job->found();
         if (found && !found->outcome.empty())
             Paragraph(view_.translator.Say(found->outcome.front()), theme_.type.small,
                       theme_.alarm);
-        for (const std::string& line : inquiry->SmallPrint(view_.ui.language))
+        for (const std::string& line : check_job->ScopeNotes(view_.ui.language))
             Paragraph(line, theme_.type.small, theme_.ink_soft);
-        if (inquiry->states() == 0) return;
+        if (check_job->states() == 0) return;
         if (found) DrawWaysOn(*found);
-        if (inquiry->answer() == Inquiry::Answer::kSearching &&
+        if (check_job->answer() == ModelCheckJob::Answer::kSearching &&
             Button("stop", view_.Say(_("Stop searching"))))
-            inquiry->Cancel();
+            check_job->Cancel();
         if (Button("bounds", view_.Say(_("Other bounds")), {.on = state_.shows_bounds}))
             state_.shows_bounds = !state_.shows_bounds;
         EndRow();
@@ -190,7 +191,7 @@ class ModelCheckerDialog {
 
     void DrawBounds() {
         const float columns = width_ > 440 * theme_.scale ? 2 : 1;
-        for (const raft::sim::BoundRow& row : raft::sim::BoundRows()) {
+        for (const raft::sim::BoundSpec& row : raft::sim::BoundSpecs()) {
             std::uint32_t& most = state_.bounds.*row.bound;
             if (most == raft::sim::kNoBound) continue;
             const Rect cell = Position(width_ / columns - theme_.space.small);

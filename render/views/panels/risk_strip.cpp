@@ -9,7 +9,7 @@
 #include "imgui.h"
 #include "raft/sim/events/why_not.h"
 #include "raft/verify/fuzz/rollouts.h"
-#include "raft/verify/model_check/loss_marks.h"
+#include "raft/verify/model_check/risk_marks.h"
 #include "render/views/panels/timeline_data.h"
 #include "render/views/panels/why_not_card.h"
 #include "render/views/views.h"
@@ -24,7 +24,7 @@ using raft::sim::RiskSample;
 struct RiskStripState {
     FailureKind failure_kind = FailureKind::kViolation;
     raft::sim::RiskCurve curve{};
-    raft::sim::LossMarks marks{};
+    raft::sim::RiskMarks marks{};
     std::optional<raft::sim::TurningPointSearch>
         turn{};                            // The search for the clicked jump's cause.
     std::vector<std::uint64_t> turn_on{};  // Identifies the branch that it ran on.
@@ -219,7 +219,7 @@ class RiskStrip {
     }
 
     void DrawMarks() {
-        using raft::sim::LossMarks;
+        using raft::sim::RiskMarks;
         while (!state_.marks.Work(state_.curve.moments())) {
             view_.ui.wants_frame = true;
             if (!view_.ui.still) return;
@@ -229,10 +229,10 @@ class RiskStrip {
                 *at, 0, _("from here it can be lost"),
                 raft::FormatText(_("A run to a violation is known: a random one, or one of up to "
                                    "{steps} steps."),
-                                 {{"steps", LossMarks::kSteps}}));
+                                 {{"steps", RiskMarks::kSteps}}));
         }
         if (const auto at = state_.marks.cannot_be_saved()) {
-            const raft::sim::Bounds bounds = LossMarks::SavingBounds(view_.cluster);
+            const raft::sim::Bounds bounds = RiskMarks::SavingBounds(view_.cluster);
             DrawMark(*at, 1, _("from here it cannot be saved"),
                      raft::FormatText(
                          _("No run of up to {terms} new terms commits anything more without "

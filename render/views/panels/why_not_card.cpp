@@ -19,7 +19,7 @@ struct CachedWhyNot {
     raft::sim::Goal goal{};
     std::vector<std::uint64_t> where{};
     int frames = 0;  // Frames since it was computed.
-    raft::sim::WhyNotResult absence{};
+    raft::sim::WhyNotResult analysis{};
 
     // Returns true if the result was recomputed.
     bool Refresh(const View& view, const raft::sim::Goal& wanted) {
@@ -80,7 +80,7 @@ void DrawFix(TextColumn& column, const raft::sim::SuggestedFix& fix) {
     ImguiCanvas canvas = WindowCanvas(view);
     const std::string text = fix.Text();
     const std::string after =
-        view.translator.Say(raft::sim::kHelpsAfter, {{"time", DurationText(fix.after)}});
+        view.translator.Say(raft::sim::kFixDelayText, {{"time", DurationText(fix.after)}});
     const TextStyle aside{theme.ink_soft, theme.type.tiny, FontKind::kRegular, Align::kRight};
     const Vec2 pad{theme.space.small, theme.space.tight};
     const float room =
@@ -103,12 +103,12 @@ void DrawFix(TextColumn& column, const raft::sim::SuggestedFix& fix) {
 
 void DrawFixes(TextColumn& column, WhyNotState& state) {
     const View& view = column.view;
-    column.Say(view.Say(raft::sim::kWhatHelps), FontKind::kSemiBold, view.theme.type.body,
+    column.Say(view.Say(raft::sim::kSuggestedFixesTitle), FontKind::kSemiBold, view.theme.type.body,
                view.theme.ink);
     // Fixes become outdated while the simulation runs.
     if (view.app_state.playing)
         return column.SaySoftly(view.Say(_("Hold the clock to have it tried.")));
-    if (!state.search) state.search.emplace(view.cluster, state.card.goal, state.card.absence);
+    if (!state.search) state.search.emplace(view.cluster, state.card.goal, state.card.analysis);
     if (!state.search->over()) view.ui.wants_frame = true;
     state.search->Work(static_cast<raft::sim::EventId>(EventBudgetPerFrame(view)));
     column.SaySoftly(view.translator.Say(state.search->Summary()));
@@ -155,29 +155,29 @@ void DrawWhyNotCard(const View& view, const Rect& area) {
     const Theme& theme = view.theme;
     auto& state = view.SessionViewState<WhyNotState>();
     if (state.card.Refresh(view, *view.ui.why_not)) state.search.reset();
-    const raft::sim::WhyNotResult& absence = state.card.absence;
+    const raft::sim::WhyNotResult& analysis = state.card.analysis;
     BeginPanel("###why-not", area, theme.panel);
     const float side = 26 * theme.scale;
     TextColumn head{view, area.min + Vec2{theme.space.large, theme.space.medium},
                     std::max(area.width() - 2 * theme.space.large - side, 40.0F),
                     theme.space.tight};
-    head.Say(view.translator.Say(absence.question), FontKind::kSemiBold, theme.type.body,
+    head.Say(view.translator.Say(analysis.question), FontKind::kSemiBold, theme.type.body,
              theme.ink);
     const Vec2 cross{area.max.x - theme.space.small - side, area.min.y + theme.space.small};
     if (IconButton(view, "###why-not-cross", Icon::kCross, {cross, cross + Vec2{side, side}},
                    {.bare = true}))
         view.ui.why_not.reset();
     // The suggested fixes stay visible however long the analysis is.
-    const float foot = absence.needs.empty() || view.cluster.recorded()
+    const float foot = analysis.needs.empty() || view.cluster.recorded()
                            ? 0
                            : std::min(state.helps + theme.space.small, area.height() * 0.45F);
     const float edge = std::max(area.max.y - foot, head.at.y + 1);
     DrawCardPart(view, "###needs", {{area.min.x, head.at.y}, {area.max.x, edge}}, 16 * theme.scale,
                  [&](TextColumn& column) {
-                     if (absence.refusal)
-                         column.SaySoftly(view.translator.Say(absence.refusal->error));
-                     if (absence.reached) DrawNeed(column, {raft::sim::kGoalReachedText});
-                     for (const raft::sim::Precondition& need : absence.needs)
+                     if (analysis.refusal)
+                         column.SaySoftly(view.translator.Say(analysis.refusal->error));
+                     if (analysis.reached) DrawNeed(column, {raft::sim::kGoalReachedText});
+                     for (const raft::sim::Precondition& need : analysis.needs)
                          DrawNeed(column, need);
                  });
     if (foot > 0) {
@@ -208,7 +208,7 @@ std::optional<StallSummary> StallSummaryOf(const View& view) {
     if (!goal) return std::nullopt;
     CachedWhyNot& kept = view.SessionViewState<WhyNotState>().badge;
     kept.Refresh(view, *goal);
-    return StallSummary{*goal, view.translator.Say(SummarizeWhyNot(kept.absence))};
+    return StallSummary{*goal, view.translator.Say(SummarizeWhyNot(kept.analysis))};
 }
 
 void DoInBranch(const View& view, const std::string& name,

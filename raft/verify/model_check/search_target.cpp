@@ -1,5 +1,5 @@
 // Parses target predicates and evaluates them from per-server contributions.
-#include "raft/verify/model_check/sought.h"
+#include "raft/verify/model_check/search_target.h"
 
 #include <algorithm>
 #include <optional>
@@ -13,14 +13,14 @@ namespace {
 
 constexpr std::uint32_t kHoldsEntry = 1;
 constexpr std::uint32_t kCommitsOther = 2;
-constexpr std::size_t kSoughtFactsMax = 32;
+constexpr std::size_t kTargetFactsMax = 32;
 
 bool IsLogItem(const Entry& entry, const LogItem& item) {
     return entry.term == item.term && (!item.entry || PrintEntry(entry) == PrintEntry(*item.entry));
 }
 
 // Returns whether this server makes `fact` true, or nullopt if no single server's state decides it.
-std::optional<bool> BearsOut(const Fact& fact, const Node& node, bool up) {
+std::optional<bool> SatisfiesFact(const Fact& fact, const Node& node, bool up) {
     using enum Fact::Kind;
     const bool meant = fact.server == node.id();
     const bool leads = up && node.leading() != nullptr;
@@ -60,7 +60,7 @@ std::optional<bool> BearsOut(const Fact& fact, const Node& node, bool up) {
 }
 
 // Targets the committed entry at `index`, or else that of the most up-to-date log that has one.
-std::variant<Sought, LocalizedText> LossOfEntry(Index index, const Cluster& cluster) {
+std::variant<SearchTarget, LocalizedText> LossOfEntry(Index index, const Cluster& cluster) {
     const Log* best = nullptr;
     for (const Server& server : cluster.servers()) {
         const Log& log = server.node().log();
@@ -70,40 +70,43 @@ std::variant<Sought, LocalizedText> LossOfEntry(Index index, const Cluster& clus
     if (committed.TermAt(index)) best = &committed;
     if (best == nullptr || index == 0)
         return FormatText(_("no log has an entry {index} now"), {{"index", index}});
-    return Sought{.kind = Sought::Kind::kLost, .entry = {*best->TermAt(index), index}};
+    return SearchTarget{.kind = SearchTarget::Kind::kLost, .entry = {*best->TermAt(index), index}};
 }
 
-std::variant<Sought, LocalizedText> SoughtOf(const Condition& condition, const Cluster& cluster) {
+std::variant<SearchTarget, LocalizedText> SearchTargetOf(const Condition& condition,
+                                                         const Cluster& cluster) {
     const Fact& first = condition.facts.front();
     if (condition.facts.size() == 1 && first.kind == Fact::Kind::kViolation && !first.negated) {
-        if (first.name.empty()) return Sought{};
+        if (first.name.empty()) return SearchTarget{};
         for (std::size_t i = 0; i < kProperties; ++i) {
             const auto property = static_cast<Property>(i);
-            if (first.name == raft::NameOf(property)) return Sought{.harms = HarmOf(property)};
+            if (first.name == raft::NameOf(property))
+                return SearchTarget{.violated = ViolationBit(property)};
         }
     }
     for (std::size_t i = 0; i < condition.facts.size(); ++i) {
         const Fact& fact = condition.facts[i];
-        if (i < kSoughtFactsMax &&
-            BearsOut(fact, cluster.servers().front().node(), true).has_value())
+        if (i < kTargetFactsMax &&
+            SatisfiesFact(fact, cluster.servers().front().node(), true).has_value())
             continue;
         return FormatText(
             _("a search cannot look for \"{fact}\" here; ask for a server's role, term, "
               "vote, log or commit, or for a violation alone"),
             {{"fact", PrintCondition({{fact}})}});
     }
-    return Sought{.kind = Sought::Kind::kFacts, .facts = condition.facts};
+    return SearchTarget{.kind = SearchTarget::Kind::kFacts, .facts = condition.facts};
 }
 
 }  // namespace
 
-Harms HarmsIn(const SafetyMonitor& monitor) {
-    Harms harms = 0;
-    for (const Violation& violation : monitor.violations()) harms |= HarmOf(violation.property);
-    return harms;
+ViolationMask ViolationMaskOf(const SafetyMonitor& monitor) {
+    ViolationMask violated = 0;
+    for (const Violation& violation : monitor.violations())
+        violated |= ViolationBit(violation.property);
+    return violated;
 }
 
-std::uint32_t Sought::ShareOf(const Node& node, bool up) const {
+std::uint32_t SearchTarget::ContributionOf(const Node& node, bool up) const {
     const bool commits = node.commit_index() >= entry.index;
     if (kind == Kind::kProgress) return commits ? 1 : 0;
     if (kind == Kind::kLost) {
@@ -112,13 +115,13 @@ std::uint32_t Sought::ShareOf(const Node& node, bool up) const {
     }
     std::uint32_t share = 0;
     for (std::size_t i = 0; i < facts.size(); ++i) {
-        if (BearsOut(facts[i], node, up) == true) share |= 1U << i;
+        if (SatisfiesFact(facts[i], node, up) == true) share |= 1U << i;
     }
     return share;
 }
 
-bool Sought::Holds(std::span<const std::uint32_t> shares, Harms done) const {
-    if (kind == Kind::kHarm) return (done & harms) != 0;
+bool SearchTarget::Holds(std::span<const std::uint32_t> shares, ViolationMask done) const {
+    if (kind == Kind::kViolation) return (done & violated) != 0;
     const auto count = [&](std::uint32_t bit) {
         return static_cast<std::uint64_t>(
             std::ranges::count_if(shares, [&](std::uint32_t share) { return (share & bit) != 0; }));
@@ -134,16 +137,16 @@ bool Sought::Holds(std::span<const std::uint32_t> shares, Harms done) const {
     return true;
 }
 
-bool Sought::HoldsIn(const Cluster& cluster) const {
+bool SearchTarget::HoldsIn(const Cluster& cluster) const {
     if (kind == Kind::kFacts)
         return std::ranges::all_of(facts, [&](const Fact& fact) { return cluster.Holds(fact); });
     std::vector<std::uint32_t> shares;
     for (const Server& server : cluster.servers())
-        shares.push_back(ShareOf(server.node(), server.up()));
-    return Holds(shares, HarmsIn(cluster.simulation().safety));
+        shares.push_back(ContributionOf(server.node(), server.up()));
+    return Holds(shares, ViolationMaskOf(cluster.simulation().safety));
 }
 
-bool Sought::Mentions(NodeId server) const {
+bool SearchTarget::Mentions(NodeId server) const {
     // A configuration in a log can name anybody.
     const auto names_members = [](const LogItem& item) {
         return item.entry && item.entry->configuration() != nullptr;
@@ -154,7 +157,8 @@ bool Sought::Mentions(NodeId server) const {
     });
 }
 
-std::variant<Sought, LocalizedText> ReadSought(std::string_view text, const Cluster& cluster) {
+std::variant<SearchTarget, LocalizedText> ParseSearchTarget(std::string_view text,
+                                                            const Cluster& cluster) {
     const std::vector<std::string_view> words = SplitWords(text);
     const auto is = [&](std::string_view form) {
         return std::ranges::equal(words, SplitWords(form),
@@ -162,7 +166,8 @@ std::variant<Sought, LocalizedText> ReadSought(std::string_view text, const Clus
                                       return wanted == "*" || EqualsIgnoreCase(word, wanted);
                                   });
     };
-    if (is("two leaders in one term")) return Sought{.harms = HarmOf(Property::kElectionSafety)};
+    if (is("two leaders in one term"))
+        return SearchTarget{.violated = ViolationBit(Property::kElectionSafety)};
     if (is("entry * lost")) {
         if (const auto index = ParseExactNumber<Index>(words[1]))
             return LossOfEntry(*index, cluster);
@@ -180,7 +185,7 @@ std::variant<Sought, LocalizedText> ReadSought(std::string_view text, const Clus
             {{"text", text}});
     }
     if (const Outcome unknown = cluster.CheckServersExist(condition)) return unknown->error;
-    return SoughtOf(condition, cluster);
+    return SearchTargetOf(condition, cluster);
 }
 
 }  // namespace raft::sim

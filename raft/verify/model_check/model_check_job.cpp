@@ -1,5 +1,5 @@
 // Builds queries, drives the search and words its result.
-#include "raft/verify/model_check/inquiry.h"
+#include "raft/verify/model_check/model_check_job.h"
 
 #include <algorithm>
 #include <utility>
@@ -23,88 +23,91 @@ static LocalizedText ListOfOmissions(const std::vector<Omission>& omissions) {
     return list;
 }
 
-Query QueryOfCase(const SearchCase& one, const Rules& broken) {
+ModelCheckQuery QueryOfCase(const SearchCase& one, const Rules& broken) {
     return {.set_up = SetUpLines(one, broken),
             .bounds = one.bounds,
-            .cycles = std::ranges::any_of(BrokenOf(broken), GuardsLiveness)};
+            .cycles = std::ranges::any_of(BrokenRulesOf(broken), GuardsLiveness)};
 }
 
-Query QueryOfText(std::string_view text, const Cluster& here) {
+ModelCheckQuery QueryOfText(std::string_view text, const Cluster& here) {
     const std::vector<std::string_view> words = SplitWords(text);
     const auto rule = words.size() == 2 ? RuleNamed(words[1]) : std::nullopt;
     if (rule && (EqualsIgnoreCase(words[0], "break") || EqualsIgnoreCase(words[0], "mend"))) {
         Rules broken;
         broken.Set(*rule, true);
         if (EqualsIgnoreCase(words[0], "break")) return QueryOfCase(CaseFor(broken), broken);
-        Query mended = QueryOfCase(CaseFor(broken), {});
-        mended.narrows = mended.bounds.in_flight == kNoBound;
-        return mended;
+        ModelCheckQuery bug_free = QueryOfCase(CaseFor(broken), {});
+        bug_free.retry_with_fewer_messages = bug_free.bounds.in_flight == kNoBound;
+        return bug_free;
     }
-    Query query{.cluster = here, .bounds = BoundsFrom(here.options().node), .narrows = true};
+    ModelCheckQuery query{.cluster = here,
+                          .bounds = DefaultBoundsFor(here.options().node),
+                          .retry_with_fewer_messages = true};
     if (!words.empty()) query.sought = text;
     // Heartbeats multiply the states of larger clusters, but targets that need progress require
     // them.
-    const auto sought = ReadSought(query.sought, here);
-    const bool of_loss = std::holds_alternative<Sought>(sought) &&
-                         std::get<Sought>(sought).kind != Sought::Kind::kFacts;
+    const auto sought = ParseSearchTarget(query.sought, here);
+    const bool of_loss = std::holds_alternative<SearchTarget>(sought) &&
+                         std::get<SearchTarget>(sought).kind != SearchTarget::Kind::kFacts;
     if (of_loss && here.servers().size() > 3 && !here.options().node.rules.AnyBroken())
         query.bounds.heartbeats = 0;
     return query;
 }
 
-Inquiry::Inquiry(Query query) : query_(std::move(query)) {
-    if (const Outcome refused = DoLines(query_.cluster, query_.set_up)) {
+ModelCheckJob::ModelCheckJob(ModelCheckQuery query) : query_(std::move(query)) {
+    if (const Outcome refused = ExecuteLines(query_.cluster, query_.set_up)) {
         Conclude(Answer::kRefused, refused->error);
         return;
     }
-    const auto sought = ReadSought(query_.sought, query_.cluster);
-    const auto hand = TakeInHand(query_.cluster, query_.bounds);
+    const auto sought = ParseSearchTarget(query_.sought, query_.cluster);
+    const auto prepared = PrepareForSearch(query_.cluster, query_.bounds);
     for (const LocalizedText* why :
-         {std::get_if<LocalizedText>(&sought), std::get_if<LocalizedText>(&hand)}) {
+         {std::get_if<LocalizedText>(&sought), std::get_if<LocalizedText>(&prepared)}) {
         if (why != nullptr) Conclude(Answer::kRefused, *why);
     }
     if (answer_ == Answer::kRefused) return;
-    sought_ = std::get<Sought>(sought);
-    hand_ = std::get<InHand>(hand);
-    if (sought_.HoldsIn(query_.cluster)) {
+    search_target_ = std::get<SearchTarget>(sought);
+    prepared_ = std::get<PreparedCluster>(prepared);
+    if (search_target_.HoldsIn(query_.cluster)) {
         Conclude(Answer::kYes, _("Yes: it is so already."));
         return;
     }
-    explorer_.emplace(hand_.cluster, query_.bounds, sought_,
-                      query_.memory / (query_.narrows ? 4 : 1), Reductions{}, query_.shard);
+    explorer_.emplace(prepared_.cluster, query_.bounds, search_target_,
+                      query_.memory / (query_.retry_with_fewer_messages ? 4 : 1), Reductions{},
+                      query_.shard);
     waiting_requests_ = explorer_->space().workload().waiting().size();
 }
 
-void Inquiry::Conclude(Answer answer, LocalizedText headline) {
+void ModelCheckJob::Conclude(Answer answer, LocalizedText headline) {
     answer_ = answer;
     headline_ = std::move(headline);
     explorer_.reset();
 }
 
-void Inquiry::Found(Counterexample example, const LocalizedText& headline) {
+void ModelCheckJob::Found(Counterexample example, const LocalizedText& headline) {
     example.before.insert(example.before.begin(), query_.set_up.begin(), query_.set_up.end());
     found_ = std::move(example);
     Conclude(Answer::kYes, headline);
 }
 
-void Inquiry::Cancel() {
+void ModelCheckJob::Cancel() {
     if (answer_ != Answer::kSearching) return;
-    omissions_ = OmissionsOf(query_.cluster, hand_.cluster, explorer_->space());
+    omissions_ = OmissionsOf(query_.cluster, prepared_.cluster, explorer_->space());
     Conclude(Answer::kUndecided,
              FormatText(_("Undecided: stopped. Not within {steps} steps."), {{"steps", depth_}}));
 }
 
-void Inquiry::TryCycle() {
-    const auto lasso = LassoAt(hand_.cluster, *explorer_, cycles_tried_++);
+void ModelCheckJob::TryCycle() {
+    const auto lasso = LassoAt(prepared_.cluster, *explorer_, cycles_tried_++);
     if (!lasso) return;
     const std::size_t steps = lasso->stem.steps.size();
-    Found(CounterexampleOf(hand_, *lasso),
+    Found(CounterexampleOf(prepared_, *lasso),
           FormatText(steps == 0 ? _("Yes: a cycle without progress, right from the beginning.")
                                 : _("Yes: a cycle without progress, after step {steps}."),
                      {{"steps", steps}}));
 }
 
-void Inquiry::OnExhausted() {
+void ModelCheckJob::OnExhausted() {
     if (!omissions_.empty()) {
         headline_names_omissions_ = true;
         return Conclude(
@@ -117,19 +120,19 @@ void Inquiry::OnExhausted() {
              query_.shard.count > 1
                  ? _("Not in this shard. It is ruled out within these bounds only if all shards "
                      "say so.")
-             : LooksAtClocks(query_.cluster.options().node)
+             : DependsOnClocks(query_.cluster.options().node)
                  ? _("Not within these bounds, in which time passes only in leaps of a whole "
                      "election timeout or lease.")
                  : _("Not within these bounds: every run was tried."));
 }
 
-void Inquiry::OnFound() {
-    const auto run = WitnessOf(hand_.cluster, *explorer_, sought_);
+void ModelCheckJob::OnFound() {
+    const auto run = WitnessOf(prepared_.cluster, *explorer_, search_target_);
     if (!run)
         return Conclude(Answer::kUndecided,
                         _("Undecided: a replay did not confirm the run that was found."));
     const std::size_t steps = run->steps.size();
-    Found(CounterexampleOf(hand_, *run),
+    Found(CounterexampleOf(prepared_, *run),
           FormatText(steps == 0   ? _("Yes, as soon as the work in progress is finished.")
                      : steps == 1 ? _("Yes, in one step.")
                      : query_.shard.count > 1
@@ -140,21 +143,21 @@ void Inquiry::OnFound() {
                      {{"steps", steps}}));
 }
 
-void Inquiry::OnEnd() {
-    omissions_ = OmissionsOf(query_.cluster, hand_.cluster, explorer_->space());
+void ModelCheckJob::OnEnd() {
+    omissions_ = OmissionsOf(query_.cluster, prepared_.cluster, explorer_->space());
     if (explorer_->status() == Explorer::Status::kNone) return OnExhausted();
     if (explorer_->status() == Explorer::Status::kFound) return OnFound();
-    if (!query_.narrows || wide_depth_) {
+    if (!query_.retry_with_fewer_messages || wide_depth_) {
         return Conclude(Answer::kUndecided,
                         FormatText(_("Undecided: the memory is used up. Not within {steps} steps."),
                                    {{"steps", depth_}}));
     }
     wide_depth_ = std::exchange(depth_, 0);
-    query_.bounds.in_flight = FewInFlight(hand_.cluster.servers().size());
-    explorer_.emplace(hand_.cluster, query_.bounds, sought_, query_.memory);
+    query_.bounds.in_flight = ReducedInFlightBound(prepared_.cluster.servers().size());
+    explorer_.emplace(prepared_.cluster, query_.bounds, search_target_, query_.memory);
 }
 
-Inquiry::Answer Inquiry::Work(std::size_t blocks, const ForEachTask& for_each) {
+ModelCheckJob::Answer ModelCheckJob::Work(std::size_t blocks, const ForEachTask& for_each) {
     if (answer_ != Answer::kSearching) return answer_;
     states_ = explorer_->states();
     if (query_.cycles && cycles_tried_ < states_) {
@@ -170,13 +173,13 @@ Inquiry::Answer Inquiry::Work(std::size_t blocks, const ForEachTask& for_each) {
     return answer_;
 }
 
-LocalizedText Inquiry::Headline() const {
+LocalizedText ModelCheckJob::Headline() const {
     if (answer_ != Answer::kSearching) return headline_;
     return FormatText(_("Searching: {states} states, nothing up to step {steps}…"),
                       {{"states", WithThousands(states_)}, {"steps", depth_}});
 }
 
-std::vector<std::string> Inquiry::SmallPrint(Language language) const {
+std::vector<std::string> ModelCheckJob::ScopeNotes(Language language) const {
     if (states_ == 0) return {};
     std::string set_up;
     for (const std::string& line : query_.set_up) set_up += (set_up.empty() ? "" : ", ") + line;
@@ -206,10 +209,10 @@ std::vector<std::string> Inquiry::SmallPrint(Language language) const {
     return lines;
 }
 
-const char* WordOfAnswer(Inquiry::Answer answer) {
-    return answer == Inquiry::Answer::kYes  ? "yes"
-           : answer == Inquiry::Answer::kNo ? "no"
-                                            : "undecided";
+const char* ModelCheckAnswerName(ModelCheckJob::Answer answer) {
+    return answer == ModelCheckJob::Answer::kYes  ? "yes"
+           : answer == ModelCheckJob::Answer::kNo ? "no"
+                                                  : "undecided";
 }
 
 }  // namespace raft::sim

@@ -9,24 +9,24 @@
 namespace raft::sim {
 
 template <class Value>
-class PrintTable {
+class FingerprintTable {
   public:
     // Returns null if the key is absent. The pointer is valid until the next `Add`.
-    [[nodiscard]] const Value* Find(std::uint64_t print) const {
-        const Cell& cell = cells_[PlaceOf(KeyOf(print))];
+    [[nodiscard]] const Value* Find(std::uint64_t fingerprint) const {
+        const Cell& cell = cells_[PlaceOf(KeyOf(fingerprint))];
         return cell.key == 0 ? nullptr : &cell.value;
     }
     // Returns false, and keeps the old value, if the key is already present.
-    bool Add(std::uint64_t print, const Value& value = {}) {
-        Cell& cell = cells_[PlaceOf(KeyOf(print))];
+    bool Add(std::uint64_t fingerprint, const Value& value = {}) {
+        Cell& cell = cells_[PlaceOf(KeyOf(fingerprint))];
         if (cell.key != 0) return false;
-        cell = {KeyOf(print), value};
+        cell = {KeyOf(fingerprint), value};
         if (++size_ > cells_.size() / 4 * 3) Grow();
         return true;
     }
     // Prefetches the key's slot, so that the cache misses of several lookups overlap.
-    void Prefetch(std::uint64_t print) const {
-        __builtin_prefetch(&cells_[static_cast<std::size_t>(print) & mask_]);
+    void Prefetch(std::uint64_t fingerprint) const {
+        __builtin_prefetch(&cells_[static_cast<std::size_t>(fingerprint) & mask_]);
     }
     // Memory use in bytes; doubled if the table is about to grow.
     [[nodiscard]] std::uint64_t bytes() const {
@@ -40,7 +40,9 @@ class PrintTable {
         [[no_unique_address]] Value value{};
     };
 
-    static std::uint64_t KeyOf(std::uint64_t print) { return print == 0 ? 1 : print; }
+    static std::uint64_t KeyOf(std::uint64_t fingerprint) {
+        return fingerprint == 0 ? 1 : fingerprint;
+    }
     [[nodiscard]] std::size_t PlaceOf(std::uint64_t key) const {
         std::size_t position = static_cast<std::size_t>(key) & mask_;
         while (cells_[position].key != key && cells_[position].key != 0)

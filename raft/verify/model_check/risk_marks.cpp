@@ -1,5 +1,5 @@
 // Computes the risk marks. A search that is inconclusive (memory, omissions) moves no mark.
-#include "raft/verify/model_check/loss_marks.h"
+#include "raft/verify/model_check/risk_marks.h"
 
 #include <algorithm>
 #include <iterator>
@@ -11,38 +11,39 @@
 namespace raft::sim {
 
 // Heartbeats are omitted: a new leader also sends whatever they would resend.
-Bounds LossMarks::SavingBounds(const Cluster& cluster) {
-    return {.commands = 1, .waits = LooksAtClocks(cluster.options().node) ? 2U : 0U};
+Bounds RiskMarks::SavingBounds(const Cluster& cluster) {
+    return {.commands = 1, .waits = DependsOnClocks(cluster.options().node) ? 2U : 0U};
 }
 
-std::optional<bool> LossMarks::Bears(const RiskSample& moment) {
+std::optional<bool> RiskMarks::MarkHolds(const RiskSample& moment) {
     constexpr std::uint64_t kMemory = 24U << 20U;
     const Cluster& cluster = moment.cluster;
     const bool saving = walk_ == Walk::kSaved;
     if (!cluster.violations().empty()) return true;
     if (explorer_ == nullptr) {
-        Bounds bounds = saving ? SavingBounds(cluster) : BoundsFrom(cluster.options().node);
+        Bounds bounds = saving ? SavingBounds(cluster) : DefaultBoundsFor(cluster.options().node);
         if (!saving) bounds.steps = kSteps;
-        const auto hand = TakeInHand(cluster, bounds);
-        if (!std::holds_alternative<InHand>(hand)) return false;
+        const auto prepared = PrepareForSearch(cluster, bounds);
+        if (!std::holds_alternative<PreparedCluster>(prepared)) return false;
         const EntryId next{0, cluster.simulation().safety.committed().last_index() + 1};
-        const Sought sought{.kind = saving ? Sought::Kind::kProgress : Sought::Kind::kHarm,
-                            .entry = next};
-        explorer_ =
-            std::make_shared<Explorer>(std::get<InHand>(hand).cluster, bounds, sought, kMemory);
+        const SearchTarget sought{
+            .kind = saving ? SearchTarget::Kind::kProgress : SearchTarget::Kind::kViolation,
+            .entry = next};
+        explorer_ = std::make_shared<Explorer>(std::get<PreparedCluster>(prepared).cluster, bounds,
+                                               sought, kMemory);
     }
     const Explorer::Status status = explorer_->Work(2);
     if (status == Explorer::Status::kSearching) return std::nullopt;
     const std::shared_ptr<Explorer> done = std::exchange(explorer_, nullptr);
-    const auto hand = TakeInHand(cluster, done->space().bounds());
-    const Cluster& start = std::get<InHand>(hand).cluster;
+    const auto prepared = PrepareForSearch(cluster, done->space().bounds());
+    const Cluster& start = std::get<PreparedCluster>(prepared).cluster;
     if (saving)
         return status == Explorer::Status::kNone &&
                OmissionsOf(cluster, start, done->space()).empty();
     return status == Explorer::Status::kFound && WitnessOf(start, *done, done->space().sought());
 }
 
-bool LossMarks::Work(const std::map<Micros, RiskSample>& moments) {
+bool RiskMarks::Work(const std::map<Micros, RiskSample>& moments) {
     std::vector<Micros> made_of;
     for (const auto& [at, moment] : moments) made_of.insert(made_of.end(), {at, moment.failures});
     if (made_of != made_of_) {
@@ -56,7 +57,7 @@ bool LossMarks::Work(const std::map<Micros, RiskSample>& moments) {
     std::optional<Micros>& mark = walk_ == Walk::kLost ? can_be_lost_ : cannot_be_saved_;
     const auto at = mark ? moments.find(*mark) : moments.end();
     const bool furthest = at == moments.begin() || cannot_be_saved_ == can_be_lost_;
-    const std::optional<bool> bears = furthest ? false : Bears(std::prev(at)->second);
+    const std::optional<bool> bears = furthest ? false : MarkHolds(std::prev(at)->second);
     if (bears == true) mark = std::prev(at)->first;
     if (bears == false) walk_ = walk_ == Walk::kLost ? Walk::kSaved : Walk::kOver;
     return walk_ == Walk::kOver;

@@ -13,29 +13,29 @@
 namespace raft::sim {
 
 // A bit mask with one bit per `Property`.
-using Harms = std::uint8_t;
-inline constexpr Harms kAnyHarm = (1U << kProperties) - 1;
-[[nodiscard]] constexpr Harms HarmOf(Property property) {
-    return static_cast<Harms>(1U << static_cast<unsigned>(property));
+using ViolationMask = std::uint8_t;
+inline constexpr ViolationMask kAnyViolation = (1U << kProperties) - 1;
+[[nodiscard]] constexpr ViolationMask ViolationBit(Property property) {
+    return static_cast<ViolationMask>(1U << static_cast<unsigned>(property));
 }
-[[nodiscard]] Harms HarmsIn(const SafetyMonitor& monitor);
+[[nodiscard]] ViolationMask ViolationMaskOf(const SafetyMonitor& monitor);
 
-struct Sought {
+struct SearchTarget {
     enum class Kind : std::uint8_t {
-        kHarm,   // One of the properties in `harms` is violated.
-        kFacts,  // All `facts` hold.
-        kLost,   // No log contains `entry`, or a server has committed another entry at its index.
+        kViolation,  // One of the properties in `violated` is violated.
+        kFacts,      // All `facts` hold.
+        kLost,  // No log contains `entry`, or a server has committed another entry at its index.
         kProgress,  // A server commits `entry.index` without any violation on the way.
     };
-    Kind kind = Kind::kHarm;
-    Harms harms = kAnyHarm;
+    Kind kind = Kind::kViolation;
+    ViolationMask violated = kAnyViolation;
     std::vector<Fact> facts{};
     EntryId entry{};
 
     // Returns one server's contribution to the predicate as a bit mask, which can be cached per
     // server state. `Holds` combines the masks of all servers with the violated properties.
-    [[nodiscard]] std::uint32_t ShareOf(const Node& node, bool up) const;
-    [[nodiscard]] bool Holds(std::span<const std::uint32_t> shares, Harms done) const;
+    [[nodiscard]] std::uint32_t ContributionOf(const Node& node, bool up) const;
+    [[nodiscard]] bool Holds(std::span<const std::uint32_t> shares, ViolationMask done) const;
     // Evaluates the predicate on a simulated cluster, using its own monitors and conditions.
     [[nodiscard]] bool HoldsIn(const Cluster& cluster) const;
     [[nodiscard]] bool Mentions(NodeId server) const;
@@ -43,7 +43,7 @@ struct Sought {
 
 // Parses `text` as a target for `cluster`. Returns an error message if it is invalid or
 // unsupported.
-[[nodiscard]] std::variant<Sought, LocalizedText> ReadSought(std::string_view text,
-                                                             const Cluster& cluster);
+[[nodiscard]] std::variant<SearchTarget, LocalizedText> ParseSearchTarget(std::string_view text,
+                                                                          const Cluster& cluster);
 
 }  // namespace raft::sim

@@ -13,25 +13,26 @@
 
 namespace raft::sim {
 
-struct Query {
+struct ModelCheckQuery {
     Cluster cluster{};
     ScriptLines set_up{};              // Executed on `cluster` before the search.
-    std::string sought = "violation";  // The target, in the syntax of `ReadSought`.
+    std::string sought = "violation";  // The target, in the syntax of `ParseSearchTarget`.
     Bounds bounds{};
     std::uint64_t memory = std::uint64_t{256} << 20U;
-    bool narrows = false;  // If memory runs out, retry with a small `in_flight` bound.
-    bool cycles = false;   // Also search for cycles without progress (liveness violations).
-    SearchShard shard{};   // Cannot be combined with `narrows`.
+    bool retry_with_fewer_messages =
+        false;            // If memory runs out, retry with a small `in_flight` bound.
+    bool cycles = false;  // Also search for cycles without progress (liveness violations).
+    SearchShard shard{};  // Cannot be combined with `retry_with_fewer_messages`.
 };
 
 // Returns the query whether a new cluster with the bugs of `broken` can reach a violation.
-[[nodiscard]] Query QueryOfCase(const SearchCase& one, const Rules& broken);
+[[nodiscard]] ModelCheckQuery QueryOfCase(const SearchCase& one, const Rules& broken);
 // Builds a query from the argument of `explore`: either a condition to be reached from `here`, or
 // "break G2" or "mend G2", which check that rule's small model with or without the bug.
-[[nodiscard]] Query QueryOfText(std::string_view text, const Cluster& here);
+[[nodiscard]] ModelCheckQuery QueryOfText(std::string_view text, const Cluster& here);
 
 // Runs one query incrementally, and confirms a trace by replaying it in the simulator.
-class Inquiry {
+class ModelCheckJob {
   public:
     enum class Answer : std::uint8_t {
         kSearching,
@@ -43,18 +44,18 @@ class Inquiry {
         kRefused,
     };
 
-    explicit Inquiry(Query query);
+    explicit ModelCheckJob(ModelCheckQuery query);
 
     // Does one slice of the search (see `Explorer::Work`) and returns the current answer.
     Answer Work(std::size_t blocks, const ForEachTask& for_each = nullptr);
     void Cancel();
 
-    [[nodiscard]] const Query& query() const { return query_; }
+    [[nodiscard]] const ModelCheckQuery& query() const { return query_; }
     [[nodiscard]] Answer answer() const { return answer_; }
     // Returns one sentence: the progress so far, the answer, or why there is no answer.
     [[nodiscard]] LocalizedText Headline() const;
     // Returns lines that state the initial state, the bounds and the omissions of the search.
-    [[nodiscard]] std::vector<std::string> SmallPrint(Language language) const;
+    [[nodiscard]] std::vector<std::string> ScopeNotes(Language language) const;
     [[nodiscard]] const std::optional<Counterexample>& found() const { return found_; }
     // The parts of the cluster that are not modeled. Complete once the search has ended.
     [[nodiscard]] const std::vector<Omission>& omissions() const { return omissions_; }
@@ -69,9 +70,9 @@ class Inquiry {
     void OnExhausted();
     void OnFound();
 
-    Query query_;
-    InHand hand_{Cluster()};
-    Sought sought_{};
+    ModelCheckQuery query_;
+    PreparedCluster prepared_{Cluster()};
+    SearchTarget search_target_{};
     std::optional<Explorer> explorer_{};
     Answer answer_ = Answer::kSearching;
     LocalizedText headline_{};
@@ -86,6 +87,6 @@ class Inquiry {
 };
 
 // Returns "yes", "no" or "undecided", for machine-readable output.
-[[nodiscard]] const char* WordOfAnswer(Inquiry::Answer answer);
+[[nodiscard]] const char* ModelCheckAnswerName(ModelCheckJob::Answer answer);
 
 }  // namespace raft::sim

@@ -11,7 +11,7 @@
 
 namespace raft::sim {
 
-class LossMarks {
+class RiskMarks {
   public:
     // The trace length for `can_be_lost`. Without a bound, that mark would be at the start of the
     // run.
@@ -33,7 +33,7 @@ class LossMarks {
     enum class Walk : std::uint8_t { kLost, kSaved, kOver };
 
     // Returns whether the current mark holds at `moment`, or nullopt while the search is running.
-    std::optional<bool> Bears(const RiskSample& moment);
+    std::optional<bool> MarkHolds(const RiskSample& moment);
 
     Walk walk_ = Walk::kLost;
     std::optional<Micros> can_be_lost_{};
