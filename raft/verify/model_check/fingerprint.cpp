@@ -120,7 +120,7 @@ void Fingerprint::PutLeader(const Node& node, const Leader& leader) {
     Add(others, leader.round, leader.since_heartbeat, leader.sent_timeout_now,
         LeftOn(node, leader.older_leases_until), LeftOn(node, leader.commit_again_at));
     if (const auto& transfer = leader.transfer)
-        Add(transfer->target, transfer->descriptions, LeftOn(node, transfer->until));
+        Add(transfer->target, transfer->told, LeftOn(node, transfer->until));
     for (const PendingRead& read : leader.reads) Add(read.read, read.from, read.index, read.round);
     if (!node.options().check_quorum) return;
     Add(LeftOn(node, leader.quorum_due), leader.lease_from_round);
