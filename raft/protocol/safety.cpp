@@ -32,7 +32,7 @@ std::string ListOf(const std::vector<NodeId>& ids) {
 
 // "x=1", "noop" or "config{S1 S2}". With `with_client`, a command also names its client and serial
 // number: "x=1@C1/7".
-std::string ContentOf(const Entry& entry, bool with_client) {
+std::string PayloadText(const Entry& entry, bool with_client) {
     const auto client = [](ClientId id, std::uint64_t serial) {
         return std::string("@C") + std::to_string(Number(id)) + "/" + std::to_string(serial);
     };
@@ -56,11 +56,11 @@ std::string ContentOf(const Entry& entry, bool with_client) {
 // Describes `entry` with enough detail to tell it from `other`, a different entry at that index.
 LocalizedText Contrast(Index index, const Entry& entry, const Entry& other) {
     if (entry.term != other.term) return NameOf(EntryId{entry.term, index});
-    const bool same_operation = ContentOf(entry, false) == ContentOf(other, false);
+    const bool same_operation = PayloadText(entry, false) == PayloadText(other, false);
     return FormatText(_("entry {index} (term {term}, {content})"),
                       {{"index", index},
                        {"term", entry.term},
-                       {"content", LocalizedText(ContentOf(entry, same_operation))}});
+                       {"content", LocalizedText(PayloadText(entry, same_operation))}});
 }
 
 // Explains how two logs violate Log Matching at an index that FirstMismatch returned.

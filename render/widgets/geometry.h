@@ -11,7 +11,8 @@ namespace render {
 
 inline constexpr float kPi = std::numbers::pi_v<float>;
 
-// Like `std::clamp`, but defined when `most` < `least`, as happens in small windows: `most` wins.
+// Like the standard clamp, but defined when `most` < `least`, as happens in small windows: `most`
+// wins.
 template <class Number>
 [[nodiscard]] constexpr Number Clamp(Number value, Number least, Number most) {
     return std::min(std::max(value, least), most);

@@ -184,7 +184,7 @@ ParseContext KindsOf(const Cluster& cluster) {
     add("requests", std::ranges::count_if(cluster.requests(), &Request::waiting) > 8);
     add("scheduled", !cluster.simulation().scheduled.empty());
     add("load", cluster.load().per_second != 0);
-    add("apply", options.apply == Drive::kManual);
+    add("apply", options.apply == DriveMode::kManual);
     add("compaction", options.snapshot_every != 0);
     add("autopilot", options.auto_join || options.evict_after != 0);
     add("timers", options.node.check_quorum || options.node.prevote == PreVote::kOn);

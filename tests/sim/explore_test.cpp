@@ -215,9 +215,9 @@ TEST_CASE("explore: each rule of safety has a shortest run, which needs its ever
             CHECK_FALSE(violated(hand.cluster, fewer));
         }
         const Counterexample told = CounterexampleOf(hand, run);
-        CHECK(std::ranges::count_if(told.steps, &Counterexample::Step::parts) ==
+        CHECK(std::ranges::count_if(told.steps, &Counterexample::Step::diverges) ==
               (row.first == "G3" ? 2 : 1));
-        const auto marked = std::ranges::find_if(told.steps, &Counterexample::Step::parts);
+        const auto marked = std::ranges::find_if(told.steps, &Counterexample::Step::diverges);
         CHECK(marked->wrong.english().find("timer") == std::string::npos);
         Cluster again = After(query.set_up);
         CHECK_FALSE(ExecuteLines(again, told.Lines(false)));
@@ -243,7 +243,7 @@ TEST_CASE("explore: what is found does not depend on the size of the pieces") {
 
 TEST_CASE("explore: the step where the broken rule decides is told both ways") {
     const Counterexample told = Asked(QueryOfText("break G21", Cluster())).found().value();
-    const auto step = std::ranges::find_if(told.steps, &Counterexample::Step::parts);
+    const auto step = std::ranges::find_if(told.steps, &Counterexample::Step::diverges);
     REQUIRE(step != told.steps.end());
     CHECK(step->wrong.english().find("refused") == std::string::npos);
     CHECK(step->right.english().find("refused") != std::string::npos);
@@ -255,7 +255,7 @@ TEST_CASE("explore: each rule of progress has a cycle, and the right protocol ha
         CAPTURE(rule);
         const Counterexample told = Asked(QueryOfText("break " + rule, Cluster())).found().value();
         CHECK_FALSE(After(told.Lines(false)).stalls().empty());
-        CHECK(std::ranges::count_if(told.steps, &Counterexample::Step::parts) == 1);
+        CHECK(std::ranges::count_if(told.steps, &Counterexample::Step::diverges) == 1);
     }
     CHECK(Asked({.set_up = {"cluster 3"}, .bounds = {.steps = 2}, .cycles = true}).answer() ==
           Answer::kNo);
