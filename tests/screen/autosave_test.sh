@@ -65,3 +65,4 @@ wait_for "the good part to go on" kept '^crash S3$'
 kept '^load 200/s$' || fail "what goes on is not the good part"
 kept_as damaged-1.raft damaged || fail "damaged-1.raft is lost"
 kill_window
+exit 0
