@@ -166,8 +166,9 @@ raftarium_link_first(raftarium raft_cluster raft_runs raft_logs render_widgets r
     app_output)
 if(CMAKE_BUILD_TYPE STREQUAL "Release" AND NOT RAFTARIUM_SANITIZE AND NOT APPLE)
     # One file to carry about: it needs libc, libm and a graphics driver, no C++ library. The
-    # names of its functions, a fifth of it, stay behind.
-    target_link_options(raftarium PRIVATE -static-libstdc++ -static-libgcc -s)
+    # symbol table and the unused parts of static libraries are left out.
+    target_link_options(raftarium PRIVATE -static-libstdc++ -static-libgcc -s
+        -Wl,--gc-sections)
 endif()
 
 if(RAFTARIUM_TESTS)

@@ -68,7 +68,9 @@ TEST_CASE("check options: shards part the seeds, and the last is also called 0")
           std::vector<std::uint64_t>{6, 9, 12});
     CHECK(SeedsOf(ParseResult({"--seeds", "5..14", "--shard", "0/3"})) ==
           std::vector<std::uint64_t>{6, 9, 12});
-    CHECK(SeedsOf(ParseResult({"--seeds", "5", "--shard", "1/3"})).empty());
+    // A shard without a seed is a usage error.
+    const char* const argv[] = {"raftarium", "fuzz", "--seeds", "5", "--shard", "1/3"};
+    CHECK_FALSE(ParseOptions(static_cast<int>(std::size(argv)), argv).ok());
 }
 
 TEST_CASE("check options: the highest seeds there are do not wrap around") {
