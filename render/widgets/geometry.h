@@ -71,8 +71,8 @@ struct Color {
     bool operator==(const Color&) const = default;
 
     [[nodiscard]] constexpr Color WithAlpha(float fraction) const {
-        // NOLINTNEXTLINE(bugprone-incorrect-roundings): never negative, and lround is not
-        // constexpr.
+        // The value is never negative, and lround is not constexpr.
+        // NOLINTNEXTLINE(bugprone-incorrect-roundings)
         return {r, g, b, static_cast<std::uint8_t>(static_cast<float>(a) * fraction + 0.5F)};
     }
 };
