@@ -129,7 +129,7 @@ class OutputReader {
             entry.payload = std::make_shared<raft::Payload>(
                 raft::Command{{.key = "x", .value = command.substr(2)}});
         }
-        return raft::Entries(std::move(entries));
+        return raft::Entries(entries);
     }
 
     raft::EntryId LastIncluded(const Json& object) {

@@ -80,7 +80,7 @@ class Liar {
             term = Below(20) == 0 ? Near(term) : term + Below(2);
             entries.push_back(SomeContent(Below(3) == 0 ? node.current_term() : term));
         }
-        append.entries = Entries(std::move(entries));
+        append.entries = Entries(entries);
         return append;
     }
     InstallSnapshot SomeSnapshot(const Node& node) {

@@ -96,7 +96,7 @@ inline Message Append(Route route, const AppendParts& parts) {
     }
     AppendEntries append;
     append.prev = parts.prev;
-    append.entries = Entries(std::move(entries));
+    append.entries = Entries(entries);
     append.leader_commit = parts.commit;
     append.round = parts.round;
     return {route.from, route.to, route.term, std::move(append)};

@@ -71,7 +71,7 @@ struct DrawnMessage {
 raft::AppendEntries Append(std::size_t entries) {
     std::vector<raft::Entry> all;
     for (raft::Term term = 5; term < 5 + entries; ++term) all.push_back({.term = term});
-    return {.entries = raft::Entries(std::move(all))};
+    return {.entries = raft::Entries(all)};
 }
 
 // A log in columns of 50 pixels, the first one at 100.

@@ -26,7 +26,7 @@ Write LogWrite(std::uint64_t number, Index first, const std::vector<Term>& terms
     write.first_changed = first;
     std::vector<Entry> entries;
     for (const Term term : terms) entries.push_back({term, nullptr});
-    if (!entries.empty()) write.entries = Entries(std::move(entries));
+    if (!entries.empty()) write.entries = Entries(entries);
     return write;
 }
 
