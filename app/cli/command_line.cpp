@@ -74,7 +74,7 @@ std::optional<double> ParseSpeed(const std::string& text) {
 constexpr FlagValue kSpeedValue{ParseSpeed, _("virtual seconds per second, from 1/1000 to 10"),
                                 "1/20"};
 
-std::optional<ImageSize> ParseSize(std::string_view text) {
+std::optional<PixelSize> ParseSize(std::string_view text) {
     const std::size_t cross = text.find('x');
     if (cross == std::string_view::npos) return std::nullopt;
     const auto width = ParseExactNumber<int>(text.substr(0, cross));
@@ -82,7 +82,7 @@ std::optional<ImageSize> ParseSize(std::string_view text) {
     if (!width || !height || *width < 320 || *height < 240 || *width > 7680 || *height > 4320) {
         return std::nullopt;
     }
-    return ImageSize{*width, *height};
+    return PixelSize{*width, *height};
 }
 
 constexpr FlagValue kSizeValue{ParseSize, _("pixels, from 320x240 to 7680x4320"), "1600x900"};
@@ -423,7 +423,9 @@ raft::LocalizedText ReadBound(ParsedArgs& args, const GivenFlag& flag) {
 constexpr FlagSpec kFlags[] = {
     // The window.
     {"--at", "300ms", kForWindow, _("go on to this moment at once"),
-     [](ParsedArgs& args, const GivenFlag& flag) { return flag.Read(kTimeValue, args.window.at); }},
+     [](ParsedArgs& args, const GivenFlag& flag) {
+         return flag.Read(kTimeValue, args.window.start.at);
+     }},
     {"--speed", "1/20", kForWindow, _("virtual seconds per second, from 1/1000 to 10"),
      [](ParsedArgs& args, const GivenFlag& flag) { return flag.Read(kSpeedValue, args.speed); }},
     {"--size", "1600x900", kForWindow, _("of the window"),
@@ -433,7 +435,7 @@ constexpr FlagSpec kFlags[] = {
     {"--seed", "42", kForWindow, _("of all that is random: another seed, another run"),
      [](ParsedArgs& args, const GivenFlag& flag) { return flag.Read(kSeedValue, args.seed); }},
     {"--new", "", kForWindow, _("without what you did before, which is kept"),
-     [](ParsedArgs& args, const GivenFlag& flag) { return flag.Store(args.window.fresh); }},
+     [](ParsedArgs& args, const GivenFlag& flag) { return flag.Store(args.window.start.fresh); }},
     {"--version", "", kForWindow, _("which Raftarium this is"),
      [](ParsedArgs& args, const GivenFlag& flag) { return flag.Store(args.version); }},
 
@@ -731,15 +733,15 @@ const FlagSpec* FindFlag(std::string_view name, unsigned uses) {
 Result<Options> WindowOptionsOf(const ParsedArgs& args) {
     if (args.version) return Options(PrintOptions{"Raftarium " RAFTARIUM_VERSION "\n"});
     WindowOptions options = args.window;
-    options.file = args.file();
+    options.start.file = args.file();
     options.theme = args.theme;
     options.language = args.language;
-    options.speed = args.speed;
-    options.seed = args.seed;
-    if (IsLink(options.file)) {
-        auto link = ParseLink(options.file);
+    options.start.speed = args.speed;
+    options.start.seed = args.seed;
+    if (IsLink(options.start.file)) {
+        auto link = ParseLink(options.start.file);
         if (!link.ok()) return Error{link.error()};
-        options.link = std::move(link.value());
+        options.start.link = std::move(link.value());
     }
     return Options(options);
 }
@@ -879,8 +881,8 @@ Result<Options> ExperimentOptionsOf(const ParsedArgs& args) {
             return Error{
                 _("the window saves by its buttons; leave out --window, or --out and --csv")};
         const Link link{.experiment = line};
-        return Options(
-            WindowOptions{.file = FormatLink(link), .link = link, .language = args.language});
+        return Options(WindowOptions{.start = {.file = FormatLink(link), .link = link},
+                                     .language = args.language});
     }
     if (!out.empty() && !IsVector(out) && !out.ends_with(".png") && !out.ends_with(".csv") &&
         !out.ends_with(".raft")) {

@@ -10,9 +10,10 @@
 
 #include "app/blackbox/test_plan.h"
 #include "app/export/figure.h"
+#include "app/export/video.h"
 #include "app/os/result.h"
-#include "app/session/link.h"
 #include "app/session/parse_values.h"
+#include "app/session/session_file.h"
 #include "app/session/time_spec.h"
 #include "raft/protocol/rules.h"
 #include "raft/sim/cluster/time.h"
@@ -24,26 +25,12 @@
 
 namespace app {
 
-// The size of an image or a window, in pixels.
-struct ImageSize {
-    int width = 0;
-    int height = 0;
-
-    bool operator==(const ImageSize&) const = default;
-};
-
 // Options of `raftarium [FILE]`, which opens the window.
 struct WindowOptions {
-    std::string file{};  // Empty: the last session if there is one, else the default scenario.
-    std::optional<Link> link{};  // Set if `file` is a link.
-    bool fresh = false;          // Do not resume the last session (--new).
-    // Simulated time to skip to at startup.
-    raft::sim::Micros at = 0;
+    StartOptions start{};
     std::optional<render::ThemeKind> theme{};
     std::optional<raft::Language> language{};
-    std::optional<double> speed{};
-    std::optional<ImageSize> size{};
-    std::optional<std::uint64_t> seed{};
+    std::optional<PixelSize> size{};
 };
 
 // Options of `raftarium run FILE`.
@@ -71,29 +58,6 @@ struct PanelSwitch {
     bool open = false;
 };
 
-enum class VideoFormat : std::uint8_t { kGif, kWebp, kMp4, kWebm };
-
-// A caption that is shown below a video from `from` until the next caption starts.
-struct VideoCaption {
-    TimeSpec from{};
-    std::string text{};
-};
-
-// Options of `raftarium render` that apply only to video and animation output.
-struct VideoOptions {
-    VideoFormat format = VideoFormat::kGif;
-    std::optional<TimeSpec> from{};  // Default: the start of the script.
-    std::optional<TimeSpec> to{};    // Default: the end of the script.
-    // The pace. At most one of the next three is set.
-    std::optional<render::Speed> speed{};
-    std::optional<raft::sim::Micros> length{};  // Playing time of the video.
-    bool narrated = false;               // Hold each text of the script long enough to be read.
-    std::optional<NumberRange> pages{};  // If `narrated`: record only these pages.
-    std::uint32_t fps = 30;
-    std::string title{};
-    std::vector<VideoCaption> captions{};  // Shown instead of the script's texts.
-};
-
 // Options of `raftarium render FILE -o OUT`. At most one of `figure` and `video` is set; with
 // neither, the output is a screenshot.
 struct RenderOptions {
@@ -102,7 +66,7 @@ struct RenderOptions {
     std::string into{};            // Output directory for those lines.
     std::optional<TimeSpec> at{};  // Time of a screenshot. Default: the end of the script.
     std::optional<std::uint32_t> page{};  // Show this page of the script (from 1).
-    ImageSize size{1600, 900};
+    PixelSize size{1600, 900};
     render::ThemeKind theme = render::ThemeKind::kLight;
     raft::Language language = raft::Language::kEnglish;
     std::optional<std::uint64_t> seed{};

@@ -34,16 +34,6 @@
 
 namespace app {
 
-int ReportError(const raft::LocalizedText& sentence, raft::Language language) {
-    return ReportError(render::Translator(language).Say(sentence));
-}
-
-int ReportError(const std::string& sentence) {
-    constexpr int kExitUsage = 2;
-    PrintError("raftarium: " + sentence + "\n");
-    return kExitUsage;
-}
-
 namespace {
 
 using raft::sim::Event;
@@ -162,7 +152,9 @@ int RunDrive(const DriveOptions& /*options*/) {
     JsonDriver drive;
     for (std::string line; FlushStdout() && ReadLine(line);) {
         if (line.size() > kInputBytesMax) {
-            return ReportError("drive takes one command a line, and this line does not end");
+            return ReportError(
+                raft::LocalizedText("drive takes one command a line, and this line does not end"),
+                Language::kEnglish);
         }
         drive.PrintAnswer(line, Print);
     }
@@ -332,7 +324,7 @@ Result<bool> WriteFigure(Session& session, render::UiState& ui, const RenderOpti
 }
 
 Result<bool> WriteScreenshot(Session& session, render::UiState& ui, const RenderOptions& options) {
-    const auto image = DrawOffscreen(session, ui, {options.size.width, options.size.height});
+    const auto image = DrawOffscreen(session, ui, options.size);
     if (!image.ok()) return Error{image.error()};
     const auto written = WritePng(image.value(), options.out);
     return written.ok() ? Result<bool>(true) : Error{written.error()};
@@ -382,7 +374,8 @@ int RenderOne(LoadedScript script, const RenderOptions& options) {
     if (!options.page && !options.at)
         ui.why_not =
             raft::sim::GoalAt(session.script().script, session.script().script.lines.size());
-    const auto written = options.video    ? RecordVideo(session, ui, options)
+    const auto written = options.video
+                             ? RecordVideo(session, ui, *options.video, options.size, options.out)
                          : options.figure ? WriteFigure(session, ui, options)
                                           : WriteScreenshot(session, ui, options);
     if (!written.ok()) return ReportError(written.error(), options.language);

@@ -7,13 +7,11 @@
 #include <string>
 
 #include "app/cli/command_line.h"
+#include "app/os/terminal.h"
 #include "raft/base/i18n.h"
 #include "render/views/translator.h"
 
 namespace app {
-
-// The exit status after an interrupt, by shell convention (128 + SIGINT).
-constexpr int kExitInterrupted = 130;
 
 // Parses the command line, runs the subcommand and flushes standard output.
 int RunProgram(int argc, char** argv);
@@ -31,10 +29,6 @@ int RunFuzzCommand(const FuzzCommandOptions& options);
 int RunExplain(const ExplainOptions& options);
 int RunTestCommand(const TestCommandOptions& options);
 int RunGrade(const GradeOptions& options);
-
-// Prints "raftarium: " and the message on standard error. Returns the exit status 2.
-int ReportError(const raft::LocalizedText& sentence, raft::Language language);
-int ReportError(const std::string& sentence);
 
 // Returns the UI state for the screenshot, figure or video that `options` describes.
 [[nodiscard]] render::UiState UiStateFor(const RenderOptions& options, const LoadedScript& script);

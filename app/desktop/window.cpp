@@ -66,9 +66,9 @@ struct EndGlfw {
 using Window = std::unique_ptr<GLFWwindow, EndGlfw>;
 
 // Returns --size, or else 1600x900 limited to 95% of the screen.
-ImageSize WindowSize(const WindowOptions& options) {
+PixelSize WindowSize(const WindowOptions& options) {
     if (options.size) return *options.size;
-    ImageSize size{1600, 900};
+    PixelSize size{1600, 900};
     GLFWmonitor* monitor = glfwGetPrimaryMonitor();
     if (monitor == nullptr) return size;
     int x = 0;
@@ -99,7 +99,7 @@ Result<Window> OpenWindow(const WindowOptions& options) {
     // The desktop finds the window's icon by this id.
     glfwWindowHintString(GLFW_WAYLAND_APP_ID, "raftarium");
 #endif
-    const ImageSize size = WindowSize(options);
+    const PixelSize size = WindowSize(options);
     Window window(glfwCreateWindow(size.width, size.height, "Raftarium", nullptr, nullptr));
     if (window == nullptr) return NoWindow();
     glfwMakeContextCurrent(window.get());
@@ -301,13 +301,13 @@ int RunWindow(const WindowOptions& options) {
     const LockedFile own(SessionFilePath());
     SessionFile file(own.path());
     // A second window starts a new session.
-    WindowOptions wishes = options;
-    wishes.fresh = wishes.fresh || !own.first();
-    auto session = StartSession(wishes, file);
+    StartOptions start = options.start;
+    start.fresh = start.fresh || !own.first();
+    auto session = StartSession(start, file);
     const raft::Language output_language = options.language.value_or(render::LanguageOfLocale());
     if (!session.ok()) return ReportError(session.error(), output_language);
     // With --new, a lesson also restarts from its first page.
-    if (options.fresh && session.value().homework().page > 0) {
+    if (options.start.fresh && session.value().homework().page > 0) {
         session.value().Apply(render::Restart{});
     }
     const auto window = OpenWindow(options);
@@ -317,8 +317,8 @@ int RunWindow(const WindowOptions& options) {
     SettingsFile settings(SettingsPath());
     if (!settings.Load(ui)) ui.language = render::LanguageOfLocale();
     // Show the start page unless a file was given.
-    ui.start_open = ui.show_start_page && options.file.empty();
-    if (options.link) ApplyLinkAppearance(*options.link, ui);
+    ui.start_open = ui.show_start_page && options.start.file.empty();
+    if (options.start.link) ApplyLinkAppearance(*options.start.link, ui);
     if (options.theme) ui.theme = *options.theme;
     ui.language = options.language.value_or(ui.language);
     GLFWwindow* const drawn_on = window.value().get();
@@ -328,7 +328,7 @@ int RunWindow(const WindowOptions& options) {
         return ReportError(_("cannot draw here: the graphics driver refuses OpenGL 3.3"),
                            output_language);
     }
-    if (!options.at && !options.link) session.value().Narrate();
+    if (!options.start.at && !options.start.link) session.value().Narrate();
     const auto begin_frame = [drawn_on] {
         ImGui_ImplGlfw_NewFrame();
         return SurfaceOf(drawn_on);

@@ -49,7 +49,7 @@ std::string LastLine(std::string text) {
     return text.substr(text.find_last_of("\r\n") + 1);
 }
 
-std::vector<std::string> ArgumentsFor(ImageSize size, std::uint32_t fps, VideoFormat format) {
+std::vector<std::string> ArgumentsFor(PixelSize size, std::uint32_t fps, VideoFormat format) {
     std::vector<std::string> words{
         "ffmpeg", "-hide_banner", "-loglevel", "error", "-y",
         // The input format.
@@ -179,7 +179,7 @@ Result<std::string> FfmpegProcess::Finish() {
 
 }  // namespace
 
-Result<VideoEncoder> MakeFfmpegEncoder(ImageSize size, std::uint32_t fps, VideoFormat format) {
+Result<VideoEncoder> MakeFfmpegEncoder(PixelSize size, std::uint32_t fps, VideoFormat format) {
     const auto video = std::make_shared<FfmpegProcess>();
     const auto begun = video->Begin(ArgumentsFor(size, fps, format));
     if (!begun.ok()) return Error{begun.error()};

@@ -28,7 +28,7 @@ struct GifArea {
 
 class GifWriter {
   public:
-    GifWriter(ImageSize size, std::uint32_t fps, const ColourCounts& counts)
+    GifWriter(PixelSize size, std::uint32_t fps, const ColourCounts& counts)
         : size_(size), fps_(fps), colours_(counts) {}
     ~GifWriter() {
         int why = 0;
@@ -53,7 +53,7 @@ class GifWriter {
     // Writes the pending image, whose duration is now known.
     [[nodiscard]] bool Write();
 
-    ImageSize size_;
+    PixelSize size_;
     std::uint32_t fps_;
     VideoPalette colours_;
     std::string bytes_{};
@@ -156,7 +156,7 @@ bool GifWriter::Finish() {
 
 }  // namespace
 
-Result<VideoEncoder> MakeGifEncoder(ImageSize size, std::uint32_t fps, const ColourCounts& counts) {
+Result<VideoEncoder> MakeGifEncoder(PixelSize size, std::uint32_t fps, const ColourCounts& counts) {
     const Error no_memory("giflib has no memory for this film");
     const auto video = std::make_shared<GifWriter>(size, fps, counts);
     if (!video->Begin()) return no_memory;

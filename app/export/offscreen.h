@@ -30,9 +30,12 @@ struct Image {
 
 // ---- Offscreen rendering ----
 
+// The size of an image or a window, in pixels.
 struct PixelSize {
     int width = 0;
     int height = 0;
+
+    bool operator==(const PixelSize&) const = default;
 };
 
 // Runs the whole UI in an offscreen framebuffer, for any number of frames.

@@ -15,7 +15,6 @@
 #include <string>
 #include <utility>
 
-#include "app/cli/subcommands.h"
 #include "app/export/offscreen.h"
 #include "app/export/video_encoder.h"
 #include "app/os/files.h"
@@ -333,7 +332,7 @@ Result<ColourCounts> ColoursOf(const LoadedScript& script, const render::UiState
     return counts;
 }
 
-Result<VideoEncoder> MakeEncoder(const VideoOptions& video, ImageSize size,
+Result<VideoEncoder> MakeEncoder(const VideoOptions& video, PixelSize size,
                                  const ColourCounts& colours) {
     if (video.format == VideoFormat::kGif) return MakeGifEncoder(size, video.fps, colours);
     if (video.format == VideoFormat::kWebp) return MakeWebpEncoder(size, video.fps, colours);
@@ -367,65 +366,62 @@ Result<Image> Encode(FrameSequence& roll, const OffscreenRenderer& screen,
 }
 
 // Writes the last frame as NAME.png, unless that would overwrite a file that is not a poster.
-Result<Done> WritePoster(const Image& image, const RenderOptions& options) {
+Result<Done> WritePoster(const Image& image, const std::string& video_path, Language language) {
     constexpr const char* kMark = "The last picture of a film by Raftarium";
-    const std::string path = std::filesystem::path(options.out).replace_extension(".png").string();
+    const std::string path = std::filesystem::path(video_path).replace_extension(".png").string();
     std::error_code problem;
     const auto before = ReadWholeFile(path);
     const bool ours = before.ok() && before.value().substr(0, 200).find(kMark) != std::string::npos;
     if (ours || !std::filesystem::exists(path, problem)) return WritePng(image, path, kMark);
     ReportError(raft::FormatText(_("{path} is no film's last picture, so it stays as it is"),
                                  {{"path", path}}),
-                options.language);
+                language);
     return Done{};
 }
 
 }  // namespace
 
-Result<bool> RecordVideo(Session& session, const render::UiState& ui,
-                         const RenderOptions& options) {
-    const VideoOptions& video = *options.video;
+Result<bool> RecordVideo(Session& session, const render::UiState& ui, const VideoOptions& video,
+                         PixelSize size, const std::string& path) {
     // Preparation can be slow and writes nothing, so a signal during it exits immediately.
     std::atomic<bool> prepares = true;
     const TerminationSignals signals([&prepares] {
         if (prepares) std::_Exit(kExitInterrupted);
     });
-    ImageSize size = options.size;
     const bool uses_ffmpeg =
         video.format == VideoFormat::kMp4 || video.format == VideoFormat::kWebm;
     if (uses_ffmpeg) {
         // 4:2:0 chroma subsampling needs even dimensions.
         size = {size.width & ~1, size.height & ~1};
     }
-    const PixelSize pixels{size.width, size.height};
-    const auto writable = CheckWritable(options.out);
+    const auto writable = CheckWritable(path);
     if (!writable.ok()) return Error{writable.error()};
 
     const auto plan = GoToBeginning(session, video);
     if (!plan.ok()) return Error{plan.error()};
     ColourCounts colours;
     if (!uses_ffmpeg) {
-        auto counted = ColoursOf(session.script(), ui, video, pixels);
+        auto counted = ColoursOf(session.script(), ui, video, size);
         if (!counted.ok()) return Error{counted.error()};
         colours = std::move(counted.value());
     }
-    const auto screen = OffscreenRenderer::Make(pixels);
+    const auto screen = OffscreenRenderer::Make(size);
     if (!screen.ok()) return Error{screen.error()};
     prepares = false;
     if (signals.received()) return false;
     const auto encoder = MakeEncoder(video, size, colours);
     if (!encoder.ok()) return Error{encoder.error()};
     FrameSequence roll(*screen.value(), session, ui, plan.value());
-    const auto last = Encode(roll, *screen.value(), encoder.value(), signals, options.language);
+    const auto last = Encode(roll, *screen.value(), encoder.value(), signals, ui.language);
     if (signals.received()) return false;
     if (!last.ok()) return Error{last.error()};
 
     const auto bytes = encoder.value().finish();
     if (signals.received()) return false;
     if (!bytes.ok()) return Error{bytes.error()};
-    const auto written = WriteFileAtomically(options.out, bytes.value());
+    const auto written = WriteFileAtomically(path, bytes.value());
     if (!written.ok()) return Error{written.error()};
-    const auto poster = WritePoster(last.value(), options);
+    const auto poster = WritePoster(last.value(), path, ui.language);
     return poster.ok() ? Result<bool>(true) : Error{poster.error()};
 }
 

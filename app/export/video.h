@@ -1,19 +1,49 @@
 // Video export: renders a time range of a script as a video or an animation.
 #pragma once
 
-#include "app/cli/command_line.h"
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "app/export/video_encoder.h"
 #include "app/os/result.h"
+#include "app/session/parse_values.h"
 #include "app/session/session.h"
+#include "app/session/time_spec.h"
+#include "render/views/speed.h"
 #include "render/views/ui_state.h"
 
 namespace app {
 
-// Writes the video, and its last frame next to it as a PNG poster. The output is deterministic,
-// because only simulated time decides what each frame shows. Returns false, having written nothing,
-// if a signal interrupted it.
+// A caption that is shown below a video from `from` until the next caption starts.
+struct VideoCaption {
+    TimeSpec from{};
+    std::string text{};
+};
+
+// The format, time range, pace and texts of a video or animation.
+struct VideoOptions {
+    VideoFormat format = VideoFormat::kGif;
+    std::optional<TimeSpec> from{};  // Default: the start of the script.
+    std::optional<TimeSpec> to{};    // Default: the end of the script.
+    // The pace. At most one of the next three is set.
+    std::optional<render::Speed> speed{};
+    std::optional<raft::sim::Micros> length{};  // Playing time of the video.
+    bool narrated = false;               // Hold each text of the script long enough to be read.
+    std::optional<NumberRange> pages{};  // If `narrated`: record only these pages.
+    std::uint32_t fps = 30;
+    std::string title{};
+    std::vector<VideoCaption> captions{};  // Shown instead of the script's texts.
+};
+
+// Writes the video to `path`, and its last frame next to it as a PNG poster. The output is
+// deterministic, because only simulated time decides what each frame shows. Returns false, having
+// written nothing, if a signal interrupted it.
 //
-// REQUIRES: `session` has just been opened, and `options.video` is set.
+// REQUIRES: `session` has just been opened.
 [[nodiscard]] Result<bool> RecordVideo(Session& session, const render::UiState& ui,
-                                       const RenderOptions& options);
+                                       const VideoOptions& video, PixelSize size,
+                                       const std::string& path);
 
 }  // namespace app

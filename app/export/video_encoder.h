@@ -8,11 +8,12 @@
 #include <string>
 #include <vector>
 
-#include "app/cli/command_line.h"
 #include "app/export/offscreen.h"
 #include "app/os/result.h"
 
 namespace app {
+
+enum class VideoFormat : std::uint8_t { kGif, kWebp, kMp4, kWebm };
 
 // An encoder. It must not be used after an error. It never leaves files on disk.
 struct VideoEncoder {
@@ -54,13 +55,13 @@ class VideoPalette {
 
 // ---- Encoder factories ----
 
-[[nodiscard]] Result<VideoEncoder> MakeGifEncoder(ImageSize size, std::uint32_t fps,
+[[nodiscard]] Result<VideoEncoder> MakeGifEncoder(PixelSize size, std::uint32_t fps,
                                                   const ColourCounts& counts);
-[[nodiscard]] Result<VideoEncoder> MakeWebpEncoder(ImageSize size, std::uint32_t fps,
+[[nodiscard]] Result<VideoEncoder> MakeWebpEncoder(PixelSize size, std::uint32_t fps,
                                                    const ColourCounts& counts);
 // Encodes with an ffmpeg subprocess. REQUIRES: `format` is `kMp4` or `kWebm`; width and height are
 // even.
-[[nodiscard]] Result<VideoEncoder> MakeFfmpegEncoder(ImageSize size, std::uint32_t fps,
+[[nodiscard]] Result<VideoEncoder> MakeFfmpegEncoder(PixelSize size, std::uint32_t fps,
                                                      VideoFormat format);
 
 }  // namespace app

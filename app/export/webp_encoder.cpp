@@ -13,7 +13,7 @@ namespace {
 
 class WebpWriter {
   public:
-    WebpWriter(ImageSize size, std::uint32_t fps, const ColourCounts& counts)
+    WebpWriter(PixelSize size, std::uint32_t fps, const ColourCounts& counts)
         : fps_(fps), colours_(counts) {
         WebPAnimEncoderOptions options;
         if (WebPAnimEncoderOptionsInit(&options) == 0) return;
@@ -78,7 +78,7 @@ class WebpWriter {
 
 }  // namespace
 
-Result<VideoEncoder> MakeWebpEncoder(ImageSize size, std::uint32_t fps,
+Result<VideoEncoder> MakeWebpEncoder(PixelSize size, std::uint32_t fps,
                                      const ColourCounts& counts) {
     const Error no_memory("libwebp has no memory for this film");
     const auto video = std::make_shared<WebpWriter>(size, fps, counts);

@@ -71,6 +71,11 @@ void Print(std::string_view text) {
     Write(text, stdout);
 }
 
+int ReportError(const raft::LocalizedText& message, raft::Language language) {
+    PrintError("raftarium: " + message.In(language) + "\n");
+    return 2;
+}
+
 bool FlushStdout() {
     return std::fflush(stdout) == 0 && std::ferror(stdout) == 0;
 }

@@ -9,6 +9,8 @@
 #include <thread>
 #include <vector>
 
+#include "raft/base/i18n.h"
+
 namespace app {
 
 // Writes to standard output, buffered. Control characters other than tab and newline are escaped.
@@ -19,6 +21,12 @@ void Print(std::string_view text);
 [[nodiscard]] std::string FormatTable(const std::vector<std::vector<std::string>>& rows);
 // Like `Print`, but to standard error and unbuffered.
 void PrintError(std::string_view text);
+// Prints "raftarium: " and the message on standard error. Returns 2, the exit status of a usage or
+// I/O error.
+int ReportError(const raft::LocalizedText& message, raft::Language language);
+
+// The exit status after an interrupt, by shell convention (128 + SIGINT).
+constexpr int kExitInterrupted = 130;
 
 // ---- Diagnostic logging to standard error ----
 //

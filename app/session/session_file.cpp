@@ -605,7 +605,7 @@ Result<Session> StartLinked(const Link& link) {
     return session;
 }
 
-Result<Session> StartNamed(const WindowOptions& options) {
+Result<Session> StartNamed(const StartOptions& options) {
     if (options.link) return StartLinked(*options.link);
     OpenedScript opened = OpenScript(options.file);
     if (const auto* error = std::get_if<Error>(&opened)) return *error;
@@ -646,7 +646,7 @@ bool MoveDamagedSessionAside(Session& session, SessionFile& file) {
     return true;
 }
 
-Result<Session> StartSession(const WindowOptions& options, SessionFile& file) {
+Result<Session> StartSession(const StartOptions& options, SessionFile& file) {
     std::error_code problem;
     const bool named = !options.file.empty();
     const bool last =

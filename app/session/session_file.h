@@ -10,11 +10,14 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <string>
+#include <string_view>
+#include <vector>
 
-#include "app/cli/command_line.h"
 #include "app/os/files.h"
 #include "app/os/result.h"
+#include "app/session/link.h"
 #include "app/session/session.h"
 #include "raft/sim/history/history.h"
 
@@ -119,10 +122,20 @@ class SessionFile {
 
 // ---- The initial session ----
 
+// Which session the window starts with, and how it starts.
+struct StartOptions {
+    std::string file{};  // Empty: the last session if there is one, else the default scenario.
+    std::optional<Link> link{};           // Set if `file` is a link.
+    bool fresh = false;                   // Do not resume the last session.
+    raft::sim::Micros at = 0;             // Simulated time to skip to.
+    std::optional<double> speed{};        // Simulated seconds per second.
+    std::optional<std::uint64_t> seed{};  // Replaces the script's seed.
+};
+
 // Creates the session that the window starts with. Returns an error only if the script named in
 // `options` cannot be opened at all. A damaged autosave is moved aside and its valid prefix
 // offered. `file` must outlive the session, which saves itself there before it is replaced.
-[[nodiscard]] Result<Session> StartSession(const WindowOptions& options, SessionFile& file);
+[[nodiscard]] Result<Session> StartSession(const StartOptions& options, SessionFile& file);
 
 // Moves the autosave aside if its replay in the background has failed. Returns true if it has just
 // done so.

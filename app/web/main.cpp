@@ -33,7 +33,7 @@ struct LaunchRequest {
 
 app::Result<app::Session> Linked(const app::Link& link, const LaunchRequest& wish,
                                  app::SessionFile& file) {
-    app::WindowOptions options;
+    app::StartOptions options;
     if (link.src.empty()) {
         options.link = link;
         options.file = wish.link;

@@ -34,21 +34,21 @@ std::string ToSyntaxError(std::vector<const char*> words) {
 
 TEST_CASE("options: without a word the window opens with the default scenario") {
     const auto options = ParseResult<WindowOptions>({});
-    CHECK(options.file.empty());
-    CHECK(options.at == 0);
-    CHECK_FALSE(options.speed.has_value());
+    CHECK(options.start.file.empty());
+    CHECK(options.start.at == 0);
+    CHECK_FALSE(options.start.speed.has_value());
 }
 
 TEST_CASE("options: the window takes a file, a moment, a speed, a size, a theme and a seed") {
     const auto options =
         ParseResult<WindowOptions>({"leader-crash", "--at", "300ms", "--speed", "1/50", "--size",
                                     "1280x720", "--theme", "dark", "--seed", "42"});
-    CHECK(options.file == "leader-crash");
-    CHECK(options.at == 300 * raft::sim::kMillisecond);
-    CHECK(options.speed.value_or(0) == doctest::Approx(0.02));
-    CHECK(options.size == ImageSize{1280, 720});
+    CHECK(options.start.file == "leader-crash");
+    CHECK(options.start.at == 300 * raft::sim::kMillisecond);
+    CHECK(options.start.speed.value_or(0) == doctest::Approx(0.02));
+    CHECK(options.size == PixelSize{1280, 720});
     CHECK(options.theme == render::ThemeKind::kDark);
-    CHECK(options.seed == 42);
+    CHECK(options.start.seed == 42);
 }
 
 TEST_CASE("options: run, drive, list and render each have their own") {
@@ -62,7 +62,7 @@ TEST_CASE("options: run, drive, list and render each have their own") {
     const auto picture =
         ParseResult<RenderOptions>({"render", "x.raft", "-o", "x.png", "--select", "S3"});
     CHECK(picture.out == "x.png");
-    CHECK(picture.size == ImageSize{1600, 900});
+    CHECK(picture.size == PixelSize{1600, 900});
     CHECK_FALSE(picture.at.has_value());
     CHECK(picture.select == render::Target{render::TargetKind::kServer, 2, 0});
     const auto message =
@@ -124,8 +124,8 @@ TEST_CASE("options: each call speaks the language that it asks for, and complain
 TEST_CASE("options: the good part, a fresh beginning and exports are asked for") {
     CHECK(ParseResult<RunOptions>({"run", "x.raft", "--good-part"}).good_part);
     CHECK(ParseResult<RenderOptions>({"render", "x", "-o", "x.png", "--good-part"}).good_part);
-    CHECK(ParseResult<WindowOptions>({"--new"}).fresh);
-    CHECK_FALSE(ParseResult<WindowOptions>({}).fresh);
+    CHECK(ParseResult<WindowOptions>({"--new"}).start.fresh);
+    CHECK_FALSE(ParseResult<WindowOptions>({}).start.fresh);
     const auto way =
         ParseResult<ExportOptions>({"export", "last.raft", "-o", "x.raft", "--branch", "what-if"});
     CHECK(way.file == "last.raft");
