@@ -1,4 +1,4 @@
-// Lint checks on the source tree: layering, layout, unique names and references to files.
+// Lint checks on the source tree: layering, layout and references to files.
 //
 // raft/ must be free of I/O, clocks, randomness and threads, and each of its modules may include
 // only the modules below it.
@@ -170,62 +170,7 @@ int MissingFiles(const std::string& path) {
     return missing;
 }
 
-// What a header declares, or a source defines in its unnamed namespaces: the name, and of a
-// function the types that it takes.
-std::multimap<std::string, std::string> NamesIn(const std::string& path) {
-    static const std::regex kType(R"(^(?:struct|class|enum class|enum) (\w+))");
-    static const std::regex kOther(R"(^[\w\[][^=({]*[ &*](\w+)(\(.*| =|\{|\[))");
-    static const std::regex kParameter(R"( \w+( = [^,)]*)?(?=[,)]))");
-    std::multimap<std::string, std::string> names;
-    std::ifstream file(path);
-    bool inside = path.ends_with(".h");
-    for (std::string line; std::getline(file, line);) {
-        if (line == "namespace {" || line == "}  // namespace") inside = line.back() == '{';
-        std::smatch found;
-        if (!inside || line.starts_with("template") || line.starts_with("using") ||
-            line.starts_with("namespace"))
-            continue;
-        if (std::regex_search(line, found, kType)) {
-            names.emplace(found[1], "");
-        } else if (std::regex_search(line, found, kOther)) {
-            const std::string rest = found[2];
-            names.emplace(found[1], rest[0] == '(' ? std::regex_replace(rest, kParameter, "") : "");
-        }
-    }
-    return names;
-}
-
 }  // namespace
-
-// Sources are compiled many at a time, and a new file can shift which are compiled together.
-TEST_CASE("lint: a name that a source keeps to itself is nowhere else in its library") {
-    for (const char* folder : {"raft", "render", "app"}) {
-        struct Known {
-            std::string path;
-            std::string takes;
-        };
-        std::multimap<std::string, Known> known;
-        for (const auto& file : std::filesystem::recursive_directory_iterator(folder)) {
-            const std::string path = file.path().generic_string();
-            if (!(path.ends_with(".cpp") || path.ends_with(".h")) || path.ends_with("/main.cpp"))
-                continue;
-            for (const auto& [name, takes] : NamesIn(path)) {
-                for (auto [one, end] = known.equal_range(name); one != end; ++one) {
-                    const Known& other = one->second;
-                    const bool overloads =
-                        !takes.empty() && !other.takes.empty() && takes != other.takes;
-                    const bool both_public = path.ends_with(".h") && other.path.ends_with(".h");
-                    if (other.path != path && !overloads && !both_public) {
-                        const std::string duplicate =
-                            name + " is in " + path + " and " + other.path;
-                        FAIL_CHECK(duplicate);
-                    }
-                }
-                known.emplace(name, Known{path, takes});
-            }
-        }
-    }
-}
 
 TEST_CASE("lint: every source file keeps to its folder's bans and to a readable layout") {
     int complaints = 0;

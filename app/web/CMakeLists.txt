@@ -1,24 +1,28 @@
 # Builds the web app: a folder of static files that any web server can host. Download size matters.
-#
-# Narrowing 64-bit numbers to sizes is safe here, because the web app's memory fits in 32 bits.
-target_compile_options(project_options INTERFACE -Wno-shorten-64-to-32)
-target_compile_options(imgui PRIVATE -Oz)
-raftarium_part(page_app OF page_core UNIT 8
-    SOURCES app/os/files app/session/* app/export/figure app/web/*
-    USES render imgui_backends nlohmann_json::nlohmann_json)
-raftarium_embed_assets(page_core "${RAFTARIUM_FONTS}")
+
+# An object library, because it defines the web versions of functions that the libraries below it
+# declare, and functions that only JavaScript calls.
+add_library(app_web OBJECT
+    browser_glyphs.cpp
+    canvas_recorder.cpp
+    console.cpp
+    figure_download.cpp
+    plain_bytes.cpp
+    screen_reader.cpp)
+target_link_libraries(app_web PUBLIC app_export glad imgui_backends)
+target_compile_options(app_web PRIVATE -fno-exceptions)
 if(RAFTARIUM_FONTS MATCHES "Inter-Regular")
     target_compile_definitions(imgui PRIVATE IMGUI_DISABLE_DEFAULT_FONT)
 endif()
 
 add_executable(program app/web/main.cpp)
-target_link_libraries(program PRIVATE page_core)
+target_link_libraries(program PRIVATE app_web)
 set_target_properties(program PROPERTIES OUTPUT_NAME raftarium)
 target_link_options(program PRIVATE -sMIN_WEBGL_VERSION=2 -sMAX_WEBGL_VERSION=2
     -sALLOW_MEMORY_GROWTH=1 -sSTACK_SIZE=1MB -sENVIRONMENT=web -sMODULARIZE=1
     -sEXPORT_NAME=Raftarium -sINVOKE_RUN=0 -sEXPORTED_RUNTIME_METHODS=FS,ccall,ENV,callMain
     -sGL_SUPPORT_AUTOMATIC_ENABLE_EXTENSIONS=0
-    # A function that is written into its caller cannot come later than that.
+    # A function that is inlined into its caller cannot be moved to the second download.
     -sBINARYEN_EXTRA_PASSES=--one-caller-inline-max-function-size=40)
 
 file(GLOB page_sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_LIST_DIR}/*)
@@ -28,11 +32,11 @@ add_custom_command(OUTPUT ${page}/index.html VERBATIM
     COMMAND python3 ${CMAKE_CURRENT_LIST_DIR}/pack.py ${CMAKE_BINARY_DIR} ${page})
 add_custom_target(page DEPENDS ${page}/index.html)
 
-# For tests/web: what a browser runs, without one. Nobody waits for their bytes.
+# Programs for tests/web, which run under Node.js. Their size does not matter.
 foreach(program determinism/tell_runs web/tell_json)
     get_filename_component(name ${program} NAME)
-    add_executable(${name} EXCLUDE_FROM_ALL tests/${program}.cpp)
-    target_link_libraries(${name} PRIVATE page_core)
+    add_executable(${name} EXCLUDE_FROM_ALL ${PROJECT_SOURCE_DIR}/tests/${program}.cpp)
+    target_link_libraries(${name} PRIVATE app_web)
     target_link_options(${name} PRIVATE -sENVIRONMENT=node -sNODERAWFS=1 -sALLOW_MEMORY_GROWTH=1
         -sSTACK_SIZE=1MB -sEXIT_RUNTIME=1 -O1 -sASSERTIONS=0)
 endforeach()

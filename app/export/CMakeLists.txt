@@ -1,0 +1,18 @@
+# Screenshots, figures and videos. The web app needs only the layout of figures.
+raftarium_library(app_export
+    figure.cpp)
+target_link_libraries(app_export PUBLIC app_session)
+if(NOT EMSCRIPTEN)
+    target_sources(app_export PRIVATE
+        cairo_canvas.cpp
+        ffmpeg_encoder.cpp
+        figure_files.cpp
+        gif_encoder.cpp
+        offscreen.cpp
+        video.cpp
+        video_palette.cpp
+        webp_encoder.cpp
+        window_recorder.cpp)
+    target_link_libraries(app_export PRIVATE
+        app_cli cairo_library gif_library glad imgui_backends png_library webp_library)
+endif()

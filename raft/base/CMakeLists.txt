@@ -1,0 +1,5 @@
+# Utilities that know nothing of Raft.
+raftarium_library(raft_base
+    check.cpp
+    i18n.cpp)
+raftarium_embed_words(raft_base)

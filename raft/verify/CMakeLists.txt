@@ -1,0 +1,26 @@
+# The fuzzer, the model checker and experiments.
+raftarium_library(raft_verify
+    experiment/experiment_plan.cpp
+    experiment/experiment_report.cpp
+    experiment/experiment_runner.cpp
+    experiment/figure_16.cpp
+    experiment/timeout_costs.cpp
+    experiment/trial.cpp
+    fuzz/fix_search.cpp
+    fuzz/fuzzer.cpp
+    fuzz/rollouts.cpp
+    fuzz/shrinker.cpp
+    model_check/bounds.cpp
+    model_check/counterexample.cpp
+    model_check/expansion.cpp
+    model_check/explorer.cpp
+    model_check/fingerprint.cpp
+    model_check/lasso.cpp
+    model_check/model_check_job.cpp
+    model_check/omissions.cpp
+    model_check/replica.cpp
+    model_check/risk_marks.cpp
+    model_check/search_target.cpp
+    model_check/state_space.cpp
+    model_check/witness.cpp)
+target_link_libraries(raft_verify PUBLIC raft_sim)
