@@ -75,9 +75,9 @@ class TurnJudge {
         ours.Step(*message_);
         raft::Ready ready;
         ours.TakeReady(ready);
-        return std::get<Judged>(*std::ranges::find_if(ready.events, [](const raft::Event& event) {
-            return std::holds_alternative<Judged>(event);
-        }));
+        return std::get<Judged>(*std::ranges::find_if(
+            ready.events,
+            [](const raft::NodeEvent& event) { return std::holds_alternative<Judged>(event); }));
     }
 
     [[nodiscard]] Verdict Terms() const {
@@ -95,7 +95,8 @@ class TurnJudge {
         // Ignoring a message entirely is as safe as losing it.
         const auto* const vote = Replied<raft::RequestVoteReply>();
         const auto* const append = Replied<raft::AppendEntriesReply>();
-        const bool actions = after_.term != before_.term || (vote != nullptr && vote->granted) ||
+        const bool actions = after_.term != before_.term ||
+                             (vote != nullptr && vote->vote_granted) ||
                              (append != nullptr && append->success);
         return Deviation{
             "§5.1",
@@ -110,7 +111,7 @@ class TurnJudge {
     [[nodiscard]] Verdict Vote() const {
         if (Got<raft::RequestVote>() == nullptr) return {};
         const auto* const reply = Replied<raft::RequestVoteReply>();
-        const bool granted = reply != nullptr && reply->granted;
+        const bool granted = reply != nullptr && reply->vote_granted;
         raft::Node ours = Ours();
         const auto judged = StepOf<raft::VoteJudged>(ours);
         if (granted == (judged.verdict == raft::VoteVerdict::kGranted)) return {};
@@ -175,9 +176,10 @@ class TurnJudge {
                              false};
         }
         // Like etcd, it may reply with just its commitIndex to a request that starts below it.
-        if (unchanged && judged.prev.index < before_.applied && reply->match <= before_.applied)
+        if (unchanged && judged.prev_log.index < before_.applied &&
+            reply->match_index <= before_.applied)
             return {};
-        return Accepted(ours, judged, success ? reply->match : 0);
+        return Accepted(ours, judged, success ? reply->match_index : 0);
     }
 
     [[nodiscard]] Verdict Accepted(const raft::Node& ours, const raft::AppendJudged& judged,
@@ -191,7 +193,7 @@ class TurnJudge {
                                         {{"yours", LocalizedText(LogText(after_.log))},
                                          {"ours", LocalizedText(LogText(ours.log()))}})};
         }
-        const Index agreed = judged.prev.index + judged.entries;
+        const Index agreed = judged.prev_log.index + judged.entries;
         const auto settled = [&](Index index) {
             return index <= after_.log.last_index() &&
                    test_run_.committed().TermAt(index) == after_.log.TermAt(index);
@@ -267,9 +269,9 @@ class TurnJudge {
 
     [[nodiscard]] bool IsOwnLog(const raft::AppendEntries& append) const {
         const raft::Log& log = after_.log;
-        Index index = append.prev.index;
+        Index index = append.prev_log.index;
         if (index < log.base().index) return true;
-        return log.Matches(append.prev) &&
+        return log.Matches(append.prev_log) &&
                std::ranges::all_of(append.entries, [&](const raft::Entry& entry) {
                    return ++index <= log.last_index() && log.At(index) == entry;
                });
@@ -284,7 +286,7 @@ class TurnJudge {
                                    {"fields", LocalizedText(FieldsText(sent))}});
             };
             const auto* const vote = std::get_if<raft::RequestVote>(&sent.known->body);
-            if (vote != nullptr && vote->last_entry != after_.log.last()) {
+            if (vote != nullptr && vote->last_log != after_.log.last()) {
                 return Deviation{"§5.4.1",
                                  _("RequestVote names the last entry of the candidate's log."),
                                  yours()};

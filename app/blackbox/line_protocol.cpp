@@ -127,7 +127,7 @@ class OutputReader {
             const std::string command = Command(item);
             if (command.empty()) continue;
             entry.payload = std::make_shared<raft::Payload>(
-                raft::Command{{.key = "x", .value = command.substr(2)}});
+                raft::LogCommand{{.key = "x", .value = command.substr(2)}});
         }
         return raft::Entries(entries);
     }

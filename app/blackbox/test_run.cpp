@@ -309,7 +309,7 @@ void TestRun::TakeState(ServerTurn& turn) const {
     const auto grants = [&](const SentMessage& sent) {
         const auto* const reply =
             sent.known ? std::get_if<raft::RequestVoteReply>(&sent.known->body) : nullptr;
-        return reply != nullptr && reply->granted && sent.known->term == state.term;
+        return reply != nullptr && reply->vote_granted && sent.known->term == state.term;
     };
     if (state.role != Role::kFollower && state.term > turn.before.term) state.vote = turn.server;
     for (const SentMessage& sent : output.send) {
@@ -372,7 +372,7 @@ void TestRun::Monitor(const ServerTurn& turn) {
         MakeReferenceNode(turn.server, plan_.servers, after, after.applied);
     std::vector<const raft::Node*> nodes;
     for (const ServerUnderTest& server : servers_) nodes.push_back(&server.node);
-    const auto check = [&](const raft::Event& event) {
+    const auto check = [&](const raft::NodeEvent& event) {
         monitor_.Check(turn.server, event, turns_.size(), nodes);
     };
 

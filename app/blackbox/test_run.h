@@ -40,8 +40,8 @@ struct Deviation {
     MsgId rule{};
     // What the server under test did.
     LocalizedText yours{};
-    std::optional<raft::Event> ours{};  // What the reference node did in the same state.
-    bool unsafe = true;                 // False if it can only affect liveness.
+    std::optional<raft::NodeEvent> ours{};  // What the reference node did in the same state.
+    bool unsafe = true;                     // False if it can only affect liveness.
 };
 
 // A message that a server has sent, whether or not it was delivered.

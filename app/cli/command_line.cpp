@@ -17,6 +17,7 @@
 #include "app/cli/command_line.h"
 #include "app/cli/usage.h"
 #include "app/os/worker_pool.h"
+#include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/profiles.h"
 #include "raft/sim/script/script.h"
 #include "raft/verify/experiment/experiment_plan.h"
@@ -929,17 +930,17 @@ Result<Options> GradeOptionsOf(const ParsedArgs& args) {
         GradeOptions{args.files, args.out_file(), args.csv, args.json, args.output_language()});
 }
 
-Result<raft::Rules> RulesBrokenBy(const ParsedArgs& args) {
-    raft::Rules broken;
+Result<raft::BugSet> BugsOf(const ParsedArgs& args) {
+    raft::BugSet broken;
     for (const std::string& word : args.broken) {
-        const auto rule = raft::RuleNamed(word);
-        if (!rule.has_value()) {
+        const auto bug = raft::sim::BugNamed(word);
+        if (!bug.has_value()) {
             return Error{
                 raft::FormatText(_("--break knows no rule \"{word}\"; the rules are G1 to G24 "
                                    "(raftarium drive: help break)"),
                                  {{"word", word}})};
         }
-        broken.Set(*rule, true);
+        broken.Set(*bug, true);
     }
     return broken;
 }
@@ -951,9 +952,9 @@ Result<Options> ExploreOptionsOf(const ParsedArgs& args) {
     options.json = args.json;
     options.language = args.output_language();
     options.out = args.out_file();
-    const auto broken = RulesBrokenBy(args);
+    const auto broken = BugsOf(args);
     if (!broken.ok()) return Error{broken.error()};
-    options.broken = broken.value();
+    options.bugs = broken.value();
     if (!options.file.empty() &&
         (!args.broken.empty() || options.servers || !options.settings.empty())) {
         return Error{
@@ -992,9 +993,9 @@ Result<FuzzCommandOptions> SeedOptionsOf(const ParsedArgs& args, std::uint64_t d
                              {{"word", args.like}})};
     }
     options.like = *like;
-    const auto broken = RulesBrokenBy(args);
+    const auto broken = BugsOf(args);
     if (!broken.ok()) return Error{broken.error()};
-    options.broken = broken.value();
+    options.bugs = broken.value();
     return options;
 }
 

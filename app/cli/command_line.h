@@ -15,7 +15,7 @@
 #include "app/session/parse_values.h"
 #include "app/session/session_file.h"
 #include "app/session/time_spec.h"
-#include "raft/protocol/rules.h"
+#include "raft/protocol/bugs.h"
 #include "raft/sim/cluster/time.h"
 #include "raft/verify/model_check/bounds.h"
 #include "render/views/intent.h"
@@ -100,7 +100,7 @@ struct ExploreOptions {
 
     std::string file{};    // Search from the end of this script. Empty: from a new cluster.
     std::string sought{};  // The target predicate. Empty: any violation.
-    raft::Rules broken{};
+    raft::BugSet bugs{};
     std::optional<std::uint32_t> servers{};
     std::vector<std::string> settings{};  // "prevote=on"
     std::vector<Bound> bounds{};          // Bounds given on the command line.
@@ -124,7 +124,7 @@ struct FuzzCommandOptions {
     std::optional<raft::sim::Micros> time{};  // Wall-clock limit. Default: run all seeds.
     std::optional<std::uint32_t> servers{};   // Default: chosen at random for each seed.
     std::uint32_t failures_max = 1;           // Stop after this many failures; 0: no limit.
-    raft::Rules broken{};
+    raft::BugSet bugs{};
     std::uint8_t like = 0;  // Index into `Profiles()`.
     bool json = false;
     raft::Language language = raft::Language::kEnglish;

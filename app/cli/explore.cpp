@@ -49,19 +49,19 @@ Result<ExploreStart> StartAfterFile(const ExploreOptions& options) {
 }
 
 Result<ExploreStart> StartFromNewCluster(const ExploreOptions& options) {
-    raft::sim::SearchCase one = raft::sim::CaseFor(options.broken);
+    raft::sim::SearchCase one = raft::sim::CaseFor(options.bugs);
     one.servers = options.servers.value_or(one.servers);
     raft::sim::Cluster trial;
     for (std::string setting : options.settings) {
         std::ranges::replace(setting, '=', ' ');
-        if (const auto refused = ExecuteLines(trial, {"set " + setting})) {
+        if (const auto status = ExecuteLines(trial, {"set " + setting}); !status.ok()) {
             return Error{raft::FormatText(_("{file}: {sentence}"), {{"file", "--set " + setting},
-                                                                    {"sentence", refused->error}})};
+                                                                    {"sentence", status.error()}})};
         }
         one.settings.push_back(setting);
     }
     if (raft::DependsOnClocks(trial.options().node)) one.bounds.waits = 1;
-    return ExploreStart{QueryOfCase(one, options.broken),
+    return ExploreStart{QueryOfCase(one, options.bugs),
                         raft::sim::HeaderComments("title", _("What the search found"))};
 }
 

@@ -19,7 +19,7 @@
 #include "app/os/terminal.h"
 #include "app/os/worker_pool.h"
 #include "app/session/json.h"
-#include "raft/protocol/rules.h"
+#include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/profiles.h"
 #include "raft/sim/script/script.h"
 #include "raft/verify/fuzz/fuzzer.h"
@@ -45,10 +45,7 @@ double SecondsSince(WallClock::time_point begin) {
 
 std::vector<std::string> InjectedBugIds(const FuzzCommandOptions& options) {
     std::vector<std::string> rows;
-    for (std::size_t i = 0; i < raft::kRules; ++i) {
-        const auto rule = static_cast<raft::Rule>(i);
-        if (options.broken.Broken(rule)) rows.emplace_back(raft::RowOf(rule));
-    }
+    for (const raft::Bug bug : options.bugs.List()) rows.emplace_back(raft::sim::LegacyBugId(bug));
     return rows;
 }
 
@@ -101,7 +98,7 @@ void RunSeeds(const FuzzCommandOptions& options, std::uint32_t jobs, WallClock::
               std::uint32_t number, const WorkerChannel& reporter) {
     raft::sim::FuzzOptions fuzz_options;
     fuzz_options.servers = options.servers;
-    fuzz_options.broken = options.broken;
+    fuzz_options.bugs = options.bugs;
     fuzz_options.like = options.like;
     fuzz_options.record_script = false;
     std::uint64_t runs = 0;

@@ -24,7 +24,7 @@ namespace app {
 namespace {
 
 using raft::sim::Command;
-using raft::sim::Refusal;
+using raft::sim::Status;
 using raft::sim::SyntaxError;
 using raft::sim::TokenReader;
 
@@ -34,9 +34,9 @@ Json Failure(const char* code, const std::string& error, std::optional<int> colu
     return json;
 }
 
-const char* CodeName(Refusal::Code code) {
-    if (code == Refusal::Code::kUnknown) return "unknown";
-    return code == Refusal::Code::kExpect ? "expect" : "refused";
+const char* CodeName(Status::Code code) {
+    if (code == Status::Code::kUnknown) return "unknown";
+    return code == Status::Code::kExpect ? "expect" : "refused";
 }
 
 const char* CodeName(SyntaxError::Code code) {
@@ -61,8 +61,8 @@ Json WhyNotAnswer(TokenReader& reader, raft::sim::History& history) {
     const raft::sim::Goal goal = ReadGoal(reader);
     if (reader.failed()) return nullptr;
     const auto absence = ExplainWhyNot(history.cluster(), goal, &history);
-    if (const auto& refusal = absence.refusal)
-        return Failure(CodeName(refusal->code), refusal->error.english(), std::nullopt);
+    if (const auto& status = absence.status; !status.ok())
+        return Failure(CodeName(status.code()), status.error().english(), std::nullopt);
     Json needs = Json::array();
     for (const raft::sim::Precondition& need : absence.needs) {
         Json obstacles = Json::array();
@@ -293,8 +293,8 @@ Json JsonDriver::Do(const Command& command) {
     const std::uint64_t jumps = history_->jumps() - history_->beginnings();
     const raft::sim::EventId end = history_->branches()[before].end_event;
     raft::sim::EventId last = cluster().last_event();
-    if (const auto refusal = act_(command)) {
-        return Failure(CodeName(refusal->code), refusal->error.english(), std::nullopt);
+    if (const auto status = act_(command); !status.ok()) {
+        return Failure(CodeName(status.code()), status.error().english(), std::nullopt);
     }
     // A seek reports only newly simulated events, not the recorded ones that it skips.
     const bool jumped = history_->jumps() - history_->beginnings() != jumps;

@@ -29,7 +29,7 @@ struct EventFilter {
 // Executes commands and queries on a cluster on behalf of another program, and responds in JSON.
 class JsonDriver {
   public:
-    using Act = std::function<raft::sim::Outcome(const raft::sim::Command&)>;
+    using Act = std::function<raft::sim::Status(const raft::sim::Command&)>;
     // Drives a cluster of its own: five servers, seed 1.
     JsonDriver();
     // Drives a shared `history`, which must outlive this object. Commands are executed through

@@ -6,14 +6,14 @@
 
 namespace app {
 
-FuzzJob::FuzzJob(std::uint32_t servers, const raft::Rules& broken, std::uint32_t runs, bool yours,
+FuzzJob::FuzzJob(std::uint32_t servers, const raft::BugSet& bugs, std::uint32_t runs, bool yours,
                  std::uint8_t like) {
     options_.like = like;
     options_.record_script = false;
     runs_.all = runs;
     runs_.yours = yours;
     options_.servers = servers;
-    options_.broken = broken;
+    options_.bugs = bugs;
 }
 
 bool FuzzJob::GoOn(const TimeSlice& slice) {
@@ -37,8 +37,8 @@ void FuzzJob::Keep(std::uint64_t seed, const raft::sim::FuzzResult& result) {
     script_ = "# title: " + runs_.failure + ", found by random run " + std::to_string(seed) + "\n";
     for (const raft::sim::Command& command : shrunk.commands) {
         script_ += raft::sim::Print(command) + "\n";
-        const auto* const rule = command.As<raft::sim::BreakRule>();
-        if (rule != nullptr) runs_.blamed.push_back(rule->rule);
+        const auto* const bug = command.As<raft::sim::SetBug>();
+        if (bug != nullptr) runs_.blamed.push_back(bug->bug);
     }
 }
 

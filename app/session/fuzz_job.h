@@ -26,8 +26,8 @@ class TimeSlice {
 class FuzzJob {
   public:
     // `yours`: the bugs stem from the student's own answers. `like`: an index into `Profiles()`.
-    FuzzJob(std::uint32_t servers, const raft::Rules& broken, std::uint32_t runs,
-            bool yours = false, std::uint8_t like = 0);
+    FuzzJob(std::uint32_t servers, const raft::BugSet& bugs, std::uint32_t runs, bool yours = false,
+            std::uint8_t like = 0);
 
     // Runs seeds until `slice` expires, at least one if any is left. Returns false when finished.
     bool GoOn(const TimeSlice& slice);

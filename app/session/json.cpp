@@ -9,6 +9,7 @@
 
 #include "raft/sim/events/describe.h"
 #include "raft/sim/history/history_queries.h"
+#include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/script.h"
 #include "raft/sim/script/token_reader.h"
 #include "raft/verify/model_check/model_check_job.h"
@@ -66,7 +67,7 @@ Json ConfigurationJson(const raft::Configuration& configuration) {
 
 Json EntriesJson(const raft::Message& message, const raft::Entries& entries) {
     const auto* const append = std::get_if<raft::AppendEntries>(&message.body);
-    raft::Index index = append == nullptr ? 0 : append->prev.index;
+    raft::Index index = append == nullptr ? 0 : append->prev_log.index;
     Json array = Json::array();
     for (const raft::Entry& entry : entries) array.push_back(EntryJson(++index, entry));
     return array;
@@ -124,14 +125,14 @@ struct AddDecision {
         json["source"] = NameJson(changed.source);
     }
     void operator()(const raft::VoteJudged& judged) const {
-        json["vote"] = NameJson(judged.candidacy.candidate);
+        json["vote"] = NameJson(judged.candidacy.candidate_id);
         json["term"] = judged.candidacy.term;
         json["granted"] = judged.verdict == raft::VoteVerdict::kGranted;
         json["because"] = NameOf(judged.verdict);
-        json["candidate_last_index"] = judged.candidacy.last_entry.index;
-        json["candidate_last_term"] = judged.candidacy.last_entry.term;
-        json["own_last_index"] = judged.ballot.last_entry.index;
-        json["own_last_term"] = judged.ballot.last_entry.term;
+        json["candidate_last_index"] = judged.candidacy.last_log.index;
+        json["candidate_last_term"] = judged.candidacy.last_log.term;
+        json["own_last_index"] = judged.ballot.last_log.index;
+        json["own_last_term"] = judged.ballot.last_log.term;
         json["own_term"] = judged.ballot.current_term;
         json["own_vote"] = NameJson(judged.ballot.voted_for);
         json["pre"] = judged.pre;
@@ -170,8 +171,8 @@ struct AddDecision {
         json["leader"] = NameJson(judged.leader);
         json["term"] = judged.term;
         json["because"] = NameOf(judged.verdict);
-        json["prev_index"] = judged.prev.index;
-        json["prev_term"] = judged.prev.term;
+        json["prev_index"] = judged.prev_log.index;
+        json["prev_term"] = judged.prev_log.term;
         json["entries"] = judged.entries;
         json["appended"] = judged.appended;
         json["own_term_at_prev"] = judged.own_term_at_prev;
@@ -189,12 +190,12 @@ struct AddDecision {
         json["follower"] = NameJson(judged.follower);
         json["reason"] = NameOf(judged.reason);
         json["state"] = NameOf(judged.state);
-        json["next"] = judged.next;
-        json["match"] = judged.match;
+        json["next"] = judged.next_index;
+        json["match"] = judged.match_index;
         json["fast"] = judged.fast;
         json["conflict_term"] = judged.conflict_term;
         json["conflict_index"] = judged.conflict_index;
-        json["snapshot_index"] = judged.snapshot_index;
+        json["snapshot_index"] = judged.last_included_index;
         json["stored"] = judged.stored;
         json["total"] = judged.total;
         json["refused_index"] = judged.rejected_index;
@@ -270,7 +271,7 @@ struct AddDecision {
     void operator()(const raft::TransferEvent& noted) const {
         json["target"] = NameJson(noted.target);
         json["reason"] = NameOf(noted.reason);
-        json["match"] = noted.match;
+        json["match"] = noted.match_index;
         json["last_index"] = noted.last;
     }
     void operator()(const raft::ReadJudged& judged) const {
@@ -302,7 +303,7 @@ void AddStall(Json& json, const raft::sim::StallEvent& stall) {
 struct AddBody {
     Json& json;
 
-    void operator()(const raft::Event& inner) const { std::visit(AddDecision{json}, inner); }
+    void operator()(const raft::NodeEvent& inner) const { std::visit(AddDecision{json}, inner); }
     void operator()(const raft::sim::MessageEvent& event) const {
         using Fate = raft::sim::MessageFate;
         if (event.fate == Fate::kLost) json["reason"] = NameOf(event.loss);
@@ -424,12 +425,9 @@ Json TransferJson(const raft::Node& node) {
     return NameJson(leader->transfer->target);
 }
 
-Json BrokenJson(const raft::Rules& rules) {
+Json BugsJson(const raft::BugSet& bugs) {
     Json broken = Json::array();
-    for (std::size_t i = 0; i < raft::kRules; ++i) {
-        const auto rule = static_cast<raft::Rule>(i);
-        if (rules.Broken(rule)) broken.push_back(RowOf(rule));
-    }
+    for (const raft::Bug bug : bugs.List()) broken.push_back(raft::sim::LegacyBugId(bug));
     return broken;
 }
 
@@ -547,8 +545,8 @@ Json ServerJson(const Cluster& cluster, const Server& server, const LogIndexRang
     if (const auto* leader = node.leading()) {
         for (const raft::Progress& follower : leader->progress) {
             const std::string name = raft::sim::PrintServer(follower.id);
-            next[name] = follower.next;
-            match[name] = follower.match;
+            next[name] = follower.next_index;
+            match[name] = follower.match_index;
             progress[name] = NameOf(follower.state);
         }
     }
@@ -622,7 +620,7 @@ Json StateJson(const Cluster& cluster, const LogIndexRange& part) {
             {"requests", std::move(requests)},
             {"cuts", std::move(cuts)},
             {"violations", std::move(violations)},
-            {"broken", BrokenJson(cluster.options().node.rules)},
+            {"broken", BugsJson(cluster.options().node.bugs)},
             {"stalls", std::move(stalls)}};
 }
 

@@ -132,9 +132,9 @@ void Session::GoOn(Micros length) {
         const Micros before = history_.now();
         stop = runner_.GoOn(history_, before + length, !pauses_);
         if (stop == Stop::kFinished) history_.RunUntil(before + length);
-        if (const auto failure = history_.TakeFailure()) {
+        if (const auto status = history_.TakeFailure(); !status.ok()) {
             playback_.Pause();
-            ReportError(failure->error);
+            ReportError(status.error());
         }
         // After the script seeks, the remaining time passes at the new position.
         if (stop != Stop::kArrives) length -= history_.now() - before;
@@ -372,7 +372,7 @@ void Session::Act(const Command& command) {
     RunInitialSlices();
 }
 
-raft::sim::Outcome Session::Do(const Command& command) {
+raft::sim::Status Session::Do(const Command& command) {
     if (command.Is<raft::sim::MakeCluster>()) return StartNewCluster(command);
     if (raft::LocalizedText why_not = game_.WhyNot(command); !why_not.empty()) {
         ReportError(why_not);
@@ -384,16 +384,16 @@ raft::sim::Outcome Session::Do(const Command& command) {
     return AfterCommand(command, stood, undo_stack_.Do(history_, command));
 }
 
-raft::sim::Outcome Session::AfterCommand(const Command& command,
-                                         std::optional<raft::sim::BranchId> stood,
-                                         raft::sim::Outcome outcome) {
+raft::sim::Status Session::AfterCommand(const Command& command,
+                                        std::optional<raft::sim::BranchId> stood,
+                                        raft::sim::Status status) {
     const bool asks = KindOf(command) == raft::sim::CommandKind::kQuestion;
     runner_.Follow(history_, stood);
-    if (!outcome && !asks) narrator_.AfterAct(run());
-    if (outcome) {
+    if (status.ok() && !asks) narrator_.AfterAct(run());
+    if (!status.ok()) {
         Sync();
-        ReportError(outcome->error);
-        return outcome;
+        ReportError(status.error());
+        return status;
     }
     last_command_ = raft::sim::Print(command);
     notice_ = {};
@@ -404,14 +404,14 @@ raft::sim::Outcome Session::AfterCommand(const Command& command,
         runner_.IgnoreFailures(history_.branch());
     }
     Sync();
-    return std::nullopt;
+    return Status::Ok();
 }
 
-raft::sim::Outcome Session::StartNewCluster(const Command& command) {
+raft::sim::Status Session::StartNewCluster(const Command& command) {
     Leave();
-    if (auto refusal = history_.Do(command)) {
-        ReportError(refusal->error);
-        return refusal;
+    if (auto status = history_.Do(command); !status.ok()) {
+        ReportError(status.error());
+        return status;
     }
     id_ = NextId();
     script_ = FreePlay(cluster().seed(), command);
@@ -426,7 +426,7 @@ raft::sim::Outcome Session::StartNewCluster(const Command& command) {
     notice_ = {};
     modified_ = true;
     Sync();
-    return std::nullopt;
+    return Status::Ok();
 }
 
 void Session::Scrub(Micros at) {

@@ -21,7 +21,7 @@
 #include "raft/base/i18n.h"
 #include "raft/course/narrator.h"
 #include "raft/course/referee.h"
-#include "raft/protocol/rules.h"
+#include "raft/protocol/bugs.h"
 #include "raft/sim/cluster/cluster.h"
 #include "raft/sim/cluster/cluster_event.h"
 #include "raft/sim/history/history.h"
@@ -72,7 +72,7 @@ class Session {
     void OpenDropped(const std::vector<std::string>& paths);
     // Executes one command immediately. If it is rejected, returns the reason and shows it as the
     // notice.
-    raft::sim::Outcome Do(const raft::sim::Command& command);
+    raft::sim::Status Do(const raft::sim::Command& command);
     // Simulates up to time `at` immediately, whether playing or not, through the script's pauses.
     void SkipTo(raft::sim::Micros at);
     // Like `SkipTo`, but continues as a job if `at` is far away.
@@ -248,10 +248,10 @@ class Session {
     // Whether a lesson is being narrated. The user may then change the cluster only in tasks.
     [[nodiscard]] bool InLesson() const;
     // Updates the script runner, narrator and notice after a command was executed or rejected.
-    raft::sim::Outcome AfterCommand(const raft::sim::Command& command,
-                                    std::optional<raft::sim::BranchId> stood,
-                                    raft::sim::Outcome outcome);
-    raft::sim::Outcome StartNewCluster(const raft::sim::Command& command);
+    raft::sim::Status AfterCommand(const raft::sim::Command& command,
+                                   std::optional<raft::sim::BranchId> stood,
+                                   raft::sim::Status status);
+    raft::sim::Status StartNewCluster(const raft::sim::Command& command);
     void Scrub(raft::sim::Micros at);
     void Sync() { feed_.Sync(history_, notice_); }
 

@@ -255,7 +255,7 @@ bool Session::InLesson() const {
 
 bool Session::ApplyBackgroundIntent(const render::Intent& intent) {
     if (const auto* const named = std::get_if<render::GuessMissingRule>(&intent)) {
-        game_.Name(named->rule, cluster());
+        game_.Name(named->bug, cluster());
         return true;
     }
     if (const auto* const without = std::get_if<render::ReplayWithoutRule>(&intent)) {
@@ -295,13 +295,13 @@ bool Session::ApplyBackgroundIntent(const render::Intent& intent) {
     const auto* const wish = std::get_if<render::StartFuzzing>(&intent);
     if (wish == nullptr) return false;
     playback_.Pause();
-    if (cluster().options().hidden_rule != 0) {
+    if (cluster().options().hidden_bug != 0) {
         ReportError(_("random runs would give away which rule is missing"));
         return true;
     }
     // With three servers, a wrong rule causes a violation soonest and the run is easy to follow.
     const auto servers = static_cast<std::uint32_t>(cluster().servers().size());
-    check_.emplace(wish->yours ? 3 : servers, wish->yours.value_or(cluster().options().node.rules),
+    check_.emplace(wish->yours ? 3 : servers, wish->yours.value_or(cluster().options().node.bugs),
                    wish->runs, wish->yours.has_value(), cluster().options().like);
     return true;
 }

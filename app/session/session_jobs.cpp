@@ -120,8 +120,8 @@ void Session::StopWork() {
 
 void Session::DoIncrementally(const Command& command, const Refused& refused) {
     if (!raft::sim::TakesTime(command) || !game_.WhyNot(command).empty()) {
-        const auto outcome = Do(command);
-        if (outcome && refused) refused(*this, outcome->error);
+        const auto status = Do(command);
+        if (!status.ok() && refused) refused(*this, status.error());
         return;
     }
     narrator_.BeforeAct(run());
@@ -148,10 +148,10 @@ void Session::DoIncrementally(const Command& command, const Refused& refused) {
             return false;
         }
         session.work_.passage = {};
-        auto outcome = session.history_.TakeFailure();
-        if (too_far) outcome = raft::sim::Refused(TooFarForLink());
-        outcome = session.AfterCommand(command, stood, std::move(outcome));
-        if (outcome && refused) refused(session, outcome->error);
+        auto status = session.history_.TakeFailure();
+        if (too_far) status = raft::sim::Refused(TooFarForLink());
+        status = session.AfterCommand(command, stood, std::move(status));
+        if (!status.ok() && refused) refused(session, status.error());
         session.work_.shown.until = 0;
         if (session.work_.jobs.size() == 1) session.work_.shown = {};
         return true;

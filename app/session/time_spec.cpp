@@ -136,7 +136,7 @@ Result<Done> GoToTime(Session& session, const TimeSpec& moment, Edge edge) {
             if (!event.ok()) return Error{event.error()};
             go = {.kind = GoTo::Kind::kEvent, .event = event.value()};
         }
-        if (const auto refusal = session.Do(go)) return Error{refusal->error};
+        if (const auto status = session.Do(go); !status.ok()) return Error{status.error()};
         at += session.history().now();
     }
     if (at < session.history().now()) session.Apply(render::GoToTime{at});

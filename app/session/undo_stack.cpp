@@ -20,13 +20,12 @@ using raft::sim::BranchId;
 using raft::sim::Command;
 using raft::sim::History;
 using raft::sim::HistoryCursor;
-using raft::sim::Outcome;
-using raft::sim::Refusal;
 using raft::sim::Refused;
+using raft::sim::Status;
 
 constexpr std::size_t kUndoStepsMax = 1000;
 
-Refusal NameIsTaken() {
+Status NameIsTaken() {
     return Refused(_("another branch has its name by now"));
 }
 
@@ -54,7 +53,7 @@ bool HasDependents(const History& history, BranchId id) {
 
 }  // namespace
 
-Outcome UndoStack::Do(History& history, const Command& command) {
+Status UndoStack::Do(History& history, const Command& command) {
     // A script may have replaced the cluster meanwhile.
     if (beginnings_ != history.beginnings()) Clear();
     beginnings_ = history.beginnings();
@@ -63,12 +62,12 @@ Outcome UndoStack::Do(History& history, const Command& command) {
     std::optional<UndoStep> prepared = Prepare(history, command);
     const BranchId branch = history.branch();
     const std::uint32_t cuts = history.branches()[branch].cuts;
-    if (auto refusal = history.Do(command)) return refusal;
+    RAFT_RETURN_IF_ERROR(history.Do(command));
     if (command.Is<raft::sim::MakeCluster>()) {
         Clear();
-        return std::nullopt;
+        return Status::Ok();
     }
-    if (!prepared) return std::nullopt;
+    if (!prepared) return Status::Ok();
     // Drop steps whose positions were cut off by this command.
     if (const Branch& changed = history.branches()[branch]; changed.cuts != cuts) {
         std::erase_if(done_, [&](const UndoStep& one) {
@@ -86,7 +85,7 @@ Outcome UndoStack::Do(History& history, const Command& command) {
     undone_.clear();
     if (done_.size() == kUndoStepsMax) done_.erase(done_.begin());
     done_.push_back(std::move(step));
-    return std::nullopt;
+    return Status::Ok();
 }
 
 std::optional<UndoStack::UndoStep> UndoStack::Prepare(const History& history,
@@ -118,13 +117,13 @@ std::optional<UndoStack::UndoStep> UndoStack::Prepare(const History& history,
     return step;
 }
 
-Outcome UndoStack::Undo(History& history) {
+Status UndoStack::Undo(History& history) {
     if (done_.empty()) return Refused(_("there is nothing to undo"));
     UndoStep& step = done_.back();
     // Let redo also restore the time that has passed since the command.
     const HistoryCursor here = history.cursor();
     if (here.branch == step.after.branch && here.position > step.after.position) step.after = here;
-    Outcome refusal;
+    Status status;
     switch (step.kind) {
         case UndoStep::Kind::kAction:
             history.Go(step.before);
@@ -133,57 +132,57 @@ Outcome UndoStack::Undo(History& history) {
             history.Go(step.before);
             const std::string name = history.branches()[step.branch].name;
             if (!HasDependents(history, step.branch)) {
-                refusal = history.Do(raft::sim::PruneBranch{name});
+                status = history.Do(raft::sim::PruneBranch{name});
             }
             break;
         }
         case UndoStep::Kind::kName:
-            refusal = history.Do(raft::sim::RenameBranch{step.old_name});
+            status = history.Do(raft::sim::RenameBranch{step.old_name});
             break;
         case UndoStep::Kind::kBookmark:
-            refusal = MoveBookmark(history, step.new_name, step.new_mark, step.old_mark);
+            status = MoveBookmark(history, step.new_name, step.new_mark, step.old_mark);
             break;
         case UndoStep::Kind::kPrune:
-            if (!history.Unprune(step.branch)) refusal = NameIsTaken();
+            if (!history.Unprune(step.branch)) status = NameIsTaken();
             break;
     }
-    if (refusal) return refusal;
+    RAFT_RETURN_IF_ERROR(status);
     undone_.push_back(std::move(step));
     done_.pop_back();
     MarkUndone(history);
-    return std::nullopt;
+    return Status::Ok();
 }
 
-Outcome UndoStack::Redo(History& history) {
+Status UndoStack::Redo(History& history) {
     if (undone_.empty()) return Refused(_("there is nothing to do again"));
     UndoStep& step = undone_.back();
-    Outcome refusal;
+    Status status;
     switch (step.kind) {
         case UndoStep::Kind::kAction:
             history.Go(step.after);
             break;
         case UndoStep::Kind::kBranch:
             if (history.branches()[step.branch].pruned && !history.Unprune(step.branch)) {
-                refusal = NameIsTaken();
+                status = NameIsTaken();
             } else {
                 history.Go(step.after);
             }
             break;
         case UndoStep::Kind::kName:
-            refusal = history.Do(raft::sim::RenameBranch{step.new_name});
+            status = history.Do(raft::sim::RenameBranch{step.new_name});
             break;
         case UndoStep::Kind::kBookmark:
-            refusal = MoveBookmark(history, step.new_name, step.old_mark, step.new_mark);
+            status = MoveBookmark(history, step.new_name, step.old_mark, step.new_mark);
             break;
         case UndoStep::Kind::kPrune:
-            refusal = history.Do(raft::sim::PruneBranch{history.branches()[step.branch].name});
+            status = history.Do(raft::sim::PruneBranch{history.branches()[step.branch].name});
             break;
     }
-    if (refusal) return refusal;
+    RAFT_RETURN_IF_ERROR(status);
     done_.push_back(std::move(step));
     undone_.pop_back();
     MarkUndone(history);
-    return std::nullopt;
+    return Status::Ok();
 }
 
 void UndoStack::MarkUndone(History& history) const {
@@ -191,19 +190,19 @@ void UndoStack::MarkUndone(History& history) const {
     if (SameCursor(undone_.back().before, history.cursor())) history.MarkUndone();
 }
 
-Outcome UndoStack::MoveBookmark(History& history, const std::string& text,
-                                const std::optional<HistoryCursor>& is,
-                                const std::optional<HistoryCursor>& to) {
+Status UndoStack::MoveBookmark(History& history, const std::string& text,
+                               const std::optional<HistoryCursor>& is,
+                               const std::optional<HistoryCursor>& to) {
     const HistoryCursor here = history.cursor();
-    Outcome refusal;
-    if (is) refusal = history.Do(raft::sim::RemoveBookmark{text});
-    if (!refusal && to) {
+    Status status;
+    if (is) status = history.Do(raft::sim::RemoveBookmark{text});
+    if (status.ok() && to) {
         // A bookmark can be set only at the current position.
         history.Go(*to);
-        refusal = history.Do(raft::sim::SetBookmark{text});
+        status = history.Do(raft::sim::SetBookmark{text});
         history.Go(here);
     }
-    return refusal;
+    return status;
 }
 
 }  // namespace app

@@ -20,7 +20,7 @@ namespace app {
 class UndoStack {
   public:
     // Executes any command, including `undo` and `redo`. A rejected command changes nothing.
-    raft::sim::Outcome Do(raft::sim::History& history, const raft::sim::Command& command);
+    raft::sim::Status Do(raft::sim::History& history, const raft::sim::Command& command);
 
     [[nodiscard]] bool can_undo() const { return !done_.empty(); }
     [[nodiscard]] bool can_redo() const { return !undone_.empty(); }
@@ -51,14 +51,14 @@ class UndoStack {
     // Captures what is needed to undo `command`, before it runs; nullopt if it is not undoable.
     [[nodiscard]] static std::optional<UndoStep> Prepare(const History& history,
                                                          const raft::sim::Command& command);
-    raft::sim::Outcome Undo(History& history);
-    raft::sim::Outcome Redo(History& history);
+    raft::sim::Status Undo(History& history);
+    raft::sim::Status Redo(History& history);
     // If the next redo is an action at the current position, tells the history that it is undone.
     void MarkUndone(History& history) const;
     // Moves the bookmark `text` from `is` to `to`; nullopt means that it does not exist.
-    static raft::sim::Outcome MoveBookmark(History& history, const std::string& text,
-                                           const std::optional<raft::sim::HistoryCursor>& is,
-                                           const std::optional<raft::sim::HistoryCursor>& to);
+    static raft::sim::Status MoveBookmark(History& history, const std::string& text,
+                                          const std::optional<raft::sim::HistoryCursor>& is,
+                                          const std::optional<raft::sim::HistoryCursor>& to);
 
     std::vector<UndoStep> done_{};
     std::vector<UndoStep> undone_{};

@@ -83,7 +83,8 @@ MsgId UnmetFactText(const Fact& fact, const Cluster& cluster) {
 }  // namespace
 
 LocalizedText DescribeUnmetFact(const Fact& fact, const Cluster& cluster) {
-    if (const Outcome unknown = cluster.CheckServersExist({{fact}})) return unknown->error;
+    if (const Status status = cluster.CheckServersExist({{fact}}); !status.ok())
+        return status.error();
     const MsgId words = UnmetFactText(fact, cluster);
     if (words.empty()) {
         return FormatText(_("Not yet: {found}."),
@@ -113,7 +114,7 @@ SuggestedAction SuggestAction(const Cluster& cluster) {
             continue;
         const auto* const receipt = std::get_if<AppendEntriesReply>(&message.body);
         if (receipt != nullptr && receipt->success &&
-            receipt->match > cluster.server(to).node().commit_index()) {
+            receipt->match_index > cluster.server(to).node().commit_index()) {
             return about(to, _("Crash {server} before the receipt arrives. Is the entry lost?"),
                          Crash{to});
         }

@@ -20,15 +20,15 @@ namespace raft::sim {
 namespace {
 
 // Runs commands on a copy of the cluster and records the accepted ones as a scene.
-class Trial {
+class AnswerRun {
   public:
-    explicit Trial(const Cluster& cluster) : history_(cluster, GradingLimits()) {}
+    explicit AnswerRun(const Cluster& cluster) : history_(cluster, GradingLimits()) {}
 
-    Outcome Do(const Command& command) {
-        Outcome refused = history_.Do(command);
+    Status Do(const Command& command) {
+        Status status = history_.Do(command);
         history_.ClearEvents();
-        if (!refused) scene_.lines.push_back({0, Print(command), command});
-        return refused;
+        if (status.ok()) scene_.lines.push_back({0, Print(command), command});
+        return status;
     }
     [[nodiscard]] const Cluster& cluster() const { return history_.cluster(); }
     AnswerResult End(bool right, const LocalizedText& why) {
@@ -43,12 +43,12 @@ class Trial {
 
 AnswerResult JudgePieces(const BuiltQuestion& question, const Cluster& cluster,
                          const BuiltAnswer& answer) {
-    Trial trial(cluster);
+    AnswerRun trial(cluster);
     for (std::size_t step = 1; step <= answer.size(); ++step) {
         const AnswerPiece& piece = question.pieces[answer[step - 1]];
         for (const Command& command : piece.does) {
-            const Outcome refused = trial.Do(command);
-            if (!refused) continue;
+            const Status status = trial.Do(command);
+            if (status.ok()) continue;
             return trial.End(false, FormatText(_("Step {n} cannot happen here: “{piece}”."),
                                                {{"n", step}, {"piece", piece.text}}));
         }
@@ -83,17 +83,17 @@ Entry EntryWith(const Cluster& cluster, EntryId id) {
         if (id.index >= log.first_index() && log.Matches(id)) return log.At(id.index);
     }
     const Operation put{Operation::Kind::kPut, "z", std::to_string(id.index)};
-    return {id.term, std::make_shared<const Payload>(raft::Command{put})};
+    return {id.term, std::make_shared<const Payload>(raft::LogCommand{put})};
 }
 
 AnswerResult JudgeLog(NodeId server, const Cluster& cluster, const BuiltAnswer& answer) {
     Edit edit{.server = server, .term = cluster.highest_term(), .has_log = true};
     for (const std::size_t part : answer)
         edit.log.push_back(EntryWith(cluster, {part + 1, edit.log.size() + 1}));
-    Trial trial(cluster);
-    if (const Outcome refused = trial.Do(edit)) {
+    AnswerRun trial(cluster);
+    if (const Status status = trial.Do(edit); !status.ok()) {
         return trial.End(false,
-                         FormatText(_("That is no log at all: {why}."), {{"why", refused->error}}));
+                         FormatText(_("That is no log at all: {why}."), {{"why", status.error()}}));
     }
     trial.Do(Restart{server});
     for (const Violation& violation : trial.cluster().violations()) {
@@ -111,15 +111,17 @@ AnswerResult JudgeLog(NodeId server, const Cluster& cluster, const BuiltAnswer& 
 std::optional<AnswerResult> TryToLoseEntry(NodeId leader, const Cluster& cluster, EntryId entry) {
     for (const Server& heir : cluster.servers()) {
         if (heir.node().log().Matches(entry)) continue;
-        Trial trial(cluster);
+        AnswerRun trial(cluster);
         trial.Do(
             Show{{ScreenPart::kRing, ScreenPart::kLogs, ScreenPart::kTerms, ScreenPart::kVotes}});
         trial.Do(Crash{leader});
         trial.Do(Say{FormatText(_("Suppose entry {n} is “done”. Now {server} crashes."),
                                 {{"n", entry.index}, {"server", PrintServer(leader)}})});
         trial.Do(FireTimeout{heir.id()});
-        if (trial.Do(
-                RunUntilHolds{{{{.kind = Fact::Kind::kLeaderIs, .server = heir.id()}}}, kSecond}))
+        if (!trial
+                 .Do(RunUntilHolds{{{{.kind = Fact::Kind::kLeaderIs, .server = heir.id()}}},
+                                   kSecond})
+                 .ok())
             continue;
         return trial.End(false,
                          FormatText(_("Too far: {server} can win without entry {n}."),
@@ -143,7 +145,7 @@ AnswerResult JudgeCommitLine(NodeId server, const Cluster& cluster, Index line) 
         : term < node.current_term()
             ? _("Too far: entry {n} is of an older term, so its copies are not counted.")
             : _("Too far: no majority has confirmed entry {n} to {server}.");
-    Trial trial(cluster);
+    AnswerRun trial(cluster);
     if (line == node.commit_index()) {
         trial.Do(Show{
             {ScreenPart::kLogs, ScreenPart::kTerms, ScreenPart::kCommit, ScreenPart::kProgress}});
@@ -185,8 +187,9 @@ BuiltAnswer BuiltQuestion::Solution(const Cluster& cluster) const {
 
 AnswerResult BuiltQuestion::Judge(const Cluster& cluster, const BuiltAnswer& answer) const {
     if (build.uses_pieces()) return JudgePieces(*this, cluster, answer);
-    if (const Outcome unknown = cluster.simulation().servers.CheckExists(build.server)) {
-        return Trial(cluster).End(false, unknown->error);
+    if (const Status status = cluster.simulation().servers.CheckExists(build.server);
+        !status.ok()) {
+        return AnswerRun(cluster).End(false, status.error());
     }
     if (build.kind == BuildAnswer::Kind::kLog) return JudgeLog(build.server, cluster, answer);
     return JudgeCommitLine(build.server, cluster, answer.front());

@@ -10,7 +10,7 @@
 
 #include "raft/base/i18n.h"
 #include "raft/course/scenario.h"
-#include "raft/protocol/rules.h"
+#include "raft/protocol/bugs.h"
 #include "raft/sim/cluster/command.h"
 #include "raft/sim/cluster/command_args.h"
 #include "raft/sim/cluster/goal.h"
@@ -112,7 +112,7 @@ struct Narration {
     LocalizedText next{};       // The question that leads to the next lesson.
     std::string next_lesson{};  // Its id; empty after the last lesson.
     // At the end of a lesson whose answers choose rules: the rules of the student's Raft.
-    std::optional<Rules> yours{};
+    std::optional<BugSet> yours{};
     bool given = false;  // The script is not built in, so it can be submitted at its end.
 };
 
@@ -125,7 +125,7 @@ struct Game {
     };
     // A rule that prevented a violation, and the violation that the same actions cause without it.
     struct Stopped {
-        Rule rule{};
+        Bug bug{};
         LocalizedText violation_detail{};
     };
 
@@ -134,10 +134,10 @@ struct Game {
     std::size_t rules = 0;           // How many rules can be discovered.
     bool checking = false;  // The latest actions are still being replayed without each rule.
 
-    std::string name{};           // "2026-12-23" for the id "missing:2026-12-23".
-    std::size_t faults = 0;       // Faults injected by the player, plus wrong guesses.
-    std::vector<Rule> kept{};     // Wrong guesses: rules that are in force.
-    std::optional<Rule> found{};  // The broken rule, once it has been guessed.
+    std::string name{};          // "2026-12-23" for the id "missing:2026-12-23".
+    std::size_t faults = 0;      // Faults injected by the player, plus wrong guesses.
+    std::vector<Bug> kept{};     // Wrong guesses: rules that are in force.
+    std::optional<Bug> found{};  // The broken rule, once it has been guessed.
 };
 
 }  // namespace raft::sim

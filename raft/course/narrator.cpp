@@ -280,7 +280,7 @@ std::optional<std::size_t> Narrator::AskAsServer(Run run) {
         const auto after = history.CursorOf(ahead.behind->branch, event);
         if (!after) continue;
         history.Go(*after);
-        if (history.Do(sim::GoBack{})) continue;
+        if (!history.Do(sim::GoBack{}).ok()) continue;
         // Stop just before the message is delivered.
         if (history.now() + 1 < at) history.RunUntil(at - 1);
         for (const Quiz& quiz : QuizAbout(history.cluster(), message)) {
@@ -525,8 +525,8 @@ bool Narrator::MakesRules(const Page& page) {
                        [](const Choice& choice) { return choice.breaks.has_value(); });
 }
 
-std::optional<Rules> Narrator::ChosenRules() const {
-    std::optional<Rules> yours;
+std::optional<BugSet> Narrator::ChosenBugs() const {
+    std::optional<BugSet> yours;
     for (const Page& page : pages_) {
         if (!MakesRules(page)) continue;
         if (!yours) yours.emplace();
@@ -537,10 +537,10 @@ std::optional<Rules> Narrator::ChosenRules() const {
     return yours;
 }
 
-void Narrator::AskAgain(Run run, Rule rule) {
+void Narrator::AskAgain(Run run, Bug bug) {
     const auto asked = std::find_if(pages_.begin(), pages_.end(), [&](const Page& page) {
         return std::any_of(page.choices.begin(), page.choices.end(),
-                           [&](const Choice& choice) { return choice.breaks == rule; });
+                           [&](const Choice& choice) { return choice.breaks == bug; });
     });
     if (asked == pages_.end()) return;
     at_ = static_cast<std::size_t>(asked - pages_.begin());
@@ -741,7 +741,7 @@ void Narrator::AddPromptTo(Narration& narration) const {
     narration.hints.assign(page.hints.begin(),
                            page.hints.begin() + static_cast<std::ptrdiff_t>(page.shown_hints));
     narration.way = page.way;
-    if (over_) narration.yours = ChosenRules();
+    if (over_) narration.yours = ChosenBugs();
     narration.more_hints = page.shown_hints < page.hints.size();
     narration.was_shown = page.was_shown;
     if (!page.done) narration.missing = missing_;
@@ -823,7 +823,7 @@ namespace {
 void BranchOff(History& history, const std::string& name) {
     for (int number = 1; number < 1000; ++number) {
         const MakeBranch branch{name + std::to_string(number)};
-        if (!history.Do(branch)) return;
+        if (history.Do(branch).ok()) return;
     }
 }
 
@@ -867,12 +867,12 @@ void Narrator::ShowSolution(Run run) {
         const bool actions = KindOf(command) == CommandKind::kAction;
         if (!actions && KindOf(command) != CommandKind::kTime) continue;
         const HistoryCursor from = history.cursor();
-        if (actions && history.Do(command)) break;
+        if (actions && !history.Do(command).ok()) break;
         if (!actions) {
             const History::IncrementalRun passage = history.Begin(command);
             const bool over = passage.advance(history, last);
             if (!over) history.CancelRun(passage);
-            if (!over || history.TakeFailure()) break;
+            if (!over || !history.TakeFailure().ok()) break;
         }
         const Micros real = (history.now() - from.position.at) * kSlowdownWithMessages;
         showing_.push_back({command, from, history.cursor(),

@@ -16,7 +16,7 @@
 #include "raft/course/built_answer.h"
 #include "raft/course/homework.h"
 #include "raft/course/narration.h"
-#include "raft/protocol/rules.h"
+#include "raft/protocol/bugs.h"
 #include "raft/sim/cluster/command.h"
 #include "raft/sim/cluster/conditions.h"
 #include "raft/sim/history/history.h"
@@ -112,9 +112,9 @@ class Narrator {
     void SetAnswered(std::vector<AnswerRecord> known) { answered_ = std::move(known); }
     // Returns the rules of the student's own Raft, with the rules broken that their answers break.
     // Returns nullopt if no question so far chooses a rule.
-    [[nodiscard]] std::optional<Rules> ChosenRules() const;
-    // Returns to the question with a choice that breaks `rule`. Does nothing if there is none.
-    void AskAgain(Run run, Rule rule);
+    [[nodiscard]] std::optional<BugSet> ChosenBugs() const;
+    // Returns to the question with a choice that injects `bug`. Does nothing if there is none.
+    void AskAgain(Run run, Bug bug);
     // Returns the commands with which the student completed the current task earlier, if recorded.
     [[nodiscard]] std::vector<std::string> SavedSolution() const;
     // Returns the commands given so far in the current unfinished task.

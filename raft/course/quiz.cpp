@@ -26,7 +26,7 @@ struct Handled {
 
     template <typename Noted>
     [[nodiscard]] const Noted* Find() const {
-        for (const raft::Event& event : ready.events) {
+        for (const raft::NodeEvent& event : ready.events) {
             if (const auto* const noted = std::get_if<Noted>(&event)) return noted;
         }
         return nullptr;
@@ -95,8 +95,8 @@ class VoteChoices {
     VoteChoices(const Handled& handled, const VoteJudged& judged)
         : handled_(handled),
           judged_(judged),
-          theirs_(judged.candidacy.last_entry),
-          own_(judged.ballot.last_entry),
+          theirs_(judged.candidacy.last_log),
+          own_(judged.ballot.last_log),
           higher_(judged.candidacy.term > handled.before.current_term()) {}
 
     [[nodiscard]] QuizChoice Right() const;
@@ -359,11 +359,11 @@ void AskAboutRefusal(const Handled& handled, const AppendJudged& judged, std::ve
     const LocalizedText over = FormatText(_("term {old} is over, I am in term {term}"),
                                           {{"old", judged.term}, {"term", term}});
     const LocalizedText ends =
-        FormatText(_("my log ends before entry {index}"), {{"index", judged.prev.index}});
+        FormatText(_("my log ends before entry {index}"), {{"index", judged.prev_log.index}});
 
     std::vector<QuizChoice> wrong;
     if (judged.entries == 0) wrong.push_back({accept, _("there are no entries in it")});
-    if (stale && handled.before.log().Matches(judged.prev)) {
+    if (stale && handled.before.log().Matches(judged.prev_log)) {
         wrong.push_back({accept, _("our logs agree")});
     }
     if (judged.verdict == AppendVerdict::kConflict) {
@@ -374,16 +374,16 @@ void AskAboutRefusal(const Handled& handled, const AppendJudged& judged, std::ve
     // A rejection for a reason that does not apply.
     if (judged.verdict == AppendVerdict::kTooShort) {
         wrong.push_back({refuse, _("its term is over")});
-    } else if (judged.prev.index <= judged.own_last) {
+    } else if (judged.prev_log.index <= judged.own_last) {
         wrong.push_back({refuse, ends});
     }
 
     LocalizedText why = stale ? over : ends;
     if (judged.verdict == AppendVerdict::kConflict) {
         why = FormatText(_("my entry {index} is of term {own}, not {theirs}"),
-                         {{"index", judged.prev.index},
+                         {{"index", judged.prev_log.index},
                           {"own", judged.own_term_at_prev},
-                          {"theirs", judged.prev.term}});
+                          {"theirs", judged.prev_log.term}});
     }
     const LocalizedText reason =
         stale
@@ -392,8 +392,8 @@ void AskAboutRefusal(const Handled& handled, const AppendJudged& judged, std::ve
                   {{"server", handled.server()}, {"term", term}})
             : FormatText(_("The leader asks: do you have my entry {index} of term {term}? {server} "
                            "does not."),
-                         {{"index", judged.prev.index},
-                          {"term", judged.prev.term},
+                         {{"index", judged.prev_log.index},
+                          {"term", judged.prev_log.term},
                           {"server", handled.server()}});
     asked.push_back(MakeQuiz(_("What do you answer, and why?"), {refuse, why}, wrong, reason,
                              stale ? "§5.1" : "§5.3"));
@@ -416,7 +416,7 @@ void AskAboutLog(const Handled& handled, const AppendJudged& judged, std::vector
     // A longer log is shown from prevLogIndex on. If that is still too long, do not ask.
     constexpr std::size_t kEntriesShown = 7;
     const Log& log = handled.before.log();
-    const Index prev = judged.prev.index;
+    const Index prev = judged.prev_log.index;
     // If no entry follows prevLogIndex, all misconceptions give the same log.
     if (prev < log.base().index || prev == log.last_index()) return;
     const bool whole = log.last_index() - log.base().index + judged.entries <= kEntriesShown;
@@ -485,8 +485,8 @@ void AskAboutAppend(const Handled& handled, const AppendJudged& judged, std::vec
             const auto& entries = std::get<AppendEntries>(handled.message.body).entries;
             const Log& log = handled.before.log();
             const bool all_known =
-                entries.empty() ||
-                log.Matches({entries[entries.size() - 1].term, judged.prev.index + entries.size()});
+                entries.empty() || log.Matches({entries[entries.size() - 1].term,
+                                                judged.prev_log.index + entries.size()});
             if (all_known) AskAboutLog(handled, judged, asked);
             return;
         }
@@ -518,7 +518,7 @@ std::vector<Quiz> QuizAbout(const Cluster& before, MessageId message) {
     if (flight == nullptr) return {};
     const auto handled = HandledBy(before, *flight);
     // Do not teach the behavior of a broken rule.
-    if (!handled.has_value() || handled->before.options().rules.AnyBroken()) return {};
+    if (!handled.has_value() || !handled->before.options().bugs.empty()) return {};
 
     std::vector<Quiz> asked;
     const auto* const vote = handled->Find<VoteJudged>();

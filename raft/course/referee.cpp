@@ -9,6 +9,7 @@
 
 #include "raft/sim/events/describe.h"
 #include "raft/sim/history/history_script.h"
+#include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/client_commands.h"
 #include "raft/sim/script/fault_commands.h"
 #include "raft/sim/script/lesson_commands.h"
@@ -81,10 +82,9 @@ bool Violated(const Cluster& cluster) {
     return !cluster.violations().empty();
 }
 
-// Replays the actions with `rule` broken, up to `until`. Applies no more after a violation.
-void DoWithout(Rule rule, const std::vector<TimedCommand>& actions, Micros until,
-               Cluster& cluster) {
-    (void)cluster.Do(BreakRule{rule, true});
+// Replays the actions with `bug` injected, up to `until`. Applies no more after a violation.
+void DoWithout(Bug bug, const std::vector<TimedCommand>& actions, Micros until, Cluster& cluster) {
+    (void)cluster.Do(SetBug{bug, true});
     for (const TimedCommand& act : actions) {
         cluster.RunUntil(act.at);
         if (Violated(cluster)) return;
@@ -96,15 +96,15 @@ void DoWithout(Rule rule, const std::vector<TimedCommand>& actions, Micros until
 
 }  // namespace
 
-bool WhatIf::Matters(Rule rule) {
+bool WhatIf::Matters(Bug bug) {
     // A premature membership change is rejected at once with an explanation.
-    return !GuardsLiveness(rule) && rule != Rule::kBoundClockDrift &&
-           rule != Rule::kChangeAfterOwnCommit;
+    return !SpecOf(bug).liveness && bug != Bug::kLeaseWithoutDriftBound &&
+           bug != Bug::kChangeBeforeCommit;
 }
 
-bool WhatIf::Knows(Rule rule) const {
+bool WhatIf::Knows(Bug bug) const {
     return std::any_of(found_.begin(), found_.end(),
-                       [&](const Found& found) { return found.rule == rule; });
+                       [&](const Found& found) { return found.bug == bug; });
 }
 
 bool WhatIf::GoOn(History& history, const ShouldYield& enough) {
@@ -123,41 +123,42 @@ bool WhatIf::GoOn(History& history, const ShouldYield& enough) {
         const HistoryAction* const next = done_ < actions.size() ? actions[done_] : nullptr;
         const bool there = PassTo(next != nullptr ? next->position.at : here.position.at, enough);
         // The latest fork gives the shortest reproduction.
-        const auto violated = std::find_if(trials_.rbegin(), trials_.rend(),
-                                           [](const Trial& one) { return Violated(one.cluster); });
+        const auto violated =
+            std::find_if(trials_.rbegin(), trials_.rend(),
+                         [](const BuggyRun& one) { return Violated(one.cluster); });
         if (violated != trials_.rend()) {
             Keep(history, actions, *violated);
-            std::erase_if(trials_, [&](const Trial& one) { return Knows(one.rule); });
+            std::erase_if(trials_, [&](const BuggyRun& one) { return Knows(one.bug); });
             continue;
         }
         if (!there) return true;
         if (next == nullptr) return false;
         Begin(history.At({here.branch, next->position}), done_);
-        for (Trial& trial : trials_) (void)trial.cluster.Do(next->command);
+        for (BuggyRun& trial : trials_) (void)trial.cluster.Do(next->command);
         done_ += 1;
     }
 }
 
 void WhatIf::Begin(const Cluster& truth, std::size_t act) {
     constexpr std::ptrdiff_t kEachMost = 4;
-    for (std::size_t i = 0; i < kRules; ++i) {
-        const auto rule = static_cast<Rule>(i);
-        if (!Matters(rule) || Knows(rule)) continue;
-        const auto same = [&](const Trial& trial) { return trial.rule == rule; };
+    for (std::size_t i = 0; i < kBugCount; ++i) {
+        const auto bug = static_cast<Bug>(i);
+        if (!Matters(bug) || Knows(bug)) continue;
+        const auto same = [&](const BuggyRun& trial) { return trial.bug == bug; };
         const auto last = std::find_if(trials_.rbegin(), trials_.rend(), same);
         if (last != trials_.rend() && Alike(last->cluster, truth)) continue;
         if (std::count_if(trials_.begin(), trials_.end(), same) == kEachMost) {
             trials_.erase(std::find_if(trials_.begin(), trials_.end(), same));
         }
-        trials_.push_back({rule, act, truth});
+        trials_.push_back({bug, act, truth});
         trials_.back().cluster.SetRecording(false);
-        (void)trials_.back().cluster.Do(BreakRule{rule, true});
+        (void)trials_.back().cluster.Do(SetBug{bug, true});
     }
 }
 
 bool WhatIf::PassTo(Micros at, const ShouldYield& enough) {
     constexpr Micros kPiece = 100 * kMillisecond;
-    for (Trial& trial : trials_) {
+    for (BuggyRun& trial : trials_) {
         while (trial.cluster.now() < at) {
             if (Violated(trial.cluster)) return true;
             if (enough()) return false;
@@ -167,9 +168,9 @@ bool WhatIf::PassTo(Micros at, const ShouldYield& enough) {
     return true;
 }
 
-void WhatIf::Keep(History& history, const Acts& actions, const Trial& trial) {
+void WhatIf::Keep(History& history, const Acts& actions, const BuggyRun& trial) {
     constexpr std::size_t kTriesMost = 20;
-    Found found{.rule = trial.rule,
+    Found found{.bug = trial.bug,
                 .violation = trial.cluster.violations().front(),
                 .until = trial.cluster.now()};
     // Find the latest action from which the violation still reproduces.
@@ -183,7 +184,7 @@ void WhatIf::Keep(History& history, const Acts& actions, const Trial& trial) {
         found.from = std::make_shared<Cluster>(history.At({branch_, actions[first]->position}));
         Cluster cluster = *found.from;
         cluster.SetRecording(false);
-        DoWithout(found.rule, found.actions, found.until, cluster);
+        DoWithout(found.bug, found.actions, found.until, cluster);
         if (!Violated(cluster)) continue;
         found.violation = cluster.violations().front();
         break;
@@ -230,7 +231,7 @@ class SceneWriter {
 Script SceneOf(const WhatIf::Found& found) {
     History run(*found.from);
     SceneWriter scene(run, run.position());
-    (void)run.Do(BreakRule{found.rule, true});
+    (void)run.Do(SetBug{found.bug, true});
     const Position begin = run.position();
     for (const TimedCommand& act : found.actions) {
         PassBy(run, act.at);
@@ -239,7 +240,7 @@ Script SceneOf(const WhatIf::Found& found) {
     }
     PassBy(run, found.until);
     scene.Say(FormatText(_("The same once more, without this rule: {rule}"),
-                         {{"rule", CorrectRuleText(found.rule)}}));
+                         {{"rule", SpecOf(found.bug).rule}}));
     const EventId conflicting_event = found.violation.conflicting_event;
     const auto promised = run.Events(run.branch(), conflicting_event, conflicting_event);
     const auto there = run.CursorOf(run.branch(), conflicting_event);
@@ -289,7 +290,7 @@ MsgId WhyNotInChallenge(const Command& command) {
     if (command.Is<Wipe, Edit>()) {
         return _("not in the dare: Raft counts on disks that keep what was written");
     }
-    if (command.Is<BreakRule>() || SetsHiddenRule(command)) {
+    if (command.Is<SetBug>() || SetsHiddenRule(command)) {
         return _("not in the dare: here all rules hold");
     }
     if (command.Is<Inject>()) {
@@ -312,8 +313,8 @@ Referee::Referee(std::string_view id) {
     if (told_.kind == Game::Kind::kMissing) {
         told_.name = id.substr(kHiddenBugPrefix.size());
     }
-    for (std::size_t i = 0; i < kRules; ++i) {
-        told_.rules += WhatIf::Matters(static_cast<Rule>(i)) ? 1 : 0;
+    for (std::size_t i = 0; i < kBugCount; ++i) {
+        told_.rules += WhatIf::Matters(static_cast<Bug>(i)) ? 1 : 0;
     }
 }
 
@@ -322,7 +323,7 @@ LocalizedText Referee::WhyNot(const Command& command) const {
         return WhyNot(later->command);
     }
     if (told_.kind == Game::Kind::kChallenge) return WhyNotInChallenge(command);
-    const bool meddles = command.Is<BreakRule>() || SetsHiddenRule(command);
+    const bool meddles = command.Is<SetBug>() || SetsHiddenRule(command);
     if (told_.kind == Game::Kind::kNone || !meddles) return {};
     return _("not in this game: one rule is missing, and you are to find out which");
 }
@@ -335,18 +336,18 @@ void Referee::Follow(History& history, const ShouldYield& enough) {
     told_.checking = what_if_.GoOn(history, enough);
     for (std::size_t i = told_.stopped.size(); i < what_if_.found().size(); ++i) {
         const WhatIf::Found& found = what_if_.found()[i];
-        told_.stopped.push_back({found.rule, found.violation.detail});
+        told_.stopped.push_back({found.bug, found.violation.detail});
     }
 }
 
-void Referee::Name(Rule rule, const Cluster& cluster) {
-    const std::uint32_t hidden = cluster.options().hidden_rule;
+void Referee::Name(Bug bug, const Cluster& cluster) {
+    const std::uint32_t hidden = cluster.options().hidden_bug;
     if (hidden == 0 || told_.found) return;
-    const bool known = std::find(told_.kept.begin(), told_.kept.end(), rule) != told_.kept.end();
-    if (rule == HiddenRule(hidden)) {
-        told_.found = rule;
+    const bool known = std::find(told_.kept.begin(), told_.kept.end(), bug) != told_.kept.end();
+    if (bug == HiddenBug(hidden)) {
+        told_.found = bug;
     } else if (!known) {
-        told_.kept.push_back(rule);
+        told_.kept.push_back(bug);
     }
 }
 

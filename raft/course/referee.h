@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "raft/course/narration.h"
-#include "raft/protocol/rules.h"
+#include "raft/protocol/bugs.h"
 #include "raft/protocol/safety.h"
 #include "raft/sim/cluster/cluster.h"
 #include "raft/sim/history/history.h"
@@ -38,7 +38,7 @@ class WhatIf {
   public:
     // A rule without which the player's actions violate a property.
     struct Found {
-        Rule rule{};
+        Bug bug{};
         Violation violation{};
         // The real cluster before the shortest suffix of the actions found to cause the violation.
         std::shared_ptr<const Cluster> from{};
@@ -47,7 +47,7 @@ class WhatIf {
     };
 
     // Returns whether a player can cause a violation without this rule, given no leases.
-    [[nodiscard]] static bool Matters(Rule rule);
+    [[nodiscard]] static bool Matters(Bug bug);
 
     // Catches up with the history's current position. Returns true if it yielded with work left.
     bool GoOn(History& history, const ShouldYield& enough);
@@ -56,22 +56,22 @@ class WhatIf {
   private:
     using Acts = std::vector<const HistoryAction*>;
 
-    // A copy of the cluster with `rule` broken.
-    struct Trial {
-        Rule rule{};
+    // A copy of the cluster with `bug` injected.
+    struct BuggyRun {
+        Bug bug{};
         std::size_t first = 0;  // Index of the first action applied to it.
         Cluster cluster{};
     };
 
-    [[nodiscard]] bool Knows(Rule rule) const;
+    [[nodiscard]] bool Knows(Bug bug) const;
     // Forks copies of the real cluster before the action with this index.
     void Begin(const Cluster& truth, std::size_t act);
     // Runs all copies up to `at`, or until one has a violation. Returns false if it yielded first.
     bool PassTo(Micros at, const ShouldYield& enough);
     // Shrinks the trial's actions and adds it to `found_`.
-    void Keep(History& history, const Acts& actions, const Trial& trial);
+    void Keep(History& history, const Acts& actions, const BuggyRun& trial);
 
-    std::vector<Trial> trials_{};  // Oldest first.
+    std::vector<BuggyRun> trials_{};  // Oldest first.
     std::vector<Found> found_{};
     std::size_t done_ = 0;  // Number of actions processed.
     BranchId branch_ = 0;
@@ -93,8 +93,8 @@ class Referee {
     [[nodiscard]] LocalizedText WhyNot(const Command& command) const;
     // Updates the state from the history. Call repeatedly while `told().checking` is true.
     void Follow(History& history, const ShouldYield& enough);
-    // Records the player's guess that `rule` is the broken one.
-    void Name(Rule rule, const Cluster& cluster);
+    // Records the player's guess that `bug` is the hidden one.
+    void Name(Bug bug, const Cluster& cluster);
     // Returns the details of `told().stopped[which]` for `SceneOf`, or nullopt if out of range.
     [[nodiscard]] std::optional<WhatIf::Found> Stopped(std::size_t which) const;
 

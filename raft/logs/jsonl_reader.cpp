@@ -98,7 +98,7 @@ bool ReadJsonlLog(std::string_view value, std::vector<Entry>& entries) {
             operation.key = operation.value.substr(0, sign);
             operation.value.erase(0, sign + 1);
         }
-        entry.payload = std::make_shared<const Payload>(Command{operation});
+        entry.payload = std::make_shared<const Payload>(LogCommand{operation});
     }
     return true;
 }

@@ -33,7 +33,7 @@ struct ScriptBuilder {
         sim::TokenReader reader(line,
                                 {.servers = static_cast<std::uint32_t>(cluster.servers().size())});
         const sim::Command command = sim::ParseCommand(reader);
-        text += (reader.failed() || cluster.Do(command) ? "# " : "") + line + "\n";
+        text += (reader.failed() || !cluster.Do(command).ok() ? "# " : "") + line + "\n";
     }
 
     void RunTo(Micros at) {

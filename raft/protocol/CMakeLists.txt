@@ -17,7 +17,6 @@ raftarium_library(raft_protocol
     reads.cpp
     ready.cpp
     replication.cpp
-    rules.cpp
     safety.cpp
     state_machine.cpp
     timers.cpp

@@ -9,18 +9,18 @@ namespace {
 
 // In a valid request, terms are positive, never decrease, and do not exceed the leader's term.
 bool TermsInOrder(const Message& message, const AppendEntries& request) {
-    Term last = request.prev.term;
+    Term last = request.prev_log.term;
     for (const Entry& entry : request.entries) {
         if (entry.term < last || entry.term == 0) return false;
         last = entry.term;
     }
-    const bool first = request.prev.index == 0;
-    return last <= message.term && first == (request.prev.term == 0);
+    const bool first = request.prev_log.index == 0;
+    return last <= message.term && first == (request.prev_log.term == 0);
 }
 
 // Returns the first index at which `log` and `request` both have an entry, with different terms.
 std::optional<Index> FindConflict(const Log& log, const AppendEntries& request) {
-    Index index = request.prev.index;
+    Index index = request.prev_log.index;
     for (const Entry& entry : request.entries) {
         index += 1;
         if (index > log.last_index()) break;
@@ -31,11 +31,10 @@ std::optional<Index> FindConflict(const Log& log, const AppendEntries& request) 
 
 }  // namespace
 
-// Figure 2, AppendEntries RPC, receiver implementation. `request.prev` holds prevLogIndex and
-// prevLogTerm.
+// Figure 2, AppendEntries RPC, receiver implementation.
 void Node::HandleAppendEntries(const Message& message, const AppendEntries& request) {
     // 1. Reject a request from an earlier term than currentTerm (§5.1).
-    if (message.term < current_term_ && !Broken(Rule::kRejectStaleLeader)) {
+    if (message.term < current_term_ && !HasBug(Bug::kObeyOldLeader)) {
         return ReplyFalse(message, request, AppendVerdict::kStaleTerm);
     }
 
@@ -46,16 +45,16 @@ void Node::HandleAppendEntries(const Message& message, const AppendEntries& requ
     // The sender is the current leader, whether or not the logs match (§5.2).
     RecognizeLeader(message.from);
 
-    // Not in Figure 2: the logs are known to match up to commitIndex, and prev may be compacted.
-    if (request.prev.index < commit_index_) {
+    // Not in Figure 2: the logs are known to match up to commitIndex, which may be compacted.
+    if (request.prev_log.index < commit_index_) {
         EmitAppend(message, request, AppendVerdict::kBelowCommit);
         return ReplyTrue(message, request, commit_index_);
     }
 
     // 2. Reject unless the entry at prevLogIndex exists and has term prevLogTerm (§5.3).
-    if (!log_.Matches(request.prev)) {
+    if (!log_.Matches(request.prev_log)) {
         if (SkipsConsistencyCheck(request)) return AcceptUnchecked(message, request);
-        const bool too_short = request.prev.index > log_.last_index();
+        const bool too_short = request.prev_log.index > log_.last_index();
         return ReplyFalse(message, request,
                           too_short ? AppendVerdict::kTooShort : AppendVerdict::kConflict);
     }
@@ -63,9 +62,9 @@ void Node::HandleAppendEntries(const Message& message, const AppendEntries& requ
     // 3. Truncate the log at the first entry whose term differs from the request's (§5.3).
     //    Without a conflict nothing is deleted: this may be a delayed, shorter request.
     std::optional<Index> conflict = FindConflict(log_, request);
-    if (Broken(Rule::kTruncateOnConflict)) conflict = FirstIndexAfter(request.prev);
+    if (HasBug(Bug::kAlwaysTruncate)) conflict = FirstIndexAfter(request.prev_log);
     EmitAppend(message, request, AppendVerdict::kAccepted, conflict);
-    if (conflict.has_value() && Broken(Rule::kDropAfterConflict)) {
+    if (conflict.has_value() && HasBug(Bug::kKeepAfterConflict)) {
         OverwriteInPlace(request, *conflict);
     } else if (conflict.has_value()) {
         DeleteEntriesFrom(*conflict);
@@ -76,8 +75,8 @@ void Node::HandleAppendEntries(const Message& message, const AppendEntries& requ
 
     // 5. Advance commitIndex to leaderCommit, but not past the last entry of this request.
     //    Entries beyond that index may still differ from the leader's.
-    const Index last_new = request.prev.index + request.entries.size();
-    const Index limit = Broken(Rule::kCommitOnlyMatched) ? log_.last_index() : last_new;
+    const Index last_new = request.prev_log.index + request.entries.size();
+    const Index limit = HasBug(Bug::kCommitOwnLog) ? log_.last_index() : last_new;
     const Index commit = std::min(request.leader_commit, limit);
     const auto reason = commit <= last_new ? CommitReason::kLeaderCommit : CommitReason::kOwnLog;
     if (commit > commit_index_) AdvanceCommit(commit, reason);
@@ -92,7 +91,8 @@ std::optional<AppendVerdict> Node::JudgeInvalidAppend(const Message& message,
     if (leading() != nullptr) return AppendVerdict::kFromOwnTerm;
     if (!TermsInOrder(message, request)) return AppendVerdict::kInvalidRequest;
     // A rejection would make the sender back off and overwrite a committed entry.
-    const bool committed = request.prev.index == commit_index_ && !log_.Matches(request.prev);
+    const bool committed =
+        request.prev_log.index == commit_index_ && !log_.Matches(request.prev_log);
     if (committed && !SkipsConsistencyCheck(request)) return AppendVerdict::kCommitted;
     return std::nullopt;
 }
@@ -105,29 +105,29 @@ void Node::DeleteEntriesFrom(Index first) {
 
 // Appends the entries of `request` that lie beyond the end of the log.
 void Node::AppendNewEntries(const AppendEntries& request) {
-    const std::size_t present = log_.last_index() - request.prev.index;
+    const std::size_t present = log_.last_index() - request.prev_log.index;
     if (present >= request.entries.size()) return;
     const Index first = log_.last_index() + 1;
     for (std::size_t i = present; i < request.entries.size(); ++i) AppendToLog(request.entries[i]);
-    slice_first_ = request.prev.index + 1;  // The next write can share the request's entries.
+    slice_first_ = request.prev_log.index + 1;  // The next write can share the request's entries.
     slice_ = request.entries;
     EmitLogChange(LogReason::kReplicated, first, log_.last_index());
 }
 
 void Node::ReplyFalse(const Message& message, const AppendEntries& request, AppendVerdict verdict) {
     EmitAppend(message, request, verdict);
-    AppendEntriesReply reply{.success = false, .last_index = log_.last_index()};
+    AppendEntriesReply reply{.success = false, .last_log_index = log_.last_index()};
     // The reply to a stale leader echoes nothing from the request. If that server has since been
     // elected in the current term, it must not mistake this for a failed consistency check.
     if (verdict == AppendVerdict::kStaleTerm) return SendAfterPersist(message.from, reply);
 
-    reply.prev_index = request.prev.index;
+    reply.prev_log_index = request.prev_log.index;
     reply.round = request.round;
     reply.clock = clock_;
     // Hints for fast backoff (end of §5.3).
     if (verdict == AppendVerdict::kConflict) {
-        reply.conflict_term = *log_.TermAt(request.prev.index);
-        reply.conflict_index = log_.FirstIndexOfTermAt(request.prev.index);
+        reply.conflict_term = *log_.TermAt(request.prev_log.index);
+        reply.conflict_index = log_.FirstIndexOfTermAt(request.prev_log.index);
     } else {
         reply.conflict_index = log_.last_index() + 1;
     }
@@ -138,9 +138,9 @@ void Node::ReplyFalse(const Message& message, const AppendEntries& request, Appe
 void Node::ReplyTrue(const Message& message, const AppendEntries& request, Index match) {
     if (request.lease > 0) AcceptLease(request);
     Acknowledge(message.from, AppendEntriesReply{.success = true,
-                                                 .match = match,
-                                                 .prev_index = request.prev.index,
-                                                 .last_index = log_.last_index(),
+                                                 .match_index = match,
+                                                 .prev_log_index = request.prev_log.index,
+                                                 .last_log_index = log_.last_index(),
                                                  .round = request.round,
                                                  .clock = clock_});
 }

@@ -1,18 +1,26 @@
-// The bodies of the injectable bugs that do not fit on their guard line (rules.h lists all bugs).
+// The bodies of the injectable bugs that do not fit on their guard line (bugs.h lists all bugs).
 // Everything here is deliberately wrong, and a correct server depends on none of it.
 #include "raft/protocol/node.h"
 
 namespace raft {
 
+std::vector<Bug> BugSet::List() const {
+    std::vector<Bug> bugs;
+    for (std::size_t i = 0; i < kBugCount; ++i) {
+        if (Has(static_cast<Bug>(i))) bugs.push_back(static_cast<Bug>(i));
+    }
+    return bugs;
+}
+
 // heartbeat-without-check: skips step 2 of AppendEntries if the request has no entries. The leader
 // then counts this log as a replica up to prevLogIndex.
 bool Node::SkipsConsistencyCheck(const AppendEntries& request) const {
-    return Broken(Rule::kCheckHeartbeats) && request.entries.empty();
+    return HasBug(Bug::kHeartbeatWithoutCheck) && request.entries.empty();
 }
 
 void Node::AcceptUnchecked(const Message& message, const AppendEntries& request) {
     EmitAppend(message, request, AppendVerdict::kUnchecked);
-    ReplyTrue(message, request, request.prev.index);
+    ReplyTrue(message, request, request.prev_log.index);
 }
 
 // always-truncate: step 3 treats any entry after `prev` as a conflict, so a delayed request deletes
@@ -25,7 +33,7 @@ std::optional<Index> Node::FirstIndexAfter(EntryId prev) const {
 // keep-after-conflict: steps 3 and 4 overwrite the conflicting entries but keep those that follow
 // the request's last entry, which violates Log Matching.
 void Node::OverwriteInPlace(const AppendEntries& request, Index conflict) {
-    const Index last_new = request.prev.index + request.entries.size();
+    const Index last_new = request.prev_log.index + request.entries.size();
     if (last_new >= log_.last_index()) return DeleteEntriesFrom(conflict);
     const Entries tail = log_.Slice(last_new + 1, log_.last_index() - last_new);
     TruncateLog(conflict - 1);

@@ -9,13 +9,13 @@ namespace raft {
 // Figure 2, Leaders, last rule: set commitIndex = N if a majority has matchIndex >= N,
 // N > commitIndex, and log[N].term == currentTerm.
 void Node::MaybeCommit() {
-    if (Broken(Rule::kLeaveWhenCommitted) && !IsVoter(id_)) return StepDown(RoleReason::kLeftEarly);
+    if (HasBug(Bug::kLeaveAtOnce) && !IsVoter(id_)) return StepDown(RoleReason::kLeftEarly);
 
     // The leader's own matchIndex is what it has on disk (dissertation §10.2.1).
-    const Index replicated = MajorityValue(&Progress::match, saved_index_);
+    const Index replicated = MajorityValue(&Progress::match_index, saved_index_);
     const Index n = LimitCommitByLeases(replicated);  // Extension; without leases, n == replicated.
     const CommitJudgement judged =
-        JudgeCommit(log_, current_term_, commit_index_, n, options_.rules);
+        JudgeCommit(log_, current_term_, commit_index_, n, options_.bugs);
     if (judged.verdict != CommitVerdict::kAdvanced) return EmitCommitHeldBack(judged, replicated);
 
     if (judged.entry_term != current_term_) return AdvanceCommit(n, CommitReason::kAnyTerm);
@@ -25,14 +25,14 @@ void Node::MaybeCommit() {
 }
 
 CommitJudgement JudgeCommit(const Log& log, Term current_term, Index commit_index, Index n,
-                            const Rules& rules) {
+                            const BugSet& bugs) {
     RAFT_CHECK(n <= log.last_index());
     if (n <= commit_index) return {CommitVerdict::kNothing, n, 0};
 
     // An entry from an earlier term can be on a majority and still be overwritten (Figure 8). It is
     // committed only indirectly, by a later entry from the current term.
     const Term term = *log.TermAt(n);
-    if (term != current_term && !rules.Broken(Rule::kCommitOwnTermOnly)) {
+    if (term != current_term && !bugs.Has(Bug::kCountOldTerms)) {
         return {CommitVerdict::kOlderTerm, n, term};
     }
     return {CommitVerdict::kAdvanced, n, term};

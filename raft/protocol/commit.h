@@ -4,8 +4,8 @@
 
 #include <cstdint>
 
+#include "raft/protocol/bugs.h"
 #include "raft/protocol/log.h"
-#include "raft/protocol/rules.h"
 #include "raft/protocol/types.h"
 
 namespace raft {
@@ -25,6 +25,6 @@ struct CommitJudgement {
 // Decides whether the leader may commit up to `n`, an index that is durable on a majority.
 // REQUIRES: n <= log.last_index().
 [[nodiscard]] CommitJudgement JudgeCommit(const Log& log, Term current_term, Index commit_index,
-                                          Index n, const Rules& rules = {});
+                                          Index n, const BugSet& bugs = {});
 
 }  // namespace raft

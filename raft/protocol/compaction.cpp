@@ -14,7 +14,7 @@ namespace {
 ProgressReason JudgeChunkReply(const Progress& progress, const InstallSnapshotReply& reply) {
     const bool current = progress.state == ProgressState::kSnapshot &&
                          reply.round >= progress.reset_round &&
-                         progress.sending->last_included.index == reply.snapshot_index &&
+                         progress.sending->last_included.index == reply.last_included_index &&
                          reply.stored <= progress.sending->data->size();
     if (!current) return ProgressReason::kChunkOutOfDate;
     if (reply.done) return ProgressReason::kInstalled;
@@ -76,7 +76,7 @@ void Node::HandleInstallSnapshot(const Message& message, const InstallSnapshot& 
     SetSnapshot(snapshot);
     ResetStateMachine();
     Acknowledge(message.from, InstallSnapshotReply{.success = true,
-                                                   .snapshot_index = last.index,
+                                                   .last_included_index = last.index,
                                                    .stored = size,
                                                    .done = true,
                                                    .round = request.round});
@@ -114,7 +114,7 @@ void Node::ReplyToChunk(const Message& message, const InstallSnapshot& request,
     using enum SnapshotVerdict;
     InstallSnapshotReply reply;
     reply.success = verdict != kWrongOffset && verdict != kOlder;
-    reply.snapshot_index = request.last_included.index;
+    reply.last_included_index = request.last_included.index;
     reply.stored = ContinuesSnapshot(message, request.last_included) ? incoming_->data.size() : 0;
     reply.done = verdict == kNotNeeded;
     reply.round = request.round;
@@ -248,8 +248,8 @@ void Node::HandleInstallSnapshotReply(const Message& message, const InstallSnaps
     const ProgressReason reason = JudgeChunkReply(*progress, reply);
     const std::uint64_t total = progress->sending == nullptr ? 0 : progress->sending->data->size();
     if (reason == ProgressReason::kChunkStored) progress->stored = reply.stored;
-    if (reason == ProgressReason::kInstalled) progress->OnAccepted(reply.snapshot_index);
-    EmitSnapshotProgress(*progress, reason, reply.snapshot_index, total);
+    if (reason == ProgressReason::kInstalled) progress->OnAccepted(reply.last_included_index);
+    EmitSnapshotProgress(*progress, reason, reply.last_included_index, total);
     if (reason == ProgressReason::kChunkStored) SendChunk(*progress);
     if (reason == ProgressReason::kInstalled) AfterMatch(*progress);
     ConfirmReads();

@@ -31,8 +31,7 @@ void Node::BecomeCandidate(RoleReason reason) {
 
     // Send RequestVote to all other voters. The requests wait for the disk: otherwise a crash could
     // leave a candidate collecting votes for a term or a log that it no longer has.
-    const RequestVote request{.last_entry = log_.last(),
-                              .transfer = reason == RoleReason::kTransfer};
+    const RequestVote request{.last_log = log_.last(), .transfer = reason == RoleReason::kTransfer};
     for (const NodeId voter : configuration().Members()) {
         if (voter != id_ && IsVoter(voter)) SendAfterPersist(voter, request);
     }
@@ -64,7 +63,7 @@ void Node::BecomeLeader() {
     InitLeaderState();
     Emit(RoleChanged{Role::kCandidate, Role::kLeader, current_term_, RoleReason::kWonElection});
     SetLeader(id_);
-    if (!options_.noop || Broken(Rule::kNoopIsAnEntry)) return Heartbeat();
+    if (!options_.noop || HasBug(Bug::kNoopAsHeartbeat)) return Heartbeat();
 
     // Entries from earlier terms are committed only along with one from this term (§5.4.2). A no-op
     // provides that entry without waiting for a client (§8; dissertation §6.4).

@@ -26,12 +26,12 @@ struct Operation {
 
 // A client's command. With a nonzero serial number it belongs to the client's session and executes
 // at most once (§8; dissertation §6.3). Serial number 0 means no session.
-struct Command {
+struct LogCommand {
     Operation operation{};
     ClientId client{};
     std::uint64_t serial = 0;
 
-    bool operator==(const Command&) const = default;
+    bool operator==(const LogCommand&) const = default;
 };
 
 // Opens a client session (RegisterClient in dissertation §6.3). Commands with serial numbers up to
@@ -48,7 +48,7 @@ struct Noop {
     bool operator==(const Noop&) const = default;
 };
 
-using Payload = std::variant<Noop, Command, Configuration, OpenSession>;
+using Payload = std::variant<Noop, LogCommand, Configuration, OpenSession>;
 
 // A log entry. The payload is immutable, so that servers, messages and disks can share it.
 struct Entry {
@@ -59,8 +59,8 @@ struct Entry {
     [[nodiscard]] const Configuration* configuration() const {
         return payload == nullptr ? nullptr : std::get_if<Configuration>(payload.get());
     }
-    [[nodiscard]] const Command* command() const {
-        return payload == nullptr ? nullptr : std::get_if<Command>(payload.get());
+    [[nodiscard]] const LogCommand* command() const {
+        return payload == nullptr ? nullptr : std::get_if<LogCommand>(payload.get());
     }
     [[nodiscard]] const OpenSession* session() const {
         return payload == nullptr ? nullptr : std::get_if<OpenSession>(payload.get());

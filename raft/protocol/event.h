@@ -138,7 +138,7 @@ struct AppendJudged {
     NodeId leader{};
     Term term = 0;
     AppendVerdict verdict = AppendVerdict::kAccepted;
-    EntryId prev{};
+    EntryId prev_log{};
     std::uint32_t entries = 0;   // The number of entries in the request.
     std::uint32_t appended = 0;  // How many of them are new to this log.
     Term own_term_at_prev = 0;   // kConflict, kCommitted: the receiver's term at prevLogIndex.
@@ -196,15 +196,15 @@ struct ProgressJudged {
     NodeId follower{};
     ProgressReason reason = ProgressReason::kAccepted;
     ProgressState state = ProgressState::kProbe;  // This and the next two: afterwards.
-    Index next = 0;
-    Index match = 0;
+    Index next_index = 0;
+    Index match_index = 0;
     bool fast = false;       // kBackedOff: whether fast backoff was used.
     Term conflict_term = 0;  // kBackedOff: this and the next are the reply's hints.
     Index conflict_index = 0;
-    Index snapshot_index = 0;  // For snapshots: lastIncludedIndex.
-    std::uint64_t stored = 0;  // For snapshots: the bytes that the follower has.
-    std::uint64_t total = 0;   // For snapshots: the size in bytes.
-    Index rejected_index = 0;  // For rejections: the request's prevLogIndex.
+    Index last_included_index = 0;  // For snapshots: lastIncludedIndex.
+    std::uint64_t stored = 0;       // For snapshots: the bytes that the follower has.
+    std::uint64_t total = 0;        // For snapshots: the size in bytes.
+    Index rejected_index = 0;       // For rejections: the request's prevLogIndex.
 };
 
 enum class CommitReason : std::uint8_t {
@@ -387,8 +387,8 @@ enum class TransferReason : std::uint8_t {
 struct TransferEvent {
     NodeId target{};
     TransferReason reason = TransferReason::kStarted;
-    Index match = 0;  // The target's matchIndex.
-    Index last = 0;   // The leader's last log index.
+    Index match_index = 0;  // The target's matchIndex.
+    Index last = 0;         // The leader's last log index.
 };
 
 // ---- Reads (§8; dissertation §6.4) ----
@@ -440,11 +440,12 @@ struct LeaseTaken {
     Term term = 0;
 };
 
-using Event = std::variant<RoleChanged, TermChanged, VoteJudged, VotedForSelf, VoteCounted,
-                           LeaderChanged, TimerRestarted, AppendJudged, LogChanged, ProgressJudged,
-                           CommitAdvanced, CommitHeldBack, ConfigurationChanged, MessageIgnored,
-                           ProposalJudged, SnapshotTaken, SnapshotJudged, ChangeJudged,
-                           CatchUpEvent, TransferEvent, ReadJudged, LeaseTaken>;
-static_assert(std::is_trivially_copyable_v<Event>, "events must stay cheap to copy and discard");
+using NodeEvent = std::variant<RoleChanged, TermChanged, VoteJudged, VotedForSelf, VoteCounted,
+                               LeaderChanged, TimerRestarted, AppendJudged, LogChanged,
+                               ProgressJudged, CommitAdvanced, CommitHeldBack, ConfigurationChanged,
+                               MessageIgnored, ProposalJudged, SnapshotTaken, SnapshotJudged,
+                               ChangeJudged, CatchUpEvent, TransferEvent, ReadJudged, LeaseTaken>;
+static_assert(std::is_trivially_copyable_v<NodeEvent>,
+              "events must stay cheap to copy and discard");
 
 }  // namespace raft

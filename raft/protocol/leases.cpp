@@ -34,7 +34,7 @@ std::optional<Micros> Node::LeaderLeaseLeft() const {
     // for an election timeout, on a clock that may run faster than this one.
     const Micros start = MajorityValue(&Progress::acked_since, clock_, kDistantPast);
     const PartsPerMillion drift =
-        Broken(Rule::kBoundClockDrift) ? kRatioOne : options_.clock_drift_bound;
+        HasBug(Bug::kLeaseWithoutDriftBound) ? kRatioOne : options_.clock_drift_bound;
     return start + options_.election_timeout_min * kRatioOne / drift - clock_;
 }
 
@@ -55,7 +55,7 @@ Micros Node::MaxFollowerLease(const NodeOptions& options) {
 // Adds a lease to the heartbeat `append` if the follower qualifies and is due for one.
 void Node::MaybeGrantLease(Progress& progress, AppendEntries& append) {
     const Leader& leader = leader_state();
-    const bool up_to_date = progress.match >= commit_index_ && CommittedOwnTerm();
+    const bool up_to_date = progress.match_index >= commit_index_ && CommittedOwnTerm();
     if (!up_to_date || progress.lease_since == 0) return;
     if (LeaderLeaseLeft().value_or(0) <= 0) return;
     // Renewals are staggered so that leases do not all expire together. Every follower gets its
@@ -104,8 +104,8 @@ Node::LeaseLimit Node::FindLeaseLimit() const {
     }
     LeaseLimit limit{.index = log_.last_index()};
     for (const Progress& progress : leader.progress) {
-        if (progress.lease_until <= clock_ || progress.match >= limit.index) continue;
-        limit.index = progress.match;
+        if (progress.lease_until <= clock_ || progress.match_index >= limit.index) continue;
+        limit.index = progress.match_index;
         limit.holder = progress.id;
         limit.remaining = progress.lease_until - clock_;
     }

@@ -73,7 +73,7 @@ ChangeVerdict Node::JudgeChange(const MembershipChange& change) const {
     }
     // Otherwise an earlier leader's uncommitted change could return, with a majority disjoint from
     // this one's (Ongaro's 2015 correction to dissertation §4.1).
-    if (!CommittedOwnTerm() && !Broken(Rule::kChangeAfterOwnCommit)) {
+    if (!CommittedOwnTerm() && !HasBug(Bug::kChangeBeforeCommit)) {
         return ChangeVerdict::kNoOwnCommit;
     }
     return JudgeApplicable(change, configuration());
@@ -127,7 +127,7 @@ void Node::StartChange(const MembershipChange& change) {
 void Node::BeginVoterChange(const Configuration& target, bool joint) {
     // In C_old,new every decision needs a majority of each set. After a direct switch, the old and
     // the new voters could decide independently (Figure 10).
-    if (!joint || Broken(Rule::kJointConsensus)) return AppendConfiguration(target);
+    if (!joint || HasBug(Bug::kSwitchAtOnce)) return AppendConfiguration(target);
     Configuration both = target;
     both.outgoing = configuration().voters;
     AppendConfiguration(std::move(both));
@@ -160,7 +160,7 @@ void Node::BeginCatchUp(const Configuration& target, bool joint,
 // REQUIRES: `server` is a member or the leader itself, which has no Progress.
 Index Node::MatchIndexOf(NodeId server) const {
     const Progress* const progress = leader_state().Of(server);
-    return progress == nullptr ? log_.last_index() : progress->match;
+    return progress == nullptr ? log_.last_index() : progress->match_index;
 }
 
 // Ends the round of `server` if `match` reaches its target. Once all new servers have caught up,
@@ -242,8 +242,8 @@ void Node::SyncProgress() {
     for (const NodeId id : configuration().Members()) {
         if (id == id_) continue;
         const Progress* const known = leader.Of(id);
-        members.push_back(known != nullptr ? *known
-                                           : Progress{.id = id, .next = next, .heard_at = clock_});
+        members.push_back(
+            known != nullptr ? *known : Progress{.id = id, .next_index = next, .heard_at = clock_});
     }
     for (const Progress& removed : leader.progress) {
         if (configuration().IsMember(removed.id)) continue;

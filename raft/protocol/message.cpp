@@ -100,18 +100,18 @@ namespace {
 using Fields = std::vector<MessageField>;
 
 Fields FieldsOf(RequestVote& body) {
-    Fields fields = {{"last_index", &body.last_entry.index}, {"last_term", &body.last_entry.term}};
+    Fields fields = {{"last_index", &body.last_log.index}, {"last_term", &body.last_log.term}};
     if (!body.pre) fields.push_back({"transfer", &body.transfer});
     return fields;
 }
 
 Fields FieldsOf(RequestVoteReply& body) {
-    return {{"granted", &body.granted}};
+    return {{"granted", &body.vote_granted}};
 }
 
 Fields FieldsOf(AppendEntries& body) {
-    return {{"prev_index", &body.prev.index},
-            {"prev_term", &body.prev.term},
+    return {{"prev_index", &body.prev_log.index},
+            {"prev_term", &body.prev_log.term},
             {"entries", &body.entries},
             {"commit", &body.leader_commit},
             {"round", &body.round},
@@ -121,11 +121,11 @@ Fields FieldsOf(AppendEntries& body) {
 
 Fields FieldsOf(AppendEntriesReply& body) {
     return {{"success", &body.success},
-            {"match", &body.match},
-            {"prev_index", &body.prev_index},
+            {"match", &body.match_index},
+            {"prev_index", &body.prev_log_index},
             {"conflict_term", &body.conflict_term},
             {"conflict_index", &body.conflict_index},
-            {"last_index", &body.last_index},
+            {"last_index", &body.last_log_index},
             {"round", &body.round},
             {"clock", &body.clock}};
 }
@@ -142,7 +142,7 @@ Fields FieldsOf(InstallSnapshot& body) {
 
 Fields FieldsOf(InstallSnapshotReply& body) {
     return {{"success", &body.success},
-            {"snapshot_index", &body.snapshot_index},
+            {"snapshot_index", &body.last_included_index},
             {"stored", &body.stored},
             {"done", &body.done, true},
             {"round", &body.round}};

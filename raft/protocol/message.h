@@ -1,5 +1,8 @@
 // The RPCs of Raft as plain data (Figures 2 and 13). Requests and replies are separate one-way
 // messages, which the network may lose, delay, duplicate or reorder.
+//
+// Fields have the paper's names. An index and a term that identify one entry form an EntryId, so
+// prevLogIndex and prevLogTerm are `prev_log.index` and `prev_log.term`.
 #pragma once
 
 #include <cstdint>
@@ -17,7 +20,7 @@ namespace raft {
 
 // Figure 2, RequestVote RPC.
 struct RequestVote {
-    EntryId last_entry{};   // lastLogTerm and lastLogIndex.
+    EntryId last_log{};     // lastLogTerm and lastLogIndex.
     bool pre = false;       // A pre-vote, which changes no state (dissertation §9.6).
     bool transfer = false;  // Part of a leadership transfer, so it overrides leader stickiness.
 
@@ -25,17 +28,17 @@ struct RequestVote {
 };
 
 struct RequestVoteReply {
-    bool granted = false;  // voteGranted.
-    bool pre = false;      // Replies to a pre-vote.
+    bool vote_granted = false;
+    bool pre = false;  // Replies to a pre-vote.
 
     bool operator==(const RequestVoteReply&) const = default;
 };
 
 // Figure 2, AppendEntries RPC. Without entries it is a heartbeat.
 struct AppendEntries {
-    EntryId prev{};  // prevLogTerm and prevLogIndex.
+    EntryId prev_log{};  // prevLogTerm and prevLogIndex.
     Entries entries{};
-    Index leader_commit = 0;  // leaderCommit.
+    Index leader_commit = 0;
     std::uint64_t round = 0;  // Leader::round, echoed in the reply.
     // Grants a follower lease of length `lease` (0 for none), starting at `lease_since`, which is
     // the `clock` of an earlier reply from this follower. See leases.cpp.
@@ -46,15 +49,15 @@ struct AppendEntries {
 // Figure 2 has only `success`. The other fields identify the request and speed up log repair.
 struct AppendEntriesReply {
     bool success = false;
-    Index match = 0;       // On success: the logs match up to this index.
-    Index prev_index = 0;  // The request's prevLogIndex; 0 in a reply to a stale term.
+    Index match_index = 0;     // On success: the logs match up to this index.
+    Index prev_log_index = 0;  // The request's prevLogIndex; 0 in a reply to a stale term.
     // After a failed consistency check: the follower's term at prevLogIndex and its first index in
     // that term; or 0 and its last index + 1 if its log is too short (end of §5.3).
     Term conflict_term = 0;
     Index conflict_index = 0;
-    Index last_index = 0;     // The follower's last log index.
-    std::uint64_t round = 0;  // The request's round; 0 in a reply to a stale term.
-    Micros clock = 0;         // The follower's local clock, for its next lease.
+    Index last_log_index = 0;  // The follower's last log index.
+    std::uint64_t round = 0;   // The request's round; 0 in a reply to a stale term.
+    Micros clock = 0;          // The follower's local clock, for its next lease.
 
     bool operator==(const AppendEntriesReply&) const = default;
 };
@@ -71,8 +74,9 @@ struct InstallSnapshot {
 };
 
 struct InstallSnapshotReply {
-    bool success = false;      // False if the chunk was not the one expected.
-    Index snapshot_index = 0;  // The request's lastIncludedIndex; 0 in a reply to a stale term.
+    bool success = false;  // False if the chunk was not the one expected.
+    Index last_included_index =
+        0;                     // The request's lastIncludedIndex; 0 in a reply to a stale term.
     std::uint64_t stored = 0;  // Bytes received so far, which is the next offset to send.
     bool done = false;         // The snapshot is installed, or was not needed.
     std::uint64_t round = 0;

@@ -25,20 +25,20 @@ bool Plausible(EntryId id) {
 // Whether all terms, indexes and offsets are small enough that arithmetic on them cannot overflow.
 bool Plausible(const Message& message) {
     const auto fits = Handler{
-        [](const RequestVote& vote) { return Plausible(vote.last_entry); },
+        [](const RequestVote& vote) { return Plausible(vote.last_log); },
         [](const RequestVoteReply&) { return true; },
         [](const AppendEntries& append) {
-            return Plausible(append.prev) && append.leader_commit <= kNumberMax;
+            return Plausible(append.prev_log) && append.leader_commit <= kNumberMax;
         },
         [](const AppendEntriesReply& reply) {
-            return reply.match <= kNumberMax && reply.prev_index <= kNumberMax &&
-                   reply.conflict_index <= kNumberMax && reply.last_index <= kNumberMax;
+            return reply.match_index <= kNumberMax && reply.prev_log_index <= kNumberMax &&
+                   reply.conflict_index <= kNumberMax && reply.last_log_index <= kNumberMax;
         },
         [](const InstallSnapshot& install) {
             return Plausible(install.last_included) && install.offset <= kNumberMax;
         },
         [](const InstallSnapshotReply& reply) {
-            return reply.snapshot_index <= kNumberMax && reply.stored <= kNumberMax;
+            return reply.last_included_index <= kNumberMax && reply.stored <= kNumberMax;
         },
         [](const TimeoutNow&) { return true; },
         [](const ReadIndex&) { return true; },
@@ -169,7 +169,7 @@ void Node::Step(const Message& message) {
     // A stale RPC is rejected, which tells its sender the newer term. Other stale messages are
     // dropped (§5.1).
     if (message.term < current_term_ && !ReceiverChecksTerm(message)) {
-        const bool counts = Broken(Rule::kIgnoreStaleReplies) && IsReply(TypeOf(message));
+        const bool counts = HasBug(Bug::kCountOldAnswers) && IsReply(TypeOf(message));
         Ignore(message, counts ? IgnoreReason::kNotIgnored : IgnoreReason::kStaleTerm);
         if (!counts) return;
     }
@@ -179,7 +179,7 @@ void Node::Step(const Message& message) {
 void Node::Dispatch(const Message& message) {
     const auto handler = Handler{
         [&](const RequestVote& body) { HandleRequestVote(message, body); },
-        [&](const RequestVoteReply& body) { CountVote(message.from, body.granted); },
+        [&](const RequestVoteReply& body) { CountVote(message.from, body.vote_granted); },
         [&](const AppendEntries& body) { HandleAppendEntries(message, body); },
         [&](const AppendEntriesReply& body) { HandleAppendEntriesReply(message, body); },
         [&](const InstallSnapshot& body) { HandleInstallSnapshot(message, body); },
@@ -232,7 +232,7 @@ void Node::RecognizeLeader(NodeId leader) {
     BecomeFollower(RoleReason::kLeaderOfThisTerm);
     SetLeader(leader);
     leader_heard_at_ = clock_;
-    if (!Broken(Rule::kHeartbeatResetsTimer)) ResetElectionTimer(TimerReason::kLeaderHeard);
+    if (!HasBug(Bug::kIgnoreHeartbeats)) ResetElectionTimer(TimerReason::kLeaderHeard);
 }
 
 void Node::SetLeader(std::optional<NodeId> leader) {
@@ -316,7 +316,7 @@ void Node::RequestWrite(Ready& ready) {
     ready.write_number = ++last_write_number_;
     if (hard_state_unsaved_) {
         ready.hard_state = HardState{current_term_, voted_for_};
-        if (Broken(Rule::kVoteOnDisk)) ready.hard_state->vote.reset();
+        if (HasBug(Bug::kForgetVote)) ready.hard_state->vote.reset();
     }
     if (snapshot_unsaved_) ready.snapshot = snapshot_;
     if (first_unsaved_.has_value()) {

@@ -222,15 +222,15 @@ class Node {
         Micros remaining = 0;
     };
 
-    // Whether the injectable bug that violates `rule` is enabled.
-    [[nodiscard]] bool Broken(Rule rule) const { return options_.rules.Broken(rule); }
+    // Whether `bug` is injected into this server.
+    [[nodiscard]] bool HasBug(Bug bug) const { return options_.bugs.Has(bug); }
     [[nodiscard]] bool IsVoter(NodeId id) const { return configuration().IsVoter(id); }
     [[nodiscard]] bool MustSave() const {
         return hard_state_unsaved_ || first_unsaved_.has_value() || snapshot_unsaved_;
     }
     // Only committed entries may be applied: any others can still be overwritten (§5.3).
     [[nodiscard]] Index ApplyLimit() const {
-        return Broken(Rule::kApplyCommittedOnly) ? log_.last_index() : commit_index_;
+        return HasBug(Bug::kApplyWhenAppended) ? log_.last_index() : commit_index_;
     }
 
     // REQUIRES: leading().
@@ -265,7 +265,7 @@ class Node {
     // Sends a reply that the leader will count as a durable replica.
     template <typename Body>
     void Acknowledge(NodeId to, const Body& body) {
-        if (Broken(Rule::kReplyAfterPersist)) return Send(to, body);
+        if (HasBug(Bug::kAnswerBeforeDisk)) return Send(to, body);
         SendAfterPersist(to, body);
     }
 

@@ -3,7 +3,7 @@
 
 #include <cstdint>
 
-#include "raft/protocol/rules.h"
+#include "raft/protocol/bugs.h"
 #include "raft/protocol/types.h"
 
 namespace raft {
@@ -62,7 +62,7 @@ struct NodeOptions {
     // The assumed maximum ratio between the rates of two clocks; at least kRatioOne. A leader lease
     // lasts an election timeout divided by this ratio (dissertation §6.4.1).
     PartsPerMillion clock_drift_bound = 1'250'000;
-    Rules rules{};  // The injected bugs.
+    BugSet bugs{};  // The injected bugs.
 
     // Variants that imitate real systems (variants.cpp). The defaults follow the dissertation.
     Trust trust = Trust::kMinimum;

@@ -14,7 +14,7 @@ void Node::BecomePreCandidate(RoleReason reason) {
     state_ = PreCandidate{};
     Emit(RoleChanged{before, Role::kPreCandidate, current_term_, reason});
     ResetElectionTimer(TimerReason::kPreVote);
-    const RequestVote request{.last_entry = log_.last(), .pre = true};
+    const RequestVote request{.last_log = log_.last(), .pre = true};
     for (const NodeId voter : configuration().Members()) {
         if (voter == id_ || !IsVoter(voter)) continue;
         ready_.messages.push_back({id_, voter, current_term_ + 1, request});
@@ -37,16 +37,16 @@ VoteVerdict Node::JudgePreVoteRequest(const Message& message, const RequestVote&
     if (options_.prevote != PreVote::kLogOnly) {
         if (const auto sticky = StickinessAgainst(message.from)) return *sticky;
     }
-    const Candidacy candidacy{message.from, message.term, request.last_entry};
-    return JudgePreVote(ballot(), candidacy, options_.rules, options_.vote_needs_both);
+    const Candidacy candidacy{message.from, message.term, request.last_log};
+    return JudgePreVote(ballot(), candidacy, options_.bugs, options_.vote_needs_both);
 }
 
 void Node::HandlePreVoteReply(const Message& message, const RequestVoteReply& reply) {
-    if (!reply.granted && message.term > current_term_) AdoptTerm(message.term, message.from);
+    if (!reply.vote_granted && message.term > current_term_) AdoptTerm(message.term, message.from);
     // A grant for any other term belongs to a different attempt.
-    const bool current = !reply.granted || message.term == current_term_ + 1;
+    const bool current = !reply.vote_granted || message.term == current_term_ + 1;
     if (precandidate() == nullptr || !current) return Ignore(message, IgnoreReason::kNoPreVotes);
-    CountPreVote(message.from, reply.granted);
+    CountPreVote(message.from, reply.vote_granted);
 }
 
 void Node::CountPreVote(NodeId voter, bool granted) {

@@ -1,4 +1,4 @@
-// The transitions of Progress. Each preserves match < next.
+// The transitions of Progress. Each preserves match_index < next_index.
 #include "raft/protocol/progress.h"
 
 #include <algorithm>
@@ -25,40 +25,40 @@ void Progress::OnSent(Index last) {
         probe_sent = true;
         return;
     }
-    RAFT_CHECK(last >= next);
-    next = last + 1;
+    RAFT_CHECK(last >= next_index);
+    next_index = last + 1;
     EnsureCapacity(inflight).push_back(last);
 }
 
 void Progress::OnAccepted(Index index) {
-    if (index > match) needs_resend = false;
-    match = std::max(match, index);
-    next = std::max(next, match + 1);
+    if (index > match_index) needs_resend = false;
+    match_index = std::max(match_index, index);
+    next_index = std::max(next_index, match_index + 1);
     auto first_unacked = inflight.begin();
-    while (first_unacked != inflight.end() && *first_unacked <= match) ++first_unacked;
+    while (first_unacked != inflight.end() && *first_unacked <= match_index) ++first_unacked;
     inflight.erase(inflight.begin(), first_unacked);
     if (state == ProgressState::kSnapshot && sending != nullptr &&
-        match >= sending->last_included.index) {
+        match_index >= sending->last_included.index) {
         EndSnapshot();
     }
     if (state == ProgressState::kProbe) {
         // The logs match, so requests can be pipelined from here on.
         state = ProgressState::kReplicate;
-        next = match + 1;
+        next_index = match_index + 1;
         probe_sent = false;
     }
 }
 
 void Progress::OnRejected(Index hint) {
-    RAFT_CHECK(next > match + 1);
-    // The logs are known to match at `match`, so requests were only lost or reordered.
+    RAFT_CHECK(next_index > match_index + 1);
+    // The logs are known to match at match_index, so requests were only lost or reordered.
     if (state == ProgressState::kReplicate) return BecomeProbe();
-    next = std::clamp(hint, match + 1, next - 1);
+    next_index = std::clamp(hint, match_index + 1, next_index - 1);
     probe_sent = false;
 }
 
 void Progress::BecomeProbe() {
-    next = match + 1;
+    next_index = match_index + 1;
     state = ProgressState::kProbe;
     probe_sent = false;
     needs_resend = false;
@@ -66,8 +66,8 @@ void Progress::BecomeProbe() {
 }
 
 void Progress::Reset(Index hint, std::uint64_t next_round) {
-    match = 0;
-    next = std::max<Index>(hint, 1);
+    match_index = 0;
+    next_index = std::max<Index>(hint, 1);
     state = ProgressState::kProbe;
     // Probing waits for the next round: a reply to this one could predate the loss.
     probe_sent = true;
@@ -90,7 +90,7 @@ void Progress::BeginSnapshot(std::shared_ptr<const Snapshot> snapshot) {
 void Progress::EndSnapshot() {
     RAFT_CHECK(state == ProgressState::kSnapshot);
     state = ProgressState::kProbe;
-    next = std::max(match, sending->last_included.index) + 1;
+    next_index = std::max(match_index, sending->last_included.index) + 1;
     sending.reset();
     stored = 0;
     chunk_sent = false;

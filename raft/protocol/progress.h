@@ -19,27 +19,27 @@ enum class ProgressState : std::uint8_t {
 };
 
 // Invariants:
-// - match < next.
-// - `match` never decreases, except in Reset.
-// - `inflight` is increasing, lies between match and next, and is empty outside kReplicate.
+// - match_index < next_index.
+// - match_index never decreases, except in Reset.
+// - `inflight` is increasing, lies between the two indexes, and is empty outside kReplicate.
 // - `sending` is non-null exactly in kSnapshot, and then stored <= sending->data->size().
 //
 // Times are on the leader's clock, except for lease_since. For rounds, see Leader::round.
 struct Progress {
     NodeId id{};
     ProgressState state = ProgressState::kProbe;
-    Index next = 1;           // nextIndex: the next entry to send.
-    Index match = 0;          // matchIndex: the last entry known to be durable on the follower.
+    Index next_index = 1;     // The next entry to send.
+    Index match_index = 0;    // The last entry known to be durable on the follower.
     bool probe_sent = false;  // kProbe: no more entries are sent until a reply arrives.
 
-    // The round in which `match` was last acknowledged. A follower that rejects an index up to
-    // `match` in a later round has lost data from its disk.
+    // The round in which match_index was last acknowledged. A follower that rejects an index up to
+    // match_index in a later round has lost data from its disk.
     std::uint64_t match_round = 0;
     // Acknowledgements from rounds before this one predate such a loss. 0 if there was none.
     std::uint64_t reset_round = 0;
 
     std::vector<Index> inflight{};  // The last index of each unacknowledged request.
-    // kReplicate: an in-flight request was rejected, and `match` has not risen since.
+    // kReplicate: an in-flight request was rejected, and match_index has not risen since.
     bool needs_resend = false;
 
     std::shared_ptr<const Snapshot> sending{};  // The snapshot being sent.
@@ -52,23 +52,24 @@ struct Progress {
 
     // The follower's clock in its latest reply; 0 if it has not replied since the last grant.
     Micros lease_since = 0;
-    Micros lease_until =
-        0;  // When its follower lease has certainly expired; 0 if it never had one.
+    // When its follower lease has certainly expired; 0 if it never had one.
+    Micros lease_until = 0;
 
     // Whether entries may be sent now. `window` limits the requests in flight; 0 is unlimited.
     [[nodiscard]] bool MaySend(std::size_t window) const;
 
-    // Records that the entries from `next` through `last` were sent.
+    // Records that the entries from next_index through `last` were sent.
     void OnSent(Index last);
     // Records that the follower's log matches up to `index`.
     void OnAccepted(Index index);
-    // Records a rejection at next - 1. In kProbe, `next` moves back to `hint`, clamped to
-    // [match + 1, next - 1]. In kReplicate, calls BecomeProbe. REQUIRES: next > match + 1.
+    // Records a rejection at next_index - 1. In kProbe, next_index moves back to `hint`, clamped to
+    // [match_index + 1, next_index - 1]. In kReplicate, calls BecomeProbe.
+    // REQUIRES: next_index > match_index + 1.
     void OnRejected(Index hint);
-    // Abandons the requests in flight and probes from match + 1.
+    // Abandons the requests in flight and probes from match_index + 1.
     void BecomeProbe();
-    // Forgets `match` after the follower lost acknowledged entries. Probing resumes from `hint` in
-    // round `next_round`. REQUIRES: hint < next.
+    // Forgets match_index after the follower lost acknowledged entries. Probing resumes from `hint`
+    // in round `next_round`. REQUIRES: hint < next_index.
     void Reset(Index hint, std::uint64_t next_round);
     // Enters kSnapshot. REQUIRES: snapshot is not null.
     void BeginSnapshot(std::shared_ptr<const Snapshot> snapshot);

@@ -28,12 +28,12 @@ void Node::Read(ReadMode mode, std::uint64_t read) {
 // The steps of dissertation §6.4. `from` is this server or the follower that forwarded the read.
 // The caller does steps 4 and 5: it waits until readIndex is applied, then runs the query.
 void Node::ReadAsLeader(ReadMode mode, std::uint64_t read, NodeId from) {
-    if (Broken(Rule::kConfirmLeadership)) return ReadWithoutConfirming(read, from);
+    if (HasBug(Bug::kReadOwnState)) return ReadWithoutConfirming(read, from);
     const PendingRead pending{.read = read, .from = from, .index = commit_index_};
 
     // 1. Wait for an entry of this term to commit. Until then commitIndex may be out of date.
     if (!CommittedOwnTerm()) {
-        const bool wait = !Broken(Rule::kReadAfterOwnCommit);
+        const bool wait = !HasBug(Bug::kReadBeforeCommit);
         EmitLeaderRead(pending, wait ? ReadReason::kWaitsForOwnTerm : ReadReason::kTooEarly);
         if (wait) return leader_state().reads.push_back(pending);
     }

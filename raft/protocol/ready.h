@@ -62,7 +62,7 @@ struct Ready {
     std::vector<ReadState> reads{};
 
     // A trace of the server's decisions, in order.
-    std::vector<Event> events{};
+    std::vector<NodeEvent> events{};
 
     [[nodiscard]] bool must_save() const { return write_number != 0; }
     // Empties this Ready and keeps the capacity of its vectors.

@@ -16,7 +16,8 @@ void Node::InitLeaderState() {
     leader.progress.reserve(members.size());
     for (const NodeId id : members) {
         if (id == id_) continue;
-        leader.progress.push_back({.id = id, .next = log_.last_index() + 1, .heard_at = clock_});
+        leader.progress.push_back(
+            {.id = id, .next_index = log_.last_index() + 1, .heard_at = clock_});
     }
     leader.StartRound(clock_);
     leader.quorum_due = clock_ + options_.QuorumTimeout();
@@ -83,8 +84,8 @@ void Node::AppendAndSend(Entry entry, LogReason reason) {
 // Figure 2, Leaders: if last log index >= nextIndex, send the entries starting at nextIndex.
 void Node::SendPending(Progress& progress) {
     const Index last = PersistsBeforeSending() ? saved_index_ : log_.last_index();
-    while (last >= progress.next && progress.MaySend(options_.inflight)) {
-        std::size_t count = last + 1 - progress.next;
+    while (last >= progress.next_index && progress.MaySend(options_.inflight)) {
+        std::size_t count = last + 1 - progress.next_index;
         if (options_.max_entries != 0) count = std::min<std::size_t>(count, options_.max_entries);
         SendAppendEntries(progress, count);
         if (progress.state != ProgressState::kReplicate) return;  // Only then can it pipeline.
@@ -94,12 +95,12 @@ void Node::SendPending(Progress& progress) {
 // Sends `count` entries starting at nextIndex; 0 sends a heartbeat. The leader writes to its own
 // disk in parallel, so the request does not wait for that write (dissertation §10.2.1).
 void Node::SendAppendEntries(Progress& progress, std::size_t count) {
-    const Index prev_index = progress.next - 1;
+    const Index prev_index = progress.next_index - 1;
     const std::optional<Term> prev_term = log_.TermAt(prev_index);
     if (!prev_term.has_value()) return SendSnapshot(progress);  // Already compacted (§7).
 
-    AppendEntries request{.prev = {*prev_term, prev_index},
-                          .entries = Slice(progress.next, count),
+    AppendEntries request{.prev_log = {*prev_term, prev_index},
+                          .entries = Slice(progress.next_index, count),
                           .leader_commit = commit_index_,
                           .round = leader_state().round};
     if (count == 0 && options_.lease != 0) MaybeGrantLease(progress, request);
@@ -131,24 +132,24 @@ void Node::HandleAppendEntriesReply(const Message& message, const AppendEntriesR
 void Node::HandleAppendSuccess(Progress& progress, const AppendEntriesReply& reply) {
     const ProgressReason reason = JudgeSuccess(progress, reply);
     if (reason != ProgressReason::kAccepted) return EmitProgress(progress, reason);
-    progress.OnAccepted(reply.match);
+    progress.OnAccepted(reply.match_index);
     EmitProgress(progress, reason);
     AfterMatch(progress);
 }
 
 ProgressReason Node::JudgeSuccess(const Progress& progress, const AppendEntriesReply& reply) const {
     if (reply.round < progress.reset_round) return ProgressReason::kBeforeLoss;
-    if (reply.match > log_.last_index()) return ProgressReason::kImplausible;
+    if (reply.match_index > log_.last_index()) return ProgressReason::kImplausible;
     // A probe ends on any success, even one that does not raise matchIndex.
     const bool probing = progress.state == ProgressState::kProbe;
-    if (!probing && reply.match <= progress.match) return ProgressReason::kAlreadyKnown;
+    if (!probing && reply.match_index <= progress.match_index) return ProgressReason::kAlreadyKnown;
     return ProgressReason::kAccepted;
 }
 
 // Runs everything that waits for a follower's matchIndex. May invalidate `progress`.
 void Node::AfterMatch(Progress& progress) {
     const NodeId follower = progress.id;
-    const Index match = progress.match;
+    const Index match = progress.match_index;
     progress.match_round = leader_state().round;
     if (match > commit_index_) MaybeCommit();
     if (leading() == nullptr) return;  // It committed its own removal (§6).
@@ -166,7 +167,8 @@ void Node::HandleAppendRejection(Progress& progress, const AppendEntriesReply& r
     if (reason == ProgressReason::kBackedOff) progress.OnRejected(NextIndexAfter(reply));
     if (reason == ProgressReason::kRejectedInFlight) progress.needs_resend = true;
     if (reason == ProgressReason::kLost) {
-        progress.Reset(std::min(NextIndexAfter(reply), reply.prev_index), leader_state().round + 1);
+        progress.Reset(std::min(NextIndexAfter(reply), reply.prev_log_index),
+                       leader_state().round + 1);
     }
     EmitRejection(progress, reason, reply);
     if (reason == ProgressReason::kBackedOff) SendPending(progress);
@@ -177,25 +179,26 @@ void Node::HandleAppendRejection(Progress& progress, const AppendEntriesReply& r
 ProgressReason Node::JudgeRejection(const Progress& progress,
                                     const AppendEntriesReply& reply) const {
     // The check cannot fail at index 0, so this rejects a request from an earlier term.
-    if (reply.prev_index == 0) return ProgressReason::kOldTermRejection;
-    if (reply.prev_index <= progress.match) {
+    if (reply.prev_log_index == 0) return ProgressReason::kOldTermRejection;
+    if (reply.prev_log_index <= progress.match_index) {
         // Usually a delayed reply. But if the request was sent after the acknowledgement arrived,
         // the follower has lost entries from its disk.
         const bool later = reply.round > progress.match_round && reply.round <= leading()->round;
         return later ? ProgressReason::kLost : ProgressReason::kAcknowledgedSince;
     }
-    if (reply.prev_index + 1 == progress.next) return ProgressReason::kBackedOff;
+    if (reply.prev_log_index + 1 == progress.next_index) return ProgressReason::kBackedOff;
     // A pipelined request was lost or overtaken. Unless matchIndex rises first, the next heartbeat
     // resends it.
     const bool pipelining = progress.state == ProgressState::kReplicate;
-    return pipelining && reply.prev_index < progress.next ? ProgressReason::kRejectedInFlight
-                                                          : ProgressReason::kOutdatedRejection;
+    return pipelining && reply.prev_log_index < progress.next_index
+               ? ProgressReason::kRejectedInFlight
+               : ProgressReason::kOutdatedRejection;
 }
 
 // Returns the nextIndex to try: one entry back, or with fast backoff one term back (end of §5.3).
 Index Node::NextIndexAfter(const AppendEntriesReply& rejection) const {
     if (options_.backoff != Backoff::kFast || rejection.conflict_index == 0) {
-        return rejection.prev_index;
+        return rejection.prev_log_index;
     }
     if (rejection.conflict_term == 0) return rejection.conflict_index;  // Its log is too short.
     const auto own = log_.LastIndexOfTerm(rejection.conflict_term);

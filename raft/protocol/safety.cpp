@@ -43,7 +43,7 @@ std::string PayloadText(const Entry& entry, bool with_client) {
     }
     if (const OpenSession* session = entry.session())
         return "session" + client(session->client, session->after);
-    const Command* command = entry.command();
+    const LogCommand* command = entry.command();
     if (command == nullptr) return "noop";
     const Operation& operation = command->operation;
     std::string text = operation.key + "=" + operation.value;
@@ -125,13 +125,13 @@ MsgId NamesOf(Property property) {
     RAFT_CHECK(false);
 }
 
-bool SafetyMonitor::IsRelevantEvent(const Event& event) {
+bool SafetyMonitor::IsRelevantEvent(const NodeEvent& event) {
     if (const auto* role = std::get_if<RoleChanged>(&event)) return role->to == Role::kLeader;
     return std::holds_alternative<LogChanged>(event) ||
            std::holds_alternative<CommitAdvanced>(event);
 }
 
-void SafetyMonitor::Check(NodeId server, const Event& event, std::uint64_t number,
+void SafetyMonitor::Check(NodeId server, const NodeEvent& event, std::uint64_t number,
                           std::span<const Node* const> nodes) {
     const EventContext context{*nodes[Number(server) - 1], number, nodes};
     if (const auto* role = std::get_if<RoleChanged>(&event)) {

@@ -49,16 +49,16 @@ struct Violation {
 class SafetyMonitor {
   public:
     // Returns whether `event` can violate a property. Other events need not be passed to `Check`.
-    [[nodiscard]] static bool IsRelevantEvent(const Event& event);
+    [[nodiscard]] static bool IsRelevantEvent(const NodeEvent& event);
 
     // Checks the change described by `event`, which `server` has just emitted. `number` is the
     // caller's id for the event; later violations refer to it. `nodes` holds all servers in id
     // order (S1 first), in their state after the step that emitted the event. Elements other than
     // `server`'s may be null.
-    void Check(NodeId server, const Event& event, std::uint64_t number,
+    void Check(NodeId server, const NodeEvent& event, std::uint64_t number,
                std::span<const Node* const> nodes);
     // Checks State Machine Safety when `server` applies an entry that is not known to be committed.
-    // This happens only with `Rule::kApplyCommittedOnly` broken.
+    // This happens only with Bug::kApplyWhenAppended.
     void CheckUncommittedApply(NodeId server, Index index, const Entry& entry,
                                std::uint64_t number);
     // Records a client response that no linearization explains, as found by the caller.

@@ -87,12 +87,12 @@ std::optional<Number> NumberNamed(std::string_view name, std::string_view text) 
 }
 
 // Parses the part of a session line that follows the client id.
-std::optional<StateMachine::Session> SessionIn(std::string_view line) {
+std::optional<StateMachine::ClientSession> SessionIn(std::string_view line) {
     constexpr std::string_view kValue = "value=";
     const auto serial = NumberNamed<std::uint64_t>("serial=", TakeUpTo(line, ' '));
     const auto used = NumberNamed<Index>("used=", TakeUpTo(line, ' '));
     if (!serial.has_value() || !used.has_value()) return std::nullopt;
-    StateMachine::Session session{*serial, std::nullopt, *used};
+    StateMachine::ClientSession session{*serial, std::nullopt, *used};
     if (line.empty()) return session;
     if (!line.starts_with(kValue)) return std::nullopt;
     session.last_value = Unescaped(line.substr(kValue.size()));
@@ -115,13 +115,13 @@ ApplyResult StateMachine::Apply(Index index, const Entry& entry, std::size_t ses
         Expire(sessions_max);
         return {};
     }
-    const Command* const command = entry.command();
+    const LogCommand* const command = entry.command();
     if (command == nullptr) return {};
     if (command->serial == 0) return {ApplyVerdict::kDone, Execute(command->operation)};
 
     const auto found = sessions_.find(command->client);
     if (found == sessions_.end()) return {ApplyVerdict::kExpired, std::nullopt};
-    Session& session = found->second;
+    ClientSession& session = found->second;
     session.last_used = index;
     if (command->serial == session.last_serial) {
         return {ApplyVerdict::kRepeated, session.last_value};

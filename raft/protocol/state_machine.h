@@ -41,14 +41,14 @@ class StateMachine {
     [[nodiscard]] Index last_applied() const { return last_applied_; }
     [[nodiscard]] const std::map<std::string, std::string>& values() const { return values_; }
 
-    struct Session {
+    struct ClientSession {
         std::uint64_t last_serial = 0;  // The serial number of the latest command executed.
         std::optional<std::string> last_value{};  // Its result, cached for retries.
         Index last_used = 0;                      // The log index of the session's latest entry.
 
-        bool operator==(const Session&) const = default;
+        bool operator==(const ClientSession&) const = default;
     };
-    [[nodiscard]] const std::map<ClientId, Session>& sessions() const { return sessions_; }
+    [[nodiscard]] const std::map<ClientId, ClientSession>& sessions() const { return sessions_; }
 
     bool operator==(const StateMachine&) const = default;
 
@@ -58,7 +58,7 @@ class StateMachine {
 
     Index last_applied_ = 0;
     std::map<std::string, std::string> values_{};
-    std::map<ClientId, Session> sessions_{};
+    std::map<ClientId, ClientSession> sessions_{};
 };
 
 }  // namespace raft

@@ -31,7 +31,7 @@ void Node::TickLeader(Micros elapsed) {
 // Every reset draws a new random timeout, so that split votes do not repeat (§5.2).
 void Node::ResetElectionTimer(TimerReason reason) {
     const Micros low = options_.election_timeout_min;
-    const Micros high = Broken(Rule::kRandomTimeouts) ? low : options_.election_timeout_max;
+    const Micros high = HasBug(Bug::kEqualTimeouts) ? low : options_.election_timeout_max;
     const Micros random = RandomIn(random_, low, high);
     election_timeout_ = fixed_timeout_.value_or(AdjustElectionTimeout(random, reason));
     election_elapsed_ = 0;

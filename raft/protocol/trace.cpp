@@ -14,7 +14,7 @@ void Node::Ignore(const Message& message, IgnoreReason reason) {
 
 // Call before the vote is recorded.
 void Node::EmitVote(const Message& message, const RequestVote& request, VoteVerdict verdict) {
-    VoteJudged event{{message.from, message.term, request.last_entry}, verdict, ballot()};
+    VoteJudged event{{message.from, message.term, request.last_log}, verdict, ballot()};
     event.pre = request.pre;
     event.overridden = !request.pre && request.transfer && options_.check_quorum &&
                        LeaderStickiness() == VoteVerdict::kLeaderHeard;
@@ -52,17 +52,18 @@ void Node::EmitVoteCount(NodeId voter, bool granted, CountVerdict verdict, bool 
 // Call before the log changes. For kAccepted, `conflict` is the first index to be deleted, if any.
 void Node::EmitAppend(const Message& message, const AppendEntries& request, AppendVerdict verdict,
                       std::optional<Index> conflict) {
-    AppendJudged event{message.from, message.term, verdict, request.prev};
+    AppendJudged event{message.from, message.term, verdict, request.prev_log};
     event.entries = static_cast<std::uint32_t>(request.entries.size());
     event.own_last = log_.last_index();
     event.outdated = message.term < current_term_;
     if (verdict == AppendVerdict::kAccepted) {
         const Index last_kept = conflict.has_value() ? *conflict - 1 : log_.last_index();
-        event.own_last = std::max<Index>(last_kept, request.prev.index + request.entries.size());
+        event.own_last =
+            std::max<Index>(last_kept, request.prev_log.index + request.entries.size());
         event.appended = static_cast<std::uint32_t>(event.own_last - last_kept);
     }
     if (verdict == AppendVerdict::kConflict || verdict == AppendVerdict::kCommitted) {
-        event.own_term_at_prev = *log_.TermAt(request.prev.index);
+        event.own_term_at_prev = *log_.TermAt(request.prev_log.index);
     }
     Emit(event);
 }
@@ -74,7 +75,7 @@ void Node::EmitLogChange(LogReason reason, Index first, Index last) {
 
 // Call after step 3 of AppendEntries deleted the entries [first, last].
 void Node::EmitLogDeletion(Index first, Index last) {
-    const bool unchecked = Broken(Rule::kTruncateOnConflict);
+    const bool unchecked = HasBug(Bug::kAlwaysTruncate);
     EmitLogChange(unchecked ? LogReason::kDropped : LogReason::kConflict, first, last);
 }
 
@@ -108,13 +109,15 @@ void Node::EmitCommitHeldBack(const CommitJudgement& judged, Index replicated) {
 }
 
 void Node::EmitProgress(const Progress& progress, ProgressReason reason) {
-    Emit(ProgressJudged{progress.id, reason, progress.state, progress.next, progress.match});
+    Emit(ProgressJudged{progress.id, reason, progress.state, progress.next_index,
+                        progress.match_index});
 }
 
 void Node::EmitRejection(const Progress& progress, ProgressReason reason,
                          const AppendEntriesReply& reply) {
-    ProgressJudged event{progress.id, reason, progress.state, progress.next, progress.match};
-    event.rejected_index = reply.prev_index;
+    ProgressJudged event{progress.id, reason, progress.state, progress.next_index,
+                         progress.match_index};
+    event.rejected_index = reply.prev_log_index;
     if (reason == ProgressReason::kBackedOff) {
         event.fast = options_.backoff == Backoff::kFast && reply.conflict_index != 0;
         event.conflict_term = reply.conflict_term;
@@ -127,8 +130,9 @@ void Node::EmitRejection(const Progress& progress, ProgressReason reason,
 
 void Node::EmitSnapshotProgress(const Progress& progress, ProgressReason reason,
                                 Index snapshot_index, std::uint64_t total) {
-    ProgressJudged event{progress.id, reason, progress.state, progress.next, progress.match};
-    event.snapshot_index = snapshot_index;
+    ProgressJudged event{progress.id, reason, progress.state, progress.next_index,
+                         progress.match_index};
+    event.last_included_index = snapshot_index;
     if (reason != ProgressReason::kChunkOutOfDate) {
         event.stored = reason == ProgressReason::kInstalled ? total : progress.stored;
         event.total = total;

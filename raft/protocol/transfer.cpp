@@ -23,7 +23,7 @@ TransferReason Node::TransferLeadership(NodeId target) {
     // From here on Propose rejects commands, and LeaderLeaseLeft reports no lease.
     leader_state().transfer = Transfer{target, clock_ + options_.election_timeout_min};
     Progress& progress = *ProgressOf(target);
-    Emit(TransferEvent{target, reason, progress.match, log_.last_index()});
+    Emit(TransferEvent{target, reason, progress.match_index, log_.last_index()});
     SendPending(progress);
     MaybeSendTimeoutNow(progress);
     return reason;
@@ -33,10 +33,10 @@ TransferReason Node::TransferLeadership(NodeId target) {
 void Node::MaybeSendTimeoutNow(const Progress& progress) {
     Leader& leader = leader_state();
     if (!leader.transfer.has_value() || leader.transfer->target != progress.id) return;
-    if (progress.match != log_.last_index()) return;
+    if (progress.match_index != log_.last_index()) return;
     leader.transfer->told = true;
     leader.sent_timeout_now = true;
-    Emit(TransferEvent{progress.id, TransferReason::kTimeoutNowSent, progress.match,
+    Emit(TransferEvent{progress.id, TransferReason::kTimeoutNowSent, progress.match_index,
                        log_.last_index()});
     Send(progress.id, TimeoutNow{});
 }
@@ -46,7 +46,7 @@ void Node::AbortTransfer() {
     const NodeId target = leader.transfer->target;
     leader.transfer.reset();
     const Progress* const progress = ProgressOf(target);
-    const Index match = progress == nullptr ? 0 : progress->match;
+    const Index match = progress == nullptr ? 0 : progress->match_index;
     Emit(TransferEvent{target, TransferReason::kAborted, match, log_.last_index()});
 }
 

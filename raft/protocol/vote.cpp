@@ -7,7 +7,7 @@
 namespace raft {
 
 // Figure 2, RequestVote RPC, receiver implementation.
-VoteVerdict JudgeVote(const Ballot& ballot, const Candidacy& candidacy, const Rules& rules,
+VoteVerdict JudgeVote(const Ballot& ballot, const Candidacy& candidacy, const BugSet& bugs,
                       bool needs_both) {
     RAFT_CHECK(candidacy.term <= ballot.current_term);
 
@@ -15,15 +15,15 @@ VoteVerdict JudgeVote(const Ballot& ballot, const Candidacy& candidacy, const Ru
     if (candidacy.term < ballot.current_term) return VoteVerdict::kStaleTerm;
 
     // 2. Grant the vote if votedFor is null or candidateId (§5.2) ...
-    const bool voted = ballot.voted_for.has_value() && *ballot.voted_for != candidacy.candidate;
-    if (voted && !rules.Broken(Rule::kOneVotePerTerm)) return VoteVerdict::kAlreadyVoted;
+    const bool voted = ballot.voted_for.has_value() && *ballot.voted_for != candidacy.candidate_id;
+    if (voted && !bugs.Has(Bug::kVoteForAll)) return VoteVerdict::kAlreadyVoted;
 
     //    ... and the candidate's log is at least as up-to-date as the receiver's (§5.4.1). EntryId
     //    compares the last terms first, and the lengths only if those are equal.
-    const bool shorter = candidacy.last_entry.index < ballot.last_entry.index;
-    bool behind = candidacy.last_entry < ballot.last_entry;
-    if (rules.Broken(Rule::kLastTermFirst)) behind = shorter;
-    if (behind && !rules.Broken(Rule::kVoteForUpToDateLog)) return VoteVerdict::kLogBehind;
+    const bool shorter = candidacy.last_log.index < ballot.last_log.index;
+    bool behind = candidacy.last_log < ballot.last_log;
+    if (bugs.Has(Bug::kLongerLogWins)) behind = shorter;
+    if (behind && !bugs.Has(Bug::kVoteWithoutLogCheck)) return VoteVerdict::kLogBehind;
 
     // Not in Figure 2: this variant is safe, but two servers can reject each other forever.
     if (needs_both && shorter && !behind) return VoteVerdict::kLogShorter;
@@ -32,9 +32,9 @@ VoteVerdict JudgeVote(const Ballot& ballot, const Candidacy& candidacy, const Ru
 }
 
 void Node::HandleRequestVote(const Message& message, const RequestVote& request) {
-    const Candidacy candidacy{message.from, message.term, request.last_entry};
+    const Candidacy candidacy{message.from, message.term, request.last_log};
     const VoteVerdict verdict =
-        JudgeVote(ballot(), candidacy, options_.rules, options_.vote_needs_both);
+        JudgeVote(ballot(), candidacy, options_.bugs, options_.vote_needs_both);
     EmitVote(message, request, verdict);
 
     const bool granted = verdict == VoteVerdict::kGranted;
@@ -44,18 +44,18 @@ void Node::HandleRequestVote(const Message& message, const RequestVote& request)
     }
     // Only granting a vote resets the timer: a server that rejects may be the one that can win.
     if (granted) ResetElectionTimer(TimerReason::kVoteGranted);
-    if (!granted && Broken(Rule::kRejectionKeepsTimer))
+    if (!granted && HasBug(Bug::kRefusalRestartsTimer))
         ResetElectionTimer(TimerReason::kVoteRejected);
     SendAfterPersist(message.from, RequestVoteReply{granted});
 }
 
-VoteVerdict JudgePreVote(const Ballot& ballot, const Candidacy& candidacy, const Rules& rules,
+VoteVerdict JudgePreVote(const Ballot& ballot, const Candidacy& candidacy, const BugSet& bugs,
                          bool needs_both) {
     if (candidacy.term <= ballot.current_term) {
-        return JudgeVote(ballot, candidacy, rules, needs_both);
+        return JudgeVote(ballot, candidacy, bugs, needs_both);
     }
-    const Ballot in_new_term{candidacy.term, std::nullopt, ballot.last_entry};
-    return JudgeVote(in_new_term, candidacy, rules, needs_both);
+    const Ballot in_new_term{candidacy.term, std::nullopt, ballot.last_log};
+    return JudgeVote(in_new_term, candidacy, bugs, needs_both);
 }
 
 // ---- Leader stickiness (§6; dissertation §4.2.3) ----

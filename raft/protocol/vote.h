@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <optional>
 
-#include "raft/protocol/rules.h"
+#include "raft/protocol/bugs.h"
 #include "raft/protocol/types.h"
 
 namespace raft {
@@ -14,14 +14,14 @@ namespace raft {
 struct Ballot {
     Term current_term = 0;
     std::optional<NodeId> voted_for{};
-    EntryId last_entry{};
+    EntryId last_log{};
 };
 
 // The arguments of RequestVote.
 struct Candidacy {
-    NodeId candidate{};  // candidateId
+    NodeId candidate_id{};
     Term term = 0;
-    EntryId last_entry{};  // lastLogTerm and lastLogIndex
+    EntryId last_log{};  // lastLogTerm and lastLogIndex
 };
 
 // The outcome of a vote request. Everything but kGranted is a reason for rejecting it.
@@ -41,11 +41,11 @@ enum class VoteVerdict : std::uint8_t {
 // Decides a vote, disregarding leader stickiness. `needs_both` is NodeOptions::vote_needs_both.
 // REQUIRES: candidacy.term <= ballot.current_term, because a higher term is adopted first.
 [[nodiscard]] VoteVerdict JudgeVote(const Ballot& ballot, const Candidacy& candidacy,
-                                    const Rules& rules = {}, bool needs_both = false);
+                                    const BugSet& bugs = {}, bool needs_both = false);
 
 // Decides a pre-vote: the verdict that JudgeVote would return after adopting candidacy.term, which
 // may be any term (dissertation §9.6).
 [[nodiscard]] VoteVerdict JudgePreVote(const Ballot& ballot, const Candidacy& candidacy,
-                                       const Rules& rules = {}, bool needs_both = false);
+                                       const BugSet& bugs = {}, bool needs_both = false);
 
 }  // namespace raft

@@ -12,13 +12,13 @@ raftarium_library(raft_sim
     cluster/message_delivery.cpp
     cluster/network.cpp
     cluster/options.cpp
-    cluster/outcome.cpp
     cluster/print.cpp
     cluster/server.cpp
     cluster/server_stages.cpp
     cluster/servers.cpp
     cluster/simulation.cpp
     cluster/stalls.cpp
+    cluster/status.cpp
     events/cluster_sentences.cpp
     events/describe.cpp
     events/election_sentences.cpp
@@ -32,6 +32,7 @@ raftarium_library(raft_sim
     history/history_script.cpp
     history/script_runner.cpp
     history/what_if_run.cpp
+    script/bug_table.cpp
     script/client_commands.cpp
     script/command_table.cpp
     script/expect_commands.cpp

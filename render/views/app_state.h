@@ -42,7 +42,7 @@ struct FuzzProgress {
     raft::sim::Micros lived = 0;  // Total virtual time of all runs.
     // Whether the rules come from the student's answers, and which of them the failure depends on.
     bool yours = false;
-    std::vector<raft::Rule> blamed{};
+    std::vector<raft::Bug> blamed{};
 
     [[nodiscard]] bool over() const { return cancelled || done == all || !failure.empty(); }
 };

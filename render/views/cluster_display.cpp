@@ -126,7 +126,7 @@ raft::Answer AnswerOf(const raft::Node& holder, raft::NodeId id) {
         const raft::Index newest = holder.log().last_index();
         const raft::Progress* const known = leader->Of(id);
         const bool has = id == holder.id() ? holder.saved_index() >= newest
-                                           : known != nullptr && known->match >= newest;
+                                           : known != nullptr && known->match_index >= newest;
         return has ? raft::Answer::kYes : raft::Answer::kNone;
     }
     if (holder.candidate() != nullptr) return holder.candidate()->Of(id);
@@ -154,15 +154,6 @@ EntryCell CellOf(const View& view, const raft::Node& node, raft::Index index) {
             .committed = view.cluster.IsCommitted(node.log(), index),
             .applied = index <= node.last_applied(),
             .saved = index <= node.saved_index()};
-}
-
-std::vector<raft::Rule> BrokenRulesIn(const raft::Rules& rules) {
-    std::vector<raft::Rule> broken;
-    for (std::size_t i = 0; i < raft::kRules; ++i) {
-        const auto rule = static_cast<raft::Rule>(i);
-        if (rules.Broken(rule)) broken.push_back(rule);
-    }
-    return broken;
 }
 
 }  // namespace render

@@ -46,9 +46,6 @@ struct EntryCell {
 [[nodiscard]] const raft::sim::InFlightMessage* FlightAt(const raft::sim::Cluster& cluster,
                                                          const Target& target);
 
-// Returns the rules that injected bugs break, in enumeration order.
-[[nodiscard]] std::vector<raft::Rule> BrokenRulesIn(const raft::Rules& rules);
-
 // The statement of a safety property that is checked in every run, and its place in the Raft paper.
 struct PropertyStatement {
     MsgId text;

@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "raft/course/narration.h"
-#include "raft/protocol/rules.h"
+#include "raft/protocol/bugs.h"
 #include "raft/sim/cluster/command.h"
 #include "render/widgets/theme.h"
 
@@ -170,7 +170,7 @@ struct CancelJob {};
 // as a script.
 struct StartFuzzing {
     std::uint32_t runs = 2000;
-    std::optional<raft::Rules> yours{};  // The student's rules, instead of the cluster's.
+    std::optional<raft::BugSet> yours{};  // The student's rules, instead of the cluster's.
 
     bool operator==(const StartFuzzing&) const = default;
 };
@@ -212,9 +212,9 @@ struct OpenModelChecker {
     bool operator==(const OpenModelChecker&) const = default;
 };
 
-// In the missing-rule game, guesses that `rule` is the missing one.
+// In the missing-rule game, guesses that `bug` is the hidden one.
 struct GuessMissingRule {
-    raft::Rule rule{};
+    raft::Bug bug{};
 
     bool operator==(const GuessMissingRule&) const = default;
 };

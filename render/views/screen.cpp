@@ -277,8 +277,7 @@ void DrawSlide(const View& view, Vec2 size) {
         stage.max.x = std::round(size.x * 0.52F);
         RowOf(ui.dock_view).draw(view, {{stage.max.x, stage.min.y}, {size.x, stage.max.y}});
     }
-    if (ui.stage_view != ViewById("ring") &&
-        !BrokenRulesIn(view.cluster.options().node.rules).empty()) {
+    if (ui.stage_view != ViewById("ring") && !view.cluster.options().node.bugs.List().empty()) {
         // The ring draws its own bug banner.
         const Rect head{stage.min, {stage.max.x, stage.min.y + kDockHead * theme.scale}};
         ImguiCanvas canvas = WindowCanvas(view);

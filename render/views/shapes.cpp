@@ -327,14 +327,14 @@ class BodyShape {
     }
     void operator()(const raft::RequestVoteReply& reply) const {
         Round(reply.pre, surface_);
-        Verdict(reply.granted);
+        Verdict(reply.vote_granted);
     }
     void operator()(const raft::AppendEntries& append) const {
         append.entries.empty() ? Diamond(fill_) : Entries(append.entries);
     }
     void operator()(const raft::AppendEntriesReply& reply) const {
         // A reply that acknowledges no new entry answers a heartbeat.
-        if (reply.success && reply.match == reply.prev_index) return Diamond(surface_);
+        if (reply.success && reply.match_index == reply.prev_log_index) return Diamond(surface_);
         Reply(reply.success);
     }
     void operator()(const raft::InstallSnapshot& /*snapshot*/) const {

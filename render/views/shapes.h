@@ -152,7 +152,7 @@ void FitColumns(LogRowLayout& position, float room, float scale);
 // Returns the protocol event of the given type that `event` wraps, or null.
 template <class Told>
 [[nodiscard]] const Told* RaftEventAs(const raft::sim::Event& event) {
-    const auto* inner = std::get_if<raft::Event>(&event.body);
+    const auto* inner = std::get_if<raft::NodeEvent>(&event.body);
     return inner != nullptr ? std::get_if<Told>(inner) : nullptr;
 }
 

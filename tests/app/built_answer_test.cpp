@@ -35,8 +35,8 @@ struct Asked {
         for (; !script.lines.at(line).command.Is<BuildAnswer>(); ++line) {
             before.push_back(script.lines[line].text);
             if (rule_restored && before.back().starts_with("break")) continue;
-            if (const Outcome refused = cluster.Do(script.lines[line].command))
-                FAIL_CHECK(refused->error.english());
+            if (const Status status = cluster.Do(script.lines[line].command); !status.ok())
+                FAIL_CHECK(status.error().english());
         }
         question = *BuiltQuestionAt(script, line);
     }

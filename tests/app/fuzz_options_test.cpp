@@ -45,9 +45,9 @@ TEST_CASE("check options: every flag reaches its option") {
     CHECK(options.shards == 3);
     CHECK(options.time == 60 * raft::sim::kSecond);
     CHECK(options.servers == 5);
-    CHECK(options.broken.Broken(raft::Rule::kCommitOwnTermOnly));
-    CHECK(options.broken.Broken(raft::Rule::kReadAfterOwnCommit));
-    CHECK_FALSE(options.broken.Broken(raft::Rule::kVoteOnDisk));
+    CHECK(options.bugs.Has(raft::Bug::kCountOldTerms));
+    CHECK(options.bugs.Has(raft::Bug::kReadBeforeCommit));
+    CHECK_FALSE(options.bugs.Has(raft::Bug::kForgetVote));
     CHECK(options.json);
     CHECK(options.out == "found");
     CHECK(options.failures_max == 0);

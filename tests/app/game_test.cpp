@@ -17,6 +17,7 @@
 #include "app/session/session_file.h"
 #include "raft/sim/events/describe.h"
 #include "raft/sim/history/history_script.h"
+#include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/lesson_commands.h"
 #include "raft/sim/script/protocol_commands.h"
 #include "raft/sim/script/script.h"
@@ -27,24 +28,24 @@ namespace app::game_test {
 
 namespace {
 
-using raft::Rule;
-using raft::sim::BreakRule;
+using raft::Bug;
 using raft::sim::Command;
 using raft::sim::History;
+using raft::sim::SetBug;
 
 constexpr std::chrono::milliseconds kLong{60'000};
 
 // A rule, and the scenario that shows the violation caused by its absence.
 struct Demonstration {
-    Rule rule{};
+    Bug bug{};
     std::string id{};
 };
 
 std::vector<Demonstration> Demonstrations() {
     std::vector<Demonstration> all;
     for (const Scenario& one : Scenarios()) {
-        const auto rule = raft::RuleNamed(one.covers.front());
-        if (rule && one.lesson.empty()) all.push_back({*rule, one.id});
+        const auto bug = raft::sim::BugNamed(one.covers.front());
+        if (bug && one.lesson.empty()) all.push_back({*bug, one.id});
     }
     REQUIRE(all.size() >= 16);
     return all;
@@ -66,8 +67,8 @@ void Think(Session& session) {
 void Type(Session& session, const std::string& commands) {
     const auto script = std::get<raft::sim::Script>(raft::sim::ParseScript(commands));
     for (const auto& line : script.lines) {
-        const auto refusal = session.Do(line.command);
-        CHECK_MESSAGE(!refusal, line.text << ": " << (refusal ? refusal->error.english() : ""));
+        const auto status = session.Do(line.command);
+        CHECK_MESSAGE(status.ok(), line.text << ": " << status.error().english());
     }
 }
 
@@ -82,17 +83,17 @@ TEST_CASE("games: today's has the day for its name, and is the same all day") {
 }
 
 TEST_CASE("dare: what the demonstration of a broken rule does is stopped by that rule") {
-    for (const auto& [rule, id] : Demonstrations()) {
-        if (!raft::sim::WhatIf::Matters(rule)) continue;
-        const std::string bug = raft::RowOf(rule);
-        CAPTURE(bug);
+    for (const auto& [bug, id] : Demonstrations()) {
+        if (!raft::sim::WhatIf::Matters(bug)) continue;
+        const std::string name = raft::sim::BugName(bug);
+        CAPTURE(name);
         Session shown = Opened(id);
         shown.FinishScript();
         // The same acts, with the rule in force.
         const History& there = shown.history();
         History here(*there.branches().front().checkpoints.front().cluster);
         for (const raft::sim::HistoryAction* act : ActionsTo(there, there.cursor())) {
-            if (act->command.Is<BreakRule>()) continue;
+            if (act->command.Is<SetBug>()) continue;
             here.RunUntil(act->position.at);
             (void)here.Do(act->command);
         }
@@ -103,11 +104,11 @@ TEST_CASE("dare: what the demonstration of a broken rule does is stopped by that
         while (what_if.GoOn(here, TimeSlice(kLong))) continue;
         std::string found;
         for (const raft::sim::WhatIf::Found& one : what_if.found()) {
-            found += std::string(" ") + raft::RowOf(one.rule);
+            found += std::string(" ") + raft::sim::LegacyBugId(one.bug);
         }
-        CHECK_MESSAGE(
-            (found + " ").find(" " + std::string(raft::RowOf(rule)) + " ") != std::string::npos,
-            "found:" << found);
+        CHECK_MESSAGE((found + " ").find(" " + std::string(raft::sim::LegacyBugId(bug)) + " ") !=
+                          std::string::npos,
+                      "found:" << found);
     }
 }
 
@@ -135,11 +136,12 @@ TEST_CASE("dare: an attack as anybody would try it shows which rule stopped it, 
         Type(session, attack.commands);
         Think(session);
         const render::Game& game = session.game();
-        const auto stopped =
-            std::find_if(game.stopped.begin(), game.stopped.end(),
-                         [&](const auto& one) { return raft::RowOf(one.rule) == attack.row; });
+        const auto stopped = std::find_if(
+            game.stopped.begin(), game.stopped.end(),
+            [&](const auto& one) { return raft::sim::LegacyBugId(one.bug) == attack.row; });
         std::string all;
-        for (const auto& one : game.stopped) all += std::string(" ") + raft::RowOf(one.rule);
+        for (const auto& one : game.stopped)
+            all += std::string(" ") + raft::sim::LegacyBugId(one.bug);
         CHECK_MESSAGE(stopped != game.stopped.end(), "stopped by" << all);
         CHECK(session.cluster().violations().empty());
         if (stopped == game.stopped.end()) continue;
@@ -172,7 +174,7 @@ TEST_CASE("dare: whatever is allowed, nothing is violated") {
         for (const auto& [at, command] : drawn) {
             if (KindOf(command) == raft::sim::CommandKind::kNewCluster) continue;
             session.SkipTo(at);
-            done += session.Do(command) ? 0 : 1;
+            done += session.Do(command).ok() ? 1 : 0;
             // Timers can fire whenever somebody wants them to.
             const raft::NodeId anybody{static_cast<std::uint32_t>((done + seed) % 5 + 1)};
             if (done % 7 == 0) (void)session.Do(raft::sim::FireTimeout{anybody});
@@ -198,9 +200,9 @@ TEST_CASE("dare: what Raft promises nothing about is refused, at once and for la
 namespace {
 
 // That hides the rule.
-std::uint32_t NumberHiding(Rule rule) {
+std::uint32_t NumberHiding(Bug bug) {
     std::uint32_t number = 1;
-    while (raft::sim::HiddenRule(number) != rule) number += 1;
+    while (raft::sim::HiddenBug(number) != bug) number += 1;
     return number;
 }
 
@@ -222,10 +224,10 @@ std::string AllSaidOf(Session& session) {
 
 TEST_CASE("missing rule: each shows itself by what it does, and is named nowhere") {
     const std::regex row("\\bG[0-9]");
-    for (const auto& [rule, id] : Demonstrations()) {
-        if (!raft::sim::CanBeHidden(rule)) continue;
-        const std::string bug = raft::RowOf(rule);
-        CAPTURE(bug);
+    for (const auto& [bug, id] : Demonstrations()) {
+        if (!raft::sim::CanBeHidden(bug)) continue;
+        const std::string name = raft::sim::BugName(bug);
+        CAPTURE(name);
         auto loaded = LoadBuiltin(id);
         REQUIRE(loaded.ok());
         LoadedScript& script = loaded.value();
@@ -236,9 +238,9 @@ TEST_CASE("missing rule: each shows itself by what it does, and is named nowhere
             return line.command.Is<raft::sim::Say>();
         });
         for (auto& line : lines) {
-            if (!line.command.Is<BreakRule>()) continue;
+            if (!line.command.Is<SetBug>()) continue;
             line.command = raft::sim::SetOption{.name = raft::sim::OptionName::kHiddenRule,
-                                                .count = NumberHiding(rule)};
+                                                .count = NumberHiding(bug)};
             line.text = raft::sim::Print(line.command);
         }
         Session session(script);
@@ -254,20 +256,20 @@ TEST_CASE("missing rule: each shows itself by what it does, and is named nowhere
             where = all.substr(static_cast<std::size_t>(named.position(0)), 120);
         }
         CHECK_MESSAGE(where.empty(), where);
-        CHECK(all.find(raft::NameOf(rule)) == std::string::npos);
-        CHECK_FALSE(session.cluster().options().node.rules.AnyBroken());
+        CHECK(all.find(raft::sim::BugName(bug)) == std::string::npos);
+        CHECK(session.cluster().options().node.bugs.empty());
     }
 }
 
 TEST_CASE("missing rule: the same day is the same game, and other days have other rules") {
-    std::set<Rule> rules;
+    std::set<Bug> bugs;
     for (int day = 10; day < 29; ++day) {
         const std::string id = "missing:2026-12-" + std::to_string(day);
         const Session one = Opened(id);
         CHECK(StateOf(one.cluster()) == StateOf(Opened(id).cluster()));
-        rules.insert(raft::sim::HiddenRule(one.cluster().options().hidden_rule));
+        bugs.insert(raft::sim::HiddenBug(one.cluster().options().hidden_bug));
     }
-    CHECK(rules.size() > 5);
+    CHECK(bugs.size() > 5);
     for (const char* const wrong : {"missing:", "missing:x", "missing:0", "missing:123456789012"}) {
         CHECK_FALSE(LoadBuiltin(wrong).ok());
     }
@@ -277,8 +279,8 @@ TEST_CASE("missing rule: the same day is the same game, and other days have othe
 
 TEST_CASE("missing rule: faults and wrong names are counted, and the result leads to the run") {
     Session session = Opened("missing:7");
-    const Rule hidden = raft::sim::HiddenRule(session.cluster().options().hidden_rule);
-    const Rule other = hidden == Rule::kVoteOnDisk ? Rule::kRetryInSession : Rule::kVoteOnDisk;
+    const Bug hidden = raft::sim::HiddenBug(session.cluster().options().hidden_bug);
+    const Bug other = hidden == Bug::kForgetVote ? Bug::kRetryWithoutSession : Bug::kForgetVote;
     Type(session, "run until leader\ncrash S2\nrun 100ms\nrestart S2\ncut S1 S3\nput x 1\n");
     Think(session);
     CHECK(session.game().faults == 2);
@@ -286,7 +288,7 @@ TEST_CASE("missing rule: faults and wrong names are counted, and the result lead
     session.Apply(render::GuessMissingRule{other});
     Think(session);
     CHECK(session.game().faults == 3);
-    CHECK(session.game().kept == std::vector<Rule>{other});
+    CHECK(session.game().kept == std::vector<Bug>{other});
     CHECK(render::ResultOf(session.game(), {}).empty());
 
     session.Apply(render::GuessMissingRule{hidden});

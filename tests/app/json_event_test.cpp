@@ -46,15 +46,15 @@ void CheckWords(const char* field, Enum last, Make make) {
 }  // namespace
 
 TEST_CASE("json events: snapshots name what they hold and how far they have come") {
-    CHECK(FieldsOf(raft::Event(raft::SnapshotTaken{{2, 5}, 64})) ==
+    CHECK(FieldsOf(raft::NodeEvent(raft::SnapshotTaken{{2, 5}, 64})) ==
           R"("snapshot_index":5,"snapshot_term":2,"size":64})");
-    CHECK(FieldsOf(raft::Event(raft::SnapshotJudged{.leader = S3,
-                                                    .term = 4,
-                                                    .verdict = raft::SnapshotVerdict::kStored,
-                                                    .last_included = {2, 5},
-                                                    .offset = 64,
-                                                    .size = 10,
-                                                    .stored = 74})) ==
+    CHECK(FieldsOf(raft::NodeEvent(raft::SnapshotJudged{.leader = S3,
+                                                        .term = 4,
+                                                        .verdict = raft::SnapshotVerdict::kStored,
+                                                        .last_included = {2, 5},
+                                                        .offset = 64,
+                                                        .size = 10,
+                                                        .stored = 74})) ==
           R"("leader":"S3","term":4,"because":"stored","snapshot_index":5,"snapshot_term":2,)"
           R"("offset":64,"size":10,"stored":74,"kept_log":false})");
     CHECK(FieldsOf(raft::sim::AppliedEvent{5, 2, true}) ==
@@ -62,56 +62,57 @@ TEST_CASE("json events: snapshots name what they hold and how far they have come
 }
 
 TEST_CASE("json events: changes of the membership name whom they concern") {
-    CHECK(FieldsOf(raft::Event(raft::ChangeJudged{.kind = raft::ChangeKind::kAdd,
-                                                  .verdict = raft::ChangeVerdict::kAccepted,
-                                                  .server = S3,
-                                                  .catch_up = true})) ==
+    CHECK(FieldsOf(raft::NodeEvent(raft::ChangeJudged{.kind = raft::ChangeKind::kAdd,
+                                                      .verdict = raft::ChangeVerdict::kAccepted,
+                                                      .server = S3,
+                                                      .catch_up = true})) ==
           R"("change":"add","target":"S3","accepted":true,"because":"accepted","catch_up":true,)"
           R"("early":false})");
-    CHECK(FieldsOf(raft::Event(raft::ChangeJudged{.kind = raft::ChangeKind::kReplace,
-                                                  .verdict = raft::ChangeVerdict::kInProgress})) ==
+    CHECK(FieldsOf(raft::NodeEvent(raft::ChangeJudged{
+              .kind = raft::ChangeKind::kReplace, .verdict = raft::ChangeVerdict::kInProgress})) ==
           R"("change":"change","target":null,"accepted":false,"because":"under-way",)"
           R"("catch_up":false,"early":false})");
-    CHECK(FieldsOf(
-              raft::Event(raft::CatchUpEvent{S3, raft::CatchUpReason::kCaughtUp, 2, 9, 12'000})) ==
+    CHECK(FieldsOf(raft::NodeEvent(
+              raft::CatchUpEvent{S3, raft::CatchUpReason::kCaughtUp, 2, 9, 12'000})) ==
           R"("target":"S3","reason":"caught-up","round":2,"index":9,"lasted_us":12000})");
-    CHECK(FieldsOf(raft::Event(
+    CHECK(FieldsOf(raft::NodeEvent(
               raft::ConfigurationChanged{4, raft::ConfigurationReason::kReturned, 3, 2, 1})) ==
           R"("index":4,"reason":"returned","voters":3,"outgoing":2,"learners":1})");
 }
 
 TEST_CASE("json events: transfers, reads and leases name the values compared") {
-    CHECK(FieldsOf(
-              raft::Event(raft::TransferEvent{S3, raft::TransferReason::kTimeoutNowSent, 8, 8})) ==
+    CHECK(FieldsOf(raft::NodeEvent(
+              raft::TransferEvent{S3, raft::TransferReason::kTimeoutNowSent, 8, 8})) ==
           R"("target":"S3","reason":"told-to-go","match":8,"last_index":8})");
-    CHECK(FieldsOf(raft::Event(raft::ReadJudged{
+    CHECK(FieldsOf(raft::NodeEvent(raft::ReadJudged{
               .read = 6, .reason = raft::ReadReason::kNoLease, .index = 4, .left = -200})) ==
           R"("read":6,"reason":"no-lease","index":4,"round":0,"other":null,"left_us":-200})");
-    CHECK(FieldsOf(raft::Event(raft::LeaseTaken{raft::LeaseReason::kRenewed, 50'000, 2})) ==
+    CHECK(FieldsOf(raft::NodeEvent(raft::LeaseTaken{raft::LeaseReason::kRenewed, 50'000, 2})) ==
           R"("reason":"renewed","left_us":50000,"term":2})");
-    CHECK(FieldsOf(raft::Event(raft::CommitHeldBack{.index = 5,
-                                                    .entry_term = 3,
-                                                    .current_term = 3,
-                                                    .reason = raft::HoldBackReason::kLeaseHolder,
-                                                    .holder = S3,
-                                                    .lease_remaining = 40})) ==
-          R"("index":5,"entry_term":3,"term":3,"reason":"lease-holder","holder":"S3",)"
-          R"("for_another_us":40,"matched_index":0})");
+    CHECK(
+        FieldsOf(raft::NodeEvent(raft::CommitHeldBack{.index = 5,
+                                                      .entry_term = 3,
+                                                      .current_term = 3,
+                                                      .reason = raft::HoldBackReason::kLeaseHolder,
+                                                      .holder = S3,
+                                                      .lease_remaining = 40})) ==
+        R"("index":5,"entry_term":3,"term":3,"reason":"lease-holder","holder":"S3",)"
+        R"("for_another_us":40,"matched_index":0})");
 }
 
 TEST_CASE("json events: a refused vote says how long ago the leader was heard, else null") {
-    const Json heard = JsonOf(raft::Event(raft::VoteJudged{
+    const Json heard = JsonOf(raft::NodeEvent(raft::VoteJudged{
         .candidacy = {S3, 4, {}}, .verdict = raft::VoteVerdict::kLeaderHeard, .ago = 12}));
     CHECK(heard.at("because") == "lease");
     CHECK(heard.at("heard_ago_us") == 12);
     CHECK(heard.at("restarted_ago_us").is_null());
-    const Json restarted = JsonOf(raft::Event(raft::VoteJudged{
+    const Json restarted = JsonOf(raft::NodeEvent(raft::VoteJudged{
         .candidacy = {S3, 4, {}}, .verdict = raft::VoteVerdict::kRestarted, .ago = 12}));
     CHECK(restarted.at("because") == "restart");
     CHECK(restarted.at("heard_ago_us").is_null());
     CHECK(restarted.at("restarted_ago_us") == 12);
     CHECK(heard.at("granted") == false);
-    const Json behind = JsonOf(raft::Event(raft::VoteJudged{
+    const Json behind = JsonOf(raft::NodeEvent(raft::VoteJudged{
         .candidacy = {S3, 4, {}}, .verdict = raft::VoteVerdict::kLogBehind, .pre = true}));
     CHECK(behind.at("heard_ago_us").is_null());
     CHECK(behind.at("pre") == true);
@@ -152,7 +153,7 @@ TEST_CASE("json events: violations name the event that they clash with, stalls t
 }
 
 TEST_CASE("json events: every reason inside a server has a word of its own") {
-    const auto inner = [](auto event) { return EventBody(raft::Event(event)); };
+    const auto inner = [](auto event) { return EventBody(raft::NodeEvent(event)); };
     CheckWords("reason", raft::RoleReason::kGiven,
                [&](auto reason) { return inner(raft::RoleChanged{.reason = reason}); });
     CheckWords("role", raft::Role::kLeader,

@@ -147,7 +147,7 @@ TEST_CASE("json: an entry says its kind and what it carries") {
     CHECK(Line(EntryJson(5, {2, later})) ==
           R"({"index":5,"term":2,"kind":"session","client":"C1","serial":7})");
     const auto command = std::make_shared<const raft::Payload>(
-        raft::Command{{raft::Operation::Kind::kIncrement, "n", "", 5}, raft::ClientId{2}, 7});
+        raft::LogCommand{{raft::Operation::Kind::kIncrement, "n", "", 5}, raft::ClientId{2}, 7});
     CHECK(Line(EntryJson(6, {2, command})) ==
           R"({"index":6,"term":2,"kind":"command","command":"increment n 5",)"
           R"("client":"C2","serial":7})");

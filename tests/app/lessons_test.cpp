@@ -309,7 +309,7 @@ TEST_CASE("lessons: what is said after a task holds, whatever way the reader too
                 CAPTURE(said);
                 for (const auto& claim : ClaimsOf(session.script().script, session.line())) {
                     CAPTURE(raft::sim::Print(claim));
-                    CHECK_FALSE(session.history().Do(claim).has_value());
+                    CHECK(session.history().Do(claim).ok());
                 }
             }
         }

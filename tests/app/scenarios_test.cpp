@@ -14,7 +14,7 @@
 #include <string>
 #include <vector>
 
-#include "raft/protocol/rules.h"
+#include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/expect_commands.h"
 #include "raft/sim/script/protocol_commands.h"
 #include "tests/app/helpers.h"
@@ -24,10 +24,10 @@ namespace app::scenarios_test {
 
 namespace {
 
-using raft::sim::BreakRule;
 using raft::sim::ExpectCondition;
 using raft::sim::Fact;
 using raft::sim::Script;
+using raft::sim::SetBug;
 
 LoadedScript Shipped(const Scenario& scenario) {
     auto loaded = LoadScript(scenario.id);
@@ -45,7 +45,7 @@ bool ExpectsViolation(const Script::Line& line) {
 }
 
 bool BreaksRule(const Script::Line& line) {
-    return line.command.Is<BreakRule>();
+    return line.command.Is<SetBug>();
 }
 
 }  // namespace
@@ -119,12 +119,12 @@ TEST_CASE(
         for (const std::string& row : scenario.covers) {
             if (row.front() != 'G' || !scenario.lesson.empty()) continue;
             INFO(scenario.id);
-            const auto rule = raft::RuleNamed(row);
-            REQUIRE(rule.has_value());
+            const auto bug = raft::sim::BugNamed(row);
+            REQUIRE(bug.has_value());
             const Script script = Shipped(scenario).script;
             const auto breaks = [&](const Script::Line& line) {
-                const auto* const command = line.command.As<BreakRule>();
-                return command != nullptr && command->rule == *rule && command->broken;
+                const auto* const command = line.command.As<SetBug>();
+                return command != nullptr && command->bug == *bug && command->enabled;
             };
             CHECK(std::count_if(script.lines.begin(), script.lines.end(), breaks) == 1);
             CHECK(std::any_of(script.lines.begin(), script.lines.end(), ExpectsViolation));

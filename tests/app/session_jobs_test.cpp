@@ -82,9 +82,9 @@ TEST_CASE("random check: each slice does at least one run, and it ends with the 
 }
 
 TEST_CASE("random check: with a rule broken it finds a script that shows the violation") {
-    raft::Rules broken;
-    broken.Set(raft::Rule::kVoteForUpToDateLog, true);
-    FuzzJob check(5, broken, 3000);
+    raft::BugSet bugs;
+    bugs.Set(raft::Bug::kVoteWithoutLogCheck, true);
+    FuzzJob check(5, bugs, 3000);
     while (check.GoOn(TimeSlice(kLong))) continue;
     REQUIRE_FALSE(check.runs().failure.empty());
 
@@ -157,7 +157,7 @@ TEST_CASE("session: what is typed and takes long is done while one looks on") {
         Session session(ScriptOf(kHeavy));
         CheckWork(session, [&] { Type(session, line); });
         Session at_once(ScriptOf(kHeavy));
-        REQUIRE_FALSE(at_once.Do(std::get<raft::sim::Command>(*raft::sim::ParseLine(line))));
+        REQUIRE(at_once.Do(std::get<raft::sim::Command>(*raft::sim::ParseLine(line))).ok());
         CHECK(StateOf(session.cluster()) == StateOf(at_once.cluster()));
         CHECK(SessionText(session) == SessionText(at_once));
     }

@@ -37,15 +37,15 @@ void GoOn(Session& session, const render::Intent& intent) {
     while (session.narration().state == State::kMoves) session.Advance(kFrame);
 }
 
-// At the end, with all questions answered as Raft does, but for the one whose answer breaks `rule`.
-Session AnswerRecord(std::optional<raft::Rule> rule) {
+// At the end, with all questions answered as Raft does, but for the one whose answer injects `bug`.
+Session AnswerRecord(std::optional<raft::Bug> bug) {
     Session session = Session(std::move(LoadScript("your-raft").value()));
     session.Narrate();
     for (const auto& choices : Questions()) {
         while (session.narration().state == State::kWaits) GoOn(session, render::NarratorRequest{});
         REQUIRE(session.narration().state == State::kAsks);
         const auto answer = std::find_if(choices.begin(), choices.end(), [&](const Choice& choice) {
-            return choice.breaks && choice.breaks == rule;
+            return choice.breaks && choice.breaks == bug;
         });
         const auto right = std::find_if(choices.begin(), choices.end(),
                                         [](const Choice& choice) { return !choice.breaks; });
@@ -68,7 +68,7 @@ const render::FuzzProgress& RunOwnRulesFuzzer(Session& session) {
 TEST_CASE("your raft: with Raft's own answers it lives") {
     Session session = AnswerRecord(std::nullopt);
     REQUIRE(session.narration().yours);
-    CHECK_FALSE(session.narration().yours->AnyBroken());
+    CHECK(session.narration().yours->empty());
     CHECK(RunOwnRulesFuzzer(session).failure.empty());
 }
 
@@ -96,7 +96,7 @@ TEST_CASE("your raft: every other answer kills it, and can be changed") {
                                             [](const Choice& one) { return !one.breaks; });
             GoOn(session, render::GiveAnswer{static_cast<std::size_t>(right - choices.begin())});
             REQUIRE(session.narration().state == State::kEnds);
-            CHECK_FALSE(session.narration().yours->AnyBroken());
+            CHECK(session.narration().yours->empty());
         }
     }
 }

@@ -49,7 +49,7 @@ void LoadedCluster(benchmark::State& state) {
     Cluster cluster = WithLeader(servers);
     raft::sim::Load load;
     load.per_second = kPerSecond;
-    if (cluster.Do(load).has_value()) return state.SkipWithError("refused");
+    if (!cluster.Do(load).ok()) return state.SkipWithError("refused");
     const Cluster fresh = cluster;
     int seconds = 0;
     for (auto _ : state) {
@@ -76,7 +76,7 @@ void CopyCluster(benchmark::State& state) {
     raft::sim::Load load;
     load.per_second = 1000;
     load.length = static_cast<raft::Micros>(state.range(0)) * raft::kMillisecond;
-    if (state.range(0) > 0 && cluster.Do(load).has_value()) return state.SkipWithError("refused");
+    if (state.range(0) > 0 && !cluster.Do(load).ok()) return state.SkipWithError("refused");
     cluster.RunUntil(cluster.now() + *load.length + raft::kSecond);
     if (cluster.server(raft::NodeId{1}).node().commit_index() <
         static_cast<raft::Index>(state.range(0))) {

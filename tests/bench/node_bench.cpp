@@ -72,7 +72,7 @@ class BareCluster {
 };
 
 std::shared_ptr<const raft::Payload> SomeCommand() {
-    raft::Command command;
+    raft::LogCommand command;
     command.operation = {raft::Operation::Kind::kPut, "x", "1"};
     return std::make_shared<const raft::Payload>(command);
 }

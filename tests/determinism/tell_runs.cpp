@@ -37,10 +37,10 @@ void TellEvents(Cluster& cluster) {
 }
 
 void TellCommand(Cluster& cluster, const Command& command) {
-    const raft::sim::Outcome outcome = cluster.Do(command);
+    const raft::sim::Status status = cluster.Do(command);
     TellEvents(cluster);
     // Under a strange seed a script may expect in vain; it has to do so everywhere.
-    if (outcome.has_value()) std::printf("refused: %s\n", outcome->error.english().c_str());
+    if (!status.ok()) std::printf("refused: %s\n", status.error().english().c_str());
 }
 
 // False if it cannot be read.

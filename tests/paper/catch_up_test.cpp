@@ -53,7 +53,7 @@ TEST_CASE("paper 6, §4.2.1: a newcomer gets the log without a vote, and holds n
     network.cut_off = {S2, S3};
     network.Propose(S1, "x", "3");
     for (int round = 0; round < 2; ++round) network.Heartbeat(S1);
-    CHECK(network[S1].ProgressOf(S4).match == network[S1].node.log().last_index());
+    CHECK(network[S1].ProgressOf(S4).match_index == network[S1].node.log().last_index());
     CHECK(network[S1].node.commit_index() < network[S1].node.log().last_index());
     network[S4].Tick(10 * kSecond);
     CHECK(network[S4].node.role() == Role::kFollower);

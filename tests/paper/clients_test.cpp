@@ -17,7 +17,7 @@ std::shared_ptr<const Payload> Open(ClientId client) {
 }
 
 std::shared_ptr<const Payload> Add(ClientId client, std::uint64_t serial) {
-    Command command;
+    LogCommand command;
     command.operation.kind = Operation::Kind::kIncrement;
     command.operation.key = "n";
     command.operation.amount = 1;

@@ -116,7 +116,7 @@ TEST_CASE("paper 5.4.1, Fig. 7, §3.6.1: only the leader, (a), (c) and (d) could
         std::size_t granted = 1;
         for (const Message& request : requests) network.Deliver(request);
         for (const RequestVoteReply& reply : BodiesOf<RequestVoteReply>(network.flying)) {
-            granted += reply.granted ? 1 : 0;
+            granted += reply.vote_granted ? 1 : 0;
         }
         CHECK(granted == votes[i]);
 

@@ -73,7 +73,7 @@ TEST_CASE(
     CHECK(network[S1].node.role() == Role::kLeader);
     CHECK(network[S1].node.current_term() == 4);
     for (const NodeId id : {S1, S2, S3}) CHECK(LogOfServer(network, id) == Terms{1, 2});
-    CHECK(network[S1].ProgressOf(S3).match == 2);
+    CHECK(network[S1].ProgressOf(S3).match_index == 2);
     for (const NodeId id : {S1, S2, S3}) CHECK(network[id].node.commit_index() <= 1);
 }
 

@@ -107,7 +107,7 @@ void ElectOnBothSides(Network& network) {
 TEST_CASE(
     "paper 6, Fig. 10, §4, Fig. 4.2: switched in one step, two majorities elect two leaders") {
     NodeOptions options;
-    options.rules.Set(Rule::kJointConsensus, true);
+    options.bugs.Set(Bug::kSwitchAtOnce, true);
     Network network = FigureTen(options);
     CHECK(network[S3].node.configuration().voters == kAll);
     CHECK(network[S1].node.configuration().voters == kOld);
@@ -212,7 +212,7 @@ TEST_CASE("paper 6, §4.3: a commit needs a majority of the old and one of the n
 TEST_CASE("paper 6, §4.1: a server goes by the latest configuration in its log, committed or not") {
     Server server({.servers = 3, .log = {1}, .term = 1, .commit = 1});
     AppendEntries append;
-    append.prev = {1, 1};
+    append.prev_log = {1, 1};
     append.entries = Entries({{1, Members({kNew, kOld, {}})}});
     append.leader_commit = 1;
     append.round = 1;

@@ -155,7 +155,7 @@ TEST_CASE("§4.1: a server votes for a candidate outside of its own configuratio
 
     server.Step(AskVote({S5, S1, 2}, {1, 4}));
 
-    CHECK(BodiesOf<RequestVoteReply>(server.out).at(0).granted);
+    CHECK(BodiesOf<RequestVoteReply>(server.out).at(0).vote_granted);
     CHECK(server.node.voted_for() == S5);
 }
 
@@ -175,7 +175,7 @@ TEST_CASE("§4.1, corrected 2015: no change before the leader has committed in i
 TEST_CASE("§4.1, corrected 2015: without that, two changes of two leaders undo what is committed") {
     NodeOptions options = OneByOne();
     options.noop = false;
-    options.rules.Set(Rule::kChangeAfterOwnCommit, true);
+    options.bugs.Set(Bug::kChangeBeforeCommit, true);
     Network network(4, options, 1);
     REQUIRE(TwoChangesInARow(network) == ChangeVerdict::kAccepted);
     REQUIRE(network[S2].node.commit_index() == 2);

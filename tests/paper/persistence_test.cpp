@@ -11,26 +11,26 @@ namespace raft::persistence_test {
 TEST_CASE("paper Fig. 2, §3.8: a server that restarts does not vote twice in one term") {
     Server server({.term = 1});
     server.Step(AskVote({S2, S1, 2}, {}));
-    REQUIRE(BodiesOf<RequestVoteReply>(server.out).at(0).granted);
+    REQUIRE(BodiesOf<RequestVoteReply>(server.out).at(0).vote_granted);
 
     server.Restart();
 
     CHECK(server.node.current_term() == 2);
     CHECK(server.node.voted_for() == S2);
     server.Step(AskVote({S3, S1, 2}, {}));
-    CHECK_FALSE(BodiesOf<RequestVoteReply>(server.out).at(0).granted);
+    CHECK_FALSE(BodiesOf<RequestVoteReply>(server.out).at(0).vote_granted);
 }
 
 TEST_CASE("paper Fig. 2, §3.8: without its vote on disk a server gives two in one term") {
     NodeOptions options;
-    options.rules.Set(Rule::kVoteOnDisk, true);
+    options.bugs.Set(Bug::kForgetVote, true);
     Server server({.options = options, .term = 1});
     server.Step(AskVote({S2, S1, 2}, {}));
 
     server.Restart();
     server.Step(AskVote({S3, S1, 2}, {}));
 
-    CHECK(BodiesOf<RequestVoteReply>(server.out).at(0).granted);
+    CHECK(BodiesOf<RequestVoteReply>(server.out).at(0).vote_granted);
 }
 
 TEST_CASE("paper Fig. 2, §3.8: a server that restarts knows its term, and refuses older leaders") {
@@ -47,7 +47,7 @@ TEST_CASE("paper Fig. 2, §3.8: a server that restarts knows its term, and refus
 TEST_CASE("paper Fig. 2, §3.8: what a server has acknowledged is in its log after a restart") {
     Server server({.term = 1});
     server.Step(Append({}, {.entries = {1, 1}}));
-    REQUIRE(BodiesOf<AppendEntriesReply>(server.out).at(0).match == 2);
+    REQUIRE(BodiesOf<AppendEntriesReply>(server.out).at(0).match_index == 2);
 
     server.Restart();
 
@@ -111,7 +111,7 @@ TEST_CASE("paper 5.5, §3.7: a vote that is asked for twice is given twice, and 
     REQUIRE(BodiesOf<RequestVoteReply>(votes).size() == 2);
     for (const Message& vote : votes) network.Deliver(vote);
 
-    CHECK(BodiesOf<RequestVoteReply>(votes)[1].granted);
+    CHECK(BodiesOf<RequestVoteReply>(votes)[1].vote_granted);
     CHECK(network[S1].node.role() == Role::kCandidate);
 }
 
@@ -119,11 +119,11 @@ TEST_CASE("paper 5.2, §3.4: a server gives one vote in a term, to whoever asks 
     Server server({.term = 1});
 
     server.Step(AskVote({S4, S1, 2}, {}));
-    CHECK(BodiesOf<RequestVoteReply>(server.out).at(0).granted);
+    CHECK(BodiesOf<RequestVoteReply>(server.out).at(0).vote_granted);
     server.Step(AskVote({S2, S1, 2}, {9, 9}));
-    CHECK_FALSE(BodiesOf<RequestVoteReply>(server.out).at(0).granted);
+    CHECK_FALSE(BodiesOf<RequestVoteReply>(server.out).at(0).vote_granted);
     server.Step(AskVote({S2, S1, 3}, {9, 9}));
-    CHECK(BodiesOf<RequestVoteReply>(server.out).at(0).granted);
+    CHECK(BodiesOf<RequestVoteReply>(server.out).at(0).vote_granted);
 }
 
 TEST_CASE(
@@ -131,7 +131,7 @@ TEST_CASE(
     Server server({.log = {1}, .term = 5});
 
     server.Step(AskVote({S2, S1, 4}, {9, 9}));
-    CHECK_FALSE(BodiesOf<RequestVoteReply>(server.out).at(0).granted);
+    CHECK_FALSE(BodiesOf<RequestVoteReply>(server.out).at(0).vote_granted);
     CHECK(server.out[0].term == 5);
     server.Step(Append({S2, S1, 4}, {.prev = {1, 1}, .entries = {4}}));
     CHECK_FALSE(BodiesOf<AppendEntriesReply>(server.out).at(0).success);

@@ -23,7 +23,7 @@ bool GrantedBy(const Server& server) {
     const auto replies = BodiesOf<RequestVoteReply>(server.out);
     REQUIRE(replies.size() == 1);
     CHECK(replies[0].pre);
-    return replies[0].granted;
+    return replies[0].vote_granted;
 }
 
 // S1 leads; S3 hears nothing of it and its timer fires again and again. Then it is back.

@@ -122,7 +122,7 @@ TEST_CASE("paper 8, §6.4 (3): a leader asks a majority before it answers; depos
 
 TEST_CASE("paper 8, §6.4 (3): without that question a deposed leader answers with an old value") {
     NodeOptions options;
-    options.rules.Set(Rule::kConfirmLeadership, true);
+    options.bugs.Set(Bug::kReadOwnState, true);
     Network network = UnderS1(options);
     network.cut_off = {S1};
     network.Elect(S2);

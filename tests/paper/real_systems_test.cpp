@@ -23,7 +23,7 @@ bool Holds(Cluster& cluster, const std::string& script) {
     for (std::string command; std::getline(commands, command, ';');) {
         const bool done = command == " settle"
                               ? Holds(cluster, "timeout S1; run until leader S1; run 33700ms")
-                              : !Try(cluster, command).has_value();
+                              : Try(cluster, command).ok();
         if (!done) return false;
     }
     return cluster.violations().empty();

@@ -136,9 +136,9 @@ TEST_CASE(
     network.Deliver(network.flying.back());
 
     REQUIRE(network[S2].node.role() == Role::kLeader);
-    CHECK(network[S2].ProgressOf(S1).next == 5);
-    CHECK(network[S2].ProgressOf(S3).next == 5);
-    CHECK(network[S2].ProgressOf(S1).match == 0);
+    CHECK(network[S2].ProgressOf(S1).next_index == 5);
+    CHECK(network[S2].ProgressOf(S3).next_index == 5);
+    CHECK(network[S2].ProgressOf(S1).match_index == 0);
 }
 
 TEST_CASE("paper 5.3, §3.5: a leader overwrites what conflicts with its log, and its own never") {

@@ -68,7 +68,7 @@ TEST_CASE("paper 5.4.1, §3.6.1: the later last term is more up-to-date, then th
 
         voter.Step(candidate.out.at(0));
 
-        CHECK(BodiesOf<RequestVoteReply>(voter.out).at(0).granted == row.granted);
+        CHECK(BodiesOf<RequestVoteReply>(voter.out).at(0).vote_granted == row.granted);
     }
 }
 

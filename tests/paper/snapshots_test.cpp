@@ -73,7 +73,7 @@ TEST_CASE("paper 7, §5.1: every server takes snapshots on its own, and the othe
     CHECK(network[S1].node.log().first_index() == 1);
     CHECK(network[S2].node.log().first_index() == 1);
     network.Propose(S1, "x", "2");
-    CHECK(network[S1].ProgressOf(S3).match == 3);
+    CHECK(network[S1].ProgressOf(S3).match_index == 3);
     CHECK(network.monitor.violations().empty());
 }
 
@@ -94,9 +94,9 @@ TEST_CASE("paper 7, 5.4.1, §5.1: a compacted log is still compared when a candi
     server.Compact();
 
     server.Step(AskVote({.term = 3}, {2, 2}));
-    CHECK_FALSE(BodiesOf<RequestVoteReply>(server.out).at(0).granted);
+    CHECK_FALSE(BodiesOf<RequestVoteReply>(server.out).at(0).vote_granted);
     server.Step(AskVote({.term = 4}, {2, 3}));
-    CHECK(BodiesOf<RequestVoteReply>(server.out).at(0).granted);
+    CHECK(BodiesOf<RequestVoteReply>(server.out).at(0).vote_granted);
 }
 
 TEST_CASE("paper 7, §5.1: the latest configuration is in the snapshot, for who knows no other") {
@@ -165,7 +165,7 @@ TEST_CASE("paper 7, §5.1: a leader sends its snapshot to whoever needs what it 
     CHECK(network[S3].machine == network[S1].machine);
     CHECK(network[S3].node.log().base() == EntryId{1, 4});
     network.Propose(S1, "x", "4");
-    CHECK(network[S1].ProgressOf(S3).match == 5);
+    CHECK(network[S1].ProgressOf(S3).match_index == 5);
     CHECK(network.monitor.violations().empty());
 }
 

@@ -35,12 +35,12 @@ ClusterOptions OptionsFor(Range timeout) {
 Micros TimeWithoutLeader(const ClusterOptions& options, std::uint64_t seed) {
     Cluster cluster({.voters = 5}, seed, options);
     cluster.SetRecording(false);
-    REQUIRE_FALSE(
-        cluster.Do(SetInitialState{{.server = NodeId{1}, .term = 1, .role = Role::kLeader}}));
+    REQUIRE(
+        cluster.Do(SetInitialState{{.server = NodeId{1}, .term = 1, .role = Role::kLeader}}).ok());
     std::uint64_t random = seed;
     cluster.RunUntil(RandomIn(random, 10 * options.node.heartbeat, 11 * options.node.heartbeat));
     REQUIRE(cluster.leader() == NodeId{1});
-    REQUIRE_FALSE(cluster.Do(Crash{.server = NodeId{1}}));
+    REQUIRE(cluster.Do(Crash{.server = NodeId{1}}).ok());
     const Micros crashed_at = cluster.now();
     while (!cluster.leader().has_value() && cluster.now() - crashed_at < kForever) {
         REQUIRE(cluster.StepEvent());

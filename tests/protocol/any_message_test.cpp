@@ -69,13 +69,13 @@ class Liar {
     }
     AppendEntries SomeAppend(const Node& node) {
         AppendEntries append;
-        append.prev = SomeEntry(node);
+        append.prev_log = SomeEntry(node);
         append.leader_commit = Near(node.log().last_index());
         append.round = AnyNumber();
         append.lease = static_cast<Micros>(AnyNumber());
         append.lease_since = static_cast<Micros>(Near(static_cast<std::uint64_t>(node.clock())));
         std::vector<Entry> entries;
-        Term term = append.prev.term;
+        Term term = append.prev_log.term;
         for (std::uint64_t n = Below(6); n > 0; --n) {
             term = Below(20) == 0 ? Near(term) : term + Below(2);
             entries.push_back(SomeContent(Below(3) == 0 ? node.current_term() : term));
@@ -101,11 +101,11 @@ class Liar {
     AppendEntriesReply SomeReply(const Node& node) {
         AppendEntriesReply reply;
         reply.success = Below(2) == 0;
-        reply.match = Near(node.log().last_index());
-        reply.prev_index = Near(node.log().last_index());
+        reply.match_index = Near(node.log().last_index());
+        reply.prev_log_index = Near(node.log().last_index());
         reply.conflict_term = Near(node.current_term());
         reply.conflict_index = Near(node.log().last_index());
-        reply.last_index = Near(node.log().last_index());
+        reply.last_log_index = Near(node.log().last_index());
         reply.round = Below(2) == 0 ? Below(8) : AnyNumber();
         reply.clock = static_cast<Micros>(Below(4) == 0 ? AnyNumber() : Below(1000));
         return reply;
@@ -144,14 +144,14 @@ class Liar {
 void CheckInvariants(const Node& before, const Node& after) {
     REQUIRE(after.current_term() >= before.current_term());
     REQUIRE(after.current_term() <= kNumberMax);
-    const bool votes_once = !after.options().rules.Broken(Rule::kOneVotePerTerm);
+    const bool votes_once = !after.options().bugs.Has(Bug::kVoteForAll);
     const bool same_term = after.current_term() == before.current_term();
     if (votes_once && same_term && before.voted_for().has_value()) {
         REQUIRE(after.voted_for() == before.voted_for());
     }
     REQUIRE(after.commit_index() >= before.commit_index());
     REQUIRE(after.commit_index() <= after.log().last_index());
-    if (!after.options().rules.AnyBroken()) {
+    if (after.options().bugs.empty()) {
         REQUIRE(after.last_applied() <= after.commit_index());
     }
     REQUIRE(after.saved_index() <= after.log().last_index());
@@ -165,9 +165,9 @@ void CheckInvariants(const Node& before, const Node& after) {
         REQUIRE(after.log().last_index() >=
                 (before.role() == Role::kLeader ? before.log().last_index() : Index{0}));
         for (const Progress& progress : after.leading()->progress) {
-            REQUIRE(progress.match < progress.next);
-            REQUIRE(progress.next <= after.log().last_index() + 1);
-            REQUIRE(progress.match <= after.log().last_index());
+            REQUIRE(progress.match_index < progress.next_index);
+            REQUIRE(progress.next_index <= after.log().last_index() + 1);
+            REQUIRE(progress.match_index <= after.log().last_index());
         }
     }
 }
@@ -231,8 +231,8 @@ Setting SomeSetting(std::uint64_t seed) {
     setting.options.lease = seed / 11 % 2 == 0 ? 0 : 100 * kMillisecond;
     // Every rule broken now and then; more than one at a time, too.
     if (seed % 3 == 0) {
-        setting.options.rules.Set(static_cast<Rule>(seed / 3 % kRules), true);
-        setting.options.rules.Set(static_cast<Rule>(seed / 7 % kRules), true);
+        setting.options.bugs.Set(static_cast<Bug>(seed / 3 % kBugCount), true);
+        setting.options.bugs.Set(static_cast<Bug>(seed / 7 % kBugCount), true);
     }
     return setting;
 }
@@ -259,7 +259,7 @@ TEST_CASE("any message: no field of it stops a server or breaks what is its own 
         server.SaveAll();
         REQUIRE(server.disk.log.SameAs(server.node.log()));
         REQUIRE(server.disk.hard.term == server.node.current_term());
-        if (server.node.options().rules.Broken(Rule::kVoteOnDisk)) continue;
+        if (server.node.options().bugs.Has(Bug::kForgetVote)) continue;
         REQUIRE(server.disk.hard.vote == server.node.voted_for());
     }
 

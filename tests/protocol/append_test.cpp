@@ -36,8 +36,8 @@ TEST_CASE("append: what matches at prev is taken, and acknowledged as far as it 
     CHECK(JudgementOf(server).verdict == AppendVerdict::kAccepted);
     CHECK(JudgementOf(server).appended == 2);
     CHECK(AnswerOf(server).success);
-    CHECK(AnswerOf(server).match == 4);
-    CHECK(AnswerOf(server).prev_index == 2);
+    CHECK(AnswerOf(server).match_index == 4);
+    CHECK(AnswerOf(server).prev_log_index == 2);
     CHECK(AnswerOf(server).round == 7);
     CHECK(server.out[0].to == S2);
     CHECK(server.out[0].term == 5);
@@ -50,7 +50,7 @@ TEST_CASE("append: the first entries of an empty log match at index 0") {
     server.Step(Append(kFromLeader, {.entries = {1, 5}}));
 
     CHECK(TermsOf(server.node.log()) == Terms{1, 5});
-    CHECK(AnswerOf(server).match == 2);
+    CHECK(AnswerOf(server).match_index == 2);
 }
 
 TEST_CASE("append: a heartbeat acknowledges only what matches, not what lies beyond") {
@@ -59,8 +59,8 @@ TEST_CASE("append: a heartbeat acknowledges only what matches, not what lies bey
     server.Step(Append(kFromLeader, {.prev = {4, 2}}));
 
     CHECK(AnswerOf(server).success);
-    CHECK(AnswerOf(server).match == 2);
-    CHECK(AnswerOf(server).last_index == 4);
+    CHECK(AnswerOf(server).match_index == 2);
+    CHECK(AnswerOf(server).last_log_index == 4);
     CHECK(server.node.log().last_index() == 4);
 }
 
@@ -90,7 +90,7 @@ TEST_CASE("append: a late, shorter message removes nothing that came after it") 
     CHECK(TermsOf(server.node.log()) == Terms{1, 4, 5, 5, 5});
     CHECK(server.Events<LogChanged>().empty());
     CHECK_FALSE(server.ready.must_save());
-    CHECK(AnswerOf(server).match == 3);
+    CHECK(AnswerOf(server).match_index == 3);
 }
 
 TEST_CASE("append: a heartbeat removes nothing that lies beyond its prev") {
@@ -121,7 +121,7 @@ TEST_CASE("append: a log that ends before prev refuses, and says where it ends")
 
     CHECK(JudgementOf(server).verdict == AppendVerdict::kTooShort);
     CHECK_FALSE(AnswerOf(server).success);
-    CHECK(AnswerOf(server).prev_index == 7);
+    CHECK(AnswerOf(server).prev_log_index == 7);
     CHECK(AnswerOf(server).conflict_term == 0);
     CHECK(AnswerOf(server).conflict_index == 3);
     CHECK(AnswerOf(server).round == 3);
@@ -150,7 +150,7 @@ TEST_CASE("append: a message of an earlier term is answered with the newer one, 
     CHECK(JudgementOf(server).verdict == AppendVerdict::kStaleTerm);
     CHECK(server.out.at(0).term == 5);
     CHECK_FALSE(AnswerOf(server).success);
-    CHECK(AnswerOf(server).prev_index == 0);
+    CHECK(AnswerOf(server).prev_log_index == 0);
     CHECK(AnswerOf(server).round == 0);
     CHECK(TermsOf(server.node.log()) == Terms{1, 4});
     CHECK(server.node.commit_index() == 0);
@@ -165,7 +165,7 @@ TEST_CASE("append: a prev below commitIndex is acknowledged at commitIndex, and 
 
     CHECK(JudgementOf(server).verdict == AppendVerdict::kBelowCommit);
     CHECK(AnswerOf(server).success);
-    CHECK(AnswerOf(server).match == 3);
+    CHECK(AnswerOf(server).match_index == 3);
     CHECK(TermsOf(server.node.log()) == Terms{1, 4, 4, 4});
     CHECK(server.node.commit_index() == 3);
 }

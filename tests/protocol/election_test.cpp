@@ -215,11 +215,11 @@ TEST_CASE("voter: one vote a term, to the first who asks, and the same again whe
     Server server({.log = {1}, .term = 1});
 
     server.Step(AskVote({S2, S1, 2}, {1, 1}));
-    CHECK(BodiesOf<RequestVoteReply>(server.out).at(0).granted);
+    CHECK(BodiesOf<RequestVoteReply>(server.out).at(0).vote_granted);
     server.Step(AskVote({S3, S1, 2}, {1, 1}));
-    CHECK_FALSE(BodiesOf<RequestVoteReply>(server.out).at(0).granted);
+    CHECK_FALSE(BodiesOf<RequestVoteReply>(server.out).at(0).vote_granted);
     server.Step(AskVote({S2, S1, 2}, {1, 1}));
-    CHECK(BodiesOf<RequestVoteReply>(server.out).at(0).granted);
+    CHECK(BodiesOf<RequestVoteReply>(server.out).at(0).vote_granted);
     CHECK(server.node.voted_for() == S2);
 }
 
@@ -248,7 +248,7 @@ TEST_CASE("voter: refuses a log behind its own, by last term and then by length"
 
         server.Step(AskVote({S2, S1, 3}, last));
 
-        CHECK_FALSE(BodiesOf<RequestVoteReply>(server.out).at(0).granted);
+        CHECK_FALSE(BodiesOf<RequestVoteReply>(server.out).at(0).vote_granted);
         CHECK(server.Events<VoteJudged>().at(0).verdict == VoteVerdict::kLogBehind);
         CHECK_FALSE(server.node.voted_for().has_value());
     }

@@ -61,7 +61,7 @@ Server FollowerOfS1() {
 
 Message Grant(Micros length, Micros since) {
     AppendEntries append;
-    append.prev = {1, 1};
+    append.prev_log = {1, 1};
     append.leader_commit = 1;
     append.round = 1;
     append.lease = length;
@@ -270,7 +270,7 @@ TEST_CASE("taking: also with a heartbeat below what is committed here") {
 TEST_CASE("taking: a refused heartbeat brings no lease") {
     Server server = FollowerOfS1();
     Message message = Grant(400, 1000);
-    std::get<AppendEntries>(message.body).prev = {1, 9};
+    std::get<AppendEntries>(message.body).prev_log = {1, 9};
 
     server.Step(message);
 

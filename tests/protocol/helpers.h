@@ -149,7 +149,7 @@ class Server {
     template <typename OneEvent>
     [[nodiscard]] std::vector<OneEvent> Events() const {
         std::vector<OneEvent> found;
-        for (const Event& event : events) {
+        for (const NodeEvent& event : events) {
             if (const auto* one = std::get_if<OneEvent>(&event)) found.push_back(*one);
         }
         return found;
@@ -164,7 +164,7 @@ class Server {
     StateMachine machine{};
     bool saves_at_once = true;
     std::vector<Message> out{};  // What has left, in order.
-    std::vector<Event> events{};
+    std::vector<NodeEvent> events{};
     std::vector<ReadState> reads{};  // What became of reads, since the last input.
     Ready ready{};                   // The last one.
 
@@ -258,7 +258,7 @@ class Network {
         std::vector<const Node*> nodes;
         for (const Server& server : servers_) nodes.push_back(&server.node);
         for (Server& server : servers_) {
-            for (const Event& event : server.events) {
+            for (const NodeEvent& event : server.events) {
                 if (SafetyMonitor::IsRelevantEvent(event))
                     monitor.Check(server.node.id(), event, ++checked_, nodes);
             }

@@ -195,11 +195,11 @@ TEST_CASE("newcomer: its progress begins at the end of the log, and who left has
     HaveAll(server, {S2});
     server.Change({ChangeKind::kAddLearner, S4, {}});
 
-    CHECK(server.ProgressOf(S4).next == 2);
-    CHECK(server.ProgressOf(S4).match == 0);
-    CHECK(server.ProgressOf(S2).match == 1);
+    CHECK(server.ProgressOf(S4).next_index == 2);
+    CHECK(server.ProgressOf(S4).match_index == 0);
+    CHECK(server.ProgressOf(S2).match_index == 1);
     REQUIRE(BodiesTo<AppendEntries>(S4, server.out).size() == 1);
-    CHECK(BodiesTo<AppendEntries>(S4, server.out)[0].prev == EntryId{1, 1});
+    CHECK(BodiesTo<AppendEntries>(S4, server.out)[0].prev_log == EntryId{1, 1});
 }
 
 TEST_CASE("learner: gets the log and counts for nothing") {
@@ -361,7 +361,7 @@ TEST_CASE("voters: learners and strangers answer vote requests by log and term")
 
         server.Step(AskVote({S2, S1, 2}, {1, 1}));
 
-        CHECK(BodiesOf<RequestVoteReply>(server.out).at(0).granted);
+        CHECK(BodiesOf<RequestVoteReply>(server.out).at(0).vote_granted);
     }
 }
 

@@ -122,7 +122,7 @@ TEST_CASE("restart: a server that voted does not vote again in that term") {
     server.Step(AskVote({S3, S1, 2}, {1, 1}));
 
     CHECK(server.Events<VoteJudged>().at(0).verdict == VoteVerdict::kAlreadyVoted);
-    CHECK_FALSE(BodiesOf<RequestVoteReply>(server.out).at(0).granted);
+    CHECK_FALSE(BodiesOf<RequestVoteReply>(server.out).at(0).vote_granted);
 }
 
 TEST_CASE("message: one for another server, or from itself, changes nothing") {
@@ -143,10 +143,10 @@ TEST_CASE("message: numbers that no run reaches change nothing") {
     AppendEntriesReply reply;
     reply.success = true;
     std::vector<AppendEntriesReply> replies(4, reply);
-    replies[0].match = huge;
-    replies[1].prev_index = huge;
+    replies[0].match_index = huge;
+    replies[1].prev_log_index = huge;
     replies[2].conflict_index = huge;
-    replies[3].last_index = huge;
+    replies[3].last_log_index = huge;
     std::vector<Message> messages = {
         AskVote({S2, S1, huge}, {}),        AskVote(route, {huge, 1}),
         AskVote(route, {1, huge}),          Append(route, {.prev = {huge, 1}}),
@@ -279,8 +279,8 @@ TEST_CASE("given state: is taken as saved, committed and applied, and no answer 
     CHECK(server.node.last_applied() == 2);
     CHECK_FALSE(server.ready.must_save());
     REQUIRE(server.node.leading()->progress.size() == 2);
-    CHECK(server.ProgressOf(S2).next == 4);
-    CHECK(server.ProgressOf(S2).match == 0);
+    CHECK(server.ProgressOf(S2).next_index == 4);
+    CHECK(server.ProgressOf(S2).match_index == 0);
     CHECK(Server({.term = 1, .role = Role::kCandidate}).node.candidate()->granted ==
           std::vector<NodeId>{S1});
 }

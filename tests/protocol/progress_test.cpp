@@ -16,8 +16,8 @@ namespace {
 Progress At(ProgressState state, Index match, Index next) {
     Progress progress;
     progress.state = state;
-    progress.match = match;
-    progress.next = next;
+    progress.match_index = match;
+    progress.next_index = next;
     return progress;
 }
 
@@ -29,7 +29,7 @@ TEST_CASE("progress: a probe goes out alone and leaves nextIndex where it is") {
 
     progress.OnSent(8);
 
-    CHECK(progress.next == 6);
+    CHECK(progress.next_index == 6);
     CHECK_FALSE(progress.MaySend(0));
 }
 
@@ -40,8 +40,8 @@ TEST_CASE("progress: an answered probe starts replication right after the match"
     progress.OnAccepted(4);
 
     CHECK(progress.state == ProgressState::kReplicate);
-    CHECK(progress.match == 4);
-    CHECK(progress.next == 5);
+    CHECK(progress.match_index == 4);
+    CHECK(progress.next_index == 5);
     CHECK(progress.MaySend(1));
 }
 
@@ -51,7 +51,7 @@ TEST_CASE("progress: replication sends ahead of the answers, as far as the windo
     progress.OnSent(5);
     progress.OnSent(7);
 
-    CHECK(progress.next == 8);
+    CHECK(progress.next_index == 8);
     CHECK(progress.MaySend(0));
     CHECK(progress.MaySend(3));
     CHECK_FALSE(progress.MaySend(2));
@@ -60,7 +60,7 @@ TEST_CASE("progress: replication sends ahead of the answers, as far as the windo
 
     CHECK(progress.MaySend(2));
     CHECK(progress.inflight == std::vector<Index>{7});
-    CHECK(progress.next == 8);
+    CHECK(progress.next_index == 8);
 }
 
 TEST_CASE("progress: matchIndex never falls") {
@@ -68,8 +68,8 @@ TEST_CASE("progress: matchIndex never falls") {
 
     progress.OnAccepted(2);
 
-    CHECK(progress.match == 4);
-    CHECK(progress.next == 9);
+    CHECK(progress.match_index == 4);
+    CHECK(progress.next_index == 9);
 }
 
 TEST_CASE("progress: a refused probe goes back, but never to matchIndex or below") {
@@ -79,12 +79,12 @@ TEST_CASE("progress: a refused probe goes back, but never to matchIndex or below
     progress.OnRejected(7);
 
     CHECK(progress.state == ProgressState::kProbe);
-    CHECK(progress.next == 7);
+    CHECK(progress.next_index == 7);
     CHECK(progress.MaySend(0));
 
     progress.OnRejected(1);
 
-    CHECK(progress.next == 5);
+    CHECK(progress.next_index == 5);
 }
 
 TEST_CASE("progress: a refusal while replicating starts again right after the match") {
@@ -94,8 +94,8 @@ TEST_CASE("progress: a refusal while replicating starts again right after the ma
     progress.OnRejected(7);
 
     CHECK(progress.state == ProgressState::kProbe);
-    CHECK(progress.next == 5);
-    CHECK(progress.match == 4);
+    CHECK(progress.next_index == 5);
+    CHECK(progress.match_index == 4);
     CHECK(progress.inflight.empty());
     CHECK(progress.MaySend(1));
 }
@@ -118,8 +118,8 @@ TEST_CASE("progress: what is in flight can be given up and sent again") {
     progress.BecomeProbe();
 
     CHECK(progress.state == ProgressState::kProbe);
-    CHECK(progress.next == 5);
-    CHECK(progress.match == 4);
+    CHECK(progress.next_index == 5);
+    CHECK(progress.match_index == 4);
     CHECK(progress.inflight.empty());
     CHECK_FALSE(progress.needs_resend);
 }
@@ -129,7 +129,7 @@ TEST_CASE("progress: a refusal that names a later index still goes one back") {
 
     progress.OnRejected(40);
 
-    CHECK(progress.next == 5);
+    CHECK(progress.next_index == 5);
 }
 
 TEST_CASE("progress: nothing is sent while a snapshot is needed") {
@@ -140,21 +140,21 @@ TEST_CASE("progress: whatever happens, match stays below next and never falls") 
     std::uint64_t random = 11;
     Progress progress = At(ProgressState::kProbe, 0, 20);
     for (int step = 0; step < 20'000; ++step) {
-        const Index before = progress.match;
+        const Index before = progress.match_index;
         const auto index = static_cast<Index>(RandomIn(random, 0, 60));
         switch (NextRandom(random) % 3) {
             case 0:
-                if (progress.MaySend(4)) progress.OnSent(progress.next + index % 3);
+                if (progress.MaySend(4)) progress.OnSent(progress.next_index + index % 3);
                 break;
             case 1:
-                progress.OnAccepted(std::min(index, progress.next + 2));
+                progress.OnAccepted(std::min(index, progress.next_index + 2));
                 break;
             default:
-                if (progress.next > progress.match + 1) progress.OnRejected(index);
+                if (progress.next_index > progress.match_index + 1) progress.OnRejected(index);
                 break;
         }
-        REQUIRE(progress.match >= before);
-        REQUIRE(progress.match < progress.next);
+        REQUIRE(progress.match_index >= before);
+        REQUIRE(progress.match_index < progress.next_index);
         REQUIRE(progress.inflight.size() <= 4);
         REQUIRE(std::is_sorted(progress.inflight.begin(), progress.inflight.end()));
     }

@@ -93,7 +93,7 @@ TEST_CASE("read index: a later round confirms as well, and a refusal shows as mu
     server.Read(ReadMode::kReadIndex, 7);
     server.Heartbeat();
     AppendEntriesReply refusal;
-    refusal.prev_index = 2;
+    refusal.prev_log_index = 2;
     refusal.round = server.node.leading()->round;
 
     server.Step({S2, S1, 1, refusal});

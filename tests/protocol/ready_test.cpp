@@ -82,12 +82,12 @@ TEST_CASE("durable: a vote and an acknowledgement leave only after their write")
     CHECK(server.out.empty());
     server.SaveAll();
     REQUIRE(server.out.size() == 1);
-    CHECK(BodiesOf<RequestVoteReply>(server.out).at(0).granted);
+    CHECK(BodiesOf<RequestVoteReply>(server.out).at(0).vote_granted);
 
     server.Step(Append({S2, S1, 2}, {.prev = {1, 1}, .entries = {2}}));
     CHECK(server.out.empty());
     server.SaveAll();
-    CHECK(BodiesOf<AppendEntriesReply>(server.out).at(0).match == 2);
+    CHECK(BodiesOf<AppendEntriesReply>(server.out).at(0).match_index == 2);
 }
 
 TEST_CASE("durable: the answer to a repeated request waits for the write of the first") {
@@ -180,7 +180,7 @@ TEST_CASE("durable: entries that a crash lost are not sent for those in their pl
 
     const auto sent = BodiesOf<AppendEntries>(server.out);
     REQUIRE(sent.size() == 2);
-    CHECK(sent[0].prev == EntryId{1, 1});
+    CHECK(sent[0].prev_log == EntryId{1, 1});
     CHECK(sent[0].entries[0].noop());
     CHECK(sent[0].entries[0].term == 2);
     CHECK(server.disk.log.At(2).noop());
@@ -224,7 +224,7 @@ TEST_CASE("configuration: holds from the log on, and gives way with its entry") 
     const auto three = std::make_shared<const Payload>(Configuration{{S1, S2, S3}, {}, {S4}});
     Server server({.servers = 5, .log = {1}, .term = 1});
     AppendEntries append;
-    append.prev = {1, 1};
+    append.prev_log = {1, 1};
     append.entries = Entries({{1, three}});
 
     server.Step({S2, S1, 1, append});

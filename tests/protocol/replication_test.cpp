@@ -55,11 +55,11 @@ TEST_CASE("new leader: its first message to each is anchored before the no-op") 
     REQUIRE(server.out.size() == 4);
     for (const NodeId follower : {S2, S3, S4, S5}) {
         REQUIRE(SentTo(server, follower).size() == 1);
-        CHECK(SentTo(server, follower)[0].prev == EntryId{1, 2});
+        CHECK(SentTo(server, follower)[0].prev_log == EntryId{1, 2});
         CHECK(SentTo(server, follower)[0].entries.size() == 1);
         CHECK(SentTo(server, follower)[0].round == 1);
-        CHECK(server.ProgressOf(follower).next == 3);
-        CHECK(server.ProgressOf(follower).match == 0);
+        CHECK(server.ProgressOf(follower).next_index == 3);
+        CHECK(server.ProgressOf(follower).match_index == 0);
     }
 }
 
@@ -69,7 +69,7 @@ TEST_CASE("new leader: without the no-op it begins with a heartbeat") {
     CHECK(server.node.log().last_index() == 2);
     REQUIRE(server.out.size() == 4);
     CHECK(IsHeartbeat(server.out[0]));
-    CHECK(SentTo(server, S2)[0].prev == EntryId{1, 2});
+    CHECK(SentTo(server, S2)[0].prev_log == EntryId{1, 2});
 }
 
 TEST_CASE("no-op: once it is committed, what came before it is committed too") {
@@ -153,7 +153,7 @@ TEST_CASE("proposal: gets the next index in the leader's term, and goes out at o
     CHECK(result.accepted);
     CHECK(result.entry == EntryId{1, 2});
     REQUIRE(SentTo(server, S2).size() == 1);
-    CHECK(SentTo(server, S2)[0].prev == EntryId{1, 1});
+    CHECK(SentTo(server, S2)[0].prev_log == EntryId{1, 1});
     CHECK(SentTo(server, S2)[0].entries.size() == 1);
     CHECK(SentTo(server, S3).empty());  // Still probing: its first message is unanswered.
     CHECK(server.Events<ProposalJudged>().at(0).accepted);
@@ -169,8 +169,8 @@ TEST_CASE("heartbeat: every interval, to all, empty, and anchored where the next
 
     REQUIRE(server.out.size() == 4);
     for (const Message& message : server.out) CHECK(IsHeartbeat(message));
-    CHECK(SentTo(server, S2).at(0).prev == EntryId{1, 1});
-    CHECK(SentTo(server, S3).at(0).prev == EntryId{0, 0});
+    CHECK(SentTo(server, S2).at(0).prev_log == EntryId{1, 1});
+    CHECK(SentTo(server, S3).at(0).prev_log == EntryId{0, 0});
     CHECK(SentTo(server, S2).at(0).round == 2);
     server.Tick(49);
     CHECK(server.out.empty());
@@ -185,7 +185,7 @@ TEST_CASE("heartbeat: its answer brings a lost entry on its way again") {
     server.Step(Accept({S2, S1, 2}, 1));
 
     REQUIRE(SentTo(server, S2).size() == 1);
-    CHECK(SentTo(server, S2)[0].prev == EntryId{1, 1});
+    CHECK(SentTo(server, S2)[0].prev_log == EntryId{1, 1});
     CHECK(SentTo(server, S2)[0].entries.size() == 1);
 }
 
@@ -210,25 +210,25 @@ TEST_CASE("limits: at most so many entries in a message, and so many messages un
     // The probe was answered: now two messages of two entries each may be out.
     server.Step(Accept({S2, S1, 2}, 1));
     REQUIRE(SentTo(server, S2).size() == 2);
-    CHECK(SentTo(server, S2)[0].prev.index == 1);
-    CHECK(SentTo(server, S2)[1].prev.index == 3);
+    CHECK(SentTo(server, S2)[0].prev_log.index == 1);
+    CHECK(SentTo(server, S2)[1].prev_log.index == 3);
 
     server.Step(Accept({S2, S1, 2}, 3));
     REQUIRE(SentTo(server, S2).size() == 1);
-    CHECK(SentTo(server, S2)[0].prev.index == 5);
+    CHECK(SentTo(server, S2)[0].prev_log.index == 5);
 }
 
 TEST_CASE("refusal: naive back-off goes one index back at a time") {
     Server server = Probing({1, 1, 4, 4}, {.backoff = Backoff::kNaive});
 
     server.Step(Refuse({S2, S1, 9}, {.prev_index = 4, .conflict_index = 1}));
-    CHECK(server.ProgressOf(S2).next == 4);
+    CHECK(server.ProgressOf(S2).next_index == 4);
     CHECK_FALSE(server.Events<ProgressJudged>().at(0).fast);
     REQUIRE(SentTo(server, S2).size() == 1);
-    CHECK(SentTo(server, S2)[0].prev == EntryId{4, 3});
+    CHECK(SentTo(server, S2)[0].prev_log == EntryId{4, 3});
 
     server.Step(Refuse({S2, S1, 9}, {.prev_index = 3, .conflict_index = 1}));
-    CHECK(server.ProgressOf(S2).next == 3);
+    CHECK(server.ProgressOf(S2).next_index == 3);
 }
 
 TEST_CASE("refusal: fast back-off goes to the leader's last entry of the conflicting term") {
@@ -236,9 +236,9 @@ TEST_CASE("refusal: fast back-off goes to the leader's last entry of the conflic
 
     server.Step(Refuse({S2, S1, 9}, {.prev_index = 6, .conflict_term = 2, .conflict_index = 2}));
 
-    CHECK(server.ProgressOf(S2).next == 4);
+    CHECK(server.ProgressOf(S2).next_index == 4);
     CHECK(server.Events<ProgressJudged>().at(0).fast);
-    CHECK(SentTo(server, S2).at(0).prev == EntryId{2, 3});
+    CHECK(SentTo(server, S2).at(0).prev_log == EntryId{2, 3});
 }
 
 TEST_CASE("refusal: fast back-off skips a term that the leader does not have") {
@@ -246,8 +246,8 @@ TEST_CASE("refusal: fast back-off skips a term that the leader does not have") {
 
     server.Step(Refuse({S2, S1, 9}, {.prev_index = 6, .conflict_term = 2, .conflict_index = 3}));
 
-    CHECK(server.ProgressOf(S2).next == 3);
-    CHECK(SentTo(server, S2).at(0).prev == EntryId{1, 2});
+    CHECK(server.ProgressOf(S2).next_index == 3);
+    CHECK(SentTo(server, S2).at(0).prev_log == EntryId{1, 2});
 }
 
 TEST_CASE("refusal: fast back-off goes to the end of a log that is too short") {
@@ -255,7 +255,7 @@ TEST_CASE("refusal: fast back-off goes to the end of a log that is too short") {
 
     server.Step(Refuse({S2, S1, 9}, {.prev_index = 6, .conflict_index = 3}));
 
-    CHECK(server.ProgressOf(S2).next == 3);
+    CHECK(server.ProgressOf(S2).next_index == 3);
     CHECK(SentTo(server, S2).at(0).entries.size() == 4);
 }
 
@@ -265,7 +265,7 @@ TEST_CASE("refusal: counts only when it is about the message before nextIndex") 
     for (const Index prev : {2U, 3U, 5U}) {
         server.Step(Refuse({S2, S1, 9}, {.prev_index = prev, .conflict_index = 1}));
         CHECK(ReasonOf(server) == ProgressReason::kOutdatedRejection);
-        CHECK(server.ProgressOf(S2).next == 5);
+        CHECK(server.ProgressOf(S2).next_index == 5);
         CHECK(server.out.empty());
     }
     server.Step(Refuse({S2, S1, 9}, {.prev_index = 4, .conflict_index = 1}));
@@ -279,17 +279,17 @@ TEST_CASE("refusal: counts only when it is about the message before nextIndex") 
 TEST_CASE("refusal: never takes nextIndex to what the follower has acknowledged") {
     Server server = Probing({1, 1, 4, 4});
     server.Step(Accept({S2, S1, 9}, 4));
-    REQUIRE(server.ProgressOf(S2).next == 5);
+    REQUIRE(server.ProgressOf(S2).next_index == 5);
 
     server.Step(Refuse({S2, S1, 9}, {.prev_index = 4, .conflict_index = 1}));
     CHECK(ReasonOf(server) == ProgressReason::kAcknowledgedSince);
-    CHECK(server.ProgressOf(S2).next == 5);
-    CHECK(server.ProgressOf(S2).match == 4);
+    CHECK(server.ProgressOf(S2).next_index == 5);
+    CHECK(server.ProgressOf(S2).match_index == 4);
 
     server.Propose(Put("x", "1"));
     server.Step(Refuse({S2, S1, 9}, {.prev_index = 5, .conflict_index = 1}));
     CHECK(ReasonOf(server) == ProgressReason::kBackedOff);
-    CHECK(server.ProgressOf(S2).next == 5);
+    CHECK(server.ProgressOf(S2).next_index == 5);
 }
 
 TEST_CASE("refusal: an answer to an earlier leadership of this server moves nothing") {
@@ -300,12 +300,12 @@ TEST_CASE("refusal: an answer to an earlier leadership of this server moves noth
     REQUIRE(follower.out.size() == 1);
     for (const Terms& log : {Terms{}, Terms{1}, Terms{1, 1, 1, 1}}) {
         Server leader({.log = log, .term = 3, .role = Role::kLeader});
-        const Index next = leader.ProgressOf(S2).next;
+        const Index next = leader.ProgressOf(S2).next_index;
 
         leader.Step(follower.out[0]);
 
         CHECK(ReasonOf(leader) == ProgressReason::kOldTermRejection);
-        CHECK(leader.ProgressOf(S2).next == next);
+        CHECK(leader.ProgressOf(S2).next_index == next);
         CHECK(leader.out.empty());
     }
 }
@@ -314,7 +314,7 @@ TEST_CASE("refusal: while more has been sent since, it is taken up with the next
     Server server = Probing({1, 1, 4, 4});
     server.Step(Accept({S2, S1, 9}, 4));
     for (const char* value : {"1", "2", "3"}) server.Propose(Put("x", value));
-    REQUIRE(server.ProgressOf(S2).next == 8);
+    REQUIRE(server.ProgressOf(S2).next_index == 8);
 
     // The first of the three was lost, the second is refused.
     server.Step(Refuse({S2, S1, 9}, {.prev_index = 5, .conflict_index = 5}));
@@ -326,7 +326,7 @@ TEST_CASE("refusal: while more has been sent since, it is taken up with the next
     const auto sent = SentTo(server, S2);
     REQUIRE(sent.size() == 2);
     CHECK(sent[0].entries.empty());
-    CHECK(sent[1].prev == EntryId{4, 4});
+    CHECK(sent[1].prev_log == EntryId{4, 4});
     CHECK(sent[1].entries.size() == 3);
     CHECK(ReasonOf(server) == ProgressReason::kResent);
 }
@@ -352,23 +352,23 @@ TEST_CASE("lost disk: who refuses what it acknowledged before the message was se
     // Sent in the round in which the acknowledgement came: it can be the older answer.
     server.Step(RefuseRound({S2, S1, 9}, {.prev_index = 4, .conflict_index = 1}, 1));
     CHECK(ReasonOf(server) == ProgressReason::kAcknowledgedSince);
-    REQUIRE(server.ProgressOf(S2).match == 4);
+    REQUIRE(server.ProgressOf(S2).match_index == 4);
 
     server.Heartbeat();
     server.Step(RefuseRound({S2, S1, 9}, {.prev_index = 4, .conflict_index = 1}, 2));
 
     CHECK(ReasonOf(server) == ProgressReason::kLost);
     CHECK(server.Events<ProgressJudged>()[0].rejected_index == 4);
-    CHECK(server.ProgressOf(S2).match == 0);
-    CHECK(server.ProgressOf(S2).next == 1);
+    CHECK(server.ProgressOf(S2).match_index == 0);
+    CHECK(server.ProgressOf(S2).next_index == 1);
     // With the next round it is probed like a new one, and gets all of the log.
     CHECK(server.out.empty());
     server.Heartbeat();
-    CHECK(SentTo(server, S2).at(0).prev == EntryId{0, 0});
+    CHECK(SentTo(server, S2).at(0).prev_log == EntryId{0, 0});
     server.Step(AcceptRound({S2, S1, 9}, {.match = 0, .round = 3}));
     CHECK(SentTo(server, S2).at(0).entries.size() == 4);
     server.Step(AcceptRound({S2, S1, 9}, {.match = 4, .round = 3}));
-    CHECK(server.ProgressOf(S2).match == 4);
+    CHECK(server.ProgressOf(S2).match_index == 4);
 }
 
 TEST_CASE("lost disk: an acknowledgement of before does not count any more") {
@@ -381,7 +381,7 @@ TEST_CASE("lost disk: an acknowledgement of before does not count any more") {
     for (const std::uint64_t round : {1U, 2U}) {
         server.Step(AcceptRound({S2, S1, 9}, {.match = 4, .round = round}));
         CHECK(ReasonOf(server) == ProgressReason::kBeforeLoss);
-        CHECK(server.ProgressOf(S2).match == 0);
+        CHECK(server.ProgressOf(S2).match_index == 0);
     }
 }
 
@@ -407,9 +407,9 @@ TEST_CASE("lost disk: that it had installed the snapshot before does not count")
     REQUIRE(server.ProgressOf(S2).state == ProgressState::kSnapshot);
 
     server.Step({S2, S1, 9, InstallSnapshotReply{true, 2, 0, true, 2}});
-    CHECK(server.ProgressOf(S2).match == 0);
+    CHECK(server.ProgressOf(S2).match_index == 0);
     server.Step({S2, S1, 9, InstallSnapshotReply{true, 2, 0, true, 3}});
-    CHECK(server.ProgressOf(S2).match == 2);
+    CHECK(server.ProgressOf(S2).match_index == 2);
 }
 
 TEST_CASE("lost disk: a refusal of a round that never was proves nothing") {
@@ -419,7 +419,7 @@ TEST_CASE("lost disk: a refusal of a round that never was proves nothing") {
     server.Step(RefuseRound({S2, S1, 9}, {.prev_index = 4, .conflict_index = 1}, 99));
 
     CHECK(ReasonOf(server) == ProgressReason::kAcknowledgedSince);
-    CHECK(server.ProgressOf(S2).match == 4);
+    CHECK(server.ProgressOf(S2).match_index == 4);
 }
 
 TEST_CASE("lost disk: a copy of an entry that is gone is none of a majority's") {
@@ -459,8 +459,8 @@ TEST_CASE("acknowledgement: matchIndex never falls, and an old one says nothing 
     server.Step(Accept({S2, S1, 9}, 2));
 
     CHECK(ReasonOf(server) == ProgressReason::kAlreadyKnown);
-    CHECK(server.ProgressOf(S2).match == 4);
-    CHECK(server.ProgressOf(S2).next == 5);
+    CHECK(server.ProgressOf(S2).match_index == 4);
+    CHECK(server.ProgressOf(S2).next_index == 5);
 }
 
 TEST_CASE("acknowledgement: of more than the leader has, it is not believed") {
@@ -469,7 +469,7 @@ TEST_CASE("acknowledgement: of more than the leader has, it is not believed") {
     server.Step(Accept({S2, S1, 9}, 5));
 
     CHECK(ReasonOf(server) == ProgressReason::kImplausible);
-    CHECK(server.ProgressOf(S2).match == 0);
+    CHECK(server.ProgressOf(S2).match_index == 0);
 }
 
 TEST_CASE("acknowledgement: means nothing to one who does not lead") {

@@ -2,12 +2,11 @@
 //
 // Gives the same inputs to two servers that differ in one rule. G14 is omitted because it is a
 // client rule.
-#include "raft/protocol/rules.h"
+#include "raft/protocol/bugs.h"
 
 #include <doctest/doctest.h>
 
 #include <set>
-#include <string>
 
 #include "tests/protocol/helpers.h"
 
@@ -15,12 +14,12 @@ namespace raft::rules_test {
 
 namespace {
 
-NodeOptions With(Rule rule, bool broken) {
+NodeOptions With(Bug bug, bool broken) {
     NodeOptions options;
     options.election_timeout_min = 1000;
     options.election_timeout_max = 2000;
     options.heartbeat = 100'000;
-    options.rules.Set(rule, broken);
+    options.bugs.Set(bug, broken);
     return options;
 }
 
@@ -36,49 +35,21 @@ Server Elected(const NodeOptions& options, const Terms& log = {1, 1}) {
 
 }  // namespace
 
-TEST_CASE("rules: each has a row and a name, by which it is found whatever the letters' case") {
-    std::set<std::string> names;
-    for (std::size_t i = 0; i < kRules; ++i) {
-        const Rule rule = static_cast<Rule>(i);
-        CHECK(std::string(RowOf(rule)) == "G" + std::to_string(i + 1));
-        CHECK(RuleNamed(RowOf(rule)) == rule);
-        CHECK(RuleNamed(NameOf(rule)) == rule);
-        names.insert(NameOf(rule));
-    }
-    CHECK(names.size() == kRules);
-    CHECK(RuleNamed("g10") == Rule::kConfirmLeadership);
-    CHECK(RuleNamed("Count-Old-TERMS") == Rule::kCommitOwnTermOnly);
-    CHECK_FALSE(RuleNamed("G25").has_value());
-    CHECK_FALSE(RuleNamed("G").has_value());
-    CHECK_FALSE(RuleNamed("").has_value());
-    CHECK_FALSE(RuleNamed("count-old").has_value());
-}
-
 TEST_CASE("rules: none is broken to begin with, and each is broken and restored alone") {
-    Rules rules;
-    CHECK_FALSE(rules.AnyBroken());
-    rules.Set(Rule::kVoteOnDisk, true);
-    rules.Set(Rule::kReadAfterOwnCommit, true);
-    rules.Set(Rule::kVoteOnDisk, false);
-    for (std::size_t i = 0; i < kRules; ++i) {
-        CHECK(rules.Broken(static_cast<Rule>(i)) ==
-              (static_cast<Rule>(i) == Rule::kReadAfterOwnCommit));
+    BugSet bugs;
+    CHECK(bugs.empty());
+    bugs.Set(Bug::kForgetVote, true);
+    bugs.Set(Bug::kReadBeforeCommit, true);
+    bugs.Set(Bug::kForgetVote, false);
+    for (std::size_t i = 0; i < kBugCount; ++i) {
+        CHECK(bugs.Has(static_cast<Bug>(i)) == (static_cast<Bug>(i) == Bug::kReadBeforeCommit));
     }
-    CHECK(rules.AnyBroken());
-}
-
-TEST_CASE("rules: five of them guard progress, the others answers") {
-    std::vector<std::string> liveness;
-    for (std::size_t i = 0; i < kRules; ++i) {
-        const Rule rule = static_cast<Rule>(i);
-        if (GuardsLiveness(rule)) liveness.emplace_back(RowOf(rule));
-    }
-    CHECK(liveness == std::vector<std::string>{"G6", "G7", "G8", "G20", "G23"});
+    CHECK(!bugs.empty());
 }
 
 TEST_CASE("G1: broken, entries of earlier terms are committed by counting") {
     for (const bool broken : kBoth) {
-        NodeOptions options = With(Rule::kCommitOwnTermOnly, broken);
+        NodeOptions options = With(Bug::kCountOldTerms, broken);
         options.noop = false;
         Server server = Elected(options);
         server.Step(Accept({S2, S1, 2}, 2));
@@ -92,20 +63,20 @@ TEST_CASE("G1: broken, entries of earlier terms are committed by counting") {
 TEST_CASE("G2: broken, a log that is behind gets a vote, of either kind") {
     for (const bool broken : kBoth) {
         for (const bool pre : kBoth) {
-            Server server({.options = With(Rule::kVoteForUpToDateLog, broken), .log = {1, 1}});
+            Server server({.options = With(Bug::kVoteWithoutLogCheck, broken), .log = {1, 1}});
             server.Step({S2, S1, 2, RequestVote{{}, pre, false}});
-            CHECK(BodiesOf<RequestVoteReply>(server.out).at(0).granted == broken);
+            CHECK(BodiesOf<RequestVoteReply>(server.out).at(0).vote_granted == broken);
         }
         // One vote a term it remains.
-        Server spent({.options = With(Rule::kVoteForUpToDateLog, broken), .term = 2, .vote = S3});
+        Server spent({.options = With(Bug::kVoteWithoutLogCheck, broken), .term = 2, .vote = S3});
         spent.Step(AskVote({S2, S1, 2}, {1, 1}));
-        CHECK_FALSE(BodiesOf<RequestVoteReply>(spent.out).at(0).granted);
+        CHECK_FALSE(BodiesOf<RequestVoteReply>(spent.out).at(0).vote_granted);
     }
 }
 
 TEST_CASE("G3: broken, a restart forgets the vote, and nothing else does") {
     for (const bool broken : kBoth) {
-        Server server({.options = With(Rule::kVoteOnDisk, broken), .log = {1}, .term = 1});
+        Server server({.options = With(Bug::kForgetVote, broken), .log = {1}, .term = 1});
         server.Step(AskVote({S2, S1, 2}, {1, 1}));
         CHECK(server.node.voted_for() == S2);
         server.Restart();
@@ -116,7 +87,7 @@ TEST_CASE("G3: broken, a restart forgets the vote, and nothing else does") {
 
 TEST_CASE("G4: broken, an acknowledgement leaves before its write, a vote does not") {
     for (const bool broken : kBoth) {
-        Server server({.options = With(Rule::kReplyAfterPersist, broken), .log = {1}, .term = 1});
+        Server server({.options = With(Bug::kAnswerBeforeDisk, broken), .log = {1}, .term = 1});
         server.saves_at_once = false;
         server.Step(Append({S2, S1, 1}, {.prev = {1, 1}, .entries = {1}}));
         CHECK(BodiesOf<AppendEntriesReply>(server.out).size() == (broken ? 1 : 0));
@@ -129,20 +100,18 @@ TEST_CASE("G4: broken, an acknowledgement leaves before its write, a vote does n
 
 TEST_CASE("G5: broken, a late and shorter message removes what came after it") {
     for (const bool broken : kBoth) {
-        Server server(
-            {.options = With(Rule::kTruncateOnConflict, broken), .log = {1, 1, 1}, .term = 1});
+        Server server({.options = With(Bug::kAlwaysTruncate, broken), .log = {1, 1, 1}, .term = 1});
         server.Step(Append({S2, S1, 1}, {.prev = {1, 1}, .entries = {1}}));
         CHECK(server.node.log().last_index() == (broken ? 2 : 3));
         if (broken) CHECK(server.Events<LogChanged>().at(0).reason == LogReason::kDropped);
-        CHECK(BodiesOf<AppendEntriesReply>(server.out).at(0).match == 2);
+        CHECK(BodiesOf<AppendEntriesReply>(server.out).at(0).match_index == 2);
         CHECK(server.disk.log.SameAs(server.node.log()));
     }
 }
 
 TEST_CASE("G6: broken, the leader's word does not restart the timer, a granted vote does") {
     for (const bool broken : kBoth) {
-        Server server(
-            {.options = With(Rule::kHeartbeatResetsTimer, broken), .log = {1}, .term = 1});
+        Server server({.options = With(Bug::kIgnoreHeartbeats, broken), .log = {1}, .term = 1});
         server.Tick(10);
         server.Step(Append({S2, S1, 1}, {.prev = {1, 1}}));
         CHECK(server.node.election_elapsed() == (broken ? 10 : 0));
@@ -154,7 +123,7 @@ TEST_CASE("G6: broken, the leader's word does not restart the timer, a granted v
 
 TEST_CASE("G7: broken, every election timeout is the same") {
     for (const bool broken : kBoth) {
-        Server server({.options = With(Rule::kRandomTimeouts, broken), .log = {1}, .term = 1});
+        Server server({.options = With(Bug::kEqualTimeouts, broken), .log = {1}, .term = 1});
         std::set<Micros> lengths;
         for (int i = 0; i < 20; ++i) {
             server.Campaign();
@@ -167,7 +136,7 @@ TEST_CASE("G7: broken, every election timeout is the same") {
 
 TEST_CASE("G8: broken, a new leader's no-op is a heartbeat, not an entry") {
     for (const bool broken : kBoth) {
-        const Server server = Elected(With(Rule::kNoopIsAnEntry, broken));
+        const Server server = Elected(With(Bug::kNoopAsHeartbeat, broken));
         CHECK(server.node.log().last_index() == (broken ? 2 : 3));
         CHECK(IsHeartbeat(server.out.at(0)) == broken);
     }
@@ -176,7 +145,7 @@ TEST_CASE("G8: broken, a new leader's no-op is a heartbeat, not an entry") {
 TEST_CASE("G9: broken, the configuration is switched in one step") {
     for (const bool broken : kBoth) {
         Server server({.servers = 3,
-                       .options = With(Rule::kJointConsensus, broken),
+                       .options = With(Bug::kSwitchAtOnce, broken),
                        .log = {1},
                        .term = 1,
                        .commit = 1,
@@ -189,7 +158,7 @@ TEST_CASE("G9: broken, the configuration is switched in one step") {
 
 TEST_CASE("G10: broken, a leader answers reads from its own state at once") {
     for (const bool broken : kBoth) {
-        Server server = Elected(With(Rule::kConfirmLeadership, broken));
+        Server server = Elected(With(Bug::kReadOwnState, broken));
         server.Read(ReadMode::kReadIndex, 7);
         CHECK(server.reads.size() == (broken ? 1 : 0));
         if (broken) {
@@ -204,7 +173,7 @@ TEST_CASE("G10: broken, a leader answers reads from its own state at once") {
 
 TEST_CASE("G11: broken, a lease lasts a whole election timeout") {
     for (const bool broken : kBoth) {
-        NodeOptions options = With(Rule::kBoundClockDrift, broken);
+        NodeOptions options = With(Bug::kLeaseWithoutDriftBound, broken);
         options.check_quorum = true;
         Server server({.servers = 3,
                        .options = options,
@@ -219,7 +188,7 @@ TEST_CASE("G11: broken, a lease lasts a whole election timeout") {
 
 TEST_CASE("G12: broken, the membership changes before the leader has committed anything") {
     for (const bool broken : kBoth) {
-        Server server = Elected(With(Rule::kChangeAfterOwnCommit, broken));
+        Server server = Elected(With(Bug::kChangeBeforeCommit, broken));
         CHECK(server.Change({ChangeKind::kRemove, S3, {}}) ==
               (broken ? ChangeVerdict::kAccepted : ChangeVerdict::kNoOwnCommit));
         CHECK(server.Events<ChangeJudged>().at(0).early == broken);
@@ -231,7 +200,7 @@ TEST_CASE("G12: broken, the membership changes before the leader has committed a
 
 TEST_CASE("G13: broken, entries are applied as soon as they are in the log") {
     for (const bool broken : kBoth) {
-        Server server({.options = With(Rule::kApplyCommittedOnly, broken), .log = {1}, .term = 1});
+        Server server({.options = With(Bug::kApplyWhenAppended, broken), .log = {1}, .term = 1});
         server.Step(Append({S2, S1, 1}, {.prev = {1, 1}, .entries = {1}}));
         CHECK(server.machine.last_applied() == (broken ? 2 : 0));
         CHECK(server.node.commit_index() == 0);
@@ -244,7 +213,7 @@ TEST_CASE("G13: broken, entries are applied as soon as they are in the log") {
 
 TEST_CASE("G15: broken, a follower commits as far as its own log reaches") {
     for (const bool broken : kBoth) {
-        Server server({.options = With(Rule::kCommitOnlyMatched, broken), .log = {1, 1}});
+        Server server({.options = With(Bug::kCommitOwnLog, broken), .log = {1, 1}});
         server.Step(Append({S2, S1, 2}, {.prev = {1, 1}, .commit = 2}));
         CHECK(server.node.commit_index() == (broken ? 2 : 1));
         CHECK(server.Events<CommitAdvanced>().at(0).reason ==
@@ -254,7 +223,7 @@ TEST_CASE("G15: broken, a follower commits as far as its own log reaches") {
 
 TEST_CASE("G16: broken, a new leader answers reads before anything of its term is committed") {
     for (const bool broken : kBoth) {
-        Server server = Elected(With(Rule::kReadAfterOwnCommit, broken));
+        Server server = Elected(With(Bug::kReadBeforeCommit, broken));
         server.Read(ReadMode::kReadIndex, 7);
         CHECK(server.Events<ReadJudged>().at(0).reason ==
               (broken ? ReadReason::kTooEarly : ReadReason::kWaitsForOwnTerm));
@@ -267,11 +236,12 @@ TEST_CASE("G16: broken, a new leader answers reads before anything of its term i
 TEST_CASE("G17: broken, a heartbeat is acknowledged whatever the log holds; entries are not") {
     for (const bool broken : kBoth) {
         for (const Terms& log : {Terms{1}, Terms{1, 1, 1}}) {  // Too short, and another entry.
-            Server server({.options = With(Rule::kCheckHeartbeats, broken), .log = log, .term = 2});
+            Server server(
+                {.options = With(Bug::kHeartbeatWithoutCheck, broken), .log = log, .term = 2});
             server.Step(Append({S2, S1, 2}, {.prev = {2, 3}, .commit = 3}));
             const auto reply = BodiesOf<AppendEntriesReply>(server.out).at(0);
             CHECK(reply.success == broken);
-            CHECK(reply.match == (broken ? 3 : 0));
+            CHECK(reply.match_index == (broken ? 3 : 0));
             CHECK(server.node.commit_index() == 0);
             server.Step(Append({S2, S1, 2}, {.prev = {2, 3}, .entries = {2}}));
             CHECK_FALSE(BodiesOf<AppendEntriesReply>(server.out).at(0).success);
@@ -281,20 +251,20 @@ TEST_CASE("G17: broken, a heartbeat is acknowledged whatever the log holds; entr
 
 TEST_CASE("G18: broken, what follows a conflicting entry stays") {
     for (const bool broken : kBoth) {
-        Server server({.options = With(Rule::kDropAfterConflict, broken), .log = {1, 1, 1, 1}});
+        Server server({.options = With(Bug::kKeepAfterConflict, broken), .log = {1, 1, 1, 1}});
         server.Step(Append({S2, S1, 2}, {.prev = {1, 1}, .entries = {2}}));
         CHECK(TermsOf(server.node.log()) == (broken ? Terms{1, 2, 1, 1} : Terms{1, 2}));
         CHECK(server.disk.log.SameAs(server.node.log()));
         CHECK(server.Events<LogChanged>().at(0).last_changed == (broken ? 2 : 4));
         CHECK(server.Events<LogChanged>().back().reason ==
               (broken ? LogReason::kKept : LogReason::kReplicated));
-        CHECK(BodiesOf<AppendEntriesReply>(server.out).at(0).match == 2);
+        CHECK(BodiesOf<AppendEntriesReply>(server.out).at(0).match_index == 2);
     }
 }
 
 TEST_CASE("G19: broken, answers of an earlier term count: votes and acknowledgements") {
     for (const bool broken : kBoth) {
-        const NodeOptions options = With(Rule::kIgnoreStaleReplies, broken);
+        const NodeOptions options = With(Bug::kCountOldAnswers, broken);
         Server server({.servers = 3, .options = options, .log = {1}, .term = 1});
         server.Campaign();
         server.Campaign();
@@ -316,7 +286,7 @@ TEST_CASE("G19: broken, answers of an earlier term count: votes and acknowledgem
 TEST_CASE("G20: broken, a leader that is removed goes before that is committed") {
     for (const bool broken : kBoth) {
         Server server({.servers = 2,
-                       .options = With(Rule::kLeaveWhenCommitted, broken),
+                       .options = With(Bug::kLeaveAtOnce, broken),
                        .log = {1},
                        .term = 1,
                        .commit = 1,
@@ -334,9 +304,9 @@ TEST_CASE("G20: broken, a leader that is removed goes before that is committed")
 
 TEST_CASE("G21: broken, a second candidate of the same term gets a vote, too") {
     for (const bool broken : kBoth) {
-        Server server({.options = With(Rule::kOneVotePerTerm, broken), .term = 2, .vote = S3});
+        Server server({.options = With(Bug::kVoteForAll, broken), .term = 2, .vote = S3});
         server.Step(AskVote({S2, S1, 2}, {}));
-        CHECK(BodiesOf<RequestVoteReply>(server.out).at(0).granted == broken);
+        CHECK(BodiesOf<RequestVoteReply>(server.out).at(0).vote_granted == broken);
         CHECK(server.node.voted_for() == (broken ? S2 : S3));
     }
 }
@@ -344,29 +314,28 @@ TEST_CASE("G21: broken, a second candidate of the same term gets a vote, too") {
 TEST_CASE("G22: broken, the longer log wins, whatever the last terms") {
     for (const bool broken : kBoth) {
         for (const bool pre : kBoth) {
-            Server server({.options = With(Rule::kLastTermFirst, broken), .log = {1, 2}});
+            Server server({.options = With(Bug::kLongerLogWins, broken), .log = {1, 2}});
             server.Step({S2, S1, 3, RequestVote{{1, 3}, pre, false}});
-            CHECK(BodiesOf<RequestVoteReply>(server.out).at(0).granted == broken);
+            CHECK(BodiesOf<RequestVoteReply>(server.out).at(0).vote_granted == broken);
             server.Step({S3, S1, 4, RequestVote{{3, 1}, pre, false}});
-            CHECK(BodiesOf<RequestVoteReply>(server.out).at(0).granted == !broken);
+            CHECK(BodiesOf<RequestVoteReply>(server.out).at(0).vote_granted == !broken);
         }
     }
 }
 
 TEST_CASE("G23: broken, a refused vote restarts the timer") {
     for (const bool broken : kBoth) {
-        Server server({.options = With(Rule::kRejectionKeepsTimer, broken), .log = {1}, .term = 1});
+        Server server({.options = With(Bug::kRefusalRestartsTimer, broken), .log = {1}, .term = 1});
         server.Tick(10);
         server.Step(AskVote({S2, S1, 2}, {}));
-        CHECK_FALSE(BodiesOf<RequestVoteReply>(server.out).at(0).granted);
+        CHECK_FALSE(BodiesOf<RequestVoteReply>(server.out).at(0).vote_granted);
         CHECK(server.node.election_elapsed() == (broken ? 0 : 10));
     }
 }
 
 TEST_CASE("G24: broken, entries of an earlier term's leader are taken") {
     for (const bool broken : kBoth) {
-        Server server(
-            {.options = With(Rule::kRejectStaleLeader, broken), .log = {1, 2}, .term = 2});
+        Server server({.options = With(Bug::kObeyOldLeader, broken), .log = {1, 2}, .term = 2});
         server.Step(Append({S2, S1, 1}, {.prev = {1, 1}, .entries = {1, 1}}));
         CHECK(TermsOf(server.node.log()) == (broken ? Terms{1, 1, 1} : Terms{1, 2}));
         CHECK(BodiesOf<AppendEntriesReply>(server.out).at(0).success == broken);

@@ -21,7 +21,7 @@ class Shown {
         }
     }
 
-    void Show(NodeId id, const Event& event, std::uint64_t number) {
+    void Show(NodeId id, const NodeEvent& event, std::uint64_t number) {
         std::vector<const Node*> nodes;
         for (const Server& server : servers_) nodes.push_back(&server.node);
         monitor.Check(id, event, number, nodes);

@@ -22,7 +22,7 @@ class Watched {
         }
     }
 
-    void Show(NodeId id, const Event& event) {
+    void Show(NodeId id, const NodeEvent& event) {
         std::vector<const Node*> nodes;
         for (const Server& server : servers_) nodes.push_back(&server.node);
         monitor.Check(id, event, 1, nodes);
@@ -206,9 +206,9 @@ TEST_CASE("violation: shows how two entries with the same index and term differ"
         Entry first, second;
         std::string first_text, second_text;
     } cases[] = {
-        {entry(Command{put}), entry(Command{{.key = "x", .value = "2"}}), "x=1", "x=2"},
-        {entry(Command{increment}), entry(Noop{}), "x+=1", "noop"},
-        {entry(Command{put, ClientId{1}, 7}), entry(Command{put, ClientId{2}, 7}), "x=1@C1/7",
+        {entry(LogCommand{put}), entry(LogCommand{{.key = "x", .value = "2"}}), "x=1", "x=2"},
+        {entry(LogCommand{increment}), entry(Noop{}), "x+=1", "noop"},
+        {entry(LogCommand{put, ClientId{1}, 7}), entry(LogCommand{put, ClientId{2}, 7}), "x=1@C1/7",
          "x=1@C2/7"},
         {entry(OpenSession{ClientId{1}, 0}), entry(OpenSession{ClientId{1}, 3}), "session@C1/0",
          "session@C1/3"},

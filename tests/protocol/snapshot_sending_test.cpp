@@ -38,7 +38,7 @@ struct ChunkAnswer {
 Message AnswerChunk(const ChunkAnswer& answer) {
     InstallSnapshotReply reply;
     reply.success = answer.success;
-    reply.snapshot_index = answer.snapshot_index;
+    reply.last_included_index = answer.snapshot_index;
     reply.stored = answer.stored;
     reply.done = answer.done;
     reply.round = 1;
@@ -80,10 +80,10 @@ TEST_CASE("snapshot: once installed, what follows it goes out") {
 
     CHECK(LastReason(server) == ProgressReason::kInstalled);
     CHECK(server.ProgressOf(S2).state == ProgressState::kReplicate);
-    CHECK(server.ProgressOf(S2).match == 3);
+    CHECK(server.ProgressOf(S2).match_index == 3);
     const auto sent = BodiesTo<AppendEntries>(S2, server.out);
     REQUIRE(sent.size() == 1);
-    CHECK(sent[0].prev == EntryId{1, 3});
+    CHECK(sent[0].prev_log == EntryId{1, 3});
     CHECK(sent[0].entries.size() == 2);
 }
 
@@ -115,7 +115,7 @@ TEST_CASE("chunks: go out one at a time, each from where the last ended") {
 
     CHECK(received == whole);
     CHECK(received.size() > 10);
-    CHECK(server.ProgressOf(S2).match == 3);
+    CHECK(server.ProgressOf(S2).match_index == 3);
 }
 
 TEST_CASE("chunks: a round without an answer sends the chunk again, one later") {
@@ -129,7 +129,7 @@ TEST_CASE("chunks: a round without an answer sends the chunk again, one later") 
     CHECK(ChunksOf(server).empty());
     const auto heartbeats = BodiesTo<AppendEntries>(S2, server.out);
     REQUIRE(heartbeats.size() == 1);
-    CHECK(heartbeats[0].prev == EntryId{});
+    CHECK(heartbeats[0].prev_log == EntryId{});
     CHECK(heartbeats[0].leader_commit == 0);
     CHECK(heartbeats[0].round == server.node.leading()->round);
 
@@ -175,7 +175,7 @@ TEST_CASE("chunks: an answer about another snapshot, or to an earlier leader, mo
         server.Step(AnswerChunk({.stored = 5, .done = true, .snapshot_index = index}));
         CHECK(LastReason(server) == ProgressReason::kChunkOutOfDate);
         CHECK(server.ProgressOf(S2).stored == 0);
-        CHECK(server.ProgressOf(S2).match == 0);
+        CHECK(server.ProgressOf(S2).match_index == 0);
     }
 }
 
@@ -185,7 +185,7 @@ TEST_CASE("chunks: an answer means nothing where no snapshot is sent, or to no l
 
     server.Step(AnswerChunk({.done = true}));
     CHECK(LastReason(server) == ProgressReason::kChunkOutOfDate);
-    CHECK(server.ProgressOf(S2).match == 5);
+    CHECK(server.ProgressOf(S2).match_index == 5);
 
     Server follower({.log = {1}, .term = 1});
     follower.Step(AnswerChunk({.done = true}));
@@ -222,7 +222,7 @@ TEST_CASE("snapshot: a follower that got what it covers otherwise needs it no mo
     server.Step(Accept({S2, S1, 1}, 3));
 
     CHECK(server.ProgressOf(S2).state == ProgressState::kReplicate);
-    CHECK(server.ProgressOf(S2).next == 6);
+    CHECK(server.ProgressOf(S2).next_index == 6);
     CHECK(BodiesTo<AppendEntries>(S2, server.out).at(0).entries.size() == 2);
 }
 

@@ -126,7 +126,7 @@ TEST_CASE("install: a whole snapshot replaces a log that does not hold its last 
         CHECK(server.node.saved_index() == 4);
         CHECK(AnswerOf(server).done);
         CHECK(AnswerOf(server).success);
-        CHECK(AnswerOf(server).snapshot_index == 4);
+        CHECK(AnswerOf(server).last_included_index == 4);
         CHECK(AnswerOf(server).round == 1);
     }
 }
@@ -332,7 +332,7 @@ TEST_CASE("chunks: one that is out of place is answered with what is stored") {
     CHECK(JudgementOf(server).verdict == SnapshotVerdict::kWrongOffset);
     CHECK_FALSE(AnswerOf(server).success);
     CHECK(AnswerOf(server).stored == 0);
-    CHECK(AnswerOf(server).snapshot_index == 4);
+    CHECK(AnswerOf(server).last_included_index == 4);
 
     server.Step(Chunk(kFromLeader, kFirstChunk));
     server.Step(Chunk(kFromLeader, kFirstChunk));  // Delivered twice.

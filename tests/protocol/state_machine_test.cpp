@@ -24,7 +24,7 @@ Entry Holding(Payload payload) {
 }
 
 Entry Increment(std::int64_t amount, ClientId client = {}, std::uint64_t serial = 0) {
-    return Holding(Command{{Operation::Kind::kIncrement, "x", "", amount}, client, serial});
+    return Holding(LogCommand{{Operation::Kind::kIncrement, "x", "", amount}, client, serial});
 }
 
 Entry Write(std::string value) {
@@ -52,7 +52,7 @@ TEST_CASE("machine: puts, increments and deletes") {
     CHECK(feeder.Apply(Increment(3)).value == "8");
     CHECK(feeder.Apply(Increment(-10)).value == "-2");
     CHECK(feeder.machine.values() == Values{{"x", "-2"}});
-    const ApplyResult deleted = feeder.Apply(Holding(Command{{Operation::Kind::kDelete, "x"}}));
+    const ApplyResult deleted = feeder.Apply(Holding(LogCommand{{Operation::Kind::kDelete, "x"}}));
     CHECK(deleted.verdict == ApplyVerdict::kDone);
     CHECK_FALSE(deleted.value.has_value());
     CHECK(feeder.machine.values().empty());
@@ -219,7 +219,7 @@ TEST_CASE("machine: its text has a line for every value and every session") {
     feeder.Apply(Open(C1));
     feeder.Apply(Increment(5, C1, 3));
     feeder.Apply(Open(C2));
-    feeder.Apply(Holding(Command{{Operation::Kind::kPut, "a b", "c=d\n"}}));
+    feeder.Apply(Holding(LogCommand{{Operation::Kind::kPut, "a b", "c=d\n"}}));
 
     CHECK(feeder.machine.Save() ==
           "a\\sb=c\\ed\\n\nx=5\nC1 serial=3 used=2 value=5\nC2 serial=0 used=3\n");
@@ -241,7 +241,7 @@ TEST_CASE("machine: what its text restores is the same machine, whatever names a
         for (int step = 0; step < 12; ++step) {
             const ClientId client{static_cast<std::uint32_t>(NextRandom(random) % 4)};
             const auto kind = static_cast<Operation::Kind>(NextRandom(random) % 3);
-            const Command command{{kind, word(), word(), 7}, client, NextRandom(random) % 5};
+            const LogCommand command{{kind, word(), word(), 7}, client, NextRandom(random) % 5};
             feeder.Apply(step % 4 == 0 ? Open(client) : Holding(command));
         }
         const auto restored =

@@ -26,7 +26,7 @@ constexpr NodeId S6{6};
 using Terms = std::vector<Term>;
 
 inline std::shared_ptr<const Payload> Put(std::string key, std::string value) {
-    Command command;
+    LogCommand command;
     command.operation.key = std::move(key);
     command.operation.value = std::move(value);
     return std::make_shared<const Payload>(std::move(command));
@@ -95,7 +95,7 @@ inline Message Append(Route route, const AppendParts& parts) {
         entries.push_back(EntryAt({term, parts.prev.index + entries.size() + 1}));
     }
     AppendEntries append;
-    append.prev = parts.prev;
+    append.prev_log = parts.prev;
     append.entries = Entries(entries);
     append.leader_commit = parts.commit;
     append.round = parts.round;
@@ -105,8 +105,8 @@ inline Message Append(Route route, const AppendParts& parts) {
 inline Message Accept(Route route, Index match) {
     AppendEntriesReply reply;
     reply.success = true;
-    reply.match = match;
-    reply.last_index = match;
+    reply.match_index = match;
+    reply.last_log_index = match;
     reply.round = 1;
     return {route.from, route.to, route.term, reply};
 }
@@ -121,8 +121,8 @@ struct AcceptParts {
 inline Message AcceptRound(Route route, AcceptParts parts) {
     AppendEntriesReply reply;
     reply.success = true;
-    reply.match = parts.match;
-    reply.last_index = parts.match;
+    reply.match_index = parts.match;
+    reply.last_log_index = parts.match;
     reply.round = parts.round;
     reply.clock = parts.clock;
     return {route.from, route.to, route.term, reply};
@@ -136,7 +136,7 @@ struct RejectionParts {
 
 inline Message Refuse(Route route, RejectionParts parts) {
     AppendEntriesReply reply;
-    reply.prev_index = parts.prev_index;
+    reply.prev_log_index = parts.prev_index;
     reply.conflict_term = parts.conflict_term;
     reply.conflict_index = parts.conflict_index;
     reply.round = 1;
@@ -153,7 +153,7 @@ inline Message RefuseRound(Route route, RejectionParts parts, std::uint64_t roun
 // Returns an AppendEntries request with one entry after `prev`.
 inline Message AppendOne(Route route, EntryId prev, Entry entry) {
     AppendEntries append;
-    append.prev = prev;
+    append.prev_log = prev;
     append.entries = Entries({std::move(entry)});
     append.round = 1;
     return {route.from, route.to, route.term, std::move(append)};

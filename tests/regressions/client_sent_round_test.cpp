@@ -20,8 +20,8 @@ TEST_CASE("clients: the leader is found in the end, whomever other servers name"
         CAPTURE(line);
         const auto parsed = ParseLine(line, {4});
         REQUIRE(parsed.has_value());
-        const Outcome outcome = cluster.Do(std::get<Command>(*parsed));
-        CHECK(!outcome.has_value());
+        const Status status = cluster.Do(std::get<Command>(*parsed));
+        CHECK(status.ok());
     }
 }
 

@@ -37,8 +37,8 @@ TEST_CASE("snapshots: one from before the first configuration in a log is taken"
         CAPTURE(line);
         const auto parsed = ParseLine(line, {3});
         REQUIRE(parsed.has_value());
-        const Outcome outcome = cluster.Do(std::get<Command>(*parsed));
-        CHECK(!outcome.has_value());
+        const Status status = cluster.Do(std::get<Command>(*parsed));
+        CHECK(status.ok());
     }
     CHECK(cluster.server(NodeId{2}).node().snapshot() != nullptr);
 }

@@ -21,7 +21,7 @@ TEST_CASE("by hand: a crash or a pause in mid-input leaves nothing unfinished") 
                                         std::string("step stage 3"), act}) {
             const auto parsed = ParseLine(line, {3});
             REQUIRE(parsed.has_value());
-            REQUIRE(!cluster.Do(std::get<Command>(*parsed)).has_value());
+            REQUIRE(cluster.Do(std::get<Command>(*parsed)).ok());
         }
         CHECK(cluster.now() == 9 * kMillisecond);
         CHECK(cluster.position().quiescent);

@@ -21,7 +21,7 @@ Cluster After(const std::string& text) {
         const ParseContext names{static_cast<std::uint32_t>(cluster.servers().size())};
         const auto parsed = ParseLine(text.substr(begin, end - begin), names);
         REQUIRE(parsed.has_value());
-        REQUIRE(!cluster.Do(std::get<Command>(*parsed)).has_value());
+        REQUIRE(cluster.Do(std::get<Command>(*parsed)).ok());
         begin = end + 1;
     }
     return cluster;

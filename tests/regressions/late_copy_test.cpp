@@ -16,7 +16,7 @@ namespace raft::sim::late_copy_test {
 namespace {
 
 Entry Adding(std::int64_t amount, ClientId client, std::uint64_t serial) {
-    raft::Command command;
+    raft::LogCommand command;
     command.operation.kind = Operation::Kind::kIncrement;
     command.operation.key = "n";
     command.operation.amount = amount;
@@ -54,8 +54,8 @@ TEST_CASE("sessions: what a client asks for next waits for the command that it r
         CAPTURE(line);
         const auto parsed = ParseLine(line, {5});
         REQUIRE(parsed.has_value());
-        const Outcome outcome = cluster.Do(std::get<Command>(*parsed));
-        CHECK(!outcome.has_value());
+        const Status status = cluster.Do(std::get<Command>(*parsed));
+        CHECK(status.ok());
     }
 }
 

@@ -14,7 +14,7 @@ namespace raft::sim::many_branches_test {
 namespace {
 
 void Do(History& history, const Command& command) {
-    REQUIRE_FALSE(history.Do(command).has_value());
+    REQUIRE(history.Do(command).ok());
 }
 
 }  // namespace

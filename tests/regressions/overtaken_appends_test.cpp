@@ -16,11 +16,11 @@ TEST_CASE("pipelining: commands commit although appends overtake each other all 
     SetOption reorder;
     reorder.name = OptionName::kReorder;
     reorder.on = true;
-    REQUIRE_FALSE(cluster.Do(reorder).has_value());
+    REQUIRE(cluster.Do(reorder).ok());
     cluster.RunUntil(2 * kSecond);
     Load load;
     load.per_second = 1000;
-    REQUIRE_FALSE(cluster.Do(load).has_value());
+    REQUIRE(cluster.Do(load).ok());
 
     cluster.RunUntil(4 * kSecond);
 

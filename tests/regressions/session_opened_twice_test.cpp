@@ -21,8 +21,8 @@ TEST_CASE("sessions: a repetition does not open a session that may have expired 
         CAPTURE(line);
         const auto parsed = ParseLine(line, {3});
         REQUIRE(parsed.has_value());
-        const Outcome outcome = cluster.Do(std::get<Command>(*parsed));
-        CHECK(!outcome.has_value());
+        const Status status = cluster.Do(std::get<Command>(*parsed));
+        CHECK(status.ok());
     }
     CHECK(cluster.requests().back().status == RequestStatus::kExpired);
 }

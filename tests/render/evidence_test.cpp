@@ -47,7 +47,7 @@ TEST_CASE("evidence: a violation shows its events, the logs that clash and the b
     CHECK(screen.Says("G2 is broken on purpose"));
     CHECK(ClickItem(screen, kScreen, {"###mend"}) ==
           std::vector<Intent>{
-              raft::sim::Command(raft::sim::BreakRule{raft::Rule::kVoteForUpToDateLog, false})});
+              raft::sim::Command(raft::sim::SetBug{raft::Bug::kVoteWithoutLogCheck, false})});
     const auto intents = ClickItem(screen, kScreen, {"case0", "###why"});
     REQUIRE(intents.size() == 1);
     CHECK(std::holds_alternative<AskWhy>(intents[0]));

@@ -10,7 +10,7 @@ namespace render::game_test {
 namespace {
 
 using Intents = std::vector<Intent>;
-using raft::Rule;
+using raft::Bug;
 
 constexpr Rect kScreen{{0, 0}, {1280, 720}};
 
@@ -32,7 +32,7 @@ TEST_CASE("dare: the strip counts what stopped the player, and the sheet leads t
     CHECK(screen.Says("a lie."));  // ImGui's own font has no such quotes.
     CHECK(screen.Says("What stopped you: 0 of 12"));
 
-    screen.app_state.game.stopped = {{Rule::kVoteOnDisk, raft::LocalizedText("S1 and S2 lead")}};
+    screen.app_state.game.stopped = {{Bug::kForgetVote, raft::LocalizedText("S1 and S2 lead")}};
     screen.Frame();
     CHECK(screen.Says("Stopped by a rule: A vote is on disk before it is given."));
     CHECK(screen.Click({"###open-game"}).empty());
@@ -45,14 +45,14 @@ TEST_CASE("missing rule: a click names one, and those that are kept cannot be na
     GameScreen screen(Game::Kind::kMissing);
     CHECK(screen.Says("One rule is missing. Which one?"));
     screen.Click({"###open-game"});
-    CHECK(screen.Click({"###name-forget-vote"}) == Intents{GuessMissingRule{Rule::kVoteOnDisk}});
-    screen.app_state.game.kept = {Rule::kVoteOnDisk};
+    CHECK(screen.Click({"###name-forget-vote"}) == Intents{GuessMissingRule{Bug::kForgetVote}});
+    screen.app_state.game.kept = {Bug::kForgetVote};
     screen.app_state.game.faults = 1;
     screen.Frame();
     CHECK(screen.Says("They keep this one: A vote is on disk before it is given."));
     CHECK(screen.Click({"###name-forget-vote"}).empty());
 
-    screen.app_state.game.found = Rule::kRetryInSession;
+    screen.app_state.game.found = Bug::kRetryWithoutSession;
     screen.Frame();
     screen.Frame();
     CHECK(screen.Says("Raftarium 7: found with 1 fault."));

@@ -53,8 +53,8 @@ void HeadlessScreen::Play(std::string_view script) {
     const auto parsed = raft::sim::ParseScript(script);
     REQUIRE(std::holds_alternative<raft::sim::Script>(parsed));
     for (const auto& line : std::get<raft::sim::Script>(parsed).lines) {
-        const auto refusal = history.Do(line.command);
-        REQUIRE_MESSAGE(!refusal, line.text);
+        const auto status = history.Do(line.command);
+        REQUIRE_MESSAGE(status.ok(), line.text);
         story.Add(history.cluster().events());
         history.ClearEvents();
     }

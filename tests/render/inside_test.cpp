@@ -104,7 +104,7 @@ TEST_CASE("inside: crashed, paused, idle, and a learner") {
         CHECK(screen.ClickButton("###inside-action-1") == Intents{sim::Command{sim::StepOnce{}}});
         CHECK(screen.ClickButton("###inside-action-2") == Intents{row.third_button});
         CHECK(screen.ClickButton("###inside-action-3") ==
-              Intents{sim::Command{sim::BreakRule{raft::Rule::kReplyAfterPersist}}});
+              Intents{sim::Command{sim::SetBug{raft::Bug::kAnswerBeforeDisk}}});
     }
     CHECK(Screen("cluster 2 learners 1\n", 2).SaysOnStage("Learner, knows no leader"));
 }
@@ -118,7 +118,7 @@ TEST_CASE("inside: every button's command is done by the cluster") {
             const Intents wanted = screen.ClickButton(button);
             REQUIRE(wanted.size() == 1);
             sim::Cluster cluster = screen.history.cluster();
-            CHECK_FALSE(cluster.Do(std::get<sim::Command>(wanted[0])).has_value());
+            CHECK(cluster.Do(std::get<sim::Command>(wanted[0])).ok());
         }
     }
 }

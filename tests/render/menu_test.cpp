@@ -71,8 +71,8 @@ TEST_CASE("menu: every row does what the cluster accepts") {
             if (command == nullptr) continue;
             commands += 1;
             raft::sim::Cluster copy = cluster;
-            const auto refusal = copy.Do(*command);
-            CHECK_MESSAGE(!refusal, (refusal ? refusal->error.english() : ""));
+            const auto status = copy.Do(*command);
+            CHECK_MESSAGE(status.ok(), status.error().english());
         }
     }
     CHECK(commands > 25);
@@ -95,8 +95,8 @@ TEST_CASE("menu: in every state it offers only what can be done") {
                 const auto* command = std::get_if<raft::sim::Command>(&intent);
                 if (command == nullptr) continue;
                 raft::sim::Cluster copy = cluster;
-                const auto refusal = copy.Do(*command);
-                CHECK_MESSAGE(!refusal, (refusal ? refusal->error.english() : ""));
+                const auto status = copy.Do(*command);
+                CHECK_MESSAGE(status.ok(), status.error().english());
             }
         }
     }

@@ -46,7 +46,7 @@ void CheckTimes(HeadlessScreen& screen, const char* way, std::size_t times) {
 std::vector<const raft::RoleChanged*> ChangesIn(const std::vector<raft::sim::Event>& events) {
     std::vector<const raft::RoleChanged*> changes;
     for (const raft::sim::Event& event : events) {
-        const auto* inner = std::get_if<raft::Event>(&event.body);
+        const auto* inner = std::get_if<raft::NodeEvent>(&event.body);
         const auto* change = inner == nullptr ? nullptr : std::get_if<raft::RoleChanged>(inner);
         if (change != nullptr) changes.push_back(change);
     }

@@ -169,7 +169,7 @@ TEST_CASE("message: a request is filled, a reply hollow with a check or a cross"
     CHECK(DrawnMessage(raft::RequestVote{.pre = true})
               .canvas.CountDashed(ShapeKind::kArc, kHue.rim) == 1);
 
-    const DrawnMessage granted(raft::RequestVoteReply{.granted = true});
+    const DrawnMessage granted(raft::RequestVoteReply{.vote_granted = true});
     CHECK(granted.canvas.Count(ShapeKind::kDisc, kTheme.raised) == 1);
     CHECK(granted.canvas.Count(ShapeKind::kPolyline, kHue.rim) == 1);
     CHECK(DrawnMessage(raft::RequestVoteReply{}).canvas.Count(ShapeKind::kLine, kHue.rim) == 2);
@@ -191,7 +191,7 @@ TEST_CASE("message: an append shows its entries, a heartbeat is a diamond") {
     CHECK(DrawnMessage(Append(9)).canvas.Count(ShapeKind::kDisc, kHue.rim) == 3);
     CHECK(DrawnMessage(Append(0)).canvas.Count(ShapeKind::kPolygon, kHue.fill) == 1);
     const DrawnMessage reply(
-        raft::AppendEntriesReply{.success = true, .match = 3, .prev_index = 3});
+        raft::AppendEntriesReply{.success = true, .match_index = 3, .prev_log_index = 3});
     CHECK(reply.canvas.Count(ShapeKind::kPolygon, kTheme.raised) == 1);
 }
 
@@ -281,13 +281,13 @@ TEST_CASE("motion: a new leader is felt for 0.8 s of the user's time, at any spe
         const auto share = [&] {
             std::optional<float> found;
             screen.Draw([&](const View& view) {
-                found =
-                    AnimationProgress(view, view.cluster.server(*view.cluster.leader()),
-                                      {800, 0.35F}, [](const raft::sim::Event& event) {
-                                          const auto* inner = std::get_if<raft::Event>(&event.body);
-                                          return inner != nullptr &&
-                                                 std::holds_alternative<raft::RoleChanged>(*inner);
-                                      });
+                found = AnimationProgress(
+                    view, view.cluster.server(*view.cluster.leader()), {800, 0.35F},
+                    [](const raft::sim::Event& event) {
+                        const auto* inner = std::get_if<raft::NodeEvent>(&event.body);
+                        return inner != nullptr &&
+                               std::holds_alternative<raft::RoleChanged>(*inner);
+                    });
             });
             return found;
         };

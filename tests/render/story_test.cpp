@@ -25,7 +25,7 @@ void Show(HeadlessScreen& screen, const char* script) {
 raft::sim::EventId LastElection(const HeadlessScreen& screen) {
     const auto& told = screen.story.told();
     const auto last = std::find_if(told.rbegin(), told.rend(), [](const auto& event) {
-        const auto* inner = std::get_if<raft::Event>(&event.body);
+        const auto* inner = std::get_if<raft::NodeEvent>(&event.body);
         const auto* role = inner == nullptr ? nullptr : std::get_if<raft::RoleChanged>(inner);
         return role != nullptr && role->to == raft::Role::kLeader;
     });

@@ -44,7 +44,7 @@ struct Onlooker {
         const auto parsed = raft::sim::ParseScript(script);
         REQUIRE(std::holds_alternative<raft::sim::Script>(parsed));
         for (const auto& line : std::get<raft::sim::Script>(parsed).lines) {
-            REQUIRE_MESSAGE(!history.Do(line.command), line.text);
+            REQUIRE_MESSAGE(history.Do(line.command).ok(), line.text);
             history.ClearEvents();
         }
     }

@@ -30,7 +30,7 @@ TEST_CASE("why not: the badge of a stall says why, and a suggested fix runs in a
     Settle(screen);
     CHECK(screen.Says("The link S1"));
     for (const Intent& intent : ClickItem(screen, screen.Layout().story, {"###restart S2"})) {
-        CHECK_FALSE(screen.history.Do(std::get<raft::sim::Command>(intent)));
+        CHECK(screen.history.Do(std::get<raft::sim::Command>(intent)).ok());
     }
     Settle(screen);
     CHECK(screen.history.Find("helped") == screen.history.branch());

@@ -131,7 +131,7 @@ TEST_CASE("classroom: after an act without effect, both futures of every scenari
         session.FinishScript();
         raft::sim::WhatIfRun two(session.history());
         two.first().GoUntil(0);
-        REQUIRE_FALSE(two.Do(raft::sim::Say{raft::LocalizedText("Nothing.")}).has_value());
+        REQUIRE(two.Do(raft::sim::Say{raft::LocalizedText("Nothing.")}).ok());
         two.RunUntil(session.history().now());
         CHECK(two.second().delivered() == two.first().cluster().delivered());
         for (const auto& server : Differences(two.first().cluster(), two.second()))

@@ -12,7 +12,7 @@
 
 #include "app/export/offscreen.h"
 #include "app/session/scenarios.h"
-#include "raft/protocol/rules.h"
+#include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/command_table.h"
 #include "raft/sim/script/profiles.h"
 #include "render/views/views.h"
@@ -84,8 +84,8 @@ bool IsName(const std::string& word) {
         return names;
     }();
     if (kNames.contains(word)) return true;
-    for (std::size_t i = 0; i < raft::kRules; ++i) {
-        if (word == raft::NameOf(static_cast<raft::Rule>(i))) return true;
+    for (std::size_t i = 0; i < raft::kBugCount; ++i) {
+        if (word == raft::sim::BugName(static_cast<raft::Bug>(i))) return true;
     }
     // S3, x, 40ms, G8, -y, and long values of one letter.
     const bool digit = word.find_first_of("0123456789") != std::string::npos;

@@ -15,8 +15,8 @@ void Do(History& history, const std::string& line) {
     const auto parsed = ParseLine(line);
     REQUIRE(parsed.has_value());
     REQUIRE_MESSAGE(std::holds_alternative<Command>(*parsed), line);
-    const Outcome outcome = history.Do(std::get<Command>(*parsed));
-    const std::string error = outcome.has_value() ? outcome->error.english() : "";
+    const Status status = history.Do(std::get<Command>(*parsed));
+    const std::string error = status.error().english();
     REQUIRE_MESSAGE(error.empty(), line << ": " << error);
 }
 
@@ -33,7 +33,7 @@ BranchId Named(const History& history, const std::string& name) {
 Log LogOf(std::initializer_list<std::pair<Term, std::string>> entries) {
     Log log;
     for (const auto& [term, value] : entries) {
-        raft::Command command{.operation = {.key = "x", .value = value}};
+        raft::LogCommand command{.operation = {.key = "x", .value = value}};
         log.Append({term, std::make_shared<const Payload>(std::move(command))});
     }
     return log;

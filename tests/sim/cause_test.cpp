@@ -29,9 +29,9 @@ std::string Word(const Event& event) {
     if (const auto* message = std::get_if<MessageEvent>(&event.body)) {
         return std::string(KindName(event)) + " " + NameOf(TypeOf(message->message));
     }
-    const bool noted = std::holds_alternative<raft::Event>(event.body);
+    const bool noted = std::holds_alternative<raft::NodeEvent>(event.body);
     const bool restarted =
-        noted && std::holds_alternative<TimerRestarted>(std::get<raft::Event>(event.body));
+        noted && std::holds_alternative<TimerRestarted>(std::get<raft::NodeEvent>(event.body));
     return restarted ? "heard" : KindName(event);
 }
 

@@ -129,9 +129,9 @@ std::vector<std::string> ParaphraseMessage(std::string_view text) {
 // What no line can ask for, but a program can.
 void CheckOutOfRange(const Command& command) {
     Cluster cluster = ByHand(3);
-    const Outcome outcome = cluster.Do(command);
-    REQUIRE(outcome.has_value());
-    CheckChinese(outcome->error);
+    const Status status = cluster.Do(command);
+    REQUIRE(!status.ok());
+    CheckChinese(status.error());
 }
 
 constexpr const char* kEveryCommand =
@@ -162,9 +162,9 @@ TEST_CASE("chinese: every refusal of a cluster") {
         CAPTURE(row.line);
         Cluster cluster = ByHand(5);
         for (const std::string& line : ParaphraseMessage(row.before)) Do(cluster, {line});
-        const Outcome outcome = Try(cluster, row.line);
-        REQUIRE(outcome.has_value());
-        CHECK(outcome->error.In(kChinese) == row.chinese);
+        const Status status = Try(cluster, row.line);
+        REQUIRE(!status.ok());
+        CHECK(status.error().In(kChinese) == row.chinese);
     }
 }
 
@@ -194,9 +194,9 @@ TEST_CASE("chinese: every refusal of a history") {
         CAPTURE(std::string(row.line));
         History history;
         Do(history, ParaphraseMessage(row.before));
-        const Outcome outcome = Try(history, row.line);
-        REQUIRE(outcome.has_value());
-        CHECK(outcome->error.In(kChinese).substr(0, std::string_view(row.chinese).size()) ==
+        const Status status = Try(history, row.line);
+        REQUIRE(!status.ok());
+        CHECK(status.error().In(kChinese).substr(0, std::string_view(row.chinese).size()) ==
               std::string(row.chinese));
     }
 }
@@ -222,12 +222,12 @@ TEST_CASE("chinese: what a leader refuses, of members, transfers and snapshots")
     };
     for (const auto& row : kRows) {
         CAPTURE(row.first);
-        const Outcome outcome = Try(cluster, row.first);
-        REQUIRE(outcome.has_value());
-        CHECK(outcome->error.In(kChinese) == row.second);
+        const Status status = Try(cluster, row.first);
+        REQUIRE(!status.ok());
+        CHECK(status.error().In(kChinese) == row.second);
     }
     Do(cluster, {"snapshot S1 2"});
-    CHECK(Try(cluster, "snapshot S1 2")->error.In(kChinese) == "S1 的日志已经从索引 2 之后开始");
+    CHECK(Try(cluster, "snapshot S1 2").error().In(kChinese) == "S1 的日志已经从索引 2 之后开始");
 }
 
 TEST_CASE("chinese: every command with a word left out, changed or added") {
@@ -310,7 +310,7 @@ TEST_CASE("chinese: a violation is told by its detail in Chinese, under its Chin
     const auto violations = All<ViolationEvent>(cluster);
     REQUIRE(violations.size() == 1);
     CHECK(violations[0].detail.In(kChinese) == "S4 和 S1 都在任期 1 当选");
-    CHECK(Try(cluster, "expect not violation")->error.In(kChinese) ==
+    CHECK(Try(cluster, "expect not violation").error().In(kChinese) ==
           "应为“not violation”，但是违反了选举安全性：S4 和 S1 都在任期 1 当选");
 }
 

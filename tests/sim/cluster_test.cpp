@@ -112,7 +112,7 @@ TEST_CASE("events: ids rise by one, and every cause is an earlier event") {
         // Only a start or a command has no cause.
         if (event.cause != 0) continue;
         const bool command = std::holds_alternative<CommandEvent>(event.body);
-        const auto* noted = std::get_if<raft::Event>(&event.body);
+        const auto* noted = std::get_if<raft::NodeEvent>(&event.body);
         const bool start =
             noted != nullptr && event.at == 0 && std::holds_alternative<TimerRestarted>(*noted);
         CHECK((command || start));
@@ -127,7 +127,7 @@ TEST_CASE("events: a leader's election leads back to the timer that ran out, ste
     for (const Event& event : cluster.events()) by_id[event.id] = &event;
     const Event* at = nullptr;
     for (const Event& event : cluster.events()) {
-        const auto* noted = std::get_if<raft::Event>(&event.body);
+        const auto* noted = std::get_if<raft::NodeEvent>(&event.body);
         if (noted == nullptr) continue;
         const auto* role = std::get_if<RoleChanged>(noted);
         if (role != nullptr && role->to == Role::kLeader) at = &event;
@@ -144,7 +144,7 @@ TEST_CASE("events: a leader's election leads back to the timer that ran out, ste
             path += persist->durable ? "durable" : "writing";
         }
         if (std::holds_alternative<TimerFired>(body)) path += "timer fired";
-        if (std::holds_alternative<raft::Event>(body)) path += "timer set";
+        if (std::holds_alternative<raft::NodeEvent>(body)) path += "timer set";
         path += "; ";
     }
     CHECK(path ==
@@ -235,7 +235,7 @@ TEST_CASE("time: run, step and at move it exactly, and refuse when nothing is le
     CHECK(RefusalOf(still, "step") == "nothing is due");
     CHECK(RefusalOf(still, "step stage") == "nothing is due");
     const auto run_later = At{kSecond, RunFor{kSecond}};
-    CHECK(still.Do(run_later)->error.english().find("cannot wait") != std::string::npos);
+    CHECK(still.Do(run_later).error().english().find("cannot wait") != std::string::npos);
 }
 
 TEST_CASE("at: a command that cannot be done at its time fails the run, which leaves no trace") {

@@ -19,7 +19,7 @@ constexpr NodeId S1{1};
 constexpr NodeId S2{2};
 
 Entry Put(Term term, const char* value) {
-    const raft::Command command{.operation = {.key = "x", .value = value}};
+    const raft::LogCommand command{.operation = {.key = "x", .value = value}};
     return {term, std::make_shared<const Payload>(command)};
 }
 
@@ -96,7 +96,7 @@ TEST_CASE("commands: injected messages are compared field by field, shared parts
                      [](Message& message) { message.term = 4; },
                      [](Message& message) { message.body = TimeoutNow{}; },
                      [&](Message& message) {
-                         append(message).prev = {1, 2};
+                         append(message).prev_log = {1, 2};
                      },
                      [&](Message& message) { append(message).leader_commit = 2; },
                      [&](Message& message) { append(message).round = 5; },

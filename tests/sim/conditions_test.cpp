@@ -59,8 +59,8 @@ TEST_CASE("expect: a failed one says what is there instead") {
           "the members known to S1 are {S1 S2 S3}");
     CHECK(RefusalOf(cluster, "expect refused S1 S2 because log") ==
           "never has S1 refused S2 a vote");
-    CHECK(cluster.Do(ExpectCondition{{{Fact{}}}}).has_value() == false);
-    CHECK(Try(cluster, "expect term 9")->code == Refusal::Code::kExpect);
+    CHECK(cluster.Do(ExpectCondition{{{Fact{}}}}).ok());
+    CHECK(Try(cluster, "expect term 9").code() == Status::Code::kExpect);
     CHECK(cluster.last_event() == last);
 }
 

@@ -21,7 +21,7 @@ inline bool IsListed(std::string_view kind) {
     return std::find(kinds.begin(), kinds.end(), kind) != kinds.end();
 }
 
-inline Event Inside(NodeId server, const raft::Event& event) {
+inline Event Inside(NodeId server, const raft::NodeEvent& event) {
     return {.id = 7, .cause = 3, .at = 1000, .server = server, .body = event};
 }
 
@@ -30,9 +30,9 @@ inline Event Outside(std::optional<NodeId> server, EventBody body) {
 }
 
 inline VoteJudged Vote(VoteVerdict verdict, EntryId theirs, EntryId own) {
-    return {.candidacy = {.candidate = S5, .term = 3, .last_entry = theirs},
+    return {.candidacy = {.candidate_id = S5, .term = 3, .last_log = theirs},
             .verdict = verdict,
-            .ballot = {.current_term = 3, .voted_for = {}, .last_entry = own}};
+            .ballot = {.current_term = 3, .voted_for = {}, .last_log = own}};
 }
 
 inline MessageEvent FateOf(MessageFate fate, MessageBody body,
@@ -47,7 +47,7 @@ inline MessageEvent FateOf(MessageFate fate, MessageBody body,
 }
 
 inline AppendEntries TwoEntries() {
-    return {.prev = {1, 3}, .entries = Entries({Entry{2, nullptr}, Entry{2, nullptr}})};
+    return {.prev_log = {1, 3}, .entries = Entries({Entry{2, nullptr}, Entry{2, nullptr}})};
 }
 
 inline RequestEvent Asking(RequestStep step, RequestStatus status = RequestStatus::kWaiting) {

@@ -90,7 +90,7 @@ std::vector<Row> SnapshotRows() {
     SnapshotJudged kept{S1, 2, SnapshotVerdict::kInstalled, {1, 5}, 0, 64, 64};
     kept.kept_log = true;
     ProgressJudged needs{S3, ProgressReason::kNeedsSnapshot, ProgressState::kSnapshot, 2, 0};
-    needs.snapshot_index = 5;
+    needs.last_included_index = 5;
     needs.total = 300;
     PersistEvent write{3, true, {2, S1}, 7};
     write.snapshot_index = 5;
@@ -223,13 +223,13 @@ std::vector<Row> MessageRows() {
     whole.offset = 0;
     whole.done = true;
     return {
-        {sent(RequestVote{.last_entry = {1, 4}, .pre = true}), "sent",
+        {sent(RequestVote{.last_log = {1, 4}, .pre = true}), "sent",
          "S1 sent PreVote #17 of term 2 to S3: its log ended at (term 1, index 4).", "", "§9.6"},
-        {sent(RequestVote{.last_entry = {1, 4}, .transfer = true}), "sent",
+        {sent(RequestVote{.last_log = {1, 4}, .transfer = true}), "sent",
          "S1 sent RequestVote #17 of term 2 to S3: its log ended at (term 1, index 4), and its "
          "leader wants it to lead.",
          "§5.2", "§3.4"},
-        {sent(RequestVoteReply{.granted = true, .pre = true}), "sent",
+        {sent(RequestVoteReply{.vote_granted = true, .pre = true}), "sent",
          "S1 sent PreVoteReply #17 of term 2 to S3: it would vote so.", "", "§9.6"},
         {sent(leased), "sent", "S1 sent Heartbeat #17 of term 2 to S3: with a lease of 100ms.",
          "§5.2", "§3.4"},
@@ -241,7 +241,7 @@ std::vector<Row> MessageRows() {
          "S1 sent InstallSnapshot #17 of term 2 to S3: all 32 bytes of the snapshot up to (term 1, "
          "index 5).",
          "§7", "§5.1"},
-        {sent(InstallSnapshotReply{.snapshot_index = 5, .stored = 64}), "sent",
+        {sent(InstallSnapshotReply{.last_included_index = 5, .stored = 64}), "sent",
          "S1 sent InstallSnapshotReply #17 of term 2 to S3: refused, go on from byte 64 of the "
          "snapshot up to index 5.",
          "Fig. 2", "§3.8"},

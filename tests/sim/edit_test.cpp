@@ -132,15 +132,15 @@ TEST_CASE("edit: what no disk can hold is refused, in both languages, and nothin
     const std::string before = Trace(cluster);
     for (const Row& row : rows) {
         CAPTURE(row.line);
-        const Outcome refused = Try(cluster, row.line);
-        REQUIRE(refused.has_value());
-        CHECK(refused->error.english() == row.english);
-        CHECK(refused->error.In(kChinese) == row.chinese);
+        const Status status = Try(cluster, row.line);
+        REQUIRE(!status.ok());
+        CHECK(status.error().english() == row.english);
+        CHECK(status.error().In(kChinese) == row.chinese);
     }
-    CHECK(cluster.Do(Edit{kS3}).has_value());
-    CHECK(cluster.Do(Edit{.server = kS3, .vote = NodeId{9}}).has_value());
-    CHECK(cluster.Do(Edit{.server = NodeId{9}, .term = 3}).has_value());
-    CHECK(cluster.Do(Edit{.server = kS3, .has_log = true, .log = {Entry{}}}).has_value());
+    CHECK(!cluster.Do(Edit{kS3}).ok());
+    CHECK(!cluster.Do(Edit{.server = kS3, .vote = NodeId{9}}).ok());
+    CHECK(!cluster.Do(Edit{.server = NodeId{9}, .term = 3}).ok());
+    CHECK(!cluster.Do(Edit{.server = kS3, .has_log = true, .log = {Entry{}}}).ok());
     CHECK(Trace(cluster) == before);
 }
 
@@ -266,7 +266,7 @@ void SetUpAnyhow(Cluster& cluster, Draw& draw) {
                  draw.Maybe() ? "set checkquorum on" : "set snapshot-every 4",
                  draw.Maybe() ? "set chunk 20" : "set membership joint"});
     if (draw.In(0, 3) > 0) return;
-    static_cast<void>(cluster.Do(BreakRule{draw.OneOf(Rule::kReadAfterOwnCommit), true}));
+    static_cast<void>(cluster.Do(SetBug{draw.OneOf(Bug::kReadBeforeCommit), true}));
 }
 
 }  // namespace
@@ -290,7 +290,7 @@ TEST_CASE("edit: whatever is edited whenever, the program runs on") {
             const NodeId id = any();
             perhaps(Pause{id});
             perhaps(Crash{id});
-            if (!cluster.Do(AnyEdit(draw, cluster.server(id))).has_value()) edits += 1;
+            if (cluster.Do(AnyEdit(draw, cluster.server(id))).ok()) edits += 1;
             perhaps(Restart{any()});
             perhaps(Resume{any()});
             perhaps(Restart{id});

@@ -68,7 +68,7 @@ TEST_CASE("experiment: the script of a run is that very run") {
         for (const Script::Line& one : script.lines) {
             if (one.text.starts_with("cluster")) of_script = cluster.last_event();
             if (one.text.starts_with("say")) said_at.push_back(cluster.now());
-            REQUIRE_FALSE(cluster.Do(one.command));
+            REQUIRE(cluster.Do(one.command).ok());
         }
         CHECK(cluster.last_event() - of_script - said_at.size() == run.events);
         if (run.waited > 0) CHECK(said_at.back() - said_at.at(said_at.size() - 2) == run.waited);

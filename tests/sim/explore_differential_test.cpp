@@ -118,7 +118,7 @@ struct Run {
             lines[at + 1] = static_cast<char>('1' + Below(std::ssize(cluster.servers())));
         for (lines += " / "; !lines.empty(); lines.erase(0, lines.find(" / ") + 3)) {
             const std::string line = lines.substr(0, lines.find(" / "));
-            if (!ExecuteLines(cluster, {line})) script += line + "\n";
+            if (ExecuteLines(cluster, {line}).ok()) script += line + "\n";
         }
     }
     void DoOneOf(const ScriptLines& choices) {
@@ -233,7 +233,7 @@ Bounds BoundsOf(const Cluster& start, const Cluster& later) {
         } else if (const auto* request = std::get_if<RequestEvent>(&event.body)) {
             step = request->step == RequestStep::kAppended;
             used.retries += step && !accepted.insert(request->request).second ? 1 : 0;
-        } else if (const auto* inside = std::get_if<raft::Event>(&event.body)) {
+        } else if (const auto* inside = std::get_if<raft::NodeEvent>(&event.body)) {
             const auto* const read = std::get_if<ReadJudged>(inside);
             step = read != nullptr &&
                    (read->reason == ReadReason::kForwarded || read->other == NodeId{});
@@ -290,11 +290,11 @@ bool Compare(const Cluster& start, const Cluster& later, const std::string& goal
     }
     if (check_job.answer() == Answer::kYes) {
         Cluster replay = start;
-        CHECK_FALSE(ExecuteLines(replay, check_job.found().value().before));
+        CHECK(ExecuteLines(replay, check_job.found().value().before).ok());
         for (const auto& step : check_job.found()->steps)
-            CHECK_FALSE(ExecuteLines(replay, step.lines));
+            CHECK(ExecuteLines(replay, step.lines).ok());
         CHECK(sought.HoldsIn(replay));
-        CHECK_FALSE(ExecuteLines(replay, check_job.found()->after));
+        CHECK(ExecuteLines(replay, check_job.found()->after).ok());
         tally.found += 1;
         for (const std::string& kind : kinds) tally.found_with[kind] += 1;
         return true;

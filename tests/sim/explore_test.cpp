@@ -25,8 +25,8 @@ constexpr Reductions kNoReductions{false, false, false};
 
 Cluster After(const ScriptLines& lines) {
     Cluster cluster;
-    const Outcome refused = ExecuteLines(cluster, lines);
-    REQUIRE_MESSAGE(!refused, refused->error.english());
+    const Status status = ExecuteLines(cluster, lines);
+    REQUIRE_MESSAGE(status.ok(), status.error().english());
     return cluster;
 }
 
@@ -86,7 +86,7 @@ void BruteForce(const Cluster& cluster, const Bounds& left, std::size_t steps, L
         if (spent != nullptr && (rest.*spent)-- == 0) return;
         Cluster next = cluster;
         next.SetRecording(false);
-        if (!ExecuteLines(next, lines) && next.highest_term() <= left.terms)
+        if (ExecuteLines(next, lines).ok() && next.highest_term() <= left.terms)
             BruteForce(next, rest, steps + 1, looks);
     };
     for (const InFlightMessage* flight : cluster.network().InFlight())
@@ -220,7 +220,7 @@ TEST_CASE("explore: each rule of safety has a shortest run, which needs its ever
         const auto marked = std::ranges::find_if(told.steps, &Counterexample::Step::diverges);
         CHECK(marked->wrong.english().find("timer") == std::string::npos);
         Cluster again = After(query.set_up);
-        CHECK_FALSE(ExecuteLines(again, told.Lines(false)));
+        CHECK(ExecuteLines(again, told.Lines(false)).ok());
         CHECK(again.violations().size() == told.outcome.size());
     }
 }
@@ -289,7 +289,7 @@ TEST_CASE("can this happen: from the middle of a run, with a cut, a pause and a 
         REQUIRE(check_job.answer() == row.second);
         if (row.second != Answer::kYes) continue;
         Cluster later = here;
-        CHECK_FALSE(ExecuteLines(later, check_job.found()->Lines(false)));
+        CHECK(ExecuteLines(later, check_job.found()->Lines(false)).ok());
         CHECK(std::get<SearchTarget>(ParseSearchTarget(row.first, here)).HoldsIn(later));
         CHECK(later.options() == here.options());
     }
@@ -327,13 +327,13 @@ TEST_CASE(
     for (const Case& one : cases) {
         CAPTURE(one.goal);
         Cluster here = After({"cluster 3", "timeout S1", "run 100ms"});
-        REQUIRE_FALSE(ExecuteLines(here, one.lines));
+        REQUIRE(ExecuteLines(here, one.lines).ok());
         const ModelCheckJob check_job =
             Asked({.cluster = here, .sought = one.goal, .bounds = one.bounds});
         CHECK_MESSAGE(check_job.answer() == one.answer, check_job.Headline().english());
         if (!check_job.found()) continue;
         Cluster later = here;
-        CHECK_FALSE(ExecuteLines(later, check_job.found()->Lines(false)));
+        CHECK(ExecuteLines(later, check_job.found()->Lines(false)).ok());
         CHECK(std::get<SearchTarget>(ParseSearchTarget(one.goal, here)).HoldsIn(later));
         CHECK(later.options() == here.options());
         later.RunUntil(later.now() + 5 * kSecond);
@@ -358,7 +358,7 @@ TEST_CASE("explore: what the search does not model is named, and the answer is t
         {"timers", {"transfer S2"}}};
     const auto ask = [](const ScriptLines& lines) {
         Cluster here = After({"cluster 2", "timeout S1", "run 100ms"});
-        REQUIRE_FALSE(ExecuteLines(here, lines));
+        REQUIRE(ExecuteLines(here, lines).ok());
         const std::uint32_t steps = lines.front() == "set sessions 1" ? 9 : 2;
         return Asked({.cluster = here, .sought = "term 9", .bounds = {.terms = 0, .steps = steps}});
     };
@@ -406,7 +406,7 @@ TEST_CASE("when was it lost: a search moves both marks to before what chance has
         After({"cluster 3", "isolate S3", "timeout S1", "run 50ms", "put y 1", "run 100ms"});
     std::map<Micros, RiskSample> moments;
     for (const char* line : {"crash S1", "wipe S2", "drop all", "wipe S1", "heal"}) {
-        REQUIRE_FALSE(ExecuteLines(cluster, {"drop all", line}));
+        REQUIRE(ExecuteLines(cluster, {"drop all", line}).ok());
         moments.emplace(std::ssize(moments), RiskSample{cluster});
     }
     moments.at(4).failures = 1;
@@ -416,7 +416,7 @@ TEST_CASE("when was it lost: a search moves both marks to before what chance has
     CHECK(marks.cannot_be_saved() == 3);
 
     // The search knows nothing of a scheduled command, so it cannot rule out progress.
-    for (auto& [at, moment] : moments) REQUIRE_FALSE(ExecuteLines(moment.cluster, {"at 9s heal"}));
+    for (auto& [at, moment] : moments) REQUIRE(ExecuteLines(moment.cluster, {"at 9s heal"}).ok());
     RiskMarks unsure;
     while (!unsure.Work(moments)) continue;
     CHECK(unsure.cannot_be_saved() == std::nullopt);

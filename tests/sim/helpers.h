@@ -21,23 +21,23 @@ constexpr NodeId kS3{3};
 constexpr NodeId kS4{4};
 constexpr NodeId kS5{5};
 
-// Runs one command and returns its outcome. Fails the test if `line` does not parse, or if an error
+// Runs one command and returns its status. Fails the test if `line` does not parse, or if an error
 // message is not correctly translated.
-inline Outcome Try(Cluster& cluster, std::string_view line) {
+inline Status Try(Cluster& cluster, std::string_view line) {
     const auto parsed = ParseLine(line, {static_cast<std::uint32_t>(cluster.servers().size())});
     REQUIRE(parsed.has_value());
     const auto* const error = std::get_if<SyntaxError>(&*parsed);
     REQUIRE_MESSAGE(error == nullptr, line);
-    Outcome outcome = cluster.Do(std::get<Command>(*parsed));
-    if (outcome.has_value()) CheckChinese(outcome->error);
-    return outcome;
+    Status status = cluster.Do(std::get<Command>(*parsed));
+    if (!status.ok()) CheckChinese(status.error());
+    return status;
 }
 
 // Runs commands that must all succeed.
 inline void Do(Cluster& cluster, const std::vector<std::string_view>& lines) {
     for (const std::string_view line : lines) {
-        const Outcome outcome = Try(cluster, line);
-        const std::string error = outcome.has_value() ? outcome->error.english() : "";
+        const Status status = Try(cluster, line);
+        const std::string error = status.error().english();
         CHECK_MESSAGE(error.empty(), line << ": " << error);
     }
 }
@@ -53,8 +53,8 @@ inline void DoAll(Cluster& cluster, std::string_view script) {
 
 // Runs one command and returns its English error message, or "" if it succeeds.
 inline std::string RefusalOf(Cluster& cluster, std::string_view line) {
-    const Outcome outcome = Try(cluster, line);
-    return outcome.has_value() ? outcome->error.english() : "";
+    const Status status = Try(cluster, line);
+    return status.error().english();
 }
 
 // Returns all events of type `Body`, in order.
@@ -71,7 +71,7 @@ std::vector<Body> All(const Cluster& cluster) {
 template <class Noted>
 std::vector<Noted> AllNodeEvents(const Cluster& cluster) {
     std::vector<Noted> found;
-    for (const raft::Event& event : All<raft::Event>(cluster)) {
+    for (const raft::NodeEvent& event : All<raft::NodeEvent>(cluster)) {
         if (const auto* noted = std::get_if<Noted>(&event)) found.push_back(*noted);
     }
     return found;
@@ -96,7 +96,7 @@ inline std::string Trace(const Cluster& cluster) {
             text += " #" + std::to_string(message->id) + " " +
                     std::to_string(message->due_at.value_or(-1));
         }
-        if (const auto* noted = std::get_if<raft::Event>(&event.body)) {
+        if (const auto* noted = std::get_if<raft::NodeEvent>(&event.body)) {
             text += " " + std::to_string(noted->index());
         }
         text += "\n";

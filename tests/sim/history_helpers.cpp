@@ -43,20 +43,20 @@ std::string BranchText(const History& history, BranchId id) {
 
 }  // namespace
 
-Outcome Try(History& history, std::string_view line) {
+Status Try(History& history, std::string_view line) {
     const auto servers = static_cast<std::uint32_t>(history.cluster().servers().size());
     const auto parsed = ParseLine(line, {servers});
     REQUIRE_MESSAGE(parsed.has_value(), line);
     REQUIRE_MESSAGE(std::holds_alternative<Command>(*parsed), line);
-    Outcome outcome = history.Do(std::get<Command>(*parsed));
-    if (outcome.has_value()) CheckChinese(outcome->error);
-    return outcome;
+    Status status = history.Do(std::get<Command>(*parsed));
+    if (!status.ok()) CheckChinese(status.error());
+    return status;
 }
 
 void Do(History& history, const std::vector<std::string>& lines) {
     for (const std::string& line : lines) {
-        const Outcome outcome = Try(history, line);
-        const std::string error = outcome.has_value() ? outcome->error.english() : "";
+        const Status status = Try(history, line);
+        const std::string error = status.error().english();
         REQUIRE_MESSAGE(error.empty(), line << ": " << error);
         history.ClearEvents();
     }

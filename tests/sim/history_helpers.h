@@ -14,8 +14,8 @@
 
 namespace raft::sim {
 
-// Runs one command and returns its outcome. Fails the test if `line` does not parse.
-Outcome Try(History& history, std::string_view line);
+// Runs one command and returns its status. Fails the test if `line` does not parse.
+Status Try(History& history, std::string_view line);
 // Runs commands that must all succeed.
 void Do(History& history, const std::vector<std::string>& lines);
 // Returns a new history in which `lines` have been run.

@@ -37,22 +37,22 @@ TEST_CASE("history limits: what would take too much is refused, and nothing of i
                                .fresh_pages = 1,
                                .bytes = 10'000'000};
     History history(Cluster(), limits);
-    REQUIRE(!history.Do(RunFor{500 * kMillisecond}).has_value());
-    REQUIRE(!history.Do(Load{.per_second = 10'000}).has_value());
-    REQUIRE(!history.Do(RunFor{10 * kMillisecond}).has_value());
+    REQUIRE(history.Do(RunFor{500 * kMillisecond}).ok());
+    REQUIRE(history.Do(Load{.per_second = 10'000}).ok());
+    REQUIRE(history.Do(RunFor{10 * kMillisecond}).ok());
     const std::string before = StateText(history.cluster());
     const std::size_t events = history.cluster().events().size();
 
-    const Outcome refused = history.Do(RunFor{3600 * kSecond});
+    const Status status = history.Do(RunFor{3600 * kSecond});
 
-    REQUIRE(refused.has_value());
-    CHECK(refused->error.english().find("more than 2 GB") != std::string::npos);
+    REQUIRE(!status.ok());
+    CHECK(status.error().english().find("more than 2 GB") != std::string::npos);
     CHECK(StateText(history.cluster()) == before);
     CHECK(history.cluster().events().size() == events);
     CHECK(history.at_end());
-    CHECK(history.Do(StepOnce{StepUnit::kViolation, 1}).has_value());
+    CHECK(!history.Do(StepOnce{StepUnit::kViolation, 1}).ok());
     CHECK(StateText(history.cluster()) == before);
-    CHECK(!history.Do(RunFor{10 * kMillisecond}).has_value());
+    CHECK(history.Do(RunFor{10 * kMillisecond}).ok());
 
     // Letting time pass by itself ends there, too; one can still look around and act.
     while (!history.full()) {
@@ -64,20 +64,20 @@ TEST_CASE("history limits: what would take too much is refused, and nothing of i
     const Micros end = history.now();
     history.RunUntil(end + kSecond);
     CHECK(history.now() == end);
-    CHECK(history.TakeFailure().has_value());
+    CHECK(!history.TakeFailure().ok());
     history.GoUntil(end / 2);
     history.RunUntil(end / 2 + 5 * kMillisecond);
     CHECK(history.now() == end / 2 + 5 * kMillisecond);
-    CHECK(!history.TakeFailure().has_value());
-    CHECK(!history.Do(Crash{NodeId{1}, {}}).has_value());
+    CHECK(history.TakeFailure().ok());
+    CHECK(history.Do(Crash{NodeId{1}, {}}).ok());
 }
 
 TEST_CASE("history limits: steps that are counted end for all that share them") {
     const HistoryLimits limits{.steps = std::make_shared<std::uint64_t>(1000)};
     History history(Cluster(), limits);
-    REQUIRE(!history.Do(RunFor{kSecond}).has_value());
+    REQUIRE(history.Do(RunFor{kSecond}).ok());
     CHECK_FALSE(history.full());
-    CHECK(history.Do(RunFor{3600 * kSecond}).has_value());
+    CHECK(!history.Do(RunFor{3600 * kSecond}).ok());
     CHECK(history.full());
     CHECK(History(Cluster(), limits).full());
 }
@@ -86,7 +86,7 @@ TEST_CASE("history limits: a long run grows by its log alone, which takes the me
     const HistoryLimits limits{
         .checkpoint_every = 1024, .checkpoints = 8, .notes = 10'000, .fresh_pages = 1};
     History history(Cluster(), limits);
-    REQUIRE(!history.Do(Load{.per_second = 2000}).has_value());
+    REQUIRE(history.Do(Load{.per_second = 2000}).ok());
     const auto run_until = [&](Micros at) {
         while (history.now() < at) {
             history.RunUntil(history.now() + 100 * kMillisecond);
@@ -108,7 +108,7 @@ TEST_CASE("history limits: memory stays within bounds, and everything is still f
     const HistoryLimits limits{
         .checkpoint_every = 1024, .checkpoints = 12, .notes = 60'000, .fresh_pages = 4};
     History history(Cluster(), limits);
-    REQUIRE(!history.Do(Load{.per_second = 300}).has_value());
+    REQUIRE(history.Do(Load{.per_second = 300}).ok());
     std::vector<Seen> seen;
     while (history.cluster().last_event() < 400'000) {
         history.RunUntil(history.now() + 500 * kMillisecond);

@@ -227,7 +227,7 @@ bool Done(History& history, const std::string& line) {
     const auto servers = static_cast<std::uint32_t>(history.cluster().servers().size());
     const auto parsed = ParseLine(line, {servers});
     const auto* const command = std::get_if<Command>(&*parsed);
-    return command != nullptr && !history.Do(*command).has_value();
+    return command != nullptr && history.Do(*command).ok();
 }
 
 // Goes about, and compares the places that it comes to again with how they were.

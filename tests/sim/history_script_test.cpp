@@ -94,7 +94,7 @@ TEST_CASE("journal: other servers, seeds and options to begin with") {
 
     ClusterOptions options;
     options.latency = {kMillisecond, kMillisecond};
-    options.node.rules.Set(Rule::kRandomTimeouts, true);
+    options.node.bugs.Set(Bug::kEqualTimeouts, true);
     History optioned(Cluster({.voters = 3}, 4, options));
     Do(optioned, {"run 2s"});
     const History again = Rebuilt(ScriptForTree(optioned));
@@ -157,7 +157,7 @@ TEST_CASE("journal: commands for later, done, taken back and in vain") {
     Do(history,
        {"at 250ms crash S3", "at 250ms restart S3", "at 400ms put x 1", "at 300ms isolate S1",
         "cancel 4", "run 249ms", "step 3", "run 300ms", "at 800ms restart S3", "run 100ms"});
-    CHECK(Try(history, "run 500ms").has_value());
+    CHECK(!Try(history, "run 500ms").ok());
     Do(history, {"run 500ms", "goto 500ms", "branch b", "run 200ms"});
     CheckRebuilds(history);
 }

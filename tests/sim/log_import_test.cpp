@@ -61,7 +61,7 @@ sim::Cluster Played(const std::string& text) {
     REQUIRE_MESSAGE(std::holds_alternative<sim::Script>(script), text);
     sim::Cluster cluster;
     for (const auto& line : std::get<sim::Script>(script).lines)
-        REQUIRE_MESSAGE(!cluster.Do(line.command), Print(line.command));
+        REQUIRE_MESSAGE(cluster.Do(line.command).ok(), Print(line.command));
     return cluster;
 }
 
@@ -161,7 +161,7 @@ TEST_CASE("recording: as a run it knows no more than the logs, and cannot be cha
     CHECK(BandOf(cluster.server(NodeId{1}), 0, 0).state == sim::StateBand::State::kUnknown);
     CHECK(BandOf(cluster.server(NodeId{3}), 0, 0).state == sim::StateBand::State::kUnknown);
     CHECK(cluster.delivered() == 2);
-    CHECK(cluster.Do(sim::Crash{NodeId{2}}).has_value());
+    CHECK(!cluster.Do(sim::Crash{NodeId{2}}).ok());
     CHECK_FALSE(cluster.NextDue().has_value());
 }
 

@@ -43,9 +43,9 @@ TEST_CASE("deliver: one by its id, the oldest of a filter, the last, or all that
     CHECK(cluster.network().empty());
     CHECK(RefusalOf(cluster, "deliver") == "no message is in flight");
     Do(cluster, {"deliver all", "drop AppendEntries all"});  // All of nothing.
-    CHECK(cluster.Do(Deliver{{MessageId{17}, {}, {}}})->error.english() ==
+    CHECK(cluster.Do(Deliver{{MessageId{17}, {}, {}}}).error().english() ==
           "no message #17 is in flight");
-    CHECK(cluster.Do(Deliver{{MessageId{17}, {}, {}}})->code == Refusal::Code::kUnknown);
+    CHECK(cluster.Do(Deliver{{MessageId{17}, {}, {}}}).code() == Status::Code::kUnknown);
 }
 
 TEST_CASE("deliver all with a filter: goes on with what the answers bring, until none matches") {
@@ -151,7 +151,7 @@ TEST_CASE("partition: says who reaches whom, whatever was cut before") {
 
     // What is refused leaves all as it was.
     Do(cluster, {"partition {S1 S2} {S3 S4 S5}"});
-    CHECK(cluster.Do(Partition{{{kS1, kS3}, {NodeId{9}}}}).has_value());
+    CHECK(!cluster.Do(Partition{{{kS1, kS3}, {NodeId{9}}}}).ok());
     CHECK(reached_by(kS1) == "S1S2");
 }
 
@@ -162,9 +162,9 @@ TEST_CASE("partition: cuts between its sides, and whoever is in no side is alone
     CHECK_FALSE(cluster.network().IsCut(kS1, kS2));
     CHECK_FALSE(cluster.network().IsCut(kS3, kS4));
     CHECK(cluster.network().IsCut(kS5, kS1));
-    CHECK(cluster.Do(Partition{{{kS1, kS2}, {kS2, kS3}}})->error.english() ==
+    CHECK(cluster.Do(Partition{{{kS1, kS2}, {kS2, kS3}}}).error().english() ==
           "S2 cannot be on two sides of a partition");
-    CHECK(cluster.Do(Cut{kS1, kS1, false})->error.english() == "a server has no link to itself");
+    CHECK(cluster.Do(Cut{kS1, kS1, false}).error().english() == "a server has no link to itself");
 }
 
 TEST_CASE("delivery manual: what is in flight waits, too, and goes on when it is automatic again") {

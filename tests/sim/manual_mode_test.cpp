@@ -38,7 +38,7 @@ TEST_CASE("ticks: the option sets their length; a leader counts them for its hea
     CHECK(Count(cluster, MessageFate::kSent) == 0);
     Do(cluster, {"tick S1"});
     CHECK(Count(cluster, MessageFate::kSent) == 2);
-    CHECK(cluster.Do(TickServer{kS1, 1'000'000})->error.english().find("at most") !=
+    CHECK(cluster.Do(TickServer{kS1, 1'000'000}).error().english().find("at most") !=
           std::string::npos);
     Cluster by_itself({.voters = 3, .learners = 0, .spare = 0});
     CHECK(RefusalOf(by_itself, "tick S1").find("set clock manual") != std::string::npos);

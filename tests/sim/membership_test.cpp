@@ -19,8 +19,8 @@ Cluster Running(std::uint32_t voters, std::uint32_t spare) {
 // Without the language, which refuses such names itself.
 std::string RefusalOf(Cluster& cluster, ChangeKind kind, std::uint32_t server,
                       std::optional<NodeId> via = std::nullopt) {
-    const Outcome outcome = cluster.Do(ChangeMembers{{kind, NodeId{server}, {}}, via});
-    return outcome.has_value() ? outcome->error.english() : "";
+    const Status status = cluster.Do(ChangeMembers{{kind, NodeId{server}, {}}, via});
+    return status.error().english();
 }
 
 }  // namespace
@@ -126,11 +126,11 @@ TEST_CASE("break: holds for every server, until the rule is restored") {
 
     Do(cluster, {"break G1", "break vote-without-log-check"});
     for (const Server& server : cluster.servers()) {
-        CHECK(server.node().options().rules.Broken(Rule::kCommitOwnTermOnly));
+        CHECK(server.node().options().bugs.Has(Bug::kCountOldTerms));
     }
     CHECK(RefusalOf(cluster, "break G1").find("broken already") != std::string::npos);
     Do(cluster, {"mend G1"});
-    CHECK_FALSE(cluster.options().node.rules.Broken(Rule::kCommitOwnTermOnly));
+    CHECK_FALSE(cluster.options().node.bugs.Has(Bug::kCountOldTerms));
     CHECK(RefusalOf(cluster, "mend G1").find("not broken") != std::string::npos);
 }
 
@@ -160,7 +160,7 @@ TEST_CASE(
     SetOption slow;
     slow.name = OptionName::kClockDriftBound;
     slow.share = kRatioOne / 2;
-    CHECK(cluster.Do(slow).has_value());
+    CHECK(!cluster.Do(slow).ok());
     Do(cluster, {"set lease 0ms", "set prevote off"});
     CHECK(cluster.server(kS2).node().options().lease == 0);
 }

@@ -202,8 +202,8 @@ TEST_CASE("place: in random runs, too, inputs that skip the queue do what their 
             whole.RunUntil(one.at);
             while (parts.NextDue().value_or(one.at + 1) <= one.at) parts.StepStage();
             parts.RunUntil(one.at);
-            REQUIRE_FALSE(whole.Do(one.command));
-            REQUIRE_FALSE(parts.Do(one.command));
+            REQUIRE(whole.Do(one.command).ok());
+            REQUIRE(parts.Do(one.command).ok());
         }
         CHECK(whole.position() == parts.position());
         CHECK(StateText(whole) == StateText(parts));

@@ -38,9 +38,10 @@ const std::uint64_t kSeeds = Scaled(400);
 // Every line must be done.
 void Play(Cluster& cluster, const std::vector<Script::Line>& lines, std::size_t from = 0) {
     for (std::size_t i = from; i < lines.size(); ++i) {
-        const Outcome refused = cluster.Do(lines[i].command);
+        const Status status = cluster.Do(lines[i].command);
         cluster.ClearEvents();
-        if (refused) FAIL_CHECK(lines[i].line, ": ", lines[i].text, ": ", refused->error.english());
+        if (!status.ok())
+            FAIL_CHECK(lines[i].line, ": ", lines[i].text, ": ", status.error().english());
     }
 }
 
@@ -282,7 +283,7 @@ std::vector<Micros> LossesAround(const Played& played) {
     Cluster cluster;
     for (std::size_t i = 0; i < played.script.lines.size(); ++i) {
         const Command& command = played.script.lines[i].command;
-        REQUIRE_FALSE(cluster.Do(command).has_value());
+        REQUIRE(cluster.Do(command).ok());
         for (const Event& event : cluster.events()) {
             const auto* const message = std::get_if<MessageEvent>(&event.body);
             const bool lost = message != nullptr && message->fate == MessageFate::kLost;
@@ -378,8 +379,8 @@ std::string Expected(const Cluster& cluster, NodeId leader, NodeId follower) {
     for (const InFlightMessage* const flight : cluster.network().InFlight()) {
         if (flight->message.from != leader || flight->message.to != follower) continue;
         const auto& append = std::get<AppendEntries>(flight->message.body);
-        const std::size_t prev = append.prev.index;
-        if (log.size() < prev || log[prev - 1].first != append.prev.term) {
+        const std::size_t prev = append.prev_log.index;
+        if (log.size() < prev || log[prev - 1].first != append.prev_log.term) {
             return "No. Log: " + PlainTerms(log);
         }
         for (std::size_t i = 0; i < append.entries.size(); ++i) {
@@ -443,7 +444,7 @@ TEST_CASE("the old leader's commit: whoever can win makes it happen, and nobody 
         const Played played = PlayAll(Exercise::kOldLeaderCommits, seed);
         const Task& task = *played.script.lines[played.question].command.As<Task>();
         Cluster begun = played.asked;
-        CHECK(begun.Do(ExpectCondition{task.until}).has_value());
+        CHECK(!begun.Do(ExpectCondition{task.until}).ok());
         const NodeId old = played.asked.leader().value();
         leaders.Count(PrintServer(old));
 
@@ -451,16 +452,16 @@ TEST_CASE("the old leader's commit: whoever can win makes it happen, and nobody 
         for (const Server& server : played.asked.servers()) {
             if (server.id() == old) continue;
             Cluster cluster = played.asked;
-            REQUIRE_FALSE(cluster.Do(FireTimeout{server.id()}).has_value());
-            const bool reached = !cluster.Do(RunUntilHolds{task.until, kSecond}).has_value();
+            REQUIRE(cluster.Do(FireTimeout{server.id()}).ok());
+            const bool reached = cluster.Do(RunUntilHolds{task.until, kSecond}).ok();
             CHECK(reached == CouldWin(played.asked, server.id(), old));
             able += reached ? 1 : 0;
         }
         ways.Count(std::to_string(able) + " of " + std::to_string(begun.servers().size()));
 
         Cluster other = played.asked;
-        for (const std::string& line : OtherWay(played.text)) CHECK_FALSE(Try(other, line));
-        CHECK_FALSE(other.Do(ExpectCondition{task.until}).has_value());
+        for (const std::string& line : OtherWay(played.text)) CHECK(Try(other, line).ok());
+        CHECK(other.Do(ExpectCondition{task.until}).ok());
     }
     leaders.CheckEach(5, 100);
     ways.CheckEach(3, 100);

@@ -67,7 +67,7 @@ std::string WhyForLeader(VoteVerdict verdict) {
 // "RequestVote RPC".
 void JudgeVote(const Node& voter, const Message& message, const std::string& for_leader,
                const std::vector<Quiz>& asked) {
-    const EntryId theirs = std::get<RequestVote>(message.body).last_entry;
+    const EntryId theirs = std::get<RequestVote>(message.body).last_log;
     const EntryId own = voter.log().last();
     const Term term = voter.current_term();
     const std::string name = PrintServer(message.from);
@@ -137,7 +137,7 @@ void CheckLog(const std::vector<std::string>& entries, std::size_t least, std::s
 
 // "AppendEntries RPC", 1. and 2.: why it is refused, or nothing.
 std::string WhyRefused(const Node& follower, const Message& message) {
-    const EntryId prev = std::get<AppendEntries>(message.body).prev;
+    const EntryId prev = std::get<AppendEntries>(message.body).prev_log;
     const Log& log = follower.log();
     if (message.term < follower.current_term()) {
         return "term " + Text(message.term) + " is over, I am in term " +
@@ -158,7 +158,7 @@ void JudgeRefused(const Node& follower, const Message& message, const std::vecto
     CHECK_FALSE(Answer(asked, kLog).has_value());
     CHECK(Answer(asked, kCommit).value_or("") == (tempts ? "No further than now" : ""));
     // Nobody is called wrong for a reason that holds.
-    const EntryId prev = std::get<AppendEntries>(message.body).prev;
+    const EntryId prev = std::get<AppendEntries>(message.body).prev_log;
     for (const QuizChoice& choice : asked.front().choices) {
         const std::string why = choice.detail.english();
         if (why == "our logs agree") CHECK(follower.log().TermAt(prev.index) == prev.term);
@@ -173,7 +173,7 @@ void JudgeRefused(const Node& follower, const Message& message, const std::vecto
 void JudgeAccepted(const Node& follower, const Message& message, const std::vector<Quiz>& asked) {
     const auto& request = std::get<AppendEntries>(message.body);
     const Log& log = follower.log();
-    const Index prev = request.prev.index;
+    const Index prev = request.prev_log.index;
     const auto afterwards = Answer(asked, kLog);
     const auto commit = Answer(asked, kCommit);
     CHECK_FALSE(Answer(asked, kWhy).has_value());
@@ -273,7 +273,7 @@ class Run {
 
   private:
     static void Do(Cluster& cluster, const std::vector<std::string>& lines) {
-        for (const std::string& line : lines) CHECK_FALSE(Try(cluster, line).has_value());
+        for (const std::string& line : lines) CHECK(Try(cluster, line).ok());
     }
     std::uint64_t In(std::int64_t low, std::int64_t high) {
         return static_cast<std::uint64_t>(RandomIn(random_, low, high));
@@ -520,7 +520,7 @@ TEST_CASE("nothing is asked where nothing arrives, or where a rule is broken") {
     CHECK(QuizAbout(cluster, id + 100).empty());
     for (const std::string line : {"pause ", "isolate "}) {
         Cluster stopped = cluster;
-        CHECK_FALSE(Try(stopped, line + PrintServer(to)).has_value());
+        CHECK(Try(stopped, line + PrintServer(to)).ok());
         CHECK(QuizAbout(stopped, id).empty());
     }
     Do(cluster, {"break G2"});

@@ -57,7 +57,7 @@ Operation Draw::Change() {
 
 Entry Draw::LogEntry() {
     Entry entry{.term = std::max<std::uint64_t>(Number(), 1)};
-    raft::Command command{.operation = Change()};
+    raft::LogCommand command{.operation = Change()};
     if (Maybe()) command.client = Client();
     if (command.client != ClientId{} && Maybe())
         command.serial = std::max<std::uint64_t>(Number(), 1);

@@ -14,7 +14,7 @@ Cluster RecordingOf(std::initializer_list<std::string> lines) {
         TokenReader reader(line, {.servers = 3});
         const Command command = ParseCommand(reader);
         REQUIRE(Print(command) == line);
-        REQUIRE(!cluster.Do(command));
+        REQUIRE(cluster.Do(command).ok());
     }
     return cluster;
 }

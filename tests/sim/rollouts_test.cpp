@@ -14,7 +14,7 @@ namespace {
 
 History Played(const std::vector<const char*>& lines) {
     History history(Cluster({.voters = 3}));
-    for (const char* line : lines) REQUIRE_FALSE(history.Do(std::get<Command>(*ParseLine(line))));
+    for (const char* line : lines) REQUIRE(history.Do(std::get<Command>(*ParseLine(line))).ok());
     return history;
 }
 
@@ -44,7 +44,7 @@ TEST_CASE("rollouts: the jump is traced to the lost disk, and a future before it
         std::int64_t events = 1'000'000;
         const bool wrong = future.Simulate(events).value();
         Cluster again = last.cluster;
-        for (const Command& command : future.Commands()) CHECK_FALSE(again.Do(command));
+        for (const Command& command : future.Commands()) CHECK(again.Do(command).ok());
         CHECK(again.violations().empty() != wrong);
         failures += wrong ? 1 : 0;
     }

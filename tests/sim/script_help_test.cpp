@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "raft/protocol/rules.h"
+#include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/command_table.h"
 #include "raft/sim/script/script.h"
 #include "raft/sim/script/setup_commands.h"
@@ -166,8 +166,8 @@ TEST_CASE("suggestions: the lines of the completion, ready to be typed on, each 
     CHECK(Suggest("set backoff ")[1].line == "set backoff fast");
 
     CHECK(Suggest("break G1")[0].line == "break G10");
-    CHECK(Suggest("break ")[0].about == BugDescription(Rule::kCommitOwnTermOnly));
-    CHECK(Suggest("mend forg")[0].about == BugDescription(Rule::kVoteOnDisk));
+    CHECK(Suggest("break ")[0].about == SpecOf(Bug::kCountOldTerms).description);
+    CHECK(Suggest("mend forg")[0].about == SpecOf(Bug::kForgetVote).description);
 
     const auto later = Suggest("at 5ms cra");
     REQUIRE(later.size() >= 1);
@@ -226,11 +226,11 @@ TEST_CASE("help: history is a chapter, after time") {
 }
 
 TEST_CASE("help: every rule that can be broken is named") {
-    for (std::size_t i = 0; i < kRules; ++i) {
-        const auto rule = static_cast<Rule>(i);
+    for (std::size_t i = 0; i < kBugCount; ++i) {
+        const auto bug = static_cast<Bug>(i);
         for (const char* word : {"break", "mend"}) {
             CAPTURE(word);
-            CHECK(Contains(*Help(word), std::string(RowOf(rule)) + " " + NameOf(rule)));
+            CHECK(Contains(*Help(word), std::string(LegacyBugId(bug)) + " " + BugName(bug)));
         }
     }
 }

@@ -69,7 +69,7 @@ Command AnyOfProtocol(Draw& draw) {
         case 3:
             return TakeSnapshot{draw.Server(), draw.Perhaps(draw.Number())};
         case 4:
-            return BreakRule{draw.OneOf(Rule::kReadAfterOwnCommit), draw.Maybe()};
+            return SetBug{draw.OneOf(Bug::kReadBeforeCommit), draw.Maybe()};
         default:
             if (change.change.kind == ChangeKind::kReplace) {
                 change.change.voters = draw.Set(1, Draw::kServers);

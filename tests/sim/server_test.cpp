@@ -173,9 +173,9 @@ TEST_CASE(
     CHECK(RefusalOf(cluster, "timeout S1") == "S1 is not running; restart it first");
     CHECK(cluster.events().empty());
     CHECK(cluster.last_event() == last);
-    CHECK(cluster.Do(Crash{NodeId{9}, {}})->error.english() ==
+    CHECK(cluster.Do(Crash{NodeId{9}, {}}).error().english() ==
           "no server S9; this cluster has S1 to S3");
-    CHECK(cluster.Do(Crash{NodeId{0}, {}})->code == Refusal::Code::kUnknown);
+    CHECK(cluster.Do(Crash{NodeId{0}, {}}).code() == Status::Code::kUnknown);
 }
 
 }  // namespace raft::sim::server_test

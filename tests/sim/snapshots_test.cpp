@@ -170,7 +170,7 @@ TEST_CASE("snapshot-every: logs stay short, and each compaction is caused by an 
     }
     int taken = 0;
     for (const Event& event : cluster.events()) {
-        const auto* const noted = std::get_if<raft::Event>(&event.body);
+        const auto* const noted = std::get_if<raft::NodeEvent>(&event.body);
         if (noted == nullptr || !std::holds_alternative<SnapshotTaken>(*noted)) continue;
         taken += 1;
         const Event& cause = cluster.events()[event.cause - cluster.events()[0].id];

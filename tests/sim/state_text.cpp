@@ -42,7 +42,8 @@ void ShowNode(std::ostringstream& out, const Node& node) {
     if (node.leading() == nullptr) return;
     out << " round " << node.leading()->round << " beat " << node.leading()->since_heartbeat;
     for (const Progress& progress : node.leading()->progress) {
-        out << " " << PrintServer(progress.id) << " " << progress.match << "<" << progress.next;
+        out << " " << PrintServer(progress.id) << " " << progress.match_index << "<"
+            << progress.next_index;
     }
 }
 

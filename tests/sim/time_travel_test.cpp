@@ -25,13 +25,13 @@ namespace {
 // Unlike Do, it leaves the events with the cluster.
 void Live(History& history, const std::vector<std::string>& lines) {
     for (const std::string& line : lines) {
-        CHECK_MESSAGE(!history.Do(std::get<Command>(*ParseLine(line))).has_value(), line);
+        CHECK_MESSAGE(history.Do(std::get<Command>(*ParseLine(line))).ok(), line);
     }
 }
 
 std::string RefusalOf(History& history, std::string_view line) {
-    const Outcome outcome = Try(history, line);
-    return outcome.has_value() ? outcome->error.english() : "";
+    const Status status = Try(history, line);
+    return status.error().english();
 }
 
 // What can be seen of a cluster, and what follows from the rest: a second of its future.
@@ -195,7 +195,7 @@ TEST_CASE("time travel: back by events, stages, roles, commits, terms, messages"
     Live(history, {"goto end", "back role", "step"});
     CHECK(std::any_of(history.cluster().events().begin(), history.cluster().events().end(),
                       [](const Event& event) {
-                          const auto* inner = std::get_if<raft::Event>(&event.body);
+                          const auto* inner = std::get_if<raft::NodeEvent>(&event.body);
                           return inner != nullptr && std::holds_alternative<RoleChanged>(*inner);
                       }));
     Live(history, {"back role 20"});
@@ -278,17 +278,17 @@ TEST_CASE("time travel: a command for later that fails while time flows is taken
     History history;
     Live(history, {"run 100ms", "at 250ms restart S1", "at 250ms crash S2"});
     history.RunUntil(300 * kMillisecond);
-    const Outcome failure = history.TakeFailure();
-    REQUIRE(failure.has_value());
-    CHECK(failure->error.english().find("S1 is running") != std::string::npos);
-    CHECK(!history.TakeFailure().has_value());
+    const Status status = history.TakeFailure();
+    REQUIRE(!status.ok());
+    CHECK(status.error().english().find("S1 is running") != std::string::npos);
+    CHECK(history.TakeFailure().ok());
     CHECK(history.branches().size() == 1);
     CHECK(history.branches()[0].actions.back().command.Is<Cancel>());
     CHECK(!history.cluster().server(NodeId{2}).up());
     const std::string picture = PictureOf(history.cluster());
     Live(history, {"goto 200ms", "run 100ms"});
     CHECK(PictureOf(history.cluster()) == picture);
-    CHECK(!history.TakeFailure().has_value());
+    CHECK(history.TakeFailure().ok());
 }
 
 TEST_CASE("time travel: a branch that leaves in the middle of the set-up has its own start") {

@@ -70,7 +70,9 @@ bool IsSo(const Cluster& cluster, const Goal& goal, const Obstacle& said) {
         case kDown:
         case kPaused:
         case kHeld:
-            return !Cluster(cluster).Do(said.repairs.at(0));  // Else there is nothing to repair.
+            return Cluster(cluster)
+                .Do(said.repairs.at(0))
+                .ok();  // Else there is nothing to repair.
         case kCut:
             return !Canvass(cluster, said.other, said.server, true);
         case kRefuses:
@@ -92,7 +94,7 @@ bool IsSo(const Cluster& cluster, const Goal& goal, const Obstacle& said) {
         case kBehind: {
             if (said.server == said.other) return node(said.server).saved_index() < said.index;
             const Progress* const progress = node(said.other).leading()->Of(said.server);
-            return progress == nullptr || progress->match < said.index;
+            return progress == nullptr || progress->match_index < said.index;
         }
         default:
             return true;  // These quote an option or a clock; the examples below have them.
@@ -138,7 +140,7 @@ struct Proofs {
 
     void Add(const Cluster& cluster, const Goal& goal) {
         const WhyNotResult absence = ExplainWhyNot(cluster, goal);
-        if (absence.refusal || absence.reached) return;
+        if (!absence.status.ok() || absence.reached) return;
         INFO(Print(AskWhyNot{goal}) << " at " << cluster.now());
         states += 1;
         std::map<Obstacle::Kind, int> here;
@@ -173,7 +175,7 @@ struct EventOracle {
             const auto* const life = std::get_if<LifecycleEvent>(&event.body);
             if (life && life->change == LifecycleChange::kResumed && event.server == winner)
                 won_at = event.at;
-            const auto* const inside = std::get_if<raft::Event>(&event.body);
+            const auto* const inside = std::get_if<raft::NodeEvent>(&event.body);
             const auto* const role = inside ? std::get_if<RoleChanged>(inside) : nullptr;
             if (role == nullptr || role->to != Role::kLeader) continue;
             winner = event.server;
@@ -309,7 +311,7 @@ TEST_CASE("why not: with random faults, nothing is missing iff the goal holds, a
             if (goal.kind == Goal::Kind::kLeader && step % 3 != 0) goal.server = goal.candidate;
             INFO("step " << step << ": " << Print(AskWhyNot{goal}));
             const WhyNotResult absence = ExplainWhyNot(cluster, goal);
-            if (absence.refusal) continue;
+            if (!absence.status.ok()) continue;
             CHECK(absence.reached == oracle.Holds(cluster, goal).value_or(absence.reached));
             CHECK(absence.reached ==
                   std::ranges::all_of(absence.needs, [](const Precondition& need) {

@@ -19,8 +19,8 @@ void Do(History& history, const std::string& line) {
     const auto parsed = ParseLine(line);
     REQUIRE(parsed.has_value());
     REQUIRE_MESSAGE(std::holds_alternative<Command>(*parsed), line);
-    const Outcome outcome = history.Do(std::get<Command>(*parsed));
-    const std::string error = outcome.has_value() ? outcome->error.english() : "";
+    const Status status = history.Do(std::get<Command>(*parsed));
+    const std::string error = status.error().english();
     REQUIRE_MESSAGE(error.empty(), line << ": " << error);
 }
 
@@ -158,7 +158,7 @@ TEST_CASE("why: an election that nobody brought about begins with the first time
     const WhyStep& root = told.steps.back();
     CHECK(root.event.cause == 0);
     const Event event = EventOf(history, root.event.id);
-    const auto* const inside = std::get_if<raft::Event>(&event.body);
+    const auto* const inside = std::get_if<raft::NodeEvent>(&event.body);
     REQUIRE(inside != nullptr);
     CHECK(std::holds_alternative<TimerRestarted>(*inside));
     CHECK(told.steps[told.steps.size() - 2].event.note.kind == SummaryKind::kTimer);

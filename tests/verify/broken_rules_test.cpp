@@ -10,7 +10,7 @@
 #include <variant>
 #include <vector>
 
-#include "raft/protocol/rules.h"
+#include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/protocol_commands.h"
 #include "raft/sim/script/script.h"
 #include "raft/verify/fuzz/fuzzer.h"
@@ -25,11 +25,11 @@ constexpr std::size_t kLinesMax = 25;
 constexpr std::size_t kFailures = 3;
 
 // The first failures that are of the kind which the rule prevents.
-std::vector<FuzzResult> FirstFailures(Rule rule) {
+std::vector<FuzzResult> FirstFailures(Bug bug) {
     FuzzOptions options;
-    options.broken.Set(rule, true);
+    options.bugs.Set(bug, true);
     const auto kind =
-        GuardsLiveness(rule) ? FuzzFailure::Kind::kLiveness : FuzzFailure::Kind::kSafety;
+        SpecOf(bug).liveness ? FuzzFailure::Kind::kLiveness : FuzzFailure::Kind::kSafety;
     std::vector<FuzzResult> failures;
     for (std::uint64_t seed = 1; seed <= kSeedsMax && failures.size() < kFailures; ++seed) {
         FuzzResult result = RunFuzzer(seed, options);
@@ -44,13 +44,13 @@ std::vector<FuzzResult> FirstFailures(Rule rule) {
 bool ScriptFails(const std::vector<Command>& commands) {
     Cluster cluster;
     return std::none_of(commands.begin(), commands.end(),
-                        [&](const Command& command) { return cluster.Do(command).has_value(); });
+                        [&](const Command& command) { return !cluster.Do(command).ok(); });
 }
 
 // The same without the broken rule.
 bool FailsWithRuleRestored(FuzzScript script) {
     std::erase_if(script.commands,
-                  [](const TimedCommand& timed) { return timed.command.Is<BreakRule>(); });
+                  [](const TimedCommand& timed) { return timed.command.Is<SetBug>(); });
     return ReplayFuzzScript(script).has_value();
 }
 
@@ -59,10 +59,10 @@ bool FailsWithRuleRestored(FuzzScript script) {
 // Where runs are counted, for sanitizers, there is no time to search for what only a thousand find.
 TEST_CASE("broken rules: random runs find each, by a short script that only its breaking fails" *
           doctest::skip(SeedsFromEnvironment().has_value())) {
-    for (std::size_t i = 0; i < kRules; ++i) {
-        const Rule rule = static_cast<Rule>(i);
-        CAPTURE(std::string(RowOf(rule)));
-        const std::vector<FuzzResult> failures = FirstFailures(rule);
+    for (std::size_t i = 0; i < kBugCount; ++i) {
+        const Bug bug = static_cast<Bug>(i);
+        CAPTURE(std::string(LegacyBugId(bug)));
+        const std::vector<FuzzResult> failures = FirstFailures(bug);
         REQUIRE(failures.size() == kFailures);
 
         std::vector<std::size_t> lines;

@@ -67,12 +67,11 @@ TEST_CASE("fuzzer: the same seed gives the same run, to the last event") {
 
 TEST_CASE("fuzzer: without its script a run is the same, and one that fails has it") {
     FuzzOptions options;
-    options.broken.Set(Rule::kVoteForUpToDateLog, true);
+    options.bugs.Set(Bug::kVoteWithoutLogCheck, true);
     int failed = 0;
     for (std::uint64_t seed = 1; seed <= 40; ++seed) {
         const FuzzResult kept = RunFuzzer(seed, options);
-        const FuzzResult quick =
-            RunFuzzer(seed, {.broken = options.broken, .record_script = false});
+        const FuzzResult quick = RunFuzzer(seed, {.bugs = options.bugs, .record_script = false});
 
         CHECK(quick.events == kept.events);
         CHECK((kept.failure ? Text(quick) == Text(kept) : quick.script.commands.empty()));
@@ -90,7 +89,7 @@ TEST_CASE("fuzzer: the script of a run repeats it on a fresh cluster") {
 
         for (const Command& command : ToScriptCommands(result.script, result.failure)) {
             CAPTURE(Print(command));
-            REQUIRE_FALSE(again.Do(command).has_value());
+            REQUIRE(again.Do(command).ok());
         }
 
         CHECK(again.last_event() == result.events);

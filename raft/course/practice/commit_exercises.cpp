@@ -43,8 +43,9 @@ bool RepliesRevealAllLogs(const ScriptDraft& draft, NodeId leader) {
         const Log& log = draft.LogOf(after[i].id);
         const Index agreed = CommonPrefixLength(draft.LogOf(leader), log);
         if (!later.LogOf(after[i].id).SameAs(log)) return false;
-        if (after[i].match != agreed && agreed > draft.Of(leader).commit_index()) return false;
-        news = news || after[i].match > before[i].match;
+        if (after[i].match_index != agreed && agreed > draft.Of(leader).commit_index())
+            return false;
+        news = news || after[i].match_index > before[i].match_index;
     }
     return news;
 }
@@ -96,7 +97,7 @@ struct Counting {
     // Counts the replicas known to the leader, including its own.
     [[nodiscard]] std::size_t CopiesOf(const ScriptDraft& draft, Index index) const {
         const auto& progress = draft.Of(leader).leading()->progress;
-        const auto has_it = [&](const Progress& each) { return each.match >= index; };
+        const auto has_it = [&](const Progress& each) { return each.match_index >= index; };
         return 1 +
                static_cast<std::size_t>(std::count_if(progress.begin(), progress.end(), has_it));
     }

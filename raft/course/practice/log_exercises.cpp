@@ -26,7 +26,7 @@ Entry EntryThere(const ScriptDraft& past, Index index, Term term, std::uint64_t 
         if (past.LogOf(id).Matches({term, index})) return past.LogOf(id).At(index);
     }
     const Operation put{.key = "x", .value = std::to_string(value)};
-    return {term, std::make_shared<const Payload>(raft::Command{.operation = put})};
+    return {term, std::make_shared<const Payload>(raft::LogCommand{.operation = put})};
 }
 
 // Returns a prefix of a real log in which one entry may have a different term.
@@ -223,7 +223,7 @@ std::optional<InFlightAppend> PostBetween(const ScriptDraft& draft, NodeId leade
         post = InFlightAppend{leader, follower, message.term, *append};
     }
     // With prevLogIndex 0 there is no consistency check to ask about.
-    return post && post->append.prev.index > 0 ? post : std::nullopt;
+    return post && post->append.prev_log.index > 0 ? post : std::nullopt;
 }
 
 void LetArrive(ScriptDraft& draft, const InFlightAppend& post) {
@@ -246,7 +246,7 @@ std::optional<Response> ResponseTo(const ScriptDraft& draft, const InFlightAppen
 std::vector<Response> BeliefsAbout(const ScriptDraft& draft, const InFlightAppend& post,
                                    bool refused) {
     const std::vector<Entry> own = EntriesOf(draft.LogOf(post.to));
-    const std::size_t prev = std::min<std::size_t>(post.append.prev.index, own.size());
+    const std::size_t prev = std::min<std::size_t>(post.append.prev_log.index, own.size());
     const auto [cut, replaced, added] = MisconceivedAppends(own, prev, post.append.entries);
     std::vector<Response> beliefs = {
         {false, own},  // It rejects anything unexpected.
@@ -275,9 +275,9 @@ std::optional<ScriptDraft> PlayYes(const ScriptDraft& asked, const InFlightAppen
     }
     AppendEntriesReply reply;
     reply.success = true;
-    reply.prev_index = post.append.prev.index;
-    reply.match = reply.prev_index + post.append.entries.size();
-    reply.last_index = belief.log.size();
+    reply.prev_log_index = post.append.prev_log.index;
+    reply.match_index = reply.prev_log_index + post.append.entries.size();
+    reply.last_log_index = belief.log.size();
     reply.round = post.append.round;
     scene.Do(Print(Inject{Message{post.to, post.from, post.term, reply}}))
         .Do("focus {F}", args)
@@ -308,7 +308,7 @@ std::optional<ScriptDraft> PlayYes(const ScriptDraft& asked, const InFlightAppen
 ScriptDraft PlayNo(const ScriptDraft& asked, const InFlightAppend& post, const Response& right) {
     ScriptDraft scene = asked.Fork();
     const DraftArgs args = {
-        {"F", post.to}, {"p", post.append.prev.index}, {"terms", TermsOf(right.log)}};
+        {"F", post.to}, {"p", post.append.prev_log.index}, {"terms", TermsOf(right.log)}};
     LetArrive(scene, post);
     scene.Do("expect log {F} {terms}", args).Do("focus {F}", args);
     if (right.yes) {
@@ -326,8 +326,8 @@ void AskForResponse(ScriptDraft& draft, const InFlightAppend& post) {
     const DraftArgs args = {
         {"L", post.from},
         {"F", post.to},
-        {"p", post.append.prev.index},
-        {"t", post.append.prev.term},
+        {"p", post.append.prev_log.index},
+        {"t", post.append.prev_log.term},
         {"sent", TermsOf({post.append.entries.begin(), post.append.entries.end()})}};
     draft.Do("show ring logs links terms").Do("focus AppendEntries {L} -> {F}", args);
     if (post.append.entries.empty()) {
@@ -341,7 +341,7 @@ void AskForResponse(ScriptDraft& draft, const InFlightAppend& post) {
 
 void SayResponse(ScriptDraft& draft, const InFlightAppend& post, const Response& right) {
     const Log own = draft.LogOf(post.to);
-    const EntryId prev = post.append.prev;
+    const EntryId prev = post.append.prev_log;
     LetArrive(draft, post);
     const Index agreed = CommonPrefixLength(own, draft.LogOf(post.to));
     const DraftArgs args = {{"F", post.to},
@@ -447,7 +447,7 @@ std::optional<ScriptDraft> AskWhatItAnswers(ExerciseRng& rng, ExerciseParams par
             if (response->yes && log.last_index() == own.last_index() && keeps) continue;  // Easy.
             Wanted found = keeps ? Wanted::kAdded : Wanted::kReplaced;
             if (!response->yes) {
-                const bool missing = own.last_index() < post->append.prev.index;
+                const bool missing = own.last_index() < post->append.prev_log.index;
                 found = missing ? Wanted::kTooShort : Wanted::kConflict;
             }
             if (found != wanted) continue;

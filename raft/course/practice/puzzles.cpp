@@ -13,6 +13,7 @@
 #include "raft/course/practice/script_draft.h"
 #include "raft/course/review_state.h"
 #include "raft/course/scenario.h"
+#include "raft/sim/script/bug_table.h"
 
 namespace raft::sim {
 
@@ -51,8 +52,8 @@ class Puzzle {
     void Do(const LocalizedLine& line, DraftArgs args = {}) {
         text_ += Cast(FormatLine(line, args)) + "\n";
     }
-    void Break(Rule rule, const MsgId& suppose) {
-        Do("break {G}", {{"G", RowOf(rule)}});
+    void Break(Bug bug, const MsgId& suppose) {
+        Do("break {G}", {{"G", LegacyBugId(bug)}});
         Do(SayScriptLine(suppose));
     }
 
@@ -207,7 +208,7 @@ void ElectionPuzzle(Puzzle& p) {
 
 void OneVotePuzzle(Puzzle& p) {
     p.BeginAlike(3, false);
-    p.Break(Rule::kOneVotePerTerm, _("Suppose a server may vote twice in a term."));
+    p.Break(Bug::kVoteForAll, _("Suppose a server may vote twice in a term."));
     p.OfferElection("{A}", "{C}");
     p.OfferElection("{B}", "{C}");
     p.OfferElection("{C}", "{A}");
@@ -255,7 +256,7 @@ void QuorumPuzzle(Puzzle& p) {
 
 void UpToDatePuzzle(Puzzle& p) {
     p.BeginAlike(3, true);
-    p.Break(Rule::kLastTermFirst, _("Suppose voters compare only the lengths of logs."));
+    p.Break(Bug::kLongerLogWins, _("Suppose voters compare only the lengths of logs."));
     p.OfferWrite("{A}", "", "y");
     p.OfferElection("{B}", "{C}");
     p.OfferWrite("{B}", "{C}", "z");
@@ -266,7 +267,7 @@ void UpToDatePuzzle(Puzzle& p) {
 
 void CompletenessPuzzle(Puzzle& p) {
     p.BeginAlike(3, true);
-    p.Break(Rule::kVoteForUpToDateLog, _("Suppose voters do not look at logs."));
+    p.Break(Bug::kVoteWithoutLogCheck, _("Suppose voters do not look at logs."));
     p.OfferWrite("{A}", "{B}", "y");
     p.OfferElection("{C}", "{B}");
     p.OfferElection("{B}", "{C}");
@@ -312,7 +313,7 @@ void ConflictPuzzle(Puzzle& p) {
     p.Do(
         "given {A} term {t} log [{s}:x=1] role leader; given {B} term {t} log [{s}:x=1]; given {C} "
         "term {t} log [{s}:x=1]; show ring logs links terms commit clients");
-    p.Break(Rule::kTruncateOnConflict, _("Suppose a follower cuts its log behind every message."));
+    p.Break(Bug::kAlwaysTruncate, _("Suppose a follower cuts its log behind every message."));
     p.Offer(_("{A} commits y = {v} with {B}, and is cut off"),
             "partition {{A} {B}}; run 45ms; put y {v} to {A} no-session; run until {A} commit 2 "
             "within 100ms; drop all; cut {A} -> {B}; run 20ms");
@@ -325,8 +326,7 @@ void ConflictPuzzle(Puzzle& p) {
 
 void OwnTermPuzzle(Puzzle& p) {
     p.BeginAlike(3, true);
-    p.Break(Rule::kCommitOwnTermOnly,
-            _("Suppose a leader counts the copies of older entries, too."));
+    p.Break(Bug::kCountOldTerms, _("Suppose a leader counts the copies of older entries, too."));
     p.OfferWrite("{A}", "", "y");
     p.OfferElection("{C}", "{B}");
     p.OfferWrite("{C}", "", "z");
@@ -375,7 +375,7 @@ void OldLeaderPuzzle(Puzzle& p) {
 
 void VoteOnDiskPuzzle(Puzzle& p) {
     p.BeginAlike(3, false);
-    p.Break(Rule::kVoteOnDisk, _("Suppose votes are not written to disk."));
+    p.Break(Bug::kForgetVote, _("Suppose votes are not written to disk."));
     p.OfferElection("{A}", "{C}");
     p.OfferRestart("{C}");
     p.OfferElection("{B}", "{C}");
@@ -387,7 +387,7 @@ void VoteOnDiskPuzzle(Puzzle& p) {
 void LogOnDiskPuzzle(Puzzle& p) {
     p.BeginAlike(3, true);
     p.Do("fsync {B} 100s");
-    p.Break(Rule::kReplyAfterPersist,
+    p.Break(Bug::kAnswerBeforeDisk,
             _("Suppose {B} confirms entries before its slow disk has them."));
     p.OfferWrite("{A}", "{B}", "y");
     p.Offer(_("{one} crashes and restarts"), "crash {one}; fsync {one} 1ms; restart {one}",
@@ -400,7 +400,7 @@ void LogOnDiskPuzzle(Puzzle& p) {
 
 void OncePuzzle(Puzzle& p) {
     p.BeginAlike(3, true);
-    p.Break(Rule::kRetryInSession, _("Suppose commands have no numbers."));
+    p.Break(Bug::kRetryWithoutSession, _("Suppose commands have no numbers."));
     p.Offer(_("C1 asks {A} to add {v}; {A} sends it on, and crashes"),
             "run 45ms; increment n {v} to {A}; run 7ms; crash {A}; run 20ms");
     p.OfferElection("{B}", "{C}");
@@ -428,7 +428,7 @@ constexpr std::string_view kWriteOldValue = "put x 0 to {A} no-session; run 120m
 void ReadPuzzle(Puzzle& p) {
     p.BeginAlike(3, true);
     p.Do(kWriteOldValue);
-    p.Break(Rule::kConfirmLeadership, _("Suppose a leader answers reads without asking anybody."));
+    p.Break(Bug::kReadOwnState, _("Suppose a leader answers reads without asking anybody."));
     p.OfferElection("{B}", "{C}");
     p.OfferWrite("{B}", "{C}", "x");
     p.Offer(kClientAsksA, "get x from {A} as C2; run 60ms");
@@ -458,7 +458,7 @@ void JointPuzzle(Puzzle& p) {
     p.Do(
         "put x 0 to {A} no-session; run 120ms; add S4 learner; run 120ms; add S5 learner; run "
         "120ms");
-    p.Break(Rule::kJointConsensus,
+    p.Break(Bug::kSwitchAtOnce,
             _("Suppose the list of voters changes at once, from {1, 2, 3} to all five."));
     constexpr MsgId kChanges = _("{A} writes the new list, and reaches {near}");
     constexpr std::string_view kChange =
@@ -476,7 +476,7 @@ void OneChangePuzzle(Puzzle& p) {
         "partition {{one} {other} {D}}; run 120ms; timeout {one}; run 120ms";
     p.BeginAlike(4, true, 1);
     p.Do("set membership single");
-    p.Break(Rule::kChangeAfterOwnCommit, _("Suppose a new leader may change the list at once."));
+    p.Break(Bug::kChangeBeforeCommit, _("Suppose a new leader may change the list at once."));
     p.Offer(_("{A} adds S5, and reaches only S5"),
             "partition {{A} S5}; add S5 now via {A}; run 120ms");
     p.Offer(kAsksTwo, kAskTwo, {{"one", "{B}"}, {"other", "{C}"}});

@@ -70,7 +70,7 @@ ScriptDraft& ScriptDraft::Do(std::string_view pattern, DraftArgs args) {
 }
 
 ScriptDraft& ScriptDraft::Do(const Command& command) {
-    valid_ = !cluster_.Do(command).has_value() && valid_;
+    valid_ = cluster_.Do(command).ok() && valid_;
     text_ += Print(command);
     text_ += '\n';
     return *this;
@@ -80,7 +80,7 @@ bool ScriptDraft::Succeeds(std::string_view line) {
     const auto parsed = ParseLine(line, {static_cast<std::uint32_t>(servers().size())});
     if (!parsed) return true;
     RAFT_CHECK(std::holds_alternative<Command>(*parsed));
-    return !cluster_.Do(std::get<Command>(*parsed)).has_value();
+    return cluster_.Do(std::get<Command>(*parsed)).ok();
 }
 
 void ScriptDraft::Scene(std::string_view name, const ScriptDraft& scene) {

@@ -69,7 +69,7 @@ std::optional<ChangeKind> Autopilot::WantedFor(const Simulation& sim, const Node
         return joins ? std::optional(DefaultAddKind(options)) : std::nullopt;
     }
     const Micros lately = now - options.node.heartbeat - options.node.election_timeout_min;
-    const bool answers = member->match > 0 && member->heard_at > lately;
+    const bool answers = member->match_index > 0 && member->heard_at > lately;
     if (has_been(answers && leader.configuration().IsLearner(id), options.admit_after)) {
         return ChangeKind::kPromote;
     }

@@ -20,7 +20,7 @@ namespace raft::sim {
 
 std::string Request::command() const {
     if (read.has_value()) return "get " + PrintName(key);
-    const auto* const asks = std::get_if<raft::Command>(payload.get());
+    const auto* const asks = std::get_if<raft::LogCommand>(payload.get());
     return asks != nullptr ? PrintOperation(asks->operation) : "register " + PrintClient(client);
 }
 
@@ -66,7 +66,7 @@ RequestId Clients::NewRequest(Simulation& sim, Request&& request) {
 }
 
 RequestId Clients::NewCommand(Simulation& sim, Client& client, Operation operation, bool session) {
-    raft::Command command{std::move(operation), client.id, 0};
+    raft::LogCommand command{std::move(operation), client.id, 0};
     Request request;
     request.client = client.id;
     if (session) {
@@ -126,11 +126,11 @@ void Clients::StartNext(Simulation& sim, Client& client, EventId cause) {
     const RequestId first = client.queue.front();
     if (RequestOf(first)->asked) return;
     if (cause != 0) RequestOf(first)->cause = cause;
-    if (client.session == Client::Session::kOpen) {
+    if (client.session == Client::SessionState::kOpen) {
         return SendRequest(sim, first, ChooseServer(sim, client), RequestStep::kAsked);
     }
-    if (client.session == Client::Session::kOpening) return;
-    client.session = Client::Session::kOpening;
+    if (client.session == Client::SessionState::kOpening) return;
+    client.session = Client::SessionState::kOpening;
     const NodeId whom = ChooseServer(sim, client);
     const RequestId opening = NewOpening(sim, client);
     RequestOf(opening)->inner = true;
@@ -246,11 +246,11 @@ void Clients::FinishRequest(Simulation& sim, Request& request, const Reply& repl
     }
     const bool opening = std::holds_alternative<OpenSession>(*request.payload);
     if (done) client.leader = reply.server;
-    if (done && (opening || request.opens_session)) client.session = Client::Session::kOpen;
-    if (!done && opening && client.session == Client::Session::kOpening) {
-        client.session = Client::Session::kNone;
+    if (done && (opening || request.opens_session)) client.session = Client::SessionState::kOpen;
+    if (!done && opening && client.session == Client::SessionState::kOpening) {
+        client.session = Client::SessionState::kNone;
     }
-    if (reply.status == RequestStatus::kExpired) client.session = Client::Session::kExpired;
+    if (reply.status == RequestStatus::kExpired) client.session = Client::SessionState::kExpired;
     if (!client.queue.empty() && client.queue.front() == request.id) {
         client.queue.erase(client.queue.begin());
     }
@@ -291,20 +291,20 @@ void Clients::OnLoad(Simulation& sim) {
 
 // ---- Commands ----
 
-Outcome Clients::Submit(Simulation& sim, const Operation& operation, std::optional<NodeId> to,
-                        ClientId as, bool no_session) {
-    if (Outcome unknown = sim.servers.CheckExists(to)) return unknown;
+Status Clients::Submit(Simulation& sim, const Operation& operation, std::optional<NodeId> to,
+                       ClientId as, bool no_session) {
+    RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(to));
     Client& client = ClientOf(as);
     AbandonOpenOperation(client);
-    const Rules rules = EffectiveNodeOptions(sim.options).rules;
-    const bool session = !no_session && !rules.Broken(Rule::kRetryInSession);
+    const BugSet bugs = EffectiveNodeOptions(sim.options).bugs;
+    const bool session = !no_session && !bugs.Has(Bug::kRetryWithoutSession);
     const RequestId id = NewCommand(sim, client, operation, session);
     Request& request = *RequestOf(id);
     request.exactly_once = !no_session;
     if (to.has_value()) {
         request.once = true;
         // It is sent only once, so it must open the session itself if necessary.
-        request.opens_session = session && client.session != Client::Session::kOpen;
+        request.opens_session = session && client.session != Client::SessionState::kOpen;
         SendRequest(sim, id, *to, RequestStep::kAsked);
     } else if (!session) {
         SendRequest(sim, id, ChooseServer(sim, client), RequestStep::kAsked);
@@ -312,25 +312,25 @@ Outcome Clients::Submit(Simulation& sim, const Operation& operation, std::option
         client.queue.push_back(id);
         StartNext(sim, client);
     }
-    return std::nullopt;
+    return Status::Ok();
 }
 
-Outcome Clients::Open(Simulation& sim, ClientId as, std::optional<NodeId> to) {
-    if (Outcome unknown = sim.servers.CheckExists(to)) return unknown;
+Status Clients::Open(Simulation& sim, ClientId as, std::optional<NodeId> to) {
+    RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(to));
     Client& client = ClientOf(as);
     const RequestId id = NewOpening(sim, client);
     if (to.has_value()) {
         RequestOf(id)->once = true;
     } else {
-        client.session = Client::Session::kOpening;
+        client.session = Client::SessionState::kOpening;
     }
     const NodeId whom = to.value_or(ChooseServer(sim, client));
     SendRequest(sim, id, whom, RequestStep::kAsked);
-    return std::nullopt;
+    return Status::Ok();
 }
 
-Outcome Clients::Repeat(Simulation& sim, ClientId as, std::optional<NodeId> to) {
-    if (Outcome unknown = sim.servers.CheckExists(to)) return unknown;
+Status Clients::Repeat(Simulation& sim, ClientId as, std::optional<NodeId> to) {
+    RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(to));
     Client& client = ClientOf(as);
     const Request* const last = RequestOf(client.last);
     if (last == nullptr) {
@@ -342,7 +342,7 @@ Outcome Clients::Repeat(Simulation& sim, ClientId as, std::optional<NodeId> to) 
     if (last->waiting() && !last->once && last->asked && !to.has_value()) {
         RequestOf(client.last)->cause = sim.root;
         OnRetry(sim, client.last);
-        return std::nullopt;
+        return Status::Ok();
     }
     if (last->waiting() && !last->asked) {
         return Refused(FormatText(
@@ -360,8 +360,8 @@ Outcome Clients::Repeat(Simulation& sim, ClientId as, std::optional<NodeId> to) 
     // only when the first attempt certainly had no effect, and only once, not with every retry.
     const bool for_ever = sim.options.sessions == 0;
     const bool untouched = last->status == RequestStatus::kRefused && !last->shared;
-    const bool may_open =
-        again.serial != 0 && client.session == Client::Session::kNone && (for_ever || untouched);
+    const bool may_open = again.serial != 0 && client.session == Client::SessionState::kNone &&
+                          (for_ever || untouched);
     again.opens_session = may_open && (for_ever || again.once);
     const bool opens_first = may_open && !again.opens_session;
     const bool in_turn = !again.once && again.serial != 0;
@@ -371,13 +371,13 @@ Outcome Clients::Repeat(Simulation& sim, ClientId as, std::optional<NodeId> to) 
     if (in_turn) client.queue.insert(client.queue.begin(), id);
     if (opens_first) {
         StartNext(sim, client);
-        return std::nullopt;
+        return Status::Ok();
     }
     SendRequest(sim, id, to.value_or(ChooseServer(sim, client)), RequestStep::kRetried);
-    return std::nullopt;
+    return Status::Ok();
 }
 
-Outcome Clients::SetLoad(Simulation& sim, std::uint32_t per_second, std::optional<Micros> length) {
+Status Clients::SetLoad(Simulation& sim, std::uint32_t per_second, std::optional<Micros> length) {
     constexpr std::uint32_t kPerSecondMax = 100'000;
     if (per_second > kPerSecondMax) {
         return Refused(
@@ -392,21 +392,21 @@ Outcome Clients::SetLoad(Simulation& sim, std::uint32_t per_second, std::optiona
     load_.cause = sim.root;
     if (load_.per_second != 0)
         sim.event_queue.Add(sim.now, QueueItem::Kind::kLoad, 0, load_.generation);
-    return std::nullopt;
+    return Status::Ok();
 }
 
 // ---- Manual delivery of requests ----
 
-Outcome Clients::Deliver(Simulation& sim, RequestId id, NodeId to) {
-    if (Outcome unknown = sim.servers.CheckExists(to)) return unknown;
+Status Clients::Deliver(Simulation& sim, RequestId id, NodeId to) {
+    RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(to));
     if (sim.options.requests != DriveMode::kManual)
         return Refused(_("requests arrive by themselves; use \"set requests manual\" first"));
     Request* const request = RequestOf(id);
     const auto find_held = [&] { return std::ranges::find(held_, HeldRequest{id, to}); };
     if (request == nullptr || !request->asked || (request->once && find_held() == held_.end())) {
-        return Refusal{Refusal::Code::kUnknown,
-                       FormatText(_("request {number} is not on its way to {server}"),
-                                  {{"number", id}, {"server", PrintServer(to)}})};
+        return {Status::Code::kUnknown,
+                FormatText(_("request {number} is not on its way to {server}"),
+                           {{"number", id}, {"server", PrintServer(to)}})};
     }
     if (find_held() == held_.end() && request->waiting()) {
         request->cause = sim.root;
@@ -414,13 +414,13 @@ Outcome Clients::Deliver(Simulation& sim, RequestId id, NodeId to) {
     }
     if (const auto held = find_held(); held != held_.end()) {
         held_.erase(held);
-    } else if (const auto* command = std::get_if<raft::Command>(request->payload.get())) {
+    } else if (const auto* command = std::get_if<raft::LogCommand>(request->payload.get())) {
         // Outside of a session the late retry executes again, which the monitor must allow for.
         if (!request->exactly_once && !LoadWrites(command->operation.key))
             RecordInjectedCommand(sim, to, *command);
     }
     DeliverRequest(sim, to, id, Stepping::kByStages);
-    return std::nullopt;
+    return Status::Ok();
 }
 
 void Clients::OnDriveModeChanged(Simulation& sim) {
@@ -709,9 +709,9 @@ void Clients::OnStaleRead(Simulation& sim, Request& request, const Reply& reply)
     SendRequest(sim, request.id, next, RequestStep::kAsked);
 }
 
-Outcome Clients::Get(Simulation& sim, const std::string& key, std::optional<ReadMode> mode,
-                     std::optional<NodeId> from, ClientId as) {
-    if (Outcome unknown = sim.servers.CheckExists(from)) return unknown;
+Status Clients::Get(Simulation& sim, const std::string& key, std::optional<ReadMode> mode,
+                    std::optional<NodeId> from, ClientId as) {
+    RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(from));
     Client& client = ClientOf(as);
     Request request;
     request.client = client.id;
@@ -723,7 +723,7 @@ Outcome Clients::Get(Simulation& sim, const std::string& key, std::optional<Read
     request.once = from.has_value();
     const RequestId id = NewRequest(sim, std::move(request));
     SendRequest(sim, id, from.value_or(ChooseServer(sim, client)), RequestStep::kAsked);
-    return std::nullopt;
+    return Status::Ok();
 }
 
 // ---- The operation history for the linearizability checker ----
@@ -750,7 +750,7 @@ bool IsExemptFromLinearizability(const Request& request) {
 
 const std::string& KeyOf(const Request& request) {
     if (request.read.has_value()) return request.key;
-    return std::get<raft::Command>(*request.payload).operation.key;
+    return std::get<raft::LogCommand>(*request.payload).operation.key;
 }
 
 Invocation InvocationOf(const Request& request, OperationId id, Micros at) {
@@ -759,7 +759,7 @@ Invocation InvocationOf(const Request& request, OperationId id, Micros at) {
     call.client = request.client;
     call.key = KeyOf(request);
     if (!request.read.has_value()) {
-        call.operation = std::get<raft::Command>(*request.payload).operation;
+        call.operation = std::get<raft::LogCommand>(*request.payload).operation;
     }
     call.at = at;
     call.event = request.cause;
@@ -817,7 +817,7 @@ void Clients::RecordResponse(Simulation& sim, Request& request, const Reply& rep
         }
     }
     const auto* const command =
-        request.read.has_value() ? nullptr : &std::get<raft::Command>(*request.payload);
+        request.read.has_value() ? nullptr : &std::get<raft::LogCommand>(*request.payload);
     const bool told = reply.value.has_value() || command == nullptr ||
                       command->operation.kind == Operation::Kind::kDelete;
     // A late duplicate, whose result the state machine no longer stores.
@@ -870,7 +870,7 @@ void Clients::AbandonOpenOperation(Client& client) {
 }
 
 void Clients::RecordInjectedCommand(const Simulation& sim, NodeId server,
-                                    const raft::Command& command) {
+                                    const raft::LogCommand& command) {
     injected_count_ += 1;
     const OperationId id = kInjectedIdBase + injected_count_;
     history_.Invoke(
@@ -883,7 +883,7 @@ void Clients::RecordGivenCommands(const Simulation& sim) {
     for (const GivenServer& given : sim.givens) {
         for (std::size_t i = 0; i < given.log.size(); ++i) {
             const EntryId entry{given.log[i].term, i + 1};
-            const raft::Command* const command = given.log[i].command();
+            const raft::LogCommand* const command = given.log[i].command();
             if (command == nullptr) continue;
             if (std::find(known.begin(), known.end(), entry) != known.end()) continue;
             known.push_back(entry);

@@ -12,9 +12,9 @@
 #include "raft/sim/cluster/cluster_event.h"
 #include "raft/sim/cluster/linearizability.h"
 #include "raft/sim/cluster/network.h"
-#include "raft/sim/cluster/outcome.h"
 #include "raft/sim/cluster/rng.h"
 #include "raft/sim/cluster/server.h"
+#include "raft/sim/cluster/status.h"
 #include "raft/sim/cluster/time.h"
 
 namespace raft::sim {
@@ -62,10 +62,10 @@ struct Request {
 
 // The state of one client.
 struct Client {
-    enum class Session : std::uint8_t { kNone, kOpening, kOpen, kExpired };
+    enum class SessionState : std::uint8_t { kNone, kOpening, kOpen, kExpired };
 
     ClientId id{};
-    Session session = Session::kNone;
+    SessionState session = SessionState::kNone;
     std::uint64_t serial = 0;        // Serial number of its last command.
     std::optional<NodeId> leader{};  // The server it believes to be the leader.
     RequestId last = 0;              // Its last command, for `retry`; 0 if none.
@@ -141,22 +141,22 @@ class Clients {
     // Submits `operation` as client `as`, in its session unless `no_session`. Here and below,
     // naming a server sends the request only there, without redirect or retry; an unknown server is
     // an error.
-    Outcome Submit(Simulation& sim, const Operation& operation, std::optional<NodeId> to,
-                   ClientId as, bool no_session);
+    Status Submit(Simulation& sim, const Operation& operation, std::optional<NodeId> to,
+                  ClientId as, bool no_session);
     // Reads `key`. Without `mode`, uses the default-read option.
-    Outcome Get(Simulation& sim, const std::string& key, std::optional<ReadMode> mode,
-                std::optional<NodeId> from, ClientId as);
+    Status Get(Simulation& sim, const std::string& key, std::optional<ReadMode> mode,
+               std::optional<NodeId> from, ClientId as);
     // Opens the client's session (dissertation §6.3).
-    Outcome Open(Simulation& sim, ClientId as, std::optional<NodeId> to);
+    Status Open(Simulation& sim, ClientId as, std::optional<NodeId> to);
     // Resends the client's last command. Fails if it has not sent one yet.
-    Outcome Repeat(Simulation& sim, ClientId as, std::optional<NodeId> to);
+    Status Repeat(Simulation& sim, ClientId as, std::optional<NodeId> to);
     // Starts the load generator for `length` (nullopt: indefinitely). A rate of 0 stops it; more
     // than 100,000 per second is an error.
-    Outcome SetLoad(Simulation& sim, std::uint32_t per_second, std::optional<Micros> length);
+    Status SetLoad(Simulation& sim, std::uint32_t per_second, std::optional<Micros> length);
     // Lets a request reach `to` now. If no copy is held for that server, the client's retry
     // arrives instead, which may have been sent before the request ended. Refused if the request
     // is unknown, has not been sent yet, or is never retried.
-    Outcome Deliver(Simulation& sim, RequestId id, NodeId to);
+    Status Deliver(Simulation& sim, RequestId id, NodeId to);
     // Call after the option `requests` was set. Manual: requests in flight are held, and answers in
     // flight arrive now. Auto: held requests get a fresh latency.
     void OnDriveModeChanged(Simulation& sim);
@@ -194,7 +194,8 @@ class Clients {
     // ---- Linearizability checking ----
     // Record commands that no client submitted (injected by hand, or in a `given` log) as
     // operations that may take effect at any time.
-    void RecordInjectedCommand(const Simulation& sim, NodeId server, const raft::Command& command);
+    void RecordInjectedCommand(const Simulation& sim, NodeId server,
+                               const raft::LogCommand& command);
     void RecordGivenCommands(const Simulation& sim);
     // Called when a whole state machine was injected, after which results cannot be checked.
     void DisableLinearizabilityCheck() { history_known_ = false; }

@@ -22,7 +22,7 @@ class Cluster {
 
     // Executes one command, including those that advance time (`run`, `step`). Returns the error if
     // the command is refused.
-    Outcome Do(const Command& command) { return sim_.Do(command); }
+    Status Do(const Command& command) { return sim_.Do(command); }
 
     // ---- Time ----
 
@@ -42,11 +42,11 @@ class Cluster {
     [[nodiscard]] Position position() const;
     // Returns and clears the error of a command scheduled with `at`. `Do` returns that error itself
     // for `run` and `step`.
-    Outcome TakeFailure() { return sim_.TakeFailure(); }
+    Status TakeFailure() { return sim_.TakeFailure(); }
     // The number of the scheduled command that is due next; nullopt if something else is next.
     [[nodiscard]] std::optional<std::uint64_t> next_command() const;
     // Returns an error if `condition` names a server that does not exist.
-    [[nodiscard]] Outcome CheckServersExist(const Condition& condition) const {
+    [[nodiscard]] Status CheckServersExist(const Condition& condition) const {
         return sim::CheckServersExist(sim_, condition);
     }
 

@@ -211,7 +211,7 @@ struct ObservedEvent {
 
 // The payload of an event. `EventBody` wraps the variant so that its copy and move operations are
 // compiled once, not in every translation unit.
-using AnyEventBody = std::variant<raft::Event, MessageEvent, PersistEvent, AppliedEvent,
+using AnyEventBody = std::variant<raft::NodeEvent, MessageEvent, PersistEvent, AppliedEvent,
                                   LifecycleEvent, RequestEvent, LinkEvent, CommandEvent, TimerFired,
                                   ViolationEvent, StallEvent, SayEvent, EditEvent, ObservedEvent>;
 struct EventBody : AnyEventBody {
@@ -237,18 +237,18 @@ struct Event {
     bool plain = false;
 };
 
-// Calls `visit` with the event's payload, unwrapping a nested `raft::Event`. `visit` must have an
-// overload for every kind: no catch-all, and no conversion back to a variant, which would recurse
-// forever.
+// Calls `visit` with the event's payload, unwrapping a nested `raft::NodeEvent`. `visit` must have
+// an overload for every kind: no catch-all, and no conversion back to a variant, which would
+// recurse forever.
 template <class Visit>
 auto VisitBody(const Event& event, Visit&& visit) {
     using Result = decltype(visit(SayEvent{}));
-    if (const auto* const inside = std::get_if<raft::Event>(&event.body)) {
+    if (const auto* const inside = std::get_if<raft::NodeEvent>(&event.body)) {
         return std::visit(visit, *inside);
     }
     return std::visit(
         [&](const auto& body) -> Result {
-            if constexpr (std::is_same_v<std::decay_t<decltype(body)>, raft::Event>) {
+            if constexpr (std::is_same_v<std::decay_t<decltype(body)>, raft::NodeEvent>) {
                 RAFT_CHECK(false);
             } else {
                 return visit(body);

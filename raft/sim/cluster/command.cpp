@@ -20,7 +20,7 @@ Command::Command(const Command& other) noexcept = default;
 Command& Command::operator=(const Command& other) noexcept = default;
 Command::~Command() = default;
 
-Outcome Command::DoOn(Simulation& sim) const {
+Status Command::DoOn(Simulation& sim) const {
     if (type_->kind == CommandKind::kHistory) {
         return Refused(_("this cluster keeps no history to move in"));
     }

@@ -11,7 +11,7 @@
 #include <utility>
 #include <variant>
 
-#include "raft/sim/cluster/outcome.h"
+#include "raft/sim/cluster/status.h"
 
 namespace raft::sim {
 
@@ -32,7 +32,7 @@ enum class CommandKind : std::uint8_t {
 //
 //     static constexpr CommandKind kKind;
 //     std::string Text() const;               one line that parses to an equal command
-//     Outcome Do(Simulation& sim) const;      optional: its effect on the cluster
+//     Status Do(Simulation& sim) const;       optional: its effect on the cluster
 //     static constexpr bool kNotAFault;       optional: does not restart the stall grace period
 //     static constexpr bool kAllowedOnTrace;  optional: may modify an imported trace
 //     bool operator==(...) const;
@@ -47,7 +47,7 @@ class Command {
         bool disturbs;
         bool allowed_on_trace;
         std::string (*text)(const void* one);
-        Outcome (*act)(const void* one, Simulation& sim);
+        Status (*act)(const void* one, Simulation& sim);
         bool (*equal)(const void* one, const void* other);
         void (*destroy)(const void* one);
     };
@@ -82,7 +82,7 @@ class Command {
     [[nodiscard]] const Type& type() const { return *type_; }
     // Applies only the command's own effect; `Simulation::Do` adds the steps common to all
     // commands.
-    Outcome DoOn(Simulation& sim) const;
+    Status DoOn(Simulation& sim) const;
 
     bool operator==(const Command& other) const;
     friend std::string Print(const Command& command);
@@ -98,9 +98,9 @@ class Command {
         static constexpr bool kAllowedOnTrace = requires { One::kAllowedOnTrace; };
         static const One& Of(const void* one) { return *static_cast<const One*>(one); }
         static std::string Text(const void* one) { return Of(one).Text(); }
-        static Outcome Execute([[maybe_unused]] const void* one, [[maybe_unused]] Simulation& sim) {
+        static Status Execute([[maybe_unused]] const void* one, [[maybe_unused]] Simulation& sim) {
             if constexpr (requires { &One::Do; }) return Of(one).Do(sim);
-            return std::nullopt;
+            return Status::Ok();
         }
         static bool Equal(const void* one, const void* other) { return Of(one) == Of(other); }
         static void Destroy(const void* one) { delete &Of(one); }

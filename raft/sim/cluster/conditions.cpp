@@ -217,7 +217,8 @@ bool FactHolds(const Simulation& sim, const Fact& fact) {
                 const Progress* const known =
                     about != nullptr ? KnownBy(*about, *fact.to) : nullptr;
                 return known != nullptr &&
-                       (fact.kind == Fact::Kind::kNext ? known->next : known->match) == fact.number;
+                       (fact.kind == Fact::Kind::kNext ? known->next_index : known->match_index) ==
+                           fact.number;
             }
             case Fact::Kind::kTimer:
                 return about != nullptr &&
@@ -275,7 +276,7 @@ LocalizedText FoundIn(const Server& server, const Fact& fact, Micros now) {
                           {name, {"follower", PrintServer(*fact.to)}});
     }
     return FormatText(_("nextIndex is {next}, and matchIndex {match}"),
-                      {{"next", known->next}, {"match", known->match}});
+                      {{"next", known->next_index}, {"match", known->match_index}});
 }
 
 }  // namespace
@@ -350,7 +351,7 @@ LocalizedText DescribeActual(const Simulation& sim, const Fact& fact) {
     return {};
 }
 
-Outcome CheckServersExist(const Simulation& sim, const Condition& condition) {
+Status CheckServersExist(const Simulation& sim, const Condition& condition) {
     using Kind = Fact::Kind;
     for (const Fact& fact : condition.facts) {
         const bool one = fact.kind == Kind::kLeaderIs || fact.kind == Kind::kRole ||
@@ -360,11 +361,11 @@ Outcome CheckServersExist(const Simulation& sim, const Condition& condition) {
                          fact.kind == Kind::kTimer || fact.kind == Kind::kLog ||
                          (fact.kind == Kind::kHolds && fact.server != NodeId{});
         if (one) {
-            if (Outcome unknown = sim.servers.CheckExists(fact.server)) return unknown;
+            RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(fact.server));
         }
-        if (Outcome unknown = sim.servers.CheckExists(fact.to)) return unknown;
+        RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(fact.to));
     }
-    return std::nullopt;
+    return Status::Ok();
 }
 
 // ---- ConditionWatch ----
@@ -406,12 +407,12 @@ Condition ConditionWatch::Remaining() const {
     return left;
 }
 
-Refusal ConditionTimeoutError(const ConditionWatch& watch, Micros within, const Simulation& sim) {
+Status ConditionTimeoutError(const ConditionWatch& watch, Micros within, const Simulation& sim) {
     const bool quiet = !sim.NextDue().has_value();
     const MsgId never =
         _("\"{condition}\" did not come true and nothing is left to happen: {found}");
     const MsgId late = _("\"{condition}\" did not come true within {length}: {found}");
-    return {Refusal::Code::kExpect,
+    return {Status::Code::kExpect,
             FormatText(quiet ? never : late,
                        {VerbatimArg("condition", PrintCondition(watch.condition())),
                         {"length", PrintDuration(within)},
@@ -458,7 +459,7 @@ void MessageSightings::MarkVoteRejected(NodeId voter, NodeId candidate, VoteVerd
     EnsureCapacity(refusals_).push_back({voter, candidate, verdict});
 }
 
-std::optional<VoteVerdict> MessageSightings::Refusal(NodeId voter, NodeId candidate) const {
+std::optional<VoteVerdict> MessageSightings::VoteRejection(NodeId voter, NodeId candidate) const {
     for (const RejectedVote& refusal : refusals_) {
         if (refusal.voter == voter && refusal.candidate == candidate) return refusal.verdict;
     }

@@ -9,7 +9,7 @@
 #include "raft/protocol/vote.h"
 #include "raft/sim/cluster/cluster_event.h"
 #include "raft/sim/cluster/command_args.h"
-#include "raft/sim/cluster/outcome.h"
+#include "raft/sim/cluster/status.h"
 #include "raft/sim/cluster/time.h"
 
 namespace raft::sim {
@@ -24,7 +24,7 @@ struct Simulation;
 // Describes the actual state for an error message about `fact`: "S1 is a follower".
 [[nodiscard]] LocalizedText DescribeActual(const Simulation& sim, const Fact& fact);
 // Returns an error if `condition` names a server that does not exist.
-[[nodiscard]] Outcome CheckServersExist(const Simulation& sim, const Condition& condition);
+[[nodiscard]] Status CheckServersExist(const Simulation& sim, const Condition& condition);
 // Whether `event` is an occurrence of `fact`, ignoring negation. REQUIRES: `IsEventFact(fact)`.
 [[nodiscard]] bool MatchesEvent(const Fact& fact, const Event& event);
 
@@ -55,8 +55,8 @@ class ConditionWatch {
 
 // Returns the error for a wait that timed out after `within`, with the actual state. REQUIRES: the
 // last call of `watch.Holds` returned false.
-[[nodiscard]] Refusal ConditionTimeoutError(const ConditionWatch& watch, Micros within,
-                                            const Simulation& sim);
+[[nodiscard]] Status ConditionTimeoutError(const ConditionWatch& watch, Micros within,
+                                           const Simulation& sim);
 
 // Whether `fact` is about an event (sent, delivered, violation, answered) rather than a state.
 [[nodiscard]] bool IsEventFact(const Fact& fact);
@@ -74,7 +74,7 @@ class MessageSightings {
 
     void MarkVoteRejected(NodeId voter, NodeId candidate, VoteVerdict verdict);
     // Why `voter` last rejected `candidate`; nullopt if it never did.
-    [[nodiscard]] std::optional<VoteVerdict> Refusal(NodeId voter, NodeId candidate) const;
+    [[nodiscard]] std::optional<VoteVerdict> VoteRejection(NodeId voter, NodeId candidate) const;
 
   private:
     struct RejectedVote {

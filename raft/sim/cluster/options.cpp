@@ -16,19 +16,19 @@ const OptionSpec& RowOf(OptionName name) {
 
 NodeOptions EffectiveNodeOptions(const ClusterOptions& options) {
     NodeOptions nodes = options.node;
-    if (options.hidden_rule != 0) nodes.rules.Set(HiddenRule(options.hidden_rule), true);
+    if (options.hidden_bug != 0) nodes.bugs.Set(HiddenBug(options.hidden_bug), true);
     return nodes;
 }
 
-bool CanBeHidden(Rule rule) {
-    return rule != Rule::kBoundClockDrift;  // It affects only leases.
+bool CanBeHidden(Bug bug) {
+    return bug != Bug::kLeaseWithoutDriftBound;  // It affects only leases.
 }
 
-Rule HiddenRule(std::uint32_t number) {
+Bug HiddenBug(std::uint32_t number) {
     std::uint64_t state = number;
     while (true) {
-        const auto rule = static_cast<Rule>(RandomIn(state, 0, kRules - 1));
-        if (CanBeHidden(rule)) return rule;
+        const auto bug = static_cast<Bug>(RandomIn(state, 0, kBugCount - 1));
+        if (CanBeHidden(bug)) return bug;
     }
 }
 

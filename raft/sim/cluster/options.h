@@ -35,8 +35,8 @@ struct ClusterOptions {
     std::uint32_t snapshot_every = 0;
 
     // If nonzero, selects a bug that is injected secretly for the player to find (see
-    // `HiddenRule`).
-    std::uint32_t hidden_rule = 0;
+    // `HiddenBug`).
+    std::uint32_t hidden_bug = 0;
 
     DriveMode clock = DriveMode::kAuto;
     DriveMode delivery = DriveMode::kAuto;
@@ -66,9 +66,9 @@ struct ClusterOptions {
 // user interface shows `options.node`, which does not reveal that bug.
 [[nodiscard]] NodeOptions EffectiveNodeOptions(const ClusterOptions& options);
 // Deterministically maps `number` to one of the rules that can be broken secretly.
-[[nodiscard]] Rule HiddenRule(std::uint32_t number);
-// Whether faults of servers, disks and messages suffice to reveal that `rule` is broken.
-[[nodiscard]] bool CanBeHidden(Rule rule);
+[[nodiscard]] Bug HiddenBug(std::uint32_t number);
+// Whether faults of servers, disks and messages suffice to reveal `bug`.
+[[nodiscard]] bool CanBeHidden(Bug bug);
 
 // The initial servers, numbered from S1: voters, then learners, then spares in no configuration.
 struct ClusterShape {
@@ -244,7 +244,7 @@ inline constexpr OptionSpec kOptions[] = {
     {"sessions", OptionName::kSessions, &ClusterField<&ClusterOptions::sessions>,
      OptionKind::kCount, "2",
      _("How many client sessions stay open, the last used ones; 0 keeps all.")},
-    {"hidden-rule", OptionName::kHiddenRule, &ClusterField<&ClusterOptions::hidden_rule>,
+    {"hidden-rule", OptionName::kHiddenRule, &ClusterField<&ClusterOptions::hidden_bug>,
      OptionKind::kCount, "7",
      _("One rule, drawn by this number, is broken and nowhere named; 0: none.")},
     {"tick", OptionName::kTick, &ClusterField<&ClusterOptions::tick>, OptionKind::kDuration, "1ms",

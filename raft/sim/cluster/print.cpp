@@ -7,7 +7,7 @@
 #include <variant>
 
 #include "raft/base/check.h"
-#include "raft/protocol/rules.h"
+#include "raft/protocol/bugs.h"
 
 namespace raft::sim {
 
@@ -122,7 +122,7 @@ std::string PrintEntryContent(const Entry& entry) {
     if (const OpenSession* session = entry.session()) {
         return "session@" + PrintClient(session->client);
     }
-    const raft::Command* command = entry.command();
+    const raft::LogCommand* command = entry.command();
     if (command == nullptr) return "noop";
     const Operation& operation = command->operation;
     switch (operation.kind) {
@@ -146,7 +146,7 @@ std::string PrintEntryWithClient(const Entry& entry) {
     std::string text = PrintEntry(entry);
     // "session@C1" names its client already.
     if (const OpenSession* session = entry.session()) return text + PrintSerial(session->after);
-    const raft::Command* command = entry.command();
+    const raft::LogCommand* command = entry.command();
     if (command == nullptr || command->client == ClientId{}) return text;
     return text + "@" + PrintClient(command->client) + PrintSerial(command->serial);
 }

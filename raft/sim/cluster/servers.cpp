@@ -34,18 +34,18 @@ Term Servers::highest_term() const {
     return highest;
 }
 
-Outcome Servers::CheckExists(std::optional<NodeId> id) const {
-    if (!id.has_value() || Has(*id)) return std::nullopt;
+Status Servers::CheckExists(std::optional<NodeId> id) const {
+    if (!id.has_value() || Has(*id)) return Status::Ok();
     const MsgId one = _("no server {server}; this cluster has only S1");
     const MsgId more = _("no server {server}; this cluster has S1 to S{last}");
-    return Refusal{Refusal::Code::kUnknown,
-                   FormatText(servers_.size() == 1 ? one : more,
-                              {{"server", PrintServer(*id)}, {"last", servers_.size()}})};
+    return {Status::Code::kUnknown,
+            FormatText(servers_.size() == 1 ? one : more,
+                       {{"server", PrintServer(*id)}, {"last", servers_.size()}})};
 }
 
-Outcome Servers::CheckRunning(NodeId id) const {
-    if (Outcome unknown = CheckExists(id)) return unknown;
-    if ((*this)[id].up()) return std::nullopt;
+Status Servers::CheckRunning(NodeId id) const {
+    RAFT_RETURN_IF_ERROR(CheckExists(id));
+    if ((*this)[id].up()) return Status::Ok();
     return Refused(
         FormatText(_("{server} is not running; restart it first"), {{"server", PrintServer(id)}}));
 }
@@ -231,8 +231,8 @@ void Servers::Stop(Simulation& sim, Server& server) {
     if (sim.options.hand_over && node.leading() != nullptr) {
         for (const Progress& one : node.leading()->progress) {
             if (!Contains(node.configuration().voters, one.id)) continue;
-            const bool better = heir == nullptr || std::pair(one.match, one.heard_at) >
-                                                       std::pair(heir->match, heir->heard_at);
+            const bool better = heir == nullptr || std::pair(one.match_index, one.heard_at) >
+                                                       std::pair(heir->match_index, heir->heard_at);
             if (better) heir = &one;
         }
     }
@@ -405,14 +405,14 @@ void Servers::OnFsyncDone(Simulation& sim, Server& server, Stepping stepping) {
 // ---- Node events ----
 
 template <class... Kinds>
-static bool IsOneOf(const raft::Event& event) {
-    constexpr std::uint32_t kBits = ((1U << raft::Event(Kinds{}).index()) | ...);
+static bool IsOneOf(const raft::NodeEvent& event) {
+    constexpr std::uint32_t kBits = ((1U << raft::NodeEvent(Kinds{}).index()) | ...);
     return (kBits >> event.index() & 1U) != 0;
 }
 
 void Servers::EmitNodeEvents(Simulation& sim, Server& server,
-                             const std::vector<raft::Event>& events, EventId cause) {
-    for (const raft::Event& event : events) {
+                             const std::vector<raft::NodeEvent>& events, EventId cause) {
+    for (const raft::NodeEvent& event : events) {
         const EventId id = sim.EmitNodeEvent(server.id(), cause, event);
         if (const auto* timer = std::get_if<TimerRestarted>(&event)) {
             server.causes.timer = id;
@@ -429,7 +429,7 @@ void Servers::EmitNodeEvents(Simulation& sim, Server& server,
     }
 }
 
-void Servers::TrackNodeEvent(Simulation& sim, Server& server, const raft::Event& event,
+void Servers::TrackNodeEvent(Simulation& sim, Server& server, const raft::NodeEvent& event,
                              EventId id) {
     if (const auto* role = std::get_if<RoleChanged>(&event)) {
         sim.roles_changed += 1;
@@ -468,7 +468,7 @@ void Servers::TrackNodeEvent(Simulation& sim, Server& server, const raft::Event&
         server.timer_moved_ = true;
     } else if (const auto* vote = std::get_if<VoteJudged>(&event)) {
         if (vote->verdict == VoteVerdict::kGranted) return;
-        sim.sightings.MarkVoteRejected(server.id(), vote->candidacy.candidate, vote->verdict);
+        sim.sightings.MarkVoteRejected(server.id(), vote->candidacy.candidate_id, vote->verdict);
     }
 }
 

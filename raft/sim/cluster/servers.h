@@ -5,9 +5,9 @@
 #include <optional>
 #include <vector>
 
-#include "raft/sim/cluster/outcome.h"
 #include "raft/sim/cluster/rng.h"
 #include "raft/sim/cluster/server.h"
+#include "raft/sim/cluster/status.h"
 #include "raft/sim/cluster/time.h"
 
 namespace raft::sim {
@@ -44,9 +44,9 @@ class Servers {
     // The highest term of any server.
     [[nodiscard]] Term highest_term() const;
     // Returns an error if `id` is set and there is no such server.
-    [[nodiscard]] Outcome CheckExists(std::optional<NodeId> id) const;
+    [[nodiscard]] Status CheckExists(std::optional<NodeId> id) const;
     // Returns an error if the server does not exist or is down.
-    [[nodiscard]] Outcome CheckRunning(NodeId id) const;
+    [[nodiscard]] Status CheckRunning(NodeId id) const;
 
     // ---- Setup ----
     // Creates the servers of `sim.shape`.
@@ -112,10 +112,10 @@ class Servers {
     void OnClockModeChanged(Simulation& sim);
     void StartPendingWrites(Simulation& sim);
     void ScheduleTimer(Simulation& sim, Server& server);
-    void EmitNodeEvents(Simulation& sim, Server& server, const std::vector<raft::Event>& events,
+    void EmitNodeEvents(Simulation& sim, Server& server, const std::vector<raft::NodeEvent>& events,
                         EventId cause);
     // Updates causes, counters, clients and the stall detector for one node event.
-    void TrackNodeEvent(Simulation& sim, Server& server, const raft::Event& event, EventId id);
+    void TrackNodeEvent(Simulation& sim, Server& server, const raft::NodeEvent& event, EventId id);
     void Wake(Server& server);
     void RunStages(Simulation& sim, Server& server);
     // Fast path: runs all six stages, bypassing the input queue. Returns false and does nothing if

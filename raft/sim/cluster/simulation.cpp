@@ -99,8 +99,8 @@ std::optional<Micros> Simulation::NextDue() const {
     return event_queue.next().at;
 }
 
-Outcome Simulation::TakeFailure() {
-    return std::exchange(failure, std::nullopt);
+Status Simulation::TakeFailure() {
+    return std::exchange(failure, Status::Ok());
 }
 
 void Simulation::Begin() {
@@ -185,14 +185,14 @@ void Simulation::Record(std::optional<NodeId> server, EventId cause, EventBody b
     events.push_back({last_event, cause, now, server, std::move(body)});
 }
 
-EventId Simulation::EmitNodeEvent(NodeId server, EventId cause, const raft::Event& event) {
+EventId Simulation::EmitNodeEvent(NodeId server, EventId cause, const raft::NodeEvent& event) {
     last_event += 1;
     if (record_events) RecordNodeEvent(server, cause, event);
     return last_event;
 }
 
-void Simulation::RecordNodeEvent(NodeId server, EventId cause, const raft::Event& event) {
-    events.push_back({last_event, cause, now, server, event, options.hidden_rule != 0});
+void Simulation::RecordNodeEvent(NodeId server, EventId cause, const raft::NodeEvent& event) {
+    events.push_back({last_event, cause, now, server, event, options.hidden_bug != 0});
 }
 
 EventId Simulation::EmitMessageEvent(MessageFate fate, const InFlightMessage& flight, EventId cause,
@@ -214,7 +214,7 @@ void Simulation::RecordMessage(MessageFate fate, const InFlightMessage& flight, 
                       recorded.has_value()});
 }
 
-void Simulation::CheckSafety(Server& server, const raft::Event& event, EventId id) {
+void Simulation::CheckSafety(Server& server, const raft::NodeEvent& event, EventId id) {
     std::array<const Node*, kServersMax> nodes;  // NOLINT(cppcoreguidelines-pro-type-member-init)
     for (std::size_t i = 0; i < servers.size(); ++i) nodes[i] = &servers.all()[i].node();
     const std::size_t before = safety.violations().size();
@@ -233,7 +233,7 @@ void Simulation::EmitViolations(std::size_t before, EventId cause) {
 
 // ---- Executing commands ----
 
-Outcome Simulation::Do(const Command& command) {
+Status Simulation::Do(const Command& command) {
     if (recorded && KindOf(command) <= CommandKind::kSilentAction &&
         !command.type().allowed_on_trace) {
         return Refused(
@@ -246,21 +246,21 @@ Outcome Simulation::Do(const Command& command) {
     if (actions) {
         root = Emit(std::nullopt, 0, [&] { return CommandEvent{Print(command)}; });
     }
-    Outcome outcome = command.DoOn(*this);
-    if (actions && outcome.has_value()) {
+    Status status = command.DoOn(*this);
+    if (actions && !status.ok()) {
         // A refused command has done nothing, so retract its `CommandEvent` too.
         RAFT_CHECK(last_event == root);
         last_event -= 1;
         if (record_events) events.pop_back();
     }
-    if (actions && !outcome && command.type().disturbs) stalls.MarkDisturbed(now);
+    if (actions && status.ok() && command.type().disturbs) stalls.MarkDisturbed(now);
     root = outer;
     // Run all stages that the command triggered, unless the user is stepping by stages. A command
     // such as a crash can also end an input that was in progress.
     stepping_by_stages = stepping_by_stages && servers.NextToStage() != nullptr;
     if (!stepping_by_stages) servers.Drain(*this);
     Settle();
-    return outcome;
+    return status;
 }
 
 void Simulation::DoScheduled(std::uint64_t number) {
@@ -268,11 +268,11 @@ void Simulation::DoScheduled(std::uint64_t number) {
                                     [&](const ScheduledCommand& s) { return s.number == number; });
     const ScheduledCommand due = *found;
     scheduled.erase(found);
-    Outcome outcome = Do(due.command);
-    if (!outcome.has_value() || failure.has_value()) return;
-    failure = Refusal{outcome->code,
-                      FormatText(_("\"{command}\": {why}"),
-                                 {{"command", Print(due.given)}, {"why", outcome->error}})};
+    Status status = Do(due.command);
+    if (status.ok() || !failure.ok()) return;
+    failure =
+        Status{status.code(), FormatText(_("\"{command}\": {why}"),
+                                         {{"command", Print(due.given)}, {"why", status.error()}})};
     failed = number;
 }
 

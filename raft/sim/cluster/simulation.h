@@ -19,9 +19,9 @@
 #include "raft/sim/cluster/conditions.h"
 #include "raft/sim/cluster/network.h"
 #include "raft/sim/cluster/options.h"
-#include "raft/sim/cluster/outcome.h"
 #include "raft/sim/cluster/servers.h"
 #include "raft/sim/cluster/stalls.h"
+#include "raft/sim/cluster/status.h"
 #include "raft/sim/cluster/time.h"
 
 namespace raft::sim {
@@ -51,12 +51,12 @@ struct Simulation {
     ~Simulation();
 
     // ---- Documented in `Cluster` ----
-    Outcome Do(const Command& command);
+    Status Do(const Command& command);
     void RunUntil(Micros t);
     bool StepEvent();
     bool StepStage();
     [[nodiscard]] std::optional<Micros> NextDue() const;
-    Outcome TakeFailure();
+    Status TakeFailure();
     [[nodiscard]] Simulation SaveState();
     void RollBackTo(Simulation before);
     void ShareLogsWith(const Simulation& other);
@@ -80,10 +80,10 @@ struct Simulation {
         }
         return last_event;
     }
-    EventId EmitNodeEvent(NodeId server, EventId cause, const raft::Event& event);
+    EventId EmitNodeEvent(NodeId server, EventId cause, const raft::NodeEvent& event);
     EventId EmitMessageEvent(MessageFate fate, const InFlightMessage& flight, EventId cause,
                              LossReason loss = LossReason::kNone, MessageId original = 0);
-    void CheckSafety(Server& server, const raft::Event& event, EventId id);
+    void CheckSafety(Server& server, const raft::NodeEvent& event, EventId id);
     // Emits an event for each safety violation from index `before` on.
     void EmitViolations(std::size_t before, EventId cause);
 
@@ -116,7 +116,7 @@ struct Simulation {
     // Commands scheduled with `at`.
     std::vector<ScheduledCommand> scheduled{};
     std::uint64_t last_scheduled = 0;
-    Outcome failure{};         // The first unreported error of a scheduled command,
+    Status failure{};          // The first unreported error of a scheduled command,
     std::uint64_t failed = 0;  // and that command's number.
 
     // Emitted events.
@@ -127,7 +127,7 @@ struct Simulation {
 
   private:
     void Record(std::optional<NodeId> server, EventId cause, EventBody body);
-    void RecordNodeEvent(NodeId server, EventId cause, const raft::Event& event);
+    void RecordNodeEvent(NodeId server, EventId cause, const raft::NodeEvent& event);
     void RecordMessage(MessageFate fate, const InFlightMessage& flight, EventId cause,
                        LossReason loss, MessageId original);
     // Pops and handles the next queue item. The stages that it triggers may be left to run.

@@ -386,11 +386,11 @@ constexpr MsgId kTellsIndex = _(": read {read} must wait for index {index}");
 
 // A reply to a leader of an earlier term has zeros in its echoed fields.
 bool IsToOldLeader(const AppendEntriesReply& reply) {
-    return !reply.success && reply.round == 0 && reply.prev_index == 0;
+    return !reply.success && reply.round == 0 && reply.prev_log_index == 0;
 }
 
 bool IsToOldLeader(const InstallSnapshotReply& reply) {
-    return !reply.success && reply.snapshot_index == 0;
+    return !reply.success && reply.last_included_index == 0;
 }
 
 struct ContentOf {
@@ -398,20 +398,20 @@ struct ContentOf {
 
     std::string operator()(const RequestVote& request) const {
         std::string text =
-            formatter.FormatText(kLogEnds, {{"end", formatter.LogEnd(request.last_entry)}});
+            formatter.FormatText(kLogEnds, {{"end", formatter.LogEnd(request.last_log)}});
         if (request.transfer) text += formatter.In(kForLeader);
         return text;
     }
     std::string operator()(const RequestVoteReply& reply) const {
-        if (reply.pre) return formatter.In(reply.granted ? kWouldGrant : kWouldRefuse);
-        return formatter.In(reply.granted ? kGranted : kRefused);
+        if (reply.pre) return formatter.In(reply.vote_granted ? kWouldGrant : kWouldRefuse);
+        return formatter.In(reply.vote_granted ? kGranted : kRefused);
     }
     std::string operator()(const AppendEntries& append) const {
         std::string text;
         if (!append.entries.empty()) {
             text = formatter.FormatText(kEntriesAfter,
                                         {{"count", formatter.EntryCount(append.entries.size())},
-                                         {"after", formatter.After(append.prev)}});
+                                         {"after", formatter.After(append.prev_log)}});
         }
         if (append.lease > 0) {
             text += formatter.FormatText(text.empty() ? kLeaseAlone : kLeaseToo,
@@ -421,10 +421,10 @@ struct ContentOf {
     }
     std::string operator()(const AppendEntriesReply& reply) const {
         if (reply.success) {
-            return formatter.FormatText(kAgreed, {{"index", reply.match}});
+            return formatter.FormatText(kAgreed, {{"index", reply.match_index}});
         }
         if (IsToOldLeader(reply)) return formatter.In(kTermIsOver);
-        return formatter.FormatText(kNotAgreed, {{"index", reply.prev_index}});
+        return formatter.FormatText(kNotAgreed, {{"index", reply.prev_log_index}});
     }
     std::string operator()(const InstallSnapshot& install) const {
         const std::uint64_t size = install.data == nullptr ? 0 : install.data->size();
@@ -438,11 +438,12 @@ struct ContentOf {
                                      {"last", formatter.Entry(install.last_included)}});
     }
     std::string operator()(const InstallSnapshotReply& reply) const {
-        return formatter.FormatText(IsToOldLeader(reply) ? kTermIsOver
-                                    : reply.done         ? kInstalled
-                                    : reply.success      ? kStored
-                                                         : kGoOnFrom,
-                                    {{"stored", reply.stored}, {"index", reply.snapshot_index}});
+        return formatter.FormatText(
+            IsToOldLeader(reply) ? kTermIsOver
+            : reply.done         ? kInstalled
+            : reply.success      ? kStored
+                                 : kGoOnFrom,
+            {{"stored", reply.stored}, {"index", reply.last_included_index}});
     }
     std::string operator()(const TimeoutNow& /*told*/) const { return formatter.In(kStandNow); }
     std::string operator()(const ReadIndex& asked) const {
@@ -462,20 +463,20 @@ struct SaysItself {
     using Lines = std::vector<LocalizedText>;
 
     Lines operator()(const RequestVote& vote) const {
-        Lines lines{FormatText(_("my log ends at {id}"), {{"id", Id(vote.last_entry)}})};
+        Lines lines{FormatText(_("my log ends at {id}"), {{"id", Id(vote.last_log)}})};
         if (vote.pre) lines.emplace_back(_("would you vote for me? no term has risen yet"));
         if (vote.transfer) lines.emplace_back(_("our leader wants me to take over"));
         return lines;
     }
     Lines operator()(const RequestVoteReply& reply) const {
         if (reply.pre) {
-            return {reply.granted ? _("I would vote for you") : _("I would not vote for you")};
+            return {reply.vote_granted ? _("I would vote for you") : _("I would not vote for you")};
         }
-        return {reply.granted ? _("vote granted") : _("vote refused")};
+        return {reply.vote_granted ? _("vote granted") : _("vote refused")};
     }
     Lines operator()(const AppendEntries& append) const {
         Lines lines{FormatText(_("prev {prev} · commit {commit}"),
-                               {{"prev", Id(append.prev)}, {"commit", append.leader_commit}})};
+                               {{"prev", Id(append.prev_log)}, {"commit", append.leader_commit}})};
         if (append.lease > 0) {
             lines.push_back(FormatText(_("with a lease of {length}"),
                                        {{"length", PrintDuration(append.lease)}}));
@@ -495,12 +496,12 @@ struct SaysItself {
     }
     Lines operator()(const AppendEntriesReply& reply) const {
         if (reply.success) {
-            return {
-                FormatText(_("success · our logs agree up to {match}"), {{"match", reply.match}})};
+            return {FormatText(_("success · our logs agree up to {match}"),
+                               {{"match", reply.match_index}})};
         }
         if (IsToOldLeader(reply)) return {_("refused · your term is over")};
         return {FormatText(_("refused at prev {prev} · my log ends at {last}"),
-                           {{"prev", reply.prev_index}, {"last", reply.last_index}})};
+                           {{"prev", reply.prev_log_index}, {"last", reply.last_log_index}})};
     }
     Lines operator()(const InstallSnapshot& install) const {
         const std::uint64_t size = install.data == nullptr ? 0 : install.data->size();
@@ -512,7 +513,7 @@ struct SaysItself {
     Lines operator()(const InstallSnapshotReply& reply) const {
         if (reply.done) {
             return {FormatText(_("snapshot up to index {index} done with"),
-                               {{"index", reply.snapshot_index}})};
+                               {{"index", reply.last_included_index}})};
         }
         if (IsToOldLeader(reply)) return {_("refused · your term is over")};
         return {

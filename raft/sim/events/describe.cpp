@@ -109,14 +109,14 @@ struct DescribeWithoutReasons {
         const MsgId text = event.verdict == VoteVerdict::kGranted
                                ? _("{server} said yes to {candidate}, which stood for term {term}.")
                                : _("{server} said no to {candidate}, which stood for term {term}.");
-        return Say(text, {{"candidate", PrintServer(event.candidacy.candidate)},
+        return Say(text, {{"candidate", PrintServer(event.candidacy.candidate_id)},
                           {"term", event.candidacy.term}});
     }
     EventDescription operator()(const AppendJudged& event) const {
         return Say(_("{server} looked at {entries} of {leader} {after}."),
                    {{"entries", formatter.EntryCount(event.entries)},
                     {"leader", PrintServer(event.leader)},
-                    {"after", formatter.After(event.prev)}});
+                    {"after", formatter.After(event.prev_log)}});
     }
     EventDescription operator()(const LogChanged& event) const {
         return Say(_("{server} changed its log, which then {end}."),
@@ -358,7 +358,7 @@ EventClass ClassifyEvent(const EditEvent&) {
 
 EventClass ClassifyEvent(const Event& event) {
     EventClass sort = VisitBody(event, [](const auto& body) { return ClassifyEvent(body); });
-    const auto* const inside = std::get_if<raft::Event>(&event.body);
+    const auto* const inside = std::get_if<raft::NodeEvent>(&event.body);
     const auto* const leader = inside == nullptr ? nullptr : std::get_if<LeaderChanged>(inside);
     // The new leader's own event is a detail: its role change reports the win.
     if (leader != nullptr && leader->leader == event.server) sort.weight = kDetail;

@@ -579,13 +579,13 @@ constexpr MsgId kOwnPreVoteCounted = _(
     "{server} would vote for itself in term {term}: {votes} of the {needed} that it needed{old}.");
 
 std::string LogsCompared(const EventFormatter& formatter, const VoteJudged& event) {
-    const EntryId theirs = event.candidacy.last_entry;
-    const EntryId own = event.ballot.last_entry;
+    const EntryId theirs = event.candidacy.last_log;
+    const EntryId own = event.ballot.last_log;
     const bool empty = own.index == 0;
     return formatter.FormatText(theirs != own ? kLogsDiffer
                                 : empty       ? kLogsEmpty
                                               : kLogsAlike,
-                                {{"candidate", PrintServer(event.candidacy.candidate)},
+                                {{"candidate", PrintServer(event.candidacy.candidate_id)},
                                  {"theirs", formatter.LogEnd(theirs)},
                                  {"own", formatter.LogEnd(own)},
                                  {"entry", formatter.Entry(own)}});
@@ -595,8 +595,8 @@ DescriptionTemplate VoteWording(const VoteJudged& event) {
     DescriptionTemplate wording =
         event.pre ? PreVoteWordingOf(event.verdict) : TemplateFor(event.verdict);
     const bool granted = event.verdict == VoteVerdict::kGranted;
-    const EntryId theirs = event.candidacy.last_entry;
-    const EntryId own = event.ballot.last_entry;
+    const EntryId theirs = event.candidacy.last_log;
+    const EntryId own = event.ballot.last_log;
     if (granted && theirs < own) {
         const bool shorter = theirs.index < own.index;
         wording = shorter ? kVoteUnchecked : kVoteByLength;
@@ -610,7 +610,7 @@ DescriptionTemplate VoteWording(const VoteJudged& event) {
     }
     if (!granted || event.pre) return wording;
     const std::optional<NodeId> voted_for = event.ballot.voted_for;
-    if (voted_for.has_value() && voted_for != event.candidacy.candidate) return kSecondVote;
+    if (voted_for.has_value() && voted_for != event.candidacy.candidate_id) return kSecondVote;
     if (voted_for.has_value()) return kVoteAgain;
     return event.overridden ? kVoteOverridden : wording;
 }
@@ -632,10 +632,10 @@ DescriptionTemplate VoteWording(const VoteCounted& event, std::optional<NodeId> 
 }  // namespace
 
 EventDescription DescribeBody(const EventFormatter& formatter, const VoteJudged& event) {
-    const EntryId theirs = event.candidacy.last_entry;
-    const EntryId own = event.ballot.last_entry;
+    const EntryId theirs = event.candidacy.last_log;
+    const EntryId own = event.ballot.last_log;
     return formatter.Say(VoteWording(event),
-                         {{"candidate", PrintServer(event.candidacy.candidate)},
+                         {{"candidate", PrintServer(event.candidacy.candidate_id)},
                           {"term", event.ballot.current_term},
                           {"asked", event.candidacy.term},
                           {"voted", formatter.Server(event.ballot.voted_for)},

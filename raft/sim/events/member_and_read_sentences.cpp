@@ -287,9 +287,9 @@ EventDescription DescribeBody(const EventFormatter& formatter, const Configurati
 }
 
 EventDescription DescribeBody(const EventFormatter& formatter, const TransferEvent& event) {
-    return formatter.Say(
-        TemplateFor(event.reason),
-        {{"target", PrintServer(event.target)}, {"match", event.match}, {"last", event.last}});
+    return formatter.Say(TemplateFor(event.reason), {{"target", PrintServer(event.target)},
+                                                     {"match", event.match_index},
+                                                     {"last", event.last}});
 }
 
 // ---- Reads and leases ----

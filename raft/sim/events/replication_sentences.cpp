@@ -289,7 +289,8 @@ constexpr DescriptionTemplate kProposalRefused = {
 DescriptionTemplate AppendWording(const AppendJudged& event) {
     if (event.verdict != AppendVerdict::kAccepted) return TemplateFor(event.verdict);
     if (event.outdated) return kOldLeaderObeyed;
-    if (event.entries == 0) return event.prev.index == 0 ? kFirstHeartbeatTaken : kHeartbeatTaken;
+    if (event.entries == 0)
+        return event.prev_log.index == 0 ? kFirstHeartbeatTaken : kHeartbeatTaken;
     return event.entries == event.appended ? kAllTaken : TemplateFor(event.verdict);
 }
 
@@ -298,10 +299,10 @@ DescriptionTemplate AppendWording(const AppendJudged& event) {
 EventDescription DescribeBody(const EventFormatter& formatter, const AppendJudged& event) {
     return formatter.Say(AppendWording(event), {{"leader", PrintServer(event.leader)},
                                                 {"term", event.term},
-                                                {"prev", formatter.Entry(event.prev)},
-                                                {"after", formatter.After(event.prev)},
-                                                {"index", event.prev.index},
-                                                {"prev_term", event.prev.term},
+                                                {"prev", formatter.Entry(event.prev_log)},
+                                                {"after", formatter.After(event.prev_log)},
+                                                {"index", event.prev_log.index},
+                                                {"prev_term", event.prev_log.term},
                                                 {"own_term", event.own_term_at_prev},
                                                 {"last", event.own_last},
                                                 {"entries", formatter.EntryCount(event.entries)},
@@ -585,15 +586,15 @@ EventDescription DescribeBody(const EventFormatter& formatter, const ProgressJud
                                          : event.conflict_term == 0 ? kBackedOffToEnd
                                                                     : kBackedOffByTerm;
     return formatter.Say(wording, {{"follower", PrintServer(event.follower)},
-                                   {"match", event.match},
-                                   {"next", event.next},
+                                   {"match", event.match_index},
+                                   {"next", event.next_index},
                                    {"conflict_term", event.conflict_term},
                                    {"conflict_index", event.conflict_index},
-                                   {"snapshot", event.snapshot_index},
+                                   {"snapshot", event.last_included_index},
                                    {"stored", event.stored},
                                    {"total", event.total},
                                    {"refused", event.rejected_index},
-                                   {"open", event.match + 1}});
+                                   {"open", event.match_index + 1}});
 }
 
 EventDescription DescribeBody(const EventFormatter& formatter, const CommitAdvanced& event) {

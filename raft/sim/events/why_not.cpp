@@ -9,6 +9,7 @@
 #include "raft/protocol/commit.h"
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/history/history.h"
+#include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/client_commands.h"
 #include "raft/sim/script/fault_commands.h"
 #include "raft/sim/script/manual_commands.h"
@@ -437,11 +438,10 @@ class WhyNotAnalyzer {
             AddObstacle({kSetting}, _("The option {name} is manual: it waits for you."),
                         {{"name", RowOf(name).name}}, {SetOption{.name = name, .on = true}});
         }
-        for (std::size_t i = 0; i < kRules; ++i) {
-            const auto rule = static_cast<Rule>(i);
-            if (!options_.node.rules.Broken(rule) || !GuardsLiveness(rule)) continue;
+        for (const Bug bug : options_.node.bugs.List()) {
+            if (!SpecOf(bug).liveness) continue;
             AddObstacle({kSetting}, _("{row} is broken on purpose: {name}."),
-                        {{"row", RowOf(rule)}, {"name", NameOf(rule)}}, {BreakRule{rule, false}});
+                        {{"row", LegacyBugId(bug)}, {"name", BugName(bug)}}, {SetBug{bug, false}});
         }
         DropIfMet();
     }
@@ -452,10 +452,10 @@ class WhyNotAnalyzer {
     [[nodiscard]] VoteJudged ByBallot(NodeId voter, NodeId candidate, Term term) const {
         const Node& node = NodeOf(voter);
         Ballot ballot{node.current_term(), node.voted_for(), node.log().last()};
-        if (term > ballot.current_term) ballot = {term, std::nullopt, ballot.last_entry};
+        if (term > ballot.current_term) ballot = {term, std::nullopt, ballot.last_log};
         const Candidacy candidacy{candidate, term, NodeOf(candidate).log().last()};
         return {candidacy,
-                JudgeVote(ballot, candidacy, options_.node.rules, options_.node.vote_needs_both),
+                JudgeVote(ballot, candidacy, options_.node.bugs, options_.node.vote_needs_both),
                 ballot};
     }
 
@@ -469,7 +469,7 @@ class WhyNotAnalyzer {
                    RequestVote{NodeOf(candidate).log().last(), pre}});
         Ready ready;
         copy.TakeReady(ready);
-        for (const raft::Event& event : ready.events) {
+        for (const raft::NodeEvent& event : ready.events) {
             if (const auto* const judged = std::get_if<VoteJudged>(&event)) return *judged;
         }
         return {};  // It is the candidate itself.
@@ -486,14 +486,14 @@ class WhyNotAnalyzer {
         const Candidacy& asks = judged.candidacy;
         std::vector<Command> repairs;
         if (judged.verdict == VoteVerdict::kLogShorter) repairs = {SetOption{OptionName::kVote}};
-        AddObstacle({kRefuses, voter, asks.candidate}, RefusalOfVote(judged.verdict),
+        AddObstacle({kRefuses, voter, asks.candidate_id}, RefusalOfVote(judged.verdict),
                     {A(voter),
-                     B(asks.candidate),
+                     B(asks.candidate_id),
                      {"term", judged.ballot.current_term},
                      {"asked", asks.term},
                      {"vote", PrintServer(judged.ballot.voted_for.value_or(voter))},
-                     End("own", judged.ballot.last_entry),
-                     End("theirs", asks.last_entry),
+                     End("own", judged.ballot.last_log),
+                     End("theirs", asks.last_log),
                      Time("ago", judged.ago),
                      Time("least", options_.node.election_timeout_min)},
                     std::move(repairs));
@@ -502,8 +502,8 @@ class WhyNotAnalyzer {
     }
 
     [[nodiscard]] bool LogSuffices(NodeId voter, NodeId candidate) const {
-        return JudgePreVote({.last_entry = NodeOf(voter).log().last()},
-                            {candidate, 1, NodeOf(candidate).log().last()}, options_.node.rules,
+        return JudgePreVote({.last_log = NodeOf(voter).log().last()},
+                            {candidate, 1, NodeOf(candidate).log().last()}, options_.node.bugs,
                             options_.node.vote_needs_both) == VoteVerdict::kGranted;
     }
 
@@ -869,7 +869,7 @@ class WhyNotAnalyzer {
     [[nodiscard]] Index Stored(NodeId leader, NodeId id) const {
         if (id == leader) return NodeOf(id).saved_index();
         const Progress* const progress = NodeOf(leader).leading()->Of(id);
-        return progress == nullptr ? 0 : progress->match;
+        return progress == nullptr ? 0 : progress->match_index;
     }
 
     void Behind(NodeId id, NodeId leader, Index index) {
@@ -977,7 +977,7 @@ class WhyNotAnalyzer {
             return ExplainTakeover(leader);
         }
         const bool old =
-            JudgeCommit(log, node.current_term(), node.commit_index(), index, options_.node.rules)
+            JudgeCommit(log, node.current_term(), node.commit_index(), index, options_.node.bugs)
                 .verdict == CommitVerdict::kOlderTerm;
         const bool has_own = log.last().term == node.current_term();
         if (old && has_own) index = log.FirstIndexOfTermAt(log.last_index());
@@ -1117,7 +1117,7 @@ class WhyNotAnalyzer {
         const ClientId client = request.client;
         Command again = Register{client};
         if (request.read) again = GetValue{.key = request.key, .as = client, .mode = *request.read};
-        if (const auto* const write = std::get_if<raft::Command>(request.payload.get())) {
+        if (const auto* const write = std::get_if<raft::LogCommand>(request.payload.get())) {
             // Only its last command can be repeated under the same serial number.
             const bool last = std::ranges::count(cluster_.clients(), request.id, &Client::last) > 0;
             again = Retry{client};
@@ -1241,8 +1241,8 @@ class WhyNotAnalyzer {
     std::vector<Precondition> needs_{};
 };
 
-Outcome WhyUnaskable(const Cluster& cluster, const Goal& goal) {
-    if (cluster.options().hidden_rule != 0) return Refused(kHiddenBugText);
+Status WhyUnaskable(const Cluster& cluster, const Goal& goal) {
+    if (cluster.options().hidden_bug != 0) return Refused(kHiddenBugText);
     const bool told = goal.kind != Goal::Kind::kStable && goal.kind <= Goal::Kind::kVote;
     if (cluster.recorded() && !(told && cluster.recorded()->logs))
         return Refused(_("a recording does not know enough to say why something did not happen"));
@@ -1250,7 +1250,7 @@ Outcome WhyUnaskable(const Cluster& cluster, const Goal& goal) {
         if (id != NodeId{} && !cluster.Has(id)) return cluster.simulation().servers.CheckExists(id);
     }
     if (goal.kind != Goal::Kind::kAnswered || CurrentRequestOf(cluster, goal.client) != nullptr)
-        return std::nullopt;
+        return Status::Ok();
     return Refused(
         FormatText(_("{client} has asked nothing yet."), {{"client", PrintClient(goal.client)}}));
 }
@@ -1263,8 +1263,8 @@ WhyNotResult ExplainWhyNot(const Cluster& cluster, const Goal& goal, History* hi
                                                          {"b", PrintServer(goal.candidate)},
                                                          {"index", goal.index},
                                                          {"client", PrintClient(goal.client)}});
-    analysis.refusal = WhyUnaskable(cluster, goal);
-    if (analysis.refusal) return analysis;
+    analysis.status = WhyUnaskable(cluster, goal);
+    if (!analysis.status.ok()) return analysis;
     analysis.reached = GoalWatch(cluster, goal).Reached(cluster);
     if (analysis.reached) return analysis;
     WhyNotAnalyzer analyzer(cluster, history);

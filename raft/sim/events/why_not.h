@@ -59,7 +59,7 @@ struct Precondition {
 
 struct WhyNotResult {
     LocalizedText question{};
-    Outcome refusal{};     // Set if the question cannot be answered for this cluster.
+    Status status{};       // An error if the question cannot be answered for this cluster.
     bool reached = false;  // The goal already holds.
     std::vector<Precondition> needs{};
 };

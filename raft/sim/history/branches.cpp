@@ -21,15 +21,15 @@ LocalizedText Named(const MsgId& words, const std::string& name) {
     return FormatText(words, {{"name", PrintName(name)}});
 }
 
-Refusal IsThere(const std::string& name) {
+Status IsThere(const std::string& name) {
     return Refused(Named(_("there is a branch {name} already"), name));
 }
 
-Refusal NoBranch(const std::string& name) {
-    return {Refusal::Code::kUnknown, Named(_("no branch {name}"), name)};
+Status NoBranch(const std::string& name) {
+    return {Status::Code::kUnknown, Named(_("no branch {name}"), name)};
 }
 
-Outcome BadName(const std::string& name) {
+Status BadName(const std::string& name) {
     if (name.empty()) {
         return Refused(_("a name has at least one letter"));
     }
@@ -38,7 +38,7 @@ Outcome BadName(const std::string& name) {
         return Refused(
             FormatText(_("a name has at most {most} letters"), {{"most", kNameLengthMax}}));
     }
-    return std::nullopt;
+    return Status::Ok();
 }
 
 }  // namespace
@@ -108,33 +108,33 @@ BranchId History::Fork(std::string name) {
     return here_.branch;
 }
 
-Outcome History::DoOne(const MakeBranch& command) {
-    if (Outcome bad = BadName(command.name)) return bad;
+Status History::DoOne(const MakeBranch& command) {
+    RAFT_RETURN_IF_ERROR(BadName(command.name));
     if (Find(command.name).has_value()) return IsThere(command.name);
     Fork(command.name);
-    return std::nullopt;
+    return Status::Ok();
 }
 
-Outcome History::DoOne(const SwitchBranch& command) {
+Status History::DoOne(const SwitchBranch& command) {
     const auto branch = Find(command.name);
     if (!branch.has_value()) return NoBranch(command.name);
     if (*branch == here_.branch) {
         return Refused(Named(_("this is {name} already"), command.name));
     }
     Go({*branch, branches_[*branch].visited});
-    return std::nullopt;
+    return Status::Ok();
 }
 
-Outcome History::DoOne(const RenameBranch& command) {
-    if (Outcome bad = BadName(command.name)) return bad;
+Status History::DoOne(const RenameBranch& command) {
+    RAFT_RETURN_IF_ERROR(BadName(command.name));
     const auto other = Find(command.name);
     if (other.has_value() && *other != here_.branch) return IsThere(command.name);
     branches_[here_.branch].name = command.name;
     changes_ += 1;
-    return std::nullopt;
+    return Status::Ok();
 }
 
-Outcome History::DoOne(const PruneBranch& command) {
+Status History::DoOne(const PruneBranch& command) {
     const auto branch = Find(command.name);
     if (!branch.has_value()) return NoBranch(command.name);
     if (!branches_[*branch].parent.has_value()) {
@@ -155,7 +155,7 @@ Outcome History::DoOne(const PruneBranch& command) {
     // If it is unpruned, it will be replayed from its fork.
     pruned.checkpoints.clear();
     changes_ += 1;
-    return std::nullopt;
+    return Status::Ok();
 }
 
 bool History::Unprune(BranchId branch) {
@@ -185,7 +185,7 @@ std::optional<HistoryCursor> History::FindBookmark(const std::string& text) cons
     return std::nullopt;
 }
 
-Outcome History::DoOne(const SetBookmark& command) {
+Status History::DoOne(const SetBookmark& command) {
     if (command.text.empty()) {
         return Refused(_("a bookmark has at least one letter"));
     }
@@ -200,10 +200,10 @@ Outcome History::DoOne(const SetBookmark& command) {
         [](const Position& position, const Bookmark& one) { return position < one.position; });
     marks.insert(behind, {command.text, position(), here_.cluster.last_event()});
     changes_ += 1;
-    return std::nullopt;
+    return Status::Ok();
 }
 
-Outcome History::DoOne(const RemoveBookmark& command) {
+Status History::DoOne(const RemoveBookmark& command) {
     if (!FindBookmark(command.text).has_value()) return NoBookmark(command.text);
     for (Branch& branch : branches_) {
         if (branch.pruned) continue;
@@ -211,14 +211,14 @@ Outcome History::DoOne(const RemoveBookmark& command) {
                       [&](const Bookmark& one) { return one.text == command.text; });
     }
     changes_ += 1;
-    return std::nullopt;
+    return Status::Ok();
 }
 
-Outcome History::DoOne(const Undo& /*command*/) {
+Status History::DoOne(const Undo& /*command*/) {
     return Refused(_("only whoever keeps what was done last can undo it: the window, or drive"));
 }
 
-Outcome History::DoOne(const Redo& /*command*/) {
+Status History::DoOne(const Redo& /*command*/) {
     return Refused(_("only whoever keeps what was undone last can redo it: the window, or drive"));
 }
 
@@ -331,9 +331,9 @@ bool History::CancelNextIfFailing() {
     if (!number.has_value()) return false;
     Cluster trial = here_.cluster.SaveState();
     trial.StepEvent();
-    Outcome failure = trial.TakeFailure();
-    if (!failure.has_value()) return false;
-    failure_ = std::move(failure);
+    Status status = trial.TakeFailure();
+    if (status.ok()) return false;
+    failure_ = std::move(status);
     failed_ = *number;
     MarkEnd();
     (void)Perform(Cancel{*number});
@@ -352,10 +352,10 @@ bool History::SimulateStep(StepUnit unit) {
 
 // ---- Actions ----
 
-Outcome History::Perform(const Command& command) {
+Status History::Perform(const Command& command) {
     if (!at_end()) {
         Cluster trial = here_.cluster.SaveState();
-        if (Outcome refused = trial.Do(command)) return refused;
+        RAFT_RETURN_IF_ERROR(trial.Do(command));
         if (AheadIsUndone()) {
             TruncateBranch(here_, here_.cluster.last_event());
             branches_[here_.branch].cuts += 1;
@@ -366,14 +366,14 @@ Outcome History::Perform(const Command& command) {
         }
     }
     const Position before = position();
-    if (Outcome refused = here_.cluster.Do(command)) return refused;
+    RAFT_RETURN_IF_ERROR(here_.cluster.Do(command));
     Branch& branch = branches_[here_.branch];
     here_.actions += 1;
     branch.actions.push_back({before, command, position()});
     IndexNewEvents();
     branch.event_index.MarkBands(here_.cluster.servers(), branch.event_index.last(), now());
     MarkEnd();
-    return std::nullopt;
+    return Status::Ok();
 }
 
 // ---- Truncation and rollback ----
@@ -431,19 +431,19 @@ void History::RollBackTo(Mark mark) {
     event_bytes_ = counted_ = 0;
 }
 
-Outcome History::RollBackOnFailure(const Mark& mark) {
-    Outcome failure = TakeFailure();
-    if (!failure.has_value()) return failure;
+Status History::RollBackOnFailure(const Mark& mark) {
+    Status status = TakeFailure();
+    if (status.ok()) return status;
     const std::uint64_t number = failed_;
     const HistoryCursor cursor{mark.here.branch, mark.here.position()};
     RollBackTo(mark);
-    if (number == 0) return failure;
+    if (number == 0) return status;
     // Cancel the failed command, or time could never pass it. The cancellation goes at the end of
     // the branch, because the earlier part was simulated with the command still scheduled.
     if (!at_end()) Go({cursor.branch, branches_[cursor.branch].end});
     (void)Perform(Cancel{number});
     if (cursor.position != branches_[cursor.branch].actions.back().position) Go(cursor);
-    return failure;
+    return status;
 }
 
 // ---- Memory ----
@@ -487,7 +487,7 @@ Index LongestLog(const Cluster& cluster) {
     return longest;
 }
 
-Refusal TooMuchToHold() {
+Status TooMuchToHold() {
     return Refused(
         _("this would take more than 2 GB of memory; let less time pass at once, lower the load, "
           "or begin anew, as with \"cluster 5\""));

@@ -32,7 +32,8 @@ std::uint32_t DistanceBack(EventId id, EventId earlier) {
 bool IsEmpty(const Message& message) {
     if (IsHeartbeat(message)) return true;
     if (const auto* reply = std::get_if<AppendEntriesReply>(&message.body)) return !reply->success;
-    if (const auto* reply = std::get_if<RequestVoteReply>(&message.body)) return !reply->granted;
+    if (const auto* reply = std::get_if<RequestVoteReply>(&message.body))
+        return !reply->vote_granted;
     return false;
 }
 
@@ -79,7 +80,7 @@ SummaryKind SummaryKindOf(const ObservedEvent& event) {
 struct Summarizer {
     EventSummary& note;
 
-    void operator()(const raft::Event& inner) const { std::visit(*this, inner); }
+    void operator()(const raft::NodeEvent& inner) const { std::visit(*this, inner); }
     void operator()(const RoleChanged& event) const {
         note.kind = SummaryKind::kRole;
         note.detail = static_cast<std::uint8_t>(event.to);
@@ -88,7 +89,7 @@ struct Summarizer {
     void operator()(const VoteJudged& event) const {
         note.kind = SummaryKind::kVote;
         note.detail = event.verdict == VoteVerdict::kGranted ? 1 : 0;
-        note.peer = NodeByte(event.candidacy.candidate);
+        note.peer = NodeByte(event.candidacy.candidate_id);
     }
     void operator()(const LogChanged& /*event*/) const { note.kind = SummaryKind::kLog; }
     void operator()(const CommitAdvanced& /*event*/) const { note.kind = SummaryKind::kCommit; }

@@ -20,13 +20,13 @@ namespace raft::sim {
 // ---- Executing a command ----
 
 template <class One, class... Others>
-Outcome History::DoOneOf(const Command& command) {
+Status History::DoOneOf(const Command& command) {
     if (const auto* const one = command.As<One>()) return DoOne(*one);
     if constexpr (sizeof...(Others) > 0) return DoOneOf<Others...>(command);
     RAFT_CHECK(false);
 }
 
-Outcome History::Do(const Command& command) {
+Status History::Do(const Command& command) {
     switch (KindOf(command)) {
         case CommandKind::kAction:
         case CommandKind::kSilentAction:
@@ -41,12 +41,12 @@ Outcome History::Do(const Command& command) {
                            SetBookmark, RemoveBookmark, Undo, Redo>(command);
         case CommandKind::kNewCluster: {
             const EventId last = here_.cluster.last_event();
-            if (Outcome refused = here_.cluster.Do(command)) return refused;
+            RAFT_RETURN_IF_ERROR(here_.cluster.Do(command));
             Restart(last);
-            return std::nullopt;
+            return Status::Ok();
         }
     }
-    return std::nullopt;
+    return Status::Ok();
 }
 
 // ---- Commands that move the cursor ----
@@ -144,7 +144,7 @@ bool History::RunTowards(Micros t, EventId last) {
     for (;;) {
         const Micros next = std::max(NextDue().value_or(t), now() + kPiece);
         RunUntil(last == kNoEventLimit ? t : std::min(t, next));
-        const bool stuck = failure_.has_value() && failed_ == 0;
+        const bool stuck = !failure_.ok() && failed_ == 0;
         if (now() >= t || stuck) return true;
         if (here_.cluster.last_event() >= last) return false;
     }
@@ -159,18 +159,18 @@ bool TakesTime(const Command& command) {
 }
 
 History::IncrementalRun History::Begin(const Command& command) {
-    failure_.reset();
-    const auto refuse = [](Refusal refusal) {
-        return IncrementalRun{.advance = [refusal = std::move(refusal)](History& history, EventId) {
-            return history.FinishWith(refusal);
+    failure_ = Status::Ok();
+    const auto refuse = [](Status status) {
+        return IncrementalRun{.advance = [status = std::move(status)](History& history, EventId) {
+            return history.FinishWith(status);
         }};
     };
     if (const auto* run = command.As<RunFor>()) {
         return run->length > kMaxDuration ? refuse(DurationTooLong()) : PassTo(now() + run->length);
     }
     if (const auto* until = command.As<RunUntilHolds>()) {
-        if (Outcome unknown = here_.cluster.CheckServersExist(until->condition))
-            return refuse(*unknown);
+        if (Status status = here_.cluster.CheckServersExist(until->condition); !status.ok())
+            return refuse(status);
         return until->within > kMaxDuration ? refuse(DurationTooLong()) : PassUntil(*until);
     }
     if (const auto* step = command.As<StepOnce>()) {
@@ -188,18 +188,18 @@ History::IncrementalRun History::Begin(const Command& command) {
     return passage;
 }
 
-Outcome History::DoAtOnce(const IncrementalRun& passage) {
+Status History::DoAtOnce(const IncrementalRun& passage) {
     while (!passage.advance(*this, kNoEventLimit)) continue;
     return TakeFailure();
 }
 
 void History::CancelRun(const IncrementalRun& passage) {
     if (passage.before != nullptr) RollBackTo(*passage.before);
-    failure_.reset();
+    failure_ = Status::Ok();
 }
 
-bool History::FinishWith(Outcome outcome) {
-    failure_ = std::move(outcome);
+bool History::FinishWith(Status status) {
+    failure_ = std::move(status);
     return true;
 }
 
@@ -220,14 +220,14 @@ History::IncrementalRun History::PassUntil(const RunUntilHolds& command) {
             if (history.cluster().last_event() >= last) return false;
             const auto due = history.NextDue();
             if (!due.has_value() || *due > deadline) {
-                Refusal refusal =
+                Status status =
                     ConditionTimeoutError(watch, within, history.cluster().simulation());
                 history.RollBackTo(*before);
-                return history.FinishWith(std::move(refusal));
+                return history.FinishWith(std::move(status));
             }
             history.StepEvent();
-            if (Outcome failure = history.RollBackOnFailure(*before))
-                return history.FinishWith(failure);
+            if (Status status = history.RollBackOnFailure(*before); !status.ok())
+                return history.FinishWith(status);
         }
         return true;
     };
@@ -241,19 +241,19 @@ History::IncrementalRun History::PassSteps(const StepOnce& command) {
     return {before, [before, steps = begun](History& history, EventId last) mutable {
                 while (steps.left > 0) {
                     if (history.cluster().last_event() >= last) return false;
-                    if (Outcome refused = history.StepTowards(steps)) {
+                    if (Status status = history.StepTowards(steps); !status.ok()) {
                         history.RollBackTo(*before);
-                        return history.FinishWith(std::move(refused));
+                        return history.FinishWith(std::move(status));
                     }
-                    if (Outcome failure = history.RollBackOnFailure(*before)) {
-                        return history.FinishWith(std::move(failure));
+                    if (Status status = history.RollBackOnFailure(*before); !status.ok()) {
+                        return history.FinishWith(std::move(status));
                     }
                 }
                 return true;
             }};
 }
 
-Outcome History::StepTowards(Steps& steps) {
+Status History::StepTowards(Steps& steps) {
     if (steps.unit == StepUnit::kBookmark) {
         steps.left -= 1;
         return StepToBookmark();
@@ -273,17 +273,17 @@ Outcome History::StepTowards(Steps& steps) {
     if (found) {
         steps = {.unit = steps.unit, .left = steps.left - 1, .deadline = now() + kMaxDuration};
     }
-    return std::nullopt;
+    return Status::Ok();
 }
 
-Outcome History::StepToBookmark() {
+Status History::StepToBookmark() {
     for (const BranchId on : PathTo(here_.branch)) {
         for (const Bookmark& bookmark : branches_[on].bookmarks) {
             const bool ahead =
                 bookmark.position > position() && bookmark.position <= EndOn(on, here_.branch);
             if (!ahead) continue;
             Go({here_.branch, bookmark.position});
-            return std::nullopt;
+            return Status::Ok();
         }
     }
     return Refused(_("no bookmark lies ahead on this branch"));
@@ -368,7 +368,7 @@ std::optional<HistoryCursor> History::Before(StepUnit unit, std::uint32_t count)
     return HistoryCursor{here_.branch, ReplayPastEvent(replay, *event)};
 }
 
-Outcome History::DoOne(const GoBack& command) {
+Status History::DoOne(const GoBack& command) {
     const bool at_once = command.unit == StepUnit::kEvent;
     const std::uint32_t times = at_once ? 1 : command.count;
     for (std::uint32_t i = 0; i < times; ++i) {
@@ -381,41 +381,41 @@ Outcome History::DoOne(const GoBack& command) {
             break;
         }
     }
-    return std::nullopt;
+    return Status::Ok();
 }
 
 // ---- goto ----
 
-Outcome History::DoOne(const GoTo& command) {
+Status History::DoOne(const GoTo& command) {
     switch (command.kind) {
         case GoTo::Kind::kTime:
             return DoAtOnce(Begin(command));
         case GoTo::Kind::kStart:
             Go({here_.branch, StartOf(here_.branch)});
-            return std::nullopt;
+            return Status::Ok();
         case GoTo::Kind::kEnd:
             Go({here_.branch, branches_[here_.branch].end});
-            return std::nullopt;
+            return Status::Ok();
         case GoTo::Kind::kBookmark: {
             const auto cursor = FindBookmark(command.bookmark);
             if (!cursor.has_value()) return NoBookmark(command.bookmark);
             Go(*cursor);
-            return std::nullopt;
+            return Status::Ok();
         }
         case GoTo::Kind::kEvent: {
             const auto cursor = CursorOf(here_.branch, command.event);
             if (!cursor.has_value()) {
-                return Refusal{
-                    Refusal::Code::kUnknown,
+                return Status{
+                    Status::Code::kUnknown,
                     FormatText(
                         _("no event {event} on this branch; its last one is {last}"),
                         {{"event", command.event}, {"last", branches_[here_.branch].end_event}})};
             }
             Go(*cursor);
-            return std::nullopt;
+            return Status::Ok();
         }
     }
-    return std::nullopt;
+    return Status::Ok();
 }
 
 // ---- Replay from the nearest checkpoint ----
@@ -484,7 +484,7 @@ const HistoryAction* History::NextAction(const Replay& replay) const {
 
 void History::ReplayAction(Replay& replay, const HistoryAction& act) const {
     Pass(replay.cluster, act.position);
-    RAFT_CHECK(!replay.cluster.Do(act.command).has_value());
+    RAFT_CHECK(replay.cluster.Do(act.command).ok());
     replay.actions += 1;
     (void)replay.cluster.TakeFailure();
 }

@@ -17,7 +17,7 @@
 
 #include "raft/sim/cluster/cluster.h"
 #include "raft/sim/cluster/command.h"
-#include "raft/sim/cluster/outcome.h"
+#include "raft/sim/cluster/status.h"
 #include "raft/sim/cluster/time.h"
 #include "raft/sim/history/event_index.h"
 
@@ -145,7 +145,7 @@ class History {
 
     // Executes any command, including those that advance time or navigate the history. A refused
     // command changes nothing. `cluster N` starts the history over.
-    Outcome Do(const Command& command);
+    Status Do(const Command& command);
 
     // A long-running command that is executed in slices.
     struct IncrementalRun {
@@ -172,7 +172,7 @@ class History {
     bool StepStage();
     [[nodiscard]] std::optional<Micros> NextDue() const;
     // Returns and clears the error of a scheduled command, an incremental run or a memory limit.
-    Outcome TakeFailure() { return std::exchange(failure_, std::nullopt); }
+    Status TakeFailure() { return std::exchange(failure_, Status::Ok()); }
 
     // ---- Seeking: never changes what happened ----
 
@@ -275,7 +275,7 @@ class History {
     // Adds the latest events to the branch's event index, and takes a checkpoint if one is due.
     void IndexNewEvents();
     void MarkEnd();
-    Outcome Perform(const Command& command);
+    Status Perform(const Command& command);
     // Makes the position of `end` the end of its branch, with `last` as its last event.
     void TruncateBranch(const Replay& end, EventId last);
     // A saved state. `RollBackTo` restores it and discards everything simulated since.
@@ -288,7 +288,7 @@ class History {
     void RollBackTo(Mark mark);
     // If a failure is pending, rolls back to `mark`, cancels the scheduled command that failed (if
     // any) and returns the error.
-    Outcome RollBackOnFailure(const Mark& mark);
+    Status RollBackOnFailure(const Mark& mark);
 
     // ---- Checkpoints and memory ----
     void AddCheckpoint();
@@ -316,31 +316,31 @@ class History {
         std::uint32_t passed = 0;  // Steps taken in search of the next occurrence.
         Micros deadline = 0;       // The time by which it must occur.
     };
-    Outcome StepTowards(Steps& steps);
-    Outcome StepToBookmark();
+    Status StepTowards(Steps& steps);
+    Status StepToBookmark();
     [[nodiscard]] IncrementalRun PassTo(Micros t);
     [[nodiscard]] IncrementalRun PassUntil(const RunUntilHolds& command);
     [[nodiscard]] IncrementalRun PassSteps(const StepOnce& command);
-    Outcome DoAtOnce(const IncrementalRun& passage);
-    // Stores `outcome` for `TakeFailure` and returns true.
-    bool FinishWith(Outcome outcome);
+    Status DoAtOnce(const IncrementalRun& passage);
+    // Stores `status` for `TakeFailure` and returns true.
+    bool FinishWith(Status status);
     template <class One, class... Others>
-    Outcome DoOneOf(const Command& command);
-    Outcome DoOne(const GoBack& command);
-    Outcome DoOne(const GoTo& command);
+    Status DoOneOf(const Command& command);
+    Status DoOne(const GoBack& command);
+    Status DoOne(const GoTo& command);
 
     // ---- Branches and bookmarks ----
     BranchId Fork(std::string name);
     [[nodiscard]] std::string FreshName() const;
     [[nodiscard]] std::optional<HistoryCursor> FindBookmark(const std::string& text) const;
-    Outcome DoOne(const SwitchBranch& command);
-    Outcome DoOne(const MakeBranch& command);
-    Outcome DoOne(const RenameBranch& command);
-    Outcome DoOne(const PruneBranch& command);
-    Outcome DoOne(const SetBookmark& command);
-    Outcome DoOne(const RemoveBookmark& command);
-    Outcome DoOne(const Undo& command);
-    Outcome DoOne(const Redo& command);
+    Status DoOne(const SwitchBranch& command);
+    Status DoOne(const MakeBranch& command);
+    Status DoOne(const RenameBranch& command);
+    Status DoOne(const PruneBranch& command);
+    Status DoOne(const SetBookmark& command);
+    Status DoOne(const RemoveBookmark& command);
+    Status DoOne(const Undo& command);
+    Status DoOne(const Redo& command);
 
     HistoryLimits limits_{};
     std::vector<Branch> branches_{};
@@ -348,7 +348,7 @@ class History {
     // Emitted by the cluster's construction, so no replay reproduces them.
     std::vector<Event> construction_events_{};
     std::deque<std::pair<BranchId, std::size_t>> loaded_{};  // Recently regenerated pages.
-    Outcome failure_{};                                      // See `TakeFailure`.
+    Status failure_{};                                       // See `TakeFailure`.
     std::uint64_t failed_ = 0;  // The scheduled command that failed; 0 if a limit was hit.
     std::optional<Position> undone_from_{};  // See `MarkUndone`.
     std::size_t retained_bytes_ = 0;  // Estimated memory, excluding the current cluster's events.

@@ -27,7 +27,7 @@ bool IsStep(const Event& event, StepUnit unit) {
         return note.kind == SummaryKind::kRole &&
                (unit == StepUnit::kRole || (unit == StepUnit::kTerm && note.peer != 0));
     }
-    const auto* inner = std::get_if<raft::Event>(&event.body);
+    const auto* inner = std::get_if<raft::NodeEvent>(&event.body);
     if (inner == nullptr) return false;
     if (unit == StepUnit::kRole) return std::holds_alternative<RoleChanged>(*inner);
     if (unit == StepUnit::kCommit) return std::holds_alternative<CommitAdvanced>(*inner);

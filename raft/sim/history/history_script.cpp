@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "raft/base/check.h"
-#include "raft/protocol/rules.h"
+#include "raft/protocol/bugs.h"
 #include "raft/sim/script/command_table.h"
 #include "raft/sim/script/history_commands.h"
 #include "raft/sim/script/lesson_commands.h"
@@ -90,10 +90,7 @@ void Writer::SayOptions(const ClusterOptions& options) {
         const SetOption value = ValueOf(options, row.which);
         if (!(value == ValueOf(said, row.which))) Say(Print(value));
     }
-    for (std::size_t i = 0; i < kRules; ++i) {
-        const auto rule = static_cast<Rule>(i);
-        if (options.node.rules.Broken(rule)) Say(Print(BreakRule{rule, true}));
-    }
+    for (const Bug bug : options.node.bugs.List()) Say(Print(SetBug{bug, true}));
 }
 
 void Writer::Run(Micros length) {

@@ -61,7 +61,8 @@ ScriptRunner::Stop ScriptRunner::GoOn(History& history, Micros limit, bool tells
             const bool done = PassTime(history, limit);
             Settle(history);
             // A command scheduled with `at` failed in the meantime.
-            if (const auto failure = history.TakeFailure()) Fail(history, line, failure->error);
+            if (const auto status = history.TakeFailure(); !status.ok())
+                Fail(history, line, status.error());
             if (!done && !problem_) return Stop::kWaits;
             Here(history).state.wait = std::monostate{};
             if (JumpsInHistory(line.command) && !problem_) return Stop::kArrives;
@@ -102,8 +103,9 @@ void ScriptRunner::Begin(History& history, const Script::Line& line) {
     if (const auto* run = line.command.As<RunFor>()) {
         state.wait = history.now() + run->length;
     } else if (const auto* until = line.command.As<RunUntilHolds>()) {
-        if (const auto unknown = history.cluster().CheckServersExist(until->condition)) {
-            return Fail(history, line, unknown->error);
+        if (const auto status = history.cluster().CheckServersExist(until->condition);
+            !status.ok()) {
+            return Fail(history, line, status.error());
         }
         state.wait = Until{.watch = {until->condition, history.cluster().last_event()},
                            .deadline = history.now() + until->within,
@@ -127,11 +129,11 @@ void ScriptRunner::Begin(History& history, const Script::Line& line) {
 void ScriptRunner::DoLine(History& history, const Script::Line& line) {
     const BranchId before = history.branch();
     if (const auto* task = TaskThatEnds(Here(history).state)) {
-        const auto refusal = history.Do(ExpectCondition{task->until});
-        if (refusal) return Fail(history, line, refusal->error);
+        const auto status = history.Do(ExpectCondition{task->until});
+        if (!status.ok()) return Fail(history, line, status.error());
     }
-    if (const auto refusal = history.Do(line.command)) {
-        return Fail(history, line, refusal->error);
+    if (const auto status = history.Do(line.command); !status.ok()) {
+        return Fail(history, line, status.error());
     }
     if (line.command.Is<MakeCluster>()) {
         // The history has started over, so the old tracks are obsolete.
@@ -234,9 +236,9 @@ bool ScriptRunner::PassUntil(History& history, Micros limit) {
         // A stall is detected between events, and its event may be cleared before the next call.
         until.between = until.watch.Holds(history.cluster().simulation());
         if (until.deadline > limit) return false;
-        const auto refusal =
+        const Status status =
             ConditionTimeoutError(until.watch, until.within, history.cluster().simulation());
-        Fail(history, state.current_line(), refusal.error);
+        Fail(history, state.current_line(), status.error());
         return true;
     }
     return true;

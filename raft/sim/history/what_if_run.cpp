@@ -6,9 +6,9 @@
 
 namespace raft::sim {
 
-Outcome WhatIfRun::Do(const Command& command) {
+Status WhatIfRun::Do(const Command& command) {
     Cluster changed = second();
-    if (Outcome refused = changed.Do(command)) return refused;
+    RAFT_RETURN_IF_ERROR(changed.Do(command));
     if (actions_.empty()) {
         fork_ = first_.cursor();
         for (const BranchId on : first_.PathTo(fork_.branch)) {
@@ -20,7 +20,7 @@ Outcome WhatIfRun::Do(const Command& command) {
     }
     second_ = std::move(changed);
     actions_.push_back(command);
-    return std::nullopt;
+    return Status::Ok();
 }
 
 void WhatIfRun::RunUntil(Micros t) {

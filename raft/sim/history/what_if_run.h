@@ -24,7 +24,7 @@ class WhatIfRun {
     [[nodiscard]] const std::vector<Command>& actions() const { return actions_; }
 
     // Executes an action in the alternative run. A refused action changes nothing.
-    Outcome Do(const Command& command);
+    Status Do(const Command& command);
     // Advances both runs to `t`. Later actions of the original run are repeated in the alternative
     // at the same time, where possible, so that only the added actions make a difference. REQUIRES:
     // `actions()` is not empty.

@@ -92,7 +92,7 @@ std::string ClientCommand::Text() const {
     return no_session ? line + " no-session" : line;
 }
 
-Outcome ClientCommand::Do(Simulation& sim) const {
+Status ClientCommand::Do(Simulation& sim) const {
     return sim.clients.Submit(sim, operation, to, as.value_or(ClientId{1}), no_session);
 }
 
@@ -143,7 +143,7 @@ std::string GetValue::Text() const {
     return line + " mode " + NameOf(mode);
 }
 
-Outcome GetValue::Do(Simulation& sim) const {
+Status GetValue::Do(Simulation& sim) const {
     const bool named = mode_is_explicit || mode != ReadMode::kReadIndex;
     return sim.clients.Get(sim, key, named ? std::optional(mode) : std::nullopt, from,
                            as.value_or(ClientId{1}));
@@ -185,7 +185,7 @@ std::string Register::Text() const {
     return "register " + PrintClient(client) + PrintOptionalServer("to", to);
 }
 
-Outcome Register::Do(Simulation& sim) const {
+Status Register::Do(Simulation& sim) const {
     return sim.clients.Open(sim, client, to);
 }
 
@@ -193,7 +193,7 @@ std::string Retry::Text() const {
     return "retry " + PrintClient(client) + PrintOptionalServer("to", to);
 }
 
-Outcome Retry::Do(Simulation& sim) const {
+Status Retry::Do(Simulation& sim) const {
     return sim.clients.Repeat(sim, client, to);
 }
 
@@ -232,7 +232,7 @@ std::string Load::Text() const {
     return length ? line + " for " + PrintDuration(*length) : line;
 }
 
-Outcome Load::Do(Simulation& sim) const {
+Status Load::Do(Simulation& sim) const {
     return sim.clients.SetLoad(sim, per_second, length);
 }
 

@@ -22,7 +22,7 @@ struct ClientCommand {
     static constexpr CommandKind kKind = CommandKind::kAction;
     static constexpr bool kNotAFault = true;
     [[nodiscard]] std::string Text() const;
-    Outcome Do(Simulation& sim) const;
+    Status Do(Simulation& sim) const;
     bool operator==(const ClientCommand&) const = default;
 };
 
@@ -39,7 +39,7 @@ struct GetValue {
     static constexpr CommandKind kKind = CommandKind::kAction;
     static constexpr bool kNotAFault = true;
     [[nodiscard]] std::string Text() const;
-    Outcome Do(Simulation& sim) const;
+    Status Do(Simulation& sim) const;
     bool operator==(const GetValue&) const = default;
 };
 
@@ -51,7 +51,7 @@ struct Register {
     static constexpr CommandKind kKind = CommandKind::kAction;
     static constexpr bool kNotAFault = true;
     [[nodiscard]] std::string Text() const;
-    Outcome Do(Simulation& sim) const;
+    Status Do(Simulation& sim) const;
     bool operator==(const Register&) const = default;
 };
 
@@ -63,7 +63,7 @@ struct Retry {
     static constexpr CommandKind kKind = CommandKind::kAction;
     static constexpr bool kNotAFault = true;
     [[nodiscard]] std::string Text() const;
-    Outcome Do(Simulation& sim) const;
+    Status Do(Simulation& sim) const;
     bool operator==(const Retry&) const = default;
 };
 
@@ -76,7 +76,7 @@ struct Load {
     static constexpr CommandKind kKind = CommandKind::kAction;
     static constexpr bool kNotAFault = true;
     [[nodiscard]] std::string Text() const;
-    Outcome Do(Simulation& sim) const;
+    Status Do(Simulation& sim) const;
     bool operator==(const Load&) const = default;
 };
 

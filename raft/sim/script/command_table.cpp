@@ -5,7 +5,7 @@
 #include <array>
 #include <string>
 
-#include "raft/protocol/rules.h"
+#include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/why_not_command.h"
 
 namespace raft::sim {
@@ -141,10 +141,11 @@ Command ParseCommand(TokenReader& reader, bool later) {
 
 // ---- Shared helpers ----
 
-Rule ReadRule(TokenReader& reader) {
-    std::array<const char*, kRules> beliefs{};
-    for (std::size_t i = 0; i < kRules; ++i) beliefs.at(i) = NameOf(static_cast<Rule>(i));
-    for (std::size_t i = 0; i < kRules; ++i) reader.AddCompletion(RowOf(static_cast<Rule>(i)));
+Bug ReadBug(TokenReader& reader) {
+    std::array<const char*, kBugCount> beliefs{};
+    for (std::size_t i = 0; i < kBugCount; ++i) beliefs.at(i) = BugName(static_cast<Bug>(i));
+    for (std::size_t i = 0; i < kBugCount; ++i)
+        reader.AddCompletion(LegacyBugId(static_cast<Bug>(i)));
     for (const char* const belief : beliefs) reader.AddCompletion(belief);
 
     const std::size_t at = reader.Offset();
@@ -153,8 +154,8 @@ Rule ReadRule(TokenReader& reader) {
     if (word.empty()) {
         reader.FailExpected(FormatText(_("a rule, G1 to G24, or by name: {names}"), {names}));
     }
-    const std::optional<Rule> rule = RuleNamed(word);
-    if (!rule) {
+    const std::optional<Bug> bug = BugNamed(word);
+    if (!bug) {
         const std::optional<std::string> nearest = ClosestMatch(beliefs, word);
         const LocalizedText all = FormatText(_("; G1 to G24, or by name: {names}"), {names});
         reader.Fail(at,
@@ -163,7 +164,7 @@ Rule ReadRule(TokenReader& reader) {
         return {};
     }
     reader.TakeAnyWord();
-    return *rule;
+    return *bug;
 }
 
 bool BeginsWithDigit(std::string_view word) {

@@ -22,7 +22,7 @@ enum class CommandCategory : std::uint8_t {
     kMessages,
     kClients,
     kProtocol,
-    kRules,
+    kBugCount,
     kChecks,
     kTeaching,
     // Queries, which cannot appear in a script (except `why not`).
@@ -88,7 +88,7 @@ Command ParseCommand(TokenReader& reader, bool later = false);
 
 // ---- Shared helpers ----
 
-Rule ReadRule(TokenReader& reader);
+Bug ReadBug(TokenReader& reader);
 [[nodiscard]] bool BeginsWithDigit(std::string_view word);
 // Returns "S1 S2" or "S1 -> S2".
 [[nodiscard]] std::string PrintLink(NodeId from, NodeId to, bool one_way);

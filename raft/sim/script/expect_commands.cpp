@@ -102,8 +102,8 @@ MsgId FoundRefusal(VoteVerdict verdict) {
     RAFT_CHECK(false);
 }
 
-Refusal NotExpected(LocalizedText found) {
-    return {Refusal::Code::kExpect, std::move(found)};
+Status NotExpected(LocalizedText found) {
+    return {Status::Code::kExpect, std::move(found)};
 }
 
 }  // namespace
@@ -133,8 +133,8 @@ std::string ExpectCondition::Text() const {
     return "expect " + PrintCondition(condition);
 }
 
-Outcome ExpectCondition::Do(Simulation& sim) const {
-    if (Outcome unknown = CheckServersExist(sim, condition)) return unknown;
+Status ExpectCondition::Do(Simulation& sim) const {
+    RAFT_RETURN_IF_ERROR(CheckServersExist(sim, condition));
     for (const Fact& fact : condition.facts) {
         if (FactHolds(sim, fact)) continue;
         if (fact.kind == Fact::Kind::kLog && !fact.negated)
@@ -143,20 +143,20 @@ Outcome ExpectCondition::Do(Simulation& sim) const {
                                       {VerbatimArg("condition", PrintCondition({{fact}})),
                                        {"found", DescribeActual(sim, fact)}}));
     }
-    return std::nullopt;
+    return Status::Ok();
 }
 
 std::string ExpectState::Text() const {
     return "expect state " + PrintServer(server) + " " + KeyAndValue(key, value);
 }
 
-Outcome ExpectState::Do(Simulation& sim) const {
-    if (Outcome unknown = sim.servers.CheckExists(server)) return unknown;
+Status ExpectState::Do(Simulation& sim) const {
+    RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(server));
     const auto& values = sim.servers[server].machine().values();
     const auto found = values.find(key);
     const bool absent = found == values.end();
     const auto held = absent ? std::nullopt : std::optional(found->second);
-    if (held == value) return std::nullopt;
+    if (held == value) return Status::Ok();
     return NotExpected(FormatText(_("in the state of {server}, {key} is {value}"),
                                   {{"server", PrintServer(server)},
                                    VerbatimArg("key", PrintName(key)),
@@ -167,10 +167,10 @@ std::string ExpectMembers::Text() const {
     return "expect members " + PrintServer(server) + " " + PrintConfiguration(configuration);
 }
 
-Outcome ExpectMembers::Do(Simulation& sim) const {
-    if (Outcome unknown = sim.servers.CheckExists(server)) return unknown;
+Status ExpectMembers::Do(Simulation& sim) const {
+    RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(server));
     const Configuration& found = sim.servers[server].node().configuration();
-    if (found == configuration) return std::nullopt;
+    if (found == configuration) return Status::Ok();
     return NotExpected(FormatText(
         _("the members known to {server} are {members}"),
         {{"server", PrintServer(server)}, VerbatimArg("members", PrintConfiguration(found))}));
@@ -180,11 +180,11 @@ std::string ExpectVoteRejected::Text() const {
     return "expect refused " + PrintLink(voter, candidate, false) + " because " + NameOf(because);
 }
 
-Outcome ExpectVoteRejected::Do(Simulation& sim) const {
-    if (Outcome unknown = sim.servers.CheckExists(voter)) return unknown;
+Status ExpectVoteRejected::Do(Simulation& sim) const {
+    RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(voter));
     const FormatArg who = {"voter", PrintServer(voter)};
     const FormatArg whom = {"candidate", PrintServer(candidate)};
-    const auto refused = sim.sightings.Refusal(voter, candidate);
+    const auto refused = sim.sightings.VoteRejection(voter, candidate);
     if (!refused.has_value()) {
         return NotExpected(
             FormatText(_("never has {voter} refused {candidate} a vote"), {who, whom}));
@@ -192,7 +192,7 @@ Outcome ExpectVoteRejected::Do(Simulation& sim) const {
     const bool for_leader =
         because == VoteVerdict::kLeaderHeard &&
         (*refused == VoteVerdict::kLeads || *refused == VoteVerdict::kRestarted);
-    if (*refused == because || for_leader) return std::nullopt;
+    if (*refused == because || for_leader) return Status::Ok();
     return NotExpected(FormatText(FoundRefusal(*refused), {who, whom}));
 }
 
@@ -200,12 +200,11 @@ std::string ExpectRead::Text() const {
     return "expect read " + PrintClient(client) + " " + KeyAndValue(key, value);
 }
 
-Outcome ExpectRead::Do(Simulation& sim) const {
+Status ExpectRead::Do(Simulation& sim) const {
     const auto unexpected = [&](const MsgId& words, const std::string& held) {
-        return Refusal{Refusal::Code::kExpect,
-                       FormatText(words, {{"client", PrintClient(client)},
-                                          VerbatimArg("key", PrintName(key)),
-                                          VerbatimArg("value", held)})};
+        return Status{Status::Code::kExpect, FormatText(words, {{"client", PrintClient(client)},
+                                                                VerbatimArg("key", PrintName(key)),
+                                                                VerbatimArg("value", held)})};
     };
     const auto reader = std::find_if(sim.clients.all().begin(), sim.clients.all().end(),
                                      [&](const Client& c) { return c.id == client; });
@@ -213,7 +212,7 @@ Outcome ExpectRead::Do(Simulation& sim) const {
         return unexpected(_("{client} has had no answer to a read of {key}"), "");
     }
     const std::optional<std::string>& found = reader->reads.at(key);
-    if (found == value) return std::nullopt;
+    if (found == value) return Status::Ok();
     return unexpected(_("{client} read last that {key} is {value}"), PrintStoredValue(found));
 }
 

@@ -18,7 +18,7 @@ struct ExpectCondition {
 
     static constexpr CommandKind kKind = CommandKind::kQuestion;
     [[nodiscard]] std::string Text() const;
-    Outcome Do(Simulation& sim) const;
+    Status Do(Simulation& sim) const;
     bool operator==(const ExpectCondition&) const = default;
 };
 
@@ -31,7 +31,7 @@ struct ExpectState {
 
     static constexpr CommandKind kKind = CommandKind::kQuestion;
     [[nodiscard]] std::string Text() const;
-    Outcome Do(Simulation& sim) const;
+    Status Do(Simulation& sim) const;
     bool operator==(const ExpectState&) const = default;
 };
 
@@ -42,7 +42,7 @@ struct ExpectMembers {
 
     static constexpr CommandKind kKind = CommandKind::kQuestion;
     [[nodiscard]] std::string Text() const;
-    Outcome Do(Simulation& sim) const;
+    Status Do(Simulation& sim) const;
     bool operator==(const ExpectMembers&) const = default;
 };
 
@@ -57,7 +57,7 @@ struct ExpectVoteRejected {
 
     static constexpr CommandKind kKind = CommandKind::kQuestion;
     [[nodiscard]] std::string Text() const;
-    Outcome Do(Simulation& sim) const;
+    Status Do(Simulation& sim) const;
     bool operator==(const ExpectVoteRejected&) const = default;
 };
 
@@ -70,7 +70,7 @@ struct ExpectRead {
 
     static constexpr CommandKind kKind = CommandKind::kQuestion;
     [[nodiscard]] std::string Text() const;
-    Outcome Do(Simulation& sim) const;
+    Status Do(Simulation& sim) const;
     bool operator==(const ExpectRead&) const = default;
 };
 

@@ -12,13 +12,13 @@ namespace raft::sim {
 
 namespace {
 
-Outcome ValidateLink(const Simulation& sim, NodeId from, NodeId to) {
-    if (Outcome unknown = sim.servers.CheckExists(from)) return unknown;
-    if (Outcome unknown = sim.servers.CheckExists(to)) return unknown;
+Status ValidateLink(const Simulation& sim, NodeId from, NodeId to) {
+    RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(from));
+    RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(to));
     if (from == to) {
         return Refused(_("a server has no link to itself"));
     }
-    return std::nullopt;
+    return Status::Ok();
 }
 
 void CutOne(Simulation& sim, NodeId from, NodeId to) {
@@ -64,15 +64,15 @@ std::string Crash::Text() const {
     return at ? line + " at " + NameOf(*at) : line;
 }
 
-Outcome Crash::Do(Simulation& sim) const {
-    if (Outcome refused = sim.servers.CheckRunning(server)) return refused;
+Status Crash::Do(Simulation& sim) const {
+    RAFT_RETURN_IF_ERROR(sim.servers.CheckRunning(server));
     Server& target = sim.servers[server];
     if (at.has_value()) {
         target.ArmCrash(*at);
     } else {
         sim.servers.CrashNow(sim, target, std::nullopt, sim.root);
     }
-    return std::nullopt;
+    return Status::Ok();
 }
 
 // ---- stop ----
@@ -91,10 +91,10 @@ std::string StopServer::Text() const {
     return "stop " + PrintServer(server);
 }
 
-Outcome StopServer::Do(Simulation& sim) const {
-    if (Outcome refused = sim.servers.CheckRunning(server)) return refused;
+Status StopServer::Do(Simulation& sim) const {
+    RAFT_RETURN_IF_ERROR(sim.servers.CheckRunning(server));
     sim.servers.Stop(sim, sim.servers[server]);
-    return std::nullopt;
+    return Status::Ok();
 }
 
 // ---- restart ----
@@ -112,14 +112,14 @@ std::string Restart::Text() const {
     return "restart " + PrintServer(server);
 }
 
-Outcome Restart::Do(Simulation& sim) const {
-    if (Outcome unknown = sim.servers.CheckExists(server)) return unknown;
+Status Restart::Do(Simulation& sim) const {
+    RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(server));
     Server& target = sim.servers[server];
     if (target.up()) {
         return Refused(About(server, _("{server} is running; crash it first")));
     }
     sim.servers.RestartNow(sim, target);
-    return std::nullopt;
+    return Status::Ok();
 }
 
 // ---- pause ----
@@ -138,14 +138,14 @@ std::string Pause::Text() const {
     return "pause " + PrintServer(server);
 }
 
-Outcome Pause::Do(Simulation& sim) const {
-    if (Outcome refused = sim.servers.CheckRunning(server)) return refused;
+Status Pause::Do(Simulation& sim) const {
+    RAFT_RETURN_IF_ERROR(sim.servers.CheckRunning(server));
     Server& target = sim.servers[server];
     if (target.paused()) {
         return Refused(About(server, _("{server} is paused already")));
     }
     sim.servers.PauseNow(sim, target);
-    return std::nullopt;
+    return Status::Ok();
 }
 
 // ---- resume ----
@@ -163,14 +163,14 @@ std::string Resume::Text() const {
     return "resume " + PrintServer(server);
 }
 
-Outcome Resume::Do(Simulation& sim) const {
-    if (Outcome refused = sim.servers.CheckRunning(server)) return refused;
+Status Resume::Do(Simulation& sim) const {
+    RAFT_RETURN_IF_ERROR(sim.servers.CheckRunning(server));
     Server& target = sim.servers[server];
     if (!target.paused()) {
         return Refused(About(server, _("{server} is not paused")));
     }
     sim.servers.ResumeNow(sim, target);
-    return std::nullopt;
+    return Status::Ok();
 }
 
 // ---- cut ----
@@ -194,11 +194,11 @@ std::string Cut::Text() const {
     return "cut " + PrintLink(from, to, one_way);
 }
 
-Outcome Cut::Do(Simulation& sim) const {
-    if (Outcome refused = ValidateLink(sim, from, to)) return refused;
+Status Cut::Do(Simulation& sim) const {
+    RAFT_RETURN_IF_ERROR(ValidateLink(sim, from, to));
     CutOne(sim, from, to);
     if (!one_way) CutOne(sim, to, from);
-    return std::nullopt;
+    return Status::Ok();
 }
 
 // ---- heal ----
@@ -223,16 +223,16 @@ std::string Heal::Text() const {
     return "heal " + PrintLink(link->from, link->to, link->one_way);
 }
 
-Outcome Heal::Do(Simulation& sim) const {
+Status Heal::Do(Simulation& sim) const {
     if (!link.has_value()) {
         for (const Network::Direction& cut : sim.network.cuts()) HealOne(sim, cut.from, cut.to);
-        return std::nullopt;
+        return Status::Ok();
     }
     const Cut& one = *link;
-    if (Outcome refused = ValidateLink(sim, one.from, one.to)) return refused;
+    RAFT_RETURN_IF_ERROR(ValidateLink(sim, one.from, one.to));
     HealOne(sim, one.from, one.to);
     if (!one.one_way) HealOne(sim, one.to, one.from);
-    return std::nullopt;
+    return Status::Ok();
 }
 
 // ---- partition ----
@@ -273,13 +273,13 @@ std::string Partition::Text() const {
     return line;
 }
 
-Outcome Partition::Do(Simulation& sim) const {
+Status Partition::Do(Simulation& sim) const {
     constexpr std::size_t kAlone = 1000;
     std::vector<std::size_t> side_of(sim.servers.size(), 0);
     for (std::size_t i = 0; i < sim.servers.size(); ++i) side_of[i] = kAlone + i;
     for (std::size_t side = 0; side < sides.size(); ++side) {
         for (const NodeId id : sides[side]) {
-            if (Outcome unknown = sim.servers.CheckExists(id)) return unknown;
+            RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(id));
             std::size_t& known = side_of[Number(id) - 1];
             if (known < kAlone && known != side) {
                 return Refused(About(id, _("{server} cannot be on two sides of a partition")));
@@ -293,7 +293,7 @@ Outcome Partition::Do(Simulation& sim) const {
             together ? HealOne(sim, from.id(), to.id()) : CutOne(sim, from.id(), to.id());
         }
     }
-    return std::nullopt;
+    return Status::Ok();
 }
 
 // ---- isolate ----
@@ -311,13 +311,13 @@ std::string Isolate::Text() const {
     return "isolate " + PrintServer(server);
 }
 
-Outcome Isolate::Do(Simulation& sim) const {
-    if (Outcome unknown = sim.servers.CheckExists(server)) return unknown;
+Status Isolate::Do(Simulation& sim) const {
+    RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(server));
     for (const Server& other : sim.servers) {
         CutOne(sim, server, other.id());
         CutOne(sim, other.id(), server);
     }
-    return std::nullopt;
+    return Status::Ok();
 }
 
 // ---- latency ----
@@ -340,11 +340,11 @@ std::string SetLinkLatency::Text() const {
     return "latency " + PrintLink(from, to, false) + " " + PrintRange(latency);
 }
 
-Outcome SetLinkLatency::Do(Simulation& sim) const {
-    if (Outcome refused = ValidateLink(sim, from, to)) return refused;
+Status SetLinkLatency::Do(Simulation& sim) const {
+    RAFT_RETURN_IF_ERROR(ValidateLink(sim, from, to));
     sim.network.SetLatency(from, to, latency);
     sim.network.SetLatency(to, from, latency);
-    return std::nullopt;
+    return Status::Ok();
 }
 
 // ---- loss ----
@@ -367,11 +367,11 @@ std::string SetLinkLoss::Text() const {
     return "loss " + PrintLink(from, to, false) + " " + PrintPercent(loss);
 }
 
-Outcome SetLinkLoss::Do(Simulation& sim) const {
-    if (Outcome refused = ValidateLink(sim, from, to)) return refused;
+Status SetLinkLoss::Do(Simulation& sim) const {
+    RAFT_RETURN_IF_ERROR(ValidateLink(sim, from, to));
     sim.network.SetLoss(from, to, loss);
     sim.network.SetLoss(to, from, loss);
-    return std::nullopt;
+    return Status::Ok();
 }
 
 // ---- clock ----
@@ -395,14 +395,14 @@ std::string SetClockRate::Text() const {
     return "clock " + PrintServer(server) + " " + PrintRate(rate);
 }
 
-Outcome SetClockRate::Do(Simulation& sim) const {
-    if (Outcome unknown = sim.servers.CheckExists(server)) return unknown;
+Status SetClockRate::Do(Simulation& sim) const {
+    RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(server));
     if (rate < 0 || rate > kRateMax) {
         return Refused(_("a clock runs at most 1000 times as fast as time, and not backwards"));
     }
     Server& target = sim.servers[server];
     sim.servers.SetRate(sim, target, rate);
-    return std::nullopt;
+    return Status::Ok();
 }
 
 // ---- fsync ----
@@ -425,10 +425,10 @@ std::string SetServerFsync::Text() const {
     return "fsync " + PrintServer(server) + " " + PrintRange(fsync);
 }
 
-Outcome SetServerFsync::Do(Simulation& sim) const {
-    if (Outcome unknown = sim.servers.CheckExists(server)) return unknown;
+Status SetServerFsync::Do(Simulation& sim) const {
+    RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(server));
     sim.servers[server].SetFsync(fsync);
-    return std::nullopt;
+    return Status::Ok();
 }
 
 // ---- wipe ----
@@ -451,11 +451,11 @@ std::string Wipe::Text() const {
     return "wipe " + PrintServer(server);
 }
 
-Outcome Wipe::Do(Simulation& sim) const {
-    if (Outcome unknown = sim.servers.CheckExists(server)) return unknown;
+Status Wipe::Do(Simulation& sim) const {
+    RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(server));
     Server& target = sim.servers[server];
     sim.servers.WipeDisk(sim, target);
-    return std::nullopt;
+    return Status::Ok();
 }
 
 // ---- Command table entries ----

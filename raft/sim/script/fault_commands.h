@@ -19,7 +19,7 @@ struct Crash {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] std::string Text() const;
-    Outcome Do(Simulation& sim) const;
+    Status Do(Simulation& sim) const;
     bool operator==(const Crash&) const = default;
 };
 
@@ -29,7 +29,7 @@ struct Restart {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] std::string Text() const;
-    Outcome Do(Simulation& sim) const;
+    Status Do(Simulation& sim) const;
     bool operator==(const Restart&) const = default;
 };
 
@@ -40,7 +40,7 @@ struct StopServer {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] std::string Text() const;
-    Outcome Do(Simulation& sim) const;
+    Status Do(Simulation& sim) const;
     bool operator==(const StopServer&) const = default;
 };
 
@@ -50,7 +50,7 @@ struct Pause {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] std::string Text() const;
-    Outcome Do(Simulation& sim) const;
+    Status Do(Simulation& sim) const;
     bool operator==(const Pause&) const = default;
 };
 
@@ -60,7 +60,7 @@ struct Resume {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] std::string Text() const;
-    Outcome Do(Simulation& sim) const;
+    Status Do(Simulation& sim) const;
     bool operator==(const Resume&) const = default;
 };
 
@@ -73,7 +73,7 @@ struct Cut {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] std::string Text() const;
-    Outcome Do(Simulation& sim) const;
+    Status Do(Simulation& sim) const;
     bool operator==(const Cut&) const = default;
 };
 
@@ -83,7 +83,7 @@ struct Heal {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] std::string Text() const;
-    Outcome Do(Simulation& sim) const;
+    Status Do(Simulation& sim) const;
     bool operator==(const Heal&) const = default;
 };
 
@@ -94,7 +94,7 @@ struct Partition {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] std::string Text() const;
-    Outcome Do(Simulation& sim) const;
+    Status Do(Simulation& sim) const;
     bool operator==(const Partition&) const = default;
 };
 
@@ -104,7 +104,7 @@ struct Isolate {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] std::string Text() const;
-    Outcome Do(Simulation& sim) const;
+    Status Do(Simulation& sim) const;
     bool operator==(const Isolate&) const = default;
 };
 
@@ -116,7 +116,7 @@ struct SetLinkLatency {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] std::string Text() const;
-    Outcome Do(Simulation& sim) const;
+    Status Do(Simulation& sim) const;
     bool operator==(const SetLinkLatency&) const = default;
 };
 
@@ -128,7 +128,7 @@ struct SetLinkLoss {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] std::string Text() const;
-    Outcome Do(Simulation& sim) const;
+    Status Do(Simulation& sim) const;
     bool operator==(const SetLinkLoss&) const = default;
 };
 
@@ -139,7 +139,7 @@ struct SetClockRate {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] std::string Text() const;
-    Outcome Do(Simulation& sim) const;
+    Status Do(Simulation& sim) const;
     bool operator==(const SetClockRate&) const = default;
 };
 
@@ -150,7 +150,7 @@ struct SetServerFsync {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] std::string Text() const;
-    Outcome Do(Simulation& sim) const;
+    Status Do(Simulation& sim) const;
     bool operator==(const SetServerFsync&) const = default;
 };
 
@@ -161,7 +161,7 @@ struct Wipe {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] std::string Text() const;
-    Outcome Do(Simulation& sim) const;
+    Status Do(Simulation& sim) const;
     bool operator==(const Wipe&) const = default;
 };
 

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "raft/protocol/rules.h"
+#include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/command_table.h"
 #include "raft/sim/script/profiles.h"
 #include "raft/sim/script/setup_commands.h"
@@ -34,7 +34,7 @@ MsgId TitleOf(CommandCategory category) {
             return _("Clients");
         case CommandCategory::kProtocol:
             return _("Protocol");
-        case CommandCategory::kRules:
+        case CommandCategory::kBugCount:
             return _("Rules");
         case CommandCategory::kChecks:
             return _("Checks");
@@ -303,10 +303,10 @@ Completion DescribeCompletion(const PartialLine& partial, const std::string& wor
         const CommandSpec* const explained = FindCommand(word);
         one.about = explained != nullptr ? explained->sentence : FindOption(word)->sentence;
     }
-    const bool rule =
+    const bool bug =
         second && (EqualsIgnoreCase(first, "break") || EqualsIgnoreCase(first, "mend"));
-    if (const auto named = rule ? RuleNamed(word) : std::nullopt)
-        one.about = BugDescription(*named);
+    if (const auto named = bug ? BugNamed(word) : std::nullopt)
+        one.about = SpecOf(*named).description;
 
     const auto parsed = ParseLine(one.line, names);
     const bool whole = parsed.has_value() && std::holds_alternative<Command>(*parsed);

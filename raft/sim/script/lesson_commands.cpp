@@ -6,6 +6,7 @@
 
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/cluster/simulation.h"
+#include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/command_table.h"
 #include "raft/sim/script/setup_commands.h"
 
@@ -50,9 +51,9 @@ std::string Say::Text() const {
     return "say " + PrintPhrase(text);
 }
 
-Outcome Say::Do(Simulation& sim) const {
+Status Say::Do(Simulation& sim) const {
     sim.Emit(std::nullopt, sim.root, SayEvent{text});
-    return std::nullopt;
+    return Status::Ok();
 }
 
 // ---- pause-here ----
@@ -173,7 +174,7 @@ std::string Question::Text() const {
     return "ask " + PrintPhrase(text);
 }
 
-Outcome Question::Do(Simulation& sim) const {
+Status Question::Do(Simulation& sim) const {
     return Say{text}.Do(sim);
 }
 
@@ -204,7 +205,7 @@ static Command ParseChoice(TokenReader& reader) {
         }
     }
     if (reader.TakeWord("breaks")) {
-        choice.breaks = ReadRule(reader);
+        choice.breaks = ReadBug(reader);
         choice.verdict = Choice::Verdict::kWrong;
         return choice;
     }
@@ -238,7 +239,7 @@ std::string Choice::Text() const {
     line += !text.empty()    ? PrintPhrase(text)
             : things.empty() ? "other"
                              : PrintScreenTargets(things);
-    if (breaks) return line + " breaks " + RowOf(*breaks);
+    if (breaks) return line + " breaks " + LegacyBugId(*breaks);
     line += std::string(" ") + NameOf(verdict);
     if (!scene.empty()) line += " shows " + PrintText(scene);
     return says.empty() ? line : line + " says " + PrintPhrase(says);
@@ -357,7 +358,7 @@ std::string Task::Text() const {
     return "task " + PrintPhrase(text) + " until " + PrintCondition(until);
 }
 
-Outcome Task::Do(Simulation& sim) const {
+Status Task::Do(Simulation& sim) const {
     return Say{text}.Do(sim);
 }
 

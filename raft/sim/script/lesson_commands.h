@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "raft/protocol/rules.h"
+#include "raft/protocol/bugs.h"
 #include "raft/sim/cluster/command.h"
 #include "raft/sim/cluster/command_args.h"
 #include "raft/sim/script/setup_commands.h"
@@ -21,7 +21,7 @@ struct Say {
     static constexpr CommandKind kKind = CommandKind::kSilentAction;
     static constexpr bool kAllowedOnTrace = true;
     [[nodiscard]] std::string Text() const;
-    Outcome Do(Simulation& sim) const;
+    Status Do(Simulation& sim) const;
     bool operator==(const Say&) const = default;
 };
 
@@ -68,7 +68,7 @@ struct Question {
 
     static constexpr CommandKind kKind = CommandKind::kLesson;
     [[nodiscard]] std::string Text() const;
-    Outcome Do(Simulation& sim) const;
+    Status Do(Simulation& sim) const;
     bool operator==(const Question&) const = default;
 };
 
@@ -83,7 +83,7 @@ struct Choice {
     std::string scene{};   // Name of the scene played when it is chosen; empty for none.
     LocalizedText says{};  // Feedback shown when it is chosen; may be empty.
     // If set, the choice is not graded. It injects this bug into the student's own version of Raft.
-    std::optional<Rule> breaks{};
+    std::optional<Bug> breaks{};
 
     static constexpr CommandKind kKind = CommandKind::kLesson;
     [[nodiscard]] std::string Text() const;
@@ -133,7 +133,7 @@ struct Task {
 
     static constexpr CommandKind kKind = CommandKind::kLesson;
     [[nodiscard]] std::string Text() const;
-    Outcome Do(Simulation& sim) const;
+    Status Do(Simulation& sim) const;
     bool operator==(const Task&) const = default;
 };
 

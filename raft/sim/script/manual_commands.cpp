@@ -45,9 +45,9 @@ std::string TickServer::Text() const {
     return Counted("tick", server, count);
 }
 
-Outcome TickServer::Do(Simulation& sim) const {
+Status TickServer::Do(Simulation& sim) const {
     constexpr std::uint32_t kTicksMax = 100'000;
-    if (Outcome refused = sim.servers.CheckRunning(server)) return refused;
+    RAFT_RETURN_IF_ERROR(sim.servers.CheckRunning(server));
     if (sim.options.clock != DriveMode::kManual) {
         return Refused(_("the clocks run by themselves; say \"set clock manual\" to tick by hand"));
     }
@@ -56,7 +56,7 @@ Outcome TickServer::Do(Simulation& sim) const {
     }
     Server& target = sim.servers[server];
     sim.servers.TickManually(sim, target, count);
-    return std::nullopt;
+    return Status::Ok();
 }
 
 // ---- timer ----
@@ -85,14 +85,14 @@ std::string SetFixedTimeout::Text() const {
     return "timer " + PrintServer(server) + " " + (length ? PrintDuration(*length) : "random");
 }
 
-Outcome SetFixedTimeout::Do(Simulation& sim) const {
-    if (Outcome unknown = sim.servers.CheckExists(server)) return unknown;
+Status SetFixedTimeout::Do(Simulation& sim) const {
+    RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(server));
     if (length.has_value() && (*length < 1 || *length > kMaxDuration)) {
         return Refused(_("an election timeout lasts from 1us to an hour"));
     }
     Server& target = sim.servers[server];
     sim.servers.FixTimeout(sim, target, length);
-    return std::nullopt;
+    return Status::Ok();
 }
 
 // ---- persist ----
@@ -110,14 +110,14 @@ std::string PersistNow::Text() const {
     return "persist " + PrintServer(server);
 }
 
-Outcome PersistNow::Do(Simulation& sim) const {
-    if (Outcome refused = sim.servers.CheckRunning(server)) return refused;
+Status PersistNow::Do(Simulation& sim) const {
+    RAFT_RETURN_IF_ERROR(sim.servers.CheckRunning(server));
     Server& target = sim.servers[server];
     if (!target.disk().outstanding()) {
         return Refused(About(server, _("{server} has no write that waits")));
     }
     sim.servers.FinishWrites(sim, target);
-    return std::nullopt;
+    return Status::Ok();
 }
 
 // ---- apply ----
@@ -135,8 +135,8 @@ std::string ApplyNow::Text() const {
     return Counted("apply", server, count);
 }
 
-Outcome ApplyNow::Do(Simulation& sim) const {
-    if (Outcome refused = sim.servers.CheckRunning(server)) return refused;
+Status ApplyNow::Do(Simulation& sim) const {
+    RAFT_RETURN_IF_ERROR(sim.servers.CheckRunning(server));
     Server& target = sim.servers[server];
     if (target.paused()) {
         return Refused(About(server, _("{server} is paused")));
@@ -146,7 +146,7 @@ Outcome ApplyNow::Do(Simulation& sim) const {
         return Refused(About(server, _("{server} has nothing to apply")));
     }
     sim.servers.ApplyUpTo(sim, target, std::min<Index>(target.apply_until(), applied + count));
-    return std::nullopt;
+    return Status::Ok();
 }
 
 // ---- edit ----
@@ -256,8 +256,8 @@ std::string Edit::Text() const {
     return has_log ? line + " log " + PrintEntries(log) : line;
 }
 
-Outcome Edit::Do(Simulation& sim) const {
-    if (Outcome unknown = sim.servers.CheckExists(server)) return unknown;
+Status Edit::Do(Simulation& sim) const {
+    RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(server));
     Server& target = sim.servers[server];
     const std::string name = PrintServer(server);
     if (target.up() && !target.paused()) {
@@ -267,7 +267,7 @@ Outcome Edit::Do(Simulation& sim) const {
         return Refused(_("nothing is named: term, vote or log"));
     }
     const std::optional<NodeId> voted = vote.value_or(std::nullopt);
-    if (Outcome unknown = sim.servers.CheckExists(voted)) return unknown;
+    RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(voted));
     DiskState disk = Edited(target.disk().durable(), *this);
     if (const LocalizedText why = ValidateEditedDisk(disk); !why.empty()) {
         return Refused(FormatText(_("the disk of {server} cannot hold this: {why}"),
@@ -281,14 +281,14 @@ Outcome Edit::Do(Simulation& sim) const {
     const EventId edit = sim.Emit(target.id(), sim.root, event);
     RecordForgedCommands(sim, target.id(), disk.log);
     sim.servers.ReplaceDisk(sim, target, std::move(disk), edit);
-    if (!has_log || log.empty()) return std::nullopt;
+    if (!has_log || log.empty()) return Status::Ok();
     // Check the edited entries as if they had just been replicated: other logs may conflict.
     const Log& edited = target.node().log();
     sim.CheckSafety(target,
                     LogChanged{LogReason::kGiven, edited.first_index(), edited.last_index(),
                                edited.first_index(), edited.last_index(), edited.last().term},
                     edit);
-    return std::nullopt;
+    return Status::Ok();
 }
 
 // ---- inject ----
@@ -381,7 +381,7 @@ static bool SamePointee(const std::shared_ptr<const Value>& a,
 }
 
 static bool SameBody(const AppendEntries& a, const AppendEntries& b) {
-    return a.prev == b.prev && a.leader_commit == b.leader_commit && a.round == b.round &&
+    return a.prev_log == b.prev_log && a.leader_commit == b.leader_commit && a.round == b.round &&
            a.lease == b.lease && a.lease_since == b.lease_since &&
            std::equal(a.entries.begin(), a.entries.end(), b.entries.begin(), b.entries.end());
 }
@@ -426,8 +426,8 @@ std::string Inject::Text() const {
            PrintLink(message.from, message.to, true) + PrintFields(message);
 }
 
-Outcome Inject::Do(Simulation& sim) const {
-    if (Outcome unknown = sim.servers.CheckExists(message.to)) return unknown;
+Status Inject::Do(Simulation& sim) const {
+    RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(message.to));
     if (message.from == message.to) {
         return Refused(_("a server sends no message to itself"));
     }
@@ -444,7 +444,7 @@ Outcome Inject::Do(Simulation& sim) const {
     const Network::Slot slot = sim.network.Inject(message, sim.now);
     sim.network.at(slot).cause =
         sim.EmitMessageEvent(MessageFate::kInjected, sim.network.at(slot), sim.root);
-    return std::nullopt;
+    return Status::Ok();
 }
 
 // ---- Command table entries ----

@@ -21,7 +21,7 @@ struct TickServer {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] std::string Text() const;
-    Outcome Do(Simulation& sim) const;
+    Status Do(Simulation& sim) const;
     bool operator==(const TickServer&) const = default;
 };
 
@@ -32,7 +32,7 @@ struct SetFixedTimeout {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] std::string Text() const;
-    Outcome Do(Simulation& sim) const;
+    Status Do(Simulation& sim) const;
     bool operator==(const SetFixedTimeout&) const = default;
 };
 
@@ -42,7 +42,7 @@ struct PersistNow {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] std::string Text() const;
-    Outcome Do(Simulation& sim) const;
+    Status Do(Simulation& sim) const;
     bool operator==(const PersistNow&) const = default;
 };
 
@@ -53,7 +53,7 @@ struct ApplyNow {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] std::string Text() const;
-    Outcome Do(Simulation& sim) const;
+    Status Do(Simulation& sim) const;
     bool operator==(const ApplyNow&) const = default;
 };
 
@@ -68,7 +68,7 @@ struct Edit {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] std::string Text() const;
-    Outcome Do(Simulation& sim) const;
+    Status Do(Simulation& sim) const;
     bool operator==(const Edit&) const = default;
 };
 
@@ -79,7 +79,7 @@ struct Inject {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] std::string Text() const;
-    Outcome Do(Simulation& sim) const;
+    Status Do(Simulation& sim) const;
     bool operator==(const Inject& other) const;
 };
 

@@ -26,17 +26,17 @@ std::string With(const char* word, const std::string& rest) {
     return rest.empty() ? word : std::string(word) + " " + rest;
 }
 
-Outcome SelectMessages(const Simulation& sim, const MessageSelector& which,
-                       std::vector<Network::Slot>& slots, bool held_too) {
+Status SelectMessages(const Simulation& sim, const MessageSelector& which,
+                      std::vector<Network::Slot>& slots, bool held_too) {
     using Which = MessageSelector::Which;
     if (which.id.has_value()) {
         const auto slot = sim.network.SlotOf(*which.id);
         if (!slot.has_value()) {
-            return Refusal{Refusal::Code::kUnknown,
-                           FormatText(_("no message #{id} is in flight"), {{"id", *which.id}})};
+            return {Status::Code::kUnknown,
+                    FormatText(_("no message #{id} is in flight"), {{"id", *which.id}})};
         }
         slots.push_back(*slot);
-        return std::nullopt;
+        return Status::Ok();
     }
     // An empty filter skips held messages, unless `held_too` is set.
     const bool any = which.filter == MessageFilter{};
@@ -49,24 +49,24 @@ Outcome SelectMessages(const Simulation& sim, const MessageSelector& which,
         return Refused(FormatText(_("no message {filter} is in flight"),
                                   {{"filter", PrintFilter(which.filter)}}));
     }
-    if (slots.empty()) return std::nullopt;
+    if (slots.empty()) return Status::Ok();
     if (which.which == Which::kFirst) slots = {slots.front()};
     if (which.which == Which::kLast) slots = {slots.back()};
-    return std::nullopt;
+    return Status::Ok();
 }
 
 }  // namespace
 
 // ---- deliver ----
 
-static Outcome DeliverAll(Simulation& sim, const MessageFilter& filter) {
+static Status DeliverAll(Simulation& sim, const MessageFilter& filter) {
     // Deliveries cause replies, so a network that never goes idle would loop forever.
     constexpr int kDeliveriesMax = 100'000;
     const bool held_too = filter != MessageFilter{};
     Simulation before = sim.SaveState();
     for (int delivered = 0; delivered < kDeliveriesMax; ++delivered) {
         const auto slot = sim.network.Oldest(filter, held_too);
-        if (!slot.has_value()) return std::nullopt;
+        if (!slot.has_value()) return Status::Ok();
         DeliverNow(sim, *slot);
         sim.servers.Drain(sim);
     }
@@ -98,20 +98,20 @@ std::string Deliver::Text() const {
     return With("deliver", PrintSelector(which));
 }
 
-Outcome Deliver::Do(Simulation& sim) const {
+Status Deliver::Do(Simulation& sim) const {
     const bool all = which.which == MessageSelector::Which::kAll;
     std::vector<Network::Slot> slots;
-    if (Outcome refused = SelectMessages(sim, which, slots, false)) return refused;
+    RAFT_RETURN_IF_ERROR(SelectMessages(sim, which, slots, false));
     if (all && !which.id.has_value()) return DeliverAll(sim, which.filter);
     for (const Network::Slot slot : slots) DeliverNow(sim, slot);
-    return std::nullopt;
+    return Status::Ok();
 }
 
 std::string DeliverRequest::Text() const {
     return "deliver request " + std::to_string(request) + " to " + PrintServer(to);
 }
 
-Outcome DeliverRequest::Do(Simulation& sim) const {
+Status DeliverRequest::Do(Simulation& sim) const {
     return sim.clients.Deliver(sim, request, to);
 }
 
@@ -131,16 +131,16 @@ std::string Drop::Text() const {
     return With("drop", PrintSelector(which));
 }
 
-Outcome Drop::Do(Simulation& sim) const {
+Status Drop::Do(Simulation& sim) const {
     std::vector<Network::Slot> slots;
-    if (Outcome refused = SelectMessages(sim, which, slots, true)) return refused;
+    RAFT_RETURN_IF_ERROR(SelectMessages(sim, which, slots, true));
     for (const Network::Slot slot : slots) {
         RecordLostLeaderMessage(
             sim, sim.network.at(slot).message,
             sim.EmitMessageEvent(MessageFate::kDropped, sim.network.at(slot), sim.root));
         sim.network.Remove(slot);
     }
-    return std::nullopt;
+    return Status::Ok();
 }
 
 // ---- duplicate ----
@@ -159,9 +159,9 @@ std::string Duplicate::Text() const {
     return With("duplicate", PrintSelector(which));
 }
 
-Outcome Duplicate::Do(Simulation& sim) const {
+Status Duplicate::Do(Simulation& sim) const {
     std::vector<Network::Slot> slots;
-    if (Outcome refused = SelectMessages(sim, which, slots, true)) return refused;
+    RAFT_RETURN_IF_ERROR(SelectMessages(sim, which, slots, true));
     for (const Network::Slot slot : slots) {
         const MessageId original = sim.network.at(slot).id;
         const Network::Slot copy = sim.network.Duplicate(slot, sim.now, sim.options);
@@ -169,7 +169,7 @@ Outcome Duplicate::Do(Simulation& sim) const {
             MessageFate::kDuplicated, sim.network.at(copy), sim.root, LossReason::kNone, original);
         ScheduleMessage(sim, copy);
     }
-    return std::nullopt;
+    return Status::Ok();
 }
 
 // ---- delay ----
@@ -193,15 +193,15 @@ std::string Delay::Text() const {
     return With("delay", PrintSelector(which)) + " " + PrintDuration(by);
 }
 
-Outcome Delay::Do(Simulation& sim) const {
+Status Delay::Do(Simulation& sim) const {
     std::vector<Network::Slot> slots;
-    if (Outcome refused = SelectMessages(sim, which, slots, true)) return refused;
+    RAFT_RETURN_IF_ERROR(SelectMessages(sim, which, slots, true));
     for (const Network::Slot slot : slots) {
         sim.network.Delay(slot, by);
         sim.EmitMessageEvent(MessageFate::kDelayed, sim.network.at(slot), sim.root);
         ScheduleMessage(sim, slot);
     }
-    return std::nullopt;
+    return Status::Ok();
 }
 
 // ---- hold ----
@@ -220,11 +220,11 @@ std::string Hold::Text() const {
     return With("hold", PrintFilter(filter));
 }
 
-Outcome Hold::Do(Simulation& sim) const {
+Status Hold::Do(Simulation& sim) const {
     for (const Network::Slot slot : sim.network.Hold(filter)) {
         sim.EmitMessageEvent(MessageFate::kHeld, sim.network.at(slot), sim.root);
     }
-    return std::nullopt;
+    return Status::Ok();
 }
 
 // ---- release ----
@@ -243,7 +243,7 @@ std::string Release::Text() const {
     return With("release", PrintFilter(filter));
 }
 
-Outcome Release::Do(Simulation& sim) const {
+Status Release::Do(Simulation& sim) const {
     const auto released = sim.network.Release(filter, sim.now);
     if (!released.has_value()) {
         const bool any = filter == MessageFilter{};
@@ -255,7 +255,7 @@ Outcome Release::Do(Simulation& sim) const {
         sim.EmitMessageEvent(MessageFate::kReleased, sim.network.at(slot), sim.root);
         ScheduleMessage(sim, slot);
     }
-    return std::nullopt;
+    return Status::Ok();
 }
 
 // ---- Command table entries ----

@@ -18,7 +18,7 @@ struct Deliver {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] std::string Text() const;
-    Outcome Do(Simulation& sim) const;
+    Status Do(Simulation& sim) const;
     bool operator==(const Deliver&) const = default;
 };
 
@@ -29,7 +29,7 @@ struct DeliverRequest {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] std::string Text() const;
-    Outcome Do(Simulation& sim) const;
+    Status Do(Simulation& sim) const;
     bool operator==(const DeliverRequest&) const = default;
 };
 
@@ -39,7 +39,7 @@ struct Drop {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] std::string Text() const;
-    Outcome Do(Simulation& sim) const;
+    Status Do(Simulation& sim) const;
     bool operator==(const Drop&) const = default;
 };
 
@@ -49,7 +49,7 @@ struct Duplicate {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] std::string Text() const;
-    Outcome Do(Simulation& sim) const;
+    Status Do(Simulation& sim) const;
     bool operator==(const Duplicate&) const = default;
 };
 
@@ -60,7 +60,7 @@ struct Delay {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] std::string Text() const;
-    Outcome Do(Simulation& sim) const;
+    Status Do(Simulation& sim) const;
     bool operator==(const Delay&) const = default;
 };
 
@@ -70,7 +70,7 @@ struct Hold {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] std::string Text() const;
-    Outcome Do(Simulation& sim) const;
+    Status Do(Simulation& sim) const;
     bool operator==(const Hold&) const = default;
 };
 
@@ -80,7 +80,7 @@ struct Release {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] std::string Text() const;
-    Outcome Do(Simulation& sim) const;
+    Status Do(Simulation& sim) const;
     bool operator==(const Release&) const = default;
 };
 

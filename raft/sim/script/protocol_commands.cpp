@@ -10,6 +10,7 @@
 
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/cluster/simulation.h"
+#include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/command_table.h"
 
 namespace raft::sim {
@@ -30,7 +31,7 @@ std::optional<NodeId> ReadVia(TokenReader& reader) {
 
 // Sets `asked` to `via`, or else to the leader with the highest term. Fails if there is no such
 // server or it is down.
-Outcome ResolveLeader(const Simulation& sim, const std::optional<NodeId>& via, NodeId& asked) {
+Status ResolveLeader(const Simulation& sim, const std::optional<NodeId>& via, NodeId& asked) {
     const auto leads = via.has_value() ? via : sim.servers.leader();
     if (!leads.has_value()) return Refused(_("no server leads now"));
     asked = *leads;
@@ -54,8 +55,8 @@ std::string FireTimeout::Text() const {
     return "timeout " + PrintServer(server);
 }
 
-Outcome FireTimeout::Do(Simulation& sim) const {
-    if (Outcome refused = sim.servers.CheckRunning(server)) return refused;
+Status FireTimeout::Do(Simulation& sim) const {
+    RAFT_RETURN_IF_ERROR(sim.servers.CheckRunning(server));
     Server& target = sim.servers[server];
     if (target.node().role() == Role::kLeader) {
         return Refused(About(server, _("{server} leads, so it has no election timer")));
@@ -64,7 +65,7 @@ Outcome FireTimeout::Do(Simulation& sim) const {
         return Refused(About(server, _("{server} does not vote, so it has no election timer")));
     }
     sim.servers.Enqueue(sim, target, Input::Kind::kCampaign, sim.root);
-    return std::nullopt;
+    return Status::Ok();
 }
 
 // ---- heartbeat ----
@@ -82,14 +83,14 @@ std::string SendHeartbeats::Text() const {
     return "heartbeat " + PrintServer(server);
 }
 
-Outcome SendHeartbeats::Do(Simulation& sim) const {
-    if (Outcome refused = sim.servers.CheckRunning(server)) return refused;
+Status SendHeartbeats::Do(Simulation& sim) const {
+    RAFT_RETURN_IF_ERROR(sim.servers.CheckRunning(server));
     Server& target = sim.servers[server];
     if (target.node().role() != Role::kLeader) {
         return Refused(About(server, _("{server} does not lead, so it has no heartbeat")));
     }
     sim.servers.Enqueue(sim, target, Input::Kind::kHeartbeat, sim.root);
-    return std::nullopt;
+    return Status::Ok();
 }
 
 // ---- transfer ----
@@ -141,15 +142,15 @@ std::string TransferLeadershipCommand::Text() const {
     return "transfer " + PrintServer(target) + PrintOptionalServer("via", via);
 }
 
-Outcome TransferLeadershipCommand::Do(Simulation& sim) const {
-    if (Outcome unknown = sim.servers.CheckExists(target)) return unknown;
+Status TransferLeadershipCommand::Do(Simulation& sim) const {
+    RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(target));
     NodeId asked{};
-    if (Outcome refused = ResolveLeader(sim, via, asked)) return refused;
+    RAFT_RETURN_IF_ERROR(ResolveLeader(sim, via, asked));
     const Node& node = sim.servers[asked].node();
     LocalizedText why = WhyNot(node.JudgeTransfer(target), node, target);
     if (!why.empty()) return Refused(std::move(why));
     sim.servers.Enqueue(sim, sim.servers[asked], Input::Kind::kTransfer, sim.root, Number(target));
-    return std::nullopt;
+    return Status::Ok();
 }
 
 // ---- snapshot ----
@@ -176,8 +177,8 @@ std::string TakeSnapshot::Text() const {
     return index ? line + " " + std::to_string(*index) : line;
 }
 
-Outcome TakeSnapshot::Do(Simulation& sim) const {
-    if (Outcome refused = sim.servers.CheckRunning(server)) return refused;
+Status TakeSnapshot::Do(Simulation& sim) const {
+    RAFT_RETURN_IF_ERROR(sim.servers.CheckRunning(server));
     const Server& target = sim.servers[server];
     const Node& node = target.node();
     const FormatArg name = {"server", PrintServer(server)};
@@ -195,7 +196,7 @@ Outcome TakeSnapshot::Do(Simulation& sim) const {
     const Index base = node.log().base().index;
     if (last > base) {
         sim.servers.Enqueue(sim, sim.servers[server], Input::Kind::kSnapshot, sim.root, last);
-        return std::nullopt;
+        return Status::Ok();
     }
     if (applied == 0) {
         return Refused(FormatText(_("{server} has applied nothing yet"), {name}));
@@ -352,25 +353,25 @@ std::string ChangeMembers::Text() const {
     return line + PrintOptionalServer("via", via);
 }
 
-Outcome ChangeMembers::Do(Simulation& sim) const {
+Status ChangeMembers::Do(Simulation& sim) const {
     // A joining server may be new, provided that it takes the next unused id.
     const bool joins = change.kind == ChangeKind::kAdd || change.kind == ChangeKind::kAddLearner ||
                        change.kind == ChangeKind::kAddNow || change.kind == ChangeKind::kReplace;
     NodeId last{static_cast<std::uint32_t>(sim.servers.size())};
-    const auto unknown = [&](NodeId id) -> Outcome {
+    const auto unknown = [&](NodeId id) -> Status {
         const bool next = joins && Number(id) == Number(last) + 1 && Number(id) <= kServersMax;
-        if (!next) return Number(id) <= Number(last) ? std::nullopt : sim.servers.CheckExists(id);
+        if (!next) return Number(id) <= Number(last) ? Status::Ok() : sim.servers.CheckExists(id);
         last = id;
-        return std::nullopt;
+        return Status::Ok();
     };
     if (change.kind != ChangeKind::kReplace) {
-        if (Outcome nobody = unknown(change.server)) return nobody;
+        RAFT_RETURN_IF_ERROR(unknown(change.server));
     }
     for (const NodeId voter : change.voters) {
-        if (Outcome nobody = unknown(voter)) return nobody;
+        RAFT_RETURN_IF_ERROR(unknown(voter));
     }
     NodeId asked{};
-    if (Outcome refused = ResolveLeader(sim, via, asked)) return refused;
+    RAFT_RETURN_IF_ERROR(ResolveLeader(sim, via, asked));
     const Node& node = sim.servers[asked].node();
     MembershipChange meant = change;
     if (change.kind == ChangeKind::kAdd) meant.kind = DefaultAddKind(sim.options);
@@ -381,12 +382,12 @@ Outcome ChangeMembers::Do(Simulation& sim) const {
     sim.servers.MakeServersUpTo(sim, last);
     sim.servers.Enqueue(sim, sim.servers[asked], Input::Kind::kChange, sim.root).change =
         std::make_shared<const MembershipChange>(meant);
-    return std::nullopt;
+    return Status::Ok();
 }
 
 // ---- `break`, `mend` ----
 
-constexpr MsgId kRuleParts = _(
+constexpr MsgId kBugParts = _(
     "RULE: G1 count-old-terms, G2 vote-without-log-check, G3 forget-vote, G4 answer-before-disk,\n"
     "G5 always-truncate, G6 ignore-heartbeats, G7 equal-timeouts, G8 noop-as-heartbeat,\n"
     "G9 switch-at-once, G10 read-own-state, G11 lease-without-drift-bound,\n"
@@ -395,46 +396,46 @@ constexpr MsgId kRuleParts = _(
     "G18 keep-after-conflict, G19 count-old-answers, G20 leave-at-once, G21 vote-for-all,\n"
     "G22 longer-log-wins, G23 refusal-restarts-timer, G24 obey-old-leader.");
 
-template <bool kBroken>
-static Command ParseRule(TokenReader& reader) {
-    return BreakRule{ReadRule(reader), kBroken};
+template <bool kEnabled>
+static Command ParseBug(TokenReader& reader) {
+    return SetBug{ReadBug(reader), kEnabled};
 }
 
 constexpr CommandSpec kBreakCommand{
     .word = "break",
-    .category = CommandCategory::kRules,
+    .category = CommandCategory::kBugCount,
     .usage = "break RULE",
     .sentence = _("Breaks a rule of Raft on every server, to see what it is there for."),
     .example = "break G1",
-    .parts = kRuleParts,
-    .parse = &ParseRule<true>,
+    .parts = kBugParts,
+    .parse = &ParseBug<true>,
 };
 
-constexpr CommandSpec kFixRuleCommand{
+constexpr CommandSpec kMendCommand{
     .word = "mend",
-    .category = CommandCategory::kRules,
+    .category = CommandCategory::kBugCount,
     .usage = "mend RULE",
     .sentence = _("Mends a broken rule."),
     .example = "mend G1",
-    .parts = kRuleParts,
-    .parse = &ParseRule<false>,
+    .parts = kBugParts,
+    .parse = &ParseBug<false>,
 };
 
-std::string BreakRule::Text() const {
-    return std::string(broken ? "break " : "mend ") + RowOf(rule);
+std::string SetBug::Text() const {
+    return std::string(enabled ? "break " : "mend ") + LegacyBugId(bug);
 }
 
-Outcome BreakRule::Do(Simulation& sim) const {
-    Rules& rules = sim.options.node.rules;
-    if (rules.Broken(rule) == broken) {
+Status SetBug::Do(Simulation& sim) const {
+    BugSet& bugs = sim.options.node.bugs;
+    if (bugs.Has(bug) == enabled) {
         const MsgId already = _("{row} ({name}) is broken already");
         const MsgId whole = _("{row} ({name}) is not broken");
-        return Refused(FormatText(broken ? already : whole,
-                                  {{"row", RowOf(rule)}, {"name", raft::NameOf(rule)}}));
+        return Refused(FormatText(enabled ? already : whole,
+                                  {{"row", LegacyBugId(bug)}, {"name", BugName(bug)}}));
     }
-    rules.Set(rule, broken);
+    bugs.Set(bug, enabled);
     sim.servers.SetNodeOptions(sim);
-    return std::nullopt;
+    return Status::Ok();
 }
 
 // ---- Command table entries ----
@@ -442,7 +443,7 @@ Outcome BreakRule::Do(Simulation& sim) const {
 std::vector<CommandSpec> ProtocolCommandSpecs() {
     return {kTimeoutCommand, kHeartbeatCommand, kTransferCommand, kSnapshotCommand,
             kAddCommand,     kPromoteCommand,   kDemoteCommand,   kRemoveCommand,
-            kChangeCommand,  kBreakCommand,     kFixRuleCommand};
+            kChangeCommand,  kBreakCommand,     kMendCommand};
 }
 
 }  // namespace raft::sim

@@ -4,8 +4,8 @@
 #include <optional>
 #include <string>
 
+#include "raft/protocol/bugs.h"
 #include "raft/protocol/node.h"
-#include "raft/protocol/rules.h"
 #include "raft/sim/cluster/command.h"
 
 namespace raft::sim {
@@ -16,7 +16,7 @@ struct FireTimeout {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] std::string Text() const;
-    Outcome Do(Simulation& sim) const;
+    Status Do(Simulation& sim) const;
     bool operator==(const FireTimeout&) const = default;
 };
 
@@ -26,7 +26,7 @@ struct SendHeartbeats {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] std::string Text() const;
-    Outcome Do(Simulation& sim) const;
+    Status Do(Simulation& sim) const;
     bool operator==(const SendHeartbeats&) const = default;
 };
 
@@ -38,7 +38,7 @@ struct TransferLeadershipCommand {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] std::string Text() const;
-    Outcome Do(Simulation& sim) const;
+    Status Do(Simulation& sim) const;
     bool operator==(const TransferLeadershipCommand&) const = default;
 };
 
@@ -50,7 +50,7 @@ struct TakeSnapshot {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] std::string Text() const;
-    Outcome Do(Simulation& sim) const;
+    Status Do(Simulation& sim) const;
     bool operator==(const TakeSnapshot&) const = default;
 };
 
@@ -63,20 +63,20 @@ struct ChangeMembers {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] std::string Text() const;
-    Outcome Do(Simulation& sim) const;
+    Status Do(Simulation& sim) const;
     bool operator==(const ChangeMembers&) const = default;
 };
 
-// `break RULE` injects a bug into every server; `mend RULE` (`broken` is false) removes it. Fails
-// if the rule is already in that state.
-struct BreakRule {
-    Rule rule = Rule::kCommitOwnTermOnly;
-    bool broken = true;
+// `break RULE` injects a bug into every server; `mend RULE` (`enabled` is false) removes it. Fails
+// if the bug is already in that state.
+struct SetBug {
+    Bug bug = Bug::kCountOldTerms;
+    bool enabled = true;
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] std::string Text() const;
-    Outcome Do(Simulation& sim) const;
-    bool operator==(const BreakRule&) const = default;
+    Status Do(Simulation& sim) const;
+    bool operator==(const SetBug&) const = default;
 };
 
 }  // namespace raft::sim

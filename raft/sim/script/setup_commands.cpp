@@ -61,7 +61,7 @@ std::string MakeCluster::Text() const {
     return line;
 }
 
-Outcome MakeCluster::Do(Simulation& sim) const {
+Status MakeCluster::Do(Simulation& sim) const {
     if (shape.voters < 1) {
         return Refused(_("a cluster needs at least one server that votes"));
     }
@@ -75,7 +75,7 @@ Outcome MakeCluster::Do(Simulation& sim) const {
     std::move(fresh.events.begin(), fresh.events.end(), std::back_inserter(sim.events));
     fresh.events = std::move(sim.events);
     sim = std::move(fresh);
-    return std::nullopt;
+    return Status::Ok();
 }
 
 // ---- seed ----
@@ -98,16 +98,16 @@ std::string SetSeed::Text() const {
     return "seed " + std::to_string(seed);
 }
 
-Outcome SetSeed::Do(Simulation& sim) const {
+Status SetSeed::Do(Simulation& sim) const {
     sim.seed = seed;
     // A run that has begun keeps its random streams.
-    if (sim.begun) return std::nullopt;
+    if (sim.begun) return Status::Ok();
     sim.network.Reseed(sim.seed);
     sim.clients.Reseed(sim.seed);
     sim.safety = {};
     sim.servers.ReseedNodes(sim);
     for (const GivenServer& given : sim.givens) sim.servers.ApplyGivenState(sim, given);
-    return std::nullopt;
+    return Status::Ok();
 }
 
 // ---- set ----
@@ -186,7 +186,7 @@ struct Copy {
 };
 
 // Returns an error if the value is invalid for the option.
-Outcome ValidateOptionValue(const SetOption& command, const OptionSpec& row) {
+Status ValidateOptionValue(const SetOption& command, const OptionSpec& row) {
     constexpr PartsPerMillion kBoundMax = 1000 * kRatioOne;
     if (row.kind == OptionKind::kFraction && (command.share < 0 || command.share > kRatioOne)) {
         return Refused(_("a share lies between 0% and 100%"));
@@ -202,7 +202,7 @@ Outcome ValidateOptionValue(const SetOption& command, const OptionSpec& row) {
         return Refused(_("a leader starts with 1 to 100 entries; for none, set noop off"));
     }
     const bool one = row.kind == OptionKind::kDuration;
-    if (!one && row.kind != OptionKind::kRange) return std::nullopt;
+    if (!one && row.kind != OptionKind::kRange) return Status::Ok();
     const Range range = command.range;
     if (range.low < 0 || range.high < range.low || range.high > kMaxDuration) {
         return Refused(_("a length of time lies between 0us and an hour"));
@@ -216,7 +216,7 @@ Outcome ValidateOptionValue(const SetOption& command, const OptionSpec& row) {
     if (one && row.least > 0 && range.low < 1) {
         return Refused(_("this option is at least 1us"));
     }
-    return std::nullopt;
+    return Status::Ok();
 }
 
 }  // namespace
@@ -321,15 +321,15 @@ std::string SetOption::Text() const {
     return std::string("set ") + RowOf(name).name + " " + PrintOptionValue(*this);
 }
 
-Outcome SetOption::Do(Simulation& sim) const {
+Status SetOption::Do(Simulation& sim) const {
     const OptionSpec& row = RowOf(name);
-    if (Outcome wrong = ValidateOptionValue(*this, row)) return wrong;
+    RAFT_RETURN_IF_ERROR(ValidateOptionValue(*this, row));
     StoreOptionValue(sim.options, *this);
     if (row.kind == OptionKind::kAutoManual) sim.servers.OnDriveModeChanged(sim, name);
     sim.servers.SetNodeOptions(sim);
     // Before the run begins, redraw the initial election timers from the new range.
     const bool redraw = name == OptionName::kElectionTimeout && !sim.begun;
-    return redraw ? SetSeed{sim.seed}.Do(sim) : std::nullopt;
+    return redraw ? SetSeed{sim.seed}.Do(sim) : Status::Ok();
 }
 
 // ---- like ----
@@ -356,12 +356,12 @@ std::string UseProfile::Text() const {
     return std::string("like ") + Profiles()[profile].name;
 }
 
-Outcome UseProfile::Do(Simulation& sim) const {
+Status UseProfile::Do(Simulation& sim) const {
     sim.options = OptionsLike(profile, sim.options);
     sim.servers.SetNodeOptions(sim);
     if (!sim.begun) return SetSeed{sim.seed}.Do(sim);
     sim.servers.ResetTimersForNewTimeouts(sim);
-    return std::nullopt;
+    return Status::Ok();
 }
 
 // ---- given ----
@@ -456,8 +456,8 @@ std::string SetInitialState::Text() const {
     return line + " role " + NameOf(role);
 }
 
-Outcome SetInitialState::Do(Simulation& sim) const {
-    if (Outcome unknown = sim.servers.CheckExists(server)) return unknown;
+Status SetInitialState::Do(Simulation& sim) const {
+    RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(server));
     if (sim.begun) {
         return Refused(
             _("a state is given before the first event; begin anew with \"cluster\" first"));
@@ -470,7 +470,7 @@ Outcome SetInitialState::Do(Simulation& sim) const {
     std::erase_if(sim.givens, [&](const GivenServer& g) { return g.server == server; });
     sim.givens.push_back(*this);
     sim.servers.ApplyGivenState(sim, *this);
-    return std::nullopt;
+    return Status::Ok();
 }
 
 // ---- Command table entries ----

@@ -17,7 +17,7 @@ struct MakeCluster {
 
     static constexpr CommandKind kKind = CommandKind::kNewCluster;
     [[nodiscard]] std::string Text() const;
-    Outcome Do(Simulation& sim) const;
+    Status Do(Simulation& sim) const;
     bool operator==(const MakeCluster&) const = default;
 };
 
@@ -28,7 +28,7 @@ struct SetSeed {
 
     static constexpr CommandKind kKind = CommandKind::kSilentAction;
     [[nodiscard]] std::string Text() const;
-    Outcome Do(Simulation& sim) const;
+    Status Do(Simulation& sim) const;
     bool operator==(const SetSeed&) const = default;
 };
 
@@ -46,7 +46,7 @@ struct SetOption {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] std::string Text() const;
-    Outcome Do(Simulation& sim) const;
+    Status Do(Simulation& sim) const;
     bool operator==(const SetOption&) const = default;
 };
 
@@ -64,7 +64,7 @@ struct UseProfile {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] std::string Text() const;
-    Outcome Do(Simulation& sim) const;
+    Status Do(Simulation& sim) const;
     bool operator==(const UseProfile&) const = default;
 };
 
@@ -73,7 +73,7 @@ struct UseProfile {
 struct SetInitialState : GivenServer {
     static constexpr CommandKind kKind = CommandKind::kSilentAction;
     [[nodiscard]] std::string Text() const;
-    Outcome Do(Simulation& sim) const;
+    Status Do(Simulation& sim) const;
     bool operator==(const SetInitialState&) const = default;
 };
 

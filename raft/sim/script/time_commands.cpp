@@ -16,16 +16,16 @@ namespace raft::sim {
 namespace {
 
 // If a scheduled command failed, rolls back to `before` and returns the failure.
-Outcome RollBackOnFailure(Simulation& sim, Simulation before) {
-    Outcome failure = sim.TakeFailure();
-    if (!failure.has_value()) return failure;
+Status RollBackOnFailure(Simulation& sim, Simulation before) {
+    Status status = sim.TakeFailure();
+    if (status.ok()) return status;
     // Discard the failed command; otherwise time could never advance past it.
     std::vector<ScheduledCommand> left = std::move(before.scheduled);
     std::erase_if(left, [&](const ScheduledCommand& s) { return s.number == sim.failed; });
     before.scheduled = std::move(left);
     sim.RollBackTo(std::move(before));
     sim.Settle();
-    return failure;
+    return status;
 }
 
 }  // namespace
@@ -61,7 +61,7 @@ std::string RunFor::Text() const {
     return "run " + PrintDuration(length);
 }
 
-Outcome RunFor::Do(Simulation& sim) const {
+Status RunFor::Do(Simulation& sim) const {
     if (length > kMaxDuration) return DurationTooLong();
     if (sim.scheduled.empty()) {
         sim.RunUntil(sim.now + length);
@@ -78,8 +78,8 @@ std::string RunUntilHolds::Text() const {
     return line;
 }
 
-Outcome RunUntilHolds::Do(Simulation& sim) const {
-    if (Outcome unknown = CheckServersExist(sim, condition)) return unknown;
+Status RunUntilHolds::Do(Simulation& sim) const {
+    RAFT_RETURN_IF_ERROR(CheckServersExist(sim, condition));
     if (within > kMaxDuration) return DurationTooLong();
     const Micros deadline = sim.now + within;
     const bool recorded = std::exchange(sim.record_events, true);
@@ -87,7 +87,7 @@ Outcome RunUntilHolds::Do(Simulation& sim) const {
     ConditionWatch watch(condition, sim.last_event);
     Simulation before = sim.SaveState();
     bool holds = watch.Holds(sim);
-    while (!holds && !sim.failure.has_value()) {
+    while (!holds && sim.failure.ok()) {
         const auto due = sim.NextDue();
         if (!due.has_value() || *due > deadline) break;
         sim.StepEvent();
@@ -96,12 +96,12 @@ Outcome RunUntilHolds::Do(Simulation& sim) const {
     before.record_events = recorded;
     sim.record_events = recorded;
     if (!recorded) sim.events.resize(kept);
-    if (sim.failure.has_value()) return RollBackOnFailure(sim, std::move(before));
-    if (holds) return std::nullopt;
+    if (!sim.failure.ok()) return RollBackOnFailure(sim, std::move(before));
+    if (holds) return Status::Ok();
 
-    Refusal refusal = ConditionTimeoutError(watch, within, sim);
+    Status status = ConditionTimeoutError(watch, within, sim);
     sim.RollBackTo(std::move(before));
-    return refusal;
+    return status;
 }
 
 // ---- step ----
@@ -110,7 +110,7 @@ static Command ParseStep(TokenReader& reader) {
     return ReadSteps<StepOnce>(reader);
 }
 
-static Outcome StepToNext(Simulation& sim, StepUnit unit, Micros deadline) {
+static Status StepToNext(Simulation& sim, StepUnit unit, Micros deadline) {
     if (unit == StepUnit::kBookmark) {
         return Refused(_("this cluster keeps no history with bookmarks"));
     }
@@ -137,11 +137,11 @@ static Outcome StepToNext(Simulation& sim, StepUnit unit, Micros deadline) {
         if (*due > deadline) break;
         if (unit == StepUnit::kStage) {
             sim.StepStage();
-            return std::nullopt;
+            return Status::Ok();
         }
         sim.StepEvent();
-        if (unit == StepUnit::kEvent || counted() != before) return std::nullopt;
-        if (sim.failure.has_value()) return std::nullopt;
+        if (unit == StepUnit::kEvent || counted() != before) return Status::Ok();
+        if (!sim.failure.ok()) return Status::Ok();
     }
     return NotReached(kStepsMax);
 }
@@ -162,17 +162,17 @@ std::string StepOnce::Text() const {
     return PrintSteps("step", unit, count);
 }
 
-Outcome StepOnce::Do(Simulation& sim) const {
+Status StepOnce::Do(Simulation& sim) const {
     if (count > kStepsMax) return TooManySteps(kStepsMax);
     Simulation before = sim.SaveState();
     for (std::uint32_t i = 0; i < count; ++i) {
-        Outcome outcome = StepToNext(sim, unit, sim.now + kMaxDuration);
-        if (!outcome.has_value()) outcome = sim.TakeFailure();
-        if (!outcome.has_value()) continue;
-        sim.failure = std::move(outcome);
+        Status status = StepToNext(sim, unit, sim.now + kMaxDuration);
+        if (status.ok()) status = sim.TakeFailure();
+        if (status.ok()) continue;
+        sim.failure = std::move(status);
         return RollBackOnFailure(sim, std::move(before));
     }
-    return std::nullopt;
+    return Status::Ok();
 }
 
 // ---- at ----
@@ -210,7 +210,7 @@ std::string At::Text() const {
     return "at " + PrintDuration(time) + " " + Print(command);
 }
 
-Outcome At::Do(Simulation& sim) const {
+Status At::Do(Simulation& sim) const {
     if (time < sim.now) {
         return Refused(
             FormatText(_("{time} has passed; it is {now}"),
@@ -223,7 +223,7 @@ Outcome At::Do(Simulation& sim) const {
     sim.last_scheduled += 1;
     sim.scheduled.push_back({sim.last_scheduled, *this, command});
     sim.event_queue.Add(time, QueueItem::Kind::kCommand, 0, sim.last_scheduled);
-    return std::nullopt;
+    return Status::Ok();
 }
 
 // ---- cancel ----
@@ -245,11 +245,11 @@ std::string Cancel::Text() const {
     return "cancel " + std::to_string(number);
 }
 
-Outcome Cancel::Do(Simulation& sim) const {
+Status Cancel::Do(Simulation& sim) const {
     const auto is_meant = [&](const ScheduledCommand& s) { return s.number == number; };
-    if (std::erase_if(sim.scheduled, is_meant) > 0) return std::nullopt;
-    return Refusal{
-        Refusal::Code::kUnknown,
+    if (std::erase_if(sim.scheduled, is_meant) > 0) return Status::Ok();
+    return Status{
+        Status::Code::kUnknown,
         FormatText(_("no command number {number} waits for its time"), {{"number", number}})};
 }
 

@@ -19,7 +19,7 @@ struct RunFor {
 
     static constexpr CommandKind kKind = CommandKind::kTime;
     [[nodiscard]] std::string Text() const;
-    Outcome Do(Simulation& sim) const;
+    Status Do(Simulation& sim) const;
     bool operator==(const RunFor&) const = default;
 };
 
@@ -31,7 +31,7 @@ struct RunUntilHolds {
 
     static constexpr CommandKind kKind = CommandKind::kTime;
     [[nodiscard]] std::string Text() const;
-    Outcome Do(Simulation& sim) const;
+    Status Do(Simulation& sim) const;
     bool operator==(const RunUntilHolds&) const = default;
 };
 
@@ -42,7 +42,7 @@ struct StepOnce {
 
     static constexpr CommandKind kKind = CommandKind::kTime;
     [[nodiscard]] std::string Text() const;
-    Outcome Do(Simulation& sim) const;
+    Status Do(Simulation& sim) const;
     bool operator==(const StepOnce&) const = default;
 };
 
@@ -55,7 +55,7 @@ struct At {
     static constexpr CommandKind kKind = CommandKind::kAction;
     static constexpr bool kNotAFault = true;
     [[nodiscard]] std::string Text() const;
-    Outcome Do(Simulation& sim) const;
+    Status Do(Simulation& sim) const;
     bool operator==(const At&) const = default;
 };
 
@@ -65,7 +65,7 @@ struct Cancel {
 
     static constexpr CommandKind kKind = CommandKind::kSilentAction;
     [[nodiscard]] std::string Text() const;
-    Outcome Do(Simulation& sim) const;
+    Status Do(Simulation& sim) const;
     bool operator==(const Cancel&) const = default;
 };
 

@@ -12,8 +12,8 @@
 
 #include "raft/protocol/safety.h"
 #include "raft/sim/cluster/conditions.h"
-#include "raft/sim/cluster/outcome.h"
 #include "raft/sim/cluster/stalls.h"
+#include "raft/sim/cluster/status.h"
 
 namespace raft::sim {
 
@@ -747,7 +747,7 @@ Owner ReadOwner(TokenReader& reader) {
 }
 
 // Reads an optional "@C1/7" into `command`.
-void TakeOwner(TokenReader& reader, raft::Command& command) {
+void TakeOwner(TokenReader& reader, raft::LogCommand& command) {
     if (!reader.TakeAdjacent('@')) return;
     const Owner owner = ReadOwner(reader);
     command.client = owner.client;
@@ -755,7 +755,7 @@ void TakeOwner(TokenReader& reader, raft::Command& command) {
 }
 
 Payload ReadDelete(TokenReader& reader) {
-    raft::Command command;
+    raft::LogCommand command;
     command.operation.kind = Operation::Kind::kDelete;
     const std::string_view word = reader.TakeAnyWord().substr(1);
     command.operation.key = word.empty() ? reader.TakeName(kAKey) : std::string(word);
@@ -779,7 +779,7 @@ Payload ReadContent(TokenReader& reader) {
         }
     }
 
-    raft::Command command;
+    raft::LogCommand command;
     command.operation.key = std::move(key);
     if (reader.TakeAdjacent('+')) command.operation.kind = Operation::Kind::kIncrement;
     if (!reader.TakeAdjacent('=')) {

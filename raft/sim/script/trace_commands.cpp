@@ -36,7 +36,7 @@ std::string BeginTrace::Text() const {
     return line;
 }
 
-Outcome BeginTrace::Do(Simulation& sim) const {
+Status BeginTrace::Do(Simulation& sim) const {
     if (sim.begun || sim.now > 0 || !sim.scheduled.empty() || !sim.givens.empty()) {
         return Refused(_("recorded must come right after cluster"));
     }
@@ -46,7 +46,7 @@ Outcome BeginTrace::Do(Simulation& sim) const {
     sim.servers.OnDriveModeChanged(sim, OptionName::kClock);
     for (const Server& server : sim.servers)
         sim.servers[server.id()].SetObservedState(ObservedServerState::kUnknown, {});
-    return std::nullopt;
+    return Status::Ok();
 }
 
 // ---- seen ----
@@ -127,9 +127,9 @@ static GivenState StateAfter(const Observation& seen, const Node& node) {
 
 // Synthesizes, for the safety monitor, the events that a simulated server would have emitted
 // between the two states.
-static std::vector<raft::Event> StepsBetween(const Observation& seen, const Node& before,
-                                             const GivenState& after) {
-    std::vector<raft::Event> steps;
+static std::vector<raft::NodeEvent> StepsBetween(const Observation& seen, const Node& before,
+                                                 const GivenState& after) {
+    std::vector<raft::NodeEvent> steps;
     const bool led =
         before.role() == Role::kLeader && before.current_term() == after.disk.hard.term;
     if (seen.first > 0 && seen.first <= before.log().last_index() && led) {
@@ -159,7 +159,7 @@ static void ShowOnLinks(Simulation& sim, const Observation& seen, EventId cause)
         Message message{seen.server, one.to, sim.servers[seen.server].node().current_term(),
                         EmptyBody(one.type)};
         if (one.type == MessageType::kRequestVoteReply)
-            message.body = RequestVoteReply{.granted = true};
+            message.body = RequestVoteReply{.vote_granted = true};
         if (one.whole) message = one.whole->message;
         const Network::Slot slot = sim.network.Send(std::move(message), sim.now, {});
         InFlightMessage& flight = sim.network.at(slot);
@@ -169,11 +169,11 @@ static void ShowOnLinks(Simulation& sim, const Observation& seen, EventId cause)
     }
 }
 
-Outcome Observation::Do(Simulation& sim) const {
+Status Observation::Do(Simulation& sim) const {
     if (!sim.recorded) return Refused(_("seen is for recordings; put recorded after cluster"));
-    if (Outcome unknown = sim.servers.CheckExists(server)) return unknown;
+    RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(server));
     for (const Sent& one : sent) {
-        if (Outcome unknown = sim.servers.CheckExists(one.to)) return unknown;
+        RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(one.to));
     }
     Server& one = sim.servers[server];
     if (first > one.node().log().last_index() + 1) {
@@ -182,7 +182,7 @@ Outcome Observation::Do(Simulation& sim) const {
     }
     sim.Begin();
     const GivenState after = StateAfter(*this, one.node());
-    const std::vector<raft::Event> steps = StepsBetween(*this, one.node(), after);
+    const std::vector<raft::NodeEvent> steps = StepsBetween(*this, one.node(), after);
     const ObservedEvent event{
         text, state, after.disk.hard.term, vote.has_value(), commit.has_value(), !one.up()};
     sim.roles_changed += state && *state <= ObservedServerState::kLeader && one.up() ? 1U : 0U;
@@ -193,9 +193,9 @@ Outcome Observation::Do(Simulation& sim) const {
     const EventId cause = because > 0 && because <= last.size() ? last[last.size() - because] : 0;
     if (last.size() == kBecauseMax) last.erase(last.begin());
     last.push_back(sim.Emit(server, cause, event));
-    for (const raft::Event& step : steps) sim.CheckSafety(one, step, last.back());
+    for (const raft::NodeEvent& step : steps) sim.CheckSafety(one, step, last.back());
     ShowOnLinks(sim, *this, last.back());
-    return std::nullopt;
+    return Status::Ok();
 }
 
 std::vector<CommandSpec> TraceCommandSpecs() {

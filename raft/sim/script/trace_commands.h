@@ -22,7 +22,7 @@ struct BeginTrace {
     std::vector<std::string> names{};  // The real servers' names, S1 first.
 
     [[nodiscard]] std::string Text() const;
-    Outcome Do(Simulation& sim) const;
+    Status Do(Simulation& sim) const;
     bool operator==(const BeginTrace&) const = default;
 };
 
@@ -55,7 +55,7 @@ struct Observation {
     LocalizedText text{};
 
     [[nodiscard]] std::string Text() const;
-    Outcome Do(Simulation& sim) const;
+    Status Do(Simulation& sim) const;
     bool operator==(const Observation&) const = default;
 };
 

@@ -120,7 +120,8 @@ LocalizedText FillSetup(const ExperimentConfig& setting, TrialSetup& setup) {
         TokenReader reader(line, {setup.servers});
         const Command command = ParseCommand(reader);
         if (reader.failed()) return about(*param, reader.error()->text);
-        if (const Outcome refused = cluster.Do(command)) return about(*param, refused->error);
+        if (const Status status = cluster.Do(command); !status.ok())
+            return about(*param, status.error());
         if (const auto* const load = command.As<Load>()) {
             setup.load = load->per_second;
         } else {

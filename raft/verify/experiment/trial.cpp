@@ -76,7 +76,7 @@ class MeasuredRun {
 
     // Executes and records `command`. A rejected one, such as pausing a crashed server, is ignored.
     void Do(const Command& command) {
-        if (!cluster_.Do(command) && script_ != nullptr) script_->push_back(command);
+        if (cluster_.Do(command).ok() && script_ != nullptr) script_->push_back(command);
     }
 
     void Tell(const MsgId& words) {

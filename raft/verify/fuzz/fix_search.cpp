@@ -93,7 +93,7 @@ void FixSearch::Try(const std::vector<Command>& actions) {
     trial_ = start_;
     tried_.clear();
     for (const Command& act : actions) {
-        if (!trial_.Do(act)) tried_.push_back(act);
+        if (trial_.Do(act).ok()) tried_.push_back(act);
     }
     watch_ = GoalWatch(trial_, goal_);
     spent_ += 20 * start_.servers().size() + start_.requests().size();  // What a copy costs.
@@ -194,7 +194,7 @@ LocalizedText FixSearch::Summary() const {
 std::string FormatWhyNotResult(const WhyNotResult& analysis, const FixSearch& search,
                                Language language) {
     std::string text = analysis.question.In(language) + "\n";
-    if (analysis.refusal) return text + "  " + analysis.refusal->error.In(language) + "\n";
+    if (!analysis.status.ok()) return text + "  " + analysis.status.error().In(language) + "\n";
     if (analysis.reached) return text + "  " + kGoalReachedText.In(language) + "\n";
     for (const Precondition& need : analysis.needs) {
         text += (need.obstacles.empty() ? "  [x] " : "  [ ] ") + need.text.In(language) + "\n";

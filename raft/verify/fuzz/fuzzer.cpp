@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "raft/base/random.h"
+#include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/client_commands.h"
 #include "raft/sim/script/expect_commands.h"
 #include "raft/sim/script/fault_commands.h"
@@ -268,10 +269,7 @@ class FuzzRun {
         : rng_(seed), options_(options), cluster_(ChooseCluster(seed)) {
         RecordCommand(MakeCluster{cluster_.shape()});
         RecordCommand(SetSeed{seed});
-        for (std::size_t i = 0; i < kRules; ++i) {
-            const Rule rule = static_cast<Rule>(i);
-            if (options_.broken.Broken(rule)) Do(BreakRule{rule, true});
-        }
+        for (const Bug bug : options_.bugs.List()) Do(SetBug{bug, true});
         if (options_.like != 0) {
             Do(UseProfile{options_.like});
             traits_.noop_off = 0;
@@ -309,7 +307,7 @@ class FuzzRun {
     // Executes and records `command`. Returns false, recording nothing, if it is rejected.
     template <class One>
     bool Do(const One& command) {
-        if (cluster_.Do(Command::Borrowed(command)).has_value()) return false;
+        if (!cluster_.Do(Command::Borrowed(command)).ok()) return false;
         RecordCommand(command);
         return true;
     }
@@ -363,15 +361,15 @@ class FuzzRun {
         traits_.weights = {.fault = 25, .repair = 25, .tamper = 40, .command = 40, .read = 0};
     }
 
-    void BiasTowardStall(Rule rule) {
+    void BiasTowardStall(Bug bug) {
         traits_.idle_recovery = true;
         traits_.noop_off = 0;
-        traits_.even_timeouts = rule == Rule::kRandomTimeouts;
-        if (rule == Rule::kRejectionKeepsTimer) {
+        traits_.even_timeouts = bug == Bug::kEqualTimeouts;
+        if (bug == Bug::kRefusalRestartsTimer) {
             traits_.one_fast_clock = true;
             traits_.leader = 60;
         }
-        if (rule == Rule::kLeaveWhenCommitted) {
+        if (bug == Bug::kLeaveAtOnce) {
             traits_.voters = 2;
             traits_.weights.members = 50;
         }
@@ -386,67 +384,67 @@ class FuzzRun {
         traits_.weights = {.fault = 20, .repair = 25, .tamper = 0, .command = 40, .read = 0};
     }
 
-    // Biases the run toward exposing the bug that breaks `rule`.
-    void BiasToward(Rule rule) {
+    // Biases the run toward exposing `bug`.
+    void BiasToward(Bug bug) {
         Weights& weights = traits_.weights;
-        switch (rule) {
-            case Rule::kCommitOwnTermOnly:
+        switch (bug) {
+            case Bug::kCountOldTerms:
                 return BiasTowardFigure8();
-            case Rule::kVoteForUpToDateLog:
-            case Rule::kLastTermFirst:
-            case Rule::kCommitOnlyMatched:
-            case Rule::kCheckHeartbeats:
-            case Rule::kDropAfterConflict:
+            case Bug::kVoteWithoutLogCheck:
+            case Bug::kLongerLogWins:
+            case Bug::kCommitOwnLog:
+            case Bug::kHeartbeatWithoutCheck:
+            case Bug::kKeepAfterConflict:
                 weights.fault = weights.repair = 40;
                 traits_.leader = 60;
                 break;
-            case Rule::kVoteOnDisk:
+            case Bug::kForgetVote:
                 weights.fault = weights.repair = 50;
                 traits_.crash = 70;
                 traits_.even_timeouts = true;
                 traits_.leader = 10;
                 break;
-            case Rule::kOneVotePerTerm:
+            case Bug::kVoteForAll:
                 traits_.even_timeouts = true;
                 break;
-            case Rule::kReplyAfterPersist:
+            case Bug::kAnswerBeforeDisk:
                 traits_.slow_disks = true;
                 traits_.crash = 70;
                 weights.command = 40;
                 break;
-            case Rule::kIgnoreStaleReplies:
-            case Rule::kRejectStaleLeader:
+            case Bug::kCountOldAnswers:
+            case Bug::kObeyOldLeader:
                 return BiasTowardLateMessages();
-            case Rule::kTruncateOnConflict:
+            case Bug::kAlwaysTruncate:
                 weights.tamper = 40;
                 weights.command = 40;
                 break;
-            case Rule::kHeartbeatResetsTimer:
-            case Rule::kRandomTimeouts:
-            case Rule::kNoopIsAnEntry:
-            case Rule::kLeaveWhenCommitted:
-            case Rule::kRejectionKeepsTimer:
-                return BiasTowardStall(rule);
-            case Rule::kChangeAfterOwnCommit:
+            case Bug::kIgnoreHeartbeats:
+            case Bug::kEqualTimeouts:
+            case Bug::kNoopAsHeartbeat:
+            case Bug::kLeaveAtOnce:
+            case Bug::kRefusalRestartsTimer:
+                return BiasTowardStall(bug);
+            case Bug::kChangeBeforeCommit:
                 return BiasTowardSingleChanges();
-            case Rule::kJointConsensus:
+            case Bug::kSwitchAtOnce:
                 weights.members = 50;
                 weights.read = 0;
                 traits_.leader = 60;
                 break;
-            case Rule::kBoundClockDrift:
+            case Bug::kLeaseWithoutDriftBound:
                 return BiasTowardDrift();
-            case Rule::kConfirmLeadership:
-            case Rule::kReadAfterOwnCommit:
+            case Bug::kReadOwnState:
+            case Bug::kReadBeforeCommit:
                 weights.read = 50;
                 weights.command = 40;
                 traits_.leader = 60;
                 break;
-            case Rule::kApplyCommittedOnly:
+            case Bug::kApplyWhenAppended:
                 weights.command = 40;
                 traits_.leader = 60;
                 break;
-            case Rule::kRetryInSession:
+            case Bug::kRetryWithoutSession:
                 traits_.increments = 80;
                 traits_.once = 0;
                 weights.command = 40;
@@ -458,12 +456,10 @@ class FuzzRun {
         traits_.leases = rng_.Percent(25);
         if (rng_.Percent(40)) traits_.weights.members = 12;
         if (rng_.Percent(50)) traits_.weights.read = 0;
-        for (std::size_t i = 0; i < kRules; ++i) {
-            const Rule rule = static_cast<Rule>(i);
-            if (!options_.broken.Broken(rule)) continue;
-            BiasToward(rule);
+        for (const Bug bug : options_.bugs.List()) {
+            BiasToward(bug);
             // Skip the liveness check: a safety bug can stall the cluster as a side effect.
-            if (!GuardsLiveness(rule)) traits_.liveness = false;
+            if (!SpecOf(bug).liveness) traits_.liveness = false;
         }
     }
 
@@ -913,7 +909,7 @@ bool ReplayCommands(Cluster& cluster, FuzzScript& script, std::size_t& next, Mic
     while (next < commands.size() && commands[next].at <= until) {
         cluster.RunUntil(commands[next].at);
         if (!cluster.violations().empty()) break;
-        if (cluster.Do(commands[next].command).has_value()) {
+        if (!cluster.Do(commands[next].command).ok()) {
             commands.erase(commands.begin() + static_cast<std::ptrdiff_t>(next));
         } else {
             next += 1;
@@ -940,7 +936,7 @@ std::optional<FuzzFailure> ReplayRecovery(Cluster& cluster, FuzzScript& script, 
     LivenessChecker judge(cluster, ask == commands.end() ? std::nullopt : std::optional(ask->at));
     for (; next < commands.size(); ++next) {
         if (auto failure = RunRecoveryUntil(cluster, judge, commands[next].at)) return failure;
-        if (cluster.Do(commands[next].command).has_value()) return std::nullopt;
+        if (!cluster.Do(commands[next].command).ok()) return std::nullopt;
     }
     if (auto failure = RunRecoveryUntil(cluster, judge, script.ends_at)) return failure;
     return judge.FinalCheck(cluster);

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "raft/protocol/rules.h"
+#include "raft/protocol/bugs.h"
 #include "raft/sim/cluster/cluster.h"
 #include "raft/sim/cluster/command.h"
 #include "raft/sim/cluster/time.h"
@@ -30,7 +30,7 @@ struct FuzzOptions {
         servers{};  // Exactly this many voters and no other servers; nullopt: random.
     Micros fault_duration = 3 * kSecond;     // Virtual duration of the fault phase.
     Micros recovery_duration = 2 * kSecond;  // Time allowed to elect a leader and commit a command.
-    Rules broken{};  // Bugs injected from the start. The run is biased toward exposing them.
+    BugSet bugs{};  // Bugs injected from the start. The run is biased toward exposing them.
     // Index into `Profiles()`. If nonzero, the profile replaces the random protocol options, and
     // all durations are scaled to its timeouts.
     std::uint8_t like = 0;

@@ -58,7 +58,7 @@ Rollout::Rollout(const Cluster& start, FailureKind failure_kind, std::uint32_t n
 }
 
 void Rollout::Do(const Command& act) {
-    if (cluster_.Do(act)) return;
+    if (!cluster_.Do(act).ok()) return;
     if (cluster_.now() > acted_at_) commands_.emplace_back(RunFor{cluster_.now() - acted_at_});
     acted_at_ = cluster_.now();
     commands_.push_back(act);

@@ -275,9 +275,8 @@ class Shrinker {
         std::vector<Command> shorter = WithAtCommands();
         Cluster cluster;
         cluster.SetRecording(false);
-        const bool fails = std::none_of(shorter.begin(), shorter.end(), [&](const Command& c) {
-            return cluster.Do(c).has_value();
-        });
+        const bool fails = std::none_of(shorter.begin(), shorter.end(),
+                                        [&](const Command& c) { return !cluster.Do(c).ok(); });
         if (fails) best_.commands = std::move(shorter);
     }
 

@@ -2,6 +2,7 @@
 #include "raft/verify/model_check/bounds.h"
 
 #include "raft/base/check.h"
+#include "raft/sim/script/bug_table.h"
 #include "raft/verify/model_check/fingerprint.h"
 
 namespace raft::sim {
@@ -50,58 +51,58 @@ std::string BoundsText(const Bounds& bounds, Language language) {
         .In(language);
 }
 
-static SearchCase CaseOfRule(Rule rule) {
-    switch (rule) {
-        case Rule::kCommitOwnTermOnly:
+static SearchCase CaseOfBug(Bug bug) {
+    switch (bug) {
+        case Bug::kCountOldTerms:
             return {3, {"max-entries 1"}, {.terms = 4, .timeouts = 4}};
-        case Rule::kVoteForUpToDateLog:
-        case Rule::kVoteOnDisk:
-        case Rule::kReplyAfterPersist:
-        case Rule::kApplyCommittedOnly:
-        case Rule::kIgnoreStaleReplies:
-        case Rule::kOneVotePerTerm:
+        case Bug::kVoteWithoutLogCheck:
+        case Bug::kForgetVote:
+        case Bug::kAnswerBeforeDisk:
+        case Bug::kApplyWhenAppended:
+        case Bug::kCountOldAnswers:
+        case Bug::kVoteForAll:
             return {.bounds = {.commands = 1, .crashes = 1}};
-        case Rule::kTruncateOnConflict:
+        case Bug::kAlwaysTruncate:
             return {.bounds = {.commands = 1, .duplicates = 1, .heartbeats = 1}};
-        case Rule::kHeartbeatResetsTimer:
-        case Rule::kRandomTimeouts:
-        case Rule::kNoopIsAnEntry:
-        case Rule::kRejectionKeepsTimer:
+        case Bug::kIgnoreHeartbeats:
+        case Bug::kEqualTimeouts:
+        case Bug::kNoopAsHeartbeat:
+        case Bug::kRefusalRestartsTimer:
             return {.bounds = {.commands = 1, .steps = 6}};
-        case Rule::kLeaveWhenCommitted:
+        case Bug::kLeaveAtOnce:
             return {2, {"membership single"}, {.changes = 1, .steps = 8}};
-        case Rule::kJointConsensus:
+        case Bug::kSwitchAtOnce:
             return {.bounds = {.changes = 1}};
-        case Rule::kConfirmLeadership:
-        case Rule::kReadAfterOwnCommit:
+        case Bug::kReadOwnState:
+        case Bug::kReadBeforeCommit:
             return {.bounds = {.commands = 1, .reads = 1}};
-        case Rule::kBoundClockDrift:
+        case Bug::kLeaseWithoutDriftBound:
             return {3, {"checkquorum on"}, {.timeouts = 2, .commands = 1, .reads = 1, .waits = 1}};
-        case Rule::kChangeAfterOwnCommit:
+        case Bug::kChangeBeforeCommit:
             return {4,
                     {"membership single"},
                     {.terms = 3, .timeouts = 3, .changes = 2, .in_flight = 2}};
-        case Rule::kRetryInSession:
+        case Bug::kRetryWithoutSession:
             return {.bounds = {.timeouts = 2, .commands = 1, .retries = 1}};
-        case Rule::kCommitOnlyMatched:
-        case Rule::kCheckHeartbeats:
+        case Bug::kCommitOwnLog:
+        case Bug::kHeartbeatWithoutCheck:
             return {.bounds = {.commands = 1, .heartbeats = 1}};
-        case Rule::kDropAfterConflict:
+        case Bug::kKeepAfterConflict:
             return {5, {}, {.timeouts = 2, .commands = 1}};
-        case Rule::kRejectStaleLeader:
-        case Rule::kLastTermFirst:
+        case Bug::kObeyOldLeader:
+        case Bug::kLongerLogWins:
             return {.bounds = {.terms = 3, .commands = 1}};
     }
     RAFT_CHECK(false);
 }
 
-SearchCase CaseFor(const Rules& broken) {
-    if (!broken.AnyBroken()) return {.bounds = {.commands = 1, .crashes = 1}};
-    return CaseOfRule(BrokenRulesOf(broken).front());
+SearchCase CaseFor(const BugSet& bugs) {
+    if (bugs.empty()) return {.bounds = {.commands = 1, .crashes = 1}};
+    return CaseOfBug(bugs.List().front());
 }
 
 Bounds DefaultBoundsFor(const NodeOptions& options) {
-    Bounds bounds = options.rules.AnyBroken() ? CaseFor(options.rules).bounds : Bounds{};
+    Bounds bounds = options.bugs.empty() ? Bounds{} : CaseFor(options.bugs).bounds;
     bounds.terms = 2;
     bounds.timeouts = 2;
     bounds.heartbeats = 1;
@@ -111,20 +112,11 @@ Bounds DefaultBoundsFor(const NodeOptions& options) {
     return bounds;
 }
 
-std::vector<std::string> SetUpLines(const SearchCase& one, const Rules& broken) {
+std::vector<std::string> SetUpLines(const SearchCase& one, const BugSet& bugs) {
     std::vector<std::string> lines{"cluster " + std::to_string(one.servers)};
-    for (const Rule rule : BrokenRulesOf(broken))
-        lines.push_back(std::string("break ") + RowOf(rule));
+    for (const Bug bug : bugs.List()) lines.push_back(std::string("break ") + LegacyBugId(bug));
     for (const std::string& setting : one.settings) lines.push_back("set " + setting);
     return lines;
-}
-
-std::vector<Rule> BrokenRulesOf(const Rules& rules) {
-    std::vector<Rule> broken;
-    for (std::size_t i = 0; i < kRules; ++i) {
-        if (rules.Broken(static_cast<Rule>(i))) broken.push_back(static_cast<Rule>(i));
-    }
-    return broken;
 }
 
 }  // namespace raft::sim

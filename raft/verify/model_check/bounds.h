@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "raft/base/i18n.h"
+#include "raft/protocol/bugs.h"
 #include "raft/protocol/node_options.h"
-#include "raft/protocol/rules.h"
 
 namespace raft::sim {
 
@@ -59,12 +59,10 @@ struct SearchCase {
     std::vector<std::string> settings{};  // Arguments of `set` commands.
     Bounds bounds{};
 };
-// Returns a small model in which the first injected bug of `broken` can take effect, or a default
+// Returns a small model in which the first of `bugs` can take effect, or a default
 // model if there is none.
-[[nodiscard]] SearchCase CaseFor(const Rules& broken);
-// Returns the script lines that create the model's cluster and inject the bugs of `broken`.
-[[nodiscard]] std::vector<std::string> SetUpLines(const SearchCase& one, const Rules& broken);
-
-[[nodiscard]] std::vector<Rule> BrokenRulesOf(const Rules& rules);
+[[nodiscard]] SearchCase CaseFor(const BugSet& bugs);
+// Returns the script lines that create the model's cluster and inject `bugs`.
+[[nodiscard]] std::vector<std::string> SetUpLines(const SearchCase& one, const BugSet& bugs);
 
 }  // namespace raft::sim

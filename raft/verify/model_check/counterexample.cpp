@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "raft/sim/events/describe.h"
+#include "raft/sim/script/bug_table.h"
 
 namespace raft::sim {
 
@@ -22,7 +23,7 @@ LocalizedText RightOfStep(const Counterexample::Step& step) {
 
 template <class One>
 const One* InsideEvent(const Event& event) {
-    const auto* const inside = std::get_if<raft::Event>(&event.body);
+    const auto* const inside = std::get_if<raft::NodeEvent>(&event.body);
     return inside == nullptr ? nullptr : std::get_if<One>(inside);
 }
 
@@ -85,26 +86,26 @@ LocalizedText PrefaceOf(const Move& move, const Cluster& cluster) {
 class SideBySide {
   public:
     explicit SideBySide(const PreparedCluster& prepared)
-        : broken_(prepared.cluster),
+        : buggy_(prepared.cluster),
           bug_free_(WithoutBugs(prepared.cluster)),
           known_(prepared.cluster.violations().size()) {
-        example_.broken = broken_.options().node.rules;
+        example_.bugs = buggy_.options().node.bugs;
         example_.before = prepared.taken;
     }
 
     void Follow(const Witness& run) {
         for (std::size_t i = 0; i < run.steps.size(); ++i)
-            Add(run.steps[i], PrefaceOf(run.moves[i], broken_), 1);
+            Add(run.steps[i], PrefaceOf(run.moves[i], buggy_), 1);
     }
 
     void Add(const ScriptLines& lines, const LocalizedText& preface, int least_rank) {
         Counterexample::Step& step = example_.steps.emplace_back();
         step.lines = lines;
-        broken_.ClearEvents();
-        (void)ExecuteLines(broken_, lines);
+        buggy_.ClearEvents();
+        (void)ExecuteLines(buggy_, lines);
         if (!preface.empty()) step.descriptions.push_back(preface);
         int best = 0;
-        for (const Event& event : broken_.events()) {
+        for (const Event& event : buggy_.events()) {
             const int rank = RankInStep(event);
             if (rank >= least_rank) step.descriptions.push_back(DescribeInAllLanguages(event));
             if (rank > std::exchange(best, std::max(best, rank)))
@@ -115,8 +116,8 @@ class SideBySide {
     }
 
     Counterexample Finish() {
-        for (std::size_t i = known_; i < broken_.violations().size(); ++i) {
-            const Violation& violation = broken_.violations()[i];
+        for (std::size_t i = known_; i < buggy_.violations().size(); ++i) {
+            const Violation& violation = buggy_.violations()[i];
             const Event event{
                 .server = violation.server,
                 .body = ViolationEvent{raft::NameOf(violation.property), violation.detail}};
@@ -151,18 +152,18 @@ class SideBySide {
 
     void Compare(Counterexample::Step& step) {
         bug_free_.ClearEvents();
-        const Outcome refused = ExecuteLines(bug_free_, step.lines);
-        const Event* const right = FirstOnlyIn(bug_free_, broken_, true);
+        const Status status = ExecuteLines(bug_free_, step.lines);
+        const Event* const right = FirstOnlyIn(bug_free_, buggy_, true);
         // Compare a verdict with a verdict, not with the timer reset that accompanied it.
         const bool verdict = right != nullptr && InsideEvent<AppendJudged>(*right) != nullptr;
-        const Event* const wrong = FirstOnlyIn(broken_, bug_free_, !verdict);
+        const Event* const wrong = FirstOnlyIn(buggy_, bug_free_, !verdict);
         if (wrong != nullptr && (right == nullptr || wrong->at <= right->at))
             step.wrong = DescribeInAllLanguages(*wrong);
         if (right != nullptr && (wrong == nullptr || right->at <= wrong->at))
             step.right = DescribeInAllLanguages(*right);
-        if (refused) step.right = FormatText(_("{harm}."), {{"harm", refused->error}});
+        if (!status.ok()) step.right = FormatText(_("{harm}."), {{"harm", status.error()}});
         // No event speaks of serial numbers.
-        if (!std::ranges::equal(broken_.clients(), bug_free_.clients(), {}, &Client::serial,
+        if (!std::ranges::equal(buggy_.clients(), bug_free_.clients(), {}, &Client::serial,
                                 &Client::serial)) {
             step.wrong = _("The command went into the log without a serial number.");
             step.right = _("It had one, in a session, by which a repetition is known.");
@@ -173,7 +174,7 @@ class SideBySide {
         diverged_ = step.diverges() && !on_disk;
     }
 
-    Cluster broken_;
+    Cluster buggy_;
     Cluster bug_free_;
     std::size_t known_;  // Violations from before the run.
     bool disks_differ_ = false;
@@ -192,9 +193,9 @@ std::vector<LocalizedText> MoralOf(const Counterexample& example) {
     std::vector<LocalizedText> moral = example.outcome;
     if (moral.empty() || std::ranges::none_of(example.steps, &Counterexample::Step::diverges))
         return moral;
-    for (const Rule rule : BrokenRulesOf(example.broken)) {
+    for (const Bug bug : example.bugs.List()) {
         moral.push_back(FormatText(_("The rule that was broken, {row}: {rule}"),
-                                   {{"row", RowOf(rule)}, {"rule", CorrectRuleText(rule)}}));
+                                   {{"row", LegacyBugId(bug)}, {"rule", SpecOf(bug).rule}}));
     }
     return moral;
 }

@@ -23,7 +23,7 @@ struct Counterexample {
 
         [[nodiscard]] bool diverges() const { return !wrong.empty() || !right.empty(); }
     };
-    Rules broken{};
+    BugSet bugs{};
     ScriptLines before{};
     std::vector<Step> steps{};
     std::vector<LocalizedText> outcome{};  // Descriptions of the violations, if any.

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "raft/sim/cluster/print.h"
+#include "raft/sim/script/bug_table.h"
 
 namespace raft::sim {
 
@@ -22,8 +23,7 @@ ScriptLines FairScheduleLines(const Cluster& cluster, std::uint32_t down,
     if (down != 0) lines.push_back("crash " + PrintServer(NodeId{down}));
     const Micros apart =
         (options.election_timeout_max - options.election_timeout_min) / std::ssize(order);
-    for (std::uint32_t i = 0; i < order.size() && !options.rules.Broken(Rule::kRandomTimeouts);
-         ++i) {
+    for (std::uint32_t i = 0; i < order.size() && !options.bugs.Has(Bug::kEqualTimeouts); ++i) {
         lines.push_back("timer " + PrintServer(NodeId{i + 1}) + " " +
                         PrintDuration(options.election_timeout_min + order[i] * apart));
     }
@@ -86,8 +86,8 @@ bool FindPeriod(Cluster cluster, Lasso& lasso) {
 }  // namespace
 
 Cluster WithoutBugs(Cluster cluster) {
-    for (const Rule rule : BrokenRulesOf(cluster.options().node.rules)) {
-        (void)ExecuteLines(cluster, {std::string("mend ") + RowOf(rule)});
+    for (const Bug bug : cluster.options().node.bugs.List()) {
+        (void)ExecuteLines(cluster, {std::string("mend ") + LegacyBugId(bug)});
     }
     cluster.ClearEvents();
     return cluster;
@@ -105,7 +105,8 @@ std::optional<Lasso> LassoAt(const Cluster& start, const Explorer& explorer, std
             Cluster alone = lasso.stem.end;
             lasso.fair_schedule = FairScheduleLines(alone, down, order);
             std::rotate(order.begin(), order.begin() + 1, order.end());
-            if (ExecuteLines(alone, lasso.fair_schedule) || !StallsWhenUndisturbed(alone)) continue;
+            if (!ExecuteLines(alone, lasso.fair_schedule).ok() || !StallsWhenUndisturbed(alone))
+                continue;
             if (!StallsWhenUndisturbed(WithoutBugs(alone)) && FindPeriod(alone, lasso))
                 return lasso;
         }

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/token_reader.h"
 
 namespace raft::sim {
@@ -23,20 +24,21 @@ static LocalizedText ListOfOmissions(const std::vector<Omission>& omissions) {
     return list;
 }
 
-ModelCheckQuery QueryOfCase(const SearchCase& one, const Rules& broken) {
-    return {.set_up = SetUpLines(one, broken),
-            .bounds = one.bounds,
-            .cycles = std::ranges::any_of(BrokenRulesOf(broken), GuardsLiveness)};
+ModelCheckQuery QueryOfCase(const SearchCase& one, const BugSet& bugs) {
+    return {
+        .set_up = SetUpLines(one, bugs),
+        .bounds = one.bounds,
+        .cycles = std::ranges::any_of(bugs.List(), [](Bug bug) { return SpecOf(bug).liveness; })};
 }
 
 ModelCheckQuery QueryOfText(std::string_view text, const Cluster& here) {
     const std::vector<std::string_view> words = SplitWords(text);
-    const auto rule = words.size() == 2 ? RuleNamed(words[1]) : std::nullopt;
-    if (rule && (EqualsIgnoreCase(words[0], "break") || EqualsIgnoreCase(words[0], "mend"))) {
-        Rules broken;
-        broken.Set(*rule, true);
-        if (EqualsIgnoreCase(words[0], "break")) return QueryOfCase(CaseFor(broken), broken);
-        ModelCheckQuery bug_free = QueryOfCase(CaseFor(broken), {});
+    const auto bug = words.size() == 2 ? BugNamed(words[1]) : std::nullopt;
+    if (bug && (EqualsIgnoreCase(words[0], "break") || EqualsIgnoreCase(words[0], "mend"))) {
+        BugSet bugs;
+        bugs.Set(*bug, true);
+        if (EqualsIgnoreCase(words[0], "break")) return QueryOfCase(CaseFor(bugs), bugs);
+        ModelCheckQuery bug_free = QueryOfCase(CaseFor(bugs), {});
         bug_free.retry_with_fewer_messages = bug_free.bounds.in_flight == kNoBound;
         return bug_free;
     }
@@ -49,14 +51,14 @@ ModelCheckQuery QueryOfText(std::string_view text, const Cluster& here) {
     const auto sought = ParseSearchTarget(query.sought, here);
     const bool of_loss = std::holds_alternative<SearchTarget>(sought) &&
                          std::get<SearchTarget>(sought).kind != SearchTarget::Kind::kFacts;
-    if (of_loss && here.servers().size() > 3 && !here.options().node.rules.AnyBroken())
+    if (of_loss && here.servers().size() > 3 && here.options().node.bugs.empty())
         query.bounds.heartbeats = 0;
     return query;
 }
 
 ModelCheckJob::ModelCheckJob(ModelCheckQuery query) : query_(std::move(query)) {
-    if (const Outcome refused = ExecuteLines(query_.cluster, query_.set_up)) {
-        Conclude(Answer::kRefused, refused->error);
+    if (const Status status = ExecuteLines(query_.cluster, query_.set_up); !status.ok()) {
+        Conclude(Answer::kRefused, status.error());
         return;
     }
     const auto sought = ParseSearchTarget(query_.sought, query_.cluster);

@@ -25,8 +25,8 @@ struct ModelCheckQuery {
     SearchShard shard{};  // Cannot be combined with `retry_with_fewer_messages`.
 };
 
-// Returns the query whether a new cluster with the bugs of `broken` can reach a violation.
-[[nodiscard]] ModelCheckQuery QueryOfCase(const SearchCase& one, const Rules& broken);
+// Returns the query whether a new cluster with `bugs` can reach a violation.
+[[nodiscard]] ModelCheckQuery QueryOfCase(const SearchCase& one, const BugSet& bugs);
 // Builds a query from the argument of `explore`: either a condition to be reached from `here`, or
 // "break G2" or "mend G2", which check that rule's small model with or without the bug.
 [[nodiscard]] ModelCheckQuery QueryOfText(std::string_view text, const Cluster& here);

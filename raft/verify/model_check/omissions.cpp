@@ -45,10 +45,9 @@ bool HasUncheckedAnswer(const Cluster& start, const SearchTarget& sought) {
     if (sought.kind != SearchTarget::Kind::kViolation ||
         (sought.violated & ViolationBit(Property::kLinearizability)) == 0)
         return false;
-    const Rules& rules = start.options().node.rules;
-    const bool implied = sought.violated == kAnyViolation &&
-                         !rules.Broken(Rule::kApplyCommittedOnly) &&
-                         !rules.Broken(Rule::kRetryInSession);
+    const BugSet& bugs = start.options().node.bugs;
+    const bool implied = sought.violated == kAnyViolation && !bugs.Has(Bug::kApplyWhenAppended) &&
+                         !bugs.Has(Bug::kRetryWithoutSession);
     return !implied && std::ranges::any_of(start.requests(), &Request::waiting);
 }
 

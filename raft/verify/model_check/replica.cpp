@@ -14,7 +14,7 @@ constexpr std::uint64_t kFirstExploredRead = std::uint64_t{1} << 40U;
 
 bool TimerCanFire(const Node& node) {
     const NodeOptions& options = node.options();
-    if (!options.HasLeases() || options.rules.Broken(Rule::kHeartbeatResetsTimer)) return true;
+    if (!options.HasLeases() || options.bugs.Has(Bug::kIgnoreHeartbeats)) return true;
     return node.LeaderStickiness().value_or(VoteVerdict::kLeaderNamed) == VoteVerdict::kLeaderNamed;
 }
 
@@ -54,14 +54,14 @@ static Index LastKnownWrite(const Cluster& cluster, const std::string& key) {
     Index index = 0;
     for (const Client& client : cluster.clients()) index = std::max(index, client.seen.index);
     for (index = std::min(index, log.last_index()); index > log.base().index; --index) {
-        const raft::Command* const command = log.At(index).command();
+        const raft::LogCommand* const command = log.At(index).command();
         if (command != nullptr && command->operation.key == key) break;
     }
     return index;
 }
 
 Workload::Workload(const Cluster& start, const Bounds& bounds)
-    : bounds_(bounds), sessions_(!start.options().node.rules.Broken(Rule::kRetryInSession)) {
+    : bounds_(bounds), sessions_(!start.options().node.bugs.Has(Bug::kRetryWithoutSession)) {
     if (!start.clients().empty()) clients_ = Number(start.clients().back().id);
     if (start.highest_term() > 0 || clients_ > 0) key_ = "key" + std::to_string(clients_ + 1);
     for (const Request& request : start.requests()) {
@@ -136,7 +136,7 @@ std::optional<std::uint8_t> Workload::BlockingPositionOf(RequestId id) const {
     return position && std::ranges::any_of(waiting_, follows) ? position : std::nullopt;
 }
 
-raft::Command Workload::CommandAt(std::uint32_t number) const {
+raft::LogCommand Workload::CommandAt(std::uint32_t number) const {
     const ClientId client{clients_ + 1 + number};
     if (number == 0 && bounds_.retries > 0) {
         return {{Operation::Kind::kIncrement, "n" + key_.substr(1), "", 1},
@@ -189,7 +189,7 @@ void Replica::Restart() {
     reads_.clear();
 }
 
-void Replica::Propose(raft::Command command) {
+void Replica::Propose(raft::LogCommand command) {
     if (command.serial != 0)
         node_.Propose(std::make_shared<const Payload>(OpenSession{command.client}));
     const ProposeResult result = node_.Propose(std::make_shared<const Payload>(std::move(command)));
@@ -256,7 +256,7 @@ MoveOutput Replica::Take(const Move& move, const Message* message, const Workloa
         std::ranges::copy_if(ready.events, std::back_inserter(output.events),
                              &SafetyMonitor::IsRelevantEvent);
         std::ranges::move(ready.messages, std::back_inserter(output.sent));
-        for (const raft::Event& event : ready.events) {
+        for (const raft::NodeEvent& event : ready.events) {
             const auto* const role = std::get_if<RoleChanged>(&event);
             if (role != nullptr && role->from == Role::kLeader && fails_at_step_down_)
                 ForgetPending();

@@ -73,7 +73,7 @@ class Workload {
 
     // Returns a put. If retries are allowed, command 0 is an increment instead, which reveals
     // duplicate execution.
-    [[nodiscard]] raft::Command CommandAt(std::uint32_t number) const;
+    [[nodiscard]] raft::LogCommand CommandAt(std::uint32_t number) const;
     [[nodiscard]] ClientId ReaderAt(std::uint32_t number) const;
     [[nodiscard]] const std::string& key() const { return key_; }
     // Whether replies to writes must be tracked, because a read or a retry could contradict them.
@@ -107,11 +107,11 @@ class Workload {
 // The externally visible output of one server in one move.
 struct MoveOutput {
     std::vector<Message> sent{};
-    std::vector<raft::Event> events{};     // Those relevant to the safety monitor.
-    std::vector<Index> early{};            // Indexes applied before they were committed.
-    Index written = 0;                     // The index of a put that was acknowledged, or 0.
-    std::optional<std::string> counted{};  // The result returned for the increment.
-    std::optional<std::uint32_t> asked{};  // The number of the read that started.
+    std::vector<raft::NodeEvent> events{};  // Those relevant to the safety monitor.
+    std::vector<Index> early{};             // Indexes applied before they were committed.
+    Index written = 0;                      // The index of a put that was acknowledged, or 0.
+    std::optional<std::string> counted{};   // The result returned for the increment.
+    std::optional<std::uint32_t> asked{};   // The number of the read that started.
     // Answered reads: the read's number, and the index of the put that it saw.
     std::vector<std::pair<std::uint32_t, Index>> read{};
     bool ahead = false;             // Output was visible before the move's first write finished.
@@ -152,7 +152,7 @@ class Replica {
     };
 
     void Feed(const Move& move, const Message* message, const Workload& workload);
-    void Propose(raft::Command command);
+    void Propose(raft::LogCommand command);
     void Receive(const WaitingRequest& waiting, const Workload& workload);
     void ForgetPending();
     void Apply(const Ready& ready, const Workload& workload, MoveOutput& output);

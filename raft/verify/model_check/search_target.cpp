@@ -184,7 +184,8 @@ std::variant<SearchTarget, LocalizedText> ParseSearchTarget(std::string_view tex
               "commit 2, or violation"),
             {{"text", text}});
     }
-    if (const Outcome unknown = cluster.CheckServersExist(condition)) return unknown->error;
+    if (const Status status = cluster.CheckServersExist(condition); !status.ok())
+        return status.error();
     return SearchTargetOf(condition, cluster);
 }
 

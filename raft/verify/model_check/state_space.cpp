@@ -13,7 +13,7 @@ std::uint64_t AgeOfRole(Term term, Role role) {
 }
 
 // Passes `event` to `monitor` as if `node` and `other` were the only servers.
-void ShowMonitor(SafetyMonitor& monitor, const raft::Event& event, const Node& node,
+void ShowMonitor(SafetyMonitor& monitor, const raft::NodeEvent& event, const Node& node,
                  const Node* other = nullptr) {
     std::array<const Node*, kExploredServersMax> nodes{};
     nodes.at(Number(node.id()) - 1) = &node;
@@ -145,17 +145,17 @@ bool StateSpace::IsInside(const Message& message) const {
 
 StateSpace::MessageFacts StateSpace::FactsOf(const Message& message) const {
     MessageFacts facts{.to = static_cast<std::uint8_t>(Number(message.to) - 1)};
-    const Rules& rules = options_.rules;
-    const bool terms_count = !rules.Broken(Rule::kIgnoreStaleReplies);
+    const BugSet& bugs = options_.bugs;
+    const bool terms_count = !bugs.Has(Bug::kCountOldAnswers);
     // With CheckQuorum, even the rejection of a stale AppendEntries shows that its sender is alive.
-    const bool old_appends_count = rules.Broken(Rule::kRejectStaleLeader) || options_.check_quorum;
+    const bool old_appends_count = bugs.Has(Bug::kObeyOldLeader) || options_.check_quorum;
     if (!reductions_.dead_messages || !terms_count || Number(message.from) - 1 >= servers_)
         return facts;
     facts.from = static_cast<std::uint8_t>(Number(message.from) - 1);
     const MessageType type = TypeOf(message);
     if (type == MessageType::kRequestVoteReply) {
         // A rejection carries only its term: a candidate does not give up a lost election.
-        const bool granted = std::get<RequestVoteReply>(message.body).granted;
+        const bool granted = std::get<RequestVoteReply>(message.body).vote_granted;
         facts.receiver_age = AgeOfRole(message.term, granted ? Role::kLeader : Role::kCandidate);
     } else if (type == MessageType::kAppendEntriesReply) {
         facts.receiver_age = AgeOfRole(message.term, Role::kFollower);
@@ -205,7 +205,7 @@ StateSpace::Effect StateSpace::EffectOf(std::uint32_t state, const Move& move) {
 
 StateSpace::Verdict StateSpace::RecordAfter(Record record, const Node& node,
                                             const MoveOutput& output) {
-    for (const raft::Event& event : output.events) ShowMonitor(record.monitor, event, node);
+    for (const raft::NodeEvent& event : output.events) ShowMonitor(record.monitor, event, node);
     for (const Index index : output.early)
         record.monitor.CheckUncommittedApply(node.id(), index, node.log().At(index), 0);
     record.violated |= ViolationMaskOf(record.monitor);

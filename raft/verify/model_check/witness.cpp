@@ -16,7 +16,7 @@ namespace {
 LocalizedText WhyNoSearch(const Cluster& cluster) {
     constexpr std::size_t kFlightsMax = 40;
     constexpr Index kEntriesMax = 500;
-    if (cluster.options().hidden_rule != 0) return kHiddenBugText;
+    if (cluster.options().hidden_bug != 0) return kHiddenBugText;
     if (cluster.recorded())
         return _(
             "this is a recording, and stays as it was; raftarium explain --as-script makes a "
@@ -77,7 +77,7 @@ ScriptLines LinesOfInput(const Cluster& cluster, const Workload& workload, const
         case Move::Kind::kHeartbeat:
             return {"heartbeat " + server};
         case Move::Kind::kCommand: {
-            const raft::Command command = workload.CommandAt(move.number);
+            const raft::LogCommand command = workload.CommandAt(move.number);
             const bool put = command.operation.kind == Operation::Kind::kPut;
             return {PrintOperation(command.operation) + " to " + server + " as " +
                     PrintClient(command.client) + (put ? " no-session" : "")};
@@ -116,21 +116,21 @@ std::optional<Witness> Tidied(const Cluster& start, Witness run,
         }
         before.emplace_back("run 10ms");
         step.insert(step.begin(), before.begin(), before.end());
-        if (ExecuteLines(run.end, step)) return std::nullopt;
+        if (!ExecuteLines(run.end, step).ok()) return std::nullopt;
     }
     return run;
 }
 
 }  // namespace
 
-Outcome ExecuteLines(Cluster& cluster, const ScriptLines& lines) {
+Status ExecuteLines(Cluster& cluster, const ScriptLines& lines) {
     for (const std::string& line : lines) {
         const std::optional<ParseResult> parsed = ParseLine(line);
         if (!parsed) continue;
         if (const auto* error = std::get_if<SyntaxError>(&*parsed)) return Refused(error->error);
-        if (Outcome refused = cluster.Do(std::get<Command>(*parsed))) return refused;
+        RAFT_RETURN_IF_ERROR(cluster.Do(std::get<Command>(*parsed)));
     }
-    return std::nullopt;
+    return Status::Ok();
 }
 
 std::variant<PreparedCluster, LocalizedText> PrepareForSearch(const Cluster& cluster,
@@ -138,10 +138,10 @@ std::variant<PreparedCluster, LocalizedText> PrepareForSearch(const Cluster& clu
     if (LocalizedText why = WhyNoSearch(cluster); !why.empty()) return why;
     PreparedCluster prepared{cluster};
     prepared.cluster.SetRecording(true);
-    Outcome refused;
+    Status status;
     const auto take = [&](bool needed, const std::string& line, const std::string& back = "") {
-        if (!needed || refused) return;
-        refused = ExecuteLines(prepared.cluster, {line});
+        if (!needed || !status.ok()) return;
+        status = ExecuteLines(prepared.cluster, {line});
         prepared.taken.push_back(line);
         if (!back.empty()) prepared.restore_lines.insert(prepared.restore_lines.begin(), back);
     };
@@ -168,7 +168,7 @@ std::variant<PreparedCluster, LocalizedText> PrepareForSearch(const Cluster& clu
         take(bounds.waits > 0, "timer " + name + " 3600s", "timer " + name + " random");
         take(server.UntilTimer(cluster.now()) == 0, "tick " + name);
     }
-    if (refused) return refused->error;
+    if (!status.ok()) return status.error();
     if (LocalizedText why = WhyNoSearch(prepared.cluster); !why.empty()) return why;
     prepared.cluster.ClearEvents();
     return prepared;
@@ -197,7 +197,7 @@ std::optional<Witness> ReplayMoves(const Cluster& start, const StateSpace& space
             lines.insert(lines.begin(), "set persist manual");
             lines.insert(lines.end(), {"crash " + server, "restart " + server, "set persist auto"});
         }
-        if (ExecuteLines(run.end, lines)) return std::nullopt;
+        if (!ExecuteLines(run.end, lines).ok()) return std::nullopt;
         run.steps.push_back(std::move(lines));
     }
     if (tidy) return Tidied(start, std::move(run), delivered);

@@ -15,7 +15,7 @@ namespace raft::sim {
 using ScriptLines = std::vector<std::string>;
 
 // Executes `lines`, and stops with an error at the first one that is rejected or does not parse.
-Outcome ExecuteLines(Cluster& cluster, const ScriptLines& lines);
+Status ExecuteLines(Cluster& cluster, const ScriptLines& lines);
 
 // A cluster prepared for model checking: all links are healed, and nothing happens automatically.
 struct PreparedCluster {

@@ -178,7 +178,7 @@ class TermGrid {
              ++index) {
             const Rect box = Cell(slot, index);
             DrawTerm(box, node.log().At(index).term);
-            if (known == nullptr || index > known->match) continue;
+            if (known == nullptr || index > known->match_index) continue;
             DrawIcon(canvas_, Icon::kCheck, box.max - Vec2{pitch_, pitch_} * 0.16F, pitch_ * 0.24F,
                      theme_.ink_on_term);
         }

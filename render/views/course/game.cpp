@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "raft/course/referee.h"
+#include "raft/sim/script/bug_table.h"
 #include "render/views/actions.h"
 #include "render/views/views.h"
 
@@ -15,22 +16,20 @@ namespace render {
 
 namespace {
 
-using raft::CorrectRuleText;
-using raft::Rule;
-using raft::RuleGroup;
-using raft::StatementOf;
+using raft::Bug;
+using raft::sim::BugTopic;
 
-MsgId TitleOf(RuleGroup group) {
-    switch (group) {
-        case RuleGroup::kVotes:
+MsgId TitleOf(BugTopic topic) {
+    switch (topic) {
+        case BugTopic::kVotes:
             return _("Elections");
-        case RuleGroup::kLogs:
+        case BugTopic::kLogs:
             return _("Logs and disks");
-        case RuleGroup::kCommit:
+        case BugTopic::kCommit:
             return _("Commit");
-        case RuleGroup::kClients:
+        case BugTopic::kClients:
             return _("Clients");
-        case RuleGroup::kMembers:
+        case BugTopic::kMembers:
             return _("Members", "of the cluster");
     }
     RAFT_CHECK(false);
@@ -48,8 +47,9 @@ std::string DareLine(const View& view) {
     if (game.stopped.empty()) {
         return view.Say(_("This is correct Raft. Crash, cut, lose and delay whatever you like."));
     }
-    return view.translator.Say(_("Stopped by a rule: {rule}"),
-                               {{"rule", view.Say(CorrectRuleText(game.stopped.back().rule))}});
+    return view.translator.Say(
+        _("Stopped by a rule: {rule}"),
+        {{"rule", view.Say(raft::sim::SpecOf(game.stopped.back().bug).rule)}});
 }
 
 std::string MissingLine(const View& view) {
@@ -61,7 +61,7 @@ std::string MissingLine(const View& view) {
         return faults + " " + view.Say(_("Mending and asking cost nothing."));
     }
     return view.translator.Say(_("They keep this one: {rule}"),
-                               {{"rule", view.Say(CorrectRuleText(game.kept.back()))}}) +
+                               {{"rule", view.Say(raft::sim::SpecOf(game.kept.back()).rule)}}) +
            " " + faults;
 }
 
@@ -85,7 +85,7 @@ void DrawStopped(TextColumn& column, std::size_t number) {
     const View& view = column.view;
     const Theme& theme = view.theme;
     const Game::Stopped& stopped = view.app_state.game.stopped[number];
-    column.Say(view.Say(CorrectRuleText(stopped.rule)), FontKind::kSemiBold, theme.type.body,
+    column.Say(view.Say(raft::sim::SpecOf(stopped.bug).rule), FontKind::kSemiBold, theme.type.body,
                theme.ink);
     column.Say(view.translator.Say(_("Without it: {harm}."),
                                    {{"harm", view.translator.Say(stopped.violation_detail)}}),
@@ -112,20 +112,20 @@ void DrawAllStopped(TextColumn& column) {
 }
 
 // Draws a rule as a clickable guess, or checked off if the cluster is known to obey it.
-void DrawRuleToName(TextColumn& column, Rule rule) {
+void DrawRuleToName(TextColumn& column, Bug bug) {
     const View& view = column.view;
     const Theme& theme = view.theme;
     const auto& kept = view.app_state.game.kept;
-    const bool known = std::find(kept.begin(), kept.end(), rule) != kept.end();
-    const char* const text = view.Say(CorrectRuleText(rule));
+    const bool known = std::find(kept.begin(), kept.end(), bug) != kept.end();
+    const char* const text = view.Say(raft::sim::SpecOf(bug).rule);
     const float pad = theme.space.small;
     const float left = 2.5F * pad;
     const float room = column.width - left - pad;
     const float tall =
         WrappedHeight(view, text, FontKind::kRegular, theme.type.body, room) + 1.5F * pad;
     const Rect box{column.at, column.at + Vec2{column.width, tall}};
-    const std::string id = std::string("###name-") + raft::NameOf(rule);
-    if (InvisibleButtonAt(id.c_str(), box) && !known) view.PostIntent(GuessMissingRule{rule});
+    const std::string id = std::string("###name-") + raft::sim::BugName(bug);
+    if (InvisibleButtonAt(id.c_str(), box) && !known) view.PostIntent(GuessMissingRule{bug});
     ImguiCanvas canvas = WindowCanvas(view);
     if (ImGui::IsItemHovered() && !known) canvas.FillRect(box, theme.radius, theme.hovered);
     DrawWrappedText(view, column.at + Vec2{left, 0.75F * pad}, text, FontKind::kRegular,
@@ -151,16 +151,16 @@ void DrawRulesToName(TextColumn& whole) {
     const float wide = (whole.width - gap) / 2;
     std::array<TextColumn, 2> columns{
         {{view, whole.at, wide}, {view, whole.at + Vec2{wide + gap, 0}, wide}}};
-    for (const RuleGroup group : {RuleGroup::kVotes, RuleGroup::kLogs, RuleGroup::kCommit,
-                                  RuleGroup::kClients, RuleGroup::kMembers}) {
+    for (const BugTopic topic : {BugTopic::kVotes, BugTopic::kLogs, BugTopic::kCommit,
+                                 BugTopic::kClients, BugTopic::kMembers}) {
         // Use the shorter column.
         TextColumn& column = columns[0].at.y <= columns[1].at.y ? columns[0] : columns[1];
         column.at.y += theme.space.small;
-        column.Say(view.Say(TitleOf(group)), FontKind::kSemiBold, theme.type.small, theme.accent);
-        for (std::size_t i = 0; i < raft::kRules; ++i) {
-            const auto rule = static_cast<Rule>(i);
-            if (!raft::sim::CanBeHidden(rule)) continue;
-            if (StatementOf(rule).group == group) DrawRuleToName(column, rule);
+        column.Say(view.Say(TitleOf(topic)), FontKind::kSemiBold, theme.type.small, theme.accent);
+        for (std::size_t i = 0; i < raft::kBugCount; ++i) {
+            const auto bug = static_cast<Bug>(i);
+            if (!raft::sim::CanBeHidden(bug)) continue;
+            if (raft::sim::SpecOf(bug).topic == topic) DrawRuleToName(column, bug);
         }
     }
     whole.at.y = std::max(columns[0].at.y, columns[1].at.y);
@@ -171,13 +171,13 @@ void DrawFoundRule(TextColumn& column) {
     const View& view = column.view;
     const Theme& theme = view.theme;
     const Game& game = view.app_state.game;
-    column.Say(view.Say(CorrectRuleText(*game.found)), FontKind::kSemiBold, theme.type.title,
+    column.Say(view.Say(raft::sim::SpecOf(*game.found).rule), FontKind::kSemiBold, theme.type.title,
                theme.good);
     column.at.y += theme.space.small;
     const auto& all = view.app_state.scenarios;
     const auto shown = std::find_if(all.begin(), all.end(), [&](const Scenario& one) {
         return one.lesson.empty() && !one.covers.empty() &&
-               one.covers.front() == raft::RowOf(*game.found);
+               one.covers.front() == raft::sim::LegacyBugId(*game.found);
     });
     if (shown != all.end()) {
         column.Say(shown->summary.In(view.ui.language), FontKind::kRegular, theme.type.body,

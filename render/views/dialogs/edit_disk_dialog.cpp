@@ -113,8 +113,8 @@ Verdict Judge(const View& view, const sim::Server& server, const std::string& te
     tried.SetRecording(false);
     const sim::Pause pause{server.id()};
     if (HasToPause(server)) tried.Do(pause);
-    if (const auto refused = tried.Do(command)) {
-        return {translator.Say(refused->error), FontKind::kRegular, theme.alarm};
+    if (const auto status = tried.Do(command); !status.ok()) {
+        return {translator.Say(status.error()), FontKind::kRegular, theme.alarm};
     }
     const std::string before = HasToPause(server) ? sim::Print(pause) + "; " : "";
     return {before + text, FontKind::kMono, theme.ink, command};

@@ -4,6 +4,7 @@
 #include <string_view>
 #include <vector>
 
+#include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/protocol_commands.h"
 #include "raft/sim/script/script.h"
 #include "render/views/cluster_display.h"
@@ -195,11 +196,11 @@ void DrawEvidenceVerdict(TextColumn& column, Property property) {
 }
 
 // Lists the injected bugs. If there is only one, offers a button that removes it.
-void DrawBrokenRules(TextColumn& column, bool violated) {
+void DrawBugs(TextColumn& column, bool violated) {
     const View& view = column.view;
     const Theme& theme = view.theme;
-    const std::vector<raft::Rule> broken = BrokenRulesIn(view.cluster.options().node.rules);
-    if (broken.empty()) {
+    const std::vector<raft::Bug> bugs = view.cluster.options().node.bugs.List();
+    if (bugs.empty()) {
         if (violated) {
             column.SaySoftly(
                 view.Say(_("No rule is broken on purpose: this would be a fault of the program.")));
@@ -207,18 +208,18 @@ void DrawBrokenRules(TextColumn& column, bool violated) {
         return;
     }
     std::string rows;
-    for (const raft::Rule rule : broken) {
-        rows += (rows.empty() ? "" : " ") + std::string(raft::RowOf(rule));
+    for (const raft::Bug bug : bugs) {
+        rows += (rows.empty() ? "" : " ") + std::string(raft::sim::LegacyBugId(bug));
     }
-    const bool one = broken.size() == 1;
+    const bool one = bugs.size() == 1;
     column.Say(view.translator.Say(
                    one ? _("{row} is broken on purpose: {name}.") : _("Broken on purpose: {rows}."),
-                   {{"row", rows}, {"rows", rows}, {"name", raft::NameOf(broken[0])}}),
+                   {{"row", rows}, {"rows", rows}, {"name", raft::sim::BugName(bugs[0])}}),
                FontKind::kSemiBold, theme.type.small, theme.ink);
     if (!one) return;
     const Rect button{column.at, column.at + Vec2{170, 32} * theme.scale};
     if (TextButton(view, "###mend", view.Say(_("Mend the rule")), button)) {
-        view.Do(raft::sim::BreakRule{broken[0], false});
+        view.Do(raft::sim::SetBug{bugs[0], false});
     }
     column.at.y += button.height() + theme.space.small;
 }
@@ -248,7 +249,7 @@ void DrawEvidenceContent(TextColumn& column, Property property) {
     const bool about_logs =
         property != Property::kElectionSafety && property != Property::kLinearizability;
     if (violated && about_logs) DrawClashingLogs(column);
-    DrawBrokenRules(column, violated);
+    DrawBugs(column, violated);
 }
 
 }  // namespace

@@ -4,6 +4,7 @@
 #include <optional>
 #include <string>
 
+#include "raft/sim/script/bug_table.h"
 #include "render/views/cluster_display.h"
 #include "render/views/views.h"
 
@@ -64,7 +65,7 @@ std::string OwnRulesFuzzDetail(const View& view, const FuzzProgress& check) {
                            "\n" + view.Say(ViolatedStatement(check));
         if (check.blamed.empty()) return text;
         return text + "\n\n" + view.Say(_("What it died of:")) + "\n" +
-               view.Say(raft::BugDescription(check.blamed.front()));
+               view.Say(raft::sim::SpecOf(check.blamed.front()).description);
     }
     if (!check.over() || check.cancelled) {
         return translator.Say(
@@ -73,11 +74,11 @@ std::string OwnRulesFuzzDetail(const View& view, const FuzzProgress& check) {
     const auto& yours = view.app_state.narration.yours;
     const std::string text =
         translator.Say(_("{all} storms, {lived} of crashes, cuts and lost messages."), gaps) + "\n";
-    if (!yours || !yours->AnyBroken()) {
+    if (!yours || yours->empty()) {
         return text + view.Say(_("Nothing was ever lost: your answers are Raft."));
     }
     return text + view.Say(_("That was luck. One answer is not Raft's:")) + "\n" +
-           view.Say(raft::BugDescription(BrokenRulesIn(*yours).front()));
+           view.Say(raft::sim::SpecOf(yours->List().front()).description);
 }
 
 // Returns the fraction of the job's virtual time that has been simulated; nullopt if unknown.

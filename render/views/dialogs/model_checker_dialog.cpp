@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "raft/course/referee.h"
+#include "raft/sim/script/bug_table.h"
 #include "raft/verify/model_check/model_check_job.h"
 #include "render/views/actions.h"
 #include "render/views/panels/why_not_card.h"
@@ -39,7 +40,7 @@ class ModelCheckerDialog {
         const Vec2 first = at_;
         if (!view_.ui.search_text.empty()) Ask(std::exchange(view_.ui.search_text, {}));
         const std::vector<std::string_view> words = raft::sim::SplitWords(state_.asked);
-        OfRule() ? DrawRule(*raft::RuleNamed(words[1])) : DrawQuestion();
+        OfRule() ? DrawRule(*raft::sim::BugNamed(words[1])) : DrawQuestion();
         if (state_.check_job != nullptr) {
             Search();
             DrawAnswer();
@@ -109,12 +110,12 @@ class ModelCheckerDialog {
         if (Button(text, view_.translator.Say(label), {.on = text == state_.asked})) Ask(text);
     }
 
-    void DrawRule(raft::Rule rule) {
-        Paragraph(view_.translator.Say(raft::CorrectRuleText(rule)), theme_.type.body, theme_.ink);
-        const std::string row = raft::RowOf(rule);
+    void DrawRule(raft::Bug bug) {
+        Paragraph(view_.translator.Say(raft::sim::SpecOf(bug).rule), theme_.type.body, theme_.ink);
+        const std::string row = raft::sim::LegacyBugId(bug);
         Offer("break " + row, _("Harm without this rule?"));
         // Not offered for liveness rules, where finding no cycle would prove little.
-        if (!GuardsLiveness(rule)) Offer("mend " + row, _("Harm with it?"));
+        if (!raft::sim::SpecOf(bug).liveness) Offer("mend " + row, _("Harm with it?"));
     }
 
     void DrawQuestion() {

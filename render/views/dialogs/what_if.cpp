@@ -290,8 +290,8 @@ void Suppose(const View& view, WhatIfState& what, const Intent& intent) {
     const auto* const command = std::get_if<raft::sim::Command>(&intent);
     if (command == nullptr || KindOf(*command) > raft::sim::CommandKind::kSilentAction) {
         view.ui.told = view.Say(_("Not here: that belongs to the laboratory."));
-    } else if (const auto refused = what.futures.Do(*command)) {
-        view.ui.told = view.translator.Say(refused->error);
+    } else if (const auto status = what.futures.Do(*command); !status.ok()) {
+        view.ui.told = view.translator.Say(status.error());
     } else {
         view.ui.selected = {};
         what.LetRun();

@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/history_commands.h"
 #include "raft/sim/script/profiles.h"
 #include "raft/sim/script/script.h"
@@ -28,16 +29,17 @@ std::string TitleWithSystem(const View& view) {
 // ---- The top bar ----
 
 // Returns a label such as "G1 broken: count-old-terms"; empty if no bug is injected.
-std::string BrokenText(const View& view) {
-    const std::vector<raft::Rule> broken = BrokenRulesIn(view.cluster.options().node.rules);
-    if (broken.empty()) return {};
-    if (broken.size() == 1) {
-        return view.translator.Say(_("{row} broken: {name}"), {{"row", raft::RowOf(broken[0])},
-                                                               {"name", raft::NameOf(broken[0])}});
+std::string BugsText(const View& view) {
+    const std::vector<raft::Bug> bugs = view.cluster.options().node.bugs.List();
+    if (bugs.empty()) return {};
+    if (bugs.size() == 1) {
+        return view.translator.Say(
+            _("{row} broken: {name}"),
+            {{"row", raft::sim::LegacyBugId(bugs[0])}, {"name", raft::sim::BugName(bugs[0])}});
     }
     std::string rows;
-    for (const raft::Rule rule : broken) {
-        rows += (rows.empty() ? "" : " ") + std::string(raft::RowOf(rule));
+    for (const raft::Bug bug : bugs) {
+        rows += (rows.empty() ? "" : " ") + std::string(raft::sim::LegacyBugId(bug));
     }
     return view.translator.Say(_("{rows} broken"), {{"rows", rows}});
 }
@@ -203,17 +205,17 @@ class TopBar {
         const auto wide = [&](const std::string& text) {
             return text.empty() ? 0 : Measure(text) + 2 * theme_.space.small;
         };
-        const std::string broken = BrokenText(view_);
+        const std::string bugs = BugsText(view_);
         const std::string unsaved = UnsavedText(view_);
         const std::string hint = view_.app_state.modified    ? view_.translator.Say(_("modified"))
                                  : view_.app_state.continued ? view_.translator.Say(_("continued"))
                                                              : "";
         const float room = right - x_;
         const float alarms = room * 0.34F;
-        const float for_unsaved = std::min(wide(unsaved), broken.empty() ? alarms : alarms / 2);
-        const float for_broken = std::min(wide(broken), alarms - for_unsaved);
+        const float for_unsaved = std::min(wide(unsaved), bugs.empty() ? alarms : alarms / 2);
+        const float for_bugs = std::min(wide(bugs), alarms - for_unsaved);
         const float fixed =
-            for_broken + (for_broken > 0 ? gap : 0) + for_unsaved + (for_unsaved > 0 ? gap : 0);
+            for_bugs + (for_bugs > 0 ? gap : 0) + for_unsaved + (for_unsaved > 0 ? gap : 0);
         const std::string name = TitleWithSystem(view_);
         const float wish = canvas_.MeasureText(name, {theme_.ink, theme_.type.body}).x +
                            kCaret * theme_.scale + gap;
@@ -238,7 +240,7 @@ class TopBar {
 
         DrawTitle(name, std::max(std::min(wish, rest - gap), 1.0F));
         if (with_hint) DrawPill("###hint", hint, hint, for_hint, theme_.accent, theme_.accent_soft);
-        DrawPill("###broken", broken, broken, for_broken, theme_.alarm, theme_.alarm_soft);
+        DrawPill("###broken", bugs, bugs, for_bugs, theme_.alarm, theme_.alarm_soft);
         DrawPill("###unsaved", unsaved, view_.translator.Say(view_.app_state.unsaved), for_unsaved,
                  theme_.alarm, theme_.alarm_soft);
         x_ = right - taken_by(badges);

@@ -266,7 +266,7 @@ std::string ProgressText(const raft::Leader& leader, const Translator& translato
     std::string text;
     for (const raft::Progress& progress : leader.progress) {
         text += (text.empty() ? "" : "  ") + translator.Server(progress.id) + " " +
-                Digits(progress.next) + "/" + Digits(progress.match);
+                Digits(progress.next_index) + "/" + Digits(progress.match_index);
         if (progress.state != raft::ProgressState::kSnapshot || !progress.sending) continue;
         text += translator.Say(_(" snapshot {stored}/{size}"),
                                {{"stored", Digits(progress.stored)},

@@ -53,7 +53,7 @@ class RiskStrip {
 
     void Draw() {
         DrawHead();
-        if (view_.cluster.options().hidden_rule != 0)
+        if (view_.cluster.options().hidden_bug != 0)
             return Line(0, view_.Say(raft::sim::kHiddenBugText), theme_.ink);
         const std::vector<std::uint64_t> on{history_.beginnings(), history_.branch(),
                                             history_.branches()[history_.branch()].cuts};

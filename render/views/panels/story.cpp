@@ -31,7 +31,7 @@ template <class T, class... Events>
 concept OneOf = (std::is_same_v<T, Events> || ...);
 
 struct StoryIconOf {
-    Icon operator()(const raft::Event& inner) const { return std::visit(*this, inner); }
+    Icon operator()(const raft::NodeEvent& inner) const { return std::visit(*this, inner); }
     Icon operator()(const raft::RoleChanged& changed) const {
         return changed.to == raft::Role::kLeader ? Icon::kCrown : Icon::kUpArrow;
     }
@@ -93,7 +93,7 @@ struct StoryIconOf {
 // Returns the term that `event` concerns, or 0.
 raft::Term TermToldBy(const Event& event) {
     if (const auto* seen = std::get_if<sim::ObservedEvent>(&event.body)) return seen->term;
-    const auto* inner = std::get_if<raft::Event>(&event.body);
+    const auto* inner = std::get_if<raft::NodeEvent>(&event.body);
     if (inner == nullptr) return 0;
     if (const auto* e = std::get_if<raft::RoleChanged>(inner)) return e->term;
     if (const auto* e = std::get_if<raft::TermChanged>(inner)) return e->to;
@@ -110,7 +110,7 @@ raft::Term TermToldBy(const Event& event) {
 // Returns whether `message` is a heartbeat, or a successful reply that acknowledges no new entry.
 bool IsHeartbeatOrReply(const raft::Message& message) {
     const auto* reply = std::get_if<raft::AppendEntriesReply>(&message.body);
-    if (reply != nullptr) return reply->success && reply->match == reply->prev_index;
+    if (reply != nullptr) return reply->success && reply->match_index == reply->prev_log_index;
     return raft::IsHeartbeat(message);
 }
 

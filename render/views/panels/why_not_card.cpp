@@ -174,8 +174,8 @@ void DrawWhyNotCard(const View& view, const Rect& area) {
     const float edge = std::max(area.max.y - foot, head.at.y + 1);
     DrawCardPart(view, "###needs", {{area.min.x, head.at.y}, {area.max.x, edge}}, 16 * theme.scale,
                  [&](TextColumn& column) {
-                     if (analysis.refusal)
-                         column.SaySoftly(view.translator.Say(analysis.refusal->error));
+                     if (!analysis.status.ok())
+                         column.SaySoftly(view.translator.Say(analysis.status.error()));
                      if (analysis.reached) DrawNeed(column, {raft::sim::kGoalReachedText});
                      for (const raft::sim::Precondition& need : analysis.needs)
                          DrawNeed(column, need);

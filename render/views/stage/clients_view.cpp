@@ -208,15 +208,15 @@ std::vector<ClientLane> LanesWithin(const View& view, double from, double to) {
 
 // ---- Texts ----
 
-MsgId WordsOf(raft::sim::Client::Session session) {
+MsgId WordsOf(raft::sim::Client::SessionState session) {
     switch (session) {
-        case raft::sim::Client::Session::kNone:
+        case raft::sim::Client::SessionState::kNone:
             return _("no session");
-        case raft::sim::Client::Session::kOpening:
+        case raft::sim::Client::SessionState::kOpening:
             return _("session opens");
-        case raft::sim::Client::Session::kOpen:
+        case raft::sim::Client::SessionState::kOpen:
             return _("session · serial {n}");
-        case raft::sim::Client::Session::kExpired:
+        case raft::sim::Client::SessionState::kExpired:
             return _("session expired");
     }
     RAFT_CHECK(false);

@@ -4,7 +4,7 @@
 #include <span>
 #include <string>
 
-#include "raft/protocol/rules.h"
+#include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/fault_commands.h"
 #include "raft/sim/script/protocol_commands.h"
 #include "raft/sim/script/script.h"
@@ -17,8 +17,8 @@ namespace render {
 
 namespace {
 
+using raft::Bug;
 using raft::Index;
-using raft::Rule;
 using raft::sim::Cluster;
 using raft::sim::Input;
 using raft::sim::Request;
@@ -376,7 +376,7 @@ class InsideServer {
     // Returns the current step's first event of this type, or null.
     template <class Event>
     [[nodiscard]] const Event* Done() const {
-        for (const raft::Event& event : ready_.events) {
+        for (const raft::NodeEvent& event : ready_.events) {
             if (const auto* done = std::get_if<Event>(&event)) return done;
         }
         return nullptr;
@@ -949,7 +949,7 @@ class InsideServer {
         const float gap = 6 * theme_.scale;
         const Vec2 size{(rect.width() - gap) / 2,
                         pairs ? (rect.height() - gap) / 2 : rect.height()};
-        const std::array<Button, 4> buttons{NextStage(), NextInput(), CrashHere(), BreakRule()};
+        const std::array<Button, 4> buttons{NextStage(), NextInput(), CrashHere(), SetBug()};
         for (std::size_t i = 0; i < buttons.size(); ++i) {
             if (!pairs && i % 2 == 1) continue;
             const bool right = pairs ? i % 2 == 1 : i == 2;
@@ -1011,21 +1011,21 @@ class InsideServer {
     }
 
     // Toggles the injectable bug that belongs to the current stage.
-    [[nodiscard]] Button BreakRule() const {
-        Rule rule = Rule::kReplyAfterPersist;
+    [[nodiscard]] Button SetBug() const {
+        Bug bug = Bug::kAnswerBeforeDisk;
         MsgId label = _("Break it: answer before the write");
         if (Before(Stage::kStep)) {
-            rule = Rule::kVoteForUpToDateLog;
+            bug = Bug::kVoteWithoutLogCheck;
             label = _("Break it: vote without a look at logs");
         } else if (Before(Stage::kApply)) {
-            rule = Rule::kApplyCommittedOnly;
+            bug = Bug::kApplyWhenAppended;
             label = _("Break it: apply when appended");
         }
-        const bool broken = view_.cluster.options().node.rules.Broken(rule);
-        const std::string row = raft::RowOf(rule);
+        const bool broken = view_.cluster.options().node.bugs.Has(bug);
+        const std::string row = raft::sim::LegacyBugId(bug);
         return {.label = broken ? Say(_("Mend the rule: {rule}"), {{"rule", row}}) : Say(label),
-                .command = raft::sim::BreakRule{rule, !broken},
-                .tip = row + " " + raft::NameOf(rule) + "\n" +
+                .command = raft::sim::SetBug{bug, !broken},
+                .tip = row + " " + raft::sim::BugName(bug) + "\n" +
                        Say(_("On every server, until it is mended. The monitors say what comes of "
                              "it.")),
                 .destructive = !broken};

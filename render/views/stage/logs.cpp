@@ -77,15 +77,15 @@ void DrawProgress(const View& view, Canvas& canvas, raft::NodeId id, const LogRo
     };
     for (const raft::Progress& progress : leading->progress) {
         if (progress.id != id) continue;
-        if (progress.match > 0 && visible(progress.match)) {
-            DrawMatch(
-                canvas, view.theme,
-                {ColumnLeftX(row, progress.match) + row.pitch * 0.82F, below - view.theme.scale},
-                row.letters);
+        if (progress.match_index > 0 && visible(progress.match_index)) {
+            DrawMatch(canvas, view.theme,
+                      {ColumnLeftX(row, progress.match_index) + row.pitch * 0.82F,
+                       below - view.theme.scale},
+                      row.letters);
         }
-        if (visible(progress.next)) {
-            DrawNext(canvas, view.theme, {ColumnLeftX(row, progress.next) + row.pitch / 2, below},
-                     row.letters);
+        if (visible(progress.next_index)) {
+            DrawNext(canvas, view.theme,
+                     {ColumnLeftX(row, progress.next_index) + row.pitch / 2, below}, row.letters);
         }
     }
 }

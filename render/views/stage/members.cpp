@@ -360,7 +360,7 @@ class Notes {
     }
     [[nodiscard]] Index MatchOf(NodeId id) const {
         for (const raft::Progress& progress : holder_.leading()->progress) {
-            if (progress.id == id) return progress.match;
+            if (progress.id == id) return progress.match_index;
         }
         return 0;
     }

@@ -6,6 +6,7 @@
 #include <string>
 #include <variant>
 
+#include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/fault_commands.h"
 #include "raft/sim/script/message_commands.h"
 #include "raft/sim/script/script.h"
@@ -168,16 +169,16 @@ class Stamp {
   public:
     Stamp(const View& view, Canvas& canvas) : theme_(view.theme), canvas_(canvas) {
         constexpr std::size_t kNamed = 3;
-        const std::vector<raft::Rule> broken = BrokenRulesIn(view.cluster.options().node.rules);
-        if (broken.empty()) return;
+        const std::vector<raft::Bug> bugs = view.cluster.options().node.bugs.List();
+        if (bugs.empty()) return;
         title_ = view.translator.Say(_("RULE BROKEN"));
-        for (std::size_t i = 0; i < std::min(broken.size(), kNamed); ++i) {
-            rules_ += (i == 0 ? "" : " · ") + std::string(raft::RowOf(broken[i])) + " " +
-                      raft::NameOf(broken[i]);
+        for (std::size_t i = 0; i < std::min(bugs.size(), kNamed); ++i) {
+            rules_ += (i == 0 ? "" : " · ") + std::string(raft::sim::LegacyBugId(bugs[i])) + " " +
+                      raft::sim::BugName(bugs[i]);
         }
-        if (broken.size() <= kNamed) return;
+        if (bugs.size() <= kNamed) return;
         rules_ += " " + view.translator.Say(_("and {n} more", "rules"),
-                                            {{"n", std::to_string(broken.size() - kNamed)}});
+                                            {{"n", std::to_string(bugs.size() - kNamed)}});
     }
 
     // Draws it in a corner of the ring's area where it hides no server, or else in `strip`.
@@ -284,9 +285,9 @@ std::array<Sample, 10> LegendSamples() {
     const raft::Entries two(std::vector<raft::Entry>{{.term = 1}, {.term = 2}});
     return {{
         {_("vote request"), message(raft::RequestVote{})},
-        {_("vote reply"), message(raft::RequestVoteReply{.granted = true})},
+        {_("vote reply"), message(raft::RequestVoteReply{.vote_granted = true})},
         {_("entries"), message(raft::AppendEntries{.entries = two})},
-        {_("reply"), message(raft::AppendEntriesReply{.success = true, .match = 1})},
+        {_("reply"), message(raft::AppendEntriesReply{.success = true, .match_index = 1})},
         {_("held"), message(raft::AppendEntries{}), true},
         {_("heartbeat"), message(raft::AppendEntries{})},
         {_("candidate"), ServerFace{.role = DisplayRole::kCandidate}},

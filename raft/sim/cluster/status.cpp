@@ -1,6 +1,6 @@
 // Error messages shared by several commands.
 
-#include "raft/sim/cluster/outcome.h"
+#include "raft/sim/cluster/status.h"
 
 #include "raft/sim/cluster/print.h"
 
@@ -16,26 +16,26 @@ FormatArg VerbatimArg(std::string_view gap, std::string text) {
     return {gap, LocalizedText(std::move(text))};
 }
 
-Refusal DurationTooLong() {
+Status DurationTooLong() {
     return Refused(_("time moves by at most an hour at once"));
 }
 
-Refusal TooManySteps(std::uint32_t most) {
+Status TooManySteps(std::uint32_t most) {
     return Refused(FormatText(_("at most {most} steps at once"), {{"most", most}}));
 }
 
-Refusal NothingDue(bool moved) {
+Status NothingDue(bool moved) {
     if (!moved) return Refused(_("nothing is due"));
     return Refused(_("it did not happen, and nothing is due"));
 }
 
-Refusal NotReached(std::uint32_t events) {
+Status NotReached(std::uint32_t events) {
     return Refused(FormatText(_("it did not happen within an hour, nor within {events} events"),
                               {{"events", events}}));
 }
 
-Refusal NoBookmark(const std::string& text) {
-    return {Refusal::Code::kUnknown,
+Status NoBookmark(const std::string& text) {
+    return {Status::Code::kUnknown,
             FormatText(_("no bookmark {text}"), {{"text", PrintText(text)}})};
 }
 

@@ -1,0 +1,62 @@
+// The injectable bugs: 24 common mistakes in Raft implementations, all disabled by default.
+//
+// Search for an enumerator to find the line that injects its bug. The names and descriptions that
+// users see are in raft/sim/script/bug_table.cpp.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <vector>
+
+namespace raft {
+
+// Do not reorder: old scripts and the `hidden-rule` option identify a bug by its position.
+enum class Bug : std::uint8_t {
+    kCountOldTerms,           // Commits earlier terms by counting replicas.
+    kVoteWithoutLogCheck,     // Skips the up-to-date check.
+    kForgetVote,              // Does not persist votedFor.
+    kAnswerBeforeDisk,        // Acknowledges before persisting.
+    kAlwaysTruncate,          // Deletes all entries after prevLogIndex.
+    kIgnoreHeartbeats,        // Leader contact does not reset the timer.
+    kEqualTimeouts,           // Does not randomize election timeouts.
+    kNoopAsHeartbeat,         // Sends a heartbeat instead of the no-op.
+    kSwitchAtOnce,            // Skips the joint configuration.
+    kReadOwnState,            // Reads without confirming leadership.
+    kLeaseWithoutDriftBound,  // Ignores clock drift.
+    kChangeBeforeCommit,      // Reconfigures before its first commit.
+    kApplyWhenAppended,       // Applies uncommitted entries.
+    kRetryWithoutSession,     // Clients retry without a session.
+    kCommitOwnLog,            // Commits beyond the last new entry.
+    kReadBeforeCommit,        // Serves reads before its first commit.
+    kHeartbeatWithoutCheck,   // Skips the consistency check.
+    kKeepAfterConflict,       // Keeps the entries after a conflict.
+    kCountOldAnswers,         // Accepts replies from earlier terms.
+    kLeaveAtOnce,             // Steps down before its removal is committed.
+    kVoteForAll,              // Votes more than once in a term.
+    kLongerLogWins,           // Compares logs by length alone.
+    kRefusalRestartsTimer,    // A rejected vote resets the timer.
+    kObeyOldLeader,           // Accepts AppendEntries from a stale term.
+};
+
+constexpr std::size_t kBugCount = 24;
+
+// A set of enabled bugs. Initially empty.
+class BugSet {
+  public:
+    [[nodiscard]] bool Has(Bug bug) const { return (bits_ & Bit(bug)) != 0; }
+    [[nodiscard]] bool empty() const { return bits_ == 0; }
+    // Returns the bugs in the order of the enumerators.
+    [[nodiscard]] std::vector<Bug> List() const;
+    void Set(Bug bug, bool enabled) { bits_ = enabled ? bits_ | Bit(bug) : bits_ & ~Bit(bug); }
+
+    bool operator==(const BugSet&) const = default;
+
+  private:
+    static constexpr std::uint32_t Bit(Bug bug) {
+        return std::uint32_t{1} << static_cast<std::uint32_t>(bug);
+    }
+
+    std::uint32_t bits_ = 0;
+};
+
+}  // namespace raft
