@@ -7,7 +7,7 @@ add_library(app_web OBJECT
     canvas_recorder.cpp
     console.cpp
     figure_download.cpp
-    plain_bytes.cpp
+    byte_reader.cpp
     screen_reader.cpp)
 target_link_libraries(app_web PUBLIC app_export glad imgui_backends)
 target_compile_options(app_web PRIVATE -fno-exceptions)
@@ -33,7 +33,7 @@ add_custom_command(OUTPUT ${page}/index.html VERBATIM
 add_custom_target(page DEPENDS ${page}/index.html)
 
 # Programs for tests/web, which run under Node.js. Their size does not matter.
-foreach(program determinism/tell_runs web/tell_json)
+foreach(program determinism/dump_runs web/dump_json)
     get_filename_component(name ${program} NAME)
     add_executable(${name} EXCLUDE_FROM_ALL ${PROJECT_SOURCE_DIR}/tests/${program}.cpp)
     target_link_libraries(${name} PRIVATE app_web)

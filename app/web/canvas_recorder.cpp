@@ -13,8 +13,9 @@ namespace app {
 namespace {
 
 // `BeginCanvasRecording` returns false if the browser cannot record.
-EM_JS(bool, BeginCanvasRecording, (), { return Module.page.beginFilm(); });
-EM_JS(void, EndCanvasRecording, (const char* name), { Module.page.endFilm(UTF8ToString(name)); });
+EM_JS(bool, BeginCanvasRecording, (), { return Module.page.beginRecording(); });
+EM_JS(void, EndCanvasRecording, (const char* name),
+      { Module.page.endRecording(UTF8ToString(name)); });
 
 }  // namespace
 

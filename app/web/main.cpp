@@ -17,7 +17,7 @@
 #include "app/web/screen_reader.h"
 #include "imgui.h"
 #include "imgui_internal.h"
-#include "raft/base/word_files.h"
+#include "raft/base/embedded_catalogs.h"
 #include "render/views/actions.h"
 #include "render/views/translator.h"
 

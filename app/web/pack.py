@@ -30,7 +30,7 @@ def split():
     for profile in build.glob("*.profile"):
         profile.unlink()
     run(*tool, "--instrument", "raftarium.wasm", "-o", "counting.wasm")
-    run("node", sources / "rehearse.js", build)
+    run("node", sources / "profile_startup.js", build)
     run(*tool, "--merge-profiles", *sorted(build.glob("*.profile")), "-o", "all.profile")
     run(*tool, "raftarium.wasm", "--profile=all.profile", "-o1", "first.wasm", "-o2", "rest.wasm")
     return [(build / name).read_bytes() for name in ("first.wasm", "rest.wasm")]
@@ -38,7 +38,7 @@ def split():
 
 def program():
     """Four lengths, and the four parts that load.js takes one by one."""
-    scripts = build / "raftarium.js", sources / "kept.js", sources / "page.js"
+    scripts = build / "raftarium.js", sources / "storage.js", sources / "page.js"
     # The one Chinese word that an English first page has.
     name = run("msggrep", "--msgctxt", "-e", "name of this language", root / "assets/translations/zh.po")
     parts = [b"'use strict';" + b"\n".join(script.read_bytes() for script in scripts),

@@ -532,7 +532,7 @@ const page = {
   },
   cursor(name) { canvas.style.cursor = name; },
   copied: copy,
-  beginFilm() {
+  beginRecording() {
     const kind = ['video/webm;codecs=vp9', 'video/webm', 'video/mp4'].find(
         one => window.MediaRecorder?.isTypeSupported(one));
     if (!kind || !canvas.captureStream) return false;
@@ -543,7 +543,7 @@ const page = {
     recorder.start(1000);
     return true;
   },
-  endFilm(name) {
+  endRecording(name) {
     recorder.name = name;
     recorder.stop();
   },

@@ -2,4 +2,4 @@
 raftarium_library(raft_base
     check.cpp
     i18n.cpp)
-raftarium_embed_words(raft_base)
+raftarium_embed_translations(raft_base)

@@ -6,7 +6,7 @@
 #include <functional>
 #include <map>
 
-#include "raft/base/word_files.h"
+#include "raft/base/embedded_catalogs.h"
 
 namespace raft {
 
@@ -100,7 +100,7 @@ std::string Excerpt(std::string_view text) {
 std::span<const std::string_view> Languages() {
     static const std::vector<std::string_view> kCodes = [] {
         std::vector<std::string_view> codes{"en"};
-        for (const WordFile& file : WordFiles()) codes.push_back(file.code);
+        for (const EmbeddedCatalog& file : EmbeddedCatalogs()) codes.push_back(file.code);
         return codes;
     }();
     return kCodes;
@@ -124,7 +124,7 @@ void LoadTranslationCatalog(std::string_view code, std::string file) {
 
 const char* MsgId::In(Language language) const {
     if (language == Language::kEnglish || empty()) return english_;
-    const WordFile& file = WordFiles()[static_cast<std::size_t>(language) - 1];
+    const EmbeddedCatalog& file = EmbeddedCatalogs()[static_cast<std::size_t>(language) - 1];
     const std::string_view bytes = file.bytes.empty()
                                        ? std::string_view(LoadedCatalogs()[std::string(file.code)])
                                        : file.bytes;

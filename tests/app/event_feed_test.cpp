@@ -5,7 +5,7 @@
 
 #include "raft/base/i18n.h"
 #include "render/views/translator.h"
-#include "tests/chinese.h"
+#include "tests/translation_checks.h"
 
 namespace app::event_feed_test {
 

@@ -13,8 +13,8 @@
 #include "raft/base/random.h"
 #include "render/views/screen.h"
 #include "tests/app/helpers.h"
-#include "tests/chinese.h"
 #include "tests/harness.h"
+#include "tests/translation_checks.h"
 
 namespace app::figure_test {
 

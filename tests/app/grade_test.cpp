@@ -12,7 +12,7 @@
 #include "app/cli/grade.h"
 #include "app/cli/subcommands.h"
 #include "app/session/session_file.h"
-#include "tests/app/kept_sessions.h"
+#include "tests/app/session_fixtures.h"
 
 namespace app::grade_test {
 
@@ -74,7 +74,7 @@ std::string Mailed(const std::string& text) {
 }  // namespace
 
 TEST_CASE("grade: a folder is taken whole, with the folder of each student") {
-    const Folder folder;
+    const TempDir folder;
     const auto in = [&](const std::string& below) {
         std::filesystem::create_directories(folder.At(below));
         return below + "/";
@@ -99,7 +99,7 @@ TEST_CASE("grade: a folder is taken whole, with the folder of each student") {
 }
 
 TEST_CASE("grade: what editors and mails do to a file changes nothing") {
-    const Folder folder;
+    const TempDir folder;
     const std::string text = WorkOf("Anna", kHead +
                                                 "say \"One picture, one sentence, one step, and "
                                                 "another step, and one more after that one.\"\n" +
@@ -121,7 +121,7 @@ TEST_CASE("grade: what editors and mails do to a file changes nothing") {
 }
 
 TEST_CASE("grade: a file that is too heavy is named, and the others are graded") {
-    const Folder folder;
+    const TempDir folder;
     const std::string heavy = "load 100000/s\nrun 3600s\n";
     folder.Write("anna.raft", WorkOf("Anna"));
     std::string text =
@@ -145,7 +145,7 @@ TEST_CASE("grade: a file that is too heavy is named, and the others are graded")
 }
 
 TEST_CASE("grade: a lesson that asks nothing, or cannot go on, says so") {
-    const Folder folder;
+    const TempDir folder;
     folder.Write("a.raft", WorkOf("Anna", kHead + "say \"That was all.\"\n"));
     folder.Write("b.raft",
                  WorkOf("Bert", kHead + "say \"One.\"\nrun until S1 crashed\n" + kQuestion));
@@ -156,7 +156,7 @@ TEST_CASE("grade: a lesson that asks nothing, or cannot go on, says so") {
 }
 
 TEST_CASE("grade: of equal files each is told of the others") {
-    const Folder folder;
+    const TempDir folder;
     folder.Write("anna.raft", WorkOf("Anna"));
     folder.Write("bert.raft", folder.Read("anna.raft"));
     folder.Write("carl.raft", WorkOf("Carl"));
@@ -189,7 +189,7 @@ TEST_CASE("grade: no name brings a formula or a line of its own into a spreadshe
 }
 
 TEST_CASE("grade: a table takes the place of a table, and of nothing else") {
-    const Folder folder;
+    const TempDir folder;
     folder.Write("anna.raft", WorkOf("Anna"));
     folder.Write("bert.raft", WorkOf("Bert"));
     folder.Write("notes.txt", "what to say tomorrow\n");
@@ -214,7 +214,7 @@ TEST_CASE("grade: a table takes the place of a table, and of nothing else") {
 }
 
 TEST_CASE("grade: who hands in adds the time, and only then") {
-    const Folder folder;
+    const TempDir folder;
     const auto before = std::filesystem::current_path();
     std::filesystem::current_path(folder.At(""));
     const Session session = LessonOf(kHead + kQuestion);

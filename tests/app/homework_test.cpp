@@ -12,7 +12,7 @@
 
 #include "app/cli/grade.h"
 #include "app/session/session_file.h"
-#include "tests/app/kept_sessions.h"
+#include "tests/app/session_fixtures.h"
 
 namespace app::homework_test {
 
@@ -86,7 +86,7 @@ std::string NotesOn(const GradedSubmission& graded) {
 }  // namespace
 
 TEST_CASE("homework: a lesson that is gone on with knows its answers, and stands where it was") {
-    const Folder folder;
+    const TempDir folder;
     SessionFile file(folder.last());
     auto begun = StartSession({.fresh = true}, file);
     REQUIRE(begun.ok());
@@ -121,7 +121,7 @@ TEST_CASE("homework: a lesson that is gone on with knows its answers, and stands
 }
 
 TEST_CASE("homework: who left a lesson for the laboratory finds that, and the lesson's answers") {
-    const Folder folder;
+    const TempDir folder;
     Session session = Told();
     ReadOn(session, State::kAsks);
     session.Apply(render::GiveAnswer{1});
@@ -137,7 +137,7 @@ TEST_CASE("homework: who left a lesson for the laboratory finds that, and the le
 }
 
 TEST_CASE("homework: first answers and own acts count, whatever the program showed is said") {
-    const Folder folder;
+    const TempDir folder;
     folder.Write("a.raft", SessionText(Read(1, kWay), "张伟"));
     folder.Write("b.raft", SessionText(Read(0, {"pause S3", "timeout S1", "resume S3"}), "=B"));
     folder.Write("c.raft", SessionText(Read(1, {}), "Li, Na"));
@@ -165,7 +165,7 @@ TEST_CASE("homework: first answers and own acts count, whatever the program show
 }
 
 TEST_CASE("homework: handed in again it is the same file, and nobody else's") {
-    const Folder folder;
+    const TempDir folder;
     const auto before = std::filesystem::current_path();
     std::filesystem::current_path(folder.At(""));
     Session session = Told();
@@ -184,7 +184,7 @@ TEST_CASE("homework: handed in again it is the same file, and nobody else's") {
 }
 
 TEST_CASE("homework: a file that is not what it seems gets a note, and the others are graded") {
-    const Folder folder;
+    const TempDir folder;
     const std::string good = SessionText(Read(0, {"pause S3", "timeout S1"}), "A");
     const auto changed = [&](const std::string& from, const std::string& to) {
         std::string text = good;
@@ -225,7 +225,7 @@ TEST_CASE("homework: a file that is not what it seems gets a note, and the other
 }
 
 TEST_CASE("homework: acts at the same odd moments are no chance, the same plain way is") {
-    const Folder folder;
+    const TempDir folder;
     const auto done = [](const char* moment) {
         return SessionText(Read(0, {"pause S3", std::string("run ") + moment, "resume S3",
                                     std::string("run ") + moment, "timeout S1"}));
@@ -257,7 +257,7 @@ TEST_CASE("homework: an author's change is shown at the same text, unless somebo
 }
 
 TEST_CASE("homework: a file that is being written is told of once, when it is whole") {
-    const Folder folder;
+    const TempDir folder;
     folder.Write("a.raft", "one");
     FileWatcher watch;
     const auto changed = [&] { return watch.Changed(folder.At("a.raft"), FileWatcher::kEvery); };

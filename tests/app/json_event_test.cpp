@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "app/session/json.h"
-#include "tests/chinese.h"
+#include "tests/translation_checks.h"
 
 namespace app::json_event_test {
 
@@ -137,7 +137,7 @@ TEST_CASE("json events: a read's answer says its mode and which state it shows")
 TEST_CASE("json events: what is said has its Chinese beside it, where there is one") {
     CHECK(FieldsOf(raft::sim::SayEvent{raft::LocalizedText("S1 waits.")}) ==
           R"("text":"S1 waits."})");
-    CHECK(FieldsOf(raft::sim::SayEvent{Written("S1 waits.", "S1 在等待。")}) ==
+    CHECK(FieldsOf(raft::sim::SayEvent{Bilingual("S1 waits.", "S1 在等待。")}) ==
           R"("text":"S1 waits.","text_zh":"S1 在等待。"})");
 }
 

@@ -1,6 +1,6 @@
 // Tests command-line parsing: every flag sets its option, and an invalid one is reported by name.
 #include "app/cli/command_line.h"
-#include "tests/chinese.h"
+#include "tests/translation_checks.h"
 
 #include <doctest/doctest.h>
 

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "app/session/session_file.h"
-#include "tests/app/kept_sessions.h"
+#include "tests/app/session_fixtures.h"
 
 namespace app::saved_sessions_test {
 
@@ -20,7 +20,7 @@ using raft::sim::kMillisecond;
 }  // namespace
 
 TEST_CASE("kept sessions: another session moves the ones before it up, and five are kept") {
-    const Folder folder;
+    const TempDir folder;
     SessionFile file(folder.last());
     Session session = SessionWithHistory();
     file.Flush(session);
@@ -48,7 +48,7 @@ TEST_CASE("kept sessions: another session moves the ones before it up, and five 
 }
 
 TEST_CASE("kept sessions: what was done last is saved when another session takes the place") {
-    const Folder folder;
+    const TempDir folder;
     SessionFile file(folder.last());
     auto opened = StartSession({}, file);
     REQUIRE(opened.ok());
@@ -67,7 +67,7 @@ TEST_CASE("kept sessions: what was done last is saved when another session takes
 }
 
 TEST_CASE("kept sessions: a session goes only for want of room, first one that was but watched") {
-    const Folder folder;
+    const TempDir folder;
     const auto previous = [&](int number) {
         return folder.Read("previous-" + std::to_string(number) + ".raft");
     };
@@ -101,7 +101,7 @@ TEST_CASE("kept sessions: a session goes only for want of room, first one that w
 }
 
 TEST_CASE("kept sessions: a session from elsewhere cannot name a file that Restart opens") {
-    const Folder folder;
+    const TempDir folder;
     folder.Write("other.raft", "# title: Other\ncrash S1\n");
     const std::string head = "# raftarium session\n# title: Mine\n# scenario: ";
     folder.Write("path.raft", head + folder.At("other.raft") + "\nrun 1ms\n# end\n");

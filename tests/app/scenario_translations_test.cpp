@@ -14,7 +14,7 @@
 #include "app/session/session_file.h"
 #include "raft/sim/script/lesson_commands.h"
 #include "tests/app/helpers.h"
-#include "tests/chinese.h"
+#include "tests/translation_checks.h"
 
 namespace app::scenario_translations_test {
 

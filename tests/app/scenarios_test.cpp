@@ -18,7 +18,7 @@
 #include "raft/sim/script/expect_commands.h"
 #include "raft/sim/script/protocol_commands.h"
 #include "tests/app/helpers.h"
-#include "tests/chinese.h"
+#include "tests/translation_checks.h"
 
 namespace app::scenarios_test {
 

@@ -18,7 +18,7 @@
 
 #include "app/os/files.h"
 #include "render/views/translator.h"
-#include "tests/app/kept_sessions.h"
+#include "tests/app/session_fixtures.h"
 
 namespace app::session_file_test {
 
@@ -44,7 +44,7 @@ std::size_t HashOf(const Session& session) {
 }  // namespace
 
 TEST_CASE("session file: two windows never write into one, and a killed one leaves its place") {
-    const Folder folder;
+    const TempDir folder;
     const std::string path = folder.At("last.raft");
     auto first = std::make_unique<LockedFile>(path);
     CHECK(first->path() == path);
@@ -59,7 +59,7 @@ TEST_CASE("session file: two windows never write into one, and a killed one leav
 }
 
 TEST_CASE("session file: it is written once a second, whole, and opens where one was") {
-    const Folder folder;
+    const TempDir folder;
     SessionFile file(folder.last());
     Session session = SessionWithHistory();
     CHECK(file.has_unsaved_changes(session));
@@ -95,7 +95,7 @@ TEST_CASE("session file: it is written once a second, whole, and opens where one
 }
 
 TEST_CASE("session file: a session in which nothing happened is not kept") {
-    const Folder folder;
+    const TempDir folder;
     SessionFile file(folder.last());
     Session session(ScriptOf("run 1s\n"));
     file.Flush(session);
@@ -107,7 +107,7 @@ TEST_CASE("session file: a session in which nothing happened is not kept") {
 }
 
 TEST_CASE("session file: killed at any moment, the session is there again, a second old at most") {
-    const Folder folder;
+    const TempDir folder;
     constexpr std::size_t kFrames = 2'000;
     struct Shared {
         volatile std::size_t frame = 0;
@@ -156,7 +156,7 @@ TEST_CASE("session file: killed at any moment, the session is there again, a sec
 }
 
 TEST_CASE("session file: what is no script gets one sentence that says what it is") {
-    const Folder folder;
+    const TempDir folder;
     folder.Write("empty.raft", "");
     folder.Write("picture.png", std::string("\x89PNG\r\n\x1a\n\0\0", 10));
     folder.Write("latin.raft", "run 1ms\nsay \"caf\xE9\"\n");
@@ -182,7 +182,7 @@ TEST_CASE("session file: what is no script gets one sentence that says what it i
 }
 
 TEST_CASE("session file: a session that ends early is told from one that is wrong") {
-    const Folder folder;
+    const TempDir folder;
     Session session = SessionWithHistory();
     const std::string whole = SessionText(session);
     for (std::size_t size = whole.find("run"); size + 1 < whole.size(); size += 7) {
@@ -206,7 +206,7 @@ TEST_CASE("session file: a session that ends early is told from one that is wron
 }
 
 TEST_CASE("session file: a damaged last session is moved aside, and its good part is offered") {
-    const Folder folder;
+    const TempDir folder;
     Session session = SessionWithHistory();
     std::string text = SessionText(session);
     for (const bool refused : {false, true}) {
@@ -246,7 +246,7 @@ TEST_CASE("session file: a damaged last session is moved aside, and its good par
 }
 
 TEST_CASE("session file: the good part is left alone when nobody wants it") {
-    const Folder folder;
+    const TempDir folder;
     folder.Write("x.raft", "crash S1\ncrsh S2\n");
     SessionFile file(folder.last());
     auto opened = StartSession({.file = folder.At("x.raft")}, file);
@@ -259,7 +259,7 @@ TEST_CASE("session file: the good part is left alone when nobody wants it") {
 }
 
 TEST_CASE("session file: saved as a script, a run is there again, and begins at its beginning") {
-    const Folder folder;
+    const TempDir folder;
     Session session = SessionWithHistory();
     CHECK(session.SuggestedPath().ends_with("-1.raft"));
     session.Apply(render::SaveScript{folder.At("mine")});
@@ -277,7 +277,7 @@ TEST_CASE("session file: saved as a script, a run is there again, and begins at 
 }
 
 TEST_CASE("session file: another file is replaced only by whoever says it twice") {
-    const Folder folder;
+    const TempDir folder;
     folder.Write("notes.raft", "cluster 3\n");
     Session session = SessionWithHistory();
     session.Apply(render::SaveScript{folder.At("notes.raft")});
@@ -288,7 +288,7 @@ TEST_CASE("session file: another file is replaced only by whoever says it twice"
 }
 
 TEST_CASE("session file: what was prepared is saved with its bookmarks, its pauses and its rest") {
-    const Folder folder;
+    const TempDir folder;
     folder.Write("lecture.raft",
                  "cluster 3\nrun until leader\nbookmark \"elected\"\npause-here\n"
                  "put x 1\nrun 1s\nbookmark \"done\"\npause-here\nput x 2\nrun 1s\n");

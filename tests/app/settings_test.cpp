@@ -7,8 +7,8 @@
 #include <filesystem>
 #include <random>
 
-#include "tests/app/kept_sessions.h"
-#include "tests/chinese.h"
+#include "tests/app/session_fixtures.h"
+#include "tests/translation_checks.h"
 
 namespace app::settings_test {
 
@@ -86,7 +86,7 @@ TEST_CASE("settings: a corrupt file affects only the values that it names") {
 }
 
 TEST_CASE("settings file: kept after a change, found again, and kept aside when damaged") {
-    const Folder folder;
+    const TempDir folder;
     UiState ui;
     SettingsFile file(folder.At("raftarium/settings.json"));
     CHECK_FALSE(file.Load(ui));

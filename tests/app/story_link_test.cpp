@@ -12,7 +12,7 @@
 #include "raft/base/random.h"
 #include "raft/sim/events/why_not.h"
 #include "tests/app/helpers.h"
-#include "tests/no_screen.h"
+#include "tests/null_backend.h"
 
 namespace app::story_link_test {
 
@@ -85,7 +85,7 @@ TEST_CASE("story link: without a window, a link to a moment is the way there") {
 }
 
 TEST_CASE("symptoms: while a text waits, a suggested fix and a good rollout can be run") {
-    const NoScreen screen(1280, 720);
+    const NullBackend screen(1280, 720);
     render::UiState ui;
     ui.still = ui.hints_off = true;
     const auto click = [&](Session& session, float x, float y) {
@@ -95,7 +95,7 @@ TEST_CASE("symptoms: while a text waits, a suggested fix and a good rollout can 
             ImGui::NewFrame();
             RunFrame(session, ui, {}, 0);
             ImGui::Render();
-            NoScreen::TakeTextures();
+            NullBackend::AcknowledgeTextures();
         }
     };
     Session two(LoadScript("symptom-one-of-two").value());

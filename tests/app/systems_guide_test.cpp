@@ -9,7 +9,7 @@
 #include <set>
 
 #include "tests/app/helpers.h"
-#include "tests/chinese.h"
+#include "tests/translation_checks.h"
 
 namespace app::systems_guide_test {
 

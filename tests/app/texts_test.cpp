@@ -10,8 +10,8 @@
 #include "render/views/panels/story.h"
 #include "render/views/translator.h"
 #include "tests/app/helpers.h"
-#include "tests/chinese.h"
 #include "tests/harness.h"
+#include "tests/translation_checks.h"
 
 namespace app::texts_test {
 

@@ -13,7 +13,7 @@
 #include "app/session/session.h"
 #include "imgui.h"
 #include "render/views/views.h"
-#include "tests/no_screen.h"
+#include "tests/null_backend.h"
 
 namespace {
 
@@ -29,14 +29,14 @@ void Frames(benchmark::State& state, const char* script, render::UiState ui) {
     app::Session session(loaded.value());
     session.FinishScript();
     session.Play();
-    const NoScreen screen(1920, 1080);
+    const NullBackend screen(1920, 1080);
     ui.selected = {render::TargetKind::kServer, 0, 0};
     std::uint64_t messages = 0;
     for (auto _ : state) {
         ImGui::NewFrame();
         app::RunFrame(session, ui, {}, 16'667);
         ImGui::Render();
-        NoScreen::TakeTextures();
+        NullBackend::AcknowledgeTextures();
         messages += session.cluster().network().size();
     }
     state.counters["in_flight"] =

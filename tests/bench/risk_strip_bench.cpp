@@ -11,20 +11,20 @@
 #include "app/session/scenarios.h"
 #include "app/session/session.h"
 #include "imgui.h"
-#include "tests/no_screen.h"
+#include "tests/null_backend.h"
 
 namespace {
 
 void LostStrip(benchmark::State& state, const char* source) {
     app::Session session(app::LoadScript(source).value());
     session.FinishScript();
-    const NoScreen screen(1920, 1080);
+    const NullBackend screen(1920, 1080);
     const auto picture = [&](render::UiState& ui) {
         const std::clock_t before = std::clock();
         ImGui::NewFrame();
         app::RunFrame(session, ui, {}, 0);
         ImGui::Render();
-        NoScreen::TakeTextures();
+        NullBackend::AcknowledgeTextures();
         return 1000.0 * static_cast<double>(std::clock() - before) / CLOCKS_PER_SEC;
     };
     std::vector<double> costs;

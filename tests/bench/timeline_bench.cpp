@@ -11,7 +11,7 @@
 #include "raft/sim/script/script.h"
 #include "render/views/panels/timeline_data.h"
 #include "render/views/views.h"
-#include "tests/no_screen.h"
+#include "tests/null_backend.h"
 
 namespace {
 
@@ -118,7 +118,7 @@ void TimelineWhileTimePasses(benchmark::State& state) {
 void Draw(benchmark::State& state, const char* cluster, const char* load, const char* run) {
     History history;
     for (const char* line : {cluster, "run until leader", load, run}) Do(history, line);
-    const NoScreen screen(1920, 1080);
+    const NullBackend screen(1920, 1080);
     ImGui::GetIO().MousePos = {900, 950};
     render::UiState ui;
     const render::Theme theme = render::MakeTheme(render::ThemeKind::kLight, 1.25F);
@@ -139,7 +139,7 @@ void Draw(benchmark::State& state, const char* cluster, const char* load, const 
         render::DrawTimeline(view, {{0, 760}, {1920, 1080}});
         ImGui::End();
         ImGui::Render();
-        NoScreen::TakeTextures();
+        NullBackend::AcknowledgeTextures();
     }
     state.counters["messages"] = static_cast<double>(history.cluster().delivered());
     state.counters["vertices"] = static_cast<double>(ImGui::GetDrawData()->TotalVtxCount);

@@ -1,11 +1,11 @@
 #!/bin/bash
 # Tests that the GCC and Clang builds produce identical events for the same script and seed.
 #
-# Compares this build's tell_runs with the one named by RAFTARIUM_OTHER_RUNS, on every built-in
+# Compares this build's dump_runs with the one named by RAFTARIUM_OTHER_RUNS, on every built-in
 # scenario and some random runs. The other build's sanitizers do not affect its output.
 set -euo pipefail
 . tests/skip.sh
-own=$(dirname "$1")/tell_runs
+own=$(dirname "$1")/dump_runs
 other=${RAFTARIUM_OTHER_RUNS:-}
 folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT

@@ -83,9 +83,9 @@ TEST_CASE("§4.2.1: it catches up in rounds, until one is shorter than an electi
     std::uint32_t rounds = 0;
     network[S1].Heartbeat();
     network.Collect();
-    while (!network.flying.empty()) {
-        const Message message = network.flying.front();
-        network.flying.erase(network.flying.begin());
+    while (!network.in_flight.empty()) {
+        const Message message = network.in_flight.front();
+        network.in_flight.erase(network.in_flight.begin());
         const auto* const reply = std::get_if<AppendEntriesReply>(&message.body);
         if (message.from == S4 && rounds == 1 && reply->success) {
             network[S1].Propose(Put("x", "2"));

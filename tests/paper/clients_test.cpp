@@ -36,7 +36,7 @@ std::string ValueOn(Network& network, NodeId id) {
 }
 
 // A machine fed by hand, without servers.
-struct Fed {
+struct MachineDriver {
     StateMachine machine{};
     std::size_t sessions_max = 0;
 
@@ -114,7 +114,7 @@ TEST_CASE("§6.2: a follower that starts an election, or meets a new term, forge
 
     network[S2].Campaign();
     CHECK_FALSE(network[S2].node.leader().has_value());
-    network[S3].Step(AskVote({S2, S3, 2}, {1, 1}));
+    network[S3].Step(VoteRequest({S2, S3, 2}, {1, 1}));
 
     CHECK_FALSE(network[S3].node.leader().has_value());
 }
@@ -151,7 +151,7 @@ TEST_CASE("paper 8, §6.3: a command retried with its serial number at the next 
 }
 
 TEST_CASE("paper 8, §6.3: a repeated command gets the answer of its first execution") {
-    Fed fed;
+    MachineDriver fed;
     fed.Apply(Open(kC1));
     fed.Apply(Open(kC2));
     const ApplyResult first = fed.Apply(Add(kC1, 1));
@@ -167,7 +167,7 @@ TEST_CASE("paper 8, §6.3: a repeated command gets the answer of its first execu
 }
 
 TEST_CASE("§6.3: each client has a session of its own") {
-    Fed fed;
+    MachineDriver fed;
     fed.Apply(Open(kC1));
     fed.Apply(Open(kC2));
 
@@ -176,7 +176,7 @@ TEST_CASE("§6.3: each client has a session of its own") {
 }
 
 TEST_CASE("§6.3: a command of a session that is not open is refused, not executed") {
-    Fed fed;
+    MachineDriver fed;
 
     CHECK(fed.Apply(Add(kC1, 1)).verdict == ApplyVerdict::kExpired);
 
@@ -184,9 +184,9 @@ TEST_CASE("§6.3: a command of a session that is not open is refused, not execut
 }
 
 TEST_CASE("§6.3: every server ends the same session at the same entry: the least recently used") {
-    Fed one;
-    Fed other;
-    for (Fed* fed : {&one, &other}) {
+    MachineDriver one;
+    MachineDriver other;
+    for (MachineDriver* fed : {&one, &other}) {
         fed->sessions_max = 2;
         fed->Apply(Open(kC1));
         fed->Apply(Open(kC2));

@@ -71,7 +71,7 @@ TEST_CASE("paper 5.1, §3.3: a term can end without a leader, and the next one b
     network[S2].Campaign();
     network.Collect();
     // S3 hears S1 first, S4 hears S2 first.
-    const std::vector<Message> requests = std::exchange(network.flying, {});
+    const std::vector<Message> requests = std::exchange(network.in_flight, {});
     for (const Message& message : requests) {
         if (message.to == S3 && message.from == S1) network.Deliver(message);
         if (message.to == S4 && message.from == S2) network.Deliver(message);
@@ -93,12 +93,13 @@ TEST_CASE("paper 5.1, §3.3: a term has at most one leader, however its messages
         Network network(5);
         for (const NodeId id : {S1, S2, S3}) network[id].Campaign();
         network.Collect();
-        while (!network.flying.empty()) {
-            const std::size_t which = NextRandom(random) % network.flying.size();
-            const Message message = network.flying[which];
+        while (!network.in_flight.empty()) {
+            const std::size_t which = NextRandom(random) % network.in_flight.size();
+            const Message message = network.in_flight[which];
             // One in four arrives once more.
             if (NextRandom(random) % 4 != 0) {
-                network.flying.erase(network.flying.begin() + static_cast<std::ptrdiff_t>(which));
+                network.in_flight.erase(network.in_flight.begin() +
+                                        static_cast<std::ptrdiff_t>(which));
             }
             network.Deliver(message);
         }
@@ -131,8 +132,8 @@ TEST_CASE("paper 5.1, §3.3: a leader whose term is out of date becomes a follow
     // Its own heartbeat is refused, and the refusal says why.
     network[S1].Heartbeat();
     network.Collect();
-    network.Deliver(network.flying.front());
-    network.Deliver(network.flying.back());
+    network.Deliver(network.in_flight.front());
+    network.Deliver(network.in_flight.back());
 
     CHECK(RoleOf(network, S1) == Role::kFollower);
     CHECK(TermOf(network, S1) == 2);
@@ -168,15 +169,15 @@ TEST_CASE("paper 5.2, §3.4: who wins tells all others at once, before their tim
 
     network[S1].Campaign();
     network.Collect();
-    const std::vector<Message> requests = std::exchange(network.flying, {});
+    const std::vector<Message> requests = std::exchange(network.in_flight, {});
     for (const Message& request : requests) network.Deliver(request);
-    const std::vector<Message> votes = std::exchange(network.flying, {});
+    const std::vector<Message> votes = std::exchange(network.in_flight, {});
     network.Deliver(votes[0]);
-    CHECK(network.flying.empty());
+    CHECK(network.in_flight.empty());
     network.Deliver(votes[1]);
 
     CHECK(RoleOf(network, S1) == Role::kLeader);
-    CHECK(BodiesOf<AppendEntries>(network.flying).size() == 4);
+    CHECK(BodiesOf<AppendEntries>(network.in_flight).size() == 4);
 }
 
 TEST_CASE("paper 5.2, §3.4: a minority elects nobody") {
@@ -214,13 +215,13 @@ TEST_CASE("paper 5.2, §3.4: a candidate refuses a leader of a smaller term and 
     network[S2].Heartbeat();
     network.Collect();
 
-    network.Deliver(network.flying.front());
+    network.Deliver(network.in_flight.front());
 
     CHECK(RoleOf(network, S1) == Role::kCandidate);
-    const auto replies = BodiesOf<AppendEntriesReply>(network.flying);
+    const auto replies = BodiesOf<AppendEntriesReply>(network.in_flight);
     REQUIRE(replies.size() == 1);
     CHECK_FALSE(replies[0].success);
-    CHECK(network.flying.back().term == 2);
+    CHECK(network.in_flight.back().term == 2);
 }
 
 TEST_CASE(

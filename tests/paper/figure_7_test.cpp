@@ -38,9 +38,9 @@ Network FigureSeven(Term term, Role leader_role, Backoff backoff) {
 std::map<NodeId, int> RefusalsOf(Network& network) {
     std::map<NodeId, int> refusals;
     network.Collect();
-    while (!network.flying.empty()) {
-        const Message message = network.flying.front();
-        network.flying.erase(network.flying.begin());
+    while (!network.in_flight.empty()) {
+        const Message message = network.in_flight.front();
+        network.in_flight.erase(network.in_flight.begin());
         const auto* reply = std::get_if<AppendEntriesReply>(&message.body);
         if (reply != nullptr && !reply->success) refusals[message.from] += 1;
         network.Deliver(message);
@@ -111,11 +111,11 @@ TEST_CASE("paper 5.4.1, Fig. 7, §3.6.1: only the leader, (a), (c) and (d) could
         // The votes of all who can grant one arrive before anything else does.
         network[id].Campaign();
         network.Collect();
-        const std::vector<Message> requests = network.flying;
-        network.flying.clear();
+        const std::vector<Message> requests = network.in_flight;
+        network.in_flight.clear();
         std::size_t granted = 1;
         for (const Message& request : requests) network.Deliver(request);
-        for (const RequestVoteReply& reply : BodiesOf<RequestVoteReply>(network.flying)) {
+        for (const RequestVoteReply& reply : BodiesOf<RequestVoteReply>(network.in_flight)) {
             granted += reply.vote_granted ? 1 : 0;
         }
         CHECK(granted == votes[i]);

@@ -154,9 +154,9 @@ TEST_CASE("paper 6, §4.3: a server of either configuration can lead") {
 
         network[id].Campaign();
         network.Collect();
-        const std::vector<Message> requests = std::exchange(network.flying, {});
+        const std::vector<Message> requests = std::exchange(network.in_flight, {});
         for (const Message& request : requests) network.Deliver(request);
-        const std::vector<Message> votes = std::exchange(network.flying, {});
+        const std::vector<Message> votes = std::exchange(network.in_flight, {});
         for (const Message& vote : votes) network.Deliver(vote);
 
         CHECK(Leads(network, id));
@@ -241,11 +241,11 @@ TEST_CASE("paper 6, Fig. 11, §4.3, Fig. 4.8: C_old,new is logged, committed, th
     CHECK(network[S1].node.commit_index() < joint);
     while (network[S1].node.commit_index() < joint) {
         network.Collect();
-        REQUIRE_FALSE(network.flying.empty());
+        REQUIRE_FALSE(network.in_flight.empty());
         // C_new does not exist before C_old,new is committed.
         CHECK(network[S1].node.log().last_index() == joint);
-        const Message message = network.flying.front();
-        network.flying.erase(network.flying.begin());
+        const Message message = network.in_flight.front();
+        network.in_flight.erase(network.in_flight.begin());
         network.Deliver(message);
     }
     REQUIRE(network[S1].node.log().last_index() == joint + 1);
@@ -346,9 +346,9 @@ TEST_CASE("paper 6, §4.3: clients are served all through a change") {
     network[S1].Change({ChangeKind::kReplace, {}, kAll});
     network.Collect();
     bool joint = false;
-    while (!network.flying.empty()) {
-        const Message message = network.flying.front();
-        network.flying.erase(network.flying.begin());
+    while (!network.in_flight.empty()) {
+        const Message message = network.in_flight.front();
+        network.in_flight.erase(network.in_flight.begin());
         const Index before = network[S1].node.commit_index();
         network.Deliver(message);
         joint = joint || network[S1].node.configuration().joint();

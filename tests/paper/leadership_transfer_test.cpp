@@ -82,7 +82,7 @@ TEST_CASE("§3.10: a target that does not win leaves the cluster as after any ot
     Network network = UnderS1();
     network[S1].Transfer(S2);
     network.Collect();
-    const std::vector<Message> messages = std::exchange(network.flying, {});
+    const std::vector<Message> messages = std::exchange(network.in_flight, {});
     network[S1].Tick(kSecond);
     network.Drop();
 

@@ -153,7 +153,7 @@ TEST_CASE("§4.1: a server takes entries from a leader outside of its own config
 TEST_CASE("§4.1: a server votes for a candidate outside of its own configuration") {
     Server server({.servers = 3, .log = {1}, .term = 1});
 
-    server.Step(AskVote({S5, S1, 2}, {1, 4}));
+    server.Step(VoteRequest({S5, S1, 2}, {1, 4}));
 
     CHECK(BodiesOf<RequestVoteReply>(server.out).at(0).vote_granted);
     CHECK(server.node.voted_for() == S5);

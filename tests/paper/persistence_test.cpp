@@ -10,14 +10,14 @@ namespace raft::persistence_test {
 
 TEST_CASE("paper Fig. 2, §3.8: a server that restarts does not vote twice in one term") {
     Server server({.term = 1});
-    server.Step(AskVote({S2, S1, 2}, {}));
+    server.Step(VoteRequest({S2, S1, 2}, {}));
     REQUIRE(BodiesOf<RequestVoteReply>(server.out).at(0).vote_granted);
 
     server.Restart();
 
     CHECK(server.node.current_term() == 2);
     CHECK(server.node.voted_for() == S2);
-    server.Step(AskVote({S3, S1, 2}, {}));
+    server.Step(VoteRequest({S3, S1, 2}, {}));
     CHECK_FALSE(BodiesOf<RequestVoteReply>(server.out).at(0).vote_granted);
 }
 
@@ -25,10 +25,10 @@ TEST_CASE("paper Fig. 2, §3.8: without its vote on disk a server gives two in o
     NodeOptions options;
     options.bugs.Set(Bug::kForgetVote, true);
     Server server({.options = options, .term = 1});
-    server.Step(AskVote({S2, S1, 2}, {}));
+    server.Step(VoteRequest({S2, S1, 2}, {}));
 
     server.Restart();
-    server.Step(AskVote({S3, S1, 2}, {}));
+    server.Step(VoteRequest({S3, S1, 2}, {}));
 
     CHECK(BodiesOf<RequestVoteReply>(server.out).at(0).vote_granted);
 }
@@ -56,9 +56,9 @@ TEST_CASE("paper Fig. 2, §3.8: what a server has acknowledged is in its log aft
 
 TEST_CASE("paper Fig. 2, §3.8: no answer leaves before what it promises is on disk") {
     Server server({.term = 1});
-    server.saves_at_once = false;
+    server.auto_persist = false;
 
-    server.Step(AskVote({S2, S1, 2}, {}));
+    server.Step(VoteRequest({S2, S1, 2}, {}));
     CHECK(server.out.empty());
     server.SaveOne();
     CHECK(BodiesOf<RequestVoteReply>(server.out).size() == 1);
@@ -72,7 +72,7 @@ TEST_CASE("§10.2.1: a leader sends while it writes, and commits what others hav
     Network network(3);
     network.Elect(S1);
     network.Heartbeat(S1);
-    network[S1].saves_at_once = false;
+    network[S1].auto_persist = false;
 
     network.Propose(S1, "x", "1");
 
@@ -102,12 +102,12 @@ TEST_CASE("paper 5.5, §3.7: a vote that is asked for twice is given twice, and 
     Network network(5);
     network[S1].Campaign();
     network.Collect();
-    const Message request = network.flying.front();
-    network.flying.clear();
+    const Message request = network.in_flight.front();
+    network.in_flight.clear();
 
     network.Deliver(request);
     network.Deliver(request);
-    const std::vector<Message> votes = std::exchange(network.flying, {});
+    const std::vector<Message> votes = std::exchange(network.in_flight, {});
     REQUIRE(BodiesOf<RequestVoteReply>(votes).size() == 2);
     for (const Message& vote : votes) network.Deliver(vote);
 
@@ -118,11 +118,11 @@ TEST_CASE("paper 5.5, §3.7: a vote that is asked for twice is given twice, and 
 TEST_CASE("paper 5.2, §3.4: a server gives one vote in a term, to whoever asks first") {
     Server server({.term = 1});
 
-    server.Step(AskVote({S4, S1, 2}, {}));
+    server.Step(VoteRequest({S4, S1, 2}, {}));
     CHECK(BodiesOf<RequestVoteReply>(server.out).at(0).vote_granted);
-    server.Step(AskVote({S2, S1, 2}, {9, 9}));
+    server.Step(VoteRequest({S2, S1, 2}, {9, 9}));
     CHECK_FALSE(BodiesOf<RequestVoteReply>(server.out).at(0).vote_granted);
-    server.Step(AskVote({S2, S1, 3}, {9, 9}));
+    server.Step(VoteRequest({S2, S1, 3}, {9, 9}));
     CHECK(BodiesOf<RequestVoteReply>(server.out).at(0).vote_granted);
 }
 
@@ -130,7 +130,7 @@ TEST_CASE(
     "paper 5.1, §3.3: a request of an older term is refused, and the answer names the newer") {
     Server server({.log = {1}, .term = 5});
 
-    server.Step(AskVote({S2, S1, 4}, {9, 9}));
+    server.Step(VoteRequest({S2, S1, 4}, {9, 9}));
     CHECK_FALSE(BodiesOf<RequestVoteReply>(server.out).at(0).vote_granted);
     CHECK(server.out[0].term == 5);
     server.Step(Append({S2, S1, 4}, {.prev = {1, 1}, .entries = {4}}));

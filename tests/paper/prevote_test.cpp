@@ -80,14 +80,14 @@ TEST_CASE("§9.6: whom a majority would elect raises its term and stands") {
     CHECK(network[S1].node.current_term() == 0);
     CHECK(BodiesOf<RequestVote>(network[S1].out).size() == 4);
     network.Collect();
-    const std::vector<Message> questions = std::exchange(network.flying, {});
+    const std::vector<Message> questions = std::exchange(network.in_flight, {});
 
     // One grant and the own are two of five; the second one is enough.
     network.Deliver(questions[0]);
-    network.Deliver(network.flying.back());
+    network.Deliver(network.in_flight.back());
     CHECK(network[S1].node.role() == Role::kPreCandidate);
     network.Deliver(questions[1]);
-    network.Deliver(network.flying.back());
+    network.Deliver(network.in_flight.back());
     CHECK(network[S1].node.role() == Role::kCandidate);
     CHECK(network[S1].node.current_term() == 1);
 

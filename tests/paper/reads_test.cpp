@@ -22,9 +22,9 @@ Network UnderS1(const NodeOptions& options = {}) {
 std::vector<ReadState> ReadsOf(Network& network, NodeId id) {
     std::vector<ReadState> reads = network[id].reads;
     network.Collect();
-    while (!network.flying.empty()) {
-        const Message message = network.flying.front();
-        network.flying.erase(network.flying.begin());
+    while (!network.in_flight.empty()) {
+        const Message message = network.in_flight.front();
+        network.in_flight.erase(network.in_flight.begin());
         const auto cut = [&](NodeId end) {
             return std::find(network.cut_off.begin(), network.cut_off.end(), end) !=
                    network.cut_off.end();
@@ -56,9 +56,9 @@ TEST_CASE("paper 8, §6.4 (1): a new leader reads nothing before it has committe
     Network waiting = UnderS1();
     waiting[S2].Campaign();
     waiting.Collect();
-    const Message request = waiting.flying.back();
+    const Message request = waiting.in_flight.back();
     waiting.Deliver(request);
-    const Message vote = waiting.flying.back();
+    const Message vote = waiting.in_flight.back();
     waiting.Deliver(vote);
     REQUIRE(waiting[S2].node.role() == Role::kLeader);
 
@@ -75,7 +75,7 @@ TEST_CASE("paper 8, §6.4: the no-op of a new leader tells it which entries are 
     // S1 commits once more, and crashes before anybody hears of it.
     network[S1].Propose(Put("x", "2"));
     network.Collect();
-    const std::vector<Message> appends = std::exchange(network.flying, {});
+    const std::vector<Message> appends = std::exchange(network.in_flight, {});
     for (const Message& append : appends) network.Deliver(append);
     network.Drop();
     network.cut_off = {S1};
@@ -140,9 +140,9 @@ TEST_CASE("paper 8, §6.4 (3): answers to heartbeats from before the read confir
     Network network = UnderS1();
     network[S1].Heartbeat();
     network.Collect();
-    const std::vector<Message> beats = std::exchange(network.flying, {});
+    const std::vector<Message> beats = std::exchange(network.in_flight, {});
     for (const Message& beat : beats) network.Deliver(beat);
-    const std::vector<Message> answers = std::exchange(network.flying, {});
+    const std::vector<Message> answers = std::exchange(network.in_flight, {});
 
     network[S1].Read(ReadMode::kReadIndex, 1);
     network.Drop();

@@ -28,13 +28,13 @@ TEST_CASE("paper 5.3, §3.5: an entry is committed and applied once a majority s
     REQUIRE(proposed.accepted);
     CHECK(network[S1].node.commit_index() < proposed.entry.index);
 
-    const std::vector<Message> appends = std::exchange(network.flying, {});
+    const std::vector<Message> appends = std::exchange(network.in_flight, {});
     REQUIRE(appends.size() == 4);
     network.Deliver(appends[0]);
-    network.Deliver(network.flying.back());
+    network.Deliver(network.in_flight.back());
     CHECK(network[S1].node.commit_index() < proposed.entry.index);
     network.Deliver(appends[1]);
-    network.Deliver(network.flying.back());
+    network.Deliver(network.in_flight.back());
 
     CHECK(network[S1].node.commit_index() == proposed.entry.index);
     CHECK(network[S1].machine.values().at("x") == "1");
@@ -115,12 +115,12 @@ TEST_CASE(
     network.Drop();
     network[S1].Propose(Put("x", "2"));
     network.Collect();
-    for (const Message& message : std::exchange(network.flying, {})) {
+    for (const Message& message : std::exchange(network.in_flight, {})) {
         if (message.to == S3) network.Deliver(message);
     }
 
     CHECK(network[S3].node.log().last_index() == 1);
-    const auto replies = BodiesOf<AppendEntriesReply>(network.flying);
+    const auto replies = BodiesOf<AppendEntriesReply>(network.in_flight);
     REQUIRE(replies.size() == 1);
     CHECK_FALSE(replies[0].success);
 }
@@ -132,8 +132,8 @@ TEST_CASE(
 
     network[S2].Campaign();
     network.Collect();
-    network.Deliver(network.flying.front());
-    network.Deliver(network.flying.back());
+    network.Deliver(network.in_flight.front());
+    network.Deliver(network.in_flight.back());
 
     REQUIRE(network[S2].node.role() == Role::kLeader);
     CHECK(network[S2].ProgressOf(S1).next_index == 5);
@@ -173,12 +173,13 @@ TEST_CASE("paper 5.3, §3.5: logs agree up to their last common entry, whatever 
             if (what == 2) network[id].Heartbeat();
             if (what < 6) network[id].Propose(Put("x", std::to_string(step)));
             network.Collect();
-            if (what < 6 || network.flying.empty()) continue;
-            const std::size_t which = NextRandom(random) % network.flying.size();
-            const Message message = network.flying[which];
+            if (what < 6 || network.in_flight.empty()) continue;
+            const std::size_t which = NextRandom(random) % network.in_flight.size();
+            const Message message = network.in_flight[which];
             // Some stay, to arrive again; some never arrive.
             if (what < 18) {
-                network.flying.erase(network.flying.begin() + static_cast<std::ptrdiff_t>(which));
+                network.in_flight.erase(network.in_flight.begin() +
+                                        static_cast<std::ptrdiff_t>(which));
             }
             if (what != 19) network.Deliver(message);
             REQUIRE(network.monitor.violations().empty());
@@ -205,7 +206,7 @@ TEST_CASE(
     network.Elect(S1);
     network[S1].Propose(Put("x", "1"));
     network.Collect();
-    const Message append = network.flying.front();
+    const Message append = network.in_flight.front();
     network.Deliver(append);
     const Terms stored = TermsOf(network[S2].node.log());
 
@@ -213,19 +214,19 @@ TEST_CASE(
     network.Deliver(append);
 
     CHECK(TermsOf(network[S2].node.log()) == stored);
-    CHECK(BodiesOf<AppendEntriesReply>(network.flying).back().success);
+    CHECK(BodiesOf<AppendEntriesReply>(network.in_flight).back().success);
 }
 
 TEST_CASE("paper 5.5, §3.7: entries that a crash kept from the disk are asked for again") {
     Network network(3);
     network.Elect(S1);
-    network[S2].saves_at_once = false;
+    network[S2].auto_persist = false;
     network.Propose(S1, "x", "1");
     REQUIRE(network[S2].node.log().last_index() == 2);
 
     network[S2].Restart();
     CHECK(network[S2].node.log().last_index() == 1);
-    network[S2].saves_at_once = true;
+    network[S2].auto_persist = true;
     network.Heartbeat(S1);
 
     CHECK(network[S2].node.log().SameAs(network[S1].node.log()));

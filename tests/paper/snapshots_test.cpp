@@ -93,9 +93,9 @@ TEST_CASE("paper 7, 5.4.1, §5.1: a compacted log is still compared when a candi
     Server server({.log = {1, 2, 2}, .term = 2, .commit = 3});
     server.Compact();
 
-    server.Step(AskVote({.term = 3}, {2, 2}));
+    server.Step(VoteRequest({.term = 3}, {2, 2}));
     CHECK_FALSE(BodiesOf<RequestVoteReply>(server.out).at(0).vote_granted);
-    server.Step(AskVote({.term = 4}, {2, 3}));
+    server.Step(VoteRequest({.term = 4}, {2, 3}));
     CHECK(BodiesOf<RequestVoteReply>(server.out).at(0).vote_granted);
 }
 
@@ -154,9 +154,9 @@ TEST_CASE("paper 7, §5.1: a leader sends its snapshot to whoever needs what it 
     network[S1].Heartbeat();
     std::vector<NodeId> receivers;
     network.Collect();
-    while (!network.flying.empty()) {
-        const Message message = network.flying.front();
-        network.flying.erase(network.flying.begin());
+    while (!network.in_flight.empty()) {
+        const Message message = network.in_flight.front();
+        network.in_flight.erase(network.in_flight.begin());
         for (const NodeId id : ReceiversOfSnapshots({message})) receivers.push_back(id);
         network.Deliver(message);
     }
@@ -174,9 +174,9 @@ TEST_CASE("paper 7, §5.1: a slow follower gets entries as long as the leader ha
 
     network[S1].Heartbeat();
     network.Collect();
-    while (!network.flying.empty()) {
-        const Message message = network.flying.front();
-        network.flying.erase(network.flying.begin());
+    while (!network.in_flight.empty()) {
+        const Message message = network.in_flight.front();
+        network.in_flight.erase(network.in_flight.begin());
         CHECK(ReceiversOfSnapshots({message}).empty());
         network.Deliver(message);
     }
@@ -197,9 +197,9 @@ TEST_CASE("paper 7, Fig. 13, §5.1: a snapshot in chunks arrives whole, with chu
     for (int round = 0; round < 60; ++round) {
         network[S1].Heartbeat();
         network.Collect();
-        while (!network.flying.empty()) {
-            const Message message = network.flying.front();
-            network.flying.erase(network.flying.begin());
+        while (!network.in_flight.empty()) {
+            const Message message = network.in_flight.front();
+            network.in_flight.erase(network.in_flight.begin());
             const bool chunk = std::holds_alternative<InstallSnapshot>(message.body) ||
                                std::holds_alternative<InstallSnapshotReply>(message.body);
             if (chunk && ++count % 3 == 0) continue;

@@ -14,9 +14,9 @@ namespace raft::any_message_test {
 namespace {
 
 // Messages that nobody would send.
-class Liar {
+class MessageFuzzer {
   public:
-    explicit Liar(std::uint64_t seed) : random_(seed) {}
+    explicit MessageFuzzer(std::uint64_t seed) : random_(seed) {}
 
     Message Next(const Node& node) {
         const Term own = node.current_term();
@@ -172,36 +172,36 @@ void CheckInvariants(const Node& before, const Node& after) {
     }
 }
 
-MembershipChange SomeChange(Liar& liar) {
+MembershipChange SomeChange(MessageFuzzer& fuzzer) {
     MembershipChange change;
-    change.kind = static_cast<ChangeKind>(liar.Below(7));
-    change.server = NodeId{static_cast<std::uint32_t>(1 + liar.Below(6))};
+    change.kind = static_cast<ChangeKind>(fuzzer.Below(7));
+    change.server = NodeId{static_cast<std::uint32_t>(1 + fuzzer.Below(6))};
     for (std::uint32_t n = 1; n <= 6; ++n) {
-        if (liar.Below(2) == 0) change.voters.push_back(NodeId{n});
+        if (fuzzer.Below(2) == 0) change.voters.push_back(NodeId{n});
     }
     return change;
 }
 
 // One made-up message, or now and then something that the world does.
-void Disturb(Server& server, Liar& liar) {
+void Disturb(Server& server, MessageFuzzer& fuzzer) {
     const Node& node = server.node;
-    switch (liar.Below(60)) {
+    switch (fuzzer.Below(60)) {
         case 0:
             return server.Campaign();
         case 1:
-            return server.Tick(static_cast<Micros>(liar.Below(400'000)));
+            return server.Tick(static_cast<Micros>(fuzzer.Below(400'000)));
         case 2:
             server.Propose(Put("x", "1"));
             return;
         case 3:
             return server.SaveAll();
         case 4:
-            return server.Read(static_cast<ReadMode>(liar.Below(3)), liar.Below(9));
+            return server.Read(static_cast<ReadMode>(fuzzer.Below(3)), fuzzer.Below(9));
         case 5:
-            server.Change(SomeChange(liar));
+            server.Change(SomeChange(fuzzer));
             return;
         case 6:
-            server.Transfer(NodeId{static_cast<std::uint32_t>(1 + liar.Below(6))});
+            server.Transfer(NodeId{static_cast<std::uint32_t>(1 + fuzzer.Below(6))});
             return;
         case 7:
             if (std::min(node.last_applied(), node.commit_index()) != node.last_applied()) return;
@@ -210,14 +210,14 @@ void Disturb(Server& server, Liar& liar) {
         case 8:
             return server.Heartbeat();
         default:
-            return server.Step(liar.Next(server.node));
+            return server.Step(fuzzer.Next(server.node));
     }
 }
 
-Setting SomeSetting(std::uint64_t seed) {
+ServerSetup SomeSetting(std::uint64_t seed) {
     const Terms log = seed % 4 == 0 ? Terms{} : Terms{1, 1, 2, 4, 4};
     const std::vector<Role> roles = {Role::kFollower, Role::kCandidate, Role::kLeader};
-    Setting setting{.servers = static_cast<std::uint32_t>(1 + seed % 5), .log = log, .term = 4};
+    ServerSetup setting{.servers = static_cast<std::uint32_t>(1 + seed % 5), .log = log, .term = 4};
     setting.vote = S1;
     setting.commit = log.empty() ? 0 : seed % 3;
     setting.role = roles[seed % 3];
@@ -246,13 +246,13 @@ TEST_CASE("any message: no field of it stops a server or breaks what is its own 
 
     for (std::uint64_t seed = 0; seed < kServers; ++seed) {
         Server server(SomeSetting(seed));
-        Liar liar(seed);
-        server.saves_at_once = seed % 2 == 0;
+        MessageFuzzer fuzzer(seed);
+        server.auto_persist = seed % 2 == 0;
         for (int i = 0; i < kMessagesEach; ++i) {
             CAPTURE(seed);
             CAPTURE(i);
             const Node before = server.node;
-            Disturb(server, liar);
+            Disturb(server, fuzzer);
             CheckInvariants(before, server.node);
             seen.at(static_cast<std::size_t>(server.node.role())) += 1;
         }

@@ -294,7 +294,7 @@ TEST_CASE("timer: the leader of the term restarts it, even when refused; others 
         {"a new leader", Append({S3, S1, 6}, {.prev = {4, 2}}), true},
         {"earlier term", Append({S3, S1, 4}, {.prev = {4, 2}}), false},
         {"an answer", Accept(kFromLeader, 1), false},
-        {"a vote", AnswerVote(kFromLeader, true), false},
+        {"a vote", VoteReply(kFromLeader, true), false},
     };
 
     for (const Row& row : rows) {

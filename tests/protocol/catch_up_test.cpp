@@ -41,7 +41,7 @@ TEST_CASE("catch up: a newcomer learns first, and its first round is all that is
     server.Change({ChangeKind::kAdd, S2, {}});
 
     CHECK(server.Events<ChangeJudged>().at(0).catch_up);
-    CHECK(server.node.configuration() == *These({S1}, {}, {S2}));
+    CHECK(server.node.configuration() == *ConfigOf({S1}, {}, {S2}));
     CHECK(server.node.commit_index() == 2);
     CHECK(ReasonsOf(server) == Reasons{CatchUpReason::kRoundBegun});
     CHECK(server.Events<CatchUpEvent>()[0].round == 1);
@@ -61,7 +61,7 @@ TEST_CASE("catch up: a round shorter than an election timeout is enough") {
 
     CHECK(ReasonsOf(server) == Reasons{CatchUpReason::kCaughtUp});
     CHECK(server.Events<CatchUpEvent>()[0].lasted == 99);
-    CHECK(server.node.configuration() == *These({S1, S2}, {S1}));
+    CHECK(server.node.configuration() == *ConfigOf({S1, S2}, {S1}));
     CHECK_FALSE(server.node.leading()->change.has_value());
 }
 
@@ -109,7 +109,7 @@ TEST_CASE("catch up: ten slow rounds are too many") {
 
     CHECK(ReasonsOf(server) == Reasons{CatchUpReason::kTooSlow});
     CHECK_FALSE(server.node.leading()->change.has_value());
-    CHECK(server.node.configuration() == *These({S1}, {}, {S2}));
+    CHECK(server.node.configuration() == *ConfigOf({S1}, {}, {S2}));
     CHECK(server.Change({ChangeKind::kRemove, S2, {}}) == ChangeVerdict::kAccepted);
 }
 
@@ -130,7 +130,7 @@ TEST_CASE("catch up: a round that does not end is given up after twenty election
 TEST_CASE("catch up: who has caught up is waited for no longer, the others are") {
     Server server = LeaderOf(VotersUpTo(1));
     server.Change({ChangeKind::kReplace, {}, {S1, S2, S3}});
-    CHECK(server.node.configuration() == *These({S1}, {}, {S2, S3}));
+    CHECK(server.node.configuration() == *ConfigOf({S1}, {}, {S2, S3}));
     HasAll(server, S2);
     CHECK(ReasonsOf(server) == Reasons{CatchUpReason::kCaughtUp});
     CHECK_FALSE(server.node.configuration().IsVoter(S2));
@@ -153,18 +153,18 @@ TEST_CASE("catch up: all newcomers of a replacement, then the joint configuratio
 
     HasAll(server, S3);
 
-    CHECK(server.node.configuration() == *These({S2, S3}, {S1}));
+    CHECK(server.node.configuration() == *ConfigOf({S2, S3}, {S1}));
 }
 
 TEST_CASE("catch up: a learner that has everything is promoted at once") {
-    Server server = LeaderOf(These({S1}, {}, {S2}));
+    Server server = LeaderOf(ConfigOf({S1}, {}, {S2}));
     HasAll(server, S2);
 
     server.Change({ChangeKind::kPromote, S2, {}});
 
     CHECK(server.Events<ChangeJudged>().at(0).catch_up);
     CHECK(ReasonsOf(server) == Reasons{CatchUpReason::kRoundBegun, CatchUpReason::kCaughtUp});
-    CHECK(server.node.configuration() == *These({S1, S2}, {S1}));
+    CHECK(server.node.configuration() == *ConfigOf({S1, S2}, {S1}));
 }
 
 TEST_CASE("catch up: the voters wait until the learner's own configuration is committed") {
@@ -176,28 +176,28 @@ TEST_CASE("catch up: the voters wait until the learner's own configuration is co
     CHECK(server.node.log().last_index() == 2);
 
     HasAll(server, S2);
-    CHECK(server.node.configuration() == *These({S1, S2, S3, S4}, {S1, S2, S3}));
+    CHECK(server.node.configuration() == *ConfigOf({S1, S2, S3, S4}, {S1, S2, S3}));
     CHECK(server.node.log().last_index() == 3);
 }
 
 TEST_CASE("catch up: the voters wait for it also when it is the own disk that commits it") {
     Server server = LeaderOf(VotersUpTo(1));
-    server.saves_at_once = false;
+    server.auto_persist = false;
     server.Change({ChangeKind::kAdd, S2, {}});
     HasAll(server, S2);
-    REQUIRE(server.node.configuration() == *These({S1}, {}, {S2}));
+    REQUIRE(server.node.configuration() == *ConfigOf({S1}, {}, {S2}));
 
     server.SaveAll();
 
-    CHECK(server.node.configuration() == *These({S1, S2}, {S1}));
+    CHECK(server.node.configuration() == *ConfigOf({S1, S2}, {S1}));
 }
 
 TEST_CASE("catch up: ends with the leadership") {
     Server server = LeaderOf(VotersUpTo(2));
     server.Change({ChangeKind::kAdd, S3, {}});
-    server.Step(AskVote({S2, S1, 5}, {}));
+    server.Step(VoteRequest({S2, S1, 5}, {}));
     server.Campaign();
-    server.Step(AnswerVote({S2, S1, 6}, true));
+    server.Step(VoteReply({S2, S1, 6}, true));
     REQUIRE(server.node.role() == Role::kLeader);
 
     CHECK_FALSE(server.node.leading()->change.has_value());
@@ -205,7 +205,7 @@ TEST_CASE("catch up: ends with the leadership") {
 
 TEST_CASE("catch up: a leader that is put outside of its own cluster can add itself") {
     for (const ChangeKind kind : {ChangeKind::kAdd, ChangeKind::kReplace}) {
-        Server server = LeaderOf(These({S2, S3}));
+        Server server = LeaderOf(ConfigOf({S2, S3}));
 
         REQUIRE(server.Change({kind, S1, {S1, S2, S3}}) == ChangeVerdict::kAccepted);
 

@@ -71,7 +71,7 @@ TEST_CASE("check quorum: answers of a majority count from when they came") {
     server.Tick(20);
     server.Step(Accept({S2, S1, 1}, 1));
     server.Tick(30);
-    server.Step(Refuse({S3, S1, 1}, {.prev_index = 1}));
+    server.Step(Reject({S3, S1, 1}, {.prev_index = 1}));
 
     server.Tick(69);
     CHECK(server.node.role() == Role::kLeader);
@@ -80,7 +80,7 @@ TEST_CASE("check quorum: answers of a majority count from when they came") {
 }
 
 TEST_CASE("check quorum: fewer than a majority do not count, nor do learners") {
-    Server server = LeaderOf(These({S1, S2, S3, S4}, {}, {S5, S6}));
+    Server server = LeaderOf(ConfigOf({S1, S2, S3, S4}, {}, {S5, S6}));
     server.Tick(50);
     for (const NodeId id : {S2, S5, S6}) server.Step(Accept({id, S1, 1}, 1));
 
@@ -91,14 +91,14 @@ TEST_CASE("check quorum: fewer than a majority do not count, nor do learners") {
 
 TEST_CASE("check quorum: while joint, both majorities must be heard") {
     for (const NodeId heard : {S2, S4}) {
-        Server server = LeaderOf(These({S1, S4, S5}, {S1, S2, S3}));
+        Server server = LeaderOf(ConfigOf({S1, S4, S5}, {S1, S2, S3}));
         server.Tick(50);
         server.Step(Accept({heard, S1, 1}, 1));
         server.Tick(50);
         CHECK(server.node.role() == Role::kFollower);
     }
 
-    Server server = LeaderOf(These({S1, S4, S5}, {S1, S2, S3}));
+    Server server = LeaderOf(ConfigOf({S1, S4, S5}, {S1, S2, S3}));
     server.Tick(50);
     for (const NodeId id : {S2, S4}) server.Step(Accept({id, S1, 1}, 1));
     server.Tick(50);
@@ -158,7 +158,7 @@ TEST_CASE("refused vote: who hears a leader neither answers nor adopts the term"
     Server server = FollowerOfS2();
     server.Tick(99);
 
-    server.Step(AskVote({S3, S1, 7}, {5, 9}));
+    server.Step(VoteRequest({S3, S1, 7}, {5, 9}));
 
     CHECK(VerdictOf(server) == VoteVerdict::kLeaderHeard);
     CHECK(server.Events<VoteJudged>().at(0).ago == 99);
@@ -172,7 +172,7 @@ TEST_CASE("refused vote: an election timeout after the leader's last word it vot
     Server server = FollowerOfS2();
     server.Tick(100);
 
-    server.Step(AskVote({S3, S1, 7}, {5, 9}));
+    server.Step(VoteRequest({S3, S1, 7}, {5, 9}));
 
     CHECK(VerdictOf(server) == VoteVerdict::kGranted);
     CHECK(server.node.voted_for() == S3);
@@ -181,7 +181,7 @@ TEST_CASE("refused vote: an election timeout after the leader's last word it vot
 TEST_CASE("refused vote: a leader refuses as well") {
     Server server = LeaderOf(VotersUpTo(3));
 
-    server.Step(AskVote({S3, S1, 7}, {5, 9}));
+    server.Step(VoteRequest({S3, S1, 7}, {5, 9}));
 
     CHECK(VerdictOf(server) == VoteVerdict::kLeads);
     CHECK(server.Events<VoteJudged>().at(0).ago == 0);
@@ -191,7 +191,7 @@ TEST_CASE("refused vote: a leader refuses as well") {
 TEST_CASE("refused vote: without CheckQuorum nobody is refused for a leader's sake") {
     Server server = FollowerOfS2({.election_timeout_min = 100});
 
-    server.Step(AskVote({S3, S1, 7}, {5, 9}));
+    server.Step(VoteRequest({S3, S1, 7}, {5, 9}));
 
     CHECK(server.node.voted_for() == S3);
 }
@@ -214,7 +214,7 @@ TEST_CASE("refused vote: a request of an earlier term is answered all the same")
     Server server({.options = Checking(), .log = {1}, .term = 5});
     server.Step(Append({S2, S1, 5}, {.prev = {1, 1}}));
 
-    server.Step(AskVote({S3, S1, 3}, {5, 9}));
+    server.Step(VoteRequest({S3, S1, 3}, {5, 9}));
 
     CHECK(VerdictOf(server) == VoteVerdict::kStaleTerm);
     REQUIRE(server.out.size() == 1);
@@ -228,7 +228,7 @@ TEST_CASE("refused vote: it counts on the leader even when this server knows it 
     REQUIRE_FALSE(server.node.leader().has_value());
     CHECK(server.node.LeaderStickiness() == VoteVerdict::kLeaderHeard);
 
-    server.Step(AskVote({S3, S1, 7}, {5, 9}));
+    server.Step(VoteRequest({S3, S1, 7}, {5, 9}));
 
     CHECK(VerdictOf(server) == VoteVerdict::kLeaderHeard);
 }

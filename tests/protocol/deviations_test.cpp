@@ -26,7 +26,7 @@ void HearS2(Server& server) {
 }
 
 VoteVerdict Asked(Server& server, NodeId candidate, EntryId last = {1, 2}) {
-    server.Step(AskVote({candidate, S1, 3}, last));
+    server.Step(VoteRequest({candidate, S1, 3}, last));
     return server.Events<VoteJudged>().at(0).verdict;
 }
 
@@ -98,7 +98,7 @@ TEST_CASE("departures: a vote that needs both refuses a later but shorter log") 
 TEST_CASE("departures: entries or heartbeats wait for the leader's disk") {
     for (const LeaderDisk disk : {LeaderDisk::kParallel, LeaderDisk::kFirst, LeaderDisk::kBlocks}) {
         Server server = With(&NodeOptions::leader_disk, disk, Role::kLeader);
-        server.saves_at_once = false;
+        server.auto_persist = false;
         server.Propose(Put("x", "1"));
         CHECK(server.out.empty() == (disk == LeaderDisk::kFirst));
         server.Heartbeat();

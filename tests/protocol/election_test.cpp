@@ -55,13 +55,13 @@ TEST_CASE("candidate: asks voters only") {
 
 TEST_CASE("candidate: its requests and its own vote wait for the disk") {
     Server server({.servers = 3, .log = {1}, .term = 1});
-    server.saves_at_once = false;
+    server.auto_persist = false;
 
     server.Campaign();
     CHECK(server.out.empty());
     CHECK(server.node.candidate()->granted.empty());
 
-    server.Step(AnswerVote({S2, S1, 2}, true));
+    server.Step(VoteReply({S2, S1, 2}, true));
     CHECK(server.node.role() == Role::kCandidate);
 
     server.SaveAll();
@@ -71,7 +71,7 @@ TEST_CASE("candidate: its requests and its own vote wait for the disk") {
 
 TEST_CASE("candidate: the only server elects itself once its vote is durable") {
     Server server({.servers = 1});
-    server.saves_at_once = false;
+    server.auto_persist = false;
 
     server.Campaign();
     CHECK(server.node.role() == Role::kCandidate);
@@ -84,12 +84,12 @@ TEST_CASE("candidate: the only server elects itself once its vote is durable") {
 TEST_CASE("candidate: leads with a majority, not before") {
     Server server = CandidateOf(5);
 
-    server.Step(AnswerVote({S2, S1, 2}, true));
+    server.Step(VoteReply({S2, S1, 2}, true));
     CHECK(server.node.role() == Role::kCandidate);
     CHECK(LastCount(server).votes == 2);
     CHECK(LastCount(server).needed == 3);
 
-    server.Step(AnswerVote({S4, S1, 2}, true));
+    server.Step(VoteReply({S4, S1, 2}, true));
     CHECK(server.node.role() == Role::kLeader);
     CHECK(server.node.leader() == S1);
     CHECK(server.node.leading()->votes == std::vector<NodeId>{S1, S2, S4});
@@ -98,24 +98,24 @@ TEST_CASE("candidate: leads with a majority, not before") {
 TEST_CASE("candidate: half of an even number is no majority") {
     Server server = CandidateOf(4);
 
-    server.Step(AnswerVote({S2, S1, 2}, true));
+    server.Step(VoteReply({S2, S1, 2}, true));
     CHECK(server.node.role() == Role::kCandidate);
     CHECK(LastCount(server).needed == 3);
 
-    server.Step(AnswerVote({S3, S1, 2}, true));
+    server.Step(VoteReply({S3, S1, 2}, true));
     CHECK(server.node.role() == Role::kLeader);
 }
 
 TEST_CASE("candidate: each voter counts once") {
     Server server = CandidateOf(5);
-    server.Step(AnswerVote({S2, S1, 2}, true));
+    server.Step(VoteReply({S2, S1, 2}, true));
 
-    server.Step(AnswerVote({S2, S1, 2}, true));
+    server.Step(VoteReply({S2, S1, 2}, true));
     CHECK(LastCount(server).verdict == CountVerdict::kRepeated);
     CHECK(LastCount(server).votes == 2);
 
-    server.Step(AnswerVote({S3, S1, 2}, false));
-    server.Step(AnswerVote({S3, S1, 2}, true));
+    server.Step(VoteReply({S3, S1, 2}, false));
+    server.Step(VoteReply({S3, S1, 2}, true));
     CHECK(LastCount(server).verdict == CountVerdict::kRepeated);
     CHECK(server.node.role() == Role::kCandidate);
 }
@@ -127,7 +127,7 @@ TEST_CASE("candidate: a vote from outside of the voters does not count") {
     server.Campaign();
 
     for (const NodeId outsider : {S4, S5}) {
-        server.Step(AnswerVote({outsider, S1, 1}, true));
+        server.Step(VoteReply({outsider, S1, 1}, true));
         CHECK(LastCount(server).verdict == CountVerdict::kNotAVoter);
         CHECK(server.node.role() == Role::kCandidate);
     }
@@ -138,7 +138,7 @@ TEST_CASE("candidate: a vote of an earlier term does not count") {
     server.Campaign();
     REQUIRE(server.node.current_term() == 3);
 
-    server.Step(AnswerVote({S2, S1, 2}, true));
+    server.Step(VoteReply({S2, S1, 2}, true));
 
     CHECK(server.node.role() == Role::kCandidate);
     CHECK(server.node.candidate()->granted == std::vector<NodeId>{S1});
@@ -148,7 +148,7 @@ TEST_CASE("candidate: votes mean nothing to a follower or a leader") {
     for (const Role role : {Role::kFollower, Role::kLeader}) {
         Server server({.log = {1}, .term = 2, .vote = S1, .role = role});
 
-        for (const NodeId voter : {S2, S3, S4}) server.Step(AnswerVote({voter, S1, 2}, true));
+        for (const NodeId voter : {S2, S3, S4}) server.Step(VoteReply({voter, S1, 2}, true));
 
         CHECK(server.node.role() == role);
         CHECK(LastCount(server).verdict == CountVerdict::kNotCandidate);
@@ -157,7 +157,7 @@ TEST_CASE("candidate: votes mean nothing to a follower or a leader") {
 
 TEST_CASE("candidate: refused by a majority, it still waits for its timer") {
     Server server = CandidateOf(5);
-    for (const NodeId voter : {S2, S3, S4}) server.Step(AnswerVote({voter, S1, 2}, false));
+    for (const NodeId voter : {S2, S3, S4}) server.Step(VoteReply({voter, S1, 2}, false));
     CHECK(server.node.role() == Role::kCandidate);
     CHECK(server.node.candidate()->rejected == std::vector<NodeId>{S2, S3, S4});
 
@@ -177,7 +177,7 @@ TEST_CASE("candidate: gives way to the leader of its own term, and keeps its vot
     CHECK(server.node.leader() == S2);
     CHECK(server.node.voted_for() == S1);
 
-    server.Step(AskVote({S3, S1, 2}, {2, 9}));
+    server.Step(VoteRequest({S3, S1, 2}, {2, 9}));
     CHECK(server.Events<VoteJudged>().at(0).verdict == VoteVerdict::kAlreadyVoted);
     CHECK(server.node.voted_for() == S1);
 }
@@ -214,11 +214,11 @@ TEST_CASE("candidate: a leader of an earlier term does not stop it") {
 TEST_CASE("voter: one vote a term, to the first who asks, and the same again when asked again") {
     Server server({.log = {1}, .term = 1});
 
-    server.Step(AskVote({S2, S1, 2}, {1, 1}));
+    server.Step(VoteRequest({S2, S1, 2}, {1, 1}));
     CHECK(BodiesOf<RequestVoteReply>(server.out).at(0).vote_granted);
-    server.Step(AskVote({S3, S1, 2}, {1, 1}));
+    server.Step(VoteRequest({S3, S1, 2}, {1, 1}));
     CHECK_FALSE(BodiesOf<RequestVoteReply>(server.out).at(0).vote_granted);
-    server.Step(AskVote({S2, S1, 2}, {1, 1}));
+    server.Step(VoteRequest({S2, S1, 2}, {1, 1}));
     CHECK(BodiesOf<RequestVoteReply>(server.out).at(0).vote_granted);
     CHECK(server.node.voted_for() == S2);
 }
@@ -226,7 +226,7 @@ TEST_CASE("voter: one vote a term, to the first who asks, and the same again whe
 TEST_CASE("voter: in a new term it is free again") {
     Server server({.log = {1}, .term = 2, .vote = S2});
 
-    server.Step(AskVote({S3, S1, 3}, {1, 1}));
+    server.Step(VoteRequest({S3, S1, 3}, {1, 1}));
 
     CHECK(server.node.voted_for() == S3);
     CHECK(server.disk.hard == HardState{3, S3});
@@ -235,7 +235,7 @@ TEST_CASE("voter: in a new term it is free again") {
 TEST_CASE("voter: a vote in the term that it is in already is saved, too") {
     Server server({.log = {1}, .term = 2});
 
-    server.Step(AskVote({S3, S1, 2}, {1, 1}));
+    server.Step(VoteRequest({S3, S1, 2}, {1, 1}));
 
     CHECK(server.disk.hard == HardState{2, S3});
     server.Restart();
@@ -246,7 +246,7 @@ TEST_CASE("voter: refuses a log behind its own, by last term and then by length"
     for (const EntryId last : {EntryId{}, EntryId{1, 9}, EntryId{2, 2}}) {
         Server server({.log = {1, 2, 2}, .term = 2});
 
-        server.Step(AskVote({S2, S1, 3}, last));
+        server.Step(VoteRequest({S2, S1, 3}, last));
 
         CHECK_FALSE(BodiesOf<RequestVoteReply>(server.out).at(0).vote_granted);
         CHECK(server.Events<VoteJudged>().at(0).verdict == VoteVerdict::kLogBehind);
@@ -261,11 +261,11 @@ TEST_CASE("timer: a granted vote restarts it, a refused one does not") {
         bool restarts = false;
     };
     const std::vector<Row> rows = {
-        {"granted", AskVote({S2, S1, 3}, {2, 3}), true},
-        {"granted again", AskVote({S4, S1, 2}, {2, 3}), true},
-        {"log behind", AskVote({S2, S1, 3}, {1, 9}), false},
-        {"vote spent", AskVote({S2, S1, 2}, {2, 9}), false},
-        {"earlier term", AskVote({S2, S1, 1}, {2, 9}), false},
+        {"granted", VoteRequest({S2, S1, 3}, {2, 3}), true},
+        {"granted again", VoteRequest({S4, S1, 2}, {2, 3}), true},
+        {"log behind", VoteRequest({S2, S1, 3}, {1, 9}), false},
+        {"vote spent", VoteRequest({S2, S1, 2}, {2, 9}), false},
+        {"earlier term", VoteRequest({S2, S1, 1}, {2, 9}), false},
     };
 
     for (const Row& row : rows) {

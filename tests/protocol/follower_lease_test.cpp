@@ -125,7 +125,7 @@ TEST_CASE("grant: not to a follower without all that is committed") {
 TEST_CASE("grant: not before an entry of the leader's own term is committed") {
     Server server({.servers = 3, .options = Leasing(), .log = {1}, .term = 1, .commit = 1});
     server.Campaign();
-    server.Step(AnswerVote({S2, S1, 2}, true));
+    server.Step(VoteReply({S2, S1, 2}, true));
     server.Step(AcceptRound({S2, S1, 2}, {.match = 2, .round = 1, .clock = 7777}));
     REQUIRE(server.node.LeaseLeft().has_value());
     REQUIRE(server.node.commit_index() == 1);

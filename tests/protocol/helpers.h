@@ -16,14 +16,14 @@
 #include "raft/protocol/node.h"
 #include "raft/protocol/safety.h"
 #include "raft/protocol/state_machine.h"
-#include "tests/protocol/words.h"
+#include "tests/protocol/builders.h"
 
 namespace raft {
 
 // ---- One server ----
 
 // The initial state of a `Server`. The term is raised to at least that of the last log entry.
-struct Setting {
+struct ServerSetup {
     NodeId id = S1;
     std::uint32_t servers = 5;
     NodeOptions options{};
@@ -38,7 +38,7 @@ struct Setting {
 // A `Node` with a disk, a state machine and an outbox. Each input first clears `out` and `events`.
 class Server {
   public:
-    explicit Server(const Setting& setting)
+    explicit Server(const ServerSetup& setting)
         : node(setting.id, ConfigurationOf(setting), setting.options, Number(setting.id)) {
         GivenState given;
         given.disk.log = LogOf(setting.log);
@@ -108,7 +108,7 @@ class Server {
     void SaveAll() {
         while (!writes_.empty()) SaveOne();
     }
-    [[nodiscard]] std::size_t writes_under_way() const { return writes_.size(); }
+    [[nodiscard]] std::size_t pending_writes() const { return writes_.size(); }
 
     // Replaces the applied prefix of the log with a snapshot of the state machine.
     void Compact() {
@@ -138,7 +138,7 @@ class Server {
     void Restart() {
         Clear();
         writes_.clear();
-        promises_.clear();
+        held_messages_.clear();
         machine = {};
         if (disk.snapshot != nullptr) machine = Restored(*disk.snapshot);
         node.Restart(disk);
@@ -162,7 +162,7 @@ class Server {
     Node node;
     DiskState disk{};
     StateMachine machine{};
-    bool saves_at_once = true;
+    bool auto_persist = true;
     std::vector<Message> out{};  // What has left, in order.
     std::vector<NodeEvent> events{};
     std::vector<ReadState> reads{};  // What became of reads, since the last input.
@@ -183,7 +183,7 @@ class Server {
         reads.clear();
     }
 
-    static std::shared_ptr<const Configuration> ConfigurationOf(const Setting& setting) {
+    static std::shared_ptr<const Configuration> ConfigurationOf(const ServerSetup& setting) {
         return setting.configuration != nullptr ? setting.configuration
                                                 : VotersUpTo(setting.servers);
     }
@@ -207,31 +207,32 @@ class Server {
         events.insert(events.end(), ready.events.begin(), ready.events.end());
         out.insert(out.end(), ready.messages.begin(), ready.messages.end());
         if (ready.must_save()) {
-            handed_out_ = ready.write_number;
+            requested_ = ready.write_number;
             writes_.push_back({ready.write_number, ready.hard_state, ready.first_changed,
                                ready.entries, ready.snapshot});
         }
         reads.insert(reads.end(), ready.reads.begin(), ready.reads.end());
         if (ready.restore) machine = Restored(*ready.snapshot);
-        for (const Message& promise : ready.messages_after_persist)
-            promises_.emplace_back(handed_out_, promise);
+        for (const Message& message : ready.messages_after_persist)
+            held_messages_.emplace_back(requested_, message);
         if (ready.apply_last != 0) {
             for (Index i = ready.apply_first; i <= ready.apply_last; ++i) {
                 machine.Apply(i, node.log().At(i), 0);
             }
             node.Applied(ready.apply_last);
         }
-        while (!promises_.empty() && (writes_.empty() || promises_.front().first <= saved_)) {
-            out.push_back(std::move(promises_.front().second));
-            promises_.pop_front();
+        while (!held_messages_.empty() &&
+               (writes_.empty() || held_messages_.front().first <= saved_)) {
+            out.push_back(std::move(held_messages_.front().second));
+            held_messages_.pop_front();
         }
-        if (saves_at_once) SaveAll();
+        if (auto_persist) SaveAll();
     }
 
     std::deque<Write> writes_{};
-    std::deque<std::pair<std::uint64_t, Message>> promises_{};
-    std::uint64_t handed_out_ = 0;  // The last write that was asked for.
-    std::uint64_t saved_ = 0;       // The last write that is durable.
+    std::deque<std::pair<std::uint64_t, Message>> held_messages_{};
+    std::uint64_t requested_ = 0;  // The last write that was asked for.
+    std::uint64_t saved_ = 0;      // The last write that is durable.
 };
 
 // ---- Several servers ----
@@ -263,7 +264,7 @@ class Network {
                     monitor.Check(server.node.id(), event, ++checked_, nodes);
             }
             server.events.clear();
-            for (Message& message : server.out) flying.push_back(std::move(message));
+            for (Message& message : server.out) in_flight.push_back(std::move(message));
             server.out.clear();
         }
     }
@@ -277,15 +278,15 @@ class Network {
     // are dropped.
     void DeliverAll() {
         Collect();
-        while (!flying.empty()) {
-            const Message message = flying.front();
-            flying.erase(flying.begin());
+        while (!in_flight.empty()) {
+            const Message message = in_flight.front();
+            in_flight.erase(in_flight.begin());
             if (!IsCutOff(message.from) && !IsCutOff(message.to)) Deliver(message);
         }
     }
     void Drop() {
         Collect();
-        flying.clear();
+        in_flight.clear();
     }
 
     // Starts an election on `id` and delivers all messages.
@@ -302,7 +303,7 @@ class Network {
         DeliverAll();
     }
 
-    std::vector<Message> flying{};  // Sent and not delivered yet.
+    std::vector<Message> in_flight{};  // Sent and not delivered yet.
     std::vector<NodeId> cut_off{};
     SafetyMonitor monitor{};
 

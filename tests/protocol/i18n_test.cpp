@@ -8,7 +8,7 @@
 #include <string_view>
 #include <type_traits>
 
-#include "tests/chinese.h"
+#include "tests/translation_checks.h"
 
 namespace raft::i18n_test {
 
@@ -147,7 +147,7 @@ TEST_CASE("words: an author's text is the same in each language, until it is wri
     CHECK(text.english() == "Watch {S1}.");
     CHECK(text.In(kChinese) == "注意 {S1}。");
     CHECK_FALSE(text == before);
-    CHECK(text == Written("Watch {S1}.", "注意 {S1}。"));
+    CHECK(text == Bilingual("Watch {S1}.", "注意 {S1}。"));
 
     CHECK(LocalizedText(_("no server leads now")).LiteralIn(Language::kEnglish) == nullptr);
 }

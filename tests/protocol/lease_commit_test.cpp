@@ -95,7 +95,7 @@ TEST_CASE("holder: one that leaves may answer reads until its lease is over") {
     Confirms(server, S3, 2);
     Confirms(server, S2, 2);
     REQUIRE(server.node.log().last_index() == 3);
-    REQUIRE(server.node.configuration() == *These({S1, S3}));
+    REQUIRE(server.node.configuration() == *ConfigOf({S1, S3}));
 
     Confirms(server, S3, 3);
     CHECK(server.node.commit_index() == 2);
@@ -125,7 +125,7 @@ TEST_CASE("holder: one that leaves without a lease does not end another's") {
 TEST_CASE("new leader: commits nothing until its predecessor's leases are over") {
     Server server({.servers = 3, .options = Leasing(), .log = {1}, .term = 1});
     server.Campaign();
-    server.Step(AnswerVote({S2, S1, 2}, true));
+    server.Step(VoteReply({S2, S1, 2}, true));
     server.Tick(100);
 
     server.Step(AcceptRound({S2, S1, 2}, {.match = 2}));
@@ -144,7 +144,7 @@ TEST_CASE("new leader: without leases it waits for none") {
     options.lease = 0;
     Server server({.servers = 3, .options = options, .log = {1}, .term = 1});
     server.Campaign();
-    server.Step(AnswerVote({S2, S1, 2}, true));
+    server.Step(VoteReply({S2, S1, 2}, true));
 
     server.Step(AcceptRound({S2, S1, 2}, {.match = 2}));
 
@@ -172,7 +172,7 @@ TEST_CASE("new leader: leases of before the option was lowered can still be out"
         options.clock_drift_bound = row.bound;
         server.node.SetOptions(options);
         server.Campaign();
-        server.Step(AnswerVote({S2, S1, 2}, true));
+        server.Step(VoteReply({S2, S1, 2}, true));
 
         server.Tick(499);
         server.Step(AcceptRound({S2, S1, 2}, {.match = 2}));

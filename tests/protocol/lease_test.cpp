@@ -89,14 +89,14 @@ TEST_CASE("lease: a late answer to an older round takes nothing back") {
 }
 
 TEST_CASE("lease: needs a majority of the voters, of each half while joint") {
-    Server five = LeaderOf(These({S1, S2, S3, S4, S5}, {}, {S6}));
+    Server five = LeaderOf(ConfigOf({S1, S2, S3, S4, S5}, {}, {S6}));
     five.Heartbeat();
     AnswerRound(five, {S2, S6});
     CHECK_FALSE(five.node.LeaseLeft().has_value());
     AnswerRound(five, {S3});
     CHECK(five.node.LeaseLeft().has_value());
 
-    Server joint = LeaderOf(These({S1, S4, S5}, {S1, S2, S3}));
+    Server joint = LeaderOf(ConfigOf({S1, S4, S5}, {S1, S2, S3}));
     joint.Heartbeat();
     AnswerRound(joint, {S2, S3});
     CHECK_FALSE(joint.node.LeaseLeft().has_value());
@@ -128,7 +128,7 @@ TEST_CASE("lease: the election's own round counts from the election on") {
     Server server({.servers = 3, .options = Leasing(), .log = {1}, .term = 1});
     server.Campaign();
     server.Tick(50);
-    server.Step(AnswerVote({S2, S1, 2}, true));
+    server.Step(VoteReply({S2, S1, 2}, true));
     REQUIRE(server.node.role() == Role::kLeader);
     server.Tick(100);
 
@@ -256,11 +256,11 @@ TEST_CASE("lease: who restarts refuses votes for an election timeout, a leader m
     server.Restart();
     server.Tick(999);
 
-    server.Step(AskVote({S3, S1, 5}, {1, 1}));
+    server.Step(VoteRequest({S3, S1, 5}, {1, 1}));
     CHECK(server.Events<VoteJudged>().at(0).verdict == VoteVerdict::kRestarted);
     CHECK(server.Events<VoteJudged>().at(0).ago == 999);
     server.Tick(1);
-    server.Step(AskVote({S3, S1, 5}, {1, 1}));
+    server.Step(VoteRequest({S3, S1, 5}, {1, 1}));
     CHECK(server.Events<VoteJudged>().at(0).verdict == VoteVerdict::kGranted);
 }
 
@@ -270,7 +270,7 @@ TEST_CASE("lease: who has heard a leader since its restart refuses votes for tha
     server.Step(Append({S2, S1, 1}, {.prev = {1, 1}}));
     server.Tick(5);
 
-    server.Step(AskVote({S3, S1, 5}, {1, 1}));
+    server.Step(VoteRequest({S3, S1, 5}, {1, 1}));
 
     CHECK(server.Events<VoteJudged>().at(0).verdict == VoteVerdict::kLeaderHeard);
     CHECK(server.Events<VoteJudged>().at(0).ago == 5);
@@ -283,7 +283,7 @@ TEST_CASE("lease: who starts for the first time has promised nothing") {
     Server given({.servers = 3, .options = Leasing(), .log = {1}, .term = 1});
 
     for (Server* const fresh : {&server, &given}) {
-        fresh->Step(AskVote({S3, S1, 5}, {1, 1}));
+        fresh->Step(VoteRequest({S3, S1, 5}, {1, 1}));
         CHECK(fresh->Events<VoteJudged>().at(0).verdict == VoteVerdict::kGranted);
     }
 }

@@ -81,7 +81,7 @@ TEST_CASE("change: is judged by who asks, and by whether it makes sense") {
     for (const Row& row : rows) {
         CAPTURE(static_cast<int>(row.change.kind));
         CAPTURE(Number(row.change.server));
-        Server server = LeaderOf(These({S1, S2}, {}, {S3}));
+        Server server = LeaderOf(ConfigOf({S1, S2}, {}, {S3}));
         CHECK(server.Change(row.change) == row.verdict);
         CHECK(server.Events<ChangeJudged>().at(0).verdict == row.verdict);
         CHECK((server.node.log().last_index() > 1 || server.node.leading()->change.has_value()) ==
@@ -116,14 +116,14 @@ TEST_CASE("change: not while newcomers catch up, nor in a joint configuration of
     REQUIRE(server.node.commit_index() == 2);
     CHECK(server.Change({ChangeKind::kRemove, S2, {}}) == ChangeVerdict::kInProgress);
 
-    Server joint = LeaderOf(These({S1, S2}, {S1, S2, S3}));
+    Server joint = LeaderOf(ConfigOf({S1, S2}, {S1, S2, S3}));
     CHECK(joint.Change({ChangeKind::kRemove, S2, {}}) == ChangeVerdict::kInProgress);
 }
 
 TEST_CASE("change: not before an entry of the leader's own term is committed") {
     Server server({.servers = 3, .options = Changing(), .log = {1}, .term = 1, .commit = 1});
     server.Campaign();
-    server.Step(AnswerVote({S2, S1, 2}, true));
+    server.Step(VoteReply({S2, S1, 2}, true));
 
     CHECK(server.Change({ChangeKind::kRemove, S3, {}}) == ChangeVerdict::kNoOwnCommit);
     server.Step(Accept({S2, S1, 2}, 2));
@@ -135,7 +135,7 @@ TEST_CASE("joint: a change of the voters goes through the old and the new togeth
 
     server.Change({ChangeKind::kAddNow, S4, {}});
 
-    CHECK(server.node.configuration() == *These({S1, S2, S3, S4}, {S1, S2, S3}));
+    CHECK(server.node.configuration() == *ConfigOf({S1, S2, S3, S4}, {S1, S2, S3}));
     CHECK(server.Events<LogChanged>().at(0).reason == LogReason::kConfiguration);
     CHECK(server.Events<ConfigurationChanged>().at(0).outgoing == 3);
     CHECK(FollowersOf(server) == std::vector<NodeId>{S2, S3, S4});
@@ -156,7 +156,7 @@ TEST_CASE("single: a change of one voter is one entry, a replacement is joint al
 
     Server replacing = LeaderOf(VotersUpTo(3), Membership::kSingle);
     replacing.Change({ChangeKind::kReplace, {}, {S1, S2}});
-    CHECK(replacing.node.configuration() == *These({S1, S2}, {S1, S2, S3}));
+    CHECK(replacing.node.configuration() == *ConfigOf({S1, S2}, {S1, S2, S3}));
     CHECK_FALSE(replacing.Events<ChangeJudged>().at(0).catch_up);  // Nobody is new.
 
     Server growing = LeaderOf(VotersUpTo(2));
@@ -167,27 +167,27 @@ TEST_CASE("single: a change of one voter is one entry, a replacement is joint al
 TEST_CASE("change: a voter becomes a learner, a learner leaves, without more ado") {
     Server demoting = LeaderOf(VotersUpTo(3));
     demoting.Change({ChangeKind::kDemote, S3, {}});
-    CHECK(demoting.node.configuration() == *These({S1, S2}, {S1, S2, S3}, {S3}));
+    CHECK(demoting.node.configuration() == *ConfigOf({S1, S2}, {S1, S2, S3}, {S3}));
     HaveAll(demoting, {S2});
-    CHECK(demoting.node.configuration() == *These({S1, S2}, {}, {S3}));
+    CHECK(demoting.node.configuration() == *ConfigOf({S1, S2}, {}, {S3}));
 
-    Server removing = LeaderOf(These({S1, S2}, {}, {S3, S4}));
+    Server removing = LeaderOf(ConfigOf({S1, S2}, {}, {S3, S4}));
     removing.Change({ChangeKind::kRemove, S4, {}});
-    CHECK(removing.node.configuration() == *These({S1, S2}, {}, {S3}));
+    CHECK(removing.node.configuration() == *ConfigOf({S1, S2}, {}, {S3}));
     CHECK(FollowersOf(removing) == std::vector<NodeId>{S2, S3});
 
     Server adding = LeaderOf(VotersUpTo(2));
     adding.Change({ChangeKind::kAddLearner, S5, {}});
-    CHECK(adding.node.configuration() == *These({S1, S2}, {}, {S5}));
+    CHECK(adding.node.configuration() == *ConfigOf({S1, S2}, {}, {S5}));
     CHECK_FALSE(adding.node.leading()->change.has_value());
 }
 
 TEST_CASE("change: a removed server that was promoted is no learner any more") {
-    Server server = LeaderOf(These({S1, S2}, {}, {S3}));
+    Server server = LeaderOf(ConfigOf({S1, S2}, {}, {S3}));
 
     server.Change({ChangeKind::kAddNow, S3, {}});
 
-    CHECK(server.node.configuration() == *These({S1, S2, S3}, {S1, S2}));
+    CHECK(server.node.configuration() == *ConfigOf({S1, S2, S3}, {S1, S2}));
 }
 
 TEST_CASE("newcomer: its progress begins at the end of the log, and who left has none") {
@@ -203,7 +203,7 @@ TEST_CASE("newcomer: its progress begins at the end of the log, and who left has
 }
 
 TEST_CASE("learner: gets the log and counts for nothing") {
-    Server server = LeaderOf(These({S1, S2, S3}, {}, {S4, S5}));
+    Server server = LeaderOf(ConfigOf({S1, S2, S3}, {}, {S4, S5}));
     server.Propose(Put("x", "1"));
 
     HaveAll(server, {S4, S5});
@@ -215,7 +215,7 @@ TEST_CASE("learner: gets the log and counts for nothing") {
 TEST_CASE("commit: while joint, a majority of the old and one of the new must have it") {
     for (const auto& [followers, committed] : std::vector<std::pair<std::vector<NodeId>, bool>>{
              {{S2, S3}, false}, {{S4, S5}, false}, {{S2, S4}, true}, {{S3, S5}, true}}) {
-        Server server = LeaderOf(These({S1, S4, S5}, {S1, S2, S3}));
+        Server server = LeaderOf(ConfigOf({S1, S4, S5}, {S1, S2, S3}));
         server.Propose(Put("x", "1"));
         HaveAll(server, followers);
         CHECK((server.node.commit_index() >= 2) == committed);
@@ -226,10 +226,11 @@ TEST_CASE("commit: while joint, a majority of the old and one of the new must ha
 TEST_CASE("election: while joint, a majority of the old and one of the new must vote for it") {
     for (const auto& [voters, won] : std::vector<std::pair<std::vector<NodeId>, bool>>{
              {{S2, S3}, false}, {{S4, S5}, false}, {{S2, S4}, true}, {{S3, S5}, true}}) {
-        Server server({.log = {1}, .term = 1, .configuration = These({S1, S4, S5}, {S1, S2, S3})});
+        Server server(
+            {.log = {1}, .term = 1, .configuration = ConfigOf({S1, S4, S5}, {S1, S2, S3})});
         server.Campaign();
         CHECK(BodiesOf<RequestVote>(server.out).size() == 4);
-        for (const NodeId id : voters) server.Step(AnswerVote({id, S1, 2}, true));
+        for (const NodeId id : voters) server.Step(VoteReply({id, S1, 2}, true));
         const VoteCounted counted = server.Events<VoteCounted>().back();
         CHECK(counted.needed == 2);
         CHECK(counted.needed_outgoing == 2);
@@ -240,15 +241,15 @@ TEST_CASE("election: while joint, a majority of the old and one of the new must 
 TEST_CASE("joint: whoever leads when it is committed appends the new configuration") {
     Server server({.options = Changing(), .log = {1}, .term = 1, .configuration = VotersUpTo(3)});
     server.Step(
-        AppendOne({S2, S1, 1}, {1, 1}, ConfigurationEntry(1, These({S1, S2}, {S1, S2, S3}))));
+        AppendOne({S2, S1, 1}, {1, 1}, ConfigurationEntry(1, ConfigOf({S1, S2}, {S1, S2, S3}))));
     server.Campaign();
-    server.Step(AnswerVote({S2, S1, 2}, true));
+    server.Step(VoteReply({S2, S1, 2}, true));
     REQUIRE(server.node.role() == Role::kLeader);
 
     server.Step(Accept({S2, S1, 2}, 3));
 
     CHECK(server.node.commit_index() == 3);
-    CHECK(server.node.configuration() == *These({S1, S2}));
+    CHECK(server.node.configuration() == *ConfigOf({S1, S2}));
     CHECK(server.node.configuration_index() == 4);
 }
 
@@ -258,16 +259,16 @@ TEST_CASE("joint: a removed server whose reply commits C_old,new is not sent C_n
 
     server.Step(Accept({S3, S1, 1}, 2));
 
-    REQUIRE(server.node.configuration() == *These({S1}));
+    REQUIRE(server.node.configuration() == *ConfigOf({S1}));
     CHECK(server.out.empty());
 }
 
 TEST_CASE("joint: a new leader appends it only after an entry of its own term is committed") {
     Server server({.options = Changing(), .log = {1}, .term = 1, .configuration = VotersUpTo(3)});
     server.Step(
-        AppendOne({S2, S1, 1}, {1, 1}, ConfigurationEntry(1, These({S1, S2}, {S1, S2, S3}))));
+        AppendOne({S2, S1, 1}, {1, 1}, ConfigurationEntry(1, ConfigOf({S1, S2}, {S1, S2, S3}))));
     server.Campaign();
-    server.Step(AnswerVote({S2, S1, 2}, true));
+    server.Step(VoteReply({S2, S1, 2}, true));
 
     server.Step(Accept({S2, S1, 2}, 2));
 
@@ -309,7 +310,7 @@ TEST_CASE("removed leader: through a joint configuration it appends the new one 
 
     HaveAll(server, {S2, S3});
     REQUIRE(server.node.role() == Role::kLeader);
-    CHECK(server.node.configuration() == *These({S2, S3}));
+    CHECK(server.node.configuration() == *ConfigOf({S2, S3}));
     HaveAll(server, {S2, S3});
     CHECK(server.node.role() == Role::kFollower);
     CHECK(server.node.commit_index() == 3);
@@ -317,7 +318,7 @@ TEST_CASE("removed leader: through a joint configuration it appends the new one 
 
 TEST_CASE("removed server: never stands once that is committed") {
     Server server({.options = Changing(), .log = {1}, .term = 1, .configuration = VotersUpTo(3)});
-    server.Step(AppendOne({S2, S1, 1}, {1, 1}, ConfigurationEntry(1, These({S2, S3}))));
+    server.Step(AppendOne({S2, S1, 1}, {1, 1}, ConfigurationEntry(1, ConfigOf({S2, S3}))));
     CHECK(server.node.election_timer_runs());
 
     server.Step(Append({S2, S1, 1}, {.prev = {1, 2}, .commit = 2}));
@@ -334,7 +335,7 @@ TEST_CASE("removed server: until then it may stand, and its own vote does not co
         NodeOptions options = Changing();
         options.prevote = prevote;
         Server server({.options = options, .log = {1}, .term = 1, .configuration = VotersUpTo(3)});
-        server.Step(AppendOne({S2, S1, 1}, {1, 1}, ConfigurationEntry(1, These({S2, S3}))));
+        server.Step(AppendOne({S2, S1, 1}, {1, 1}, ConfigurationEntry(1, ConfigOf({S2, S3}))));
         const RequestVoteReply yes{true, prevote == PreVote::kOn};
 
         server.Campaign();
@@ -348,18 +349,20 @@ TEST_CASE("removed server: until then it may stand, and its own vote does not co
 }
 
 TEST_CASE("learner: never stands, though an uncommitted configuration made it one") {
-    Server server(
-        {.options = Changing(), .log = {1}, .term = 1, .configuration = These({S2, S3}, {}, {S1})});
-    server.Step(AppendOne({S2, S1, 1}, {1, 1}, ConfigurationEntry(1, These({S2}, {}, {S1}))));
+    Server server({.options = Changing(),
+                   .log = {1},
+                   .term = 1,
+                   .configuration = ConfigOf({S2, S3}, {}, {S1})});
+    server.Step(AppendOne({S2, S1, 1}, {1, 1}, ConfigurationEntry(1, ConfigOf({S2}, {}, {S1}))));
 
     CHECK_FALSE(server.node.election_timer_runs());
 }
 
 TEST_CASE("voters: learners and strangers answer vote requests by log and term") {
-    for (const auto& configuration : {These({S2, S3}, {}, {S1}), These({S2, S3})}) {
+    for (const auto& configuration : {ConfigOf({S2, S3}, {}, {S1}), ConfigOf({S2, S3})}) {
         Server server({.log = {1}, .term = 1, .configuration = configuration});
 
-        server.Step(AskVote({S2, S1, 2}, {1, 1}));
+        server.Step(VoteRequest({S2, S1, 2}, {1, 1}));
 
         CHECK(BodiesOf<RequestVoteReply>(server.out).at(0).vote_granted);
     }

@@ -55,7 +55,7 @@ TEST_CASE("message: its type, its name and its direction follow from its body") 
 TEST_CASE("message: only an AppendEntries without entries is a heartbeat") {
     CHECK(IsHeartbeat(Append({}, {.prev = {1, 3}})));
     CHECK_FALSE(IsHeartbeat(Append({}, {.prev = {1, 3}, .entries = {1}})));
-    CHECK_FALSE(IsHeartbeat(AskVote({}, {})));
+    CHECK_FALSE(IsHeartbeat(VoteRequest({}, {})));
 }
 
 TEST_CASE("entry: says which of its kinds it is") {

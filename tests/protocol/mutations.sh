@@ -113,15 +113,15 @@ rm -rf "$work"
 mkdir -p "$work/objects"
 echo "Building the protocol and its tests ..."
 {
-    printf '#include "%s"\n' tests/main.cpp tests/protocol/*.cpp raft/base/word_files.h
+    printf '#include "%s"\n' tests/main.cpp tests/protocol/*.cpp raft/base/embedded_catalogs.h
     # The whole build puts the words of other languages into the program; here they are read.
     cat <<'END'
 #include <fstream>
 #include <iterator>
-std::span<const raft::WordFile> raft::WordFiles() {
+std::span<const raft::EmbeddedCatalog> raft::EmbeddedCatalogs() {
     static std::ifstream file("build/words.mo", std::ios::binary);
     static const std::string bytes(std::istreambuf_iterator<char>(file), {});
-    static const WordFile files[] = {{"zh", bytes}};
+    static const EmbeddedCatalog files[] = {{"zh", bytes}};
     return files;
 }
 END

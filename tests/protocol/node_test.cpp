@@ -20,7 +20,7 @@ Server In(Role role) {
 // One message of each kind; the vote request will be refused, its sender's log is behind.
 std::vector<Message> OneOfEach(Term term) {
     const Route route{S2, S1, term};
-    return {AskVote(route, {1, 1}), AnswerVote(route, true), Append(route, {.prev = {2, 9}}),
+    return {VoteRequest(route, {1, 1}), VoteReply(route, true), Append(route, {.prev = {2, 9}}),
             Accept(route, 1)};
 }
 
@@ -51,7 +51,7 @@ TEST_CASE("higher term: any message brings it, forgets the vote, and makes a fol
 
 TEST_CASE("higher term: the message is judged after it was adopted") {
     Server leader = In(Role::kLeader);
-    leader.Step(AskVote({S2, S1, kTerm + 1}, {3, 2}));
+    leader.Step(VoteRequest({S2, S1, kTerm + 1}, {3, 2}));
     CHECK(leader.node.voted_for() == S2);
     CHECK(leader.out.back().term == kTerm + 1);
 
@@ -90,7 +90,7 @@ TEST_CASE("term: a follower forgets the leader of the term that has passed") {
     server.Step(Append({S2, S1, 1}, {.prev = {1, 1}}));
     REQUIRE(server.node.leader() == S2);
 
-    server.Step(AskVote({S3, S1, 2}, {}));
+    server.Step(VoteRequest({S3, S1, 2}, {}));
 
     CHECK_FALSE(server.node.leader().has_value());
 }
@@ -115,11 +115,11 @@ TEST_CASE("restart: term, vote and log survive, all else starts over") {
 
 TEST_CASE("restart: a server that voted does not vote again in that term") {
     Server server({.log = {1}, .term = 1});
-    server.Step(AskVote({S2, S1, 2}, {1, 1}));
+    server.Step(VoteRequest({S2, S1, 2}, {1, 1}));
     REQUIRE(server.node.voted_for() == S2);
 
     server.Restart();
-    server.Step(AskVote({S3, S1, 2}, {1, 1}));
+    server.Step(VoteRequest({S3, S1, 2}, {1, 1}));
 
     CHECK(server.Events<VoteJudged>().at(0).verdict == VoteVerdict::kAlreadyVoted);
     CHECK_FALSE(BodiesOf<RequestVoteReply>(server.out).at(0).vote_granted);
@@ -129,7 +129,7 @@ TEST_CASE("message: one for another server, or from itself, changes nothing") {
     for (const Route route : {Route{S2, S3, 9}, Route{S1, S1, 9}}) {
         Server server = In(Role::kFollower);
 
-        server.Step(AskVote(route, {9, 9}));
+        server.Step(VoteRequest(route, {9, 9}));
 
         CHECK(server.node.current_term() == kTerm);
         CHECK(server.out.empty());
@@ -148,8 +148,8 @@ TEST_CASE("message: numbers that no run reaches change nothing") {
     replies[2].conflict_index = huge;
     replies[3].last_log_index = huge;
     std::vector<Message> messages = {
-        AskVote({S2, S1, huge}, {}),        AskVote(route, {huge, 1}),
-        AskVote(route, {1, huge}),          Append(route, {.prev = {huge, 1}}),
+        VoteRequest({S2, S1, huge}, {}),    VoteRequest(route, {huge, 1}),
+        VoteRequest(route, {1, huge}),      Append(route, {.prev = {huge, 1}}),
         Append(route, {.prev = {1, huge}}), Append(route, {.prev = {1, 1}, .commit = huge}),
     };
     for (const auto& each : replies) messages.push_back({S2, S1, 9, each});
@@ -205,7 +205,7 @@ TEST_CASE("timer: a leader that steps down starts its election timer") {
     server = In(Role::kLeader);
     CHECK_FALSE(server.node.election_timer_runs());
 
-    server.Step(AnswerVote({S2, S1, kTerm + 1}, false));
+    server.Step(VoteReply({S2, S1, kTerm + 1}, false));
 
     CHECK(server.node.election_timer_runs());
     CHECK(server.node.election_elapsed() == 0);

@@ -9,7 +9,7 @@ namespace raft::prevote_test {
 
 namespace {
 
-NodeOptions Asking(PreVote prevote = PreVote::kOn) {
+NodeOptions PreVoteOptions(PreVote prevote = PreVote::kOn) {
     return {.election_timeout_min = 100, .election_timeout_max = 100, .prevote = prevote};
 }
 
@@ -23,7 +23,7 @@ Message AnswerPreVote(Route route, bool granted) {
 
 // S1 of five in term 4, which has voted for S2 in it.
 Server Voter(PreVote prevote = PreVote::kOn) {
-    return Server({.options = Asking(prevote), .log = {1, 1}, .term = 4, .vote = S2});
+    return Server({.options = PreVoteOptions(prevote), .log = {1, 1}, .term = 4, .vote = S2});
 }
 
 // The same after its timer fired: it asks for term 5.
@@ -63,7 +63,8 @@ TEST_CASE("pre-candidate: asks every other voter about the next term, and change
 }
 
 TEST_CASE("pre-candidate: asks voters only") {
-    Server server({.options = Asking(), .term = 1, .configuration = These({S1, S2}, {}, {S3})});
+    Server server(
+        {.options = PreVoteOptions(), .term = 1, .configuration = ConfigOf({S1, S2}, {}, {S3})});
 
     server.Campaign();
 
@@ -73,8 +74,8 @@ TEST_CASE("pre-candidate: asks voters only") {
 
 TEST_CASE("pre-candidate: its questions wait for no disk") {
     Server server = Voter();
-    server.saves_at_once = false;
-    server.Step(AskVote({S3, S1, 5}, {1, 2}));
+    server.auto_persist = false;
+    server.Step(VoteRequest({S3, S1, 5}, {1, 2}));
     REQUIRE(server.out.empty());
 
     server.Campaign();
@@ -116,7 +117,7 @@ TEST_CASE("pre-candidate: stands once a majority would vote for it, not before")
 }
 
 TEST_CASE("pre-candidate: the only voter needs nobody's word") {
-    Server server({.servers = 1, .options = Asking()});
+    Server server({.servers = 1, .options = PreVoteOptions()});
 
     server.Campaign();
 
@@ -189,7 +190,7 @@ TEST_CASE("pre-vote: is never a vote, nor a vote one") {
     CHECK(candidate.node.candidate()->granted == std::vector<NodeId>{S1});
 
     Server asking = PreCandidateOfFive();
-    for (const NodeId voter : {S2, S3}) asking.Step(AnswerVote({voter, S1, 4}, true));
+    for (const NodeId voter : {S2, S3}) asking.Step(VoteReply({voter, S1, 4}, true));
     CHECK(asking.node.role() == Role::kPreCandidate);
     CHECK(LastCount(asking).verdict == CountVerdict::kNotCandidate);
 }
@@ -279,7 +280,7 @@ TEST_CASE("pre-vote: by log only is granted while a leader is heard") {
 }
 
 TEST_CASE("pre-vote: a leader refuses, it hears itself") {
-    Server server({.options = Asking(), .log = {1}, .term = 4, .role = Role::kLeader});
+    Server server({.options = PreVoteOptions(), .log = {1}, .term = 4, .role = Role::kLeader});
     server.Tick(30);
 
     server.Step(AskPreVote({S3, S1, 5}, {4, 9}));
@@ -300,7 +301,7 @@ TEST_CASE("pre-vote: who has given up on its leader hears none any more") {
 }
 
 TEST_CASE("pre-vote: a server back from behind a cut raises nobody's term") {
-    Network network(3, Asking());
+    Network network(3, PreVoteOptions());
     network.Elect(S1);
     network.cut_off = {S3};
     for (int i = 0; i < 5; ++i) network.Elect(S3);

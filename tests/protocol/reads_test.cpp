@@ -113,7 +113,7 @@ TEST_CASE("read index: an answer about a snapshot confirms as well") {
 }
 
 TEST_CASE("read index: a majority of the voters must answer, learners aside") {
-    Server server = LeaderOf(These({S1, S2, S3, S4, S5}, {}, {S6}));
+    Server server = LeaderOf(ConfigOf({S1, S2, S3, S4, S5}, {}, {S6}));
     server.Read(ReadMode::kReadIndex, 7);
     const std::uint64_t round = server.node.leading()->round;
 
@@ -124,7 +124,7 @@ TEST_CASE("read index: a majority of the voters must answer, learners aside") {
 }
 
 TEST_CASE("read index: while joint, a majority of each half must answer") {
-    Server server = LeaderOf(These({S1, S4, S5}, {S1, S2, S3}));
+    Server server = LeaderOf(ConfigOf({S1, S4, S5}, {S1, S2, S3}));
     server.Read(ReadMode::kReadIndex, 7);
     const std::uint64_t round = server.node.leading()->round;
 
@@ -182,7 +182,7 @@ TEST_CASE("read index: those that come while a round is out share the next one")
 TEST_CASE("read: waits until an entry of the own term is committed") {
     Server server({.servers = 3, .options = Quiet(), .log = {1}});
     server.Campaign();
-    server.Step(AnswerVote({S2, S1, 2}, true));
+    server.Step(VoteReply({S2, S1, 2}, true));
     REQUIRE(server.node.role() == Role::kLeader);
 
     server.Read(ReadMode::kReadIndex, 7);

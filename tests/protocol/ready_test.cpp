@@ -20,7 +20,7 @@ TEST_CASE("ready: an input that changes nothing lasting asks for no write") {
 
 TEST_CASE("ready: names what is new on disk, and from where on the old is wrong") {
     Server server({.log = {1, 1, 1}, .term = 1});
-    server.saves_at_once = false;
+    server.auto_persist = false;
 
     server.Step(Append({S2, S1, 2}, {.prev = {1, 1}, .entries = {2, 2}}));
 
@@ -76,9 +76,9 @@ TEST_CASE("ready: several changes between two takings are one write") {
 
 TEST_CASE("durable: a vote and an acknowledgement leave only after their write") {
     Server server({.log = {1}, .term = 1});
-    server.saves_at_once = false;
+    server.auto_persist = false;
 
-    server.Step(AskVote({S2, S1, 2}, {1, 1}));
+    server.Step(VoteRequest({S2, S1, 2}, {1, 1}));
     CHECK(server.out.empty());
     server.SaveAll();
     REQUIRE(server.out.size() == 1);
@@ -92,7 +92,7 @@ TEST_CASE("durable: a vote and an acknowledgement leave only after their write")
 
 TEST_CASE("durable: the answer to a repeated request waits for the write of the first") {
     Server server({.log = {1}, .term = 2});
-    server.saves_at_once = false;
+    server.auto_persist = false;
     const Message request = Append({S2, S1, 2}, {.prev = {1, 1}, .entries = {2}});
 
     server.Step(request);
@@ -106,9 +106,9 @@ TEST_CASE("durable: the answer to a repeated request waits for the write of the 
 
 TEST_CASE("durable: a refusal that adopts a term waits for it, too") {
     Server server({.log = {2}, .term = 2});
-    server.saves_at_once = false;
+    server.auto_persist = false;
 
-    server.Step(AskVote({S2, S1, 5}, {1, 1}));
+    server.Step(VoteRequest({S2, S1, 5}, {1, 1}));
     CHECK(server.out.empty());
 
     server.SaveAll();
@@ -117,19 +117,19 @@ TEST_CASE("durable: a refusal that adopts a term waits for it, too") {
 
 TEST_CASE("durable: a leader sends its entries while it writes them") {
     Server server({.servers = 3, .log = {1}, .term = 1, .role = Role::kLeader});
-    server.saves_at_once = false;
+    server.auto_persist = false;
     server.Step(Accept({S2, S1, 1}, 1));
 
     server.Propose(Put("x", "1"));
 
-    CHECK(server.writes_under_way() == 1);
+    CHECK(server.pending_writes() == 1);
     REQUIRE(BodiesOf<AppendEntries>(server.out).size() == 2);
     CHECK(BodiesOf<AppendEntries>(server.out)[0].entries.size() == 1);
 }
 
 TEST_CASE("durable: a leader's own entries count only once they are on disk") {
     Server server({.servers = 3, .term = 1, .role = Role::kLeader});
-    server.saves_at_once = false;
+    server.auto_persist = false;
     server.Propose(Put("x", "1"));
 
     server.Step(Accept({S2, S1, 1}, 1));
@@ -143,7 +143,7 @@ TEST_CASE("durable: a leader's own entries count only once they are on disk") {
 
 TEST_CASE("durable: others can commit what the leader's own disk has not taken yet") {
     Server server({.servers = 3, .term = 1, .role = Role::kLeader});
-    server.saves_at_once = false;
+    server.auto_persist = false;
     server.Propose(Put("x", "1"));
 
     server.Step(Accept({S2, S1, 1}, 1));
@@ -155,7 +155,7 @@ TEST_CASE("durable: others can commit what the leader's own disk has not taken y
 
 TEST_CASE("durable: a write of entries that were replaced since counts for nothing") {
     Server server({.log = {1}, .term = 1});
-    server.saves_at_once = false;
+    server.auto_persist = false;
     server.Step(Append({S2, S1, 1}, {.prev = {1, 1}, .entries = {1, 1}}));
     server.Step(Append({S3, S1, 2}, {.prev = {1, 1}, .entries = {2, 2}}));
 
@@ -169,14 +169,14 @@ TEST_CASE("durable: a write of entries that were replaced since counts for nothi
 TEST_CASE("durable: entries that a crash lost are not sent for those in their place") {
     Server server({.servers = 3, .log = {1}, .term = 1, .role = Role::kLeader});
     server.Step(Accept({S2, S1, 1}, 1));
-    server.saves_at_once = false;
+    server.auto_persist = false;
     server.Propose(Put("x", "lost"));
     REQUIRE(BodiesOf<AppendEntries>(server.out).at(0).entries[0].command() != nullptr);
 
     server.Restart();
-    server.saves_at_once = true;
+    server.auto_persist = true;
     server.Campaign();
-    server.Step(AnswerVote({S2, S1, 2}, true));
+    server.Step(VoteReply({S2, S1, 2}, true));
 
     const auto sent = BodiesOf<AppendEntries>(server.out);
     REQUIRE(sent.size() == 2);
@@ -188,7 +188,7 @@ TEST_CASE("durable: entries that a crash lost are not sent for those in their pl
 
 TEST_CASE("durable: an election's own vote does not count in the one after it") {
     Server server({.servers = 3, .log = {1}, .term = 1});
-    server.saves_at_once = false;
+    server.auto_persist = false;
     server.Campaign();
     server.Campaign();
 

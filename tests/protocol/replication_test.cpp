@@ -15,7 +15,7 @@ Server Elected(const Terms& log, const NodeOptions& options = {}) {
     Server server({.options = options, .log = log});
     server.Campaign();
     for (const NodeId voter : {S2, S3}) {
-        server.Step(AnswerVote({voter, S1, server.node.current_term()}, true));
+        server.Step(VoteReply({voter, S1, server.node.current_term()}, true));
     }
     return server;
 }
@@ -203,7 +203,7 @@ TEST_CASE("heartbeat: its answer ends a lost probe, even when it matches nothing
 TEST_CASE("limits: at most so many entries in a message, and so many messages unanswered") {
     Server server = Elected({1, 1, 1, 1, 1}, {.max_entries = 2, .inflight = 2});
 
-    server.Step(Refuse({S2, S1, 2}, {.prev_index = 5, .conflict_index = 1}));
+    server.Step(Reject({S2, S1, 2}, {.prev_index = 5, .conflict_index = 1}));
     REQUIRE(SentTo(server, S2).size() == 1);
     CHECK(SentTo(server, S2)[0].entries.size() == 2);
 
@@ -221,20 +221,20 @@ TEST_CASE("limits: at most so many entries in a message, and so many messages un
 TEST_CASE("refusal: naive back-off goes one index back at a time") {
     Server server = Probing({1, 1, 4, 4}, {.backoff = Backoff::kNaive});
 
-    server.Step(Refuse({S2, S1, 9}, {.prev_index = 4, .conflict_index = 1}));
+    server.Step(Reject({S2, S1, 9}, {.prev_index = 4, .conflict_index = 1}));
     CHECK(server.ProgressOf(S2).next_index == 4);
     CHECK_FALSE(server.Events<ProgressJudged>().at(0).fast);
     REQUIRE(SentTo(server, S2).size() == 1);
     CHECK(SentTo(server, S2)[0].prev_log == EntryId{4, 3});
 
-    server.Step(Refuse({S2, S1, 9}, {.prev_index = 3, .conflict_index = 1}));
+    server.Step(Reject({S2, S1, 9}, {.prev_index = 3, .conflict_index = 1}));
     CHECK(server.ProgressOf(S2).next_index == 3);
 }
 
 TEST_CASE("refusal: fast back-off goes to the leader's last entry of the conflicting term") {
     Server server = Probing({1, 2, 2, 4, 4, 4});
 
-    server.Step(Refuse({S2, S1, 9}, {.prev_index = 6, .conflict_term = 2, .conflict_index = 2}));
+    server.Step(Reject({S2, S1, 9}, {.prev_index = 6, .conflict_term = 2, .conflict_index = 2}));
 
     CHECK(server.ProgressOf(S2).next_index == 4);
     CHECK(server.Events<ProgressJudged>().at(0).fast);
@@ -244,7 +244,7 @@ TEST_CASE("refusal: fast back-off goes to the leader's last entry of the conflic
 TEST_CASE("refusal: fast back-off skips a term that the leader does not have") {
     Server server = Probing({1, 1, 1, 4, 4, 4});
 
-    server.Step(Refuse({S2, S1, 9}, {.prev_index = 6, .conflict_term = 2, .conflict_index = 3}));
+    server.Step(Reject({S2, S1, 9}, {.prev_index = 6, .conflict_term = 2, .conflict_index = 3}));
 
     CHECK(server.ProgressOf(S2).next_index == 3);
     CHECK(SentTo(server, S2).at(0).prev_log == EntryId{1, 2});
@@ -253,7 +253,7 @@ TEST_CASE("refusal: fast back-off skips a term that the leader does not have") {
 TEST_CASE("refusal: fast back-off goes to the end of a log that is too short") {
     Server server = Probing({1, 1, 1, 4, 4, 4});
 
-    server.Step(Refuse({S2, S1, 9}, {.prev_index = 6, .conflict_index = 3}));
+    server.Step(Reject({S2, S1, 9}, {.prev_index = 6, .conflict_index = 3}));
 
     CHECK(server.ProgressOf(S2).next_index == 3);
     CHECK(SentTo(server, S2).at(0).entries.size() == 4);
@@ -263,16 +263,16 @@ TEST_CASE("refusal: counts only when it is about the message before nextIndex") 
     Server server = Probing({1, 1, 4, 4});
 
     for (const Index prev : {2U, 3U, 5U}) {
-        server.Step(Refuse({S2, S1, 9}, {.prev_index = prev, .conflict_index = 1}));
+        server.Step(Reject({S2, S1, 9}, {.prev_index = prev, .conflict_index = 1}));
         CHECK(ReasonOf(server) == ProgressReason::kOutdatedRejection);
         CHECK(server.ProgressOf(S2).next_index == 5);
         CHECK(server.out.empty());
     }
-    server.Step(Refuse({S2, S1, 9}, {.prev_index = 4, .conflict_index = 1}));
+    server.Step(Reject({S2, S1, 9}, {.prev_index = 4, .conflict_index = 1}));
     CHECK(ReasonOf(server) == ProgressReason::kBackedOff);
 
     // The same refusal, delivered twice.
-    server.Step(Refuse({S2, S1, 9}, {.prev_index = 4, .conflict_index = 1}));
+    server.Step(Reject({S2, S1, 9}, {.prev_index = 4, .conflict_index = 1}));
     CHECK(ReasonOf(server) == ProgressReason::kOutdatedRejection);
 }
 
@@ -281,13 +281,13 @@ TEST_CASE("refusal: never takes nextIndex to what the follower has acknowledged"
     server.Step(Accept({S2, S1, 9}, 4));
     REQUIRE(server.ProgressOf(S2).next_index == 5);
 
-    server.Step(Refuse({S2, S1, 9}, {.prev_index = 4, .conflict_index = 1}));
+    server.Step(Reject({S2, S1, 9}, {.prev_index = 4, .conflict_index = 1}));
     CHECK(ReasonOf(server) == ProgressReason::kAcknowledgedSince);
     CHECK(server.ProgressOf(S2).next_index == 5);
     CHECK(server.ProgressOf(S2).match_index == 4);
 
     server.Propose(Put("x", "1"));
-    server.Step(Refuse({S2, S1, 9}, {.prev_index = 5, .conflict_index = 1}));
+    server.Step(Reject({S2, S1, 9}, {.prev_index = 5, .conflict_index = 1}));
     CHECK(ReasonOf(server) == ProgressReason::kBackedOff);
     CHECK(server.ProgressOf(S2).next_index == 5);
 }
@@ -317,7 +317,7 @@ TEST_CASE("refusal: while more has been sent since, it is taken up with the next
     REQUIRE(server.ProgressOf(S2).next_index == 8);
 
     // The first of the three was lost, the second is refused.
-    server.Step(Refuse({S2, S1, 9}, {.prev_index = 5, .conflict_index = 5}));
+    server.Step(Reject({S2, S1, 9}, {.prev_index = 5, .conflict_index = 5}));
     CHECK(ReasonOf(server) == ProgressReason::kRejectedInFlight);
     CHECK(server.out.empty());
 
@@ -336,7 +336,7 @@ TEST_CASE("refusal: while more has been sent since, an acknowledgement settles i
     server.Step(Accept({S2, S1, 9}, 4));
     for (const char* value : {"1", "2", "3"}) server.Propose(Put("x", value));
     // The second overtook the first; then both are there.
-    server.Step(Refuse({S2, S1, 9}, {.prev_index = 5, .conflict_index = 5}));
+    server.Step(Reject({S2, S1, 9}, {.prev_index = 5, .conflict_index = 5}));
     server.Step(Accept({S2, S1, 9}, 7));
 
     server.Heartbeat();
@@ -350,12 +350,12 @@ TEST_CASE("lost disk: who refuses what it acknowledged before the message was se
     Server server = Probing({1, 1, 4, 4});
     server.Step(Accept({S2, S1, 9}, 4));
     // Sent in the round in which the acknowledgement came: it can be the older answer.
-    server.Step(RefuseRound({S2, S1, 9}, {.prev_index = 4, .conflict_index = 1}, 1));
+    server.Step(RejectRound({S2, S1, 9}, {.prev_index = 4, .conflict_index = 1}, 1));
     CHECK(ReasonOf(server) == ProgressReason::kAcknowledgedSince);
     REQUIRE(server.ProgressOf(S2).match_index == 4);
 
     server.Heartbeat();
-    server.Step(RefuseRound({S2, S1, 9}, {.prev_index = 4, .conflict_index = 1}, 2));
+    server.Step(RejectRound({S2, S1, 9}, {.prev_index = 4, .conflict_index = 1}, 2));
 
     CHECK(ReasonOf(server) == ProgressReason::kLost);
     CHECK(server.Events<ProgressJudged>()[0].rejected_index == 4);
@@ -375,7 +375,7 @@ TEST_CASE("lost disk: an acknowledgement of before does not count any more") {
     Server server = Probing({1, 1, 4, 4});
     server.Step(Accept({S2, S1, 9}, 4));
     server.Heartbeat();
-    server.Step(RefuseRound({S2, S1, 9}, {.prev_index = 4, .conflict_index = 1}, 2));
+    server.Step(RejectRound({S2, S1, 9}, {.prev_index = 4, .conflict_index = 1}, 2));
     REQUIRE(ReasonOf(server) == ProgressReason::kLost);
 
     for (const std::uint64_t round : {1U, 2U}) {
@@ -389,7 +389,7 @@ TEST_CASE("lost disk: nothing is sent in the round whose answers do not count") 
     Server server = Probing({1, 1, 4, 4});
     server.Step(Accept({S2, S1, 9}, 4));
     server.Heartbeat();
-    server.Step(RefuseRound({S2, S1, 9}, {.prev_index = 4, .conflict_index = 1}, 2));
+    server.Step(RejectRound({S2, S1, 9}, {.prev_index = 4, .conflict_index = 1}, 2));
 
     server.Propose(Put("x", "1"));
 
@@ -402,7 +402,7 @@ TEST_CASE("lost disk: that it had installed the snapshot before does not count")
     server.Step(Accept({S3, S1, 9}, 2));
     server.Compact();
     server.Heartbeat();
-    server.Step(RefuseRound({S2, S1, 9}, {.prev_index = 2, .conflict_index = 1}, 2));
+    server.Step(RejectRound({S2, S1, 9}, {.prev_index = 2, .conflict_index = 1}, 2));
     server.Heartbeat();
     REQUIRE(server.ProgressOf(S2).state == ProgressState::kSnapshot);
 
@@ -416,7 +416,7 @@ TEST_CASE("lost disk: a refusal of a round that never was proves nothing") {
     Server server = Probing({1, 1, 4, 4});
     server.Step(Accept({S2, S1, 9}, 4));
 
-    server.Step(RefuseRound({S2, S1, 9}, {.prev_index = 4, .conflict_index = 1}, 99));
+    server.Step(RejectRound({S2, S1, 9}, {.prev_index = 4, .conflict_index = 1}, 99));
 
     CHECK(ReasonOf(server) == ProgressReason::kAcknowledgedSince);
     CHECK(server.ProgressOf(S2).match_index == 4);
@@ -427,7 +427,7 @@ TEST_CASE("lost disk: a copy of an entry that is gone is none of a majority's") 
     Server server({.log = {1, 9}, .term = 9, .role = Role::kLeader});
     server.Step(Accept({S2, S1, 9}, 2));
     server.Heartbeat();
-    server.Step(RefuseRound({S2, S1, 9}, {.prev_index = 2, .conflict_index = 1}, 2));
+    server.Step(RejectRound({S2, S1, 9}, {.prev_index = 2, .conflict_index = 1}, 2));
 
     server.Step(AcceptRound({S3, S1, 9}, {.match = 2, .round = 2}));
     CHECK(server.node.commit_index() == 0);

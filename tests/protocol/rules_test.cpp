@@ -29,7 +29,7 @@ constexpr bool kBoth[] = {false, true};
 Server Elected(const NodeOptions& options, const Terms& log = {1, 1}) {
     Server server({.servers = 3, .options = options, .log = log, .term = 1});
     server.Campaign();
-    server.Step(AnswerVote({S2, S1, 2}, true));
+    server.Step(VoteReply({S2, S1, 2}, true));
     return server;
 }
 
@@ -69,7 +69,7 @@ TEST_CASE("G2: broken, a log that is behind gets a vote, of either kind") {
         }
         // One vote a term it remains.
         Server spent({.options = With(Bug::kVoteWithoutLogCheck, broken), .term = 2, .vote = S3});
-        spent.Step(AskVote({S2, S1, 2}, {1, 1}));
+        spent.Step(VoteRequest({S2, S1, 2}, {1, 1}));
         CHECK_FALSE(BodiesOf<RequestVoteReply>(spent.out).at(0).vote_granted);
     }
 }
@@ -77,7 +77,7 @@ TEST_CASE("G2: broken, a log that is behind gets a vote, of either kind") {
 TEST_CASE("G3: broken, a restart forgets the vote, and nothing else does") {
     for (const bool broken : kBoth) {
         Server server({.options = With(Bug::kForgetVote, broken), .log = {1}, .term = 1});
-        server.Step(AskVote({S2, S1, 2}, {1, 1}));
+        server.Step(VoteRequest({S2, S1, 2}, {1, 1}));
         CHECK(server.node.voted_for() == S2);
         server.Restart();
         CHECK(server.node.current_term() == 2);
@@ -88,12 +88,12 @@ TEST_CASE("G3: broken, a restart forgets the vote, and nothing else does") {
 TEST_CASE("G4: broken, an acknowledgement leaves before its write, a vote does not") {
     for (const bool broken : kBoth) {
         Server server({.options = With(Bug::kAnswerBeforeDisk, broken), .log = {1}, .term = 1});
-        server.saves_at_once = false;
+        server.auto_persist = false;
         server.Step(Append({S2, S1, 1}, {.prev = {1, 1}, .entries = {1}}));
         CHECK(BodiesOf<AppendEntriesReply>(server.out).size() == (broken ? 1 : 0));
         server.Step(Chunk({S2, S1, 1}, {.last = {1, 9}, .config = VotersUpTo(5)}));
         CHECK(BodiesOf<InstallSnapshotReply>(server.out).size() == (broken ? 1 : 0));
-        server.Step(AskVote({S3, S1, 2}, {1, 9}));
+        server.Step(VoteRequest({S3, S1, 2}, {1, 9}));
         CHECK(BodiesOf<RequestVoteReply>(server.out).empty());
     }
 }
@@ -116,7 +116,7 @@ TEST_CASE("G6: broken, the leader's word does not restart the timer, a granted v
         server.Step(Append({S2, S1, 1}, {.prev = {1, 1}}));
         CHECK(server.node.election_elapsed() == (broken ? 10 : 0));
         CHECK(server.node.leader() == S2);
-        server.Step(AskVote({S2, S1, 2}, {1, 1}));
+        server.Step(VoteRequest({S2, S1, 2}, {1, 1}));
         CHECK(server.node.election_elapsed() == 0);
     }
 }
@@ -268,7 +268,7 @@ TEST_CASE("G19: broken, answers of an earlier term count: votes and acknowledgem
         Server server({.servers = 3, .options = options, .log = {1}, .term = 1});
         server.Campaign();
         server.Campaign();
-        server.Step(AnswerVote({S2, S1, 2}, true));
+        server.Step(VoteReply({S2, S1, 2}, true));
         CHECK(server.node.current_term() == 3);
         CHECK(server.node.role() == (broken ? Role::kLeader : Role::kCandidate));
         CHECK(server.Events<MessageIgnored>().at(0).reason ==
@@ -305,7 +305,7 @@ TEST_CASE("G20: broken, a leader that is removed goes before that is committed")
 TEST_CASE("G21: broken, a second candidate of the same term gets a vote, too") {
     for (const bool broken : kBoth) {
         Server server({.options = With(Bug::kVoteForAll, broken), .term = 2, .vote = S3});
-        server.Step(AskVote({S2, S1, 2}, {}));
+        server.Step(VoteRequest({S2, S1, 2}, {}));
         CHECK(BodiesOf<RequestVoteReply>(server.out).at(0).vote_granted == broken);
         CHECK(server.node.voted_for() == (broken ? S2 : S3));
     }
@@ -327,7 +327,7 @@ TEST_CASE("G23: broken, a refused vote restarts the timer") {
     for (const bool broken : kBoth) {
         Server server({.options = With(Bug::kRefusalRestartsTimer, broken), .log = {1}, .term = 1});
         server.Tick(10);
-        server.Step(AskVote({S2, S1, 2}, {}));
+        server.Step(VoteRequest({S2, S1, 2}, {}));
         CHECK_FALSE(BodiesOf<RequestVoteReply>(server.out).at(0).vote_granted);
         CHECK(server.node.election_elapsed() == (broken ? 0 : 10));
     }

@@ -4,17 +4,17 @@
 #include <doctest/doctest.h>
 
 #include "raft/protocol/safety.h"
-#include "tests/chinese.h"
 #include "tests/protocol/helpers.h"
+#include "tests/translation_checks.h"
 
 namespace raft::safety_numbers_test {
 
 namespace {
 
 // Servers S1, S2, ... of the given states, and a monitor that is shown events of theirs.
-class Shown {
+class MonitorFixture {
   public:
-    explicit Shown(std::vector<Setting> settings) {
+    explicit MonitorFixture(std::vector<ServerSetup> settings) {
         for (std::size_t i = 0; i < settings.size(); ++i) {
             settings[i].id = NodeId{static_cast<std::uint32_t>(i + 1)};
             servers_.emplace_back(settings[i]);
@@ -71,7 +71,8 @@ void StartAfter(Server& server, EntryId base, const Terms& terms, Term term) {
 }  // namespace
 
 TEST_CASE("clash: a second leader names the election of the first") {
-    Shown servers({{.term = 2, .role = Role::kLeader}, {.term = 2, .role = Role::kLeader}});
+    MonitorFixture servers(
+        {{.term = 2, .role = Role::kLeader}, {.term = 2, .role = Role::kLeader}});
     servers.Elected(S1, 17);
 
     servers.Elected(S2, 23);
@@ -81,7 +82,7 @@ TEST_CASE("clash: a second leader names the election of the first") {
 }
 
 TEST_CASE("clash: the same leader shown twice is no violation") {
-    Shown servers({{.term = 2, .role = Role::kLeader}});
+    MonitorFixture servers({{.term = 2, .role = Role::kLeader}});
     servers.Elected(S1, 17);
     servers.Elected(S1, 23);
 
@@ -89,7 +90,7 @@ TEST_CASE("clash: the same leader shown twice is no violation") {
 }
 
 TEST_CASE("clash: another committed entry names the commit that it clashes with") {
-    Shown servers({{.log = {1, 1, 2}, .term = 3}, {.log = {1, 3, 3}, .term = 3}});
+    MonitorFixture servers({{.log = {1, 1, 2}, .term = 3}, {.log = {1, 3, 3}, .term = 3}});
     servers.Commits(S1, 0, 1, 11);
     servers.Commits(S1, 1, 3, 12);
 
@@ -102,7 +103,8 @@ TEST_CASE("clash: another committed entry names the commit that it clashes with"
 }
 
 TEST_CASE("clash: a leader without a committed entry names its commit") {
-    Shown servers({{.log = {1, 1}, .term = 1}, {.log = {1}, .term = 2, .role = Role::kLeader}});
+    MonitorFixture servers(
+        {{.log = {1, 1}, .term = 1}, {.log = {1}, .term = 2, .role = Role::kLeader}});
     servers.Commits(S1, 0, 1, 11);
     servers.Commits(S1, 1, 2, 12);
 
@@ -116,7 +118,8 @@ TEST_CASE("clash: a leader without a committed entry names its commit") {
 TEST_CASE("clash: of a commit long ago the number is not known any more, of a late one it is") {
     Terms log(200, 1);
     Terms other(200, 2);
-    Shown servers({{.log = log, .term = 3}, {.log = other, .term = 3}, {.log = other, .term = 3}});
+    MonitorFixture servers(
+        {{.log = log, .term = 3}, {.log = other, .term = 3}, {.log = other, .term = 3}});
     for (Index i = 1; i <= 200; ++i) servers.Commits(S1, i - 1, i, 1000 + i);
 
     servers.Commits(S2, 0, 1, 1);
@@ -130,7 +133,7 @@ TEST_CASE("clash: of a commit long ago the number is not known any more, of a la
 }
 
 TEST_CASE("early: an entry that another server committed otherwise is a violation") {
-    Shown servers({{.log = {1, 1}, .term = 1}, {.log = {1, 2}, .term = 2}});
+    MonitorFixture servers({{.log = {1, 1}, .term = 1}, {.log = {1, 2}, .term = 2}});
     servers.Commits(S1, 0, 2, 11);
 
     servers.monitor.CheckUncommittedApply(S2, 1, EntryAt({1, 1}), 12);
@@ -146,7 +149,7 @@ TEST_CASE("early: an entry that another server committed otherwise is a violatio
 }
 
 TEST_CASE("early: a commit of another entry afterwards is one as well, and names the early one") {
-    Shown servers({{.log = {1}, .term = 1}});
+    MonitorFixture servers({{.log = {1}, .term = 1}});
     servers.monitor.CheckUncommittedApply(S2, 1, EntryAt({2, 1}), 13);
     servers.monitor.CheckUncommittedApply(S3, 2, EntryAt({9, 2}), 14);
 
@@ -158,7 +161,7 @@ TEST_CASE("early: a commit of another entry afterwards is one as well, and names
 }
 
 TEST_CASE("early: what is committed as it was applied is no violation") {
-    Shown servers({{.log = {1}, .term = 1}});
+    MonitorFixture servers({{.log = {1}, .term = 1}});
     servers.monitor.CheckUncommittedApply(S2, 1, EntryAt({1, 1}), 13);
     servers.monitor.CheckUncommittedApply(S3, 1, EntryAt({1, 1}), 14);
 
@@ -168,7 +171,7 @@ TEST_CASE("early: what is committed as it was applied is no violation") {
 }
 
 TEST_CASE("early: two machines that apply different entries at one index are a violation") {
-    Shown servers({Setting{.term = 1}});
+    MonitorFixture servers({ServerSetup{.term = 1}});
     servers.monitor.CheckUncommittedApply(S2, 1, EntryAt({1, 1}), 13);
     // The same machine may take another one later: its own first was never committed.
     servers.monitor.CheckUncommittedApply(S2, 1, EntryAt({2, 1}), 14);
@@ -181,7 +184,7 @@ TEST_CASE("early: two machines that apply different entries at one index are a v
 }
 
 TEST_CASE("snapshot: one that ends in another entry than was committed is a violation") {
-    Shown servers({{.log = {1, 1}, .term = 1}, {}, {}});
+    MonitorFixture servers({{.log = {1, 1}, .term = 1}, {}, {}});
     servers.Commits(S1, 0, 2, 11);
     StartAfter(servers[S2], {1, 2}, {}, 1);
     servers.Installs(S2, 2, 12);
@@ -197,7 +200,7 @@ TEST_CASE("snapshot: one that ends in another entry than was committed is a viol
 }
 
 TEST_CASE("snapshot: what was compacted before anybody watched is not asked about") {
-    Shown servers({{}, {.log = {1, 1, 1, 1}, .term = 2, .role = Role::kLeader}});
+    MonitorFixture servers({{}, {.log = {1, 1, 1, 1}, .term = 2, .role = Role::kLeader}});
     StartAfter(servers[S1], {1, 3}, {1, 1}, 1);
     servers.Commits(S1, 3, 5, 11);
     CHECK(servers.monitor.committed().base() == EntryId{1, 3});
@@ -210,7 +213,7 @@ TEST_CASE("snapshot: what was compacted before anybody watched is not asked abou
 }
 
 TEST_CASE("snapshot: a leader that has compacted what was committed does not lack it") {
-    Shown servers({{.log = {1, 1}, .term = 1}, {}});
+    MonitorFixture servers({{.log = {1, 1}, .term = 1}, {}});
     servers.Commits(S1, 0, 2, 11);
     StartAfter(servers[S2], {2, 7}, {}, 2);
 
@@ -220,7 +223,7 @@ TEST_CASE("snapshot: a leader that has compacted what was committed does not lac
 }
 
 TEST_CASE("snapshot: making room in a log removes nothing from it") {
-    Shown servers({{.log = {1, 1}, .term = 1, .role = Role::kLeader}});
+    MonitorFixture servers({{.log = {1, 1}, .term = 1, .role = Role::kLeader}});
     for (const LogReason reason : {LogReason::kCompacted, LogReason::kInstalled}) {
         servers.Show(S1, LogChanged{reason, 1, 1, 2, 2, 1}, 11);
     }
@@ -230,7 +233,7 @@ TEST_CASE("snapshot: making room in a log removes nothing from it") {
 }
 
 TEST_CASE("snapshot: a gap before what is committed is filled by nobody's guess") {
-    Shown servers({{.log = {1}, .term = 1}, {}, {.log = {1, 1, 1, 1, 1}, .term = 1}});
+    MonitorFixture servers({{.log = {1}, .term = 1}, {}, {.log = {1, 1, 1, 1, 1}, .term = 1}});
     servers.Commits(S1, 0, 1, 11);
     StartAfter(servers[S2], {1, 3}, {1}, 1);
 
@@ -243,7 +246,7 @@ TEST_CASE("monitor: an answer that no order explains is named with what it clash
     SafetyMonitor monitor;
 
     const LocalizedText conflicting_event =
-        Written("C1 read x=1 after x=2", "C1 在 x=2 之后读到 x=1");
+        Bilingual("C1 read x=1 after x=2", "C1 在 x=2 之后读到 x=1");
     monitor.ReportNotLinearizable(S2, conflicting_event, 9);
     monitor.ReportNotLinearizable(S2, conflicting_event, 10);
 

@@ -5,17 +5,17 @@
 
 #include <doctest/doctest.h>
 
-#include "tests/chinese.h"
 #include "tests/protocol/helpers.h"
+#include "tests/translation_checks.h"
 
 namespace raft::safety_test {
 
 namespace {
 
 // Servers S1, S2, ... of the given states, and what a monitor says to events of theirs.
-class Watched {
+class MonitoredServers {
   public:
-    explicit Watched(std::vector<Setting> settings) {
+    explicit MonitoredServers(std::vector<ServerSetup> settings) {
         for (std::size_t i = 0; i < settings.size(); ++i) {
             settings[i].id = NodeId{static_cast<std::uint32_t>(i + 1)};
             servers_.emplace_back(settings[i]);
@@ -57,19 +57,19 @@ class Watched {
 
 using Violated = std::vector<Property>;
 
-Setting Leading(Terms log, Term term) {
+ServerSetup Leading(Terms log, Term term) {
     return {.log = std::move(log), .term = term, .role = Role::kLeader};
 }
 
 }  // namespace
 
 TEST_CASE("election safety: two leaders of one term are a violation, of two terms are not") {
-    Watched fine({Leading({}, 1), Leading({}, 2)});
+    MonitoredServers fine({Leading({}, 1), Leading({}, 2)});
     fine.ShowElected(S1);
     fine.ShowElected(S2);
     CHECK(fine.monitor.violations().empty());
 
-    Watched broken({Leading({}, 2), Leading({}, 2)});
+    MonitoredServers broken({Leading({}, 2), Leading({}, 2)});
     broken.ShowElected(S1);
     broken.ShowElected(S2);
     REQUIRE(broken.Violated() == Violated{Property::kElectionSafety});
@@ -80,7 +80,7 @@ TEST_CASE("election safety: two leaders of one term are a violation, of two term
 
 TEST_CASE("leader append-only: a leader that removes entries is a violation, a follower is not") {
     const LogChanged removed{LogReason::kConflict, 2, 3, 1, 1, 1};
-    Watched servers({Leading({1}, 1), {.log = {1}, .term = 1}});
+    MonitoredServers servers({Leading({1}, 1), {.log = {1}, .term = 1}});
 
     servers.Show(S2, removed);
     CHECK(servers.monitor.violations().empty());
@@ -90,7 +90,7 @@ TEST_CASE("leader append-only: a leader that removes entries is a violation, a f
 }
 
 TEST_CASE("log matching: the same index and term with another content is a violation") {
-    Watched servers({{.log = {1, 2}, .term = 2}, {.log = {1, 2}, .term = 2}});
+    MonitoredServers servers({{.log = {1, 2}, .term = 2}, {.log = {1, 2}, .term = 2}});
     servers.ShowAppended(S1, 2, 2);
     CHECK(servers.monitor.violations().empty());
 
@@ -104,7 +104,7 @@ TEST_CASE("log matching: the same index and term with another content is a viola
 }
 
 TEST_CASE("log matching: the same entry after different ones is a violation") {
-    Watched servers({{.log = {1, 3}, .term = 3}, {.log = {2, 3}, .term = 3}});
+    MonitoredServers servers({{.log = {1, 3}, .term = 3}, {.log = {2, 3}, .term = 3}});
 
     servers.ShowAppended(S2, 2, 2);
 
@@ -115,7 +115,7 @@ TEST_CASE("log matching: the same entry after different ones is a violation") {
 }
 
 TEST_CASE("log matching: different terms at one index are no violation") {
-    Watched servers({{.log = {1, 2}, .term = 3}, {.log = {1, 3}, .term = 3}});
+    MonitoredServers servers({{.log = {1, 2}, .term = 3}, {.log = {1, 3}, .term = 3}});
 
     servers.ShowAppended(S2, 1, 2);
 
@@ -123,7 +123,8 @@ TEST_CASE("log matching: different terms at one index are no violation") {
 }
 
 TEST_CASE("leader completeness: a leader without what was committed before is a violation") {
-    Watched servers({{.log = {1, 1}, .term = 1}, Leading({1, 1}, 2), {.log = {1}, .term = 3}});
+    MonitoredServers servers(
+        {{.log = {1, 1}, .term = 1}, Leading({1, 1}, 2), {.log = {1}, .term = 3}});
     servers.ShowCommit(S1, 0, 2);
 
     servers.ShowElected(S2);
@@ -137,7 +138,7 @@ TEST_CASE("leader completeness: a leader without what was committed before is a 
 
 TEST_CASE("leader completeness: it binds leaders of later terms only") {
     // S2 led term 1 before S1 committed in term 2.
-    Watched servers({{.log = {2}, .term = 2}, Leading({}, 1)});
+    MonitoredServers servers({{.log = {2}, .term = 2}, Leading({}, 1)});
 
     servers.ShowElected(S2);
     servers.ShowCommit(S1, 0, 1);
@@ -146,7 +147,7 @@ TEST_CASE("leader completeness: it binds leaders of later terms only") {
 }
 
 TEST_CASE("leader completeness: late votes may elect a leader of an earlier term") {
-    Watched servers({{.log = {2}, .term = 2}, Leading({}, 1)});
+    MonitoredServers servers({{.log = {2}, .term = 2}, Leading({}, 1)});
 
     servers.ShowCommit(S1, 0, 1);
     servers.ShowElected(S2);
@@ -155,7 +156,7 @@ TEST_CASE("leader completeness: late votes may elect a leader of an earlier term
 }
 
 TEST_CASE("leader completeness: a commit after the election of a later leader binds it, too") {
-    Watched servers({{.log = {2}, .term = 2}, Leading({}, 3)});
+    MonitoredServers servers({{.log = {2}, .term = 2}, Leading({}, 3)});
     servers.ShowElected(S2);
 
     servers.ShowCommit(S1, 0, 1);
@@ -164,7 +165,7 @@ TEST_CASE("leader completeness: a commit after the election of a later leader bi
 }
 
 TEST_CASE("state machine safety: another entry committed at the same index is a violation") {
-    Watched servers({{.log = {1, 2}, .term = 3}, {.log = {1, 3}, .term = 3}});
+    MonitoredServers servers({{.log = {1, 2}, .term = 3}, {.log = {1, 3}, .term = 3}});
 
     servers.ShowCommit(S1, 0, 2);
     servers.ShowCommit(S2, 0, 1);
@@ -177,10 +178,10 @@ TEST_CASE("state machine safety: another entry committed at the same index is a 
 }
 
 TEST_CASE("violation: names the server that first committed the entry") {
-    Watched servers({{.log = {1, 1, 1}, .term = 3},
-                     {.log = {1, 1, 1}, .term = 3},
-                     {.log = {1, 2}, .term = 3},
-                     {.log = {1, 1, 3}, .term = 3}});
+    MonitoredServers servers({{.log = {1, 1, 1}, .term = 3},
+                              {.log = {1, 1, 1}, .term = 3},
+                              {.log = {1, 2}, .term = 3},
+                              {.log = {1, 1, 3}, .term = 3}});
     servers.ShowCommit(S1, 0, 1);
     servers.ShowCommit(S2, 0, 2);
     servers.ShowCommit(S1, 1, 3);
@@ -215,7 +216,7 @@ TEST_CASE("violation: shows how two entries with the same index and term differ"
         {entry(Configuration{{S1, S2}, {}, {S3}}), entry(Configuration{{S1, S2}, {S1}, {}}),
          "config{S1 S2}+{S3}", "config{S1}->{S1 S2}"}};
     for (const auto& one : cases) {
-        Watched servers({{.term = 2}, {.term = 2}});
+        MonitoredServers servers({{.term = 2}, {.term = 2}});
         for (const NodeId id : {S1, S2}) {
             GivenState state;
             state.disk.hard.term = 2;
@@ -246,7 +247,7 @@ TEST_CASE("violation: shows how two entries with the same index and term differ"
 }
 
 TEST_CASE("monitor: remembers what was committed first, and says a clash once") {
-    Watched servers({{.log = {1, 2}, .term = 3}, {.log = {1, 3}, .term = 3}});
+    MonitoredServers servers({{.log = {1, 2}, .term = 3}, {.log = {1, 3}, .term = 3}});
 
     servers.ShowCommit(S1, 0, 2);
     servers.ShowCommit(S2, 0, 2);

@@ -25,7 +25,7 @@ Server CompactedLeader(std::uint32_t chunk = 0) {
 // S2 turns out to have nothing, so that a snapshot goes out.
 void RefuseAll(Server& server) {
     server.Heartbeat();
-    server.Step(Refuse({S2, S1, 1}, {.prev_index = 3, .conflict_index = 1}));
+    server.Step(Reject({S2, S1, 1}, {.prev_index = 3, .conflict_index = 1}));
 }
 
 struct ChunkAnswer {

@@ -60,9 +60,9 @@ TEST_CASE("compaction: (index, term) of the last entry serves the checks of appe
     server.Compact();
     REQUIRE(server.node.log().empty());
 
-    server.Step(AskVote({S2, S1, 3}, {2, 2}));
+    server.Step(VoteRequest({S2, S1, 3}, {2, 2}));
     CHECK(server.Events<VoteJudged>().at(0).verdict == VoteVerdict::kLogBehind);
-    server.Step(AskVote({S2, S1, 3}, {2, 3}));
+    server.Step(VoteRequest({S2, S1, 3}, {2, 3}));
     CHECK(server.Events<VoteJudged>().at(0).verdict == VoteVerdict::kGranted);
     server.Step(Append({S2, S1, 3}, {.prev = {2, 3}, .entries = {3}}));
     CHECK(server.Events<AppendJudged>().at(0).verdict == AppendVerdict::kAccepted);
@@ -212,7 +212,7 @@ TEST_CASE("install: what was not on disk yet goes there after the snapshot, if i
 
 TEST_CASE("install: the answer waits for the disk") {
     Server server = FollowerWith({1});
-    server.saves_at_once = false;
+    server.auto_persist = false;
 
     server.Step(Chunk(kFromLeader, kAllOfIt));
     CHECK(server.out.empty());
@@ -275,9 +275,9 @@ TEST_CASE("install: what makes no sense is refused whole") {
     const std::vector<ChunkParts> wrong = {
         {.last = {0, 4}},
         {.last = {3, 0}},
-        {.last = {6, 4}},                           // Of a term to come.
-        {.last = {1, 4}},                           // Below a term that is committed before it.
-        {.last = {3, 4}, .config = These({}, {})},  // Nobody could ever vote.
+        {.last = {6, 4}},                              // Of a term to come.
+        {.last = {1, 4}},                              // Below a term that is committed before it.
+        {.last = {3, 4}, .config = ConfigOf({}, {})},  // Nobody could ever vote.
     };
 
     for (const ChunkParts& parts : wrong) {
@@ -363,7 +363,7 @@ TEST_CASE("chunks: those of a leader of another term are not continued") {
     Server server = FollowerWith({1});
     server.Step(Chunk(kFromLeader, kFirstChunk));
 
-    server.Step(AskVote({S3, S1, 6}, {}));
+    server.Step(VoteRequest({S3, S1, 6}, {}));
     CHECK_FALSE(server.node.stored_chunks().has_value());
     server.Step(Chunk({S2, S1, 6}, kSecondChunk));
     CHECK(JudgementOf(server).verdict == SnapshotVerdict::kWrongOffset);

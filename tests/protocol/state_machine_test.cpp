@@ -36,7 +36,7 @@ Entry Open(ClientId client) {
 }
 
 // A machine, and the index that its next entry has.
-struct Feeder {
+struct MachineFixture {
     ApplyResult Apply(const Entry& entry, std::size_t sessions_max = 0) {
         return machine.Apply(machine.last_applied() + 1, entry, sessions_max);
     }
@@ -46,7 +46,7 @@ struct Feeder {
 }  // namespace
 
 TEST_CASE("machine: puts, increments and deletes") {
-    Feeder feeder;
+    MachineFixture feeder;
 
     CHECK(feeder.Apply(Write("5")).value == "5");
     CHECK(feeder.Apply(Increment(3)).value == "8");
@@ -60,7 +60,7 @@ TEST_CASE("machine: puts, increments and deletes") {
 }
 
 TEST_CASE("machine: what is absent or no number counts as 0, and sums wrap") {
-    Feeder feeder;
+    MachineFixture feeder;
 
     CHECK(feeder.Apply(Increment(4)).value == "4");
     for (const char* text : {"four", "", "4 apples", "99999999999999999999"}) {
@@ -73,7 +73,7 @@ TEST_CASE("machine: what is absent or no number counts as 0, and sums wrap") {
 }
 
 TEST_CASE("machine: a no-op and a configuration change nothing but the index") {
-    Feeder feeder;
+    MachineFixture feeder;
 
     CHECK(feeder.Apply({1, nullptr}).verdict == ApplyVerdict::kNoCommand);
     CHECK(feeder.Apply(Holding(*VotersUpTo(3))).verdict == ApplyVerdict::kNoCommand);
@@ -84,7 +84,7 @@ TEST_CASE("machine: a no-op and a configuration change nothing but the index") {
 }
 
 TEST_CASE("session: a repeated command is answered as the first time, and not executed again") {
-    Feeder feeder;
+    MachineFixture feeder;
     feeder.Apply(Open(C1));
     REQUIRE(feeder.Apply(Increment(1, C1, 1)).value == "1");
     feeder.Apply(Increment(10));
@@ -97,7 +97,7 @@ TEST_CASE("session: a repeated command is answered as the first time, and not ex
 }
 
 TEST_CASE("session: an older serial is a late copy, and executes nothing") {
-    Feeder feeder;
+    MachineFixture feeder;
     feeder.Apply(Open(C1));
     feeder.Apply(Increment(1, C1, 1));
     feeder.Apply(Increment(1, C1, 2));
@@ -108,7 +108,7 @@ TEST_CASE("session: an older serial is a late copy, and executes nothing") {
 }
 
 TEST_CASE("session: clients do not share serial numbers") {
-    Feeder feeder;
+    MachineFixture feeder;
     feeder.Apply(Open(C1));
     feeder.Apply(Open(C2));
 
@@ -118,7 +118,7 @@ TEST_CASE("session: clients do not share serial numbers") {
 }
 
 TEST_CASE("session: opened again, it keeps what it has executed, and stays alive") {
-    Feeder feeder;
+    MachineFixture feeder;
     feeder.Apply(Open(C1), 2);
     feeder.Apply(Increment(1, C1, 1), 2);
     feeder.Apply(Open(C2), 2);
@@ -133,7 +133,7 @@ TEST_CASE("session: opened again, it keeps what it has executed, and stays alive
 }
 
 TEST_CASE("session: a late copy of an earlier command is no part of the client's next one") {
-    Feeder feeder;
+    MachineFixture feeder;
     feeder.Apply(Open(C1), 1);
     feeder.Apply(Increment(7, C1, 1), 1);
     feeder.Apply(Open(C2), 1);  // The first one's expires.
@@ -144,14 +144,14 @@ TEST_CASE("session: a late copy of an earlier command is no part of the client's
 }
 
 TEST_CASE("session: without one, a numbered command is not executed") {
-    Feeder feeder;
+    MachineFixture feeder;
 
     CHECK(feeder.Apply(Increment(1, C1, 1)).verdict == ApplyVerdict::kExpired);
     CHECK(feeder.machine.values().empty());
 }
 
 TEST_CASE("session: a command without a number is executed as often as it comes") {
-    Feeder feeder;
+    MachineFixture feeder;
 
     feeder.Apply(Increment(1));
     feeder.Apply(Increment(1));
@@ -160,7 +160,7 @@ TEST_CASE("session: a command without a number is executed as often as it comes"
 }
 
 TEST_CASE("session: the one that was used longest ago expires first, by the log's order") {
-    Feeder feeder;
+    MachineFixture feeder;
     feeder.Apply(Open(C1), 2);
     feeder.Apply(Open(C2), 2);
     feeder.Apply(Increment(1, C1, 1), 2);
@@ -173,7 +173,7 @@ TEST_CASE("session: the one that was used longest ago expires first, by the log'
 }
 
 TEST_CASE("session: a repeated command keeps its session alive") {
-    Feeder feeder;
+    MachineFixture feeder;
     feeder.Apply(Open(C1), 2);
     feeder.Apply(Increment(1, C1, 1), 2);
     feeder.Apply(Open(C2), 2);
@@ -186,7 +186,7 @@ TEST_CASE("session: a repeated command keeps its session alive") {
 }
 
 TEST_CASE("session: without a limit all stay open") {
-    Feeder feeder;
+    MachineFixture feeder;
     for (std::uint32_t n = 1; n <= 50; ++n) feeder.Apply(Open(ClientId{n}));
 
     CHECK(feeder.machine.sessions().size() == 50);
@@ -194,8 +194,8 @@ TEST_CASE("session: without a limit all stay open") {
 
 TEST_CASE("machine: the same log gives the same state, and a copy goes its own way") {
     std::uint64_t random = 21;
-    Feeder one;
-    Feeder two;
+    MachineFixture one;
+    MachineFixture two;
     for (int step = 0; step < 2'000; ++step) {
         const ClientId client{static_cast<std::uint32_t>(NextRandom(random) % 6)};
         const Entry entry = NextRandom(random) % 5 == 0
@@ -215,7 +215,7 @@ TEST_CASE("machine: the same log gives the same state, and a copy goes its own w
 // ---- As text ----
 
 TEST_CASE("machine: its text has a line for every value and every session") {
-    Feeder feeder;
+    MachineFixture feeder;
     feeder.Apply(Open(C1));
     feeder.Apply(Increment(5, C1, 3));
     feeder.Apply(Open(C2));
@@ -230,7 +230,7 @@ TEST_CASE("machine: what its text restores is the same machine, whatever names a
     std::uint64_t random = 8;
     const std::string letters{"a=\\ \n\0sC1\x80", 10};
     for (int run = 0; run < 300; ++run) {
-        Feeder feeder;
+        MachineFixture feeder;
         const auto word = [&] {
             std::string text;
             for (auto left = NextRandom(random) % 6; left > 0; --left) {

@@ -88,13 +88,13 @@ TEST_CASE("transfer: who votes among the old ones alone is no target") {
                    .log = {1},
                    .term = 1,
                    .role = Role::kLeader,
-                   .configuration = These({S1, S2}, {S1, S2, S3}, {S3})});
+                   .configuration = ConfigOf({S1, S2}, {S1, S2, S3}, {S3})});
     CHECK(leader.Transfer(S3) == TransferReason::kNotAVoter);
     CHECK(leader.Transfer(S2) == TransferReason::kStarted);
 }
 
 TEST_CASE("transfer: only a leader hands over, to one other voter at a time") {
-    const auto configuration = These({S1, S2, S3}, {}, {S4});
+    const auto configuration = ConfigOf({S1, S2, S3}, {}, {S4});
     Server leader({.options = Patient(),
                    .log = {1},
                    .term = 1,
@@ -205,7 +205,7 @@ TEST_CASE("timeout now: a pre-candidate obeys, and so does who knows no leader y
 }
 
 TEST_CASE("timeout now: means nothing to who may not vote, nor in a later term") {
-    Server learner({.id = S4, .log = {1}, .term = 1, .configuration = These({S1}, {}, {S4})});
+    Server learner({.id = S4, .log = {1}, .term = 1, .configuration = ConfigOf({S1}, {}, {S4})});
     learner.Step({S1, S4, 1, TimeoutNow{}});
     CHECK(learner.node.role() == Role::kFollower);
     CHECK(learner.Events<MessageIgnored>().at(0).reason == IgnoreReason::kNotAVoter);

@@ -14,7 +14,7 @@ TEST_CASE("transfer: not to who is about to lose its vote") {
     Cluster cluster({.voters = 3, .learners = 0, .spare = 0}, 5);
     Do(cluster, {"timeout S1", "run until leader S1", "run until commit 1", "demote S3", "run 1ms",
                  "expect members S1 {S1 S2 S3}->{S1 S2}+{S3}"});
-    CHECK(RefusalOf(cluster, "transfer S3") ==
+    CHECK(ErrorFrom(cluster, "transfer S3") ==
           "S3 is about to lose its vote, so it is not to lead");
 
     Do(cluster, {"put x 1 to S1 no-session", "run 100ms", "expect state S1 x=1", "transfer S2",

@@ -11,8 +11,8 @@
 
 #include "raft/sim/script/history_commands.h"
 #include "raft/sim/script/script.h"
-#include "tests/chinese.h"
 #include "tests/render/find_item.h"
+#include "tests/translation_checks.h"
 
 namespace render::actions_test {
 
@@ -29,8 +29,8 @@ struct Effect {
 };
 
 // S1 leads, S3 or a message is selected, and there is something to heal, to undo and to forget.
-struct Desk : HeadlessScreen {
-    explicit Desk(const ActionSpec* action = nullptr, Vec2 size = {1280, 720})
+struct ActionFixture : HeadlessScreen {
+    explicit ActionFixture(const ActionSpec* action = nullptr, Vec2 size = {1280, 720})
         : HeadlessScreen(size) {
         Play(
             "cluster 5\nset election-timeout 20s..30s\ntimeout S1\nrun until leader S1\n"
@@ -98,7 +98,7 @@ Intents Command(const char* line) {
 // The action is one of the first rows that its title finds.
 bool IsFoundByPalette(const ActionSpec& row, const Effect& effect) {
     for (int position = 0; position < 4; ++position) {
-        Desk desk(&row);
+        ActionFixture desk(&row);
         desk.Press(ImGuiKey_K, false, true);
         desk.Type(row.title.english());
         for (int i = 0; i < position; ++i) desk.Press(ImGuiKey_DownArrow);
@@ -108,16 +108,16 @@ bool IsFoundByPalette(const ActionSpec& row, const Effect& effect) {
 }
 
 Effect ByKey(const ActionSpec& row, const KeyChord& chord) {
-    Desk desk(&row);
+    ActionFixture desk(&row);
     return desk.After(chord.keys == 0 && chord.sign == 0 ? Intents{} : desk.PressChord(chord));
 }
 
 bool IsOnAtFirst(const ActionSpec& row) {
-    return IsOn(Desk(&row).ui, row);
+    return IsOn(ActionFixture(&row).ui, row);
 }
 
 Effect ByMenu(const ActionSpec& row) {
-    Desk desk(&row);
+    ActionFixture desk(&row);
     desk.Press(ImGuiKey_F10);
     for (int i = 0; i < static_cast<int>(row.chapter); ++i) desk.Press(ImGuiKey_RightArrow);
     for (const ActionSpec* one = &row - 1; one >= Actions().data() && one->chapter == row.chapter;
@@ -163,7 +163,7 @@ TEST_CASE("actions: key, palette and menu do the same") {
 
 TEST_CASE("actions: a click in the menu does a row, and the menu fits every screen") {
     for (const Vec2 size : {Vec2{1024, 768}, Vec2{1280, 720}}) {
-        Desk desk(nullptr, size);
+        ActionFixture desk(nullptr, size);
         desk.Press(ImGuiKey_F10);
         const Rect dialog = WindowRect("###actions");
         CHECK(dialog.min.x >= 0);
@@ -177,14 +177,14 @@ TEST_CASE("actions: a click in the menu does a row, and the menu fits every scre
 }
 
 TEST_CASE("actions: what cannot be done says why, until something else is done") {
-    Desk desk;
+    ActionFixture desk;
     desk.ui.selected = {};
     CHECK(desk.Press(ImGuiKey_C).empty());
-    CHECK(desk.Says("Select a server first"));
+    CHECK(desk.ShowsText("Select a server first"));
     CHECK(desk.Press(ImGuiKey_1) == Intents{Select{{TargetKind::kServer, 0, 0}}});
-    CHECK_FALSE(desk.Says("Select a server first"));
+    CHECK_FALSE(desk.ShowsText("Select a server first"));
     CHECK(desk.Press(ImGuiKey_T).empty());
-    CHECK(desk.Says("It leads already."));
+    CHECK(desk.ShowsText("It leads already."));
     desk.ui.language = kChinese;
     desk.app_state.undo.clear();
     CHECK(desk.Press(ImGuiKey_Z, false, true).empty());
@@ -194,7 +194,7 @@ TEST_CASE("actions: what cannot be done says why, until something else is done")
 }
 
 TEST_CASE("actions: the selected server is crashed or restarted, paused or resumed") {
-    Desk desk;
+    ActionFixture desk;
     CHECK(desk.Press(ImGuiKey_C) == Command("crash S3"));
     CHECK(desk.Press(ImGuiKey_W) == Command("pause S3"));
     desk.Play("crash S3\npause S4\n");
@@ -205,7 +205,7 @@ TEST_CASE("actions: the selected server is crashed or restarted, paused or resum
 }
 
 TEST_CASE("actions: a proposal goes to the selected server if it leads, else to whoever leads") {
-    Desk desk;
+    ActionFixture desk;
     CHECK(desk.Press(ImGuiKey_P) == Command("put x 2"));
     desk.ui.selected.first = 0;
     CHECK(desk.Press(ImGuiKey_P) == Command("put x 2 to S1"));
@@ -216,7 +216,7 @@ TEST_CASE("actions: nothing acts through a sheet but what is for everywhere") {
                                      &UiState::start_open,   &UiState::scenarios_open,
                                      &UiState::actions_open, &UiState::branches_open};
     for (bool UiState::*dialog : sheets) {
-        Desk desk;
+        ActionFixture desk;
         desk.ui.*dialog = true;
         desk.Frame();
         desk.Frame();
@@ -233,7 +233,7 @@ TEST_CASE("actions: nothing acts through a sheet but what is for everywhere") {
 }
 
 TEST_CASE("keys: none of them acts while a name is being typed") {
-    Desk desk;
+    ActionFixture desk;
     // A keyboard sends the letter with the key; it does not end up in the name.
     ImGui::GetIO().AddKeyEvent(ImGuiKey_B, true);
     ImGui::GetIO().AddInputCharacter('b');
@@ -250,7 +250,7 @@ TEST_CASE("keys: none of them acts while a name is being typed") {
 }
 
 TEST_CASE("keys: a sign is typed with whatever the keyboard needs for it") {
-    Desk desk;
+    ActionFixture desk;
     ImGui::GetIO().AddKeyEvent(ImGuiMod_Alt, true);
     CHECK(desk.Type("[") == Command("back role"));
     ImGui::GetIO().AddKeyEvent(ImGuiMod_Alt, false);
@@ -259,7 +259,7 @@ TEST_CASE("keys: a sign is typed with whatever the keyboard needs for it") {
 }
 
 TEST_CASE("keys: escape closes one thing at a time, from the top, but never the full screen") {
-    Desk desk;
+    ActionFixture desk;
     desk.ui.zoom = 2;
     desk.ui.caption_open = true;
     desk.ui.fullscreen = true;
@@ -279,7 +279,7 @@ TEST_CASE("keys: escape closes one thing at a time, from the top, but never the 
 }
 
 TEST_CASE("keys: the sheet of keys fits into the smallest window, and its cross closes it") {
-    Desk desk(nullptr, kMinWindowSize);
+    ActionFixture desk(nullptr, kMinWindowSize);
     desk.Press(ImGuiKey_F1);
     const Rect dialog = WindowRect("###help-sheet");
     CHECK(dialog.width() > 400);
@@ -292,7 +292,7 @@ TEST_CASE("keys: the sheet of keys fits into the smallest window, and its cross 
 }
 
 TEST_CASE("settings: they are chosen by arrows and Enter, and by the pointer") {
-    Desk desk;
+    ActionFixture desk;
     desk.Press(ImGuiKey_Comma, false, true);
     REQUIRE(desk.ui.settings_open);
     desk.Press(ImGuiKey_RightArrow);

@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "raft/sim/script/history_commands.h"
-#include "tests/chinese.h"
 #include "tests/render/find_item.h"
+#include "tests/translation_checks.h"
 
 namespace render::bars_test {
 
@@ -49,7 +49,7 @@ TEST_CASE("bars: the top row shows every property in a wide window, one sign in 
     for (const float width : {1920.0F, 1024.0F}) {
         HeadlessScreen screen({width, 768});
         screen.Frame();
-        CHECK(screen.Says("Log Matching") == (width > 1500));
+        CHECK(screen.ShowsText("Log Matching") == (width > 1500));
     }
 }
 
@@ -142,7 +142,7 @@ TEST_CASE("bars: in a narrow window steps give way, the command line keeps its w
                     {"role", "###next"},
                     {"###command"}});
         CHECK(FindItem(screen, bar, {"violation", "###next"}).has_value() == (width > 1300));
-        CHECK(screen.Says("step to:") == (width > 1300));
+        CHECK(screen.ShowsText("step to:") == (width > 1300));
         const Rect end{{bar.max.x - 170, bar.min.y}, bar.max};
         const auto command = FindItem(screen, end, {"###command"});
         REQUIRE(command);

@@ -6,8 +6,8 @@
 #include <string>
 
 #include "raft/sim/script/history_commands.h"
-#include "tests/chinese.h"
 #include "tests/render/find_item.h"
+#include "tests/translation_checks.h"
 
 namespace render::branches_test {
 
@@ -82,10 +82,10 @@ TEST_CASE("branches: the bar warns in the past alone") {
     HeadlessScreen screen;
     screen.Play("run 300ms\n");
     screen.Frame();
-    CHECK_FALSE(screen.Says("in the past"));
+    CHECK_FALSE(screen.ShowsText("in the past"));
     screen.Play("back 3\n");
     screen.Frame();
-    CHECK(screen.Says("in the past"));
+    CHECK(screen.ShowsText("in the past"));
 }
 
 TEST_CASE("branches: what was done is taken back and done again, where there is something") {
@@ -97,7 +97,7 @@ TEST_CASE("branches: what was done is taken back and done again, where there is 
     const ImVec2 pointer = ImGui::GetMousePos();
     screen.MoveTo({pointer.x + 1, pointer.y});
     for (int i = 0; i < 30; ++i) screen.Frame();
-    CHECK(screen.Says("take back: crash S3 (ctrl Z)"));
+    CHECK(screen.ShowsText("take back: crash S3 (ctrl Z)"));
     screen.app_state.redo = "crash S3";
     CHECK(ClickItem(screen, Bar(screen), {"###redo"}) == Does(raft::sim::Redo{}));
     screen.app_state.save_as = [](const std::string&) { return std::string("/tmp/a.raft"); };
@@ -177,9 +177,9 @@ TEST_CASE("branches: the menu says where each leaves, and a click leads there") 
     HeadlessScreen screen;
     screen.Play(kBranched);
     OpenMenu(screen);
-    CHECK(screen.Says("where everything begins · 900 ms long"));
-    CHECK(screen.Says("leaves main at 300.0 ms · 200 ms long"));
-    CHECK(screen.Says("leaves what-if at"));
+    CHECK(screen.ShowsText("where everything begins · 900 ms long"));
+    CHECK(screen.ShowsText("leaves main at 300.0 ms · 200 ms long"));
+    CHECK(screen.ShowsText("leaves what-if at"));
     CHECK(ClickInMenu(screen, {"branches", "a \"second\" try", "###switch"}) ==
           Does(raft::sim::SwitchBranch{"a \"second\" try"}));
     CHECK_FALSE(screen.ui.branches_open);
@@ -274,7 +274,7 @@ TEST_CASE("branches: a damaged file waits for its answer, and nothing else is re
     screen.app_state.good_part = &good;
     screen.Frame();
     screen.Frame();
-    CHECK(screen.Says("no server S9"));
+    CHECK(screen.ShowsText("no server S9"));
     const Rect dialog = WindowRect("###damaged-sheet");
     CHECK(ClickItem(screen, dialog, {"###open-good"}) == Intents{ResolveDamagedFile{true}});
     CHECK(ClickItem(screen, dialog, {"###leave-it"}) == Intents{ResolveDamagedFile{false}});

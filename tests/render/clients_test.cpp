@@ -23,10 +23,10 @@ void Show(HeadlessScreen& screen, const std::string& script) {
 TEST_CASE("clients: a command and a read, and the client's session") {
     HeadlessScreen screen;
     Show(screen, std::string(kLed) + "put x 1\nrun 150ms\nget x\nrun 150ms\n");
-    CHECK(screen.Says("C1"));
-    CHECK(screen.Says("session"));
-    CHECK(screen.Says("put x 1"));
-    CHECK(screen.Says("get x"));
+    CHECK(screen.ShowsText("C1"));
+    CHECK(screen.ShowsText("session"));
+    CHECK(screen.ShowsText("put x 1"));
+    CHECK(screen.ShowsText("get x"));
 }
 
 TEST_CASE("clients: beside the ring stands what they asked last, and what they were told") {
@@ -35,18 +35,18 @@ TEST_CASE("clients: beside the ring stands what they asked last, and what they w
     screen.ui.dock_open = screen.ui.story_open = false;
     screen.Frame();
     screen.Frame();
-    CHECK(screen.SaysOnStage("C1: put x 1"));
-    CHECK_FALSE(screen.SaysOnStage("waits"));
+    CHECK(screen.ShowsTextOnStage("C1: put x 1"));
+    CHECK_FALSE(screen.ShowsTextOnStage("waits"));
     screen.Play("isolate S1\nput y 2 as C2 no-session\nrun 40ms\n");
     screen.Frame();
-    CHECK(screen.SaysOnStage("C2: put y 2"));
-    CHECK(screen.SaysOnStage("waits 40 ms"));
+    CHECK(screen.ShowsTextOnStage("C2: put y 2"));
+    CHECK(screen.ShowsTextOnStage("waits 40 ms"));
 }
 
 TEST_CASE("clients: as long as nobody has asked, one reads how to begin") {
     HeadlessScreen screen;
     Show(screen, kLed);
-    CHECK(screen.Says("No client has asked anything yet"));
+    CHECK(screen.ShowsText("No client has asked anything yet"));
 }
 
 TEST_CASE(
@@ -62,8 +62,8 @@ TEST_CASE(
             for (float x = stage.min.x + 130; x < stage.max.x && !met; x += 20) {
                 screen.MoveTo({x, y});
                 for (int i = 0; i < 3; ++i) screen.Frame();
-                met = screen.Says("asked at");
-                if (met && waits) CHECK(screen.Says("so far"));
+                met = screen.ShowsText("asked at");
+                if (met && waits) CHECK(screen.ShowsText("so far"));
                 if (met) screen.Click({x, y});
             }
         }
@@ -76,8 +76,8 @@ TEST_CASE("clients: the newest value is not called old, whatever its read promis
     HeadlessScreen screen;
     Show(screen,
          std::string(kLed) + "put x 1\nrun 300ms\nget x from S3 as C2 mode local\nrun 250ms\n");
-    CHECK(screen.Says("get x"));
-    CHECK_FALSE(screen.Says("(old)"));
+    CHECK(screen.ShowsText("get x"));
+    CHECK_FALSE(screen.ShowsText("(old)"));
 }
 
 TEST_CASE("clients: but an old one is") {
@@ -85,18 +85,18 @@ TEST_CASE("clients: but an old one is") {
     Show(screen, std::string(kLed) +
                      "put x 1\nrun 300ms\nisolate S3\nput x 2 to S1\nrun 100ms\n"
                      "get x from S3 as C2 mode local\nrun 250ms\n");
-    CHECK(screen.Says("(old)"));
+    CHECK(screen.ShowsText("(old)"));
 }
 
 TEST_CASE("clients: a drag looks back, as far as the beginning") {
     HeadlessScreen screen;
     Show(screen, std::string(kLed) + "put x 1\nrun 2s\n");
-    CHECK_FALSE(screen.SaysOnStage("put x 1"));
+    CHECK_FALSE(screen.ShowsTextOnStage("put x 1"));
     const Rect stage = screen.Layout().stage;
     for (int i = 0; i < 8; ++i) {
         screen.Drag({stage.min.x + 160, stage.center().y}, {stage.max.x - 30, stage.center().y});
     }
-    CHECK(screen.Says("put x 1"));
+    CHECK(screen.ShowsText("put x 1"));
 }
 
 }  // namespace render::clients_test

@@ -5,9 +5,9 @@
 
 #include <string>
 
-#include "tests/chinese.h"
 #include "tests/render/find_item.h"
 #include "tests/render/recording_canvas.h"
+#include "tests/translation_checks.h"
 
 namespace render::compare_test {
 
@@ -31,13 +31,13 @@ void Compare(HeadlessScreen& screen, const std::string& more = "run 200ms\n",
 TEST_CASE("compare: what was done on either, and what differs") {
     HeadlessScreen screen;
     Compare(screen);
-    CHECK(screen.Says("what-if | main"));
-    CHECK(screen.Says(": on what-if you did pause S2, on main you did crash S1."));
-    CHECK(screen.Says("of 5 servers differ."));
-    CHECK(screen.Says("Crashed"));
-    CHECK(screen.Says("Paused"));
-    CHECK(screen.Says("x=1"));
-    CHECK_FALSE(screen.Says(", its end"));
+    CHECK(screen.ShowsText("what-if | main"));
+    CHECK(screen.ShowsText(": on what-if you did pause S2, on main you did crash S1."));
+    CHECK(screen.ShowsText("of 5 servers differ."));
+    CHECK(screen.ShowsText("Crashed"));
+    CHECK(screen.ShowsText("Paused"));
+    CHECK(screen.ShowsText("x=1"));
+    CHECK_FALSE(screen.ShowsText(", its end"));
 }
 
 TEST_CASE("compare: the other side's logs are drawn as they are there") {
@@ -65,18 +65,18 @@ TEST_CASE("compare: what only the other side did later is said, and can be done 
     screen.ui.compare_with = "main";
     screen.Frame();
     screen.Frame();
-    CHECK(screen.Says("Only there, later: put x 2."));
+    CHECK(screen.ShowsText("Only there, later: put x 2."));
     const auto wanted = ClickItem(screen, WindowRect("###compare-sheet"), {"###repeat"});
     REQUIRE(wanted.size() == 1);
     screen.Play("put x 2\n");
     screen.Frame();
-    CHECK_FALSE(screen.Says("Only there, later"));
+    CHECK_FALSE(screen.ShowsText("Only there, later"));
 }
 
 TEST_CASE("compare: a branch that does not reach the moment is shown at its end") {
     HeadlessScreen screen;
     Compare(screen, "run 2s\n");
-    CHECK(screen.Says(", its end"));
+    CHECK(screen.ShowsText(", its end"));
 }
 
 TEST_CASE("compare: a branch is like itself, and one that is not there is nothing") {
@@ -84,8 +84,8 @@ TEST_CASE("compare: a branch is like itself, and one that is not there is nothin
     Compare(screen);
     screen.ui.compare_with = "what-if";
     screen.Frame();
-    CHECK(screen.Says("All 5 servers are alike."));
-    CHECK(screen.Says("logs are the same"));
+    CHECK(screen.ShowsText("All 5 servers are alike."));
+    CHECK(screen.ShowsText("logs are the same"));
     screen.ui.compare_with = "nobody";
     screen.Frame();
     screen.Frame();
@@ -98,10 +98,10 @@ TEST_CASE("compare: two branches of which one is on neither") {
     screen.ui.compare_left = "what-if";
     screen.Frame();
     screen.Frame();
-    CHECK(screen.Says("what-if | main"));
-    CHECK(screen.Says(": on what-if you did pause S2, on main you did crash S1."));
-    CHECK(screen.Says("Paused"));
-    CHECK(screen.Says(", its end"));
+    CHECK(screen.ShowsText("what-if | main"));
+    CHECK(screen.ShowsText(": on what-if you did pause S2, on main you did crash S1."));
+    CHECK(screen.ShowsText("Paused"));
+    CHECK(screen.ShowsText(", its end"));
 }
 
 TEST_CASE("compare: its cross, escape, and a click outside close it; one inside does not") {

@@ -48,7 +48,7 @@ TEST_CASE("edit: it begins with what is on the disk, and nothing to do") {
     Begin(screen);
     for (const char* said :
          {"Edit the disk of S3", "1:x=1 4:y=2", "y=2", "t4", "nobody", "Nothing is changed yet."}) {
-        CHECK_MESSAGE(screen.Says(said), std::string(said));
+        CHECK_MESSAGE(screen.ShowsText(said), std::string(said));
     }
     CHECK(ClickItem(screen, kScreen, {"###edit-apply"}).empty());
     CHECK(screen.ui.editing.has_value());
@@ -58,11 +58,11 @@ TEST_CASE("edit: the command names what was changed, and the cluster does it") {
     HeadlessScreen screen;
     Begin(screen);
     ClickItem(screen, kScreen, {"###vote-0"});
-    CHECK(screen.Says("edit S3 vote none"));
+    CHECK(screen.ShowsText("edit S3 vote none"));
     Retype(screen, "###edit-log", "1:x=1 7:noop 7:z=3");
     Retype(screen, "###edit-term", "7");
     const std::string wanted = "edit S3 term 7 vote none log [1:x=1 7:noop 7:z=3]";
-    CHECK(screen.Says(wanted));
+    CHECK(screen.ShowsText(wanted));
     CHECK(CommandIn(ClickItem(screen, kScreen, {"###edit-apply"})) == wanted);
     CHECK_FALSE(screen.ui.editing.has_value());
     screen.Play(wanted);
@@ -73,10 +73,10 @@ TEST_CASE("edit: what cannot be is told in place") {
     HeadlessScreen screen;
     Begin(screen);
     Retype(screen, "###edit-term", "2");
-    CHECK(screen.Says("the log holds term 4, so the server has reached at least that term"));
+    CHECK(screen.ShowsText("the log holds term 4, so the server has reached at least that term"));
     CHECK(ClickItem(screen, kScreen, {"###edit-apply"}).empty());
     Retype(screen, "###edit-log", "1:x=1 oops");
-    CHECK_FALSE(screen.Says("Nothing is changed yet."));
+    CHECK_FALSE(screen.ShowsText("Nothing is changed yet."));
 }
 
 TEST_CASE("edit: a server that runs is paused first, and one that is not there has no sheet") {
@@ -84,8 +84,8 @@ TEST_CASE("edit: a server that runs is paused first, and one that is not there h
     screen.Play("cluster 3\n");
     Open(screen, 0);
     ClickItem(screen, kScreen, {"###vote-2"});
-    CHECK(screen.Says("will be paused first"));
-    CHECK(screen.Says("pause S1; edit S1 vote S2"));
+    CHECK(screen.ShowsText("will be paused first"));
+    CHECK(screen.ShowsText("pause S1; edit S1 vote S2"));
     const std::vector<Intent> wanted = ClickItem(screen, kScreen, {"###edit-apply"});
     REQUIRE(wanted.size() == 2);
     CHECK(wanted.front() == Intent(raft::sim::Command(raft::sim::Pause{NodeAt(0)})));
@@ -101,7 +101,7 @@ TEST_CASE("edit: Enter applies, Escape and Cancel leave") {
     CHECK_FALSE(screen.ui.editing.has_value());
     Open(screen);
     // What was typed before is forgotten.
-    CHECK(screen.Says("Nothing is changed yet."));
+    CHECK(screen.ShowsText("Nothing is changed yet."));
     ClickItem(screen, kScreen, {"###edit-cancel"});
     CHECK_FALSE(screen.ui.editing.has_value());
     Open(screen);

@@ -32,9 +32,9 @@ constexpr const char* kClash =
 TEST_CASE("evidence: a property that holds says what it promises, and how often it was judged") {
     HeadlessScreen screen;
     Open(screen, "run until leader\n", "Election Safety");
-    CHECK(screen.Says("At most one leader can be elected in a term."));
-    CHECK(screen.Says("paper Fig. 3, §5.2"));
-    CHECK(screen.Says("Holds: judged after every event, "));
+    CHECK(screen.ShowsText("At most one leader can be elected in a term."));
+    CHECK(screen.ShowsText("paper Fig. 3, §5.2"));
+    CHECK(screen.ShowsText("Holds: judged after every event, "));
     ClickItem(screen, kScreen, {"###sheet-cross"});
     CHECK(screen.ui.evidence_of.empty());
 }
@@ -43,8 +43,8 @@ TEST_CASE("evidence: a violation shows its events, the logs that clash and the b
     HeadlessScreen screen;
     Open(screen, kClash, "Leader Completeness");
     REQUIRE_FALSE(screen.history.cluster().violations().empty());
-    CHECK(screen.Says("Violated"));
-    CHECK(screen.Says("G2 is broken on purpose"));
+    CHECK(screen.ShowsText("Violated"));
+    CHECK(screen.ShowsText("G2 is broken on purpose"));
     CHECK(ClickItem(screen, kScreen, {"###mend"}) ==
           std::vector<Intent>{
               raft::sim::Command(raft::sim::SetBug{raft::Bug::kVoteWithoutLogCheck, false})});

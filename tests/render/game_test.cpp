@@ -29,33 +29,33 @@ struct GameScreen : HeadlessScreen {
 
 TEST_CASE("dare: the strip counts what stopped the player, and the sheet leads to each scene") {
     GameScreen screen(Game::Kind::kChallenge);
-    CHECK(screen.Says("a lie."));  // ImGui's own font has no such quotes.
-    CHECK(screen.Says("What stopped you: 0 of 12"));
+    CHECK(screen.ShowsText("a lie."));  // ImGui's own font has no such quotes.
+    CHECK(screen.ShowsText("What stopped you: 0 of 12"));
 
     screen.app_state.game.stopped = {{Bug::kForgetVote, raft::LocalizedText("S1 and S2 lead")}};
     screen.Frame();
-    CHECK(screen.Says("Stopped by a rule: A vote is on disk before it is given."));
+    CHECK(screen.ShowsText("Stopped by a rule: A vote is on disk before it is given."));
     CHECK(screen.Click({"###open-game"}).empty());
-    CHECK(screen.Says("Without it: S1 and S2 lead."));
+    CHECK(screen.ShowsText("Without it: S1 and S2 lead."));
     CHECK(screen.Click({"###see-0"}) == Intents{ReplayWithoutRule{0}});
     CHECK_FALSE(screen.ui.game_open);
 }
 
 TEST_CASE("missing rule: a click names one, and those that are kept cannot be named again") {
     GameScreen screen(Game::Kind::kMissing);
-    CHECK(screen.Says("One rule is missing. Which one?"));
+    CHECK(screen.ShowsText("One rule is missing. Which one?"));
     screen.Click({"###open-game"});
     CHECK(screen.Click({"###name-forget-vote"}) == Intents{GuessMissingRule{Bug::kForgetVote}});
     screen.app_state.game.kept = {Bug::kForgetVote};
     screen.app_state.game.faults = 1;
     screen.Frame();
-    CHECK(screen.Says("They keep this one: A vote is on disk before it is given."));
+    CHECK(screen.ShowsText("They keep this one: A vote is on disk before it is given."));
     CHECK(screen.Click({"###name-forget-vote"}).empty());
 
     screen.app_state.game.found = Bug::kRetryWithoutSession;
     screen.Frame();
     screen.Frame();
-    CHECK(screen.Says("Raftarium 7: found with 1 fault."));
+    CHECK(screen.ShowsText("Raftarium 7: found with 1 fault."));
     CHECK(screen.Click({"###copy-result"}) == Intents{CopyLink{}});
 }
 

@@ -8,7 +8,7 @@
 #include "raft/sim/script/script.h"
 #include "render/views/screen.h"
 #include "render/widgets/theme.h"
-#include "tests/screen/picture_text.h"
+#include "tests/screen/frame_text.h"
 
 namespace render {
 
@@ -174,17 +174,17 @@ RingLayout HeadlessScreen::Ring() const {
     return LayOutRing(Layout().ring, history.cluster().servers().size(), ui.scale);
 }
 
-bool HeadlessScreen::Says(std::string_view text) const {
-    return SaysIn({{0, 0}, size_}, text);
+bool HeadlessScreen::ShowsText(std::string_view text) const {
+    return ShowsTextIn({{0, 0}, size_}, text);
 }
 
-bool HeadlessScreen::SaysOnStage(std::string_view text) const {
-    return SaysIn(Layout().stage, text);
+bool HeadlessScreen::ShowsTextOnStage(std::string_view text) const {
+    return ShowsTextIn(Layout().stage, text);
 }
 
-bool HeadlessScreen::SaysIn(const Rect& area, std::string_view text) {
+bool HeadlessScreen::ShowsTextIn(const Rect& area, std::string_view text) {
     std::string said;
-    for (const app::WrittenWord& word : app::ReadFrameText().words) {
+    for (const app::DrawnWord& word : app::ReadFrameText().words) {
         if (area.Contains(word.box.center())) said += word.text;
     }
     const auto without_blanks = [](std::string_view all) {

@@ -54,15 +54,15 @@ class HeadlessScreen {
     [[nodiscard]] RingLayout Ring() const;
     // Returns true if the last frame shows `text`. Line breaks and spaces are ignored, because the
     // gaps between glyphs in ImGui's default font are as wide as a space.
-    [[nodiscard]] bool Says(std::string_view text) const;
-    [[nodiscard]] bool SaysOnStage(std::string_view text) const;
+    [[nodiscard]] bool ShowsText(std::string_view text) const;
+    [[nodiscard]] bool ShowsTextOnStage(std::string_view text) const;
     // Returns a hash of all vertices of the last frame.
     [[nodiscard]] std::uint64_t FrameHash() const;
     [[nodiscard]] int Vertices() const;
 
   private:
     void Append(std::vector<Intent>& all, int frames);
-    [[nodiscard]] static bool SaysIn(const Rect& area, std::string_view text);
+    [[nodiscard]] static bool ShowsTextIn(const Rect& area, std::string_view text);
 
     Vec2 size_;
 };

@@ -6,8 +6,8 @@
 #include <string>
 
 #include "raft/base/i18n.h"
-#include "tests/chinese.h"
 #include "tests/render/find_item.h"
+#include "tests/translation_checks.h"
 
 namespace render::hints_test {
 
@@ -15,8 +15,8 @@ namespace {
 
 constexpr const char* kClock = "The clock stands.";
 
-struct Hinted : HeadlessScreen {
-    Hinted() {
+struct HintFixture : HeadlessScreen {
+    HintFixture() {
         Play("cluster 5\nrun 300ms\n");
         ui.hints_off = false;
         Frame();
@@ -28,8 +28,8 @@ struct Hinted : HeadlessScreen {
 }  // namespace
 
 TEST_CASE("hints: the first is about the clock that stands, and goes for good when time runs") {
-    Hinted screen;
-    CHECK(screen.Says(kClock));
+    HintFixture screen;
+    CHECK(screen.ShowsText(kClock));
     const Rect bubble = WindowRect("###hint-once");
     CHECK_FALSE(bubble.Overlaps(screen.Layout().transport));
     CHECK(bubble.max.x <= 1280);
@@ -39,25 +39,25 @@ TEST_CASE("hints: the first is about the clock that stands, and goes for good wh
     screen.app_state.playing = false;
     screen.Frame();
     screen.Frame();
-    CHECK_FALSE(screen.Says(kClock));
+    CHECK_FALSE(screen.ShowsText(kClock));
 }
 
 TEST_CASE("hints: one is got, and the next comes only when it is needed") {
-    Hinted screen;
+    HintFixture screen;
     screen.Click("###hint-got");
     CHECK(WindowRect("###hint-once").width() <= 0);
     screen.ui.selected = {TargetKind::kServer, 1, 0};
     screen.Frame();
     screen.Frame();
-    CHECK(screen.Says("A right click shows all"));
+    CHECK(screen.ShowsText("A right click shows all"));
     // Never two.
     screen.Play("crash S4\n");
     screen.Frame();
-    CHECK_FALSE(screen.Says("It is down"));
+    CHECK_FALSE(screen.ShowsText("It is down"));
     screen.ui.selected = {};
     screen.Frame();
     screen.Frame();
-    CHECK(screen.Says("It is down"));
+    CHECK(screen.ShowsText("It is down"));
     screen.ui.help_open = true;
     screen.Frame();
     screen.Frame();
@@ -101,7 +101,7 @@ TEST_CASE("hints: none covers a server, an entry, a field or what it speaks of")
 TEST_CASE("glossary: a word of the legend says what it means, in either language") {
     for (const auto& [language, meaning] :
          {std::pair{Language::kEnglish, "AppendEntries without entries"}, {kChinese, "§3.4"}}) {
-        Hinted screen;
+        HintFixture screen;
         screen.ui.hints_off = true;
         screen.ui.language = language;
         // The legend is the strip at the foot of the stage.
@@ -111,7 +111,7 @@ TEST_CASE("glossary: a word of the legend says what it means, in either language
             screen.MoveTo({x, stage.max.y - 14});
             screen.Frame();
             screen.Frame();
-            said = screen.Says(meaning);
+            said = screen.ShowsText(meaning);
         }
         CHECK(said);
     }

@@ -14,9 +14,9 @@ namespace {
 const Color kInk{10, 20, 30, 255};
 
 // A list that is empty but for what the test draws.
-class Sheet {
+class TestDrawList {
   public:
-    Sheet() : list_(ImGui::GetDrawListSharedData()) {
+    TestDrawList() : list_(ImGui::GetDrawListSharedData()) {
         list_._ResetForNewFrame();
         list_.PushClipRectFullScreen();
         list_.PushTexture(ImGui::GetIO().Fonts->TexRef);
@@ -55,8 +55,8 @@ struct InFrame {
 
 TEST_CASE("canvas: a dashed path stays on its path and has gaps") {
     InFrame frame;
-    Sheet solid;
-    Sheet dashed;
+    TestDrawList solid;
+    TestDrawList dashed;
     const Rect box{{100, 100}, {300, 200}};
     ImguiCanvas(solid.list(), frame.fonts).StrokeRect(box, 0, {kInk, 2});
     ImguiCanvas(dashed.list(), frame.fonts).StrokeRect(box, 0, {kInk, 2, 10, 10});
@@ -76,7 +76,7 @@ TEST_CASE("canvas: a dashed path stays on its path and has gaps") {
 
 TEST_CASE("canvas: turns go clockwise from twelve o'clock") {
     InFrame frame;
-    Sheet dialog;
+    TestDrawList dialog;
     ImguiCanvas(dialog.list(), frame.fonts).Arc({100, 100}, 50, {0, 0.25F}, {kInk, 1});
 
     CHECK(dialog.Bounds().min.x > 97);
@@ -88,7 +88,7 @@ TEST_CASE("canvas: turns go clockwise from twelve o'clock") {
 TEST_CASE("canvas: text stands left, centred or right of its point, its middle on the line") {
     InFrame frame;
     const auto bounds = [&](Align align) {
-        Sheet dialog;
+        TestDrawList dialog;
         ImguiCanvas(dialog.list(), frame.fonts)
             .Text({200, 100}, "Raft", {kInk, 20, FontKind::kRegular, align});
         return dialog.Bounds();
@@ -101,7 +101,7 @@ TEST_CASE("canvas: text stands left, centred or right of its point, its middle o
 
 TEST_CASE("canvas: the measured width is the drawn one") {
     InFrame frame;
-    Sheet dialog;
+    TestDrawList dialog;
     ImguiCanvas canvas(dialog.list(), frame.fonts);
     const TextStyle style{kInk, 20};
     canvas.Text({0, 50}, "MMMM", style);
@@ -113,7 +113,7 @@ TEST_CASE("canvas: the measured width is the drawn one") {
 
 TEST_CASE("canvas: dashes follow each other through the corners of a polyline") {
     InFrame frame;
-    Sheet dialog;
+    TestDrawList dialog;
     ImguiCanvas canvas(dialog.list(), frame.fonts);
     // Pieces of 5 in a pattern of 20 on, 20 off: the first four are all dash, the next four all
     // gap.

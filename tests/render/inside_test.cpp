@@ -10,7 +10,7 @@
 #include "raft/sim/script/time_commands.h"
 #include "render/views/cluster_display.h"
 #include "tests/render/find_item.h"
-#include "tests/screen/picture_text.h"
+#include "tests/screen/frame_text.h"
 
 namespace render::inside_test {
 
@@ -49,14 +49,15 @@ TEST_CASE("inside: step by step, each stage shows what is under work") {
     Screen screen(kAsked);
     const auto check = [&](std::initializer_list<const char*> texts) {
         screen.Show("step stage\n");
-        for (const char* text : texts) CHECK_MESSAGE(screen.SaysOnStage(text), std::string(text));
+        for (const char* text : texts)
+            CHECK_MESSAGE(screen.ShowsTextOnStage(text), std::string(text));
     };
     check({"S1 inside", "step 1 of 6: take", "Req"});
     REQUIRE(FindItem(screen, screen.Layout().stage, {"###chip-0"}));
     screen.Frame();
-    CHECK(screen.SaysOnStage("C1: put x 1"));
+    CHECK(screen.ShowsTextOnStage("C1: put x 1"));
     check({"step 2 of 6: step", "log 1 entries"});
-    CHECK_FALSE(screen.SaysOnStage("2: x=1 (t1)"));
+    CHECK_FALSE(screen.ShowsTextOnStage("2: x=1 (t1)"));
     check({"step 3 of 6: persist", "2 entries", "2: x=1 (t1)", "AppendEntries", "log 1..1",
            "C1 waits: put x 1"});
     check({"step 4 of 6: send", "writes: 1.0 ms left"});
@@ -69,10 +70,11 @@ TEST_CASE("inside: what is committed is applied at its stage, and the client is 
     {
         Screen done(std::string(kAsked) + "run until S1 commit 2\n", 0);
         for (const char* text : {"applied to 2", "x = 1", "nobody waits here"}) {
-            CHECK_MESSAGE(done.SaysOnStage(text), std::string(text));
+            CHECK_MESSAGE(done.ShowsTextOnStage(text), std::string(text));
         }
     }
-    CHECK(Screen(std::string(kAsked) + "set apply manual\nrun 100ms\n", 0).SaysOnStage("2: x=1"));
+    CHECK(Screen(std::string(kAsked) + "set apply manual\nrun 100ms\n", 0)
+              .ShowsTextOnStage("2: x=1"));
 }
 
 TEST_CASE("inside: a promise is held until the write is done") {
@@ -80,7 +82,7 @@ TEST_CASE("inside: a promise is held until the write is done") {
                   0);
     for (const char* text : {"held until the disk is done", "RequestVoteReply",
                              "1 wait for persist", "term 0", "term 1 · votedFor S2"}) {
-        CHECK_MESSAGE(screen.SaysOnStage(text), std::string(text));
+        CHECK_MESSAGE(screen.ShowsTextOnStage(text), std::string(text));
     }
 }
 
@@ -98,7 +100,7 @@ TEST_CASE("inside: crashed, paused, idle, and a learner") {
         {"crash S2 at send\n", "; crashes at send", sim::Crash{s2, sim::Stage::kPersist}}};
     for (const Row& row : rows) {
         Screen screen(std::string("cluster 3\n") + row.script, 1);
-        CHECK(screen.SaysOnStage(row.status));
+        CHECK(screen.ShowsTextOnStage(row.status));
         CHECK(screen.ClickButton("###inside-action-0") ==
               Intents{sim::Command{sim::StepOnce{sim::StepUnit::kStage}}});
         CHECK(screen.ClickButton("###inside-action-1") == Intents{sim::Command{sim::StepOnce{}}});
@@ -106,7 +108,7 @@ TEST_CASE("inside: crashed, paused, idle, and a learner") {
         CHECK(screen.ClickButton("###inside-action-3") ==
               Intents{sim::Command{sim::SetBug{raft::Bug::kAnswerBeforeDisk}}});
     }
-    CHECK(Screen("cluster 2 learners 1\n", 2).SaysOnStage("Learner, knows no leader"));
+    CHECK(Screen("cluster 2 learners 1\n", 2).ShowsTextOnStage("Learner, knows no leader"));
 }
 
 TEST_CASE("inside: every button's command is done by the cluster") {
@@ -126,7 +128,7 @@ TEST_CASE("inside: every button's command is done by the cluster") {
 TEST_CASE("inside: nothing is due where all is by hand") {
     Screen screen(kCustom);
     CHECK(screen.ClickButton("###inside-action-0").empty());
-    CHECK(screen.SaysOnStage("Nothing is due"));
+    CHECK(screen.ShowsTextOnStage("Nothing is due"));
 }
 
 TEST_CASE("inside: no words lie on others, and the buttons are there, whatever its size") {
@@ -138,7 +140,7 @@ TEST_CASE("inside: no words lie on others, and the buttons are there, whatever i
             screen.ui.dock_view = ViewById("inside");
             screen.Frame();
             screen.Frame();
-            for (const std::string& pair : app::Overlapping(app::ReadFrameText())) {
+            for (const std::string& pair : app::OverlappingWords(app::ReadFrameText())) {
                 FAIL_CHECK(size.x << " wide: " << pair);
             }
             CHECK(FindItem(screen, {{0, 0}, size}, {"###inside-action-0"}));

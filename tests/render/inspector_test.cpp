@@ -29,53 +29,53 @@ TEST_CASE("inspector: a server shows its fields, its log and what its disk holds
     for (const char* said :
          {"S1 · leader", "currentTerm", "1 entry behind index 2, last (3, t4)", "up to (2, t1), ",
           "next / match", "z = 3", "term 4, vote S1, log to 3"}) {
-        CHECK_MESSAGE(screen.Says(said), std::string(said));
+        CHECK_MESSAGE(screen.ShowsText(said), std::string(said));
     }
-    CHECK_FALSE(screen.Says("Edit…"));
+    CHECK_FALSE(screen.ShowsText("Edit…"));
 }
 
 TEST_CASE("inspector: a pre-candidate shows who would vote for it") {
     HeadlessScreen screen;
     Look(screen, "seed 1\nset prevote on\nset latency 10ms\ntimeout S1\nrun 5ms\n",
          {TargetKind::kServer, 0, 0});
-    CHECK(screen.Says("S1 · pre-candidate"));
-    CHECK(screen.Says("pre-votes"));
+    CHECK(screen.ShowsText("S1 · pre-candidate"));
+    CHECK(screen.ShowsText("pre-votes"));
 }
 
 TEST_CASE("inspector: links, entries, events and messages have their titles") {
     HeadlessScreen screen;
     Look(screen, kCustom, {TargetKind::kLink, 0, 1});
-    CHECK(screen.Says("link S1"));
-    CHECK(screen.Says("whole, 0 messages"));
+    CHECK(screen.ShowsText("link S1"));
+    CHECK(screen.ShowsText("whole, 0 messages"));
     screen.ui.selected = {TargetKind::kEntry, 0, 3};
     screen.Frame();
-    CHECK(screen.Says("entry 3 of S1"));
-    CHECK(screen.Says("held by"));
+    CHECK(screen.ShowsText("entry 3 of S1"));
+    CHECK(screen.ShowsText("held by"));
     screen.ui.selected = {TargetKind::kMessage, 999, 0};
     screen.Frame();
-    CHECK(screen.Says("#999 · no longer on its way"));
+    CHECK(screen.ShowsText("#999 · no longer on its way"));
     screen.ui.selected = {TargetKind::kServer, 7, 0};
     screen.Frame();
-    CHECK(screen.Says("to look inside."));
+    CHECK(screen.ShowsText("to look inside."));
 }
 
 TEST_CASE("inspector: what a step has changed is marked, with the old value") {
     HeadlessScreen screen;
     Look(screen, "cluster 3\nset latency 10ms\n", {TargetKind::kServer, 0, 0});
-    CHECK_FALSE(screen.Says("was 0"));
+    CHECK_FALSE(screen.ShowsText("was 0"));
     screen.Play("timeout S1\n");
     screen.Frame();
-    CHECK(screen.Says("was nobody"));
-    CHECK(screen.Says("was 0"));
+    CHECK(screen.ShowsText("was nobody"));
+    CHECK(screen.ShowsText("was 0"));
     // It stays until the next step, which has other changes.
     screen.Frame();
-    CHECK(screen.Says("was nobody"));
+    CHECK(screen.ShowsText("was nobody"));
     screen.Play("put x 1 to S2\n");
     screen.Frame();
-    CHECK_FALSE(screen.Says("was nobody"));
+    CHECK_FALSE(screen.ShowsText("was nobody"));
     screen.ui.selected = {TargetKind::kServer, 1, 0};
     screen.Frame();
-    CHECK_FALSE(screen.Says("was 0"));
+    CHECK_FALSE(screen.ShowsText("was 0"));
 }
 
 TEST_CASE("inspector: the disk of a server that stands still can be edited from here") {
@@ -92,9 +92,9 @@ TEST_CASE("hint: what is under the pointer is told beside it, once the pointer s
     screen.MoveTo(screen.Ring().nodes[3]);
     screen.Frame();
     CHECK(screen.ui.hovered == Target{TargetKind::kServer, 3, 0});
-    CHECK_FALSE(screen.Says("only its disk is left"));
+    CHECK_FALSE(screen.ShowsText("only its disk is left"));
     screen.Frame();
-    CHECK(screen.Says("only its disk is left"));
+    CHECK(screen.ShowsText("only its disk is left"));
 }
 
 TEST_CASE("hint: it goes when it has been read, at a click, and when a sheet opens") {
@@ -105,15 +105,15 @@ TEST_CASE("hint: it goes when it has been read, at a click, and when a sheet ope
     const auto says = [&](float move) {
         screen.MoveTo(at + Vec2{move, 0});
         for (int i = 0; i < 3; ++i) screen.Frame();
-        return screen.Says("only its disk is left");
+        return screen.ShowsText("only its disk is left");
     };
     CHECK(says(0));
     for (int i = 0; i < 60 * 9; ++i) screen.Frame();
-    CHECK_FALSE(screen.Says("only its disk is left"));
+    CHECK_FALSE(screen.ShowsText("only its disk is left"));
     CHECK(says(1));
     screen.Click(at);
     for (int i = 0; i < 70; ++i) screen.Frame();
-    CHECK_FALSE(screen.Says("only its disk is left"));
+    CHECK_FALSE(screen.ShowsText("only its disk is left"));
     CHECK(says(2));
     screen.ui.settings_open = true;
     CHECK_FALSE(says(3));

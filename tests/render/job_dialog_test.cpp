@@ -25,20 +25,20 @@ TEST_CASE("work: random runs say how many were done, and what they found") {
     screen.app_state.fuzz_progress = &runs;
     screen.Frame();
     screen.Frame();
-    CHECK(screen.Says("Checking random runs"));
-    CHECK(screen.Says("812 of 2,000 runs, 1,100,000 events"));
+    CHECK(screen.ShowsText("Checking random runs"));
+    CHECK(screen.ShowsText("812 of 2,000 runs, 1,100,000 events"));
     CHECK(ClickInSheet(screen, "###end-work") == Intents{CancelJob{}});
 
     runs.failure = "Log Matching";
     screen.Frame();
-    CHECK(screen.Says("Run 812 found: Log Matching."));
+    CHECK(screen.ShowsText("Run 812 found: Log Matching."));
     CHECK(ClickInSheet(screen, "###open-found") == Intents{OpenFailingRun{}});
     runs = {.all = 2000, .done = 2000, .events = 7};
     screen.Frame();
-    CHECK(screen.Says("2,000 runs, 7 events: nothing that Raft rules out."));
+    CHECK(screen.ShowsText("2,000 runs, 7 events: nothing that Raft rules out."));
     runs = {.all = 2000, .done = 9, .events = 7, .cancelled = true};
     screen.Frame();
-    CHECK(screen.Says("Stopped after 9 runs: nothing found so far."));
+    CHECK(screen.ShowsText("Stopped after 9 runs: nothing found so far."));
 }
 
 TEST_CASE("work: Escape ends it, and no key acts through its sheet") {
@@ -46,7 +46,7 @@ TEST_CASE("work: Escape ends it, and no key acts through its sheet") {
     screen.app_state.at_work = &screen.history.cluster();
     screen.Frame();
     screen.Frame();
-    CHECK(screen.Says("Living the session again"));
+    CHECK(screen.ShowsText("Living the session again"));
     CHECK(screen.Press(ImGuiKey_P).empty());
     CHECK(screen.Press(ImGuiKey_Escape) == Intents{CancelJob{}});
 }

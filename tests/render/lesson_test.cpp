@@ -11,9 +11,9 @@
 #include "raft/sim/script/fault_commands.h"
 #include "raft/sim/script/setup_commands.h"
 #include "render/views/views.h"
-#include "tests/chinese.h"
 #include "tests/render/find_item.h"
-#include "tests/screen/picture_text.h"
+#include "tests/screen/frame_text.h"
+#include "tests/translation_checks.h"
 
 namespace render::lesson_test {
 
@@ -141,17 +141,17 @@ TEST_CASE("lesson: in a task one sees whether time stands, and lets it run") {
     CHECK(ClickItem(lesson, kScreen, {"###tell-clock"}) == Intents{Play{}});
     lesson.app_state.playing = true;
     lesson.Show();
-    CHECK(lesson.Says("Hold the clock"));
+    CHECK(lesson.ShowsText("Hold the clock"));
 }
 
 TEST_CASE("lesson: only what has been spoken of is there") {
     Lesson lesson(State::kWaits);
-    CHECK(lesson.Says("S1 is the leader."));
-    CHECK_FALSE(lesson.Says("term 1"));
-    CHECK_FALSE(lesson.Says("type a command"));
+    CHECK(lesson.ShowsText("S1 is the leader."));
+    CHECK_FALSE(lesson.ShowsText("term 1"));
+    CHECK_FALSE(lesson.ShowsText("type a command"));
     lesson.app_state.narration.parts->push_back(Part::kTerms);
     lesson.Show();
-    CHECK(lesson.Says("term 1"));
+    CHECK(lesson.ShowsText("term 1"));
 }
 
 TEST_CASE("lesson: a client that read what nobody wrote was told: none") {
@@ -159,7 +159,7 @@ TEST_CASE("lesson: a client that read what nobody wrote was told: none") {
     lesson.app_state.narration.parts->push_back(Part::kClients);
     lesson.Play("get x from S1 as C1\nrun 100ms\n");
     lesson.Show();
-    CHECK(lesson.Says("none"));
+    CHECK(lesson.ShowsText("none"));
 }
 
 TEST_CASE("lesson: in a task a click on a server offers the few things that a lesson needs") {
@@ -167,14 +167,14 @@ TEST_CASE("lesson: in a task a click on a server offers the few things that a le
     lesson.ui.menu_target = {TargetKind::kServer, 0, 0};
     lesson.ui.menu_at = {300, 60};
     lesson.Show();
-    CHECK(lesson.Says("Crash"));
-    CHECK_FALSE(lesson.Says("snapshot"));
-    CHECK_FALSE(lesson.Says("learner"));
-    CHECK_FALSE(lesson.Says("Slow disk"));
+    CHECK(lesson.ShowsText("Crash"));
+    CHECK_FALSE(lesson.ShowsText("snapshot"));
+    CHECK_FALSE(lesson.ShowsText("learner"));
+    CHECK_FALSE(lesson.ShowsText("Slow disk"));
     // But what the author's way does is there.
     lesson.app_state.narration.way = {raft::sim::SetServerFsync{}};
     lesson.Show();
-    CHECK(lesson.Says("Slow disk"));
+    CHECK(lesson.ShowsText("Slow disk"));
 }
 
 TEST_CASE("lesson: however many texts there are, they end above the button") {
@@ -186,7 +186,7 @@ TEST_CASE("lesson: however many texts there are, they end above the button") {
     const auto words = app::ReadFrameText().words;
     const auto find = [&](char letter) {
         const auto at = std::ranges::find_if(
-            words, [&](const app::WrittenWord& word) { return word.text.front() == letter; });
+            words, [&](const app::DrawnWord& word) { return word.text.front() == letter; });
         REQUIRE(at != words.end());
         return at->box;
     };

@@ -23,13 +23,13 @@ TEST_CASE("logs: the newest entries show, until the user goes back") {
     Show(screen, "run until leader\nload 100/s for 300ms\nrun 1s\n");
     const auto last = screen.history.cluster().servers()[0].node().log().last_index();
     REQUIRE(last > 20);
-    CHECK(screen.Says(std::to_string(last)));
-    CHECK_FALSE(screen.SaysOnStage("newest"));
+    CHECK(screen.ShowsText(std::to_string(last)));
+    CHECK_FALSE(screen.ShowsTextOnStage("newest"));
     const Rect stage = screen.Layout().stage;
     for (int i = 0; i < 3; ++i) ClickItem(screen, stage, {"###log-left"});
-    CHECK_FALSE(screen.SaysOnStage(std::to_string(last)));
+    CHECK_FALSE(screen.ShowsTextOnStage(std::to_string(last)));
     ClickItem(screen, stage, {"###log-newest"});
-    CHECK(screen.Says(std::to_string(last)));
+    CHECK(screen.ShowsText(std::to_string(last)));
 }
 
 TEST_CASE("logs: a click selects an entry, or left of them its server") {
@@ -46,8 +46,8 @@ TEST_CASE("logs: a click selects an entry, or left of them its server") {
 TEST_CASE("logs: more rows than fit keep a readable height") {
     HeadlessScreen screen;
     Show(screen, "cluster 51\n");
-    CHECK(screen.Says("S9"));
-    CHECK_FALSE(screen.SaysOnStage("S50"));
+    CHECK(screen.ShowsText("S9"));
+    CHECK_FALSE(screen.ShowsTextOnStage("S50"));
 }
 
 }  // namespace render::logs_test

@@ -32,25 +32,25 @@ TEST_CASE("members: one quorum counts who stores the newest entry") {
     Show(screen,
          "cluster 3\ntimeout S1\nrun until leader S1\nrun 200ms\nisolate S3\nput x 1 no-session\n"
          "run 100ms\n");
-    CHECK(screen.Says("2 of 3 · majority"));
+    CHECK(screen.ShowsText("2 of 3 · majority"));
 }
 
 TEST_CASE("members: while it stands, the votes for a candidate are counted") {
     HeadlessScreen screen;
     Show(screen,
          "cluster 5\nset election-timeout 20s..30s\nrun 10ms\nisolate S1\ntimeout S1\nrun 50ms\n");
-    CHECK(screen.Says("Counted: votes for S1 in term 1"));
-    CHECK(screen.Says("1 of 5 · 2 more"));
+    CHECK(screen.ShowsText("Counted: votes for S1 in term 1"));
+    CHECK(screen.ShowsText("1 of 5 · 2 more"));
 }
 
 TEST_CASE("members: while joint two majorities are counted, each on its own") {
     HeadlessScreen screen;
     Show(screen, kJoint);
-    CHECK(screen.Says("not committed"));
-    CHECK(screen.Says("3 of 3 · majority"));
-    CHECK(screen.Says("1 of 3 · 1 more"));
-    CHECK(screen.Says("Both majorities are needed"));
-    CHECK(screen.Says("S4 still uses {S1 S2 S3} + {S4 S5}"));
+    CHECK(screen.ShowsText("not committed"));
+    CHECK(screen.ShowsText("3 of 3 · majority"));
+    CHECK(screen.ShowsText("1 of 3 · 1 more"));
+    CHECK(screen.ShowsText("Both majorities are needed"));
+    CHECK(screen.ShowsText("S4 still uses {S1 S2 S3} + {S4 S5}"));
     const Rect stage = screen.Layout().stage;
     for (const char* id : {"###quorum", "###quorum-new", "Outside", "###note-0", "###token-S1",
                            "###token-S4", "###token-S6"}) {
@@ -61,7 +61,7 @@ TEST_CASE("members: while joint two majorities are counted, each on its own") {
 TEST_CASE("members: a newcomer catches up in rounds") {
     HeadlessScreen joins;
     Show(joins, (std::string(kLed) + "add S4\nrun 50ms\n").c_str());
-    CHECK(joins.Says("S4 catches up: round 1"));
+    CHECK(joins.ShowsText("S4 catches up: round 1"));
 }
 
 TEST_CASE("members: a transfer is under way") {
@@ -69,7 +69,7 @@ TEST_CASE("members: a transfer is under way") {
     Show(goes,
          (std::string(kLed) + "isolate S3\nput x 1 no-session\nrun 50ms\ntransfer S3\nrun 10ms\n")
              .c_str());
-    CHECK(goes.Says("Leadership goes to S3"));
+    CHECK(goes.ShowsText("Leadership goes to S3"));
 }
 
 TEST_CASE("members: a removed server that does not know it, and what keeps it quiet") {
@@ -79,7 +79,7 @@ TEST_CASE("members: a removed server that does not know it, and what keeps it qu
     for (const char* before : {"cluster 4\n", "cluster 4\nset prevote on\n"}) {
         HeadlessScreen screen;
         Show(screen, (before + start).c_str());
-        CHECK(screen.Says("S4 is removed and does not know it"));
+        CHECK(screen.ShowsText("S4 is removed and does not know it"));
     }
 }
 

@@ -110,8 +110,8 @@ TEST_CASE("menu: who does not run is not asked to do anything") {
     const auto promote = raft::sim::ChangeMembers{{raft::ChangeKind::kPromote, NodeAt(3), {}}};
     CHECK_FALSE(Offers(AllOf(screen, Server(1)), raft::sim::TransferLeadershipCommand{NodeAt(1)}));
     Open(screen, Server(1));
-    CHECK(screen.Says("Hand leadership over to it"));
-    CHECK(screen.Says("it is down"));
+    CHECK(screen.ShowsText("Hand leadership over to it"));
+    CHECK(screen.ShowsText("it is down"));
     const auto paused = AllOf(screen, Server(2));
     CHECK_FALSE(Offers(paused, raft::sim::TransferLeadershipCommand{NodeAt(2)}));
     CHECK_FALSE(Offers(paused, raft::sim::FireTimeout{NodeAt(2)}));
@@ -142,9 +142,9 @@ TEST_CASE("menu: a row says why it cannot be chosen now, and a click on it does 
     HeadlessScreen screen;
     screen.Play("cluster 3\nset clock manual\n");
     Open(screen, Server(1));
-    CHECK(screen.Says("Remove it from the members"));
-    CHECK(screen.Says("nobody leads now"));
-    CHECK(screen.Says("only a leader sends them"));
+    CHECK(screen.ShowsText("Remove it from the members"));
+    CHECK(screen.ShowsText("nobody leads now"));
+    CHECK(screen.ShowsText("only a leader sends them"));
     constexpr Rect kScreen{{0, 0}, {1280, 720}};
     CHECK(ClickItem(screen, kScreen, {"Remove it from the members"}).empty());
     CHECK(screen.ui.menu_shown);

@@ -6,8 +6,8 @@
 
 #include "raft/sim/script/script.h"
 #include "render/widgets/fuzzy_match.h"
-#include "tests/chinese.h"
 #include "tests/render/find_item.h"
+#include "tests/translation_checks.h"
 
 namespace render::palette_test {
 
@@ -39,7 +39,7 @@ Intents Command(const char* line) {
 
 TEST_CASE("palette: a whole command comes first, runs as it was typed, and is remembered") {
     OpenPalette palette("crash s3");
-    CHECK(palette.Says("crash S3"));
+    CHECK(palette.ShowsText("crash S3"));
     CHECK(palette.Enter() == Intents{RunCommandText{"crash s3"}});
     CHECK_FALSE(palette.ui.palette_open);
     CHECK(palette.ui.command_history == std::vector<std::string>{"crash s3"});
@@ -49,14 +49,14 @@ TEST_CASE("palette: a whole command comes first, runs as it was typed, and is re
 
 TEST_CASE("palette: a word of Raft is found, and explained") {
     OpenPalette palette("quorum");
-    CHECK(palette.Says("Any two quorums have a server in common"));
+    CHECK(palette.ShowsText("Any two quorums have a server in common"));
     CHECK(palette.Enter().empty());
     CHECK(palette.ui.palette_open);
     palette.Press(ImGuiKey_Escape);
     palette.Press(ImGuiKey_K, false, true);
     palette.Type("glossary");
-    CHECK(palette.Says("matchIndex"));
-    CHECK(palette.Says("votedFor"));
+    CHECK(palette.ShowsText("matchIndex"));
+    CHECK(palette.ShowsText("votedFor"));
 }
 
 TEST_CASE("palette: Tab, or Enter on what is not whole yet, completes it and leaves it open") {
@@ -85,21 +85,21 @@ TEST_CASE("palette: servers, bookmarks, branches and scenarios are places to go 
 
 TEST_CASE("palette: what is no command stays there and says why, in the language") {
     OpenPalette palette("crash S9");
-    CHECK(palette.Says("no server S9"));
+    CHECK(palette.ShowsText("no server S9"));
     CHECK(palette.Enter().empty());
     CHECK(palette.ui.palette_open);
     palette.ui.language = kChinese;
     palette.Frame();
-    CHECK_FALSE(palette.Says("no server S9"));
+    CHECK_FALSE(palette.ShowsText("no server S9"));
 }
 
 TEST_CASE("palette: a question opens what answers it") {
     {
         OpenPalette palette("compare main");
-        CHECK(palette.Says("how they differ now"));
+        CHECK(palette.ShowsText("how they differ now"));
         CHECK(palette.Enter() == Intents{CompareBranches{"", "main"}});
         palette.Frame();
-        CHECK(palette.Says("main | main"));
+        CHECK(palette.ShowsText("main | main"));
         CHECK(palette.ui.command_history == std::vector<std::string>{"compare main"});
     }
     {
@@ -113,13 +113,13 @@ TEST_CASE("palette: a question opens what answers it") {
         palette.Type(("why " + std::to_string(last)).c_str());
         CHECK(palette.Enter() == Intents{AskWhy{last}});
     }
-    CHECK(OpenPalette("why 99999").Says("no event 99999 on this branch"));
-    CHECK(OpenPalette("compare nobody").Says("no branch nobody"));
+    CHECK(OpenPalette("why 99999").ShowsText("no event 99999 on this branch"));
+    CHECK(OpenPalette("compare nobody").ShowsText("no branch nobody"));
 }
 
 TEST_CASE("palette: help explains a command, which is written next") {
     OpenPalette palette("help part");
-    CHECK(palette.Says("Lets the servers of each side reach one another, and nobody else."));
+    CHECK(palette.ShowsText("Lets the servers of each side reach one another, and nobody else."));
     palette.Press(ImGuiKey_Enter);
     palette.Press(ImGuiKey_Enter);
     palette.Type("{S1 S2} {S3 S4 S5}");
@@ -127,10 +127,10 @@ TEST_CASE("palette: help explains a command, which is written next") {
 }
 
 TEST_CASE("palette: what would do nothing is not offered, and says so") {
-    CHECK(OpenPalette("choice \"Yes\" right").Says("\"choice\" is for scripts"));
-    CHECK(OpenPalette("state S1").Says("for raftarium drive alone"));
+    CHECK(OpenPalette("choice \"Yes\" right").ShowsText("\"choice\" is for scripts"));
+    CHECK(OpenPalette("state S1").ShowsText("for raftarium drive alone"));
     OpenPalette palette("choi");
-    CHECK_FALSE(palette.Says("other right"));
+    CHECK_FALSE(palette.ShowsText("other right"));
 }
 
 TEST_CASE("command line: questions are answered there, too") {
@@ -152,7 +152,7 @@ TEST_CASE("command line: questions are answered there, too") {
     CHECK(type("help crash") == Intents{Explain{"help crash"}});
     screen.Frame();
     screen.Frame();
-    CHECK(screen.Says("Stops a server: what is not on its disk is lost"));
+    CHECK(screen.ShowsText("Stops a server: what is not on its disk is lost"));
 }
 
 TEST_CASE("palette: Escape closes it and does nothing else; no key acts through it") {

@@ -22,10 +22,10 @@ TEST_CASE("caption: the last turning point in large letters, which cost no more 
     screen.ui.story_open = false;
     const std::string last = Translator().Tell(*screen.story.last_major_event()).text;
     Frames(screen, 3);
-    CHECK_FALSE(screen.Says(last));
+    CHECK_FALSE(screen.ShowsText(last));
     screen.ui.caption_open = true;
     Frames(screen, 3);
-    CHECK(screen.Says(last));
+    CHECK(screen.ShowsText(last));
     CHECK_FALSE(screen.ui.wants_frame);
 }
 

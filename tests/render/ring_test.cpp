@@ -109,7 +109,7 @@ TEST_CASE("ring: a server dropped across a partition's line changes sides") {
     const RingLayout ring = screen.Ring();
     const Vec2 across = Lerp(ring.nodes[1], ring.nodes[0], 0.3F);
     Hold(screen, ring.nodes[2], across);
-    CHECK(screen.Says("let go: to this side"));
+    CHECK(screen.ShowsText("let go: to this side"));
     ImGui::GetIO().AddMouseButtonEvent(0, false);
     CHECK(ToScriptCommands(screen.Frame()) ==
           std::vector<std::string>{"heal S1 S3", "heal S2 S3", "cut S3 S4", "cut S3 S5"});
@@ -140,7 +140,7 @@ TEST_CASE("ring: a message pulled off its way is dropped, one pulled along it is
     const Vec2 aside{-along.y, along.x};
     CHECK(ToScriptCommands(screen.Drag(at, at + along * 50)).empty());
     Hold(screen, at, at + aside * 50);
-    CHECK(screen.Says("let go: drop it"));
+    CHECK(screen.ShowsText("let go: drop it"));
     ImGui::GetIO().AddMouseButtonEvent(0, false);
     const raft::sim::MessageId second = screen.history.cluster().network().InFlight()[1]->id;
     CHECK(ToScriptCommands(screen.Frame()) ==
@@ -162,22 +162,22 @@ TEST_CASE("ring: a message that arrives in the hand is let go of") {
 TEST_CASE("ring: links say what is the matter with them") {
     HeadlessScreen screen;
     Show(screen, "loss S3 S4 10%\nlatency S3 S4 20ms..40ms\n");
-    CHECK(screen.Says("loss 10%, 20ms..40ms"));
-    CHECK_FALSE(screen.Says("partition"));
+    CHECK(screen.ShowsText("loss 10%, 20ms..40ms"));
+    CHECK_FALSE(screen.ShowsText("partition"));
     Show(screen, kSplit);
-    CHECK(screen.Says("partition"));
+    CHECK(screen.ShowsText("partition"));
 }
 
 TEST_CASE("ring: the words round it: what flies, what was done, what the user should hear") {
     HeadlessScreen screen;
     screen.app_state.last_command = "crash S3";
     Show(screen, kVoting);
-    CHECK(screen.Says("4 messages in flight"));
-    CHECK(screen.Says("you did: crash S3"));
-    CHECK(screen.Says("vote request"));
+    CHECK(screen.ShowsText("4 messages in flight"));
+    CHECK(screen.ShowsText("you did: crash S3"));
+    CHECK(screen.ShowsText("vote request"));
     screen.app_state.notice = {raft::LocalizedText(std::string("no such server")), Tone::kBad};
     screen.Frame();
-    CHECK(screen.Says("no such server"));
+    CHECK(screen.ShowsText("no such server"));
 }
 
 TEST_CASE("ring: in a crowd names stand where there is room, and whoever is looked at has one") {
@@ -187,7 +187,7 @@ TEST_CASE("ring: in a crowd names stand where there is room, and whoever is look
     screen.MoveTo(screen.Ring().nodes[30]);
     screen.Frame();
     screen.Frame();
-    CHECK(screen.Says("S31"));
+    CHECK(screen.ShowsText("S31"));
     CHECK(screen.Vertices() > before + 40 * 4);  // Its links to the others.
 }
 

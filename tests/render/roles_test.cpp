@@ -6,7 +6,7 @@
 #include <string>
 
 #include "tests/render/find_item.h"
-#include "tests/screen/picture_text.h"
+#include "tests/screen/frame_text.h"
 
 namespace render::roles_test {
 
@@ -38,9 +38,9 @@ void CheckTimes(HeadlessScreen& screen, const char* way, std::size_t times) {
     CAPTURE(std::string(way));
     REQUIRE(FindItem(screen, screen.Layout().stage, {way}));
     screen.Frame();
-    CHECK(screen.Says(times == 0   ? "It has not happened yet."
-                      : times == 1 ? "Once, "
-                                   : std::to_string(times) + " times, last "));
+    CHECK(screen.ShowsText(times == 0   ? "It has not happened yet."
+                           : times == 1 ? "Once, "
+                                        : std::to_string(times) + " times, last "));
 }
 
 std::vector<const raft::RoleChanged*> ChangesIn(const std::vector<raft::sim::Event>& events) {
@@ -124,13 +124,13 @@ TEST_CASE("roles: who asks first has a state of its own, learners too") {
     {
         HeadlessScreen plain;
         Show(plain, "cluster 3\nrun 10ms\n");
-        CHECK_FALSE(plain.Says("Pre-candidate"));
-        CHECK_FALSE(plain.Says("Learner"));
+        CHECK_FALSE(plain.ShowsText("Pre-candidate"));
+        CHECK_FALSE(plain.ShowsText("Learner"));
     }
     {
         HeadlessScreen asks;
         Show(asks, "cluster 3\nset prevote on\ntimeout S1\nrun until leader S1\n");
-        CHECK(asks.Says("Pre-candidate"));
+        CHECK(asks.ShowsText("Pre-candidate"));
         CheckTimes(asks, kAsk, 1);
         CheckTimes(asks, kPreWon, 1);
         CHECK_FALSE(FindItem(asks, asks.Layout().stage, {kTimeout}));
@@ -157,11 +157,11 @@ TEST_CASE("roles: no words lie on others, however small it gets") {
                 const ScreenLayout layout = screen.Layout();
                 const Rect& panel = on_stage == ViewById("roles") ? layout.stage : layout.dock;
                 app::FrameText picture = app::ReadFrameText();
-                std::erase_if(picture.words, [&](const app::WrittenWord& word) {
+                std::erase_if(picture.words, [&](const app::DrawnWord& word) {
                     return !panel.Contains(word.box.center());
                 });
                 REQUIRE(!picture.words.empty());
-                for (const std::string& pair : app::Overlapping(picture)) {
+                for (const std::string& pair : app::OverlappingWords(picture)) {
                     FAIL_CHECK(size.x << " wide: " << pair);
                 }
             }

@@ -7,8 +7,8 @@
 
 #include "raft/base/i18n.h"
 #include "raft/sim/script/setup_commands.h"
-#include "tests/chinese.h"
 #include "tests/render/find_item.h"
+#include "tests/translation_checks.h"
 
 namespace render::start_page_test {
 
@@ -51,11 +51,11 @@ struct StartScreen : HeadlessScreen {
 
 TEST_CASE("start page: Continue closes it and changes nothing") {
     StartScreen start;
-    CHECK(start.Says("Begin the course 1 · A first election"));
+    CHECK(start.ShowsText("Begin the course 1 · A first election"));
     start.app_state.title = raft::LocalizedText("A leader crashes");
     start.app_state.continued = true;
     start.Frame();
-    CHECK(start.Says("A leader crashes · at 0.0 ms"));
+    CHECK(start.ShowsText("A leader crashes · at 0.0 ms"));
     CHECK(start.Click({"###continue"}).empty());
     CHECK_FALSE(start.ui.start_open);
 }
@@ -84,7 +84,7 @@ TEST_CASE("start page: the first lesson that was not opened yet is the next one"
     StartScreen start;
     start.ui.opened = {"first-election"};
     start.Frame();
-    CHECK(start.Says("next A split vote"));
+    CHECK(start.ShowsText("next A split vote"));
 }
 
 TEST_CASE("start page: a search finds by words and by rows, and all of them count") {
@@ -95,9 +95,9 @@ TEST_CASE("start page: a search finds by words and by rows, and all of them coun
         CAPTURE(query);
         start.ui.opened = {"first-election", "split-vote"};  // None is next.
         start.Type({"###tab-1"}, search);
-        CHECK(start.Says("A split vote") == found);
-        CHECK_FALSE(start.Says("A first election"));
-        CHECK(start.Says("No scenario speaks of that.") != found);
+        CHECK(start.ShowsText("A split vote") == found);
+        CHECK_FALSE(start.ShowsText("A first election"));
+        CHECK(start.ShowsText("No scenario speaks of that.") != found);
     }
 }
 
@@ -113,10 +113,10 @@ TEST_CASE(
     std::filesystem::current_path(folder);
     StartScreen start;
     start.Click({"###tab-2"});
-    CHECK(start.Says("one folder up b-folder a.raft c.raft"));
-    CHECK_FALSE(start.Says("notes"));
+    CHECK(start.ShowsText("one folder up b-folder a.raft c.raft"));
+    CHECK_FALSE(start.ShowsText("notes"));
     CHECK(start.Click({(folder / "b-folder").c_str(), "###file"}).empty());
-    CHECK_FALSE(start.Says("c.raft"));
+    CHECK_FALSE(start.ShowsText("c.raft"));
     CHECK(start.Click({folder.c_str(), "###file"}).empty());
     CHECK(start.Click({(folder / "c.raft").c_str(), "###file"}) ==
           Intents{OpenScenario{(folder / "c.raft").string()}});
@@ -125,7 +125,7 @@ TEST_CASE(
     // It is read again now and then.
     start.ui.start_open = true;
     for (int i = 0; i < 61; ++i) start.Frame();
-    CHECK(start.Says("cannot look into"));
+    CHECK(start.ShowsText("cannot look into"));
 }
 
 TEST_CASE("start page: the language changes at once, the page can be sent away for good") {
@@ -156,9 +156,9 @@ TEST_CASE("start page: a real system has a page, which starts a cluster like it"
     start.Click({"###like"});
     start.Click({"###etcd"});
     for (int frame = 0; frame < 10; ++frame) start.Frame();
-    CHECK(start.Says("etcd 3.4.23"));
-    CHECK(start.Says("8 real failovers on 2026-12-23, 1.05 to 1.92 s, median 1.35 s."));
-    CHECK(start.Says("200 simulated ones"));
+    CHECK(start.ShowsText("etcd 3.4.23"));
+    CHECK(start.ShowsText("8 real failovers on 2026-12-23, 1.05 to 1.92 s, median 1.35 s."));
+    CHECK(start.ShowsText("200 simulated ones"));
     CHECK(start.Click({"###start-like"}) == Intents{OpenScenario{"like:etcd"}});
     CHECK_FALSE(start.ui.start_open);
 }

@@ -62,12 +62,12 @@ TEST_CASE("story: one send to all others is one line, which opens") {
     screen.ui.stage_view = ViewById("story");
     screen.Frame();
     screen.Frame();
-    CHECK(screen.Says("The same went to S3."));
+    CHECK(screen.ShowsText("The same went to S3."));
     screen.ui.asked_event = sent.alike.front().event_id;
     screen.Frame();
     screen.Frame();
-    CHECK_FALSE(screen.Says("The same went to S3."));
-    CHECK(screen.Says("to S3"));
+    CHECK_FALSE(screen.ShowsText("The same went to S3."));
+    CHECK(screen.ShowsText("to S3"));
 }
 
 TEST_CASE("story: a line asks why, and stands in its own panel and on the stage at once") {
@@ -88,7 +88,7 @@ TEST_CASE("story: a line asks why, and stands in its own panel and on the stage 
 TEST_CASE("story: before anything has happened it says how to begin") {
     HeadlessScreen screen;
     screen.Frame();
-    CHECK(screen.Says("Nothing has happened yet."));
+    CHECK(screen.ShowsText("Nothing has happened yet."));
 }
 
 TEST_CASE("why: back over vote, request and timer to what was done, with rule and source") {
@@ -98,11 +98,11 @@ TEST_CASE("why: back over vote, request and timer to what was done, with rule an
     screen.Frame();
     for (const char* said : {"received RequestVoteReply", "election timer ran out", "S1 crashed.",
                              "Command: crash S1", "root", "paper §5.", "dissertation §3."}) {
-        CHECK_MESSAGE(screen.Says(said), std::string(said));
+        CHECK_MESSAGE(screen.ShowsText(said), std::string(said));
     }
     screen.ui.asked_event = 1'000'000;
     screen.Frame();
-    CHECK_FALSE(screen.Says("Command: crash S1"));
+    CHECK_FALSE(screen.ShowsText("Command: crash S1"));
 }
 
 TEST_CASE("why: every link asks on, and leads to its moment") {
@@ -131,8 +131,8 @@ TEST_CASE("why: the middle of a long chain is counted, not told") {
     Show(screen, "seed 3\nset election-timeout 20ms..25ms\nset latency 15ms\nrun 5s\n");
     screen.ui.asked_event = screen.story.last_major_event()->id;
     screen.Frame();
-    CHECK(screen.Says(" more ..."));
-    CHECK(screen.Says("root"));
+    CHECK(screen.ShowsText(" more ..."));
+    CHECK(screen.ShowsText("root"));
 }
 
 }  // namespace render::story_test

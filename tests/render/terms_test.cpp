@@ -7,7 +7,7 @@
 #include <string>
 
 #include "tests/render/find_item.h"
-#include "tests/screen/picture_text.h"
+#include "tests/screen/frame_text.h"
 
 namespace render::terms_test {
 
@@ -59,7 +59,7 @@ std::vector<std::string> RowOf(HeadlessScreen& screen, const std::string& name) 
     const auto words = app::ReadFrameText().words;
     std::optional<float> y;
     std::vector<std::string> row;
-    for (const app::WrittenWord& word : words) {
+    for (const app::DrawnWord& word : words) {
         if (!stage.Contains(word.box.center())) continue;
         if (word.text == name && word.box.min.x < stage.min.x + 40) {
             y = word.box.center().y;
@@ -76,24 +76,24 @@ std::vector<std::string> RowOf(HeadlessScreen& screen, const std::string& name) 
 TEST_CASE("terms: an election, a normal part, and the time before them") {
     HeadlessScreen screen;
     const Vec2 strip = Show(screen, kElected);
-    CHECK(screen.Says("no term yet"));
-    CHECK(screen.Says("term 1"));
+    CHECK(screen.ShowsText("no term yet"));
+    CHECK(screen.ShowsText("term 1"));
     PointAtLast(screen, strip);
-    CHECK(screen.Says("Began at 20.0 ms, with 1 candidate."));
-    CHECK(screen.Says("S1 was elected at"));
-    CHECK(screen.Says("Votes for it: 2, 2 were needed."));
-    CHECK(screen.Says("It has been the highest term for"));
+    CHECK(screen.ShowsText("Began at 20.0 ms, with 1 candidate."));
+    CHECK(screen.ShowsText("S1 was elected at"));
+    CHECK(screen.ShowsText("Votes for it: 2, 2 were needed."));
+    CHECK(screen.ShowsText("It has been the highest term for"));
 }
 
 TEST_CASE("terms: a split vote is a term without a leader") {
     HeadlessScreen screen;
     const Vec2 strip = Show(screen, kSplit);
-    CHECK(screen.Says("no leader"));
+    CHECK(screen.ShowsText("no leader"));
     screen.Play("goto 100ms\n");
     PointAtLast(screen, strip);
-    CHECK(screen.Says("with 2 candidates"));
+    CHECK(screen.ShowsText("with 2 candidates"));
     // It may still get one.
-    CHECK_FALSE(screen.SaysOnStage("no leader"));
+    CHECK_FALSE(screen.ShowsTextOnStage("no leader"));
 }
 
 TEST_CASE("terms: who is cut off lives on in its term, and the rows say so") {
@@ -110,13 +110,13 @@ TEST_CASE("terms: in the past the future is not there, and on a branch its own t
     Show(screen,
          "cluster 3\ntimeout S1\nrun until leader S1\nrun 100ms\ntimeout S2\n"
          "run until leader S2\nrun 100ms\n");
-    CHECK(screen.Says("term 2"));
+    CHECK(screen.ShowsText("term 2"));
     screen.Play("goto 50ms\n");
     screen.Frame();
-    CHECK_FALSE(screen.SaysOnStage("term 2"));
+    CHECK_FALSE(screen.ShowsTextOnStage("term 2"));
     screen.Play("timeout S3\nrun until leader S3\nrun 100ms\n");
     screen.Frame();
-    CHECK(screen.Says("term 2"));
+    CHECK(screen.ShowsText("term 2"));
 }
 
 TEST_CASE("terms: a click goes to a term's beginning") {
@@ -129,37 +129,37 @@ TEST_CASE("terms: the wheel, the signs and a drag look back, and forth again") {
     HeadlessScreen screen;
     const Vec2 strip = Show(screen, Terms(140));
     const Rect stage = screen.Layout().stage;
-    CHECK(screen.Says("140"));
+    CHECK(screen.ShowsText("140"));
     screen.MoveTo(strip);
     screen.Frame();
     ImGui::GetIO().AddMouseWheelEvent(0, 2);
     screen.Frame();
     screen.Frame();
-    CHECK(screen.Says("138"));
-    CHECK_FALSE(screen.SaysOnStage("139"));
+    CHECK(screen.ShowsText("138"));
+    CHECK_FALSE(screen.ShowsTextOnStage("139"));
     ClickItem(screen, stage, {"###terms-earlier"});
-    CHECK_FALSE(screen.SaysOnStage("138"));
+    CHECK_FALSE(screen.ShowsTextOnStage("138"));
     for (int i = 0; i < 3; ++i) ClickItem(screen, stage, {"###terms-later"});
-    CHECK(screen.Says("140"));
+    CHECK(screen.ShowsText("140"));
     CHECK_FALSE(FindItem(screen, stage, {"###terms-later"}));
 
     CHECK_FALSE(WentTo(screen.Drag(strip, strip + Vec2{160, 0})));
-    CHECK_FALSE(screen.SaysOnStage("140"));
-    CHECK(screen.Says("137"));
+    CHECK_FALSE(screen.ShowsTextOnStage("140"));
+    CHECK(screen.ShowsText("137"));
 }
 
 TEST_CASE("terms: thousands of them are as few shapes as there are pixels for") {
     HeadlessScreen screen;
     const Vec2 strip = Show(screen, Terms(1500));
     const int near = screen.Vertices();
-    CHECK(screen.Says("1500"));
+    CHECK(screen.ShowsText("1500"));
     ClickItem(screen, screen.Layout().stage, {"###terms-whole"});
     CHECK(screen.Vertices() < 3 * near);
     screen.MoveTo(strip);
     for (int i = 0; i < 3; ++i) screen.Frame();
-    CHECK(screen.Says("terms, 0 of them with a leader."));
+    CHECK(screen.ShowsText("terms, 0 of them with a leader."));
     ClickItem(screen, screen.Layout().stage, {"###terms-whole"});
-    CHECK(screen.Says("1500"));
+    CHECK(screen.ShowsText("1500"));
 }
 
 }  // namespace render::terms_test

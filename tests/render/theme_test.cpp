@@ -12,7 +12,7 @@
 #include <utility>
 #include <vector>
 
-#include "tests/render/eyes.h"
+#include "tests/render/color_metrics.h"
 
 namespace render::theme_test {
 
@@ -130,13 +130,13 @@ std::vector<Color> NonAlarmColors(const Theme& t) {
 }
 
 bool IsRed(Color color) {
-    const Polar polar = PolarOf(color);
+    const Lch polar = LchOf(color);
     return polar.chroma >= 5 && (polar.hue >= 352 || polar.hue <= 48);
 }
 
 // Both are drawn wherever a term is: one of them is enough to tell two terms apart.
-double TermDistance(const TermHue& a, const TermHue& b, const Eye& eye) {
-    return std::max(Distance(a.fill, b.fill, eye), Distance(a.rim, b.rim, eye));
+double TermDistance(const TermHue& a, const TermHue& b, const VisionModel& vision) {
+    return std::max(Distance(a.fill, b.fill, vision), Distance(a.rim, b.rim, vision));
 }
 
 }  // namespace
@@ -153,7 +153,7 @@ TEST_CASE("theme: the measures of colours are the published ones") {
     // Red and green: far apart, but not to an eye without the middle cone.
     const Color red{190, 60, 0};
     const Color green{110, 110, 0};
-    CHECK(Distance(red, green) > 3 * Distance(red, green, Eyes()[2]));
+    CHECK(Distance(red, green) > 3 * Distance(red, green, VisionModels()[2]));
     CHECK(IsRed({255, 0, 0}));
     CHECK_FALSE(IsRed({255, 165, 0}));
     CHECK_FALSE(IsRed({255, 0, 255}));
@@ -162,8 +162,8 @@ TEST_CASE("theme: the measures of colours are the published ones") {
 TEST_CASE("theme: every text is readable on every surface that it is put on") {
     ForEachTheme([](const Theme& theme) {
         for (const auto& [ink, ground] : TextPairs(theme)) {
-            const auto hue = PolarOf(ink).hue;
-            const auto lightness = PolarOf(ground).lightness;
+            const auto hue = LchOf(ink).hue;
+            const auto lightness = LchOf(ground).lightness;
             CAPTURE(hue);
             CAPTURE(lightness);
             CHECK(Contrast(ink, ground) >= kReadable);
@@ -216,14 +216,14 @@ TEST_CASE("theme: terms that meet on the screen are told apart by every eye") {
                 const std::size_t apart = std::min(b - a, terms.size() - (b - a));
                 const bool meet = apart == 1 || b < 6;
                 const bool near = 2 * apart < terms.size();
-                for (const Eye& eye : Eyes()) {
+                for (const VisionModel& vision : VisionModels()) {
                     CAPTURE(a);
                     CAPTURE(b);
-                    CAPTURE(eye.name);
-                    CHECK(TermDistance(terms.at(a), terms.at(b), eye) >= (meet ? kApart
-                                                                          : near
-                                                                              ? kDifferent
-                                                                              : kDifferent * 0.7));
+                    CAPTURE(vision.name);
+                    CHECK(TermDistance(terms.at(a), terms.at(b), vision) >=
+                          (meet   ? kApart
+                           : near ? kDifferent
+                                  : kDifferent * 0.7));
                 }
             }
         }
@@ -234,7 +234,7 @@ TEST_CASE("theme: printed in grey, a term is another grey than the three before 
     ForEachTheme([](const Theme& theme) {
         const auto& terms = theme.terms;
         const auto lightness = [&](std::size_t term) {
-            return PolarOf(terms.at(term % terms.size()).fill).lightness;
+            return LchOf(terms.at(term % terms.size()).fill).lightness;
         };
         for (std::size_t a = 0; a < terms.size(); ++a) {
             for (std::size_t b = a + 1; b <= a + 3; ++b) {
@@ -276,8 +276,8 @@ TEST_CASE("theme: red means a violation or a fault, nothing else") {
             CHECK_FALSE(IsRed(term.rim));
         }
         for (const Color color : NonAlarmColors(theme)) {
-            CAPTURE(PolarOf(color).hue);
-            CAPTURE(PolarOf(color).chroma);
+            CAPTURE(LchOf(color).hue);
+            CAPTURE(LchOf(color).chroma);
             CHECK_FALSE(IsRed(color));
         }
     });
@@ -293,12 +293,12 @@ TEST_CASE("theme: a server's inputs and the two quorums have hues that no term h
                 for (const Color quorum : quorums) CHECK(Distance(color, quorum) >= kApart);
             }
         }
-        for (const Eye& eye : Eyes()) {
-            CAPTURE(eye.name);
-            CHECK(Distance(inputs[0], inputs[1], eye) >= kApart);
-            CHECK(Distance(inputs[0], inputs[2], eye) >= kApart);
-            CHECK(Distance(inputs[1], inputs[2], eye) >= kApart);
-            CHECK(Distance(quorums[0], quorums[1], eye) >= kApart);
+        for (const VisionModel& vision : VisionModels()) {
+            CAPTURE(vision.name);
+            CHECK(Distance(inputs[0], inputs[1], vision) >= kApart);
+            CHECK(Distance(inputs[0], inputs[2], vision) >= kApart);
+            CHECK(Distance(inputs[1], inputs[2], vision) >= kApart);
+            CHECK(Distance(quorums[0], quorums[1], vision) >= kApart);
         }
     });
 }

@@ -32,13 +32,13 @@ constexpr double kSecond = 1'000'000;
 constexpr double kMinute = 60 * kSecond;
 
 // A history, and somebody who looks at it.
-struct Onlooker {
+struct TimelineDataFixture {
     History history{};
     TimelineBuilder maker{};
     float pixels = 1000;
     EventId pointed = 0;
 
-    explicit Onlooker(std::string_view script) { Do(script); }
+    explicit TimelineDataFixture(std::string_view script) { Do(script); }
 
     void Do(std::string_view script) {
         const auto parsed = raft::sim::ParseScript(script);
@@ -92,7 +92,8 @@ std::size_t Messages(const TimelineData& picture) {
 }  // namespace
 
 TEST_CASE("timeline data: bands are the roles and terms that the servers went through") {
-    Onlooker one("run until leader\nrun 50ms\ncrash S5\nrun 50ms\nrestart S5\nrun 10ms\n");
+    TimelineDataFixture one(
+        "run until leader\nrun 50ms\ncrash S5\nrun 50ms\nrestart S5\nrun 10ms\n");
     const auto leader = one.history.cluster().leader();
     REQUIRE(leader);
     REQUIRE(*leader != raft::NodeId{5});
@@ -115,7 +116,7 @@ TEST_CASE("timeline data: bands are the roles and terms that the servers went th
 }
 
 TEST_CASE("timeline data: every message is a line from its sending to its end") {
-    Onlooker one("run until leader\nput x 1\nrun 60ms\ncrash S2\nrun 100ms\n");
+    TimelineDataFixture one("run until leader\nput x 1\nrun 60ms\ncrash S2\nrun 100ms\n");
     one.pixels = 5000;
     const TimelineData& picture = one.Look();
     std::size_t ended = 0;
@@ -147,7 +148,7 @@ TEST_CASE("timeline data: every message is a line from its sending to its end") 
 }
 
 TEST_CASE("timeline data: what is still under way ends at the present, and is known in the past") {
-    Onlooker one("run until leader\nput x 1\nrun 5ms\n");
+    TimelineDataFixture one("run until leader\nput x 1\nrun 5ms\n");
     const Micros end = one.history.now();
     const auto way = [&] {
         std::size_t count = 0;
@@ -170,7 +171,7 @@ TEST_CASE("timeline data: what is still under way ends at the present, and is kn
 }
 
 TEST_CASE("timeline data: a message that crosses a short range shows in it") {
-    Onlooker one("run until leader\nrun 60ms\n");
+    TimelineDataFixture one("run until leader\nrun 60ms\n");
     for (const Event& event : one.Events()) {
         const MessageEvent* message = MessageOf(event, MessageFate::kDelivered);
         if (message == nullptr || event.at - message->sent_at < 2'000) continue;
@@ -181,7 +182,7 @@ TEST_CASE("timeline data: a message that crosses a short range shows in it") {
 }
 
 TEST_CASE("timeline data: marks stand where elections, faults and commands were") {
-    Onlooker one(
+    TimelineDataFixture one(
         "run until leader\nrun 50ms\npause S2\nrun 20ms\nresume S2\nrun 20ms\nisolate S3\n"
         "run 30ms\nheal\nrun 20ms\ncrash S4\nrun 20ms\nrestart S4\nput x 1\nrun 60ms\n");
     const TimelineData& picture = one.Look();
@@ -208,7 +209,7 @@ TEST_CASE("timeline data: marks stand where elections, faults and commands were"
 }
 
 TEST_CASE("timeline data: the mark of an act is the event of its command") {
-    Onlooker one(
+    TimelineDataFixture one(
         "at 30ms crash S5\nrun 30ms\ncrash S4\nrun 40ms\nsay \"look\"\ncrash S3\nrun 10ms\n");
     const auto actions = MarksOf(one.Look(), SummaryKind::kCommand);
     for (const TimelineMark& mark : actions) {
@@ -222,7 +223,7 @@ TEST_CASE("timeline data: the mark of an act is the event of its command") {
 }
 
 TEST_CASE("timeline data: bookmarks and branches, and the future that was left") {
-    Onlooker one(
+    TimelineDataFixture one(
         "run 100ms\nbookmark \"the split\"\nrun 100ms\ngoto 50ms\nbranch what-if\nrun 100ms\n");
     using Of = TimelineMark::Of;
     auto forks = PlacesOf(one.Look(), Of::kBranch);
@@ -242,7 +243,7 @@ TEST_CASE("timeline data: bookmarks and branches, and the future that was left")
 }
 
 TEST_CASE("timeline data: a branch shows its own future behind the fork, not the old one") {
-    Onlooker one("run until leader\nrun 100ms\ncrash S1\nrun 500ms\n");
+    TimelineDataFixture one("run until leader\nrun 100ms\ncrash S1\nrun 500ms\n");
     const raft::sim::Position before = one.history.branches()[0].actions.at(0).position;
     CHECK(one.Look().lanes[0].back().role == DisplayRole::kDown);
     one.history.Go({0, before});
@@ -259,7 +260,7 @@ TEST_CASE("timeline data: a branch shows its own future behind the fork, not the
 }
 
 TEST_CASE("timeline data: what falls on the same pixels is one line, counted") {
-    Onlooker one("cluster 3\nrun until leader\nload 100/s\nrun 3s\n");
+    TimelineDataFixture one("cluster 3\nrun until leader\nload 100/s\nrun 3s\n");
     one.pixels = 100;
     const TimelineData& picture = one.Look();
     CHECK(picture.lines.size() < picture.messages);
@@ -268,7 +269,7 @@ TEST_CASE("timeline data: what falls on the same pixels is one line, counted") {
 }
 
 TEST_CASE("timeline data: a cloud of messages is density, but what is lit stays a line") {
-    Onlooker one("cluster 7\nrun until leader\nload 400/s\nrun 6s\n");
+    TimelineDataFixture one("cluster 7\nrun until leader\nload 400/s\nrun 6s\n");
     one.pixels = 4000;
     CHECK(one.Look().lines.empty());
     const std::vector<float> density = one.Look().density;
@@ -289,7 +290,7 @@ TEST_CASE("timeline data: a cloud of messages is density, but what is lit stays 
 }
 
 TEST_CASE("timeline data: the cone of an event is its causes and what follows, nothing else") {
-    Onlooker one("run until leader\nrun 50ms\nput x 1\nrun 100ms\nput y 2\nrun 100ms\n");
+    TimelineDataFixture one("run until leader\nrun 50ms\nput x 1\nrun 100ms\nput y 2\nrun 100ms\n");
     const auto events = one.Events();
     const auto found = std::find_if(events.begin(), events.end(), [](const Event& event) {
         const auto* message = MessageOf(event, MessageFate::kDelivered);
@@ -320,7 +321,7 @@ TEST_CASE("timeline data: the cone of an event is its causes and what follows, n
 }
 
 TEST_CASE("timeline data: cached data equals freshly computed data") {
-    Onlooker one("run until leader\nload 50/s\nrun 300ms\n");
+    TimelineDataFixture one("run until leader\nload 50/s\nrun 300ms\n");
     for (const char* next :
          {"", "crash S2\n", "goto 200ms\n", "bookmark \"here\"\n", "branch other\nrun 10ms\n"}) {
         (void)one.Look(0, 400'000);

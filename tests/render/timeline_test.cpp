@@ -10,7 +10,7 @@
 
 #include "raft/sim/script/script.h"
 #include "tests/render/find_item.h"
-#include "tests/screen/picture_text.h"
+#include "tests/screen/frame_text.h"
 
 namespace render::timeline_test {
 
@@ -30,10 +30,10 @@ std::vector<T> AllOf(const std::vector<Intent>& intents) {
     return out;
 }
 
-struct Bench {
+struct TimelineFixture {
     HeadlessScreen screen{};
 
-    explicit Bench(const char* script = kRun) {
+    explicit TimelineFixture(const char* script = kRun) {
         screen.Play(script);
         screen.ui.timeline_height = 200;
         screen.Frame();
@@ -72,14 +72,14 @@ struct Bench {
         for (float x = X(0); x < X(320); x += 4) {
             screen.MoveTo({x, y});
             Wait(2);
-            if (screen.Says(text)) return Vec2{x, y};
+            if (screen.ShowsText(text)) return Vec2{x, y};
         }
         return std::nullopt;
     }
     // Words of the panel.
     [[nodiscard]] bool Reads(const std::string& text) const {
         std::string all;
-        for (const app::WrittenWord& word : app::ReadFrameText().words) {
+        for (const app::DrawnWord& word : app::ReadFrameText().words) {
             if (Panel().Contains(word.box.center())) all += word.text;
         }
         return all.find(text) != std::string::npos;
@@ -99,7 +99,7 @@ struct Bench {
 }  // namespace
 
 TEST_CASE("timeline: a click on a message's line goes to its event") {
-    Bench bench;
+    TimelineFixture bench;
     const auto line = bench.FindHint(bench.Nothing().y, "received AppendEntries");
     REQUIRE(line);
     const auto events = AllOf<GoToEvent>(bench.screen.Click(*line));
@@ -110,14 +110,16 @@ TEST_CASE("timeline: a click on a message's line goes to its event") {
     CHECK(AllOf<GoToTime>(bench.Wait(kPastDoubleClick)).empty());
     bench.screen.MoveTo({640, 300});
     bench.Wait(2);
-    CHECK_FALSE(bench.screen.Says("click: go there"));
+    CHECK_FALSE(bench.screen.ShowsText("click: go there"));
 }
 
 TEST_CASE("timeline: a click on a mark goes to its event, its bookmark or its branch") {
-    Bench bench(
+    TimelineFixture bench(
         "cluster 3\nset election-timeout 20s..30s\nrun 100ms\nbookmark \"here\"\nrun 60ms\n"
         "branch what-if\nrun 40ms\ncrash S3\nrun 120ms\n");
-    const auto click = [&](double ms) { return bench.screen.Click({Bench::X(ms), bench.Above()}); };
+    const auto click = [&](double ms) {
+        return bench.screen.Click({TimelineFixture::X(ms), bench.Above()});
+    };
     CHECK(AllOf<GoToEvent>(click(200)).size() == 1);
     const auto bookmark = AllOf<raft::sim::Command>(click(100));
     REQUIRE(bookmark.size() == 1);
@@ -128,45 +130,48 @@ TEST_CASE("timeline: a click on a mark goes to its event, its bookmark or its br
 }
 
 TEST_CASE("timeline: dragging the playhead's handle goes to each moment on the way") {
-    Bench bench;
-    const Vec2 handle{Bench::X(320), bench.Axis() + 4};
-    const auto moments = AllOf<GoToTime>(bench.screen.Drag(handle, {Bench::X(220), handle.y}));
+    TimelineFixture bench;
+    const Vec2 handle{TimelineFixture::X(320), bench.Axis() + 4};
+    const auto moments =
+        AllOf<GoToTime>(bench.screen.Drag(handle, {TimelineFixture::X(220), handle.y}));
     REQUIRE(moments.size() == 3);
     CHECK(moments[0].at_us > moments[1].at_us);
     CHECK(static_cast<double>(moments[2].at_us) == doctest::Approx(220'000).epsilon(0.002));
 }
 
 TEST_CASE("timeline: the axis scrubs from where it is pressed, never beyond what was lived") {
-    Bench bench;
+    TimelineFixture bench;
     const float y = bench.Axis();
-    const auto moments = AllOf<GoToTime>(bench.screen.Drag({Bench::X(100), y}, {1260, y}));
+    const auto moments =
+        AllOf<GoToTime>(bench.screen.Drag({TimelineFixture::X(100), y}, {1260, y}));
     REQUIRE(moments.size() >= 3);
     CHECK(static_cast<double>(moments.front().at_us) == doctest::Approx(100'000).epsilon(0.01));
     CHECK(moments.back().at_us == 320'000);
-    CHECK(AllOf<GoToTime>(bench.screen.Drag({Bench::X(50), y}, {30, y})).back().at_us == 0);
+    CHECK(AllOf<GoToTime>(bench.screen.Drag({TimelineFixture::X(50), y}, {30, y})).back().at_us ==
+          0);
 }
 
 TEST_CASE("timeline: a range that follows rests while one looks around, until time runs again") {
-    Bench bench;
-    CHECK(bench.MomentAt(Bench::X(100)) == doctest::Approx(100).epsilon(0.01));
+    TimelineFixture bench;
+    CHECK(bench.MomentAt(TimelineFixture::X(100)) == doctest::Approx(100).epsilon(0.01));
     bench.screen.Play("run 200ms\n");
     bench.Wait(2);
-    CHECK(bench.MomentAt(Bench::X(100)) == doctest::Approx(100).epsilon(0.01));
+    CHECK(bench.MomentAt(TimelineFixture::X(100)) == doctest::Approx(100).epsilon(0.01));
     bench.screen.app_state.playing = true;
     bench.Wait(kPastDoubleClick);
     bench.screen.app_state.playing = false;
-    CHECK(bench.MomentAt(Bench::X(100)) == doctest::Approx(300).epsilon(0.01));
+    CHECK(bench.MomentAt(TimelineFixture::X(100)) == doctest::Approx(300).epsilon(0.01));
     // One that was chosen by hand does not follow again by itself.
     bench.Wheel(bench.Nothing(), 0, -1);
     bench.screen.app_state.playing = true;
     bench.Wait(kPastDoubleClick);
     bench.screen.Play("run 200ms\n");
     bench.Wait(2);
-    CHECK(bench.MomentAt(Bench::X(100)) == doctest::Approx(340).epsilon(0.01));
+    CHECK(bench.MomentAt(TimelineFixture::X(100)) == doctest::Approx(340).epsilon(0.01));
 }
 
 TEST_CASE("timeline: a click on the background goes there, but a drag moves the range") {
-    Bench bench;
+    TimelineFixture bench;
     const Vec2 nothing = bench.Nothing();
     auto all = bench.screen.Click(nothing);
     for (const Intent& intent : bench.Wait(kPastDoubleClick)) all.push_back(intent);
@@ -174,27 +179,27 @@ TEST_CASE("timeline: a click on the background goes there, but a drag moves the 
     CHECK(static_cast<double>(AllOf<GoToTime>(all)[0].at_us) ==
           doctest::Approx(50'000).epsilon(0.03));
 
-    all = bench.screen.Drag({Bench::X(90), nothing.y}, nothing);
+    all = bench.screen.Drag({TimelineFixture::X(90), nothing.y}, nothing);
     for (const Intent& intent : bench.Wait(kPastDoubleClick)) all.push_back(intent);
     CHECK(AllOf<GoToTime>(all).empty());
     CHECK(AllOf<GoToEvent>(all).empty());
-    CHECK(bench.MomentAt(Bench::X(100)) == doctest::Approx(140).epsilon(0.01));
+    CHECK(bench.MomentAt(TimelineFixture::X(100)) == doctest::Approx(140).epsilon(0.01));
 }
 
 TEST_CASE("timeline: the wheel zooms around the pointer, with shift or sideways it pans") {
-    Bench bench;
-    bench.Wheel({Bench::X(250), bench.Nothing().y}, 1);
-    CHECK(bench.MomentAt(Bench::X(250)) == doctest::Approx(250).epsilon(0.01));
-    CHECK(bench.MomentAt(Bench::X(0) + 1) == doctest::Approx(50).epsilon(0.02));
+    TimelineFixture bench;
+    bench.Wheel({TimelineFixture::X(250), bench.Nothing().y}, 1);
+    CHECK(bench.MomentAt(TimelineFixture::X(250)) == doctest::Approx(250).epsilon(0.01));
+    CHECK(bench.MomentAt(TimelineFixture::X(0) + 1) == doctest::Approx(50).epsilon(0.02));
     bench.Wheel(bench.Nothing(), 0, -1);
-    CHECK(bench.MomentAt(Bench::X(0) + 1) == doctest::Approx(82).epsilon(0.02));
+    CHECK(bench.MomentAt(TimelineFixture::X(0) + 1) == doctest::Approx(82).epsilon(0.02));
     ImGui::GetIO().AddKeyEvent(ImGuiMod_Shift, true);
     bench.Wheel(bench.Nothing(), 1);
-    CHECK(bench.MomentAt(Bench::X(0) + 1) == doctest::Approx(50).epsilon(0.02));
+    CHECK(bench.MomentAt(TimelineFixture::X(0) + 1) == doctest::Approx(50).epsilon(0.02));
 }
 
 TEST_CASE("timeline: a double click shows the whole run and goes nowhere") {
-    Bench bench;
+    TimelineFixture bench;
     bench.Wheel(bench.Nothing(), 1);
     std::vector<Intent> all;
     for (const bool down : {true, false, true, false}) {
@@ -203,11 +208,11 @@ TEST_CASE("timeline: a double click shows the whole run and goes nowhere") {
     }
     for (const Intent& intent : bench.Wait(kPastDoubleClick)) all.push_back(intent);
     CHECK(AllOf<GoToTime>(all).empty());
-    CHECK(bench.MomentAt(Bench::X(200)) == doctest::Approx(320 * 1.05 / 2).epsilon(0.01));
+    CHECK(bench.MomentAt(TimelineFixture::X(200)) == doctest::Approx(320 * 1.05 / 2).epsilon(0.01));
 }
 
 TEST_CASE("timeline: closed it takes no room; its edge can be dragged") {
-    Bench bench;
+    TimelineFixture bench;
     const Rect before = bench.Panel();
     bench.screen.Drag({640, before.min.y}, {640, before.min.y - 60});
     CHECK(bench.Panel().height() == doctest::Approx(before.height() + 60));
@@ -221,20 +226,21 @@ TEST_CASE("timeline: red is for faults alone, and a term has its colour") {
     const Theme theme = MakeTheme(ThemeKind::kLight, 1);
     const char* healthy =
         "cluster 3\nset election-timeout 20s..30s\ntimeout S1\nrun 100ms\nput x 1\nrun 100ms\n";
-    CHECK_FALSE(Bench(healthy).Draws(theme.alarm));
-    CHECK(Bench(healthy).Draws(theme.Term(0).rim));
-    CHECK(Bench().Draws(theme.alarm));
+    CHECK_FALSE(TimelineFixture(healthy).Draws(theme.alarm));
+    CHECK(TimelineFixture(healthy).Draws(theme.Term(0).rim));
+    CHECK(TimelineFixture().Draws(theme.alarm));
 }
 
 TEST_CASE("timeline: labels are written as far as the next sign, terms where they fit") {
-    const Bench bench;
+    const TimelineFixture bench;
     CHECK(bench.Reads("crashS3"));
     CHECK(bench.Reads("S1,term1"));
     CHECK(bench.Reads("term1"));
 }
 
 TEST_CASE("timeline: a label that would reach the next sign is left out") {
-    CHECK_FALSE(Bench("run 100ms\ncrash S3\nrun 10ms\nrestart S3\nrun 90ms\n").Reads("crashS3"));
+    CHECK_FALSE(
+        TimelineFixture("run 100ms\ncrash S3\nrun 10ms\nrestart S3\nrun 90ms\n").Reads("crashS3"));
 }
 
 TEST_CASE("timeline: what was merged is said") {
@@ -242,17 +248,17 @@ TEST_CASE("timeline: what was merged is said") {
          {std::pair{"cluster 3\nrun until leader\nload 100/s\nrun 3s\n", "messages in"},
           {"cluster 7\nrun until leader\nload 400/s\nrun 8s\n",
            "zoom in to see them one by one"}}) {
-        Bench bench(script);
+        TimelineFixture bench(script);
         ClickItem(bench.screen, bench.Panel(), {"###fit"});
-        CHECK(bench.screen.Says(note));
+        CHECK(bench.screen.ShowsText(note));
     }
 }
 
 TEST_CASE("timeline: the names of 51 lanes stand apart") {
-    Bench bench("cluster 51\nrun 100ms\n");
+    TimelineFixture bench("cluster 51\nrun 100ms\n");
     float before = bench.Above();
     std::size_t names = 0;
-    for (const app::WrittenWord& word : app::ReadFrameText().words) {
+    for (const app::DrawnWord& word : app::ReadFrameText().words) {
         if (word.text[0] != 'S' || word.box.max.x > 60) continue;
         if (!bench.Panel().Contains(word.box.center()) || word.box.min.y < bench.Above()) continue;
         CHECK(word.box.min.y >= before);

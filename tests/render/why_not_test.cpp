@@ -25,17 +25,17 @@ TEST_CASE("why not: the badge of a stall says why, and a suggested fix runs in a
     HeadlessScreen screen;
     screen.Play(kStuck);
     Settle(screen);
-    CHECK(screen.Says("Why is C1 not answered? S2 is down (since 100ms)."));
+    CHECK(screen.ShowsText("Why is C1 not answered? S2 is down (since 100ms)."));
     ClickItem(screen, screen.Layout().top, {"standstill", "###badge"});
     Settle(screen);
-    CHECK(screen.Says("The link S1"));
+    CHECK(screen.ShowsText("The link S1"));
     for (const Intent& intent : ClickItem(screen, screen.Layout().story, {"###restart S2"})) {
         CHECK(screen.history.Do(std::get<raft::sim::Command>(intent)).ok());
     }
     Settle(screen);
     CHECK(screen.history.Find("helped") == screen.history.branch());
-    CHECK(screen.Says("Nothing is missing"));
-    CHECK_FALSE(screen.Says("S2 is down"));
+    CHECK(screen.ShowsText("Nothing is missing"));
+    CHECK_FALSE(screen.ShowsText("S2 is down"));
     screen.Press(ImGuiKey_Escape);
     CHECK_FALSE(screen.ui.why_not);
 }
@@ -80,7 +80,7 @@ TEST_CASE("when was it lost: it streams in, rests when closed, and a jump names 
     CHECK_FALSE(screen.ui.wants_frame);
     ClickItem(screen, kStrip, {"122880", "###jump"});
     Settle(screen);
-    CHECK(screen.Says("121.0 ms"));
+    CHECK(screen.ShowsText("121.0 ms"));
     const auto intents = ClickItem(screen, kStrip, {"###saved"});
     REQUIRE(intents.size() > 4);
     CHECK(intents.back() == Intent(Play{}));

@@ -8,8 +8,8 @@
 #include "raft/sim/history/history_queries.h"
 #include "raft/sim/history/what_if_run.h"
 #include "raft/sim/script/lesson_commands.h"
-#include "tests/screen/hand.h"
-#include "tests/screen/picture_text.h"
+#include "tests/screen/frame_text.h"
+#include "tests/screen/input_driver.h"
 
 namespace app::classroom_test {
 
@@ -18,7 +18,7 @@ namespace {
 struct Classroom {
     Session session;
     render::UiState ui{.theme = render::ThemeKind::kProjector};
-    Hand hand{session, ui};
+    InputDriver driver{session, ui};
 
     // Page 0: nothing is told.
     Classroom(const char* scenario, std::size_t page) : session(LoadScript(scenario).value()) {
@@ -26,17 +26,17 @@ struct Classroom {
         Wait(3);
     }
     void Wait(int pictures) {
-        for (int i = 0; i < pictures; ++i) hand.Picture(raft::sim::kSecond / 5);
+        for (int i = 0; i < pictures; ++i) driver.DrawFrame(raft::sim::kSecond / 5);
     }
     void Press(ImGuiKey key) {
-        hand.Press(key);
+        driver.Press(key);
         Wait(3);
     }
 };
 
 bool Reads(std::string words) {
     std::string all;
-    for (const WrittenWord& word : ReadFrameText().words) all += word.text;
+    for (const DrawnWord& word : ReadFrameText().words) all += word.text;
     std::erase(all, ' ');
     std::erase(words, ' ');
     return all.find(words) != all.npos;
@@ -80,7 +80,7 @@ TEST_CASE("classroom: a demonstration's text is as large as a lesson's") {
         room.session.Open(OpenScriptText("a.raft", head + "cluster 3\nsay \"Zoe waits.\"\n"));
         room.Press(theme);
         float tallest = 0;
-        for (const WrittenWord& word : ReadFrameText().words) {
+        for (const DrawnWord& word : ReadFrameText().words) {
             if (word.text.starts_with('Z')) tallest = std::max(tallest, word.box.height());
         }
         REQUIRE(tallest > 0);

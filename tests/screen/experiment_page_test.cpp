@@ -8,25 +8,25 @@
 #include "app/session/link.h"
 #include "raft/sim/script/lesson_commands.h"
 #include "raft/verify/experiment/experiment_plan.h"
-#include "tests/screen/hand.h"
-#include "tests/screen/picture_text.h"
+#include "tests/screen/frame_text.h"
+#include "tests/screen/input_driver.h"
 
 namespace app::experiment_page_test {
 
 namespace {
 
-struct Visitor {
+struct ExperimentFixture {
     Session session{LoadScript("split-vote").value()};
     render::UiState ui{.hints_off = true};
-    Hand hand;
+    InputDriver driver;
 
-    explicit Visitor(render::Vec2 size = {1280, 720}) : hand(session, ui, size) {
+    explicit ExperimentFixture(render::Vec2 size = {1280, 720}) : driver(session, ui, size) {
         session.Narrate();
     }
     void Settle() {
         for (int i = 0; i < 3 || (ui.experiment_open && ui.wants_frame); ++i) {
             REQUIRE(i < 500);
-            hand.Picture(0);
+            driver.DrawFrame(0);
         }
     }
     void Open(const std::string& line) {
@@ -42,7 +42,7 @@ struct Visitor {
     static render::Vec2 PlaceOf(const std::string& text) {
         std::string all;
         std::vector<render::Vec2> places;
-        for (const WrittenWord& word : ReadFrameText().words) {
+        for (const DrawnWord& word : ReadFrameText().words) {
             all += word.text;
             std::erase(all, ' ');
             places.resize(all.size(), word.box.center());
@@ -51,7 +51,7 @@ struct Visitor {
         return places[all.rfind(text)];
     }
     void Click(render::Vec2 at) {
-        hand.Click(at);
+        driver.Click(at);
         Settle();
     }
 };
@@ -59,14 +59,14 @@ struct Visitor {
 }  // namespace
 
 TEST_CASE("experiment page: a text links to it, and waits behind it") {
-    Visitor visitor;
+    ExperimentFixture visitor;
     visitor.ReadUpToLink();
     const std::size_t page = visitor.session.narration().page;
-    visitor.Click(Visitor::PlaceOf("Howoftenisthere"));
+    visitor.Click(ExperimentFixture::PlaceOf("Howoftenisthere"));
     CHECK(visitor.ui.experiment_open);
     CHECK(visitor.ui.experiment.starts_with("split-votes"));
-    visitor.hand.Press(ImGuiKey_Space);
-    visitor.hand.Press(ImGuiKey_Escape);
+    visitor.driver.Press(ImGuiKey_Space);
+    visitor.driver.Press(ImGuiKey_Escape);
     visitor.Settle();
     CHECK_FALSE(visitor.ui.experiment_open);
     CHECK(visitor.session.narration().page == page);
@@ -90,14 +90,14 @@ TEST_CASE("experiment page: every experiment that a scenario links to can be rea
 }
 
 TEST_CASE("experiment page: a slider leaves what is pinned, and a link carries both") {
-    Visitor visitor;
+    ExperimentFixture visitor;
     visitor.Open("failover runs 20");
-    visitor.Click(Visitor::PlaceOf("Pinthis"));
-    visitor.Click({1107, Visitor::PlaceOf("messageslost").y + 18});
+    visitor.Click(ExperimentFixture::PlaceOf("Pinthis"));
+    visitor.Click({1107, ExperimentFixture::PlaceOf("messageslost").y + 18});
     CHECK(visitor.ui.experiment == "failover loss 5% vs loss default runs 20");
-    visitor.Click({1230, Visitor::PlaceOf("followersthat").y + 18});
+    visitor.Click({1230, ExperimentFixture::PlaceOf("followersthat").y + 18});
     CHECK(visitor.ui.experiment.starts_with("failover down 0,1,2,3,4 loss 5% vs"));
-    visitor.Click({1010, Visitor::PlaceOf("servers").y + 18});
+    visitor.Click({1010, ExperimentFixture::PlaceOf("servers").y + 18});
     CHECK(visitor.ui.told.starts_with("fewer servers must be down"));
     render::UiState other;
     ApplyLinkAppearance(ParseLink(FormatLink({.experiment = visitor.ui.experiment})).value(),
@@ -107,7 +107,7 @@ TEST_CASE("experiment page: a slider leaves what is pinned, and a link carries b
 }
 
 TEST_CASE("experiment page: a click on a point opens that run, whose end leads back") {
-    Visitor visitor;
+    ExperimentFixture visitor;
     visitor.Open("commit-latency fsync 10ms latency 10ms runs 50");
     visitor.Click({85, 350});
     REQUIRE_FALSE(visitor.ui.experiment_open);
@@ -115,18 +115,18 @@ TEST_CASE("experiment page: a click on a point opens that run, whose end leads b
     CHECK(visitor.session.narration().text.english().ends_with("50 ms."));
     CHECK(visitor.session.cluster().now() - visitor.session.cluster().requests().back().asked_at ==
           50'000);
-    visitor.Click(Visitor::PlaceOf("Backtotheexperiment"));
+    visitor.Click(ExperimentFixture::PlaceOf("Backtotheexperiment"));
     CHECK(visitor.ui.experiment_open);
 }
 
 TEST_CASE("experiment page: no word lies on another, on a phone either") {
     for (const render::Vec2 size : {render::Vec2{1280, 720}, render::Vec2{390, 800}}) {
-        Visitor visitor(size);
+        ExperimentFixture visitor(size);
         for (const char* const line :
              {"figure-16 runs 5", "advice servers 3 runs 1", "failover servers 2 runs 1",
               "messages servers 1,3 down 0 vs load 0/s runs 2 medians"}) {
             visitor.Open(line);
-            CHECK_MESSAGE(Overlapping(ReadFrameText()).empty(), line);
+            CHECK_MESSAGE(OverlappingWords(ReadFrameText()).empty(), line);
         }
     }
 }

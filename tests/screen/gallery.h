@@ -12,13 +12,13 @@
 
 namespace app {
 
-struct Page {
+struct GalleryPage {
     std::string name{};        // "dock-terms"; the name of its picture.
     std::string scenario{};    // Played to its end,
     raft::sim::Micros at = 0;  // or to this moment.
     std::function<void(Session& session, render::UiState& ui)> open{};
 };
 
-[[nodiscard]] std::vector<Page> Gallery();
+[[nodiscard]] std::vector<GalleryPage> Gallery();
 
 }  // namespace app

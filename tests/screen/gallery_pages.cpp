@@ -2,7 +2,7 @@
 #include "tests/screen/gallery.h"
 
 #include "render/views/views.h"
-#include "tests/chinese.h"
+#include "tests/translation_checks.h"
 
 namespace app {
 
@@ -18,7 +18,7 @@ void Do(Session& session, const char* command) {
     session.Apply(render::RunCommandText{command});
 }
 
-void AddViews(std::vector<Page>& pages) {
+void AddViews(std::vector<GalleryPage>& pages) {
     struct Shown {
         const char* name;
         ViewKind view;
@@ -51,7 +51,7 @@ void AddViews(std::vector<Page>& pages) {
     }
 }
 
-void AddSheets(std::vector<Page>& pages) {
+void AddSheets(std::vector<GalleryPage>& pages) {
     const auto add = [&](const char* name, const char* scenario, auto open) {
         pages.push_back({name, scenario, 0, open});
     };
@@ -93,7 +93,7 @@ void AddSheets(std::vector<Page>& pages) {
     });
 }
 
-void AddMenus(std::vector<Page>& pages) {
+void AddMenus(std::vector<GalleryPage>& pages) {
     const auto add = [&](const char* name, Target target, render::Vec2 at) {
         pages.push_back({name, "leader-crash", 0, [=](Session&, UiState& ui) {
                              ui.menu_target = target;
@@ -106,7 +106,7 @@ void AddMenus(std::vector<Page>& pages) {
     add("menu-ring", {TargetKind::kRing, 0, 0}, {500, 300});
 }
 
-void AddStage(std::vector<Page>& pages) {
+void AddStage(std::vector<GalleryPage>& pages) {
     const auto add = [&](const char* name, const char* scenario, raft::sim::Micros at, auto open) {
         pages.push_back({name, scenario, at, open});
     };
@@ -118,8 +118,8 @@ void AddStage(std::vector<Page>& pages) {
         [](Session& session, UiState&) { session.GoToPage(3); });
     add("broken-rule", "g01-count-old-terms", 0, nothing);
     add("unsaved", "g01-count-old-terms", 0, [](Session& session, UiState&) {
-        session.SetSaveError(Written("cannot write /home/me/last.raft: No space left on device",
-                                     "无法写入 /home/me/last.raft：No space left on device"));
+        session.SetSaveError(Bilingual("cannot write /home/me/last.raft: No space left on device",
+                                       "无法写入 /home/me/last.raft：No space left on device"));
     });
     add("partition", "minority-partition", 0, nothing);
     add("joint", "joint-consensus", 0, nothing);
@@ -160,8 +160,8 @@ void AddStage(std::vector<Page>& pages) {
 
 }  // namespace
 
-std::vector<Page> Gallery() {
-    std::vector<Page> pages;
+std::vector<GalleryPage> Gallery() {
+    std::vector<GalleryPage> pages;
     AddStage(pages);
     AddViews(pages);
     AddSheets(pages);

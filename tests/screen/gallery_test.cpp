@@ -1,6 +1,6 @@
 // Every page and panel of the screen, drawn by the program itself in each theme, language and size.
 //
-// OffscreenRenderer draws frames as the window does, and picture_text.h reads them back from Dear
+// OffscreenRenderer draws frames as the window does, and frame_text.h reads them back from Dear
 // ImGui's draw lists. No text may be cut off or overlap other text, and a few pages are compared
 // with the display lists in tests/golden/screens. RAFTARIUM_PICTURES=FOLDER saves all pages as PNG.
 #include <doctest/doctest.h>
@@ -14,10 +14,10 @@
 #include "app/session/scenarios.h"
 #include "imgui.h"
 #include "render/views/views.h"
-#include "tests/chinese.h"
 #include "tests/harness.h"
+#include "tests/screen/frame_text.h"
 #include "tests/screen/gallery.h"
-#include "tests/screen/picture_text.h"
+#include "tests/translation_checks.h"
 
 namespace app::gallery_test {
 
@@ -36,7 +36,7 @@ std::string NameOf(const Look& look) {
 }
 
 // The page as a person sees it once it has settled.
-void Draw(OffscreenRenderer& screen, const Page& page, const Look& look) {
+void Draw(OffscreenRenderer& screen, const GalleryPage& page, const Look& look) {
     auto script = LoadScript(page.scenario);
     REQUIRE(script.ok());
     Session session(std::move(script.value()));
@@ -56,13 +56,13 @@ void Draw(OffscreenRenderer& screen, const Page& page, const Look& look) {
 
 void DrawAll(OffscreenRenderer& screen, const Look& look) {
     const char* folder = std::getenv("RAFTARIUM_PICTURES");
-    for (const Page& page : Gallery()) {
+    for (const GalleryPage& page : Gallery()) {
         const std::string name = page.name + "-" + NameOf(look);
         Draw(screen, page, look);
         const FrameText picture = ReadFrameText();
         CHECK(picture.words.size() > 3);
-        for (const std::string& word : CutOff(picture)) FAIL_CHECK(name << ": " << word);
-        for (const std::string& pair : Overlapping(picture)) FAIL_CHECK(name << ": " << pair);
+        for (const std::string& word : ClippedWords(picture)) FAIL_CHECK(name << ": " << word);
+        for (const std::string& pair : OverlappingWords(picture)) FAIL_CHECK(name << ": " << pair);
         if (folder == nullptr) continue;
         std::filesystem::create_directories(folder);
         const auto written = WritePng(screen.Picture(), std::string(folder) + "/" + name + ".png");
@@ -94,11 +94,11 @@ TEST_CASE("golden: the display lists of the main screens") {
         {"lesson", {{1280, 720}, ThemeKind::kProjector, kChinese}},
         {"partition", {{1280, 720}, ThemeKind::kProjector, kEnglish}},
         {"menu-server", {{1920, 1080}, ThemeKind::kDark, kChinese}}};
-    const std::vector<Page> pages = Gallery();
+    const std::vector<GalleryPage> pages = Gallery();
     for (const auto& [name, look] : screens) {
         auto screen = OffscreenRenderer::Make(look.size);
         if (!screen.ok()) return Skip(screen.error().english());
-        const auto page = std::ranges::find(pages, name, &Page::name);
+        const auto page = std::ranges::find(pages, name, &GalleryPage::name);
         REQUIRE(page != pages.end());
         Draw(*screen.value(), *page, look);
         // Releases of Dear ImGui tessellate differently, which can move an edge by one pixel.
@@ -129,8 +129,9 @@ TEST_CASE("gallery: every text of every lesson can be read, from the back row, t
                 CHECK(picture.words.size() > 3);
                 const std::string where =
                     lesson.id + " page " + std::to_string(page) + " " + NameOf(look);
-                for (const std::string& word : CutOff(picture)) FAIL_CHECK(where << ": " << word);
-                for (const std::string& pair : Overlapping(picture)) {
+                for (const std::string& word : ClippedWords(picture))
+                    FAIL_CHECK(where << ": " << word);
+                for (const std::string& pair : OverlappingWords(picture)) {
                     FAIL_CHECK(where << ": " << pair);
                 }
             }

@@ -10,30 +10,30 @@
 
 #include "app/session/scenarios.h"
 #include "app/session/session_file.h"
-#include "tests/screen/hand.h"
+#include "tests/screen/input_driver.h"
 
 namespace app::input_order_test {
 
 namespace {
 
 // The default scenario at its end, where S3 leads, and S1 is selected.
-struct Desk {
+struct InputFixture {
     Session session{LoadScript(kDefaultScenario).value()};
     render::UiState ui{};
-    Hand hand{session, ui};
+    InputDriver driver{session, ui};
     std::size_t before = 0;
 
-    Desk() {
+    InputFixture() {
         session.FinishScript();
         ui.hints_off = true;
-        hand.Type("1");
+        driver.Type("1");
         Settle();
         before = Kept().size();
     }
 
     void Settle() {
-        constexpr int kPictures = 6;
-        for (int i = 0; i < kPictures; ++i) hand.Picture();
+        constexpr int kFramesToSettle = 6;
+        for (int i = 0; i < kFramesToSettle; ++i) driver.DrawFrame();
     }
     // The commands in the session's script, each with the end of its line.
     std::string Kept() const {
@@ -54,75 +54,75 @@ struct Desk {
 }  // namespace
 
 TEST_CASE("input order: a command that is typed at once is a command, letter by letter") {
-    Desk desk;
-    desk.hand.Type("/crash S2\nput x 1\n");
+    InputFixture desk;
+    desk.driver.Type("/crash S2\nput x 1\n");
     CHECK(desk.Done() == "crash S2\nput x 1\n");
 }
 
 TEST_CASE("input order: so is one that is typed into the palette") {
-    Desk desk;
-    desk.hand.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_K);
-    desk.hand.Type("crash S2\n");
+    InputFixture desk;
+    desk.driver.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_K);
+    desk.driver.Type("crash S2\n");
     CHECK(desk.Done() == "crash S2\n");
 }
 
 TEST_CASE("input order: a bookmark bears the name that was typed behind its key") {
-    Desk desk;
-    desk.hand.Type("bcup of tea\n");
+    InputFixture desk;
+    desk.driver.Type("bcup of tea\n");
     CHECK(desk.Done() == "bookmark \"cup of tea\"\n");
 }
 
 TEST_CASE("input order: the fields of the edit sheet take what was typed behind its key") {
-    Desk desk;
-    desk.hand.Type("ce");
-    desk.hand.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_A);
-    desk.hand.Type("7\n");
+    InputFixture desk;
+    desk.driver.Type("ce");
+    desk.driver.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_A);
+    desk.driver.Type("7\n");
     CHECK(desk.Done() == "crash S1\nedit S1 term 7\n");
 }
 
 TEST_CASE("input order: a key acts on the server that the key before it has selected") {
-    Desk desk;
-    desk.hand.Type("2c4c2c");
+    InputFixture desk;
+    desk.driver.Type("2c4c2c");
     CHECK(desk.Done() == "crash S2\ncrash S4\nrestart S2\n");
 }
 
 TEST_CASE("input order: letters behind Escape are keys again") {
-    Desk desk;
-    desk.hand.Type("/crash S2");
-    desk.hand.Press(ImGuiKey_Escape);
-    desk.hand.Type("4c");
+    InputFixture desk;
+    desk.driver.Type("/crash S2");
+    desk.driver.Press(ImGuiKey_Escape);
+    desk.driver.Type("4c");
     CHECK(desk.Done() == "crash S4\n");
 }
 
 TEST_CASE("input order: letters behind a click go to what was clicked") {
-    Desk desk;
+    InputFixture desk;
     desk.ui.start_open = true;
     desk.Settle();
     // The tab of all scenarios, and the field of the search below it.
-    desk.hand.Click({600, 48});
+    desk.driver.Click({600, 48});
     desk.Settle();
-    desk.hand.Click({900, 100});
-    desk.hand.Type("split-vote\n");
+    desk.driver.Click({900, 100});
+    desk.driver.Type("split-vote\n");
     desk.Settle();
     CHECK(desk.session.script().source == "split-vote");
 }
 
 TEST_CASE("input order: a held key goes on while pictures are slow, and ends with the hand") {
-    Desk desk;
+    InputFixture desk;
     constexpr raft::sim::Micros kSlow = 200 * raft::sim::kMillisecond;
     const auto steps = [&] { return desk.session.history().position().steps; };
     const auto first = steps();
-    desk.hand.Key(ImGuiKey_RightArrow, true);
-    for (int i = 0; i < 3; ++i) desk.hand.Picture(kSlow);
+    desk.driver.Key(ImGuiKey_RightArrow, true);
+    for (int i = 0; i < 3; ++i) desk.driver.DrawFrame(kSlow);
     const auto before = steps();
     CHECK(before > first);
     constexpr int kRepeats = 4;
-    for (int i = 0; i < kRepeats; ++i) desk.hand.Repeat();
-    desk.hand.Picture(kSlow);
+    for (int i = 0; i < kRepeats; ++i) desk.driver.Repeat();
+    desk.driver.DrawFrame(kSlow);
     CHECK(steps() == before + kRepeats);
-    desk.hand.Key(ImGuiKey_RightArrow, false);
-    desk.hand.Picture(kSlow);
-    desk.hand.Picture(kSlow);
+    desk.driver.Key(ImGuiKey_RightArrow, false);
+    desk.driver.DrawFrame(kSlow);
+    desk.driver.DrawFrame(kSlow);
     CHECK(steps() == before + kRepeats);
 }
 

@@ -16,9 +16,9 @@
 #include "raft/sim/script/command_table.h"
 #include "raft/sim/script/profiles.h"
 #include "render/views/views.h"
-#include "tests/chinese.h"
 #include "tests/harness.h"
-#include "tests/screen/picture_text.h"
+#include "tests/screen/frame_text.h"
+#include "tests/translation_checks.h"
 
 namespace app::language_test {
 
@@ -101,7 +101,7 @@ Session AtEnd(const std::string& scenario) {
 }
 
 // All that is written below the top bar, with each view on the stage and S1 selected.
-std::string Written(OffscreenRenderer& screen, Session& session, UiState ui) {
+std::string VisibleText(OffscreenRenderer& screen, Session& session, UiState ui) {
     constexpr float kTopBar = 48;
     std::string all;
     ui.hints_off = true;
@@ -109,7 +109,7 @@ std::string Written(OffscreenRenderer& screen, Session& session, UiState ui) {
     for (int view = 0; view < static_cast<int>(render::ViewById("story")); ++view) {
         ui.stage_view = static_cast<ViewKind>(view);
         for (int i = 0; i < 3; ++i) screen.Frame(session, ui);
-        for (const WrittenWord& word : ReadFrameText().words) {
+        for (const DrawnWord& word : ReadFrameText().words) {
             if (word.box.min.y > kTopBar) all += word.text + "\n";
         }
     }
@@ -125,9 +125,9 @@ TEST_CASE("language: in Chinese no English word is left, and in English no Chine
     for (const Scenario& scenario : Scenarios()) {
         Session session = AtEnd(scenario.id);
         UiState ui;
-        CHECK(Written(*screen.value(), session, ui).find("任期") == std::string::npos);
+        CHECK(VisibleText(*screen.value(), session, ui).find("任期") == std::string::npos);
         ui.language = kChinese;
-        const std::string chinese = Written(*screen.value(), session, ui);
+        const std::string chinese = VisibleText(*screen.value(), session, ui);
         CHECK(chinese.find("任期") != std::string::npos);
         for (const std::string& word : LatinWords(chinese)) {
             if (!IsName(word)) left.insert(word + " (" + scenario.id + ")");
@@ -146,11 +146,11 @@ TEST_CASE("language: in a class nobody is called S3, and nobody leads") {
         UiState ui;
         ui.class_names = true;
         ui.alone = true;  // Timeline and inspector repeat commands, which name servers their way.
-        for (const std::string& word : LatinWords(Written(*screen.value(), session, ui))) {
+        for (const std::string& word : LatinWords(VisibleText(*screen.value(), session, ui))) {
             if (gone.contains(word)) FAIL_CHECK(std::string(scenario) << ": " << word);
         }
         ui.language = kChinese;
-        const std::string chinese = Written(*screen.value(), session, ui);
+        const std::string chinese = VisibleText(*screen.value(), session, ui);
         for (const std::string word : {"领导者", "任期", "跟随者", "集群"}) {
             if (chinese.find(word) != std::string::npos)
                 FAIL_CHECK(std::string(scenario) << ": " << word);

@@ -8,8 +8,8 @@
 #include "app/export/figure.h"
 #include "app/export/figure_files.h"
 #include "render/views/course/lesson.h"
-#include "tests/screen/hand.h"
-#include "tests/screen/picture_text.h"
+#include "tests/screen/frame_text.h"
+#include "tests/screen/input_driver.h"
 
 namespace app::learning_test {
 
@@ -22,18 +22,18 @@ using Wish = render::NarratorRequest::Wish;
 struct Student {
     Session session;
     render::UiState ui{.hints_off = true, .today = 20'000};
-    Hand hand;
+    InputDriver driver;
 
     explicit Student(const std::string& id, render::Vec2 size = {1280, 720})
-        : session(LoadScript(id).value()), hand(session, ui, size) {
+        : session(LoadScript(id).value()), driver(session, ui, size) {
         session.Narrate();
         Wait(0);
     }
     [[nodiscard]] render::Narration now() { return session.front().narration(); }
     void Wait(int tenths) {
-        for (int i = 0; i < tenths; ++i) hand.Picture(raft::kSecond / 10);
-        hand.Picture(0);
-        hand.Picture(0);
+        for (int i = 0; i < tenths; ++i) driver.DrawFrame(raft::kSecond / 10);
+        driver.DrawFrame(0);
+        driver.DrawFrame(0);
     }
     void ReadUpTo(std::string_view begins) {
         for (int i = 0; !now().prompt.english().starts_with(begins) &&
@@ -41,13 +41,13 @@ struct Student {
              ++i) {
             REQUIRE(i < 200);
             session.Apply(render::NarratorRequest{});
-            hand.Picture(0);
+            driver.DrawFrame(0);
         }
         Wait(0);
     }
     static bool Sees(std::string words) {
         std::string all;
-        for (const WrittenWord& word : ReadFrameText().words) all += word.text;
+        for (const DrawnWord& word : ReadFrameText().words) all += word.text;
         std::erase(all, ' ');
         std::erase(words, ' ');
         return all.find(words) != std::string::npos;
@@ -56,7 +56,7 @@ struct Student {
     static render::Vec2 PlaceOf(const std::string& text) {
         std::string all;
         std::vector<render::Vec2> places;
-        for (const WrittenWord& word : ReadFrameText().words) {
+        for (const DrawnWord& word : ReadFrameText().words) {
             if (text.size() == 1 && word.text == text) return word.box.center();
             all += word.text;
             std::erase(all, ' ');
@@ -66,7 +66,7 @@ struct Student {
         return places[all.rfind(text)];
     }
     void Click(const std::string& text) {
-        hand.Click(PlaceOf(text));
+        driver.Click(PlaceOf(text));
         Wait(0);
     }
 };
@@ -77,14 +77,14 @@ TEST_CASE("learning: a wrong answer is called so, beside its choices, and is rem
     Student student("lesson-01-who-is-in-charge");
     student.ReadUpTo("How many of the five");
     CHECK(student.ui.knowledge.rules.empty());
-    student.hand.Type("2");
+    student.driver.Type("2");
     student.Wait(0);
     REQUIRE(student.now().scene);
     CHECK(Student::Sees("Wrong."));
     CHECK(student.now().judged.choices.at(0).tried);
     CHECK_FALSE(student.now().judged.choices.at(1).right);  // The question comes back.
     student.ReadUpTo("How many of the five");
-    student.hand.Type("3");
+    student.driver.Type("3");
     student.ReadUpTo("Three: S3 leads");
     CHECK(Student::Sees("Right."));
     CHECK(student.now().judged.choices.at(1).right);
@@ -127,7 +127,7 @@ TEST_CASE("learning: on the first page Enter opens the next lesson, not the firs
     }
     student.ui.start_open = true;
     student.Wait(0);
-    student.hand.Press(ImGuiKey_Enter);
+    student.driver.Press(ImGuiKey_Enter);
     student.Wait(1);
     CHECK(student.now().lesson == "2");
 }
@@ -138,12 +138,12 @@ TEST_CASE("learning: a commit line is dragged, and the first try says when the r
     const raft::Index right = cluster.server(*cluster.leader()).node().commit_index();
     const render::Vec2 knob = Student::PlaceOf("0");
     const float pitch = Student::PlaceOf("2").x - Student::PlaceOf("1").x;
-    student.hand.MoveTo(knob);
-    student.hand.Button(0, true);
+    student.driver.MoveTo(knob);
+    student.driver.Button(0, true);
     student.Wait(1);
-    student.hand.MoveTo(knob + render::Vec2{pitch * static_cast<float>(right), 0});
+    student.driver.MoveTo(knob + render::Vec2{pitch * static_cast<float>(right), 0});
     student.Wait(1);
-    student.hand.Button(0, false);
+    student.driver.Button(0, false);
     student.Wait(1);
     student.Click("Try");
     CHECK(student.now().judged.verdict == Verdict::kRight);
@@ -154,9 +154,9 @@ TEST_CASE("learning: each puzzle can be read on a phone, answered wrongly, and s
     for (const raft::sim::RuleCard& card : raft::sim::RuleCards()) {
         CAPTURE(std::string(card.id));
         Student student(std::string(raft::sim::kRulePuzzlePrefix).append(card.id), {390, 844});
-        CHECK(CutOff(ReadFrameText()).empty());
-        student.hand.Type("12");
-        student.hand.Press(ImGuiKey_Backspace);
+        CHECK(ClippedWords(ReadFrameText()).empty());
+        student.driver.Type("12");
+        student.driver.Press(ImGuiKey_Backspace);
         student.Wait(0);
         CHECK(student.now().built.size() < 2);
         for (int i = 0; i < 60 && student.session.narration().state != State::kEnds; ++i) {
@@ -171,7 +171,7 @@ TEST_CASE("learning: on a phone, what a text speaks of is on the screen") {
     {
         Student student("lesson-17-an-honest-old-answer", {390, 844});
         student.ReadUpTo("S1 was honest");
-        CHECK(CutOff(ReadFrameText()).empty());
+        CHECK(ClippedWords(ReadFrameText()).empty());
     }
     Student student("lesson-09-a-guess-and-a-fact", {390, 844});
     student.ReadUpTo("Another S2");
@@ -200,7 +200,7 @@ TEST_CASE("learning: show me finds each act of each task in a menu, and gives th
             student.session.Apply(render::NarratorRequest{Wish::kShow});
             REQUIRE(student.now().shown.has_value());
             while (const auto shown = student.now().shown) {
-                student.hand.Picture(raft::kSecond * 3 / 2);
+                student.driver.DrawFrame(raft::kSecond * 3 / 2);
                 student.Wait(0);
                 if (student.now().shown)
                     CHECK_MESSAGE(!Student::Sees("type a command"), Print(shown->command));
@@ -217,7 +217,7 @@ TEST_CASE("learning: a server's menu is short, and stays above the task") {
     Student student("lesson-01-who-is-in-charge");
     student.ReadUpTo("Now switch");
     const auto places = student.ui.own.Of<render::LessonLayout>();
-    student.hand.Click(places.servers.at(3) + render::Vec2{0, 30});
+    student.driver.Click(places.servers.at(3) + render::Vec2{0, 30});
     student.Wait(1);
     CHECK(Student::Sees("Crash it: switch it off Let its time run out"));
     CHECK_FALSE(Student::Sees("clock: 1.5"));
@@ -238,7 +238,7 @@ TEST_CASE("learning: trying it keeps the lesson's plain layout; panels appear on
     CHECK_FALSE(Student::Sees("arrives"));
     student.Click("panels");
     CHECK(Student::Sees("Story"));
-    student.hand.Click({24, 24});
+    student.driver.Click({24, 24});
     student.Wait(0);
     CHECK(student.ui.start_open);
 }

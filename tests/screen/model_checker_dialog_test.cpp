@@ -7,37 +7,38 @@
 
 #include "raft/sim/script/lesson_commands.h"
 #include "raft/verify/model_check/model_check_job.h"
-#include "tests/screen/hand.h"
-#include "tests/screen/picture_text.h"
+#include "tests/screen/frame_text.h"
+#include "tests/screen/input_driver.h"
 
 namespace app::model_checker_dialog_test {
 
 namespace {
 
-struct Asker {
+struct ModelCheckerFixture {
     Session session;
     render::UiState ui{.hints_off = true};
-    Hand hand{session, ui, {1280, 720}};
+    InputDriver driver{session, ui, {1280, 720}};
 
-    explicit Asker(const std::string& scenario) : session(LoadScript(scenario).value()) {
+    explicit ModelCheckerFixture(const std::string& scenario)
+        : session(LoadScript(scenario).value()) {
         session.Narrate();
     }
     void Settle() {
         for (int i = 0; i < 4 || (ui.search_open && ui.wants_frame && i < 500); ++i)
-            hand.Picture(0);
+            driver.DrawFrame(0);
     }
     // Where it is drawn last. Written without spaces.
     void Click(const std::string& text) {
         Settle();
         std::string all;
         std::vector<render::Vec2> places;
-        for (const WrittenWord& word : ReadFrameText().words) {
+        for (const DrawnWord& word : ReadFrameText().words) {
             all += word.text;
             std::erase(all, ' ');
             places.resize(all.size(), word.box.center());
         }
         REQUIRE_MESSAGE(all.rfind(text) != all.npos, text << " in " << all);
-        hand.Click(places[all.rfind(text)]);
+        driver.Click(places[all.rfind(text)]);
         Settle();
     }
 };
@@ -45,7 +46,7 @@ struct Asker {
 }  // namespace
 
 TEST_CASE("search sheet: a link leads to the shortest run, and its last page leads back") {
-    Asker asker("g21-vote-for-all");
+    ModelCheckerFixture asker("g21-vote-for-all");
     Session& session = asker.session;
     for (int i = 0; i < 30 && !session.narration().link; ++i)
         session.Apply(render::NarratorRequest{});
@@ -64,7 +65,7 @@ TEST_CASE("search sheet: a link leads to the shortest run, and its last page lea
 }
 
 TEST_CASE("search sheet: what is clicked is searched from here, and done in a branch") {
-    Asker asker("first-election");
+    ModelCheckerFixture asker("first-election");
     asker.ui.search_open = true;
     asker.Click("S5iselected");
     asker.Click("Doitina");
@@ -73,7 +74,7 @@ TEST_CASE("search sheet: what is clicked is searched from here, and done in a br
 }
 
 TEST_CASE("search sheet: an answer names what the search leaves out") {
-    Asker asker("first-election");
+    ModelCheckerFixture asker("first-election");
     asker.session.Apply(std::get<raft::sim::Command>(*raft::sim::ParseLine("at 60s crash S1")));
     asker.ui.search_open = true;
     asker.Click("S5iselected");

@@ -35,7 +35,7 @@
 #include "raft/sim/script/script.h"
 #include "render/views/actions.h"
 #include "tests/screen/digest.h"
-#include "tests/screen/hand.h"
+#include "tests/screen/input_driver.h"
 
 namespace app {
 
@@ -275,8 +275,8 @@ class Trial {
         std::strncpy(report_.problem.data(), problem.c_str(), report_.problem.size() - 1);
         _exit(1);
     }
-    void Pictures(int count, Micros each = raft::sim::kSecond / 60) {
-        for (int i = 0; i < count; ++i) hand_.Picture(each);
+    void DrawFrames(int count, Micros each = raft::sim::kSecond / 60) {
+        for (int i = 0; i < count; ++i) driver_.DrawFrame(each);
         if (session_.quit()) OpenAgain();
     }
     void OpenAgain();
@@ -290,7 +290,7 @@ class Trial {
     bool reads_;
     Session session_{LoadScript(kDefaultScenario).value()};
     render::UiState ui_{};
-    Hand hand_{session_, ui_};
+    InputDriver driver_{session_, ui_};
 };
 
 void Trial::Do(const Input& input) {
@@ -308,29 +308,29 @@ void Trial::Do(const Input& input) {
                                           400 + 1080 * input.position[1]};
             break;
         case Kind::kClick:
-            hand_.Click(from, input.number);
+            driver_.Click(from, input.number);
             break;
         case Kind::kDrag:
-            hand_.MoveTo(from);
-            hand_.Button(0, true);
-            hand_.MoveTo(render::Lerp(from, to, 0.5F));
-            Pictures(input.pictures, input.each);
-            hand_.MoveTo(to);
-            hand_.Button(0, false);
+            driver_.MoveTo(from);
+            driver_.Button(0, true);
+            driver_.MoveTo(render::Lerp(from, to, 0.5F));
+            DrawFrames(input.pictures, input.each);
+            driver_.MoveTo(to);
+            driver_.Button(0, false);
             break;
         case Kind::kTurn:
-            hand_.MoveTo(from);
-            hand_.Turn(static_cast<float>(input.number));
+            driver_.MoveTo(from);
+            driver_.Scroll(static_cast<float>(input.number));
             break;
         case Kind::kPress:
             if (input.modifier != ImGuiKey_None) {
-                hand_.PressWith(input.modifier, static_cast<ImGuiKey>(input.number));
+                driver_.PressWith(input.modifier, static_cast<ImGuiKey>(input.number));
             } else {
-                hand_.Press(static_cast<ImGuiKey>(input.number));
+                driver_.Press(static_cast<ImGuiKey>(input.number));
             }
             break;
         case Kind::kType:
-            hand_.Type(input.text);
+            driver_.Type(input.text);
             break;
         case Kind::kRest:
             Rest();
@@ -349,7 +349,7 @@ void Trial::Do(const Input& input) {
             ReadToEnd();
             break;
     }
-    Pictures(input.pictures, input.each);
+    DrawFrames(input.pictures, input.each);
 }
 
 // As at the next start of the program.
@@ -384,7 +384,7 @@ std::string AnswersOf(const Session& session) {
 
 void Trial::GoOnAfterClosing() {
     using State = render::Narration::State;
-    Pictures(6);  // What the hand has just done has its effect before.
+    DrawFrames(6);  // What the hand has just done has its effect before.
     if (!session_.worth_saving() || session_.at_work() != nullptr) return;
     const render::Narration told = session_.narration();
     const std::string answers = AnswersOf(session_);
@@ -394,7 +394,7 @@ void Trial::GoOnAfterClosing() {
     const bool same = reads && &session_.front() == &session_ && told.state != State::kMoves &&
                       told.state != State::kNothing && told.reply.empty() && !told.in_sandbox;
     OpenAgain();
-    while (session_.at_work() != nullptr) Pictures(1);
+    while (session_.at_work() != nullptr) DrawFrames(1);
     if (session_.damaged()) Fail("damaged: " + session_.damaged()->sentence.english());
     const std::string now = AnswersOf(session_);
     if (now != answers) Fail("answers were " + answers + "and are " + now);
@@ -410,8 +410,8 @@ void Trial::ReadToEnd() {
     using State = render::Narration::State;
     constexpr int kEscapes = 12;
     for (int i = 0; i < kEscapes && !InTheWay().empty(); ++i) {
-        hand_.Press(ImGuiKey_Escape);
-        Pictures(6);
+        driver_.Press(ImGuiKey_Escape);
+        DrawFrames(6);
     }
     if (session_.narration().in_sandbox)
         session_.Apply(render::NarratorRequest{render::NarratorRequest::Wish::kReturn});
@@ -421,7 +421,7 @@ void Trial::ReadToEnd() {
         if (state == State::kEnds || state == State::kNothing) break;
         if (i == kTextsMost) Fail("the lesson has no end");
         session_.Apply(render::NarratorRequest{});
-        Pictures(1, raft::sim::kSecond / 2);
+        DrawFrames(1, raft::sim::kSecond / 2);
     }
     if (session_.problem()) Fail(session_.problem()->sentence.english());
 }
@@ -459,18 +459,18 @@ std::string Trial::InTheWay() const {
 
 void Trial::Rest() {
     constexpr int kEscapes = 12;
-    Pictures(6);
+    DrawFrames(6);
     for (int i = 0; i < kEscapes && !InTheWay().empty(); ++i) {
-        hand_.Press(ImGuiKey_Escape);
-        Pictures(6);
+        driver_.Press(ImGuiKey_Escape);
+        DrawFrames(6);
     }
     if (const std::string left = InTheWay(); !left.empty()) Fail("Escape leaves there " + left);
-    hand_.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_R);
-    Pictures(6);
+    driver_.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_R);
+    DrawFrames(6);
     const std::clock_t before = std::clock();
-    hand_.Type("/put monkey 1\n");
+    driver_.Type("/put monkey 1\n");
     constexpr int kPictures = 20;
-    Pictures(kPictures);
+    DrawFrames(kPictures);
     const double each = static_cast<double>(std::clock() - before) / CLOCKS_PER_SEC / kPictures;
     if (SessionText(session_).find("put monkey 1") == std::string::npos) {
         Fail("a command after Restart is not kept");

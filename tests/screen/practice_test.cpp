@@ -9,7 +9,7 @@
 #include "raft/course/exercise_scheduler.h"
 #include "raft/course/practice.h"
 #include "raft/sim/script/lesson_commands.h"
-#include "tests/screen/hand.h"
+#include "tests/screen/input_driver.h"
 
 namespace app::practice_test {
 
@@ -37,27 +37,27 @@ TEST_CASE("practice: the first answer counts, once, and the next exercise follow
     render::UiState ui;
     ui.hints_off = true;
     ui.answers = {"+is-it-done", "+is-it-done"};
-    Hand hand{session, ui};
+    InputDriver driver{session, ui};
     const auto go_on_until = [&](State state) {
         for (int i = 0; i < 40 && session.front().narration().state != state; ++i) {
-            hand.Press(ImGuiKey_Space);
-            hand.Picture();
+            driver.Press(ImGuiKey_Space);
+            driver.DrawFrame();
         }
         REQUIRE(session.front().narration().state == state);
     };
     REQUIRE(session.narration().state == State::kAsks);
 
-    hand.Type(std::string(1, KeyOf(session, false)));
-    hand.Picture();
+    driver.Type(std::string(1, KeyOf(session, false)));
+    driver.DrawFrame();
     go_on_until(State::kAsks);
-    hand.Type(std::string(1, KeyOf(session, true)));
-    hand.Picture();
+    driver.Type(std::string(1, KeyOf(session, true)));
+    driver.DrawFrame();
     go_on_until(State::kEnds);
     CHECK(ui.answers == raft::sim::Answers{"+is-it-done", "+is-it-done", "-is-it-done"});
 
     const auto next = raft::sim::NextExercise(ui.answers);
-    hand.Press(ImGuiKey_Space);
-    hand.Picture();
+    driver.Press(ImGuiKey_Space);
+    driver.DrawFrame();
     CHECK(session.script().source.starts_with("practice:" + std::string(RowOf(next).id) + ":"));
     CHECK(session.script().source.ends_with(":1"));
 }

@@ -3,23 +3,23 @@
 #include <doctest/doctest.h>
 
 #include "app/session/scenarios.h"
-#include "tests/screen/hand.h"
+#include "tests/screen/input_driver.h"
 
 namespace app::sandbox_test {
 
 TEST_CASE("laboratory: behind a lesson stand the ring and the logs, whatever was open before") {
     Session session{LoadScript("first-election").value()};
     render::UiState ui;
-    Hand hand{session, ui};
+    InputDriver driver{session, ui};
     REQUIRE(ui.dock_view == render::ViewById("terms"));
     session.Apply(render::OpenScenario{"lesson-04-when-is-it-done"});
-    hand.Picture();
+    driver.DrawFrame();
     session.Apply(render::NarratorRequest{render::NarratorRequest::Wish::kFreely});
-    hand.Picture();
+    driver.DrawFrame();
     CHECK(ui.dock_view == render::ViewById("logs"));
     // Another choice stays.
     ui.dock_view = render::ViewById("terms");
-    hand.Picture();
+    driver.DrawFrame();
     CHECK(ui.dock_view == render::ViewById("terms"));
 }
 

@@ -8,32 +8,32 @@
 #include "app/cli/subcommands.h"
 #include "app/session/frame.h"
 #include "render/views/screen.h"
-#include "tests/no_screen.h"
-#include "tests/screen/picture_text.h"
+#include "tests/null_backend.h"
+#include "tests/screen/frame_text.h"
 
 namespace app::slide_test {
 
 namespace {
 
-std::vector<WrittenWord> WordsOf(Session& session, std::vector<const char*> call) {
+std::vector<DrawnWord> WordsOf(Session& session, std::vector<const char*> call) {
     call.insert(call.begin(), {"raftarium", "render", "x", "--size", "1280x720", "-o"});
     const auto options = ParseOptions(static_cast<int>(call.size()), call.data());
     render::UiState ui = UiStateFor(std::get<RenderOptions>(options.value()), session.script());
     ui.scale = ui.size_factor;
-    const NoScreen screen(1280, 720);
+    const NullBackend screen(1280, 720);
     const render::UiFonts fonts = LoadFonts(1);
     for (int i = 0; i < 3; ++i) {
         ImGui::NewFrame();
         RunFrame(session, ui, fonts, 0);
         ImGui::Render();
-        NoScreen::TakeTextures();
+        NullBackend::AcknowledgeTextures();
     }
     return ReadFrameText().words;
 }
 
-std::string TextOf(const std::vector<WrittenWord>& words) {
+std::string TextOf(const std::vector<DrawnWord>& words) {
     std::string text;
-    for (const WrittenWord& word : words) text += word.text;
+    for (const DrawnWord& word : words) text += word.text;
     return text;
 }
 
@@ -77,7 +77,7 @@ TEST_CASE("render: no view has words of the window, neither empty nor in the mid
 TEST_CASE("render: the letters of a video's title and caption are a thirtieth of its height") {
     Session session{LoadScript("leader-crash").value()};
     int large = 0;
-    for (const WrittenWord& word : WordsOf(session, {"a.mp4", "--title", "Takeover"})) {
+    for (const DrawnWord& word : WordsOf(session, {"a.mp4", "--title", "Takeover"})) {
         if ((word.text.starts_with("Takeover") || word.text.starts_with("Five")) &&
             word.box.height() >= 720.0F / 30)
             large += 1;

@@ -2,7 +2,7 @@
 # End-to-end test of ten beginner tasks in the real window, using Xvfb and xdotool.
 #
 # The tasks: watch an election, crash the leader, partition two servers, propose on both sides,
-# heal, find why a vote was rejected, go back to it, try something else, save and reopen. find_words
+# heal, find why a vote was rejected, go back to it, try something else, save and reopen. locate_text
 # supplies the click positions, and results are checked by replaying the saved session.
 set -uo pipefail
 program=$1
@@ -35,7 +35,7 @@ first=$(leader)
 picture task-1-election
 
 # 2. Crash the leader, by its menu; another one follows.
-place=$("$find_words" "$saved" $size stage "$first")
+place=$("$locate_text" "$saved" $size stage "$first")
 click 3 "$saved" stage "$first"
 click 1 "$saved" menu Crash "$first@${place/ /,}"
 wait_for "the crash of $first" kept "^crash $first\$"

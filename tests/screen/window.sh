@@ -6,8 +6,8 @@
 . tests/skip.sh
 require Xvfb xdotool
 program=$(realpath "$program")
-require_egl "$program"  # For find_words.
-find_words=$(dirname "$program")/find_words
+require_egl "$program"  # For locate_text.
+locate_text=$(dirname "$program")/locate_text
 folder=$(mktemp -d)
 export XDG_STATE_HOME=$folder/state XDG_CONFIG_HOME=$folder/config LC_ALL=C
 saved=$folder/state/raftarium/last.raft
@@ -71,11 +71,11 @@ click_at() {
     xdotool click "$1"
     sleep 0.6
 }
-# click BUTTON FILE PANEL WORD [NEAR] : where find_words sees the word in that session.
+# click BUTTON FILE PANEL WORD [NEAR] : where locate_text sees the word in that session.
 click() {
     local button=$1 place
     shift
-    place=$("$find_words" "$1" $size "${@:2}") || fail "nothing on the screen says: ${*:2}"
+    place=$("$locate_text" "$1" $size "${@:2}") || fail "nothing on the screen says: ${*:2}"
     click_at "$button" "${place% *}" "${place#* }"
 }
 # Reads a demonstration to its end; then time is the reader's.

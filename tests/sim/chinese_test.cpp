@@ -128,7 +128,7 @@ std::vector<std::string> ParaphraseMessage(std::string_view text) {
 
 // What no line can ask for, but a program can.
 void CheckOutOfRange(const Command& command) {
-    Cluster cluster = ByHand(3);
+    Cluster cluster = ManualCluster(3);
     const Status status = cluster.Do(command);
     REQUIRE(!status.ok());
     CheckChinese(status.error());
@@ -160,7 +160,7 @@ void CheckParsed(const std::string& line) {
 TEST_CASE("chinese: every refusal of a cluster") {
     for (const Row& row : kByHand) {
         CAPTURE(row.line);
-        Cluster cluster = ByHand(5);
+        Cluster cluster = ManualCluster(5);
         for (const std::string& line : ParaphraseMessage(row.before)) Do(cluster, {line});
         const Status status = Try(cluster, row.line);
         REQUIRE(!status.ok());
@@ -278,7 +278,7 @@ TEST_CASE("chinese: the help explains every command and every option") {
         CHECK(all.find(row.sentence.In(kChinese)) != std::string::npos);
         CHECK(help->find(row.sentence.In(kChinese)) != std::string::npos);
         CHECK(std::string(row.sentence.In(kChinese)).ends_with("。"));
-        CHECK_FALSE(Touches(*help));
+        CHECK_FALSE(LacksCjkSpacing(*help));
         CheckChinese(row.sentence);
         if (!row.parts.empty()) CheckChinese(row.parts);
         CHECK(help->find(std::string("示例：") + row.example) != std::string::npos);
@@ -289,7 +289,7 @@ TEST_CASE("chinese: the help explains every command and every option") {
         REQUIRE(help.has_value());
         CHECK(help->find("默认值：") != std::string::npos);
         CHECK(help->find(row.sentence.In(kChinese)) != std::string::npos);
-        CHECK_FALSE(Touches(*help));
+        CHECK_FALSE(LacksCjkSpacing(*help));
         CheckChinese(row.sentence);
     }
     CHECK_FALSE(Help("frobnicate", kChinese).has_value());
@@ -297,11 +297,11 @@ TEST_CASE("chinese: the help explains every command and every option") {
 
 TEST_CASE("chinese: a violation is told by its detail in Chinese, under its Chinese name") {
     const Event event{
-        .body = ViolationEvent{"Election Safety", Written("S1 and S3 both lead term 2.",
-                                                          "S1 和 S3 都是任期 2 的领导者。")}};
+        .body = ViolationEvent{"Election Safety", Bilingual("S1 and S3 both lead term 2.",
+                                                            "S1 和 S3 都是任期 2 的领导者。")}};
     CHECK(Describe(event, kChinese).text == "违反了选举安全性：S1 和 S3 都是任期 2 的领导者。");
 
-    Cluster cluster = ByHand(5);
+    Cluster cluster = ManualCluster(5);
     Do(cluster, {"timeout S1", "deliver RequestVote S1 -> S2", "deliver RequestVote S1 -> S3",
                  "deliver RequestVoteReply S2 -> S1", "deliver RequestVoteReply S3 -> S1",
                  "timeout S4", "inject RequestVoteReply S2 -> S4 term=1 granted=true",

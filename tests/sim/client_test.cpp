@@ -11,7 +11,7 @@ namespace raft::sim::client_test {
 namespace {
 
 Cluster Led() {
-    Cluster cluster = ByHand(3);
+    Cluster cluster = ManualCluster(3);
     Do(cluster, {"timeout S1", "deliver all"});
     return cluster;
 }
@@ -167,7 +167,7 @@ TEST_CASE("client: servers that point at each other do not keep it busy for ever
 }
 
 TEST_CASE("client: a made-up leader that does not exist is nobody to go to") {
-    Cluster cluster = ByHand(3);
+    Cluster cluster = ManualCluster(3);
     Do(cluster, {"inject AppendEntries S9 -> S1 term=2", "deliver #1"});
     CHECK(cluster.server(kS1).node().leader() == NodeId{9});
     Do(cluster, {"put x 1 no-session"});
@@ -178,11 +178,11 @@ TEST_CASE("client: a made-up leader that does not exist is nobody to go to") {
 TEST_CASE("client: under set requests manual a request arrives only when it is delivered") {
     Cluster cluster({.voters = 3, .learners = 0, .spare = 0});
     Do(cluster, {"timeout S1", "run 100ms", "put x 1 to S1 no-session", "put y 2 no-session"});
-    CHECK(RefusalOf(cluster, "deliver request 1 to S1").ends_with("requests manual\" first"));
+    CHECK(ErrorFrom(cluster, "deliver request 1 to S1").ends_with("requests manual\" first"));
 
     Do(cluster, {"set requests manual", "run 100ms", "expect log S1 [1]"});
-    CHECK(RefusalOf(cluster, "deliver request 1 to S2") == "request 1 is not on its way to S2");
-    CHECK(RefusalOf(cluster, "deliver request 3 to S1") == "request 3 is not on its way to S1");
+    CHECK(ErrorFrom(cluster, "deliver request 1 to S2") == "request 1 is not on its way to S2");
+    CHECK(ErrorFrom(cluster, "deliver request 3 to S1") == "request 3 is not on its way to S1");
     Do(cluster, {"deliver request 2 to S1", "run 100ms", "expect log S1 [1 1:y=2@C1]"});
     CHECK(Last(cluster).status == RequestStatus::kDone);
 

@@ -187,7 +187,7 @@ TEST_CASE("seed: decides every timeout; after the first event, those of the next
     CHECK(cluster.server(kS2).node().election_timeout() ==
           other.server(kS2).node().election_timeout());
     Do(cluster, {"expect log S1 [1 3]", "run 1ms"});
-    CHECK(RefusalOf(cluster, "given S2 term 1").find("before the first event") !=
+    CHECK(ErrorFrom(cluster, "given S2 term 1").find("before the first event") !=
           std::string::npos);
     const Micros drawn = cluster.server(kS2).node().election_timeout();
     Do(cluster, {"seed 5"});
@@ -198,7 +198,7 @@ TEST_CASE("seed: decides every timeout; after the first event, those of the next
 }
 
 TEST_CASE("given: a server stands in the state that was asked for, disk and machine included") {
-    Cluster cluster = ByHand(3);
+    Cluster cluster = ManualCluster(3);
     Do(cluster, {"given S1 term 4 log [1:x=1 2:x=2 4:n+=5] commit 2 role leader",
                  "given S2 term 3 vote S3 log [1:x=1]"});
     CHECK(cluster.leader() == kS1);
@@ -210,12 +210,12 @@ TEST_CASE("given: a server stands in the state that was asked for, disk and mach
                  "expect state S3 n=5"});
     CHECK(cluster.violations().empty());
 
-    Cluster fresh = ByHand(3);
-    CHECK(RefusalOf(fresh, "given S1 term 1 log [2:x=1]").find("reached at least that term") !=
+    Cluster fresh = ManualCluster(3);
+    CHECK(ErrorFrom(fresh, "given S1 term 1 log [2:x=1]").find("reached at least that term") !=
           std::string::npos);
-    CHECK(RefusalOf(fresh, "given S1 term 3 log [2:x=1 1:x=2]").find("terms never fall") !=
+    CHECK(ErrorFrom(fresh, "given S1 term 3 log [2:x=1 1:x=2]").find("terms never fall") !=
           std::string::npos);
-    CHECK(RefusalOf(fresh, "given S1 term 3 log [2:x=1] commit 2").find("beyond the log") !=
+    CHECK(ErrorFrom(fresh, "given S1 term 3 log [2:x=1] commit 2").find("beyond the log") !=
           std::string::npos);
 }
 
@@ -231,9 +231,9 @@ TEST_CASE("time: run, step and at move it exactly, and refuse when nothing is le
     Do(cluster, {"step 10", "at 5s crash S1", "run 10s"});
     CHECK_FALSE(cluster.server(kS1).up());
     CHECK(All<LifecycleEvent>(cluster).size() == 1);
-    Cluster still = ByHand(3);
-    CHECK(RefusalOf(still, "step") == "nothing is due");
-    CHECK(RefusalOf(still, "step stage") == "nothing is due");
+    Cluster still = ManualCluster(3);
+    CHECK(ErrorFrom(still, "step") == "nothing is due");
+    CHECK(ErrorFrom(still, "step stage") == "nothing is due");
     const auto run_later = At{kSecond, RunFor{kSecond}};
     CHECK(still.Do(run_later).error().english().find("cannot wait") != std::string::npos);
 }
@@ -242,10 +242,10 @@ TEST_CASE("at: a command that cannot be done at its time fails the run, which le
     Cluster cluster({.voters = 3, .learners = 0, .spare = 0});
     Do(cluster, {"run 100ms", "at 250ms restart S1"});
     const std::string before = Trace(cluster);
-    CHECK(RefusalOf(cluster, "run 1s") == "\"at 250ms restart S1\": S1 is running; crash it first");
+    CHECK(ErrorFrom(cluster, "run 1s") == "\"at 250ms restart S1\": S1 is running; crash it first");
     CHECK(Trace(cluster) == before);
     Do(cluster, {"run 1s"});  // It is not asked for again.
-    CHECK(RefusalOf(cluster, "at 250ms crash S1") == "250ms has passed; it is 1.1s");
+    CHECK(ErrorFrom(cluster, "at 250ms crash S1") == "250ms has passed; it is 1.1s");
 }
 
 TEST_CASE("stages: an input goes through all six, in order, one at a time") {

@@ -12,7 +12,7 @@ namespace raft::sim::conditions_test {
 namespace {
 
 Cluster Led() {
-    Cluster cluster = ByHand(3);
+    Cluster cluster = ManualCluster(3);
     Do(cluster, {"timeout S1", "deliver all", "heartbeat S1", "deliver all"});
     return cluster;
 }
@@ -48,16 +48,16 @@ TEST_CASE("conditions: each says what is so") {
 TEST_CASE("expect: a failed one says what is there instead") {
     Cluster cluster = Led();
     const EventId last = cluster.last_event();
-    CHECK(RefusalOf(cluster, "expect leader S2") == "expected \"leader S2\", but S1 leads term 1");
-    CHECK(RefusalOf(cluster, "expect S2 candidate") ==
+    CHECK(ErrorFrom(cluster, "expect leader S2") == "expected \"leader S2\", but S1 leads term 1");
+    CHECK(ErrorFrom(cluster, "expect S2 candidate") ==
           "expected \"S2 candidate\", but S2 is a follower");
-    CHECK(RefusalOf(cluster, "expect S2 term 3") == "expected \"S2 term 3\", but S2 is in term 1");
-    CHECK(RefusalOf(cluster, "expect log S2 [1 2]") == "the log of S2 is [1]");
-    CHECK(RefusalOf(cluster, "expect log S2 [1:x=1]") == "the log of S2 is [1:noop]");
-    CHECK(RefusalOf(cluster, "expect state S1 x=1") == "in the state of S1, x is none");
-    CHECK(RefusalOf(cluster, "expect members S1 {S1 S2}") ==
+    CHECK(ErrorFrom(cluster, "expect S2 term 3") == "expected \"S2 term 3\", but S2 is in term 1");
+    CHECK(ErrorFrom(cluster, "expect log S2 [1 2]") == "the log of S2 is [1]");
+    CHECK(ErrorFrom(cluster, "expect log S2 [1:x=1]") == "the log of S2 is [1:noop]");
+    CHECK(ErrorFrom(cluster, "expect state S1 x=1") == "in the state of S1, x is none");
+    CHECK(ErrorFrom(cluster, "expect members S1 {S1 S2}") ==
           "the members known to S1 are {S1 S2 S3}");
-    CHECK(RefusalOf(cluster, "expect refused S1 S2 because log") ==
+    CHECK(ErrorFrom(cluster, "expect refused S1 S2 because log") ==
           "never has S1 refused S2 a vote");
     CHECK(cluster.Do(ExpectCondition{{{Fact{}}}}).ok());
     CHECK(Try(cluster, "expect term 9").code() == Status::Code::kExpect);
@@ -65,14 +65,14 @@ TEST_CASE("expect: a failed one says what is there instead") {
 }
 
 TEST_CASE("expect refused: knows why the last vote was refused") {
-    Cluster cluster = ByHand(3);
+    Cluster cluster = ManualCluster(3);
     Do(cluster,
        {"given S1 term 3 log [1:x=1 3:x=2]", "given S2 term 3 log [1:x=1]",
         "given S3 term 3 log [1:x=1]", "timeout S2", "deliver RequestVote S2 -> S1",
         "expect refused S1 S2 because log", "timeout S3", "deliver RequestVote S3 -> S2",
         "expect refused S2 S3 because vote", "timeout S3", "inject RequestVote S2 -> S3 term=1",
         "deliver RequestVote S2 -> S3 last", "expect refused S3 S2 because term"});
-    CHECK(RefusalOf(cluster, "expect refused S1 S2 because term") ==
+    CHECK(ErrorFrom(cluster, "expect refused S1 S2 because term") ==
           "S1 refused S2 because of the log");
 }
 
@@ -80,7 +80,7 @@ TEST_CASE("expect log: compares contents where they are written") {
     Cluster cluster = Led();
     Do(cluster, {"put x 1 no-session", "increment n 5 no-session", "delete x no-session",
                  "expect log S1 [1 1 1 1]", "expect log S1 [1:noop 1:x=1 1:n+=5 1:-x]"});
-    CHECK(RefusalOf(cluster, "expect log S1 [1 1:x=2 1 1]") ==
+    CHECK(ErrorFrom(cluster, "expect log S1 [1 1:x=2 1 1]") ==
           "the log of S1 is [1:noop 1:x=1 1:n+=5 1:-x]");
 }
 
@@ -101,7 +101,7 @@ TEST_CASE("run until sent: means sent from now on") {
     Do(cluster, {"run until sent AppendEntries"});
     CHECK(cluster.now() > before);
     CHECK(cluster.now() <= before + 50 * kMillisecond);
-    CHECK(RefusalOf(cluster, "run until sent RequestVote within 1s").find("did not come true") !=
+    CHECK(ErrorFrom(cluster, "run until sent RequestVote within 1s").find("did not come true") !=
           std::string::npos);
     // Also when nobody records.
     cluster.SetRecording(false);
@@ -114,21 +114,21 @@ TEST_CASE("run until: one that does not come true leaves the cluster as it was")
     Cluster cluster({.voters = 3, .learners = 0, .spare = 0});
     Do(cluster, {"run 200ms", "isolate S1", "isolate S2"});
     const std::string before = Trace(cluster);
-    CHECK(RefusalOf(cluster, "run until commit 9 within 2s").find("within 2s: committed are S1") !=
+    CHECK(ErrorFrom(cluster, "run until commit 9 within 2s").find("within 2s: committed are S1") !=
           std::string::npos);
     CHECK(Trace(cluster) == before);
     Cluster led({.voters = 3, .learners = 0, .spare = 0});
     Do(led, {"run until leader", "run 200ms"});
     const std::string trace_before = Trace(led);
-    CHECK(RefusalOf(led, "step term").find("did not happen") != std::string::npos);
+    CHECK(ErrorFrom(led, "step term").find("did not happen") != std::string::npos);
     CHECK(Trace(led) == trace_before);
-    Cluster still = ByHand(3);
-    CHECK(RefusalOf(still, "run until leader") ==
+    Cluster still = ManualCluster(3);
+    CHECK(ErrorFrom(still, "run until leader") ==
           "\"leader\" did not come true and nothing is left to happen: no server leads");
 }
 
 TEST_CASE("violation: is noted with what led to it, and can be waited for") {
-    Cluster cluster = ByHand(3);
+    Cluster cluster = ManualCluster(3);
     Do(cluster, {"timeout S1", "deliver all"});
     cluster.ClearEvents();
     // A leader of a later term that lacks what was committed: only a made-up vote can do that.
@@ -140,7 +140,7 @@ TEST_CASE("violation: is noted with what led to it, and can be waited for") {
     REQUIRE(All<ViolationEvent>(cluster).size() == 1);
     CHECK(cluster.events().back().cause != 0);
     CHECK(cluster.violations().size() == 1);
-    CHECK(RefusalOf(cluster, "expect violation \"Log Matching\"").find("Leader Completeness") !=
+    CHECK(ErrorFrom(cluster, "expect violation \"Log Matching\"").find("Leader Completeness") !=
           std::string::npos);
 }
 

@@ -21,11 +21,11 @@ inline bool IsListed(std::string_view kind) {
     return std::find(kinds.begin(), kinds.end(), kind) != kinds.end();
 }
 
-inline Event Inside(NodeId server, const raft::NodeEvent& event) {
+inline Event MakeNodeEvent(NodeId server, const raft::NodeEvent& event) {
     return {.id = 7, .cause = 3, .at = 1000, .server = server, .body = event};
 }
 
-inline Event Outside(std::optional<NodeId> server, EventBody body) {
+inline Event MakeSimEvent(std::optional<NodeId> server, EventBody body) {
     return {.id = 7, .cause = 3, .at = 1000, .server = server, .body = std::move(body)};
 }
 
@@ -35,8 +35,8 @@ inline VoteJudged Vote(VoteVerdict verdict, EntryId theirs, EntryId own) {
             .ballot = {.current_term = 3, .voted_for = {}, .last_log = own}};
 }
 
-inline MessageEvent FateOf(MessageFate fate, MessageBody body,
-                           LossReason loss = LossReason::kNone) {
+inline MessageEvent MakeMessageEvent(MessageFate fate, MessageBody body,
+                                     LossReason loss = LossReason::kNone) {
     return {.fate = fate,
             .id = 17,
             .message = {.from = S1, .to = S3, .term = 2, .body = std::move(body)},
@@ -50,7 +50,7 @@ inline AppendEntries TwoEntries() {
     return {.prev_log = {1, 3}, .entries = Entries({Entry{2, nullptr}, Entry{2, nullptr}})};
 }
 
-inline RequestEvent Asking(RequestStep step, RequestStatus status = RequestStatus::kWaiting) {
+inline RequestEvent MakePutEvent(RequestStep step, RequestStatus status = RequestStatus::kWaiting) {
     return {.request = 1,
             .step = step,
             .client = ClientId{1},
@@ -61,9 +61,9 @@ inline RequestEvent Asking(RequestStep step, RequestStatus status = RequestStatu
             .value = "1"};
 }
 
-inline RequestEvent Reading(ReadMode mode, RequestStep step,
-                            RequestStatus status = RequestStatus::kWaiting) {
-    RequestEvent reading = Asking(step, status);
+inline RequestEvent MakeGetEvent(ReadMode mode, RequestStep step,
+                                 RequestStatus status = RequestStatus::kWaiting) {
+    RequestEvent reading = MakePutEvent(step, status);
     reading.command = "get x";
     reading.read = mode;
     reading.state = {2, 4};

@@ -6,8 +6,8 @@
 #include <set>
 #include <string>
 
-#include "tests/chinese.h"
 #include "tests/sim/describe_events.h"
+#include "tests/translation_checks.h"
 
 namespace raft::sim::describe_reasons_test {
 
@@ -32,17 +32,17 @@ void CheckAll(Reason last, Make make) {
 
 TEST_CASE("describe: every reason inside a server has words of its own") {
     CheckAll(RoleReason::kGiven, [](RoleReason reason) {
-        return Inside(S1, RoleChanged{Role::kFollower, Role::kCandidate, 2, reason});
+        return MakeNodeEvent(S1, RoleChanged{Role::kFollower, Role::kCandidate, 2, reason});
     });
     CheckAll(Role::kLeader, [](Role role) {
-        return Inside(S1, RoleChanged{role, Role::kFollower, 2, RoleReason::kHigherTerm});
+        return MakeNodeEvent(S1, RoleChanged{role, Role::kFollower, 2, RoleReason::kHigherTerm});
     });
     for (const bool pre : {false, true}) {
         CheckAll(VoteVerdict::kRestarted, [&](VoteVerdict verdict) {
             VoteJudged judged = Vote(verdict, {1, 1}, {1, 2});
             judged.pre = pre;
             judged.ago = 12'000;
-            return Inside(S1, judged);
+            return MakeNodeEvent(S1, judged);
         });
     }
     // Granted or not, a vote or a pre-vote.
@@ -50,89 +50,92 @@ TEST_CASE("describe: every reason inside a server has words of its own") {
         CheckAll(CountVerdict::kNotCandidate, [&](CountVerdict verdict) {
             VoteCounted counted{S3, 2, kind % 2 == 1, verdict, 1, 3};
             counted.pre = kind >= 2;
-            return Inside(S1, counted);
+            return MakeNodeEvent(S1, counted);
         });
     }
     CheckAll(TimerReason::kPreVote, [](TimerReason reason) {
-        return Inside(S1, TimerRestarted{1000, reason});
+        return MakeNodeEvent(S1, TimerRestarted{1000, reason});
     });
     CheckAll(AppendVerdict::kFromOwnTerm, [](AppendVerdict verdict) {
-        return Inside(S1, AppendJudged{S3, 2, verdict, {1, 3}, 2, 1, 1, 4});
+        return MakeNodeEvent(S1, AppendJudged{S3, 2, verdict, {1, 3}, 2, 1, 1, 4});
     });
     CheckAll(LogReason::kInstalled, [](LogReason reason) {
-        return Inside(S1, LogChanged{reason, 2, 3, 1, 3, 1});
+        return MakeNodeEvent(S1, LogChanged{reason, 2, 3, 1, 3, 1});
     });
     CheckAll(ProgressReason::kChunkKnown, [](ProgressReason reason) {
-        return Inside(S1, ProgressJudged{S3, reason, ProgressState::kProbe, 4, 2});
+        return MakeNodeEvent(S1, ProgressJudged{S3, reason, ProgressState::kProbe, 4, 2});
     });
     CheckAll(CommitReason::kOwnLog, [](CommitReason reason) {
-        return Inside(S1, CommitAdvanced{reason, 1, 3, 2});
+        return MakeNodeEvent(S1, CommitAdvanced{reason, 1, 3, 2});
     });
     CheckAll(IgnoreReason::kNoPreVotes, [](IgnoreReason reason) {
-        return Inside(S1, MessageIgnored{S3, MessageType::kReadIndex, 2, reason});
+        return MakeNodeEvent(S1, MessageIgnored{S3, MessageType::kReadIndex, 2, reason});
     });
     CheckAll(HoldBackReason::kUnmatched, [](HoldBackReason reason) {
-        return Inside(S1, CommitHeldBack{4, 2, 3, reason, S3, 12'000});
+        return MakeNodeEvent(S1, CommitHeldBack{4, 2, 3, reason, S3, 12'000});
     });
 }
 
 TEST_CASE("describe: every reason of the later chapters has words of its own") {
     CheckAll(ConfigurationReason::kSnapshot, [](ConfigurationReason reason) {
-        return Inside(S1, ConfigurationChanged{4, reason, 3, 0, 0});
+        return MakeNodeEvent(S1, ConfigurationChanged{4, reason, 3, 0, 0});
     });
     CheckAll(SnapshotVerdict::kUnreadable, [](SnapshotVerdict verdict) {
-        return Inside(S1, SnapshotJudged{S3, 2, verdict, {1, 5}, 64, 32, 96});
+        return MakeNodeEvent(S1, SnapshotJudged{S3, 2, verdict, {1, 5}, 64, 32, 96});
     });
     CheckAll(ChangeKind::kReplace, [](ChangeKind kind) {
-        return Inside(S1, ChangeJudged{kind, ChangeVerdict::kAccepted, S3});
+        return MakeNodeEvent(S1, ChangeJudged{kind, ChangeVerdict::kAccepted, S3});
     });
     CheckAll(ChangeVerdict::kSameVoters, [](ChangeVerdict verdict) {
-        return Inside(S1, ChangeJudged{ChangeKind::kAdd, verdict, S3});
+        return MakeNodeEvent(S1, ChangeJudged{ChangeKind::kAdd, verdict, S3});
     });
     CheckAll(CatchUpReason::kTooSlow, [](CatchUpReason reason) {
-        return Inside(S1, CatchUpEvent{S3, reason, 2, 7, 12'000});
+        return MakeNodeEvent(S1, CatchUpEvent{S3, reason, 2, 7, 12'000});
     });
     CheckAll(TransferReason::kInProgress, [](TransferReason reason) {
-        return Inside(S1, TransferEvent{S3, reason, 4, 7});
+        return MakeNodeEvent(S1, TransferEvent{S3, reason, 4, 7});
     });
     CheckAll(ReadReason::kLeaderLost, [](ReadReason reason) {
-        return Inside(S1, ReadJudged{9, reason, 4, 6, S3, 12'000});
+        return MakeNodeEvent(S1, ReadJudged{9, reason, 4, 6, S3, 12'000});
     });
     CheckAll(LeaseReason::kRenewed, [](LeaseReason reason) {
-        return Inside(S1, LeaseTaken{reason, 12'000, 2});
+        return MakeNodeEvent(S1, LeaseTaken{reason, 12'000, 2});
     });
 }
 
 TEST_CASE("describe: every fate, loss, change, step and status has words of its own") {
-    CheckAll(MessageFate::kDelayed,
-             [](MessageFate fate) { return Outside(S1, FateOf(fate, AppendEntries{})); });
+    CheckAll(MessageFate::kDelayed, [](MessageFate fate) {
+        return MakeSimEvent(S1, MakeMessageEvent(fate, AppendEntries{}));
+    });
     CheckAll(LossReason::kSenderStopped, [](LossReason loss) {
-        return Outside(S1, FateOf(MessageFate::kLost, AppendEntries{}, loss));
+        return MakeSimEvent(S1, MakeMessageEvent(MessageFate::kLost, AppendEntries{}, loss));
     });
     CheckAll(Stage::kAdvance, [](Stage stage) {
-        return Outside(S1, LifecycleEvent{LifecycleChange::kCrashed, stage});
+        return MakeSimEvent(S1, LifecycleEvent{LifecycleChange::kCrashed, stage});
     });
     CheckAll(LifecycleChange::kWiped, [](LifecycleChange change) {
-        return Outside(S1, LifecycleEvent{change, {}});
+        return MakeSimEvent(S1, LifecycleEvent{change, {}});
     });
     CheckAll(RequestStep::kRejectedStale,
-             [](RequestStep step) { return Outside(S1, Asking(step)); });
+             [](RequestStep step) { return MakeSimEvent(S1, MakePutEvent(step)); });
     CheckAll(RequestStatus::kExpired, [](RequestStatus status) {
-        return Outside(S1, Asking(RequestStep::kAnswered, status));
+        return MakeSimEvent(S1, MakePutEvent(RequestStep::kAnswered, status));
     });
-    CheckAll(RequestStep::kRejectedStale,
-             [](RequestStep step) { return Outside(S1, Reading(ReadMode::kLocal, step)); });
+    CheckAll(RequestStep::kRejectedStale, [](RequestStep step) {
+        return MakeSimEvent(S1, MakeGetEvent(ReadMode::kLocal, step));
+    });
     CheckAll(RequestStatus::kExpired, [](RequestStatus status) {
-        return Outside(S1, Reading(ReadMode::kLocal, RequestStep::kAnswered, status));
+        return MakeSimEvent(S1, MakeGetEvent(ReadMode::kLocal, RequestStep::kAnswered, status));
     });
-    CheckAll(ReadMode::kLocal,
-             [](ReadMode mode) { return Outside(S1, Reading(mode, RequestStep::kAsked)); });
-    CheckAll(Timer::kLeases, [](Timer timer) { return Outside(S1, TimerFired{timer}); });
+    CheckAll(ReadMode::kLocal, [](ReadMode mode) {
+        return MakeSimEvent(S1, MakeGetEvent(mode, RequestStep::kAsked));
+    });
+    CheckAll(Timer::kLeases, [](Timer timer) { return MakeSimEvent(S1, TimerFired{timer}); });
     CheckAll(Stall::kLagging, [](Stall stall) {
-        return Outside({}, StallEvent{stall, StallCause::kNotKnown, 2 * kSecond, 0, 0});
+        return MakeSimEvent({}, StallEvent{stall, StallCause::kNotKnown, 2 * kSecond, 0, 0});
     });
     CheckAll(StallCause::kNotKnown, [](StallCause cause) {
-        return Outside({}, StallEvent{Stall::kNoLeader, cause, 2 * kSecond, 2, 3});
+        return MakeSimEvent({}, StallEvent{Stall::kNoLeader, cause, 2 * kSecond, 2, 3});
     });
 }
 

@@ -45,7 +45,7 @@ std::vector<std::string> DetailsOf(const Cluster& cluster) {
 TEST_CASE("edit: a server that runs is not edited") {
     Cluster cluster = WithTwoEntries();
     const std::string before = Trace(cluster);
-    CHECK(RefusalOf(cluster, "edit S3 term 9") == "S3 runs; pause or crash it first");
+    CHECK(ErrorFrom(cluster, "edit S3 term 9") == "S3 runs; pause or crash it first");
     CHECK(Trace(cluster) == before);
 }
 
@@ -100,7 +100,7 @@ TEST_CASE("edit: behind a snapshot the log begins with the next index, and the s
     CHECK(server.node().commit_index() == 3);
     Do(cluster, {"expect state S3 x=1", "edit S3 log []"});
     CHECK(server.node().log().last() == EntryId{1, 3});
-    CHECK(RefusalOf(cluster, "edit S3 term 0") ==
+    CHECK(ErrorFrom(cluster, "edit S3 term 0") ==
           "the disk of S3 cannot hold this: the log holds term 1, so the server has reached at "
           "least that term");
 }
@@ -145,7 +145,7 @@ TEST_CASE("edit: what no disk can hold is refused, in both languages, and nothin
 }
 
 TEST_CASE("edit: writes and promises that wait are gone, and clients are not answered") {
-    Cluster cluster = ByHand(3);
+    Cluster cluster = ManualCluster(3);
     Do(cluster, {"set persist manual", "timeout S2", "persist S2", "deliver RequestVote S2 -> S1"});
     REQUIRE(cluster.server(kS1).promises().size() == 1);
     Do(cluster, {"pause S1", "edit S1 vote S3"});
@@ -236,14 +236,14 @@ TEST_CASE("edit: an act like any other: given for later, taken back, written dow
                  "at 500ms pause S2", "at 600ms edit S2 term 5 log []", "run 1s", "crash S3",
                  "edit S3 vote S2 log [1:a=1@C1/1 1:noop]", "run 100ms"});
     CHECK(history.cluster().server(kS2).node().current_term() == 5);
-    const History again = Rebuilt(ScriptForTree(history));
+    const History again = HistoryFrom(ScriptForTree(history));
     CHECK(Difference(StateText(history.cluster()), StateText(again.cluster())) == "");
 }
 
 namespace {
 
 // An edit that is possible for the log, of a server that may run: then it is refused.
-Edit AnyEdit(Draw& draw, const Server& server) {
+Edit AnyEdit(ValueGenerator& draw, const Server& server) {
     Edit edit{.server = server.id()};
     const Log& log = server.disk().durable().log;
     Term term = log.last().term;
@@ -257,11 +257,11 @@ Edit AnyEdit(Draw& draw, const Server& server) {
         }
     }
     if (edit.has_log || draw.Maybe()) edit.term = term + static_cast<Term>(draw.In(0, 3));
-    if (draw.Maybe()) edit.vote = draw.Perhaps(NodeId{1});
+    if (draw.Maybe()) edit.vote = draw.MaybeValue(NodeId{1});
     return edit;
 }
 
-void SetUpAnyhow(Cluster& cluster, Draw& draw) {
+void SetUpAnyhow(Cluster& cluster, ValueGenerator& draw) {
     Do(cluster, {"set fsync 1ms", draw.Maybe() ? "set prevote on" : "set lease 50ms",
                  draw.Maybe() ? "set checkquorum on" : "set snapshot-every 4",
                  draw.Maybe() ? "set chunk 20" : "set membership joint"});
@@ -277,7 +277,7 @@ TEST_CASE("edit: whatever is edited whenever, the program runs on") {
     const std::uint64_t seeds = SeedsFromEnvironment().value_or(3'000);
     for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
         CAPTURE(seed);
-        Draw draw(seed);
+        ValueGenerator draw(seed);
         const auto voters = static_cast<std::uint32_t>(draw.In(1, 5));
         Cluster cluster({.voters = voters, .learners = 1, .spare = 1}, seed);
         SetUpAnyhow(cluster, draw);

@@ -11,7 +11,7 @@
 
 #include "raft/sim/cluster/cluster.h"
 #include "raft/sim/script/script.h"
-#include "tests/chinese.h"
+#include "tests/translation_checks.h"
 
 namespace raft::sim {
 
@@ -52,7 +52,7 @@ inline void DoAll(Cluster& cluster, std::string_view script) {
 }
 
 // Runs one command and returns its English error message, or "" if it succeeds.
-inline std::string RefusalOf(Cluster& cluster, std::string_view line) {
+inline std::string ErrorFrom(Cluster& cluster, std::string_view line) {
     const Status status = Try(cluster, line);
     return status.error().english();
 }
@@ -112,7 +112,7 @@ inline std::string Trace(const Cluster& cluster) {
 }
 
 // Returns a cluster with manual clocks and manual message delivery.
-inline Cluster ByHand(std::uint32_t voters) {
+inline Cluster ManualCluster(std::uint32_t voters) {
     ClusterOptions options;
     options.clock = DriveMode::kManual;
     options.delivery = DriveMode::kManual;

@@ -62,19 +62,19 @@ void Do(History& history, const std::vector<std::string>& lines) {
     }
 }
 
-History Rebuilt(const std::vector<std::string>& lines) {
+History HistoryFrom(const std::vector<std::string>& lines) {
     History history;
     Do(history, lines);
     return history;
 }
 
-std::string WholeText(Cluster cluster) {
+std::string StateAndFutureText(Cluster cluster) {
     cluster.ClearEvents();
     std::string text = StateText(cluster);
     for (const Violation& violation : cluster.violations())
         text += violation.detail.english() + "\n";
     cluster.RunUntil(cluster.now() + 3 * kSecond);
-    return text + StoryText(cluster) + StateText(cluster);
+    return text + EventsText(cluster) + StateText(cluster);
 }
 
 std::string Difference(const std::string& one, const std::string& other) {
@@ -92,7 +92,7 @@ std::string Difference(const std::string& one, const std::string& other) {
 
 void CheckSameTree(History& one, History& other, bool briefly) {
     const auto text = [&](Cluster cluster) {
-        return briefly ? StateText(cluster) : WholeText(std::move(cluster));
+        return briefly ? StateText(cluster) : StateAndFutureText(std::move(cluster));
     };
     const std::vector<BranchId> ours = Kept(one);
     const std::vector<BranchId> theirs = Kept(other);

@@ -9,8 +9,8 @@
 
 #include "raft/sim/history/history.h"
 #include "raft/sim/script/script.h"
-#include "tests/chinese.h"
 #include "tests/sim/state_text.h"
+#include "tests/translation_checks.h"
 
 namespace raft::sim {
 
@@ -19,10 +19,10 @@ Status Try(History& history, std::string_view line);
 // Runs commands that must all succeed.
 void Do(History& history, const std::vector<std::string>& lines);
 // Returns a new history in which `lines` have been run.
-[[nodiscard]] History Rebuilt(const std::vector<std::string>& lines);
+[[nodiscard]] History HistoryFrom(const std::vector<std::string>& lines);
 
 // Serializes the cluster's current state and its behavior over the next three seconds.
-[[nodiscard]] std::string WholeText(Cluster cluster);
+[[nodiscard]] std::string StateAndFutureText(Cluster cluster);
 
 // Returns the first line that differs, from both texts, or "" if the texts are equal.
 [[nodiscard]] std::string Difference(const std::string& one, const std::string& other);

@@ -18,9 +18,9 @@ namespace raft::sim::history_random_test {
 namespace {
 
 // Lines of a session. Most can be done; the others are refused, as they are to a person.
-class Drawn {
+class CommandGenerator {
   public:
-    explicit Drawn(std::uint64_t seed) : draw_(seed) {}
+    explicit CommandGenerator(std::uint64_t seed) : draw_(seed) {}
 
     std::vector<std::string> SetUp();
     std::string Next(const History& history);
@@ -37,7 +37,7 @@ class Drawn {
     std::string Number(std::int64_t low, std::int64_t high) {
         return std::to_string(draw_.In(low, high));
     }
-    std::string Length() { return PrintDuration(draw_.Maybe() ? draw_.In(0, 3) : Longer()); }
+    std::string AnyDuration() { return PrintDuration(draw_.Maybe() ? draw_.In(0, 3) : Longer()); }
     Micros Longer() { return draw_.In(1, draw_.Maybe() ? 20 : 150) * kMillisecond; }
     std::string Option();
     std::string Act(const History& history);
@@ -45,12 +45,12 @@ class Drawn {
     std::string Tree(const History& history);
     std::string Branch(const History& history);
 
-    Draw draw_;
+    ValueGenerator draw_;
     std::int64_t servers_ = 5;
     int names_ = 0;
 };
 
-std::vector<std::string> Drawn::SetUp() {
+std::vector<std::string> CommandGenerator::SetUp() {
     std::vector<std::string> lines;
     if (draw_.Maybe()) lines.push_back("seed " + Number(1, 999));
     if (draw_.Maybe()) {
@@ -66,7 +66,7 @@ std::vector<std::string> Drawn::SetUp() {
     return lines;
 }
 
-std::string Drawn::Option() {
+std::string CommandGenerator::Option() {
     switch (draw_.In(0, 13)) {
         case 0:
             return "set latency " + OneOf({"0ms", "1ms", "1ms", "1ms..3ms", "20us"});
@@ -100,7 +100,7 @@ std::string Drawn::Option() {
     }
 }
 
-std::string Drawn::Act(const History& history) {
+std::string CommandGenerator::Act(const History& history) {
     switch (draw_.In(0, 17)) {
         case 16:
             return "edit " + Server() + OneOf({" term 9", " vote none", " log []", " vote S1"}) +
@@ -120,7 +120,7 @@ std::string Drawn::Act(const History& history) {
         case 6:
             return draw_.Maybe() ? "hold AppendEntries" : "release AppendEntries";
         case 7:
-            return "delay last " + Length();
+            return "delay last " + AnyDuration();
         case 8:
         case 9:
             return OneOf({"put x ", "increment n "}) + Number(1, 99) + " as C" + Number(1, 3);
@@ -146,11 +146,11 @@ std::string Drawn::Act(const History& history) {
     }
 }
 
-std::string Drawn::Move() {
+std::string CommandGenerator::Move() {
     switch (draw_.In(0, 6)) {
         case 0:
         case 1:
-            return "run " + Length();
+            return "run " + AnyDuration();
         case 2:
             return "step " + Number(1, 40);
         case 3:
@@ -166,12 +166,12 @@ std::string Drawn::Move() {
     }
 }
 
-std::string Drawn::Branch(const History& history) {
+std::string CommandGenerator::Branch(const History& history) {
     const auto last = static_cast<std::int64_t>(history.branches().size()) - 1;
     return PrintName(history.branches()[static_cast<std::size_t>(draw_.In(0, last))].name);
 }
 
-std::string Drawn::Jump(const History& history) {
+std::string CommandGenerator::Jump(const History& history) {
     const Micros end = history.branches()[history.branch()].end.at;
     switch (draw_.In(0, 6)) {
         case 0:
@@ -192,7 +192,7 @@ std::string Drawn::Jump(const History& history) {
     }
 }
 
-std::string Drawn::Tree(const History& history) {
+std::string CommandGenerator::Tree(const History& history) {
     names_ += 1;
     const std::string fresh = std::to_string(names_);
     switch (draw_.In(0, 6)) {
@@ -209,7 +209,7 @@ std::string Drawn::Tree(const History& history) {
     }
 }
 
-std::string Drawn::Next(const History& history) {
+std::string CommandGenerator::Next(const History& history) {
     const std::int64_t kind = draw_.In(0, 19);
     if (kind < 7) return Move();
     if (kind < 14) return Act(history);
@@ -231,7 +231,7 @@ bool Done(History& history, const std::string& line) {
 }
 
 // Goes about, and compares the places that it comes to again with how they were.
-void GoAbout(History& history, Drawn& drawn, int jumps) {
+void GoAbout(History& history, CommandGenerator& drawn, int jumps) {
     std::vector<std::pair<HistoryCursor, std::string>> seen;
     for (int i = 0; i < jumps; ++i) {
         const std::string line = drawn.Jump(history);
@@ -256,7 +256,7 @@ std::vector<std::string> Ends(History& history) {
 
 void CheckSession(std::uint64_t seed) {
     CAPTURE(seed);
-    Drawn drawn(seed);
+    CommandGenerator drawn(seed);
     History history;
     std::vector<std::string> said = drawn.SetUp();
     for (const std::string& line : said) static_cast<void>(Done(history, line));
@@ -270,7 +270,7 @@ void CheckSession(std::uint64_t seed) {
     const std::string journal = Joined(tree);
     CAPTURE(session);
     CAPTURE(journal);
-    History again = Rebuilt(tree);
+    History again = HistoryFrom(tree);
     CheckSameTree(history, again, seed % 10 != 0);
     const std::vector<std::string> before = Ends(history);
     const HistoryCursor here = history.cursor();
@@ -281,7 +281,7 @@ void CheckSession(std::uint64_t seed) {
     REQUIRE(before.size() == after.size());
     for (std::size_t i = 0; i < before.size(); ++i) CHECK(Difference(before[i], after[i]) == "");
     const HistoryCursor end{history.branches().size() - 1, history.branches().back().end};
-    const History linear = Rebuilt(ScriptTo(history, end));
+    const History linear = HistoryFrom(ScriptTo(history, end));
     CHECK(Difference(StateText(linear.cluster()), StateText(history.At(end))) == "");
 }
 

@@ -18,18 +18,20 @@ void CheckRebuilds(History& history) {
     std::string all;
     for (const std::string& line : tree) all += line + "\n";
     CAPTURE(all);
-    History again = Rebuilt(tree);
+    History again = HistoryFrom(tree);
     CheckSameTree(history, again);
     CHECK(ScriptForTree(again) == tree);
     for (BranchId id = 0; id < history.branches().size(); ++id) {
         if (history.branches()[id].pruned) continue;
         const HistoryCursor end{id, history.branches()[id].end};
-        History linear = Rebuilt(ScriptTo(history, end));
+        History linear = HistoryFrom(ScriptTo(history, end));
         CHECK(linear.branches().size() == 1);
-        CHECK(Difference(WholeText(linear.cluster()), WholeText(history.At(end))) == "");
+        CHECK(Difference(StateAndFutureText(linear.cluster()),
+                         StateAndFutureText(history.At(end))) == "");
     }
-    History here = Rebuilt(ScriptTo(history, history.cursor()));
-    CHECK(Difference(WholeText(here.cluster()), WholeText(history.cluster())) == "");
+    History here = HistoryFrom(ScriptTo(history, history.cursor()));
+    CHECK(Difference(StateAndFutureText(here.cluster()), StateAndFutureText(history.cluster())) ==
+          "");
 }
 
 }  // namespace
@@ -76,7 +78,7 @@ TEST_CASE("journal: a seed for the next cluster is kept where it was set, and go
     History history;
     Do(history, {"run 300ms", "seed 9", "run 100ms"});
     CheckRebuilds(history);
-    History again = Rebuilt(ScriptForTree(history));
+    History again = HistoryFrom(ScriptForTree(history));
     Do(again, {"cluster 3"});
     Do(history, {"goto 200ms", "cluster 3"});
     CHECK(again.cluster().seed() == 9);
@@ -97,7 +99,7 @@ TEST_CASE("journal: other servers, seeds and options to begin with") {
     options.node.bugs.Set(Bug::kEqualTimeouts, true);
     History optioned(Cluster({.voters = 3}, 4, options));
     Do(optioned, {"run 2s"});
-    const History again = Rebuilt(ScriptForTree(optioned));
+    const History again = HistoryFrom(ScriptForTree(optioned));
     CHECK(again.cluster().options() == options);
     CHECK(again.position().steps == optioned.position().steps);
 }

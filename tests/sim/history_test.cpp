@@ -11,7 +11,7 @@ namespace raft::sim::history_test {
 namespace {
 
 Cluster Led() {
-    Cluster cluster = ByHand(3);
+    Cluster cluster = ManualCluster(3);
     Do(cluster, {"timeout S1", "deliver all"});
     return cluster;
 }
@@ -103,7 +103,7 @@ TEST_CASE("history: what was refused never was, and what failed may come to be")
 }
 
 TEST_CASE("history: given and made-up entries are known to it") {
-    Cluster cluster = ByHand(3);
+    Cluster cluster = ManualCluster(3);
     Do(cluster, {"given S1 term 1 log [1:x=1 1:n+=5]", "given S2 term 1 log [1:x=1 1:n+=5]",
                  "timeout S1", "deliver all", "get x", "get n", "deliver all", "expect read C1 x=1",
                  "expect read C1 n=5"});

@@ -17,7 +17,7 @@ namespace raft::sim::linearizability_random_test {
 
 namespace {
 
-struct Asked {
+struct ClientCall {
     std::optional<Operation> operation{};
     Micros from = 0;
     std::optional<Micros> until{};  // Answered.
@@ -27,7 +27,8 @@ struct Asked {
 
 // The definition: is there an order that keeps what was over before something else was asked
 // before it, and in which every answer is the right one? Unanswered ones may be left out.
-bool Explained(const std::vector<Asked>& history, std::vector<bool>& placed, const Value& now) {
+bool Explained(const std::vector<ClientCall>& history, std::vector<bool>& placed,
+               const Value& now) {
     bool all = true;
     Micros first_end = INT64_MAX;
     for (std::size_t i = 0; i < history.size(); ++i) {
@@ -37,7 +38,7 @@ bool Explained(const std::vector<Asked>& history, std::vector<bool>& placed, con
     }
     if (all) return true;
     for (std::size_t i = 0; i < history.size(); ++i) {
-        const Asked& next = history[i];
+        const ClientCall& next = history[i];
         if (placed[i] || next.failed || next.from > first_end) continue;
         const Value after = next.operation.has_value() ? ValueAfter(now, *next.operation) : now;
         if (next.until.has_value() && next.answer != after) continue;
@@ -49,7 +50,7 @@ bool Explained(const std::vector<Asked>& history, std::vector<bool>& placed, con
     return false;
 }
 
-bool Explained(const std::vector<Asked>& history) {
+bool Explained(const std::vector<ClientCall>& history) {
     std::vector<bool> placed(history.size(), false);
     return Explained(history, placed, std::nullopt);
 }
@@ -71,9 +72,9 @@ struct Tally {
     std::uint64_t missed = 0;
 };
 
-class Story {
+class HistoryGenerator {
   public:
-    Story(std::uint64_t seed, Mix mix) : random_(seed), mix_(mix) {}
+    HistoryGenerator(std::uint64_t seed, Mix mix) : random_(seed), mix_(mix) {}
 
     // One history, up to the first answer that has no explanation.
     void Tell(Tally& tally) {
@@ -96,7 +97,7 @@ class Story {
     std::int64_t Draw(std::int64_t low, std::int64_t high) { return RandomIn(random_, low, high); }
 
     void Ask() {
-        Asked next{.operation = Drawn(), .from = now_, .until = {}, .answer = {}};
+        ClientCall next{.operation = Drawn(), .from = now_, .until = {}, .answer = {}};
         asked_ += 1;
         monitor_.Invoke({.id = asked_,
                          .client = ClientId{1},
@@ -140,7 +141,7 @@ class Story {
         for (const std::size_t other : under_way_) {
             if (Draw(0, 2) == 0) Execute(other);
         }
-        Asked& ended = history_[which];
+        ClientCall& ended = history_[which];
         const OperationId id = which + 1;
         const std::int64_t ending = Draw(0, 9);
         if (ending < mix_.lost) {
@@ -191,7 +192,7 @@ class Story {
     std::size_t drawn_ = 0;
     bool clash_ = false;  // What the monitor said of the last answer.
     Value machine_{};
-    std::vector<Asked> history_{};
+    std::vector<ClientCall> history_{};
     std::vector<std::optional<Value>> done_{};  // The answer, once it has taken effect.
     std::vector<std::size_t> under_way_{};
     std::vector<std::size_t> lost_{};
@@ -201,7 +202,7 @@ class Story {
 Tally TallyOf(std::uint64_t histories, Mix mix) {
     Tally tally;
     for (std::uint64_t i = 0; i < Scaled(histories); ++i) {
-        Story story(i * 7919 + 1, mix);
+        HistoryGenerator story(i * 7919 + 1, mix);
         story.Tell(tally);
     }
     return tally;
@@ -251,7 +252,7 @@ TEST_CASE("linearizability: one wrong answer is one clash, whatever comes after 
         for (const std::int64_t lost : {0, 2}) {
             for (std::uint64_t i = 0; i < Scaled(5'000); ++i) {
                 const std::int64_t failed = lost / 2;
-                Story story(i, {increments, lost, failed, 0, 1 + i % 5, 20, 1 + i % 20});
+                HistoryGenerator story(i, {increments, lost, failed, 0, 1 + i % 5, 20, 1 + i % 20});
                 const int clashes = story.Clashes();
                 CAPTURE(i);
                 REQUIRE(clashes <= 1);
@@ -265,7 +266,7 @@ TEST_CASE("linearizability: one wrong answer is one clash, whatever comes after 
 TEST_CASE("linearizability: what one machine does is never a clash") {
     for (std::uint64_t i = 0; i < Scaled(5'000); ++i) {
         const auto increments = static_cast<std::int64_t>(i % 11);
-        Story story(i, {increments, 1, 1, 0, 1 + i % 5, 40});
+        HistoryGenerator story(i, {increments, 1, 1, 0, 1 + i % 5, 40});
         CAPTURE(i);
         REQUIRE(story.Clashes() == 0);
     }

@@ -8,8 +8,8 @@
 #include <map>
 
 #include "raft/base/random.h"
-#include "tests/chinese.h"
 #include "tests/seeds.h"
+#include "tests/translation_checks.h"
 
 namespace raft::sim::linearizability_test {
 

@@ -12,7 +12,7 @@ namespace raft::sim::manual_messages_test {
 namespace {
 
 Cluster TwoOnTheirWay() {
-    Cluster cluster = ByHand(3);
+    Cluster cluster = ManualCluster(3);
     Do(cluster, {"timeout S1"});
     cluster.ClearEvents();
     return cluster;
@@ -41,7 +41,7 @@ TEST_CASE("deliver: one by its id, the oldest of a filter, the last, or all that
     CHECK(Delivered(cluster) == std::vector<MessageId>{2, 3, 1});
     Do(cluster, {"deliver all"});
     CHECK(cluster.network().empty());
-    CHECK(RefusalOf(cluster, "deliver") == "no message is in flight");
+    CHECK(ErrorFrom(cluster, "deliver") == "no message is in flight");
     Do(cluster, {"deliver all", "drop AppendEntries all"});  // All of nothing.
     CHECK(cluster.Do(Deliver{{MessageId{17}, {}, {}}}).error().english() ==
           "no message #17 is in flight");
@@ -61,7 +61,7 @@ TEST_CASE("deliver all: leaves held messages alone; an id or a filter takes them
     Cluster cluster = TwoOnTheirWay();
     Do(cluster, {"hold -> S3", "deliver all"});
     CHECK(cluster.network().size() == 2);  // The vote request and the no-op to S3.
-    CHECK(RefusalOf(cluster, "deliver") == "no message is in flight");
+    CHECK(ErrorFrom(cluster, "deliver") == "no message is in flight");
     Do(cluster, {"deliver #2"});
     CHECK(Delivered(cluster).back() == 2);
     Do(cluster, {"deliver -> S3 all", "expect log S3 [1]"});
@@ -76,10 +76,10 @@ TEST_CASE("hold and release: what is held goes on when the last hold on it ends"
     Do(cluster, {"hold RequestVote", "timeout S1", "run 100ms"});
     CHECK(cluster.network().size() == 2);
     CHECK_FALSE(cluster.network().InFlight()[0]->due().has_value());
-    CHECK(RefusalOf(cluster, "release RequestVote S1 -> S2") ==
+    CHECK(ErrorFrom(cluster, "release RequestVote S1 -> S2") ==
           "no hold lies inside RequestVote S1 -> S2");
     Do(cluster, {"release", "run 50ms", "expect leader S1"});
-    CHECK(RefusalOf(cluster, "release") == "nothing is held");
+    CHECK(ErrorFrom(cluster, "release") == "nothing is held");
 }
 
 TEST_CASE("drop: the message is gone, and nobody hears of it") {

@@ -17,7 +17,7 @@ Cluster Running(std::uint32_t voters, std::uint32_t spare) {
 }
 
 // Without the language, which refuses such names itself.
-std::string RefusalOf(Cluster& cluster, ChangeKind kind, std::uint32_t server,
+std::string ErrorFrom(Cluster& cluster, ChangeKind kind, std::uint32_t server,
                       std::optional<NodeId> via = std::nullopt) {
     const Status status = cluster.Do(ChangeMembers{{kind, NodeId{server}, {}}, via});
     return status.error().english();
@@ -41,17 +41,17 @@ TEST_CASE("add: a server that there was not is made, catches up, and votes") {
                  "expect delivered AppendEntries S1 -> S6"});
     CHECK(cluster.servers().size() == 6);
     CHECK(cluster.violations().empty());
-    CHECK(RefusalOf(cluster, ChangeKind::kAdd, 8) == "no server S8; this cluster has S1 to S6");
-    CHECK(RefusalOf(cluster, ChangeKind::kRemove, 7) == "no server S7; this cluster has S1 to S6");
+    CHECK(ErrorFrom(cluster, ChangeKind::kAdd, 8) == "no server S8; this cluster has S1 to S6");
+    CHECK(ErrorFrom(cluster, ChangeKind::kRemove, 7) == "no server S7; this cluster has S1 to S6");
     // Whoever is refused is not made either.
     const NodeId other = cluster.leader() == kS1 ? kS4 : kS1;
-    CHECK(!RefusalOf(cluster, ChangeKind::kAdd, 7, other).empty());
+    CHECK(!ErrorFrom(cluster, ChangeKind::kAdd, 7, other).empty());
     CHECK(cluster.servers().size() == 6);
 }
 
 TEST_CASE("add: with S99 a cluster is full") {
     Cluster cluster = Running(3, 96);
-    CHECK(RefusalOf(cluster, ChangeKind::kAdd, 100) ==
+    CHECK(ErrorFrom(cluster, ChangeKind::kAdd, 100) ==
           "no server S100; this cluster has S1 to S99");
 }
 
@@ -76,17 +76,17 @@ TEST_CASE("change: what cannot be done is refused with a sentence, and leaves no
     Cluster cluster = Running(3, 1);
     const EventId before = cluster.last_event();
 
-    CHECK(RefusalOf(cluster, "add S2") == "S2 votes already");
-    CHECK(RefusalOf(cluster, "add S2 learner") == "S2 votes already");
-    CHECK(RefusalOf(cluster, "promote S4") == "S4 is no learner, so it cannot be promoted");
-    CHECK(RefusalOf(cluster, "promote S2") == "S2 votes already");
-    CHECK(RefusalOf(cluster, "remove S4") == "S4 is no member");
-    CHECK(RefusalOf(cluster, "change {S1 S2 S3}") == "these are the voters already");
-    CHECK(RefusalOf(cluster, "add S4 via S2") ==
+    CHECK(ErrorFrom(cluster, "add S2") == "S2 votes already");
+    CHECK(ErrorFrom(cluster, "add S2 learner") == "S2 votes already");
+    CHECK(ErrorFrom(cluster, "promote S4") == "S4 is no learner, so it cannot be promoted");
+    CHECK(ErrorFrom(cluster, "promote S2") == "S2 votes already");
+    CHECK(ErrorFrom(cluster, "remove S4") == "S4 is no member");
+    CHECK(ErrorFrom(cluster, "change {S1 S2 S3}") == "these are the voters already");
+    CHECK(ErrorFrom(cluster, "add S4 via S2") ==
           "S2 does not lead, and only a leader changes the members");
     CHECK(cluster.last_event() == before);
-    Cluster nobody = ByHand(3);
-    CHECK(RefusalOf(nobody, "remove S2") == "no server leads now");
+    Cluster nobody = ManualCluster(3);
+    CHECK(ErrorFrom(nobody, "remove S2") == "no server leads now");
 }
 
 TEST_CASE("change: one at a time") {
@@ -94,7 +94,7 @@ TEST_CASE("change: one at a time") {
 
     Do(cluster, {"add S4 learner"});
 
-    CHECK(RefusalOf(cluster, "add S5 learner") ==
+    CHECK(ErrorFrom(cluster, "add S5 learner") ==
           "another change of the members is under way on S1, and only one is made at a time");
 }
 
@@ -109,15 +109,15 @@ TEST_CASE("transfer: the target leads, and the cluster goes on") {
 
 TEST_CASE("transfer: what cannot be done is refused with a sentence") {
     Cluster cluster({.voters = 3, .learners = 1, .spare = 0});
-    CHECK(RefusalOf(cluster, "transfer S2") == "no server leads now");
+    CHECK(ErrorFrom(cluster, "transfer S2") == "no server leads now");
     Do(cluster, {"timeout S1", "run until leader S1", "run 200ms"});
 
-    CHECK(RefusalOf(cluster, "transfer S1") == "S1 leads already");
-    CHECK(RefusalOf(cluster, "transfer S4") == "S4 does not vote, so it cannot lead");
-    CHECK(RefusalOf(cluster, "transfer S2 via S3") ==
+    CHECK(ErrorFrom(cluster, "transfer S1") == "S1 leads already");
+    CHECK(ErrorFrom(cluster, "transfer S4") == "S4 does not vote, so it cannot lead");
+    CHECK(ErrorFrom(cluster, "transfer S2 via S3") ==
           "S3 does not lead, so it has nothing to hand over");
     Do(cluster, {"isolate S2", "transfer S2"});
-    CHECK(RefusalOf(cluster, "transfer S3") == "S1 is handing over to S2 already");
+    CHECK(ErrorFrom(cluster, "transfer S3") == "S1 is handing over to S2 already");
     Do(cluster, {"run 1s", "expect leader S1", "transfer S3", "run 200ms", "expect leader S3"});
 }
 
@@ -128,10 +128,10 @@ TEST_CASE("break: holds for every server, until the rule is restored") {
     for (const Server& server : cluster.servers()) {
         CHECK(server.node().options().bugs.Has(Bug::kCountOldTerms));
     }
-    CHECK(RefusalOf(cluster, "break G1").find("broken already") != std::string::npos);
+    CHECK(ErrorFrom(cluster, "break G1").find("broken already") != std::string::npos);
     Do(cluster, {"mend G1"});
     CHECK_FALSE(cluster.options().node.bugs.Has(Bug::kCountOldTerms));
-    CHECK(RefusalOf(cluster, "mend G1").find("not broken") != std::string::npos);
+    CHECK(ErrorFrom(cluster, "mend G1").find("not broken") != std::string::npos);
 }
 
 TEST_CASE("rule G14 broken: a client's commands carry no number") {

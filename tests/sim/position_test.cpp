@@ -69,11 +69,11 @@ TEST_CASE("place: an event gone through by stages leaves what it leaves otherwis
             one.RunUntil(whole.now() + 300 * kMillisecond);
             other.RunUntil(whole.now() + 300 * kMillisecond);
             CHECK(StateText(one) == StateText(other));
-            CHECK(StoryText(one) == StoryText(other));
+            CHECK(EventsText(one) == EventsText(other));
         }
         CHECK(wrong == "");
         CHECK(whole.position().steps > 2000);
-        CHECK(StoryText(whole) == StoryText(parts));
+        CHECK(EventsText(whole) == EventsText(parts));
     }
 }
 
@@ -154,7 +154,7 @@ TEST_CASE("place: says how far into an event it is") {
 }
 
 TEST_CASE("place: what a command makes servers do are stages, and no steps") {
-    Cluster cluster = ByHand(3);
+    Cluster cluster = ManualCluster(3);
     Do(cluster, {"timeout S2"});
     // The timer, and the write of the own vote, which takes no time here.
     CHECK(cluster.position().stages == 12);
@@ -165,8 +165,8 @@ TEST_CASE("place: what a command makes servers do are stages, and no steps") {
     CHECK(cluster.position().here == 0);
     // What is refused leaves no trace of its way.
     const Position before = cluster.position();
-    CHECK(RefusalOf(cluster, "restart S1") != "");
-    CHECK(RefusalOf(cluster, "run until S3 leader within 1s") != "");
+    CHECK(ErrorFrom(cluster, "restart S1") != "");
+    CHECK(ErrorFrom(cluster, "run until S3 leader within 1s") != "");
     CHECK(cluster.position() == before);
     CHECK(cluster.position().part == before.part);
 }
@@ -207,7 +207,7 @@ TEST_CASE("place: in random runs, too, inputs that skip the queue do what their 
         }
         CHECK(whole.position() == parts.position());
         CHECK(StateText(whole) == StateText(parts));
-        CHECK(StoryText(whole) == StoryText(parts));
+        CHECK(EventsText(whole) == EventsText(parts));
     }
 }
 

@@ -23,9 +23,9 @@
 #include "raft/sim/script/protocol_commands.h"
 #include "raft/sim/script/script.h"
 #include "raft/sim/script/time_commands.h"
-#include "tests/chinese.h"
 #include "tests/seeds.h"
 #include "tests/sim/helpers.h"
+#include "tests/translation_checks.h"
 
 namespace raft::sim::practice_test {
 
@@ -46,7 +46,7 @@ void Play(Cluster& cluster, const std::vector<Script::Line>& lines, std::size_t 
 }
 
 // Neighbours among seeds are of different levels.
-std::string Written(Exercise exercise, std::uint64_t seed) {
+std::string ExerciseText(Exercise exercise, std::uint64_t seed) {
     return MakeExercise(exercise, seed, 1 + seed % kLevels);
 }
 
@@ -90,7 +90,7 @@ void CheckScene(const Script::NamedScene& scene) {
 
 // Parses it, and plays its main line and every scene.
 Played PlayAll(Exercise exercise, std::uint64_t seed) {
-    Played played{.text = Written(exercise, seed)};
+    Played played{.text = ExerciseText(exercise, seed)};
     auto parsed = ParseScript(played.text);
     const auto* const error = std::get_if<SyntaxError>(&parsed);
     REQUIRE_MESSAGE(error == nullptr, error->error.english());
@@ -641,16 +641,16 @@ TEST_CASE("exercises: the same seed gives the same text, ten seeds give ten") {
         const auto exercise = static_cast<Exercise>(kind);
         CAPTURE(RowOf(exercise).id);
         std::set<std::string> texts;
-        for (std::uint64_t seed = 1; seed <= 10; ++seed) texts.insert(Written(exercise, seed));
+        for (std::uint64_t seed = 1; seed <= 10; ++seed) texts.insert(ExerciseText(exercise, seed));
         CHECK(texts.size() == 10);
-        CHECK(texts.count(Written(exercise, 7)) == 1);
+        CHECK(texts.count(ExerciseText(exercise, 7)) == 1);
     }
 }
 
 TEST_CASE("exercises: every sentence stands in both languages") {
     for (std::size_t kind = 0; kind < kExercises; ++kind) {
         for (std::uint64_t seed = 0; seed < 40; ++seed) {
-            const auto parsed = ParseScript(Written(static_cast<Exercise>(kind), seed));
+            const auto parsed = ParseScript(ExerciseText(static_cast<Exercise>(kind), seed));
             const auto& script = std::get<Script>(parsed);
             std::vector<Script::Line> lines = script.lines;
             for (const auto& scene : script.scenes) {
@@ -669,7 +669,7 @@ TEST_CASE("exercises: every sentence stands in both languages") {
                 }
                 if (said.empty()) continue;
                 CheckChinese(said);
-                CHECK_FALSE(Touches(said.In(kChinese)));
+                CHECK_FALSE(LacksCjkSpacing(said.In(kChinese)));
             }
         }
     }

@@ -18,7 +18,7 @@ namespace {
 
 // What a refusal says last: "the log of S1 is [1 2]".
 std::string FoundBy(Cluster& cluster, const std::string& line) {
-    const std::string refusal = RefusalOf(cluster, line);
+    const std::string refusal = ErrorFrom(cluster, line);
     const std::size_t is = std::min(refusal.find(" is "), refusal.find(" are "));
     REQUIRE_MESSAGE(is != std::string::npos, line << ": " << refusal);
     return refusal.substr(refusal.find(' ', is + 1) + 1);
@@ -52,7 +52,7 @@ void CheckServer(Cluster& cluster, NodeId id) {
 }  // namespace
 
 TEST_CASE("printed: every log, and who is a member, whatever became of the membership") {
-    Draw draw(7);
+    ValueGenerator draw(7);
     std::size_t demotions = 0;
     for (int run = 0; run < 40; ++run) {
         Cluster cluster({.voters = 3, .learners = 1, .spare = 1});
@@ -78,8 +78,8 @@ TEST_CASE("printed: every log, and who is a member, whatever became of the membe
 }
 
 TEST_CASE("printed: what is under a key, whatever its letters, in a state and in a read") {
-    Draw draw(11);
-    Cluster cluster = ByHand(1);
+    ValueGenerator draw(11);
+    Cluster cluster = ManualCluster(1);
     Do(cluster, {"timeout S1"});
     for (int i = 0; i < 300; ++i) {
         const std::string key = PrintName(draw.Text());

@@ -25,13 +25,13 @@ constexpr const char* kTimer = "What does your election timer do?";
 constexpr const char* kLog = "What is in your log afterwards?";
 constexpr const char* kCommit = "How far may you commit?";
 
-std::string Written(const QuizChoice& choice) {
+std::string ChoiceText(const QuizChoice& choice) {
     const std::string detail = choice.detail.english();
     return choice.text.english() + (detail.empty() ? "" : " / " + detail);
 }
 
 std::string RightOf(const Quiz& quiz) {
-    return Written(quiz.choices.at(quiz.right));
+    return ChoiceText(quiz.choices.at(quiz.right));
 }
 
 // The right answer to that question; nothing when it is not asked.
@@ -224,7 +224,7 @@ void CheckForm(const std::vector<Quiz>& asked) {
         CHECK(quiz.choices.size() <= 4);
         CHECK(quiz.source.starts_with("§"));
         std::vector<std::string> texts = {question, quiz.reason.english()};
-        for (const QuizChoice& choice : quiz.choices) texts.push_back(Written(choice));
+        for (const QuizChoice& choice : quiz.choices) texts.push_back(ChoiceText(choice));
         for (const std::string& text : texts) {
             CHECK_FALSE(text.empty());
             CHECK_FALSE(HasPlaceholder(text));
@@ -356,7 +356,7 @@ class Played {
         std::vector<std::string> wrong;
         const Quiz& quiz = last_.at(question);
         for (std::size_t i = 0; i < quiz.choices.size(); ++i) {
-            if (i != quiz.right) wrong.push_back(Written(quiz.choices[i]));
+            if (i != quiz.right) wrong.push_back(ChoiceText(quiz.choices[i]));
         }
         std::sort(wrong.begin(), wrong.end());
         return wrong;
@@ -491,7 +491,7 @@ TEST_CASE("lesson 12: five messages, and how far each lets one commit") {
 }
 
 TEST_CASE("of a long log the end is shown; what the server leaves for later is not asked about") {
-    Cluster cluster = ByHand(3);
+    Cluster cluster = ManualCluster(3);
     const std::string given = "given S2 term 2 log [1:a=1 1:b=1 1:c=1 1:d=1 1:e=1 1:f=1 1:g=1]";
     Do(cluster, {given + " commit 4", "given S3 term 2 log [1:a=1 1:b=1] commit 2",
                  "inject AppendEntries S1 -> S2 term=2 prev_index=5 prev_term=1 entries=[2:x=1]",
@@ -512,7 +512,7 @@ TEST_CASE("of a long log the end is shown; what the server leaves for later is n
 }
 
 TEST_CASE("nothing is asked where nothing arrives, or where a rule is broken") {
-    Cluster cluster = ByHand(3);
+    Cluster cluster = ManualCluster(3);
     Do(cluster, {"timeout S1"});
     const MessageId id = cluster.network().InFlight().front()->id;
     const NodeId to = cluster.network().InFlight().front()->message.to;

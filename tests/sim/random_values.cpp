@@ -9,7 +9,7 @@
 
 namespace raft::sim {
 
-std::string Draw::Text() {
+std::string ValueGenerator::Text() {
     constexpr const char* kPieces[] = {
         "x",  "key", "a b", "\"", "\\", "none", "-",    ">",    "->", "#",     "17",   "=",
         "+",  "{",   "]",   ":",  "\n", "\t",   "@",    "/",    "",   "键",    "noop", "S1",
@@ -21,12 +21,12 @@ std::string Draw::Text() {
     return text;
 }
 
-std::string Draw::Title() {
+std::string ValueGenerator::Title() {
     if (In(0, 9) == 0) return std::string(kNameLengthMax - 1, 'y').append("é");
     return Maybe() ? "branch-" + std::to_string(In(1, 99)) : Text() + "x";
 }
 
-std::vector<NodeId> Draw::Set(std::uint32_t first, std::uint32_t last) {
+std::vector<NodeId> ValueGenerator::Set(std::uint32_t first, std::uint32_t last) {
     std::vector<NodeId> set;
     for (std::uint32_t i = first; i <= last; ++i) {
         if (Maybe()) set.push_back(NodeId{i});
@@ -35,7 +35,7 @@ std::vector<NodeId> Draw::Set(std::uint32_t first, std::uint32_t last) {
     return set;
 }
 
-Configuration Draw::Members(bool may_be_empty) {
+Configuration ValueGenerator::Members(bool may_be_empty) {
     Configuration configuration;
     if (may_be_empty && Maybe()) return configuration;
     configuration.voters = Set(1, 6);
@@ -48,14 +48,14 @@ Configuration Draw::Members(bool may_be_empty) {
     return configuration;
 }
 
-Operation Draw::Change() {
+Operation ValueGenerator::Change() {
     Operation operation{.kind = OneOf(Operation::Kind::kDelete), .key = Text()};
     if (operation.kind == Operation::Kind::kPut) operation.value = Text();
     if (operation.kind == Operation::Kind::kIncrement) operation.amount = In(-50, 50);
     return operation;
 }
 
-Entry Draw::LogEntry() {
+Entry ValueGenerator::LogEntry() {
     Entry entry{.term = std::max<std::uint64_t>(Number(), 1)};
     raft::LogCommand command{.operation = Change()};
     if (Maybe()) command.client = Client();
@@ -80,13 +80,13 @@ Entry Draw::LogEntry() {
     return entry;
 }
 
-std::vector<Entry> Draw::Entries() {
+std::vector<Entry> ValueGenerator::Entries() {
     std::vector<Entry> entries;
     for (std::int64_t i = In(0, 3); i > 0; --i) entries.push_back(LogEntry());
     return entries;
 }
 
-MessageBody Draw::Body() {
+MessageBody ValueGenerator::Body() {
     const EntryId id{Number(), Number()};
     const bool flag = Maybe();
     switch (In(0, 10)) {
@@ -99,11 +99,11 @@ MessageBody Draw::Body() {
         case 3:
             return RequestVoteReply{flag, true};
         case 4:
-            return AppendEntries{id,      raft::Entries(Entries()), Number(), Number(), Length(),
-                                 Length()};
+            return AppendEntries{
+                id, raft::Entries(Entries()), Number(), Number(), AnyDuration(), AnyDuration()};
         case 5:
             return AppendEntriesReply{flag,     Number(), Number(), Number(),
-                                      Number(), Number(), Number(), Length()};
+                                      Number(), Number(), Number(), AnyDuration()};
         case 6: {
             InstallSnapshot body{id, Number(), nullptr, flag, nullptr, Number()};
             if (Maybe()) body.data = std::make_shared<const std::string>(Text());
@@ -121,16 +121,17 @@ MessageBody Draw::Body() {
     }
 }
 
-MessageFilter Draw::Filter() {
-    return {Perhaps(OneOf(MessageType::kReadIndexReply)), Perhaps(Anybody()), Perhaps(Server())};
+MessageFilter ValueGenerator::Filter() {
+    return {MaybeValue(OneOf(MessageType::kReadIndexReply)), MaybeValue(AnyServerId()),
+            MaybeValue(Server())};
 }
 
-MessageSelector Draw::Selector() {
+MessageSelector ValueGenerator::Selector() {
     if (Maybe()) return {.id = Number()};
     return {.filter = Filter(), .which = OneOf(MessageSelector::Which::kAll)};
 }
 
-std::vector<LogItem> Draw::LogItems() {
+std::vector<LogItem> ValueGenerator::LogItems() {
     std::vector<LogItem> items;
     for (const Entry& entry : Entries()) {
         items.push_back({entry.term, Maybe() ? std::optional(entry) : std::nullopt});
@@ -138,7 +139,7 @@ std::vector<LogItem> Draw::LogItems() {
     return items;
 }
 
-sim::ScreenTargets Draw::SomeThings() {
+sim::ScreenTargets ValueGenerator::AnyScreenTargets() {
     sim::ScreenTargets things;
     if (Maybe()) {
         things.servers = Set(1, kServers);
@@ -151,7 +152,7 @@ sim::ScreenTargets Draw::SomeThings() {
     return things;
 }
 
-sim::Condition Draw::Facts() {
+sim::Condition ValueGenerator::AnyCondition() {
     sim::Condition condition;
     for (std::int64_t i = In(1, 3); i > 0; --i) {
         Fact fact{.kind = OneOf(Fact::Kind::kWaiting), .negated = Maybe()};
@@ -175,7 +176,7 @@ sim::Condition Draw::Facts() {
                 fact.number = Count();
                 break;
             case Fact::Kind::kWaiting:
-                fact.number = static_cast<std::uint64_t>(Length());
+                fact.number = static_cast<std::uint64_t>(AnyDuration());
                 break;
             case Fact::Kind::kRole:
                 fact.role = OneOf(Fact::RoleWord::kCrashed);
@@ -195,7 +196,7 @@ sim::Condition Draw::Facts() {
                 break;
             case Fact::Kind::kTimer:
                 fact.server = Server();
-                fact.number = static_cast<std::uint64_t>(Length());
+                fact.number = static_cast<std::uint64_t>(AnyDuration());
                 break;
             case Fact::Kind::kServerTerm:
             case Fact::Kind::kServerCommit:
@@ -209,8 +210,8 @@ sim::Condition Draw::Facts() {
             case Fact::Kind::kSent:
             case Fact::Kind::kDelivered:
                 fact.type = OneOf(MessageType::kReadIndexReply);
-                fact.from = Perhaps(Anybody());
-                fact.to = Perhaps(Server());
+                fact.from = MaybeValue(AnyServerId());
+                fact.to = MaybeValue(Server());
                 break;
             case Fact::Kind::kViolation:
                 if (Maybe()) fact.name = NameOf(OneOf(Property::kLinearizability));
@@ -221,7 +222,7 @@ sim::Condition Draw::Facts() {
     return condition;
 }
 
-SetOption Draw::Option() {
+SetOption ValueGenerator::Option() {
     SetOption option{.name = OneOf(OptionName::kClockDriftBound)};
     switch (option.name) {
         case OptionName::kElectionTimeout:
@@ -232,12 +233,12 @@ SetOption Draw::Option() {
         case OptionName::kFsync:
         case OptionName::kTick:
         case OptionName::kLease:
-            option.range.low = Length(100);
+            option.range.low = AnyDuration(100);
             option.range.high = option.range.low;
             break;
         case OptionName::kLoss:
         case OptionName::kDuplicate:
-            option.share = Share();
+            option.share = Fraction();
             break;
         case OptionName::kMaxEntries:
         case OptionName::kInflight:

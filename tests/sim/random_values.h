@@ -15,9 +15,9 @@
 
 namespace raft::sim {
 
-class Draw {
+class ValueGenerator {
   public:
-    explicit Draw(std::uint64_t seed) : random_(seed) {}
+    explicit ValueGenerator(std::uint64_t seed) : random_(seed) {}
 
     static constexpr std::uint32_t kServers = 9;
 
@@ -30,7 +30,7 @@ class Draw {
         return static_cast<Enum>(In(0, static_cast<std::int64_t>(last)));
     }
     template <typename Value>
-    std::optional<Value> Perhaps(Value value) {
+    std::optional<Value> MaybeValue(Value value) {
         return Maybe() ? std::optional(std::move(value)) : std::nullopt;
     }
 
@@ -39,18 +39,18 @@ class Draw {
         return static_cast<std::uint64_t>(In(0, 20));
     }
     std::uint32_t Count() { return static_cast<std::uint32_t>(In(1, Maybe() ? 3 : 100'000)); }
-    Micros Length(Micros min = 0) {
+    Micros AnyDuration(Micros min = 0) {
         const std::array<Micros, 4> most = {900, 900 * kMillisecond, 3'000 * kSecond, 60 * kSecond};
         const Micros length = In(min, most.at(static_cast<std::size_t>(In(0, 3))));
         return Maybe() && length > kMillisecond ? length / kMillisecond * kMillisecond : length;
     }
     Range Between(Micros min = 0) {
-        const Micros low = Length(min);
-        return {low, Maybe() ? low : std::min(low + Length(), 3'600 * kSecond)};
+        const Micros low = AnyDuration(min);
+        return {low, Maybe() ? low : std::min(low + AnyDuration(), 3'600 * kSecond)};
     }
-    PartsPerMillion Share() { return Maybe() ? In(0, 100) * kRatioOne / 100 : In(0, kRatioOne); }
+    PartsPerMillion Fraction() { return Maybe() ? In(0, 100) * kRatioOne / 100 : In(0, kRatioOne); }
     NodeId Server() { return NodeId{static_cast<std::uint32_t>(In(1, kServers))}; }
-    NodeId Anybody() {
+    NodeId AnyServerId() {
         return NodeId{static_cast<std::uint32_t>(In(1, Maybe() ? 9 : 4'000'000'000))};
     }
     std::pair<NodeId, NodeId> Two() {
@@ -73,8 +73,8 @@ class Draw {
     MessageFilter Filter();
     MessageSelector Selector();
     std::vector<LogItem> LogItems();
-    sim::ScreenTargets SomeThings();
-    sim::Condition Facts();
+    sim::ScreenTargets AnyScreenTargets();
+    sim::Condition AnyCondition();
     SetOption Option();
 
   private:

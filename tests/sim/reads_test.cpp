@@ -10,7 +10,7 @@ namespace {
 
 // S1 leads, and everybody has applied x=1.
 Cluster Led() {
-    Cluster cluster = ByHand(3);
+    Cluster cluster = ManualCluster(3);
     Do(cluster, {"timeout S1", "deliver all", "put x 1 to S1 no-session", "deliver all",
                  "heartbeat S1", "deliver all"});
     return cluster;
@@ -48,12 +48,12 @@ TEST_CASE("read: the leader answers once a majority has confirmed it") {
 
 TEST_CASE("read: of an absent key says so, and expectations say what was found instead") {
     Cluster cluster = Led();
-    CHECK(RefusalOf(cluster, "expect read C1 y=none") == "C1 has had no answer to a read of y");
+    CHECK(ErrorFrom(cluster, "expect read C1 y=none") == "C1 has had no answer to a read of y");
 
     Do(cluster, {"get y", "deliver all", "expect read C1 y=none", "get x", "deliver all"});
 
-    CHECK(RefusalOf(cluster, "expect read C1 y=1") == "C1 read last that y is none");
-    CHECK(RefusalOf(cluster, "expect read C1 x=2") == "C1 read last that x is 1");
+    CHECK(ErrorFrom(cluster, "expect read C1 y=1") == "C1 read last that y is none");
+    CHECK(ErrorFrom(cluster, "expect read C1 x=2") == "C1 read last that x is 1");
 }
 
 TEST_CASE("read: a leader without its majority answers none, and a local read gets the old state") {
@@ -103,7 +103,7 @@ TEST_CASE("read: a crash leaves it unanswered, and a patient client asks elsewhe
 }
 
 TEST_CASE("read: a server that knows no leader sends the reader away") {
-    Cluster cluster = ByHand(3);
+    Cluster cluster = ManualCluster(3);
 
     Do(cluster, {"get x from S1", "get x from S2 mode lease"});
 
@@ -151,7 +151,7 @@ TEST_CASE("validated: a client refuses what is older than what it has seen") {
     REQUIRE(events.size() >= 2);
     CHECK(events[events.size() - 2].step == RequestStep::kRejectedStale);
     CHECK(events[events.size() - 2].state == EntryId{1, 2});
-    CHECK(RefusalOf(cluster, "expect read C1 x=1") == "C1 has had no answer to a read of x");
+    CHECK(ErrorFrom(cluster, "expect read C1 x=1") == "C1 has had no answer to a read of x");
 
     // Somebody who has seen nothing takes it.
     Do(cluster, {"get x from S3 as C2 mode validated", "expect read C2 x=1",

@@ -5,7 +5,7 @@
 
 #include "raft/base/random.h"
 #include "raft/sim/script/script.h"
-#include "tests/chinese.h"
+#include "tests/translation_checks.h"
 
 namespace raft::sim::script_error_test {
 

@@ -10,7 +10,7 @@
 #include "raft/sim/script/command_table.h"
 #include "raft/sim/script/script.h"
 #include "raft/sim/script/setup_commands.h"
-#include "tests/chinese.h"
+#include "tests/translation_checks.h"
 
 namespace raft::sim::script_help_test {
 

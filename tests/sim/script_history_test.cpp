@@ -8,7 +8,7 @@
 #include "raft/sim/script/command_table.h"
 #include "raft/sim/script/history_commands.h"
 #include "raft/sim/script/script.h"
-#include "tests/chinese.h"
+#include "tests/translation_checks.h"
 
 namespace raft::sim::script_history_test {
 
@@ -68,14 +68,14 @@ constexpr const char* kUnits =
     "or bookmark), found ";
 
 // What is said of the place, and what was found there.
-struct WrongRow {
+struct ErrorCase {
     const char* typed;
     int column;
     const char* error;
     const char* found = "";
 };
 
-constexpr WrongRow kWrong[] = {
+constexpr ErrorCase kWrong[] = {
     {"back 0", 6, "0 is too small; 1 is the least here"},
     {"back 100001", 6, "100001 is too large; 100000 is the most here"},
     {"back rol", 6, kUnits, "\"rol\"; did you mean \"role\"?"},
@@ -152,7 +152,7 @@ TEST_CASE("script of history: a bookmark with the name of a place is not that pl
 
 TEST_CASE(
     "script of history: places and names are what can be found again, or one sentence says why") {
-    for (const WrongRow& row : kWrong) {
+    for (const ErrorCase& row : kWrong) {
         CAPTURE(row.typed);
         const auto parsed = ParseLine(row.typed, {.servers = 5});
         REQUIRE(parsed);

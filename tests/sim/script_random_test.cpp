@@ -17,18 +17,18 @@
 #include "raft/sim/script/script.h"
 #include "raft/sim/script/setup_commands.h"
 #include "raft/sim/script/time_commands.h"
-#include "tests/chinese.h"
 #include "tests/sim/random_values.h"
+#include "tests/translation_checks.h"
 
 namespace raft::sim::script_random_test {
 
 namespace {
 
-Command AnyFault(Draw& draw) {
+Command AnyFault(ValueGenerator& draw) {
     const auto [from, to] = draw.Two();
     switch (draw.In(0, 12)) {
         case 0:
-            return Crash{draw.Server(), draw.Perhaps(draw.OneOf(Stage::kAdvance))};
+            return Crash{draw.Server(), draw.MaybeValue(draw.OneOf(Stage::kAdvance))};
         case 1:
             return Restart{draw.Server()};
         case 2:
@@ -40,7 +40,7 @@ Command AnyFault(Draw& draw) {
         case 5:
             return Cut{from, to, draw.Maybe()};
         case 6:
-            return Heal{draw.Perhaps(Cut{from, to, draw.Maybe()})};
+            return Heal{draw.MaybeValue(Cut{from, to, draw.Maybe()})};
         case 7:
             return draw.Maybe() ? Partition{{draw.Set(1, 4), draw.Set(5, 9)}}
                                 : Partition{{draw.Set(1, 9)}};
@@ -49,7 +49,7 @@ Command AnyFault(Draw& draw) {
         case 9:
             return SetLinkLatency{from, to, draw.Between()};
         case 10:
-            return SetLinkLoss{from, to, draw.Share()};
+            return SetLinkLoss{from, to, draw.Fraction()};
         case 11:
             return SetClockRate{draw.Server(), draw.In(1'000, 3'000'000)};
         default:
@@ -57,22 +57,23 @@ Command AnyFault(Draw& draw) {
     }
 }
 
-Command AnyOfProtocol(Draw& draw) {
-    ChangeMembers change{{draw.OneOf(ChangeKind::kReplace), {}, {}}, draw.Perhaps(draw.Server())};
+Command AnyOfProtocol(ValueGenerator& draw) {
+    ChangeMembers change{{draw.OneOf(ChangeKind::kReplace), {}, {}},
+                         draw.MaybeValue(draw.Server())};
     switch (draw.In(0, 6)) {
         case 0:
             return FireTimeout{draw.Server()};
         case 1:
             return SendHeartbeats{draw.Server()};
         case 2:
-            return TransferLeadershipCommand{draw.Server(), draw.Perhaps(draw.Server())};
+            return TransferLeadershipCommand{draw.Server(), draw.MaybeValue(draw.Server())};
         case 3:
-            return TakeSnapshot{draw.Server(), draw.Perhaps(draw.Number())};
+            return TakeSnapshot{draw.Server(), draw.MaybeValue(draw.Number())};
         case 4:
             return SetBug{draw.OneOf(Bug::kReadBeforeCommit), draw.Maybe()};
         default:
             if (change.change.kind == ChangeKind::kReplace) {
-                change.change.voters = draw.Set(1, Draw::kServers);
+                change.change.voters = draw.Set(1, ValueGenerator::kServers);
             } else {
                 change.change.server = draw.Server();
             }
@@ -80,28 +81,28 @@ Command AnyOfProtocol(Draw& draw) {
     }
 }
 
-Command AnyCheck(Draw& draw) {
+Command AnyCheck(ValueGenerator& draw) {
     switch (draw.In(0, 7)) {
         case 0:
         case 1:
-            return ExpectCondition{draw.Facts()};
+            return ExpectCondition{draw.AnyCondition()};
         case 2:
-            return ExpectState{draw.Server(), draw.Text(), draw.Perhaps(draw.Text())};
+            return ExpectState{draw.Server(), draw.Text(), draw.MaybeValue(draw.Text())};
         case 3:
             return ExpectMembers{draw.Server(), draw.Members(true)};
         case 4:
-            return ExpectVoteRejected{draw.Server(), draw.Anybody(),
+            return ExpectVoteRejected{draw.Server(), draw.AnyServerId(),
                                       static_cast<VoteVerdict>(draw.In(1, 6))};
         case 5:
-            return Say{Written(draw.Text(), draw.Text())};
+            return Say{Bilingual(draw.Text(), draw.Text())};
         case 6:
-            return ExpectRead{draw.Client(), draw.Text(), draw.Perhaps(draw.Text())};
+            return ExpectRead{draw.Client(), draw.Text(), draw.MaybeValue(draw.Text())};
         default:
             return PauseHere{};
     }
 }
 
-GoTo AnyPlace(Draw& draw) {
+GoTo AnyPlace(ValueGenerator& draw) {
     GoTo position{.kind = draw.OneOf(GoTo::Kind::kEvent)};
     if (position.kind == GoTo::Kind::kTime) position.at = draw.In(0, 1'000'000 * kSecond);
     if (position.kind == GoTo::Kind::kBookmark) position.bookmark = draw.Title();
@@ -109,7 +110,7 @@ GoTo AnyPlace(Draw& draw) {
     return position;
 }
 
-Command AnyOfHistory(Draw& draw) {
+Command AnyOfHistory(ValueGenerator& draw) {
     switch (draw.In(0, 9)) {
         case 0:
             return GoBack{draw.OneOf(StepUnit::kBookmark), draw.Count()};
@@ -134,11 +135,11 @@ Command AnyOfHistory(Draw& draw) {
     }
 }
 
-LocalizedText AnyPhrase(Draw& draw) {
-    return Written(draw.Text() + "x", draw.Text() + "x");
+LocalizedText AnyPhrase(ValueGenerator& draw) {
+    return Bilingual(draw.Text() + "x", draw.Text() + "x");
 }
 
-Command AnyOfLesson(Draw& draw) {
+Command AnyOfLesson(ValueGenerator& draw) {
     switch (draw.In(0, 13)) {
         case 0: {
             Show show;
@@ -148,7 +149,7 @@ Command AnyOfLesson(Draw& draw) {
             return show;
         }
         case 1:
-            return Focus{draw.SomeThings()};
+            return Focus{draw.AnyScreenTargets()};
         case 2:
             return Question{AnyPhrase(draw)};
         case 3: {
@@ -156,14 +157,14 @@ Command AnyOfLesson(Draw& draw) {
             if (draw.Maybe()) {
                 choice.text = AnyPhrase(draw);
             } else if (draw.Maybe()) {
-                choice.things = draw.SomeThings();
+                choice.things = draw.AnyScreenTargets();
             }
             if (draw.Maybe()) choice.scene = draw.Title();
             if (draw.Maybe()) choice.says = AnyPhrase(draw);
             return choice;
         }
         case 4:
-            return Task{AnyPhrase(draw), draw.Facts()};
+            return Task{AnyPhrase(draw), draw.AnyCondition()};
         case 5:
             return Hint{AnyPhrase(draw)};
         case 6:
@@ -175,9 +176,9 @@ Command AnyOfLesson(Draw& draw) {
         case 9:
             return RenderCommand{draw.Title()};
         case 10:
-            return Annotation{.at = draw.SomeThings(), .text = AnyPhrase(draw)};
+            return Annotation{.at = draw.AnyScreenTargets(), .text = AnyPhrase(draw)};
         case 11:
-            return Annotation{draw.SomeThings(), draw.SomeThings(),
+            return Annotation{draw.AnyScreenTargets(), draw.AnyScreenTargets(),
                               draw.Maybe() ? AnyPhrase(draw) : LocalizedText()};
         case 12:
             return LessonLink{AnyPhrase(draw), draw.Title()};
@@ -186,20 +187,20 @@ Command AnyOfLesson(Draw& draw) {
     }
 }
 
-Command AnyEdit(Draw& draw) {
-    Edit edit{.server = draw.Server(), .term = draw.Perhaps(draw.Number())};
-    if (draw.Maybe()) edit.vote = draw.Perhaps(draw.Server());
+Command AnyEdit(ValueGenerator& draw) {
+    Edit edit{.server = draw.Server(), .term = draw.MaybeValue(draw.Number())};
+    if (draw.Maybe()) edit.vote = draw.MaybeValue(draw.Server());
     edit.has_log = draw.Maybe() || (!edit.term.has_value() && !edit.vote.has_value());
     if (edit.has_log) edit.log = draw.Entries();
     return edit;
 }
 
-Command AnyForLater(Draw& draw) {
+Command AnyForLater(ValueGenerator& draw) {
     if (draw.In(0, 9) == 0) return Cancel{draw.Number()};
     return AnyFault(draw);
 }
 
-Command Any(Draw& draw) {
+Command Any(ValueGenerator& draw) {
     switch (draw.In(0, 30)) {
         case 0:
             return MakeCluster{{static_cast<std::uint32_t>(draw.In(1, 60)),
@@ -211,24 +212,24 @@ Command Any(Draw& draw) {
             return draw.Option();
         case 3:
             return SetInitialState{
-                draw.Server(), draw.Number(), draw.Perhaps(draw.Server()), draw.Entries(),
+                draw.Server(), draw.Number(), draw.MaybeValue(draw.Server()), draw.Entries(),
                 draw.Number(), draw.Number(), draw.OneOf(Role::kLeader)};
         case 4:
-            return RunFor{draw.Length()};
+            return RunFor{draw.AnyDuration()};
         case 5:
-            return RunUntilHolds{draw.Facts(), draw.Length()};
+            return RunUntilHolds{draw.AnyCondition(), draw.AnyDuration()};
         case 6:
             return StepOnce{draw.OneOf(StepUnit::kBookmark), draw.Count()};
         case 7:
             return TickServer{draw.Server(), draw.Count()};
         case 8:
-            return SetFixedTimeout{draw.Server(), draw.Perhaps(draw.Length(100))};
+            return SetFixedTimeout{draw.Server(), draw.MaybeValue(draw.AnyDuration(100))};
         case 9:
             return PersistNow{draw.Server()};
         case 10:
             return ApplyNow{draw.Server(), draw.Count()};
         case 11:
-            return Inject{{draw.Anybody(), draw.Server(), draw.Number(), draw.Body()}};
+            return Inject{{draw.AnyServerId(), draw.Server(), draw.Number(), draw.Body()}};
         case 12:
             return Deliver{draw.Selector()};
         case 13:
@@ -236,29 +237,29 @@ Command Any(Draw& draw) {
         case 14:
             return Duplicate{draw.Selector()};
         case 15:
-            return Delay{draw.Selector(), draw.Length()};
+            return Delay{draw.Selector(), draw.AnyDuration()};
         case 16:
             return Hold{draw.Filter()};
         case 17:
             return Release{draw.Filter()};
         case 18:
-            return ClientCommand{draw.Change(), draw.Perhaps(draw.Server()),
-                                 draw.Perhaps(draw.Client()), draw.Maybe()};
+            return ClientCommand{draw.Change(), draw.MaybeValue(draw.Server()),
+                                 draw.MaybeValue(draw.Client()), draw.Maybe()};
         case 19:
-            return Register{draw.Client(), draw.Perhaps(draw.Server())};
+            return Register{draw.Client(), draw.MaybeValue(draw.Server())};
         case 20:
-            return Retry{draw.Client(), draw.Perhaps(draw.Server())};
+            return Retry{draw.Client(), draw.MaybeValue(draw.Server())};
         case 21:
-            return Load{draw.Count(), draw.Perhaps(draw.Length())};
+            return Load{draw.Count(), draw.MaybeValue(draw.AnyDuration())};
         case 22:
             return AnyOfProtocol(draw);
         case 23:
-            return At{draw.Length(), AnyForLater(draw)};
+            return At{draw.AnyDuration(), AnyForLater(draw)};
         case 24:
             return AnyCheck(draw);
         case 25:
-            return GetValue{draw.Text(), draw.Perhaps(draw.Server()), draw.Perhaps(draw.Client()),
-                            draw.OneOf(ReadMode::kLocal)};
+            return GetValue{draw.Text(), draw.MaybeValue(draw.Server()),
+                            draw.MaybeValue(draw.Client()), draw.OneOf(ReadMode::kLocal)};
         case 26:
             return Cancel{draw.Number()};
         case 27:
@@ -275,7 +276,7 @@ Command Any(Draw& draw) {
 }  // namespace
 
 TEST_CASE("script: whatever is printed parses to the same, and prints the same again") {
-    Draw draw(42);
+    ValueGenerator draw(42);
     std::set<const Command::Type*> kinds;
     for (int i = 0; i < 10'000; ++i) {
         const Command command = Any(draw);

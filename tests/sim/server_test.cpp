@@ -13,7 +13,7 @@ namespace {
 
 // Three servers by hand, S1 about to take a vote request of S2.
 Cluster BeforeVote(const char* crash) {
-    Cluster cluster = ByHand(3);
+    Cluster cluster = ManualCluster(3);
     Do(cluster, {"timeout S2", crash});
     cluster.ClearEvents();
     Do(cluster, {"deliver RequestVote S2 -> S1"});
@@ -129,7 +129,7 @@ TEST_CASE("crash at advance: everything was done") {
 
 TEST_CASE(
     "crash at apply: the entry is committed, applied nowhere here, and again after the restart") {
-    Cluster cluster = ByHand(3);
+    Cluster cluster = ManualCluster(3);
     Do(cluster,
        {"timeout S1", "deliver all", "put x 1 no-session", "crash S1 at apply", "deliver all"});
     CHECK_FALSE(cluster.server(kS1).up());
@@ -139,7 +139,7 @@ TEST_CASE(
 }
 
 TEST_CASE("crash: loses what is on its way to the server, not what the server has sent") {
-    Cluster cluster = ByHand(3);
+    Cluster cluster = ManualCluster(3);
     Do(cluster, {"timeout S1", "timeout S2"});
     CHECK(cluster.network().size() == 4);
     cluster.ClearEvents();
@@ -152,7 +152,7 @@ TEST_CASE("crash: loses what is on its way to the server, not what the server ha
 }
 
 TEST_CASE("wipe: an empty disk is what the server starts from") {
-    Cluster cluster = ByHand(3);
+    Cluster cluster = ManualCluster(3);
     Do(cluster, {"timeout S1", "deliver all", "wipe S2"});
     CHECK_FALSE(cluster.server(kS2).up());
     Do(cluster, {"restart S2", "expect log S2 []", "expect S2 term 0"});
@@ -161,16 +161,16 @@ TEST_CASE("wipe: an empty disk is what the server starts from") {
 TEST_CASE(
     "refusals: what makes no sense for a server is refused with a sentence, and changes nothing") {
     Cluster cluster({.voters = 3, .learners = 0, .spare = 0});
-    CHECK(RefusalOf(cluster, "restart S1") == "S1 is running; crash it first");
-    CHECK(RefusalOf(cluster, "resume S1") == "S1 is not paused");
+    CHECK(ErrorFrom(cluster, "restart S1") == "S1 is running; crash it first");
+    CHECK(ErrorFrom(cluster, "resume S1") == "S1 is not paused");
     Do(cluster, {"pause S1"});
-    CHECK(RefusalOf(cluster, "pause S1") == "S1 is paused already");
+    CHECK(ErrorFrom(cluster, "pause S1") == "S1 is paused already");
     Do(cluster, {"crash S1"});
     cluster.ClearEvents();
     const EventId last = cluster.last_event();
-    CHECK(RefusalOf(cluster, "crash S1") == "S1 is not running; restart it first");
-    CHECK(RefusalOf(cluster, "pause S1") == "S1 is not running; restart it first");
-    CHECK(RefusalOf(cluster, "timeout S1") == "S1 is not running; restart it first");
+    CHECK(ErrorFrom(cluster, "crash S1") == "S1 is not running; restart it first");
+    CHECK(ErrorFrom(cluster, "pause S1") == "S1 is not running; restart it first");
+    CHECK(ErrorFrom(cluster, "timeout S1") == "S1 is not running; restart it first");
     CHECK(cluster.events().empty());
     CHECK(cluster.last_event() == last);
     CHECK(cluster.Do(Crash{NodeId{9}, {}}).error().english() ==

@@ -10,7 +10,7 @@ namespace {
 
 // S1 leads, and its log is a no-op and these values of x.
 Cluster Led(int puts) {
-    Cluster cluster = ByHand(3);
+    Cluster cluster = ManualCluster(3);
     Do(cluster, {"timeout S1", "deliver all"});
     for (int i = 1; i <= puts; ++i) {
         Do(cluster, {"put x " + std::to_string(i) + " to S1 no-session", "deliver all"});
@@ -62,15 +62,15 @@ TEST_CASE("snapshot: as of an earlier index, it holds the state of then") {
 TEST_CASE("snapshot: what cannot be taken is refused with a sentence") {
     Cluster cluster = Led(2);
 
-    CHECK(RefusalOf(cluster, "snapshot S1 4") == "S1 has applied only up to index 3");
-    CHECK(RefusalOf(cluster, "snapshot S1 0") == "a snapshot holds at least one entry");
+    CHECK(ErrorFrom(cluster, "snapshot S1 4") == "S1 has applied only up to index 3");
+    CHECK(ErrorFrom(cluster, "snapshot S1 0") == "a snapshot holds at least one entry");
     Do(cluster, {"snapshot S1 2"});
-    CHECK(RefusalOf(cluster, "snapshot S1 2") == "the log of S1 begins after index 2 already");
-    CHECK(RefusalOf(cluster, "snapshot S1 1") == "the log of S1 begins after index 2 already");
+    CHECK(ErrorFrom(cluster, "snapshot S1 2") == "the log of S1 begins after index 2 already");
+    CHECK(ErrorFrom(cluster, "snapshot S1 1") == "the log of S1 begins after index 2 already");
     Do(cluster, {"crash S2"});
-    CHECK(RefusalOf(cluster, "snapshot S2") == "S2 is not running; restart it first");
-    Cluster fresh = ByHand(3);
-    CHECK(RefusalOf(fresh, "snapshot S1") == "S1 has applied nothing yet");
+    CHECK(ErrorFrom(cluster, "snapshot S2") == "S2 is not running; restart it first");
+    Cluster fresh = ManualCluster(3);
+    CHECK(ErrorFrom(fresh, "snapshot S1") == "S1 has applied nothing yet");
 }
 
 TEST_CASE("snapshot: until it is on the disk, a crash brings the log back") {
@@ -192,17 +192,17 @@ TEST_CASE("snapshot-every: a server that was away catches up by a snapshot, and 
 }
 
 TEST_CASE("given: the first entries can be a snapshot, with the configuration among them") {
-    Cluster cluster = ByHand(3);
+    Cluster cluster = ManualCluster(3);
     Do(cluster, {"given S1 term 4 log [1:x=1 2:config{S1 S2} 3:n+=5 4:x=2] snapshot 3",
                  "expect log S1 [4:x=2]", "expect state S1 x=1", "expect state S1 n=5",
                  "expect members S1 {S1 S2}", "crash S1", "restart S1", "expect state S1 n=5",
                  "expect members S1 {S1 S2}"});
     CHECK(cluster.server(kS1).node().commit_index() == 3);
     CHECK(cluster.server(kS1).node().configuration_index() == 2);
-    Cluster other = ByHand(3);
+    Cluster other = ManualCluster(3);
     Do(other, {"given S1 term 4 log [1:x=1 2:x=2] commit 2 snapshot 1", "expect state S1 x=2",
                "expect members S1 {S1 S2 S3}"});
-    CHECK(RefusalOf(other, "given S1 term 4 log [1:x=1] snapshot 2")
+    CHECK(ErrorFrom(other, "given S1 term 4 log [1:x=1] snapshot 2")
               .find("snapshot 2 lies beyond the log, which ends at 1") != std::string::npos);
 }
 

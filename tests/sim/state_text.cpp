@@ -113,7 +113,7 @@ std::string StateText(const Cluster& cluster) {
     return out.str();
 }
 
-std::string StoryText(const Cluster& cluster, EventId since) {
+std::string EventsText(const Cluster& cluster, EventId since) {
     std::ostringstream out;
     for (const Event& event : cluster.events()) {
         if (event.id <= since) continue;

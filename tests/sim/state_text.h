@@ -12,6 +12,6 @@ namespace raft::sim {
 [[nodiscard]] std::string StateText(const Cluster& cluster);
 
 // Returns each recorded event after `since`: its id, cause, time, position and description.
-[[nodiscard]] std::string StoryText(const Cluster& cluster, EventId since = 0);
+[[nodiscard]] std::string EventsText(const Cluster& cluster, EventId since = 0);
 
 }  // namespace raft::sim

@@ -15,8 +15,8 @@
 #include "raft/sim/events/describe.h"
 #include "raft/sim/script/script.h"
 #include "raft/sim/script/time_commands.h"
-#include "tests/chinese.h"
 #include "tests/sim/history_helpers.h"
+#include "tests/translation_checks.h"
 
 namespace raft::sim::time_travel_test {
 
@@ -29,7 +29,7 @@ void Live(History& history, const std::vector<std::string>& lines) {
     }
 }
 
-std::string RefusalOf(History& history, std::string_view line) {
+std::string ErrorFrom(History& history, std::string_view line) {
     const Status status = Try(history, line);
     return status.error().english();
 }
@@ -155,7 +155,7 @@ TEST_CASE("time travel: acting in the past begins a branch, and the old future s
     Live(history, {"goto 450ms", "expect S2 crashed"});
     CHECK(history.branches().size() == 2);
     // What is refused begins no branch.
-    CHECK(RefusalOf(history, "crash S2") == "S2 is not running; restart it first");
+    CHECK(ErrorFrom(history, "crash S2") == "S2 is not running; restart it first");
     CHECK(history.branches().size() == 2);
     CHECK(!history.at_end());
 }
@@ -169,12 +169,12 @@ TEST_CASE("time travel: a branch of a branch, and one that leaves its grandparen
     REQUIRE(history.branches().size() == 4);
     CHECK(history.branches()[3].parent == BranchId{0});
     CHECK(history.PathTo(2) == std::vector<BranchId>{0, 1, 2});
-    CHECK(RefusalOf(history, "prune first") == "the branch second leaves first; prune that first");
-    CHECK(RefusalOf(history, "prune main") ==
+    CHECK(ErrorFrom(history, "prune first") == "the branch second leaves first; prune that first");
+    CHECK(ErrorFrom(history, "prune main") ==
           "main is where everything began; it cannot be pruned");
-    CHECK(RefusalOf(history, "prune branch-4") == "you are on branch-4; switch to another first");
+    CHECK(ErrorFrom(history, "prune branch-4") == "you are on branch-4; switch to another first");
     Live(history, {"prune second", "prune first", "rename other", "switch main", "prune other"});
-    CHECK(RefusalOf(history, "switch other") == "no branch other");
+    CHECK(ErrorFrom(history, "switch other") == "no branch other");
     CHECK(history.Unprune(3));
     Live(history, {"switch other"});
     CHECK(!history.cluster().server(NodeId{1}).up());
@@ -214,9 +214,9 @@ TEST_CASE("time travel: back by events, stages, roles, commits, terms, messages"
     CHECK(history.cluster().servers()[0].node().commit_index() < committed);
     Live(history, {"goto end", "back term 50"});
     CHECK(history.cluster().highest_term() == 0);
-    CHECK(RefusalOf(history, "back violation") == "no violation lies before here");
+    CHECK(ErrorFrom(history, "back violation") == "no violation lies before here");
     Live(history, {"goto start"});
-    CHECK(RefusalOf(history, "back") == "this is the beginning");
+    CHECK(ErrorFrom(history, "back") == "this is the beginning");
 
     // Into the middle of a step, and out of it again.
     Live(history, {"goto end", "back 5"});
@@ -246,26 +246,26 @@ TEST_CASE("time travel: acts count as moves, and two at one moment are two") {
 TEST_CASE("time travel: bookmarks are gone to, stepped to, taken away") {
     History history;
     Live(history, {"run 100ms", "bookmark \"one\"", "run 100ms", "bookmark \"two\"", "run 100ms"});
-    CHECK(RefusalOf(history, "bookmark \"one\"") ==
+    CHECK(ErrorFrom(history, "bookmark \"one\"") ==
           "there is a bookmark \"one\" already, at 100ms");
     Live(history, {"back bookmark"});
     CHECK(history.now() == 200 * kMillisecond);
     Live(history, {"back bookmark"});
     CHECK(history.now() == 100 * kMillisecond);
-    CHECK(RefusalOf(history, "back bookmark") == "no bookmark lies before here");
+    CHECK(ErrorFrom(history, "back bookmark") == "no bookmark lies before here");
     Live(history, {"step bookmark"});
     CHECK(history.now() == 200 * kMillisecond);
     // From a branch that lacks it, one goes to the branch that has it.
     Live(history, {"goto 150ms", "branch aside", "goto \"two\""});
     CHECK(history.branch() == 0);
     Live(history, {"unmark \"two\""});
-    CHECK(RefusalOf(history, "goto \"two\"") == "no bookmark \"two\"");
+    CHECK(ErrorFrom(history, "goto \"two\"") == "no bookmark \"two\"");
 }
 
 TEST_CASE("time travel: a command for later that fails leaves nothing but its own taking back") {
     History history;
     Live(history, {"run 100ms", "at 250ms restart S1", "run 100ms"});
-    const std::string error = RefusalOf(history, "run 500ms");
+    const std::string error = ErrorFrom(history, "run 500ms");
     CHECK(error.find("S1 is running") != std::string::npos);
     CHECK(history.now() == 200 * kMillisecond);
     Live(history, {"run 500ms"});
@@ -304,7 +304,7 @@ TEST_CASE("time travel: what waits in vain was never lived") {
     Live(history, {"run until leader", "run 50ms"});
     const std::string picture = PictureOf(history.cluster());
     const Position end = history.position();
-    CHECK(RefusalOf(history, "run until term 99 within 2s").find("did not come true") !=
+    CHECK(ErrorFrom(history, "run until term 99 within 2s").find("did not come true") !=
           std::string::npos);
     CHECK(history.position() == end);
     CHECK(history.branches()[0].end == end);
@@ -366,7 +366,7 @@ TEST_CASE("time travel: an event is gone to, right behind the step in which it h
         Live(history, {"back"});
         CHECK(history.cluster().last_event() < id);
     }
-    CHECK(RefusalOf(history, "goto event 99999999").find("no event 99999999") == 0);
+    CHECK(ErrorFrom(history, "goto event 99999999").find("no event 99999999") == 0);
 }
 
 }  // namespace raft::sim::time_travel_test

@@ -23,19 +23,19 @@ Condition ConditionOf(const char* text) {
 TEST_CASE("cancel: a command for later is not done, and the others are") {
     Cluster cluster({.voters = 3, .learners = 0, .spare = 0});
     Do(cluster, {"at 1s crash S1", "at 1s crash S2", "at 500ms cancel 1", "run 400ms"});
-    CHECK(RefusalOf(cluster, "cancel 7") == "no command number 7 waits for its time");
+    CHECK(ErrorFrom(cluster, "cancel 7") == "no command number 7 waits for its time");
     Do(cluster, {"cancel 3", "run 200ms", "cancel 1", "run 1s"});
     CHECK(cluster.server(kS1).up());
     CHECK_FALSE(cluster.server(kS2).up());
     // Neither one that was done nor one that was taken back waits.
-    CHECK(RefusalOf(cluster, "cancel 1") == "no command number 1 waits for its time");
-    CHECK(RefusalOf(cluster, "cancel 2") == "no command number 2 waits for its time");
+    CHECK(ErrorFrom(cluster, "cancel 1") == "no command number 1 waits for its time");
+    CHECK(ErrorFrom(cluster, "cancel 2") == "no command number 2 waits for its time");
     Do(cluster, {"at 2s crash S1", "at 1900ms cancel 4", "run 1s"});
     CHECK(cluster.server(kS1).up());
 }
 
 TEST_CASE("cancel: leaves nothing due, and no event") {
-    Cluster cluster = ByHand(3);
+    Cluster cluster = ManualCluster(3);
     const EventId last = cluster.last_event();
     Do(cluster, {"at 1s crash S1"});
     CHECK(cluster.NextDue() == kSecond);
@@ -43,11 +43,11 @@ TEST_CASE("cancel: leaves nothing due, and no event") {
     CHECK_FALSE(cluster.NextDue().has_value());
     // The asking is one event, its taking back none.
     CHECK(cluster.last_event() <= last + 1);
-    CHECK(RefusalOf(cluster, "step") == "nothing is due");
+    CHECK(ErrorFrom(cluster, "step") == "nothing is due");
 }
 
 TEST_CASE("step violation: goes to the next broken property, and to the next stall") {
-    Cluster broken = ByHand(3);
+    Cluster broken = ManualCluster(3);
     Do(broken, {"timeout S1", "deliver all", "put x 1 no-session", "deliver S1 -> S2 all",
                 "deliver S2 -> S1 all", "timeout S3",
                 "inject RequestVoteReply S2 -> S3 term=2 granted=true", "at 1s heartbeat S1",
@@ -55,7 +55,7 @@ TEST_CASE("step violation: goes to the next broken property, and to the next sta
     CHECK(broken.now() == 2 * kSecond);
     REQUIRE(broken.violations().size() == 1);
     CHECK(broken.violations()[0].property == Property::kLeaderCompleteness);
-    CHECK(RefusalOf(broken, "step violation") == "it did not happen, and nothing is due");
+    CHECK(ErrorFrom(broken, "step violation") == "it did not happen, and nothing is due");
     CHECK(broken.now() == 2 * kSecond);
 
     Cluster stuck({.voters = 3, .learners = 0, .spare = 0});

@@ -50,11 +50,11 @@ std::vector<SummaryKind> KindsOf(const std::vector<WhyStep>& steps) {
 }
 
 // Five servers with a leader.
-struct Led {
+struct ClusterWithLeader {
     History history{};
     std::string leader{};
 
-    Led() {
+    ClusterWithLeader() {
         Do(history, "run until leader");
         leader = PrintServer(*history.cluster().leader());
         Do(history, "run 100ms");
@@ -77,7 +77,7 @@ struct Led {
 };
 
 // The told chain of an election that this command led to, from the election back to the command.
-void CheckRoot(Led& led, const CondensedChain& told, const std::string& command) {
+void CheckRoot(ClusterWithLeader& led, const CondensedChain& told, const std::string& command) {
     REQUIRE(told.steps.size() >= 2);
     CHECK(told.left_out == 0);
     CHECK(told.steps.front().event.note.kind == SummaryKind::kRole);
@@ -91,7 +91,7 @@ void CheckRoot(Led& led, const CondensedChain& told, const std::string& command)
 }  // namespace
 
 TEST_CASE("why: S2 became leader, a vote, its request, its timer, S1 crashed, you") {
-    Led led;
+    ClusterWithLeader led;
     const CondensedChain told = led.After("crash " + led.leader);
     CheckRoot(led, told, "crash " + led.leader);
     using Kind = SummaryKind;
@@ -105,7 +105,7 @@ TEST_CASE("why: S2 became leader, a vote, its request, its timer, S1 crashed, yo
 }
 
 TEST_CASE("why: a chain has no gaps and ends where there is no cause") {
-    Led led;
+    ClusterWithLeader led;
     (void)led.After("crash " + led.leader);
     const auto chain = CauseChainOf(led.history, led.history.branch(), LastElection(led.history));
     for (std::size_t i = 0; i + 1 < chain.size(); ++i) CHECK(chain[i].cause == chain[i + 1].id);
@@ -115,14 +115,14 @@ TEST_CASE("why: a chain has no gaps and ends where there is no cause") {
 }
 
 TEST_CASE("why: a leader that was paused") {
-    Led led;
+    ClusterWithLeader led;
     const CondensedChain told = led.After("pause " + led.leader);
     CheckRoot(led, told, "pause " + led.leader);
     CHECK(told.steps[told.steps.size() - 2].event.note.kind == SummaryKind::kPause);
 }
 
 TEST_CASE("why: a leader that was cut off") {
-    Led led;
+    ClusterWithLeader led;
     const CondensedChain told = led.After("isolate " + led.leader);
     CheckRoot(led, told, "isolate " + led.leader);
     const auto kinds = KindsOf(told.steps);
@@ -131,7 +131,7 @@ TEST_CASE("why: a leader that was cut off") {
 }
 
 TEST_CASE("why: heartbeats that chance lost") {
-    Led led;
+    ClusterWithLeader led;
     for (const Server& server : led.history.cluster().servers()) {
         const std::string name = PrintServer(server.id());
         if (name != led.leader) Do(led.history, "loss " + led.leader + " " + name + " 100%");
@@ -143,7 +143,7 @@ TEST_CASE("why: heartbeats that chance lost") {
 }
 
 TEST_CASE("why: heartbeats that were dropped") {
-    Led led;
+    ClusterWithLeader led;
     Do(led.history, "hold " + led.leader + " ->");
     Do(led.history, "run 60ms");
     const CondensedChain told = led.After("drop " + led.leader + " -> all");
@@ -165,7 +165,7 @@ TEST_CASE("why: an election that nobody brought about begins with the first time
 }
 
 TEST_CASE("why: the direct cause of an arrival is its sending, a step of its own") {
-    Led led;
+    ClusterWithLeader led;
     (void)led.After("crash " + led.leader);
     const auto chain = CauseChainOf(led.history, led.history.branch(), LastElection(led.history));
     REQUIRE(chain.size() > 3);

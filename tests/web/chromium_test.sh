@@ -1,3 +1,3 @@
 #!/bin/bash
 # Runs the web app tests in Chromium.
-exec tests/web/in_browser "$1" chromium
+exec tests/web/run_in_browser "$1" chromium

@@ -1,3 +1,3 @@
 #!/bin/bash
 # Runs the web app tests in Firefox.
-exec tests/web/in_browser "$1" firefox
+exec tests/web/run_in_browser "$1" firefox

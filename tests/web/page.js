@@ -1,4 +1,4 @@
-// End-to-end tests of the web app, started by tests/web/in_browser. A failure saves a screenshot in
+// End-to-end tests of the web app, started by tests/web/run_in_browser. A failure saves a screenshot in
 // build/.
 'use strict';
 const assert = require('assert/strict');
@@ -381,7 +381,7 @@ butInWebKit('half a megabyte brings the first picture, and a click on it is not 
       sendRest = () => response.end(bytes.subarray(kFirstMost));
     }}});
     await browser.go(there.url);
-    await sees('the first picture (has it grown, or does app/web/rehearse.js miss a function?)',
+    await sees('the first picture (has it grown, or does app/web/profile_startup.js miss a function?)',
                () => wait.hidden);
     await click('mouse', [180, 140]);
     sendRest();

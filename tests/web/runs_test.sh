@@ -1,24 +1,24 @@
 #!/bin/bash
 # Tests that the web build and the native build produce identical runs, so that links are portable.
 #
-# Runs the web builds of tell_runs and tell_json under node and compares their output with this
+# Runs the web builds of dump_runs and dump_json under node and compares their output with this
 # build's.
 set -euo pipefail
 program=$1
 page=build/web
 . tests/skip.sh
-[ -f $page/tell_json.js ] ||
+[ -f $page/dump_json.js ] ||
     skip "the web app has not been built; app/web/build needs Emscripten or micromamba"
 . third_party/emscripten
 folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT
 
-"$(dirname "$program")/tell_runs" assets/scenarios/*.raft >"$folder/own"
-node $page/tell_runs.js assets/scenarios/*.raft >"$folder/other"
+"$(dirname "$program")/dump_runs" assets/scenarios/*.raft >"$folder/own"
+node $page/dump_runs.js assets/scenarios/*.raft >"$folder/other"
 cmp "$folder/own" "$folder/other"
 echo "$(wc -l <"$folder/own") lines of runs are the same"
 
-node $page/tell_json.js >"$folder/other"
+node $page/dump_json.js >"$folder/other"
 sed -n 's/^== //p' "$folder/other" | while read -r id; do
     echo "== $id"
     "$program" run "$id" --json

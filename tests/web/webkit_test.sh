@@ -1,3 +1,3 @@
 #!/bin/bash
 # Runs the web app tests in WebKit.
-exec tests/web/in_browser "$1" webkit
+exec tests/web/run_in_browser "$1" webkit

@@ -11,21 +11,21 @@
 #include "imgui.h"
 #include "render/views/ui_state.h"
 #include "render/widgets/geometry.h"
-#include "tests/no_screen.h"
+#include "tests/null_backend.h"
 
 namespace app {
 
-class Hand {
+class InputDriver {
   public:
-    Hand(Session& session, render::UiState& ui, render::Vec2 size = {1280, 720});
+    InputDriver(Session& session, render::UiState& ui, render::Vec2 size = {1280, 720});
 
     // Draws the next frame, `real` microseconds of wall-clock time after the previous one.
-    void Picture(raft::sim::Micros real = raft::sim::kSecond / 60);
+    void DrawFrame(raft::sim::Micros real = raft::sim::kSecond / 60);
 
     void MoveTo(render::Vec2 p);
     void Button(int button, bool down);
     void Click(render::Vec2 p, int button = 0);
-    void Turn(float wheel);
+    void Scroll(float wheel);
     // Presses or releases `key`. `typed` is the text that the key produces.
     void Key(ImGuiKey key, bool down, std::string_view typed = {});
     void Press(ImGuiKey key, std::string_view typed = {});
@@ -40,7 +40,7 @@ class Hand {
 
     Session& session_;
     render::UiState& ui_;
-    NoScreen screen_;
+    NullBackend screen_;
     InputSequencer order_;
 };
 

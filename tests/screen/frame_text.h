@@ -12,7 +12,7 @@
 namespace app {
 
 // A run of glyphs without a gap: usually a word, in Chinese a whole label.
-struct WrittenWord {
+struct DrawnWord {
     std::string text{};
     render::Rect box{};
     render::Rect clip{};
@@ -21,15 +21,15 @@ struct WrittenWord {
 };
 
 // A filled quad that hides what was drawn before it.
-struct Cover {
+struct Occluder {
     render::Rect box{};
     std::size_t window = 0;
     std::size_t order = 0;
 };
 
 struct FrameText {
-    std::vector<WrittenWord> words{};
-    std::vector<Cover> covers{};
+    std::vector<DrawnWord> words{};
+    std::vector<Occluder> occluders{};
     std::size_t quads = 0;  // How many have been read.
 };
 
@@ -42,8 +42,8 @@ struct FrameText {
 [[nodiscard]] std::string ScreenAsText();
 
 // Returns the visible words that a clip rectangle cuts off sideways or at mid-height.
-[[nodiscard]] std::vector<std::string> CutOff(const FrameText& picture);
+[[nodiscard]] std::vector<std::string> ClippedWords(const FrameText& picture);
 // Returns the pairs of visible words that overlap within one window.
-[[nodiscard]] std::vector<std::string> Overlapping(const FrameText& picture);
+[[nodiscard]] std::vector<std::string> OverlappingWords(const FrameText& picture);
 
 }  // namespace app

@@ -1,6 +1,6 @@
 // Prints the screen position of a word in a saved session, for tests that click on it.
 //
-// Usage: find_words FILE WIDTHxHEIGHT PANEL WORD [WHY]
+// Usage: locate_text FILE WIDTHxHEIGHT PANEL WORD [WHY]
 //
 // FILE is a session, a scenario, or "start" for the start page. PANEL is story, stage, dock,
 // inspector, all or menu. WHY first asks for the cause of the last event line that contains it; for
@@ -12,7 +12,7 @@
 #include "app/export/offscreen.h"
 #include "app/session/scenarios.h"
 #include "render/views/layout.h"
-#include "tests/screen/picture_text.h"
+#include "tests/screen/frame_text.h"
 
 namespace app {
 
@@ -60,7 +60,7 @@ int Find(const std::string& file, PixelSize size, const std::string& panel, cons
     const FrameText picture = ReadFrameText();
     // A menu is the window that lies over all others.
     const std::size_t top = picture.words.empty() ? 0 : picture.words.back().window;
-    for (const WrittenWord& written : picture.words) {
+    for (const DrawnWord& written : picture.words) {
         if (menu && (written.window != top || found)) continue;
         if (written.text != word || !area.Contains(written.box.center())) continue;
         found = true;

@@ -1,5 +1,5 @@
 // Generates input events as GLFW's callbacks would, for a US keyboard layout.
-#include "tests/screen/hand.h"
+#include "tests/screen/input_driver.h"
 
 #include <algorithm>
 #include <string>
@@ -33,15 +33,15 @@ std::size_t LengthOf(char first) {
 
 }  // namespace
 
-Hand::Hand(Session& session, render::UiState& ui, render::Vec2 size)
+InputDriver::InputDriver(Session& session, render::UiState& ui, render::Vec2 size)
     : session_(session),
       ui_(ui),
       screen_(size.x, size.y),
       order_([this](float seconds) { Frame(0, seconds); }) {
-    Picture();
+    DrawFrame();
 }
 
-void Hand::Frame(raft::sim::Micros real, float seconds) {
+void InputDriver::Frame(raft::sim::Micros real, float seconds) {
     if (session_.quit()) return;
     ImGuiIO& io = ImGui::GetIO();
     ui_.scale = render::SuggestedScale({io.DisplaySize.x, io.DisplaySize.y}) * ui_.size_factor;
@@ -49,48 +49,48 @@ void Hand::Frame(raft::sim::Micros real, float seconds) {
     ImGui::NewFrame();
     RunFrame(session_, ui_, {}, real);
     ImGui::Render();
-    NoScreen::TakeTextures();
+    NullBackend::AcknowledgeTextures();
 }
 
-void Hand::Picture(raft::sim::Micros real) {
+void InputDriver::DrawFrame(raft::sim::Micros real) {
     Frame(real, 0);
     order_.Drawn();
 }
 
-void Hand::MoveTo(render::Vec2 p) {
+void InputDriver::MoveTo(render::Vec2 p) {
     order_.Moved();
     ImGui::GetIO().AddMousePosEvent(p.x, p.y);
 }
 
-void Hand::Button(int button, bool down) {
+void InputDriver::Button(int button, bool down) {
     order_.BeforePress();
     ImGui::GetIO().AddMouseButtonEvent(button, down);
 }
 
-void Hand::Click(render::Vec2 p, int button) {
+void InputDriver::Click(render::Vec2 p, int button) {
     MoveTo(p);
     Button(button, true);
     Button(button, false);
 }
 
-void Hand::Turn(float wheel) {
+void InputDriver::Scroll(float wheel) {
     order_.Moved();
     ImGui::GetIO().AddMouseWheelEvent(0, wheel);
 }
 
-void Hand::Key(ImGuiKey key, bool down, std::string_view typed) {
+void InputDriver::Key(ImGuiKey key, bool down, std::string_view typed) {
     down ? order_.BeforePress() : order_.BeforeRelease();
     ImGuiIO& io = ImGui::GetIO();
     if (key != ImGuiKey_None) io.AddKeyEvent(key, down);
     if (down) io.AddInputCharactersUTF8(std::string(typed).c_str());
 }
 
-void Hand::Press(ImGuiKey key, std::string_view typed) {
+void InputDriver::Press(ImGuiKey key, std::string_view typed) {
     Key(key, true, typed);
     Key(key, false);
 }
 
-void Hand::PressWith(ImGuiKey modifier, ImGuiKey key) {
+void InputDriver::PressWith(ImGuiKey modifier, ImGuiKey key) {
     Key(modifier, true);
     ImGui::GetIO().AddKeyEvent(ModOf(modifier), true);
     Key(key, true);
@@ -100,7 +100,7 @@ void Hand::PressWith(ImGuiKey modifier, ImGuiKey key) {
     Key(key, false);
 }
 
-void Hand::Type(std::string_view text) {
+void InputDriver::Type(std::string_view text) {
     while (!text.empty()) {
         const std::size_t length = std::min(LengthOf(text[0]), text.size());
         const bool enter = text[0] == '\n';

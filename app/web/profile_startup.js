@@ -1,6 +1,6 @@
 // Profiles the first frames without a browser, to find the functions needed at startup.
 //
-// Usage: node rehearse.js BUILD
+// Usage: node profile_startup.js BUILD
 //
 // BUILD has raftarium.js, assets/zh.mo, and counting.wasm by `wasm-split --instrument`; it gets a
 // file N.profile for each visit. A visit that takes another path waits for the remaining code.

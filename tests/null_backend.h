@@ -4,9 +4,9 @@
 #include "imgui.h"
 
 // Owns one ImGui context for its lifetime.
-class NoScreen {
+class NullBackend {
   public:
-    NoScreen(float width, float height) {
+    NullBackend(float width, float height) {
         ImGui::CreateContext();
         ImGuiIO& io = ImGui::GetIO();
         io.IniFilename = nullptr;
@@ -16,15 +16,15 @@ class NoScreen {
         io.BackendFlags |= ImGuiBackendFlags_RendererHasTextures;
         io.BackendFlags |= ImGuiBackendFlags_RendererHasVtxOffset;
     }
-    ~NoScreen() {
-        TakeTextures(true);
+    ~NullBackend() {
+        AcknowledgeTextures(true);
         ImGui::DestroyContext();
     }
-    NoScreen(const NoScreen&) = delete;
-    NoScreen& operator=(const NoScreen&) = delete;
+    NullBackend(const NullBackend&) = delete;
+    NullBackend& operator=(const NullBackend&) = delete;
 
     // Acknowledges pending texture requests. Call after each frame.
-    static void TakeTextures(bool at_end = false) {
+    static void AcknowledgeTextures(bool at_end = false) {
         for (ImTextureData* texture : ImGui::GetPlatformIO().Textures) {
             const bool gone = at_end || texture->Status == ImTextureStatus_WantDestroy;
             texture->SetTexID(gone ? ImTextureID_Invalid : ImTextureID{1});

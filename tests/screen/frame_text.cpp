@@ -1,5 +1,5 @@
 // Groups glyphs into words, and detects clipped and overlapping words.
-#include "tests/screen/picture_text.h"
+#include "tests/screen/frame_text.h"
 
 #include <algorithm>
 #include <array>
@@ -102,7 +102,7 @@ class TokenReader {
             End();
             constexpr unsigned kOpaque = 0xFF000000U;
             if ((quad.color & kOpaque) == kOpaque)
-                out_.covers.push_back({quad.box, window_, out_.quads});
+                out_.occluders.push_back({quad.box, window_, out_.quads});
             return;
         }
         const float height = quad.box.height();
@@ -136,11 +136,11 @@ class TokenReader {
     std::size_t window_;
     FrameText& out_;
     Rect clip_{};
-    WrittenWord word_{};
+    DrawnWord word_{};
 };
 
 // What of it can be seen through its clip.
-Rect Seen(const WrittenWord& word) {
+Rect Seen(const DrawnWord& word) {
     return {{std::max(word.box.min.x, word.clip.min.x), std::max(word.box.min.y, word.clip.min.y)},
             {std::min(word.box.max.x, word.clip.max.x), std::min(word.box.max.y, word.clip.max.y)}};
 }
@@ -149,17 +149,18 @@ bool Empty(const Rect& rect) {
     return rect.width() < 0.5F || rect.height() < 0.5F;
 }
 
-bool Hidden(const FrameText& picture, const WrittenWord& word) {
+bool Hidden(const FrameText& picture, const DrawnWord& word) {
     const Rect seen = Seen(word);
     if (Empty(seen)) return true;
-    return std::any_of(picture.covers.begin(), picture.covers.end(), [&](const Cover& cover) {
-        return cover.order > word.order && cover.box.min.x <= seen.min.x + 1 &&
-               cover.box.min.y <= seen.min.y + 1 && cover.box.max.x >= seen.max.x - 1 &&
-               cover.box.max.y >= seen.max.y - 1;
-    });
+    return std::any_of(
+        picture.occluders.begin(), picture.occluders.end(), [&](const Occluder& cover) {
+            return cover.order > word.order && cover.box.min.x <= seen.min.x + 1 &&
+                   cover.box.min.y <= seen.min.y + 1 && cover.box.max.x >= seen.max.x - 1 &&
+                   cover.box.max.y >= seen.max.y - 1;
+        });
 }
 
-std::string Position(const WrittenWord& word) {
+std::string Position(const DrawnWord& word) {
     return "\"" + word.text + "\" at " + std::to_string(static_cast<int>(word.box.min.x)) + "," +
            std::to_string(static_cast<int>(word.box.min.y));
 }
@@ -258,9 +259,9 @@ FrameText ReadFrameText() {
     return picture;
 }
 
-std::vector<std::string> CutOff(const FrameText& picture) {
+std::vector<std::string> ClippedWords(const FrameText& picture) {
     std::vector<std::string> found;
-    for (const WrittenWord& word : picture.words) {
+    for (const DrawnWord& word : picture.words) {
         const bool aside =
             word.box.min.x < word.clip.min.x - 1 || word.box.max.x > word.clip.max.x + 1;
         if (aside && !Hidden(picture, word)) found.push_back(Position(word) + " is cut off");
@@ -268,15 +269,14 @@ std::vector<std::string> CutOff(const FrameText& picture) {
     return found;
 }
 
-std::vector<std::string> Overlapping(const FrameText& picture) {
+std::vector<std::string> OverlappingWords(const FrameText& picture) {
     std::vector<std::string> found;
-    std::vector<const WrittenWord*> words;
-    for (const WrittenWord& word : picture.words) {
+    std::vector<const DrawnWord*> words;
+    for (const DrawnWord& word : picture.words) {
         if (!Hidden(picture, word)) words.push_back(&word);
     }
-    std::sort(words.begin(), words.end(), [](const WrittenWord* a, const WrittenWord* b) {
-        return a->box.min.x < b->box.min.x;
-    });
+    std::sort(words.begin(), words.end(),
+              [](const DrawnWord* a, const DrawnWord* b) { return a->box.min.x < b->box.min.x; });
     for (std::size_t i = 0; i < words.size(); ++i) {
         const Rect a = Seen(*words[i]);
         for (std::size_t j = i + 1; j < words.size() && words[j]->box.min.x < a.max.x; ++j) {

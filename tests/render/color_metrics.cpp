@@ -1,5 +1,5 @@
-// Implements the color metrics of eyes.h.
-#include "tests/render/eyes.h"
+// Implements the color metrics of color_metrics.h.
+#include "tests/render/color_metrics.h"
 
 #include <algorithm>
 #include <cmath>
@@ -14,7 +14,7 @@ namespace {
 using Triple = std::array<double, 3>;
 
 // The published matrices for the complete forms (Machado, Oliveira and Fernandes, 2009).
-constexpr std::array<Eye, 4> kEyes{{
+constexpr std::array<VisionModel, 4> kEyes{{
     {"usual", {1, 0, 0, 0, 1, 0, 0, 0, 1}},
     {"protanopia",
      {0.152286, 1.052583, -0.204868, 0.114503, 0.786281, 0.099216, -0.003882, -0.048116, 1.051998}},
@@ -106,21 +106,22 @@ double Contrast(Color a, Color b) {
     return x > y ? x / y : y / x;
 }
 
-Polar PolarOf(Color color) {
+Lch LchOf(Color color) {
     const Triple lab = LabOf(LinearOf(color));
     return {lab[0], std::hypot(lab[1], lab[2]), HueOf(lab[1], lab[2])};
 }
 
-std::span<const Eye> Eyes() {
+std::span<const VisionModel> VisionModels() {
     return kEyes;
 }
 
-const Eye& NormalVision() {
+const VisionModel& NormalVision() {
     return kEyes.front();
 }
 
-double Distance(Color a, Color b, const Eye& eye) {
-    return LabDistance(LabOf(Seen(LinearOf(a), eye.matrix)), LabOf(Seen(LinearOf(b), eye.matrix)));
+double Distance(Color a, Color b, const VisionModel& vision) {
+    return LabDistance(LabOf(Seen(LinearOf(a), vision.matrix)),
+                       LabOf(Seen(LinearOf(b), vision.matrix)));
 }
 
 }  // namespace render

@@ -1,6 +1,6 @@
 // Prints runs event by event. The output must not depend on the compiler.
 //
-// Usage: tell_runs SCRIPT...
+// Usage: dump_runs SCRIPT...
 //
 // Runs each script under three seeds, then random runs with faults: some in full, and a thousand
 // summarized in a line.
@@ -23,10 +23,10 @@ using raft::sim::Command;
 
 constexpr std::uint64_t kSeeds[] = {1, 42, 4711};
 constexpr std::uint64_t kRandomRuns = 20;
-constexpr std::uint64_t kInALine = 1000;
+constexpr std::uint64_t kSummarizedRuns = 1000;
 
 // Everything that has happened since the last call; then it is forgotten.
-void TellEvents(Cluster& cluster) {
+void PrintEvents(Cluster& cluster) {
     for (const raft::sim::Event& event : cluster.events()) {
         const raft::sim::EventDescription sentence = Describe(event);
         std::printf("%" PRIu64 " %" PRIu64 " %" PRId64 " S%u %s: %s %s\n", event.id, event.cause,
@@ -36,15 +36,15 @@ void TellEvents(Cluster& cluster) {
     cluster.ClearEvents();
 }
 
-void TellCommand(Cluster& cluster, const Command& command) {
+void RunAndPrint(Cluster& cluster, const Command& command) {
     const raft::sim::Status status = cluster.Do(command);
-    TellEvents(cluster);
+    PrintEvents(cluster);
     // Under a strange seed a script may expect in vain; it has to do so everywhere.
     if (!status.ok()) std::printf("refused: %s\n", status.error().english().c_str());
 }
 
 // False if it cannot be read.
-bool TellScript(const char* path) {
+bool PrintScriptRuns(const char* path) {
     std::ifstream file(path);
     const std::string text{std::istreambuf_iterator<char>(file), {}};
     const auto parsed = raft::sim::ParseScript(text);
@@ -56,24 +56,24 @@ bool TellScript(const char* path) {
     for (const std::uint64_t seed : kSeeds) {
         std::printf("== %s, seed %" PRIu64 "\n", path, seed);
         Cluster cluster({}, seed);
-        for (const auto& line : script->lines) TellCommand(cluster, line.command);
+        for (const auto& line : script->lines) RunAndPrint(cluster, line.command);
     }
     return true;
 }
 
-void TellRandomRun(std::uint64_t seed) {
+void PrintRandomRun(std::uint64_t seed) {
     std::printf("== random run %" PRIu64 "\n", seed);
     const raft::sim::FuzzResult result = raft::sim::RunFuzzer(seed);
     Cluster cluster;
     for (const Command& command : ToScriptCommands(result.script, result.failure)) {
         std::printf("> %s\n", Print(command).c_str());
-        TellCommand(cluster, command);
+        RunAndPrint(cluster, command);
     }
     std::printf("%" PRIu64 " events, %" PRIu64 " messages arrived\n", result.events,
                 result.delivered);
 }
 
-void TellInALine(std::uint64_t seed) {
+void PrintRunSummary(std::uint64_t seed) {
     const raft::sim::FuzzResult result = raft::sim::RunFuzzer(seed);
     std::printf("%" PRIu64 ": %" PRIu64 " events, %" PRIu64 " messages, term %" PRIu64 ", %" PRIu64
                 " committed\n",
@@ -84,8 +84,8 @@ void TellInALine(std::uint64_t seed) {
 
 int main(int argc, char** argv) {
     bool read = true;
-    for (int i = 1; i < argc; ++i) read = TellScript(argv[i]) && read;
-    for (std::uint64_t seed = 1; seed <= kRandomRuns; ++seed) TellRandomRun(seed);
-    for (std::uint64_t seed = 1; seed <= kInALine; ++seed) TellInALine(seed);
+    for (int i = 1; i < argc; ++i) read = PrintScriptRuns(argv[i]) && read;
+    for (std::uint64_t seed = 1; seed <= kRandomRuns; ++seed) PrintRandomRun(seed);
+    for (std::uint64_t seed = 1; seed <= kSummarizedRuns; ++seed) PrintRunSummary(seed);
     return read ? 0 : 1;
 }

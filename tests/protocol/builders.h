@@ -59,9 +59,9 @@ inline std::shared_ptr<const Configuration> VotersUpTo(std::uint32_t count) {
 }
 
 // Returns a configuration from its voters, its old voters (if joint) and its learners.
-inline std::shared_ptr<const Configuration> These(std::vector<NodeId> voters,
-                                                  std::vector<NodeId> outgoing = {},
-                                                  std::vector<NodeId> learners = {}) {
+inline std::shared_ptr<const Configuration> ConfigOf(std::vector<NodeId> voters,
+                                                     std::vector<NodeId> outgoing = {},
+                                                     std::vector<NodeId> learners = {}) {
     return std::make_shared<const Configuration>(
         Configuration{std::move(voters), std::move(outgoing), std::move(learners)});
 }
@@ -74,11 +74,11 @@ struct Route {
     Term term = 1;
 };
 
-inline Message AskVote(Route route, EntryId last) {
+inline Message VoteRequest(Route route, EntryId last) {
     return {route.from, route.to, route.term, RequestVote{last}};
 }
 
-inline Message AnswerVote(Route route, bool granted) {
+inline Message VoteReply(Route route, bool granted) {
     return {route.from, route.to, route.term, RequestVoteReply{granted}};
 }
 
@@ -134,7 +134,7 @@ struct RejectionParts {
     Index conflict_index = 0;
 };
 
-inline Message Refuse(Route route, RejectionParts parts) {
+inline Message Reject(Route route, RejectionParts parts) {
     AppendEntriesReply reply;
     reply.prev_log_index = parts.prev_index;
     reply.conflict_term = parts.conflict_term;
@@ -143,9 +143,9 @@ inline Message Refuse(Route route, RejectionParts parts) {
     return {route.from, route.to, route.term, reply};
 }
 
-// Like `Refuse`, for the given heartbeat round.
-inline Message RefuseRound(Route route, RejectionParts parts, std::uint64_t round) {
-    Message message = Refuse(route, parts);
+// Like `Reject`, for the given heartbeat round.
+inline Message RejectRound(Route route, RejectionParts parts, std::uint64_t round) {
+    Message message = Reject(route, parts);
     std::get<AppendEntriesReply>(message.body).round = round;
     return message;
 }

@@ -13,16 +13,16 @@
 
 namespace app {
 
-class Folder {
+class TempDir {
   public:
-    Folder() {
+    TempDir() {
         std::string pattern =
             (std::filesystem::temp_directory_path() / "raftarium-XXXXXX").string();
         path_ = mkdtemp(pattern.data());
     }
-    ~Folder() { std::filesystem::remove_all(path_); }
-    Folder(const Folder&) = delete;
-    Folder& operator=(const Folder&) = delete;
+    ~TempDir() { std::filesystem::remove_all(path_); }
+    TempDir(const TempDir&) = delete;
+    TempDir& operator=(const TempDir&) = delete;
 
     [[nodiscard]] std::string At(const std::string& name) const { return path_ + "/" + name; }
     [[nodiscard]] std::string last() const { return At("last.raft"); }

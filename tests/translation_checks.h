@@ -15,7 +15,7 @@
 inline const raft::Language kChinese = raft::LanguageOf("zh").value();
 
 // Returns a text with the given English and Chinese versions.
-inline raft::LocalizedText Written(std::string english, std::string chinese) {
+inline raft::LocalizedText Bilingual(std::string english, std::string chinese) {
     raft::LocalizedText phrase(std::move(english));
     phrase.Write(kChinese, std::move(chinese));
     return phrase;
@@ -59,7 +59,7 @@ inline bool HasPlaceholder(std::string_view text) {
 }
 
 // Returns true if a Chinese and a Latin character are adjacent: "任期3", "S1的".
-inline bool Touches(std::string_view text) {
+inline bool LacksCjkSpacing(std::string_view text) {
     const auto latin = [](char c) { return std::isalnum(static_cast<unsigned char>(c)) != 0; };
     for (std::size_t at = 0; at < text.size(); ++at) {
         const auto byte = static_cast<unsigned char>(text[at]);
