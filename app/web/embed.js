@@ -31,7 +31,7 @@
       this.replaceChildren(button);
     }
 
-    // The program in place of the picture; resolves when it can be spoken to.
+    // Replaces the image with the program. Resolves when the program accepts commands.
     open() {
       if (this.#ready) return this.#ready;
       this.#frame = document.createElement('iframe');

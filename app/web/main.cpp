@@ -231,18 +231,19 @@ void UseCanvas() {
 
 extern "C" {
 
-EMSCRIPTEN_KEEPALIVE void surface(float width, float height, float pixels_wide, float pixels_tall) {
+EMSCRIPTEN_KEEPALIVE void resize_surface(float width, float height, float pixels_wide,
+                                         float pixels_tall) {
     page->surface = {{width, height}, {pixels_wide, pixels_tall}, 1};
     page->loop->Wake();
 }
 
 // Only draws, because most of the program may still be downloading.
-EMSCRIPTEN_KEEPALIVE void first_picture() {
+EMSCRIPTEN_KEEPALIVE void draw_first_frame() {
     page->loop->Draw();
 }
 
 // Draws a frame. Returns the seconds until the next one is due; negative: only after input.
-EMSCRIPTEN_KEEPALIVE double picture() {
+EMSCRIPTEN_KEEPALIVE double draw_frame() {
     page->loop->Draw();
     ShowCursor();
     FillScreen(page->ui.fullscreen ? 1 : 0);
@@ -277,24 +278,24 @@ EMSCRIPTEN_KEEPALIVE void wheel(float x, float y) {
 }
 
 // Touch scrolling: whether the hovered window can scroll, and scrolling it by `y` pixels.
-EMSCRIPTEN_KEEPALIVE int scrolls() {
+EMSCRIPTEN_KEEPALIVE int can_scroll() {
     const ImGuiWindow* const window = ImGui::GetCurrentContext()->HoveredWindow;
     return window != nullptr && window->ScrollMax.y > 0 ? 1 : 0;
 }
-EMSCRIPTEN_KEEPALIVE void push(float y) {
+EMSCRIPTEN_KEEPALIVE void scroll_by(float y) {
     constexpr float kLines = 5;  // Text lines per wheel step in ImGui.
     const ImGuiWindow* const window = ImGui::GetCurrentContext()->HoveredWindow;
     if (window != nullptr) wheel(0, y / (kLines * window->FontRefSize));
 }
 
 // The browser has entered or left full-screen mode.
-EMSCRIPTEN_KEEPALIVE void fills_screen(int does) {
+EMSCRIPTEN_KEEPALIVE void set_fullscreen(int does) {
     page->ui.fullscreen = does != 0;
     page->loop->Wake();
 }
 
 // Pinch zoom by the factor `times`.
-EMSCRIPTEN_KEEPALIVE void enlarge(float times) {
+EMSCRIPTEN_KEEPALIVE void zoom_by(float times) {
     page->ui.zoom = std::clamp(page->ui.zoom * times, 1.0F, 8.0F);
     page->loop->Wake();
 }
@@ -314,7 +315,7 @@ EMSCRIPTEN_KEEPALIVE int key(const char* key, const char* code, int down, int re
 }
 
 // Whether this key combination is one of the program's shortcuts.
-EMSCRIPTEN_KEEPALIVE bool has_keys(const char* key, const char* code, int held) {
+EMSCRIPTEN_KEEPALIVE bool is_shortcut(const char* key, const char* code, int held) {
     const ImGuiKey which = KeyOf(key, code);
     for (const render::ActionSpec& row : render::Actions()) {
         for (const render::KeyChord& chord : row.chords) {
@@ -346,7 +347,7 @@ EMSCRIPTEN_KEEPALIVE void go_back() {
 }
 
 // The browser denied clipboard access, so remove the "copied" message.
-EMSCRIPTEN_KEEPALIVE void not_copied() {
+EMSCRIPTEN_KEEPALIVE void copy_failed() {
     page->ui.told.clear();
     page->loop->Wake();
 }
@@ -366,7 +367,7 @@ EMSCRIPTEN_KEEPALIVE void focus(int has) {
 }
 
 // Saves now. Called when the page is hidden, since it may never be shown again.
-EMSCRIPTEN_KEEPALIVE void keep() {
+EMSCRIPTEN_KEEPALIVE void save_now() {
     page->loop->Flush();
 }
 
@@ -383,13 +384,14 @@ EMSCRIPTEN_KEEPALIVE const char* language() {
 
 // Installs a translation, which is downloaded separately for a faster start. May be called before
 // `main`.
-EMSCRIPTEN_KEEPALIVE void words(const char* code, const char* bytes, std::size_t length) {
+EMSCRIPTEN_KEEPALIVE void load_translations(const char* code, const char* bytes,
+                                            std::size_t length) {
     raft::LoadTranslationCatalog(code, std::string(bytes, length));
     if (page != nullptr) page->loop->Wake();
 }
 
 // Returns new screen reader announcements, one per line. Valid until another string is returned.
-EMSCRIPTEN_KEEPALIVE const char* news() {
+EMSCRIPTEN_KEEPALIVE const char* take_announcements() {
     page->answer = page->spoken.TakeAnnouncements(page->session.front(), page->ui);
     return page->answer.c_str();
 }
@@ -415,7 +417,7 @@ EMSCRIPTEN_KEEPALIVE const char* answer(const char* line) {
 }
 
 // The page's URL has changed.
-EMSCRIPTEN_KEEPALIVE void follow(const char* link) {
+EMSCRIPTEN_KEEPALIVE void open_link(const char* link) {
     app::OpenLink(page->session, page->ui, link);
     page->loop->Wake();
 }

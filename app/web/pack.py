@@ -2,7 +2,7 @@
 
 Usage: pack.py BUILD PAGE
 
-BUILD: where raftarium.js, raftarium.wasm and assets/ are. PAGE: the folder to be written.
+BUILD contains raftarium.js, raftarium.wasm and assets/. PAGE is the output folder.
 """
 import base64
 import gzip
@@ -23,7 +23,7 @@ def run(*command, given=None):
 
 
 def split():
-    """The functions that a first picture calls, and all others."""
+    """Returns two modules: the functions that the first frame calls, and all others."""
     features = "bulk-memory", "mutable-globals", "nontrapping-float-to-int", "sign-ext"
     tool = [run("em-config", "BINARYEN_ROOT").decode().strip() + "/bin/wasm-split",
             *(f"--enable-{feature}" for feature in features)]
@@ -37,14 +37,14 @@ def split():
 
 
 def program():
-    """Four lengths, and the four parts that load.js takes one by one."""
+    """Returns program.bin: four lengths and the four parts that load.js reads, xz-compressed."""
     scripts = build / "raftarium.js", sources / "storage.js", sources / "page.js"
-    # The one Chinese word that an English first page has.
+    # The English start page needs one Chinese message: the name of the language.
     name = run("msggrep", "--msgctxt", "-e", "name of this language", root / "assets/translations/zh.po")
     parts = [b"'use strict';" + b"\n".join(script.read_bytes() for script in scripts),
              run("msgfmt", "--no-hash", "--endianness=little", "-o", "-", "-", given=name),
              *split()]
-    # A fifth smaller than by gzip, which is all that every browser unpacks by itself.
+    # xz needs a decompressor in load.js, but its output is a fifth smaller than gzip's.
     how = {"id": lzma.FILTER_LZMA2, "preset": 9 | lzma.PRESET_EXTREME,
            "dict_size": 1 << 22, "pb": 0}
     return lzma.compress(struct.pack("<4I", *map(len, parts)) + b"".join(parts),
@@ -52,18 +52,18 @@ def program():
 
 
 def chinese():
-    """The words without those that only the desktop says."""
+    """Returns the Chinese catalog without the messages that only the desktop program uses."""
     patterns = ("raft/**/*", "render/**/*", "app/session/*", "app/web/*", "app/os/files.*",
                 "app/export/figure.*")
-    said = sorted(path for pattern in patterns for path in root.glob(pattern)
+    used = sorted(path for pattern in patterns for path in root.glob(pattern)
                   if path.suffix in (".h", ".cpp"))
     run("xgettext", "--language=C++", "--keyword", "--keyword=_:1", "--keyword=_:1,2c",
-        "--from-code=UTF-8", "-o", "said.pot", *said)
-    words = run("msgcomm", root / "assets/translations/zh.po", "said.pot")
-    return run("msgfmt", "--no-hash", "--endianness=little", "-o", "-", "-", given=words)
+        "--from-code=UTF-8", "-o", "used.pot", *used)
+    catalog = run("msgcomm", root / "assets/translations/zh.po", "used.pot")
+    return run("msgfmt", "--no-hash", "--endianness=little", "-o", "-", "-", given=catalog)
 
 
-# Not .xz and .gz: some servers would unpack those, or refuse them.
+# The names avoid .xz and .gz, which some servers decompress or reject.
 files = {"program.bin": program(),
          "chinese.bin": gzip.compress(chinese(), 9, mtime=0)}
 for name, packed in list(files.items()):

@@ -2,17 +2,18 @@
 // text, files, and the URL that selects what to open. Runs after load.js and shares its scope.
 'use strict';
 
-const typing = document.querySelector('textarea');
+const textInput = document.querySelector('textarea');
 const embedded = window.parent !== window;
 
-// Emscripten's module. Until all of it has come, what is said to it waits.
-const early = [];
-let program = new Proxy({}, {get: (_, name) => (...values) => void early.push([name, values])});
-let runs = false;
-let beginToRun;
-const running = new Promise(resolve => { beginToRun = resolve; });
+// The Emscripten module. Until it is fully loaded, a proxy queues the calls to it.
+const queuedCalls = [];
+let program =
+    new Proxy({}, {get: (_, name) => (...values) => void queuedCalls.push([name, values])});
+let isRunning = false;
+let resolveRunning;
+const running = new Promise(resolve => { resolveRunning = resolve; });
 
-// A sentence over the canvas, until it is closed; `text` can be taken from there.
+// Shows a message over the canvas until the user closes it. `text` is shown for copying.
 const aside = document.querySelector('aside');
 function notify(english, inChinese, text = '') {
   aside.querySelector('span').textContent = chinese ? inChinese : english;
@@ -24,54 +25,54 @@ aside.querySelector('button').addEventListener('click', () => {
   canvas.focus({preventScroll: true});
 });
 
-// ---- Pictures ----
+// ---- Frames ----
 
-let due = 0;  // The animation frame or timeout that brings the next one.
-let sleeping = 0;
+let frameRequest = 0;  // The pending animation frame, or 0.
+let sleepTimer = 0;
 
 function wake() {
-  clearTimeout(sleeping);
-  if (!due) due = requestAnimationFrame(draw);
+  clearTimeout(sleepTimer);
+  if (!frameRequest) frameRequest = requestAnimationFrame(draw);
 }
 
 function draw() {
-  cancelAnimationFrame(due);
-  clearTimeout(sleeping);
-  due = 0;
-  if (!runs || canvas.hidden) return;
-  const seconds = program._picture();
-  followText();
-  followLanguage();
-  holdBack();
-  keep();
-  deliver();
-  tell();
+  cancelAnimationFrame(frameRequest);
+  clearTimeout(sleepTimer);
+  frameRequest = 0;
+  if (!isRunning || canvas.hidden) return;
+  const seconds = program._draw_frame();
+  updateTextFocus();
+  updateLanguage();
+  pushHistoryGuard();
+  persistFiles();
+  deliverDownloads();
+  announce();
   if (seconds === 0) wake();
-  if (seconds > 0) sleeping = setTimeout(wake, seconds * 1000);
+  if (seconds > 0) sleepTimer = setTimeout(wake, seconds * 1000);
 }
 
-// It empties the canvas: a picture has to follow before the browser shows that.
+// Resizing clears the canvas, so the caller must draw a frame before the browser paints.
 function fit(module) {
-  const dense = window.devicePixelRatio || 1;
+  const pixelRatio = window.devicePixelRatio || 1;
   const wide = canvas.clientWidth, tall = canvas.clientHeight;
   if (!wide || !tall) return;
-  canvas.width = Math.round(wide * dense);
-  canvas.height = Math.round(tall * dense);
-  module._surface(wide, tall, canvas.width, canvas.height);
+  canvas.width = Math.round(wide * pixelRatio);
+  canvas.height = Math.round(tall * pixelRatio);
+  module._resize_surface(wide, tall, canvas.width, canvas.height);
 }
 
-// ---- Letters that our fonts lack (letters.cpp) ----
+// ---- Glyphs that the embedded fonts lack (browser_glyphs.cpp) ----
 
-const kLetters = '"Noto Sans CJK SC", "PingFang SC", "Microsoft YaHei", sans-serif';
-const slate = Object.assign(document.createElement('canvas'), {lang: 'zh-CN'});
-const chalk = slate.getContext('2d', {willReadFrequently: true});
-let letter;  // The one that was measured last.
+const kFallbackFonts = '"Noto Sans CJK SC", "PingFang SC", "Microsoft YaHei", sans-serif';
+const glyphCanvas = Object.assign(document.createElement('canvas'), {lang: 'zh-CN'});
+const glyphContext = glyphCanvas.getContext('2d', {willReadFrequently: true});
+let letter;  // The glyph that was measured last.
 
 function measureLetter(code, weight, size) {
-  if (slate.height < 3 * size) slate.width = slate.height = Math.ceil(3 * size);
-  chalk.font = `${weight} ${size}px ${kLetters}`;
+  if (glyphCanvas.height < 3 * size) glyphCanvas.width = glyphCanvas.height = Math.ceil(3 * size);
+  glyphContext.font = `${weight} ${size}px ${kFallbackFonts}`;
   const text = String.fromCodePoint(code);
-  const ink = chalk.measureText(text);
+  const ink = glyphContext.measureText(text);
   const [left, right, top, bottom] = ['Left', 'Right', 'Ascent', 'Descent'].map(
       side => Math.ceil(ink[`actualBoundingBox${side}`]) + 1);
   letter = {text, left, top, wide: Math.max(left + right, 1), tall: Math.max(top + bottom, 1)};
@@ -80,21 +81,21 @@ function measureLetter(code, weight, size) {
 
 function paintLetter() {
   const {text, left, top, wide, tall} = letter;
-  chalk.clearRect(0, 0, slate.width, slate.height);
-  chalk.fillText(text, left, top);
-  const {data} = chalk.getImageData(0, 0, wide, tall);
+  glyphContext.clearRect(0, 0, glyphCanvas.width, glyphCanvas.height);
+  glyphContext.fillText(text, left, top);
+  const {data} = glyphContext.getImageData(0, 0, wide, tall);
   const ink = new Uint8Array(wide * tall);
   for (let i = 0; i < ink.length; ++i) ink[i] = data[4 * i + 3];
   return ink;
 }
 
-// ---- Pointer and fingers ----
+// ---- Mouse and touch ----
 //
-// A finger that taps clicks, one that moves drags or scrolls, one that rests opens the menu of what
-// is under it; two fingers enlarge.
+// A tap clicks, a moving finger drags or scrolls, a long press opens the context menu, and a pinch
+// zooms.
 
-const fingers = new Map();
-let press = null;  // A finger that is down, before it is known what it means.
+const touches = new Map();
+let press = null;  // The current touch. Its `kind` is empty until the gesture is recognized.
 let pinch = 0;
 
 const button = (which, down) => { program._button(which, down); wake(); };
@@ -104,15 +105,15 @@ function point(event) {
   wake();
 }
 
-function settle(kind) {
+function resolveGesture(kind) {
   clearTimeout(press.timer);
   press.kind = kind;
   if (kind === 'drag') button(0, 1);
   if (kind === 'menu') { button(1, 1); button(1, 0); navigator.vibrate?.(10); }
 }
 
-function apart() {
-  const [a, b] = [...fingers.values()];
+function pinchDistance() {
+  const [a, b] = [...touches.values()];
   return Math.hypot(a.clientX - b.clientX, a.clientY - b.clientY);
 }
 
@@ -123,59 +124,59 @@ canvas.addEventListener('pointerdown', event => {
     point(event);
     return button([0, 2, 1][event.button] ?? 0, 1);
   }
-  fingers.set(event.pointerId, event);
-  if (fingers.size === 2) {
+  touches.set(event.pointerId, event);
+  if (touches.size === 2) {
     if (press?.kind === 'drag') button(0, 0);
     if (press) clearTimeout(press.timer);
     press = null;
-    pinch = apart();
+    pinch = pinchDistance();
     return;
   }
   point(event);
   press = {x: event.clientX, y: event.clientY, kind: ''};
-  press.timer = setTimeout(() => settle('menu'), 500);
+  press.timer = setTimeout(() => resolveGesture('menu'), 500);
 });
 
 canvas.addEventListener('pointermove', event => {
-  if (fingers.has(event.pointerId)) fingers.set(event.pointerId, event);
-  if (fingers.size === 2) {
-    const now = apart();
-    program._enlarge(now / pinch);
+  if (touches.has(event.pointerId)) touches.set(event.pointerId, event);
+  if (touches.size === 2) {
+    const now = pinchDistance();
+    program._zoom_by(now / pinch);
     pinch = now;
     return wake();
   }
   if (press && !press.kind) {
     if (Math.hypot(event.clientX - press.x, event.clientY - press.y) < 10) return;
-    settle(!runs || program._scrolls() ? 'scroll' : 'drag');
+    resolveGesture(!isRunning || program._can_scroll() ? 'scroll' : 'drag');
   }
   if (press?.kind === 'scroll') {
-    program._push(event.clientY - press.y);
+    program._scroll_by(event.clientY - press.y);
     press.y = event.clientY;
     return wake();
   }
   point(event);
 });
 
-function lift(event) {
+function onPointerUp(event) {
   if (event.pointerType !== 'touch') return button([0, 2, 1][event.button] ?? 0, 0);
-  fingers.delete(event.pointerId);
+  touches.delete(event.pointerId);
   if (!press) return;
   clearTimeout(press.timer);
   if (!press.kind && event.type === 'pointerup') { button(0, 1); button(0, 0); }
   if (press.kind === 'drag') button(0, 0);
   press = null;
-  // The keyboard of a phone opens only from within the tap.
+  // Draw now: a phone opens its keyboard only from within the tap's event handler.
   draw();
   draw();
 }
-canvas.addEventListener('pointerup', lift);
-canvas.addEventListener('pointercancel', lift);
+canvas.addEventListener('pointerup', onPointerUp);
+canvas.addEventListener('pointercancel', onPointerUp);
 canvas.addEventListener('contextmenu', event => event.preventDefault());
 canvas.addEventListener('wheel', event => {
-  // In a course page the wheel is the page's, until somebody has clicked here.
+  // When embedded, the wheel scrolls the host page until the canvas has the focus.
   if (embedded && document.activeElement !== canvas) return;
   event.preventDefault();
-  // Firefox counts in pixels, as all others do, only if the mode is asked for last.
+  // Firefox reports pixels, like other browsers, only if `deltaMode` is read after the deltas.
   const {deltaX, deltaY, deltaMode} = event;
   const inStep = [100, 3, 1][deltaMode];  // Pixels, lines, pages.
   program._wheel(-deltaX / inStep, -deltaY / inStep);
@@ -188,70 +189,70 @@ const call = (name, ...values) => program.ccall(
     name, 'number', values.map(value => typeof value === 'string' ? 'string' : 'number'), values);
 const mac = /Mac|iP/.test(navigator.platform);
 
-// Input methods speak to text fields alone, so one has the focus while text is typed.
-function followText() {
-  if (program._wants_text()) placeTyping();
+// Input methods work only with text fields, so a hidden one has the focus during text entry.
+function updateTextFocus() {
+  if (program._wants_text()) placeTextInput();
   if (!document.hasFocus()) return;
-  const wanted = program._wants_text() ? typing : canvas;
+  const wanted = program._wants_text() ? textInput : canvas;
   const now = document.activeElement;
-  if (now !== wanted && (now === typing || now === canvas)) wanted.focus({preventScroll: true});
+  if (now !== wanted && (now === textInput || now === canvas)) wanted.focus({preventScroll: true});
 }
 
-// At the text cursor: there it shows what is being composed, and the input method its choices.
-function placeTyping() {
+// Moves the text field to the caret, so that composed text and candidates appear there.
+function placeTextInput() {
   const [x, y, tall] = [0, 1, 2].map(which => program._caret(which));
-  typing.style.width = '1px';
-  const wide = Math.min(typing.scrollWidth + 2, canvas.clientWidth);
-  Object.assign(typing.style, {
+  textInput.style.width = '1px';
+  const wide = Math.min(textInput.scrollWidth + 2, canvas.clientWidth);
+  Object.assign(textInput.style, {
     width: `${wide}px`,
     left: `${Math.min(x, canvas.clientWidth - wide)}px`,
-    top: `${y + (tall - typing.offsetHeight) / 2}px`
+    top: `${y + (tall - textInput.offsetHeight) / 2}px`
   });
 }
 
-// Function keys, and keys with Ctrl or Alt, are the browser's, unless they do something here.
-function isBrowsers(event, held) {
+// Leaves function keys and Ctrl or Alt combinations to the browser, unless the program uses them.
+function isBrowserShortcut(event, held) {
   if (event.metaKey && !mac) return true;
   if (!(held & 5) && !/^F\d/.test(event.key)) return false;
   if (/^(Control|Alt|Shift|Meta)$/.test(event.key) || event.getModifierState('AltGraph'))
     return false;
   const edits = /^([acvxyz]|Arrow.*|Home|End|Backspace|Delete)$/i;
   if (program._wants_text() && (held & 1 ? edits.test(event.key) : mac)) return false;
-  return !call('has_keys', event.key, event.code, held);
+  return !call('is_shortcut', event.key, event.code, held);
 }
 
 function key(event) {
   if (event.isComposing || event.keyCode === 229) return;
   const down = event.type === 'keydown';
-  // Out of the canvas, as out of any part of a page.
+  // Tab moves the focus out of the canvas.
   if (event.key === 'Tab' && !program._wants_text()) return;
   const ctrl = mac ? event.metaKey || event.ctrlKey : event.ctrlKey;
   const held = (ctrl ? 1 : 0) | (event.shiftKey ? 2 : 0) | (event.altKey ? 4 : 0);
-  if (down && isBrowsers(event, held)) return;
+  if (down && isBrowserShortcut(event, held)) return;
   const text = call('key', event.key, event.code, down ? 1 : 0, event.repeat ? 1 : 0, held);
   wake();
   if (!down) return;
   const sign = [...event.key].length === 1 && !ctrl;
-  if (text && sign) return typing.focus({preventScroll: true});  // It gets the letter.
+  if (text && sign) return textInput.focus({preventScroll: true});  // It receives the character.
   const pastes = ctrl && event.key.toLowerCase() === 'v';
   if (!pastes) event.preventDefault();
   if (sign && !event.altKey) call('text', event.key);
 }
-for (const element of [canvas, typing]) {
+for (const element of [canvas, textInput]) {
   element.addEventListener('keydown', key);
   element.addEventListener('keyup', key);
 }
-typing.addEventListener('input', event => {
-  if (event.isComposing) return placeTyping();
-  if (typing.value) call('text', typing.value);
-  typing.value = '';
+textInput.addEventListener('input', event => {
+  if (event.isComposing) return placeTextInput();
+  if (textInput.value) call('text', textInput.value);
+  textInput.value = '';
   wake();
 });
-typing.addEventListener('compositionstart', () => typing.classList.add('composing'));
-typing.addEventListener('compositionend', () => {
-  typing.classList.remove('composing');
-  call('text', typing.value);
-  typing.value = '';
+textInput.addEventListener('compositionstart', () => textInput.classList.add('composing'));
+textInput.addEventListener('compositionend', () => {
+  textInput.classList.remove('composing');
+  call('text', textInput.value);
+  textInput.value = '';
   wake();
 });
 document.addEventListener('paste', event => {
@@ -265,7 +266,7 @@ async function copy(text) {
   try {
     return await navigator.clipboard.writeText(text);
   } catch {
-    // On plain http there is only the older way, which copies what is selected.
+    // The Clipboard API is unavailable over plain HTTP. Fall back to copying a selection.
   }
   notify('This browser lets the page copy nothing; please copy it from here:',
          '浏览器不允许本页复制；请从这里手动复制：', text);
@@ -277,48 +278,49 @@ async function copy(text) {
     focused.blur();
     return focused.focus({preventScroll: true});
   }
-  await null;  // Until the picture is done that says "copied".
-  program._not_copied();
+  await null;  // Wait for the end of the frame that shows "copied".
+  program._copy_failed();
   wake();
 }
 
-// ---- The browser's Back: it closes a sheet, then leads to the first page, and only then away ----
+// ---- The browser's Back button ----
 //
-// For that the history has one more entry of this address while there is something to close.
+// Back closes a dialog, then opens the start page, and only then leaves the site. To intercept it,
+// the history has an extra entry for this address while there is something to close.
 
 let address = location.href;
-let holds = history.state === 'inside';
+let hasHistoryGuard = history.state === 'inside';
 
-function holdBack() {
-  // Whoever has only looked at a link leaves at once.
-  if (embedded || holds || navigator.userActivation?.hasBeenActive === false) return;
+function pushHistoryGuard() {
+  // A user who has not interacted with the page leaves immediately.
+  if (embedded || hasHistoryGuard || navigator.userActivation?.hasBeenActive === false) return;
   if (!program._can_go_back()) return;
   history.pushState('inside', '');
-  holds = true;
+  hasHistoryGuard = true;
 }
 
 window.addEventListener('popstate', () => {
-  const back = holds && address === location.href;
+  const back = hasHistoryGuard && address === location.href;
   address = location.href;
-  holds = history.state === 'inside';
-  if (!back || holds) return;
+  hasHistoryGuard = history.state === 'inside';
+  if (!back || hasHistoryGuard) return;
   if (!program._can_go_back()) return history.back();
   program._go_back();
   wake();
 });
 
-// ---- What is kept ----
+// ---- Persistent storage ----
 
-let kept = null;  // Null: nothing is. In a course page that is as it should be: it says what opens.
+let store = null;  // Null if nothing is persisted, as in an embedded page.
 let changed = false;
 
-function notKept() {
+function reportStorageFailure() {
   notify("The browser's storage does not answer, so what you do now is not kept; what was kept " +
              'before stays, and a new tab may find it.',
          '浏览器的存储没有响应，现在做的事不会保存；以前保存的还在，可以换一个标签页再试。');
 }
 
-// As [path below it, bytes].
+// Returns all files below `folder` as [relative path, bytes].
 function filesIn(folder) {
   const {FS} = program;
   return FS.readdir(folder).filter(name => name !== '.' && name !== '..').flatMap(name => {
@@ -328,54 +330,54 @@ function filesIn(folder) {
   });
 }
 
-let complained = false;
+let storageFailureReported = false;
 
-function keep() {
-  if (!changed || !kept) return;
+function persistFiles() {
+  if (!changed || !store) return;
   changed = false;
-  const files = filesIn(program.ENV.HOME).map(([path, bytes]) => [kept.home + path, bytes]);
-  kept.write(new Map(files)).catch(() => {
-    kept?.close();
-    if (!complained) notKept();
-    complained = true;
+  const files = filesIn(program.ENV.HOME).map(([path, bytes]) => [store.home + path, bytes]);
+  store.write(new Map(files)).catch(() => {
+    store?.close();
+    if (!storageFailureReported) reportStorageFailure();
+    storageFailureReported = true;
   });
 }
 
-// Whoever looks elsewhere may not come back.
+// Saves when the page is hidden, since it may never be shown again.
 function leave() {
-  if (runs) program._keep();
-  keep();
-  kept?.close();
+  if (isRunning) program._save_now();
+  persistFiles();
+  store?.close();
 }
 document.addEventListener('visibilitychange', () => document.hidden && leave());
 window.addEventListener('pagehide', leave);
-// While it was frozen, another visit may have kept something newer.
+// Reload a page restored from the back-forward cache: another visit may have saved newer data.
 window.addEventListener('pageshow', event => {
-  if (!event.persisted || !kept) return;
-  kept = null;
+  if (!event.persisted || !store) return;
+  store = null;
   location.reload();
 });
 
-// ---- Files that the program has written: they go to whoever reads the page ----
+// ---- Downloads and opened files ----
 
-const kWritten = '/Downloads';
+const kDownloads = '/Downloads';
 
-function deliver() {
-  for (const name of program.FS.readdir(kWritten)) {
+function deliverDownloads() {
+  for (const name of program.FS.readdir(kDownloads)) {
     if (name.startsWith('.')) continue;
-    const path = `${kWritten}/${name}`;
+    const path = `${kDownloads}/${name}`;
     download(name, new Blob([program.FS.readFile(path)]));
     program.FS.unlink(path);
   }
 }
 
-// A script, or the logs of a cluster. They stay in this page's memory, until the next ones come.
+// Opens a script or a cluster's logs. Logs stay in memory until the next files are opened.
 let opened = [];
 async function openFiles(files) {
   await running;
   const all = await Promise.all(files.map(async file => {
     const unpacked = () => new Response(file.stream().pipeThrough(new DecompressionStream('gzip')));
-    // Of what cannot be read or unpacked the program says that it found nothing in it.
+    // An unreadable file becomes an empty one, which the program then reports.
     const bytes = (file.name.endsWith('.gz') ? unpacked() : file).arrayBuffer();
     return new Uint8Array(await bytes.catch(() => 0));
   }));
@@ -396,14 +398,14 @@ document.addEventListener('drop', event => {
   openFiles([...event.dataTransfer.files]);
 });
 
-// ---- For those who can't see the canvas, and for a page around this one ----
+// ---- Screen readers and embedding pages ----
 
 const said = document.getElementById('said');
 const read = name => program.ccall(name, 'string', [], []);
 let done = '';
 
-function tell() {
-  const news = read('news').trim();
+function announce() {
+  const news = read('take_announcements').trim();
   if (news) {
     const lines = document.createElement('p');
     lines.textContent = news;
@@ -421,7 +423,7 @@ const answer = line => JSON.parse(program.ccall('answer', 'string', ['string'], 
 
 window.addEventListener('message', event => {
   const line = event.data?.raftarium;
-  if (typeof line !== 'string' || !runs) return;
+  if (typeof line !== 'string' || !isRunning) return;
   event.source.postMessage({raftarium: {line, answer: answer(line)}}, {targetOrigin: '*'});
   wake();
 });
@@ -445,15 +447,15 @@ document.querySelector('.spoken form').addEventListener('submit', async event =>
 
 // ---- Languages ----
 
-let words = null;  // The Chinese ones, once they have been asked for.
+let translations = null;  // The Chinese catalog, or a promise of it, once requested.
 let language = 'en';
 
-function bringWords(module, bytes) {
-  module.ccall('words', null, ['string', 'array', 'number'],
+function installTranslations(module, bytes) {
+  module.ccall('load_translations', null, ['string', 'array', 'number'],
                ['zh', new Uint8Array(bytes), bytes.byteLength]);
 }
 
-async function followLanguage() {
+async function updateLanguage() {
   const now = read('language');
   chinese = now === 'zh';
   if (now === language) return;
@@ -461,26 +463,26 @@ async function followLanguage() {
   const labels = chinese ? ['返回', '继续', '命令'] : ['Back', 'Continue', 'Command'];
   document.querySelectorAll('.spoken button, .spoken span')
       .forEach((element, i) => { element.textContent = labels[i]; });
-  if (!chinese || await words) return;
-  words = fetchWords();
-  const bytes = await words;
+  if (!chinese || await translations) return;
+  translations = fetchTranslations();
+  const bytes = await translations;
   if (!bytes) {
     return notify('The Chinese words (chinese.bin) did not come; please load the page again.',
                   '中文文本（chinese.bin）没有载入；请重新载入网页。');
   }
-  bringWords(program, bytes);
+  installTranslations(program, bytes);
   wake();
 }
 
-// ---- What the program tells the page ----
+// ---- Functions that the program calls ----
 
 let recorder = null;
 const fonts = new Map();
 
-let fills = false;  // What the program was told last.
+let isFullscreen = false;  // The state last reported to the program.
 document.addEventListener('fullscreenchange', () => {
-  fills = document.fullscreenElement !== null;
-  program._fills_screen(fills ? 1 : 0);
+  isFullscreen = document.fullscreenElement !== null;
+  program._set_fullscreen(isFullscreen ? 1 : 0);
   wake();
 });
 
@@ -488,12 +490,12 @@ const page = {
   measureLetter,
   paintLetter,
   fillScreen(number) {
-    const wished = number !== 0;
-    if (wished === fills) return;
-    fills = wished;
+    const wanted = number !== 0;
+    if (wanted === isFullscreen) return;
+    isFullscreen = wanted;
     const done =
-        wished ? document.documentElement.requestFullscreen?.() : document.exitFullscreen();
-    done?.catch(() => { program._fills_screen(0); fills = false; });
+        wanted ? document.documentElement.requestFullscreen?.() : document.exitFullscreen();
+    done?.catch(() => { program._set_fullscreen(0); isFullscreen = false; });
   },
   font(family, weight, bytes) {
     let text = '';
@@ -527,8 +529,8 @@ const page = {
     chooser.click();
   },
   end() {
-    giveUp('What was done is kept. This page can be closed; load it again to go on.',
-           '做过的事都已保存。可以关闭网页；再次打开即可继续。');
+    fatal('What was done is kept. This page can be closed; load it again to go on.',
+          '做过的事都已保存。可以关闭网页；再次打开即可继续。');
   },
   cursor(name) { canvas.style.cursor = name; },
   copied: copy,
@@ -557,13 +559,13 @@ function download(name, blob) {
   setTimeout(() => URL.revokeObjectURL(link.href), 60000);
 }
 
-// ---- The beginning ----
+// ---- Startup ----
 
 const kFetched = '/tmp/fetched.raft';
-// In a sandbox it is a fault even to ask.
+// In a sandbox, even reading `navigator.serviceWorker` throws.
 const offline = origin.startsWith('http') ? navigator.serviceWorker : undefined;
 
-// A version that came at the last visit takes over before anything of the old one runs.
+// Activates a version that was downloaded during the last visit, before any old code runs.
 async function takeNewVersion() {
   const worker = (await offline?.getRegistration().catch(() => null))?.waiting;
   if (!worker) return;
@@ -576,73 +578,73 @@ async function takeNewVersion() {
   await new Promise(() => {});
 }
 
-// Waits two seconds for what `reading` brings. What comes later is left as it is.
-async function takeKept(reading) {
-  kept = await Promise.race([reading, pause(2000)]);
-  if (kept) return;
-  notKept();
+// Waits up to two seconds for the stored files. Files that arrive later are never overwritten.
+async function awaitStore(reading) {
+  store = await Promise.race([reading, pause(2000)]);
+  if (store) return;
+  reportStorageFailure();
   reading.then(late => {
     if (!late || late.files.size) return late?.close();
-    kept = late;  // There is nothing to overwrite.
+    store = late;  // There is nothing to overwrite.
     aside.hidden = true;
     wake();
   });
 }
 
 function prepare({FS, ENV}, script) {
-  ENV.HOME = kept?.home ?? '/home/0';
+  ENV.HOME = store?.home ?? '/home/0';
   ENV.LANG = navigator.language.replace('-', '_') + '.UTF-8';
   FS.mkdirTree(ENV.HOME);
-  FS.mkdir(kWritten);
-  FS.chdir(kWritten);
+  FS.mkdir(kDownloads);
+  FS.chdir(kDownloads);
   if (script) FS.writeFile(kFetched, script);
-  for (const [path, bytes] of kept?.files ?? []) {
+  for (const [path, bytes] of store?.files ?? []) {
     FS.mkdirTree(path.replace(/[^/]*$/, ''));
     FS.writeFile(path, bytes);
   }
-  // The program writes each file beside its place, and renames it.
+  // The program saves a file by renaming a temporary one, so a rename signals a change.
   const {rename} = FS;
   FS.rename = (from, to) => { changed = true; rename(from, to); };
 }
 
-// A function was called that is in the rest of the program.
-class NotYet extends Error {}
+// Thrown by a call to a function in the second part of the WebAssembly module.
+class CodeNotLoaded extends Error {}
 
-// The program of its `first` part; its `complete` takes the rest.
-async function make(first, script, itsWords) {
-  const absent = new Proxy({}, {get: () => () => { throw new NotYet(); }});
+// Instantiates the `first` part of the module. The result's `complete` loads the second part.
+async function instantiate(first, script, catalog) {
+  const absent = new Proxy({}, {get: () => () => { throw new CodeNotLoaded(); }});
   let primary;
   const module = await Raftarium({
     page,
     preRun: [module => prepare(module, script)],
     instantiateWasm(imports, use) {
       WebAssembly.instantiate(first, new Proxy(imports, {get: (own, name) => own[name] ?? absent}))
-          .then(instance => { primary = instance.exports; use(instance); }, stopped);
+          .then(instance => { primary = instance.exports; use(instance); }, reportCrash);
     },
   });
-  bringWords(module, itsWords);
+  installTranslations(module, catalog);
   module.complete = rest => WebAssembly.instantiate(rest, {primary});
   return module;
 }
 
-// Draws the first picture. False: that takes the rest, and this module is of no more use.
+// Draws the first frame. Returns false if that needs the second part; `module` is then unusable.
 function show(module) {
   const likes = what => matchMedia(`(prefers-${what})`).matches;
-  const looks = (likes('color-scheme: dark') ? 'dark ' : '') +
+  const appearance = (likes('color-scheme: dark') ? 'dark ' : '') +
                 (likes('reduced-motion: reduce') ? 'still' : '');
-  // A script may be named as it lies beside the page.
-  const {href} = Object.assign(document.createElement('a'), {href: wished.get('src')});
+  // Resolve a script URL that is relative to the page.
+  const {href} = Object.assign(document.createElement('a'), {href: urlOptions.get('src')});
   const link = location.hash.replace(/([#&]src=)[^&]+/, `$1${encodeURIComponent(href)}`);
   try {
-    module.callMain([location.href.split('#')[0], link, kFetched, looks]);
+    module.callMain([location.href.split('#')[0], link, kFetched, appearance]);
     fit(module);
-    module._first_picture();
+    module._draw_first_frame();
   } catch (error) {
-    if (error instanceof NotYet) return false;
+    if (error instanceof CodeNotLoaded) return false;
     throw error;
   }
-  early.length = 0;  // Nobody saw what they were pressing.
-  wait.hidden = !canvas.hidden;
+  queuedCalls.length = 0;  // Discard input from before the first frame.
+  splash.hidden = !canvas.hidden;
   performance.mark('first picture');
   if (!embedded) canvas.focus({preventScroll: true});
   return true;
@@ -650,44 +652,44 @@ function show(module) {
 
 function run(module) {
   program = module;
-  runs = bar.hidden = true;
-  for (const [name, values] of early) program[name](...values);
+  isRunning = progressBar.hidden = true;
+  for (const [name, values] of queuedCalls) program[name](...values);
   new ResizeObserver(() => { fit(program); draw(); }).observe(canvas);
-  beginToRun();
+  resolveRunning();
   performance.mark('whole');
   if (embedded) window.parent.postMessage({raftarium: {ready: true}}, '*');
   if (!embedded) offline?.register('offline.js').catch(() => {});
 }
 
-async function start(nextPart, askedWords) {
+async function start(nextPart, requestedTranslations) {
   const name = nextPart();
   const [first, rest] = [nextPart(), nextPart()].map(part => part.then(WebAssembly.compile));
   await takeNewVersion();
-  const reading = embedded ? null : Kept.read().catch(() => null);
-  const script = wished.get('src') && await fetch(wished.get('src'))
+  const reading = embedded ? null : FileStore.read().catch(() => null);
+  const script = urlOptions.get('src') && await fetch(urlOptions.get('src'))
       .then(answer => answer.ok ? answer.text() : '').catch(() => '');
   await first;
-  if (reading) await takeKept(reading);
-  // Whoever was here before has all files at hand, and may have chosen another language.
-  const known = kept?.files.size > 0;
-  words = askedWords ?? (known ? fetchWords() : null);
-  const parts = [await first, script, await words ?? await name];
-  const quick = !known && await make(...parts);
+  if (reading) await awaitStore(reading);
+  // A returning visitor has all files cached, and may have chosen another language.
+  const known = store?.files.size > 0;
+  translations = requestedTranslations ?? (known ? fetchTranslations() : null);
+  const parts = [await first, script, await translations ?? await name];
+  const quick = !known && await instantiate(...parts);
   const shown = quick && show(quick);
-  const module = shown ? quick : await make(...parts);
+  const module = shown ? quick : await instantiate(...parts);
   await module.complete(await rest);
   if (!shown) show(module);
   run(module);
 }
 window.addEventListener('error', ({error}) => {
-  if (error instanceof WebAssembly.RuntimeError) stopped(error);
+  if (error instanceof WebAssembly.RuntimeError) reportCrash(error);
 });
 canvas.addEventListener('webglcontextlost', () => {
-  giveUp('The browser has taken the graphics away; please load the page again: nothing is lost.',
-         '浏览器收回了绘图能力；请重新载入网页，什么都没有丢。');
+  fatal('The browser has taken the graphics away; please load the page again: nothing is lost.',
+        '浏览器收回了绘图能力；请重新载入网页，什么都没有丢。');
 });
 window.addEventListener('hashchange', () => {
   if (/[#&]src=/.test(location.hash)) return location.reload();
-  call('follow', location.hash);
+  call('open_link', location.hash);
   wake();
 });

@@ -2,8 +2,9 @@
 //
 // Usage: node profile_startup.js BUILD
 //
-// BUILD has raftarium.js, assets/zh.mo, and counting.wasm by `wasm-split --instrument`; it gets a
-// file N.profile for each visit. A visit that takes another path waits for the remaining code.
+// BUILD contains raftarium.js, assets/zh.mo and counting.wasm (from `wasm-split --instrument`).
+// Each simulated visit writes BUILD/N.profile. A real visit that calls any other function has to
+// wait for the remaining code.
 'use strict';
 const {readFileSync, writeFileSync} = require('fs');
 
@@ -11,23 +12,23 @@ const build = process.argv[2];
 const Raftarium = require(`${build}/raftarium.js`);
 const counting = new WebAssembly.Module(readFileSync(`${build}/counting.wasm`));
 
-// A browser that agrees to everything, and draws nothing.
-const agreeing = answers => new Proxy(answers, {get: (own, name) => own[name] ?? (() => 1)});
-const made = () => ({});
-const graphics = agreeing({
-  createShader: made, createProgram: made, createBuffer: made, createTexture: made,
-  createVertexArray: made, getActiveUniform: () => ({name: '', size: 1}), getParameter: () => 4096,
+// Stubs for the browser: every call succeeds, and nothing is drawn.
+const stub = answers => new Proxy(answers, {get: (own, name) => own[name] ?? (() => 1)});
+const create = () => ({});
+const graphics = stub({
+  createShader: create, createProgram: create, createBuffer: create, createTexture: create,
+  createVertexArray: create, getActiveUniform: () => ({name: '', size: 1}), getParameter: () => 4096,
   getShaderInfoLog: () => '', getProgramInfoLog: () => '', getSupportedExtensions: () => [],
   canvas: {},
 });
-const page = agreeing({measureLetter: () => [16, 0, 0, 16, 16], paintLetter: () => []});
+const page = stub({measureLetter: () => [16, 0, 0, 16, 16], paintLetter: () => []});
 Object.assign(globalThis, {
   window: {}, WebGLRenderingContext: class {},
   document: {querySelector: () => ({getContext: () => graphics})},
 });
 
-// `tick`: how many milliseconds pass between two looks at the clock.
-async function visit(language, [wide, tall, dense, looks, tick]) {
+// `tick` is the number of milliseconds that pass between two reads of the clock.
+async function visit(language, [wide, tall, pixelRatio, appearance, tick]) {
   let exported;
   let now = 0;
   performance.now = () => now += tick;
@@ -41,17 +42,18 @@ async function visit(language, [wide, tall, dense, looks, tick]) {
       });
     },
   });
-  const words = readFileSync(`${build}/assets/zh.mo`);
-  program.ccall('words', null, ['string', 'array', 'number'], ['zh', words, words.length]);
-  program.callMain(['https://example.org/raftarium/', '', '/tmp/fetched.raft', looks]);
-  program._surface(wide, tall, wide * dense, tall * dense);
-  for (let i = 0; i < 3; ++i) program._first_picture();
-  // The program has done its part: its memory is free for the profile.
+  const catalog = readFileSync(`${build}/assets/zh.mo`);
+  program.ccall('load_translations', null, ['string', 'array', 'number'],
+                ['zh', catalog, catalog.length]);
+  program.callMain(['https://example.org/raftarium/', '', '/tmp/fetched.raft', appearance]);
+  program._resize_surface(wide, tall, wide * pixelRatio, tall * pixelRatio);
+  for (let i = 0; i < 3; ++i) program._draw_first_frame();
+  // The program will not run again, so the profile can overwrite its memory.
   const {buffer} = Object.values(exported).find(one => one instanceof WebAssembly.Memory);
   return new Uint8Array(buffer, 0, exported.__write_profile(0, buffer.byteLength));
 }
 
-async function rehearse() {
+async function profileAll() {
   const screens = [[360, 560, 3, 'dark still', 50], [412, 840, 2, '', 1], [844, 340, 3, '', 1],
                    [820, 1100, 2, '', 1], [1280, 650, 1, '', 0.01], [1920, 1000, 2, 'dark ', 1]];
   let count = 0;
@@ -62,4 +64,4 @@ async function rehearse() {
   }
 }
 
-rehearse();
+profileAll();

@@ -4,8 +4,8 @@
 // visit then blocks forever. Each transaction is therefore committed immediately.
 'use strict';
 
-// Each tab keeps a session of its own.
-async function ownNumber() {
+// Returns the lowest number that no other tab has locked, so that each tab has its own session.
+async function acquireTabNumber() {
   if (!navigator.locks) return 1;
   const take = number => new Promise(resolve => {
     navigator.locks.request(`raftarium-${number}`, {ifAvailable: true}, lock => {
@@ -15,7 +15,7 @@ async function ownNumber() {
   });
   for (let number = 1;; ++number) {
     if (await take(number)) return number;
-    await pause(400);  // A page that is loaded again has to wait until the one before it has gone.
+    await pause(400);  // After a reload, the previous page may still hold the lock.
     if (await take(number)) return number;
   }
 }
@@ -27,23 +27,23 @@ const resultOf = request => new Promise((resolve, reject) => {
   request.onerror = () => reject(request.error);
 });
 
-class Kept {
+class FileStore {
   home = '/home/0';
-  files = new Map();  // What the database has: the bytes, by path.
+  files = new Map();  // The database's contents: bytes by path.
   #database = null;
 
-  // Of this tab; it may fail, or never end.
+  // Reads this tab's files. The promise may be rejected or never settle.
   static async read() {
-    const kept = new Kept();
-    kept.home = `/home/${await ownNumber()}`;
-    await kept.#open();
-    const store = kept.#store('readonly');
+    const result = new FileStore();
+    result.home = `/home/${await acquireTabNumber()}`;
+    await result.#open();
+    const store = result.#store('readonly');
     const asked = [store.getAllKeys(), store.getAll()].map(resultOf);
     store.transaction.commit();
     const [paths, files] = await Promise.all(asked);
     files.forEach(
-        ({contents}, i) => contents && kept.files.set(paths[i], new Uint8Array(contents)));
-    return kept;
+        ({contents}, i) => contents && result.files.set(paths[i], new Uint8Array(contents)));
+    return result;
   }
 
   async #open() {
@@ -59,7 +59,7 @@ class Kept {
     this.#database = null;
   }
 
-  // Makes the database hold these files and no others.
+  // Replaces the database's contents with `files`, writing only those that changed.
   async write(files) {
     if (!this.#database) await this.#open();
     const store = this.#store('readwrite');
@@ -74,7 +74,7 @@ class Kept {
     await new Promise(
         (oncomplete, onabort) => Object.assign(store.transaction, {oncomplete, onabort}))
         .catch(error => {
-          this.files = new Map();  // The next time all are written.
+          this.files = new Map();  // Write all files next time.
           throw error;
         });
   }

@@ -10,7 +10,7 @@ const kRounds = process.env.RAFTARIUM_ROUNDS ?? 5;
 const folders = process.argv.slice(2);
 const link = folders[0].startsWith('#') ? folders.shift() : '';
 
-// In the page, before all else: counts what it fetches, and ends when it answers its reader.
+// Injected before the page's scripts. Counts fetched bytes until the program accepts input.
 function watch(language) {
   Object.defineProperty(navigator, 'language', {value: language});
   delete Navigator.prototype.serviceWorker;
@@ -25,7 +25,7 @@ function watch(language) {
   window.measured = new Promise(resolve => {
     performance.mark = name => {
       marks.push([performance.now() / 1000, kilobytes()]);
-      // A page of one piece is whole at its first picture.
+      // A build that is not split is fully loaded at its first frame.
       if (name === 'whole' || !window.asked) resolve([...marks[0], ...marks.at(-1)]);
     };
   });

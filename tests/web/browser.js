@@ -5,34 +5,34 @@ const {readFileSync} = require('fs');
 const http = require('http');
 const path = require('path');
 
-// Long enough for a machine that has much else to do.
-const kPatience = 1000 * (process.env.RAFTARIUM_PATIENCE ?? 60);
+// In milliseconds; long enough for a heavily loaded machine.
+const kTimeout = 1000 * (process.env.RAFTARIUM_PATIENCE ?? 60);
 
 const sleep = milliseconds => new Promise(resolve => setTimeout(resolve, milliseconds));
 
-// The first answer of `look` that is not false or empty.
-async function until(what, look) {
-  let trouble = '';
-  for (const end = Date.now() + kPatience; Date.now() < end; await sleep(100)) {
+// Calls `poll` until it returns a truthy value, and returns that value. Throws on timeout.
+async function until(what, poll) {
+  let lastError = '';
+  for (const end = Date.now() + kTimeout; Date.now() < end; await sleep(100)) {
     try {
-      const seen = await look();
+      const seen = await poll();
       if (seen) return seen;
     } catch (error) {
-      trouble = ` (${error.message})`;  // Between two pages nobody answers.
+      lastError = ` (${error.message})`;  // Expected during navigation.
     }
   }
-  throw new Error(`waited in vain for ${what}${trouble}`);
+  throw new Error(`timed out waiting for ${what}${lastError}`);
 }
 
 const listen = server => new Promise(
     resolve => server.listen(0, '127.0.0.1', () => resolve(server.address().port)));
 const usedPorts = new Set();
 
-// As plain a server as a course has: it packs nothing. Each is a site that the browser has never
-// seen. `first`: a script that runs before the page's own. `files`: instead of the folder's; null
-// is missing, a function answers by itself.
-async function serve(folder, wishes = {}) {
-  const {first = '', headers = {}, files = {}} = wishes;
+// Serves `folder` without compression, on a new port and therefore as a new origin. `first` is a
+// script that runs before the page's own. `files` overrides files of the folder: null means
+// missing, and a function writes the response itself.
+async function serve(folder, options = {}) {
+  const {first = '', headers = {}, files = {}} = options;
   const types = {'.html': 'text/html', '.js': 'text/javascript', '.svg': 'image/svg+xml'};
   const site = {sent: new Map()};
   const server = http.createServer((request, response) => {
@@ -52,7 +52,7 @@ async function serve(folder, wishes = {}) {
     }
   });
   const port = await listen(server.unref());
-  if (usedPorts.has(port)) return serve(folder, wishes);
+  if (usedPorts.has(port)) return serve(folder, options);
   usedPorts.add(port);
   site.url = `http://127.0.0.1:${port}/`;
   site.close = () => server.close().closeAllConnections();
@@ -61,7 +61,7 @@ async function serve(folder, wishes = {}) {
 
 const where = names => execSync(`which ${names} | head -n 1`).toString().trim();
 
-// Its driver, and what that is asked for. Under the name plain.test a site is not a secure one.
+// Each browser's driver and capabilities. The host plain.test gives an insecure context.
 const kBrowsers = {
   chromium: () => ['chromedriver', {'goog:chromeOptions': {binary: where('chromium'), args: [
     '--headless', '--use-angle=swiftshader', '--enable-unsafe-swiftshader',
@@ -70,7 +70,7 @@ const kBrowsers = {
     ...process.getuid() === 0 ? ['--no-sandbox'] : []]}}],
   firefox: () => ['geckodriver', {'moz:firefoxOptions': {prefs: {
     'webgl.force-enabled': true, 'network.dns.localDomains': 'plain.test', 'network.proxy.type': 0,
-    'security.fileuri.strict_origin_policy': true,  // As for users; the driver would lift it.
+    'security.fileuri.strict_origin_policy': true,  // The default, which the driver disables.
     'dom.security.https_first': false, 'layout.frame_rate': 20}}}],
   webkit: () => ['WebKitWebDriver', {}],
 };
@@ -80,12 +80,12 @@ const kKeys = {
   Space: ' ', PageDown: '\uE00F', ArrowLeft: '\uE012',
 };
 
-// No browser outlives us.
+// Run the exit handlers, which kill the browsers.
 for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => process.exit(1));
 
 class Browser {
   static async open(name) {
-    const [command, wishes] = kBrowsers[name]();
+    const [command, options] = kBrowsers[name]();
     const probe = http.createServer();
     const port = await listen(probe);
     await new Promise(resolve => probe.close(resolve));
@@ -95,9 +95,9 @@ class Browser {
     process.on('exit', end);
     const browser = Object.assign(new Browser(), {end, url: `http://127.0.0.1:${port}`});
     await until(command, () => browser.send('/status'));
-    const timeouts = {script: kPatience, pageLoad: kPatience};
+    const timeouts = {script: kTimeout, pageLoad: kTimeout};
     const session =
-        await browser.send('/session', {capabilities: {alwaysMatch: {...wishes, timeouts}}});
+        await browser.send('/session', {capabilities: {alwaysMatch: {...options, timeouts}}});
     browser.url += `/session/${session.sessionId}`;
     browser.version = session.capabilities.browserVersion;
     if (name !== 'webkit') await browser.send('/window/rect', {width: 800, height: 800});
@@ -109,7 +109,7 @@ class Browser {
       method,
       headers: {'Content-Type': 'application/json'},
       body: JSON.stringify(body),
-      signal: AbortSignal.timeout(2 * kPatience)
+      signal: AbortSignal.timeout(2 * kTimeout)
     };
     const {value} = await (await fetch(this.url + what, request)).json();
     if (value?.error) throw new Error(`${what}: ${value.error}: ${value.message}`);
@@ -130,13 +130,13 @@ class Browser {
         () => this.script('return document.title !== "left" && document.readyState !== "loading"'));
   }
 
-  // As one of the page's own scripts, whose names Firefox hides from those of a driver.
+  // Evaluates `code` in the page's scope, which Firefox hides from the driver's scripts.
   run(code, ...values) {
     return this.script(
         'return window.eval(arguments[0])', `(${code})(...${JSON.stringify(values)})`);
   }
 
-  // "Shift+L"
+  // Presses a key combination such as "Shift+L".
   press(chord) {
     const keys = chord.split('+').map(key => kKeys[key] ?? key);
     const actions = [...keys.map(value => ({type: 'keyDown', value})),

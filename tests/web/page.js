@@ -1,5 +1,5 @@
-// End-to-end tests of the web app, started by tests/web/run_in_browser. A failure saves a screenshot in
-// build/.
+// End-to-end tests of the web app, started by tests/web/run_in_browser. A failure saves a
+// screenshot in build/.
 'use strict';
 const assert = require('assert/strict');
 const {execFileSync} = require('child_process');
@@ -16,9 +16,10 @@ let browser;
 
 after(() => browser?.close());
 
-// ---- Tools ----
+// ---- Helpers ----
 
-// In the page, before all else: a phone's size, whatever the window's is, and notes for us.
+// Injected before the page's scripts. Sets a phone-sized canvas, and records errors and screen
+// reader announcements.
 function prelude({size = [360, 560], language = 'en-US', offline = false}) {
   document.write(`<style>#canvas { width: ${size[0]}px; height: ${size[1]}px }</style>`);
   Object.defineProperty(navigator, 'language', {value: language});
@@ -29,55 +30,57 @@ function prelude({size = [360, 560], language = 'en-US', offline = false}) {
     const added = changes.flatMap(change => [...change.addedNodes]);
     heard.push(...added.flatMap(node => node.textContent.split('\n')));
   }).observe(document.getElementById('said'), {childList: true}));
-  // On a busy machine a sound database takes longer than the page waits for it, and so does a tap.
+  // Extend the timeouts for storage and for a long press, which expire on a loaded machine.
   const {setTimeout} = window;
   window.longer = {2000: 1e6, 400: 5000, 500: 1e6};
   window.setTimeout = (what, after) =>
       longer[after] === 0 ? queueMicrotask(what) : setTimeout(what, longer[after] ?? after);
 }
 
-// Of `wishes`, `also` runs behind the prelude; the others are that one's, and those of `serve`.
-const site = ({also = () => {}, files, headers, ...wishes} = {}) =>
-    serve(folder, {files, headers, first: `(${prelude})(${JSON.stringify(wishes)}); (${also})();`});
+// Serves the app. `also` runs after the prelude; the other options go to `prelude` and `serve`.
+const site = ({also = () => {}, files, headers, ...options} = {}) =>
+    serve(folder,
+          {files, headers, first: `(${prelude})(${JSON.stringify(options)}); (${also})();`});
 
 const run = (...all) => browser.run(...all);
-const sees = (what, ...all) => until(what, () => run(...all));
-const hears = text => sees(`"${text}"`, one => heard.some(line => line.includes(one)), text);
-// Not by `run`, which a sandbox or a strict policy forbids.
+const waitInPage = (what, ...all) => until(what, () => run(...all));
+const waitForAnnouncement = text =>
+    waitInPage(`"${text}"`, one => heard.some(line => line.includes(one)), text);
+// Avoids `run`, whose eval is forbidden in a sandbox and under a strict policy.
 const pageText = () => browser.script('return document.body.innerText');
-const reads = text => until(`"${text}"`, async () => (await pageText()).includes(text));
+const waitForText = text => until(`"${text}"`, async () => (await pageText()).includes(text));
 const ask = line => run(text => JSON.stringify(answer(text)), line);
-const shown = () => sees('the program', () => wait.hidden && program.FS.cwd());
-const rests = () => sees('the picture to rest', () => !due);
+const waitForStart = () => waitInPage('the program', () => splash.hidden && program.FS.cwd());
+const waitForIdle = () => waitInPage('drawing to stop', () => !frameRequest);
 
-// Until what was pressed has had its effect.
-const pictures = () => run(async () => {
+// Waits until the last input has been processed.
+const waitForFrames = () => run(async () => {
   for (let i = 0; i < 4; ++i) await new Promise(requestAnimationFrame);
 });
 
-async function visit(link = '', wishes = {}) {
-  const there = await site(wishes);
+async function visit(link = '', options = {}) {
+  const there = await site(options);
   await browser.go(there.url + link);
-  await shown();
-  await pictures();
+  await waitForStart();
+  await waitForFrames();
   return there;
 }
 
 async function reload() {
   await browser.go();
-  await shown();
+  await waitForStart();
 }
 
 async function press(...chords) {
   for (const chord of chords) {
     await browser.press(chord);
-    await pictures();
+    await waitForFrames();
   }
 }
 
 async function click(kind, at) {
   if (kind === 'touch' && name === 'webkit') {
-    // Its driver makes a mouse of a finger; so the page is told what a finger would tell it.
+    // WebKit's driver turns touches into mouse events, so dispatch the touch events directly.
     await run((clientX, clientY) => {
       canvas.setPointerCapture = () => {};
       for (const type of ['pointerdown', 'pointerup']) {
@@ -87,10 +90,10 @@ async function click(kind, at) {
   } else {
     await browser.click(kind, at);
   }
-  await pictures();
+  await waitForFrames();
 }
 
-// The red of each pixel in a part of the next picture.
+// Returns the red channel of a rectangle of the next frame.
 const pixels = (...part) => run((x, y, wide, tall) => {
   draw();
   const copy = Object.assign(document.createElement('canvas'), {width: wide, height: tall});
@@ -108,7 +111,7 @@ const stored = () => run(() => new Promise(resolve => {
     };
   };
 }));
-const isKept = text => until(`"${text}" to be kept`, async () => (await stored()).includes(text));
+const waitUntilStored = text => until(`"${text}" to be stored`, async () => (await stored()).includes(text));
 
 async function command(line) {
   assert.ok(JSON.parse(await ask(line)).ok, line);
@@ -129,20 +132,20 @@ async function attempt(title, body) {
   }
 }
 
-// Browsers and drivers have bad moments of their own: the first case of a run that fails is tried
-// once more in a new browser, and that is said.
-let forgiven = false;
-const everywhere = (title, body) => test(title, context => attempt(title, body).catch(error => {
-  if (forgiven) throw error;
-  forgiven = true;
-  context.diagnostic(`tried once more after: ${error.message}`);
+// Browsers and drivers are flaky. The first test case that fails is retried once in a new browser,
+// and the retry is reported.
+let retried = false;
+const testAll = (title, body) => test(title, context => attempt(title, body).catch(error => {
+  if (retried) throw error;
+  retried = true;
+  context.diagnostic(`retried after: ${error.message}`);
   return attempt(title, body);
 }));
-const butInWebKit = name === 'webkit' ? () => {} : everywhere;
+const testExceptWebKit = name === 'webkit' ? () => {} : testAll;
 
 // ---- The first lesson ----
 
-// Where things are at 360 by 560.
+// Positions on a canvas of 360 by 560 pixels.
 const kOn = [170, 525], kS3 = [238, 286], kS5 = [86, 177];
 const kSteps = [
   {text: 'Enter opens the next lesson', clicks: [[180, 140]], keys: ['Enter']},
@@ -162,89 +165,89 @@ const kSteps = [
   {text: 'Silence starts an election', clicks: [], keys: []},
 ];
 
-// Drawn without a graphics card, the motions between texts are most of what these tests cost.
-function hurry() {
+// With software rendering, the animations between lesson steps dominate the run time.
+function speedUpClock() {
   const now = performance.now.bind(performance);
   performance.now = () => 8 * now();
 }
 
-for (const hand of ['mouse', 'keys', 'touch']) {
-  everywhere(`lesson 1 to its end by ${hand}, each text read aloud once`, async () => {
-    await visit('', {also: hurry});
+for (const device of ['mouse', 'keys', 'touch']) {
+  testAll(`lesson 1 to its end by ${device}, each text read aloud once`, async () => {
+    await visit('', {also: speedUpClock});
     for (const {text, clicks = [kOn], keys = ['Space']} of kSteps) {
-      await hears(text);
-      await pictures();
+      await waitForAnnouncement(text);
+      await waitForFrames();
       const lines = await run(() => heard.splice(0));
       assert.equal(lines.filter(line => line.includes(text)).length, 1, lines.join('\n'));
-      if (hand === 'keys') await press(...keys);
-      for (const at of hand === 'keys' ? [] : clicks) await click(hand, at);
+      if (device === 'keys') await press(...keys);
+      for (const at of device === 'keys' ? [] : clicks) await click(device, at);
     }
   });
 }
 
-butInWebKit('a demonstration is read aloud once', async () => {
-  await visit('#leader-crash', {also: hurry});
+testExceptWebKit('a demonstration is read aloud once', async () => {
+  await visit('#leader-crash', {also: speedUpClock});
   const texts =
       [...readFileSync('assets/scenarios/leader-crash.raft', 'utf8').matchAll(/^say "(.*?)"/gm)];
-  await hears(texts[0][1]);
+  await waitForAnnouncement(texts[0][1]);
   await press('PageDown');
-  await hears(texts[1][1]);
-  await rests();
+  await waitForAnnouncement(texts[1][1]);
+  await waitForIdle();
   assert.equal((await run(() => heard)).filter(line => line === texts[1][1]).length, 1);
 });
 
-// ---- Coming back ----
+// ---- Returning to the page ----
 
-// A driver's question can get lost while a page gives way to another by itself; so the page says
-// when it is there. `after` does a deed and waits for that.
-function doorbell() {
-  let rings = 0;
+// A WebDriver request can be lost during a navigation that the page starts, so the page signals
+// when it has loaded. `after` performs an action and waits for that signal.
+function loadSignal() {
+  let loads = 0;
   return {
     files: {
       'other.html': '<script>onpageshow = () => fetch("bell", {method: "POST"})</script>',
-      bell(response) { rings += 1; response.end(); },
+      bell(response) { loads += 1; response.end(); },
     },
-    async after(deed) {
-      const before = rings;
-      await deed();
-      await until('the page to be there', () => rings > before);
+    async after(action) {
+      const before = loads;
+      await action();
+      await until('the page to be there', () => loads > before);
     },
   };
 }
 const goBack = () => run(() => void setTimeout(() => history.back(), 200));
 
-everywhere('whoever comes back in the same tab finds what they left', async () => {
-  const door = doorbell();
-  const {url} = await site({files: door.files, also: () => {
+testAll('returning in the same tab restores the session', async () => {
+  const signal = loadSignal();
+  const {url} = await site({files: signal.files, also: () => {
     performance.mark = what => what === 'first picture' && fetch('bell', {method: 'POST'});
   }});
-  await door.after(() => browser.go(url + kMoment));
-  await shown();
+  await signal.after(() => browser.go(url + kMoment));
+  await waitForStart();
   for (let i = 0; i < 2; ++i) {
     await command(`bookmark "visit ${i}"`);
-    await isKept(`visit ${i}`);
-    // What is done last is written as the page is left.
-    await door.after(() => run(() => void setTimeout(() => {
+    await waitUntilStored(`visit ${i}`);
+    // The last command is saved when the page is left.
+    await signal.after(() => run(() => void setTimeout(() => {
       answer('put x 1');
       location = 'other.html';
     }, 200)));
-    await door.after(() => i === 0 ? browser.go(url) : goBack());
+    await signal.after(() => i === 0 ? browser.go(url) : goBack());
     await until('the bookmark', async () => (await ask('branches')).includes(`visit ${i}`));
   }
 });
 
 if (name === 'webkit') {
-  everywhere('link after link opens in the same tab', async () => {
+  testAll('ten links open one after another in the same tab', async () => {
     const {url} = await site();
     for (let i = 0; i < 10; ++i) {
       await browser.go(`${url}?${i}${kMoment}`);
-      await shown();
+      await waitForStart();
       await ask('put x 1');
     }
   });
 }
 
-everywhere('a database that does not answer is not waited for, nor overwritten', async () => {
+testAll('an unresponsive database neither blocks startup nor is overwritten', async () => {
   await visit(kMoment, {also: () => {
     if (!sessionStorage.silent) return;
     window.longer[2000] = 2000;
@@ -260,106 +263,106 @@ everywhere('a database that does not answer is not waited for, nor overwritten',
     };
   }});
   await command('bookmark "precious"');
-  await isKept('precious');
+  await waitUntilStored('precious');
   await run(() => { sessionStorage.silent = 1; });
   await reload();
-  await reads('is not kept');
-  await sees('the question to the database', () => !!window.answerAtLast);
+  await waitForText('is not kept');
+  await waitInPage('the question to the database', () => !!window.answerAtLast);
   await run(() => answerAtLast());
   const before = await stored();
   await command('bookmark "fleeting"');
-  await run(() => { program._keep(); draw(); });
+  await run(() => { program._save_now(); draw(); });
   assert.match(before, /precious/);
   assert.equal(await stored(), before);
 });
 
-everywhere('a lesson that is loaded again goes on', async () => {
-  await visit(kLesson, {also: hurry});
+testAll('a lesson resumes after a reload', async () => {
+  await visit(kLesson, {also: speedUpClock});
   await press('PageDown');
-  await hears('It dies');
-  await run(() => { program._keep(); draw(); });
-  await isKept('lesson-01');
+  await waitForAnnouncement('It dies');
+  await run(() => { program._save_now(); draw(); });
+  await waitUntilStored('lesson-01');
   await reload();
-  await hears('It dies');
+  await waitForAnnouncement('It dies');
 });
 
-everywhere('Back closes a sheet, then leads to the first page, then away', async () => {
-  const door = doorbell();
-  const {url} = await site({files: door.files});
-  await door.after(() => browser.go(url + 'other.html'));
+testAll('Back closes a dialog, then opens the start page, then leaves', async () => {
+  const signal = loadSignal();
+  const {url} = await site({files: signal.files});
+  await signal.after(() => browser.go(url + 'other.html'));
   await browser.go(url);
-  await shown();
+  await waitForStart();
   await click('mouse', [180, 140]);
-  await hears('One computer');
+  await waitForAnnouncement('One computer');
   await press('Control+k');
-  await sees('the palette', () => program._wants_text());
+  await waitInPage('the palette', () => program._wants_text());
   await run(() => { heard.length = 0; history.back(); });
-  await sees('the lesson', () => !program._wants_text());
+  await waitInPage('the lesson', () => !program._wants_text());
   assert.deepEqual(await run(() => heard), []);
   await run(() => history.back());
-  await hears('Enter opens the next lesson');
-  await door.after(goBack);
+  await waitForAnnouncement('Enter opens the next lesson');
+  await signal.after(goBack);
 });
 
-butInWebKit('without a network it opens under both its addresses', async () => {
+testExceptWebKit('the app opens offline, with and without index.html in the URL', async () => {
   const there = await visit('', {offline: true});
-  await sees('the files to be kept',
+  await waitInPage('the files to be stored',
              async () => (await navigator.serviceWorker.ready).active.state === 'activated');
   there.close();
   for (const address of ['index.html', '']) {
     await browser.go(`${there.url}${address}${kLesson}&lang=zh&page=1`);
-    await hears('一台计算机');
+    await waitForAnnouncement('一台计算机');
   }
 });
 
-// ---- Where it cannot run as usual ----
+// ---- Restricted environments ----
 
-butInWebKit('opened as a file it runs', async () => {
+testExceptWebKit('the app runs from a file: URL', async () => {
   await browser.go(`${pathToFileURL(`${folder}/index.html`)}${kLesson}&lang=zh`);
-  await reads('一台计算机');
+  await waitForText('一台计算机');
 });
 
-butInWebKit('in a sandbox it runs, or says what it needs', async () => {
+testExceptWebKit('a sandboxed frame runs the app or names the missing permission', async () => {
   const frame = allowed => `<iframe width=360 height=560 sandbox="${allowed}" src="./${kLesson}">` +
       '</iframe><script>heard = [];' +
       'onmessage = ({data}) => heard.push(data.raftarium.said ?? "")</script>';
   const {url} = await site({files: {'a.html': frame('allow-scripts'), 'b.html': frame('')}});
   await browser.go(url + 'a.html');
-  await hears('One computer');
+  await waitForAnnouncement('One computer');
   await browser.go(url + 'b.html');
   await browser.send('/frame', {id: 0});
-  await reads('add allow-scripts').finally(() => browser.send('/frame', {id: null}));
+  await waitForText('add allow-scripts').finally(() => browser.send('/frame', {id: null}));
 });
 
-butInWebKit('a strict policy gets a sentence, and what that asks for is enough', async () => {
+testExceptWebKit('under a strict CSP, the error suggests a policy that works', async () => {
   const under = async policy =>
       browser.go((await serve(folder, {headers: {'Content-Security-Policy': policy}})).url);
   await under("default-src 'none'");
-  await reads('Content-Security-Policy forbids it');
+  await waitForText('Content-Security-Policy forbids it');
   await under("default-src 'self'");
-  await reads('for this folder: ');
+  await waitForText('for this folder: ');
   await under(/for this folder: (.*)/.exec(await pageText())[1]);
-  await reads('Enter opens the next lesson');
+  await waitForText('Enter opens the next lesson');
 });
 
-butInWebKit('a missing file is named', async () => {
+testExceptWebKit('a missing file is named', async () => {
   for (const [file, language, sentence] of [
     ['load.js', 'en', 'load.js is missing'], ['program.bin', 'en', 'program.bin did not come'],
     ['program.bin', 'zh', 'program.bin 没有'], ['chinese.bin', 'zh', '（chinese.bin）没有']]) {
     await browser.go((await site({language, files: {[file]: null}})).url);
-    await reads(sentence);
+    await waitForText(sentence);
   }
 });
 
-butInWebKit('without WebGL it says what to switch on', async () => {
+testExceptWebKit('without WebGL, the error says what to enable', async () => {
   await browser.go(
       (await site({also: () => HTMLCanvasElement.prototype.getContext = () => null})).url);
-  await reads('switch on graphics acceleration');
+  await waitForText('switch on graphics acceleration');
 });
 
-// ---- Weight ----
+// ---- Download size ----
 
-butInWebKit('while the program comes, its name covers the canvas, which is black', async () => {
+testExceptWebKit('the splash screen covers the canvas during the download', async () => {
   const there = await site({files: {'program.bin'() {}}});
   await browser.go(there.url);
   const seen = await run(() => {
@@ -370,7 +373,7 @@ butInWebKit('while the program comes, its name covers the canvas, which is black
   assert.deepEqual(seen, ['Raftarium', 'rgb(244, 245, 247)']);
 });
 
-butInWebKit('half a megabyte brings the first picture, and a click on it is not lost', async () => {
+testExceptWebKit('the first frame needs under 500 kB, and a click on it is queued', async () => {
   const kFirstMost = 460_000;
   for (const [language, text] of [['en-US', 'One computer'], ['zh-CN', '一台计算机']]) {
     const bytes = readFileSync(`${folder}/program.bin`);
@@ -381,44 +384,44 @@ butInWebKit('half a megabyte brings the first picture, and a click on it is not 
       sendRest = () => response.end(bytes.subarray(kFirstMost));
     }}});
     await browser.go(there.url);
-    await sees('the first picture (has it grown, or does app/web/profile_startup.js miss a function?)',
-               () => wait.hidden);
+    await waitInPage('the first frame (has it grown, or does profile_startup.js miss a function?)',
+               () => splash.hidden);
     await click('mouse', [180, 140]);
     sendRest();
-    await hears(text);
+    await waitForAnnouncement(text);
     const others = [...there.sent.values()].reduce((sum, length) => sum + length);
     assert.ok(
         others < (language === 'en-US' ? 40_000 : 170_000), `${others} bytes beside the program`);
   }
 });
 
-// ---- The picture ----
+// ---- Rendering ----
 
-butInWebKit('letters stay clean when Chinese has come, and the page rests', async () => {
+testExceptWebKit('loading Chinese leaves glyphs intact, and drawing then stops', async () => {
   await visit('', {also: () => {
     const {fetch} = window;
     const allowed = new Promise(resolve => { window.allow = resolve; });
     window.fetch = async file => (/chinese/.test(file) && await allowed, fetch(file));
   }});
-  await rests();
+  await waitForIdle();
   const before = await pixels(0, 0, 360, 230);
   await run(() => allow());
   await click('mouse', [100, 290]);
-  await hears('下一课');
+  await waitForAnnouncement('下一课');
   await click('mouse', [100, 290]);
-  await rests();
+  await waitForIdle();
   assert.equal(
       (await pixels(0, 0, 360, 230)).filter((red, i) => Math.abs(red - before[i]) > 4).length, 0);
 });
 
-everywhere('any Chinese of an own lesson is drawn, and bold', async () => {
-  const texts = [...'领啊瞌喆?'];  // Our own texts have only the first.
+testAll('any Chinese character in a custom lesson is drawn, in bold', async () => {
+  const texts = [...'领啊瞌喆?'];  // Only the first occurs in the built-in texts.
   const lesson =
       `# lesson: 1\ncluster 3\nshow ring\n${texts.map(text => `say "${text}"\n`).join('')}`;
-  await visit('#src=own.raft&lang=zh', {also: hurry, files: {'own.raft': lesson}});
+  await visit('#src=own.raft&lang=zh', {also: speedUpClock, files: {'own.raft': lesson}});
   const ink = {};
   for (const text of texts) {
-    await hears(text);
+    await waitForAnnouncement(text);
     ink[text] = (await pixels(140, 380, 80, 90)).reduce((sum, red) => sum + 255 - red, 0);
     await press('Space');
   }
@@ -426,7 +429,7 @@ everywhere('any Chinese of an own lesson is drawn, and bold', async () => {
   for (const text of '瞌喆啊') assert.ok(ink[text] > 0.9 * ink['领'], JSON.stringify(ink));
 });
 
-butInWebKit('on a dense screen no letter is drawn small and enlarged', async () => {
+testExceptWebKit('on a high-density screen, glyphs are rasterized at full size', async () => {
   await visit(`${kMoment}&lang=zh`, {also: () => {
     Object.assign(window, {devicePixelRatio: 2, sizes: []});
     CanvasRenderingContext2D.prototype.fillText = function() {
@@ -437,11 +440,11 @@ butInWebKit('on a dense screen no letter is drawn small and enlarged', async () 
   assert.ok(sizes.length > 20 && Math.min(...sizes) >= 16, `${[...new Set(sizes)]}`);
 });
 
-butInWebKit('a new size has its picture at once', async () => {
+testExceptWebKit('a resize redraws before the browser paints', async () => {
   await visit();
   const corner = await run(() => new Promise(resolve => {
     canvas.style.width = '400px';
-    // It is told after the page's own, as the last before the browser paints.
+    // This observer runs after the page's own, just before the browser paints.
     new ResizeObserver(() => {
       const copy = document.createElement('canvas').getContext('2d');
       copy.drawImage(canvas, 0, 0);
@@ -451,44 +454,44 @@ butInWebKit('a new size has its picture at once', async () => {
   assert.deepEqual(corner, [400, 255]);
 });
 
-butInWebKit('at 360 pixels no button lies on another', async () => {
-  // How many rims a line crosses on its way down.
-  const rims = async (x, from, to) => (await pixels(x, from, 1, to - from))
+testExceptWebKit('buttons do not overlap at a width of 360 pixels', async () => {
+  // Counts the borders that a vertical line crosses.
+  const borders = async (x, from, to) => (await pixels(x, from, 1, to - from))
       .filter((red, i, all) => red < 245 && all[i - 1] >= 245).length;
-  await visit('', {also: hurry});
-  assert.equal(await rims(40, 236, 318), 4);
+  await visit('', {also: speedUpClock});
+  assert.equal(await borders(40, 236, 318), 4);
   await press('Enter');
-  await hears('One computer');
-  await pictures();
-  const row = await pixels(0, 508, 360, 1);  // Above the letters.
+  await waitForAnnouncement('One computer');
+  await waitForFrames();
+  const row = await pixels(0, 508, 360, 1);  // Above the labels.
   const end = row.findLastIndex(red => red < 100);
   assert.ok(end > 180);
   assert.equal(Math.min(...await pixels(end + 3, 508, 6, 34)), 255);
   await run(link => { location.hash = link; }, `${kLesson}&page=6`);
-  await hears('How many of the five');
-  await pictures();
-  assert.equal(await rims(280, 512, 560), 0, 'an answer reaches into the foot');
+  await waitForAnnouncement('How many of the five');
+  await waitForFrames();
+  assert.equal(await borders(280, 512, 560), 0, 'an answer overlaps the footer');
 });
 
-// ---- Hands ----
+// ---- Input ----
 
-butInWebKit('logs that are dropped, gzipped, become a recording', async () => {
+testExceptWebKit('dropped gzipped logs are imported', async () => {
   await visit();
   const logs = [1, 2, 3].map(n => [...readFileSync(`tests/app/logs/ovsdb/s${n}.log.gz`)]);
   await run(all => {
     const files = all.map((bytes, i) => new File([new Uint8Array(bytes)], `s${i + 1}.log.gz`));
     document.dispatchEvent(Object.assign(new Event('drop'), {dataTransfer: {files}}));
   }, logs);
-  await hears('which stay on this machine');
+  await waitForAnnouncement('which stay on this machine');
 });
 
-butInWebKit('a notch of the wheel is one step', async () => {
+testExceptWebKit('a notch of the wheel is one step', async () => {
   await visit();
   const steps = await run(() => {
     const all = [];
     program._wheel = (_, y) => all.push(y);
-    // No driver turns a real wheel. This one counts as Firefox's: in lines, if the mode is asked
-    // first.
+    // WebDriver cannot emulate a real wheel. Like Firefox's, this event reports lines if
+    // `deltaMode` is read first.
     let lines;
     canvas.dispatchEvent(Object.defineProperties(new WheelEvent('wheel'), {
       deltaMode: {get: () => (lines ??= true) ? 1 : 0},
@@ -499,7 +502,7 @@ butInWebKit('a notch of the wheel is one step', async () => {
   assert.deepEqual(steps, [-1, -1]);
 });
 
-butInWebKit('the browser keeps its keys, and ours have others', async () => {
+testExceptWebKit('browser shortcuts are not intercepted, and have alternatives', async () => {
   await visit(kMoment);
   await command('crash S1');
   const before = await ask('state');
@@ -507,7 +510,7 @@ butInWebKit('the browser keeps its keys, and ours have others', async () => {
     window.taken = [];
     addEventListener('keydown', event => {
       if (event.defaultPrevented && !/Control|Alt/.test(event.key)) taken.push(event.key);
-      event.preventDefault();  // The test stays where it is.
+      event.preventDefault();  // Keep the browser on this page.
     });
   });
   await press(
@@ -515,14 +518,15 @@ butInWebKit('the browser keeps its keys, and ours have others', async () => {
   assert.deepEqual(await run(() => taken), ['k', 'Escape']);
   assert.equal(await ask('state'), before);
   await press('Shift+R');
-  await until('the scenario to restart', async () => JSON.parse(await ask('state S1')).servers[0].up);
+  await until('the scenario to restart',
+              async () => JSON.parse(await ask('state S1')).servers[0].up);
 });
 
 for (const host of ['127.0.0.1', 'plain.test']) {
-  butInWebKit(`a link that is copied at ${host} leads to the same cluster`, async () => {
+  testExceptWebKit(`a link that is copied at ${host} leads to the same cluster`, async () => {
     const url = (await site()).url.replace('127.0.0.1', host);
     await browser.go(url + kMoment);
-    await shown();
+    await waitForStart();
     assert.equal(await run(() => isSecureContext), host !== 'plain.test');
     await command('crash S3');
     const here = await ask('state');
@@ -539,34 +543,34 @@ for (const host of ['127.0.0.1', 'plain.test']) {
   });
 }
 
-butInWebKit('a link that cannot be copied is shown', async () => {
+testExceptWebKit('a link that cannot be copied is shown', async () => {
   const {url} = await visit(kMoment, {also: () => {
     delete Navigator.prototype.clipboard;
     document.execCommand = () => false;
   }});
   await press('Shift+L');
-  await reads(`${url}#first-election`);
+  await waitForText(`${url}#first-election`);
 });
 
-butInWebKit('pinyin is seen while it is typed', async () => {
+testExceptWebKit('pinyin is seen while it is typed', async () => {
   await visit(kMoment);
   await press('b');
-  await sees('a field', () => document.activeElement === typing);
-  // Only Chromium lets a driver be the input method.
+  await waitInPage('a field', () => document.activeElement === textInput);
+  // Only Chromium's driver can emulate an input method.
   const real = name === 'chromium';
   const pretend = (type, text) => run((kind, value) => {
-    typing.value = value;
-    typing.dispatchEvent(new InputEvent('input', {isComposing: true}));
-    typing.dispatchEvent(new CompositionEvent(kind));
+    textInput.value = value;
+    textInput.dispatchEvent(new InputEvent('input', {isComposing: true}));
+    textInput.dispatchEvent(new CompositionEvent(kind));
   }, type, text);
   await (
       real ? browser.devtools(
                  'Input.imeSetComposition', {text: 'keshui', selectionStart: 6, selectionEnd: 6}) :
              pretend('compositionstart', 'keshui'));
-  await sees(
+  await waitInPage(
       'the pinyin',
-      () => getComputedStyle(typing).opacity === '1' && typing.clientWidth > 30 &&
-          typing.offsetTop > 0 && typing.value === 'keshui');
+      () => getComputedStyle(textInput).opacity === '1' && textInput.clientWidth > 30 &&
+          textInput.offsetTop > 0 && textInput.value === 'keshui');
   await (
       real ? browser.devtools('Input.insertText', {text: '瞌睡'}) :
              pretend('compositionend', '瞌睡'));
@@ -574,14 +578,14 @@ butInWebKit('pinyin is seen while it is typed', async () => {
       Object.assign(new Event('paste'), {clipboardData: {getData: () => '时刻'}})));
   await run(
       () => ['keydown', 'keyup'].forEach(
-          type => typing.dispatchEvent(
+          type => textInput.dispatchEvent(
               new KeyboardEvent(type, {key: 'v', ctrlKey: type === 'keydown'}))));
   await press('Enter');
   assert.match(await ask('branches'), /瞌睡时刻/);
-  assert.equal(await run(() => getComputedStyle(typing).opacity), '0');
+  assert.equal(await run(() => getComputedStyle(textInput).opacity), '0');
 });
 
-butInWebKit('it has the cluster of drive; a right click or a long press crashes S3', async () => {
+testExceptWebKit('the state matches drive; a right click or long press crashes S3', async () => {
   const input =
       readFileSync('assets/scenarios/first-election.raft', 'utf8') + 'goto 400ms\nstate\n';
   const state = execFileSync(native, ['drive'], {input, maxBuffer: 1 << 28})
@@ -589,14 +593,14 @@ butInWebKit('it has the cluster of drive; a right click or a long press crashes 
                     .trim()
                     .split('\n')
                     .pop();
-  for (const [hand, button] of [['mouse', 2], ['touch', 0]]) {
+  for (const [device, button] of [['mouse', 2], ['touch', 0]]) {
     await visit(kMoment);
     assert.equal(await ask('state'), state);
     await run(() => { longer[500] = 0; });
-    await browser.click(hand, [245, 250], button);
+    await browser.click(device, [245, 250], button);
     await run(() => { longer[500] = 1e6; });
-    await pictures();
-    await click(hand, [120, 100]);
+    await waitForFrames();
+    await click(device, [120, 100]);
     await until('S3 to be down', async () => !JSON.parse(await ask('state S3')).servers[0].up);
   }
 });
