@@ -15,7 +15,7 @@ NodeOptions OneByOne() {
     return options;
 }
 
-// S1 leads S1 to S<voters>; S<voters + 1> waits outside.
+// S1 leads S1 to S<voters>; S<voters + 1> is a spare.
 Network UnderS1(std::uint32_t voters, const NodeOptions& options) {
     Network network(voters, options, 1);
     network.Elect(S1);
@@ -33,7 +33,7 @@ TEST_CASE(
     network.DeliverAll();
     REQUIRE(network[S1].node.configuration_index() == network[S1].node.commit_index());
 
-    // S4 has nothing yet, and S3 fails: with three servers one failure was none too many.
+    // S4 has not caught up, and S3 fails. Three servers would have tolerated that failure.
     network.cut_off = {S3, S4};
 
     network.Propose(S1, "x", "2");
@@ -41,7 +41,7 @@ TEST_CASE(
     CHECK(network[S1].node.commit_index() < network[S1].node.log().last_index());
 }
 
-TEST_CASE("paper 6, §4.2.1: a newcomer gets the log without a vote, and holds nobody up") {
+TEST_CASE("paper 6, §4.2.1: a new server first receives the log as a non-voting member") {
     Network network = UnderS1(3, OneByOne());
     network[S1].Change({ChangeKind::kAddLearner, S4});
     network.DeliverAll();
@@ -59,7 +59,7 @@ TEST_CASE("paper 6, §4.2.1: a newcomer gets the log without a vote, and holds n
     CHECK(network[S4].node.role() == Role::kFollower);
 }
 
-TEST_CASE("paper 6, §4.2.1: a newcomer that has caught up is made a voter") {
+TEST_CASE("paper 6, §4.2.1: a new server becomes a voter once it has caught up") {
     Network network = UnderS1(3, OneByOne());
 
     REQUIRE(network[S1].Change({ChangeKind::kAdd, S4}) == ChangeVerdict::kAccepted);
@@ -71,13 +71,13 @@ TEST_CASE("paper 6, §4.2.1: a newcomer that has caught up is made a voter") {
     CHECK(network[S1].node.configuration_index() == network[S1].node.commit_index());
 }
 
-TEST_CASE("§4.2.1: it catches up in rounds, until one is shorter than an election timeout") {
+TEST_CASE("§4.2.1: catch-up ends with a round shorter than an election timeout") {
     Network network = UnderS1(3, OneByOne());
     network[S1].Change({ChangeKind::kAdd, S4});
     network.cut_off = {S4};
     network.DeliverAll();
 
-    // Its first round takes long, and more comes while its answer is on the way.
+    // The first round is slow, and a new entry arrives while S4's reply is in flight.
     network[S1].Tick(200 * kMillisecond);
     network.cut_off = {};
     std::uint32_t rounds = 0;
@@ -102,7 +102,7 @@ TEST_CASE("§4.2.1: it catches up in rounds, until one is shorter than an electi
     CHECK(network[S4].node.log().SameAs(network[S1].node.log()));
 }
 
-TEST_CASE("§4.2.1: a newcomer that cannot catch up is given up, and the cluster goes on") {
+TEST_CASE("§4.2.1: the change is aborted if the new server cannot catch up") {
     Network network = UnderS1(3, OneByOne());
     network.cut_off = {S4};
     network[S1].Change({ChangeKind::kAdd, S4});

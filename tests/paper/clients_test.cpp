@@ -35,7 +35,7 @@ std::string ValueOn(Network& network, NodeId id) {
     return network[id].machine.values().at("n");
 }
 
-// A machine fed by hand, without servers.
+// Applies entries directly to a state machine, without servers.
 struct MachineDriver {
     StateMachine machine{};
     std::size_t sessions_max = 0;
@@ -47,9 +47,9 @@ struct MachineDriver {
 
 }  // namespace
 
-// ---- Whom to ask ----
+// ---- Finding the leader ----
 
-TEST_CASE("paper 5.1, 8, §6.2: a follower refuses a command and names the leader that it knows") {
+TEST_CASE("paper 5.1, 8, §6.2: a follower rejects a command and names the leader") {
     Network network(3);
     CHECK_FALSE(network[S2].Propose(Put("x", "1")).leader.has_value());
     network.Elect(S1);
@@ -61,8 +61,7 @@ TEST_CASE("paper 5.1, 8, §6.2: a follower refuses a command and names the leade
     CHECK(network[S2].node.log().last_index() == 1);
 }
 
-TEST_CASE(
-    "paper 8, §6.2: when the leader crashes, its clients find the next one by asking others") {
+TEST_CASE("paper 8, §6.2: after a leader crash, followers redirect clients to the new leader") {
     Network network(3);
     network.Elect(S1);
     network.cut_off = {S1};
@@ -72,7 +71,7 @@ TEST_CASE(
     CHECK(network[S2].Propose(Put("x", "1")).accepted);
 }
 
-TEST_CASE("§6.2: a leader that hears no majority for an election timeout steps down") {
+TEST_CASE("§6.2: a leader without replies from a majority steps down after an election timeout") {
     for (const bool check : {false, true}) {
         NodeOptions options;
         options.check_quorum = check;
@@ -86,13 +85,13 @@ TEST_CASE("§6.2: a leader that hears no majority for an election timeout steps 
             network.DeliverAll();
         }
 
-        // Else it would keep its clients waiting for ever.
+        // Otherwise its clients would wait forever.
         CHECK((network[S1].node.role() == Role::kLeader) == !check);
         CHECK(network[S1].Propose(Put("x", "1")).accepted == !check);
     }
 }
 
-TEST_CASE("§6.2: a leader that hears a majority goes on, whatever has failed beside it") {
+TEST_CASE("§6.2: a leader with replies from a majority remains leader") {
     NodeOptions options;
     options.check_quorum = true;
     Network network(5, options);
@@ -107,7 +106,7 @@ TEST_CASE("§6.2: a leader that hears a majority goes on, whatever has failed be
     CHECK(network[S1].node.role() == Role::kLeader);
 }
 
-TEST_CASE("§6.2: a follower that starts an election, or meets a new term, forgets its leader") {
+TEST_CASE("§6.2: a follower forgets its leader when it starts an election or sees a new term") {
     Network network(3);
     network.Elect(S1);
     REQUIRE(network[S3].node.leader() == S1);
@@ -150,48 +149,48 @@ TEST_CASE("paper 8, §6.3: a command retried with its serial number at the next 
     CHECK(network[S3].machine.sessions().at(kC1).last_serial == 2);
 }
 
-TEST_CASE("paper 8, §6.3: a repeated command gets the answer of its first execution") {
-    MachineDriver fed;
-    fed.Apply(Open(kC1));
-    fed.Apply(Open(kC2));
-    const ApplyResult first = fed.Apply(Add(kC1, 1));
-    fed.Apply(Add(kC2, 1));
+TEST_CASE("paper 8, §6.3: a duplicate command returns the result of its first execution") {
+    MachineDriver driver;
+    driver.Apply(Open(kC1));
+    driver.Apply(Open(kC2));
+    const ApplyResult first = driver.Apply(Add(kC1, 1));
+    driver.Apply(Add(kC2, 1));
 
-    const ApplyResult second = fed.Apply(Add(kC1, 1));
+    const ApplyResult second = driver.Apply(Add(kC1, 1));
 
     CHECK(first.verdict == ApplyVerdict::kDone);
     CHECK(second.verdict == ApplyVerdict::kRepeated);
     CHECK(first.value == "1");
     CHECK(second.value == "1");
-    CHECK(fed.machine.values().at("n") == "2");
+    CHECK(driver.machine.values().at("n") == "2");
 }
 
 TEST_CASE("§6.3: each client has a session of its own") {
-    MachineDriver fed;
-    fed.Apply(Open(kC1));
-    fed.Apply(Open(kC2));
+    MachineDriver driver;
+    driver.Apply(Open(kC1));
+    driver.Apply(Open(kC2));
 
-    CHECK(fed.Apply(Add(kC1, 1)).verdict == ApplyVerdict::kDone);
-    CHECK(fed.Apply(Add(kC2, 1)).verdict == ApplyVerdict::kDone);
+    CHECK(driver.Apply(Add(kC1, 1)).verdict == ApplyVerdict::kDone);
+    CHECK(driver.Apply(Add(kC2, 1)).verdict == ApplyVerdict::kDone);
 }
 
-TEST_CASE("§6.3: a command of a session that is not open is refused, not executed") {
-    MachineDriver fed;
+TEST_CASE("§6.3: a command without an open session is rejected") {
+    MachineDriver driver;
 
-    CHECK(fed.Apply(Add(kC1, 1)).verdict == ApplyVerdict::kExpired);
+    CHECK(driver.Apply(Add(kC1, 1)).verdict == ApplyVerdict::kExpired);
 
-    CHECK(fed.machine.values().empty());
+    CHECK(driver.machine.values().empty());
 }
 
-TEST_CASE("§6.3: every server ends the same session at the same entry: the least recently used") {
+TEST_CASE("§6.3: every server expires the least recently used session at the same entry") {
     MachineDriver one;
     MachineDriver other;
-    for (MachineDriver* fed : {&one, &other}) {
-        fed->sessions_max = 2;
-        fed->Apply(Open(kC1));
-        fed->Apply(Open(kC2));
-        fed->Apply(Add(kC1, 1));
-        fed->Apply(Open(ClientId{3}));
+    for (MachineDriver* driver : {&one, &other}) {
+        driver->sessions_max = 2;
+        driver->Apply(Open(kC1));
+        driver->Apply(Open(kC2));
+        driver->Apply(Add(kC1, 1));
+        driver->Apply(Open(ClientId{3}));
     }
 
     CHECK(one.machine == other.machine);

@@ -42,7 +42,7 @@ TEST_CASE("paper 5.1, §3.3: in normal operation there is one leader, and all ot
     }
 }
 
-TEST_CASE("paper 5.1, §3.3: a follower sends nothing on its own, it only answers") {
+TEST_CASE("paper 5.1, §3.3: a follower sends no requests") {
     Network network(3);
     network.Elect(S1);
 
@@ -87,7 +87,7 @@ TEST_CASE("paper 5.1, §3.3: a term can end without a leader, and the next one b
     CHECK(TermOf(network, S1) == 2);
 }
 
-TEST_CASE("paper 5.1, §3.3: a term has at most one leader, however its messages are mixed") {
+TEST_CASE("paper 5.1, §3.3: a term has at most one leader, in any message order") {
     std::uint64_t random = 9;
     for (int round = 0; round < 300; ++round) {
         Network network(5);
@@ -96,7 +96,7 @@ TEST_CASE("paper 5.1, §3.3: a term has at most one leader, however its messages
         while (!network.in_flight.empty()) {
             const std::size_t which = NextRandom(random) % network.in_flight.size();
             const Message message = network.in_flight[which];
-            // One in four arrives once more.
+            // One in four is duplicated.
             if (NextRandom(random) % 4 != 0) {
                 network.in_flight.erase(network.in_flight.begin() +
                                         static_cast<std::ptrdiff_t>(which));
@@ -107,7 +107,7 @@ TEST_CASE("paper 5.1, §3.3: a term has at most one leader, however its messages
     }
 }
 
-TEST_CASE("paper 5.1, §3.3: a server that learns of a larger term takes it over") {
+TEST_CASE("paper 5.1, §3.3: a server that sees a larger term adopts it") {
     Network network(3);
     network.cut_off = {S1};
     network.Elect(S2);
@@ -129,7 +129,7 @@ TEST_CASE("paper 5.1, §3.3: a leader whose term is out of date becomes a follow
     REQUIRE(RoleOf(network, S2) == Role::kLeader);
     network.cut_off = {};
 
-    // Its own heartbeat is refused, and the refusal says why.
+    // Its heartbeat is rejected, and the reply carries the higher term.
     network[S1].Heartbeat();
     network.Collect();
     network.Deliver(network.in_flight.front());
@@ -139,7 +139,7 @@ TEST_CASE("paper 5.1, §3.3: a leader whose term is out of date becomes a follow
     CHECK(TermOf(network, S1) == 2);
 }
 
-TEST_CASE("paper 5.2, §3.4: a follower stays one as long as it hears of its leader in time") {
+TEST_CASE("paper 5.2, §3.4: a follower remains a follower while it receives heartbeats") {
     Network network(3, {.heartbeat = 50 * kMillisecond});
     network.Elect(S1);
 
@@ -152,7 +152,7 @@ TEST_CASE("paper 5.2, §3.4: a follower stays one as long as it hears of its lea
     for (const NodeId id : {S1, S2, S3}) CHECK(TermOf(network, id) == 1);
 }
 
-TEST_CASE("paper 5.2, §3.4: a follower that hears nothing for an election timeout stands") {
+TEST_CASE("paper 5.2, §3.4: a follower starts an election after an election timeout") {
     Network network(3);
     network.Elect(S1);
 
@@ -164,7 +164,7 @@ TEST_CASE("paper 5.2, §3.4: a follower that hears nothing for an election timeo
     CHECK(BodiesOf<RequestVote>(network[S2].out).size() == 2);
 }
 
-TEST_CASE("paper 5.2, §3.4: who wins tells all others at once, before their timers run out") {
+TEST_CASE("paper 5.2, §3.4: the winner immediately sends AppendEntries to all other servers") {
     Network network(5);
 
     network[S1].Campaign();
@@ -192,7 +192,7 @@ TEST_CASE("paper 5.2, §3.4: a minority elects nobody") {
     CHECK(RoleOf(network, S1) == Role::kLeader);
 }
 
-TEST_CASE("paper 5.2, §3.4: a candidate that hears the leader of its term follows it") {
+TEST_CASE("paper 5.2, §3.4: a candidate steps down for a leader of its term") {
     Network network(5);
     network[S1].Campaign();
     network.Drop();
@@ -207,7 +207,7 @@ TEST_CASE("paper 5.2, §3.4: a candidate that hears the leader of its term follo
     CHECK(network[S1].node.leader() == S2);
 }
 
-TEST_CASE("paper 5.2, §3.4: a candidate refuses a leader of a smaller term and stays a candidate") {
+TEST_CASE("paper 5.2, §3.4: a candidate rejects a leader with a smaller term") {
     Network network(5);
     network.Elect(S2);
     network[S1].Campaign();
@@ -224,8 +224,7 @@ TEST_CASE("paper 5.2, §3.4: a candidate refuses a leader of a smaller term and 
     CHECK(network.in_flight.back().term == 2);
 }
 
-TEST_CASE(
-    "paper 5.2, §3.4: timeouts are random, so of servers that start together one is the first") {
+TEST_CASE("paper 5.2, §3.4: with randomized timeouts, one server times out first and wins") {
     Network network(5);
     Micros least = network[S1].node.election_timeout();
     Micros next = least;

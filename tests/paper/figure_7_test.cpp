@@ -34,55 +34,54 @@ Network FigureSeven(Term term, Role leader_role, Backoff backoff) {
     return network;
 }
 
-// Delivers everything; how often each server refused.
-std::map<NodeId, int> RefusalsOf(Network& network) {
-    std::map<NodeId, int> refusals;
+// Delivers all messages, and returns the number of rejections by each server.
+std::map<NodeId, int> RejectionsOf(Network& network) {
+    std::map<NodeId, int> rejections;
     network.Collect();
     while (!network.in_flight.empty()) {
         const Message message = network.in_flight.front();
         network.in_flight.erase(network.in_flight.begin());
         const auto* reply = std::get_if<AppendEntriesReply>(&message.body);
-        if (reply != nullptr && !reply->success) refusals[message.from] += 1;
+        if (reply != nullptr && !reply->success) rejections[message.from] += 1;
         network.Deliver(message);
     }
-    return refusals;
+    return rejections;
 }
 
 }  // namespace
 
-TEST_CASE("paper 5.3, Fig. 7, §3.5: naive repair goes back one index for each refusal") {
+TEST_CASE("paper 5.3, Fig. 7, §3.5: naive backtracking takes one rejection per entry") {
     Network network = FigureSeven(8, Role::kLeader, Backoff::kNaive);
     network[S1].Heartbeat();
 
-    auto refusals = RefusalsOf(network);
+    auto rejections = RejectionsOf(network);
 
     const std::vector<int> expected = {1, 6, 0, 0, 5, 7};
     for (std::uint32_t i = 0; i < expected.size(); ++i) {
         CAPTURE(i);
-        CHECK(refusals[NodeId{i + 2}] == expected[i]);
+        CHECK(rejections[NodeId{i + 2}] == expected[i]);
     }
 }
 
-TEST_CASE(
-    "paper 5.3, Fig. 7, §3.5: fast repair needs one refusal for each conflicting term or gap") {
+TEST_CASE("paper 5.3, Fig. 7, §3.5: fast backtracking takes one rejection per term or gap") {
     Network network = FigureSeven(8, Role::kLeader, Backoff::kFast);
     network[S1].Heartbeat();
 
-    auto refusals = RefusalsOf(network);
+    auto rejections = RejectionsOf(network);
 
     const std::vector<int> expected = {1, 1, 0, 0, 2, 2};
     for (std::uint32_t i = 0; i < expected.size(); ++i) {
         CAPTURE(i);
-        CHECK(refusals[NodeId{i + 2}] == expected[i]);
+        CHECK(rejections[NodeId{i + 2}] == expected[i]);
     }
 }
 
-TEST_CASE("paper 5.3, Fig. 7, §3.5: either repair ends with every log like the leader's") {
+TEST_CASE("paper 5.3, Fig. 7, §3.5: both kinds of backtracking make every log match the leader's") {
     for (const Backoff backoff : {Backoff::kNaive, Backoff::kFast}) {
         Network network = FigureSeven(8, Role::kLeader, backoff);
         network.Heartbeat(S1);
 
-        // A heartbeat removes nothing: what (c) and (d) have too many goes with the next entry.
+        // A heartbeat truncates nothing. The extra entries of (c) and (d) go with the next append.
         CHECK(network[S4].node.log().last_index() == 11);
         CHECK(network[S5].node.log().last_index() == 12);
         CHECK(network[S1].node.commit_index() == 0);
@@ -108,7 +107,7 @@ TEST_CASE("paper 5.4.1, Fig. 7, §3.6.1: only the leader, (a), (c) and (d) could
         const NodeId id{i + 1};
         Network network = FigureSeven(7, Role::kFollower, Backoff::kFast);
 
-        // The votes of all who can grant one arrive before anything else does.
+        // Deliver all vote requests before any reply.
         network[id].Campaign();
         network.Collect();
         const std::vector<Message> requests = network.in_flight;

@@ -9,7 +9,7 @@ namespace raft::figure_8_test {
 
 namespace {
 
-// (a) S1 leads term 2 and has brought the entry at index 2 to S2 only.
+// (a) S1 leads term 2 and has replicated the entry at index 2 to S2 only.
 Network StepA() {
     Network network(5, {.noop = false});
     for (Server& server : network.servers()) {
@@ -25,7 +25,7 @@ Network StepA() {
     return network;
 }
 
-// (b) S1 crashes; S5 is elected by S3 and S4, and takes another entry at index 2.
+// (b) S1 crashes; S5 is elected by S3 and S4, and accepts a different entry at index 2.
 void StepB(Network& network) {
     network.cut_off = {S1, S2};
     network.Elect(S5);
@@ -33,8 +33,7 @@ void StepB(Network& network) {
     network.Drop();
 }
 
-// (c) S5 crashes; S1 comes back, is elected, and brings its entry of term 2 to S3. Then it takes a
-// new one, in term 4.
+// (c) S5 crashes; S1 restarts, is elected in term 4, and replicates its entry of term 2 to S3.
 void StepC(Network& network) {
     network.cut_off = {S4, S5};
     network[S1].Restart();
@@ -106,8 +105,7 @@ TEST_CASE(
     CHECK(network.monitor.violations().empty());
 }
 
-TEST_CASE(
-    "paper 5.4.2, Fig. 8 (e), §3.6.2: with an entry of its own term on a majority, it stays") {
+TEST_CASE("paper 5.4.2, Fig. 8 (e), §3.6.2: a current-term entry on a majority commits both") {
     Network network = StepA();
     StepB(network);
     StepC(network);

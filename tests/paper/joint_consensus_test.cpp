@@ -18,7 +18,7 @@ std::shared_ptr<const Payload> Members(const Configuration& configuration) {
     return std::make_shared<const Payload>(configuration);
 }
 
-// The same log on each of these: one command, then a configuration, both of term 1.
+// Gives each of `ids` the same log: one command, then a configuration, both of term 1.
 void PutInto(Network& network, const std::vector<NodeId>& ids, const Configuration& configuration) {
     for (const NodeId id : ids) {
         GivenState given;
@@ -30,7 +30,7 @@ void PutInto(Network& network, const std::vector<NodeId>& ids, const Configurati
     }
 }
 
-// Without the configuration.
+// Like `PutInto`, without the configuration entry.
 void PutIntoCommandOnly(Server& server) {
     GivenState given;
     given.disk.hard.term = 1;
@@ -39,14 +39,14 @@ void PutIntoCommandOnly(Server& server) {
     server.Become(given);
 }
 
-// S1 to S5, all within C_old,new.
+// Returns S1 to S5, all in C_old,new.
 Network Joint() {
     Network network(3, {}, 2);
     PutInto(network, kAll, {kNew, kOld, {}});
     return network;
 }
 
-// The same, and S1 leads.
+// Like `Joint`, with S1 as the leader.
 Network JointUnderS1() {
     Network network = Joint();
     GivenState given;
@@ -57,7 +57,7 @@ Network JointUnderS1() {
     return network;
 }
 
-// Who is not among these.
+// Returns the servers that are not in `ids`.
 std::vector<NodeId> Without(const std::vector<NodeId>& ids) {
     std::vector<NodeId> others = kAll;
     std::erase_if(others,
@@ -65,7 +65,7 @@ std::vector<NodeId> Without(const std::vector<NodeId>& ids) {
     return others;
 }
 
-// Only these can hear one another.
+// Cuts off every server except `ids`.
 void Only(Network& network, const std::vector<NodeId>& ids) {
     network.cut_off = Without(ids);
 }
@@ -91,7 +91,7 @@ Network FigureTen(const NodeOptions& options) {
     return network;
 }
 
-// Each side elects in the same term, on its own.
+// Each side of the partition holds an election in the same term.
 void ElectOnBothSides(Network& network) {
     Only(network, {S1, S2});
     network.Elect(S1);
@@ -102,10 +102,9 @@ void ElectOnBothSides(Network& network) {
 
 }  // namespace
 
-// ---- Fig. 10: why not in one step ----
+// ---- Fig. 10: switching directly is unsafe ----
 
-TEST_CASE(
-    "paper 6, Fig. 10, §4, Fig. 4.2: switched in one step, two majorities elect two leaders") {
+TEST_CASE("paper 6, Fig. 10, §4, Fig. 4.2: a direct switch lets two majorities elect two leaders") {
     NodeOptions options;
     options.bugs.Set(Bug::kSwitchAtOnce, true);
     Network network = FigureTen(options);
@@ -134,7 +133,7 @@ TEST_CASE("paper 6, Fig. 10, §4.3: with joint consensus only one of the two sid
     CHECK(network.monitor.violations().empty());
 }
 
-// ---- What holds while both configurations do ----
+// ---- Rules of the joint configuration ----
 
 TEST_CASE("paper 6, §4.3: entries go to the servers of both configurations") {
     Network network = JointUnderS1();
@@ -184,7 +183,7 @@ TEST_CASE("paper 6, §4.3: an election needs a majority of the old and one of th
         network.Elect(candidate);
 
         CAPTURE(&row - rows.data());
-        // Whoever wins appends an entry of its term, even if it steps down soon after.
+        // The winner appends an entry of its term, even if it steps down soon after.
         CHECK((network[candidate].node.log().last().term == 2) == row.wins);
     }
 }
@@ -209,7 +208,7 @@ TEST_CASE("paper 6, §4.3: a commit needs a majority of the old and one of the n
     }
 }
 
-TEST_CASE("paper 6, §4.1: a server goes by the latest configuration in its log, committed or not") {
+TEST_CASE("paper 6, §4.1: a server uses the latest configuration in its log, committed or not") {
     Server server({.servers = 3, .log = {1}, .term = 1, .commit = 1});
     AppendEntries append;
     append.prev_log = {1, 1};
@@ -265,7 +264,7 @@ TEST_CASE(
     PutInto(network, {S3, S4, S5}, {kNew, kOld, {}});
     for (const NodeId id : {S1, S2}) PutIntoCommandOnly(network[id]);
 
-    // S1 and S2 know nothing of it, and S4 and S5 cannot go on without them.
+    // S1 and S2 lack the entry, and S3 to S5 cannot form a majority of C_old without them.
     Only(network, {S3, S4, S5});
     network.Elect(S4);
     CHECK_FALSE(Leads(network, S4));
@@ -275,14 +274,14 @@ TEST_CASE(
     network.Propose(S1, "x", "1");
     CHECK(network[S1].node.commit_index() == 3);
 
-    // The entry gives way, and with it the configuration.
+    // The entry is overwritten, which reverts the configuration.
     network.cut_off = {};
     network.Heartbeat(S1);
     CHECK(network[S3].node.configuration().voters == kOld);
     CHECK_FALSE(network[S3].node.configuration().joint());
 }
 
-TEST_CASE("paper 6, Fig. 11, §4.3: once C_old,new is committed, only who holds it can be elected") {
+TEST_CASE("paper 6, Fig. 11, §4.3: once C_old,new is committed, only a server with it can win") {
     Network network(3, {}, 2);
     // On a majority of the old (S2, S3) and of the new (S3, S4); S1 and S5 missed it.
     PutInto(network, {S2, S3, S4}, {kNew, kOld, {}});
@@ -294,12 +293,12 @@ TEST_CASE("paper 6, Fig. 11, §4.3: once C_old,new is committed, only who holds 
         network.Elect(S5);
         CHECK_FALSE(Leads(network, S5));
     }
-    // The others' terms have risen with those of who asked them in vain.
+    // The failed elections have raised the other servers' terms too.
     network.Elect(S3);
     CHECK(Leads(network, S3));
 }
 
-TEST_CASE("paper 6, Fig. 11, §4.3: whoever leads next finishes a change that was begun") {
+TEST_CASE("paper 6, Fig. 11, §4.3: the next leader completes an unfinished change") {
     Network network = Joint();
 
     network.Elect(S4);
@@ -332,7 +331,7 @@ TEST_CASE("paper 6, Fig. 11, §4.3: under C_new the new voters decide without th
     CHECK(network.monitor.violations().empty());
 }
 
-TEST_CASE("paper 6, §4.3: clients are served all through a change") {
+TEST_CASE("paper 6, §4.3: clients are served throughout a change") {
     Network network(3, {}, 2);
     network.Elect(S1);
     int value = 0;

@@ -19,7 +19,7 @@ Network UnderS1(const NodeOptions& options = {}) {
 
 }  // namespace
 
-TEST_CASE("§3.10 (1): a leader that hands over accepts no more commands") {
+TEST_CASE("§3.10 (1): a leader stops accepting commands during a transfer") {
     Network network = UnderS1();
     network.cut_off = {S2};
     REQUIRE(network[S1].Transfer(S2) == TransferReason::kStarted);
@@ -29,7 +29,7 @@ TEST_CASE("§3.10 (1): a leader that hands over accepts no more commands") {
     CHECK(network[S1].node.log().last_index() == last);
 }
 
-TEST_CASE("§3.10 (2): the target gets all of the leader's log before it is told to stand") {
+TEST_CASE("§3.10 (2): the target's log is brought up to date before TimeoutNow") {
     Network network = UnderS1();
     network.cut_off = {S2};
     network.Propose(S1, "x", "2");
@@ -45,7 +45,7 @@ TEST_CASE("§3.10 (2): the target gets all of the leader's log before it is told
     CHECK(network[S2].machine.values().at("x") == "2");
 }
 
-TEST_CASE("§3.10 (3): the target stands at once, in the next term, and the old leader follows it") {
+TEST_CASE("§3.10 (3): the target wins the next term, and the old leader follows it") {
     Network network = UnderS1();
 
     network[S1].Transfer(S2);
@@ -59,7 +59,7 @@ TEST_CASE("§3.10 (3): the target stands at once, in the next term, and the old 
     CHECK(network.monitor.violations().empty());
 }
 
-TEST_CASE("§3.10: a transfer that is not done within an election timeout is given up") {
+TEST_CASE("§3.10: a transfer is aborted after an election timeout") {
     const NodeOptions options;
     Network network = UnderS1(options);
     network.cut_off = {S2};
@@ -78,7 +78,7 @@ TEST_CASE("§3.10: a transfer that is not done within an election timeout is giv
     CHECK(network[S1].machine.values().at("x") == "3");
 }
 
-TEST_CASE("§3.10: a target that does not win leaves the cluster as after any other timeout") {
+TEST_CASE("§3.10: a target that loses its election does not affect safety") {
     Network network = UnderS1();
     network[S1].Transfer(S2);
     network.Collect();
@@ -86,7 +86,7 @@ TEST_CASE("§3.10: a target that does not win leaves the cluster as after any ot
     network[S1].Tick(kSecond);
     network.Drop();
 
-    // The word arrives long after the leader has gone on without it, with more in its log.
+    // TimeoutNow arrives long after the leader has aborted the transfer and appended more entries.
     network.cut_off = {S2};
     network.Propose(S1, "x", "2");
     network.cut_off = {};
@@ -101,8 +101,7 @@ TEST_CASE("§3.10: a target that does not win leaves the cluster as after any ot
     CHECK(network.monitor.violations().empty());
 }
 
-TEST_CASE(
-    "§3.10, §4.2.3: votes that are refused while a leader is heard are given for a transfer") {
+TEST_CASE("§3.10, §4.2.3: a transfer overrides leader stickiness") {
     NodeOptions options;
     options.check_quorum = true;
     Network network = UnderS1(options);
@@ -116,7 +115,7 @@ TEST_CASE(
     CHECK(handed[S2].node.role() == Role::kLeader);
 }
 
-TEST_CASE("§3.10, §9.6: the target need not ask first whether others hear a leader") {
+TEST_CASE("§3.10, §9.6: the target skips the pre-vote") {
     NodeOptions options;
     options.prevote = PreVote::kOn;
     Network network = UnderS1(options);

@@ -41,7 +41,7 @@ bool CanSplit(const Configuration& old_one, const Configuration& new_one) {
     return false;
 }
 
-// S1 leads S1 to S<voters>; S<voters + 1> waits outside.
+// S1 leads S1 to S<voters>; S<voters + 1> is a spare.
 Network UnderS1(std::uint32_t voters, const NodeOptions& options) {
     Network network(voters, options, 1);
     network.Elect(S1);
@@ -87,7 +87,7 @@ TEST_CASE("paper 6, §4, Fig. 4.2: majorities before and after two added servers
     CHECK(CanSplit(*VotersUpTo(4), *VotersUpTo(7)));
 }
 
-TEST_CASE("§4.1: a new configuration holds as soon as it is in a log") {
+TEST_CASE("§4.1: a new configuration takes effect as soon as it is in the log") {
     Network network = UnderS1(3, OneByOne());
     network.cut_off = {S2, S3, S4};
 
@@ -126,7 +126,7 @@ TEST_CASE("§4.1: the next change waits until the one before is committed") {
     CHECK(network[S1].Change({ChangeKind::kRemove, S2}) == ChangeVerdict::kAccepted);
 }
 
-TEST_CASE("§4.1: a configuration whose entry is removed gives way to the one before it") {
+TEST_CASE("§4.1: truncating a configuration entry restores the previous configuration") {
     Network network = UnderS1(3, OneByOne());
     network.cut_off = {S1, S4};
     network[S1].Change({ChangeKind::kAddNow, S4});
@@ -141,7 +141,7 @@ TEST_CASE("§4.1: a configuration whose entry is removed gives way to the one be
     CHECK(network[S1].node.log().SameAs(network[S2].node.log()));
 }
 
-TEST_CASE("§4.1: a server takes entries from a leader outside of its own configuration") {
+TEST_CASE("§4.1: a server accepts entries from a leader outside its configuration") {
     Server newcomer(S4, std::make_shared<const Configuration>(), {});
 
     newcomer.Step(Append({S1, S4, 1}, {.entries = {1, 1}}));
@@ -172,7 +172,7 @@ TEST_CASE("§4.1, corrected 2015: no change before the leader has committed in i
     CHECK(network[S2].Change({ChangeKind::kRemove, S1}) == ChangeVerdict::kAccepted);
 }
 
-TEST_CASE("§4.1, corrected 2015: without that, two changes of two leaders undo what is committed") {
+TEST_CASE("§4.1, corrected 2015: without that rule, two leaders' changes lose a committed entry") {
     NodeOptions options = OneByOne();
     options.noop = false;
     options.bugs.Set(Bug::kChangeBeforeCommit, true);
@@ -181,7 +181,7 @@ TEST_CASE("§4.1, corrected 2015: without that, two changes of two leaders undo 
     REQUIRE(network[S2].node.commit_index() == 2);
     REQUIRE(network.monitor.violations().empty());
 
-    // S1 has its own change of term 1, and wins by it: three of five, S2 and S3 not among them.
+    // Under its own configuration of term 1, S1 wins with three of five votes, without S2 and S3.
     network[S1].Restart();
     network.cut_off = {S2, S3};
     for (int attempt = 0; attempt < 2; ++attempt) network.Elect(S1);
@@ -194,7 +194,7 @@ TEST_CASE("§4.1, corrected 2015: without that, two changes of two leaders undo 
 
 // ---- §4.2.2: removing the leader ----
 
-TEST_CASE("paper 6, §4.2.2: a leader that removes itself goes on until that is committed") {
+TEST_CASE("paper 6, §4.2.2: a leader that removes itself leads until that is committed") {
     Network network = UnderS1(3, OneByOne());
     network.cut_off = {S2, S3};
     REQUIRE(network[S1].Change({ChangeKind::kRemove, S1}) == ChangeVerdict::kAccepted);
@@ -217,7 +217,7 @@ TEST_CASE("paper 6, §4.2.2: a leader that removes itself goes on until that is 
     CHECK(network.monitor.violations().empty());
 }
 
-TEST_CASE("§4.2.2: a server that its log removes may still stand, without its own vote") {
+TEST_CASE("§4.2.2: a server outside its latest configuration may campaign, without its own vote") {
     Network network = UnderS1(3, OneByOne());
     network.cut_off = {S2, S3};
     network[S1].Change({ChangeKind::kRemove, S1});
@@ -225,7 +225,7 @@ TEST_CASE("§4.2.2: a server that its log removes may still stand, without its o
     network[S1].Restart();
     network.cut_off = {S3};
 
-    // Its log alone has the change. One vote of the two others is no majority of them.
+    // Only S1's log has the change. One vote is not a majority of the other two servers.
     network.Elect(S1);
     CHECK(network[S1].node.role() == Role::kCandidate);
     network.cut_off = {};
@@ -238,7 +238,7 @@ TEST_CASE("§4.2.2: a server that its log removes may still stand, without its o
 
 // ---- §4.2.3: disruptive servers ----
 
-TEST_CASE("paper 6, §4.2.3: without protection a removed server deposes a leader that works") {
+TEST_CASE("paper 6, §4.2.3: without protection, a removed server deposes a healthy leader") {
     Network network = UnderS1(4, OneByOne());
     network.cut_off = {S4};
     network[S1].Change({ChangeKind::kRemove, S4});
@@ -252,7 +252,7 @@ TEST_CASE("paper 6, §4.2.3: without protection a removed server deposes a leade
     CHECK_FALSE(Leads(network, S4));
 }
 
-TEST_CASE("paper 6, §4.2.3: who hears a leader gives a removed server neither vote nor its term") {
+TEST_CASE("paper 6, §4.2.3: servers with a live leader ignore a removed server's RequestVote") {
     NodeOptions options = OneByOne();
     options.check_quorum = true;
     Network network = UnderS1(4, options);
@@ -268,7 +268,7 @@ TEST_CASE("paper 6, §4.2.3: who hears a leader gives a removed server neither v
     for (const NodeId id : {S1, S2, S3}) CHECK(network[id].node.current_term() == 1);
 }
 
-TEST_CASE("paper 6, §4.2.3: refusing for a heard leader's sake ends with the minimum timeout") {
+TEST_CASE("paper 6, §4.2.3: that protection ends after the minimum election timeout") {
     NodeOptions options = OneByOne();
     options.check_quorum = true;
     Network network = UnderS1(3, options);
@@ -288,14 +288,14 @@ TEST_CASE("paper 6, §4.2.3: refusing for a heard leader's sake ends with the mi
 
 // ---- §4.4 ----
 
-TEST_CASE("§4.4: adding before removing keeps a cluster able to lose a server all the while") {
+TEST_CASE("§4.4: adding a server before removing one preserves fault tolerance") {
     Network network = UnderS1(3, OneByOne());
     network[S1].Change({ChangeKind::kAdd, S4});
     network.DeliverAll();
     network.Heartbeat(S1);
     REQUIRE(network[S1].node.configuration() == *VotersUpTo(4));
 
-    // S3 is the one to go, and has failed already.
+    // S3 is to be removed, and has already failed.
     network.cut_off = {S3};
     REQUIRE(network[S1].Change({ChangeKind::kRemove, S3}) == ChangeVerdict::kAccepted);
     network.DeliverAll();

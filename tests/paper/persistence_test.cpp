@@ -21,7 +21,7 @@ TEST_CASE("paper Fig. 2, §3.8: a server that restarts does not vote twice in on
     CHECK_FALSE(BodiesOf<RequestVoteReply>(server.out).at(0).vote_granted);
 }
 
-TEST_CASE("paper Fig. 2, §3.8: without its vote on disk a server gives two in one term") {
+TEST_CASE("paper Fig. 2, §3.8: a server that does not persist its vote votes twice in a term") {
     NodeOptions options;
     options.bugs.Set(Bug::kForgetVote, true);
     Server server({.options = options, .term = 1});
@@ -33,7 +33,7 @@ TEST_CASE("paper Fig. 2, §3.8: without its vote on disk a server gives two in o
     CHECK(BodiesOf<RequestVoteReply>(server.out).at(0).vote_granted);
 }
 
-TEST_CASE("paper Fig. 2, §3.8: a server that restarts knows its term, and refuses older leaders") {
+TEST_CASE("paper Fig. 2, §3.8: a restarted server keeps its term and rejects stale leaders") {
     Server server({.term = 1});
     server.Step(Append({S2, S1, 4}, {}));
 
@@ -44,7 +44,7 @@ TEST_CASE("paper Fig. 2, §3.8: a server that restarts knows its term, and refus
     CHECK_FALSE(BodiesOf<AppendEntriesReply>(server.out).at(0).success);
 }
 
-TEST_CASE("paper Fig. 2, §3.8: what a server has acknowledged is in its log after a restart") {
+TEST_CASE("paper Fig. 2, §3.8: acknowledged entries survive a restart") {
     Server server({.term = 1});
     server.Step(Append({}, {.entries = {1, 1}}));
     REQUIRE(BodiesOf<AppendEntriesReply>(server.out).at(0).match_index == 2);
@@ -54,7 +54,7 @@ TEST_CASE("paper Fig. 2, §3.8: what a server has acknowledged is in its log aft
     CHECK(TermsOf(server.node.log()) == Terms{1, 1});
 }
 
-TEST_CASE("paper Fig. 2, §3.8: no answer leaves before what it promises is on disk") {
+TEST_CASE("paper Fig. 2, §3.8: state is persisted before the reply is sent") {
     Server server({.term = 1});
     server.auto_persist = false;
 
@@ -80,7 +80,7 @@ TEST_CASE("§10.2.1: a leader sends while it writes, and commits what others hav
     CHECK(network[S1].node.commit_index() == 2);
 }
 
-TEST_CASE("paper Fig. 2, §3.8: what is committed and who leads is learned again after a restart") {
+TEST_CASE("paper Fig. 2, §3.8: commitIndex and the leader are relearned after a restart") {
     Network network(3);
     network.Elect(S1);
     network.Propose(S1, "x", "1");
@@ -98,7 +98,7 @@ TEST_CASE("paper Fig. 2, §3.8: what is committed and who leads is learned again
     CHECK(network[S2].machine == network[S1].machine);
 }
 
-TEST_CASE("paper 5.5, §3.7: a vote that is asked for twice is given twice, and counts once") {
+TEST_CASE("paper 5.5, §3.7: a duplicate RequestVote is granted again, and counts once") {
     Network network(5);
     network[S1].Campaign();
     network.Collect();
@@ -115,7 +115,7 @@ TEST_CASE("paper 5.5, §3.7: a vote that is asked for twice is given twice, and 
     CHECK(network[S1].node.role() == Role::kCandidate);
 }
 
-TEST_CASE("paper 5.2, §3.4: a server gives one vote in a term, to whoever asks first") {
+TEST_CASE("paper 5.2, §3.4: a server grants one vote per term, first come, first served") {
     Server server({.term = 1});
 
     server.Step(VoteRequest({S4, S1, 2}, {}));
@@ -126,8 +126,7 @@ TEST_CASE("paper 5.2, §3.4: a server gives one vote in a term, to whoever asks 
     CHECK(BodiesOf<RequestVoteReply>(server.out).at(0).vote_granted);
 }
 
-TEST_CASE(
-    "paper 5.1, §3.3: a request of an older term is refused, and the answer names the newer") {
+TEST_CASE("paper 5.1, §3.3: a request with a stale term is rejected with the current term") {
     Server server({.log = {1}, .term = 5});
 
     server.Step(VoteRequest({S2, S1, 4}, {9, 9}));

@@ -9,7 +9,7 @@ namespace raft::prevote_test {
 
 namespace {
 
-NodeOptions AskingFirst() {
+NodeOptions PreVoteOptions() {
     NodeOptions options;
     options.prevote = PreVote::kOn;
     return options;
@@ -26,7 +26,7 @@ bool GrantedBy(const Server& server) {
     return replies[0].vote_granted;
 }
 
-// S1 leads; S3 hears nothing of it and its timer fires again and again. Then it is back.
+// S1 leads. S3 is partitioned and times out five times, and then the partition heals.
 Network WithRejoining(const NodeOptions& options) {
     Network network(3, options);
     network.Elect(S1);
@@ -54,7 +54,7 @@ TEST_CASE("§9.6: without pre-votes a server that rejoins deposes the leader wit
 }
 
 TEST_CASE("§9.6: with pre-votes a server that is cut off never raises its term") {
-    Network network = WithRejoining(AskingFirst());
+    Network network = WithRejoining(PreVoteOptions());
 
     CHECK(network[S3].node.role() == Role::kPreCandidate);
     CHECK(network[S3].node.current_term() == 1);
@@ -62,7 +62,7 @@ TEST_CASE("§9.6: with pre-votes a server that is cut off never raises its term"
 }
 
 TEST_CASE("§9.6: with pre-votes a server that rejoins disturbs nobody and follows again") {
-    Network network = WithRejoining(AskingFirst());
+    Network network = WithRejoining(PreVoteOptions());
 
     network[S3].Tick(kSecond);
     network.DeliverAll();
@@ -74,15 +74,15 @@ TEST_CASE("§9.6: with pre-votes a server that rejoins disturbs nobody and follo
     for (const Server& server : network.servers()) CHECK(server.node.current_term() == 1);
 }
 
-TEST_CASE("§9.6: whom a majority would elect raises its term and stands") {
-    Network network(5, AskingFirst());
+TEST_CASE("§9.6: a pre-candidate increments its term once a majority grants pre-votes") {
+    Network network(5, PreVoteOptions());
     network[S1].Tick(kSecond);
     CHECK(network[S1].node.current_term() == 0);
     CHECK(BodiesOf<RequestVote>(network[S1].out).size() == 4);
     network.Collect();
     const std::vector<Message> questions = std::exchange(network.in_flight, {});
 
-    // One grant and the own are two of five; the second one is enough.
+    // Its own pre-vote and one grant are two of five; a second grant makes a majority.
     network.Deliver(questions[0]);
     network.Deliver(network.in_flight.back());
     CHECK(network[S1].node.role() == Role::kPreCandidate);
@@ -95,8 +95,8 @@ TEST_CASE("§9.6: whom a majority would elect raises its term and stands") {
     CHECK(network[S1].node.role() == Role::kLeader);
 }
 
-TEST_CASE("§9.6: a pre-vote changes neither term nor vote nor timer of who gives it") {
-    Server server({.options = AskingFirst(), .log = {1}, .term = 1, .vote = S1});
+TEST_CASE("§9.6: granting a pre-vote changes neither the voter's term, vote nor timer") {
+    Server server({.options = PreVoteOptions(), .log = {1}, .term = 1, .vote = S1});
     server.Tick(10 * kMillisecond);
 
     for (const NodeId candidate : {S2, S3, S4}) {
@@ -110,8 +110,8 @@ TEST_CASE("§9.6: a pre-vote changes neither term nor vote nor timer of who give
     CHECK_FALSE(server.ready.must_save());
 }
 
-TEST_CASE("§9.6: a pre-vote goes only to a log that is as up-to-date") {
-    Server server({.options = AskingFirst(), .log = {1, 2}, .term = 2});
+TEST_CASE("§9.6: a pre-vote is granted only to a log that is at least as up-to-date") {
+    Server server({.options = PreVoteOptions(), .log = {1, 2}, .term = 2});
 
     server.Step(AskPreVote({.term = 3}, {1, 5}));
     CHECK_FALSE(GrantedBy(server));
@@ -121,22 +121,22 @@ TEST_CASE("§9.6: a pre-vote goes only to a log that is as up-to-date") {
     CHECK(GrantedBy(server));
 }
 
-TEST_CASE("§9.6: a pre-vote is refused while a leader was heard within an election timeout") {
-    const NodeOptions options = AskingFirst();
+TEST_CASE("§9.6: a pre-vote is rejected within an election timeout of a heartbeat") {
+    const NodeOptions options = PreVoteOptions();
     Server server({.options = options, .term = 1});
     server.Step(Append({S3, S1, 1}, {}));
 
     server.Tick(options.election_timeout_min - 1);
     server.Step(AskPreVote({.term = 2}, {}));
     CHECK_FALSE(GrantedBy(server));
-    // That it is refused for the log's sake is ruled out: a moment later it is granted.
+    // The same request is granted a moment later, so the log was not the reason.
     server.Tick(1);
     server.Step(AskPreVote({.term = 2}, {}));
     CHECK(GrantedBy(server));
 }
 
 TEST_CASE("§9.6: a cluster whose leader has failed elects another one with pre-votes") {
-    Network network(3, AskingFirst());
+    Network network(3, PreVoteOptions());
     network.Elect(S1);
     network.Heartbeat(S1);
     network.cut_off = {S1};

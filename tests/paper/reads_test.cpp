@@ -18,7 +18,7 @@ Network UnderS1(const NodeOptions& options = {}) {
     return network;
 }
 
-// Everything arrives; what became of the reads of one server.
+// Delivers all messages, and returns the read results of server `id`.
 std::vector<ReadState> ReadsOf(Network& network, NodeId id) {
     std::vector<ReadState> reads = network[id].reads;
     network.Collect();
@@ -72,7 +72,7 @@ TEST_CASE("paper 8, §6.4 (1): a new leader reads nothing before it has committe
 
 TEST_CASE("paper 8, §6.4: the no-op of a new leader tells it which entries are committed") {
     Network network = UnderS1();
-    // S1 commits once more, and crashes before anybody hears of it.
+    // S1 replicates another entry, and crashes before any follower learns that it is committed.
     network[S1].Propose(Put("x", "2"));
     network.Collect();
     const std::vector<Message> appends = std::exchange(network.in_flight, {});
@@ -87,7 +87,7 @@ TEST_CASE("paper 8, §6.4: the no-op of a new leader tells it which entries are 
     CHECK(network[S2].machine.values().at("x") == "2");
 }
 
-TEST_CASE("paper 8, §6.4 (2): a read must see all that was committed when it came") {
+TEST_CASE("paper 8, §6.4 (2): the read index is commitIndex at the time of the request") {
     Network network = UnderS1();
     network[S1].Read(ReadMode::kReadIndex, 1);
     const Index noted = network[S1].node.commit_index();
@@ -102,7 +102,7 @@ TEST_CASE("paper 8, §6.4 (2): a read must see all that was committed when it ca
     CHECK(network[S1].node.commit_index() == noted + 1);
 }
 
-TEST_CASE("paper 8, §6.4 (3): a leader asks a majority before it answers; deposed, it does not") {
+TEST_CASE("paper 8, §6.4 (3): a deposed leader cannot confirm its leadership, so the read fails") {
     Network network = UnderS1();
     network.cut_off = {S1};
     network.Elect(S2);
@@ -120,7 +120,7 @@ TEST_CASE("paper 8, §6.4 (3): a leader asks a majority before it answers; depos
     CHECK(network[S1].node.role() == Role::kFollower);
 }
 
-TEST_CASE("paper 8, §6.4 (3): without that question a deposed leader answers with an old value") {
+TEST_CASE("paper 8, §6.4 (3): without that confirmation, a deposed leader serves a stale read") {
     NodeOptions options;
     options.bugs.Set(Bug::kReadOwnState, true);
     Network network = UnderS1(options);
@@ -136,7 +136,7 @@ TEST_CASE("paper 8, §6.4 (3): without that question a deposed leader answers wi
     CHECK(network[S2].machine.values().at("x") == "2");
 }
 
-TEST_CASE("paper 8, §6.4 (3): answers to heartbeats from before the read confirm nothing") {
+TEST_CASE("paper 8, §6.4 (3): replies to heartbeats sent before the read do not confirm it") {
     Network network = UnderS1();
     network[S1].Heartbeat();
     network.Collect();
@@ -172,7 +172,7 @@ TEST_CASE("§6.4: one round of heartbeats confirms all reads that came before it
     CHECK(network[S1].node.leading()->round == round + 1);
 }
 
-TEST_CASE("§6.4: a follower answers a read by the index that it asks its leader for") {
+TEST_CASE("§6.4: a follower serves a read at the read index that it gets from the leader") {
     Network network = UnderS1();
     network.cut_off = {S2};
     network.Propose(S1, "x", "2");
@@ -184,7 +184,7 @@ TEST_CASE("§6.4: a follower answers a read by the index that it asks its leader
     const auto reads = ReadsOf(network, S2);
 
     REQUIRE(reads.size() == 1);
-    // It waits until it has applied so far; then its own machine answers.
+    // The follower serves the read from its own state machine once it has applied that index.
     CHECK(reads[0].index == committed);
     for (int round = 0; round < 2; ++round) network.Heartbeat(S1);
     CHECK(network[S2].node.last_applied() >= committed);
@@ -193,7 +193,7 @@ TEST_CASE("§6.4: a follower answers a read by the index that it asks its leader
 
 // ---- §6.4.1: leases ----
 
-TEST_CASE("paper 8, §6.4.1: with a lease a leader answers at once, and only until it ends") {
+TEST_CASE("paper 8, §6.4.1: a leader serves reads locally, but only while its lease is valid") {
     NodeOptions options;
     options.check_quorum = true;
     options.heartbeat = kSecond;
@@ -212,7 +212,7 @@ TEST_CASE("paper 8, §6.4.1: with a lease a leader answers at once, and only unt
     CHECK(ReadsOf(network, S1).size() == 1);
 }
 
-TEST_CASE("§6.4.1: nobody else is elected while a lease holds, if clocks keep to their bound") {
+TEST_CASE("§6.4.1: no other leader is elected during a lease, if clock drift is bounded") {
     NodeOptions options;
     options.check_quorum = true;
     options.heartbeat = kSecond;
@@ -220,7 +220,7 @@ TEST_CASE("§6.4.1: nobody else is elected while a lease holds, if clocks keep t
     for (const bool within_bound : {true, false}) {
         Network network = UnderS1(options);
         network.cut_off = {S1};
-        // Until the lease's last moment on S1's clock, so much passes on those of the others.
+        // The time that passes on the other clocks until the lease is about to expire on S1's.
         const Micros theirs =
             within_bound ? (lease - 1) * options.clock_drift_bound / kRatioOne : (lease - 1) * 2;
         network[S1].Tick(lease - 1);
@@ -234,7 +234,7 @@ TEST_CASE("§6.4.1: nobody else is elected while a lease holds, if clocks keep t
     }
 }
 
-TEST_CASE("§6.4.1, §3.10: a leader that hands over has no lease any more") {
+TEST_CASE("§6.4.1, §3.10: a leadership transfer revokes the lease") {
     NodeOptions options;
     options.check_quorum = true;
     Network network = UnderS1(options);

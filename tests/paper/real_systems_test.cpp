@@ -31,7 +31,7 @@ bool Holds(Cluster& cluster, const std::string& script) {
 
 }  // namespace
 
-TEST_CASE("field: the measured facts hold by like alone") {
+TEST_CASE("real systems: the `like` profiles reproduce the measured facts") {
     std::ifstream facts("tests/paper/real_systems_facts.txt");
     int all = 0;
     std::string not_always;
@@ -49,14 +49,15 @@ TEST_CASE("field: the measured facts hold by like alone") {
         if (held < 5) not_always += line.substr(0, colon) + " " + std::to_string(held) + " ";
     }
     CHECK(all == 103);
-    // A successor's window stands around a single measurement; Consul's waits for term 2, which its
-    // first, refused candidate begins. That Consul takes a restarted server in at once is left out.
+    // Known exceptions. The windows for a successor rest on a single measurement; Consul's waits
+    // for term 2, which its first, rejected candidate starts. That Consul readmits a restarted
+    // server immediately is not modeled.
     CHECK(not_always ==
           "consul-q06-successor 0 consul-q12-removed-admitted 3 nomad-q06-successor 4 "
           "ovsdb-q06-successor 4 vault-q06-successor 3 ");
 }
 
-TEST_CASE("field: failovers lie within the measured range as often as a perfect copy's") {
+TEST_CASE("real systems: failover times are in the measured range as often as expected") {
     constexpr int kRuns = 200;
     for (std::uint8_t position = 1; position < Profiles().size(); ++position) {
         const std::string name = Profiles()[position].name;
@@ -68,7 +69,7 @@ TEST_CASE("field: failovers lie within the measured range as often as a perfect 
         std::ranges::sort(times);
         const auto inside = std::ranges::upper_bound(times, real.max_ms) -
                             std::ranges::lower_bound(times, real.min_ms);
-        // One more try is the least or the most of n + 1 in two cases.
+        // After n measurements, the next is a new minimum or maximum with probability 2 / (n + 1).
         CHECK(inside >= (kRuns * (real.tries - 1) + real.tries) / (real.tries + 1));
         CHECK(std::abs(times[kRuns / 2] - real.median_ms) < real.median_ms * 15 / 100);
     }

@@ -8,7 +8,7 @@ namespace raft::replication_test {
 
 namespace {
 
-// A follower of S1, a leader of three, that has missed what S1 and S2 have committed since.
+// S1 leads three servers. S3 has missed three entries that S1 and S2 committed.
 Network WithLaggingS3() {
     Network network(3);
     network.Elect(S1);
@@ -104,8 +104,7 @@ TEST_CASE("paper 5.3, §3.5: a minority commits nothing") {
     CHECK_FALSE(network[S2].machine.values().contains("x"));
 }
 
-TEST_CASE(
-    "paper 5.3, §3.5: a message says which entry comes before its own, and must match there") {
+TEST_CASE("paper 5.3, §3.5: a follower rejects entries unless the preceding entry matches") {
     Network network(3);
     network.Elect(S1);
     network.Drop();
@@ -125,8 +124,7 @@ TEST_CASE(
     CHECK_FALSE(replies[0].success);
 }
 
-TEST_CASE(
-    "paper 5.3, §3.5: a new leader starts each nextIndex after its last entry, as it was elected") {
+TEST_CASE("paper 5.3, §3.5: a new leader initializes nextIndex to its last log index + 1") {
     Network network = WithLaggingS3();
     network.cut_off = {S3};
 
@@ -141,7 +139,7 @@ TEST_CASE(
     CHECK(network[S2].ProgressOf(S1).match_index == 0);
 }
 
-TEST_CASE("paper 5.3, §3.5: a leader overwrites what conflicts with its log, and its own never") {
+TEST_CASE("paper 5.3, §3.5: a leader overwrites conflicting follower entries, never its own") {
     Network network(5);
     network.Elect(S1);
     network.cut_off = {S2, S3, S4, S5};
@@ -161,7 +159,7 @@ TEST_CASE("paper 5.3, §3.5: a leader overwrites what conflicts with its log, an
     CHECK(network.monitor.violations().empty());
 }
 
-TEST_CASE("paper 5.3, §3.5: logs agree up to their last common entry, whatever is lost or late") {
+TEST_CASE("paper 5.3, §3.5: logs converge despite lost, reordered and duplicated messages") {
     std::uint64_t random = 17;
     for (int run = 0; run < 60; ++run) {
         Network network(3, {.backoff = run % 2 == 0 ? Backoff::kFast : Backoff::kNaive});
@@ -176,7 +174,7 @@ TEST_CASE("paper 5.3, §3.5: logs agree up to their last common entry, whatever 
             if (what < 6 || network.in_flight.empty()) continue;
             const std::size_t which = NextRandom(random) % network.in_flight.size();
             const Message message = network.in_flight[which];
-            // Some stay, to arrive again; some never arrive.
+            // Some messages are duplicated, and some are lost.
             if (what < 18) {
                 network.in_flight.erase(network.in_flight.begin() +
                                         static_cast<std::ptrdiff_t>(which));
@@ -184,7 +182,7 @@ TEST_CASE("paper 5.3, §3.5: logs agree up to their last common entry, whatever 
             if (what != 19) network.Deliver(message);
             REQUIRE(network.monitor.violations().empty());
         }
-        // Once messages arrive, one leader brings all logs together.
+        // Once the network is reliable, one leader makes all logs converge.
         network.Drop();
         while (network[S1].node.role() != Role::kLeader) {
             network.Elect(S1);
@@ -200,8 +198,7 @@ TEST_CASE("paper 5.3, §3.5: logs agree up to their last common entry, whatever 
     }
 }
 
-TEST_CASE(
-    "paper 5.5, §3.7: a follower that crashed before it answered takes the same message again") {
+TEST_CASE("paper 5.5, §3.7: a follower that crashed before replying accepts the request again") {
     Network network(3);
     network.Elect(S1);
     network[S1].Propose(Put("x", "1"));
@@ -217,7 +214,7 @@ TEST_CASE(
     CHECK(BodiesOf<AppendEntriesReply>(network.in_flight).back().success);
 }
 
-TEST_CASE("paper 5.5, §3.7: entries that a crash kept from the disk are asked for again") {
+TEST_CASE("paper 5.5, §3.7: entries lost in a crash before the write are sent again") {
     Network network(3);
     network.Elect(S1);
     network[S2].auto_persist = false;

@@ -14,7 +14,7 @@ TEST_CASE("paper 5.4.1, §3.6.1: a server without all committed entries cannot w
     const Index committed = network[S1].node.commit_index();
     REQUIRE(committed == 2);
 
-    // S4 and S5 miss it; each majority has somebody who does not.
+    // S4 and S5 lack the entry, and every majority includes a server that has it.
     network.cut_off = {S1};
     for (int attempt = 0; attempt < 5; ++attempt) {
         network.Elect(S4);
@@ -79,14 +79,14 @@ TEST_CASE(
     network.cut_off = {S3, S4, S5};
     network.Propose(S1, "x", "1");
 
-    // S2 has it, leads next, and brings it to all: not by counting is it committed ...
+    // S2 has the entry, becomes leader and replicates it to all, which does not commit it.
     network.cut_off = {S1};
     network.Elect(S2);
     network.Heartbeat(S2);
     for (const NodeId id : {S3, S4, S5}) CHECK(network[id].node.log().last_index() == 1);
     CHECK(network[S2].node.commit_index() == 0);
 
-    // ... but together with an entry of S2's own term.
+    // An entry of S2's own term commits it.
     network.Propose(S2, "y", "2");
     CHECK(network[S2].node.commit_index() == 2);
     CHECK(network[S2].machine.values().at("x") == "1");

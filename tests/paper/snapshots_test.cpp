@@ -9,14 +9,14 @@ namespace raft::snapshots_test {
 
 namespace {
 
-// What the machine holds after the first entries of any log here, as a snapshot's data.
+// Returns the snapshot data of a state machine that has applied entries 1 to `last` of term 1.
 std::string DataUpTo(Index last) {
     StateMachine machine;
     for (Index i = 1; i <= last; ++i) machine.Apply(i, EntryAt({1, i}), 0);
     return machine.Save();
 }
 
-InstallSnapshotReply AnswerOf(const Server& server) {
+InstallSnapshotReply ReplyOf(const Server& server) {
     const auto replies = BodiesOf<InstallSnapshotReply>(server.out);
     REQUIRE(replies.size() == 1);
     return replies[0];
@@ -42,9 +42,9 @@ std::vector<NodeId> ReceiversOfSnapshots(const std::vector<Message>& messages) {
 
 }  // namespace
 
-// ---- Taking one ----
+// ---- Taking a snapshot ----
 
-TEST_CASE("paper 7, Fig. 12, §5.1: a snapshot takes the place of the committed part of a log") {
+TEST_CASE("paper 7, Fig. 12, §5.1: a snapshot replaces the committed prefix of the log") {
     Network network = WithSlowFollower();
     network.cut_off = {S2, S3};
     network.Propose(S1, "x", "not committed");
@@ -60,7 +60,7 @@ TEST_CASE("paper 7, Fig. 12, §5.1: a snapshot takes the place of the committed 
     CHECK(*network[S1].disk.snapshot->data == "x=3\n");
 }
 
-TEST_CASE("paper 7, §5.1: every server takes snapshots on its own, and the others notice nothing") {
+TEST_CASE("paper 7, §5.1: each server takes snapshots independently") {
     Network network(3);
     network.Elect(S1);
     network.Propose(S1, "x", "1");
@@ -77,7 +77,7 @@ TEST_CASE("paper 7, §5.1: every server takes snapshots on its own, and the othe
     CHECK(network.monitor.violations().empty());
 }
 
-TEST_CASE("paper 7, §5.1: the first entry after a snapshot is checked against what it ends with") {
+TEST_CASE("paper 7, §5.1: the consistency check uses the last included index and term") {
     Server server({.log = {1, 1, 1}, .term = 1, .commit = 3});
     server.Compact();
     REQUIRE(server.node.log().empty());
@@ -89,7 +89,7 @@ TEST_CASE("paper 7, §5.1: the first entry after a snapshot is checked against w
     CHECK(server.node.log().last() == EntryId{1, 4});
 }
 
-TEST_CASE("paper 7, 5.4.1, §5.1: a compacted log is still compared when a candidate asks") {
+TEST_CASE("paper 7, 5.4.1, §5.1: the election restriction still applies to a compacted log") {
     Server server({.log = {1, 2, 2}, .term = 2, .commit = 3});
     server.Compact();
 
@@ -99,7 +99,7 @@ TEST_CASE("paper 7, 5.4.1, §5.1: a compacted log is still compared when a candi
     CHECK(BodiesOf<RequestVoteReply>(server.out).at(0).vote_granted);
 }
 
-TEST_CASE("paper 7, §5.1: the latest configuration is in the snapshot, for who knows no other") {
+TEST_CASE("paper 7, §5.1: a snapshot includes the latest configuration") {
     Network network(3, {}, 1);
     network.Elect(S1);
     network.cut_off = {S4};
@@ -116,7 +116,7 @@ TEST_CASE("paper 7, §5.1: the latest configuration is in the snapshot, for who 
     CHECK(network[S4].node.configuration() == network[S1].node.configuration());
 }
 
-TEST_CASE("paper 7, §5.1: a newer snapshot takes the place of the older one") {
+TEST_CASE("paper 7, §5.1: a newer snapshot replaces the older one") {
     Network network(3);
     network.Elect(S1);
     network[S1].Compact();
@@ -129,7 +129,7 @@ TEST_CASE("paper 7, §5.1: a newer snapshot takes the place of the older one") {
     CHECK(network[S1].disk.log.base() == EntryId{1, 2});
 }
 
-TEST_CASE("paper 7, §3.8, §5.1: a server that restarts goes on from its snapshot") {
+TEST_CASE("paper 7, §3.8, §5.1: a server restarts from its snapshot") {
     Network network = WithSlowFollower();
     network[S1].Compact();
 
@@ -144,9 +144,9 @@ TEST_CASE("paper 7, §3.8, §5.1: a server that restarts goes on from its snapsh
     CHECK(network[S1].machine == network[S2].machine);
 }
 
-// ---- Sending one ----
+// ---- Sending a snapshot ----
 
-TEST_CASE("paper 7, §5.1: a leader sends its snapshot to whoever needs what it has discarded") {
+TEST_CASE("paper 7, §5.1: a leader sends its snapshot if it has discarded the next entry") {
     Network network = WithSlowFollower();
     network[S1].Compact();
     REQUIRE(network[S3].node.log().last_index() == 1);
@@ -184,7 +184,7 @@ TEST_CASE("paper 7, §5.1: a slow follower gets entries as long as the leader ha
     CHECK(network[S3].node.log().SameAs(network[S1].node.log()));
 }
 
-TEST_CASE("paper 7, Fig. 13, §5.1: a snapshot in chunks arrives whole, with chunks lost or twice") {
+TEST_CASE("paper 7, Fig. 13, §5.1: a snapshot arrives intact despite lost or duplicate chunks") {
     Network network(3, {.chunk = 7});
     network.Elect(S1);
     network.cut_off = {S3};
@@ -192,7 +192,7 @@ TEST_CASE("paper 7, Fig. 13, §5.1: a snapshot in chunks arrives whole, with chu
     network[S1].Compact();
     network.cut_off = {};
 
-    // Of the chunks and their answers every third is lost, and every fifth comes twice.
+    // Every third chunk or reply is lost, and every fifth is duplicated.
     int count = 0;
     for (int round = 0; round < 60; ++round) {
         network[S1].Heartbeat();
@@ -213,14 +213,14 @@ TEST_CASE("paper 7, Fig. 13, §5.1: a snapshot in chunks arrives whole, with chu
     CHECK(*network[S3].disk.snapshot->data == *network[S1].disk.snapshot->data);
 }
 
-// ---- Fig. 13: the steps of its receiver ----
+// ---- Fig. 13: receiver implementation ----
 
-TEST_CASE("paper 7, Fig. 13 (1), §5.1: a snapshot of a smaller term is answered with the newer") {
+TEST_CASE("paper 7, Fig. 13 (1), §5.1: a stale term is rejected with the current term") {
     Server server({.term = 3});
 
     server.Step(Chunk({.term = 2}, {.last = {2, 2}, .data = DataUpTo(2)}));
 
-    CHECK_FALSE(AnswerOf(server).success);
+    CHECK_FALSE(ReplyOf(server).success);
     CHECK(server.out[0].term == 3);
     CHECK(server.node.snapshot() == nullptr);
     CHECK_FALSE(server.node.leader().has_value());
@@ -229,19 +229,19 @@ TEST_CASE("paper 7, Fig. 13 (1), §5.1: a snapshot of a smaller term is answered
 TEST_CASE("paper 7, Fig. 13 (2), §5.1: the chunk at offset 0 begins a new snapshot") {
     Server server({.term = 1});
     server.Step(Chunk({}, {.last = {1, 3}, .offset = 4, .data = "text", .done = false}));
-    CHECK_FALSE(AnswerOf(server).success);
+    CHECK_FALSE(ReplyOf(server).success);
     CHECK_FALSE(server.node.stored_chunks().has_value());
 
     server.Step(Chunk({}, {.last = {1, 3}, .data = "text", .done = false}));
-    CHECK(AnswerOf(server).success);
+    CHECK(ReplyOf(server).success);
     CHECK(server.node.stored_chunks() == 4);
 
-    // That of another snapshot replaces what was stored.
+    // The first chunk of another snapshot replaces the stored data.
     server.Step(Chunk({}, {.last = {1, 5}, .data = "no", .done = false}));
     CHECK(server.node.stored_chunks() == 2);
 }
 
-TEST_CASE("paper 7, Fig. 13 (3), §5.1: each chunk goes where its offset says") {
+TEST_CASE("paper 7, Fig. 13 (3), §5.1: each chunk is written at its offset") {
     const std::string data = DataUpTo(3);
     Server server({.term = 1});
     const ChunkParts first{.last = {1, 3}, .data = data.substr(0, 5), .done = false};
@@ -250,29 +250,29 @@ TEST_CASE("paper 7, Fig. 13 (3), §5.1: each chunk goes where its offset says") 
 
     server.Step(Chunk({}, first));
     server.Step(Chunk({}, last));
-    CHECK_FALSE(AnswerOf(server).success);
-    CHECK(AnswerOf(server).stored == 5);
+    CHECK_FALSE(ReplyOf(server).success);
+    CHECK(ReplyOf(server).stored == 5);
     server.Step(Chunk({}, middle));
     server.Step(Chunk({}, middle));
-    CHECK(AnswerOf(server).stored == 7);
+    CHECK(ReplyOf(server).stored == 7);
     server.Step(Chunk({}, last));
 
     CHECK(*server.disk.snapshot->data == data);
 }
 
-TEST_CASE("paper 7, Fig. 13 (4), §5.1: until the last chunk a server answers and waits for more") {
+TEST_CASE("paper 7, Fig. 13 (4), §5.1: the server replies and waits until done is true") {
     const std::string data = DataUpTo(2);
     Server server({.log = {1}, .term = 1});
 
     server.Step(Chunk({}, {.last = {1, 2}, .data = data.substr(0, 3), .done = false}));
 
-    CHECK(AnswerOf(server) == InstallSnapshotReply{true, 2, 3, false, 1});
+    CHECK(ReplyOf(server) == InstallSnapshotReply{true, 2, 3, false, 1});
     CHECK(server.node.snapshot() == nullptr);
     CHECK(TermsOf(server.node.log()) == Terms{1});
     CHECK(server.node.commit_index() == 0);
 }
 
-TEST_CASE("paper 7, Fig. 13 (5), §5.1: what is installed takes the place of older snapshots") {
+TEST_CASE("paper 7, Fig. 13 (5), §5.1: an installed snapshot replaces older and partial ones") {
     Server server({.log = {1, 1}, .term = 1, .commit = 2});
     server.Compact();
     server.Step(Chunk({}, {.last = {1, 3}, .data = "half", .done = false}));
@@ -282,9 +282,9 @@ TEST_CASE("paper 7, Fig. 13 (5), §5.1: what is installed takes the place of old
 
     CHECK(server.disk.snapshot->last_included == EntryId{1, 5});
     CHECK_FALSE(server.node.stored_chunks().has_value());
-    // And one that comes late takes the place of nothing.
+    // A delayed older snapshot replaces nothing.
     server.Step(Chunk({}, {.last = {1, 3}, .data = DataUpTo(3)}));
-    CHECK(AnswerOf(server).done);
+    CHECK(ReplyOf(server).done);
     CHECK(server.disk.snapshot->last_included == EntryId{1, 5});
     CHECK(server.node.commit_index() == 5);
 }
@@ -298,10 +298,10 @@ TEST_CASE("paper 7, Fig. 13 (6), §5.1: entries that follow the snapshot's last 
     CHECK(TermsOf(server.node.log()) == Terms{1, 1});
     CHECK(TermsOf(server.disk.log) == Terms{1, 1});
     CHECK(server.node.commit_index() == 3);
-    CHECK(AnswerOf(server).done);
+    CHECK(ReplyOf(server).done);
 }
 
-TEST_CASE("paper 7, Fig. 13 (7), §5.1: a log without the snapshot's last entry goes as a whole") {
+TEST_CASE("paper 7, Fig. 13 (7), §5.1: a log without the last included entry is discarded") {
     for (const Terms& log : {Terms{1}, Terms{1, 1, 1, 1, 1}}) {
         Server server({.log = log, .term = 2});
 
@@ -313,7 +313,8 @@ TEST_CASE("paper 7, Fig. 13 (7), §5.1: a log without the snapshot's last entry 
     }
 }
 
-TEST_CASE("paper 7, Fig. 13 (8), §5.1: machine and configuration become those of the snapshot") {
+TEST_CASE(
+    "paper 7, Fig. 13 (8), §5.1: the state machine and configuration come from the snapshot") {
     Server server({.log = {1, 1}, .term = 1, .commit = 2});
     const auto config = VotersUpTo(3);
     REQUIRE(server.node.configuration().voters.size() == 5);
@@ -326,7 +327,7 @@ TEST_CASE("paper 7, Fig. 13 (8), §5.1: machine and configuration become those o
     CHECK(server.node.configuration() == *config);
 }
 
-TEST_CASE("paper 7, Fig. 13, §5.1: every chunk keeps the receiver's election timer from firing") {
+TEST_CASE("paper 7, Fig. 13, §5.1: every chunk resets the receiver's election timer") {
     Server server({.term = 1});
     server.Tick(server.node.election_timeout() - 1);
 

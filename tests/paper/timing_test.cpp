@@ -49,7 +49,7 @@ Micros TimeWithoutLeader(const ClusterOptions& options, std::uint64_t seed) {
     return std::min(cluster.now() - crashed_at, kForever);
 }
 
-// Of many crashes, in rising order.
+// Returns the downtimes of `runs` crashes, in ascending order.
 std::vector<Micros> Distribution(Range timeout, std::size_t runs = kRuns) {
     std::vector<Micros> times;
     for (std::size_t run = 0; run < runs; ++run) {
@@ -65,7 +65,7 @@ Micros MedianOf(const std::vector<Micros>& times) {
 
 }  // namespace
 
-// ---- Fig. 16, upper graph: how much randomness ----
+// ---- Fig. 16, upper graph: the amount of randomness ----
 
 TEST_CASE("paper 9.3, Fig. 16, §9.3: with equal timeouts votes split again and again") {
     const auto times = Distribution({150, 150});
@@ -73,7 +73,7 @@ TEST_CASE("paper 9.3, Fig. 16, §9.3: with equal timeouts votes split again and 
     CHECK(MedianOf(times) == kForever);
 }
 
-TEST_CASE("paper 9.3, Fig. 16, §9.3: a spread of 1 ms elects somebody at last, after seconds") {
+TEST_CASE("paper 9.3, Fig. 16, §9.3: a spread of 1 ms takes seconds to elect a leader") {
     const auto times = Distribution({150, 151});
 
     CHECK(times.front() < kForever);
@@ -97,8 +97,8 @@ TEST_CASE("paper 9.3, Fig. 16, §9.3: with a spread of 50 ms even the worst case
     }
 }
 
-TEST_CASE("paper 9.3, Fig. 16, §9.3: the more randomness, the fewer crashes with split votes") {
-    // Whoever needs more than one timeout needed a second election.
+TEST_CASE("paper 9.3, Fig. 16, §9.3: more randomness causes fewer split votes") {
+    // A downtime of more than one timeout implies a second election.
     const auto split = [](Range timeout) {
         const auto times = Distribution(timeout);
         return std::count_if(times.begin(), times.end(), [&](Micros time) {
@@ -114,7 +114,7 @@ TEST_CASE("paper 9.3, Fig. 16, §9.3: the more randomness, the fewer crashes wit
     CHECK(with_5_ms > with_50_ms);
 }
 
-// ---- Fig. 16, lower graph: how long a timeout ----
+// ---- Fig. 16, lower graph: the length of the timeout ----
 
 TEST_CASE("paper 9.3, Fig. 16, §9.3: shorter timeouts make a cluster available sooner") {
     Micros before = 0;
@@ -141,7 +141,7 @@ TEST_CASE("paper 9.3, Fig. 16, §9.3: with 12 to 24 ms an election takes some 35
 
 // ---- 5.6: the timing requirement ----
 
-TEST_CASE("paper 5.6, §3.9: with timeouts far above the broadcast time one leader stays") {
+TEST_CASE("paper 5.6, §3.9: with timeouts far above the broadcast time, the leader is stable") {
     Cluster cluster({.voters = 5}, 3, OptionsFor({150, 300}));
     cluster.RunUntil(kSecond);
     const auto leader = cluster.leader();
@@ -162,7 +162,7 @@ TEST_CASE("paper 5.6, §3.9: with timeouts below the broadcast time elections ne
 
     cluster.RunUntil(60 * kSecond);
 
-    // A term a second, and more, without any failure; yet nothing wrong is ever done (5.6, §3.9).
+    // More than one term per second without any failure, yet safety holds (5.6, §3.9).
     CHECK(cluster.highest_term() > 60);
     CHECK(cluster.violations().empty());
 }

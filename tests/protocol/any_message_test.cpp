@@ -13,7 +13,7 @@ namespace raft::any_message_test {
 
 namespace {
 
-// Messages that nobody would send.
+// Generates random messages, including ones that no correct server would send.
 class MessageFuzzer {
   public:
     explicit MessageFuzzer(std::uint64_t seed) : random_(seed) {}
@@ -43,7 +43,7 @@ class MessageFuzzer {
         return number + Below(5) - std::min<std::uint64_t>(number, 2);
     }
     EntryId SomeEntry(const Node& node) {
-        // Half of them exist: only past the consistency check is there anything to break.
+        // Half of the ids exist, so that many messages get past the consistency check.
         const Index index = Below(node.log().last_index() + 1);
         if (Below(2) == 0) return {node.log().TermAt(index).value_or(0), index};
         return {Near(node.log().last().term), Near(node.log().last_index())};
@@ -140,7 +140,7 @@ class MessageFuzzer {
     std::uint64_t random_;
 };
 
-// What must be so of any server at any time, and from one moment to the next.
+// Checks the invariants of one server, and those of the transition from `before` to `after`.
 void CheckInvariants(const Node& before, const Node& after) {
     REQUIRE(after.current_term() >= before.current_term());
     REQUIRE(after.current_term() <= kNumberMax);
@@ -182,7 +182,7 @@ MembershipChange SomeChange(MessageFuzzer& fuzzer) {
     return change;
 }
 
-// One made-up message, or now and then something that the world does.
+// Feeds the server a random message or, occasionally, another input such as a timeout.
 void Disturb(Server& server, MessageFuzzer& fuzzer) {
     const Node& node = server.node;
     switch (fuzzer.Below(60)) {
@@ -229,7 +229,7 @@ ServerSetup SomeSetting(std::uint64_t seed) {
     setting.options.membership = static_cast<Membership>(seed / 5 % 2);
     setting.options.chunk = static_cast<std::uint32_t>(seed / 7 % 3);
     setting.options.lease = seed / 11 % 2 == 0 ? 0 : 100 * kMillisecond;
-    // Every rule broken now and then; more than one at a time, too.
+    // Inject up to two bugs into every third server.
     if (seed % 3 == 0) {
         setting.options.bugs.Set(static_cast<Bug>(seed / 3 % kBugCount), true);
         setting.options.bugs.Set(static_cast<Bug>(seed / 7 % kBugCount), true);
@@ -239,7 +239,7 @@ ServerSetup SomeSetting(std::uint64_t seed) {
 
 }  // namespace
 
-TEST_CASE("any message: no field of it stops a server or breaks what is its own to keep") {
+TEST_CASE("any message: no field value crashes a server or breaks its local invariants") {
     constexpr std::uint64_t kServers = 2'000;
     constexpr int kMessagesEach = 100;
     std::array<int, 4> seen{};  // By role.
@@ -263,7 +263,7 @@ TEST_CASE("any message: no field of it stops a server or breaks what is its own 
         REQUIRE(server.disk.hard.vote == server.node.voted_for());
     }
 
-    // Otherwise the messages would have tried only some of the roles.
+    // Every role must have been exercised.
     for (const int times : seen) CHECK(times > 5'000);
 }
 

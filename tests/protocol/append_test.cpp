@@ -16,7 +16,7 @@ Server FollowerWith(const Terms& log, Index commit = 0) {
 
 const Route kFromLeader{S2, S1, 5};
 
-AppendEntriesReply AnswerOf(const Server& server) {
+AppendEntriesReply ReplyOf(const Server& server) {
     const auto replies = BodiesOf<AppendEntriesReply>(server.out);
     return replies.size() == 1 ? replies[0] : AppendEntriesReply{};
 }
@@ -27,7 +27,7 @@ AppendJudged JudgementOf(const Server& server) {
 
 }  // namespace
 
-TEST_CASE("append: what matches at prev is taken, and acknowledged as far as it reaches") {
+TEST_CASE("append: entries are appended and acknowledged when prevLogIndex and prevLogTerm match") {
     Server server = FollowerWith({1, 4});
 
     server.Step(Append(kFromLeader, {.prev = {4, 2}, .entries = {4, 5}, .round = 7}));
@@ -35,10 +35,10 @@ TEST_CASE("append: what matches at prev is taken, and acknowledged as far as it 
     CHECK(TermsOf(server.node.log()) == Terms{1, 4, 4, 5});
     CHECK(JudgementOf(server).verdict == AppendVerdict::kAccepted);
     CHECK(JudgementOf(server).appended == 2);
-    CHECK(AnswerOf(server).success);
-    CHECK(AnswerOf(server).match_index == 4);
-    CHECK(AnswerOf(server).prev_log_index == 2);
-    CHECK(AnswerOf(server).round == 7);
+    CHECK(ReplyOf(server).success);
+    CHECK(ReplyOf(server).match_index == 4);
+    CHECK(ReplyOf(server).prev_log_index == 2);
+    CHECK(ReplyOf(server).round == 7);
     CHECK(server.out[0].to == S2);
     CHECK(server.out[0].term == 5);
     CHECK(server.node.leader() == S2);
@@ -50,21 +50,21 @@ TEST_CASE("append: the first entries of an empty log match at index 0") {
     server.Step(Append(kFromLeader, {.entries = {1, 5}}));
 
     CHECK(TermsOf(server.node.log()) == Terms{1, 5});
-    CHECK(AnswerOf(server).match_index == 2);
+    CHECK(ReplyOf(server).match_index == 2);
 }
 
-TEST_CASE("append: a heartbeat acknowledges only what matches, not what lies beyond") {
+TEST_CASE("append: a heartbeat acknowledges only up to prevLogIndex") {
     Server server = FollowerWith({1, 4, 4, 4});
 
     server.Step(Append(kFromLeader, {.prev = {4, 2}}));
 
-    CHECK(AnswerOf(server).success);
-    CHECK(AnswerOf(server).match_index == 2);
-    CHECK(AnswerOf(server).last_log_index == 4);
+    CHECK(ReplyOf(server).success);
+    CHECK(ReplyOf(server).match_index == 2);
+    CHECK(ReplyOf(server).last_log_index == 4);
     CHECK(server.node.log().last_index() == 4);
 }
 
-TEST_CASE("append: only from the first entry that differs is anything removed") {
+TEST_CASE("append: truncation starts at the first conflicting entry") {
     Server server = FollowerWith({1, 1, 2, 2, 2});
 
     server.Step(Append(kFromLeader, {.prev = {1, 1}, .entries = {1, 2, 5}}));
@@ -80,7 +80,7 @@ TEST_CASE("append: only from the first entry that differs is anything removed") 
     CHECK(changes[1].first_changed == 4);
 }
 
-TEST_CASE("append: a late, shorter message removes nothing that came after it") {
+TEST_CASE("append: a delayed, shorter request does not truncate later entries") {
     Server server = FollowerWith({1, 4});
     const Message shorter = Append(kFromLeader, {.prev = {4, 2}, .entries = {5}});
     server.Step(Append(kFromLeader, {.prev = {4, 2}, .entries = {5, 5, 5}}));
@@ -90,10 +90,10 @@ TEST_CASE("append: a late, shorter message removes nothing that came after it") 
     CHECK(TermsOf(server.node.log()) == Terms{1, 4, 5, 5, 5});
     CHECK(server.Events<LogChanged>().empty());
     CHECK_FALSE(server.ready.must_save());
-    CHECK(AnswerOf(server).match_index == 3);
+    CHECK(ReplyOf(server).match_index == 3);
 }
 
-TEST_CASE("append: a heartbeat removes nothing that lies beyond its prev") {
+TEST_CASE("append: a heartbeat does not truncate entries after prevLogIndex") {
     Server server = FollowerWith({1, 2, 2});
 
     server.Step(Append(kFromLeader, {.prev = {1, 1}}));
@@ -101,76 +101,76 @@ TEST_CASE("append: a heartbeat removes nothing that lies beyond its prev") {
     CHECK(TermsOf(server.node.log()) == Terms{1, 2, 2});
 }
 
-TEST_CASE("append: the same message twice does what it does once") {
+TEST_CASE("append: a duplicate request is idempotent") {
     Server server = FollowerWith({1, 2, 2});
     const Message message = Append(kFromLeader, {.prev = {1, 1}, .entries = {5, 5}, .commit = 1});
     server.Step(message);
-    const AppendEntriesReply first = AnswerOf(server);
+    const AppendEntriesReply first = ReplyOf(server);
 
     server.Step(message);
 
-    CHECK(AnswerOf(server) == first);
+    CHECK(ReplyOf(server) == first);
     CHECK(TermsOf(server.node.log()) == Terms{1, 5, 5});
     CHECK(server.node.commit_index() == 1);
 }
 
-TEST_CASE("append: a log that ends before prev refuses, and says where it ends") {
+TEST_CASE("append: a log shorter than prevLogIndex rejects and reports its end") {
     Server server = FollowerWith({1, 4});
 
     server.Step(Append(kFromLeader, {.prev = {5, 7}, .entries = {5}, .commit = 7, .round = 3}));
 
     CHECK(JudgementOf(server).verdict == AppendVerdict::kTooShort);
-    CHECK_FALSE(AnswerOf(server).success);
-    CHECK(AnswerOf(server).prev_log_index == 7);
-    CHECK(AnswerOf(server).conflict_term == 0);
-    CHECK(AnswerOf(server).conflict_index == 3);
-    CHECK(AnswerOf(server).round == 3);
+    CHECK_FALSE(ReplyOf(server).success);
+    CHECK(ReplyOf(server).prev_log_index == 7);
+    CHECK(ReplyOf(server).conflict_term == 0);
+    CHECK(ReplyOf(server).conflict_index == 3);
+    CHECK(ReplyOf(server).round == 3);
     CHECK(TermsOf(server.node.log()) == Terms{1, 4});
     CHECK(server.node.commit_index() == 0);
 }
 
-TEST_CASE("append: another entry at prev refuses, and names its term and where that begins") {
+TEST_CASE("append: a conflict at prevLogIndex reports the term and its first index") {
     Server server = FollowerWith({1, 2, 2, 2, 3});
 
     server.Step(Append(kFromLeader, {.prev = {4, 4}, .entries = {5}}));
 
     CHECK(JudgementOf(server).verdict == AppendVerdict::kConflict);
     CHECK(JudgementOf(server).own_term_at_prev == 2);
-    CHECK_FALSE(AnswerOf(server).success);
-    CHECK(AnswerOf(server).conflict_term == 2);
-    CHECK(AnswerOf(server).conflict_index == 2);
+    CHECK_FALSE(ReplyOf(server).success);
+    CHECK(ReplyOf(server).conflict_term == 2);
+    CHECK(ReplyOf(server).conflict_index == 2);
     CHECK(TermsOf(server.node.log()) == Terms{1, 2, 2, 2, 3});
 }
 
-TEST_CASE("append: a message of an earlier term is answered with the newer one, and is all") {
+TEST_CASE("append: a request with a stale term is rejected with the current term") {
     Server server = FollowerWith({1, 4});
 
     server.Step(Append({S3, S1, 4}, {.prev = {4, 2}, .entries = {4}, .commit = 2, .round = 9}));
 
     CHECK(JudgementOf(server).verdict == AppendVerdict::kStaleTerm);
     CHECK(server.out.at(0).term == 5);
-    CHECK_FALSE(AnswerOf(server).success);
-    CHECK(AnswerOf(server).prev_log_index == 0);
-    CHECK(AnswerOf(server).round == 0);
+    CHECK_FALSE(ReplyOf(server).success);
+    CHECK(ReplyOf(server).prev_log_index == 0);
+    CHECK(ReplyOf(server).round == 0);
     CHECK(TermsOf(server.node.log()) == Terms{1, 4});
     CHECK(server.node.commit_index() == 0);
     CHECK_FALSE(server.node.leader().has_value());
 }
 
-TEST_CASE("append: a prev below commitIndex is acknowledged at commitIndex, and changes nothing") {
+TEST_CASE("append: a prevLogIndex below commitIndex is acknowledged at commitIndex") {
     Server server = FollowerWith({1, 4, 4, 4}, 3);
 
-    // Entries that differ from the committed ones, as only a broken rule could send them.
+    // These entries conflict with committed ones, which only a buggy leader could send.
     server.Step(Append(kFromLeader, {.prev = {1, 1}, .entries = {5, 5, 5}, .commit = 4}));
 
     CHECK(JudgementOf(server).verdict == AppendVerdict::kBelowCommit);
-    CHECK(AnswerOf(server).success);
-    CHECK(AnswerOf(server).match_index == 3);
+    CHECK(ReplyOf(server).success);
+    CHECK(ReplyOf(server).match_index == 3);
     CHECK(TermsOf(server.node.log()) == Terms{1, 4, 4, 4});
     CHECK(server.node.commit_index() == 3);
 }
 
-TEST_CASE("append: a sender that contradicts what is committed gets no answer") {
+TEST_CASE("append: a request that contradicts a committed entry gets no reply") {
     Server server = FollowerWith({1, 4, 4}, 2);
     server.Tick(kMillisecond);
 
@@ -183,15 +183,15 @@ TEST_CASE("append: a sender that contradicts what is committed gets no answer") 
     CHECK(server.node.election_elapsed() == kMillisecond);
 }
 
-TEST_CASE("append: terms that no log can hold are refused whole") {
+TEST_CASE("append: a request with impossible terms is dropped") {
     const std::vector<AppendParts> wrong = {
-        {.prev = {4, 2}, .entries = {5, 4}},  // Falling.
-        {.prev = {4, 2}, .entries = {3}},     // Below prev's.
-        {.prev = {4, 2}, .entries = {6}},     // Of a term to come.
-        {.prev = {6, 2}},                     // The same, for prev.
-        {.prev = {0, 0}, .entries = {0}},     // Before the first election.
-        {.prev = {4, 0}, .entries = {4}},     // An entry before the first.
-        {.prev = {0, 2}, .entries = {4}},     // A term before the first.
+        {.prev = {4, 2}, .entries = {5, 4}},  // Decreasing terms.
+        {.prev = {4, 2}, .entries = {3}},     // Below prevLogTerm.
+        {.prev = {4, 2}, .entries = {6}},     // An entry of a future term.
+        {.prev = {6, 2}},                     // A future prevLogTerm.
+        {.prev = {0, 0}, .entries = {0}},     // An entry of term 0.
+        {.prev = {4, 0}, .entries = {4}},     // A term for index 0.
+        {.prev = {0, 2}, .entries = {4}},     // Term 0 for an existing index.
     };
 
     for (const AppendParts& parts : wrong) {
@@ -203,7 +203,7 @@ TEST_CASE("append: terms that no log can hold are refused whole") {
     }
 }
 
-TEST_CASE("append: a leader takes nothing from somebody else who claims to lead its term") {
+TEST_CASE("append: a leader drops a request from another leader of the same term") {
     Server server({.log = {1, 4}, .term = 5, .role = Role::kLeader});
 
     server.Step(Append(kFromLeader, {.prev = {1, 1}, .entries = {5}}));
@@ -214,7 +214,7 @@ TEST_CASE("append: a leader takes nothing from somebody else who claims to lead 
     CHECK(server.out.empty());
 }
 
-TEST_CASE("follower's commit: leaderCommit, as far as the message shows that the logs agree") {
+TEST_CASE("follower commit: commitIndex = min(leaderCommit, index of last new entry)") {
     struct Row {
         const char* what = "";
         AppendParts parts{};
@@ -227,7 +227,7 @@ TEST_CASE("follower's commit: leaderCommit, as far as the message shows that the
         {"a heartbeat, with a tail of another leader beyond", {.prev = {4, 2}, .commit = 4}, 2},
         {"entries already here, a tail beyond", {.prev = {1, 1}, .entries = {4}, .commit = 4}, 2},
         {"nothing committed yet", {.prev = {4, 2}, .entries = {5}}, 0},
-        {"refused", {.prev = {5, 3}, .entries = {5}, .commit = 4}, 0},
+        {"rejected", {.prev = {5, 3}, .entries = {5}, .commit = 4}, 0},
     };
 
     for (const Row& row : rows) {
@@ -239,20 +239,20 @@ TEST_CASE("follower's commit: leaderCommit, as far as the message shows that the
     }
 }
 
-TEST_CASE("follower's commit: own old entries that it leaves uncommitted are told") {
+TEST_CASE("follower commit: unmatched old entries below leaderCommit emit an event") {
     struct Row {
         const char* what = "";
         Terms log{};
         AppendParts parts{};
-        Index matched = 0;  // 0: nothing is told.
+        Index matched = 0;  // 0: no event is expected.
     };
     const std::vector<Row> rows = {
         {"a heartbeat, a tail beyond", {1, 4, 4, 4}, {.prev = {4, 2}, .commit = 4}, 2},
         {"entries, a tail beyond", {1, 4, 4}, {.prev = {1, 1}, .entries = {4}, .commit = 9}, 2},
         {"nothing beyond", {1, 4}, {.prev = {4, 2}, .commit = 4}},
-        {"the tail gave way", {1, 4, 4}, {.prev = {4, 2}, .entries = {5}, .commit = 4}},
+        {"the tail was replaced", {1, 4, 4}, {.prev = {4, 2}, .entries = {5}, .commit = 4}},
         {"the leader has committed no more", {1, 4, 4}, {.prev = {4, 2}, .commit = 2}},
-        // What this leader has made came with all before it: the heartbeat is only late.
+        // An entry of the leader's own term implies a matching prefix; the heartbeat is just late.
         {"the tail is the leader's own", {1, 4, 5}, {.prev = {4, 2}, .commit = 3}},
     };
 
@@ -270,7 +270,7 @@ TEST_CASE("follower's commit: own old entries that it leaves uncommitted are tol
     }
 }
 
-TEST_CASE("follower's commit: never falls") {
+TEST_CASE("follower commit: commitIndex never decreases") {
     Server server = FollowerWith({1, 4, 5}, 3);
 
     server.Step(Append(kFromLeader, {.prev = {5, 3}, .commit = 1}));
@@ -279,7 +279,7 @@ TEST_CASE("follower's commit: never falls") {
     CHECK(server.Events<CommitAdvanced>().empty());
 }
 
-TEST_CASE("timer: the leader of the term restarts it, even when refused; others do not") {
+TEST_CASE("timer: only AppendEntries from the current leader resets it, even if rejected") {
     struct Row {
         const char* what = "";
         Message message{};
@@ -306,7 +306,7 @@ TEST_CASE("timer: the leader of the term restarts it, even when refused; others 
     }
 }
 
-TEST_CASE("proposal: one who does not lead refuses it and says who does") {
+TEST_CASE("proposal: a follower rejects it and names the leader") {
     Server server = FollowerWith({1, 4});
     CHECK_FALSE(server.Propose(Put("x", "1")).leader.has_value());
     server.Step(Append(kFromLeader, {.prev = {4, 2}}));

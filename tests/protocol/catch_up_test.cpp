@@ -35,7 +35,7 @@ void HasAll(Server& server, NodeId id) {
 
 }  // namespace
 
-TEST_CASE("catch up: a newcomer learns first, and its first round is all that is in the log") {
+TEST_CASE("catch up: a new server starts as a learner; round 1 covers the whole log") {
     Server server = LeaderOf(VotersUpTo(1));
 
     server.Change({ChangeKind::kAdd, S2, {}});
@@ -65,7 +65,7 @@ TEST_CASE("catch up: a round shorter than an election timeout is enough") {
     CHECK_FALSE(server.node.leading()->change.has_value());
 }
 
-TEST_CASE("catch up: a slower round is followed by another, for what came meanwhile") {
+TEST_CASE("catch up: a slow round is followed by another for the new entries") {
     Server server = LeaderOf(VotersUpTo(1));
     server.Change({ChangeKind::kAdd, S2, {}});
     for (const char* value : {"1", "2"}) server.Propose(Put("x", value));
@@ -89,14 +89,14 @@ TEST_CASE("catch up: a slow round that leaves nothing to send is the last") {
     HasAll(server, S2);
     server.Tick(150);
 
-    // The next round would be over before it began, and nothing would come to say so.
+    // A further round would be empty, and no reply would ever complete it.
     HasAll(server, S4);
 
     CHECK(ReasonsOf(server) == Reasons{CatchUpReason::kHasWholeLog});
     CHECK(server.node.configuration().IsVoter(S4));
 }
 
-TEST_CASE("catch up: ten slow rounds are too many") {
+TEST_CASE("catch up: the change is aborted after ten slow rounds") {
     Server server = LeaderOf(VotersUpTo(1));
     server.Change({ChangeKind::kAdd, S2, {}});
     for (int round = 1; round <= 10; ++round) {
@@ -113,7 +113,7 @@ TEST_CASE("catch up: ten slow rounds are too many") {
     CHECK(server.Change({ChangeKind::kRemove, S2, {}}) == ChangeVerdict::kAccepted);
 }
 
-TEST_CASE("catch up: a round that does not end is given up after twenty election timeouts") {
+TEST_CASE("catch up: an unfinished round is aborted after twenty election timeouts") {
     Server server = LeaderOf(VotersUpTo(1));
     server.Change({ChangeKind::kAdd, S2, {}});
     server.Tick(20 * 200 - 1);
@@ -127,14 +127,14 @@ TEST_CASE("catch up: a round that does not end is given up after twenty election
     CHECK_FALSE(server.node.leading()->change.has_value());
 }
 
-TEST_CASE("catch up: who has caught up is waited for no longer, the others are") {
+TEST_CASE("catch up: each new server is tracked separately") {
     Server server = LeaderOf(VotersUpTo(1));
     server.Change({ChangeKind::kReplace, {}, {S1, S2, S3}});
     CHECK(server.node.configuration() == *ConfigOf({S1}, {}, {S2, S3}));
     HasAll(server, S2);
     CHECK(ReasonsOf(server) == Reasons{CatchUpReason::kCaughtUp});
     CHECK_FALSE(server.node.configuration().IsVoter(S2));
-    // Nor is it asked again.
+    // S2 gets no further rounds.
     server.Propose(Put("x", "1"));
     server.Tick(100);
     HasAll(server, S2);
@@ -146,7 +146,7 @@ TEST_CASE("catch up: who has caught up is waited for no longer, the others are")
     CHECK(server.Events<CatchUpEvent>()[0].server == S3);
 }
 
-TEST_CASE("catch up: all newcomers of a replacement, then the joint configuration") {
+TEST_CASE("catch up: the joint configuration follows once all new servers have caught up") {
     Server server = LeaderOf(VotersUpTo(1));
     server.Change({ChangeKind::kReplace, {}, {S2, S3}});
     HasAll(server, S2);
@@ -167,7 +167,7 @@ TEST_CASE("catch up: a learner that has everything is promoted at once") {
     CHECK(server.node.configuration() == *ConfigOf({S1, S2}, {S1}));
 }
 
-TEST_CASE("catch up: the voters wait until the learner's own configuration is committed") {
+TEST_CASE("catch up: promotion waits until the learner's configuration is committed") {
     Server server = LeaderOf(VotersUpTo(3));
     server.Change({ChangeKind::kAdd, S4, {}});
 
@@ -180,7 +180,7 @@ TEST_CASE("catch up: the voters wait until the learner's own configuration is co
     CHECK(server.node.log().last_index() == 3);
 }
 
-TEST_CASE("catch up: the voters wait for it also when it is the own disk that commits it") {
+TEST_CASE("catch up: promotion also follows a commit caused by the leader's own write") {
     Server server = LeaderOf(VotersUpTo(1));
     server.auto_persist = false;
     server.Change({ChangeKind::kAdd, S2, {}});
@@ -192,7 +192,7 @@ TEST_CASE("catch up: the voters wait for it also when it is the own disk that co
     CHECK(server.node.configuration() == *ConfigOf({S1, S2}, {S1}));
 }
 
-TEST_CASE("catch up: ends with the leadership") {
+TEST_CASE("catch up: is canceled when the leader steps down") {
     Server server = LeaderOf(VotersUpTo(2));
     server.Change({ChangeKind::kAdd, S3, {}});
     server.Step(VoteRequest({S2, S1, 5}, {}));
@@ -203,7 +203,7 @@ TEST_CASE("catch up: ends with the leadership") {
     CHECK_FALSE(server.node.leading()->change.has_value());
 }
 
-TEST_CASE("catch up: a leader that is put outside of its own cluster can add itself") {
+TEST_CASE("catch up: a leader outside its own configuration can add itself") {
     for (const ChangeKind kind : {ChangeKind::kAdd, ChangeKind::kReplace}) {
         Server server = LeaderOf(ConfigOf({S2, S3}));
 

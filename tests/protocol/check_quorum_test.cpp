@@ -17,7 +17,7 @@ NodeOptions Checking() {
             .check_quorum = true};
 }
 
-// S1 leads term 1 since its clock's 1.
+// S1 leads term 1, and has since time 1 on its clock.
 Server LeaderOf(const std::shared_ptr<const Configuration>& configuration,
                 const NodeOptions& options = Checking()) {
     return Server({.options = options,
@@ -27,7 +27,7 @@ Server LeaderOf(const std::shared_ptr<const Configuration>& configuration,
                    .configuration = configuration});
 }
 
-// S1, which has just heard of the leader S2.
+// Returns S1 just after a heartbeat from the leader S2.
 Server FollowerOfS2(const NodeOptions& options = Checking()) {
     Server server({.options = options, .log = {1}, .term = 1});
     server.node.FixElectionTimeout(100'000);
@@ -41,7 +41,7 @@ VoteVerdict VerdictOf(const Server& server) {
 
 }  // namespace
 
-TEST_CASE("check quorum: a leader that hears nobody for an election timeout steps down") {
+TEST_CASE("check quorum: a leader steps down after an election timeout without replies") {
     Server server = LeaderOf(VotersUpTo(5));
     server.Tick(99);
     CHECK(server.node.role() == Role::kLeader);
@@ -55,7 +55,7 @@ TEST_CASE("check quorum: a leader that hears nobody for an election timeout step
     CHECK(server.Events<RoleChanged>().at(0).reason == RoleReason::kNoQuorum);
 }
 
-TEST_CASE("check quorum: it is a timer of its own") {
+TEST_CASE("check quorum: has its own timer") {
     Server server = LeaderOf(VotersUpTo(5));
     CHECK(server.node.NextTimer()->left == 100);
     server.Tick(30);
@@ -66,7 +66,7 @@ TEST_CASE("check quorum: it is a timer of its own") {
     CHECK(server.node.NextTimer()->timer == Timer::kHeartbeat);
 }
 
-TEST_CASE("check quorum: answers of a majority count from when they came") {
+TEST_CASE("check quorum: the timeout runs from the oldest reply of the most recent majority") {
     Server server = LeaderOf(VotersUpTo(5));
     server.Tick(20);
     server.Step(Accept({S2, S1, 1}, 1));
@@ -105,7 +105,7 @@ TEST_CASE("check quorum: while joint, both majorities must be heard") {
     CHECK(server.node.role() == Role::kLeader);
 }
 
-TEST_CASE("check quorum: the only voter hears a majority, itself") {
+TEST_CASE("check quorum: a single voter never steps down") {
     Server server = LeaderOf(VotersUpTo(1));
 
     server.Tick(5000);
@@ -113,7 +113,7 @@ TEST_CASE("check quorum: the only voter hears a majority, itself") {
     CHECK(server.node.role() == Role::kLeader);
 }
 
-TEST_CASE("check quorum: off, a leader leads until it meets a higher term") {
+TEST_CASE("check quorum: when disabled, an isolated leader does not step down") {
     NodeOptions options = Checking();
     options.check_quorum = false;
     Server server = LeaderOf(VotersUpTo(5), options);
@@ -123,7 +123,7 @@ TEST_CASE("check quorum: off, a leader leads until it meets a higher term") {
     CHECK(server.node.role() == Role::kLeader);
 }
 
-TEST_CASE("check quorum: switched on late, it counts from then") {
+TEST_CASE("check quorum: when enabled at run time, the timeout starts then") {
     NodeOptions options = Checking();
     options.check_quorum = false;
     Server server = LeaderOf(VotersUpTo(3), options);
@@ -137,7 +137,7 @@ TEST_CASE("check quorum: switched on late, it counts from then") {
     CHECK(server.node.role() == Role::kFollower);
 }
 
-TEST_CASE("check quorum: a follower that joins counts as heard when it joins") {
+TEST_CASE("check quorum: a new follower counts as active at the time it joins") {
     NodeOptions options = Checking();
     Server server({.servers = 1,
                    .options = options,
@@ -154,7 +154,7 @@ TEST_CASE("check quorum: a follower that joins counts as heard when it joins") {
     CHECK(server.node.role() == Role::kFollower);
 }
 
-TEST_CASE("refused vote: who hears a leader neither answers nor adopts the term") {
+TEST_CASE("stickiness: a follower with a live leader ignores RequestVote and its term") {
     Server server = FollowerOfS2();
     server.Tick(99);
 
@@ -168,7 +168,7 @@ TEST_CASE("refused vote: who hears a leader neither answers nor adopts the term"
     CHECK(server.out.empty());
 }
 
-TEST_CASE("refused vote: an election timeout after the leader's last word it votes again") {
+TEST_CASE("stickiness: ends an election timeout after the leader's last message") {
     Server server = FollowerOfS2();
     server.Tick(100);
 
@@ -178,7 +178,7 @@ TEST_CASE("refused vote: an election timeout after the leader's last word it vot
     CHECK(server.node.voted_for() == S3);
 }
 
-TEST_CASE("refused vote: a leader refuses as well") {
+TEST_CASE("stickiness: a leader also ignores RequestVote") {
     Server server = LeaderOf(VotersUpTo(3));
 
     server.Step(VoteRequest({S3, S1, 7}, {5, 9}));
@@ -188,7 +188,7 @@ TEST_CASE("refused vote: a leader refuses as well") {
     CHECK(server.node.role() == Role::kLeader);
 }
 
-TEST_CASE("refused vote: without CheckQuorum nobody is refused for a leader's sake") {
+TEST_CASE("stickiness: is off without CheckQuorum") {
     Server server = FollowerOfS2({.election_timeout_min = 100});
 
     server.Step(VoteRequest({S3, S1, 7}, {5, 9}));
@@ -196,7 +196,7 @@ TEST_CASE("refused vote: without CheckQuorum nobody is refused for a leader's sa
     CHECK(server.node.voted_for() == S3);
 }
 
-TEST_CASE("refused vote: the leader's own choice is not, and the event says so") {
+TEST_CASE("stickiness: a leadership transfer overrides it, as the event records") {
     Server server = FollowerOfS2();
     RequestVote request{{5, 9}};
     request.transfer = true;
@@ -210,7 +210,7 @@ TEST_CASE("refused vote: the leader's own choice is not, and the event says so")
     CHECK_FALSE(server.Events<VoteJudged>().at(0).overridden);
 }
 
-TEST_CASE("refused vote: a request of an earlier term is answered all the same") {
+TEST_CASE("stickiness: a request with a stale term still gets a reply") {
     Server server({.options = Checking(), .log = {1}, .term = 5});
     server.Step(Append({S2, S1, 5}, {.prev = {1, 1}}));
 
@@ -221,9 +221,9 @@ TEST_CASE("refused vote: a request of an earlier term is answered all the same")
     CHECK(server.out[0].term == 5);
 }
 
-TEST_CASE("refused vote: it counts on the leader even when this server knows it no more") {
+TEST_CASE("stickiness: persists after the follower has forgotten the leader") {
     Server server = FollowerOfS2();
-    // Some answer brings a higher term, and the leader of the old one is forgotten.
+    // A reply with a higher term makes the follower forget the leader.
     server.Step(Accept({S4, S1, 2}, 1));
     REQUIRE_FALSE(server.node.leader().has_value());
     CHECK(server.node.LeaderStickiness() == VoteVerdict::kLeaderHeard);
@@ -233,7 +233,7 @@ TEST_CASE("refused vote: it counts on the leader even when this server knows it 
     CHECK(VerdictOf(server) == VoteVerdict::kLeaderHeard);
 }
 
-TEST_CASE("check quorum: a candidate stuck behind a cut does not halt the cluster") {
+TEST_CASE("check quorum: a rejoining candidate's higher term reaches the leader through a reply") {
     Network network(3, Checking());
     network.Elect(S1);
     network.cut_off = {S3};
@@ -241,7 +241,7 @@ TEST_CASE("check quorum: a candidate stuck behind a cut does not halt the cluste
     REQUIRE(network[S3].node.current_term() == 4);
     network.cut_off = {};
 
-    // Its requests are refused without a word; the leader's next word meets the higher term.
+    // S3's vote requests are ignored, but its reply to the next heartbeat carries its higher term.
     network.Elect(S3);
     CHECK(network[S1].node.role() == Role::kLeader);
     network.Heartbeat(S1);

@@ -20,7 +20,7 @@ struct Row {
 
 }  // namespace
 
-TEST_CASE("commit: reaches what a majority holds when that ends in the leader's own term") {
+TEST_CASE("commit: advances to the majority index only if that entry has the leader's term") {
     const Log log = LogOf({1, 1, 2, 4, 4});
     const std::vector<Row> rows = {
         {"an entry of the own term", 4, 0, 4, CommitVerdict::kAdvanced},
@@ -40,7 +40,7 @@ TEST_CASE("commit: reaches what a majority holds when that ends in the leader's 
     }
 }
 
-TEST_CASE("commit: says which entry holds it back") {
+TEST_CASE("commit: reports the term of the entry that cannot be committed") {
     const CommitJudgement judged = JudgeCommit(LogOf({1, 2, 2}), 4, 1, 3);
 
     CHECK(judged.verdict == CommitVerdict::kOlderTerm);

@@ -32,7 +32,7 @@ Index QuorumOf(const Configuration& configuration, const Indices& indices) {
 
 }  // namespace
 
-TEST_CASE("majority: is more than half, so an even number gains nothing") {
+TEST_CASE("majority: is more than half of the voters") {
     const std::vector<std::size_t> of_voters = {1, 1, 2, 2, 3, 3, 4, 4, 5, 5};
 
     for (std::size_t voters = 0; voters < of_voters.size(); ++voters) {
@@ -41,7 +41,7 @@ TEST_CASE("majority: is more than half, so an even number gains nothing") {
     CHECK(MajorityOf(51) == 26);
 }
 
-TEST_CASE("configuration: knows voters of both halves, learners, and every member once") {
+TEST_CASE("configuration: classifies old and new voters and learners, and lists members once") {
     const Configuration configuration{{S1, S2, S4}, {S2, S3}, {S4, S5}};
 
     CHECK(configuration.joint());
@@ -57,7 +57,7 @@ TEST_CASE("configuration: knows voters of both halves, learners, and every membe
     CHECK_FALSE(VotersUpTo(3)->joint());
 }
 
-TEST_CASE("tally: is won with a majority of yes, and lost once that is out of reach") {
+TEST_CASE("tally: is won by a majority, and lost once a majority is impossible") {
     const Configuration five = *VotersUpTo(5);
     const Configuration four = *VotersUpTo(4);
     const Answer yes = Answer::kYes;
@@ -75,7 +75,7 @@ TEST_CASE("tally: is won with a majority of yes, and lost once that is out of re
     CHECK(CountOf(Configuration{}, {{S1, yes}}) != Tally::kWon);
 }
 
-TEST_CASE("tally: joint needs a majority of each half, never of the union") {
+TEST_CASE("tally: a joint configuration needs separate majorities of C_old and C_new") {
     const Configuration joint{{S1, S2, S3}, {S4, S5, S6}, {}};
     const Answer yes = Answer::kYes;
     const Answer no = Answer::kNo;
@@ -87,7 +87,7 @@ TEST_CASE("tally: joint needs a majority of each half, never of the union") {
     CHECK(CountOf(joint, {{S1, no}, {S2, no}, {S4, yes}, {S5, yes}}) == Tally::kLost);
 }
 
-TEST_CASE("quorum index: is what a majority has reached, learners aside") {
+TEST_CASE("quorum index: is the highest index on a majority of voters, ignoring learners") {
     const Configuration five = *VotersUpTo(5);
     const Configuration with_learner{{S1, S2, S3}, {}, {S4, S5}};
     const Configuration joint{{S1, S2, S3}, {S3, S4, S5}, {}};

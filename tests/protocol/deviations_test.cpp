@@ -32,7 +32,7 @@ VoteVerdict Asked(Server& server, NodeId candidate, EntryId last = {1, 2}) {
 
 }  // namespace
 
-TEST_CASE("departures: trust own-timer outlasts the minimum election timeout") {
+TEST_CASE("deviations: Trust::kOwnTimer extends stickiness to the server's own timeout") {
     for (const bool own : {false, true}) {
         Server server = With(&NodeOptions::trust, own ? Trust::kOwnTimer : Trust::kMinimum);
         server.node.FixElectionTimeout(200);
@@ -42,7 +42,7 @@ TEST_CASE("departures: trust own-timer outlasts the minimum election timeout") {
     }
 }
 
-TEST_CASE("departures: trust never refuses strangers alone, and so gives no lease") {
+TEST_CASE("deviations: Trust::kNever rejects only non-members, and so allows no lease") {
     Server server = With(&NodeOptions::trust, Trust::kNever);
     HearS2(server);
     CHECK(Asked(server, S4) == VoteVerdict::kLeaderHeard);
@@ -54,7 +54,7 @@ TEST_CASE("departures: trust never refuses strangers alone, and so gives no leas
     }
 }
 
-TEST_CASE("departures: a timer that runs on goes round again only if it would end too soon") {
+TEST_CASE("deviations: timer_runs_on extends the timer only if it would expire too soon") {
     Server server = With(&NodeOptions::timer_runs_on, true);
     server.Tick(30);
     HearS2(server);
@@ -64,7 +64,7 @@ TEST_CASE("departures: a timer that runs on goes round again only if it would en
     CHECK(server.node.UntilTimer() == 140);
 }
 
-TEST_CASE("departures: silence is borne longer than the end of the leader's connection") {
+TEST_CASE("deviations: suspect_after delays the election unless the leader's connection closes") {
     Server server = With(&NodeOptions::suspect_after, Micros{700});
     HearS2(server);
     server.node.LeaderGone(S3);
@@ -73,7 +73,7 @@ TEST_CASE("departures: silence is borne longer than the end of the leader's conn
     CHECK(server.node.UntilTimer() == 100);
 }
 
-TEST_CASE("departures: a quorum timeout has its own length, and a periodic look comes late") {
+TEST_CASE("deviations: quorum_timeout sets the CheckQuorum timeout; quorum_periodic polls") {
     Server quick = With(&NodeOptions::quorum_timeout, Micros{40}, Role::kLeader);
     quick.Tick(40);
     CHECK(quick.Events<RoleChanged>().at(0).reason == RoleReason::kQuorumTimeout);
@@ -86,7 +86,7 @@ TEST_CASE("departures: a quorum timeout has its own length, and a periodic look 
     }
 }
 
-TEST_CASE("departures: a vote that needs both refuses a later but shorter log") {
+TEST_CASE("deviations: vote_needs_both rejects a log with a later term but fewer entries") {
     for (const bool both : {false, true}) {
         Server server = With(&NodeOptions::vote_needs_both, both);
         CHECK(Asked(server, S2, {2, 1}) ==
@@ -95,7 +95,7 @@ TEST_CASE("departures: a vote that needs both refuses a later but shorter log") 
     }
 }
 
-TEST_CASE("departures: entries or heartbeats wait for the leader's disk") {
+TEST_CASE("deviations: leader_disk makes entries or heartbeats wait for the leader's write") {
     for (const LeaderDisk disk : {LeaderDisk::kParallel, LeaderDisk::kFirst, LeaderDisk::kBlocks}) {
         Server server = With(&NodeOptions::leader_disk, disk, Role::kLeader);
         server.auto_persist = false;
@@ -109,7 +109,7 @@ TEST_CASE("departures: entries or heartbeats wait for the leader's disk") {
     }
 }
 
-TEST_CASE("departures: a leader begins with several entries") {
+TEST_CASE("deviations: start_entries sets how many entries a new leader appends") {
     Network network(3, With(&NodeOptions::start_entries, std::uint32_t{3}).node.options());
     network.Elect(S1);
     CHECK(network[S1].node.commit_index() == 3);

@@ -9,7 +9,7 @@ namespace raft::election_test {
 
 namespace {
 
-// S1 of five, a candidate of term 2 whose own vote is counted.
+// Returns S1 as a candidate in term 2, with its own vote counted.
 Server CandidateOf(std::uint32_t servers) {
     Server server({.servers = servers, .log = {1}, .term = 1});
     server.Campaign();
@@ -22,7 +22,7 @@ VoteCounted LastCount(const Server& server) {
 
 }  // namespace
 
-TEST_CASE("candidate: takes the next term, votes for itself, and asks every other voter") {
+TEST_CASE("candidate: increments its term, votes for itself and asks every other voter") {
     Server server({.log = {1, 1}, .term = 4});
 
     server.Campaign();
@@ -81,7 +81,7 @@ TEST_CASE("candidate: the only server elects itself once its vote is durable") {
     CHECK(server.node.commit_index() == 1);
 }
 
-TEST_CASE("candidate: leads with a majority, not before") {
+TEST_CASE("candidate: becomes leader with a majority, not before") {
     Server server = CandidateOf(5);
 
     server.Step(VoteReply({S2, S1, 2}, true));
@@ -120,7 +120,7 @@ TEST_CASE("candidate: each voter counts once") {
     CHECK(server.node.role() == Role::kCandidate);
 }
 
-TEST_CASE("candidate: a vote from outside of the voters does not count") {
+TEST_CASE("candidate: a vote from a non-voter does not count") {
     const auto configuration =
         std::make_shared<const Configuration>(Configuration{{S1, S2, S3}, {}, {S4}});
     Server server(S1, configuration, {});
@@ -144,7 +144,7 @@ TEST_CASE("candidate: a vote of an earlier term does not count") {
     CHECK(server.node.candidate()->granted == std::vector<NodeId>{S1});
 }
 
-TEST_CASE("candidate: votes mean nothing to a follower or a leader") {
+TEST_CASE("candidate: followers and leaders ignore vote replies") {
     for (const Role role : {Role::kFollower, Role::kLeader}) {
         Server server({.log = {1}, .term = 2, .vote = S1, .role = role});
 
@@ -155,7 +155,7 @@ TEST_CASE("candidate: votes mean nothing to a follower or a leader") {
     }
 }
 
-TEST_CASE("candidate: refused by a majority, it still waits for its timer") {
+TEST_CASE("candidate: after rejection by a majority, waits for its election timeout") {
     Server server = CandidateOf(5);
     for (const NodeId voter : {S2, S3, S4}) server.Step(VoteReply({voter, S1, 2}, false));
     CHECK(server.node.role() == Role::kCandidate);
@@ -169,7 +169,7 @@ TEST_CASE("candidate: refused by a majority, it still waits for its timer") {
     CHECK(BodiesOf<RequestVote>(server.out).size() == 4);
 }
 
-TEST_CASE("candidate: gives way to the leader of its own term, and keeps its vote") {
+TEST_CASE("candidate: steps down for a leader of its term, and keeps votedFor") {
     Server server = CandidateOf(5);
 
     server.Step(Append({S2, S1, 2}, {.prev = {1, 1}}));
@@ -182,7 +182,7 @@ TEST_CASE("candidate: gives way to the leader of its own term, and keeps its vot
     CHECK(server.node.voted_for() == S1);
 }
 
-TEST_CASE("candidate: no longer counts on the leader that it gave up") {
+TEST_CASE("candidate: forgets the previous leader") {
     Server server({.log = {1}, .term = 1});
     server.Step(Append({S2, S1, 1}, {.prev = {1, 1}}));
     REQUIRE(server.node.leader() == S2);
@@ -194,7 +194,7 @@ TEST_CASE("candidate: no longer counts on the leader that it gave up") {
     CHECK_FALSE(server.Propose(Put("x", "1")).leader.has_value());
 }
 
-TEST_CASE("candidate: gives way even to a leader whose entries it must refuse") {
+TEST_CASE("candidate: steps down for a leader even if it rejects that leader's entries") {
     Server server = CandidateOf(5);
 
     server.Step(Append({S2, S1, 2}, {.prev = {1, 7}}));
@@ -203,7 +203,7 @@ TEST_CASE("candidate: gives way even to a leader whose entries it must refuse") 
     CHECK_FALSE(BodiesOf<AppendEntriesReply>(server.out).at(0).success);
 }
 
-TEST_CASE("candidate: a leader of an earlier term does not stop it") {
+TEST_CASE("candidate: does not step down for a leader of an earlier term") {
     Server server = CandidateOf(5);
 
     server.Step(Append({S2, S1, 1}, {.prev = {1, 1}}));
@@ -211,7 +211,7 @@ TEST_CASE("candidate: a leader of an earlier term does not stop it") {
     CHECK(server.node.role() == Role::kCandidate);
 }
 
-TEST_CASE("voter: one vote a term, to the first who asks, and the same again when asked again") {
+TEST_CASE("voter: grants one vote per term, and grants it again to the same candidate") {
     Server server({.log = {1}, .term = 1});
 
     server.Step(VoteRequest({S2, S1, 2}, {1, 1}));
@@ -223,7 +223,7 @@ TEST_CASE("voter: one vote a term, to the first who asks, and the same again whe
     CHECK(server.node.voted_for() == S2);
 }
 
-TEST_CASE("voter: in a new term it is free again") {
+TEST_CASE("voter: can vote again in a new term") {
     Server server({.log = {1}, .term = 2, .vote = S2});
 
     server.Step(VoteRequest({S3, S1, 3}, {1, 1}));
@@ -232,7 +232,7 @@ TEST_CASE("voter: in a new term it is free again") {
     CHECK(server.disk.hard == HardState{3, S3});
 }
 
-TEST_CASE("voter: a vote in the term that it is in already is saved, too") {
+TEST_CASE("voter: persists a vote even if the term does not change") {
     Server server({.log = {1}, .term = 2});
 
     server.Step(VoteRequest({S3, S1, 2}, {1, 1}));
@@ -242,7 +242,7 @@ TEST_CASE("voter: a vote in the term that it is in already is saved, too") {
     CHECK(server.node.voted_for() == S3);
 }
 
-TEST_CASE("voter: refuses a log behind its own, by last term and then by length") {
+TEST_CASE("voter: rejects a less up-to-date log, by last term and then by length") {
     for (const EntryId last : {EntryId{}, EntryId{1, 9}, EntryId{2, 2}}) {
         Server server({.log = {1, 2, 2}, .term = 2});
 
@@ -254,7 +254,7 @@ TEST_CASE("voter: refuses a log behind its own, by last term and then by length"
     }
 }
 
-TEST_CASE("timer: a granted vote restarts it, a refused one does not") {
+TEST_CASE("timer: granting a vote resets it, rejecting one does not") {
     struct Row {
         const char* what = "";
         Message request{};
@@ -264,7 +264,7 @@ TEST_CASE("timer: a granted vote restarts it, a refused one does not") {
         {"granted", VoteRequest({S2, S1, 3}, {2, 3}), true},
         {"granted again", VoteRequest({S4, S1, 2}, {2, 3}), true},
         {"log behind", VoteRequest({S2, S1, 3}, {1, 9}), false},
-        {"vote spent", VoteRequest({S2, S1, 2}, {2, 9}), false},
+        {"already voted", VoteRequest({S2, S1, 2}, {2, 9}), false},
         {"earlier term", VoteRequest({S2, S1, 1}, {2, 9}), false},
     };
 
@@ -277,7 +277,7 @@ TEST_CASE("timer: a granted vote restarts it, a refused one does not") {
     }
 }
 
-TEST_CASE("timer: when it has run out, a follower stands, and the timer starts over") {
+TEST_CASE("timer: on timeout, a follower starts an election and resets the timer") {
     Server server({.options = {.election_timeout_min = 100, .election_timeout_max = 100}});
 
     server.Tick(99);
@@ -288,7 +288,7 @@ TEST_CASE("timer: when it has run out, a follower stands, and the timer starts o
     CHECK(server.Events<RoleChanged>().at(0).reason == RoleReason::kElectionTimeout);
 }
 
-TEST_CASE("timer: a leader has none, and who may not vote never stands") {
+TEST_CASE("timer: leaders and non-voters never start an election") {
     Server leader({.log = {1}, .term = 1, .role = Role::kLeader});
     leader.Tick(100 * kSecond);
     leader.Campaign();
@@ -302,7 +302,7 @@ TEST_CASE("timer: a leader has none, and who may not vote never stands") {
     CHECK(stranger.node.current_term() == 0);
 }
 
-TEST_CASE("term: at the last number that messages can carry nobody stands any more") {
+TEST_CASE("term: no election starts at the maximum term") {
     Server server({.term = kNumberMax});
 
     server.Tick(server.node.election_timeout());

@@ -28,7 +28,7 @@ Server LeaderOf(std::uint32_t servers, const NodeOptions& options = Leasing()) {
                    .term = 1,
                    .commit = 1,
                    .role = Role::kLeader});
-    // Leases of before its time are over.
+    // Let the leases of earlier leaders expire.
     for (int i = 0; i < 6; ++i) {
         server.Tick(99);
         server.Heartbeat();
@@ -40,7 +40,7 @@ Server LeaderOf(std::uint32_t servers, const NodeOptions& options = Leasing()) {
     return server;
 }
 
-// A follower's answer to the latest round, with its own clock.
+// Acknowledges the latest heartbeat round from `id`, with the follower's timestamp `clock`.
 void Confirms(Server& server, NodeId id, Micros clock, Index match = 1) {
     const std::uint64_t round = server.node.leading()->round;
     server.Step(AcceptRound({id, S1, 1}, {.match = match, .round = round, .clock = clock}));
@@ -51,7 +51,7 @@ Micros GrantedTo(const Server& server, NodeId id) {
     return sent.empty() ? 0 : sent[0].lease;
 }
 
-// S2 in term 1, a follower of S1 whose clock stands at 1000.
+// Returns S2 as a follower of S1 in term 1, with its clock at 1000.
 Server FollowerOfS1() {
     Server server({.id = S2, .servers = 3, .options = Leasing(), .log = {1}, .term = 1});
     server.node.FixElectionTimeout(100'000);
@@ -71,7 +71,7 @@ Message Grant(Micros length, Micros since) {
 
 }  // namespace
 
-TEST_CASE("grant: goes with a heartbeat to a follower that named its clock") {
+TEST_CASE("grant: is sent with a heartbeat, once the follower has reported its clock") {
     Server server = LeaderOf(3);
     server.Heartbeat();
     CHECK(GrantedTo(server, S2) == 0);
@@ -87,7 +87,7 @@ TEST_CASE("grant: goes with a heartbeat to a follower that named its clock") {
     CHECK(GrantedTo(server, S3) == 0);
 }
 
-TEST_CASE("grant: an answer that was overtaken does not turn the follower's clock back") {
+TEST_CASE("grant: a reordered reply does not move the follower's timestamp back") {
     Server server = LeaderOf(3);
     Confirms(server, S2, 7777);
     Confirms(server, S2, 7000);
@@ -95,7 +95,7 @@ TEST_CASE("grant: an answer that was overtaken does not turn the follower's cloc
     CHECK(server.ProgressOf(S2).lease_since == 7777);
 }
 
-TEST_CASE("grant: not with entries, and not when leases are off") {
+TEST_CASE("grant: is not sent with entries, or when leases are disabled") {
     Server server = LeaderOf(3);
     Confirms(server, S2, 7777);
     server.Propose(Put("x", "1"));
@@ -109,7 +109,7 @@ TEST_CASE("grant: not with entries, and not when leases are off") {
     CHECK(GrantedTo(off, S2) == 0);
 }
 
-TEST_CASE("grant: not to a follower without all that is committed") {
+TEST_CASE("grant: is not sent to a follower that lacks committed entries") {
     Server server = LeaderOf(3);
     server.Propose(Put("x", "1"));
     Confirms(server, S3, 5555, 2);
@@ -154,7 +154,7 @@ TEST_CASE("grant: only while the leader's own lease holds") {
     CHECK(GrantedTo(server, S2) == 400);
 }
 
-TEST_CASE("grant: a follower that has said nothing since the last one gets no other") {
+TEST_CASE("grant: is not renewed without a reply since the last grant") {
     Server server = LeaderOf(3);
     Confirms(server, S2, 7777);
     server.Heartbeat();
@@ -169,14 +169,14 @@ TEST_CASE("grant: a follower that has said nothing since the last one gets no ot
     CHECK(server.ProgressOf(S2).lease_until == until);
 }
 
-TEST_CASE("grant: followers take turns, so that not all leases end at once") {
+TEST_CASE("grant: renewals are staggered, so that leases do not all expire together") {
     Server server = LeaderOf(5);
     for (const NodeId id : {S2, S3, S4, S5}) Confirms(server, id, 7777);
     server.Heartbeat();
     for (const NodeId id : {S2, S3, S4, S5}) REQUIRE(GrantedTo(server, id) == 400);
     for (const NodeId id : {S2, S3, S4, S5}) Confirms(server, id, 7788);
 
-    // Renewed within half of its length, that is in two rounds: half of them in each.
+    // Each lease is renewed within two rounds (half its duration), so half of them in each round.
     std::vector<NodeId> first;
     std::vector<NodeId> second;
     for (std::vector<NodeId>* const renewed : {&first, &second}) {
@@ -192,7 +192,7 @@ TEST_CASE("grant: followers take turns, so that not all leases end at once") {
     CHECK(first != second);
 }
 
-TEST_CASE("grant: an expired one is granted again, whoever's turn it is") {
+TEST_CASE("grant: an expired lease is renewed out of turn") {
     Server server = LeaderOf(3);
     for (const NodeId id : {S2, S3}) Confirms(server, id, 7777);
     server.Heartbeat();
@@ -204,7 +204,7 @@ TEST_CASE("grant: an expired one is granted again, whoever's turn it is") {
     for (const NodeId id : {S2, S3}) CHECK(GrantedTo(server, id) == 400);
 }
 
-TEST_CASE("taking: a lease ends counted from the follower's own stamp, however late it comes") {
+TEST_CASE("follower lease: runs from the follower's timestamp, however late the grant arrives") {
     Server server = FollowerOfS1();
 
     server.Step(Grant(400, 900));
@@ -220,7 +220,7 @@ TEST_CASE("taking: a lease ends counted from the follower's own stamp, however l
     CHECK_FALSE(server.node.LeaseLeft().has_value());
 }
 
-TEST_CASE("taking: a grant that is over, or shorter than the present one, changes nothing") {
+TEST_CASE("follower lease: an expired grant, or one that ends earlier, is ignored") {
     Server server = FollowerOfS1();
     server.Step(Grant(400, 600));
     CHECK_FALSE(server.node.LeaseLeft().has_value());
@@ -232,7 +232,7 @@ TEST_CASE("taking: a grant that is over, or shorter than the present one, change
     CHECK(server.Events<LeaseTaken>().empty());
 }
 
-TEST_CASE("taking: a stamp of an earlier life, or of no life, is no ground for a lease") {
+TEST_CASE("follower lease: a timestamp from before a restart or from the future is ignored") {
     Server server = FollowerOfS1();
     const Micros before = server.node.clock();
     server.Restart();
@@ -246,7 +246,7 @@ TEST_CASE("taking: a stamp of an earlier life, or of no life, is no ground for a
     CHECK(server.node.LeaseLeft() == Micros{400});
 }
 
-TEST_CASE("taking: no longer than this server's own option, and not for nothing") {
+TEST_CASE("follower lease: the duration must be positive and is capped by the local option") {
     Server server = FollowerOfS1();
     server.Step(Grant(-5, 1000));
     server.Step(Grant(0, 1000));
@@ -257,7 +257,7 @@ TEST_CASE("taking: no longer than this server's own option, and not for nothing"
     CHECK(server.node.LeaseLeft() == Micros{400});
 }
 
-TEST_CASE("taking: also with a heartbeat below what is committed here") {
+TEST_CASE("follower lease: is accepted with a heartbeat whose prevLogIndex is below commitIndex") {
     Server server = FollowerOfS1();
     server.Step(Append({S1, S2, 1}, {.prev = {1, 1}, .entries = {1}, .commit = 2}));
 
@@ -267,7 +267,7 @@ TEST_CASE("taking: also with a heartbeat below what is committed here") {
     CHECK(server.node.LeaseLeft() == Micros{400});
 }
 
-TEST_CASE("taking: a refused heartbeat brings no lease") {
+TEST_CASE("follower lease: a rejected heartbeat grants no lease") {
     Server server = FollowerOfS1();
     Message message = Grant(400, 1000);
     std::get<AppendEntries>(message.body).prev_log = {1, 9};
@@ -277,7 +277,7 @@ TEST_CASE("taking: a refused heartbeat brings no lease") {
     CHECK_FALSE(server.node.LeaseLeft().has_value());
 }
 
-TEST_CASE("taking: a new term ends it, and a restart") {
+TEST_CASE("follower lease: ends with a new term or a restart") {
     Server server = FollowerOfS1();
     server.Step(Grant(400, 1000));
     Server other = server;
@@ -288,7 +288,7 @@ TEST_CASE("taking: a new term ends it, and a restart") {
     CHECK_FALSE(other.node.LeaseLeft().has_value());
 }
 
-TEST_CASE("taking: an answer names the follower's clock, for the next lease") {
+TEST_CASE("follower lease: every reply carries the follower's timestamp") {
     Server server = FollowerOfS1();
 
     server.Step(Grant(0, 0));
@@ -299,7 +299,7 @@ TEST_CASE("taking: an answer names the follower's clock, for the next lease") {
     CHECK(BodiesOf<AppendEntriesReply>(server.out).at(0).clock == 1000);
 }
 
-TEST_CASE("reading: a holder answers as of all that is in its log") {
+TEST_CASE("lease read: a lease holder reads at its last log index") {
     Server server = FollowerOfS1();
     server.Step(Grant(400, 1000));
     server.Step(Append({S1, S2, 1}, {.prev = {1, 1}, .entries = {1, 1}}));
@@ -312,7 +312,7 @@ TEST_CASE("reading: a holder answers as of all that is in its log") {
     CHECK(server.out.empty());
 }
 
-TEST_CASE("reading: without a lease it sends the reader to the leader") {
+TEST_CASE("lease read: without a lease, the follower redirects to the leader") {
     Server server = FollowerOfS1();
     server.Step(Grant(400, 1000));
     server.Tick(400);

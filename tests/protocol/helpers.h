@@ -163,10 +163,10 @@ class Server {
     DiskState disk{};
     StateMachine machine{};
     bool auto_persist = true;
-    std::vector<Message> out{};  // What has left, in order.
+    std::vector<Message> out{};  // Sent messages, in order.
     std::vector<NodeEvent> events{};
-    std::vector<ReadState> reads{};  // What became of reads, since the last input.
-    Ready ready{};                   // The last one.
+    std::vector<ReadState> reads{};  // Read results since the last input.
+    Ready ready{};                   // The most recent `Ready`.
 
   private:
     struct Write {
@@ -231,7 +231,7 @@ class Server {
 
     std::deque<Write> writes_{};
     std::deque<std::pair<std::uint64_t, Message>> held_messages_{};
-    std::uint64_t requested_ = 0;  // The last write that was asked for.
+    std::uint64_t requested_ = 0;  // The last write that was requested.
     std::uint64_t saved_ = 0;      // The last write that is durable.
 };
 

@@ -14,7 +14,7 @@ namespace raft::i18n_test {
 
 namespace {
 
-// A pattern with the same in each of its gaps.
+// Formats `pattern` with `what` in every placeholder.
 std::string Filled(std::string_view pattern, const std::string& what,
                    Language language = kChinese) {
     return FormatPattern(pattern, language, [&](std::string_view /*name*/) { return what; });
@@ -22,7 +22,7 @@ std::string Filled(std::string_view pattern, const std::string& what,
 
 }  // namespace
 
-TEST_CASE("words: languages go by their codes, and English is the first") {
+TEST_CASE("i18n: languages are identified by code, and English comes first") {
     CHECK(Languages().front() == "en");
     CHECK(LanguageOf("en") == Language::kEnglish);
     CHECK(CodeOf(kChinese) == "zh");
@@ -30,7 +30,7 @@ TEST_CASE("words: languages go by their codes, and English is the first") {
     CHECK_FALSE(LanguageOf("zz").has_value());
 }
 
-TEST_CASE("words: a text is said in English as it stands, and in Chinese by the file of words") {
+TEST_CASE("i18n: a message is its own English text, and Chinese comes from the catalog") {
     const MsgId leads = _("no server leads now");
     CHECK(std::string(leads.english()) == "no server leads now");
     CHECK(std::string(leads.In(Language::kEnglish)) == "no server leads now");
@@ -38,17 +38,17 @@ TEST_CASE("words: a text is said in English as it stands, and in Chinese by the 
     CHECK(LocalizedText(leads).In(kChinese) == "现在没有领导者");
 }
 
-TEST_CASE("words: what a language lacks is said in English") {
+TEST_CASE("i18n: a missing translation falls back to English") {
     const MsgId lacking = _("no file of words has {what}");
     CHECK(std::string(lacking.In(kChinese)) == lacking.english());
     CHECK(FormatText(lacking, {{"what", "this"}}).In(kChinese) == "no file of words has this");
-    // Before the first text of a file, and behind its last.
+    // Ids that sort before the catalog's first message and after its last.
     CHECK(std::string(_("\x01").In(kChinese)) == "\x01");
     CHECK(std::string(_("\x7f").In(kChinese)) == "\x7f");
     CHECK(std::string(MsgId().In(kChinese)).empty());
 }
 
-TEST_CASE("words: a context tells apart what is one text in English") {
+TEST_CASE("i18n: a context distinguishes messages with the same English text") {
     const MsgId messages = _("nothing is held");
     const MsgId error = _("nothing is held", "an error");
     CHECK(std::string(messages.english()) == error.english());
@@ -58,7 +58,7 @@ TEST_CASE("words: a context tells apart what is one text in English") {
     CHECK(std::string(_("nothing is held", "no such context").In(kChinese)) == "nothing is held");
 }
 
-TEST_CASE("words: a gap is filled with what is the same in each language, or differs") {
+TEST_CASE("i18n: an argument is either language-independent or translated") {
     const LocalizedText same =
         FormatText(_("{server} is in term {term}"), {{"server", "S1"}, {"term", 3}});
     CHECK(same.english() == "S1 is in term 3");
@@ -71,7 +71,7 @@ TEST_CASE("words: a gap is filled with what is the same in each language, or dif
     CHECK(differs.In(kChinese) == "应为“leader”，但是没有领导者");
 }
 
-TEST_CASE("words: what is put together fills a gap of its own, and is not filled again") {
+TEST_CASE("i18n: a formatted text can be an argument, and is not expanded again") {
     const LocalizedText inner =
         FormatText(_("{server} is the leader"), {{"server", "{condition}"}});
     const LocalizedText outer = FormatText(_("expected \"{condition}\", but {found}"),
@@ -81,7 +81,7 @@ TEST_CASE("words: what is put together fills a gap of its own, and is not filled
     CHECK(outer.In(kChinese) == "应为“S2 leader”，但是 {condition} 是领导者");
 }
 
-TEST_CASE("words: braces that are no gap stay, closed or not") {
+TEST_CASE("i18n: braces that are not placeholders are kept") {
     const LocalizedText filled = FormatText(_("{S1 S2} and {x} and {"), {{"x", 1}});
     CHECK(filled.english() == "{S1 S2} and 1 and {");
     CHECK(filled.In(kChinese) == "{S1 S2} and 1 and {");
@@ -89,7 +89,7 @@ TEST_CASE("words: braces that are no gap stay, closed or not") {
     CHECK(FormatText({}, {}).english().empty());
 }
 
-TEST_CASE("words: in Chinese a blank parts Chinese and Latin characters at a gap, English stays") {
+TEST_CASE("i18n: only Chinese gets a space between CJK and Latin at a placeholder") {
     CHECK(Filled("at{what}of", "S1", Language::kEnglish) == "atS1of");
     CHECK(Filled("at{what}of", "键", Language::kEnglish) == "at键of");
 
@@ -101,13 +101,13 @@ TEST_CASE("words: in Chinese a blank parts Chinese and Latin characters at a gap
     CHECK(Filled("在{what}的", "中文") == "在中文的");
     CHECK(Filled("在{what}的", "“S1”") == "在“S1”的");
     CHECK(Filled("在{what}的", "") == "在的");
-    // A blank beside a gap goes where Chinese fills it.
+    // A space next to a placeholder is dropped if the argument is Chinese.
     CHECK(Filled("在 {what} 的", "S1") == "在 S1 的");
     CHECK(Filled("在 {what} 的", "中文") == "在中文的");
     CHECK(Filled("{a}1", "键") == "键 1");
 }
 
-TEST_CASE("words: who fills a pattern is told what stands between its gaps") {
+TEST_CASE("i18n: FormatPattern passes the text between placeholders to a callback") {
     const auto between = [](std::string_view text) { return "<" + std::string(text) + ">"; };
     const auto filling = [](std::string_view name) -> std::optional<std::string> {
         if (name != "x") return std::nullopt;
@@ -116,8 +116,7 @@ TEST_CASE("words: who fills a pattern is told what stands between its gaps") {
     CHECK(FormatPattern("a {x} b {y}", Language::kEnglish, filling, between) == "<a >1< b >{y}<>");
 }
 
-TEST_CASE(
-    "words: of a long name a sentence quotes the beginning and the end, in whole characters") {
+TEST_CASE("i18n: a long argument is elided in the middle, at character boundaries") {
     const auto quoted = [](const std::string& name) {
         return FormatText(_("{name}"), {{"name", name}}).english();
     };
@@ -131,11 +130,11 @@ TEST_CASE(
     const std::string excerpt = quoted("a" + chinese);
     CHECK(excerpt.size() < 170);
     CHECK(excerpt == "a" + chinese.substr(0, 78) + "…" + chinese.substr(0, 78));
-    // What was put together is a sentence, and stays whole.
+    // A `LocalizedText` argument is never elided.
     CHECK(FormatText(_("{all}"), {{"all", LocalizedText(chinese)}}).english() == chinese);
 }
 
-TEST_CASE("words: an author's text is the same in each language, until it is written in one") {
+TEST_CASE("i18n: a literal text is the same in all languages until it is translated") {
     LocalizedText text(std::string("Watch {S1}."));
     CHECK(text.In(kChinese) == "Watch {S1}.");
     CHECK(text.LiteralIn(kChinese) == nullptr);
@@ -152,7 +151,7 @@ TEST_CASE("words: an author's text is the same in each language, until it is wri
     CHECK(LocalizedText(_("no server leads now")).LiteralIn(Language::kEnglish) == nullptr);
 }
 
-TEST_CASE("words: phrases are equal when they say the same of the same") {
+TEST_CASE("i18n: texts are equal if their message and arguments are equal") {
     const auto in_term = [](int term) {
         return FormatText(_("{server} is in term {term}"), {{"server", "S1"}, {"term", term}});
     };
@@ -161,7 +160,7 @@ TEST_CASE("words: phrases are equal when they say the same of the same") {
     CHECK_FALSE(in_term(3) == LocalizedText(in_term(3).english()));
 }
 
-// Only `_` makes a text of the program, so that every one of them is found for translation.
+// Only `_` can create a `MsgId`, so that xgettext finds every message.
 static_assert(!std::is_convertible_v<std::string, LocalizedText>);
 static_assert(!std::is_convertible_v<const char*, LocalizedText>);
 static_assert(!std::is_constructible_v<MsgId, const char*>);

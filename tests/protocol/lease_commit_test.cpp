@@ -62,7 +62,7 @@ TEST_CASE("holder: a commit waits until it has the entry") {
     CHECK(server.node.commit_index() == 2);
 }
 
-TEST_CASE("holder: once its lease is over the commit goes on without it, on a timer") {
+TEST_CASE("holder: a timer commits the entry when the lease expires") {
     Server server = LeaderWithHolder();
     server.Propose(Put("x", "1"));
     Confirms(server, S3, 2);
@@ -76,7 +76,7 @@ TEST_CASE("holder: once its lease is over the commit goes on without it, on a ti
     CHECK(server.node.NextTimer()->timer != Timer::kLeases);
 }
 
-TEST_CASE("holder: what it has is committed while it waits for the rest") {
+TEST_CASE("holder: entries are committed up to the holder's matchIndex") {
     Server server = LeaderWithHolder();
     server.Propose(Put("x", "1"));
     server.Propose(Put("x", "2"));
@@ -87,7 +87,7 @@ TEST_CASE("holder: what it has is committed while it waits for the rest") {
     CHECK(server.node.commit_index() == 2);
 }
 
-TEST_CASE("holder: one that leaves may answer reads until its lease is over") {
+TEST_CASE("holder: a removed holder delays commits until its lease expires") {
     Server server = LeaderWithHolder();
     server.Change({ChangeKind::kRemove, S2, {}});
     REQUIRE(server.node.configuration().joint());
@@ -107,7 +107,7 @@ TEST_CASE("holder: one that leaves may answer reads until its lease is over") {
     CHECK(server.node.commit_index() == 3);
 }
 
-TEST_CASE("holder: one that leaves without a lease does not end another's") {
+TEST_CASE("holder: removing a server without a lease keeps the wait for a removed holder") {
     Server server = LeaderWithHolder();
     server.Change({ChangeKind::kReplace, {}, {S1}});
     server.Tick(100);
@@ -139,7 +139,7 @@ TEST_CASE("new leader: commits nothing until its predecessor's leases are over")
     CHECK(server.node.commit_index() == 2);
 }
 
-TEST_CASE("new leader: without leases it waits for none") {
+TEST_CASE("new leader: does not wait if leases are disabled") {
     NodeOptions options = Leasing();
     options.lease = 0;
     Server server({.servers = 3, .options = options, .log = {1}, .term = 1});
@@ -151,7 +151,7 @@ TEST_CASE("new leader: without leases it waits for none") {
     CHECK(server.node.commit_index() == 2);
 }
 
-TEST_CASE("new leader: leases of before the option was lowered can still be out") {
+TEST_CASE("new leader: waits for leases granted before the options were lowered") {
     struct Row {
         const char* what = "";
         Micros lease = 0;
@@ -182,7 +182,7 @@ TEST_CASE("new leader: leases of before the option was lowered can still be out"
     }
 }
 
-TEST_CASE("holder: being held back is said once for an index") {
+TEST_CASE("holder: a delayed commit is reported once per index") {
     Server server = LeaderWithHolder();
     server.Propose(Put("x", "1"));
     Confirms(server, S3, 2);

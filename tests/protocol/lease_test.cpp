@@ -29,7 +29,7 @@ Server LeaderOf(std::shared_ptr<const Configuration> configuration,
                    .configuration = std::move(configuration)});
 }
 
-// Followers answer the latest round.
+// Acknowledges the latest heartbeat round from each of `followers`.
 void AnswerRound(Server& server, const std::vector<NodeId>& followers) {
     const std::uint64_t round = server.node.leading()->round;
     for (const NodeId id : followers) {
@@ -47,7 +47,7 @@ using Reasons = std::vector<ReadReason>;
 
 }  // namespace
 
-TEST_CASE("lease: counts from the start of the round that was answered, not from the answer") {
+TEST_CASE("lease: runs from the start of the acknowledged round, not from the reply") {
     Server server = LeaderOf(VotersUpTo(3));
     server.Tick(100);
     server.Heartbeat();
@@ -63,7 +63,7 @@ TEST_CASE("lease: counts from the start of the round that was answered, not from
     CHECK_FALSE(server.node.LeaseLeft().has_value());
 }
 
-TEST_CASE("lease: a new round that is not answered gives no more of it") {
+TEST_CASE("lease: an unacknowledged round does not extend it") {
     Server server = LeaderOf(VotersUpTo(3));
     server.Heartbeat();
     AnswerRound(server, {S2});
@@ -75,7 +75,7 @@ TEST_CASE("lease: a new round that is not answered gives no more of it") {
     CHECK(server.node.LeaseLeft() == Micros{800});
 }
 
-TEST_CASE("lease: a late answer to an older round takes nothing back") {
+TEST_CASE("lease: a late reply to an older round does not shorten it") {
     Server server = LeaderOf(VotersUpTo(3));
     server.Heartbeat();
     const std::uint64_t older = server.node.leading()->round;
@@ -88,7 +88,7 @@ TEST_CASE("lease: a late answer to an older round takes nothing back") {
     CHECK(server.node.LeaseLeft() == Micros{800});
 }
 
-TEST_CASE("lease: needs a majority of the voters, of each half while joint") {
+TEST_CASE("lease: needs a majority of voters, and both majorities in a joint configuration") {
     Server five = LeaderOf(ConfigOf({S1, S2, S3, S4, S5}, {}, {S6}));
     five.Heartbeat();
     AnswerRound(five, {S2, S6});
@@ -104,7 +104,7 @@ TEST_CASE("lease: needs a majority of the voters, of each half while joint") {
     CHECK(joint.node.LeaseLeft().has_value());
 }
 
-TEST_CASE("lease: a round that began too long ago to be remembered gives none") {
+TEST_CASE("lease: a round whose start time is no longer stored grants no lease") {
     for (const int since : {14, 15, 16, 17}) {
         CAPTURE(since);
         Server server = LeaderOf(VotersUpTo(3));
@@ -124,7 +124,7 @@ TEST_CASE("lease: a round that began too long ago to be remembered gives none") 
     }
 }
 
-TEST_CASE("lease: the election's own round counts from the election on") {
+TEST_CASE("lease: the first round starts when the election is won") {
     Server server({.servers = 3, .options = Leasing(), .log = {1}, .term = 1});
     server.Campaign();
     server.Tick(50);
@@ -137,7 +137,7 @@ TEST_CASE("lease: the election's own round counts from the election on") {
     CHECK(server.node.LeaseLeft() == Micros{700});
 }
 
-TEST_CASE("lease: without CheckQuorum nobody refuses votes for its sake, so there is none") {
+TEST_CASE("lease: requires CheckQuorum") {
     NodeOptions options = Leasing();
     options.check_quorum = false;
     Server server = LeaderOf(VotersUpTo(3), options);
@@ -148,7 +148,7 @@ TEST_CASE("lease: without CheckQuorum nobody refuses votes for its sake, so ther
     CHECK_FALSE(server.node.LeaseLeft().has_value());
 }
 
-TEST_CASE("lease: a read is answered at once while it holds") {
+TEST_CASE("lease: a read is served immediately while the lease is valid") {
     Server server = LeaderOf(VotersUpTo(3));
     server.Heartbeat();
     AnswerRound(server, {S2});
@@ -160,14 +160,14 @@ TEST_CASE("lease: a read is answered at once while it holds") {
     CHECK(ReasonsOf(server) == Reasons{ReadReason::kLeaderLeaseValid});
     CHECK(server.Events<ReadJudged>()[0].left == 800);
     CHECK(server.out.empty());
-    // A follower-lease read that meets the leader goes by the leader's.
+    // On the leader, a follower-lease read uses the leader's lease.
     server.Read(ReadMode::kFollowerLease, 8);
     CHECK(ReasonsOf(server) == Reasons{ReadReason::kLeaderLeaseValid});
     server.Read(ReadMode::kReadIndex, 9);
     CHECK(ReasonsOf(server) == Reasons{ReadReason::kRoundBegun});
 }
 
-TEST_CASE("lease: a read goes by a round once it is over") {
+TEST_CASE("lease: after expiry, a read falls back to ReadIndex") {
     Server server = LeaderOf(VotersUpTo(3));
     server.Heartbeat();
     AnswerRound(server, {S2});
@@ -181,7 +181,7 @@ TEST_CASE("lease: a read goes by a round once it is over") {
     CHECK(server.reads.size() == 1);
 }
 
-TEST_CASE("lease: one that was given up, or that nobody can hold, is not one that ran out") {
+TEST_CASE("lease: revoked and disabled leases are reported differently from expired ones") {
     Server hands_over = LeaderOf(VotersUpTo(3));
     hands_over.Heartbeat();
     AnswerRound(hands_over, {S2, S3});
@@ -198,37 +198,37 @@ TEST_CASE("lease: one that was given up, or that nobody can hold, is not one tha
     CHECK(ReasonsOf(without).at(0) == ReadReason::kNoLeases);
 }
 
-TEST_CASE("lease: is void during a transfer, and for good once the target was told to stand") {
-    Server told = LeaderOf(VotersUpTo(3));
-    told.Heartbeat();
-    AnswerRound(told, {S2, S3});
-    told.Transfer(S2);
-    REQUIRE(told.node.leading()->sent_timeout_now);
-    CHECK_FALSE(told.node.LeaseLeft().has_value());
-    told.Tick(500);
-    AnswerRound(told, {S3});
-    told.Tick(500);
-    REQUIRE_FALSE(told.node.leading()->transfer.has_value());
-    told.Heartbeat();
-    AnswerRound(told, {S2, S3});
-    CHECK_FALSE(told.node.LeaseLeft().has_value());
+TEST_CASE("lease: is void during a transfer, and permanently once TimeoutNow was sent") {
+    Server revoked = LeaderOf(VotersUpTo(3));
+    revoked.Heartbeat();
+    AnswerRound(revoked, {S2, S3});
+    revoked.Transfer(S2);
+    REQUIRE(revoked.node.leading()->sent_timeout_now);
+    CHECK_FALSE(revoked.node.LeaseLeft().has_value());
+    revoked.Tick(500);
+    AnswerRound(revoked, {S3});
+    revoked.Tick(500);
+    REQUIRE_FALSE(revoked.node.leading()->transfer.has_value());
+    revoked.Heartbeat();
+    AnswerRound(revoked, {S2, S3});
+    CHECK_FALSE(revoked.node.LeaseLeft().has_value());
 
-    // One that never came so far is over when it is given up.
-    Server untold = LeaderOf(VotersUpTo(3));
-    untold.Transfer(S2);
-    untold.Heartbeat();
-    AnswerRound(untold, {S3});
-    CHECK_FALSE(untold.node.LeaseLeft().has_value());
-    untold.Tick(500);
-    AnswerRound(untold, {S3});
-    untold.Tick(500);
-    REQUIRE_FALSE(untold.node.leading()->transfer.has_value());
-    untold.Heartbeat();
-    AnswerRound(untold, {S3});
-    CHECK(untold.node.LeaseLeft().has_value());
+    // If the transfer is aborted before TimeoutNow, the leader can hold a lease again.
+    Server aborted = LeaderOf(VotersUpTo(3));
+    aborted.Transfer(S2);
+    aborted.Heartbeat();
+    AnswerRound(aborted, {S3});
+    CHECK_FALSE(aborted.node.LeaseLeft().has_value());
+    aborted.Tick(500);
+    AnswerRound(aborted, {S3});
+    aborted.Tick(500);
+    REQUIRE_FALSE(aborted.node.leading()->transfer.has_value());
+    aborted.Heartbeat();
+    AnswerRound(aborted, {S3});
+    CHECK(aborted.node.LeaseLeft().has_value());
 }
 
-TEST_CASE("lease: other timing options void what was promised under the old ones") {
+TEST_CASE("lease: changing the timing options voids it") {
     Server server = LeaderOf(VotersUpTo(3));
     server.Heartbeat();
     AnswerRound(server, {S2});
@@ -238,19 +238,19 @@ TEST_CASE("lease: other timing options void what was promised under the old ones
     server.node.SetOptions(options);
 
     CHECK_FALSE(server.node.LeaseLeft().has_value());
-    // Nor does a late answer to a round of before.
+    // A late reply to a round from before the change does not restore it.
     AnswerRound(server, {S3});
     CHECK_FALSE(server.node.LeaseLeft().has_value());
     server.Heartbeat();
     AnswerRound(server, {S3});
     CHECK(server.node.LeaseLeft() == Micros{720});
-    // What does not concern it leaves it alone.
+    // Unrelated options do not affect it.
     options.max_entries = 5;
     server.node.SetOptions(options);
     CHECK(server.node.LeaseLeft() == Micros{720});
 }
 
-TEST_CASE("lease: who restarts refuses votes for an election timeout, a leader may count on it") {
+TEST_CASE("lease: a restarted server rejects votes for one election timeout") {
     Server server({.servers = 3, .options = Leasing(), .log = {1}, .term = 1});
     server.node.FixElectionTimeout(100'000);
     server.Restart();
@@ -264,7 +264,7 @@ TEST_CASE("lease: who restarts refuses votes for an election timeout, a leader m
     CHECK(server.Events<VoteJudged>().at(0).verdict == VoteVerdict::kGranted);
 }
 
-TEST_CASE("lease: who has heard a leader since its restart refuses votes for that") {
+TEST_CASE("lease: after a restart, a heartbeat becomes the reason for rejecting votes") {
     Server server({.servers = 3, .options = Leasing(), .log = {1}, .term = 1});
     server.Restart();
     server.Step(Append({S2, S1, 1}, {.prev = {1, 1}}));
@@ -276,10 +276,10 @@ TEST_CASE("lease: who has heard a leader since its restart refuses votes for tha
     CHECK(server.Events<VoteJudged>().at(0).ago == 5);
 }
 
-TEST_CASE("lease: who starts for the first time has promised nothing") {
+TEST_CASE("lease: a server that starts for the first time votes immediately") {
     Server server({.servers = 3, .options = Leasing()});
     server.Restart();
-    // Nor has one that was put into its state by hand.
+    // So does a server whose state was set with `Become`.
     Server given({.servers = 3, .options = Leasing(), .log = {1}, .term = 1});
 
     for (Server* const fresh : {&server, &given}) {
@@ -288,7 +288,7 @@ TEST_CASE("lease: who starts for the first time has promised nothing") {
     }
 }
 
-TEST_CASE("lease: the only voter's never ends") {
+TEST_CASE("lease: a single voter's lease never expires") {
     Server server = LeaderOf(VotersUpTo(1));
 
     server.Tick(5000);

@@ -19,7 +19,7 @@ Log LogOfLength(Index length) {
 
 }  // namespace
 
-TEST_CASE("log: starts empty, at an index 0 that every log agrees on") {
+TEST_CASE("log: starts empty, and always matches at index 0") {
     const Log log;
 
     CHECK(log.empty());
@@ -44,7 +44,7 @@ TEST_CASE("log: matches an entry by index and term") {
     CHECK(log.last() == EntryId{4, 3});
 }
 
-TEST_CASE("log: cuts out entries, as many as there are") {
+TEST_CASE("log: Slice is clamped to the last entry") {
     const Log log = LogOf({1, 2, 3});
 
     const Entries two = log.Slice(2, 2);
@@ -73,7 +73,7 @@ TEST_CASE("log: finds where a term begins and ends") {
     CHECK_FALSE(Log().LastIndexOfTerm(1).has_value());
 }
 
-TEST_CASE("log: truncating removes the tail, and appending goes on from there") {
+TEST_CASE("log: truncation removes the tail, and appends continue from there") {
     for (const Index length : {1U, 31U, 32U, 33U, 64U, 65U, 100U}) {
         Log log = LogOfLength(length);
 
@@ -92,7 +92,7 @@ TEST_CASE("log: truncating removes the tail, and appending goes on from there") 
     }
 }
 
-TEST_CASE("log: a copy that is written on leaves the original as it was") {
+TEST_CASE("log: appending to a copy does not change the original") {
     for (const Index length : {1U, 5U, 31U, 32U, 33U, 63U, 64U, 1023U, 1024U, 1025U}) {
         CAPTURE(length);
         Log original = LogOfLength(length);
@@ -108,7 +108,7 @@ TEST_CASE("log: a copy that is written on leaves the original as it was") {
     }
 }
 
-TEST_CASE("log: a copy that replaces its tail leaves the original as it was") {
+TEST_CASE("log: replacing the tail of a copy does not change the original") {
     const Log original = LogOfLength(40);
     Log copy = original;
 
@@ -122,7 +122,7 @@ TEST_CASE("log: a copy that replaces its tail leaves the original as it was") {
     CHECK(copy.At(35).term == 1);
 }
 
-TEST_CASE("log: compacting keeps the last removed entry for the checks, and what follows") {
+TEST_CASE("log: compaction keeps the last included index and term, and later entries") {
     constexpr Index kLength = 2100;
     for (const Index last : {1U, 20U, 31U, 32U, 33U, 64U, 1023U, 1024U, 1025U, 2048U, 2100U}) {
         CAPTURE(last);
@@ -144,7 +144,7 @@ TEST_CASE("log: compacting keeps the last removed entry for the checks, and what
     }
 }
 
-TEST_CASE("log: reset to a base, it holds nothing else and goes on after it") {
+TEST_CASE("log: ResetTo discards all entries and continues after the new base") {
     Log log = LogOfLength(10);
 
     log.ResetTo({3, 50});
@@ -158,7 +158,7 @@ TEST_CASE("log: reset to a base, it holds nothing else and goes on after it") {
     CHECK(log.At(51).term == 4);
 }
 
-TEST_CASE("log: is the same as another with the same base and entries only") {
+TEST_CASE("log: SameAs compares the base and all entries") {
     CHECK(LogOf({1, 2}).SameAs(LogOf({1, 2})));
     CHECK_FALSE(LogOf({1, 2}).SameAs(LogOf({1, 3})));
     CHECK_FALSE(LogOf({1, 2}).SameAs(LogOf({1, 2, 2})));
@@ -173,7 +173,7 @@ TEST_CASE("log: is the same as another with the same base and entries only") {
     CHECK_FALSE(LogOf({1, 2}).SameAs(compacted));
 }
 
-TEST_CASE("log: what shares the memory of another log goes its own way from there") {
+TEST_CASE("log: logs that share memory can still be modified independently") {
     Log other = LogOfLength(100);
     Log log = LogOfLength(70);
     const Entry* const own = &log.At(1);
@@ -192,7 +192,7 @@ TEST_CASE("log: what shares the memory of another log goes its own way from ther
     CHECK(other.last() == EntryId{3, 51});
 }
 
-TEST_CASE("log: copies changed at random stay what plain vectors would be") {
+TEST_CASE("log: copies changed at random match a model of plain vectors") {
     std::uint64_t random = 3;
     struct Pair {
         Log log{};
@@ -216,7 +216,7 @@ TEST_CASE("log: copies changed at random stay what plain vectors would be") {
                 break;
             default:
                 for (std::uint64_t n = NextRandom(random) % 12; n > 0; --n) {
-                    // A term of its own for every entry: a mix-up cannot go unseen.
+                    // Each step uses a new term, so that any mix-up is detected.
                     const auto term = static_cast<Term>(step) + 1;
                     pair.plain.push_back(term);
                     pair.log.Append(EntryAt({term, pair.plain.size()}));

@@ -28,7 +28,7 @@ Server LeaderOf(std::shared_ptr<const Configuration> configuration,
                    .configuration = std::move(configuration)});
 }
 
-// These followers have all of the leader's log.
+// Acknowledges the leader's whole log from each of `followers`.
 void HaveAll(Server& server, const std::vector<NodeId>& followers) {
     const Index last = server.node.log().last_index();
     for (const NodeId id : followers) {
@@ -49,7 +49,7 @@ std::vector<NodeId> FollowersOf(const Server& server) {
 
 }  // namespace
 
-TEST_CASE("change: is judged by who asks, and by whether it makes sense") {
+TEST_CASE("change: is accepted only by a leader, and only if it is valid") {
     using enum ChangeKind;
     using enum ChangeVerdict;
     struct Row {
@@ -94,7 +94,7 @@ TEST_CASE("change: is judged by who asks, and by whether it makes sense") {
     CHECK(follower.Change({kRemove, S2, {}}) == kNotLeader);
 }
 
-TEST_CASE("change: one at a time, until the last is committed") {
+TEST_CASE("change: is rejected until the previous change is committed") {
     for (const Membership membership : {Membership::kJoint, Membership::kSingle}) {
         Server server = LeaderOf(VotersUpTo(3), membership);
         REQUIRE(server.Change({ChangeKind::kAddNow, S4, {}}) == ChangeVerdict::kAccepted);
@@ -109,7 +109,7 @@ TEST_CASE("change: one at a time, until the last is committed") {
     }
 }
 
-TEST_CASE("change: not while newcomers catch up, nor in a joint configuration of before") {
+TEST_CASE("change: is rejected during catch-up and in an inherited joint configuration") {
     Server server = LeaderOf(VotersUpTo(3));
     server.Change({ChangeKind::kAdd, S4, {}});
     HaveAll(server, {S2, S3});
@@ -130,7 +130,7 @@ TEST_CASE("change: not before an entry of the leader's own term is committed") {
     CHECK(server.Change({ChangeKind::kRemove, S3, {}}) == ChangeVerdict::kAccepted);
 }
 
-TEST_CASE("joint: a change of the voters goes through the old and the new together") {
+TEST_CASE("joint: a change of voters goes through C_old,new") {
     Server server = LeaderOf(VotersUpTo(3));
 
     server.Change({ChangeKind::kAddNow, S4, {}});
@@ -149,7 +149,7 @@ TEST_CASE("joint: a change of the voters goes through the old and the new togeth
     CHECK(server.node.log().last_index() == 3);
 }
 
-TEST_CASE("single: a change of one voter is one entry, a replacement is joint all the same") {
+TEST_CASE("single: changing one voter takes one entry; a replacement is still joint") {
     Server server = LeaderOf(VotersUpTo(3), Membership::kSingle);
     server.Change({ChangeKind::kRemove, S3, {}});
     CHECK(server.node.configuration() == *VotersUpTo(2));
@@ -157,14 +157,14 @@ TEST_CASE("single: a change of one voter is one entry, a replacement is joint al
     Server replacing = LeaderOf(VotersUpTo(3), Membership::kSingle);
     replacing.Change({ChangeKind::kReplace, {}, {S1, S2}});
     CHECK(replacing.node.configuration() == *ConfigOf({S1, S2}, {S1, S2, S3}));
-    CHECK_FALSE(replacing.Events<ChangeJudged>().at(0).catch_up);  // Nobody is new.
+    CHECK_FALSE(replacing.Events<ChangeJudged>().at(0).catch_up);  // No new servers.
 
     Server growing = LeaderOf(VotersUpTo(2));
     growing.Change({ChangeKind::kReplace, {}, {S1, S3}});
     CHECK(growing.Events<ChangeJudged>().at(0).catch_up);
 }
 
-TEST_CASE("change: a voter becomes a learner, a learner leaves, without more ado") {
+TEST_CASE("change: demotion, and adding or removing a learner, need no catch-up") {
     Server demoting = LeaderOf(VotersUpTo(3));
     demoting.Change({ChangeKind::kDemote, S3, {}});
     CHECK(demoting.node.configuration() == *ConfigOf({S1, S2}, {S1, S2, S3}, {S3}));
@@ -182,7 +182,7 @@ TEST_CASE("change: a voter becomes a learner, a learner leaves, without more ado
     CHECK_FALSE(adding.node.leading()->change.has_value());
 }
 
-TEST_CASE("change: a removed server that was promoted is no learner any more") {
+TEST_CASE("change: a learner that is added as a voter is no longer a learner") {
     Server server = LeaderOf(ConfigOf({S1, S2}, {}, {S3}));
 
     server.Change({ChangeKind::kAddNow, S3, {}});
@@ -190,7 +190,7 @@ TEST_CASE("change: a removed server that was promoted is no learner any more") {
     CHECK(server.node.configuration() == *ConfigOf({S1, S2, S3}, {S1, S2}));
 }
 
-TEST_CASE("newcomer: its progress begins at the end of the log, and who left has none") {
+TEST_CASE("new member: nextIndex starts after the leader's previous last entry") {
     Server server = LeaderOf(VotersUpTo(3));
     HaveAll(server, {S2});
     server.Change({ChangeKind::kAddLearner, S4, {}});
@@ -202,7 +202,7 @@ TEST_CASE("newcomer: its progress begins at the end of the log, and who left has
     CHECK(BodiesTo<AppendEntries>(S4, server.out)[0].prev_log == EntryId{1, 1});
 }
 
-TEST_CASE("learner: gets the log and counts for nothing") {
+TEST_CASE("learner: receives entries but does not count toward a commit") {
     Server server = LeaderOf(ConfigOf({S1, S2, S3}, {}, {S4, S5}));
     server.Propose(Put("x", "1"));
 
@@ -212,7 +212,7 @@ TEST_CASE("learner: gets the log and counts for nothing") {
     CHECK(server.node.commit_index() == 2);
 }
 
-TEST_CASE("commit: while joint, a majority of the old and one of the new must have it") {
+TEST_CASE("commit: a joint configuration needs majorities of both C_old and C_new") {
     for (const auto& [followers, committed] : std::vector<std::pair<std::vector<NodeId>, bool>>{
              {{S2, S3}, false}, {{S4, S5}, false}, {{S2, S4}, true}, {{S3, S5}, true}}) {
         Server server = LeaderOf(ConfigOf({S1, S4, S5}, {S1, S2, S3}));
@@ -223,7 +223,7 @@ TEST_CASE("commit: while joint, a majority of the old and one of the new must ha
     }
 }
 
-TEST_CASE("election: while joint, a majority of the old and one of the new must vote for it") {
+TEST_CASE("election: a joint configuration needs majorities of both C_old and C_new") {
     for (const auto& [voters, won] : std::vector<std::pair<std::vector<NodeId>, bool>>{
              {{S2, S3}, false}, {{S4, S5}, false}, {{S2, S4}, true}, {{S3, S5}, true}}) {
         Server server(
@@ -238,7 +238,7 @@ TEST_CASE("election: while joint, a majority of the old and one of the new must 
     }
 }
 
-TEST_CASE("joint: whoever leads when it is committed appends the new configuration") {
+TEST_CASE("joint: the leader that commits C_old,new appends C_new") {
     Server server({.options = Changing(), .log = {1}, .term = 1, .configuration = VotersUpTo(3)});
     server.Step(
         AppendOne({S2, S1, 1}, {1, 1}, ConfigurationEntry(1, ConfigOf({S1, S2}, {S1, S2, S3}))));
@@ -263,7 +263,7 @@ TEST_CASE("joint: a removed server whose reply commits C_old,new is not sent C_n
     CHECK(server.out.empty());
 }
 
-TEST_CASE("joint: a new leader appends it only after an entry of its own term is committed") {
+TEST_CASE("joint: a new leader appends C_new only after committing an entry of its term") {
     Server server({.options = Changing(), .log = {1}, .term = 1, .configuration = VotersUpTo(3)});
     server.Step(
         AppendOne({S2, S1, 1}, {1, 1}, ConfigurationEntry(1, ConfigOf({S1, S2}, {S1, S2, S3}))));
@@ -275,7 +275,7 @@ TEST_CASE("joint: a new leader appends it only after an entry of its own term is
     CHECK(server.node.configuration().joint());
 }
 
-TEST_CASE("joint: the new configuration waits until the joint one itself is committed") {
+TEST_CASE("joint: C_new is not appended until C_old,new is committed") {
     Server server = LeaderOf(VotersUpTo(3));
     server.Propose(Put("x", "1"));
     server.Change({ChangeKind::kRemove, S3, {}});
@@ -286,13 +286,13 @@ TEST_CASE("joint: the new configuration waits until the joint one itself is comm
     CHECK(server.node.configuration().joint());
 }
 
-TEST_CASE("removed leader: leads until it is committed, without counting itself") {
+TEST_CASE("removed leader: leads until C_new is committed, without counting itself") {
     Server server = LeaderOf(VotersUpTo(3), Membership::kSingle);
     server.Change({ChangeKind::kRemove, S1, {}});
     CHECK(server.node.role() == Role::kLeader);
     CHECK(server.Propose(Put("x", "1")).accepted);
 
-    // Itself and S2 are no majority of S2 and S3.
+    // The leader's own copy does not count, so S2 alone is not a majority of {S2, S3}.
     server.Step(Accept({S2, S1, 1}, 2));
     CHECK(server.node.commit_index() == 1);
     CHECK(server.node.role() == Role::kLeader);
@@ -304,7 +304,7 @@ TEST_CASE("removed leader: leads until it is committed, without counting itself"
     CHECK(server.Events<RoleChanged>().at(0).reason == RoleReason::kRemoved);
 }
 
-TEST_CASE("removed leader: through a joint configuration it appends the new one first") {
+TEST_CASE("removed leader: with joint consensus, steps down only after C_new is committed") {
     Server server = LeaderOf(VotersUpTo(3));
     server.Change({ChangeKind::kRemove, S1, {}});
 
@@ -316,7 +316,7 @@ TEST_CASE("removed leader: through a joint configuration it appends the new one 
     CHECK(server.node.commit_index() == 3);
 }
 
-TEST_CASE("removed server: never stands once that is committed") {
+TEST_CASE("removed server: starts no election once its removal is committed") {
     Server server({.options = Changing(), .log = {1}, .term = 1, .configuration = VotersUpTo(3)});
     server.Step(AppendOne({S2, S1, 1}, {1, 1}, ConfigurationEntry(1, ConfigOf({S2, S3}))));
     CHECK(server.node.election_timer_runs());
@@ -330,7 +330,7 @@ TEST_CASE("removed server: never stands once that is committed") {
     CHECK_FALSE(server.node.UntilTimer().has_value());
 }
 
-TEST_CASE("removed server: until then it may stand, and its own vote does not count") {
+TEST_CASE("removed server: may campaign until its removal is committed, without its own vote") {
     for (const PreVote prevote : {PreVote::kOff, PreVote::kOn}) {
         NodeOptions options = Changing();
         options.prevote = prevote;
@@ -348,7 +348,7 @@ TEST_CASE("removed server: until then it may stand, and its own vote does not co
     }
 }
 
-TEST_CASE("learner: never stands, though an uncommitted configuration made it one") {
+TEST_CASE("learner: starts no election, even while its configuration is uncommitted") {
     Server server({.options = Changing(),
                    .log = {1},
                    .term = 1,
@@ -358,7 +358,7 @@ TEST_CASE("learner: never stands, though an uncommitted configuration made it on
     CHECK_FALSE(server.node.election_timer_runs());
 }
 
-TEST_CASE("voters: learners and strangers answer vote requests by log and term") {
+TEST_CASE("voters: learners and non-members also grant votes") {
     for (const auto& configuration : {ConfigOf({S2, S3}, {}, {S1}), ConfigOf({S2, S3})}) {
         Server server({.log = {1}, .term = 1, .configuration = configuration});
 
@@ -368,7 +368,7 @@ TEST_CASE("voters: learners and strangers answer vote requests by log and term")
     }
 }
 
-TEST_CASE("configuration: the one before holds again when its entry is removed, step by step") {
+TEST_CASE("configuration: truncating a configuration entry restores the previous one") {
     Server server({.options = Changing(), .log = {1}, .term = 1, .configuration = VotersUpTo(3)});
     server.Step(AppendOne({S2, S1, 1}, {1, 1}, ConfigurationEntry(1, VotersUpTo(4))));
     server.Step(AppendOne({S2, S1, 1}, {1, 2}, ConfigurationEntry(1, VotersUpTo(5))));
@@ -385,7 +385,7 @@ TEST_CASE("configuration: the one before holds again when its entry is removed, 
     CHECK(server.node.configuration_index() == 0);
 }
 
-TEST_CASE("fewer voters: a read that waits is confirmed when those that answered are enough") {
+TEST_CASE("fewer voters: a pending read is confirmed when the quorum shrinks") {
     Server server = LeaderOf(VotersUpTo(2), Membership::kSingle);
     server.Read(ReadMode::kReadIndex, 7);
     CHECK(server.reads.empty());

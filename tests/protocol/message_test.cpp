@@ -24,7 +24,7 @@ struct Row {
 
 }  // namespace
 
-TEST_CASE("message: its type, its name and its direction follow from its body") {
+TEST_CASE("message: the body determines its type, its name and whether it is a reply") {
     RequestVote pre;
     pre.pre = true;
     RequestVoteReply pre_reply;
@@ -58,7 +58,7 @@ TEST_CASE("message: only an AppendEntries without entries is a heartbeat") {
     CHECK_FALSE(IsHeartbeat(VoteRequest({}, {})));
 }
 
-TEST_CASE("entry: says which of its kinds it is") {
+TEST_CASE("entry: the accessors identify the payload type") {
     const Entry noop{3, nullptr};
     const Entry command{3, Put("x", "1")};
     const Entry session{3, std::make_shared<const Payload>(OpenSession{ClientId{4}})};
@@ -75,7 +75,7 @@ TEST_CASE("entry: says which of its kinds it is") {
     CHECK(command.configuration() == nullptr);
 }
 
-TEST_CASE("entry: two are the same by what they carry, however it is held") {
+TEST_CASE("entry: SameContent compares payloads by value") {
     const Entry a{3, Put("x", "1")};
     const Entry same{3, Put("x", "1")};
     const Entry other{3, Put("x", "2")};
@@ -107,7 +107,7 @@ TEST_CASE("entries: keep their order, and copies share them") {
     CHECK(none.begin() == none.end());
 }
 
-TEST_CASE("entries: a builder puts them in the order in which they came") {
+TEST_CASE("entries: the builder preserves insertion order") {
     Entries::Builder builder(2);
     builder.Add(EntryAt({4, 7}));
     builder.Add(EntryAt({5, 8}));

@@ -17,7 +17,7 @@ Server In(Role role) {
     return Server({.log = {1, 3}, .term = kTerm, .vote = S1, .role = role});
 }
 
-// One message of each kind; the vote request will be refused, its sender's log is behind.
+// Returns one message of each kind. The vote request's log is not up-to-date.
 std::vector<Message> OneOfEach(Term term) {
     const Route route{S2, S1, term};
     return {VoteRequest(route, {1, 1}), VoteReply(route, true), Append(route, {.prev = {2, 9}}),
@@ -28,7 +28,7 @@ const std::vector<Role> kRoles = {Role::kFollower, Role::kCandidate, Role::kLead
 
 }  // namespace
 
-TEST_CASE("higher term: any message brings it, forgets the vote, and makes a follower") {
+TEST_CASE("higher term: any message updates currentTerm, clears votedFor and makes a follower") {
     for (const Role role : kRoles) {
         for (const Message& message : OneOfEach(kTerm + 4)) {
             CAPTURE(NameOf(TypeOf(message)));
@@ -49,7 +49,7 @@ TEST_CASE("higher term: any message brings it, forgets the vote, and makes a fol
     }
 }
 
-TEST_CASE("higher term: the message is judged after it was adopted") {
+TEST_CASE("higher term: the message is handled after the term is updated") {
     Server leader = In(Role::kLeader);
     leader.Step(VoteRequest({S2, S1, kTerm + 1}, {3, 2}));
     CHECK(leader.node.voted_for() == S2);
@@ -61,7 +61,7 @@ TEST_CASE("higher term: the message is judged after it was adopted") {
     CHECK(TermsOf(candidate.node.log()) == Terms{1, 3, 4});
 }
 
-TEST_CASE("earlier term: requests are answered with the newer one, answers mean nothing") {
+TEST_CASE("earlier term: requests are rejected with the current term, and replies are ignored") {
     for (const Role role : kRoles) {
         for (const Message& message : OneOfEach(kTerm - 1)) {
             CAPTURE(NameOf(TypeOf(message)));
@@ -85,7 +85,7 @@ TEST_CASE("earlier term: requests are answered with the newer one, answers mean 
     }
 }
 
-TEST_CASE("term: a follower forgets the leader of the term that has passed") {
+TEST_CASE("term: a follower forgets the leader of the previous term") {
     Server server({.log = {1}, .term = 1});
     server.Step(Append({S2, S1, 1}, {.prev = {1, 1}}));
     REQUIRE(server.node.leader() == S2);
@@ -95,7 +95,7 @@ TEST_CASE("term: a follower forgets the leader of the term that has passed") {
     CHECK_FALSE(server.node.leader().has_value());
 }
 
-TEST_CASE("restart: term, vote and log survive, all else starts over") {
+TEST_CASE("restart: currentTerm, votedFor and the log survive; volatile state is reset") {
     Server server({.log = {1, 3}, .term = kTerm, .vote = S1, .commit = 1, .role = Role::kLeader});
     server.Heartbeat();
 
@@ -125,7 +125,7 @@ TEST_CASE("restart: a server that voted does not vote again in that term") {
     CHECK_FALSE(BodiesOf<RequestVoteReply>(server.out).at(0).vote_granted);
 }
 
-TEST_CASE("message: one for another server, or from itself, changes nothing") {
+TEST_CASE("message: a message for another server, or from the server itself, is ignored") {
     for (const Route route : {Route{S2, S3, 9}, Route{S1, S1, 9}}) {
         Server server = In(Role::kFollower);
 
@@ -137,7 +137,7 @@ TEST_CASE("message: one for another server, or from itself, changes nothing") {
     }
 }
 
-TEST_CASE("message: numbers that no run reaches change nothing") {
+TEST_CASE("message: a message with implausibly large numbers is ignored") {
     const Term huge = kNumberMax + 1;
     const Route route{S2, S1, 9};
     AppendEntriesReply reply;
@@ -168,7 +168,7 @@ TEST_CASE("message: numbers that no run reaches change nothing") {
     }
 }
 
-TEST_CASE("message: a pre-vote of a higher term, asked or granted, changes no term") {
+TEST_CASE("message: a pre-vote request or grant with a higher term does not change the term") {
     RequestVote asked{{9, 9}};
     asked.pre = true;
     const RequestVoteReply granted{true, true};
@@ -182,7 +182,7 @@ TEST_CASE("message: a pre-vote of a higher term, asked or granted, changes no te
     }
 }
 
-TEST_CASE("timer: a follower's runs on when it merely adopts a higher term") {
+TEST_CASE("timer: adopting a higher term does not reset a follower's timer") {
     for (const Message& message : OneOfEach(kTerm + 1)) {
         if (std::holds_alternative<AppendEntries>(message.body)) continue;
         CAPTURE(NameOf(TypeOf(message)));
@@ -212,7 +212,7 @@ TEST_CASE("timer: a leader that steps down starts its election timer") {
     CHECK(server.Events<TimerRestarted>().at(0).reason == TimerReason::kSteppedDown);
 }
 
-TEST_CASE("timer: each start draws a new length from the range") {
+TEST_CASE("timer: each reset draws a new timeout from the range") {
     Server server({.options = {.election_timeout_min = 100, .election_timeout_max = 200}});
     std::vector<Micros> lengths;
     for (int i = 0; i < 200; ++i) {
@@ -227,7 +227,7 @@ TEST_CASE("timer: each start draws a new length from the range") {
     CHECK(*most > 190);
 }
 
-TEST_CASE("timer: servers with other seeds draw other lengths, a copy draws the same") {
+TEST_CASE("timer: different seeds draw different timeouts; a copy draws the same") {
     Server one({.id = S1});
     Server two({.id = S2});
     Server copy = one;
@@ -240,7 +240,7 @@ TEST_CASE("timer: servers with other seeds draw other lengths, a copy draws the 
     CHECK(one.node.election_timeout() == copy.node.election_timeout());
 }
 
-TEST_CASE("timer: its length can be fixed, and freed again, without a new start") {
+TEST_CASE("timer: the timeout can be fixed and released without a reset") {
     Server server({.options = {.election_timeout_min = 100, .election_timeout_max = 200}});
     server.Tick(40);
 
@@ -256,7 +256,7 @@ TEST_CASE("timer: its length can be fixed, and freed again, without a new start"
     CHECK(server.node.election_timeout() <= 200);
 }
 
-TEST_CASE("timer: says how long until there is something to do") {
+TEST_CASE("timer: UntilTimer returns the time until the next timer fires") {
     Server follower({.options = {.election_timeout_min = 100, .election_timeout_max = 100}});
     follower.Tick(30);
     CHECK(follower.node.UntilTimer() == Micros{70});
@@ -269,7 +269,7 @@ TEST_CASE("timer: says how long until there is something to do") {
     CHECK_FALSE(stranger.node.UntilTimer().has_value());
 }
 
-TEST_CASE("given state: is taken as saved, committed and applied, and no answer hangs on it") {
+TEST_CASE("given state: counts as persisted, committed and applied, and causes no write") {
     Server server({.servers = 3, .log = {1, 1, 2}, .term = 2, .commit = 2, .role = Role::kLeader});
 
     CHECK(server.node.role() == Role::kLeader);

@@ -26,7 +26,7 @@ Server Voter(PreVote prevote = PreVote::kOn) {
     return Server({.options = PreVoteOptions(prevote), .log = {1, 1}, .term = 4, .vote = S2});
 }
 
-// The same after its timer fired: it asks for term 5.
+// Returns that server after its election timeout, requesting pre-votes for term 5.
 Server PreCandidateOfFive() {
     Server server = Voter();
     server.Campaign();
@@ -43,7 +43,7 @@ VoteVerdict VerdictOf(const Server& server) {
 
 }  // namespace
 
-TEST_CASE("pre-candidate: asks every other voter about the next term, and changes nothing") {
+TEST_CASE("pre-candidate: requests pre-votes for the next term without changing its state") {
     Server server = Voter();
 
     server.Campaign();
@@ -72,7 +72,7 @@ TEST_CASE("pre-candidate: asks voters only") {
     CHECK(server.out[0].to == S2);
 }
 
-TEST_CASE("pre-candidate: its questions wait for no disk") {
+TEST_CASE("pre-candidate: its requests do not wait for pending writes") {
     Server server = Voter();
     server.auto_persist = false;
     server.Step(VoteRequest({S3, S1, 5}, {1, 2}));
@@ -83,7 +83,7 @@ TEST_CASE("pre-candidate: its questions wait for no disk") {
     CHECK(BodiesOf<RequestVote>(server.out).size() == 4);
 }
 
-TEST_CASE("pre-candidate: starts its timer over, and no longer counts on the leader") {
+TEST_CASE("pre-candidate: resets its timer and forgets the leader") {
     Server server = Voter();
     server.Step(Append({S2, S1, 4}, {.prev = {1, 2}}));
     REQUIRE(server.node.leader() == S2);
@@ -100,7 +100,7 @@ TEST_CASE("pre-candidate: starts its timer over, and no longer counts on the lea
     CHECK(BodiesOf<RequestVote>(server.out).size() == 4);
 }
 
-TEST_CASE("pre-candidate: stands once a majority would vote for it, not before") {
+TEST_CASE("pre-candidate: becomes a candidate with a majority of pre-votes, not before") {
     Server server = PreCandidateOfFive();
     server.Step(AnswerPreVote({S2, S1, 5}, true));
     CHECK(server.node.role() == Role::kPreCandidate);
@@ -116,7 +116,7 @@ TEST_CASE("pre-candidate: stands once a majority would vote for it, not before")
     CHECK_FALSE(requests[0].pre);
 }
 
-TEST_CASE("pre-candidate: the only voter needs nobody's word") {
+TEST_CASE("pre-candidate: a single voter becomes leader immediately") {
     Server server({.servers = 1, .options = PreVoteOptions()});
 
     server.Campaign();
@@ -125,7 +125,7 @@ TEST_CASE("pre-candidate: the only voter needs nobody's word") {
     CHECK(server.node.current_term() == 1);
 }
 
-TEST_CASE("pre-candidate: goes back to following when a majority would not vote for it") {
+TEST_CASE("pre-candidate: reverts to follower when a majority rejects it") {
     Server server = PreCandidateOfFive();
     server.Tick(30);
     for (const NodeId voter : {S2, S3}) server.Step(AnswerPreVote({voter, S1, 4}, false));
@@ -139,7 +139,7 @@ TEST_CASE("pre-candidate: goes back to following when a majority would not vote 
     CHECK(server.Events<RoleChanged>().at(0).reason == RoleReason::kPreVoteLost);
 }
 
-TEST_CASE("pre-candidate: counts each voter once, and no stranger") {
+TEST_CASE("pre-candidate: counts each voter once, and ignores non-voters") {
     Server server = PreCandidateOfFive();
     server.Step(AnswerPreVote({S2, S1, 5}, true));
 
@@ -151,7 +151,7 @@ TEST_CASE("pre-candidate: counts each voter once, and no stranger") {
     CHECK(server.node.role() == Role::kPreCandidate);
 }
 
-TEST_CASE("pre-candidate: a grant for another term says nothing") {
+TEST_CASE("pre-candidate: ignores a grant for another term") {
     for (const Term term : {4U, 6U, 9U}) {
         Server server = PreCandidateOfFive();
 
@@ -163,7 +163,7 @@ TEST_CASE("pre-candidate: a grant for another term says nothing") {
     }
 }
 
-TEST_CASE("pre-candidate: learns a higher term from a refusal, and follows") {
+TEST_CASE("pre-candidate: adopts a higher term from a rejection and becomes a follower") {
     Server server = PreCandidateOfFive();
 
     server.Step(AnswerPreVote({S2, S1, 8}, false));
@@ -173,7 +173,7 @@ TEST_CASE("pre-candidate: learns a higher term from a refusal, and follows") {
     CHECK(server.Events<TermChanged>().at(0).source == S2);
 }
 
-TEST_CASE("pre-candidate: gives way to the leader of its term") {
+TEST_CASE("pre-candidate: steps down for a leader of its term") {
     Server server = PreCandidateOfFive();
 
     server.Step(Append({S3, S1, 4}, {.prev = {1, 2}}));
@@ -182,7 +182,7 @@ TEST_CASE("pre-candidate: gives way to the leader of its term") {
     CHECK(server.node.leader() == S3);
 }
 
-TEST_CASE("pre-vote: is never a vote, nor a vote one") {
+TEST_CASE("pre-vote: pre-votes and votes are never counted as each other") {
     Server candidate = PreCandidateOfFive();
     for (const NodeId voter : {S2, S3}) candidate.Step(AnswerPreVote({voter, S1, 5}, true));
     REQUIRE(candidate.node.role() == Role::kCandidate);
@@ -195,7 +195,7 @@ TEST_CASE("pre-vote: is never a vote, nor a vote one") {
     CHECK(LastCount(asking).verdict == CountVerdict::kNotCandidate);
 }
 
-TEST_CASE("pre-vote: a grant names the term asked about, and nothing changes") {
+TEST_CASE("pre-vote: a grant echoes the requested term and changes no state") {
     Server server = Voter();
     server.Tick(40);
 
@@ -211,7 +211,7 @@ TEST_CASE("pre-vote: a grant names the term asked about, and nothing changes") {
     CHECK_FALSE(server.ready.must_save());
 }
 
-TEST_CASE("pre-vote: a refusal brings the own term") {
+TEST_CASE("pre-vote: a rejection carries the voter's term") {
     for (const Message& message :
          {AskPreVote({S3, S1, 2}, {1, 2}), AskPreVote({S3, S1, 9}, {1, 1})}) {
         Server server = Voter();
@@ -225,14 +225,14 @@ TEST_CASE("pre-vote: a refusal brings the own term") {
     }
 }
 
-TEST_CASE("pre-vote: without CheckQuorum it is granted right after a restart: nobody has a lease") {
+TEST_CASE("pre-vote: without CheckQuorum, it is granted right after a restart") {
     Server server = Voter();
     server.Restart();
     server.Step(AskPreVote({S3, S1, 5}, {1, 2}));
     CHECK(VerdictOf(server) == VoteVerdict::kGranted);
 }
 
-TEST_CASE("pre-vote: is granted by log and term, and by a vote of that very term") {
+TEST_CASE("pre-vote: the term, the log and a vote in the requested term decide it") {
     struct Row {
         const char* what = "";
         Term term = 5;
@@ -255,7 +255,7 @@ TEST_CASE("pre-vote: is granted by log and term, and by a vote of that very term
     }
 }
 
-TEST_CASE("pre-vote: is refused while a leader is heard, and until a timeout after") {
+TEST_CASE("pre-vote: is rejected for an election timeout after the leader's last message") {
     Server server = Voter();
     server.Step(Append({S2, S1, 4}, {.prev = {1, 2}}));
     server.node.FixElectionTimeout(1000);
@@ -270,7 +270,7 @@ TEST_CASE("pre-vote: is refused while a leader is heard, and until a timeout aft
     CHECK(VerdictOf(server) == VoteVerdict::kGranted);
 }
 
-TEST_CASE("pre-vote: by log only is granted while a leader is heard") {
+TEST_CASE("pre-vote: with kLogOnly, it is granted despite a live leader") {
     Server server = Voter(PreVote::kLogOnly);
     server.Step(Append({S2, S1, 4}, {.prev = {1, 2}}));
 
@@ -279,7 +279,7 @@ TEST_CASE("pre-vote: by log only is granted while a leader is heard") {
     CHECK(VerdictOf(server) == VoteVerdict::kGranted);
 }
 
-TEST_CASE("pre-vote: a leader refuses, it hears itself") {
+TEST_CASE("pre-vote: a leader rejects it") {
     Server server({.options = PreVoteOptions(), .log = {1}, .term = 4, .role = Role::kLeader});
     server.Tick(30);
 
@@ -290,7 +290,7 @@ TEST_CASE("pre-vote: a leader refuses, it hears itself") {
     CHECK(server.node.role() == Role::kLeader);
 }
 
-TEST_CASE("pre-vote: who has given up on its leader hears none any more") {
+TEST_CASE("pre-vote: a pre-candidate grants it despite a recent heartbeat") {
     Server server = Voter();
     server.Step(Append({S2, S1, 4}, {.prev = {1, 2}}));
     server.Campaign();
@@ -300,7 +300,7 @@ TEST_CASE("pre-vote: who has given up on its leader hears none any more") {
     CHECK(VerdictOf(server) == VoteVerdict::kGranted);
 }
 
-TEST_CASE("pre-vote: a server back from behind a cut raises nobody's term") {
+TEST_CASE("pre-vote: a server that rejoins after a partition raises no term") {
     Network network(3, PreVoteOptions());
     network.Elect(S1);
     network.cut_off = {S3};

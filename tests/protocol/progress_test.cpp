@@ -23,7 +23,7 @@ Progress At(ProgressState state, Index match, Index next) {
 
 }  // namespace
 
-TEST_CASE("progress: a probe goes out alone and leaves nextIndex where it is") {
+TEST_CASE("progress: only one probe is in flight, and it does not advance nextIndex") {
     Progress progress = At(ProgressState::kProbe, 0, 6);
     REQUIRE(progress.MaySend(0));
 
@@ -33,7 +33,7 @@ TEST_CASE("progress: a probe goes out alone and leaves nextIndex where it is") {
     CHECK_FALSE(progress.MaySend(0));
 }
 
-TEST_CASE("progress: an answered probe starts replication right after the match") {
+TEST_CASE("progress: an accepted probe starts replication at matchIndex + 1") {
     Progress progress = At(ProgressState::kProbe, 0, 6);
     progress.OnSent(8);
 
@@ -45,7 +45,7 @@ TEST_CASE("progress: an answered probe starts replication right after the match"
     CHECK(progress.MaySend(1));
 }
 
-TEST_CASE("progress: replication sends ahead of the answers, as far as the window lets it") {
+TEST_CASE("progress: replication is pipelined up to the in-flight limit") {
     Progress progress = At(ProgressState::kReplicate, 4, 5);
 
     progress.OnSent(5);
@@ -63,7 +63,7 @@ TEST_CASE("progress: replication sends ahead of the answers, as far as the windo
     CHECK(progress.next_index == 8);
 }
 
-TEST_CASE("progress: matchIndex never falls") {
+TEST_CASE("progress: matchIndex never decreases") {
     Progress progress = At(ProgressState::kReplicate, 4, 9);
 
     progress.OnAccepted(2);
@@ -72,7 +72,7 @@ TEST_CASE("progress: matchIndex never falls") {
     CHECK(progress.next_index == 9);
 }
 
-TEST_CASE("progress: a refused probe goes back, but never to matchIndex or below") {
+TEST_CASE("progress: a rejected probe lowers nextIndex, but not below matchIndex + 1") {
     Progress progress = At(ProgressState::kProbe, 4, 9);
     progress.OnSent(9);
 
@@ -87,7 +87,7 @@ TEST_CASE("progress: a refused probe goes back, but never to matchIndex or below
     CHECK(progress.next_index == 5);
 }
 
-TEST_CASE("progress: a refusal while replicating starts again right after the match") {
+TEST_CASE("progress: a rejection during replication restarts at matchIndex + 1") {
     Progress progress = At(ProgressState::kReplicate, 4, 9);
     progress.OnSent(9);
 
@@ -100,7 +100,7 @@ TEST_CASE("progress: a refusal while replicating starts again right after the ma
     CHECK(progress.MaySend(1));
 }
 
-TEST_CASE("progress: an acknowledgement of something new ends the doubt") {
+TEST_CASE("progress: a higher matchIndex clears needs_resend") {
     Progress progress = At(ProgressState::kReplicate, 4, 9);
     progress.needs_resend = true;
 
@@ -110,7 +110,7 @@ TEST_CASE("progress: an acknowledgement of something new ends the doubt") {
     CHECK_FALSE(progress.needs_resend);
 }
 
-TEST_CASE("progress: what is in flight can be given up and sent again") {
+TEST_CASE("progress: BecomeProbe discards the in-flight messages") {
     Progress progress = At(ProgressState::kReplicate, 4, 5);
     progress.OnSent(8);
     progress.needs_resend = true;
@@ -124,7 +124,7 @@ TEST_CASE("progress: what is in flight can be given up and sent again") {
     CHECK_FALSE(progress.needs_resend);
 }
 
-TEST_CASE("progress: a refusal that names a later index still goes one back") {
+TEST_CASE("progress: a rejection with a higher hint still decrements nextIndex") {
     Progress progress = At(ProgressState::kProbe, 0, 6);
 
     progress.OnRejected(40);
@@ -136,7 +136,7 @@ TEST_CASE("progress: nothing is sent while a snapshot is needed") {
     CHECK_FALSE(At(ProgressState::kSnapshot, 0, 1).MaySend(0));
 }
 
-TEST_CASE("progress: whatever happens, match stays below next and never falls") {
+TEST_CASE("progress: matchIndex stays below nextIndex and never decreases, under random input") {
     std::uint64_t random = 11;
     Progress progress = At(ProgressState::kProbe, 0, 20);
     for (int step = 0; step < 20'000; ++step) {

@@ -11,13 +11,13 @@ namespace raft::random_test {
 TEST_CASE("random: the sequence is SplitMix64's") {
     std::uint64_t state = 1234567;
 
-    // The first numbers for this seed, as listed wherever the generator is tested.
+    // The published reference values for this seed.
     CHECK(NextRandom(state) == 6457827717110365317U);
     CHECK(NextRandom(state) == 3203168211198807973U);
     CHECK(NextRandom(state) == 9817491932198370423U);
 }
 
-TEST_CASE("random: a range is filled from end to end, and never left") {
+TEST_CASE("random: RandomIn covers its inclusive range and stays within it") {
     std::uint64_t state = 5;
     std::array<int, 6> seen{};
     for (int i = 0; i < 6'000; ++i) {

@@ -44,7 +44,7 @@ Server FollowerOfS1() {
 
 }  // namespace
 
-TEST_CASE("read index: is commitIndex, once a round begun after the request is answered") {
+TEST_CASE("read index: is commitIndex, confirmed by a round that starts after the request") {
     Server server = LeaderOf(VotersUpTo(3));
     const std::uint64_t before = server.node.leading()->round;
 
@@ -65,7 +65,7 @@ TEST_CASE("read index: is commitIndex, once a round begun after the request is a
     CHECK(ReasonsOf(server) == Reasons{ReadReason::kConfirmed});
 }
 
-TEST_CASE("read index: an answer to a round begun before the request confirms nothing") {
+TEST_CASE("read index: a reply to an earlier round does not confirm the read") {
     Server server = LeaderOf(VotersUpTo(3));
     server.Heartbeat();
     const std::uint64_t earlier = server.node.leading()->round;
@@ -79,7 +79,7 @@ TEST_CASE("read index: an answer to a round begun before the request confirms no
     CHECK(server.reads.size() == 1);
 }
 
-TEST_CASE("read index: answers to rounds that never began count for nothing") {
+TEST_CASE("read index: a reply to a round that has not started is ignored") {
     Server server = LeaderOf(VotersUpTo(3));
     server.Read(ReadMode::kReadIndex, 7);
 
@@ -88,20 +88,20 @@ TEST_CASE("read index: answers to rounds that never began count for nothing") {
     CHECK(server.reads.empty());
 }
 
-TEST_CASE("read index: a later round confirms as well, and a refusal shows as much") {
+TEST_CASE("read index: a later round also confirms the read, even through a rejection") {
     Server server = LeaderOf(VotersUpTo(3));
     server.Read(ReadMode::kReadIndex, 7);
     server.Heartbeat();
-    AppendEntriesReply refusal;
-    refusal.prev_log_index = 2;
-    refusal.round = server.node.leading()->round;
+    AppendEntriesReply rejection;
+    rejection.prev_log_index = 2;
+    rejection.round = server.node.leading()->round;
 
-    server.Step({S2, S1, 1, refusal});
+    server.Step({S2, S1, 1, rejection});
 
     CHECK(server.reads.size() == 1);
 }
 
-TEST_CASE("read index: an answer about a snapshot confirms as well") {
+TEST_CASE("read index: an InstallSnapshot reply also confirms the read") {
     Server server = LeaderOf(VotersUpTo(3));
     server.Read(ReadMode::kReadIndex, 7);
     InstallSnapshotReply reply;
@@ -112,7 +112,7 @@ TEST_CASE("read index: an answer about a snapshot confirms as well") {
     CHECK(server.reads.size() == 1);
 }
 
-TEST_CASE("read index: a majority of the voters must answer, learners aside") {
+TEST_CASE("read index: needs replies from a majority of voters, ignoring learners") {
     Server server = LeaderOf(ConfigOf({S1, S2, S3, S4, S5}, {}, {S6}));
     server.Read(ReadMode::kReadIndex, 7);
     const std::uint64_t round = server.node.leading()->round;
@@ -123,7 +123,7 @@ TEST_CASE("read index: a majority of the voters must answer, learners aside") {
     CHECK(server.reads.size() == 1);
 }
 
-TEST_CASE("read index: while joint, a majority of each half must answer") {
+TEST_CASE("read index: needs both majorities in a joint configuration") {
     Server server = LeaderOf(ConfigOf({S1, S4, S5}, {S1, S2, S3}));
     server.Read(ReadMode::kReadIndex, 7);
     const std::uint64_t round = server.node.leading()->round;
@@ -142,7 +142,7 @@ TEST_CASE("read index: the only voter answers at once") {
     CHECK(server.reads.size() == 1);
 }
 
-TEST_CASE("read index: stays what it was when the request came") {
+TEST_CASE("read index: does not advance while the read is pending") {
     Server server = LeaderOf(VotersUpTo(3));
     server.Read(ReadMode::kReadIndex, 7);
 
@@ -153,7 +153,7 @@ TEST_CASE("read index: stays what it was when the request came") {
     CHECK(server.reads.at(0).index == 1);
 }
 
-TEST_CASE("read index: those that come while a round is out share the next one") {
+TEST_CASE("read index: reads that arrive during a round share the next round") {
     Server server = LeaderOf(VotersUpTo(3));
     server.Read(ReadMode::kReadIndex, 1);
     const std::uint64_t first = server.node.leading()->round;
@@ -163,7 +163,7 @@ TEST_CASE("read index: those that come while a round is out share the next one")
         CHECK(server.out.empty());
     }
 
-    // An answer that confirms none of them begins no round.
+    // A reply that confirms no read starts no round.
     server.Step(AnswerRound(S3, first - 1));
     CHECK(server.node.leading()->round == first);
 
@@ -179,7 +179,7 @@ TEST_CASE("read index: those that come while a round is out share the next one")
     CHECK(server.node.leading()->round == first + 1);
 }
 
-TEST_CASE("read: waits until an entry of the own term is committed") {
+TEST_CASE("read: waits until an entry of the leader's term is committed") {
     Server server({.servers = 3, .options = Quiet(), .log = {1}});
     server.Campaign();
     server.Step(VoteReply({S2, S1, 2}, true));
@@ -200,7 +200,7 @@ TEST_CASE("read: waits until an entry of the own term is committed") {
     CHECK(server.reads.at(0).index == 2);
 }
 
-TEST_CASE("read: fails when its leader steps down, and says whom to ask") {
+TEST_CASE("read: fails when the leader steps down") {
     Server server = LeaderOf(VotersUpTo(3));
     server.Read(ReadMode::kReadIndex, 7);
 
@@ -213,7 +213,7 @@ TEST_CASE("read: fails when its leader steps down, and says whom to ask") {
     CHECK(server.node.leader() == S2);
 }
 
-TEST_CASE("read: a follower asks its leader, and answers as of the index that it learns") {
+TEST_CASE("read: a follower requests the read index from its leader") {
     Server server = FollowerOfS1();
 
     server.Read(ReadMode::kReadIndex, 7);
@@ -233,7 +233,7 @@ TEST_CASE("read: a follower asks its leader, and answers as of the index that it
     CHECK(server.Events<MessageIgnored>().at(0).reason == IgnoreReason::kUnknownRead);
 }
 
-TEST_CASE("read: an index from somebody else, or for nobody's question, means nothing") {
+TEST_CASE("read: a ReadIndex reply from a non-leader, or for an unknown read, is ignored") {
     Server server = FollowerOfS1();
     server.Read(ReadMode::kReadIndex, 7);
 
@@ -245,7 +245,7 @@ TEST_CASE("read: an index from somebody else, or for nobody's question, means no
     CHECK(server.Events<MessageIgnored>().at(0).reason == IgnoreReason::kUnknownRead);
 }
 
-TEST_CASE("read: who knows no leader cannot answer, and a leader's lease is the leader's alone") {
+TEST_CASE("read: fails without a known leader; a follower rejects a leader-lease read") {
     Server lost({.log = {1}, .term = 1});
     lost.Read(ReadMode::kReadIndex, 7);
     CHECK(lost.reads.at(0).failed);
@@ -260,7 +260,7 @@ TEST_CASE("read: who knows no leader cannot answer, and a leader's lease is the 
     CHECK(follower.out.empty());
 }
 
-TEST_CASE("read: what a follower has asked fails when its leader changes") {
+TEST_CASE("read: a forwarded read fails when the leader changes") {
     Server server = FollowerOfS1();
     server.Read(ReadMode::kReadIndex, 7);
 
@@ -273,7 +273,7 @@ TEST_CASE("read: what a follower has asked fails when its leader changes") {
     CHECK(server.reads.empty());
 }
 
-TEST_CASE("read: a restart forgets what was asked") {
+TEST_CASE("read: a restart discards forwarded reads") {
     Server server = FollowerOfS1();
     server.Read(ReadMode::kReadIndex, 7);
 
@@ -284,7 +284,7 @@ TEST_CASE("read: a restart forgets what was asked") {
     CHECK(server.reads.empty());
 }
 
-TEST_CASE("read: a leader answers a follower's question once it is confirmed") {
+TEST_CASE("read: a leader replies to a forwarded read once it is confirmed") {
     Server server = LeaderOf(VotersUpTo(3));
 
     server.Step({S3, S1, 1, ReadIndex{9}});
@@ -297,7 +297,7 @@ TEST_CASE("read: a leader answers a follower's question once it is confirmed") {
     CHECK(answers[0] == ReadIndexReply{9, 1});
 }
 
-TEST_CASE("read: a follower's question is not the failed leader's own read") {
+TEST_CASE("read: a deposed leader does not report a forwarded read as its own failure") {
     Server server = LeaderOf(VotersUpTo(3));
     server.Step({S3, S1, 1, ReadIndex{9}});
 
@@ -306,7 +306,7 @@ TEST_CASE("read: a follower's question is not the failed leader's own read") {
     CHECK(server.reads.empty());
 }
 
-TEST_CASE("read: a question to one who does not lead gets no answer") {
+TEST_CASE("read: a non-leader ignores a ReadIndex request") {
     Server server = FollowerOfS1();
 
     server.Step({S3, S2, 1, ReadIndex{9}});

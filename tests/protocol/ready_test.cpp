@@ -9,7 +9,7 @@
 
 namespace raft::ready_test {
 
-TEST_CASE("ready: an input that changes nothing lasting asks for no write") {
+TEST_CASE("ready: an input that changes no persistent state requests no write") {
     Server server({.log = {1}, .term = 1});
 
     server.Step(Append({S2, S1, 1}, {.prev = {1, 1}}));
@@ -18,7 +18,7 @@ TEST_CASE("ready: an input that changes nothing lasting asks for no write") {
     CHECK_FALSE(server.ready.must_save());
 }
 
-TEST_CASE("ready: names what is new on disk, and from where on the old is wrong") {
+TEST_CASE("ready: contains the changed hard state and the entries from the first change") {
     Server server({.log = {1, 1, 1}, .term = 1});
     server.auto_persist = false;
 
@@ -38,7 +38,7 @@ TEST_CASE("ready: names what is new on disk, and from where on the old is wrong"
     CHECK(server.ready.entries.size() == 1);
 }
 
-TEST_CASE("ready: the disk that obeys it holds what the server holds") {
+TEST_CASE("ready: a disk that applies every write matches the node's state") {
     Server server({.log = {1, 1, 1, 1}, .term = 1});
     server.Step(Append({S2, S1, 2}, {.prev = {1, 2}, .entries = {2}}));
     server.Step(Append({S2, S1, 2}, {.prev = {2, 3}, .entries = {2, 2}}));
@@ -50,7 +50,7 @@ TEST_CASE("ready: the disk that obeys it holds what the server holds") {
     CHECK(server.disk.hard.vote == server.node.voted_for());
 }
 
-TEST_CASE("ready: several changes between two takings are one write") {
+TEST_CASE("ready: all changes between two TakeReady calls form one write") {
     Node node(S1, VotersUpTo(5), {}, 1);
     node.Step(Append({S2, S1, 1}, {.entries = {1, 1, 1}}));
     node.Step(Append({S3, S1, 2}, {.prev = {1, 1}, .entries = {2}}));
@@ -74,7 +74,7 @@ TEST_CASE("ready: several changes between two takings are one write") {
     CHECK(ready.events.empty());
 }
 
-TEST_CASE("durable: a vote and an acknowledgement leave only after their write") {
+TEST_CASE("durable: a vote and an acknowledgement are sent only after their write") {
     Server server({.log = {1}, .term = 1});
     server.auto_persist = false;
 
@@ -90,7 +90,7 @@ TEST_CASE("durable: a vote and an acknowledgement leave only after their write")
     CHECK(BodiesOf<AppendEntriesReply>(server.out).at(0).match_index == 2);
 }
 
-TEST_CASE("durable: the answer to a repeated request waits for the write of the first") {
+TEST_CASE("durable: the reply to a duplicate request waits for the original's write") {
     Server server({.log = {1}, .term = 2});
     server.auto_persist = false;
     const Message request = Append({S2, S1, 2}, {.prev = {1, 1}, .entries = {2}});
@@ -104,7 +104,7 @@ TEST_CASE("durable: the answer to a repeated request waits for the write of the 
     CHECK(BodiesOf<AppendEntriesReply>(server.out).size() == 2);
 }
 
-TEST_CASE("durable: a refusal that adopts a term waits for it, too") {
+TEST_CASE("durable: a rejection that adopts a term also waits for the write") {
     Server server({.log = {2}, .term = 2});
     server.auto_persist = false;
 
@@ -141,7 +141,7 @@ TEST_CASE("durable: a leader's own entries count only once they are on disk") {
     CHECK(server.node.commit_index() == 1);
 }
 
-TEST_CASE("durable: others can commit what the leader's own disk has not taken yet") {
+TEST_CASE("durable: followers can commit an entry before the leader has persisted it") {
     Server server({.servers = 3, .term = 1, .role = Role::kLeader});
     server.auto_persist = false;
     server.Propose(Put("x", "1"));
@@ -153,7 +153,7 @@ TEST_CASE("durable: others can commit what the leader's own disk has not taken y
     CHECK(server.node.commit_index() == 1);
 }
 
-TEST_CASE("durable: a write of entries that were replaced since counts for nothing") {
+TEST_CASE("durable: a write of entries that have since been replaced does not count") {
     Server server({.log = {1}, .term = 1});
     server.auto_persist = false;
     server.Step(Append({S2, S1, 1}, {.prev = {1, 1}, .entries = {1, 1}}));
@@ -166,7 +166,7 @@ TEST_CASE("durable: a write of entries that were replaced since counts for nothi
     CHECK(server.node.saved_index() == 3);
 }
 
-TEST_CASE("durable: entries that a crash lost are not sent for those in their place") {
+TEST_CASE("durable: entries lost in a crash are not sent in place of their replacements") {
     Server server({.servers = 3, .log = {1}, .term = 1, .role = Role::kLeader});
     server.Step(Accept({S2, S1, 1}, 1));
     server.auto_persist = false;
@@ -186,7 +186,7 @@ TEST_CASE("durable: entries that a crash lost are not sent for those in their pl
     CHECK(server.disk.log.At(2).noop());
 }
 
-TEST_CASE("durable: an election's own vote does not count in the one after it") {
+TEST_CASE("durable: a candidate's own vote does not count in its next election") {
     Server server({.servers = 3, .log = {1}, .term = 1});
     server.auto_persist = false;
     server.Campaign();
@@ -199,7 +199,7 @@ TEST_CASE("durable: an election's own vote does not count in the one after it") 
     CHECK(server.node.candidate()->granted == std::vector<NodeId>{S1});
 }
 
-TEST_CASE("apply: committed entries are handed out once, in order, and applied is told apart") {
+TEST_CASE("apply: committed entries are returned once; lastApplied waits for Applied") {
     Node node(S1, VotersUpTo(3), {}, 1);
     Ready ready;
     node.Step(Append({S2, S1, 1}, {.entries = {1, 1, 1}, .commit = 2}));
@@ -220,7 +220,7 @@ TEST_CASE("apply: committed entries are handed out once, in order, and applied i
     CHECK(ready.apply_last == 3);
 }
 
-TEST_CASE("configuration: holds from the log on, and gives way with its entry") {
+TEST_CASE("configuration: takes effect when appended, and is reverted by truncation") {
     const auto three = std::make_shared<const Payload>(Configuration{{S1, S2, S3}, {}, {S4}});
     Server server({.servers = 5, .log = {1}, .term = 1});
     AppendEntries append;
@@ -241,7 +241,7 @@ TEST_CASE("configuration: holds from the log on, and gives way with its entry") 
     CHECK(server.node.configuration_index() == 0);
 }
 
-TEST_CASE("ready: one that is used again keeps no snapshot of its last write") {
+TEST_CASE("ready: Clear releases the snapshot") {
     Ready ready{.write_number = 1, .snapshot = std::make_shared<const Snapshot>()};
     ready.Clear();
     CHECK(ready.snapshot == nullptr);

@@ -33,7 +33,7 @@ ProgressReason ReasonOf(const Server& server) {
     return server.Events<ProgressJudged>().at(0).reason;
 }
 
-// A leader in term 2 that is still probing S2: its next index is after all of its log.
+// Returns a leader in term 9 that is still probing: nextIndex is just after its last entry.
 Server Probing(const Terms& log, const NodeOptions& options = {}) {
     return Server({.options = options, .log = log, .term = 9, .role = Role::kLeader});
 }
@@ -49,7 +49,7 @@ TEST_CASE("new leader: appends a no-op of its term") {
     CHECK(server.node.commit_index() == 0);
 }
 
-TEST_CASE("new leader: its first message to each is anchored before the no-op") {
+TEST_CASE("new leader: its first request to each follower carries the no-op") {
     const Server server = Elected({1, 1});
 
     REQUIRE(server.out.size() == 4);
@@ -83,7 +83,7 @@ TEST_CASE("no-op: once it is committed, what came before it is committed too") {
     CHECK(server.machine.values().size() == 2);
 }
 
-TEST_CASE("commit: entries of earlier terms are held back however many hold them") {
+TEST_CASE("commit: entries of earlier terms are not committed by counting replicas") {
     Server server = Elected({1, 1}, {.noop = false});
     REQUIRE(server.node.current_term() == 2);
 
@@ -97,7 +97,7 @@ TEST_CASE("commit: entries of earlier terms are held back however many hold them
     CHECK(server.node.commit_index() == 3);
 }
 
-TEST_CASE("commit: being held back is said once for an index") {
+TEST_CASE("commit: a held-back commit is reported once per index") {
     Server server = Elected({1, 1}, {.noop = false});
     server.Step(Accept({S2, S1, 2}, 2));
     server.Step(Accept({S3, S1, 2}, 2));
@@ -123,7 +123,7 @@ TEST_CASE("commit: needs a majority, not all and not fewer") {
     CHECK(commits[0].reason == CommitReason::kMajority);
 }
 
-TEST_CASE("commit: an answer from outside of the cluster does not count") {
+TEST_CASE("commit: a reply from a non-member does not count") {
     Server server = Elected({});
     server.Step(Accept({S2, S1, 1}, 1));
 
@@ -133,7 +133,7 @@ TEST_CASE("commit: an answer from outside of the cluster does not count") {
     CHECK(server.node.commit_index() == 0);
 }
 
-TEST_CASE("commit: the leader's next messages carry it") {
+TEST_CASE("commit: later requests carry it as leaderCommit") {
     Server server = Elected({});
     server.Step(Accept({S2, S1, 1}, 1));
     server.Step(Accept({S3, S1, 1}, 1));
@@ -144,7 +144,7 @@ TEST_CASE("commit: the leader's next messages carry it") {
     CHECK(SentTo(server, S2).at(0).leader_commit == 1);
 }
 
-TEST_CASE("proposal: gets the next index in the leader's term, and goes out at once") {
+TEST_CASE("proposal: is appended in the leader's term and sent immediately") {
     Server server = Elected({});
     server.Step(Accept({S2, S1, 1}, 1));
 
@@ -159,7 +159,7 @@ TEST_CASE("proposal: gets the next index in the leader's term, and goes out at o
     CHECK(server.Events<ProposalJudged>().at(0).accepted);
 }
 
-TEST_CASE("heartbeat: every interval, to all, empty, and anchored where the next entry would be") {
+TEST_CASE("heartbeat: is sent to all followers every interval, with prevLogIndex = nextIndex - 1") {
     Server server = Elected({}, {.heartbeat = 50});
     server.Step(Accept({S2, S1, 1}, 1));
 
@@ -176,7 +176,7 @@ TEST_CASE("heartbeat: every interval, to all, empty, and anchored where the next
     CHECK(server.out.empty());
 }
 
-TEST_CASE("heartbeat: its answer brings a lost entry on its way again") {
+TEST_CASE("heartbeat: a reply makes the leader resend a lost entry") {
     Server server = Elected({1});
     REQUIRE(server.node.log().last_index() == 2);
 
@@ -189,10 +189,10 @@ TEST_CASE("heartbeat: its answer brings a lost entry on its way again") {
     CHECK(SentTo(server, S2)[0].entries.size() == 1);
 }
 
-TEST_CASE("heartbeat: its answer ends a lost probe, even when it matches nothing new") {
+TEST_CASE("heartbeat: a reply ends a lost probe, even if matchIndex does not advance") {
     Server server = Elected({});
 
-    // The no-op to S2 was lost, and the log of S2 is as empty as the leader takes it to be.
+    // The no-op to S2 was lost, and S2's log is empty, as the leader assumes.
     server.Heartbeat();
     server.Step(Accept({S2, S1, 1}, 0));
 
@@ -200,7 +200,7 @@ TEST_CASE("heartbeat: its answer ends a lost probe, even when it matches nothing
     CHECK(SentTo(server, S2)[0].entries.size() == 1);
 }
 
-TEST_CASE("limits: at most so many entries in a message, and so many messages unanswered") {
+TEST_CASE("limits: max_entries bounds a request, and inflight bounds unacknowledged requests") {
     Server server = Elected({1, 1, 1, 1, 1}, {.max_entries = 2, .inflight = 2});
 
     server.Step(Reject({S2, S1, 2}, {.prev_index = 5, .conflict_index = 1}));
@@ -218,7 +218,7 @@ TEST_CASE("limits: at most so many entries in a message, and so many messages un
     CHECK(SentTo(server, S2)[0].prev_log.index == 5);
 }
 
-TEST_CASE("refusal: naive back-off goes one index back at a time") {
+TEST_CASE("rejection: naive back-off goes one index back at a time") {
     Server server = Probing({1, 1, 4, 4}, {.backoff = Backoff::kNaive});
 
     server.Step(Reject({S2, S1, 9}, {.prev_index = 4, .conflict_index = 1}));
@@ -231,7 +231,7 @@ TEST_CASE("refusal: naive back-off goes one index back at a time") {
     CHECK(server.ProgressOf(S2).next_index == 3);
 }
 
-TEST_CASE("refusal: fast back-off goes to the leader's last entry of the conflicting term") {
+TEST_CASE("rejection: fast back-off goes to the leader's last entry of the conflicting term") {
     Server server = Probing({1, 2, 2, 4, 4, 4});
 
     server.Step(Reject({S2, S1, 9}, {.prev_index = 6, .conflict_term = 2, .conflict_index = 2}));
@@ -241,7 +241,7 @@ TEST_CASE("refusal: fast back-off goes to the leader's last entry of the conflic
     CHECK(SentTo(server, S2).at(0).prev_log == EntryId{2, 3});
 }
 
-TEST_CASE("refusal: fast back-off skips a term that the leader does not have") {
+TEST_CASE("rejection: fast back-off skips a term that the leader does not have") {
     Server server = Probing({1, 1, 1, 4, 4, 4});
 
     server.Step(Reject({S2, S1, 9}, {.prev_index = 6, .conflict_term = 2, .conflict_index = 3}));
@@ -250,7 +250,7 @@ TEST_CASE("refusal: fast back-off skips a term that the leader does not have") {
     CHECK(SentTo(server, S2).at(0).prev_log == EntryId{1, 2});
 }
 
-TEST_CASE("refusal: fast back-off goes to the end of a log that is too short") {
+TEST_CASE("rejection: fast back-off goes to the end of a log that is too short") {
     Server server = Probing({1, 1, 1, 4, 4, 4});
 
     server.Step(Reject({S2, S1, 9}, {.prev_index = 6, .conflict_index = 3}));
@@ -259,7 +259,7 @@ TEST_CASE("refusal: fast back-off goes to the end of a log that is too short") {
     CHECK(SentTo(server, S2).at(0).entries.size() == 4);
 }
 
-TEST_CASE("refusal: counts only when it is about the message before nextIndex") {
+TEST_CASE("rejection: counts only if its prevLogIndex is nextIndex - 1") {
     Server server = Probing({1, 1, 4, 4});
 
     for (const Index prev : {2U, 3U, 5U}) {
@@ -271,12 +271,12 @@ TEST_CASE("refusal: counts only when it is about the message before nextIndex") 
     server.Step(Reject({S2, S1, 9}, {.prev_index = 4, .conflict_index = 1}));
     CHECK(ReasonOf(server) == ProgressReason::kBackedOff);
 
-    // The same refusal, delivered twice.
+    // The same rejection, delivered twice.
     server.Step(Reject({S2, S1, 9}, {.prev_index = 4, .conflict_index = 1}));
     CHECK(ReasonOf(server) == ProgressReason::kOutdatedRejection);
 }
 
-TEST_CASE("refusal: never takes nextIndex to what the follower has acknowledged") {
+TEST_CASE("rejection: never lowers nextIndex below matchIndex + 1") {
     Server server = Probing({1, 1, 4, 4});
     server.Step(Accept({S2, S1, 9}, 4));
     REQUIRE(server.ProgressOf(S2).next_index == 5);
@@ -292,9 +292,9 @@ TEST_CASE("refusal: never takes nextIndex to what the follower has acknowledged"
     CHECK(server.ProgressOf(S2).next_index == 5);
 }
 
-TEST_CASE("refusal: an answer to an earlier leadership of this server moves nothing") {
-    // S1 led term 1, and leads again in term 3. Its old message meets S2 only now, in term 3, so
-    // that the answer comes with the current term.
+TEST_CASE("rejection: a reply to a request from this server's earlier term is ignored") {
+    // S1 led term 1 and leads again in term 3. Its old request reaches S2 only now, so the reply
+    // carries the current term.
     Server follower({.id = S2, .log = {1}, .term = 3});
     follower.Step(Append({S1, S2, 1}, {.prev = {1, 4}, .round = 8}));
     REQUIRE(follower.out.size() == 1);
@@ -310,13 +310,13 @@ TEST_CASE("refusal: an answer to an earlier leadership of this server moves noth
     }
 }
 
-TEST_CASE("refusal: while more has been sent since, it is taken up with the next heartbeat") {
+TEST_CASE("rejection: with later requests in flight, entries are resent with the next heartbeat") {
     Server server = Probing({1, 1, 4, 4});
     server.Step(Accept({S2, S1, 9}, 4));
     for (const char* value : {"1", "2", "3"}) server.Propose(Put("x", value));
     REQUIRE(server.ProgressOf(S2).next_index == 8);
 
-    // The first of the three was lost, the second is refused.
+    // The first of the three requests was lost, and the second is rejected.
     server.Step(Reject({S2, S1, 9}, {.prev_index = 5, .conflict_index = 5}));
     CHECK(ReasonOf(server) == ProgressReason::kRejectedInFlight);
     CHECK(server.out.empty());
@@ -331,11 +331,11 @@ TEST_CASE("refusal: while more has been sent since, it is taken up with the next
     CHECK(ReasonOf(server) == ProgressReason::kResent);
 }
 
-TEST_CASE("refusal: while more has been sent since, an acknowledgement settles it") {
+TEST_CASE("rejection: with later requests in flight, an acknowledgement cancels the resend") {
     Server server = Probing({1, 1, 4, 4});
     server.Step(Accept({S2, S1, 9}, 4));
     for (const char* value : {"1", "2", "3"}) server.Propose(Put("x", value));
-    // The second overtook the first; then both are there.
+    // The second request overtook the first; then both arrived.
     server.Step(Reject({S2, S1, 9}, {.prev_index = 5, .conflict_index = 5}));
     server.Step(Accept({S2, S1, 9}, 7));
 
@@ -346,10 +346,10 @@ TEST_CASE("refusal: while more has been sent since, an acknowledgement settles i
     CHECK(SentTo(server, S2)[0].entries.empty());
 }
 
-TEST_CASE("lost disk: who refuses what it acknowledged before the message was sent has lost it") {
+TEST_CASE("lost disk: shows when a follower rejects entries that it acknowledged earlier") {
     Server server = Probing({1, 1, 4, 4});
     server.Step(Accept({S2, S1, 9}, 4));
-    // Sent in the round in which the acknowledgement came: it can be the older answer.
+    // A rejection from the same round as the acknowledgement may just be the older reply.
     server.Step(RejectRound({S2, S1, 9}, {.prev_index = 4, .conflict_index = 1}, 1));
     CHECK(ReasonOf(server) == ProgressReason::kAcknowledgedSince);
     REQUIRE(server.ProgressOf(S2).match_index == 4);
@@ -361,7 +361,7 @@ TEST_CASE("lost disk: who refuses what it acknowledged before the message was se
     CHECK(server.Events<ProgressJudged>()[0].rejected_index == 4);
     CHECK(server.ProgressOf(S2).match_index == 0);
     CHECK(server.ProgressOf(S2).next_index == 1);
-    // With the next round it is probed like a new one, and gets all of the log.
+    // From the next round on, S2 is probed like a new follower and receives the whole log.
     CHECK(server.out.empty());
     server.Heartbeat();
     CHECK(SentTo(server, S2).at(0).prev_log == EntryId{0, 0});
@@ -371,7 +371,7 @@ TEST_CASE("lost disk: who refuses what it acknowledged before the message was se
     CHECK(server.ProgressOf(S2).match_index == 4);
 }
 
-TEST_CASE("lost disk: an acknowledgement of before does not count any more") {
+TEST_CASE("lost disk: an acknowledgement from before the loss is ignored") {
     Server server = Probing({1, 1, 4, 4});
     server.Step(Accept({S2, S1, 9}, 4));
     server.Heartbeat();
@@ -385,7 +385,7 @@ TEST_CASE("lost disk: an acknowledgement of before does not count any more") {
     }
 }
 
-TEST_CASE("lost disk: nothing is sent in the round whose answers do not count") {
+TEST_CASE("lost disk: nothing is sent until the next round, since replies would be ignored") {
     Server server = Probing({1, 1, 4, 4});
     server.Step(Accept({S2, S1, 9}, 4));
     server.Heartbeat();
@@ -396,7 +396,7 @@ TEST_CASE("lost disk: nothing is sent in the round whose answers do not count") 
     CHECK(SentTo(server, S2).empty());
 }
 
-TEST_CASE("lost disk: that it had installed the snapshot before does not count") {
+TEST_CASE("lost disk: an InstallSnapshot reply from before the loss is ignored") {
     Server server({.log = {1, 9}, .term = 9, .role = Role::kLeader});
     server.Step(Accept({S2, S1, 9}, 2));
     server.Step(Accept({S3, S1, 9}, 2));
@@ -412,7 +412,7 @@ TEST_CASE("lost disk: that it had installed the snapshot before does not count")
     CHECK(server.ProgressOf(S2).match_index == 2);
 }
 
-TEST_CASE("lost disk: a refusal of a round that never was proves nothing") {
+TEST_CASE("lost disk: a rejection with a round that has not started proves nothing") {
     Server server = Probing({1, 1, 4, 4});
     server.Step(Accept({S2, S1, 9}, 4));
 
@@ -422,7 +422,7 @@ TEST_CASE("lost disk: a refusal of a round that never was proves nothing") {
     CHECK(server.ProgressOf(S2).match_index == 4);
 }
 
-TEST_CASE("lost disk: a copy of an entry that is gone is none of a majority's") {
+TEST_CASE("lost disk: a lost replica does not count toward the majority") {
     // S2 alone has acknowledged entry 2, and loses it; then S3 acknowledges it.
     Server server({.log = {1, 9}, .term = 9, .role = Role::kLeader});
     server.Step(Accept({S2, S1, 9}, 2));
@@ -435,7 +435,7 @@ TEST_CASE("lost disk: a copy of an entry that is gone is none of a majority's") 
     CHECK(server.node.commit_index() == 2);
 }
 
-TEST_CASE("lost disk: an emptied follower gets the log back, a snapshot where it begins so") {
+TEST_CASE("lost disk: a wiped follower is restored from the log or from a snapshot") {
     for (const bool compacted : {false, true}) {
         CAPTURE(compacted);
         Network network(3, {});
@@ -452,7 +452,7 @@ TEST_CASE("lost disk: an emptied follower gets the log back, a snapshot where it
     }
 }
 
-TEST_CASE("acknowledgement: matchIndex never falls, and an old one says nothing new") {
+TEST_CASE("acknowledgement: a stale one does not lower matchIndex") {
     Server server = Probing({1, 1, 4, 4});
     server.Step(Accept({S2, S1, 9}, 4));
 
@@ -463,7 +463,7 @@ TEST_CASE("acknowledgement: matchIndex never falls, and an old one says nothing 
     CHECK(server.ProgressOf(S2).next_index == 5);
 }
 
-TEST_CASE("acknowledgement: of more than the leader has, it is not believed") {
+TEST_CASE("acknowledgement: an index beyond the leader's log is ignored") {
     Server server = Probing({1, 1, 4, 4});
 
     server.Step(Accept({S2, S1, 9}, 5));
@@ -472,7 +472,7 @@ TEST_CASE("acknowledgement: of more than the leader has, it is not believed") {
     CHECK(server.ProgressOf(S2).match_index == 0);
 }
 
-TEST_CASE("acknowledgement: means nothing to one who does not lead") {
+TEST_CASE("acknowledgement: is ignored by a non-leader") {
     for (const Role role : {Role::kFollower, Role::kCandidate}) {
         Server server({.log = {1}, .term = 1, .role = role});
 

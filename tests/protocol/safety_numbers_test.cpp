@@ -11,7 +11,7 @@ namespace raft::safety_numbers_test {
 
 namespace {
 
-// Servers S1, S2, ... of the given states, and a monitor that is shown events of theirs.
+// Servers S1, S2, ... in the given states, and a monitor to which the test feeds their events.
 class MonitorFixture {
   public:
     explicit MonitorFixture(std::vector<ServerSetup> settings) {
@@ -70,7 +70,7 @@ void StartAfter(Server& server, EntryId base, const Terms& terms, Term term) {
 
 }  // namespace
 
-TEST_CASE("clash: a second leader names the election of the first") {
+TEST_CASE("conflict: a second leader refers to the first leader's election") {
     MonitorFixture servers(
         {{.term = 2, .role = Role::kLeader}, {.term = 2, .role = Role::kLeader}});
     servers.Elected(S1, 17);
@@ -81,7 +81,7 @@ TEST_CASE("clash: a second leader names the election of the first") {
     CHECK(servers.violations()[0].conflicting_event == 17);
 }
 
-TEST_CASE("clash: the same leader shown twice is no violation") {
+TEST_CASE("conflict: reporting the same leader twice is not a violation") {
     MonitorFixture servers({{.term = 2, .role = Role::kLeader}});
     servers.Elected(S1, 17);
     servers.Elected(S1, 23);
@@ -89,7 +89,7 @@ TEST_CASE("clash: the same leader shown twice is no violation") {
     CHECK(servers.violations().empty());
 }
 
-TEST_CASE("clash: another committed entry names the commit that it clashes with") {
+TEST_CASE("conflict: a different committed entry refers to the earlier commit") {
     MonitorFixture servers({{.log = {1, 1, 2}, .term = 3}, {.log = {1, 3, 3}, .term = 3}});
     servers.Commits(S1, 0, 1, 11);
     servers.Commits(S1, 1, 3, 12);
@@ -102,7 +102,7 @@ TEST_CASE("clash: another committed entry names the commit that it clashes with"
     CHECK(servers.violations()[0].conflicting_event == 12);
 }
 
-TEST_CASE("clash: a leader without a committed entry names its commit") {
+TEST_CASE("conflict: a leader that lacks a committed entry refers to that commit") {
     MonitorFixture servers(
         {{.log = {1, 1}, .term = 1}, {.log = {1}, .term = 2, .role = Role::kLeader}});
     servers.Commits(S1, 0, 1, 11);
@@ -115,7 +115,7 @@ TEST_CASE("clash: a leader without a committed entry names its commit") {
     CHECK(servers.violations()[0].conflicting_event == 12);
 }
 
-TEST_CASE("clash: of a commit long ago the number is not known any more, of a late one it is") {
+TEST_CASE("conflict: event numbers are remembered only for recent commits") {
     Terms log(200, 1);
     Terms other(200, 2);
     MonitorFixture servers(
@@ -132,7 +132,7 @@ TEST_CASE("clash: of a commit long ago the number is not known any more, of a la
     CHECK(servers.violations()[1].conflicting_event == 1199);
 }
 
-TEST_CASE("early: an entry that another server committed otherwise is a violation") {
+TEST_CASE("early apply: an entry that differs from the committed one is a violation") {
     MonitorFixture servers({{.log = {1, 1}, .term = 1}, {.log = {1, 2}, .term = 2}});
     servers.Commits(S1, 0, 2, 11);
 
@@ -148,7 +148,7 @@ TEST_CASE("early: an entry that another server committed otherwise is a violatio
           "S2 applies entry 2 (term 2) where S1 committed entry 2 (term 1)");
 }
 
-TEST_CASE("early: a commit of another entry afterwards is one as well, and names the early one") {
+TEST_CASE("early apply: a later commit of a different entry is a violation") {
     MonitorFixture servers({{.log = {1}, .term = 1}});
     servers.monitor.CheckUncommittedApply(S2, 1, EntryAt({2, 1}), 13);
     servers.monitor.CheckUncommittedApply(S3, 2, EntryAt({9, 2}), 14);
@@ -160,7 +160,7 @@ TEST_CASE("early: a commit of another entry afterwards is one as well, and names
     CHECK(servers.violations()[0].conflicting_event == 13);
 }
 
-TEST_CASE("early: what is committed as it was applied is no violation") {
+TEST_CASE("early apply: an entry that is later committed is not a violation") {
     MonitorFixture servers({{.log = {1}, .term = 1}});
     servers.monitor.CheckUncommittedApply(S2, 1, EntryAt({1, 1}), 13);
     servers.monitor.CheckUncommittedApply(S3, 1, EntryAt({1, 1}), 14);
@@ -170,10 +170,10 @@ TEST_CASE("early: what is committed as it was applied is no violation") {
     CHECK(servers.violations().empty());
 }
 
-TEST_CASE("early: two machines that apply different entries at one index are a violation") {
+TEST_CASE("early apply: two machines that apply different entries at one index are a violation") {
     MonitorFixture servers({ServerSetup{.term = 1}});
     servers.monitor.CheckUncommittedApply(S2, 1, EntryAt({1, 1}), 13);
-    // The same machine may take another one later: its own first was never committed.
+    // The same server may apply another entry there, since its first was never committed.
     servers.monitor.CheckUncommittedApply(S2, 1, EntryAt({2, 1}), 14);
     CHECK(servers.violations().empty());
 
@@ -183,7 +183,7 @@ TEST_CASE("early: two machines that apply different entries at one index are a v
     CHECK(servers.violations()[0].conflicting_event == 13);
 }
 
-TEST_CASE("snapshot: one that ends in another entry than was committed is a violation") {
+TEST_CASE("snapshot: a last included entry that differs from the committed one is a violation") {
     MonitorFixture servers({{.log = {1, 1}, .term = 1}, {}, {}});
     servers.Commits(S1, 0, 2, 11);
     StartAfter(servers[S2], {1, 2}, {}, 1);
@@ -199,7 +199,7 @@ TEST_CASE("snapshot: one that ends in another entry than was committed is a viol
     CHECK(servers.violations()[0].conflicting_event == 11);
 }
 
-TEST_CASE("snapshot: what was compacted before anybody watched is not asked about") {
+TEST_CASE("snapshot: entries compacted before monitoring began are not checked") {
     MonitorFixture servers({{}, {.log = {1, 1, 1, 1}, .term = 2, .role = Role::kLeader}});
     StartAfter(servers[S1], {1, 3}, {1, 1}, 1);
     servers.Commits(S1, 3, 5, 11);
@@ -212,7 +212,7 @@ TEST_CASE("snapshot: what was compacted before anybody watched is not asked abou
     CHECK(servers.violations()[0].conflicting_event == 11);
 }
 
-TEST_CASE("snapshot: a leader that has compacted what was committed does not lack it") {
+TEST_CASE("snapshot: compacted entries satisfy Leader Completeness") {
     MonitorFixture servers({{.log = {1, 1}, .term = 1}, {}});
     servers.Commits(S1, 0, 2, 11);
     StartAfter(servers[S2], {2, 7}, {}, 2);
@@ -222,7 +222,7 @@ TEST_CASE("snapshot: a leader that has compacted what was committed does not lac
     CHECK(servers.violations().empty());
 }
 
-TEST_CASE("snapshot: making room in a log removes nothing from it") {
+TEST_CASE("snapshot: compaction does not violate Leader Append-Only") {
     MonitorFixture servers({{.log = {1, 1}, .term = 1, .role = Role::kLeader}});
     for (const LogReason reason : {LogReason::kCompacted, LogReason::kInstalled}) {
         servers.Show(S1, LogChanged{reason, 1, 1, 2, 2, 1}, 11);
@@ -232,7 +232,7 @@ TEST_CASE("snapshot: making room in a log removes nothing from it") {
     CHECK(servers.violations().at(0).property == Property::kLeaderAppendOnly);
 }
 
-TEST_CASE("snapshot: a gap before what is committed is filled by nobody's guess") {
+TEST_CASE("snapshot: a commit beyond a gap in the known committed log is not recorded") {
     MonitorFixture servers({{.log = {1}, .term = 1}, {}, {.log = {1, 1, 1, 1, 1}, .term = 1}});
     servers.Commits(S1, 0, 1, 11);
     StartAfter(servers[S2], {1, 3}, {1}, 1);
@@ -242,7 +242,7 @@ TEST_CASE("snapshot: a gap before what is committed is filled by nobody's guess"
     CHECK(servers.violations().empty());
 }
 
-TEST_CASE("monitor: an answer that no order explains is named with what it clashes with") {
+TEST_CASE("monitor: a linearizability violation is reported once, with the conflicting event") {
     SafetyMonitor monitor;
 
     const LocalizedText conflicting_event =
@@ -256,7 +256,7 @@ TEST_CASE("monitor: an answer that no order explains is named with what it clash
     CHECK(std::string(NameOf(Property::kLinearizability)) == "Linearizability");
 }
 
-TEST_CASE("monitor: a hundred violations are enough") {
+TEST_CASE("monitor: keeps at most 100 violations") {
     SafetyMonitor monitor;
     for (int i = 0; i < 300; ++i) {
         monitor.ReportNotLinearizable(S1, LocalizedText(std::to_string(i)), 0);

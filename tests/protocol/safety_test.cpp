@@ -12,7 +12,7 @@ namespace raft::safety_test {
 
 namespace {
 
-// Servers S1, S2, ... of the given states, and what a monitor says to events of theirs.
+// Servers S1, S2, ... in the given states, and a monitor to which the test feeds their events.
 class MonitoredServers {
   public:
     explicit MonitoredServers(std::vector<ServerSetup> settings) {
@@ -122,7 +122,7 @@ TEST_CASE("log matching: different terms at one index are no violation") {
     CHECK(servers.monitor.violations().empty());
 }
 
-TEST_CASE("leader completeness: a leader without what was committed before is a violation") {
+TEST_CASE("leader completeness: a leader that lacks a committed entry is a violation") {
     MonitoredServers servers(
         {{.log = {1, 1}, .term = 1}, Leading({1, 1}, 2), {.log = {1}, .term = 3}});
     servers.ShowCommit(S1, 0, 2);
@@ -136,7 +136,7 @@ TEST_CASE("leader completeness: a leader without what was committed before is a 
           "S3 leads term 3 without entry 2 (term 1), which was committed in term 1");
 }
 
-TEST_CASE("leader completeness: it binds leaders of later terms only") {
+TEST_CASE("leader completeness: applies only to leaders of later terms") {
     // S2 led term 1 before S1 committed in term 2.
     MonitoredServers servers({{.log = {2}, .term = 2}, Leading({}, 1)});
 
@@ -155,7 +155,7 @@ TEST_CASE("leader completeness: late votes may elect a leader of an earlier term
     CHECK(servers.monitor.violations().empty());
 }
 
-TEST_CASE("leader completeness: a commit after the election of a later leader binds it, too") {
+TEST_CASE("leader completeness: also applies to a commit after a later leader's election") {
     MonitoredServers servers({{.log = {2}, .term = 2}, Leading({}, 3)});
     servers.ShowElected(S2);
 
@@ -246,7 +246,7 @@ TEST_CASE("violation: shows how two entries with the same index and term differ"
     }
 }
 
-TEST_CASE("monitor: remembers what was committed first, and says a clash once") {
+TEST_CASE("monitor: keeps the first committed entry, and reports a conflict once") {
     MonitoredServers servers({{.log = {1, 2}, .term = 3}, {.log = {1, 3}, .term = 3}});
 
     servers.ShowCommit(S1, 0, 2);
@@ -257,7 +257,7 @@ TEST_CASE("monitor: remembers what was committed first, and says a clash once") 
     CHECK(servers.monitor.violations().size() == 1);
 }
 
-TEST_CASE("monitor: cares about new leaders, logs and commits, and nothing else") {
+TEST_CASE("monitor: only new leaders, log changes and commits are relevant") {
     CHECK(SafetyMonitor::IsRelevantEvent(RoleChanged{Role::kCandidate, Role::kLeader, 1}));
     CHECK(SafetyMonitor::IsRelevantEvent(LogChanged{}));
     CHECK(SafetyMonitor::IsRelevantEvent(CommitAdvanced{}));
@@ -266,7 +266,7 @@ TEST_CASE("monitor: cares about new leaders, logs and commits, and nothing else"
     CHECK_FALSE(SafetyMonitor::IsRelevantEvent(TimerRestarted{}));
 }
 
-TEST_CASE("property: is called by the paper's name") {
+TEST_CASE("property: has the name used in the paper") {
     CHECK(std::string(NameOf(Property::kElectionSafety)) == "Election Safety");
     CHECK(std::string(NameOf(Property::kLeaderAppendOnly)) == "Leader Append-Only");
     CHECK(std::string(NameOf(Property::kLogMatching)) == "Log Matching");

@@ -22,8 +22,8 @@ Server CompactedLeader(std::uint32_t chunk = 0) {
     return server;
 }
 
-// S2 turns out to have nothing, so that a snapshot goes out.
-void RefuseAll(Server& server) {
+// S2 rejects a heartbeat because its log is empty, so the leader sends a snapshot.
+void RejectWithEmptyLog(Server& server) {
     server.Heartbeat();
     server.Step(Reject({S2, S1, 1}, {.prev_index = 3, .conflict_index = 1}));
 }
@@ -55,10 +55,10 @@ std::vector<InstallSnapshot> ChunksOf(const Server& server) {
 
 }  // namespace
 
-TEST_CASE("snapshot: goes out whole to a follower whose next entry is compacted away") {
+TEST_CASE("snapshot: is sent to a follower whose next entry has been compacted") {
     Server server = CompactedLeader();
 
-    RefuseAll(server);
+    RejectWithEmptyLog(server);
 
     CHECK(LastReason(server) == ProgressReason::kNeedsSnapshot);
     CHECK(server.ProgressOf(S2).state == ProgressState::kSnapshot);
@@ -72,9 +72,9 @@ TEST_CASE("snapshot: goes out whole to a follower whose next entry is compacted 
     CHECK(chunk.round == server.node.leading()->round);
 }
 
-TEST_CASE("snapshot: once installed, what follows it goes out") {
+TEST_CASE("snapshot: replication resumes after it is installed") {
     Server server = CompactedLeader();
-    RefuseAll(server);
+    RejectWithEmptyLog(server);
 
     server.Step(AnswerChunk({.done = true}));
 
@@ -87,9 +87,9 @@ TEST_CASE("snapshot: once installed, what follows it goes out") {
     CHECK(sent[0].entries.size() == 2);
 }
 
-TEST_CASE("snapshot: while it is on its way no entries are sent") {
+TEST_CASE("snapshot: no entries are sent while it is in flight") {
     Server server = CompactedLeader();
-    RefuseAll(server);
+    RejectWithEmptyLog(server);
 
     server.Propose(Put("x", "3"));
 
@@ -97,10 +97,10 @@ TEST_CASE("snapshot: while it is on its way no entries are sent") {
     CHECK(ChunksOf(server).empty());
 }
 
-TEST_CASE("chunks: go out one at a time, each from where the last ended") {
+TEST_CASE("chunks: are sent one at a time, at consecutive offsets") {
     Server server = CompactedLeader(5);
     const std::string whole = *server.node.snapshot()->data;
-    RefuseAll(server);
+    RejectWithEmptyLog(server);
     std::string received;
     for (int i = 0; i < 20 && !ChunksOf(server).empty(); ++i) {
         REQUIRE(ChunksOf(server).size() == 1);
@@ -118,13 +118,13 @@ TEST_CASE("chunks: go out one at a time, each from where the last ended") {
     CHECK(server.ProgressOf(S2).match_index == 3);
 }
 
-TEST_CASE("chunks: a round without an answer sends the chunk again, one later") {
+TEST_CASE("chunks: an unacknowledged chunk is resent at the second heartbeat") {
     Server server = CompactedLeader(5);
-    RefuseAll(server);
+    RejectWithEmptyLog(server);
     server.Step(AnswerChunk({.stored = 5}));
     REQUIRE(ChunksOf(server).size() == 1);
 
-    // The chunk may still be on its way: the follower only hears from its leader.
+    // The chunk may still be in flight, so the follower gets only a heartbeat.
     server.Heartbeat();
     CHECK(ChunksOf(server).empty());
     const auto heartbeats = BodiesTo<AppendEntries>(S2, server.out);
@@ -139,9 +139,9 @@ TEST_CASE("chunks: a round without an answer sends the chunk again, one later") 
     CHECK(ChunksOf(server)[0].offset == 5);
 }
 
-TEST_CASE("chunks: an answer that comes twice says nothing new, nor one about too much") {
+TEST_CASE("chunks: duplicate, stale and out-of-range replies are ignored") {
     Server server = CompactedLeader(5);
-    RefuseAll(server);
+    RejectWithEmptyLog(server);
     server.Step(AnswerChunk({.stored = 5}));
 
     for (const std::uint64_t stored : {5U, 3U, 999U}) {
@@ -154,12 +154,12 @@ TEST_CASE("chunks: an answer that comes twice says nothing new, nor one about to
     }
 }
 
-TEST_CASE("chunks: a follower that has less goes on from there") {
+TEST_CASE("chunks: sending resumes at the offset that the follower reports") {
     Server server = CompactedLeader(5);
-    RefuseAll(server);
+    RejectWithEmptyLog(server);
     server.Step(AnswerChunk({.stored = 5}));
 
-    // It restarted, and refuses what does not follow on what it has.
+    // The follower restarted, and rejects a chunk at any offset but 0.
     server.Step(AnswerChunk({.stored = 0, .success = false}));
 
     CHECK(LastReason(server) == ProgressReason::kChunkStored);
@@ -167,9 +167,9 @@ TEST_CASE("chunks: a follower that has less goes on from there") {
     CHECK(ChunksOf(server)[0].offset == 0);
 }
 
-TEST_CASE("chunks: an answer about another snapshot, or to an earlier leader, moves nothing") {
+TEST_CASE("chunks: a reply about another snapshot is ignored") {
     Server server = CompactedLeader(5);
-    RefuseAll(server);
+    RejectWithEmptyLog(server);
 
     for (const Index index : {0U, 2U, 4U}) {
         server.Step(AnswerChunk({.stored = 5, .done = true, .snapshot_index = index}));
@@ -179,7 +179,7 @@ TEST_CASE("chunks: an answer about another snapshot, or to an earlier leader, mo
     }
 }
 
-TEST_CASE("chunks: an answer means nothing where no snapshot is sent, or to no leader") {
+TEST_CASE("chunks: a reply is ignored without a transfer, by a follower, or from a non-member") {
     Server server = CompactedLeader();
     server.Step(Accept({S2, S1, 1}, 5));
 
@@ -197,10 +197,10 @@ TEST_CASE("chunks: an answer means nothing where no snapshot is sent, or to no l
     CHECK(leader.Events<MessageIgnored>().at(0).reason == IgnoreReason::kUnknownPeer);
 }
 
-TEST_CASE("chunks: a newer snapshot of the leader's does not mix with the one on its way") {
+TEST_CASE("chunks: a newer snapshot does not replace the one being sent") {
     Server server = CompactedLeader(5);
     const std::string older = *server.node.snapshot()->data;
-    RefuseAll(server);
+    RejectWithEmptyLog(server);
     server.Step(Accept({S3, S1, 1}, 5));
     server.Compact();
     REQUIRE(server.node.log().base().index == 5);
@@ -212,9 +212,9 @@ TEST_CASE("chunks: a newer snapshot of the leader's does not mix with the one on
     CHECK(*ChunksOf(server)[0].data == older.substr(5, 5));
 }
 
-TEST_CASE("snapshot: a follower that got what it covers otherwise needs it no more") {
+TEST_CASE("snapshot: the transfer stops if the follower acknowledges the entries that it covers") {
     Server server = CompactedLeader(5);
-    RefuseAll(server);
+    RejectWithEmptyLog(server);
 
     server.Step(AnswerChunk({.stored = 5}));
     server.Step(Accept({S2, S1, 1}, 2));
@@ -226,9 +226,9 @@ TEST_CASE("snapshot: a follower that got what it covers otherwise needs it no mo
     CHECK(BodiesTo<AppendEntries>(S2, server.out).at(0).entries.size() == 2);
 }
 
-TEST_CASE("snapshot: an installed one counts as stored for the commit") {
+TEST_CASE("snapshot: commits continue after it is installed") {
     Server server = CompactedLeader();
-    RefuseAll(server);
+    RejectWithEmptyLog(server);
     server.Step(AnswerChunk({.done = true}));
 
     server.Step(Accept({S2, S1, 1}, 5));
@@ -236,7 +236,7 @@ TEST_CASE("snapshot: an installed one counts as stored for the commit") {
     CHECK(server.node.commit_index() == 5);
 }
 
-TEST_CASE("snapshot: a server that slept through compaction catches up, chunk by chunk") {
+TEST_CASE("snapshot: a server that was partitioned during compaction catches up in chunks") {
     Network network(3, {.chunk = 3});
     network.Elect(S1);
     network.cut_off = {S3};

@@ -19,14 +19,14 @@ SnapshotJudged JudgementOf(const Server& server) {
     return server.Events<SnapshotJudged>().at(0);
 }
 
-InstallSnapshotReply AnswerOf(const Server& server) {
+InstallSnapshotReply ReplyOf(const Server& server) {
     const auto replies = BodiesOf<InstallSnapshotReply>(server.out);
     REQUIRE(replies.size() == 1);
     return replies[0];
 }
 
 // A snapshot up to entry 4 of term 3, whole.
-const ChunkParts kAllOfIt = {.last = {3, 4}, .data = "x=1\n", .config = VotersUpTo(5)};
+const ChunkParts kWholeSnapshot = {.last = {3, 4}, .data = "x=1\n", .config = VotersUpTo(5)};
 
 // The same in two chunks.
 const ChunkParts kFirstChunk = {.last = {3, 4}, .data = "x=", .done = false};
@@ -34,7 +34,7 @@ const ChunkParts kSecondChunk = {.last = {3, 4}, .offset = 2, .data = "1\n"};
 
 }  // namespace
 
-TEST_CASE("compaction: a snapshot takes the place of what is applied, and of nothing else") {
+TEST_CASE("compaction: a snapshot replaces exactly the applied entries") {
     Server server({.log = {1, 1, 2, 2}, .term = 2, .commit = 3});
 
     server.Compact();
@@ -55,7 +55,7 @@ TEST_CASE("compaction: a snapshot takes the place of what is applied, and of not
     CHECK(server.disk.snapshot == server.node.snapshot());
 }
 
-TEST_CASE("compaction: (index, term) of the last entry serves the checks of appends and votes") {
+TEST_CASE("compaction: the last included index and term serve the append and vote checks") {
     Server server({.log = {1, 1, 2}, .term = 2, .commit = 3});
     server.Compact();
     REQUIRE(server.node.log().empty());
@@ -83,7 +83,7 @@ TEST_CASE("compaction: keeps the configuration as of its last entry, not a later
     CHECK(*server.node.snapshot()->configuration == *VotersUpTo(5));
     CHECK(server.node.snapshot()->configuration_index == 2);
     CHECK(server.node.configuration() == *VotersUpTo(4));
-    // The later one goes with its entry; then the snapshot's holds again.
+    // Truncating the later configuration restores the snapshot's.
     server.Step(Append({S3, S1, 2}, {.prev = {1, 2}, .entries = {2}}));
     CHECK(server.node.configuration() == *VotersUpTo(5));
     server.Restart();
@@ -106,11 +106,11 @@ TEST_CASE("restart: begins at the snapshot, which is committed and applied") {
     CHECK(other.snapshot() == server.disk.snapshot);
 }
 
-TEST_CASE("install: a whole snapshot replaces a log that does not hold its last entry") {
+TEST_CASE("install: a snapshot replaces a log that lacks its last included entry") {
     for (const Terms& log : {Terms{}, Terms{1, 1}, Terms{1, 1, 1, 1, 1}}) {
         Server server = FollowerWith(log);
 
-        server.Step(Chunk(kFromLeader, kAllOfIt));
+        server.Step(Chunk(kFromLeader, kWholeSnapshot));
 
         CHECK(JudgementOf(server).verdict == SnapshotVerdict::kInstalled);
         CHECK_FALSE(JudgementOf(server).kept_log);
@@ -124,17 +124,17 @@ TEST_CASE("install: a whole snapshot replaces a log that does not hold its last 
         CHECK(server.disk.snapshot == server.node.snapshot());
         CHECK(server.Events<CommitAdvanced>().at(0).reason == CommitReason::kSnapshot);
         CHECK(server.node.saved_index() == 4);
-        CHECK(AnswerOf(server).done);
-        CHECK(AnswerOf(server).success);
-        CHECK(AnswerOf(server).last_included_index == 4);
-        CHECK(AnswerOf(server).round == 1);
+        CHECK(ReplyOf(server).done);
+        CHECK(ReplyOf(server).success);
+        CHECK(ReplyOf(server).last_included_index == 4);
+        CHECK(ReplyOf(server).round == 1);
     }
 }
 
-TEST_CASE("install: keeps what follows its last entry, if the log holds that very entry") {
+TEST_CASE("install: later entries are kept if the log contains the last included entry") {
     Server server = FollowerWith({1, 1, 3, 3, 3, 5}, 1);
 
-    server.Step(Chunk(kFromLeader, kAllOfIt));
+    server.Step(Chunk(kFromLeader, kWholeSnapshot));
 
     CHECK(JudgementOf(server).kept_log);
     CHECK(server.node.log().base() == EntryId{3, 4});
@@ -143,7 +143,7 @@ TEST_CASE("install: keeps what follows its last entry, if the log holds that ver
     CHECK(server.node.saved_index() == 6);
     CHECK(server.disk.log.SameAs(server.node.log()));
     CHECK(server.Events<LogChanged>().at(0).reason == LogReason::kCompacted);
-    // The restored machine goes on from there.
+    // The restored state machine continues from there.
     server.Step(Append(kFromLeader, {.prev = {5, 6}, .commit = 5}));
     CHECK(server.machine.last_applied() == 5);
 }
@@ -151,21 +151,21 @@ TEST_CASE("install: keeps what follows its last entry, if the log holds that ver
 TEST_CASE("install: changes neither term nor vote") {
     Server server = FollowerWith({1});
 
-    server.Step(Chunk(kFromLeader, kAllOfIt));
+    server.Step(Chunk(kFromLeader, kWholeSnapshot));
 
     CHECK(server.node.current_term() == 5);
     CHECK(server.node.voted_for() == S3);
     CHECK_FALSE(server.ready.hard_state.has_value());
 }
 
-TEST_CASE("install: the configuration comes with it, and those in its place are gone") {
+TEST_CASE("install: the snapshot's configuration replaces those in the discarded log") {
     Server server = FollowerWith({});
     server.Step(Append(kFromLeader, {.entries = {1, 1, 1, 1}}));
     const auto four = std::make_shared<const Payload>(*VotersUpTo(4));
     server.Step(AppendOne(kFromLeader, {1, 4}, {1, four}));
     REQUIRE(server.node.configuration() == *VotersUpTo(4));
 
-    server.Step(Chunk(kFromLeader, kAllOfIt));
+    server.Step(Chunk(kFromLeader, kWholeSnapshot));
 
     CHECK(server.node.configuration() == *VotersUpTo(5));
     CHECK(server.node.configuration_index() == 4);
@@ -176,14 +176,14 @@ TEST_CASE("install: the configuration comes with it, and those in its place are 
     Server holding = FollowerWith({});
     holding.Step(AppendOne(kFromLeader, {}, {1, four}));
     holding.Step(Append(kFromLeader, {.prev = {1, 1}, .entries = {3, 3, 3}}));
-    holding.Step(Chunk(kFromLeader, kAllOfIt));
+    holding.Step(Chunk(kFromLeader, kWholeSnapshot));
     CHECK(holding.node.configuration() == *VotersUpTo(5));
 }
 
-TEST_CASE("install: without a configuration the one known as of its last entry stays") {
+TEST_CASE("install: a snapshot without a configuration keeps the one known at its last index") {
     Server server = FollowerWith({});
     server.Step(AppendOne(kFromLeader, {}, {1, std::make_shared<const Payload>(*VotersUpTo(4))}));
-    ChunkParts parts = kAllOfIt;
+    ChunkParts parts = kWholeSnapshot;
     parts.config = nullptr;
 
     server.Step(Chunk(kFromLeader, parts));
@@ -192,11 +192,11 @@ TEST_CASE("install: without a configuration the one known as of its last entry s
     CHECK(server.node.configuration_index() == 1);
 }
 
-TEST_CASE("install: what was not on disk yet goes there after the snapshot, if it stays") {
+TEST_CASE("install: unpersisted entries are written after the snapshot only if they are kept") {
     Ready ready;
     Node keeping(S1, VotersUpTo(3), {}, 1);
     keeping.Step(Append(kFromLeader, {.entries = {1, 1, 3, 3, 3}}));
-    keeping.Step(Chunk(kFromLeader, kAllOfIt));
+    keeping.Step(Chunk(kFromLeader, kWholeSnapshot));
     keeping.TakeReady(ready);
     CHECK(ready.snapshot->last_included == EntryId{3, 4});
     CHECK(ready.first_changed == Index{5});
@@ -204,38 +204,38 @@ TEST_CASE("install: what was not on disk yet goes there after the snapshot, if i
 
     Node dropping(S1, VotersUpTo(3), {}, 1);
     dropping.Step(Append(kFromLeader, {.entries = {1, 1}}));
-    dropping.Step(Chunk(kFromLeader, kAllOfIt));
+    dropping.Step(Chunk(kFromLeader, kWholeSnapshot));
     dropping.TakeReady(ready);
     CHECK_FALSE(ready.first_changed.has_value());
     CHECK(ready.entries.empty());
 }
 
-TEST_CASE("install: the answer waits for the disk") {
+TEST_CASE("install: the reply waits for the write") {
     Server server = FollowerWith({1});
     server.auto_persist = false;
 
-    server.Step(Chunk(kFromLeader, kAllOfIt));
+    server.Step(Chunk(kFromLeader, kWholeSnapshot));
     CHECK(server.out.empty());
     CHECK(server.node.saved_index() == 0);
 
     server.SaveAll();
-    CHECK(AnswerOf(server).done);
+    CHECK(ReplyOf(server).done);
     CHECK(server.node.saved_index() == 4);
 }
 
-TEST_CASE("install: what is committed here already is not needed, and acknowledged") {
+TEST_CASE("install: an already committed snapshot is acknowledged but not installed") {
     Server server = FollowerWith({1, 1, 3, 3, 3}, 4);
 
-    server.Step(Chunk(kFromLeader, kAllOfIt));
+    server.Step(Chunk(kFromLeader, kWholeSnapshot));
 
     CHECK(JudgementOf(server).verdict == SnapshotVerdict::kNotNeeded);
     CHECK(server.node.log().base() == EntryId{});
     CHECK(server.node.commit_index() == 4);
-    CHECK(AnswerOf(server).done);
+    CHECK(ReplyOf(server).done);
     CHECK_FALSE(server.ready.restore);
 }
 
-TEST_CASE("install: every word of the leader restarts the timer and makes it known") {
+TEST_CASE("install: every chunk resets the election timer and identifies the leader") {
     for (const Role role : {Role::kFollower, Role::kCandidate}) {
         Server server({.log = {1}, .term = 5, .role = role});
         server.Tick(kMillisecond);
@@ -248,36 +248,36 @@ TEST_CASE("install: every word of the leader restarts the timer and makes it kno
     }
 }
 
-TEST_CASE("install: a sender of an earlier term learns the newer one, and no more") {
+TEST_CASE("install: a request with a stale term is rejected with the current term") {
     Server server = FollowerWith({1});
     server.Tick(kMillisecond);
 
-    server.Step(Chunk({S2, S1, 4}, kAllOfIt));
+    server.Step(Chunk({S2, S1, 4}, kWholeSnapshot));
 
     CHECK(JudgementOf(server).verdict == SnapshotVerdict::kStaleTerm);
     CHECK(server.out.at(0).term == 5);
-    CHECK(AnswerOf(server) == InstallSnapshotReply{});
+    CHECK(ReplyOf(server) == InstallSnapshotReply{});
     CHECK(server.node.election_elapsed() == kMillisecond);
     CHECK(server.node.log().last_index() == 1);
 }
 
-TEST_CASE("install: a leader takes no snapshot from somebody else of its term") {
+TEST_CASE("install: a leader drops a snapshot from another leader of the same term") {
     Server server({.log = {1}, .term = 5, .role = Role::kLeader});
 
-    server.Step(Chunk(kFromLeader, kAllOfIt));
+    server.Step(Chunk(kFromLeader, kWholeSnapshot));
 
     CHECK(JudgementOf(server).verdict == SnapshotVerdict::kFromOwnTerm);
     CHECK(server.node.role() == Role::kLeader);
     CHECK(server.out.empty());
 }
 
-TEST_CASE("install: what makes no sense is refused whole") {
+TEST_CASE("install: an invalid request is dropped") {
     const std::vector<ChunkParts> wrong = {
         {.last = {0, 4}},
         {.last = {3, 0}},
-        {.last = {6, 4}},                              // Of a term to come.
-        {.last = {1, 4}},                              // Below a term that is committed before it.
-        {.last = {3, 4}, .config = ConfigOf({}, {})},  // Nobody could ever vote.
+        {.last = {6, 4}},                              // A future term.
+        {.last = {1, 4}},                              // Below the term of a committed entry.
+        {.last = {3, 4}, .config = ConfigOf({}, {})},  // No voters.
     };
 
     for (const ChunkParts& parts : wrong) {
@@ -292,9 +292,9 @@ TEST_CASE("install: what makes no sense is refused whole") {
     }
 }
 
-TEST_CASE("install: data that no machine can read is refused before anything is given up") {
+TEST_CASE("install: unreadable data is dropped without changing the log") {
     Server server = FollowerWith({1, 1}, 1);
-    ChunkParts parts = kAllOfIt;
+    ChunkParts parts = kWholeSnapshot;
     parts.data = "nonsense";
 
     server.Step(Chunk(kFromLeader, parts));
@@ -312,37 +312,37 @@ TEST_CASE("chunks: are stored one after the other, and installed with the last")
     server.Step(Chunk(kFromLeader, kFirstChunk));
     CHECK(JudgementOf(server).verdict == SnapshotVerdict::kStored);
     CHECK(server.node.stored_chunks() == std::uint64_t{2});
-    CHECK(AnswerOf(server).stored == 2);
-    CHECK(AnswerOf(server).round == 1);
-    CHECK(AnswerOf(server).success);
-    CHECK_FALSE(AnswerOf(server).done);
+    CHECK(ReplyOf(server).stored == 2);
+    CHECK(ReplyOf(server).round == 1);
+    CHECK(ReplyOf(server).success);
+    CHECK_FALSE(ReplyOf(server).done);
     CHECK(server.node.log().last_index() == 1);
 
     server.Step(Chunk(kFromLeader, kSecondChunk));
     CHECK(JudgementOf(server).verdict == SnapshotVerdict::kInstalled);
     CHECK(server.machine.values().at("x") == "1");
     CHECK_FALSE(server.node.stored_chunks().has_value());
-    CHECK(AnswerOf(server).done);
+    CHECK(ReplyOf(server).done);
 }
 
-TEST_CASE("chunks: one that is out of place is answered with what is stored") {
+TEST_CASE("chunks: a wrong offset is rejected with the number of bytes stored") {
     Server server = FollowerWith({1});
 
     server.Step(Chunk(kFromLeader, kSecondChunk));  // The first was lost.
     CHECK(JudgementOf(server).verdict == SnapshotVerdict::kWrongOffset);
-    CHECK_FALSE(AnswerOf(server).success);
-    CHECK(AnswerOf(server).stored == 0);
-    CHECK(AnswerOf(server).last_included_index == 4);
+    CHECK_FALSE(ReplyOf(server).success);
+    CHECK(ReplyOf(server).stored == 0);
+    CHECK(ReplyOf(server).last_included_index == 4);
 
     server.Step(Chunk(kFromLeader, kFirstChunk));
     server.Step(Chunk(kFromLeader, kFirstChunk));  // Delivered twice.
     CHECK(JudgementOf(server).verdict == SnapshotVerdict::kWrongOffset);
-    CHECK_FALSE(AnswerOf(server).success);
-    CHECK(AnswerOf(server).stored == 2);
+    CHECK_FALSE(ReplyOf(server).success);
+    CHECK(ReplyOf(server).stored == 2);
     CHECK(server.node.stored_chunks() == std::uint64_t{2});
 }
 
-TEST_CASE("chunks: the first of a newer snapshot drops what is stored of the older") {
+TEST_CASE("chunks: the first chunk of a newer snapshot discards the older one's chunks") {
     Server server = FollowerWith({1});
     server.Step(Chunk(kFromLeader, kFirstChunk));
     const ChunkParts newer{.last = {5, 6}, .data = "y", .done = false};
@@ -350,16 +350,16 @@ TEST_CASE("chunks: the first of a newer snapshot drops what is stored of the old
     server.Step(Chunk(kFromLeader, newer));
     CHECK(server.node.stored_chunks() == std::uint64_t{1});
 
-    // A late chunk of the one that its leader has given up.
+    // A late chunk of the abandoned snapshot.
     server.Step(Chunk(kFromLeader, kFirstChunk));
     CHECK(JudgementOf(server).verdict == SnapshotVerdict::kOlder);
-    CHECK_FALSE(AnswerOf(server).success);
+    CHECK_FALSE(ReplyOf(server).success);
     CHECK(server.node.stored_chunks() == std::uint64_t{1});
     server.Step(Chunk(kFromLeader, kSecondChunk));
     CHECK(JudgementOf(server).verdict == SnapshotVerdict::kOlder);
 }
 
-TEST_CASE("chunks: those of a leader of another term are not continued") {
+TEST_CASE("chunks: are discarded when the term changes") {
     Server server = FollowerWith({1});
     server.Step(Chunk(kFromLeader, kFirstChunk));
 
@@ -367,10 +367,10 @@ TEST_CASE("chunks: those of a leader of another term are not continued") {
     CHECK_FALSE(server.node.stored_chunks().has_value());
     server.Step(Chunk({S2, S1, 6}, kSecondChunk));
     CHECK(JudgementOf(server).verdict == SnapshotVerdict::kWrongOffset);
-    CHECK(AnswerOf(server).stored == 0);
+    CHECK(ReplyOf(server).stored == 0);
 }
 
-TEST_CASE("chunks: those of another sender are not mixed, nor of another term of the entry") {
+TEST_CASE("chunks: from another sender, or with another last included term, are rejected") {
     Server server = FollowerWith({1});
     server.Step(Chunk(kFromLeader, kFirstChunk));
 
@@ -383,7 +383,7 @@ TEST_CASE("chunks: those of another sender are not mixed, nor of another term of
     CHECK(server.node.stored_chunks() == std::uint64_t{2});
 }
 
-TEST_CASE("chunks: an own election forgets them, and a restart") {
+TEST_CASE("chunks: are discarded by an election or a restart") {
     Server campaigner = FollowerWith({1});
     campaigner.Step(Chunk(kFromLeader, kFirstChunk));
     campaigner.Campaign();
@@ -394,7 +394,7 @@ TEST_CASE("chunks: an own election forgets them, and a restart") {
     server.Restart();
     CHECK_FALSE(server.node.stored_chunks().has_value());
     server.Step(Chunk(kFromLeader, kSecondChunk));
-    CHECK(AnswerOf(server).stored == 0);
+    CHECK(ReplyOf(server).stored == 0);
 }
 
 }  // namespace raft::snapshot_test

@@ -35,7 +35,7 @@ Entry Open(ClientId client) {
     return Holding(OpenSession{client});
 }
 
-// A machine, and the index that its next entry has.
+// Applies entries to a state machine at consecutive indexes.
 struct MachineFixture {
     ApplyResult Apply(const Entry& entry, std::size_t sessions_max = 0) {
         return machine.Apply(machine.last_applied() + 1, entry, sessions_max);
@@ -46,153 +46,153 @@ struct MachineFixture {
 }  // namespace
 
 TEST_CASE("machine: puts, increments and deletes") {
-    MachineFixture feeder;
+    MachineFixture fixture;
 
-    CHECK(feeder.Apply(Write("5")).value == "5");
-    CHECK(feeder.Apply(Increment(3)).value == "8");
-    CHECK(feeder.Apply(Increment(-10)).value == "-2");
-    CHECK(feeder.machine.values() == Values{{"x", "-2"}});
-    const ApplyResult deleted = feeder.Apply(Holding(LogCommand{{Operation::Kind::kDelete, "x"}}));
+    CHECK(fixture.Apply(Write("5")).value == "5");
+    CHECK(fixture.Apply(Increment(3)).value == "8");
+    CHECK(fixture.Apply(Increment(-10)).value == "-2");
+    CHECK(fixture.machine.values() == Values{{"x", "-2"}});
+    const ApplyResult deleted = fixture.Apply(Holding(LogCommand{{Operation::Kind::kDelete, "x"}}));
     CHECK(deleted.verdict == ApplyVerdict::kDone);
     CHECK_FALSE(deleted.value.has_value());
-    CHECK(feeder.machine.values().empty());
-    CHECK(feeder.machine.last_applied() == 4);
+    CHECK(fixture.machine.values().empty());
+    CHECK(fixture.machine.last_applied() == 4);
 }
 
-TEST_CASE("machine: what is absent or no number counts as 0, and sums wrap") {
-    MachineFixture feeder;
+TEST_CASE("machine: a missing or non-numeric value counts as 0, and sums wrap") {
+    MachineFixture fixture;
 
-    CHECK(feeder.Apply(Increment(4)).value == "4");
+    CHECK(fixture.Apply(Increment(4)).value == "4");
     for (const char* text : {"four", "", "4 apples", "99999999999999999999"}) {
-        feeder.Apply(Write(text));
-        CHECK(feeder.Apply(Increment(1)).value == "1");
+        fixture.Apply(Write(text));
+        CHECK(fixture.Apply(Increment(1)).value == "1");
     }
-    feeder.Apply(Write(std::to_string(std::numeric_limits<std::int64_t>::max())));
-    CHECK(feeder.Apply(Increment(1)).value ==
+    fixture.Apply(Write(std::to_string(std::numeric_limits<std::int64_t>::max())));
+    CHECK(fixture.Apply(Increment(1)).value ==
           std::to_string(std::numeric_limits<std::int64_t>::min()));
 }
 
 TEST_CASE("machine: a no-op and a configuration change nothing but the index") {
-    MachineFixture feeder;
+    MachineFixture fixture;
 
-    CHECK(feeder.Apply({1, nullptr}).verdict == ApplyVerdict::kNoCommand);
-    CHECK(feeder.Apply(Holding(*VotersUpTo(3))).verdict == ApplyVerdict::kNoCommand);
-    CHECK(feeder.Apply(Open(C1)).verdict == ApplyVerdict::kNoCommand);
+    CHECK(fixture.Apply({1, nullptr}).verdict == ApplyVerdict::kNoCommand);
+    CHECK(fixture.Apply(Holding(*VotersUpTo(3))).verdict == ApplyVerdict::kNoCommand);
+    CHECK(fixture.Apply(Open(C1)).verdict == ApplyVerdict::kNoCommand);
 
-    CHECK(feeder.machine.values().empty());
-    CHECK(feeder.machine.last_applied() == 3);
+    CHECK(fixture.machine.values().empty());
+    CHECK(fixture.machine.last_applied() == 3);
 }
 
-TEST_CASE("session: a repeated command is answered as the first time, and not executed again") {
-    MachineFixture feeder;
-    feeder.Apply(Open(C1));
-    REQUIRE(feeder.Apply(Increment(1, C1, 1)).value == "1");
-    feeder.Apply(Increment(10));
+TEST_CASE("session: a duplicate command returns the cached result and is not executed again") {
+    MachineFixture fixture;
+    fixture.Apply(Open(C1));
+    REQUIRE(fixture.Apply(Increment(1, C1, 1)).value == "1");
+    fixture.Apply(Increment(10));
 
-    const ApplyResult again = feeder.Apply(Increment(1, C1, 1));
+    const ApplyResult again = fixture.Apply(Increment(1, C1, 1));
 
     CHECK(again.verdict == ApplyVerdict::kRepeated);
     CHECK(again.value == "1");
-    CHECK(feeder.machine.values() == Values{{"x", "11"}});
+    CHECK(fixture.machine.values() == Values{{"x", "11"}});
 }
 
-TEST_CASE("session: an older serial is a late copy, and executes nothing") {
-    MachineFixture feeder;
-    feeder.Apply(Open(C1));
-    feeder.Apply(Increment(1, C1, 1));
-    feeder.Apply(Increment(1, C1, 2));
+TEST_CASE("session: a command with an older serial number is not executed") {
+    MachineFixture fixture;
+    fixture.Apply(Open(C1));
+    fixture.Apply(Increment(1, C1, 1));
+    fixture.Apply(Increment(1, C1, 2));
 
-    CHECK(feeder.Apply(Increment(1, C1, 1)).verdict == ApplyVerdict::kRepeated);
-    CHECK(feeder.machine.values() == Values{{"x", "2"}});
-    CHECK(feeder.machine.sessions().at(C1).last_serial == 2);
+    CHECK(fixture.Apply(Increment(1, C1, 1)).verdict == ApplyVerdict::kRepeated);
+    CHECK(fixture.machine.values() == Values{{"x", "2"}});
+    CHECK(fixture.machine.sessions().at(C1).last_serial == 2);
 }
 
 TEST_CASE("session: clients do not share serial numbers") {
-    MachineFixture feeder;
-    feeder.Apply(Open(C1));
-    feeder.Apply(Open(C2));
+    MachineFixture fixture;
+    fixture.Apply(Open(C1));
+    fixture.Apply(Open(C2));
 
-    CHECK(feeder.Apply(Increment(1, C1, 1)).verdict == ApplyVerdict::kDone);
-    CHECK(feeder.Apply(Increment(1, C2, 1)).verdict == ApplyVerdict::kDone);
-    CHECK(feeder.machine.values() == Values{{"x", "2"}});
+    CHECK(fixture.Apply(Increment(1, C1, 1)).verdict == ApplyVerdict::kDone);
+    CHECK(fixture.Apply(Increment(1, C2, 1)).verdict == ApplyVerdict::kDone);
+    CHECK(fixture.machine.values() == Values{{"x", "2"}});
 }
 
-TEST_CASE("session: opened again, it keeps what it has executed, and stays alive") {
-    MachineFixture feeder;
-    feeder.Apply(Open(C1), 2);
-    feeder.Apply(Increment(1, C1, 1), 2);
-    feeder.Apply(Open(C2), 2);
-    feeder.Apply(Open(C1), 2);
-    CHECK(feeder.Apply(Increment(1, C1, 1), 2).verdict == ApplyVerdict::kRepeated);
-    CHECK(feeder.machine.values() == Values{{"x", "1"}});
+TEST_CASE("session: reopening keeps its serial number and refreshes it") {
+    MachineFixture fixture;
+    fixture.Apply(Open(C1), 2);
+    fixture.Apply(Increment(1, C1, 1), 2);
+    fixture.Apply(Open(C2), 2);
+    fixture.Apply(Open(C1), 2);
+    CHECK(fixture.Apply(Increment(1, C1, 1), 2).verdict == ApplyVerdict::kRepeated);
+    CHECK(fixture.machine.values() == Values{{"x", "1"}});
 
-    feeder.Apply(Open(C1), 2);
-    feeder.Apply(Open(C3), 2);
-    CHECK(feeder.machine.sessions().contains(C1));
-    CHECK_FALSE(feeder.machine.sessions().contains(C2));
+    fixture.Apply(Open(C1), 2);
+    fixture.Apply(Open(C3), 2);
+    CHECK(fixture.machine.sessions().contains(C1));
+    CHECK_FALSE(fixture.machine.sessions().contains(C2));
 }
 
-TEST_CASE("session: a late copy of an earlier command is no part of the client's next one") {
-    MachineFixture feeder;
-    feeder.Apply(Open(C1), 1);
-    feeder.Apply(Increment(7, C1, 1), 1);
-    feeder.Apply(Open(C2), 1);  // The first one's expires.
-    feeder.Apply(Holding(OpenSession{C1, 1}), 1);
+TEST_CASE("session: a delayed duplicate is not executed after the session expires and reopens") {
+    MachineFixture fixture;
+    fixture.Apply(Open(C1), 1);
+    fixture.Apply(Increment(7, C1, 1), 1);
+    fixture.Apply(Open(C2), 1);  // Evicts C1's session.
+    fixture.Apply(Holding(OpenSession{C1, 1}), 1);
 
-    CHECK(feeder.Apply(Increment(7, C1, 1), 1).verdict == ApplyVerdict::kRepeated);
-    CHECK(feeder.Apply(Increment(1, C1, 2), 1).value == "8");
+    CHECK(fixture.Apply(Increment(7, C1, 1), 1).verdict == ApplyVerdict::kRepeated);
+    CHECK(fixture.Apply(Increment(1, C1, 2), 1).value == "8");
 }
 
-TEST_CASE("session: without one, a numbered command is not executed") {
-    MachineFixture feeder;
+TEST_CASE("session: a command with a serial number is not executed without a session") {
+    MachineFixture fixture;
 
-    CHECK(feeder.Apply(Increment(1, C1, 1)).verdict == ApplyVerdict::kExpired);
-    CHECK(feeder.machine.values().empty());
+    CHECK(fixture.Apply(Increment(1, C1, 1)).verdict == ApplyVerdict::kExpired);
+    CHECK(fixture.machine.values().empty());
 }
 
-TEST_CASE("session: a command without a number is executed as often as it comes") {
-    MachineFixture feeder;
+TEST_CASE("session: a command without a serial number is executed every time") {
+    MachineFixture fixture;
 
-    feeder.Apply(Increment(1));
-    feeder.Apply(Increment(1));
+    fixture.Apply(Increment(1));
+    fixture.Apply(Increment(1));
 
-    CHECK(feeder.machine.values() == Values{{"x", "2"}});
+    CHECK(fixture.machine.values() == Values{{"x", "2"}});
 }
 
-TEST_CASE("session: the one that was used longest ago expires first, by the log's order") {
-    MachineFixture feeder;
-    feeder.Apply(Open(C1), 2);
-    feeder.Apply(Open(C2), 2);
-    feeder.Apply(Increment(1, C1, 1), 2);
+TEST_CASE("session: the least recently used session, in log order, expires first") {
+    MachineFixture fixture;
+    fixture.Apply(Open(C1), 2);
+    fixture.Apply(Open(C2), 2);
+    fixture.Apply(Increment(1, C1, 1), 2);
 
-    feeder.Apply(Open(C3), 2);
+    fixture.Apply(Open(C3), 2);
 
-    CHECK(feeder.machine.sessions().size() == 2);
-    CHECK(feeder.Apply(Increment(1, C2, 1), 2).verdict == ApplyVerdict::kExpired);
-    CHECK(feeder.Apply(Increment(1, C1, 2), 2).verdict == ApplyVerdict::kDone);
+    CHECK(fixture.machine.sessions().size() == 2);
+    CHECK(fixture.Apply(Increment(1, C2, 1), 2).verdict == ApplyVerdict::kExpired);
+    CHECK(fixture.Apply(Increment(1, C1, 2), 2).verdict == ApplyVerdict::kDone);
 }
 
 TEST_CASE("session: a repeated command keeps its session alive") {
-    MachineFixture feeder;
-    feeder.Apply(Open(C1), 2);
-    feeder.Apply(Increment(1, C1, 1), 2);
-    feeder.Apply(Open(C2), 2);
-    feeder.Apply(Increment(1, C1, 1), 2);
+    MachineFixture fixture;
+    fixture.Apply(Open(C1), 2);
+    fixture.Apply(Increment(1, C1, 1), 2);
+    fixture.Apply(Open(C2), 2);
+    fixture.Apply(Increment(1, C1, 1), 2);
 
-    feeder.Apply(Open(C3), 2);
+    fixture.Apply(Open(C3), 2);
 
-    CHECK(feeder.machine.sessions().contains(C1));
-    CHECK_FALSE(feeder.machine.sessions().contains(C2));
+    CHECK(fixture.machine.sessions().contains(C1));
+    CHECK_FALSE(fixture.machine.sessions().contains(C2));
 }
 
 TEST_CASE("session: without a limit all stay open") {
-    MachineFixture feeder;
-    for (std::uint32_t n = 1; n <= 50; ++n) feeder.Apply(Open(ClientId{n}));
+    MachineFixture fixture;
+    for (std::uint32_t n = 1; n <= 50; ++n) fixture.Apply(Open(ClientId{n}));
 
-    CHECK(feeder.machine.sessions().size() == 50);
+    CHECK(fixture.machine.sessions().size() == 50);
 }
 
-TEST_CASE("machine: the same log gives the same state, and a copy goes its own way") {
+TEST_CASE("machine: the same log produces the same state") {
     std::uint64_t random = 21;
     MachineFixture one;
     MachineFixture two;
@@ -212,25 +212,25 @@ TEST_CASE("machine: the same log gives the same state, and a copy goes its own w
     CHECK_FALSE(one.machine == two.machine);
 }
 
-// ---- As text ----
+// ---- Serialization ----
 
-TEST_CASE("machine: its text has a line for every value and every session") {
-    MachineFixture feeder;
-    feeder.Apply(Open(C1));
-    feeder.Apply(Increment(5, C1, 3));
-    feeder.Apply(Open(C2));
-    feeder.Apply(Holding(LogCommand{{Operation::Kind::kPut, "a b", "c=d\n"}}));
+TEST_CASE("machine: Save writes a line for every value and every session") {
+    MachineFixture fixture;
+    fixture.Apply(Open(C1));
+    fixture.Apply(Increment(5, C1, 3));
+    fixture.Apply(Open(C2));
+    fixture.Apply(Holding(LogCommand{{Operation::Kind::kPut, "a b", "c=d\n"}}));
 
-    CHECK(feeder.machine.Save() ==
+    CHECK(fixture.machine.Save() ==
           "a\\sb=c\\ed\\n\nx=5\nC1 serial=3 used=2 value=5\nC2 serial=0 used=3\n");
     CHECK(StateMachine{}.Save().empty());
 }
 
-TEST_CASE("machine: what its text restores is the same machine, whatever names and values hold") {
+TEST_CASE("machine: Save and Restored round-trip for arbitrary keys and values") {
     std::uint64_t random = 8;
     const std::string letters{"a=\\ \n\0sC1\x80", 10};
     for (int run = 0; run < 300; ++run) {
-        MachineFixture feeder;
+        MachineFixture fixture;
         const auto word = [&] {
             std::string text;
             for (auto left = NextRandom(random) % 6; left > 0; --left) {
@@ -242,16 +242,16 @@ TEST_CASE("machine: what its text restores is the same machine, whatever names a
             const ClientId client{static_cast<std::uint32_t>(NextRandom(random) % 4)};
             const auto kind = static_cast<Operation::Kind>(NextRandom(random) % 3);
             const LogCommand command{{kind, word(), word(), 7}, client, NextRandom(random) % 5};
-            feeder.Apply(step % 4 == 0 ? Open(client) : Holding(command));
+            fixture.Apply(step % 4 == 0 ? Open(client) : Holding(command));
         }
         const auto restored =
-            StateMachine::Restored(feeder.machine.Save(), feeder.machine.last_applied());
+            StateMachine::Restored(fixture.machine.Save(), fixture.machine.last_applied());
         REQUIRE(restored.has_value());
-        REQUIRE(*restored == feeder.machine);
+        REQUIRE(*restored == fixture.machine);
     }
 }
 
-TEST_CASE("machine: the empty text is the empty machine") {
+TEST_CASE("machine: empty data restores an empty machine") {
     const auto machine = StateMachine::Restored("", 7);
 
     REQUIRE(machine.has_value());
@@ -260,7 +260,7 @@ TEST_CASE("machine: the empty text is the empty machine") {
     CHECK(machine->sessions().empty());
 }
 
-TEST_CASE("machine: a text that no machine writes is refused") {
+TEST_CASE("machine: malformed data is rejected") {
     constexpr const char* kNone[] = {
         "x",
         "x=1",
@@ -290,7 +290,7 @@ TEST_CASE("machine: a text that no machine writes is refused") {
     CHECK(StateMachine::Restored("x=1\nC1 serial=1 used=7 value=\n", 7).has_value());
 }
 
-TEST_CASE("machine: no text, whatever it holds, stops the program") {
+TEST_CASE("machine: randomly corrupted data is rejected or round-trips") {
     std::uint64_t random = 3;
     const std::string good = "a=1\nb\\s=2\nC1 serial=3 used=2 value=5\nC2 serial=0 used=3\n";
     int refused = 0;

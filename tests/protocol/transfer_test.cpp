@@ -9,12 +9,12 @@ namespace raft::transfer_test {
 
 namespace {
 
-NodeOptions Patient() {
+NodeOptions TransferOptions() {
     return {.election_timeout_min = 100, .election_timeout_max = 100, .heartbeat = 10'000};
 }
 
 // S1 of three leads term 1; all of its log is committed, and S2 is known to have it.
-Server LeaderKnowingS2(const NodeOptions& options = Patient()) {
+Server LeaderKnowingS2(const NodeOptions& options = TransferOptions()) {
     Server server({.servers = 3,
                    .options = options,
                    .log = {1},
@@ -34,7 +34,7 @@ std::vector<TransferReason> ReasonsOf(const Server& server) {
 using Reasons = std::vector<TransferReason>;
 
 // S2, a follower of S1 in term 1.
-Server FollowerOfS1(NodeOptions options = Patient()) {
+Server FollowerOfS1(NodeOptions options = TransferOptions()) {
     Server server({.id = S2, .servers = 3, .options = options, .log = {1}, .term = 1});
     server.Step(Append({S1, S2, 1}, {.prev = {1, 1}}));
     return server;
@@ -42,7 +42,7 @@ Server FollowerOfS1(NodeOptions options = Patient()) {
 
 }  // namespace
 
-TEST_CASE("transfer: a target that has everything is told to stand at once") {
+TEST_CASE("transfer: an up-to-date target gets TimeoutNow immediately") {
     Server server = LeaderKnowingS2();
 
     CHECK(server.Transfer(S2) == TransferReason::kStarted);
@@ -54,7 +54,7 @@ TEST_CASE("transfer: a target that has everything is told to stand at once") {
     CHECK(server.node.role() == Role::kLeader);
 }
 
-TEST_CASE("transfer: a target that lacks entries is told only when it has them") {
+TEST_CASE("transfer: a lagging target gets TimeoutNow only after it has caught up") {
     Server server = LeaderKnowingS2();
     server.Propose(Put("x", "1"));
     server.Propose(Put("x", "2"));
@@ -70,7 +70,7 @@ TEST_CASE("transfer: a target that lacks entries is told only when it has them")
     REQUIRE(BodiesTo<TimeoutNow>(S2, server.out).size() == 1);
 }
 
-TEST_CASE("transfer: meanwhile proposals are refused, and nobody is named") {
+TEST_CASE("transfer: proposals are rejected meanwhile, without a leader hint") {
     Server server = LeaderKnowingS2();
     server.Transfer(S2);
 
@@ -83,8 +83,8 @@ TEST_CASE("transfer: meanwhile proposals are refused, and nobody is named") {
     CHECK(server.Change({ChangeKind::kRemove, S3, {}}) == ChangeVerdict::kTransferring);
 }
 
-TEST_CASE("transfer: who votes among the old ones alone is no target") {
-    Server leader({.options = Patient(),
+TEST_CASE("transfer: a voter of C_old only cannot be the target") {
+    Server leader({.options = TransferOptions(),
                    .log = {1},
                    .term = 1,
                    .role = Role::kLeader,
@@ -95,7 +95,7 @@ TEST_CASE("transfer: who votes among the old ones alone is no target") {
 
 TEST_CASE("transfer: only a leader hands over, to one other voter at a time") {
     const auto configuration = ConfigOf({S1, S2, S3}, {}, {S4});
-    Server leader({.options = Patient(),
+    Server leader({.options = TransferOptions(),
                    .log = {1},
                    .term = 1,
                    .role = Role::kLeader,
@@ -113,7 +113,7 @@ TEST_CASE("transfer: only a leader hands over, to one other voter at a time") {
     CHECK(leader.node.leading()->transfer->target == S2);
 }
 
-TEST_CASE("transfer: an election timeout without success ends it, and the leader goes on") {
+TEST_CASE("transfer: is aborted after an election timeout") {
     Server server = LeaderKnowingS2();
     server.Transfer(S2);
     CHECK(server.node.NextTimer()->timer == Timer::kTransfer);
@@ -128,7 +128,7 @@ TEST_CASE("transfer: an election timeout without success ends it, and the leader
     CHECK(server.Propose(Put("x", "1")).accepted);
 }
 
-TEST_CASE("transfer: the word to stand is repeated with every round, to the target alone") {
+TEST_CASE("transfer: TimeoutNow is resent to the target with every heartbeat") {
     Server server = LeaderKnowingS2();
     server.Step(Accept({S3, S1, 1}, 1));
     server.Transfer(S2);
@@ -139,7 +139,7 @@ TEST_CASE("transfer: the word to stand is repeated with every round, to the targ
     CHECK(BodiesTo<TimeoutNow>(S3, server.out).empty());
 }
 
-TEST_CASE("transfer: before it was told, a round does not tell it either") {
+TEST_CASE("transfer: a heartbeat sends no TimeoutNow before the target has caught up") {
     Server server = LeaderKnowingS2();
     server.Propose(Put("x", "1"));
     server.Transfer(S2);
@@ -149,8 +149,8 @@ TEST_CASE("transfer: before it was told, a round does not tell it either") {
     CHECK(BodiesOf<TimeoutNow>(server.out).empty());
 }
 
-TEST_CASE("timeout now: its receiver stands at once, without asking, and says for whom") {
-    NodeOptions options = Patient();
+TEST_CASE("timeout now: starts an election without pre-vote, with the transfer flag set") {
+    NodeOptions options = TransferOptions();
     options.prevote = PreVote::kOn;
     options.check_quorum = true;
     Server server = FollowerOfS1(options);
@@ -175,7 +175,7 @@ TEST_CASE("timeout now: a later election by timeout is not part of the transfer"
     CHECK_FALSE(BodiesOf<RequestVote>(server.out).at(0).transfer);
 }
 
-TEST_CASE("timeout now: only from the leader that this server follows") {
+TEST_CASE("timeout now: is accepted only from the current leader") {
     Server server = FollowerOfS1();
     server.Step({S3, S2, 1, TimeoutNow{}});
     CHECK(server.node.role() == Role::kFollower);
@@ -192,8 +192,8 @@ TEST_CASE("timeout now: only from the leader that this server follows") {
     }
 }
 
-TEST_CASE("timeout now: a pre-candidate obeys, and so does who knows no leader yet") {
-    NodeOptions options = Patient();
+TEST_CASE("timeout now: a pre-candidate, which knows no leader, accepts it") {
+    NodeOptions options = TransferOptions();
     options.prevote = PreVote::kOn;
     Server asking({.servers = 3, .options = options, .log = {1}, .term = 1});
     asking.Campaign();
@@ -204,7 +204,7 @@ TEST_CASE("timeout now: a pre-candidate obeys, and so does who knows no leader y
     CHECK(asking.node.role() == Role::kCandidate);
 }
 
-TEST_CASE("timeout now: means nothing to who may not vote, nor in a later term") {
+TEST_CASE("timeout now: is ignored by a learner, and if its term is stale") {
     Server learner({.id = S4, .log = {1}, .term = 1, .configuration = ConfigOf({S1}, {}, {S4})});
     learner.Step({S1, S4, 1, TimeoutNow{}});
     CHECK(learner.node.role() == Role::kFollower);
@@ -216,8 +216,8 @@ TEST_CASE("timeout now: means nothing to who may not vote, nor in a later term")
     CHECK(later.Events<MessageIgnored>().at(0).reason == IgnoreReason::kStaleTerm);
 }
 
-TEST_CASE("transfer: succeeds though everybody hears the old leader") {
-    NodeOptions options = Patient();
+TEST_CASE("transfer: succeeds despite leader stickiness") {
+    NodeOptions options = TransferOptions();
     options.prevote = PreVote::kOn;
     options.check_quorum = true;
     Network network(3, options);

@@ -11,12 +11,12 @@
 
 namespace raft::sim::client_sent_round_test {
 
-TEST_CASE("clients: the leader is found in the end, whomever other servers name") {
+TEST_CASE("clients: the leader is found even if redirects form a cycle") {
     Cluster cluster;
     for (const char* line :
          {"cluster 3 learners 1", "set checkquorum on", "run 1s", "remove S4", "run 1s",
-          "change {S1}", "crash S1", "run 1s", "set latency 3ms", "restart S1", "put calm yes",
-          "run 7s", "expect leader S1", "expect state S1 calm=yes"}) {
+          "change {S1}", "crash S1", "run 1s", "set latency 3ms", "restart S1", "put probe yes",
+          "run 7s", "expect leader S1", "expect state S1 probe=yes"}) {
         CAPTURE(line);
         const auto parsed = ParseLine(line, {4});
         REQUIRE(parsed.has_value());

@@ -31,21 +31,21 @@ Entry Opening(ClientId client, std::uint64_t after) {
 
 }  // namespace
 
-TEST_CASE("sessions: a late copy of a command is no part of its client's next session") {
+TEST_CASE("sessions: a delayed duplicate is not executed in its client's next session") {
     constexpr std::size_t kKept = 1;
     const ClientId first{1};
     const ClientId second{2};
     StateMachine machine;
     machine.Apply(1, Opening(first, 0), kKept);
     CHECK(machine.Apply(2, Adding(7, first, 1), kKept).value == "7");
-    machine.Apply(3, Opening(second, 0), kKept);  // The first one's expires.
+    machine.Apply(3, Opening(second, 0), kKept);  // Evicts the first session.
     machine.Apply(4, Opening(first, 1), kKept);
 
     CHECK(machine.Apply(5, Adding(7, first, 1), kKept).verdict == ApplyVerdict::kRepeated);
     CHECK(machine.Apply(6, Adding(1, first, 2), kKept).value == "8");
 }
 
-TEST_CASE("sessions: what a client asks for next waits for the command that it repeats") {
+TEST_CASE("sessions: a client's next command waits for the one that it is retrying") {
     Cluster cluster;
     for (const char* line :
          {"put x 2 as C3", "run 1s", "delete x to S2 as C2", "crash S1", "restart S1", "retry C2",

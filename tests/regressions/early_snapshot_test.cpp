@@ -9,7 +9,7 @@
 
 namespace raft::sim::early_snapshot_test {
 
-TEST_CASE("snapshots: one from before the first configuration in a log is taken") {
+TEST_CASE("snapshots: a snapshot from before the log's first configuration is accepted") {
     Cluster cluster;
     for (const char* line : {"cluster 1 spare 2",
                              "set latency 5ms",
@@ -30,10 +30,10 @@ TEST_CASE("snapshots: one from before the first configuration in a log is taken"
                              "run 1s",
                              "heal",
                              "resume S2",
-                             "put calm yes",
+                             "put probe yes",
                              "run 7s",
                              "expect leader",
-                             "expect state S2 calm=yes"}) {
+                             "expect state S2 probe=yes"}) {
         CAPTURE(line);
         const auto parsed = ParseLine(line, {3});
         REQUIRE(parsed.has_value());

@@ -12,7 +12,7 @@
 
 namespace raft::sim::ended_in_mid_input_test {
 
-TEST_CASE("by hand: a crash or a pause in mid-input leaves nothing unfinished") {
+TEST_CASE("stepping: a crash or pause during an input leaves the cluster quiescent") {
     for (const std::string act : {"crash S1", "pause S1"}) {
         CAPTURE(act);
         Cluster cluster;

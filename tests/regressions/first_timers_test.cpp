@@ -29,7 +29,7 @@ Cluster After(const std::string& text) {
 
 }  // namespace
 
-TEST_CASE("first timers: an election timeout that is set before the first event holds for them") {
+TEST_CASE("first timers: use an election timeout that is set before the first event") {
     for (const char* text : {"seed 3\ncluster 3\nset election-timeout 20s..30s\nrun 1s\n",
                              "cluster 3\nset election-timeout 20s..30s\nseed 3\nrun 1s\n"}) {
         const Cluster cluster = After(text);

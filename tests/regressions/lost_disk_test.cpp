@@ -19,7 +19,7 @@ std::size_t TimesLost(const Cluster& cluster) {
 }
 
 // S1 leads three servers, which all hold three entries.
-Cluster Led(std::string_view option = "set backoff fast") {
+Cluster ReplicatedCluster(std::string_view option = "set backoff fast") {
     Cluster cluster;
     Do(cluster, {"seed 16", "cluster 3", option, "timeout S1", "run until leader S1",
                  "put x 1 no-session", "put y 2 no-session", "run 200ms", "expect S3 applied 3"});
@@ -28,10 +28,10 @@ Cluster Led(std::string_view option = "set backoff fast") {
 
 }  // namespace
 
-TEST_CASE("lost disk: the emptied follower gets the log back, though nobody writes") {
+TEST_CASE("lost disk: a wiped follower is restored even without new writes") {
     for (const char* option : {"set backoff fast", "set backoff naive", "set prevote on"}) {
         CAPTURE(option);
-        Cluster cluster = Led(option);
+        Cluster cluster = ReplicatedCluster(option);
 
         Do(cluster, {"wipe S3", "run 30ms", "restart S3", "run 1s", "expect S3 applied 3",
                      "expect state S3 y=2", "expect S1 match S3 3", "expect leader S1"});
@@ -40,16 +40,16 @@ TEST_CASE("lost disk: the emptied follower gets the log back, though nobody writ
     }
 }
 
-TEST_CASE("lost disk: it gets the snapshot, where the leader's log begins with one") {
-    Cluster cluster = Led();
+TEST_CASE("lost disk: a wiped follower gets the snapshot if the leader has compacted") {
+    Cluster cluster = ReplicatedCluster();
 
     Do(cluster, {"snapshot S1", "wipe S3", "restart S3", "run 1s", "expect S3 applied 3"});
 
     CHECK(TimesLost(cluster) == 1);
 }
 
-TEST_CASE("lost disk: a log that lost only its end is found out, too") {
-    Cluster cluster = Led();
+TEST_CASE("lost disk: a truncated log is also detected") {
+    Cluster cluster = ReplicatedCluster();
 
     Do(cluster,
        {"crash S3", "edit S3 log [1:noop]", "restart S3", "run 1s", "expect S3 applied 3"});
@@ -57,10 +57,10 @@ TEST_CASE("lost disk: a log that lost only its end is found out, too") {
     CHECK(TimesLost(cluster) == 1);
 }
 
-TEST_CASE("lost disk: removed and added again, the server votes only with the log") {
+TEST_CASE("lost disk: a wiped server can be removed and added again") {
     for (const char* way : {"set membership joint", "set membership single"}) {
         CAPTURE(way);
-        Cluster cluster = Led(way);
+        Cluster cluster = ReplicatedCluster(way);
 
         Do(cluster, {"wipe S3", "remove S3", "run 500ms", "expect members S1 {S1 S2}", "restart S3",
                      "add S3", "run 1s", "expect members S3 {S1 S2 S3}", "expect state S3 y=2"});
@@ -69,7 +69,7 @@ TEST_CASE("lost disk: removed and added again, the server votes only with the lo
     }
 }
 
-TEST_CASE("lost disk: late and doubled answers are never taken for one") {
+TEST_CASE("lost disk: delayed and duplicate replies are never mistaken for a lost disk") {
     for (std::uint64_t seed = 1; seed <= 8; ++seed) {
         CAPTURE(seed);
         Cluster cluster;

@@ -19,7 +19,7 @@ void Do(History& history, const Command& command) {
 
 }  // namespace
 
-TEST_CASE("branches: more of them than copies of the cluster are kept") {
+TEST_CASE("branches: there can be more branches than checkpoints") {
     const HistoryLimits limits{.checkpoint_every = 256, .checkpoints = 8};
     History history(Cluster(), limits);
     history.RunUntil(kSecond);
@@ -40,7 +40,7 @@ TEST_CASE("branches: more of them than copies of the cluster are kept") {
     }
 }
 
-TEST_CASE("branches: 300 of them in a history as people have it") {
+TEST_CASE("branches: 300 branches work with the default limits") {
     History history;
     for (int i = 1; i <= 300; ++i) Do(history, MakeBranch{"b" + std::to_string(i)});
     CHECK(history.branches().size() == 301);

@@ -10,7 +10,7 @@
 
 namespace raft::sim::many_waiting_snapshots_test {
 
-TEST_CASE("many waiting snapshots: the disk still knows where its log will end") {
+TEST_CASE("many waiting snapshots: the disk still computes its last index") {
     Cluster cluster;
     Do(cluster,
        {"cluster 3", "timeout S1", "run 100ms", "load 100/s for 700ms", "run 1s", "fsync S1 60s"});

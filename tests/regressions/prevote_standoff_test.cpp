@@ -11,7 +11,8 @@
 
 namespace raft::sim::prevote_standoff_test {
 
-TEST_CASE("pre-votes: longer logs on one side, the later term on the other, and still a leader") {
+TEST_CASE(
+    "pre-votes: a leader is elected with longer logs on one side, a higher term on the other") {
     Cluster cluster({.voters = 6, .learners = 0, .spare = 0}, 5);
     Do(cluster, {"set prevote on"});
     for (const char* const server : {"S1", "S2", "S3"}) {

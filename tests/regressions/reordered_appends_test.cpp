@@ -10,7 +10,7 @@
 
 namespace raft::sim::overtaken_appends_test {
 
-TEST_CASE("pipelining: commands commit although appends overtake each other all the time") {
+TEST_CASE("pipelining: commands commit under constant reordering") {
     Cluster cluster(ClusterShape{}, 1);
     cluster.SetRecording(false);
     SetOption reorder;

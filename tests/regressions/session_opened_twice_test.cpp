@@ -10,13 +10,13 @@
 
 namespace raft::sim::session_opened_twice_test {
 
-TEST_CASE("sessions: a repetition does not open a session that may have expired unseen") {
+TEST_CASE("sessions: a retry does not reopen a session that may have expired") {
     Cluster cluster;
     for (const char* line :
          {"cluster 3", "seed 1", "set sessions 1", "timeout S1", "run until leader S1", "run 100ms",
-          // Committed, but its answer never comes.
+          // Committed, but the reply is never sent.
           "increment n 8 to S1 as C1", "run 10ms", "crash S1 at apply", "run 3s", "restart S1",
-          // C2's session takes the place of C1's.
+          // C2's session evicts C1's.
           "run 1s", "put y 1 as C2", "run 1s", "retry C1", "run 1s", "expect state S2 n=8"}) {
         CAPTURE(line);
         const auto parsed = ParseLine(line, {3});

@@ -10,7 +10,7 @@
 
 namespace raft::sim::transfer_to_leaving_test {
 
-TEST_CASE("transfer: not to who is about to lose its vote") {
+TEST_CASE("transfer: a server that is being demoted cannot be the target") {
     Cluster cluster({.voters = 3, .learners = 0, .spare = 0}, 5);
     Do(cluster, {"timeout S1", "run until leader S1", "run until commit 1", "demote S3", "run 1ms",
                  "expect members S1 {S1 S2 S3}->{S1 S2}+{S3}"});

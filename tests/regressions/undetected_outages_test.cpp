@@ -10,7 +10,7 @@
 
 namespace raft::sim::outages_unseen_test {
 
-TEST_CASE("outage: a leader that sends and hears nothing, without CheckQuorum") {
+TEST_CASE("outage: a leader that can send but not receive, without CheckQuorum") {
     for (const char* asked : {"put x 1", "put x 1 to S1 no-session", "get x", "remove S3"}) {
         CAPTURE(asked);
         Cluster cluster({.voters = 3, .learners = 0, .spare = 0});
@@ -21,7 +21,7 @@ TEST_CASE("outage: a leader that sends and hears nothing, without CheckQuorum") 
         REQUIRE(cluster.stalls().size() == 1);
         const StallEvent& stall = cluster.stalls()[0];
         CHECK(stall.stall == Stall::kAlone);
-        // Without its vote nobody can be elected once S3 is about to go.
+        // During the removal of S3, no other server can be elected without S1's vote.
         const bool none = asked == std::string_view("remove S3");
         CHECK(stall.cause == (none ? StallCause::kCutOff : StallCause::kUnheard));
         CHECK(stall.count == 1);
@@ -29,7 +29,7 @@ TEST_CASE("outage: a leader that sends and hears nothing, without CheckQuorum") 
     }
 }
 
-TEST_CASE("outage: an old leader keeps a vote that the majority needs, with PreVote alone") {
+TEST_CASE("outage: with pre-vote only, an old leader keeps a follower that the majority needs") {
     for (const char* timeouts : {"150ms..300ms", "1s..2s"}) {
         CAPTURE(timeouts);
         Cluster cluster;
@@ -43,13 +43,13 @@ TEST_CASE("outage: an old leader keeps a vote that the majority needs, with PreV
         CHECK(cluster.stalls()[0].count == 2);
         CHECK(cluster.stalls()[0].needed == 3);
 
-        // CheckQuorum is the way out.
+        // CheckQuorum ends the outage.
         Do(cluster, {"set checkquorum on", "run 15s", "expect leader holds 1:x=1"});
         CHECK(cluster.stalls().size() == 1);
     }
 }
 
-TEST_CASE("outage: a server that hears nothing topples leader after leader") {
+TEST_CASE("outage: a server that cannot receive deposes one leader after another") {
     for (std::uint64_t seed = 1; seed <= 20; ++seed) {
         CAPTURE(seed);
         Cluster cluster({.voters = 3, .learners = 0, .spare = 0}, seed);
@@ -61,7 +61,7 @@ TEST_CASE("outage: a server that hears nothing topples leader after leader") {
     }
 }
 
-TEST_CASE("outage: a failover is none, however long the timeouts are") {
+TEST_CASE("outage: a normal failover is not a stall, however long the timeouts are") {
     for (const char* timeouts : {"3s..6s", "20s..30s"}) {
         CAPTURE(timeouts);
         Cluster cluster;

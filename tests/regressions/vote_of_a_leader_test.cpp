@@ -12,7 +12,7 @@ namespace raft::sim::vote_of_a_leader_test {
 
 namespace {
 
-// Without no-ops all logs are alike, so that nothing but the vote is in S3's way.
+// Without no-ops all logs are equal, so only S1's vote for itself keeps S3 from winning.
 Cluster LateRequest() {
     Cluster cluster({.voters = 3, .learners = 0, .spare = 0}, 5);
     Do(cluster,
@@ -24,13 +24,13 @@ Cluster LateRequest() {
 
 }  // namespace
 
-TEST_CASE("vote: a leader that steps down has still given it to itself") {
+TEST_CASE("vote: a leader that steps down keeps its vote for itself") {
     Cluster cluster = LateRequest();
     Do(cluster, {"release", "run 100ms", "expect S1 voted S1", "expect refused S1 S3 because vote",
                  "expect no leader", "expect not violation"});
 }
 
-TEST_CASE("vote: given twice in a term, it makes two leaders") {
+TEST_CASE("vote: two votes in one term elect two leaders") {
     Cluster cluster = LateRequest();
     Do(cluster, {"break G21", "release", "run 100ms", "expect S3 leader", "expect S3 term 1",
                  "expect violation \"Election Safety\""});

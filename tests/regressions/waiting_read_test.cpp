@@ -9,7 +9,7 @@
 
 namespace raft::sim::waiting_read_test {
 
-TEST_CASE("reads: fewer voters can be enough for one that waits") {
+TEST_CASE("reads: removing a voter can confirm a pending read") {
     Cluster cluster({.voters = 2, .learners = 0, .spare = 0}, 5);
     Do(cluster, {"set membership single", "timeout S1", "run until leader S1", "put x 1 no-session",
                  "run until commit 2", "crash S2", "get x as C2", "run 200ms"});

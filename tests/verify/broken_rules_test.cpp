@@ -24,7 +24,7 @@ constexpr std::uint64_t kSeedsMax = 20'000;
 constexpr std::size_t kLinesMax = 25;
 constexpr std::size_t kFailures = 3;
 
-// The first failures that are of the kind which the rule prevents.
+// Returns the first failures that the fuzzer finds with the bug injected.
 std::vector<FuzzResult> FirstFailures(Bug bug) {
     FuzzOptions options;
     options.bugs.Set(bug, true);
@@ -40,14 +40,14 @@ std::vector<FuzzResult> FirstFailures(Bug bug) {
     return failures;
 }
 
-// As `raftarium run` does it: every line is done, and the last one finds what it expects.
+// Returns true if every command succeeds, including the final `expect` of the failure.
 bool ScriptFails(const std::vector<Command>& commands) {
     Cluster cluster;
     return std::none_of(commands.begin(), commands.end(),
                         [&](const Command& command) { return !cluster.Do(command).ok(); });
 }
 
-// The same without the broken rule.
+// Returns true if the script still fails without the injected bug.
 bool FailsWithRuleRestored(FuzzScript script) {
     std::erase_if(script.commands,
                   [](const TimedCommand& timed) { return timed.command.Is<SetBug>(); });
@@ -56,8 +56,8 @@ bool FailsWithRuleRestored(FuzzScript script) {
 
 }  // namespace
 
-// Where runs are counted, for sanitizers, there is no time to search for what only a thousand find.
-TEST_CASE("broken rules: random runs find each, by a short script that only its breaking fails" *
+// Skipped if RAFTARIUM_SEEDS limits the runs, since some bugs take a thousand runs to find.
+TEST_CASE("broken rules: the fuzzer finds each and shrinks it to a script that needs the bug" *
           doctest::skip(SeedsFromEnvironment().has_value())) {
     for (std::size_t i = 0; i < kBugCount; ++i) {
         const Bug bug = static_cast<Bug>(i);
@@ -77,7 +77,7 @@ TEST_CASE("broken rules: random runs find each, by a short script that only its 
             lines.push_back(shrunk.commands.size());
         }
 
-        // Now and then one stays long; most do not.
+        // An occasional script stays long, so check the median.
         std::sort(lines.begin(), lines.end());
         CHECK(lines[kFailures / 2] <= kLinesMax);
     }

@@ -48,7 +48,7 @@ TEST_CASE("fuzzer: random runs with faults stay safe, and recovery brings a lead
         CAPTURE(script);
         REQUIRE_FALSE(result.failure.has_value());
     }
-    // The runs were about something: elections happened, and entries went through.
+    // The runs must not be trivial: there were elections and commits.
     CHECK(terms > 2 * Seeds());
     CHECK(committed > 5 * Seeds());
     MESSAGE("runs " << Seeds() << ", messages " << delivered << ", entries committed " << committed
@@ -65,7 +65,7 @@ TEST_CASE("fuzzer: the same seed gives the same run, to the last event") {
     }
 }
 
-TEST_CASE("fuzzer: without its script a run is the same, and one that fails has it") {
+TEST_CASE("fuzzer: record_script does not change the run, and a failure always has a script") {
     FuzzOptions options;
     options.bugs.Set(Bug::kVoteWithoutLogCheck, true);
     int failed = 0;
