@@ -314,7 +314,7 @@ class TurnJudge {
             "§5.2", kRuleOfTheDisk,
             FormatText(
                 _("Yours has voted for {candidate} in term {term}, and its disk does not say so."),
-                {{"candidate", raft::sim::PrintServer(*after_.vote)}, {"term", after_.term}})};
+                {{"candidate", raft::PrintServer(*after_.vote)}, {"term", after_.term}})};
     }
 
     const TestRun& test_run_;

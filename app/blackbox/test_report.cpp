@@ -14,7 +14,7 @@
 
 namespace app::blackbox {
 
-using raft::sim::PrintServer;
+using raft::PrintServer;
 
 namespace {
 

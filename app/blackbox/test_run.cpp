@@ -10,7 +10,7 @@
 
 namespace app::blackbox {
 
-using raft::sim::PrintServer;
+using raft::PrintServer;
 
 namespace {
 

@@ -301,7 +301,7 @@ TestFinding CheckRepeatable(const ServerPool& pool, TestRun failed) {
     LocalizedText differs =
         FormatText(_("After the same inputs, {server} answered {input}\n  once with {one}\n "
                      " then with {other}"),
-                   {{"server", raft::sim::PrintServer(one->server)},
+                   {{"server", raft::PrintServer(one->server)},
                     {"input", LocalizedText(one->input)},
                     {"one", LocalizedText(one->answer.line)},
                     {"other", LocalizedText(other->answer.line)}});

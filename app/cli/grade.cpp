@@ -22,6 +22,7 @@
 #include "app/session/scenarios.h"
 #include "app/session/session.h"
 #include "app/session/session_file.h"
+#include "raft/base/text.h"
 #include "raft/sim/history/history.h"
 #include "raft/sim/script/token_reader.h"
 #include "render/views/panels/story.h"
@@ -37,27 +38,14 @@ using raft::sim::Micros;
 
 // Replaces line breaks, control, bidirectional and zero-width characters with spaces, and trims.
 std::string OnOneLine(std::string_view text) {
-    const auto hidden = [&](std::size_t at) -> std::size_t {
-        const auto byte = [&](std::size_t i) -> unsigned {
-            return at + i < text.size() ? static_cast<unsigned char>(text[at + i]) : 0;
-        };
-        if (byte(0) < ' ' || byte(0) == 0x7F) return 1;
-        if (byte(0) == 0xC2 && byte(1) < 0xA0) return 2;
-        const unsigned point =
-            (byte(0) & 0xFU) << 12U | (byte(1) & 0x3FU) << 6U | (byte(2) & 0x3FU);
-        const bool turns =
-            point == 0x200E || point == 0x200F || (point >= 0x2028 && point < 0x202F);
-        const bool none = point == 0x200B || point == 0xFEFF || (point >= 0x2060 && point < 0x2070);
-        return byte(0) >> 4U == 0xE && (turns || none) ? 3 : 0;
-    };
     std::string line;
-    for (std::size_t at = 0; at < text.size();) {
-        const std::size_t length = hidden(at);
-        line += length > 0 ? ' ' : text[at];
-        at += std::max<std::size_t>(length, 1);
+    for (const auto [code, bytes] : raft::Utf8Chars(text)) {
+        const bool layout = code == 0x200E || code == 0x200F || (code >= 0x2028 && code < 0x202F);
+        const bool invisible =
+            code == 0x200B || code == 0xFEFF || (code >= 0x2060 && code < 0x2070);
+        line += raft::IsControlChar(code) || layout || invisible ? " " : bytes;
     }
-    const std::size_t first = line.find_first_not_of(' ');
-    return first == line.npos ? "" : line.substr(first, line.find_last_not_of(' ') + 1 - first);
+    return std::string(raft::Trim(line));
 }
 
 constexpr std::uintmax_t kHomeworkBytesMax = std::uintmax_t{4} << 20U;
@@ -75,14 +63,13 @@ bool IsArchive(const files::path& path) {
     constexpr std::array<std::string_view, 8> kEndings{".zip", ".rar", ".7z",  ".gz",
                                                        ".tgz", ".tar", ".bz2", ".xz"};
     return std::any_of(kEndings.begin(), kEndings.end(), [&](std::string_view ending) {
-        return raft::sim::EqualsIgnoreCase(path.extension().string(), ending);
+        return raft::EqualsIgnoreCase(path.extension().string(), ending);
     });
 }
 
 // Checks the name and the contents, since browsers and course systems rename files.
 bool MayBeSubmission(const files::path& path) {
-    if (raft::sim::EqualsIgnoreCase(path.extension().string(), ".raft") || IsArchive(path))
-        return true;
+    if (raft::EqualsIgnoreCase(path.extension().string(), ".raft") || IsArchive(path)) return true;
     std::string beginning = ReadFileHead(path.string());
     std::erase(beginning, '\0');  // Makes UTF-16 match too.
     return beginning.find(raft::sim::kSessionFileHeader) != std::string::npos;

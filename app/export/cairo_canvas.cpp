@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "app/session/assets.h"
+#include "raft/base/text.h"
 #include "render/widgets/svg_canvas.h"
 
 namespace app {
@@ -49,16 +50,14 @@ class Faces {
         std::size_t from = 0;
         std::size_t before = 0;
         for (std::size_t at = 0; at < text.size();) {
-            std::size_t next = at + 1;
-            while (next < text.size() && (static_cast<unsigned char>(text[next]) & 0xC0U) == 0x80U)
-                next += 1;
-            const std::size_t face = FaceFor(CodeOf(text.substr(at, next - at)));
+            const raft::Utf8Char character = raft::FirstUtf8Char(text.substr(at));
+            const std::size_t face = FaceFor(character.code);
             if (face != before && at > from) {
                 run(faces_[before].cairo, text.substr(from, at - from));
                 from = at;
             }
             before = face;
-            at = next;
+            at += character.bytes.size();
         }
         if (!faces_.empty() && from < text.size()) run(faces_[before].cairo, text.substr(from));
     }
@@ -78,14 +77,6 @@ class Faces {
         if (FT_New_Memory_Face(library, data, size, 0, &face.letters) != 0) return;
         face.cairo = cairo_ft_font_face_create_for_ft_face(face.letters, FT_LOAD_NO_HINTING);
         faces_.push_back(face);
-    }
-    static FT_ULong CodeOf(std::string_view character) {
-        const auto first = static_cast<unsigned char>(character[0]);
-        if (first < 0x80) return first;
-        FT_ULong code = first & (0x7FU >> character.size());
-        for (const char c : character.substr(1))
-            code = code << 6U | (static_cast<unsigned>(c) & 0x3FU);
-        return code;
     }
     [[nodiscard]] std::size_t FaceFor(FT_ULong code) const {
         for (std::size_t i = 0; i < faces_.size(); ++i) {

@@ -168,7 +168,7 @@ std::string TermsInLogs(const raft::sim::Cluster& cluster, raft::Language langua
     std::string text;
     for (const raft::sim::Server& server : cluster.servers()) {
         const raft::Log& log = server.node().log();
-        text += (text.empty() ? "" : "; ") + raft::sim::PrintServer(server.id()) + ":";
+        text += (text.empty() ? "" : "; ") + raft::PrintServer(server.id()) + ":";
         if (log.last_index() == 0) text.append(" ").append(_("none").In(language));
         if (log.base().index > 0) text += " …";
         for (raft::Index index = log.first_index(); index <= log.last_index(); ++index) {
@@ -193,7 +193,7 @@ std::string AltTextOfShots(const std::vector<Shot>& shots, bool logs,
                 cluster.leader() == server.id())
                 continue;
             add(raft::FormatText(_("{server} leads, too, in term {term}."),
-                                 {{"server", raft::sim::PrintServer(server.id())},
+                                 {{"server", raft::PrintServer(server.id())},
                                   {"term", server.node().current_term()}})
                     .In(language));
         }
@@ -472,7 +472,7 @@ std::string AltTextOf(const raft::sim::Cluster& cluster, raft::Language language
     const render::FormatArgs gaps{
         {"n", std::to_string(cluster.servers().size())},
         {"time", render::TimeText(cluster.now())},
-        {"leader", leads ? raft::sim::PrintServer(*leads) : ""},
+        {"leader", leads ? raft::PrintServer(*leads) : ""},
         {"term", std::to_string(cluster.highest_term())},
         {"last", std::to_string(leads ? cluster.server(*leads).node().log().last_index() : 0)},
         {"commit", std::to_string(leads ? cluster.server(*leads).node().commit_index() : 0)}};

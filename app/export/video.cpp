@@ -19,6 +19,7 @@
 #include "app/export/video_encoder.h"
 #include "app/os/files.h"
 #include "app/os/terminal.h"
+#include "raft/base/text.h"
 #include "raft/sim/script/lesson_commands.h"
 #include "render/views/speed.h"
 #include "render/views/translator.h"
@@ -64,10 +65,8 @@ Micros ReadingTime(const render::Narration& narration, raft::Language language) 
         for (const auto& choice : narration.choices) text += choice.text.In(language);
     }
     Micros time = 0;
-    for (const char c : text) {
-        const bool chinese = static_cast<unsigned char>(c) >= 0xE3;
-        if (raft::IsUtf8LeadByte(c)) time += chinese ? kChineseCharacter : kLetter;
-    }
+    for (const raft::Utf8Char& character : raft::Utf8Chars(text))
+        time += raft::IsWideChar(character.code) ? kChineseCharacter : kLetter;
     return std::max(time, kLeast);
 }
 

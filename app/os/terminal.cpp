@@ -13,20 +13,11 @@
 #include <string>
 #include <utility>
 
+#include "raft/base/text.h"
+
 namespace app {
 
 namespace {
-
-// Returns the byte length of the control character at `at`; 0 for anything else, tab and newline.
-std::size_t ControlAt(std::string_view text, std::size_t at) {
-    const auto byte = static_cast<unsigned char>(text[at]);
-    if (byte == 0xC2 && at + 1 < text.size()) {
-        const auto second = static_cast<unsigned char>(text[at + 1]);
-        return second >= 0x80 && second < 0xA0 ? 2 : 0;  // U+0080 to U+009F.
-    }
-    const bool plain = (byte >= ' ' && byte != 0x7F) || byte == '\n' || byte == '\t';
-    return plain ? 0 : 1;
-}
 
 // Escapes control characters as \uXXXX, so that untrusted text cannot drive the terminal.
 std::string WithoutControls(std::string_view text) {
@@ -35,15 +26,12 @@ std::string WithoutControls(std::string_view text) {
     std::size_t copied = 0;
     for (std::size_t at = 0; at < text.size(); ++at) {
         if (text[at] >= ' ' && text[at] <= '~') continue;
-        const std::size_t length = ControlAt(text, at);
-        if (length == 0) continue;
+        const auto [code, bytes] = raft::FirstUtf8Char(text.substr(at));
+        if (!raft::IsControlChar(code) || code == '\n' || code == '\t') continue;
         safe.append(text.substr(copied, at - copied));
-        at += length - 1;
-        copied = at + 1;
-        // The last byte equals the code point.
+        copied = at + bytes.size();
         std::array<char, 8> escaped{};
-        std::snprintf(escaped.data(), escaped.size(), "\\u%04x",
-                      static_cast<unsigned char>(text[at]));
+        std::snprintf(escaped.data(), escaped.size(), "\\u%04x", static_cast<unsigned char>(code));
         safe += escaped.data();
     }
     return safe.append(text.substr(copied));
@@ -85,10 +73,8 @@ namespace {
 // Returns the width in terminal columns; a Chinese character takes two.
 std::size_t WidthOf(std::string_view text) {
     std::size_t width = 0;
-    for (const char c : text) {
-        const auto byte = static_cast<unsigned char>(c);
-        if ((byte & 0xC0U) != 0x80U) width += byte >= 0xE3 ? 2 : 1;
-    }
+    for (const raft::Utf8Char& character : raft::Utf8Chars(text))
+        width += raft::IsWideChar(character.code) ? 2U : 1U;
     return width;
 }
 

@@ -38,7 +38,7 @@ const char* RoleName(const raft::Node& node) {
 
 // "S3", or null for nullopt.
 Json NameJson(std::optional<raft::NodeId> id) {
-    return id ? Json(raft::sim::PrintServer(*id)) : Json(nullptr);
+    return id ? Json(raft::PrintServer(*id)) : Json(nullptr);
 }
 
 // Null for id 0, which means no server.
@@ -48,7 +48,7 @@ Json OptionalNameJson(raft::NodeId id) {
 
 Json NamesJson(const std::vector<raft::NodeId>& ids) {
     Json names = Json::array();
-    for (const raft::NodeId id : ids) names.push_back(raft::sim::PrintServer(id));
+    for (const raft::NodeId id : ids) names.push_back(raft::PrintServer(id));
     return names;
 }
 
@@ -95,8 +95,8 @@ Json MessageJson(raft::sim::MessageId id, const raft::Message& message, raft::si
                  std::optional<raft::sim::Micros> due) {
     Json json = {{"id", id},
                  {"type", raft::NameOf(raft::TypeOf(message))},
-                 {"from", raft::sim::PrintServer(message.from)},
-                 {"to", raft::sim::PrintServer(message.to)},
+                 {"from", raft::PrintServer(message.from)},
+                 {"to", raft::PrintServer(message.to)},
                  {"term", message.term},
                  {"sent_us", sent_at},
                  {"due_us", due ? Json(*due) : Json(nullptr)}};
@@ -344,7 +344,7 @@ struct AddBody {
     void operator()(const raft::sim::RequestEvent& event) const {
         json["request"] = event.request;
         json["step"] = NameOf(event.step);
-        json["client"] = raft::sim::PrintClient(event.client);
+        json["client"] = raft::PrintClient(event.client);
         json["command"] = event.command;
         json["status"] = NameOf(event.status);
         const bool appended = event.entry.index != 0;
@@ -442,7 +442,7 @@ Json RequestJson(const Request& request) {
     const bool appended = request.entry.index != 0;
     const bool asked = raft::Number(request.server) != 0;
     Json json = {{"id", request.id},
-                 {"client", raft::sim::PrintClient(request.client)},
+                 {"client", raft::PrintClient(request.client)},
                  {"server", asked ? NameJson(request.server) : Json(nullptr)},
                  {"command", request.command()}};
     if (request.read) {
@@ -508,14 +508,14 @@ Json EntryJson(raft::Index index, const raft::Entry& entry) {
         json["kind"] = "command";
         json["command"] = raft::sim::PrintOperation(command->operation);
         const bool nobody = raft::Number(command->client) == 0;
-        json["client"] = nobody ? Json(nullptr) : Json(raft::sim::PrintClient(command->client));
+        json["client"] = nobody ? Json(nullptr) : Json(raft::PrintClient(command->client));
         json["serial"] = command->serial;
     } else if (const auto* configuration = entry.configuration()) {
         json["kind"] = "config";
         json["config"] = ConfigurationJson(*configuration);
     } else if (const auto* session = entry.session()) {
         json["kind"] = "session";
-        json["client"] = raft::sim::PrintClient(session->client);
+        json["client"] = raft::PrintClient(session->client);
         if (session->after != 0) json["serial"] = session->after;
     } else {
         json["kind"] = "noop";
@@ -531,7 +531,7 @@ Json ServerJson(const Cluster& cluster, const Server& server, const LogIndexRang
     const raft::Node& node = server.node();
     if (const auto& recorded = cluster.recorded()) {
         // An imported trace: whatever the logs do not reveal is null or omitted.
-        return {{"id", raft::sim::PrintServer(server.id())},
+        return {{"id", raft::PrintServer(server.id())},
                 {"up", server.known() ? Json(server.up()) : Json()},
                 {"role", server.known() ? Json(RoleName(node)) : Json()},
                 {"term", node.current_term() > 0 ? Json(node.current_term()) : Json()},
@@ -544,7 +544,7 @@ Json ServerJson(const Cluster& cluster, const Server& server, const LogIndexRang
     Json progress = Json::object();
     if (const auto* leader = node.leading()) {
         for (const raft::Progress& follower : leader->progress) {
-            const std::string name = raft::sim::PrintServer(follower.id);
+            const std::string name = raft::PrintServer(follower.id);
             next[name] = follower.next_index;
             match[name] = follower.match_index;
             progress[name] = NameOf(follower.state);
@@ -552,7 +552,7 @@ Json ServerJson(const Cluster& cluster, const Server& server, const LogIndexRang
     }
     Json values = Json::object();
     for (const auto& [key, value] : server.machine().values()) values[key] = value;
-    return {{"id", raft::sim::PrintServer(server.id())},
+    return {{"id", raft::PrintServer(server.id())},
             {"up", server.up()},
             {"role", RoleName(node)},
             {"term", node.current_term()},

@@ -15,6 +15,7 @@
 #include "app/session/session.h"
 #include "app/session/session_file.h"
 #include "imgui.h"
+#include "raft/base/text.h"
 #include "raft/sim/history/history_script.h"
 #include "raft/sim/script/history_commands.h"
 #include "raft/sim/script/script.h"
@@ -79,16 +80,6 @@ std::optional<std::string> Unescaped(std::string_view escaped) {
                                        [](char c) { return static_cast<unsigned char>(c) < ' '; });
     if (!one_line || FirstNonTextLine(text) > 0) return std::nullopt;
     return text;
-}
-
-std::vector<std::string_view> PartsBetween(std::string_view text, char sign) {
-    std::vector<std::string_view> parts;
-    for (std::size_t end = 0; end != std::string_view::npos;) {
-        end = text.find(sign);
-        parts.push_back(text.substr(0, end));
-        text.remove_prefix(end == std::string_view::npos ? text.size() : end + 1);
-    }
-    return parts;
 }
 
 bool IsAddress(std::string_view text) {
@@ -166,7 +157,7 @@ std::optional<Error> TakePart(std::string_view part, Link& link) {
     const std::string_view key = part.substr(0, equals);
     const std::string_view escaped = part.substr(std::min(equals + 1, part.size()));
     if (key == "do") {
-        for (const std::string_view one : PartsBetween(escaped, ';')) {
+        for (const std::string_view one : raft::SplitAt(escaped, ';')) {
             auto act = Unescaped(one);
             if (!act) return NoTextIn(one);
             if (!act->empty()) link.actions.push_back(std::move(*act));
@@ -213,7 +204,7 @@ Result<Link> ParseLink(std::string_view text) {
     }
     Link link;
     if (IsAddress(text)) link.base = text.substr(0, hash);
-    auto parts = PartsBetween(text.substr(hash + 1), '&');
+    auto parts = raft::SplitAt(text.substr(hash + 1), '&');
     if (parts.front().find('=') == std::string_view::npos) {
         const auto scenario = Unescaped(parts.front());
         if (!scenario) return NoTextIn(parts.front());

@@ -11,6 +11,7 @@
 #include <filesystem>
 
 #include "app/os/files.h"
+#include "raft/base/text.h"
 #include "raft/logs/timestamps.h"
 #include "raft/sim/script/token_reader.h"
 
@@ -70,7 +71,7 @@ void LogFiles::OpenNext() {
     read_ = MakeByteReader(file);
     std::string name = path == "-" ? "stdin" : path.substr(common_prefix_);
     // Sanitize the name, since it appears in messages and script lines.
-    const bool text = !raft::sim::FindBadUtf8(name);
+    const bool text = !raft::FindInvalidUtf8(name);
     std::ranges::replace_if(
         name, [&](unsigned char c) { return c < ' ' || (c > '~' && !text); }, '?');
     reader_.BeginFile(name);

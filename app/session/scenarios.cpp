@@ -15,6 +15,7 @@
 #include "app/session/assets.h"
 #include "app/session/link.h"
 #include "app/session/parse_values.h"
+#include "raft/base/text.h"
 #include "raft/course/practice.h"
 #include "raft/course/referee.h"
 #include "raft/course/review_state.h"
@@ -37,9 +38,7 @@ constexpr std::string_view kEnd = "# end";
 
 // Removes the first line from `text` and returns it without its line ending.
 std::string_view TakeLine(std::string_view& text) {
-    const std::size_t end = text.find('\n');
-    std::string_view line = text.substr(0, end);
-    text.remove_prefix(end == std::string_view::npos ? text.size() : end + 1);
+    std::string_view line = raft::TakeUpTo(text, '\n');
     if (!line.empty() && line.back() == '\r') line.remove_suffix(1);
     return line;
 }
@@ -183,23 +182,6 @@ namespace {
 constexpr std::string_view kFolder = "scenarios/";
 constexpr std::string_view kEnding = ".raft";
 
-// Returns the byte length of the UTF-8 character at `at`; 0 if it is invalid or a control
-// character.
-std::size_t CharacterAt(std::string_view text, std::size_t at) {
-    const auto byte = [&](std::size_t i) { return static_cast<unsigned char>(text[i]); };
-    const unsigned first = byte(at);
-    if (first < 0x80) {
-        const bool written = first >= ' ' || first == '\n' || first == '\t' || first == '\r';
-        return written && first != 0x7F ? 1 : 0;
-    }
-    const std::size_t length = first >= 0xF0 ? 4 : first >= 0xE0 ? 3 : 2;
-    if (first < 0xC2 || first > 0xF4 || at + length > text.size()) return 0;
-    for (std::size_t i = 1; i < length; ++i) {
-        if ((byte(at + i) & 0xC0U) != 0x80U) return 0;
-    }
-    return length;
-}
-
 std::vector<Scenario> ReadScenarios() {
     std::vector<Scenario> scenarios;
     for (const Asset& asset : Assets()) {
@@ -235,48 +217,29 @@ const std::vector<Topic>& Course() {
 
 std::size_t FirstNonTextLine(std::string_view text) {
     std::size_t line = 1;
-    for (std::size_t at = 0; at < text.size();) {
-        const std::size_t length = CharacterAt(text, at);
-        if (length == 0) return line;
-        if (text[at] == '\n') line += 1;
-        at += length;
+    const std::string_view valid = text.substr(0, raft::FindInvalidUtf8(text).value_or(text.npos));
+    for (const char c : valid) {
+        if (c == '\n') line += 1;
+        const bool control = static_cast<unsigned char>(c) < ' ' || c == '\x7F';
+        if (control && c != '\n' && c != '\t' && c != '\r') return line;
     }
-    return 0;
+    return valid.size() < text.size() ? line : 0;
 }
 
 namespace {
-
-void AddCharacter(std::string& text, std::uint32_t character) {
-    if (character < 0x80) {
-        text += static_cast<char>(character);
-        return;
-    }
-    const unsigned following = character < 0x800 ? 1 : character < 0x10000 ? 2 : 3;
-    // The lead byte starts with one 1 bit per byte of the sequence.
-    text += static_cast<char>((0xFF00U >> (following + 1) & 0xFFU) | character >> 6 * following);
-    for (unsigned i = following; i-- > 0;) {
-        text += static_cast<char>(0x80U | (character >> 6 * i & 0x3FU));
-    }
-}
 
 // Strips a byte order mark and converts UTF-16 to UTF-8. Windows editors write both.
 std::string DecodeByBom(std::string bytes) {
     if (bytes.starts_with("\xEF\xBB\xBF")) return bytes.substr(3);
     const bool little = bytes.starts_with("\xFF\xFE");
     if (!little && !bytes.starts_with("\xFE\xFF")) return bytes;
-    const auto unit = [&](std::size_t at) {
+    std::u16string units;
+    for (std::size_t at = 2; at + 1 < bytes.size(); at += 2) {
         const auto low = static_cast<unsigned char>(bytes[at + (little ? 0 : 1)]);
         const auto high = static_cast<unsigned char>(bytes[at + (little ? 1 : 0)]);
-        return std::uint32_t{high} << 8U | low;
-    };
-    std::string text;
-    for (std::size_t at = 2; at + 1 < bytes.size(); at += 2) {
-        std::uint32_t character = unit(at);
-        const bool pair = character >> 10U == 0xD800 >> 10U && at + 3 < bytes.size();
-        if (pair) character = 0x10000 + ((character & 0x3FFU) << 10U) + (unit(at += 2) & 0x3FFU);
-        AddCharacter(text, character);
+        units += static_cast<char16_t>(high * 256 + low);
     }
-    return text;
+    return raft::Utf16ToUtf8(std::move(units));
 }
 
 }  // namespace

@@ -14,6 +14,7 @@
 
 #include "app/os/files.h"
 #include "app/session/session.h"
+#include "raft/base/text.h"
 #include "raft/sim/history/history_script.h"
 #include "raft/sim/script/token_reader.h"
 #include "render/views/translator.h"
@@ -477,9 +478,7 @@ std::string AllowedInFileName(const std::string& name) {
         if (raft::IsUtf8LeadByte(c) && allowed.size() >= kBytesMax) break;
         allowed += bad ? '-' : c;
     }
-    const std::size_t first = allowed.find_first_not_of(" .");
-    if (first == std::string::npos) return "";
-    return allowed.substr(first, allowed.find_last_not_of(" .") + 1 - first);
+    return std::string(raft::Trim(allowed, " ."));
 }
 
 // The start of a submission's file name: "lesson-10", or the stem of the teacher's file.
@@ -530,9 +529,8 @@ Result<Done> CheckSafeToOverwrite(const std::string& path, const std::vector<std
             _("{path} holds what was kept or handed in, so it stays as it is; write to "
               "another file, like {example}"));
     }
-    const bool named =
-        raft::sim::EqualsIgnoreCase(files::canonical(path, problem).extension().string(),
-                                    files::path(example).extension().string());
+    const bool named = raft::EqualsIgnoreCase(files::canonical(path, problem).extension().string(),
+                                              files::path(example).extension().string());
     if (named || old.substr(0, kNarration) == bytes.substr(0, kNarration)) return Done{};
     return stays(
         _("{path} is a file of another kind, so it stays as it is; write to another file, "

@@ -7,12 +7,7 @@
 
 namespace raft {
 
-// Sets a callback whose text is printed after a failed assertion, such as the current seed. The
-// callback may return null; any other text must stay valid until the program exits.
-using CheckContext = const char* (*)();
-void SetCheckContext(CheckContext context);
-
-// Prints the condition, its location and the context to standard error, then aborts.
+// Prints the condition and its location to standard error, then aborts.
 [[noreturn]] void CheckFailed(const char* condition, const char* file, int line);
 
 }  // namespace raft

@@ -7,6 +7,7 @@
 #include <map>
 
 #include "raft/base/embedded_catalogs.h"
+#include "raft/base/text.h"
 
 namespace raft {
 
@@ -88,11 +89,9 @@ unsigned char LastLeadByte(std::string_view text) {
 std::string Excerpt(std::string_view text) {
     constexpr std::size_t kEachMost = 80;  // Bytes kept at each end; a typical path fits.
     if (text.size() <= 2 * kEachMost) return std::string(text);
-    std::size_t begin = kEachMost;
     std::size_t end = text.size() - kEachMost;
-    while (begin > 0 && !IsUtf8LeadByte(text[begin])) --begin;
     while (end < text.size() && !IsUtf8LeadByte(text[end])) ++end;
-    return std::string(text.substr(0, begin)) + "…" + std::string(text.substr(end));
+    return std::string(TruncateUtf8(text, kEachMost)) + "…" + std::string(text.substr(end));
 }
 
 }  // namespace

@@ -120,11 +120,6 @@ struct FormatArg {
 
 // ---- Helpers for rendered strings ----
 
-// Returns whether `byte` starts a UTF-8 character, that is, is not a continuation byte.
-[[nodiscard]] constexpr bool IsUtf8LeadByte(char byte) {
-    return (static_cast<unsigned char>(byte) & 0xC0U) != 0x80U;
-}
-
 // Appends `more` to non-English text. At the join, inserts a space between a Chinese and a Latin
 // character, and removes a space between two Chinese characters.
 void AppendWithCjkSpacing(std::string& text, std::string_view more);

@@ -12,6 +12,7 @@
 #include <string_view>
 #include <vector>
 
+#include "raft/base/text.h"
 #include "raft/sim/script/script.h"
 
 namespace raft::sim {

@@ -7,6 +7,7 @@
 #include <charconv>
 #include <utility>
 
+#include "raft/base/text.h"
 #include "raft/sim/script/script.h"
 
 namespace raft::sim {
@@ -30,40 +31,30 @@ std::string Hex(std::uint64_t number) {
     return std::string(digits.size() - text.size(), '0') + text;
 }
 
-// 64-bit FNV-1a. Carriage returns are skipped, so that CRLF conversion does not change it.
+// Ignores carriage returns, so that CRLF conversion does not change the checksum.
 std::uint64_t HomeworkChecksum(std::string_view text) {
-    std::uint64_t sum = 0xCBF29CE484222325U;
-    for (const char c : text) {
-        if (c != '\r') sum = (sum ^ static_cast<unsigned char>(c)) * 0x100000001B3U;
-    }
+    std::uint64_t sum = kFnvOffsetBasis;
+    while (!text.empty()) sum = Fnv1a(TakeUpTo(text, '\r'), sum);
     return sum;
 }
 
-// Consumes and returns the next space-separated word.
-std::string_view TakeWord(std::string_view& text) {
-    const std::size_t end = std::min(text.find(' '), text.size());
-    const std::string_view word = text.substr(0, end);
-    text.remove_prefix(std::min(end + 1, text.size()));
-    return word;
-}
-
 void TakeNumber(std::string_view text, Homework& work) {
-    const std::string_view number = TakeWord(text);
+    const std::string_view number = TakeUpTo(text, ' ');
     std::from_chars(number.data(), number.data() + number.size(), work.number, 16);
-    work.page = ParseExactNumber<std::size_t>(TakeWord(text)).value_or(1);
+    work.page = ParseExactNumber<std::size_t>(TakeUpTo(text, ' ')).value_or(1);
     work.in_sandbox = !text.empty();
 }
 
 void TakeAnswered(std::string_view text, Homework& work) {
     AnswerRecord one;
-    const std::string_view line = TakeWord(text);
+    const std::string_view line = TakeUpTo(text, ' ');
     const std::size_t dot = std::min(line.find('.'), line.size());
     one.line = ParseExactNumber<std::size_t>(line.substr(0, dot)).value_or(0);
     if (dot < line.size()) {
         one.message = ParseExactNumber<std::uint64_t>(line.substr(dot + 1)).value_or(0);
     }
-    one.right = TakeWord(text) == "right";
-    one.choice = ParseExactNumber<std::size_t>(TakeWord(text));
+    one.right = TakeUpTo(text, ' ') == "right";
+    one.choice = ParseExactNumber<std::size_t>(TakeUpTo(text, ' '));
     one.prompt = LocalizedText(std::string(text));
     work.answered.push_back(std::move(one));
 }

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <array>
 
+#include "raft/base/text.h"
 #include "raft/sim/script/lesson_commands.h"
 #include "raft/sim/script/script.h"
 

@@ -5,18 +5,12 @@
 #include <optional>
 #include <utility>
 
+#include "raft/base/text.h"
 #include "raft/sim/script/script.h"
 
 namespace raft::sim {
 
 namespace {
-
-std::string_view Trim(std::string_view text) {
-    const auto blank = [](char c) { return c == ' ' || c == '\t' || c == '\r'; };
-    while (!text.empty() && blank(text.front())) text.remove_prefix(1);
-    while (!text.empty() && blank(text.back())) text.remove_suffix(1);
-    return text;
-}
 
 // Returns the rest of `comment` if it starts with `word`.
 std::optional<std::string> AfterWord(std::string_view word, std::string_view comment) {
@@ -72,9 +66,7 @@ Scenario ReadScenario(std::string id, std::string_view text) {
         return false;
     };
     while (!text.empty() && text.front() == '#') {
-        const std::size_t end = text.find('\n');
-        const std::string_view comment = Trim(text.substr(1, end == text.npos ? end : end - 1));
-        text.remove_prefix(end == text.npos ? text.size() : end + 1);
+        const std::string_view comment = Trim(TakeUpTo(text, '\n').substr(1));
         if (take(comment)) continue;
         if (const auto covers = AfterWord("covers:", comment)) {
             const auto words = SplitWords(*covers);

@@ -48,11 +48,11 @@ struct ScriptBuilder {
 
 void AddCut(const ClusterTrace& trace, const Incident& cut, LocalizedText why,
             std::vector<FaultCommand>& faults) {
-    const std::string server = sim::PrintServer(cut.server);
+    const std::string server = raft::PrintServer(cut.server);
     faults.push_back({cut.from, "isolate " + server, std::move(why)});
     for (const NodeId other : trace.ids()) {
         if (cut.until && other != cut.server)
-            faults.push_back({*cut.until, "heal " + server + " " + sim::PrintServer(other)});
+            faults.push_back({*cut.until, "heal " + server + " " + raft::PrintServer(other)});
     }
 }
 
@@ -72,7 +72,7 @@ std::vector<FaultCommand> FaultCommandsOf(const ClusterTrace& trace, const LogAn
             std::ranges::lower_bound(analysis.changes, one.from, {},
                                      [](const LeaderChange& change) { return change.to.at; });
         const LeaderChange* const change = next == analysis.changes.end() ? nullptr : &*next;
-        const std::string server = sim::PrintServer(one.server);
+        const std::string server = raft::PrintServer(one.server);
         const LocalizedText why = reporter.Describe(one);
         const LocalizedText guess =
             FormatText(_("{sentence} A cut stands in for what is not known."), {{"sentence", why}});
@@ -109,7 +109,7 @@ std::vector<FaultCommand> FaultCommandsOf(const ClusterTrace& trace, const LogAn
         if (cause < ChangeCause::kTransferred || cause > ChangeCause::kTransferredToCompact ||
             change.to.leader == kNobody)
             continue;
-        faults.push_back({BeginningOf(change), "transfer " + sim::PrintServer(change.to.leader)});
+        faults.push_back({BeginningOf(change), "transfer " + raft::PrintServer(change.to.leader)});
     }
     std::ranges::stable_sort(faults, {}, &FaultCommand::at);
     return faults;
@@ -129,7 +129,7 @@ void FavourWinner(ScriptBuilder& builder, NodeId winner, Micros way) {
         builder.Do("timer S" + std::to_string(i + 1) + " " + sim::PrintDuration(length),
                    i > 0 ? LocalizedText()
                          : FormatText(_("The luck that {server} had."),
-                                      {{"server", sim::PrintServer(winner)}}));
+                                      {{"server", raft::PrintServer(winner)}}));
     }
 }
 
@@ -164,7 +164,7 @@ void SetUpLike(ScriptBuilder& builder, const ClusterTrace& trace) {
     builder.cluster.SetRecording(false);
     builder.text = "# title: " + AnalysisReporter(trace).Title().english() + "\n# view: terms\n";
     for (const NodeId id : trace.ids())
-        builder.text += "# " + sim::PrintServer(id) + " = " + trace[id].name + "\n";
+        builder.text += "# " + raft::PrintServer(id) + " = " + trace[id].name + "\n";
     builder.Do("cluster " + std::to_string(trace.servers.size()));
     std::string like = trace.product == "hashicorp/raft" ? "nomad" : trace.product;
     for (char& letter : like) letter |= ' ';
@@ -202,7 +202,7 @@ std::string SimulationScript(const ClusterTrace& trace, const LogAnalysis& analy
         .now = std::min(first.at, faults.empty() ? first.at : faults[0].at) - timeout,
         .language = language};
     SetUpLike(builder, trace);
-    if (first.leader != kNobody) builder.Do("timeout " + sim::PrintServer(first.leader));
+    if (first.leader != kNobody) builder.Do("timeout " + raft::PrintServer(first.leader));
     const Micros end = trace.log_events.back().at + 3 * timeout;
     for (std::size_t i = 0; i < std::max<std::size_t>(changes.size(), 1); ++i) {
         const Micros until =

@@ -39,4 +39,25 @@ Tally TallyOf(const Votes& votes, std::size_t voters) {
     return Tally::kPending;
 }
 
+std::string PrintServer(NodeId id) {
+    return "S" + std::to_string(Number(id));
+}
+
+std::string PrintClient(ClientId id) {
+    return "C" + std::to_string(Number(id));
+}
+
+std::string PrintSet(const std::vector<NodeId>& set) {
+    std::string text = "{";
+    for (const NodeId id : set) text += (text.size() > 1 ? " " : "") + PrintServer(id);
+    return text + "}";
+}
+
+std::string PrintConfiguration(const Configuration& configuration) {
+    std::string text = PrintSet(configuration.voters);
+    if (configuration.joint()) text = PrintSet(configuration.outgoing) + "->" + text;
+    if (!configuration.learners.empty()) text += "+" + PrintSet(configuration.learners);
+    return text;
+}
+
 }  // namespace raft

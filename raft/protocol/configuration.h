@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <array>
 #include <cstddef>
+#include <string>
 #include <vector>
 
 #include "raft/protocol/types.h"
@@ -113,5 +114,13 @@ template <typename ValueOf>
     if (!configuration.joint()) return incoming;
     return std::min(incoming, QuorumOf(configuration.outgoing, value_of));
 }
+
+// ---- Formatting, in script syntax ----
+
+[[nodiscard]] std::string PrintServer(NodeId id);                    // "S3"
+[[nodiscard]] std::string PrintClient(ClientId id);                  // "C1"
+[[nodiscard]] std::string PrintSet(const std::vector<NodeId>& set);  // "{S1 S2}"
+// "{S1 S2}+{S3}" with a learner, and "{S1 S2}->{S2 S3}" if it is joint.
+[[nodiscard]] std::string PrintConfiguration(const Configuration& configuration);
 
 }  // namespace raft

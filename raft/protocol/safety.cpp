@@ -14,33 +14,18 @@ constexpr std::size_t kCommitEventsMax = 128;  // Commits whose event id is reme
 constexpr std::size_t kEarlyMax = 4096;        // Uncommitted applies that are remembered.
 constexpr std::size_t kViolationsMax = 100;    // An injected bug can cause any number of them.
 
-// Uses append because GCC 12 emits a false warning for a literal + std::string.
-std::string NameOf(NodeId id) {
-    std::string name = "S";
-    return name.append(std::to_string(Number(id)));
-}
-
 LocalizedText NameOf(EntryId id) {
     return FormatText(_("entry {index} (term {term})"), {{"index", id.index}, {"term", id.term}});
-}
-
-std::string ListOf(const std::vector<NodeId>& ids) {
-    std::string text;
-    for (const NodeId id : ids) text.append(text.empty() ? "" : " ").append(NameOf(id));
-    return text.insert(0, "{").append("}");
 }
 
 // "x=1", "noop" or "config{S1 S2}". With `with_client`, a command also names its client and serial
 // number: "x=1@C1/7".
 std::string PayloadText(const Entry& entry, bool with_client) {
     const auto client = [](ClientId id, std::uint64_t serial) {
-        return std::string("@C") + std::to_string(Number(id)) + "/" + std::to_string(serial);
+        return "@" + PrintClient(id) + "/" + std::to_string(serial);
     };
-    if (const Configuration* config = entry.configuration()) {
-        return "config" + (config->joint() ? ListOf(config->outgoing) + "->" : "") +
-               ListOf(config->voters) +
-               (config->learners.empty() ? "" : "+" + ListOf(config->learners));
-    }
+    if (const Configuration* config = entry.configuration())
+        return "config" + PrintConfiguration(*config);
     if (const OpenSession* session = entry.session())
         return "session" + client(session->client, session->after);
     const LogCommand* command = entry.command();
@@ -69,16 +54,16 @@ LocalizedText DescribeMismatch(const Node& node, const Node& other, Index index)
     const Entry& theirs = other.log().At(index);
     if (mine != theirs) {
         return FormatText(_("{server} holds {entry} where {other} holds {theirs}"),
-                          {{"server", NameOf(node.id())},
+                          {{"server", PrintServer(node.id())},
                            {"entry", Contrast(index, mine, theirs)},
-                           {"other", NameOf(other.id())},
+                           {"other", PrintServer(other.id())},
                            {"theirs", Contrast(index, theirs, mine)}});
     }
     return FormatText(
         _("{server} and {other} both hold {entry}, but the entry before it has term {term} "
           "on {server} and term {theirs} on {other}"),
-        {{"server", NameOf(node.id())},
-         {"other", NameOf(other.id())},
+        {{"server", PrintServer(node.id())},
+         {"other", PrintServer(other.id())},
          {"entry", NameOf(EntryId{mine.term, index})},
          {"term", node.log().TermAt(index - 1).value_or(0)},
          {"theirs", other.log().TermAt(index - 1).value_or(0)}});
@@ -153,8 +138,8 @@ void SafetyMonitor::CheckNewLeader(const EventContext& context) {
         if (other->leader == leader.id()) continue;
         Report(Property::kElectionSafety, leader.id(),
                FormatText(_("{server} and {other} were both elected in term {term}"),
-                          {{"server", NameOf(leader.id())},
-                           {"other", NameOf(other->leader)},
+                          {{"server", PrintServer(leader.id())},
+                           {"other", PrintServer(other->leader)},
                            {"term", term}}),
                other->number);
     }
@@ -176,7 +161,7 @@ void SafetyMonitor::CheckCompleteness(const Node& leader) {
         Property::kLeaderCompleteness, leader.id(),
         FormatText(
             _("{server} leads term {term} without {entry}, which was committed in term {earlier}"),
-            {{"server", NameOf(leader.id())},
+            {{"server", PrintServer(leader.id())},
              {"term", leader.current_term()},
              {"entry", NameOf(id)},
              {"earlier", earlier->term}}),
@@ -193,7 +178,7 @@ void SafetyMonitor::CheckLog(const EventContext& context, const LogChanged& chan
                 Property::kLeaderAppendOnly, node.id(),
                 FormatText(
                     _("{server} removed entries from index {index} on while leading term {term}"),
-                    {{"server", NameOf(node.id())},
+                    {{"server", PrintServer(node.id())},
                      {"index", change.first_changed},
                      {"term", node.current_term()}}),
                 0);
@@ -234,9 +219,9 @@ bool SafetyMonitor::CheckCommitted(const EventContext& context, Index index, con
         if (known.term == entry.term && SameContent(known, entry)) return true;
         Report(Property::kStateMachineSafety, context.node.id(),
                FormatText(_("{server} commits {entry} where {first} committed {other}"),
-                          {{"server", NameOf(context.node.id())},
+                          {{"server", PrintServer(context.node.id())},
                            {"entry", Contrast(index, entry, known)},
-                           {"first", NameOf(FirstToCommit(index))},
+                           {"first", PrintServer(FirstToCommit(index))},
                            {"other", Contrast(index, known, entry)}}),
                EventOfCommit(index));
         return false;
@@ -250,9 +235,9 @@ bool SafetyMonitor::CheckCommitted(const EventContext& context, Index index, con
             Property::kStateMachineSafety, early.server,
             FormatText(_("{early} applied {applied} before it was committed, and {server} commits "
                          "{entry} there"),
-                       {{"early", NameOf(early.server)},
+                       {{"early", PrintServer(early.server)},
                         {"applied", Contrast(index, early.entry, entry)},
-                        {"server", NameOf(context.node.id())},
+                        {"server", PrintServer(context.node.id())},
                         {"entry", Contrast(index, entry, early.entry)}}),
             early.number);
     }
@@ -267,9 +252,9 @@ void SafetyMonitor::CheckInstalled(const EventContext& context, Index index) {
     Report(
         Property::kStateMachineSafety, context.node.id(),
         FormatText(_("{server} installs a snapshot up to {last} where {first} committed {other}"),
-                   {{"server", NameOf(context.node.id())},
+                   {{"server", PrintServer(context.node.id())},
                     {"last", NameOf(last)},
-                    {"first", NameOf(FirstToCommit(index))},
+                    {"first", PrintServer(FirstToCommit(index))},
                     {"other", NameOf(EntryId{*known, index})}}),
         EventOfCommit(index));
 }
@@ -283,9 +268,9 @@ void SafetyMonitor::CheckUncommittedApply(NodeId server, Index index, const Entr
     if (known && clashes(committed_.At(index))) {
         Report(Property::kStateMachineSafety, server,
                FormatText(_("{server} applies {entry} where {first} committed {other}"),
-                          {{"server", NameOf(server)},
+                          {{"server", PrintServer(server)},
                            {"entry", Contrast(index, entry, committed_.At(index))},
-                           {"first", NameOf(FirstToCommit(index))},
+                           {"first", PrintServer(FirstToCommit(index))},
                            {"other", Contrast(index, committed_.At(index), entry)}}),
                EventOfCommit(index));
     }
@@ -293,9 +278,9 @@ void SafetyMonitor::CheckUncommittedApply(NodeId server, Index index, const Entr
         if (early.index != index || early.server == server || !clashes(early.entry)) continue;
         Report(Property::kStateMachineSafety, server,
                FormatText(_("{server} applies {entry} where {early} applied {other}"),
-                          {{"server", NameOf(server)},
+                          {{"server", PrintServer(server)},
                            {"entry", Contrast(index, entry, early.entry)},
-                           {"early", NameOf(early.server)},
+                           {"early", PrintServer(early.server)},
                            {"other", Contrast(index, early.entry, entry)}}),
                early.number);
     }

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "raft/base/check.h"
+#include "raft/base/text.h"
 
 namespace raft {
 
@@ -66,13 +67,6 @@ std::optional<std::string> Unescaped(std::string_view escaped) {
         text += found->plain;
     }
     return text;
-}
-
-// Removes and returns the text before the next `stop` (or all of it), and skips the `stop`.
-std::string_view TakeUpTo(std::string_view& text, char stop) {
-    const std::string_view taken = text.substr(0, text.find(stop));
-    text.remove_prefix(std::min(text.size(), taken.size() + 1));
-    return taken;
 }
 
 // Parses `name` followed by a number, as in "serial=3". Returns nullopt for anything else.

@@ -20,7 +20,7 @@ std::string DigitsOf(const std::vector<raft::NodeId>& ids) {
 std::string Label(const raft::Entry& entry, const Translator& translator) {
     if (entry.noop()) return translator.Say(_("no-op"));
     if (const auto* session = entry.session()) {
-        return "+" + raft::sim::PrintClient(session->client);
+        return "+" + raft::PrintClient(session->client);
     }
     if (const auto* members = entry.configuration()) {
         const std::string old = members->joint() ? DigitsOf(members->outgoing) + "→" : "";

@@ -569,7 +569,7 @@ void TokenItem(const View& view, Canvas& canvas, const Server& server, const Rec
                TokenClick click) {
     UiState& ui = view.ui;
     const Target target{TargetKind::kServer, SlotOf(view.cluster, server.id()), 0};
-    const bool clicked = InvisibleItem("###token-" + raft::sim::PrintServer(server.id()), rect);
+    const bool clicked = InvisibleItem("###token-" + raft::PrintServer(server.id()), rect);
     const bool hovered = ImGui::IsItemHovered();
     if (hovered) ui.hovered = target;
     const bool right = ImGui::IsItemHovered(ImGuiHoveredFlags_AllowWhenBlockedByPopup) &&

@@ -8,6 +8,7 @@
 #include <variant>
 #include <vector>
 
+#include "raft/base/text.h"
 #include "raft/protocol/safety.h"
 #include "raft/sim/script/script.h"
 #include "render/views/ui_state.h"
@@ -155,16 +156,9 @@ std::string Front(std::string_view text, Language language, const std::vector<Pa
     length = ServerAtFront(text);
     if (length > 0) return PupilOf(text.substr(0, length), language);
     if (auto own = OfClass(text, pairs, length)) return *std::move(own);
-    length = 1;
-    if (IsWordPart(text.front())) {
-        while (length < text.size() && IsWordPart(text[length])) length += 1;
-    } else {
-        // Consume a whole UTF-8 character.
-        while (length < text.size() &&
-               (static_cast<unsigned char>(text[length]) & 0xC0U) == 0x80U) {
-            length += 1;
-        }
-    }
+    length = raft::FirstUtf8Char(text).bytes.size();
+    while (IsWordPart(text.front()) && length < text.size() && IsWordPart(text[length]))
+        length += 1;
     return std::string(text.substr(0, length));
 }
 
@@ -242,7 +236,7 @@ std::string Translator::Relabel(std::string text) const {
 }
 
 std::string Translator::Server(raft::NodeId id) const {
-    const std::string name = raft::sim::PrintServer(id);
+    const std::string name = raft::PrintServer(id);
     return class_names_ ? PupilOf(name, language_) : name;
 }
 

@@ -5,6 +5,8 @@
 #include <cctype>
 #include <string>
 
+#include "raft/base/text.h"
+
 namespace render {
 
 namespace {
@@ -53,28 +55,18 @@ int FitWord(const std::string& word, const std::string& title, const std::string
 
 }  // namespace
 
-std::string Lower(std::string_view text) {
-    std::string lower(text);
-    for (char& c : lower) c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
-    return lower;
-}
-
 bool IsBlank(std::string_view text) {
-    return text.find_first_not_of(" \t") == std::string_view::npos;
+    return raft::Trim(text).empty();
 }
 
 int MatchScore(std::string_view query, std::string_view title, std::string_view about) {
-    const std::string lower_query = Lower(query);
-    const std::string lower_title = Lower(title);
-    const std::string lower_about = Lower(about);
+    const std::string lower_title = raft::ToLower(title);
+    const std::string lower_about = raft::ToLower(about);
     int sum = 0;
-    std::size_t at = 0;
-    while ((at = lower_query.find_first_not_of(" \t", at)) != std::string::npos) {
-        const std::size_t end = std::min(lower_query.find_first_of(" \t", at), lower_query.size());
-        const int fit = FitWord(lower_query.substr(at, end - at), lower_title, lower_about);
+    for (const std::string_view word : raft::SplitWords(query)) {
+        const int fit = FitWord(raft::ToLower(word), lower_title, lower_about);
         if (fit == 0) return 0;
         sum += fit;
-        at = end;
     }
     return sum;
 }

@@ -13,10 +13,7 @@ namespace render {
 [[nodiscard]] int MatchScore(std::string_view query, std::string_view title,
                              std::string_view about);
 
-// Returns `text` with its ASCII letters in lower case.
-[[nodiscard]] std::string Lower(std::string_view text);
-
-// Returns whether `text` contains only spaces and tabs.
+// Returns whether `text` contains only whitespace.
 [[nodiscard]] bool IsBlank(std::string_view text);
 
 }  // namespace render

@@ -8,6 +8,8 @@
 #include <cstddef>
 #include <string>
 
+#include "raft/base/text.h"
+
 namespace render {
 
 // ---- Line wrapping ----
@@ -17,18 +19,9 @@ namespace {
 constexpr std::string_view kClosing = "，。：；）、！？”’》」…";
 constexpr std::string_view kOpening = "（“‘《「";
 
-std::size_t LengthAt(std::string_view text, std::size_t at) {
-    std::size_t length = 1;
-    while (at + length < text.size() &&
-           (static_cast<unsigned char>(text[at + length]) & 0xC0U) == 0x80U) {
-        ++length;
-    }
-    return length;
-}
-
 // Three-byte UTF-8 characters from U+3000 on: CJK text and punctuation, but not arrows or symbols.
 bool IsChinese(std::string_view character) {
-    return character.size() == 3 && static_cast<unsigned char>(character[0]) >= 0xE3;
+    return character.size() == 3 && raft::IsWideChar(raft::FirstUtf8Char(character).code);
 }
 
 bool BreaksBetween(std::string_view before, std::string_view after) {
@@ -46,10 +39,10 @@ std::string_view WithoutBlanks(std::string_view line) {
 }  // namespace
 
 bool HasChinese(std::string_view text) {
-    for (const char c : text) {
-        if (static_cast<unsigned char>(c) >= 0xE3 && static_cast<unsigned char>(c) < 0xF0) {
-            return true;
-        }
+    while (!text.empty()) {
+        const std::string_view character = raft::FirstUtf8Char(text).bytes;
+        if (IsChinese(character)) return true;
+        text.remove_prefix(character.size());
     }
     return false;
 }
@@ -63,7 +56,7 @@ std::vector<std::string_view> WrapLines(ImFont* font, float size, std::string_vi
     float used = 0;
     std::string_view before{};
     for (std::size_t at = 0; at < text.size();) {
-        const std::string_view here = text.substr(at, LengthAt(text, at));
+        const std::string_view here = raft::FirstUtf8Char(text.substr(at)).bytes;
         if (here == "\n") {
             lines.push_back(WithoutBlanks(text.substr(begin, at - begin)));
             begin = good = at = at + 1;
@@ -178,13 +171,9 @@ std::string Ellipsize(Canvas& canvas, std::string_view text, const TextStyle& st
     if (canvas.MeasureText(text, style).x <= width) return std::string(text);
     constexpr std::string_view kDots = "...";
     const float room = width - canvas.MeasureText(kDots, style).x;
-    std::size_t keep = text.size();
-    while (keep > 0 && canvas.MeasureText(text.substr(0, keep), style).x > room) {
-        // Step back by one whole UTF-8 character.
-        do --keep;
-        while (keep > 0 && (static_cast<unsigned char>(text[keep]) & 0xC0U) == 0x80U);
-    }
-    return std::string(text.substr(0, keep)).append(kDots);
+    while (!text.empty() && canvas.MeasureText(text, style).x > room)
+        text = raft::TruncateUtf8(text, text.size() - 1);
+    return std::string(text).append(kDots);
 }
 
 void DrawEllipsized(Canvas& canvas, Vec2 at, std::string_view text, const TextStyle& style,
@@ -373,14 +362,8 @@ bool FocusedTextField(const UiContext& ui_context, const Rect& rect, std::span<c
 }
 
 void SetFieldText(std::span<char> field, std::string_view text) {
-    std::size_t keep = std::min(text.size(), field.size() - 1);
-    // Do not split a UTF-8 character.
-    while (keep < text.size() && keep > 0 &&
-           (static_cast<unsigned char>(text[keep]) & 0xC0U) == 0x80U) {
-        --keep;
-    }
     std::fill(field.begin(), field.end(), '\0');
-    std::copy_n(text.begin(), keep, field.begin());
+    std::ranges::copy(raft::TruncateUtf8(text, field.size() - 1), field.begin());
 }
 
 Vec2 AboveAnchor(const UiContext& ui_context, Vec2 anchor, Vec2 size, Vec2 screen) {

@@ -14,6 +14,7 @@
 #include "app/session/assets.h"
 #include "app/session/frame.h"
 #include "imgui.h"
+#include "raft/base/text.h"
 #include "tests/harness.h"
 
 namespace app::fonts_test {
@@ -52,19 +53,9 @@ class FontsInMemory {
     render::UiFonts fonts{};
 };
 
-// The code points of UTF-8 text; the texts are our own, and are what they should be.
 std::vector<unsigned> CodePoints(std::string_view text) {
     std::vector<unsigned> points;
-    for (const char c : text) {
-        const auto byte = static_cast<unsigned char>(c);
-        if (byte < 0x80) {
-            points.push_back(byte);
-        } else if (byte >= 0xC0) {
-            points.push_back(byte & (byte >= 0xF0 ? 0x07U : byte >= 0xE0 ? 0x0FU : 0x1FU));
-        } else {
-            points.back() = points.back() << 6U | (byte & 0x3FU);
-        }
-    }
+    for (const raft::Utf8Char& character : raft::Utf8Chars(text)) points.push_back(character.code);
     return points;
 }
 

@@ -12,6 +12,7 @@
 
 #include "app/session/scenarios.h"
 #include "app/session/session_file.h"
+#include "raft/base/text.h"
 #include "raft/sim/script/lesson_commands.h"
 #include "tests/app/helpers.h"
 #include "tests/translation_checks.h"
@@ -35,18 +36,7 @@ std::vector<Say> SaidIn(const Scenario& scenario) {
 
 std::u32string CodePoints(std::string_view text) {
     std::u32string points;
-    for (const char c : text) {
-        const auto byte = static_cast<unsigned char>(c);
-        if ((byte & 0xC0U) == 0x80U) {
-            points.back() = (points.back() << 6U) | (byte & 0x3FU);
-        } else {
-            const unsigned bits = byte < 0x80   ? 0x7FU
-                                  : byte < 0xE0 ? 0x1FU
-                                  : byte < 0xF0 ? 15U
-                                                : 7U;
-            points += static_cast<char32_t>(byte & bits);
-        }
-    }
+    for (const raft::Utf8Char& character : raft::Utf8Chars(text)) points += character.code;
     return points;
 }
 

@@ -34,7 +34,7 @@ History& TenMinutes() {
         for (int minute = 0; minute < 10; ++minute) {
             Do(made, "run 50s");
             const auto leader = made.cluster().leader();
-            const std::string server = leader ? raft::sim::PrintServer(*leader) : "S1";
+            const std::string server = leader ? raft::PrintServer(*leader) : "S1";
             Do(made, "crash " + server);
             Do(made, "run 10s");
             Do(made, "restart " + server);

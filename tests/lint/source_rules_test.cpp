@@ -14,6 +14,8 @@
 #include <string_view>
 #include <vector>
 
+#include "raft/base/text.h"
+
 namespace {
 
 struct Ban {
@@ -42,12 +44,13 @@ constexpr Ban kBans[] = {
     {"render/", "GLFW",        "a view draws the same picture without a window"},
     {"render/", "<chrono>",    "a picture is a function of the cluster, not of when it is drawn"},
     {"render/", "std::clamp",  "undefined where a small window crosses its bounds; take Clamp"},
-    {"render/widgets/", "\"raft/", "the kit does not know Raft"},
     {"app/os/",       "\"app/cli/", "only the desktop program has a command line"},
     {"app/session/",  "\"app/cli/", "only the desktop program has a command line"},
     {"app/export/",   "\"app/cli/", "only the desktop program has a command line"},
     {"app/blackbox/", "\"app/cli/", "only the desktop program has a command line"},
     {"app/web/",      "\"app/cli/", "only the desktop program has a command line"},
+    {"render/widgets/", "\"raft/protocol/", "widgets use only raft/base"},
+    {"render/widgets/", "\"raft/sim/",      "widgets use only raft/base"},
     {"app/",    "AddCircle",   "drawing goes through render::Canvas"},
     {"",        "// So many",  "English says \"how many\", or \"this many\""},
     {"",        " sitting",    "it is called a session"},
@@ -57,12 +60,6 @@ constexpr Ban kBans[] = {
 
 constexpr std::size_t kColumnsMax = 100;
 constexpr std::size_t kFunctionLinesMax = 70;
-
-std::size_t Columns(const std::string& line) {  // UTF-8: count the bytes that start a character.
-    return static_cast<std::size_t>(std::count_if(line.begin(), line.end(), [](char c) {
-        return (static_cast<unsigned char>(c) & 0xC0U) != 0x80U;
-    }));
-}
 
 bool HasChinese(const std::string& code) {  // UTF-8: the first bytes of U+4000 to U+9FFF.
     return code.find_first_of("\xE4\xE5\xE6\xE7\xE8\xE9") != std::string::npos;
@@ -135,7 +132,7 @@ int Complaints(const std::string& path) {
             opened.pop_back();
         }
         if (line == "}") opened.clear();  // Braces in texts need not come in pairs.
-        if (Columns(line) > kColumnsMax) complain(number, "over 100 columns");
+        if (raft::Utf8Chars(line).size() > kColumnsMax) complain(number, "over 100 columns");
         if (line.ends_with(' ')) complain(number, "trailing space");
         if (!path.starts_with("tests/") && HasChinese(line.substr(0, line.find("//")))) {
             complain(number, "Chinese belongs in assets/translations, where translators find it");

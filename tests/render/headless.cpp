@@ -8,6 +8,7 @@
 #include "raft/sim/script/script.h"
 #include "render/views/screen.h"
 #include "render/widgets/theme.h"
+#include "tests/screen/digest.h"
 #include "tests/screen/frame_text.h"
 
 namespace render {
@@ -196,15 +197,10 @@ bool HeadlessScreen::ShowsTextIn(const Rect& area, std::string_view text) {
 }
 
 std::uint64_t HeadlessScreen::FrameHash() const {
-    std::uint64_t hash = 14695981039346656037ULL;
-    for (const ImDrawList* list : ImGui::GetDrawData()->CmdLists) {
-        for (const ImDrawVert& vertex : list->VtxBuffer) {
-            unsigned char bytes[sizeof(ImDrawVert)];
-            std::memcpy(bytes, &vertex, sizeof(vertex));
-            for (const unsigned char byte : bytes) hash = (hash ^ byte) * 1099511628211ULL;
-        }
-    }
-    return hash;
+    Digest digest;
+    for (const ImDrawList* list : ImGui::GetDrawData()->CmdLists)
+        digest.Add(list->VtxBuffer.Data, static_cast<std::size_t>(list->VtxBuffer.size_in_bytes()));
+    return digest.value();
 }
 
 int HeadlessScreen::Vertices() const {

@@ -6,19 +6,19 @@
 #include <string_view>
 
 #include "imgui.h"
+#include "raft/base/text.h"
 
 // An incremental 64-bit FNV-1a hash.
 class Digest {
   public:
     void Add(const void* data, std::size_t size) {
-        const auto* bytes = static_cast<const unsigned char*>(data);
-        for (std::size_t i = 0; i < size; ++i) value_ = (value_ ^ bytes[i]) * 1099511628211ULL;
+        value_ = raft::Fnv1a({static_cast<const char*>(data), size}, value_);
     }
     void Add(std::string_view text) { Add(text.data(), text.size()); }
     [[nodiscard]] std::uint64_t value() const { return value_; }
 
   private:
-    std::uint64_t value_ = 14695981039346656037ULL;
+    std::uint64_t value_ = raft::kFnvOffsetBasis;
 };
 
 // Hashes the vertex positions and colors of the last frame. Texture coordinates are excluded,

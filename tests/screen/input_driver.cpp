@@ -5,6 +5,7 @@
 #include <string>
 
 #include "app/session/frame.h"
+#include "raft/base/text.h"
 #include "render/views/layout.h"
 
 namespace app {
@@ -23,12 +24,6 @@ ImGuiKey KeyThatTypes(char c) {
 ImGuiKey ModOf(ImGuiKey modifier) {
     if (modifier == ImGuiKey_LeftCtrl) return ImGuiMod_Ctrl;
     return modifier == ImGuiKey_LeftAlt ? ImGuiMod_Alt : ImGuiMod_Shift;
-}
-
-// The length of a character in bytes, by its first one.
-std::size_t LengthOf(char first) {
-    const auto byte = static_cast<unsigned char>(first);
-    return byte < 0xC0 ? 1 : byte < 0xE0 ? 2 : byte < 0xF0 ? 3 : 4;
 }
 
 }  // namespace
@@ -102,7 +97,7 @@ void InputDriver::PressWith(ImGuiKey modifier, ImGuiKey key) {
 
 void InputDriver::Type(std::string_view text) {
     while (!text.empty()) {
-        const std::size_t length = std::min(LengthOf(text[0]), text.size());
+        const std::size_t length = raft::FirstUtf8Char(text).bytes.size();
         const bool enter = text[0] == '\n';
         Press(enter ? ImGuiKey_Enter : KeyThatTypes(text[0]), enter ? "" : text.substr(0, length));
         text.remove_prefix(length);

@@ -11,6 +11,7 @@
 #include <utility>
 #include <vector>
 
+#include "raft/base/text.h"
 #include "raft/sim/script/script.h"
 
 namespace raft::sim::exercise_scheduler_test {

@@ -39,14 +39,6 @@ std::string PrintSerial(std::uint64_t serial) {
 
 }  // namespace
 
-std::string PrintServer(NodeId id) {
-    return "S" + std::to_string(Number(id));
-}
-
-std::string PrintClient(ClientId id) {
-    return "C" + std::to_string(Number(id));
-}
-
 std::string PrintDuration(Micros length) {
     if (length < 0) return "-" + PrintDuration(-length);
     if (length == 0) return "0ms";
@@ -100,19 +92,6 @@ std::string PrintOperation(const Operation& operation) {
             return "delete " + PrintName(operation.key);
     }
     return {};
-}
-
-std::string PrintSet(const std::vector<NodeId>& set) {
-    std::string text = "{";
-    for (const NodeId id : set) text += (text.size() > 1 ? " " : "") + PrintServer(id);
-    return text + "}";
-}
-
-std::string PrintConfiguration(const Configuration& configuration) {
-    std::string text = PrintSet(configuration.voters);
-    if (configuration.joint()) text = PrintSet(configuration.outgoing) + "->" + text;
-    if (!configuration.learners.empty()) text += "+" + PrintSet(configuration.learners);
-    return text;
 }
 
 std::string PrintEntryContent(const Entry& entry) {

@@ -14,8 +14,6 @@
 
 namespace raft::sim {
 
-[[nodiscard]] std::string PrintServer(NodeId id);               // "S3"
-[[nodiscard]] std::string PrintClient(ClientId id);             // "C1"
 [[nodiscard]] std::string PrintDuration(Micros length);         // "250us" "12.5ms" "2s"
 [[nodiscard]] std::string PrintRange(const Range& range);       // "150ms..300ms", or "20ms"
 [[nodiscard]] std::string PrintPercent(PartsPerMillion share);  // "5%"
@@ -24,12 +22,10 @@ namespace raft::sim {
 [[nodiscard]] std::string PrintName(std::string_view text);     // In quotes only if it must be.
 // Formats a key's value: "1", or "none" if the key is absent.
 [[nodiscard]] std::string PrintStoredValue(const std::optional<std::string>& value);
-[[nodiscard]] std::string PrintOperation(const Operation& operation);              // "put x 1"
-[[nodiscard]] std::string PrintConfiguration(const Configuration& configuration);  // "{S1 S2}+{S3}"
-[[nodiscard]] std::string PrintSet(const std::vector<NodeId>& servers);            // "{S1 S2}"
-[[nodiscard]] std::string PrintEntry(const Entry& entry);            // "1:x=1" "3:noop" "2:-x"
-[[nodiscard]] std::string PrintEntryContent(const Entry& entry);     // The same without its term.
-[[nodiscard]] std::string PrintEntryWithClient(const Entry& entry);  // "1:x=1@C1/7"
+[[nodiscard]] std::string PrintOperation(const Operation& operation);  // "put x 1"
+[[nodiscard]] std::string PrintEntry(const Entry& entry);              // "1:x=1" "3:noop" "2:-x"
+[[nodiscard]] std::string PrintEntryContent(const Entry& entry);       // The same without its term.
+[[nodiscard]] std::string PrintEntryWithClient(const Entry& entry);    // "1:x=1@C1/7"
 [[nodiscard]] std::string PrintEntries(const std::vector<Entry>& entries);   // "[1:x=1 3:noop]"
 [[nodiscard]] std::string PrintLogItems(const std::vector<LogItem>& items);  // "[1:x=1 3]"
 [[nodiscard]] std::string PrintScreenTargets(const ScreenTargets& things);   // "S1 S3", "log S1 2"

@@ -6,6 +6,7 @@
 #include <string>
 #include <utility>
 
+#include "raft/base/text.h"
 #include "raft/sim/history/history.h"
 #include "raft/sim/script/history_commands.h"
 #include "raft/sim/script/script.h"
@@ -33,8 +34,7 @@ Status BadName(const std::string& name) {
     if (name.empty()) {
         return Refused(_("a name has at least one letter"));
     }
-    const auto letters = std::count_if(name.begin(), name.end(), IsUtf8LeadByte);
-    if (static_cast<std::size_t>(letters) > kNameLengthMax) {
+    if (Utf8Chars(name).size() > kNameLengthMax) {
         return Refused(
             FormatText(_("a name has at most {most} letters"), {{"most", kNameLengthMax}}));
     }

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <array>
 
+#include "raft/base/text.h"
 #include "raft/sim/script/token_reader.h"
 
 namespace raft::sim {

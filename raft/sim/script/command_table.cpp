@@ -5,6 +5,7 @@
 #include <array>
 #include <string>
 
+#include "raft/base/text.h"
 #include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/why_not_command.h"
 

@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "raft/base/text.h"
 #include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/command_table.h"
 #include "raft/sim/script/profiles.h"

@@ -6,6 +6,7 @@
 
 #include "raft/base/check.h"
 #include "raft/base/random.h"
+#include "raft/base/text.h"
 #include "raft/sim/cluster/simulation.h"
 #include "raft/sim/script/command_table.h"
 #include "raft/sim/script/fault_commands.h"
@@ -132,9 +133,7 @@ constexpr Profile kProfiles[] = {
 
 void PutSettings(ClusterOptions& options, std::string_view settings) {
     while (!settings.empty()) {
-        const std::string_view one = settings.substr(0, settings.find(','));
-        settings.remove_prefix(std::min(one.size() + 1, settings.size()));
-        TokenReader reader(one, {});
+        TokenReader reader(TakeUpTo(settings, ','), {});
         const Command set = ParseSet(reader);
         RAFT_CHECK(!reader.failed() && reader.AtEnd());
         StoreOptionValue(options, *set.As<SetOption>());

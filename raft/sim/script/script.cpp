@@ -6,6 +6,7 @@
 #include <map>
 #include <utility>
 
+#include "raft/base/text.h"
 #include "raft/sim/script/command_table.h"
 #include "raft/sim/script/lesson_commands.h"
 #include "raft/sim/script/protocol_commands.h"
@@ -22,14 +23,6 @@ constexpr MsgId kInScript = _("line {line}, column {column}: {error}");
 
 constexpr MsgId kInLine = _("column {column}: {error}");
 
-constexpr std::string_view kBlanks = " \t\r\v\f";
-
-std::string_view Trimmed(std::string_view text) {
-    const std::size_t begin = text.find_first_not_of(kBlanks);
-    if (begin == std::string_view::npos) return {};
-    return text.substr(begin, text.find_last_not_of(kBlanks) + 1 - begin);
-}
-
 // Prefixes the error message with its line and column.
 SyntaxError ErrorAt(std::string_view line, int number, const TokenReader::Error& error) {
     const int column = ColumnAt(line, error.at);
@@ -41,7 +34,7 @@ SyntaxError ErrorAt(std::string_view line, int number, const TokenReader::Error&
 }
 
 std::optional<ParseResult> ParseLineAt(std::string_view line, int number, ParseContext names) {
-    if (const std::optional<std::size_t> bad = FindBadUtf8(line)) {
+    if (const std::optional<std::size_t> bad = FindInvalidUtf8(line)) {
         return ErrorAt(line, number, {*bad, _("this is no UTF-8 text")});
     }
     TokenReader reader(line, names);
@@ -176,10 +169,7 @@ std::variant<Script, SyntaxError> ParseScript(std::string_view text) {
     // Server count at the choice that leads to a scene.
     std::map<std::string, std::uint32_t> asked;
     for (int number = 1; !text.empty(); ++number) {
-        const std::size_t end = std::min(text.find('\n'), text.size());
-        const std::string_view line = text.substr(0, end);
-        text.remove_prefix(std::min(end + 1, text.size()));
-
+        const std::string_view line = TakeUpTo(text, '\n');
         std::optional<ParseResult> parsed = ParseLineAt(line, number, names);
         if (!parsed) continue;
         if (const auto* error = std::get_if<SyntaxError>(&*parsed)) return *error;
@@ -195,7 +185,7 @@ std::variant<Script, SyntaxError> ParseScript(std::string_view text) {
         const auto* const choice = command.As<Choice>();
         if (choice != nullptr) asked.emplace(choice->scene, names.servers);
         auto& lines = script.scenes.empty() ? script.lines : script.scenes.back().lines;
-        lines.push_back({number, std::string(Trimmed(line)), command});
+        lines.push_back({number, std::string(Trim(line)), command});
     }
     if (auto wrong = ValidateLesson(script, script.lines)) return *wrong;
     for (const Script::NamedScene& scene : script.scenes) {

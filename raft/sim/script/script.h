@@ -113,7 +113,4 @@ std::optional<Number> ParseExactNumber(std::string_view text) {
     return number;
 }
 
-// Splits `text` at whitespace. The results point into `text`.
-[[nodiscard]] std::vector<std::string_view> SplitWords(std::string_view text);
-
 }  // namespace raft::sim

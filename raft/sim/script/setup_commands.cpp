@@ -10,6 +10,7 @@
 #include <variant>
 #include <vector>
 
+#include "raft/base/text.h"
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/cluster/simulation.h"
 #include "raft/sim/script/command_table.h"

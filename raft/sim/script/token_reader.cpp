@@ -10,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "raft/base/text.h"
 #include "raft/protocol/safety.h"
 #include "raft/sim/cluster/conditions.h"
 #include "raft/sim/cluster/stalls.h"
@@ -30,10 +31,6 @@ bool IsDigit(char c) {
     return c >= '0' && c <= '9';
 }
 
-char Lower(char c) {
-    return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-}
-
 // Returns the case-insensitive edit distance, counting insertions, deletions, substitutions and
 // adjacent transpositions.
 std::size_t EditDistance(std::string_view a, std::string_view b) {
@@ -43,11 +40,11 @@ std::size_t EditDistance(std::string_view a, std::string_view b) {
     for (std::size_t i = 1; i <= a.size(); ++i) {
         cost[i][0] = i;
         for (std::size_t j = 1; j <= b.size(); ++j) {
-            const bool same = Lower(a[i - 1]) == Lower(b[j - 1]);
+            const bool same = ToLower(a[i - 1]) == ToLower(b[j - 1]);
             cost[i][j] = std::min(
                 {cost[i - 1][j] + 1, cost[i][j - 1] + 1, cost[i - 1][j - 1] + (same ? 0U : 1U)});
-            if (i > 1 && j > 1 && Lower(a[i - 1]) == Lower(b[j - 2]) &&
-                Lower(a[i - 2]) == Lower(b[j - 1])) {
+            if (i > 1 && j > 1 && ToLower(a[i - 1]) == ToLower(b[j - 2]) &&
+                ToLower(a[i - 2]) == ToLower(b[j - 1])) {
                 cost[i][j] = std::min(cost[i][j], cost[i - 2][j - 2] + 1);
             }
         }
@@ -233,11 +230,6 @@ std::string_view TokenReader::TakeRest() {
     return line_.substr(from, to - from);
 }
 
-bool EqualsIgnoreCase(std::string_view a, std::string_view b) {
-    const auto same = [](char x, char y) { return Lower(x) == Lower(y); };
-    return std::equal(a.begin(), a.end(), b.begin(), b.end(), same);
-}
-
 std::optional<std::string> ClosestMatch(std::span<const char* const> words, std::string_view word) {
     constexpr std::size_t kLongestWord = 32;  // Longer words are not typos and are slow to compare.
     if (word.empty() || word.size() > kLongestWord) return std::nullopt;
@@ -273,29 +265,8 @@ LocalizedText JoinWithOr(std::span<const char* const> words) {
     return list;
 }
 
-std::optional<std::size_t> FindBadUtf8(std::string_view text) {
-    for (std::size_t at = 0; at < text.size();) {
-        const auto byte = [&](std::size_t i) { return static_cast<unsigned char>(text[i]); };
-        const unsigned first = byte(at);
-        const std::size_t length = first < 0x80 ? 1 : first < 0xE0 ? 2 : first < 0xF0 ? 3 : 4;
-        if ((first >= 0x80 && first < 0xC2) || first > 0xF4 || at + length > text.size()) return at;
-        for (std::size_t i = 1; i < length; ++i) {
-            if (IsUtf8LeadByte(text[at + i])) return at;
-        }
-        // Reject overlong encodings, surrogates and code points above U+10FFFF.
-        const unsigned second = length > 1 ? byte(at + 1) : 0;
-        if ((first == 0xE0 && second < 0xA0) || (first == 0xED && second > 0x9F) ||
-            (first == 0xF0 && second < 0x90) || (first == 0xF4 && second > 0x8F)) {
-            return at;
-        }
-        at += length;
-    }
-    return std::nullopt;
-}
-
 int ColumnAt(std::string_view line, std::size_t at) {
-    const std::string_view before = line.substr(0, at);
-    return 1 + static_cast<int>(std::count_if(before.begin(), before.end(), IsUtf8LeadByte));
+    return 1 + static_cast<int>(Utf8Chars(line.substr(0, at)).size());
 }
 
 // ---- Numbers, durations, percentages and user-chosen names ----
@@ -561,7 +532,8 @@ namespace {
 
 // Returns the digits of "S12" or "C3"; empty if `word` is not `letter` followed by digits.
 std::string_view DigitsIn(std::string_view word, char letter) {
-    if (word.empty() || Lower(word[0]) != Lower(letter) || !AllDigits(word.substr(1))) return {};
+    if (word.empty() || ToLower(word[0]) != ToLower(letter) || !AllDigits(word.substr(1)))
+        return {};
     return word.substr(1);
 }
 
@@ -1061,17 +1033,6 @@ Condition ReadCondition(TokenReader& reader) {
         condition.facts.push_back(ReadFact(reader));
     } while (!reader.failed() && reader.TakeWord("and"));
     return condition;
-}
-
-std::vector<std::string_view> SplitWords(std::string_view text) {
-    constexpr std::string_view kBetweenWords = " \t\r\n";
-    std::vector<std::string_view> words;
-    for (std::size_t at = 0; (at = text.find_first_not_of(kBetweenWords, at)) != text.npos;) {
-        const std::size_t end = std::min(text.find_first_of(kBetweenWords, at), text.size());
-        words.push_back(text.substr(at, end - at));
-        at = end;
-    }
-    return words;
 }
 
 }  // namespace raft::sim

@@ -116,8 +116,6 @@ class TokenReader {
 
 // Returns the reader's error as a `SyntaxError` without a line number. REQUIRES: reader.failed().
 [[nodiscard]] SyntaxError ToSyntaxError(const TokenReader& reader);
-// Compares two strings, ignoring ASCII case.
-[[nodiscard]] bool EqualsIgnoreCase(std::string_view a, std::string_view b);
 // Returns the element of `words` that `word` is most likely a typo of: the closest within edit
 // distance 2 (1 for words of up to three characters), or nullopt.
 [[nodiscard]] std::optional<std::string> ClosestMatch(std::span<const char* const> words,
@@ -126,8 +124,6 @@ class TokenReader {
 [[nodiscard]] LocalizedText DidYouMean(const std::optional<std::string>& nearest);
 // Joins `words` as "a, b or c".
 [[nodiscard]] LocalizedText JoinWithOr(std::span<const char* const> words);
-// Returns the byte offset of the first invalid UTF-8 sequence, or nullopt.
-[[nodiscard]] std::optional<std::size_t> FindBadUtf8(std::string_view text);
 // Returns the 1-based column, in code points, of byte offset `at`.
 [[nodiscard]] int ColumnAt(std::string_view line, std::size_t at);
 

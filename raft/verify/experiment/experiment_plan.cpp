@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "raft/base/check.h"
+#include "raft/base/text.h"
 #include "raft/sim/cluster/cluster.h"
 #include "raft/sim/script/client_commands.h"
 #include "raft/sim/script/command_table.h"

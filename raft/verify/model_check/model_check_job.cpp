@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "raft/base/text.h"
 #include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/token_reader.h"
 

@@ -5,6 +5,7 @@
 #include <optional>
 #include <string>
 
+#include "raft/base/text.h"
 #include "raft/sim/script/token_reader.h"
 
 namespace raft::sim {

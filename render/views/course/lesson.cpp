@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "raft/base/text.h"
 #include "raft/sim/script/lesson_commands.h"
 #include "raft/sim/script/protocol_commands.h"
 #include "raft/sim/script/script.h"
@@ -339,7 +340,7 @@ class NarrationStrip {
         const std::string_view before = text.substr(0, open);
         std::vector<Cell> cells;
         const auto entries = text.substr(open + 1, text.find(']') - open - 1);
-        for (const std::string_view entry : raft::sim::SplitWords(entries)) {
+        for (const std::string_view entry : raft::SplitWords(entries)) {
             const std::size_t colon = entry.find(':');
             const std::size_t hue = HueOf(std::strtoull(entry.data(), nullptr, 10));
             cells.push_back({std::string(entry.substr(colon + 1)), hue});
@@ -619,7 +620,7 @@ void DrawAsked(const View& view, const Rect& area) {
                            : request.read    ? _("{client}: {command} – {value}")
                                              : _("{client}: {command} – “done”");
         const std::string words =
-            view.translator.Say(text, {{"client", raft::sim::PrintClient(request.client)},
+            view.translator.Say(text, {{"client", raft::PrintClient(request.client)},
                                        {"command", request.command()},
                                        {"value", request.value.value_or(view.Say(_("none")))}});
         room -= canvas.MeasureText(words, style).x + 3 * theme.space.medium;

@@ -8,6 +8,7 @@
 #include <system_error>
 #include <vector>
 
+#include "raft/base/text.h"
 #include "raft/course/practice.h"
 #include "raft/sim/script/setup_commands.h"
 #include "render/views/actions.h"
@@ -328,14 +329,10 @@ bool FitsSearch(const Scenario& scenario, std::string_view search) {
         all += " " + scenario.title.In(language) + " " + scenario.summary.In(language);
     }
     for (const std::string& row : scenario.covers) all += " " + row;
-    all = Lower(all);
-    const std::string words = Lower(search);
-    for (std::size_t at = 0; at < words.size();) {
-        const std::size_t end = std::min(words.find(' ', at), words.size());
-        if (all.find(words.substr(at, end - at)) == std::string::npos) return false;
-        at = end + 1;
-    }
-    return true;
+    all = raft::ToLower(all);
+    return std::ranges::all_of(raft::SplitWords(search), [&](std::string_view word) {
+        return all.find(raft::ToLower(word)) != std::string::npos;
+    });
 }
 
 void DrawFound(const View& view, StartPage& page) {

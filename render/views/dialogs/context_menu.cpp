@@ -178,7 +178,7 @@ void AddMembership(const sim::Cluster& cluster, const sim::Server& server, MenuR
 
 void AddEditing(const sim::Server& server, MenuRows& menu) {
     menu.AddOpening(_("Edit its disk…"), EditDisk{raft::Number(server.id()) - 1},
-                    "edit " + sim::PrintServer(server.id()));
+                    "edit " + raft::PrintServer(server.id()));
 }
 
 // Returns the number of cut one-way links to and from server `id`.

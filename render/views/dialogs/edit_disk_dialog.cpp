@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "raft/base/text.h"
 #include "raft/sim/script/fault_commands.h"
 #include "raft/sim/script/manual_commands.h"
 #include "raft/sim/script/script.h"
@@ -37,12 +38,6 @@ struct EditState {
 
 // ---- Conversions: disk to fields, and fields to a command ----
 
-std::string TrimmedField(std::string_view text) {
-    const std::size_t first = text.find_first_not_of(' ');
-    if (first == std::string_view::npos) return {};
-    return std::string(text.substr(first, text.find_last_not_of(' ') + 1 - first));
-}
-
 std::size_t VoteOn(const raft::DiskState& disk) {
     return disk.hard.vote ? raft::Number(*disk.hard.vote) : 0;
 }
@@ -64,14 +59,14 @@ std::string LogOn(const raft::DiskState& disk) {
 std::string EditText(const sim::Server& server, const EditState& state) {
     const raft::DiskState& disk = server.disk().durable();
     std::string parts;
-    const std::string term = TrimmedField(state.term.data());
-    const std::string log = TrimmedField(state.log.data());
+    const std::string term(raft::Trim(state.term.data()));
+    const std::string log(raft::Trim(state.log.data()));
     if (term != std::to_string(disk.hard.term)) parts += " term " + term;
     if (state.vote != VoteOn(disk)) {
         parts += state.vote == 0 ? " vote none" : " vote S" + std::to_string(state.vote);
     }
     if (log != LogOn(disk)) parts += " log [" + log + "]";
-    return parts.empty() ? parts : "edit " + sim::PrintServer(server.id()) + parts;
+    return parts.empty() ? parts : "edit " + raft::PrintServer(server.id()) + parts;
 }
 
 // Parses the log field. Returns no entries on a syntax error.

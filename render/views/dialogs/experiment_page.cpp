@@ -10,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "raft/base/text.h"
 #include "raft/sim/script/command_table.h"
 #include "raft/sim/script/setup_commands.h"
 #include "raft/verify/experiment/experiment_report.h"
@@ -89,13 +90,13 @@ constexpr KnobSlider kKnobSliders[] = {
 };
 
 std::vector<std::string> SliderSteps(const KnobSlider& slider) {
-    const std::vector<std::string_view> words = sim::SplitWords(slider.steps);
+    const std::vector<std::string_view> words = raft::SplitWords(slider.steps);
     if (!words.empty()) return {words.begin(), words.end()};
     // Without listed steps, use the command's completions.
     const std::string head = std::string(slider.knob) + " ";
     std::vector<std::string> steps{"default"};
     for (const std::string& line : sim::Complete(head))
-        steps.emplace_back(sim::SplitWords(line).back());
+        steps.emplace_back(raft::SplitWords(line).back());
     return steps;
 }
 

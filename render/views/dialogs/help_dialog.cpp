@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "raft/base/text.h"
 #include "render/views/actions.h"
 #include "render/views/views.h"
 #include "render/widgets/fuzzy_match.h"
@@ -103,7 +104,8 @@ constexpr auto kGlossary = std::to_array<GlossaryEntry>({
 // Returns whether `word` is the entry's term in any language, ignoring case.
 bool Means(const GlossaryEntry& entry, std::string_view word) {
     for (std::size_t i = 0; i < raft::Languages().size(); ++i) {
-        if (Lower(entry.word.In(static_cast<Language>(i))) == Lower(word)) return true;
+        if (raft::ToLower(entry.word.In(static_cast<Language>(i))) == raft::ToLower(word))
+            return true;
     }
     return false;
 }
@@ -115,7 +117,7 @@ std::span<const GlossaryEntry> Glossary() {
 }
 
 std::vector<WordSpan> GlossaryWordsIn(std::string_view text) {
-    const std::string lower = Lower(text);
+    const std::string lower = raft::ToLower(text);
     const auto letter = [&](std::size_t at) {
         return at < lower.size() && std::isalpha(static_cast<unsigned char>(lower[at])) != 0;
     };
@@ -124,7 +126,7 @@ std::vector<WordSpan> GlossaryWordsIn(std::string_view text) {
         WordSpan longest{at, 0};
         for (const auto& entry : kGlossary) {
             for (std::size_t i = 0; i < raft::Languages().size(); ++i) {
-                const std::string word = Lower(entry.word.In(static_cast<Language>(i)));
+                const std::string word = raft::ToLower(entry.word.In(static_cast<Language>(i)));
                 // English terms must match a whole word or its plural.
                 const std::size_t end = at + word.size();
                 const bool whole =

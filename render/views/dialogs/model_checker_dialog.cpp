@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "raft/base/text.h"
 #include "raft/course/referee.h"
 #include "raft/sim/script/bug_table.h"
 #include "raft/verify/model_check/model_check_job.h"
@@ -39,7 +40,7 @@ class ModelCheckerDialog {
     void Draw() {
         const Vec2 first = at_;
         if (!view_.ui.search_text.empty()) Ask(std::exchange(view_.ui.search_text, {}));
-        const std::vector<std::string_view> words = raft::sim::SplitWords(state_.asked);
+        const std::vector<std::string_view> words = raft::SplitWords(state_.asked);
         OfRule() ? DrawRule(*raft::sim::BugNamed(words[1])) : DrawQuestion();
         if (state_.check_job != nullptr) {
             Search();
@@ -141,7 +142,7 @@ class ModelCheckerDialog {
             if (server.node().leading() != nullptr ||
                 servers.size() > raft::sim::kExploredServersMax)
                 continue;
-            Offer(raft::sim::PrintServer(server.id()) + " leads",
+            Offer(raft::PrintServer(server.id()) + " leads",
                   raft::sim::About(server.id(), _("{server} is elected")));
         }
     }

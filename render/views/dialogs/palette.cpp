@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "raft/base/text.h"
 #include "raft/sim/script/command_table.h"
 #include "raft/sim/script/history_commands.h"
 #include "raft/sim/script/script.h"
@@ -165,7 +166,8 @@ class PaletteSearch {
         }
         for (const auto& completion : raft::sim::Suggest(text, there_.names())) {
             // Rank a completion of the typed prefix above an action with the same prefix.
-            const bool goes_on = !IsBlank(text) && Lower(completion.line).starts_with(Lower(text));
+            const bool goes_on =
+                !IsBlank(text) && raft::ToLower(completion.line).starts_with(raft::ToLower(text));
             const int fit = FitOf(raft::LocalizedText(completion.shown), completion.about);
             Add(std::max(fit, goes_on ? 16 : 1), {.kind = PaletteKind::kCommand,
                                                   .title = completion.shown,
@@ -176,7 +178,7 @@ class PaletteSearch {
 
     // For `help X` the footer shows the help, and Enter starts typing X.
     void AddExplained(const std::string& text) {
-        const auto words = raft::sim::SplitWords(text);
+        const auto words = raft::SplitWords(text);
         // All topics are already listed as completions.
         if (words.size() == 1 && text.ends_with(' ')) return;
         Add(1000, {.title = text, .fill = std::string(words.back()).append(" ")});
@@ -186,7 +188,7 @@ class PaletteSearch {
         using raft::sim::GoTo;
         for (const auto& server : view_.cluster.servers()) {
             const std::string name = view_.translator.Server(server.id());
-            Add(std::max(FitOf(raft::sim::PrintServer(server.id())), FitOf(name)),
+            Add(std::max(FitOf(raft::PrintServer(server.id())), FitOf(name)),
                 {.kind = PaletteKind::kServer,
                  .title = name,
                  .intent = Select{{TargetKind::kServer, SlotOf(view_.cluster, server.id()), 0}}});
@@ -336,10 +338,8 @@ void DrawPaletteError(const View& view, const Palette& palette, const Rect& fiel
     }
     const TextStyle letters{theme.ink, theme.type.body, FontKind::kMono};
     std::size_t bytes = 0;
-    for (int column = 1; bytes < text.size() && column < error->column; ++column) {
-        do ++bytes;
-        while (bytes < text.size() && (static_cast<unsigned char>(text[bytes]) & 0xC0U) == 0x80U);
-    }
+    for (int column = 1; column < error->column; ++column)
+        bytes += raft::FirstUtf8Char(text.substr(bytes)).bytes.size();
     const float before = canvas.MeasureText(text.substr(0, bytes), letters).x;
     const float letter = canvas.MeasureText("m", letters).x;
     const float x = std::min(field.min.x + theme.space.medium + before, field.max.x - letter);

@@ -277,7 +277,7 @@ std::string ProgressText(const raft::Leader& leader, const Translator& translato
 
 std::string ChangeText(const raft::PendingChange& change, const Translator& translator) {
     std::string text =
-        translator.Say(_("to ")) + translator.Relabel(sim::PrintConfiguration(change.target));
+        translator.Say(_("to ")) + translator.Relabel(raft::PrintConfiguration(change.target));
     for (const raft::CatchUp& newcomer : change.newcomers) {
         text += translator.Say(
             newcomer.caught_up ? _(", {server} caught up") : _(", {server} in round {round}"),
@@ -405,7 +405,7 @@ void AddServerFields(const View& view, const Server& server, Fields& fields) {
     fields.Add(_("state machine"), ValuesText(server, translator), kMemory);
     const std::string joint = node.configuration().joint() ? translator.Say(_(" (joint)")) : "";
     fields.Add(_("config"),
-               translator.Relabel(sim::PrintConfiguration(node.configuration())) + joint, kDisk);
+               translator.Relabel(raft::PrintConfiguration(node.configuration())) + joint, kDisk);
     AddChapters(node, translator, fields);
     fields.Add(_("on disk"), DiskText(server, translator), kDisk);
     AddTroubles(server, translator, fields);

@@ -10,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "raft/base/text.h"
 #include "raft/sim/script/script.h"
 #include "render/views/cluster_display.h"
 #include "render/views/panels/why_not_card.h"
@@ -113,7 +114,7 @@ void TakeStep(const sim::Event& event, const sim::RequestEvent& step, const Tran
 void FindStaleReads(std::map<sim::RequestId, Operation>& all) {
     // Splits a command such as "put x 1" or "get x (local)".
     const auto words_of = [](const Operation& operation) {
-        const auto found = sim::SplitWords(operation.command);
+        const auto found = raft::SplitWords(operation.command);
         std::array<std::string, 3> words;
         std::copy_n(found.begin(), std::min(found.size(), words.size()), words.begin());
         return words;
@@ -234,7 +235,7 @@ std::vector<std::string> OperationHint(const View& view, const Operation& operat
     const auto say = [&](const MsgId& text, const FormatArgs& gaps) {
         return view.translator.Say(text, gaps);
     };
-    std::vector<std::string> lines{sim::PrintClient(operation.client) + "  " + operation.command};
+    std::vector<std::string> lines{raft::PrintClient(operation.client) + "  " + operation.command};
     if (operation.read) {
         lines.push_back(say(_("reads by {mode}"), {{"mode", raft::NameOf(*operation.read)}}));
     }
@@ -417,7 +418,7 @@ float RoomUntil(const ClientsFrame& frame, const ClientLane& lane, std::size_t n
 void DrawClientName(const ClientsFrame& frame, Canvas& canvas, const ClientLane& lane, Vec2 at) {
     const Theme& theme = frame.view.theme;
     at.y += theme.type.body * 0.7F;
-    canvas.Text(at, sim::PrintClient(lane.client),
+    canvas.Text(at, raft::PrintClient(lane.client),
                 {theme.ink, theme.type.body, FontKind::kSemiBold});
     const std::string detail = lane.left_out > 0
                                    ? std::to_string(lane.left_out) + " " + frame.view.Say(_("more"))
@@ -636,7 +637,7 @@ void DrawClientsAside(const View& view, Canvas& canvas, const Rect& corner,
         const std::string answer = WhatItWasTold(view, *request);
         const float room =
             line.width() - canvas.MeasureText(answer, told).x - 2 * theme.space.small;
-        const std::string all = sim::PrintClient(request->client) + ": " + request->command();
+        const std::string all = raft::PrintClient(request->client) + ": " + request->command();
         const std::string shown = Ellipsize(canvas, all, asked, room);
         if (room < canvas.MeasureText("C1: put", asked).x) return;
         const float from = at.x - canvas.MeasureText(answer, told).x;

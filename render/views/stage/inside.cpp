@@ -491,7 +491,7 @@ class InsideServer {
         } else if (input.kind == Input::Kind::kRequest) {
             const Request* const request = RequestAt(view_.cluster, input.number);
             if (request != nullptr) {
-                about = raft::sim::PrintClient(request->client) + ": " + request->command();
+                about = raft::PrintClient(request->client) + ": " + request->command();
             }
         }
         return {Say(kind.name), about};
@@ -846,7 +846,7 @@ class InsideServer {
             const Request* const request = RequestAt(view_.cluster, id);
             if (request == nullptr || card.lines.size() == kInsideLinesMax) return;
             card.lines.push_back({.text = Say(_("{client} waits: {command}"),
-                                              {{"client", raft::sim::PrintClient(request->client)},
+                                              {{"client", raft::PrintClient(request->client)},
                                                {"command", request->command()}})});
         };
         for (const auto& pending : server_.pending()) add(pending.request);

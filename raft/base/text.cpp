@@ -1,0 +1,87 @@
+// String helpers, and UTF-8 on top of utfcpp.
+#include "raft/base/text.h"
+
+// The checked API reports errors by exceptions, so input is validated before it is decoded.
+#include <utf8/unchecked.h>
+
+#include <algorithm>
+#include <iterator>
+
+namespace raft {
+
+std::string_view Trim(std::string_view text, std::string_view bytes) {
+    text.remove_prefix(std::min(text.find_first_not_of(bytes), text.size()));
+    return text.substr(0, text.find_last_not_of(bytes) + 1);
+}
+
+std::string_view TakeUpTo(std::string_view& text, char separator) {
+    const std::string_view taken = text.substr(0, text.find(separator));
+    text.remove_prefix(std::min(taken.size() + 1, text.size()));
+    return taken;
+}
+
+std::vector<std::string_view> SplitAt(std::string_view text, char separator) {
+    std::vector<std::string_view> parts(
+        1 + static_cast<std::size_t>(std::ranges::count(text, separator)));
+    for (std::string_view& part : parts) part = TakeUpTo(text, separator);
+    return parts;
+}
+
+std::vector<std::string_view> SplitWords(std::string_view text) {
+    std::vector<std::string_view> words;
+    for (text = Trim(text); !text.empty(); text = Trim(text.substr(words.back().size())))
+        words.push_back(text.substr(0, text.find_first_of(kWhitespace)));
+    return words;
+}
+
+std::string ToLower(std::string_view text) {
+    std::string lower(text);
+    for (char& c : lower) c = ToLower(c);
+    return lower;
+}
+
+bool EqualsIgnoreCase(std::string_view a, std::string_view b) {
+    return std::ranges::equal(a, b, [](char x, char y) { return ToLower(x) == ToLower(y); });
+}
+
+std::uint64_t Fnv1a(std::string_view bytes, std::uint64_t hash) {
+    for (const char c : bytes) hash = (hash ^ static_cast<unsigned char>(c)) * 0x100000001B3U;
+    return hash;
+}
+
+Utf8Char FirstUtf8Char(std::string_view text) {
+    constexpr std::size_t kLongestChar = 4;
+    if (text.empty()) return {};
+    if (FindInvalidUtf8(text.substr(0, kLongestChar)) == 0U) return {U'\uFFFD', text.substr(0, 1)};
+    const char* end = text.data();
+    const char32_t code = utf8::unchecked::next(end);
+    return {code, {text.data(), end}};
+}
+
+std::vector<Utf8Char> Utf8Chars(std::string_view text) {
+    std::vector<Utf8Char> chars;
+    for (; !text.empty(); text.remove_prefix(chars.back().bytes.size()))
+        chars.push_back(FirstUtf8Char(text));
+    return chars;
+}
+
+std::string_view TruncateUtf8(std::string_view text, std::size_t size) {
+    while (size > 0 && size < text.size() && !IsUtf8LeadByte(text[size])) --size;
+    return text.substr(0, size);
+}
+
+std::optional<std::size_t> FindInvalidUtf8(std::string_view text) {
+    const auto invalid = utf8::find_invalid(text.begin(), text.end());
+    if (invalid == text.end()) return std::nullopt;
+    return static_cast<std::size_t>(invalid - text.begin());
+}
+
+std::string Utf16ToUtf8(std::u16string text) {
+    // After a final high surrogate utfcpp would read past the end. A low one is just as invalid.
+    if (!text.empty() && text.back() >= 0xD800 && text.back() < 0xDC00) text.back() = 0xDC00;
+    std::string bytes;
+    utf8::unchecked::utf16to8(text.begin(), text.end(), std::back_inserter(bytes));
+    return bytes;
+}
+
+}  // namespace raft
