@@ -139,7 +139,7 @@ The same call gives the same numbers. Its words can be typed in the window, too:
 )");
 
 inline constexpr MsgId kLinkHelp = _(
-    R"(Prints a link of less than 2,000 letters that carries a script with its title and texts.
+    R"(Prints a link of less than 8,000 letters that carries a script with its title and texts.
 
   raftarium link FILE
 

@@ -165,6 +165,11 @@ std::optional<Error> TakePart(std::string_view part, Link& link) {
         return std::nullopt;
     }
     if (key == "story") {
+        if (escaped.starts_with("1.")) {
+            return Error{
+                _("this link uses an older encoding that is no longer supported; create it again "
+                  "from its script with raftarium link")};
+        }
         if (!Keep(UnpackText(escaped), link.story) || FirstNonTextLine(link.story) > 0)
             return NoTextIn(part);
         return std::nullopt;

@@ -59,8 +59,8 @@ struct Link {
     bool operator==(const Link&) const = default;
 };
 
-// The longest link that is generated. Some programs truncate longer URLs.
-inline constexpr std::size_t kLinkLengthMax = 2000;
+// The longest link that is generated. RFC 9110 §4.1 recommends support for URLs of this length.
+inline constexpr std::size_t kLinkLengthMax = 8000;
 
 // Whether `text` is meant as a link: it starts with "#", "http://", "https://" or "file://".
 [[nodiscard]] bool IsLink(std::string_view text);

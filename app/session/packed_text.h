@@ -1,8 +1,11 @@
 // Compresses a script into URL-safe characters, for the story= parameter of a link.
 //
-//     1.LENGTH.DATA.SUM      format version, text length in bytes, compressed text, checksum
+//     2.DATA.LENGTH
 //
-// Published links must keep working for years, so format 1 must never change.
+// 2 is the format's version. DATA is a zlib stream (RFC 1950), which includes a checksum, in
+// base64url without padding (RFC 4648 §5). LENGTH is the text's size in bytes. It comes last
+// because some programs drop a final "-" or "_" from a URL. Any change to the format needs a new
+// version.
 #pragma once
 
 #include <cstddef>
@@ -12,11 +15,13 @@
 
 namespace app {
 
-inline constexpr std::size_t kPackedTextMax = 20'000;
+// The largest text in bytes. It bounds the memory that an untrusted link can demand.
+inline constexpr std::size_t kPackedTextMax = 64'000;
 
 // Compresses `text`. REQUIRES: text.size() <= kPackedTextMax.
 [[nodiscard]] std::string PackText(std::string_view text);
-// Decompresses `packed`, which is untrusted. Returns nullopt if it is truncated or corrupt.
+// Decompresses `packed`, which is untrusted. Returns nullopt if it is truncated, corrupt, too large
+// or of another version.
 [[nodiscard]] std::optional<std::string> UnpackText(std::string_view packed);
 
 }  // namespace app

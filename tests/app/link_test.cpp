@@ -172,7 +172,7 @@ TEST_CASE("links: fifty acts in any scenario are less than 2,000 letters") {
             actions += session.notice().tone == render::Tone::kBad ? 0 : 1;
         }
         const std::string text = CheckLinkHere(session);
-        CHECK(text.size() < kLinkLengthMax);
+        CHECK(text.size() < 2000);
     }
 }
 

@@ -65,15 +65,25 @@ TEST_CASE("story link: any bytes come back, and a link that was cut or changed i
             text += static_cast<char>(raft::RandomIn(random, 0, length % 2 == 0 ? 255 : 2));
         CHECK(UnpackText(PackText(text)) == text);
     }
-    // Links that are out there must go on working.
-    const std::string sent = "#story=1.54.1MmhJUeoy8AjSNy25HacO.960369";
+    // Encoded independently, with Python's zlib and base64 modules.
+    const std::string sent =
+        "#story=2.eNpTVijJLMlJtVIIKc_"
+        "nSs4pLS5JLVIw4kouSizOUAg25CoqzVMwLOYqz6hUyMsvUchJTUxJLeICAOMwEaQ.54";
     CHECK(ParseLink(sent).value().story ==
           "# title: Two\ncluster 2\ncrash S1\nrun 1s\nwhy not leader\n");
     for (std::size_t size = 7; size < sent.size(); ++size)
         CHECK_FALSE(ParseLink(sent.substr(0, size)).ok());
     CHECK_FALSE(ParseLink(std::string(sent).replace(15, 2, "xx")).ok());
-    CHECK_FALSE(UnpackText("1.99999999999.AAAA.1"));
-    CHECK_FALSE(EmbeddedScriptLink("lesson-14-what-must-not-be-forgotten", "").ok());
+    const auto old = ParseLink("#story=1.54.1MmhJUeoy8AjSNy25HacO.960369");
+    CHECK(old.error().english().find("older encoding") != std::string::npos);
+    // The inflated size is bounded, whatever the link claims.
+    const std::string largest = PackText(std::string(kPackedTextMax, 'a'));
+    const std::string data = largest.substr(0, largest.rfind('.') + 1);
+    CHECK(UnpackText(largest).has_value());
+    for (const char* length : {"0", "10", "64001", "99999999999"})
+        CHECK_FALSE(UnpackText(data + length));
+    CHECK_FALSE(
+        EmbeddedScriptLink("split-vote", "https://" + std::string(kLinkLengthMax, 'a')).ok());
     CHECK_FALSE(EmbeddedScriptLink("split-vote", "example.org").ok());
 }
 
