@@ -4,8 +4,10 @@
 #include <algorithm>
 #include <cstdlib>
 #include <memory>
+#include <nlohmann/json.hpp>
 #include <utility>
 
+#include "raft/base/text.h"
 #include "raft/logs/log_format.h"
 #include "raft/logs/timestamps.h"
 #include "raft/sim/cluster/options.h"
@@ -19,61 +21,39 @@ namespace {
 
 constexpr std::size_t kJsonlEntriesMax = 500'000;
 constexpr std::size_t kJsonlLogMax = 10'000;
+constexpr std::uint64_t kJsonlNumberLimit = 1'000'000'000'000;
+constexpr int kJsonlDepthMax = 64;
 
-std::string_view TrimJsonWhitespace(std::string_view text) {
-    text.remove_prefix(std::min(text.find_first_not_of(" \t\r"), text.size()));
-    return text.substr(0, text.find_last_not_of(" \t\r") + 1);
-}
+// Unlike `ordered_json`, this type is parsed and destroyed without recursion.
+using JsonValue = nlohmann::json;
 
-// Splits the JSON array or object at the start of `text` into raw values (alternating keys and
-// values for an object). Returns nullopt if it is unterminated.
-std::optional<std::vector<std::string_view>> PartsOfJson(std::string_view text) {
-    std::vector<std::string_view> parts;
-    std::size_t depth = 0;
-    std::size_t begin = 1;
-    bool quoted = false;
-    for (std::size_t i = 0; i < text.size(); ++i) {
-        const char c = text[i];
-        if (c == '"') quoted = !quoted;
-        if (quoted && c == '\\') ++i;
-        if (quoted) continue;
-        if (c == '[' || c == '{') ++depth;
-        if (depth == 0) break;
-        const bool closes = c == ']' || c == '}';
-        if (depth == 1 && (closes || c == ',' || c == ':')) {
-            const std::string_view part = TrimJsonWhitespace(text.substr(begin, i - begin));
-            if (!part.empty()) parts.push_back(part);
-            begin = i + 1;
-        }
-        if (closes && --depth == 0) return parts;
-    }
-    return std::nullopt;
-}
-
-std::string_view Unquoted(std::string_view value) {
-    return value.size() >= 2 && value[0] == '"' ? value.substr(1, value.size() - 2) : value;
+// Returns whether values are nested more than `levels` deep. Serializing is recursive, so a deeper
+// value could overflow the stack.
+bool NestsDeeperThan(const JsonValue& value, int levels) {
+    if (!value.is_structured()) return false;
+    const auto deeper = [&](const JsonValue& part) { return NestsDeeperThan(part, levels - 1); };
+    return levels == 0 || std::any_of(value.begin(), value.end(), deeper);
 }
 
 // Sanitizes a value for display and for scripts. An altered value gets a hash of the original as a
 // suffix, so that different values stay different.
-std::string PlainValue(std::string_view value) {
-    value = Unquoted(value);
+std::string PlainValue(const JsonValue& value) {
+    const std::string text = value.is_string() ? value.get<std::string>() : value.dump();
     std::string plain;
-    std::uint32_t sum = 2166136261U;
-    for (const char c : value) {
+    for (const char c : text) {
         if (c >= ' ' && c <= '~' && c != '"' && c != '\\' && plain.size() < 40) plain += c;
-        sum = (sum ^ static_cast<std::uint8_t>(c)) * 16777619U;
     }
-    return plain == value ? plain : plain + "~" + std::to_string(sum);
+    if (plain == text) return plain;
+    return plain + "~" + std::to_string(static_cast<std::uint32_t>(Fnv1a(text)));
 }
 
-bool ReadWholeNumber(std::string_view value, std::uint64_t& number) {
-    const auto digits = TakeDigits(value, 12);
-    number = static_cast<std::uint64_t>(digits.value_or(0));
-    return digits && value.empty();
+bool ReadWholeNumber(const JsonValue& value, std::uint64_t& number) {
+    if (!value.is_number_unsigned()) return false;
+    number = value.get<std::uint64_t>();
+    return number < kJsonlNumberLimit;
 }
 
-// Parses seconds. Accepts negative exponents, since Python prints small values as 1.2e-05.
+// Parses seconds. The decimal text, such as 1.2 or 1.2e-05, avoids the rounding errors of a double.
 std::optional<Micros> SecondsOf(std::string_view value) {
     auto seconds = TakeDecimal(value);
     if (seconds && value.starts_with("e-")) {
@@ -84,16 +64,14 @@ std::optional<Micros> SecondsOf(std::string_view value) {
 }
 
 // [1, 1, 2] or [[1, "x=1"], [2, "y=2"]]
-bool ReadJsonlLog(std::string_view value, std::vector<Entry>& entries) {
-    const auto items = value.starts_with('[') ? PartsOfJson(value) : std::nullopt;
-    if (!items) return value == "null";
-    for (const std::string_view item : *items) {
-        const auto parts = item.starts_with('[') ? PartsOfJson(item) : std::vector{item};
+bool ReadJsonlLog(const JsonValue& value, std::vector<Entry>& entries) {
+    if (!value.is_array()) return value.is_null();
+    for (const JsonValue& item : value) {
         Entry& entry = entries.emplace_back();
-        if (!parts || parts->empty() || !ReadWholeNumber((*parts)[0], entry.term)) return false;
-        if (entry.term == 0) return false;
-        if (parts->size() < 2 || (*parts)[1] == "null") continue;
-        Operation operation{.key = "c", .value = PlainValue((*parts)[1])};
+        const JsonValue& term = item.is_array() && !item.empty() ? item[0] : item;
+        if (!ReadWholeNumber(term, entry.term) || entry.term == 0) return false;
+        if (item.size() < 2 || item[1].is_null()) continue;
+        Operation operation{.key = "c", .value = PlainValue(item[1])};
         if (const std::size_t sign = operation.value.find('='); sign > 0 && sign < 20) {
             operation.key = operation.value.substr(0, sign);
             operation.value.erase(0, sign + 1);
@@ -113,7 +91,7 @@ struct JsonlFields {
 };
 
 // Parses one field. Returns a description of the expected value on error, and empty on success.
-MsgId ReadJsonlField(std::string_view key, std::string_view value, JsonlLine& line,
+MsgId ReadJsonlField(std::string_view key, const JsonValue& value, JsonlLine& line,
                      JsonlFields& fields) {
     constexpr std::pair<std::string_view, LogEventKind> kRoles[] = {
         {"follower", LogEventKind::kFollows},
@@ -122,12 +100,11 @@ MsgId ReadJsonlField(std::string_view key, std::string_view value, JsonlLine& li
         {"leader", LogEventKind::kWins},
         {"down", LogEventKind::kStops}};
     if (key == "server") line.server = PlainValue(value);
-    if (key == "vote" && value != "null" && value != "-1") line.vote = PlainValue(value);
-    if (key == "at" && !(line.at = SecondsOf(value))) return _("seconds, like 1.203");
+    if (key == "vote" && !value.is_null() && value != -1) line.vote = PlainValue(value);
+    if (key == "at" && !(line.at = SecondsOf(value.dump()))) return _("seconds, like 1.203");
     if (key == "role") {
         for (const auto& [word, role] : kRoles) {
-            const auto same = [](char a, char b) { return (a | ' ') == b; };
-            if (std::ranges::equal(Unquoted(value), word, same)) fields.role = role;
+            if (EqualsIgnoreCase(PlainValue(value), word)) fields.role = role;
         }
         if (!fields.role) return _("follower, precandidate, candidate, leader or down");
     }
@@ -188,14 +165,19 @@ bool JsonlReader::LooksLikeJsonl(std::string_view line) {
 }
 
 JsonlLine JsonlReader::Read(std::string_view text) {
-    const auto parts = PartsOfJson(text.substr(std::min(text.find('{'), text.size())));
-    if (!parts || parts->size() % 2 != 0)
-        return {.problem = _("this is no whole JSON object; print each with one call")};
+    // A test framework or logger may add text before and after the object.
+    text.remove_prefix(std::min(text.find('{'), text.size()));
+    const JsonValue object =
+        JsonValue::parse(text.substr(0, text.rfind('}') + 1), nullptr, /*allow_exceptions=*/false);
+    if (!object.is_object())
+        return {.problem =
+                    _("this is not a complete, valid JSON object; print each with one call")};
+    if (NestsDeeperThan(object, kJsonlDepthMax))
+        return {.problem = _("this JSON object is nested too deeply")};
     JsonlLine line;
     JsonlFields fields;
-    for (std::size_t i = 0; i < parts->size(); i += 2) {
-        const std::string_view key = Unquoted((*parts)[i]);
-        const MsgId wanted = ReadJsonlField(key, (*parts)[i + 1], line, fields);
+    for (const auto& [key, value] : object.get_ref<const JsonValue::object_t&>()) {
+        const MsgId wanted = ReadJsonlField(key, value, line, fields);
         if (wanted.empty()) continue;
         return {.problem = FormatText(_("\"{key}\" must be {wanted}"),
                                       {{"key", key}, {"wanted", wanted}})};

@@ -188,6 +188,25 @@ TEST_CASE("recording: each of the five properties is judged on one's own log, wi
           "1.log: line 3: \"term\" must be a whole number from 0 on");
 }
 
+TEST_CASE("log import: invalid or deeply nested JSON is reported with its line") {
+    const auto problem = [](const std::string& line) {
+        const LogImport result = Read({Own(1, R"("term": 1, "role": "leader")") + line});
+        return result.caveats.empty() ? "" : result.caveats[0].english();
+    };
+    CHECK(problem(R"(node_test.go:7: {"server": 2, "at": 1.2e-05, "other": {}} (ok))") == "");
+    for (const char* fields : {R"("role": leader)", R"("log": [1, 2)", "\"vote\": \"\xFF\""})
+        CHECK(problem(Own(2, fields)).starts_with("1.log: line 2: this is not a complete, valid"));
+    const std::string deep = std::string(400'000, '[') + std::string(400'000, ']');
+    CHECK(problem(Own(2, "\"vote\": " + deep + ", \"term\": 1")) ==
+          "1.log: line 2: this JSON object is nested too deeply");
+}
+
+TEST_CASE("log import: equal commands are equal however their JSON is spelled") {
+    const std::string trace = Own(1, R"("term": 1, "log": [[1, {"a": 1, "b": "x"}]])") +
+                              Own(2, R"("term": 1, "log": [[1, {"b":"\u0078","a":1}]])");
+    CHECK(FindTraceViolations(Read({trace}).traces.at(0)).empty());
+}
+
 TEST_CASE("recording: a complaint without end takes no room") {
     std::vector<std::string> files = Failover("");
     for (Micros i = 0; i < 2000; ++i)
