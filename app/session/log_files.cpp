@@ -13,7 +13,6 @@
 #include "app/os/files.h"
 #include "raft/base/text.h"
 #include "raft/logs/timestamps.h"
-#include "raft/sim/script/token_reader.h"
 
 namespace app {
 

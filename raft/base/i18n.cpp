@@ -174,6 +174,13 @@ bool LocalizedText::operator==(const LocalizedText& other) const {
 FormatArg::FormatArg(std::string_view arg, std::string_view same)
     : name(arg), text(Excerpt(same)) {}
 
+LocalizedText InEveryLanguage(const LocalizedText& text) {
+    LocalizedText literals(text.english());
+    for (std::size_t i = 1; i < Languages().size(); ++i)
+        literals.Write(static_cast<Language>(i), text.In(static_cast<Language>(i)));
+    return literals;
+}
+
 // ---- Helpers for rendered strings ----
 
 void AppendWithCjkSpacing(std::string& text, std::string_view more) {

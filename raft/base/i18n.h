@@ -118,6 +118,9 @@ struct FormatArg {
     return {words, args};
 }
 
+// Renders `text` to one literal per language, which is the only form that a script can hold.
+[[nodiscard]] LocalizedText InEveryLanguage(const LocalizedText& text);
+
 // ---- Helpers for rendered strings ----
 
 // Appends `more` to non-English text. At the join, inserts a space between a Chinese and a Latin

@@ -51,11 +51,7 @@ void ReadSystemsGuideSection(std::string_view text, Language language,
 }
 
 std::string SayLineInAllLanguages(const LocalizedText& text) {
-    LocalizedText written;
-    for (const std::string_view code : Languages()) {
-        written.Write(*LanguageOf(code), text.In(*LanguageOf(code)));
-    }
-    return Print(Say{written}) + "\n";
+    return Print(Say{InEveryLanguage(text)}) + "\n";
 }
 
 }  // namespace

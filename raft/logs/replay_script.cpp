@@ -39,15 +39,6 @@ Observation SeenIn(const LogEvent& log_event) {
     return seen;
 }
 
-// Renders a text in every language, since scripts can hold only literals.
-LocalizedText WrittenOut(const LocalizedText& phrase) {
-    LocalizedText written(phrase.english());
-    for (std::size_t i = 1; i < Languages().size(); ++i) {
-        written.Write(static_cast<Language>(i), phrase.In(static_cast<Language>(i)));
-    }
-    return written;
-}
-
 class ReplayScriptWriter {
   public:
     ReplayScriptWriter(const ClusterTrace& trace, const LogAnalysis& analysis)
@@ -264,7 +255,7 @@ class ReplayScriptWriter {
     }
 
     void Say(const LocalizedText& text) {
-        text_ += "say " + sim::PrintPhrase(WrittenOut(text)) + "\n";
+        text_ += "say " + sim::PrintPhrase(InEveryLanguage(text)) + "\n";
     }
 
     void RunTo(Micros at) {
@@ -325,7 +316,7 @@ class ReplayScriptWriter {
     }
 
     void WriteSeen(Observation& seen) {
-        seen.text = WrittenOut(seen.text);
+        seen.text = InEveryLanguage(seen.text);
         text_ += seen.Text() + "\n";
         lines_ += 1;
         if (seen.state && *seen.state < ObservedServerState::kCut)

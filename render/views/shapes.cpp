@@ -518,15 +518,9 @@ void Hatch(Canvas& canvas, const Rect& rect, float apart, const Stroke& stroke) 
     canvas.PopClip();
 }
 
-bool InvisibleItem(const std::string& id, const Rect& rect) {
-    ImGui::SetCursorScreenPos(ToImgui(rect.min));
-    return ImGui::InvisibleButton(id.c_str(),
-                                  {std::max(rect.width(), 1.0F), std::max(rect.height(), 1.0F)});
-}
-
 void TooltipOver(const View& view, const std::string& id, const Rect& rect,
                  const std::vector<std::string>& lines) {
-    InvisibleItem(id, rect);
+    InvisibleButtonAt(id.c_str(), rect);
     if (ImGui::IsItemHovered()) DrawTooltip(view, lines);
 }
 
@@ -569,7 +563,8 @@ void TokenItem(const View& view, Canvas& canvas, const Server& server, const Rec
                TokenClick click) {
     UiState& ui = view.ui;
     const Target target{TargetKind::kServer, SlotOf(view.cluster, server.id()), 0};
-    const bool clicked = InvisibleItem("###token-" + raft::PrintServer(server.id()), rect);
+    const bool clicked =
+        InvisibleButtonAt(("###token-" + raft::PrintServer(server.id())).c_str(), rect);
     const bool hovered = ImGui::IsItemHovered();
     if (hovered) ui.hovered = target;
     const bool right = ImGui::IsItemHovered(ImGuiHoveredFlags_AllowWhenBlockedByPopup) &&

@@ -19,8 +19,6 @@ void FramedRect(Canvas& canvas, const Rect& rect, float corner_radius, Color fil
 void Hatch(Canvas& canvas, const Rect& rect, float apart, const Stroke& stroke);
 // Draws the head of an arrow from `from` to `tip`. `spread` is half its width divided by `length`.
 void DrawArrowHead(Canvas& canvas, Vec2 from, Vec2 tip, float length, float spread, Color color);
-// Adds an invisible button that covers `rect`. Returns true when clicked.
-bool InvisibleItem(const std::string& id, const Rect& rect);
 // Adds an invisible item that shows `lines` as a tooltip while hovered.
 void TooltipOver(const View& view, const std::string& id, const Rect& rect,
                  const std::vector<std::string>& lines);

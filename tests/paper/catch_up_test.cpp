@@ -3,27 +3,9 @@
 // Covers §4.2.1, Fig. 4.4 (availability), Fig. 4.5 (rounds) and the first issue in paper 6.
 #include <doctest/doctest.h>
 
-#include "tests/protocol/helpers.h"
+#include "tests/paper/networks.h"
 
 namespace raft::catch_up_test {
-
-namespace {
-
-NodeOptions OneByOne() {
-    NodeOptions options;
-    options.membership = Membership::kSingle;
-    return options;
-}
-
-// S1 leads S1 to S<voters>; S<voters + 1> is a spare.
-Network UnderS1(std::uint32_t voters, const NodeOptions& options) {
-    Network network(voters, options, 1);
-    network.Elect(S1);
-    network.Propose(S1, "x", "1");
-    return network;
-}
-
-}  // namespace
 
 TEST_CASE(
     "§4.2.1, Fig. 4.4: an empty server that votes at once can keep a cluster from committing") {

@@ -3,21 +3,9 @@
 // Covers the three steps of §3.10, a failing target, and the exception in §4.2.3.
 #include <doctest/doctest.h>
 
-#include "tests/protocol/helpers.h"
+#include "tests/paper/networks.h"
 
 namespace raft::leadership_transfer_test {
-
-namespace {
-
-Network UnderS1(const NodeOptions& options = {}) {
-    Network network(3, options);
-    network.Elect(S1);
-    network.Propose(S1, "x", "1");
-    network.Heartbeat(S1);
-    return network;
-}
-
-}  // namespace
 
 TEST_CASE("§3.10 (1): a leader stops accepting commands during a transfer") {
     Network network = UnderS1();

@@ -4,17 +4,11 @@
 // servers), §4.4 and paper 6. catch_up_test.cpp covers §4.2.1.
 #include <doctest/doctest.h>
 
-#include "tests/protocol/helpers.h"
+#include "tests/paper/networks.h"
 
 namespace raft::membership_test {
 
 namespace {
-
-NodeOptions OneByOne() {
-    NodeOptions options;
-    options.membership = Membership::kSingle;
-    return options;
-}
 
 Configuration VotersFrom(const Configuration& all, std::uint32_t mask) {
     Configuration some;
@@ -39,14 +33,6 @@ bool CanSplit(const Configuration& old_one, const Configuration& new_one) {
         if (Decides(old_one, group) && Decides(new_one, others)) return true;
     }
     return false;
-}
-
-// S1 leads S1 to S<voters>; S<voters + 1> is a spare.
-Network UnderS1(std::uint32_t voters, const NodeOptions& options) {
-    Network network(voters, options, 1);
-    network.Elect(S1);
-    network.Propose(S1, "x", "1");
-    return network;
 }
 
 bool Leads(Network& network, NodeId id) {

@@ -3,20 +3,11 @@
 // Covers paper 8, and dissertation §6.4, Fig. 6.3 and §6.4.1.
 #include <doctest/doctest.h>
 
-#include "tests/protocol/helpers.h"
+#include "tests/paper/networks.h"
 
 namespace raft::reads_test {
 
 namespace {
-
-// S1 leads and has committed x = 1, which all have applied.
-Network UnderS1(const NodeOptions& options = {}) {
-    Network network(3, options);
-    network.Elect(S1);
-    network.Propose(S1, "x", "1");
-    network.Heartbeat(S1);
-    return network;
-}
 
 // Delivers all messages, and returns the read results of server `id`.
 std::vector<ReadState> ReadsOf(Network& network, NodeId id) {

@@ -6,9 +6,9 @@
 #include <doctest/doctest.h>
 
 #include <algorithm>
-#include <numeric>
 #include <vector>
 
+#include "raft/base/median.h"
 #include "raft/base/random.h"
 #include "raft/sim/cluster/cluster.h"
 #include "raft/sim/script/fault_commands.h"
@@ -59,10 +59,6 @@ std::vector<Micros> Distribution(Range timeout, std::size_t runs = kRuns) {
     return times;
 }
 
-Micros MedianOf(const std::vector<Micros>& times) {
-    return std::midpoint(times[(times.size() - 1) / 2], times[times.size() / 2]);
-}
-
 }  // namespace
 
 // ---- Fig. 16, upper graph: the amount of randomness ----
@@ -70,21 +66,21 @@ Micros MedianOf(const std::vector<Micros>& times) {
 TEST_CASE("paper 9.3, Fig. 16, §9.3: with equal timeouts votes split again and again") {
     const auto times = Distribution({150, 150});
 
-    CHECK(MedianOf(times) == kForever);
+    CHECK(MedianOfSorted(times) == kForever);
 }
 
 TEST_CASE("paper 9.3, Fig. 16, §9.3: a spread of 1 ms takes seconds to elect a leader") {
     const auto times = Distribution({150, 151});
 
     CHECK(times.front() < kForever);
-    CHECK(MedianOf(times) > kSecond);
+    CHECK(MedianOfSorted(times) > kSecond);
 }
 
 TEST_CASE("paper 9.3, Fig. 16, §9.3: a spread of 5 ms brings the median down to two timeouts") {
     const auto times = Distribution({150, 155});
 
-    CHECK(MedianOf(times) > 150 * kMillisecond);
-    CHECK(MedianOf(times) < 500 * kMillisecond);
+    CHECK(MedianOfSorted(times) > 150 * kMillisecond);
+    CHECK(MedianOfSorted(times) < 500 * kMillisecond);
     CHECK(times.back() < kForever);
 }
 
@@ -92,7 +88,7 @@ TEST_CASE("paper 9.3, Fig. 16, §9.3: with a spread of 50 ms even the worst case
     for (const Range timeout : {Range{150, 175}, Range{150, 200}, Range{150, 300}}) {
         const auto times = Distribution(timeout);
 
-        CHECK(MedianOf(times) < 250 * kMillisecond);
+        CHECK(MedianOfSorted(times) < 250 * kMillisecond);
         CHECK(times.back() < 600 * kMillisecond);
     }
 }
@@ -125,17 +121,17 @@ TEST_CASE("paper 9.3, Fig. 16, §9.3: shorter timeouts make a cluster available 
         // Between half the shortest timeout, since heartbeats are that far apart, and the longest.
         CAPTURE(timeout.low);
         CHECK(times.front() > timeout.low / 2 * kMillisecond);
-        CHECK(MedianOf(times) < timeout.high * kMillisecond);
+        CHECK(MedianOfSorted(times) < timeout.high * kMillisecond);
         CHECK(times.back() < 5 * timeout.high * kMillisecond);
-        CHECK(MedianOf(times) > before);
-        before = MedianOf(times);
+        CHECK(MedianOfSorted(times) > before);
+        before = MedianOfSorted(times);
     }
 }
 
 TEST_CASE("paper 9.3, Fig. 16, §9.3: with 12 to 24 ms an election takes some 35 ms, 152 at most") {
     const auto times = Distribution({12, 24}, 10 * kRuns);
 
-    CHECK(MedianOf(times) < 35 * kMillisecond);
+    CHECK(MedianOfSorted(times) < 35 * kMillisecond);
     CHECK(times.back() < 152 * kMillisecond);
 }
 
@@ -170,8 +166,8 @@ TEST_CASE("paper 5.6, §3.9: with timeouts below the broadcast time elections ne
 TEST_CASE("paper 5.6, §3.9: after a crash a cluster is unavailable for about an election timeout") {
     const auto times = Distribution({150, 300});
 
-    CHECK(MedianOf(times) > 75 * kMillisecond);
-    CHECK(MedianOf(times) < 300 * kMillisecond);
+    CHECK(MedianOfSorted(times) > 75 * kMillisecond);
+    CHECK(MedianOfSorted(times) < 300 * kMillisecond);
 }
 
 }  // namespace raft::sim::timing_test

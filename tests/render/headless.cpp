@@ -13,41 +13,9 @@
 
 namespace render {
 
-namespace {
-
-// What a backend would do with the font's textures, without pixels going anywhere.
-void AcceptTextures() {
-    for (ImTextureData* texture : ImGui::GetPlatformIO().Textures) {
-        if (texture->Status == ImTextureStatus_WantDestroy) {
-            texture->SetTexID(ImTextureID_Invalid);
-            texture->SetStatus(ImTextureStatus_Destroyed);
-        } else if (texture->Status != ImTextureStatus_OK) {
-            texture->SetTexID(1);
-            texture->SetStatus(ImTextureStatus_OK);
-        }
-    }
-}
-
-}  // namespace
-
-HeadlessScreen::HeadlessScreen(Vec2 size) : size_(size) {
+HeadlessScreen::HeadlessScreen(Vec2 size) : size_(size), context_(size.x, size.y) {
     // Their own tests turn them on.
     ui.hints_off = true;
-    ImGui::CreateContext();
-    ImGuiIO& io = ImGui::GetIO();
-    io.IniFilename = nullptr;
-    io.LogFilename = nullptr;
-    io.DisplaySize = {size.x, size.y};
-    io.BackendFlags |=
-        ImGuiBackendFlags_RendererHasTextures | ImGuiBackendFlags_RendererHasVtxOffset;
-}
-
-HeadlessScreen::~HeadlessScreen() {
-    for (ImTextureData* texture : ImGui::GetPlatformIO().Textures) {
-        texture->SetTexID(ImTextureID_Invalid);
-        texture->SetStatus(ImTextureStatus_Destroyed);
-    }
-    ImGui::DestroyContext();
 }
 
 void HeadlessScreen::Play(std::string_view script) {
@@ -68,7 +36,7 @@ std::vector<Intent> HeadlessScreen::Frame() {
     ApplyStyle(theme);
     std::vector<Intent> intents = DrawScreen({theme, {}}, app_state, ui);
     ImGui::Render();
-    AcceptTextures();
+    NoScreen::TakeTextures();
     for (const Intent& intent : intents) ApplyToUiState(ui, intent);
     return intents;
 }
@@ -94,7 +62,7 @@ void HeadlessScreen::DrawOn(Canvas& paper, const std::function<void(const View&)
             draw(figure);
         });
         ImGui::Render();
-        AcceptTextures();
+        NoScreen::TakeTextures();
     }
 }
 

@@ -13,6 +13,7 @@
 #include "render/views/view.h"
 #include "render/views/views.h"
 #include "render/widgets/theme.h"
+#include "tests/no_screen.h"
 
 namespace render {
 
@@ -21,9 +22,6 @@ namespace render {
 class HeadlessScreen {
   public:
     explicit HeadlessScreen(Vec2 size = {1280, 720});
-    ~HeadlessScreen();
-    HeadlessScreen(const HeadlessScreen&) = delete;
-    HeadlessScreen& operator=(const HeadlessScreen&) = delete;
 
     raft::sim::History history{};
     Story story{};
@@ -65,6 +63,7 @@ class HeadlessScreen {
     [[nodiscard]] static bool ShowsTextIn(const Rect& area, std::string_view text);
 
     Vec2 size_;
+    NoScreen context_;
 };
 
 }  // namespace render

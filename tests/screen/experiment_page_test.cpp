@@ -40,15 +40,9 @@ struct ExperimentFixture {
     }
     // Of its beginning, where it is drawn last. Written without spaces.
     static render::Vec2 PlaceOf(const std::string& text) {
-        std::string all;
-        std::vector<render::Vec2> places;
-        for (const DrawnWord& word : ReadFrameText().words) {
-            all += word.text;
-            std::erase(all, ' ');
-            places.resize(all.size(), word.box.center());
-        }
-        REQUIRE_MESSAGE(all.rfind(text) != all.npos, text << " in " << all);
-        return places[all.rfind(text)];
+        const auto position = FindFrameText(text);
+        REQUIRE_MESSAGE(position.has_value(), text);
+        return *position;
     }
     void Click(render::Vec2 at) {
         driver.Click(at);

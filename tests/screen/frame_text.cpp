@@ -235,6 +235,18 @@ class DisplayListWriter {
 
 }  // namespace
 
+std::optional<render::Vec2> FindFrameText(const std::string& text) {
+    std::string all;
+    std::vector<render::Vec2> positions;
+    for (const DrawnWord& word : ReadFrameText().words) {
+        all += word.text;
+        std::erase(all, ' ');
+        positions.resize(all.size(), word.box.center());
+    }
+    const std::size_t found = all.rfind(text);
+    return found == all.npos ? std::nullopt : std::optional(positions[found]);
+}
+
 std::string ScreenAsText() {
     DisplayListWriter writer;
     for (const ImDrawList* list : ImGui::GetDrawData()->CmdLists) {

@@ -4,6 +4,7 @@
 // regardless of which code drew it.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -35,6 +36,10 @@ struct FrameText {
 
 // Reads the frame that `ImGui::Render` has just finished.
 [[nodiscard]] FrameText ReadFrameText();
+
+// Returns where the last occurrence of `text` starts in the frame, or nullopt. Spaces in the frame
+// are ignored, so `text` must have none.
+[[nodiscard]] std::optional<render::Vec2> FindFrameText(const std::string& text);
 
 // The same frame as text for a golden file, in drawing order. Each line has the bounding box in
 // pixels (left top right bottom) and the color, of a line of text or of consecutive shapes that

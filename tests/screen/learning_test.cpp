@@ -54,16 +54,12 @@ struct Student {
     }
     // Of its beginning, where it is drawn last; of a digit, first. Written without spaces.
     static render::Vec2 PlaceOf(const std::string& text) {
-        std::string all;
-        std::vector<render::Vec2> places;
         for (const DrawnWord& word : ReadFrameText().words) {
             if (text.size() == 1 && word.text == text) return word.box.center();
-            all += word.text;
-            std::erase(all, ' ');
-            places.resize(all.size(), word.box.center());
         }
-        REQUIRE_MESSAGE(all.rfind(text) != all.npos, text << " in " << all);
-        return places[all.rfind(text)];
+        const auto position = FindFrameText(text);
+        REQUIRE_MESSAGE(position.has_value(), text);
+        return *position;
     }
     void Click(const std::string& text) {
         driver.Click(PlaceOf(text));

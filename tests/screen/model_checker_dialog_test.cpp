@@ -30,15 +30,9 @@ struct ModelCheckerFixture {
     // Where it is drawn last. Written without spaces.
     void Click(const std::string& text) {
         Settle();
-        std::string all;
-        std::vector<render::Vec2> places;
-        for (const DrawnWord& word : ReadFrameText().words) {
-            all += word.text;
-            std::erase(all, ' ');
-            places.resize(all.size(), word.box.center());
-        }
-        REQUIRE_MESSAGE(all.rfind(text) != all.npos, text << " in " << all);
-        driver.Click(places[all.rfind(text)]);
+        const auto position = FindFrameText(text);
+        REQUIRE_MESSAGE(position.has_value(), text);
+        driver.Click(*position);
         Settle();
     }
 };

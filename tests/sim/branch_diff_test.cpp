@@ -6,19 +6,11 @@
 #include <string>
 
 #include "tests/sim/helpers.h"
+#include "tests/sim/history_helpers.h"
 
 namespace raft::sim::branch_diff_test {
 
 namespace {
-
-void Do(History& history, const std::string& line) {
-    const auto parsed = ParseLine(line);
-    REQUIRE(parsed.has_value());
-    REQUIRE_MESSAGE(std::holds_alternative<Command>(*parsed), line);
-    const Status status = history.Do(std::get<Command>(*parsed));
-    const std::string error = status.error().english();
-    REQUIRE_MESSAGE(error.empty(), line << ": " << error);
-}
 
 std::string TextOf(const std::vector<HistoryAction>& actions) {
     return actions.empty() ? "" : Print(actions[0].command);
@@ -45,15 +37,15 @@ History Branched() {
     History history;
     for (const char* line :
          {"run until leader", "run 200ms", "put x 1", "run 300ms", "crash S2", "run 400ms"}) {
-        Do(history, line);
+        Do(history, {line});
     }
     const Position before = history.branches()[0].actions.at(0).position;
     history.Go({0, before});
     for (const char* line : {"branch what-if", "put y 2", "run 500ms", "crash S5", "run 100ms"}) {
-        Do(history, line);
+        Do(history, {line});
     }
     history.GoUntil(before.at + 200 * kMillisecond);
-    for (const char* line : {"branch third", "run 200ms"}) Do(history, line);
+    for (const char* line : {"branch third", "run 200ms"}) Do(history, {line});
     return history;
 }
 

@@ -10,19 +10,11 @@
 
 #include "raft/sim/events/describe.h"
 #include "tests/sim/helpers.h"
+#include "tests/sim/history_helpers.h"
 
 namespace raft::sim::why_test {
 
 namespace {
-
-void Do(History& history, const std::string& line) {
-    const auto parsed = ParseLine(line);
-    REQUIRE(parsed.has_value());
-    REQUIRE_MESSAGE(std::holds_alternative<Command>(*parsed), line);
-    const Status status = history.Do(std::get<Command>(*parsed));
-    const std::string error = status.error().english();
-    REQUIRE_MESSAGE(error.empty(), line << ": " << error);
-}
 
 // The last event of this kind.
 EventId LastOf(History& history, SummaryKind kind, std::uint8_t detail) {
@@ -55,21 +47,21 @@ struct ClusterWithLeader {
     std::string leader{};
 
     ClusterWithLeader() {
-        Do(history, "run until leader");
+        Do(history, {"run until leader"});
         leader = PrintServer(*history.cluster().leader());
-        Do(history, "run 100ms");
+        Do(history, {"run 100ms"});
     }
 
     // Does this to the leader, and waits for another one.
     CondensedChain After(const std::string& line) {
         const Term before = history.cluster().highest_term();
-        Do(history, line);
+        Do(history, {line});
         for (int i = 0; i < 200; ++i) {
             const auto next = history.cluster().leader();
             const bool other =
                 next && history.cluster().server(*next).node().current_term() > before;
             if (other) break;
-            Do(history, "run 10ms");
+            Do(history, {"run 10ms"});
         }
         REQUIRE(history.cluster().highest_term() > before);
         return CondenseChain(CauseChainOf(history, history.branch(), LastElection(history)));
@@ -152,7 +144,7 @@ TEST_CASE("why: heartbeats that were dropped") {
 
 TEST_CASE("why: an election that nobody brought about begins with the first timer") {
     History history;
-    Do(history, "run until leader");
+    Do(history, {"run until leader"});
     const CondensedChain told =
         CondenseChain(CauseChainOf(history, history.branch(), LastElection(history)));
     const WhyStep& root = told.steps.back();

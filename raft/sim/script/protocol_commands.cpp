@@ -327,27 +327,10 @@ constexpr CommandSpec kChangeCommand{
     .parse = &ParseChange,
 };
 
-static const char* CommandWordOf(ChangeKind kind) {
-    switch (kind) {
-        case ChangeKind::kAdd:
-        case ChangeKind::kAddLearner:
-        case ChangeKind::kAddNow:
-            return "add";
-        case ChangeKind::kPromote:
-            return "promote";
-        case ChangeKind::kDemote:
-            return "demote";
-        case ChangeKind::kRemove:
-            return "remove";
-        case ChangeKind::kReplace:
-            return "change";
-    }
-    RAFT_CHECK(false);
-}
-
 std::string ChangeMembers::Text() const {
     const bool replaces = change.kind == ChangeKind::kReplace;
-    std::string line = std::string(CommandWordOf(change.kind)) + " " +
+    const bool adds = change.kind == ChangeKind::kAddLearner || change.kind == ChangeKind::kAddNow;
+    std::string line = std::string(adds ? "add" : NameOf(change.kind)) + " " +
                        (replaces ? PrintSet(change.voters) : PrintServer(change.server));
     if (change.kind == ChangeKind::kAddLearner) line += " learner";
     if (change.kind == ChangeKind::kAddNow) line += " now";

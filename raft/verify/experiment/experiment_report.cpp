@@ -26,14 +26,6 @@ double FractionTimedOut(const Series& series) {
     return 1 - series.FractionUpTo(std::numeric_limits<double>::max());
 }
 
-// Expands `phrase` to a literal text per language, so that it can be written to a script.
-LocalizedText InEveryLanguage(const LocalizedText& phrase) {
-    LocalizedText written(phrase.english());
-    for (std::size_t i = 1; i < Languages().size(); ++i)
-        written.Write(static_cast<Language>(i), phrase.In(static_cast<Language>(i)));
-    return written;
-}
-
 LocalizedText AdviceForGroup(const ExperimentRunner& study, std::size_t group) {
     const Series* const best = study.Recommended(group);
     if (best == nullptr)

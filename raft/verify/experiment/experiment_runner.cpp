@@ -7,6 +7,8 @@
 #include <limits>
 #include <utility>
 
+#include "raft/base/median.h"
+
 namespace raft::sim {
 
 namespace {
@@ -35,7 +37,7 @@ const TrialResult& Series::Quantile(double share) const {
 }
 
 double Series::Median() const {
-    return (runs[(runs.size() - 1) / 2].value + runs[runs.size() / 2].value) / 2;
+    return MedianOfSorted(runs, &TrialResult::value);
 }
 
 double Series::FractionUpTo(double most) const {

@@ -183,10 +183,7 @@ class SideBySide {
 };
 
 std::string SayLine(const LocalizedText& text) {
-    LocalizedText written(text.english());
-    for (std::size_t i = 1; i < Languages().size(); ++i)
-        written.Write(static_cast<Language>(i), text.In(static_cast<Language>(i)));
-    return "say " + PrintPhrase(written);
+    return "say " + PrintPhrase(InEveryLanguage(text));
 }
 
 std::vector<LocalizedText> MoralOf(const Counterexample& example) {

@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <array>
 #include <cstdint>
-#include <numeric>
 #include <string>
 #include <vector>
 
+#include "raft/base/median.h"
 #include "raft/course/systems_guide.h"
 #include "raft/sim/script/profiles.h"
 #include "render/views/actions.h"
@@ -169,8 +169,7 @@ class FieldWriter {
         Text(raft::FormatText(
                  _("Bars: {n} simulated ones, median {median} s; {inside} lie within the band."),
                  {{"n", times.size()},
-                  {"median", FieldSeconds(std::midpoint(times[(times.size() - 1) / 2],
-                                                        times[times.size() / 2]))},
+                  {"median", FieldSeconds(raft::MedianOfSorted(times))},
                   {"inside", inside}}),
              theme_.accent);
     }

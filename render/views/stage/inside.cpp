@@ -1032,7 +1032,7 @@ class InsideServer {
     }
 
     void DrawButton(const Button& button, const Rect& rect, std::size_t number) {
-        const bool clicked = InvisibleItem("###inside-action-" + Text(number), rect);
+        const bool clicked = InvisibleButtonAt(("###inside-action-" + Text(number)).c_str(), rect);
         const bool hovered = ImGui::IsItemHovered();
         const bool lit = hovered && button.enabled;
         Color fill = lit ? theme_.hovered : theme_.raised;

@@ -1019,8 +1019,8 @@ void DrawRing(const View& view, const Rect& area) {
     }
     const bool figure = view.paper != nullptr;
     if (on_stage && !figure) DrawAroundRing(view, canvas, ring.home(), layout);
-    InvisibleItem("###ring", {{layout.stage.min.x, layout.ring.min.y},
-                              {layout.stage.max.x, layout.ring.max.y}});
+    InvisibleButtonAt("###ring", {{layout.stage.min.x, layout.ring.min.y},
+                                  {layout.stage.max.x, layout.ring.max.y}});
     ring.HandlePointer();
     ring.Draw();
     if (!view.InLesson() && view.controls) DrawRingWords(view, canvas, layout);

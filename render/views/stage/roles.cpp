@@ -488,7 +488,7 @@ class RoleMachine {
             (way == RoleTransition::kAgain ? std::max(line.room - wide, 0.0F) / 2 : 0);
         const Rect label{{middle - wide / 2, line.label.y + pitch / 2 - tall},
                          {middle + wide / 2, line.label.y + pitch / 2}};
-        const bool clicked = InvisibleItem(IdOf(way), label);
+        const bool clicked = InvisibleButtonAt(IdOf(way).c_str(), label);
         const bool hovered = ImGui::IsItemHovered();
 
         const bool never = CountOf(way).times == 0;

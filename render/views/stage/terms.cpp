@@ -365,7 +365,7 @@ class TermStrip {
     }
 
     void HandlePointer() {
-        const bool clicked = InvisibleItem("###term-strip", strip_);
+        const bool clicked = InvisibleButtonAt("###term-strip", strip_);
         const ImGuiIO& io = ImGui::GetIO();
         const Block* under = nullptr;
         const Block* told = nullptr;
