@@ -34,10 +34,10 @@ endif()
 if(EMSCRIPTEN)
     # In the web app, download size matters most.
     add_compile_options(-Oz)
-    set(dependencies fetch assets web imgui fonts)
+    set(dependencies fetch assets web imgui utfcpp zlib fonts)
 else()
-    set(dependencies fetch assets glfw glad imgui spdlog nlohmann_json libpng libgif libwebp cairo
-        fonts)
+    set(dependencies fetch assets glfw glad imgui spdlog nlohmann_json utfcpp zlib libpng libgif
+        libwebp cairo fonts)
 endif()
 # Third-party sources are not written for unity builds.
 block(PROPAGATE RAFTARIUM_FONTS)

@@ -68,7 +68,7 @@ raftarium_test_program(paper paper LIBRARIES raft_course)
 raftarium_test_program(render render LIBRARIES frame_text)
 raftarium_test_program(app app LIBRARIES frame_text app_desktop glad)
 raftarium_test_program(screen screen LIBRARIES frame_text app_desktop glad)
-raftarium_test_program(lint lint)
+raftarium_test_program(lint lint LIBRARIES raft_base)
 
 # For the tests of the real window: one locates text on the screen, the other sends random input.
 add_executable(locate_text screen/locate_text.cpp)

@@ -22,5 +22,5 @@ raftarium_library(app_session
     undo_stack.cpp)
 target_link_libraries(app_session
     PUBLIC app_os render_views nlohmann_json::nlohmann_json
-    PRIVATE app_export glad imgui_backends)
+    PRIVATE app_export glad imgui_backends zlib_library)
 raftarium_embed_assets(app_session "${RAFTARIUM_FONTS}")

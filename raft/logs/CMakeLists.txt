@@ -16,4 +16,4 @@ raftarium_library(raft_logs
     systems/mongodb_lines.cpp
     systems/ovsdb_lines.cpp
     systems/rabbitmq_lines.cpp)
-target_link_libraries(raft_logs PUBLIC raft_sim)
+target_link_libraries(raft_logs PUBLIC raft_sim PRIVATE nlohmann_json::nlohmann_json)
