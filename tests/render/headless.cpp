@@ -13,7 +13,7 @@
 
 namespace render {
 
-HeadlessScreen::HeadlessScreen(Vec2 size) : size_(size), context_(size.x, size.y) {
+HeadlessScreen::HeadlessScreen(Vec2 size) : size_(size), backend_(size.x, size.y) {
     // Their own tests turn them on.
     ui.hints_off = true;
 }
@@ -36,7 +36,7 @@ std::vector<Intent> HeadlessScreen::Frame() {
     ApplyStyle(theme);
     std::vector<Intent> intents = DrawScreen({theme, {}}, app_state, ui);
     ImGui::Render();
-    NoScreen::TakeTextures();
+    NullBackend::AcknowledgeTextures();
     for (const Intent& intent : intents) ApplyToUiState(ui, intent);
     return intents;
 }
@@ -62,7 +62,7 @@ void HeadlessScreen::DrawOn(Canvas& paper, const std::function<void(const View&)
             draw(figure);
         });
         ImGui::Render();
-        NoScreen::TakeTextures();
+        NullBackend::AcknowledgeTextures();
     }
 }
 

@@ -13,7 +13,7 @@
 #include "render/views/view.h"
 #include "render/views/views.h"
 #include "render/widgets/theme.h"
-#include "tests/no_screen.h"
+#include "tests/null_backend.h"
 
 namespace render {
 
@@ -63,7 +63,7 @@ class HeadlessScreen {
     [[nodiscard]] static bool ShowsTextIn(const Rect& area, std::string_view text);
 
     Vec2 size_;
-    NoScreen context_;
+    NullBackend backend_;
 };
 
 }  // namespace render

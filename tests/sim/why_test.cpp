@@ -126,7 +126,7 @@ TEST_CASE("why: heartbeats that chance lost") {
     ClusterWithLeader led;
     for (const Server& server : led.history.cluster().servers()) {
         const std::string name = PrintServer(server.id());
-        if (name != led.leader) Do(led.history, "loss " + led.leader + " " + name + " 100%");
+        if (name != led.leader) Do(led.history, {"loss " + led.leader + " " + name + " 100%"});
     }
     const CondensedChain told = led.After("run 10ms");
     const auto kinds = KindsOf(told.steps);
@@ -136,8 +136,8 @@ TEST_CASE("why: heartbeats that chance lost") {
 
 TEST_CASE("why: heartbeats that were dropped") {
     ClusterWithLeader led;
-    Do(led.history, "hold " + led.leader + " ->");
-    Do(led.history, "run 60ms");
+    Do(led.history, {"hold " + led.leader + " ->"});
+    Do(led.history, {"run 60ms"});
     const CondensedChain told = led.After("drop " + led.leader + " -> all");
     CheckRoot(led, told, "drop " + led.leader + " -> all");
 }
