@@ -21,7 +21,7 @@ void* operator new(std::size_t size) {
     return memory;
 }
 
-// Standard algorithms ask for a buffer like this, and give it back to the plain operator delete.
+// Standard algorithms allocate temporary buffers with this form, and free them with plain delete.
 void* operator new(std::size_t size, const std::nothrow_t& /*tag*/) noexcept {
     allocations += 1;
     return std::malloc(size == 0 ? 1 : size);
@@ -37,7 +37,7 @@ void operator delete(void* memory, std::size_t /*size*/) noexcept {
 
 namespace raft::sim::allocation_test {
 
-TEST_CASE("heartbeats: take no memory once the cluster has warmed up") {
+TEST_CASE("heartbeats: allocate no memory once the cluster has warmed up") {
     Cluster cluster;
     cluster.SetRecording(false);
     cluster.RunUntil(2 * kSecond);

@@ -51,48 +51,48 @@ History Branched() {
 
 }  // namespace
 
-TEST_CASE("branch diff: two branches part where the first of them leaves the way of the other") {
+TEST_CASE("branch diff: two branches diverge at the first fork between them") {
     const History history = Branched();
     const BranchId main = Named(history, "main");
     const BranchId what_if = Named(history, "what-if");
-    const Divergence parting = DivergenceOf(history, main, what_if);
-    CHECK(parting.on == main);
-    CHECK(parting.position == history.branches()[what_if].fork);
-    CHECK(parting.position == history.branches()[main].actions[0].position);
-    CHECK(TextOf(parting.left) == "put x 1");
-    CHECK(TextOf(parting.right) == "put y 2");
+    const Divergence divergence = DivergenceOf(history, main, what_if);
+    CHECK(divergence.on == main);
+    CHECK(divergence.position == history.branches()[what_if].fork);
+    CHECK(divergence.position == history.branches()[main].actions[0].position);
+    CHECK(TextOf(divergence.left) == "put x 1");
+    CHECK(TextOf(divergence.right) == "put y 2");
 
     const Divergence other = DivergenceOf(history, what_if, main);
-    CHECK(other.position == parting.position);
+    CHECK(other.position == divergence.position);
     CHECK(TextOf(other.left) == "put y 2");
     CHECK(TextOf(other.right) == "put x 1");
 }
 
-TEST_CASE("branch diff: a branch and one that leaves it") {
+TEST_CASE("branch diff: a branch and its child diverge at the child's fork") {
     const History history = Branched();
     const BranchId what_if = Named(history, "what-if");
     const BranchId third = Named(history, "third");
-    const Divergence parting = DivergenceOf(history, what_if, third);
-    CHECK(parting.on == what_if);
-    CHECK(parting.position == history.branches()[third].fork);
-    CHECK(TextOf(parting.left) == "crash S5");
-    CHECK(parting.right.empty());
+    const Divergence divergence = DivergenceOf(history, what_if, third);
+    CHECK(divergence.on == what_if);
+    CHECK(divergence.position == history.branches()[third].fork);
+    CHECK(TextOf(divergence.left) == "crash S5");
+    CHECK(divergence.right.empty());
 
     const Divergence far = DivergenceOf(history, Named(history, "main"), third);
     CHECK(far.position == history.branches()[what_if].fork);
     CHECK(TextOf(far.right) == "put y 2");
 }
 
-TEST_CASE("branch diff: a branch parts from itself at its end") {
+TEST_CASE("branch diff: a branch diverges from itself at its end") {
     const History history = Branched();
     const BranchId third = Named(history, "third");
-    const Divergence parting = DivergenceOf(history, third, third);
-    CHECK(parting.on == third);
-    CHECK(parting.position == history.branches()[third].end);
-    CHECK(parting.left.empty());
+    const Divergence divergence = DivergenceOf(history, third, third);
+    CHECK(divergence.on == third);
+    CHECK(divergence.position == history.branches()[third].end);
+    CHECK(divergence.left.empty());
 }
 
-TEST_CASE("branch diff: servers that are alike do not differ") {
+TEST_CASE("branch diff: identical servers do not differ") {
     const History history = Branched();
     for (const ServerDiff& diff : Differences(history.cluster(), history.cluster())) {
         CHECK(!diff.differs());
@@ -111,7 +111,8 @@ TEST_CASE("branch diff: role, term, commit and log of each server") {
     CHECK(differences[1].id == kS2);
     CHECK(differences[1].role_differs);
     CHECK(!differences[1].left->up());
-    // Both logs hold the leader's no-op and the client's session first, then another command each.
+    // Both logs start with the leader's no-op and the client's session, then have different
+    // commands.
     CHECK(differences[0].logs_differ_from == 3);
     CHECK(differences[0].differs());
     CHECK(!differences[0].term_differs);
@@ -134,12 +135,12 @@ TEST_CASE("branch diff: logs differ from the first index that is not the same in
     CHECK(LogsDifferFrom(log, LogOf({{1, "a"}, {1, "b"}, {2, "c"}})) == 0);
     CHECK(LogsDifferFrom(log, LogOf({{1, "a"}, {1, "b"}})) == 3);
     CHECK(LogsDifferFrom(LogOf({}), log) == 1);
-    // Two branches can fill one place of one term in two ways.
+    // Two branches can have different entries with the same index and term.
     CHECK(LogsDifferFrom(log, LogOf({{1, "a"}, {1, "x"}, {2, "c"}})) == 2);
     CHECK(LogsDifferFrom(log, LogOf({{1, "a"}, {1, "b"}, {3, "c"}})) == 3);
 }
 
-TEST_CASE("branch diff: what a snapshot took the place of is taken as the same") {
+TEST_CASE("branch diff: compacted entries are assumed to be equal") {
     const Log log = LogOf({{1, "a"}, {1, "b"}, {2, "c"}});
     Log compacted = log;
     compacted.CompactTo(2);

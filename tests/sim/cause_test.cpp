@@ -14,8 +14,8 @@ namespace raft::sim::cause_test {
 
 namespace {
 
-// Three servers, S1 leading and nothing on its way; one of the others grows impatient first.
-Cluster Led(NodeId impatient = kS2) {
+// Returns an idle cluster of three led by S1, in which `impatient` has the shortest timeout.
+Cluster WithLeader(NodeId impatient = kS2) {
     Cluster cluster({.voters = 3, .learners = 0, .spare = 0}, 7);
     Do(cluster, {"timeout S1", "run 100ms", "expect leader S1", "timer S2 10s", "timer S3 10s"});
     Do(cluster,
@@ -23,7 +23,7 @@ Cluster Led(NodeId impatient = kS2) {
     return cluster;
 }
 
-// The word of an event for a chain: its kind, and a command's own.
+// Returns a short label for an event: its kind, or the text of a command.
 std::string Word(const Event& event) {
     if (const auto* command = std::get_if<CommandEvent>(&event.body)) return command->text;
     if (const auto* message = std::get_if<MessageEvent>(&event.body)) {
@@ -35,8 +35,8 @@ std::string Word(const Event& event) {
     return restarted ? "heard" : KindName(event);
 }
 
-// Runs until the election timer of `server` has run out, and says because of what, back to the
-// root or to the first event that is about the time before.
+// Runs until the election timer of `server` fires, and returns that event's cause chain, back to
+// the root or to the last timer reset ("heard").
 std::string WhyTimedOut(Cluster& cluster, NodeId server, Micros within = 2 * kSecond) {
     const auto timed_out = [&](const Event& event) {
         const auto* fired = std::get_if<TimerFired>(&event.body);
@@ -65,80 +65,80 @@ std::string WhyTimedOut(Cluster& cluster, NodeId server, Micros within = 2 * kSe
 
 }  // namespace
 
-TEST_CASE("cause: a leader that stopped is why the election timer runs out") {
-    Cluster crashed = Led();
+TEST_CASE("cause: a crashed or paused leader causes the election timeout") {
+    Cluster crashed = WithLeader();
     Do(crashed, {"crash S1"});
     CHECK(WhyTimedOut(crashed, kS2) == "crash < crash S1");
-    Cluster paused = Led(kS3);
+    Cluster paused = WithLeader(kS3);
     Do(paused, {"pause S1"});
     CHECK(WhyTimedOut(paused, kS3) == "pause < pause S1");
-    // At a stage: what made it crash is the input that it was at.
-    Cluster at_stage = Led();
+    // A crash at a stage is caused by the input that was being processed.
+    Cluster at_stage = WithLeader();
     Do(at_stage, {"crash S1 at send"});
     CHECK(WhyTimedOut(at_stage, kS2).substr(0, 7) == "crash <");
 }
 
-TEST_CASE("cause: a leader that is back too late was still the reason") {
-    Cluster crashed = Led();
+TEST_CASE("cause: a leader that recovers too late is still the cause") {
+    Cluster crashed = WithLeader();
     Do(crashed, {"crash S1", "run 5ms", "restart S1"});
     CHECK(WhyTimedOut(crashed, kS2) == "crash < crash S1");
-    Cluster slow = Led();
+    Cluster slow = WithLeader();
     Do(slow, {"pause S1", "run 80ms", "set latency 200ms", "resume S1"});
     CHECK(WhyTimedOut(slow, kS2) == "pause < pause S1");
-    // But not once it has been heard again.
-    Cluster heard = Led();
+    // It is no longer the cause once another heartbeat has arrived.
+    Cluster heard = WithLeader();
     Do(heard,
        {"pause S1", "run 10ms", "resume S1", "run 300ms", "expect leader S1", "hold S1 -> S2"});
     CHECK(WhyTimedOut(heard, kS2) == "heard");
 }
 
-TEST_CASE("cause: a cut is why the election timer runs out behind it") {
-    Cluster cut = Led();
+TEST_CASE("cause: a cut link causes the election timeout") {
+    Cluster cut = WithLeader();
     Do(cut, {"cut S1 -> S2"});
     CHECK(WhyTimedOut(cut, kS2) == "lost AppendEntries < cut < cut S1 -> S2");
-    Cluster isolated = Led(kS3);
+    Cluster isolated = WithLeader(kS3);
     Do(isolated, {"isolate S1"});
     CHECK(WhyTimedOut(isolated, kS3) == "lost AppendEntries < cut < isolate S1");
-    Cluster parted = Led(kS3);
+    Cluster parted = WithLeader(kS3);
     Do(parted, {"partition {S1 S2} {S3}"});
     CHECK(WhyTimedOut(parted, kS3) == "lost AppendEntries < cut < partition {S1 S2} {S3}");
-    // Healed and cut again: the second one.
-    Cluster twice = Led();
+    // If the link was healed and cut again, the second cut is the cause.
+    Cluster twice = WithLeader();
     Do(twice, {"cut S1 S2", "heal", "cut S1 -> S2"});
     CHECK(WhyTimedOut(twice, kS2) == "lost AppendEntries < cut < cut S1 -> S2");
 }
 
-TEST_CASE("cause: losses by chance and by hand are, too, from the first one on") {
-    Cluster lossy = Led();
+TEST_CASE("cause: the first lost or dropped heartbeat causes the election timeout") {
+    Cluster lossy = WithLeader();
     Do(lossy, {"loss S1 S2 100%"});
     const std::string why = WhyTimedOut(lossy, kS2);
     CHECK(why.substr(0, 44) == "lost AppendEntries < sent AppendEntries < ti");
-    Cluster dropped = Led();
+    Cluster dropped = WithLeader();
     Do(dropped, {"set delivery manual", "run 60ms", "drop AppendEntries S1 -> S2"});
     CHECK(WhyTimedOut(dropped, kS2) == "dropped AppendEntries < drop AppendEntries S1 -> S2");
-    // The first of two, and of one receiver only.
-    Cluster both = Led();
+    // Of two losses, the first is the cause.
+    Cluster both = WithLeader();
     Do(both, {"set delivery manual", "run 60ms", "drop AppendEntries S1 -> S2", "isolate S1"});
     CHECK(WhyTimedOut(both, kS2) == "dropped AppendEntries < drop AppendEntries S1 -> S2");
-    // What others send is not missed, and what is held is not lost.
-    Cluster other = Led(kS3);
+    // Losses on other links, and held messages, are not causes.
+    Cluster other = WithLeader(kS3);
     Do(other, {"hold S1 -> S3", "drop S2 -> S1 all", "cut S2 -> S3"});
     CHECK(WhyTimedOut(other, kS3) == "heard");
 }
 
-TEST_CASE("cause: a loss is forgotten once the leader is heard, or the server itself restarts") {
-    Cluster heard = Led();
+TEST_CASE("cause: a loss is forgotten after a later heartbeat or a restart") {
+    Cluster heard = WithLeader();
     Do(heard,
        {"cut S1 -> S2", "run 60ms", "heal", "run 200ms", "expect leader S1", "hold S1 -> S2"});
     CHECK(WhyTimedOut(heard, kS2) == "heard");
-    Cluster restarted = Led();
+    Cluster restarted = WithLeader();
     Do(restarted, {"cut S1 -> S2", "run 60ms", "crash S2", "restart S2"});
     const std::string why = WhyTimedOut(restarted, kS2);
     CHECK(why == "heard");
 }
 
-TEST_CASE("cause: what arrives at a stopped server is lost because it stopped") {
-    Cluster cluster = Led();
+TEST_CASE("cause: a message to a crashed server is lost because of the crash") {
+    Cluster cluster = WithLeader();
     Do(cluster, {"crash S3", "run 60ms"});
     std::map<EventId, const Event*> by_id;
     std::size_t lost = 0;
@@ -153,7 +153,7 @@ TEST_CASE("cause: what arrives at a stopped server is lost because it stopped") 
     CHECK(lost >= 1);
 }
 
-TEST_CASE("cause: without a leader to miss, it is the timer's last restart") {
+TEST_CASE("cause: without a leader, a timeout is caused by the timer's last reset") {
     Cluster fresh({.voters = 3, .learners = 0, .spare = 0});
     fresh.StepEvent();
     std::string causes;

@@ -24,12 +24,12 @@ namespace raft::sim::chinese_test {
 namespace {
 
 struct Row {
-    const char* before;  // Lines that are done.
-    const char* line;    // The one that is refused.
+    const char* before;  // Commands that run first.
+    const char* line;    // The command that is rejected.
     const char* chinese;
 };
 
-// Five servers whose messages and clocks are moved by hand.
+// For five servers with manual clocks and delivery.
 constexpr Row kByHand[] = {
     {"crash S2", "tick S2", "S2 没有运行；请先重启它"},
     {"", "restart S2", "S2 正在运行；请先让它崩溃"},
@@ -117,7 +117,7 @@ constexpr Row kHistory[] = {
     {"crash S1", "expect leader", "应为“leader”，但是没有领导者"},
 };
 
-std::vector<std::string> ParaphraseMessage(std::string_view text) {
+std::vector<std::string> LinesIn(std::string_view text) {
     std::vector<std::string> lines;
     while (!text.empty()) {
         lines.emplace_back(text.substr(0, text.find('\n')));
@@ -126,7 +126,7 @@ std::vector<std::string> ParaphraseMessage(std::string_view text) {
     return lines;
 }
 
-// What no line can ask for, but a program can.
+// Checks the error of a command that the parser would never produce.
 void CheckOutOfRange(const Command& command) {
     Cluster cluster = ManualCluster(3);
     const Status status = cluster.Do(command);
@@ -157,18 +157,18 @@ void CheckParsed(const std::string& line) {
 
 }  // namespace
 
-TEST_CASE("chinese: every refusal of a cluster") {
+TEST_CASE("chinese: every error of a cluster command is translated") {
     for (const Row& row : kByHand) {
         CAPTURE(row.line);
         Cluster cluster = ManualCluster(5);
-        for (const std::string& line : ParaphraseMessage(row.before)) Do(cluster, {line});
+        for (const std::string& line : LinesIn(row.before)) Do(cluster, {line});
         const Status status = Try(cluster, row.line);
         REQUIRE(!status.ok());
         CHECK(status.error().In(kChinese) == row.chinese);
     }
 }
 
-TEST_CASE("chinese: what no line can ask for") {
+TEST_CASE("chinese: errors for out-of-range arguments are translated") {
     CheckOutOfRange(MakeCluster{{.voters = 0}});
     CheckOutOfRange(MakeCluster{{.voters = 1000}});
     CheckOutOfRange(RunFor{3601 * kSecond});
@@ -189,11 +189,11 @@ TEST_CASE("chinese: what no line can ask for") {
     CheckOutOfRange(Undo{});
 }
 
-TEST_CASE("chinese: every refusal of a history") {
+TEST_CASE("chinese: every error of a history command is translated") {
     for (const Row& row : kHistory) {
         CAPTURE(std::string(row.line));
         History history;
-        Do(history, ParaphraseMessage(row.before));
+        Do(history, LinesIn(row.before));
         const Status status = Try(history, row.line);
         REQUIRE(!status.ok());
         CHECK(status.error().In(kChinese).substr(0, std::string_view(row.chinese).size()) ==
@@ -201,7 +201,7 @@ TEST_CASE("chinese: every refusal of a history") {
     }
 }
 
-TEST_CASE("chinese: what a leader refuses, of members, transfers and snapshots") {
+TEST_CASE("chinese: membership, transfer and snapshot errors are translated") {
     Cluster cluster({.voters = 3, .learners = 1, .spare = 1}, 1, {});
     Do(cluster, {"timeout S1", "run until leader S1 and idle within 5s", "put x 1", "run 1s"});
     constexpr std::pair<const char*, const char*> kRows[] = {
@@ -231,7 +231,7 @@ TEST_CASE("chinese: what a leader refuses, of members, transfers and snapshots")
 }
 
 TEST_CASE("chinese: every command with a word left out, changed or added") {
-    for (const std::string& line : ParaphraseMessage(kEveryCommand)) {
+    for (const std::string& line : LinesIn(kEveryCommand)) {
         CAPTURE(line);
         REQUIRE(std::holds_alternative<Command>(*ParseLine(line, {.servers = 7})));
         for (std::size_t at = 0; at < line.size();
@@ -248,7 +248,7 @@ TEST_CASE("chinese: every command with a word left out, changed or added") {
     }
 }
 
-TEST_CASE("chinese: what stands in an error") {
+TEST_CASE("chinese: the exact text of syntax errors") {
     const auto chinese_of = [](std::string_view line) {
         const auto parsed = ParseLine(line, {.servers = 5});
         return std::get<SyntaxError>(*parsed).error.In(kChinese);
@@ -295,7 +295,7 @@ TEST_CASE("chinese: the help explains every command and every option") {
     CHECK_FALSE(Help("frobnicate", kChinese).has_value());
 }
 
-TEST_CASE("chinese: a violation is told by its detail in Chinese, under its Chinese name") {
+TEST_CASE("chinese: a violation's name and detail are translated") {
     const Event event{
         .body = ViolationEvent{"Election Safety", Bilingual("S1 and S3 both lead term 2.",
                                                             "S1 和 S3 都是任期 2 的领导者。")}};

@@ -10,7 +10,7 @@ namespace raft::sim::client_test {
 
 namespace {
 
-Cluster Led() {
+Cluster WithLeader() {
     Cluster cluster = ManualCluster(3);
     Do(cluster, {"timeout S1", "deliver all"});
     return cluster;
@@ -26,8 +26,8 @@ const Request& First(const Cluster& cluster) {
 
 }  // namespace
 
-TEST_CASE("client: its first command opens a session, and is done in it") {
-    Cluster cluster = Led();
+TEST_CASE("client: its first command opens a session and runs in it") {
+    Cluster cluster = WithLeader();
     Do(cluster, {"put x 1"});
     REQUIRE(cluster.requests().size() == 2);
     CHECK(First(cluster).command() == "put x 1");
@@ -45,7 +45,7 @@ TEST_CASE("client: its first command opens a session, and is done in it") {
     CHECK(cluster.requests().size() == 3);  // The session is open.
 }
 
-TEST_CASE("client: commands of a session are done one after the other, in order") {
+TEST_CASE("client: the commands of a session run one at a time, in order") {
     Cluster cluster({.voters = 3, .learners = 0, .spare = 0});
     Do(cluster, {"run until leader", "put x 1", "increment x 5", "put y 2", "run 2s"});
     const StateMachine& machine = cluster.server(*cluster.leader()).machine();
@@ -59,12 +59,12 @@ TEST_CASE("client: commands of a session are done one after the other, in order"
     CHECK(cluster.requests()[2].entry < cluster.requests()[3].entry);
 }
 
-TEST_CASE("client: a follower names the leader, and the client goes there") {
+TEST_CASE("client: follows a redirect to the leader") {
     Cluster cluster({.voters = 3, .learners = 0, .spare = 0});
     Do(cluster,
        {"timeout S1", "run until leader S1", "run 200ms", "put x 1 no-session", "run 200ms"});
     CHECK(cluster.clients()[0].leader == kS1);
-    // Another leads now; the old one is a follower that knows it.
+    // S2 is now the leader, and S1 knows that.
     Do(cluster, {"timeout S2", "run until leader S2", "run 200ms"});
     cluster.ClearEvents();
     Do(cluster, {"put x 2 no-session", "run 300ms"});
@@ -80,10 +80,10 @@ TEST_CASE("client: a follower names the leader, and the client goes there") {
     CHECK(cluster.clients()[0].leader == kS2);
 }
 
-TEST_CASE("client: without an answer it asks again, and the command is executed once") {
+TEST_CASE("client: retries after a timeout, and the command is executed once") {
     Cluster cluster({.voters = 3, .learners = 0, .spare = 0});
     Do(cluster, {"timeout S1", "run until leader S1", "run 200ms", "register C1", "run 200ms"});
-    // The leader appends and replicates, and dies before it can answer.
+    // The leader appends and replicates the entry, and crashes before it replies.
     Do(cluster, {"increment n 5", "crash S1 at apply", "run 5s"});
     CHECK_FALSE(cluster.server(kS1).up());
     CHECK(Last(cluster).status == RequestStatus::kDone);
@@ -96,21 +96,21 @@ TEST_CASE("client: without an answer it asks again, and the command is executed 
     for (Index index = 1; index <= log.last_index(); ++index) {
         if (log.At(index).command() != nullptr) entries += 1;
     }
-    CHECK(entries == 2);  // It is in the log twice, and still counted once.
+    CHECK(entries == 2);  // In the log twice, but executed once.
 }
 
-TEST_CASE("client: outside of a session a repetition is a second execution") {
-    Cluster cluster = Led();
+TEST_CASE("client: without a session, a retry is executed again") {
+    Cluster cluster = WithLeader();
     Do(cluster, {"increment n 5 no-session", "deliver all", "retry C1", "deliver all",
                  "expect state S1 n=10"});
-    Cluster session = Led();
+    Cluster session = WithLeader();
     Do(session, {"increment n 5", "deliver all", "retry C1", "deliver all", "expect state S1 n=5"});
     CHECK(Last(session).status == RequestStatus::kDone);
-    CHECK(Last(session).value == "5");  // The answer of then.
+    CHECK(Last(session).value == "5");  // The cached result.
 }
 
-TEST_CASE("client: a server that is asked once refuses when it does not lead, and that is all") {
-    Cluster cluster = Led();
+TEST_CASE("client: a request to a specific server is not retried when it is rejected") {
+    Cluster cluster = WithLeader();
     Do(cluster, {"put x 1 to S2"});
     REQUIRE(cluster.requests().size() == 1);
     CHECK(Last(cluster).status == RequestStatus::kRefused);
@@ -120,15 +120,15 @@ TEST_CASE("client: a server that is asked once refuses when it does not lead, an
     CHECK(cluster.server(kS1).node().log().last_index() == 1);
 }
 
-TEST_CASE("client: asked once, the first command carries the opening of the session along") {
-    Cluster cluster = Led();
+TEST_CASE("client: a first request to a specific server also opens the session") {
+    Cluster cluster = WithLeader();
     Do(cluster, {"put x 1 to S1", "expect log S1 [1 1 1]"});
     CHECK(Last(cluster).entry == EntryId{1, 3});
     Do(cluster, {"deliver all", "expect state S1 x=1", "put x 2 to S1", "expect log S1 [1 1 1 1]"});
 }
 
-TEST_CASE("client: a retry after a crash that nobody can judge is safe by its serial") {
-    Cluster cluster = Led();
+TEST_CASE("client: the serial number makes a retry after a leader crash safe") {
+    Cluster cluster = WithLeader();
     // Appended and replicated, but the answer never comes.
     Do(cluster, {"increment n 5 to S1", "deliver AppendEntries S1 -> S2 all", "crash S1"});
     CHECK(Last(cluster).status == RequestStatus::kFailed);
@@ -138,7 +138,7 @@ TEST_CASE("client: a retry after a crash that nobody can judge is safe by its se
 }
 
 TEST_CASE("client: an entry that another leader overwrites is lost") {
-    Cluster cluster = Led();
+    Cluster cluster = WithLeader();
     Do(cluster, {"isolate S1", "put x lost to S1 no-session", "deliver all", "timeout S2",
                  "deliver all", "put x kept to S2 no-session", "deliver all"});
     REQUIRE(cluster.requests().size() == 2);
@@ -149,9 +149,8 @@ TEST_CASE("client: an entry that another leader overwrites is lost") {
     CHECK(cluster.violations().empty());
 }
 
-TEST_CASE(
-    "client: a session that gave way to others is expired, and its commands are not executed") {
-    Cluster cluster = Led();
+TEST_CASE("client: commands of an evicted session are not executed") {
+    Cluster cluster = WithLeader();
     Do(cluster, {"set sessions 2", "increment n 1 as C1", "deliver all", "increment n 1 as C2",
                  "deliver all", "increment n 1 as C3", "deliver all", "retry C1", "deliver all"});
     CHECK(Last(cluster).status == RequestStatus::kExpired);
@@ -159,14 +158,14 @@ TEST_CASE(
        {"expect state S1 n=3", "increment n 1 as C1", "deliver all", "expect state S1 n=4"});
 }
 
-TEST_CASE("client: servers that point at each other do not keep it busy for ever") {
+TEST_CASE("client: redirects do not loop forever at zero latency") {
     Cluster cluster({.voters = 3, .learners = 0, .spare = 0});
     Do(cluster,
        {"set latency 0ms", "set fsync 0ms", "run until leader", "run 100ms", "put x 1", "run 1s"});
     CHECK(First(cluster).status == RequestStatus::kDone);
 }
 
-TEST_CASE("client: a made-up leader that does not exist is nobody to go to") {
+TEST_CASE("client: ignores a redirect to a server that does not exist") {
     Cluster cluster = ManualCluster(3);
     Do(cluster, {"inject AppendEntries S9 -> S1 term=2", "deliver #1"});
     CHECK(cluster.server(kS1).node().leader() == NodeId{9});
@@ -190,7 +189,7 @@ TEST_CASE("client: under set requests manual a request arrives only when it is d
 }
 
 TEST_CASE("client: a late retry outside of a session executes again, and that is no violation") {
-    Cluster cluster = Led();
+    Cluster cluster = WithLeader();
     Do(cluster, {"increment n 1 no-session", "deliver all", "set requests manual",
                  "deliver request 1 to S1", "deliver all", "set requests auto", "set clock auto",
                  "set delivery auto", "get n", "run 100ms"});
@@ -198,7 +197,7 @@ TEST_CASE("client: a late retry outside of a session executes again, and that is
     CHECK(cluster.violations().empty());
 }
 
-TEST_CASE("load: comes at its rate, and ends when it should") {
+TEST_CASE("load: sends at the given rate for the given duration") {
     Cluster cluster({.voters = 3, .learners = 0, .spare = 0});
     Do(cluster, {"run until leader", "run 200ms", "load 200/s for 2s", "run 4s"});
     CHECK(cluster.load().sent == 400);
@@ -208,7 +207,7 @@ TEST_CASE("load: comes at its rate, and ends when it should") {
     }
 }
 
-TEST_CASE("load: in a long one only the last ended requests are kept") {
+TEST_CASE("load: only the most recent finished requests are kept") {
     Cluster cluster({.voters = 3, .learners = 0, .spare = 0});
     cluster.SetRecording(false);
     Do(cluster, {"run until leader", "run 200ms", "load 1000/s", "run 5s"});

@@ -15,8 +15,8 @@ namespace raft::sim::cluster_test {
 
 namespace {
 
-// Everything that can go wrong does, from one seed.
-void Stir(Cluster& cluster) {
+// Schedules a load and many kinds of fault.
+void ScheduleFaults(Cluster& cluster) {
     Do(cluster, {"set loss 5%", "set duplicate 5%", "load 50/s", "at 700ms crash S1",
                  "at 1100ms partition {S1 S2} {S3 S4 S5}", "at 1300ms restart S1", "at 1800ms heal",
                  "at 2s clock S2 1.5", "at 2s put x 1", "at 2500ms pause S3", "at 3s resume S3",
@@ -30,7 +30,7 @@ TEST_CASE("cluster: the same seed and the same commands give the same events") {
     Cluster two({}, 42);
     Cluster other({}, 43);
     for (Cluster* cluster : {&one, &two, &other}) {
-        Stir(*cluster);
+        ScheduleFaults(*cluster);
         cluster->RunUntil(4 * kSecond);
     }
     CHECK(one.last_event() > 5000);
@@ -38,9 +38,9 @@ TEST_CASE("cluster: the same seed and the same commands give the same events") {
     CHECK(Trace(one) != Trace(other));
 }
 
-TEST_CASE("cluster: a copy goes on to the same future, and leaves the original alone") {
+TEST_CASE("cluster: a copy has the same future, and does not affect the original") {
     Cluster original({}, 42);
-    Stir(original);
+    ScheduleFaults(original);
     for (const Micros moment : {100'000, 777'777, 1'234'567, 2'600'000}) {
         original.RunUntil(moment);
         original.ClearEvents();
@@ -50,7 +50,7 @@ TEST_CASE("cluster: a copy goes on to the same future, and leaves the original a
         Cluster again = original;
         again.RunUntil(moment + kSecond);
         CHECK(Trace(copy) == Trace(again));
-        // The copy's own history must not show through the blocks that logs share.
+        // A copy's appends must not be visible through the memory that logs share.
         Cluster elsewhere = original;
         Do(elsewhere, {"put x elsewhere no-session", "run 500ms"});
         Cluster last = original;
@@ -59,36 +59,36 @@ TEST_CASE("cluster: a copy goes on to the same future, and leaves the original a
     }
 }
 
-TEST_CASE("cluster: into how many pieces time is cut changes nothing") {
+TEST_CASE("cluster: the run does not depend on how time is sliced") {
     Cluster whole({}, 5);
-    Stir(whole);
+    ScheduleFaults(whole);
     whole.RunUntil(4 * kSecond);
     for (const Micros piece : {Micros{333}, Micros{4167}, Micros{16'667}, Micros{100'000}}) {
         Cluster pieces({}, 5);
-        Stir(pieces);
+        ScheduleFaults(pieces);
         for (Micros t = 0; t < 4 * kSecond; t += piece) pieces.RunUntil(t);
         pieces.RunUntil(4 * kSecond);
         CHECK(Trace(pieces) == Trace(whole));
     }
     Cluster steps({}, 5);
-    Stir(steps);
+    ScheduleFaults(steps);
     while (steps.NextDue().has_value() && *steps.NextDue() <= 4 * kSecond) steps.StepEvent();
     steps.RunUntil(4 * kSecond);
     CHECK(Trace(steps) == Trace(whole));
     Cluster stages({}, 5);
-    Stir(stages);
+    ScheduleFaults(stages);
     while (stages.NextDue().has_value() && *stages.NextDue() <= 4 * kSecond) stages.StepStage();
     stages.RunUntil(4 * kSecond);
     CHECK(Trace(stages) == Trace(whole));
 }
 
-TEST_CASE("cluster: with recording off the same happens, under the same numbers") {
+TEST_CASE("cluster: turning recording off changes neither the run nor its event ids") {
     Cluster loud({}, 9);
     Cluster quiet({}, 9);
     quiet.SetRecording(false);
     quiet.ClearEvents();
     for (Cluster* cluster : {&loud, &quiet}) {
-        Stir(*cluster);
+        ScheduleFaults(*cluster);
         cluster->RunUntil(3 * kSecond);
     }
     CHECK(quiet.events().empty());
@@ -99,7 +99,7 @@ TEST_CASE("cluster: with recording off the same happens, under the same numbers"
 
 TEST_CASE("events: ids rise by one, and every cause is an earlier event") {
     Cluster cluster({}, 3);
-    Stir(cluster);
+    ScheduleFaults(cluster);
     cluster.RunUntil(4 * kSecond);
     EventId id = 0;
     Micros at = 0;
@@ -120,7 +120,7 @@ TEST_CASE("events: ids rise by one, and every cause is an earlier event") {
     CHECK(id == cluster.last_event());
 }
 
-TEST_CASE("events: a leader's election leads back to the timer that ran out, step by step") {
+TEST_CASE("events: the cause chain of an election leads back to the election timeout") {
     Cluster cluster({.voters = 3, .learners = 0, .spare = 0});
     Do(cluster, {"run until leader"});
     std::map<EventId, const Event*> by_id;
@@ -152,7 +152,7 @@ TEST_CASE("events: a leader's election leads back to the timer that ran out, ste
           "delivered RequestVote; sent RequestVote; durable; writing; timer fired; timer set; ");
 }
 
-TEST_CASE("events: what a command does at once has the command as its cause") {
+TEST_CASE("events: a command is the cause of its immediate effects") {
     Cluster cluster({.voters = 3, .learners = 0, .spare = 0});
     cluster.ClearEvents();
     Do(cluster, {"cut S1 S2"});
@@ -162,7 +162,7 @@ TEST_CASE("events: what a command does at once has the command as its cause") {
     CHECK(cluster.events()[2].cause == cluster.events()[0].id);
 }
 
-TEST_CASE("cluster: is reset with \"cluster\", but for its seed and the numbers of its events") {
+TEST_CASE("cluster: \"cluster\" resets everything but the seed and the event ids") {
     Cluster cluster({}, 11);
     Do(cluster, {"set latency 50ms", "run 2s", "put x 1", "at 3s crash S1"});
     const EventId last = cluster.last_event();
@@ -179,7 +179,7 @@ TEST_CASE("cluster: is reset with \"cluster\", but for its seed and the numbers 
     CHECK(cluster.server(NodeId{5}).node().current_term() == 0);
 }
 
-TEST_CASE("seed: decides every timeout; after the first event, those of the next cluster") {
+TEST_CASE("seed: applies immediately before the first event, and later to the next cluster") {
     Cluster cluster({}, 1);
     Do(cluster, {"set latency 50ms", "given S1 term 3 log [1:x=1 3:y=2] commit 1", "seed 77"});
     Cluster other({}, 77);
@@ -197,7 +197,7 @@ TEST_CASE("seed: decides every timeout; after the first event, those of the next
           Cluster({}, 5).server(kS2).node().election_timeout());
 }
 
-TEST_CASE("given: a server stands in the state that was asked for, disk and machine included") {
+TEST_CASE("given: sets a server's state, including its disk and state machine") {
     Cluster cluster = ManualCluster(3);
     Do(cluster, {"given S1 term 4 log [1:x=1 2:x=2 4:n+=5] commit 2 role leader",
                  "given S2 term 3 vote S3 log [1:x=1]"});
@@ -219,7 +219,7 @@ TEST_CASE("given: a server stands in the state that was asked for, disk and mach
           std::string::npos);
 }
 
-TEST_CASE("time: run, step and at move it exactly, and refuse when nothing is left") {
+TEST_CASE("time: run, step and at advance it exactly, and step fails if nothing is due") {
     Cluster cluster({.voters = 3, .learners = 0, .spare = 0});
     Do(cluster, {"run 12500us"});
     CHECK(cluster.now() == 12'500);
@@ -238,13 +238,13 @@ TEST_CASE("time: run, step and at move it exactly, and refuse when nothing is le
     CHECK(still.Do(run_later).error().english().find("cannot wait") != std::string::npos);
 }
 
-TEST_CASE("at: a command that cannot be done at its time fails the run, which leaves no trace") {
+TEST_CASE("at: a scheduled command that fails makes \"run\" fail and roll back") {
     Cluster cluster({.voters = 3, .learners = 0, .spare = 0});
     Do(cluster, {"run 100ms", "at 250ms restart S1"});
     const std::string before = Trace(cluster);
     CHECK(ErrorFrom(cluster, "run 1s") == "\"at 250ms restart S1\": S1 is running; crash it first");
     CHECK(Trace(cluster) == before);
-    Do(cluster, {"run 1s"});  // It is not asked for again.
+    Do(cluster, {"run 1s"});  // The failed command is not retried.
     CHECK(ErrorFrom(cluster, "at 250ms crash S1") == "250ms has passed; it is 1.1s");
 }
 

@@ -137,7 +137,7 @@ TEST_CASE("commands: an expected log distinguishes a term from an entry") {
     CHECK_FALSE(term == LogItem{.term = 2});
 }
 
-TEST_CASE("commands: what waits for a moment is the same by moment and command") {
+TEST_CASE("commands: scheduled commands are compared by time and command") {
     const auto at = [](Micros time, NodeId server) -> Command {
         return At{time, Crash{server, {}}};
     };

@@ -11,7 +11,7 @@ namespace raft::sim::conditions_test {
 
 namespace {
 
-Cluster Led() {
+Cluster WithLeader() {
     Cluster cluster = ManualCluster(3);
     Do(cluster, {"timeout S1", "deliver all", "heartbeat S1", "deliver all"});
     return cluster;
@@ -19,8 +19,8 @@ Cluster Led() {
 
 }  // namespace
 
-TEST_CASE("conditions: each says what is so") {
-    Cluster cluster = Led();
+TEST_CASE("conditions: each kind evaluates correctly") {
+    Cluster cluster = WithLeader();
     Do(cluster, {"expect leader",
                  "expect leader S1",
                  "expect not leader S2",
@@ -45,8 +45,8 @@ TEST_CASE("conditions: each says what is so") {
                  "crash S1", "expect no leader"});
 }
 
-TEST_CASE("expect: a failed one says what is there instead") {
-    Cluster cluster = Led();
+TEST_CASE("expect: a failure reports the actual state") {
+    Cluster cluster = WithLeader();
     const EventId last = cluster.last_event();
     CHECK(ErrorFrom(cluster, "expect leader S2") == "expected \"leader S2\", but S1 leads term 1");
     CHECK(ErrorFrom(cluster, "expect S2 candidate") ==
@@ -64,7 +64,7 @@ TEST_CASE("expect: a failed one says what is there instead") {
     CHECK(cluster.last_event() == last);
 }
 
-TEST_CASE("expect refused: knows why the last vote was refused") {
+TEST_CASE("expect refused: checks why the last vote was rejected") {
     Cluster cluster = ManualCluster(3);
     Do(cluster,
        {"given S1 term 3 log [1:x=1 3:x=2]", "given S2 term 3 log [1:x=1]",
@@ -76,8 +76,8 @@ TEST_CASE("expect refused: knows why the last vote was refused") {
           "S1 refused S2 because of the log");
 }
 
-TEST_CASE("expect log: compares contents where they are written") {
-    Cluster cluster = Led();
+TEST_CASE("expect log: compares the contents of entries if they are given") {
+    Cluster cluster = WithLeader();
     Do(cluster, {"put x 1 no-session", "increment n 5 no-session", "delete x no-session",
                  "expect log S1 [1 1 1 1]", "expect log S1 [1:noop 1:x=1 1:n+=5 1:-x]"});
     CHECK(ErrorFrom(cluster, "expect log S1 [1 1:x=2 1 1]") ==
@@ -94,7 +94,7 @@ TEST_CASE("run until: stops at the first event after which the condition holds")
     CHECK(Trace(cluster) == Trace(slow));
 }
 
-TEST_CASE("run until sent: means sent from now on") {
+TEST_CASE("run until sent: counts only messages that are sent from now on") {
     Cluster cluster({.voters = 3, .learners = 0, .spare = 0});
     Do(cluster, {"run until leader", "run 200ms"});
     const Micros before = cluster.now();
@@ -103,14 +103,14 @@ TEST_CASE("run until sent: means sent from now on") {
     CHECK(cluster.now() <= before + 50 * kMillisecond);
     CHECK(ErrorFrom(cluster, "run until sent RequestVote within 1s").find("did not come true") !=
           std::string::npos);
-    // Also when nobody records.
+    // It also works with recording off.
     cluster.SetRecording(false);
     cluster.ClearEvents();
     Do(cluster, {"run until delivered AppendEntriesReply within 1s"});
     CHECK(cluster.events().empty());
 }
 
-TEST_CASE("run until: one that does not come true leaves the cluster as it was") {
+TEST_CASE("run until: a failure leaves the cluster unchanged") {
     Cluster cluster({.voters = 3, .learners = 0, .spare = 0});
     Do(cluster, {"run 200ms", "isolate S1", "isolate S2"});
     const std::string before = Trace(cluster);
@@ -127,11 +127,11 @@ TEST_CASE("run until: one that does not come true leaves the cluster as it was")
           "\"leader\" did not come true and nothing is left to happen: no server leads");
 }
 
-TEST_CASE("violation: is noted with what led to it, and can be waited for") {
+TEST_CASE("violation: is recorded with its cause, and can be expected") {
     Cluster cluster = ManualCluster(3);
     Do(cluster, {"timeout S1", "deliver all"});
     cluster.ClearEvents();
-    // A leader of a later term that lacks what was committed: only a made-up vote can do that.
+    // Only an injected vote can elect a leader that lacks a committed entry.
     Do(cluster,
        {"put x 1 no-session", "deliver S1 -> S2 all", "deliver S2 -> S1 all", "expect S1 commit 2",
         "timeout S3", "inject RequestVoteReply S2 -> S3 term=2 granted=true",

@@ -294,7 +294,7 @@ std::vector<Row> FaultRows() {
     };
 }
 
-// What only happens with a rule broken.
+// Events that occur only with an injected bug.
 std::vector<Row> BrokenRows() {
     VoteJudged second = Vote(VoteVerdict::kGranted, {1, 1}, {1, 1});
     second.ballot.voted_for = S1;
@@ -354,7 +354,7 @@ std::vector<Row> AllRows() {
 
 }  // namespace
 
-TEST_CASE("describe: the later chapters have their sentences, kinds and sources") {
+TEST_CASE("describe: events of protocol extensions have a text, a kind and a citation") {
     for (const Row& row : AllRows()) {
         const EventDescription sentence = Describe(row.event);
         CHECK(sentence.text == std::string(row.text));
@@ -366,7 +366,7 @@ TEST_CASE("describe: the later chapters have their sentences, kinds and sources"
     }
 }
 
-TEST_CASE("describe: the later chapters fill every gap and name the same servers in Chinese") {
+TEST_CASE("describe: their Chinese texts fill every placeholder and name the same servers") {
     for (const Row& row : AllRows()) {
         CAPTURE(row.text);
         const EventDescription chinese = Describe(row.event, kChinese);
@@ -382,7 +382,7 @@ TEST_CASE("describe: the later chapters fill every gap and name the same servers
     }
 }
 
-TEST_CASE("describe: what breaks a rule on purpose says which one, and is bad news") {
+TEST_CASE("describe: an event caused by an injected bug names the bug, in a bad tone") {
     std::vector<Event> events{MakeNodeEvent(S1, ReadJudged{9, ReadReason::kOwnState, 4}),
                               MakeNodeEvent(S3, Asked(false, false, {})),
                               MakeNodeEvent(S3, Asked(true, false, {}))};

@@ -13,7 +13,7 @@ namespace raft::sim::describe_reasons_test {
 
 namespace {
 
-// Every value from the first to `last` makes an event with a sentence of its own, in each language.
+// Checks that every enumerator up to `last` gives a distinct description, in each language.
 template <typename Reason, typename Make>
 void CheckAll(Reason last, Make make) {
     for (const Language language : {Language::kEnglish, kChinese}) {
@@ -30,7 +30,7 @@ void CheckAll(Reason last, Make make) {
 
 }  // namespace
 
-TEST_CASE("describe: every reason inside a server has words of its own") {
+TEST_CASE("describe: every reason in the core protocol has a distinct text") {
     CheckAll(RoleReason::kGiven, [](RoleReason reason) {
         return MakeNodeEvent(S1, RoleChanged{Role::kFollower, Role::kCandidate, 2, reason});
     });
@@ -76,7 +76,7 @@ TEST_CASE("describe: every reason inside a server has words of its own") {
     });
 }
 
-TEST_CASE("describe: every reason of the later chapters has words of its own") {
+TEST_CASE("describe: every reason in the protocol extensions has a distinct text") {
     CheckAll(ConfigurationReason::kSnapshot, [](ConfigurationReason reason) {
         return MakeNodeEvent(S1, ConfigurationChanged{4, reason, 3, 0, 0});
     });
@@ -103,7 +103,7 @@ TEST_CASE("describe: every reason of the later chapters has words of its own") {
     });
 }
 
-TEST_CASE("describe: every fate, loss, change, step and status has words of its own") {
+TEST_CASE("describe: every enumerator of simulator events has a distinct text") {
     CheckAll(MessageFate::kDelayed, [](MessageFate fate) {
         return MakeSimEvent(S1, MakeMessageEvent(fate, AppendEntries{}));
     });

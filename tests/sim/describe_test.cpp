@@ -274,7 +274,7 @@ std::vector<Row> AllRows() {
 
 }  // namespace
 
-TEST_CASE("describe: every kind of event has its sentence, its kind and its sources") {
+TEST_CASE("describe: every kind of event has a text, a kind and a citation") {
     for (const Row& row : AllRows()) {
         const EventDescription sentence = Describe(row.event);
         CHECK(sentence.text == std::string(row.text));
@@ -282,12 +282,12 @@ TEST_CASE("describe: every kind of event has its sentence, its kind and its sour
         CHECK(IsListed(row.kind));
         CHECK(sentence.paper == std::string(row.paper));
         CHECK(sentence.dissertation == std::string(row.dissertation));
-        // Who names a source names the rule, too.
+        // A description that cites the paper also states the rule.
         CHECK((!sentence.rule.empty() || sentence.paper.empty()));
     }
 }
 
-TEST_CASE("describe: both languages fill every gap and name the same servers") {
+TEST_CASE("describe: both languages fill every placeholder and name the same servers") {
     for (const Row& row : AllRows()) {
         CAPTURE(row.text);
         const EventDescription chinese = Describe(row.event, kChinese);
@@ -307,7 +307,7 @@ TEST_CASE("describe: both languages fill every gap and name the same servers") {
           "3），任期更大。");
 }
 
-TEST_CASE("describe: what is said is said in Chinese where it was given so, else as it stands") {
+TEST_CASE("describe: \"say\" uses its Chinese text if it has one") {
     const Event both = MakeSimEvent({}, SayEvent{Bilingual("Watch {S1}.", "注意 {S1}。")});
     CHECK(Describe(both).text == "Watch {S1}.");
     CHECK(Describe(both, kChinese).text == "注意 {S1}。");

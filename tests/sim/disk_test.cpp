@@ -32,7 +32,7 @@ Write LogWrite(std::uint64_t number, Index first, const std::vector<Term>& terms
 
 }  // namespace
 
-TEST_CASE("disk: a write is durable when its fsync is done, not when it is handed over") {
+TEST_CASE("disk: a write is durable only when its fsync completes") {
     Disk disk;
     disk.Add(VoteWrite(1, 3, kS2));
     disk.Begin(100, 50);
@@ -46,7 +46,7 @@ TEST_CASE("disk: a write is durable when its fsync is done, not when it is hande
     CHECK_FALSE(disk.outstanding());
 }
 
-TEST_CASE("disk: what comes during an fsync waits, and the next one covers it together") {
+TEST_CASE("disk: writes that arrive during an fsync are batched into the next") {
     Disk disk;
     disk.Add(LogWrite(1, 1, {1, 1}));
     disk.Begin(0, 10);
@@ -65,7 +65,7 @@ TEST_CASE("disk: what comes during an fsync waits, and the next one covers it to
     CHECK(disk.durable().hard.term == 2);
 }
 
-TEST_CASE("disk: a crash loses what is not durable, an fsync under way included") {
+TEST_CASE("disk: a crash loses all writes that are not durable, even during an fsync") {
     Disk disk;
     disk.Add(LogWrite(1, 1, {1, 1}));
     disk.Begin(0, 10);
@@ -100,7 +100,7 @@ Write SnapshotWrite(std::uint64_t number, EntryId last) {
     return write;
 }
 
-TEST_CASE("disk: a snapshot takes the place of the entries before it, and those behind it stay") {
+TEST_CASE("disk: a snapshot replaces the entries that it covers and keeps later ones") {
     Disk disk;
     disk.Add(LogWrite(1, 1, {1, 1, 1, 1}));
     disk.FinishAll();
@@ -119,7 +119,7 @@ TEST_CASE("disk: a snapshot takes the place of the entries before it, and those 
     CHECK(disk.durable().log.last() == EntryId{2, 5});
 }
 
-TEST_CASE("disk: a snapshot that the log does not agree with takes the place of all of it") {
+TEST_CASE("disk: a snapshot that conflicts with the log replaces the whole log") {
     Disk disk;
     disk.Add(LogWrite(1, 1, {1, 1, 1, 1}));
     disk.FinishAll();
@@ -131,7 +131,7 @@ TEST_CASE("disk: a snapshot that the log does not agree with takes the place of 
     CHECK(disk.durable().log.base() == EntryId{2, 3});
     CHECK(disk.durable().log.empty());
 
-    // What is to be written before it counts, too.
+    // Pending writes before the snapshot are taken into account.
     disk.Add(LogWrite(4, 4, {3, 3}));
     disk.Add(SnapshotWrite(5, {3, 4}));
     CHECK(disk.LastIndexAfter() == 5);
@@ -141,7 +141,7 @@ TEST_CASE("disk: a snapshot that the log does not agree with takes the place of 
     CHECK(disk.durable().log.base() == EntryId{4, 5});
 }
 
-TEST_CASE("disk: a crash loses a snapshot that is not durable, and wiping one that is") {
+TEST_CASE("disk: a crash loses a pending snapshot, and a wipe loses a durable one") {
     Disk disk;
     disk.Add(LogWrite(1, 1, {1, 1}));
     disk.FinishAll();
@@ -195,7 +195,7 @@ TEST_CASE("fsync: the leader sends entries while it writes them itself (§10.2.1
     CHECK(cluster.requests().back().status == RequestStatus::kDone);
 }
 
-TEST_CASE("fsync: each write takes a length of its own from the range, drawn by the seed") {
+TEST_CASE("fsync: each duration is drawn from the range, deterministically") {
     const auto lengths = [](std::uint64_t seed, std::string_view set) {
         Cluster cluster({3}, seed);
         Do(cluster, {set, "timeout S1", "run until leader S1", "load 50/s"});

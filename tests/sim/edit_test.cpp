@@ -42,14 +42,14 @@ std::vector<std::string> DetailsOf(const Cluster& cluster) {
 
 }  // namespace
 
-TEST_CASE("edit: a server that runs is not edited") {
+TEST_CASE("edit: is rejected for a running server") {
     Cluster cluster = WithTwoEntries();
     const std::string before = Trace(cluster);
     CHECK(ErrorFrom(cluster, "edit S3 term 9") == "S3 runs; pause or crash it first");
     CHECK(Trace(cluster) == before);
 }
 
-TEST_CASE("edit: what is named is replaced on the disk, what is not stays") {
+TEST_CASE("edit: replaces only the given fields") {
     for (const char* stop : {"pause S3", "crash S3"}) {
         CAPTURE(stop);
         Cluster cluster = WithTwoEntries();
@@ -68,7 +68,7 @@ TEST_CASE("edit: what is named is replaced on the disk, what is not stays") {
     }
 }
 
-TEST_CASE("edit: nothing but the disk is left of the server, and it stands still as before") {
+TEST_CASE("edit: the server loses its volatile state and stays paused or crashed") {
     Cluster cluster = WithTwoEntries();
     Do(cluster, {"pause S1", "edit S1 term 4 vote S1 log [1:noop 2:x=9]"});
     const Server& server = cluster.server(kS1);
@@ -84,14 +84,14 @@ TEST_CASE("edit: nothing but the disk is left of the server, and it stands still
     Do(cluster, {"run 5s"});
     CHECK(server.node().current_term() == 4);
 
-    // It goes on from there: the leader of a higher term takes its log over.
+    // It continues from the edited state, until a leader with a higher term overwrites its log.
     Do(cluster, {"resume S1", "run 5s", "expect leader", "expect not S1 term 4"});
     Cluster down = WithTwoEntries();
     Do(down, {"crash S1", "edit S1 term 4", "run 5s", "expect S1 crashed", "restart S1", "run 5s",
               "expect leader", "expect state S1 x=2"});
 }
 
-TEST_CASE("edit: behind a snapshot the log begins with the next index, and the snapshot stays") {
+TEST_CASE("edit: an edited log starts after the snapshot, which is kept") {
     Cluster cluster = WithTwoEntries();
     Do(cluster, {"snapshot S3 3", "run 100ms", "pause S3", "edit S3 term 5 log [4:y=1 5:y=2]"});
     const Server& server = cluster.server(kS3);
@@ -105,7 +105,7 @@ TEST_CASE("edit: behind a snapshot the log begins with the next index, and the s
           "least that term");
 }
 
-TEST_CASE("edit: what no disk can hold is refused, in both languages, and nothing changes") {
+TEST_CASE("edit: an impossible state is rejected, in both languages, and nothing changes") {
     struct Row {
         const char* line;
         const char* english;
@@ -144,7 +144,7 @@ TEST_CASE("edit: what no disk can hold is refused, in both languages, and nothin
     CHECK(Trace(cluster) == before);
 }
 
-TEST_CASE("edit: writes and promises that wait are gone, and clients are not answered") {
+TEST_CASE("edit: discards pending writes and held messages, and fails pending requests") {
     Cluster cluster = ManualCluster(3);
     Do(cluster, {"set persist manual", "timeout S2", "persist S2", "deliver RequestVote S2 -> S1"});
     REQUIRE(cluster.server(kS1).promises().size() == 1);
@@ -159,7 +159,7 @@ TEST_CASE("edit: writes and promises that wait are gone, and clients are not ans
     CHECK(asked.requests().back().status == RequestStatus::kFailed);
 }
 
-TEST_CASE("edit: a write under way ends with the edit, and a later one is not taken for it") {
+TEST_CASE("edit: cancels the current fsync, which then completes no later write") {
     Cluster cluster = WithTwoEntries();
     Do(cluster, {"fsync S3 20ms", "put x 3"});
     for (int i = 0; i < 100 && !cluster.server(kS3).disk().under_way(); ++i) {
@@ -185,7 +185,7 @@ TEST_CASE("edit: in the middle of an input, stepped by stages") {
     CHECK(cluster.violations().empty());
 }
 
-TEST_CASE("edit: the event says what is on the disk now") {
+TEST_CASE("edit: the event describes the new contents of the disk") {
     Cluster cluster = WithTwoEntries();
     Do(cluster, {"pause S3"});
     cluster.ClearEvents();
@@ -205,7 +205,7 @@ TEST_CASE("edit: the event says what is on the disk now") {
     for (const RoleChanged& role : AllNodeEvents<RoleChanged>(cluster)) CHECK(role.term == 4);
 }
 
-TEST_CASE("edit: entries that others hold otherwise are told at once, as what the edit did") {
+TEST_CASE("edit: a conflict with other logs is reported at once, caused by the edit") {
     Cluster cluster = WithTwoEntries();
     Do(cluster, {"pause S3", "edit S3 log [1:noop 1:y=1]"});
     REQUIRE(cluster.violations().size() == 1);
@@ -215,7 +215,7 @@ TEST_CASE("edit: entries that others hold otherwise are told at once, as what th
     REQUIRE(std::holds_alternative<ViolationEvent>(violation.body));
     CHECK(std::holds_alternative<EditEvent>(
         cluster.events()[violation.cause - cluster.events().front().id].body));
-    // The same entries as the others hold are no clash.
+    // A prefix of the other logs is not a violation.
     Cluster same = WithTwoEntries();
     Do(same, {"pause S3", "edit S3 log [1:noop]", "resume S3", "timeout S2", "run 5s",
               "expect state S3 x=2"});
@@ -230,7 +230,7 @@ TEST_CASE("edit: a majority that forgets a committed entry breaks Leader Complet
     CHECK(cluster.violations().front().server != kS1);
 }
 
-TEST_CASE("edit: an act like any other: given for later, taken back, written down and done again") {
+TEST_CASE("edit: can be scheduled, and is replayed from the history's script") {
     History history;
     Do(history, {"cluster 3", "timeout S1", "run until leader S1", "put x 1", "run 300ms",
                  "at 500ms pause S2", "at 600ms edit S2 term 5 log []", "run 1s", "crash S3",
@@ -242,7 +242,7 @@ TEST_CASE("edit: an act like any other: given for later, taken back, written dow
 
 namespace {
 
-// An edit that is possible for the log, of a server that may run: then it is refused.
+// Returns a valid edit for the server's log. It is rejected if the server is running.
 Edit AnyEdit(ValueGenerator& draw, const Server& server) {
     Edit edit{.server = server.id()};
     const Log& log = server.disk().durable().log;
@@ -271,7 +271,7 @@ void SetUpAnyhow(Cluster& cluster, ValueGenerator& draw) {
 
 }  // namespace
 
-TEST_CASE("edit: whatever is edited whenever, the program runs on") {
+TEST_CASE("edit: random edits never crash the program") {
     std::size_t edits = 0;
     std::size_t clashes = 0;
     const std::uint64_t seeds = SeedsFromEnvironment().value_or(3'000);

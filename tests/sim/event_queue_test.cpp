@@ -11,7 +11,7 @@
 
 namespace raft::sim::event_queue_test {
 
-TEST_CASE("agenda: by moment, then in order of being added, while it swells and drains") {
+TEST_CASE("event queue: orders by time, then by insertion, while it grows and shrinks") {
     EventQueue event_queue;
     std::set<std::pair<Micros, std::uint64_t>> expected;
     std::uint64_t random = 1;

@@ -23,7 +23,7 @@ bool Tests(Exercise exercise, std::string_view belief) {
     return std::find(beliefs.begin(), beliefs.end(), belief) != beliefs.end();
 }
 
-// How many exercises, one after the other. Whoever holds no wrong belief is always right.
+// Returns the exercises given in `turns` turns to a student who holds the misconception `belief`.
 std::vector<Exercise> Practise(Answers& answers, std::size_t turns, std::string_view belief = "") {
     std::vector<Exercise> given;
     for (std::size_t i = 0; i < turns; ++i) {
@@ -35,9 +35,8 @@ std::vector<Exercise> Practise(Answers& answers, std::size_t turns, std::string_
 
 }  // namespace
 
-TEST_CASE("student: a belief that was refuted is back after two others, in another dress") {
-    // Where a kind puts several to the test, each of them can be the wrong one, and they take
-    // turns.
+TEST_CASE("scheduler: a misconception recurs after two other exercises, in another form") {
+    // If an exercise tests several misconceptions, they take turns, so the gap is longer.
     for (const auto& each : {std::pair{"M8", 3}, {"M17", 3}, {"M2", 5}, {"M7", 5}}) {
         const std::string belief = each.first;
         const int turns = each.second;
@@ -61,7 +60,7 @@ TEST_CASE("student: a belief that was refuted is back after two others, in anoth
     }
 }
 
-TEST_CASE("student: what one knows gets harder, and does not come again soon") {
+TEST_CASE("scheduler: mastered exercises get harder and do not recur soon") {
     Answers answers;
     const auto given = Practise(answers, 4 * kExercises);
     for (std::size_t i = 0; i + kExercises <= given.size(); ++i) {
@@ -73,7 +72,7 @@ TEST_CASE("student: what one knows gets harder, and does not come again soon") {
     CHECK(LevelOf(answers, Exercise::kIsItDone) == kLevels - 1);
 }
 
-TEST_CASE("student: what was wrong in a lesson is practised next, until it is right") {
+TEST_CASE("scheduler: a mistake in a lesson is practiced next, until it is answered right") {
     Answers answers;
     Practise(answers, 25);
     RecordAnswer(answers, "M25 E1", false);
@@ -81,7 +80,7 @@ TEST_CASE("student: what was wrong in a lesson is practised next, until it is ri
     CHECK(NextExercise(answers) != Exercise::kWhoMustAgree);
 }
 
-TEST_CASE("student: saved answers are bounded, and invalid ones are tolerated") {
+TEST_CASE("scheduler: saved answers are bounded, and invalid ones are tolerated") {
     Answers answers = {"", "-", "+M8 nonsense", "who-can-win"};
     Practise(answers, 1'000, "M8");
     CHECK(answers.size() == 100);

@@ -23,7 +23,7 @@ double Median(const std::string& line) {
 
 }  // namespace
 
-TEST_CASE("experiment: with a fixed latency, times and counts are those of arithmetic") {
+TEST_CASE("experiment: with a fixed latency, results match values computed by hand") {
     const std::string fixed = " latency 10ms fsync 3ms runs 3";
     CHECK(Median("commit-latency" + fixed) == 43'000);
     CHECK(Median("commit-latency servers 1" + fixed) == 23'000);
@@ -49,7 +49,7 @@ TEST_CASE("experiment: a failover is the earliest of four timeouts, less half a 
     CHECK(Finished("failover servers 2").series().front().runs.size() == 100);
 }
 
-TEST_CASE("experiment: the script of a run is that very run") {
+TEST_CASE("experiment: the script of a run reproduces that run") {
     for (const char* const line :
          {"failover logs unequal leader-latency 1ms", "failover latency 0ms fsync 0ms",
           "failover fsync 0ms..9ms clock-drift 5%", "failover like nomad servers 3",
@@ -64,7 +64,8 @@ TEST_CASE("experiment: the script of a run is that very run") {
         const Script script = std::get<Script>(ParseScript(ScriptOfRun(study, series, run)));
         Cluster cluster;
         std::vector<Micros> said_at;
-        EventId of_script = 0;  // Events of the cluster that was there before, and texts.
+        // Events of the default cluster, before the script's `cluster` command.
+        EventId of_script = 0;
         for (const Script::Line& one : script.lines) {
             if (one.text.starts_with("cluster")) of_script = cluster.last_event();
             if (one.text.starts_with("say")) said_at.push_back(cluster.now());
@@ -76,7 +77,7 @@ TEST_CASE("experiment: the script of a run is that very run") {
     }
 }
 
-TEST_CASE("experiment: piece by piece gives the same, and what is pinned is not run again") {
+TEST_CASE("experiment: slicing does not change results, and earlier runs are reused") {
     const std::string line = "failover loss 0%,10% runs 30";
     ExperimentRunner pieces(ParseValidPlan(line));
     while (pieces.missing() > 0) pieces.Work(1000);
@@ -89,13 +90,13 @@ TEST_CASE("experiment: advice is the shortest timeout that outlasts the pauses")
     REQUIRE(study.Recommended(0) != nullptr);
     CHECK(study.Recommended(0)->value == "600ms..1.2s");
     CHECK(ForecastOf(study.series().front()).elections_per_day > 8640 / 2);
-    // A leader that stays is paused for a twentieth of the time.
+    // A stable leader is paused for a twentieth of the time.
     CHECK(ForecastOf(*study.Recommended(0)).leaderless_seconds_per_month ==
           doctest::Approx(30 * 86'400 / 20.0).epsilon(0.1));
     CHECK(Finished("advice servers 2 runs 1").Recommended(0) == nullptr);
 }
 
-TEST_CASE("experiment: a line is printed so that it reads the same, or refused with its reason") {
+TEST_CASE("experiment: a plan round-trips through text, and an invalid one gives a reason") {
     for (const char* const line :
          {"", "figure-16", "figure-16 runs 5 linear", "figure-16 servers 9",
           "messages load default vs",
@@ -121,7 +122,7 @@ TEST_CASE("experiment: a line is printed so that it reads the same, or refused w
     }
 }
 
-TEST_CASE("experiment: a run ends, whatever is set") {
+TEST_CASE("experiment: a run terminates even with extreme options") {
     const ExperimentRunner study =
         Finished("advice heartbeat 100us election-timeout 3600s load 100000/s servers 1,2 runs 1");
     for (const Series& series : study.series()) {

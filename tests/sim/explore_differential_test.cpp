@@ -1,7 +1,7 @@
-// Goal:   the model checker never rules out a state that the simulator reaches within its bounds.
-// Method: random clusters are simulated a few steps further. Each state on the way becomes a goal,
-//         with bounds that the simulated run just meets. The search must find it, and its run must
-//         replay; or the answer must name an omission that the cluster really has.
+// Differential test: the model checker never rules out a state that the simulator reaches.
+// Random clusters are simulated a few more steps. Each state on the way becomes a goal, with bounds
+// that the simulated run just meets. The search must find it with a run that replays, or report an
+// omission that the cluster really has.
 #include <doctest/doctest.h>
 
 #include <algorithm>
@@ -99,7 +99,7 @@ const ScriptLines kActions{"put x 1",
                            "clock S? 2",
                            "timer S? 20ms",
                            "wipe S?"};
-// What a person may do during the continuation, all of which a search claims to cover.
+// User actions during the continuation, all of which the search claims to cover.
 const ScriptLines kInterventions{
     "heal",    "resume S?",  "restart S?", "release",  "drop",
     "deliver", "timeout S?", "persist S?", "apply S?", "crash S1 / restart S1"};
@@ -140,8 +140,8 @@ Run RandomStart(std::uint64_t seed) {
     return run;
 }
 
-// The kinds of state that the cluster has, judged without the code under test. They include the
-// name of every omission that an answer may give for it.
+// Returns the features of the cluster's state, determined without the code under test. They include
+// the name of every omission that the model checker may report for it.
 ParseContext KindsOf(const Cluster& cluster) {
     const ClusterOptions& options = cluster.options();
     ParseContext kinds;
@@ -250,7 +250,7 @@ Bounds BoundsOf(const Cluster& start, const Cluster& later) {
     return used;
 }
 
-// The kinds of state of `start`, less those that provably played no part on the way to `later`.
+// Like `KindsOf(start)`, without the features that provably played no part in reaching `later`.
 ParseContext ExcusesOf(const Cluster& start, const Cluster& later) {
     const auto changed = [&](const auto& part) {
         return !std::ranges::equal(start.servers(), later.servers(), {}, part, part);

@@ -46,8 +46,8 @@ ModelCheckJob Asked(const ModelCheckQuery& query) {
     return check_job;
 }
 
-// As in tests/bench/Grouped.tla, with S1, S2 and S3 called by these letters.
-std::string LookOf(const Cluster& cluster, const std::string& names) {
+// Returns the abstract state of tests/bench/Grouped.tla, with S1 to S3 renamed to `names`.
+std::string AbstractStateOf(const Cluster& cluster, const std::string& names) {
     std::string look;
     for (const char name : {'a', 'b', 'c'}) {
         const Node& node = cluster.servers()[names.find(name)].node();
@@ -60,25 +60,26 @@ std::string LookOf(const Cluster& cluster, const std::string& names) {
     return look;
 }
 
-// Each with the fewest steps that lead to it.
-using Looks = std::map<std::string, std::size_t>;
+// Returns each abstract state that was reached, with the fewest steps that lead to it.
+using AbstractStates = std::map<std::string, std::size_t>;
 
-Looks LooksOf(const Cluster& start, const Explorer& explorer) {
-    Looks looks;
+AbstractStates AbstractStatesOf(const Cluster& start, const Explorer& explorer) {
+    AbstractStates looks;
     for (std::uint32_t state = 0; state < explorer.states(); ++state) {
         const auto run = ReplayMoves(start, explorer.space(), explorer.TraceTo(state), false);
         REQUIRE(run);
         std::string names = "abc";
         do {
-            looks.emplace(LookOf(run->end, names), run->steps.size());
+            looks.emplace(AbstractStateOf(run->end, names), run->steps.size());
         } while (std::ranges::next_permutation(names).found);
     }
     return looks;
 }
 
-// Every order of commands on copies of the whole cluster: nothing is merged, nothing left out.
-void BruteForce(const Cluster& cluster, const Bounds& left, std::size_t steps, Looks& looks) {
-    std::size_t& fewest = looks.emplace(LookOf(cluster, "abc"), steps).first->second;
+// Tries every order of commands on copies of the whole cluster, without any reduction.
+void BruteForce(const Cluster& cluster, const Bounds& left, std::size_t steps,
+                AbstractStates& looks) {
+    std::size_t& fewest = looks.emplace(AbstractStateOf(cluster, "abc"), steps).first->second;
     fewest = std::min(fewest, steps);
     if (steps == left.steps) return;
     const auto attempt = [&](const ScriptLines& lines, std::uint32_t Bounds::*spent = nullptr) {
@@ -100,38 +101,38 @@ void BruteForce(const Cluster& cluster, const Bounds& left, std::size_t steps, L
     }
 }
 
-bool InAHurry() {
+bool IsQuickRun() {
     return Scaled(1000) < 1000;
 }
 
 }  // namespace
 
 TEST_CASE("explore: it reaches what brute force reaches, and in as few steps") {
-    const Bounds bounds{.commands = 1, .heartbeats = 1, .steps = InAHurry() ? 5U : 6U};
+    const Bounds bounds{.commands = 1, .heartbeats = 1, .steps = IsQuickRun() ? 5U : 6U};
     const Cluster start = Held({"cluster 3"}, bounds);
-    Looks tried;
+    AbstractStates tried;
     BruteForce(start, bounds, 0, tried);
     CHECK(tried.size() > 250);
-    CHECK(LooksOf(start, Explored(start, bounds)) == tried);
+    CHECK(AbstractStatesOf(start, Explored(start, bounds)) == tried);
 }
 
-TEST_CASE("explore: three servers in two terms have as many looks as TLC finds in Ongaro's text") {
-    if (InAHurry()) return;
+TEST_CASE("explore: three servers in two terms reach as many states as in TLC") {
+    if (IsQuickRun()) return;
     const Cluster start = Held({"cluster 3", "set max-entries 1"}, {});
-    const Looks looks = LooksOf(start, Explored(start, {}));
+    const AbstractStates looks = AbstractStatesOf(start, Explored(start, {}));
     CHECK(looks.size() == 1203);
 }
 
-TEST_CASE("explore: each shard leaves something out, and together they leave out nothing") {
-    if (InAHurry()) return;
+TEST_CASE("explore: each shard is incomplete, and together they are complete") {
+    if (IsQuickRun()) return;
     const Bounds bounds{.commands = 1, .crashes = 1, .steps = 8};
     const Cluster start = Held({"cluster 3"}, bounds);
-    const Looks whole = LooksOf(start, Explored(start, bounds));
-    Looks joined;
+    const AbstractStates whole = AbstractStatesOf(start, Explored(start, bounds));
+    AbstractStates joined;
     for (const std::uint64_t number : {0U, 1U}) {
         Explorer shard(start, bounds, {}, 1U << 30U, {}, {number, 2});
         while (shard.Work(8) == Explorer::Status::kSearching) continue;
-        const Looks own = LooksOf(start, shard);
+        const AbstractStates own = AbstractStatesOf(start, shard);
         CHECK(own != whole);
         for (const auto& [look, steps] : own) {
             if (!joined.contains(look) || steps < joined[look]) joined[look] = steps;
@@ -140,16 +141,16 @@ TEST_CASE("explore: each shard leaves something out, and together they leave out
     CHECK(joined == whole);
 }
 
-TEST_CASE("explore: symmetry and dead messages save states, and lose no look") {
-    const Bounds bounds{.crashes = 1, .duplicates = 1, .steps = InAHurry() ? 4U : 5U};
+TEST_CASE("explore: symmetry and dead-message reduction lose no abstract state") {
+    const Bounds bounds{.crashes = 1, .duplicates = 1, .steps = IsQuickRun() ? 4U : 5U};
     const Cluster start = Held({"cluster 3"}, bounds);
     const Explorer all = Explored(start, bounds, kNoReductions);
     const Explorer few = Explored(start, bounds);
     CHECK(all.states() > 6 * few.states());
-    CHECK(LooksOf(start, all) == LooksOf(start, few));
+    CHECK(AbstractStatesOf(start, all) == AbstractStatesOf(start, few));
 }
 
-TEST_CASE("explore: with every kind of move, pruning loses no state, and the cluster follows") {
+TEST_CASE("explore: partial-order reduction loses no state, and traces replay in the simulator") {
     const Bounds all{.commands = 1,
                      .crashes = 1,
                      .duplicates = 1,
@@ -157,7 +158,7 @@ TEST_CASE("explore: with every kind of move, pruning loses no state, and the clu
                      .reads = 1,
                      .retries = 1,
                      .changes = 1,
-                     .steps = InAHurry() ? 5U : 6U};
+                     .steps = IsQuickRun() ? 5U : 6U};
     const Bounds timed{.commands = 1, .reads = 1, .waits = 2, .steps = all.steps};
     const std::pair<ScriptLines, Bounds> cases[] = {
         {{"cluster 3"}, all},
@@ -186,7 +187,7 @@ TEST_CASE("explore: with every kind of move, pruning loses no state, and the clu
     }
 }
 
-TEST_CASE("explore: each rule of safety has a shortest run, which needs its every step") {
+TEST_CASE("explore: each safety bug has a shortest counterexample, with no redundant step") {
     const std::map<std::string, std::size_t> shortest{
         {"G1", 18},  {"G2", 8},   {"G3", 6},  {"G4", 8},   {"G5", 10},  {"G9", 9},   {"G10", 12},
         {"G11", 15}, {"G12", 22}, {"G13", 6}, {"G14", 15}, {"G15", 10}, {"G16", 14}, {"G17", 12},
@@ -225,7 +226,7 @@ TEST_CASE("explore: each rule of safety has a shortest run, which needs its ever
     }
 }
 
-TEST_CASE("explore: what is found does not depend on the size of the pieces") {
+TEST_CASE("explore: the result does not depend on the slice size or the task order") {
     const ModelCheckQuery query = QueryOfText("break G5", Cluster());
     const Cluster start = Held(query.set_up, query.bounds);
     const auto found = [&](std::size_t blocks, const ForEachTask& for_each) {
@@ -241,7 +242,7 @@ TEST_CASE("explore: what is found does not depend on the size of the pieces") {
     CHECK(found(1, nullptr) == found(32, backwards));
 }
 
-TEST_CASE("explore: the step where the broken rule decides is told both ways") {
+TEST_CASE("explore: the step where the bug matters is described with and without it") {
     const Counterexample told = Asked(QueryOfText("break G21", Cluster())).found().value();
     const auto step = std::ranges::find_if(told.steps, &Counterexample::Step::diverges);
     REQUIRE(step != told.steps.end());
@@ -249,9 +250,9 @@ TEST_CASE("explore: the step where the broken rule decides is told both ways") {
     CHECK(step->right.english().find("refused") != std::string::npos);
 }
 
-TEST_CASE("explore: each rule of progress has a cycle, and the right protocol has none") {
+TEST_CASE("explore: each liveness bug has a lasso, and the correct protocol has none") {
     for (const std::string rule : {"G6", "G7", "G8", "G20", "G23"}) {
-        if (InAHurry() && rule != "G7") continue;
+        if (IsQuickRun() && rule != "G7") continue;
         CAPTURE(rule);
         const Counterexample told = Asked(QueryOfText("break " + rule, Cluster())).found().value();
         CHECK_FALSE(After(told.Lines(false)).stalls().empty());
@@ -261,7 +262,7 @@ TEST_CASE("explore: each rule of progress has a cycle, and the right protocol ha
           Answer::kNo);
 }
 
-TEST_CASE("explore: a lease of the right length survives the clocks that break one too long") {
+TEST_CASE("explore: a correct lease survives the clock drift that breaks an overlong one") {
     for (const bool broken : {false, true}) {
         const Cluster led = After({"cluster 3", "set checkquorum on", broken ? "break G11" : "",
                                    "set clock manual", "timeout S1", "deliver all"});
@@ -272,7 +273,7 @@ TEST_CASE("explore: a lease of the right length survives the clocks that break o
     }
 }
 
-TEST_CASE("can this happen: from the middle of a run, with a cut, a pause and a crash") {
+TEST_CASE("explore: searches from the middle of a run, with a cut, a pause and a crash") {
     const Cluster here = After({"cluster 3", "timeout S1", "run 90ms", "isolate S1",
                                 "put x 1 to S1 no-session", "run 40ms", "pause S2", "crash S3"});
     const std::map<std::string, Answer> answers{
@@ -390,18 +391,18 @@ TEST_CASE("explore: as in the simulator, a restart applies nothing even with G13
           Answer::kYes);
 }
 
-TEST_CASE("can this happen: a server that is named is not taken for its like") {
+TEST_CASE("explore: symmetry reduction does not merge a server that the goal names") {
     for (const std::string server : {"S1", "S3", "S5"}) {
         CHECK(Asked(QueryOfText(server + " leads", Cluster())).found().value().steps.size() == 5);
     }
 }
 
-TEST_CASE("can this happen: without enough memory it does not say no") {
+TEST_CASE("explore: the answer is undecided if memory runs out") {
     CHECK(Asked({.set_up = {"cluster 3"}, .bounds = {.terms = 7}, .memory = 1U << 20U}).answer() ==
           Answer::kUndecided);
 }
 
-TEST_CASE("when was it lost: a search moves both marks to before what chance has seen") {
+TEST_CASE("risk marks: the search finds both marks earlier than the rollouts do") {
     Cluster cluster =
         After({"cluster 3", "isolate S3", "timeout S1", "run 50ms", "put y 1", "run 100ms"});
     std::map<Micros, RiskSample> moments;

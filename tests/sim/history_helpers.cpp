@@ -8,8 +8,8 @@ namespace raft::sim {
 
 namespace {
 
-// Without the number of acts: those that set a cluster up may be counted or not.
-std::string PlaceText(const Position& position) {
+// Omits the number of actions, which may or may not include the setup commands.
+std::string PositionText(const Position& position) {
     return std::to_string(position.steps) + " " + std::to_string(position.stages) + " " +
            std::to_string(position.at) + " " + std::to_string(position.here) + " " +
            (position.quiescent ? "rests" : "works");
@@ -27,18 +27,18 @@ std::string BranchText(const History& history, BranchId id) {
     const Branch& branch = history.branches()[id];
     std::string text = branch.name + " from ";
     if (branch.parent.has_value()) text += history.branches()[*branch.parent].name;
-    text += " at " + PlaceText(branch.fork) + " event " + std::to_string(branch.fork_event) +
-            " to " + PlaceText(branch.end) + " event " + std::to_string(branch.end_event) + "\n";
+    text += " at " + PositionText(branch.fork) + " event " + std::to_string(branch.fork_event) +
+            " to " + PositionText(branch.end) + " event " + std::to_string(branch.end_event) + "\n";
     for (const struct HistoryAction& act : branch.actions) {
-        text += PlaceText(act.position) + ": " + Print(act.command) + "\n";
+        text += PositionText(act.position) + ": " + Print(act.command) + "\n";
     }
     for (const Bookmark& bookmark : branch.bookmarks) {
-        text += PlaceText(bookmark.position) + ": " + bookmark.text + " " +
+        text += PositionText(bookmark.position) + ": " + bookmark.text + " " +
                 std::to_string(bookmark.event) + "\n";
     }
-    // Where a switch would lead; of the branch that one is on it means nothing yet.
+    // The position that `switch` returns to. It is not up to date for the current branch.
     const bool here = id == history.branch();
-    return text + "visited " + (here ? "now" : PlaceText(branch.visited)) + "\n";
+    return text + "visited " + (here ? "now" : PositionText(branch.visited)) + "\n";
 }
 
 }  // namespace
@@ -104,7 +104,7 @@ void CheckSameTree(History& one, History& other, bool briefly) {
         CHECK(Difference(text(one.At(end)), text(other.At(same_end))) == "");
     }
     CHECK(one.branches()[one.branch()].name == other.branches()[other.branch()].name);
-    CHECK(PlaceText(one.position()) == PlaceText(other.position()));
+    CHECK(PositionText(one.position()) == PositionText(other.position()));
     CHECK(Difference(text(one.cluster()), text(other.cluster())) == "");
 }
 

@@ -20,7 +20,7 @@ namespace {
 
 struct Seen {
     HistoryCursor cursor{};
-    std::string picture{};
+    std::string state{};
 };
 
 std::size_t BytesInUse() {
@@ -30,7 +30,7 @@ std::size_t BytesInUse() {
 
 }  // namespace
 
-TEST_CASE("history limits: what would take too much is refused, and nothing of it is left") {
+TEST_CASE("history limits: a command that exceeds the memory limit is rolled back") {
     const HistoryLimits limits{.checkpoint_every = 1024,
                                .checkpoints = 4,
                                .notes = 10'000,
@@ -54,7 +54,7 @@ TEST_CASE("history limits: what would take too much is refused, and nothing of i
     CHECK(StateText(history.cluster()) == before);
     CHECK(history.Do(RunFor{10 * kMillisecond}).ok());
 
-    // Letting time pass by itself ends there, too; one can still look around and act.
+    // Playback also stops at the limit, but seeking and actions still work.
     while (!history.full()) {
         history.ClearEvents();
         history.RunUntil(history.now() + 5 * kMillisecond);
@@ -72,7 +72,7 @@ TEST_CASE("history limits: what would take too much is refused, and nothing of i
     CHECK(history.Do(Crash{NodeId{1}, {}}).ok());
 }
 
-TEST_CASE("history limits: steps that are counted end for all that share them") {
+TEST_CASE("history limits: a step budget is shared by all histories that hold it") {
     const HistoryLimits limits{.steps = std::make_shared<std::uint64_t>(1000)};
     History history(Cluster(), limits);
     REQUIRE(history.Do(RunFor{kSecond}).ok());
@@ -82,7 +82,7 @@ TEST_CASE("history limits: steps that are counted end for all that share them") 
     CHECK(History(Cluster(), limits).full());
 }
 
-TEST_CASE("history limits: a long run grows by its log alone, which takes the memory of one") {
+TEST_CASE("history limits: a long run grows only by one shared copy of the log") {
     const HistoryLimits limits{
         .checkpoint_every = 1024, .checkpoints = 8, .notes = 10'000, .fresh_pages = 1};
     History history(Cluster(), limits);
@@ -104,7 +104,7 @@ TEST_CASE("history limits: a long run grows by its log alone, which takes the me
     CHECK((BytesInUse() - bytes) / more < 250);
 }
 
-TEST_CASE("history limits: memory stays within bounds, and everything is still found") {
+TEST_CASE("history limits: memory stays bounded, and every position and event is recoverable") {
     const HistoryLimits limits{
         .checkpoint_every = 1024, .checkpoints = 12, .notes = 60'000, .fresh_pages = 4};
     History history(Cluster(), limits);
@@ -121,9 +121,9 @@ TEST_CASE("history limits: memory stays within bounds, and everything is still f
     CHECK(event_index.pages().front().notes.empty());
     for (const Seen& one : seen) {
         history.Go(one.cursor);
-        CHECK(StateText(history.cluster()) == one.picture);
+        CHECK(StateText(history.cluster()) == one.state);
     }
-    // Notes that were let go come back when they are asked for, and the bound holds.
+    // Evicted summaries are recomputed on demand, within the limit.
     const std::vector<Event> events = history.Events(0, 1, 20'000);
     REQUIRE(events.size() == 20'000);
     for (EventId id = 1; id <= 20'000; id += 50) {

@@ -17,14 +17,14 @@ namespace raft::sim::history_random_test {
 
 namespace {
 
-// Lines of a session. Most can be done; the others are refused, as they are to a person.
+// Generates random script lines. Most succeed, and some are rejected.
 class CommandGenerator {
   public:
     explicit CommandGenerator(std::uint64_t seed) : draw_(seed) {}
 
     std::vector<std::string> SetUp();
     std::string Next(const History& history);
-    // Only where one stands changes.
+    // Returns a command that only seeks.
     std::string Jump(const History& history);
     std::int64_t In(std::int64_t low, std::int64_t high) { return draw_.In(low, high); }
 
@@ -59,7 +59,7 @@ std::vector<std::string> CommandGenerator::SetUp() {
         servers_ = voters + learners;
         lines.push_back("cluster " + std::to_string(voters));
         if (learners > 0) lines.back() += " learners 1";
-        // The numbers of events go on where another cluster's ended.
+        // Event ids continue from the previous cluster.
         if (lines.size() == 1 && draw_.Maybe()) lines.push_back("seed " + Number(1, 9));
     }
     for (std::int64_t i = draw_.In(0, 4); i > 0; --i) lines.push_back(Option());
@@ -154,7 +154,7 @@ std::string CommandGenerator::Move() {
         case 2:
             return "step " + Number(1, 40);
         case 3:
-            // What never comes is waited for through 100,000 events.
+            // Use these rarely: a step that never completes takes 100,000 events.
             if (draw_.In(0, 19) > 0) return "step message " + Number(1, 3);
             return "step " + OneOf({"role", "commit", "term"});
         case 4:
@@ -222,7 +222,7 @@ std::string Joined(const std::vector<std::string>& lines) {
     return text;
 }
 
-// A line that is none, as one that is refused, does nothing.
+// Returns whether `line` parsed and succeeded. Otherwise it had no effect.
 bool Done(History& history, const std::string& line) {
     const auto servers = static_cast<std::uint32_t>(history.cluster().servers().size());
     const auto parsed = ParseLine(line, {servers});
@@ -230,8 +230,8 @@ bool Done(History& history, const std::string& line) {
     return command != nullptr && history.Do(*command).ok();
 }
 
-// Goes about, and compares the places that it comes to again with how they were.
-void GoAbout(History& history, CommandGenerator& drawn, int jumps) {
+// Seeks randomly, and checks that a revisited position has the same state.
+void SeekRandomly(History& history, CommandGenerator& drawn, int jumps) {
     std::vector<std::pair<HistoryCursor, std::string>> seen;
     for (int i = 0; i < jumps; ++i) {
         const std::string line = drawn.Jump(history);
@@ -274,7 +274,7 @@ void CheckSession(std::uint64_t seed) {
     CheckSameTree(history, again, seed % 10 != 0);
     const std::vector<std::string> before = Ends(history);
     const HistoryCursor here = history.cursor();
-    GoAbout(history, drawn, 100);
+    SeekRandomly(history, drawn, 100);
     history.Go(here);
     CHECK(Difference(StateText(history.cluster()), StateText(again.cluster())) == "");
     const std::vector<std::string> after = Ends(history);
@@ -287,8 +287,7 @@ void CheckSession(std::uint64_t seed) {
 
 }  // namespace
 
-TEST_CASE(
-    "random sessions: what is written down rebuilds every branch, and going changes nothing") {
+TEST_CASE("random sessions: the script rebuilds every branch, and seeking changes nothing") {
     for (std::uint64_t seed = 1; seed <= SeedsFromEnvironment().value_or(1'000); ++seed) {
         CheckSession(seed);
     }

@@ -12,7 +12,7 @@ namespace {
 
 using Lines = std::vector<std::string>;
 
-// Writes, rebuilds, compares; and the way to every end alone.
+// Checks that the history's script rebuilds it, and that the script to each branch's end does too.
 void CheckRebuilds(History& history) {
     const Lines tree = ScriptForTree(history);
     std::string all;
@@ -36,13 +36,13 @@ void CheckRebuilds(History& history) {
 
 }  // namespace
 
-TEST_CASE("journal: a history in which nothing happened needs no line") {
+TEST_CASE("history script: an empty history has an empty script") {
     const History history;
     CHECK(ScriptForTree(history).empty());
     CHECK(ScriptTo(history, history.cursor()).empty());
 }
 
-TEST_CASE("journal: it reads as a person would have written it") {
+TEST_CASE("history script: reads like a script that a user would write") {
     History history;
     Do(history, {"seed 7", "cluster 3", "set loss 5%", "run until leader", "run 300ms", "put x 1",
                  "bookmark \"asked\"", "run 100ms", "goto 500ms", "branch what-if", "crash S1",
@@ -50,7 +50,7 @@ TEST_CASE("journal: it reads as a person would have written it") {
     CHECK(ScriptTo(history, {1, history.branches()[1].end}).back() == "run 50ms");
     const Lines tree = ScriptForTree(history);
     CHECK(Lines(tree.begin(), tree.begin() + 3) == Lines{"seed 7", "cluster 3", "set loss 5%"});
-    // One stood at the fork: switching leads there.
+    // The cursor is at the fork, which is where `switch` leads.
     CHECK(Lines(tree.end() - 6, tree.end()) == Lines{"goto \"fork 2\"", "unmark \"fork 2\"",
                                                      "branch what-if", "crash S1", "run 50ms",
                                                      "switch main"});
@@ -58,7 +58,7 @@ TEST_CASE("journal: it reads as a person would have written it") {
     CheckRebuilds(history);
 }
 
-TEST_CASE("journal: what was said in two languages is kept in both") {
+TEST_CASE("history script: a bilingual \"say\" keeps both languages") {
     History history;
     const std::string line = "say \"S1 waits.\" zh \"S1 在\\\"等待\\\"。\"";
     Do(history, {"run 10ms", line, "run 10ms"});
@@ -67,14 +67,15 @@ TEST_CASE("journal: what was said in two languages is kept in both") {
     CheckRebuilds(history);
 }
 
-TEST_CASE("journal: what one command may not do at once is done by several") {
+TEST_CASE("history script: a run longer than one command allows is split") {
     History history;
     Do(history, {"set clock manual", "run 3600s", "run 3600s", "run 1ms", "put x 1"});
     CHECK(ScriptForTree(history) ==
           Lines{"set clock manual", "run 3600s", "run 3600s", "run 1ms", "put x 1"});
 }
 
-TEST_CASE("journal: a seed for the next cluster is kept where it was set, and goes with undoing") {
+TEST_CASE(
+    "history script: a seed for the next cluster applies only after the point where it was set") {
     History history;
     Do(history, {"run 300ms", "seed 9", "run 100ms"});
     CheckRebuilds(history);
@@ -85,7 +86,7 @@ TEST_CASE("journal: a seed for the next cluster is kept where it was set, and go
     CHECK(history.cluster().seed() == 1);
 }
 
-TEST_CASE("journal: other servers, seeds and options to begin with") {
+TEST_CASE("history script: keeps the initial servers, seed and options") {
     History seeded(Cluster({.voters = 3, .learners = 1, .spare = 1}, 99));
     Do(seeded, {"run 700ms", "add S5 learner", "run 500ms"});
     CHECK(ScriptForTree(seeded)[0] == "seed 99");
@@ -104,8 +105,7 @@ TEST_CASE("journal: other servers, seeds and options to begin with") {
     CHECK(again.position().steps == optioned.position().steps);
 }
 
-TEST_CASE(
-    "journal: acts between two events of one moment, at the beginning, and next to each other") {
+TEST_CASE("history script: actions between simultaneous events, at the start, and back to back") {
     History history;
     Do(history, {"set latency 1ms", "set fsync 0", "set election-timeout 150ms", "crash S1",
                  "restart S1", "branch early", "pause S2", "switch main", "goto start"});
@@ -122,7 +122,7 @@ TEST_CASE(
     CheckRebuilds(history);
 }
 
-TEST_CASE("journal: what is due a microsecond after an act, or at its very moment") {
+TEST_CASE("history script: events due at, or one microsecond after, an action") {
     const Lines timers = {"cluster 3", "timer S1 9ms", "timer S3 9ms", "timer S2 9.001ms",
                           "run 8ms"};
     for (const Lines& rest : {Lines{"step", "put x 1", "step 2", "put y 2"},
@@ -139,7 +139,7 @@ TEST_CASE("journal: what is due a microsecond after an act, or at its very momen
     }
 }
 
-TEST_CASE("journal: an act that ends what stood in mid-input") {
+TEST_CASE("history script: an action that interrupts a partly processed input") {
     for (const char* act : {"crash S1", "crash S2", "pause S1", "wipe S3", "cut S1 S2"}) {
         for (int stages = 1; stages < 8; ++stages) {
             History history;
@@ -154,7 +154,7 @@ TEST_CASE("journal: an act that ends what stood in mid-input") {
     }
 }
 
-TEST_CASE("journal: commands for later, done, taken back and in vain") {
+TEST_CASE("history script: scheduled commands that run, are canceled or fail") {
     History history;
     Do(history,
        {"at 250ms crash S3", "at 250ms restart S3", "at 400ms put x 1", "at 300ms isolate S1",
@@ -164,7 +164,7 @@ TEST_CASE("journal: commands for later, done, taken back and in vain") {
     CheckRebuilds(history);
 }
 
-TEST_CASE("journal: branches of branches, names, visits, and a pruned one") {
+TEST_CASE("history script: nested, renamed, visited and pruned branches") {
     History history;
     Do(history, {"run 500ms",
                  "rename \"the first\"",

@@ -10,15 +10,15 @@ namespace raft::sim::history_test {
 
 namespace {
 
-Cluster Led() {
+Cluster WithLeader() {
     Cluster cluster = ManualCluster(3);
     Do(cluster, {"timeout S1", "deliver all"});
     return cluster;
 }
 
-// S1 was deposed and does not know it; x is 2 for the others.
+// Returns a cluster in which S1 does not know that it was deposed. The other servers have x = 2.
 Cluster Deposed() {
-    Cluster cluster = Led();
+    Cluster cluster = WithLeader();
     Do(cluster, {"put x 1 as C1", "deliver all", "isolate S1", "timeout S2", "deliver all",
                  "put x 2 to S2 as C2", "deliver all"});
     return cluster;
@@ -26,7 +26,7 @@ Cluster Deposed() {
 
 }  // namespace
 
-TEST_CASE("history: a stale read is a violation that names what it clashes with (rule G10)") {
+TEST_CASE("client history: a stale read is a violation that refers to the missed write") {
     Cluster cluster = Deposed();
     Do(cluster, {"break G10", "get x from S1 as C3", "expect read C3 x=1"});
 
@@ -45,15 +45,15 @@ TEST_CASE("history: a stale read is a violation that names what it clashes with 
     CHECK(answer->step == RequestStep::kAnswered);
 }
 
-TEST_CASE("history: reads of the modes that promise nothing are none of its business") {
+TEST_CASE("client history: reads in non-linearizable modes are not checked") {
     Cluster cluster = Deposed();
     Do(cluster, {"get x from S1 as C3 mode local", "expect read C3 x=1",
                  "get x from S1 as C3 mode snapshot", "get x from S1 as C4 mode validated"});
     CHECK(cluster.violations().empty());
 }
 
-TEST_CASE("history: a command that is done twice shows in the next answer (rule G14)") {
-    Cluster cluster = Led();
+TEST_CASE("client history: a command that is executed twice is a violation") {
+    Cluster cluster = WithLeader();
     Do(cluster,
        {"break G14", "increment n 5 to S1", "deliver AppendEntries S1 -> S2 all", "crash S1",
         "timeout S2", "deliver all", "retry C1 to S2", "deliver all", "expect state S2 n=10"});
@@ -61,8 +61,8 @@ TEST_CASE("history: a command that is done twice shows in the next answer (rule 
     CHECK(cluster.violations()[0].property == Property::kLinearizability);
 }
 
-TEST_CASE("history: in a session the same repetition is one operation") {
-    Cluster cluster = Led();
+TEST_CASE("client history: in a session, a command and its retries are one operation") {
+    Cluster cluster = WithLeader();
     Do(cluster, {"increment n 5 to S1",
                  "deliver AppendEntries S1 -> S2 all",
                  "crash S1",
@@ -86,15 +86,15 @@ TEST_CASE("history: in a session the same repetition is one operation") {
     CHECK(cluster.violations().empty());
 }
 
-TEST_CASE("history: without a session every asking is an operation, as its client was told") {
-    Cluster cluster = Led();
+TEST_CASE("client history: without a session, each retry is a separate operation") {
+    Cluster cluster = WithLeader();
     Do(cluster, {"increment n 5 no-session", "deliver all", "retry C1", "deliver all",
                  "get n from S1", "deliver all", "expect read C1 n=10"});
     CHECK(cluster.violations().empty());
 }
 
-TEST_CASE("history: what was refused never was, and what failed may come to be") {
-    Cluster cluster = Led();
+TEST_CASE("client history: a rejected write has no effect, and a failed one may have") {
+    Cluster cluster = WithLeader();
     Do(cluster,
        {"put x 1 to S2", "get x from S1", "deliver all", "expect read C1 x=none", "put x 2 to S1",
         "deliver AppendEntries S1 -> S2 all", "crash S1", "put y 1 to S2", "timeout S2",
@@ -102,7 +102,7 @@ TEST_CASE("history: what was refused never was, and what failed may come to be")
     CHECK(cluster.violations().empty());
 }
 
-TEST_CASE("history: given and made-up entries are known to it") {
+TEST_CASE("client history: includes the entries of a given state") {
     Cluster cluster = ManualCluster(3);
     Do(cluster, {"given S1 term 1 log [1:x=1 1:n+=5]", "given S2 term 1 log [1:x=1 1:n+=5]",
                  "timeout S1", "deliver all", "get x", "get n", "deliver all", "expect read C1 x=1",
@@ -110,7 +110,7 @@ TEST_CASE("history: given and made-up entries are known to it") {
     CHECK(cluster.violations().empty());
 }
 
-TEST_CASE("history: the keys that a load writes are left out of it, and only those") {
+TEST_CASE("client history: only the keys that a load writes are excluded") {
     Cluster cluster({.voters = 3, .learners = 0, .spare = 0});
     Do(cluster, {"timeout S1", "run until leader S1", "run 200ms", "put a 1 as C2", "put x 1 as C2",
                  "run 300ms", "load 50/s", "run 1s", "get a as C2", "run 300ms"});
@@ -122,7 +122,7 @@ TEST_CASE("history: the keys that a load writes are left out of it, and only tho
     CHECK(cluster.violations().size() == 1);
 }
 
-TEST_CASE("history: long runs with faults raise no alarm") {
+TEST_CASE("client history: long runs with faults raise no alarm") {
     for (std::uint64_t seed = 1; seed <= 6; ++seed) {
         Cluster cluster({.voters = 5, .learners = 0, .spare = 0}, seed);
         cluster.SetRecording(false);

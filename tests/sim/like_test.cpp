@@ -15,7 +15,7 @@ namespace raft::sim::like_test {
 
 namespace {
 
-Cluster Led(std::string_view like) {
+Cluster WithLeader(std::string_view like) {
     Cluster cluster;
     Do(cluster, {"cluster 3", like, "timeout S1", "run 3s", "expect leader S1"});
     return cluster;
@@ -23,8 +23,8 @@ Cluster Led(std::string_view like) {
 
 }  // namespace
 
-TEST_CASE("like: one system replaces the other in mid-run, and paper takes all back") {
-    Cluster cluster = Led("like paper");
+TEST_CASE("like: switching profiles mid-run works, and \"paper\" restores the defaults") {
+    Cluster cluster = WithLeader("like paper");
     for (const Profile& profile : Profiles()) {
         Do(cluster,
            {std::string("like ") + profile.name, "run 3s", "expect leader S1 and not term 2"});
@@ -35,23 +35,23 @@ TEST_CASE("like: one system replaces the other in mid-run, and paper takes all b
     CHECK(Help("etcd")->find("Left out: ") != std::string::npos);
 }
 
-TEST_CASE("like: stop hands over to who answers, and ends even if nobody does") {
-    Cluster cluster = Led("like etcd");
+TEST_CASE("like: stop transfers leadership to a live follower, or times out") {
+    Cluster cluster = WithLeader("like etcd");
     Do(cluster, {"crash S2", "run 1s", "stop S1", "run 100ms", "expect leader S3 and S1 crashed",
                  "stop S3", "expect not S3 crashed", "run 1100ms", "expect S3 crashed"});
     CHECK(All<LifecycleEvent>(cluster).back().graceful);
 }
 
 TEST_CASE("like: nothing is forwarded over a cut link, and a step-down is an error") {
-    Cluster cluster = Led("like nomad");
+    Cluster cluster = WithLeader("like nomad");
     Do(cluster, {"isolate S1", "put x 1 to S2", "run 100ms"});
     CHECK(cluster.requests().back().status == RequestStatus::kRefused);
     Do(cluster, {"put x 2 to S1", "run 600ms"});
     CHECK(cluster.requests().back().status == RequestStatus::kFailed);
 }
 
-TEST_CASE("like: a default read ends with the leadership, and a named mode goes first") {
-    Cluster cluster = Led("like vault");
+TEST_CASE("like: a default read fails after a step-down; an explicit mode overrides it") {
+    Cluster cluster = WithLeader("like vault");
     Do(cluster, {"isolate S1", "get x from S1 mode readindex", "run 100ms"});
     CHECK(cluster.requests().back().waiting());
     Do(cluster, {"run 3s", "get x from S1", "run 100ms"});
@@ -59,25 +59,25 @@ TEST_CASE("like: a default read ends with the leadership, and a named mode goes 
 }
 
 TEST_CASE("like: a leader without a majority evicts nobody; a silent learner gets no vote") {
-    Cluster alone = Led("set evict-after 1s");
+    Cluster alone = WithLeader("set evict-after 1s");
     Do(alone, {"isolate S1", "run 3s", "expect members S1 {S1 S2 S3}"});
-    Cluster cluster = Led("like vault");
+    Cluster cluster = WithLeader("like vault");
     Do(cluster, {"add S4", "run 1s", "pause S4", "run 20s", "resume S4", "run 13s",
                  "expect S4 learner", "run 2s", "expect not S4 learner"});
 }
 
-TEST_CASE("like: whom a third server reaches is not evicted") {
-    Cluster cluster = Led("like consul");
+TEST_CASE("like: a server that a third server can reach is not evicted") {
+    Cluster cluster = WithLeader("like consul");
     Do(cluster, {"cut S1 S3", "run 20s", "expect members S1 {S1 S2 S3}", "cut S2 S3", "run 8s",
                  "expect members S1 {S1 S2}"});
 }
 
 TEST_CASE("like: a dead leader's last heartbeat does not hide its closed connection") {
-    Cluster cluster = Led("like rabbitmq");
+    Cluster cluster = WithLeader("like rabbitmq");
     Do(cluster, {"heartbeat S1", "crash S1", "run until leader within 2s"});
 }
 
-TEST_CASE("like: random runs find nothing but what the real system does wrong") {
+TEST_CASE("like: the fuzzer finds only the known bugs of the real system") {
     for (std::uint8_t position = 1; position < Profiles().size(); ++position) {
         bool failed = false;
         for (std::uint64_t seed = 1; seed <= std::max<std::uint64_t>(Scaled(30), 10); ++seed) {

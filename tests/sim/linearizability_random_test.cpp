@@ -20,15 +20,15 @@ namespace {
 struct ClientCall {
     std::optional<Operation> operation{};
     Micros from = 0;
-    std::optional<Micros> until{};  // Answered.
+    std::optional<Micros> until{};  // The time of the response.
     Value answer{};
     bool failed = false;
 };
 
-// The definition: is there an order that keeps what was over before something else was asked
-// before it, and in which every answer is the right one? Unanswered ones may be left out.
-bool Explained(const std::vector<ClientCall>& history, std::vector<bool>& placed,
-               const Value& now) {
+// The definition of linearizability: returns true if some order respects real-time precedence and
+// makes every response correct. Operations without a response may be omitted.
+bool IsLinearizable(const std::vector<ClientCall>& history, std::vector<bool>& placed,
+                    const Value& now) {
     bool all = true;
     Micros first_end = INT64_MAX;
     for (std::size_t i = 0; i < history.size(); ++i) {
@@ -43,26 +43,26 @@ bool Explained(const std::vector<ClientCall>& history, std::vector<bool>& placed
         const Value after = next.operation.has_value() ? ValueAfter(now, *next.operation) : now;
         if (next.until.has_value() && next.answer != after) continue;
         placed[i] = true;
-        const bool explained = Explained(history, placed, after);
+        const bool explained = IsLinearizable(history, placed, after);
         placed[i] = false;
         if (explained) return true;
     }
     return false;
 }
 
-bool Explained(const std::vector<ClientCall>& history) {
+bool IsLinearizable(const std::vector<ClientCall>& history) {
     std::vector<bool> placed(history.size(), false);
-    return Explained(history, placed, std::nullopt);
+    return IsLinearizable(history, placed, std::nullopt);
 }
 
 struct Mix {
-    std::int64_t increments = 3;  // Of ten operations; half of the rest are reads.
-    std::int64_t lost = 0;        // Of ten endings: abandoned.
-    std::int64_t failed = 0;      // Of ten endings: refused.
-    std::int64_t wrong = 1;       // Of ten answers: any value.
+    std::int64_t increments = 3;  // Out of ten operations. Half of the rest are reads.
+    std::int64_t lost = 0;        // Abandoned operations, out of ten.
+    std::int64_t failed = 0;      // Rejected operations, out of ten.
+    std::int64_t wrong = 1;       // Responses with a random value, out of ten.
     std::size_t under_way = 3;
     std::size_t operations = 8;
-    std::size_t wrong_one = 0;  // The answer to this operation, whatever `wrong` says.
+    std::size_t wrong_one = 0;  // An operation whose response is always random.
 };
 
 struct Tally {
@@ -76,15 +76,15 @@ class HistoryGenerator {
   public:
     HistoryGenerator(std::uint64_t seed, Mix mix) : random_(seed), mix_(mix) {}
 
-    // One history, up to the first answer that has no explanation.
-    void Tell(Tally& tally) {
+    // Generates one history, up to the first response that is not linearizable.
+    void Generate(Tally& tally) {
         while (Next()) {
-            // A refusal can leave another's wrong answer without its explanation.
-            if (End(drawn_) ? !Judge(tally) : !Explained(history_)) return;
+            // A rejection can remove the only explanation for an earlier wrong response.
+            if (End(drawn_) ? !Judge(tally) : !IsLinearizable(history_)) return;
         }
     }
 
-    // How often the monitor complains in a whole history.
+    // Returns the number of violations that the monitor reports in a whole history.
     int Clashes() {
         int clashes = 0;
         while (Next()) {
@@ -120,7 +120,7 @@ class HistoryGenerator {
         return Operation{Operation::Kind::kPut, "x", std::to_string(Draw(1, 3)), 0};
     }
 
-    // Asks until something is to end: drawn_. False when all is over.
+    // Invokes operations until one is chosen to end, in `drawn_`. Returns false when none is left.
     bool Next() {
         for (;;) {
             now_ += 1;
@@ -136,7 +136,8 @@ class HistoryGenerator {
         return true;
     }
 
-    // It takes effect at the latest now, maybe others before it. Whether it was answered.
+    // Ends an operation, possibly after others have taken effect. Returns whether it got a
+    // response.
     bool End(std::size_t which) {
         for (const std::size_t other : under_way_) {
             if (Draw(0, 2) == 0) Execute(other);
@@ -168,9 +169,9 @@ class HistoryGenerator {
         return true;
     }
 
-    // Whether the history may go on: everything so far is explained, and the monitor says so.
+    // Returns true if the history is linearizable so far and the monitor agrees.
     bool Judge(Tally& tally) {
-        const bool explained = Explained(history_);
+        const bool explained = IsLinearizable(history_);
         tally.passed += explained && !clash_ ? 1 : 0;
         tally.clashes += !explained && clash_ ? 1 : 0;
         tally.false_alarms += explained && clash_ ? 1 : 0;
@@ -190,7 +191,7 @@ class HistoryGenerator {
     Micros now_ = 0;
     std::size_t asked_ = 0;
     std::size_t drawn_ = 0;
-    bool clash_ = false;  // What the monitor said of the last answer.
+    bool clash_ = false;  // The monitor's verdict on the last response.
     Value machine_{};
     std::vector<ClientCall> history_{};
     std::vector<std::optional<Value>> done_{};  // The answer, once it has taken effect.
@@ -202,15 +203,15 @@ class HistoryGenerator {
 Tally TallyOf(std::uint64_t histories, Mix mix) {
     Tally tally;
     for (std::uint64_t i = 0; i < Scaled(histories); ++i) {
-        HistoryGenerator story(i * 7919 + 1, mix);
-        story.Tell(tally);
+        HistoryGenerator generator(i * 7919 + 1, mix);
+        generator.Generate(tally);
     }
     return tally;
 }
 
 }  // namespace
 
-TEST_CASE("linearizability: the monitor says of every answer what trying all orders says") {
+TEST_CASE("linearizability: the monitor agrees with brute force on every response") {
     for (const std::int64_t increments : {0, 2, 6, 10}) {
         for (const std::size_t under_way : {1U, 2U, 3U, 4U}) {
             const Tally tally = TallyOf(8'000, {.increments = increments, .under_way = under_way});
@@ -224,7 +225,7 @@ TEST_CASE("linearizability: the monitor says of every answer what trying all ord
     }
 }
 
-TEST_CASE("linearizability: refused operations are no explanation") {
+TEST_CASE("linearizability: rejected operations never take effect") {
     const Tally tally = TallyOf(20'000, {.increments = 3, .failed = 4, .under_way = 4});
 
     CHECK(tally.false_alarms == 0);
@@ -233,27 +234,28 @@ TEST_CASE("linearizability: refused operations are no explanation") {
     CHECK(tally.clashes > Scaled(2'000));
 }
 
-TEST_CASE("linearizability: abandoned operations explain what they can, and hardly ever more") {
+TEST_CASE("linearizability: abandoned operations cause no false alarms and few misses") {
     for (const std::int64_t increments : {0, 3, 10}) {
         const Tally tally =
             TallyOf(20'000, {.increments = increments, .lost = 3, .failed = 1, .under_way = 4});
         CAPTURE(increments);
         CHECK(tally.false_alarms == 0);
-        // A value that an abandoned put left may be read twice by those who overlap it.
+        // The monitor lets operations that overlap an abandoned put read its value twice.
         CHECK(tally.missed * 100 < tally.clashes);
         CHECK(tally.passed > Scaled(20'000));
         CHECK(tally.clashes > Scaled(1'000));
     }
 }
 
-TEST_CASE("linearizability: one wrong answer is one clash, whatever comes after it") {
+TEST_CASE("linearizability: one wrong response causes at most one violation") {
     std::uint64_t noticed = 0;
     for (const std::int64_t increments : {0, 3, 10}) {
         for (const std::int64_t lost : {0, 2}) {
             for (std::uint64_t i = 0; i < Scaled(5'000); ++i) {
                 const std::int64_t failed = lost / 2;
-                HistoryGenerator story(i, {increments, lost, failed, 0, 1 + i % 5, 20, 1 + i % 20});
-                const int clashes = story.Clashes();
+                HistoryGenerator generator(
+                    i, {increments, lost, failed, 0, 1 + i % 5, 20, 1 + i % 20});
+                const int clashes = generator.Clashes();
                 CAPTURE(i);
                 REQUIRE(clashes <= 1);
                 noticed += static_cast<std::uint64_t>(clashes);
@@ -263,12 +265,12 @@ TEST_CASE("linearizability: one wrong answer is one clash, whatever comes after 
     CHECK(noticed > Scaled(10'000));
 }
 
-TEST_CASE("linearizability: what one machine does is never a clash") {
+TEST_CASE("linearizability: a correct history is never a violation") {
     for (std::uint64_t i = 0; i < Scaled(5'000); ++i) {
         const auto increments = static_cast<std::int64_t>(i % 11);
-        HistoryGenerator story(i, {increments, 1, 1, 0, 1 + i % 5, 40});
+        HistoryGenerator generator(i, {increments, 1, 1, 0, 1 + i % 5, 40});
         CAPTURE(i);
-        REQUIRE(story.Clashes() == 0);
+        REQUIRE(generator.Clashes() == 0);
     }
 }
 

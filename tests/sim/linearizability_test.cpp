@@ -15,7 +15,7 @@ namespace raft::sim::linearizability_test {
 
 namespace {
 
-// Milliseconds for moments; the event of an answer is its moment, too.
+// Builds a client history. Times are in milliseconds and double as event ids.
 class History {
   public:
     OperationId Put(std::uint32_t client, const std::string& value, Micros at) {
@@ -73,7 +73,7 @@ std::string Detail(const std::optional<LinearizabilityViolation>& conflicting_ev
 
 }  // namespace
 
-TEST_CASE("linearizability: a stale read clashes with the put that it missed") {
+TEST_CASE("linearizability: a stale read conflicts with the put that it missed") {
     History history = AfterPut("1");
     const OperationId put = history.Put(1, "2", 100);
     CHECK(history.Fits(put, "2", 250));
@@ -88,7 +88,7 @@ TEST_CASE("linearizability: a stale read clashes with the put that it missed") {
     CHECK(conflicting_event->other == 250);
 }
 
-TEST_CASE("linearizability: a read that overlaps a put may say either, and then not go back") {
+TEST_CASE("linearizability: a read that overlaps a put may see either value, but never go back") {
     for (const bool early : {false, true}) {
         History history = AfterPut("1");
         const OperationId put = history.Put(1, "2", 100);
@@ -142,11 +142,11 @@ TEST_CASE("linearizability: increments that overlap are answered in one order") 
     const OperationId two = history.Increment(2, 2, 10);
     const OperationId three = history.Increment(3, 3, 10);
     CHECK(history.Fits(three, "6", 20));
-    SUBCASE("which two answers fit") {
+    SUBCASE("consistent responses") {
         CHECK(history.Fits(one, "3", 30));
         CHECK(history.Fits(two, "2", 30));
     }
-    SUBCASE("but not both as the first") {
+    SUBCASE("two responses that each claim to be first") {
         CHECK(history.Fits(one, "1", 30));
         CHECK_FALSE(history.Fits(two, "2", 30));
     }
@@ -163,14 +163,14 @@ TEST_CASE("linearizability: a deleted key reads as absent") {
           "C2 read x=1 from S1 (asked at 70ms), but C1's delete x had been answered at 40ms.");
 }
 
-TEST_CASE("linearizability: an absence that is read too late clashes as well") {
+TEST_CASE("linearizability: reading a key as absent after a put is a violation") {
     History history = AfterPut("1");
     const OperationId read = history.Read(2, 50);
     CHECK(Detail(history.Return(read, std::nullopt, 60)) ==
           "C2 read no x from S1 (asked at 50ms), but C1's put x 1 had been answered at 20ms.");
 }
 
-TEST_CASE("linearizability: an answer must be what the command leaves behind") {
+TEST_CASE("linearizability: a put must return the value that it wrote") {
     History history;
     const OperationId put = history.Put(1, "1", 10);
     CHECK(Detail(history.Return(put, "2", 20)) ==
@@ -178,7 +178,7 @@ TEST_CASE("linearizability: an answer must be what the command leaves behind") {
           "command leaves behind.");
 }
 
-TEST_CASE("linearizability: keys have nothing to do with each other") {
+TEST_CASE("linearizability: keys are independent") {
     History history = AfterPut("1");
     history.key = "y";
     const OperationId put = history.Put(1, "2", 30);
@@ -191,7 +191,7 @@ TEST_CASE("linearizability: keys have nothing to do with each other") {
     CHECK(history.monitor.possibilities("z") == 0);
 }
 
-TEST_CASE("linearizability: what was abandoned may take effect at any later time, once") {
+TEST_CASE("linearizability: an abandoned operation may take effect once, at any later time") {
     History history = AfterPut("1");
     history.monitor.Abandon(history.Put(1, "2", 30));
     const OperationId before = history.Read(2, 40);
@@ -205,7 +205,7 @@ TEST_CASE("linearizability: what was abandoned may take effect at any later time
     CHECK_FALSE(history.Fits(again, "2", 1050));
 }
 
-TEST_CASE("linearizability: what was abandoned and seen by one read is spent for the others") {
+TEST_CASE("linearizability: an abandoned put that one read has seen cannot take effect again") {
     History history = AfterPut("1");
     history.monitor.Abandon(history.Put(1, "2", 30));
     const OperationId overlapping = history.Read(2, 40);
@@ -219,14 +219,14 @@ TEST_CASE("linearizability: what was abandoned and seen by one read is spent for
     CHECK_FALSE(history.Fits(again, "2", 100));
 }
 
-TEST_CASE("linearizability: what was refused never was") {
+TEST_CASE("linearizability: a rejected operation never takes effect") {
     History history = AfterPut("1");
     history.monitor.Fail(history.Put(1, "2", 30));
     const OperationId read = history.Read(2, 40);
     CHECK_FALSE(history.Fits(read, "2", 50));
 }
 
-TEST_CASE("linearizability: what is not under way is passed over") {
+TEST_CASE("linearizability: calls for an operation that is not pending are ignored") {
     History history = AfterPut("1");
     CHECK_FALSE(history.Return(1, "7", 30).has_value());
     history.monitor.Fail(99);
@@ -234,7 +234,7 @@ TEST_CASE("linearizability: what is not under way is passed over") {
     CHECK(history.monitor.pending() == 0);
 }
 
-TEST_CASE("linearizability: after a clash the key is reset, and is watched again") {
+TEST_CASE("linearizability: after a violation, the key is reset and checked again") {
     History history = AfterPut("1");
     const OperationId conflicting_event = history.Read(2, 30);
     CHECK_FALSE(history.Fits(conflicting_event, "7", 40));
@@ -245,7 +245,7 @@ TEST_CASE("linearizability: after a clash the key is reset, and is watched again
     CHECK_FALSE(history.Fits(next, "1", 80));
 }
 
-TEST_CASE("linearizability: many abandoned puts neither cost much nor blind the monitor") {
+TEST_CASE("linearizability: many abandoned puts keep the state small and the check effective") {
     History history = AfterPut("0");
     for (int i = 1; i <= 100; ++i) {
         history.monitor.Abandon(history.Put(1, "lost " + std::to_string(i), 30));
@@ -266,7 +266,7 @@ TEST_CASE("linearizability: many abandoned puts neither cost much nor blind the 
     CHECK_FALSE(history.Fits(stale, "49", 9001));
 }
 
-TEST_CASE("linearizability: operations that are long under way do not slow the others down") {
+TEST_CASE("linearizability: long-pending operations keep the state bounded") {
     History history = AfterPut("0");
     const OperationId stuck_read = history.Read(3, 30);
     const OperationId stuck_put = history.Put(4, "stuck", 30);
@@ -282,7 +282,7 @@ TEST_CASE("linearizability: operations that are long under way do not slow the o
     CHECK(history.Fits(stuck_increment, "42", 400'000));
 }
 
-TEST_CASE("linearizability: with too much open it gives the key up, without a false alarm") {
+TEST_CASE("linearizability: too many pending operations suspend the check, without a false alarm") {
     History history;
     std::vector<OperationId> increments;
     for (std::int64_t i = 0; i < 14; ++i) {
@@ -292,14 +292,14 @@ TEST_CASE("linearizability: with too much open it gives the key up, without a fa
     CHECK(history.Fits(put, "0", 20));
     for (const OperationId increment : increments) CHECK(history.Fits(increment, "9", 30));
 
-    // The next put makes it sharp again.
+    // The next put resumes the check.
     const OperationId sharp = history.Put(2, "5", 40);
     CHECK(history.Fits(sharp, "5", 50));
     const OperationId wrong = history.Read(2, 60);
     CHECK_FALSE(history.Fits(wrong, "9", 70));
 }
 
-TEST_CASE("linearizability: a million operations leave no more behind than a few") {
+TEST_CASE("linearizability: memory stays bounded over a million operations") {
     History history;
     std::uint64_t random = 1;
     std::map<OperationId, Value> open;

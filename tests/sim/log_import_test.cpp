@@ -74,7 +74,7 @@ std::string Own(int server, const std::string& fields) {
     return "{\"at\": 1, \"server\": " + std::to_string(server) + ", " + fields + "}\n";
 }
 
-// A line that the pattern matches.
+// Returns a random line that matches the pattern.
 std::string LineLike(const LinePattern& row, std::mt19937& rng) {
     std::string pattern(row.pattern);
     std::ranges::replace_if(
@@ -92,7 +92,7 @@ std::string LineLike(const LinePattern& row, std::mt19937& rng) {
 
 }  // namespace
 
-TEST_CASE("recording: every row of every table finds its line, wherever that begins") {
+TEST_CASE("log import: every pattern matches its line at any offset") {
     const PatternMatcher patterns;
     std::mt19937 rng;
     std::vector<LineMatch> matches;
@@ -107,7 +107,7 @@ TEST_CASE("recording: every row of every table finds its line, wherever that beg
     }
 }
 
-TEST_CASE("recording: stamps of zones, leap years and syslog") {
+TEST_CASE("log import: timestamps with time zones, leap years and the syslog format") {
     const auto read = [](const char* line) {
         return FormatTimestamp(ParseLinePrefix(line, kNewYear).timestamp.value().at);
     };
@@ -119,7 +119,7 @@ TEST_CASE("recording: stamps of zones, leap years and syslog") {
     CHECK(ParseLinePrefix("[pod/db1/etcd] x", 0).host == "db1");
 }
 
-TEST_CASE("recording: votes find a clock again that is seconds wrong, in pieces of any size") {
+TEST_CASE("log import: votes reveal a clock offset of seconds, whatever the read size") {
     for (const std::size_t piece : {1U, 7U, 1000U}) {
         const ClockOffset clock = Read(Failover(""), piece).traces.at(0).servers.at(1).clock;
         CHECK(clock.basis == ClockOffset::Basis::kProved);
@@ -128,7 +128,7 @@ TEST_CASE("recording: votes find a clock again that is seconds wrong, in pieces 
     }
 }
 
-TEST_CASE("recording: the old leader's own lines decide, and a short silence proves nothing") {
+TEST_CASE("log import: the old leader's log determines the cause of a leader change") {
     const std::string deposed =
         "aa [term: 2] received a MsgApp message with higher term from bb [term: 3]";
     CHECK(FindingOf(Failover("")) == ChangeCause::kLogEnds);
@@ -143,7 +143,7 @@ TEST_CASE("recording: the old leader's own lines decide, and a short silence pro
           ChangeCause::kProcessEnded);
 }
 
-TEST_CASE("recording: without stamps, terms give the order") {
+TEST_CASE("log import: without timestamps, events are ordered by term") {
     const LogImport reading =
         Read({"bb became leader at term 3\n",
               "aa became leader at term 2\naa stepped down to follower since quorum\n"});
@@ -153,7 +153,7 @@ TEST_CASE("recording: without stamps, terms give the order") {
         text.find("\nbb leads term 3, since aa had heard no majority") != std::string::npos, text);
 }
 
-TEST_CASE("recording: as a run it knows no more than the logs, and cannot be changed") {
+TEST_CASE("log import: a replay shows only what the logs contain, and is read-only") {
     std::vector<std::string> files = Failover("");
     files.pop_back();
     sim::Cluster cluster = Played(Read(files).traces.at(0));
@@ -165,7 +165,7 @@ TEST_CASE("recording: as a run it knows no more than the logs, and cannot be cha
     CHECK_FALSE(cluster.NextDue().has_value());
 }
 
-TEST_CASE("recording: each of the five properties is judged on one's own log, with its line") {
+TEST_CASE("log import: each safety property is checked in a JSONL trace, with the line number") {
     const std::string good =
         Own(1, R"("term": 1, "role": "leader", "log": [[1, "a"], [1, "b"]], "commit": 1)") +
         Own(3, R"("term": 1, "snapshot": 1, "log": [[1, "b"]], "commit": 1)");
@@ -207,14 +207,14 @@ TEST_CASE("log import: equal commands are equal however their JSON is spelled") 
     CHECK(FindTraceViolations(Read({trace}).traces.at(0)).empty());
 }
 
-TEST_CASE("recording: a complaint without end takes no room") {
+TEST_CASE("log import: an endlessly repeated warning takes constant memory") {
     std::vector<std::string> files = Failover("");
     for (Micros i = 0; i < 2000; ++i)
         files[1] += At(21000 + i * 500, "health check for peer aa could not connect: refused");
     CHECK(Read(files).traces.at(0).log_events.size() < 15);
 }
 
-TEST_CASE("recording: damaged and mixed logs give an account, and a script that plays") {
+TEST_CASE("log import: corrupted and mixed logs give an analysis and a valid script") {
     for (std::uint32_t seed = 0; seed < Scaled(1000); ++seed) {
         CAPTURE(seed);
         std::mt19937 rng(seed);

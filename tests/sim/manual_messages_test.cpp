@@ -11,7 +11,7 @@ namespace raft::sim::manual_messages_test {
 
 namespace {
 
-Cluster TwoOnTheirWay() {
+Cluster TwoInFlight() {
     Cluster cluster = ManualCluster(3);
     Do(cluster, {"timeout S1"});
     cluster.ClearEvents();
@@ -29,8 +29,8 @@ std::vector<MessageId> Delivered(const Cluster& cluster) {
 
 }  // namespace
 
-TEST_CASE("deliver: one by its id, the oldest of a filter, the last, or all that come") {
-    Cluster cluster = TwoOnTheirWay();
+TEST_CASE("deliver: selects by id, by filter, the last message or all messages") {
+    Cluster cluster = TwoInFlight();
     Do(cluster, {"deliver #2"});
     CHECK(Delivered(cluster) == std::vector<MessageId>{2});
     CHECK(cluster.network().size() == 2);  // #1, and S3's answer.
@@ -42,14 +42,14 @@ TEST_CASE("deliver: one by its id, the oldest of a filter, the last, or all that
     Do(cluster, {"deliver all"});
     CHECK(cluster.network().empty());
     CHECK(ErrorFrom(cluster, "deliver") == "no message is in flight");
-    Do(cluster, {"deliver all", "drop AppendEntries all"});  // All of nothing.
+    Do(cluster, {"deliver all", "drop AppendEntries all"});  // No match is not an error.
     CHECK(cluster.Do(Deliver{{MessageId{17}, {}, {}}}).error().english() ==
           "no message #17 is in flight");
     CHECK(cluster.Do(Deliver{{MessageId{17}, {}, {}}}).code() == Status::Code::kUnknown);
 }
 
-TEST_CASE("deliver all with a filter: goes on with what the answers bring, until none matches") {
-    Cluster cluster = TwoOnTheirWay();
+TEST_CASE("deliver all with a filter: continues until no message matches") {
+    Cluster cluster = TwoInFlight();
     Do(cluster, {"deliver S1 -> S2 all"});
     CHECK(Delivered(cluster) == std::vector<MessageId>{1});
     Do(cluster, {"deliver S2 -> S1 all", "expect leader S1"});
@@ -58,7 +58,7 @@ TEST_CASE("deliver all with a filter: goes on with what the answers bring, until
 }
 
 TEST_CASE("deliver all: leaves held messages alone; an id or a filter takes them too") {
-    Cluster cluster = TwoOnTheirWay();
+    Cluster cluster = TwoInFlight();
     Do(cluster, {"hold -> S3", "deliver all"});
     CHECK(cluster.network().size() == 2);  // The vote request and the no-op to S3.
     CHECK(ErrorFrom(cluster, "deliver") == "no message is in flight");
@@ -71,7 +71,7 @@ TEST_CASE("deliver all: leaves held messages alone; an id or a filter takes them
     CHECK(cluster.network().empty());
 }
 
-TEST_CASE("hold and release: what is held goes on when the last hold on it ends") {
+TEST_CASE("hold and release: held messages continue when the last matching hold is released") {
     Cluster cluster({.voters = 3, .learners = 0, .spare = 0});
     Do(cluster, {"hold RequestVote", "timeout S1", "run 100ms"});
     CHECK(cluster.network().size() == 2);
@@ -82,15 +82,15 @@ TEST_CASE("hold and release: what is held goes on when the last hold on it ends"
     CHECK(ErrorFrom(cluster, "release") == "nothing is held");
 }
 
-TEST_CASE("drop: the message is gone, and nobody hears of it") {
-    Cluster cluster = TwoOnTheirWay();
+TEST_CASE("drop: the message is never delivered") {
+    Cluster cluster = TwoInFlight();
     Do(cluster, {"drop RequestVote", "deliver all", "expect leader S1", "expect S2 follower"});
     CHECK(Count(cluster, MessageFate::kDropped) == 1);
     CHECK(Delivered(cluster).front() == 2);
 }
 
-TEST_CASE("duplicate: the second copy has a number of its own, and arrives, too") {
-    Cluster cluster = TwoOnTheirWay();
+TEST_CASE("duplicate: the copy has its own id, and also arrives") {
+    Cluster cluster = TwoInFlight();
     Do(cluster, {"duplicate #1"});
     const auto events = All<MessageEvent>(cluster);
     REQUIRE(events.size() == 1);
@@ -103,7 +103,7 @@ TEST_CASE("duplicate: the second copy has a number of its own, and arrives, too"
     CHECK(votes[1].verdict == VoteVerdict::kGranted);
 }
 
-TEST_CASE("delay: the message arrives so much later") {
+TEST_CASE("delay: the message arrives later by the given duration") {
     Cluster cluster({.voters = 3, .learners = 0, .spare = 0});
     Do(cluster,
        {"set latency 10ms", "set fsync 0ms", "timeout S1", "delay #1 50ms", "run 15ms",
@@ -111,8 +111,8 @@ TEST_CASE("delay: the message arrives so much later") {
         "expect not delivered RequestVote S1 S2", "run 1ms", "expect delivered RequestVote S1 S2"});
 }
 
-TEST_CASE("cut: what arrives while it stands is lost, by hand as by itself") {
-    Cluster cluster = TwoOnTheirWay();
+TEST_CASE("cut: a message is lost if its link is cut at the time of arrival") {
+    Cluster cluster = TwoInFlight();
     Do(cluster, {"cut S1 -> S2", "deliver #1"});
     auto lost = All<MessageEvent>(cluster);
     CHECK(lost.back().fate == MessageFate::kLost);
@@ -129,7 +129,7 @@ TEST_CASE("cut: what arrives while it stands is lost, by hand as by itself") {
     CHECK(healed.network().cuts().empty());
 }
 
-TEST_CASE("partition: says who reaches whom, whatever was cut before") {
+TEST_CASE("partition: replaces all earlier cuts") {
     Cluster cluster;
     const auto reached_by = [&](NodeId from) {
         std::string reached;
@@ -149,13 +149,13 @@ TEST_CASE("partition: says who reaches whom, whatever was cut before") {
     Do(cluster, {"isolate S2", "partition {S1 S2 S3 S4 S5}"});
     CHECK(cluster.network().cuts().empty());
 
-    // What is refused leaves all as it was.
+    // A rejected partition changes nothing.
     Do(cluster, {"partition {S1 S2} {S3 S4 S5}"});
     CHECK(!cluster.Do(Partition{{{kS1, kS3}, {NodeId{9}}}}).ok());
     CHECK(reached_by(kS1) == "S1S2");
 }
 
-TEST_CASE("partition: cuts between its sides, and whoever is in no side is alone") {
+TEST_CASE("partition: cuts all links between sides, and isolates unlisted servers") {
     Cluster cluster;
     Do(cluster, {"partition {S1 S2} {S3 S4}"});
     CHECK(cluster.network().cuts().size() == 16);
@@ -167,14 +167,14 @@ TEST_CASE("partition: cuts between its sides, and whoever is in no side is alone
     CHECK(cluster.Do(Cut{kS1, kS1, false}).error().english() == "a server has no link to itself");
 }
 
-TEST_CASE("delivery manual: what is in flight waits, too, and goes on when it is automatic again") {
+TEST_CASE("delivery manual: also holds messages in flight, until delivery is automatic again") {
     Cluster cluster({.voters = 3, .learners = 0, .spare = 0});
     Do(cluster, {"timeout S1", "run 1ms", "set delivery manual", "run 100ms",
                  "expect not delivered RequestVote", "set delivery auto", "run 100ms",
                  "expect delivered RequestVote S1 S2"});
 }
 
-TEST_CASE("loss: a message lost by chance is seen on its way until it dies") {
+TEST_CASE("loss: a lost message stays in flight for half of its latency") {
     Cluster cluster({.voters = 3, .learners = 0, .spare = 0});
     Do(cluster, {"set latency 10ms", "set fsync 0ms", "set loss 100%", "timeout S1", "run 4ms"});
     CHECK(cluster.network().size() == 2);

@@ -12,19 +12,19 @@ TEST_CASE("ticks: a fixed timer of 12 ms fires on the 12th tick after its last r
     Do(cluster, {"timer S1 12ms", "tick S1 11", "expect S1 follower", "tick S1",
                  "expect S1 candidate", "expect S1 term 1"});
     CHECK(cluster.now() == 0);
-    // Standing for election restarts it, with the same length.
+    // Starting an election resets the timer, with the same timeout.
     Do(cluster, {"tick S1 11", "expect S1 term 1", "tick S1", "expect S1 term 2"});
     Do(cluster, {"timer S1 random"});
     CHECK(cluster.server(kS1).node().election_timeout() >= 150 * kMillisecond);
 }
 
-TEST_CASE("ticks: fixing a timer changes its length, not its start") {
+TEST_CASE("ticks: fixing a timeout does not reset the timer") {
     Cluster cluster = ManualCluster(3);
     Do(cluster, {"tick S1 10", "timer S1 12ms", "tick S1", "expect S1 follower", "tick S1",
                  "expect S1 candidate"});
 }
 
-TEST_CASE("ticks: a length already over fires at the next tick, not at a message") {
+TEST_CASE("ticks: a timeout that has already elapsed fires at the next tick, not at a message") {
     Cluster cluster = ManualCluster(3);
     Do(cluster, {"tick S1 20", "timer S1 12ms", "timeout S2", "inject RequestVoteReply S3 -> S1",
                  "deliver #3", "expect S1 follower", "tick S1", "expect S1 candidate"});
@@ -48,7 +48,7 @@ TEST_CASE("clock manual: time moves for messages, not for timers") {
     Cluster cluster({.voters = 3, .learners = 0, .spare = 0});
     Do(cluster, {"set clock manual", "run 10s", "expect not leader", "timeout S1", "run 50ms",
                  "expect leader S1"});
-    // Back to automatic, timers go on from where they stood.
+    // With automatic clocks again, the timers resume.
     Do(cluster, {"set clock auto", "crash S1", "run until leader within 1s"});
 }
 
@@ -63,7 +63,7 @@ TEST_CASE("clock manual: writes and client requests take no time") {
     CHECK(cluster.now() == 0);
 }
 
-TEST_CASE("persist manual: finishes the writes that wait now, not those that follow") {
+TEST_CASE("persist manual: completes only the writes that are pending now") {
     Cluster cluster = ManualCluster(3);
     Do(cluster, {"set persist manual", "timeout S1"});
     CHECK(cluster.network().empty());
@@ -73,7 +73,7 @@ TEST_CASE("persist manual: finishes the writes that wait now, not those that fol
     CHECK(cluster.server(kS1).disk().durable().hard.term == 1);
 
     Do(cluster, {"deliver all", "persist S2", "deliver all", "expect leader S1"});
-    // The no-op, which its election just appended, waits in its turn.
+    // The no-op that the new leader appended is a new pending write.
     CHECK(cluster.server(kS1).disk().outstanding());
     CHECK(cluster.server(kS1).disk().durable().log.last_index() == 0);
     Do(cluster, {"persist S1"});
@@ -83,14 +83,14 @@ TEST_CASE("persist manual: finishes the writes that wait now, not those that fol
        {"set persist auto", "deliver all", "heartbeat S1", "deliver all", "expect commit 1"});
 }
 
-TEST_CASE("persist manual: a crash loses what waits, and the promise that rests on it never left") {
+TEST_CASE("persist manual: a crash loses pending writes and the messages that waited for them") {
     Cluster cluster = ManualCluster(3);
     Do(cluster, {"timeout S2", "set persist manual", "deliver RequestVote S2 -> S1", "crash S1",
                  "set persist auto", "restart S1", "expect S1 term 0"});
     CHECK(cluster.network().size() == 1);  // The request to S3.
 }
 
-TEST_CASE("apply manual: applies as many entries as told") {
+TEST_CASE("apply manual: applies the given number of entries") {
     Cluster cluster = ManualCluster(3);
     Do(cluster, {"timeout S1", "deliver all", "heartbeat S1", "deliver all", "set apply manual",
                  "put x 1 no-session", "put y 2 no-session", "deliver all", "expect S1 commit 3",
@@ -105,7 +105,7 @@ TEST_CASE("apply manual: applies as many entries as told") {
                  "set apply auto", "expect S2 applied 3"});
 }
 
-TEST_CASE("inject: a made-up message waits for its delivery, from whoever it claims to be") {
+TEST_CASE("inject: a message from any sender stays in flight until it is delivered") {
     Cluster cluster({.voters = 3, .learners = 0, .spare = 0});
     Do(cluster, {"inject AppendEntries S9 -> S2 term=2 entries=[1:x=1 2:y=2]", "run 10ms"});
     CHECK(cluster.network().size() == 1);
@@ -124,7 +124,7 @@ TEST_CASE("inject: a higher term turns a leader into a follower before anything 
                  "expect S1 term 7", "expect refused S1 S9 because log"});
 }
 
-TEST_CASE("timeout and heartbeat: only where there is such a timer") {
+TEST_CASE("timeout and heartbeat: are rejected if the server has no such timer") {
     Cluster cluster({.voters = 3, .learners = 1, .spare = 0});
     Do(cluster, {"timeout S2", "run 100ms", "expect leader S2"});
     CHECK(ErrorFrom(cluster, "timeout S2") == "S2 leads, so it has no election timer");

@@ -16,7 +16,7 @@ Cluster Running(std::uint32_t voters, std::uint32_t spare) {
     return cluster;
 }
 
-// Without the language, which refuses such names itself.
+// Bypasses the parser, which would reject unknown servers itself.
 std::string ErrorFrom(Cluster& cluster, ChangeKind kind, std::uint32_t server,
                       std::optional<NodeId> via = std::nullopt) {
     const Status status = cluster.Do(ChangeMembers{{kind, NodeId{server}, {}}, via});
@@ -33,7 +33,7 @@ TEST_CASE("add: a spare server catches up, and votes") {
     CHECK(cluster.violations().empty());
 }
 
-TEST_CASE("add: a server that there was not is made, catches up, and votes") {
+TEST_CASE("add: a new server is created, catches up, and votes") {
     Cluster cluster = Running(3, 0);
     Do(cluster, {"put x 1", "set loss 5%", "add S4", "run 3s", "expect members S4 {S1 S2 S3 S4}",
                  "expect state S4 x=1", "crash S4", "restart S4", "cut S1 S4", "heal S1 S4",
@@ -43,19 +43,19 @@ TEST_CASE("add: a server that there was not is made, catches up, and votes") {
     CHECK(cluster.violations().empty());
     CHECK(ErrorFrom(cluster, ChangeKind::kAdd, 8) == "no server S8; this cluster has S1 to S6");
     CHECK(ErrorFrom(cluster, ChangeKind::kRemove, 7) == "no server S7; this cluster has S1 to S6");
-    // Whoever is refused is not made either.
+    // A rejected change creates no server.
     const NodeId other = cluster.leader() == kS1 ? kS4 : kS1;
     CHECK(!ErrorFrom(cluster, ChangeKind::kAdd, 7, other).empty());
     CHECK(cluster.servers().size() == 6);
 }
 
-TEST_CASE("add: with S99 a cluster is full") {
+TEST_CASE("add: a cluster has at most 99 servers") {
     Cluster cluster = Running(3, 96);
     CHECK(ErrorFrom(cluster, ChangeKind::kAdd, 100) ==
           "no server S100; this cluster has S1 to S99");
 }
 
-TEST_CASE("change: every kind comes to the configuration that it asks for") {
+TEST_CASE("change: every kind of change reaches the requested configuration") {
     Cluster cluster = Running(3, 2);
 
     // Removed servers do not know it, and would disturb the others otherwise (§4.2.3).
@@ -72,7 +72,7 @@ TEST_CASE("change: every kind comes to the configuration that it asks for") {
     CHECK(cluster.violations().empty());
 }
 
-TEST_CASE("change: what cannot be done is refused with a sentence, and leaves no trace") {
+TEST_CASE("change: an impossible change is rejected with a reason, and has no effect") {
     Cluster cluster = Running(3, 1);
     const EventId before = cluster.last_event();
 
@@ -98,7 +98,7 @@ TEST_CASE("change: one at a time") {
           "another change of the members is under way on S1, and only one is made at a time");
 }
 
-TEST_CASE("transfer: the target leads, and the cluster goes on") {
+TEST_CASE("transfer: the target becomes leader and serves clients") {
     Cluster cluster = Running(3, 0);
 
     Do(cluster, {"transfer S3", "run 200ms", "expect leader S3", "put x 1", "run 500ms",
@@ -107,7 +107,7 @@ TEST_CASE("transfer: the target leads, and the cluster goes on") {
     CHECK(cluster.stalls().empty());
 }
 
-TEST_CASE("transfer: what cannot be done is refused with a sentence") {
+TEST_CASE("transfer: an impossible transfer is rejected with a reason") {
     Cluster cluster({.voters = 3, .learners = 1, .spare = 0});
     CHECK(ErrorFrom(cluster, "transfer S2") == "no server leads now");
     Do(cluster, {"timeout S1", "run until leader S1", "run 200ms"});
@@ -142,8 +142,7 @@ TEST_CASE("rule G14 broken: a client's commands carry no number") {
     for (const Request& request : cluster.requests()) CHECK(request.serial == 0);
 }
 
-TEST_CASE(
-    "options: the protocol's choices reach every server, and what makes no sense is refused") {
+TEST_CASE("options: protocol options reach every server, and invalid values are rejected") {
     Cluster cluster(ClusterShape{.voters = 3, .learners = 0, .spare = 0});
 
     Do(cluster,
@@ -165,7 +164,7 @@ TEST_CASE(
     CHECK(cluster.server(kS2).node().options().lease == 0);
 }
 
-TEST_CASE("refused votes: a voter that hears its leader says so") {
+TEST_CASE("stickiness: a follower with a live leader rejects a vote") {
     Cluster cluster = Running(3, 0);
 
     Do(cluster, {"set checkquorum on", "run 100ms", "timeout S2", "run 50ms",

@@ -23,7 +23,7 @@ ClusterOptions Fixed(Micros latency) {
 
 }  // namespace
 
-TEST_CASE("network: a message arrives after a latency of the range, drawn from the seed alone") {
+TEST_CASE("network: latency is drawn from the range, deterministically") {
     ClusterOptions options;
     options.latency = {100, 200};
     options.reorder = true;
@@ -44,7 +44,7 @@ TEST_CASE("network: a message arrives after a latency of the range, drawn from t
     CHECK(different > 150);
 }
 
-TEST_CASE("network: without reordering nothing overtakes on its own link") {
+TEST_CASE("network: without reordering, each link is FIFO") {
     ClusterOptions options;
     options.latency = {0, 1000};
     Network free(3, 1);
@@ -61,13 +61,13 @@ TEST_CASE("network: without reordering nothing overtakes on its own link") {
         const Micros in_order = *ordered.at(ordered.Send(Heartbeat(kS1, kS2), now, options)).due();
         CHECK(in_order >= last_ordered);
         last_ordered = in_order;
-        // The way back is a link of its own.
+        // The opposite direction is a separate link.
         ordered.Send(Heartbeat(kS2, kS1), now, options);
     }
     CHECK(overtaken);
 }
 
-TEST_CASE("network: the share of messages lost by chance is the one that was asked for") {
+TEST_CASE("network: the fraction of lost messages matches the option") {
     ClusterOptions options = Fixed(1000);
     options.loss = 100'000;  // 10 %.
     Network network(3, 3);
@@ -76,7 +76,7 @@ TEST_CASE("network: the share of messages lost by chance is the one that was ask
         const Network::Slot slot = network.Send(Heartbeat(kS1, kS2), 0, options);
         if (network.at(slot).will_be_lost) {
             will_be_lost += 1;
-            CHECK(network.at(slot).next() == 500);  // It dies half-way.
+            CHECK(network.at(slot).next() == 500);  // It is lost halfway.
         }
         network.Remove(slot);
     }
@@ -85,7 +85,7 @@ TEST_CASE("network: the share of messages lost by chance is the one that was ask
     CHECK(network.empty());
 }
 
-TEST_CASE("network: a link's own latency and loss hold for it alone, until set again") {
+TEST_CASE("network: a link's latency and loss apply only to that link") {
     Network network(3, 1);
     network.SetLatency(kS1, kS2, {7000, 7000});
     network.SetLoss(kS1, kS3, kRatioOne);
@@ -98,7 +98,7 @@ TEST_CASE("network: a link's own latency and loss hold for it alone, until set a
     CHECK(network.settings().size() == 2);
 }
 
-TEST_CASE("network: a hold keeps what matches, now and later; its release lets it go on") {
+TEST_CASE("network: a hold applies to current and future messages until it is released") {
     Network network(3, 1);
     const ClusterOptions options = Fixed(1000);
     const Network::Slot early = network.Send(Heartbeat(kS1, kS2), 0, options);
@@ -118,12 +118,11 @@ TEST_CASE("network: a hold keeps what matches, now and later; its release lets i
     const auto released = network.Release({}, 5000);
     REQUIRE(released.has_value());
     CHECK(*released == std::vector<Network::Slot>{early, late});
-    CHECK(network.at(early).due() == 5000);  // Its own moment, 1000, has passed.
+    CHECK(network.at(early).due() == 5000);  // Its original arrival time has passed.
     CHECK(network.holds().empty());
 }
 
-TEST_CASE(
-    "network: under manual delivery everything waits, and goes on when it is automatic again") {
+TEST_CASE("network: manual delivery holds all messages until it is automatic again") {
     Network network(3, 1);
     ClusterOptions options = Fixed(1000);
     const Network::Slot before = network.Send(Heartbeat(kS1, kS2), 0, options);
@@ -138,10 +137,11 @@ TEST_CASE(
     CHECK(network.SetDelivery(DriveMode::kAuto, 100, options).size() == 2);
     CHECK(network.at(before).due() == 1100);
     CHECK(network.at(during).due() == 1100);
-    CHECK_FALSE(network.at(made_up).due().has_value());  // Waits for "deliver" always.
+    // An injected message always waits for "deliver".
+    CHECK_FALSE(network.at(made_up).due().has_value());
 }
 
-TEST_CASE("network: a cut is one way, known by direction, and healed by direction") {
+TEST_CASE("network: cuts and heals apply to one direction") {
     Network network(3, 1);
     CHECK(network.Cut(kS1, kS2));
     CHECK_FALSE(network.Cut(kS1, kS2));
@@ -155,13 +155,13 @@ TEST_CASE("network: a cut is one way, known by direction, and healed by directio
     CHECK(network.cuts() == std::vector<Network::Direction>{{kS3, kS1}});
 }
 
-TEST_CASE("network: messages are found oldest first, whatever place they took") {
+TEST_CASE("network: messages are listed oldest first, regardless of their slots") {
     Network network(3, 1);
     const ClusterOptions options = Fixed(1000);
     const Network::Slot first = network.Send(Heartbeat(kS1, kS2), 0, options);
     network.Send(Heartbeat(kS2, kS3), 0, options);
     network.Remove(first);
-    network.Send(Heartbeat(kS3, kS1), 0, options);  // Takes over the first place.
+    network.Send(Heartbeat(kS3, kS1), 0, options);  // Reuses the first slot.
     const auto flights = network.InFlight();
     REQUIRE(flights.size() == 2);
     CHECK(flights[0]->id == 2);
@@ -172,7 +172,7 @@ TEST_CASE("network: messages are found oldest first, whatever place they took") 
     CHECK(network.Matching({{}, kS3, {}}).size() == 1);
 }
 
-TEST_CASE("network: a message for a server that comes later is on that link from then on") {
+TEST_CASE("network: a message to a server that is added later joins the new link") {
     Network network(3, 1);
     const Network::Slot slot = network.Inject(Heartbeat(kS1, NodeId{4}), 0);
     CHECK(network.at(slot).link == kNoLink);

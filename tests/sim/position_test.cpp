@@ -14,8 +14,8 @@ namespace raft::sim::position_test {
 
 namespace {
 
-// Most of what can happen does.
-Cluster Stirred(std::uint64_t seed) {
+// Returns a cluster with a load and many kinds of scheduled fault.
+Cluster WithFaults(std::uint64_t seed) {
     Cluster cluster({.voters = 5, .learners = 0, .spare = 1}, seed);
     Do(cluster, {"set loss 5%",
                  "set duplicate 5%",
@@ -40,7 +40,7 @@ Cluster Stirred(std::uint64_t seed) {
     return cluster;
 }
 
-// One event by its stages; how many those were.
+// Processes one event stage by stage, and returns the number of stages.
 std::uint64_t StepByStages(Cluster& cluster) {
     std::uint64_t stages = 0;
     REQUIRE(cluster.StepStage());
@@ -53,16 +53,16 @@ std::uint64_t StepByStages(Cluster& cluster) {
 
 }  // namespace
 
-TEST_CASE("place: an event gone through by stages leaves what it leaves otherwise") {
+TEST_CASE("position: processing an event by stages gives the same state") {
     for (const std::uint64_t seed : {1U, 2U, 3U}) {
-        Cluster whole = Stirred(seed);
+        Cluster whole = WithFaults(seed);
         Cluster parts = whole;
         std::string wrong;
         while (*whole.NextDue() < 2 * kSecond && wrong.empty()) {
             whole.StepEvent();
             StepByStages(parts);
             if (StateText(whole) != StateText(parts)) wrong = StateText(whole) + StateText(parts);
-            // What cannot be seen shows later.
+            // Differences in hidden state show up in the future.
             if (whole.position().steps % 500 != 0) continue;
             Cluster one = whole;
             Cluster other = parts;
@@ -77,8 +77,8 @@ TEST_CASE("place: an event gone through by stages leaves what it leaves otherwis
     }
 }
 
-TEST_CASE("place: left in the middle of an event, running or stepping goes through the rest") {
-    Cluster cluster = Stirred(4);
+TEST_CASE("position: running or stepping completes a partly processed event") {
+    Cluster cluster = WithFaults(4);
     cluster.RunUntil(400 * kMillisecond);
     int alone = 0;
     for (int i = 0; i < 300; ++i) {
@@ -91,7 +91,7 @@ TEST_CASE("place: left in the middle of an event, running or stepping goes throu
             CHECK(run.position().quiescent);
             cluster.StepStage();
             if (!cluster.position().quiescent) cluster.StepEvent();
-            // Running goes through what else is due now, too.
+            // Running also processes other events that are due now.
             if (run.position().steps == cluster.position().steps) {
                 CHECK(StateText(run) == StateText(cluster));
                 alone += 1;
@@ -102,8 +102,8 @@ TEST_CASE("place: left in the middle of an event, running or stepping goes throu
     CHECK(alone > 50);
 }
 
-TEST_CASE("place: counts steps, those of this moment, and stages") {
-    Cluster cluster = Stirred(5);
+TEST_CASE("position: counts steps, steps at the current time, and stages") {
+    Cluster cluster = WithFaults(5);
     std::uint64_t steps = 0;
     std::uint64_t here = 0;
     std::uint64_t stages = 0;
@@ -123,7 +123,7 @@ TEST_CASE("place: counts steps, those of this moment, and stages") {
     }
     CHECK(several_here);
     CHECK(stages > steps);
-    // Time alone is no step; but behind the last one nothing has happened at this moment.
+    // Passing time is not a step, but it resets `here`.
     const Position last = cluster.position();
     cluster.RunUntil(*cluster.NextDue() - 1);
     CHECK(cluster.position().steps == last.steps);
@@ -132,7 +132,7 @@ TEST_CASE("place: counts steps, those of this moment, and stages") {
     CHECK(cluster.position() > last);
 }
 
-TEST_CASE("place: says how far into an event it is") {
+TEST_CASE("position: counts the stages of the current event") {
     Cluster cluster({.voters = 3, .learners = 0, .spare = 0});
     CHECK(cluster.position().quiescent);
     Do(cluster, {"step stage"});
@@ -145,7 +145,7 @@ TEST_CASE("place: says how far into an event it is") {
         CHECK(cluster.position().part == part);
         CHECK(cluster.position().stages == part);
     }
-    // The timer, with all of its stages; the write it began is still under way.
+    // The timer event has completed all stages; the write that it started is still pending.
     CHECK(cluster.position().quiescent);
     Cluster again({.voters = 3, .learners = 0, .spare = 0});
     Do(again, {"step"});
@@ -153,17 +153,17 @@ TEST_CASE("place: says how far into an event it is") {
     CHECK(again.position().part == 6);
 }
 
-TEST_CASE("place: what a command makes servers do are stages, and no steps") {
+TEST_CASE("position: the effects of a command count as stages, not steps") {
     Cluster cluster = ManualCluster(3);
     Do(cluster, {"timeout S2"});
-    // The timer, and the write of the own vote, which takes no time here.
+    // The timer, and the write of the server's own vote, which takes no time here.
     CHECK(cluster.position().stages == 12);
     CHECK(cluster.position().part == 12);
     Do(cluster, {"deliver RequestVote S2 -> S1"});
     CHECK(cluster.position().stages == 24);
     CHECK(cluster.position().steps == 0);
     CHECK(cluster.position().here == 0);
-    // What is refused leaves no trace of its way.
+    // A rejected command does not change the position.
     const Position before = cluster.position();
     CHECK(ErrorFrom(cluster, "restart S1") != "");
     CHECK(ErrorFrom(cluster, "run until S3 leader within 1s") != "");
@@ -171,7 +171,7 @@ TEST_CASE("place: what a command makes servers do are stages, and no steps") {
     CHECK(cluster.position().part == before.part);
 }
 
-TEST_CASE("place: in the middle of an event a command's stages wait to be gone through, too") {
+TEST_CASE("position: during an event, a command's stages are queued too") {
     Cluster cluster({.voters = 3, .learners = 0, .spare = 0});
     Do(cluster, {"step stage", "step stage"});
     const Position before = cluster.position();
@@ -189,10 +189,10 @@ TEST_CASE("place: in the middle of an event a command's stages wait to be gone t
     CHECK(StateText(stepped) == StateText(cluster));
 }
 
-TEST_CASE("place: in random runs, too, inputs that skip the queue do what their stages do") {
+TEST_CASE("position: in random runs, the fast path matches stepping by stages") {
     for (std::uint64_t seed = 1; seed <= std::max<std::uint64_t>(Scaled(60), 10); ++seed) {
         CAPTURE(seed);
-        // Every other one is like a real system.
+        // Every other run uses the profile of a real system.
         const auto like =
             static_cast<std::uint8_t>(seed % 2 == 0 ? seed / 2 % Profiles().size() : 0);
         Cluster whole;

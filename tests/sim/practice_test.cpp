@@ -33,9 +33,9 @@ namespace {
 
 const std::uint64_t kSeeds = Scaled(400);
 
-// ---- A script, played ----
+// ---- Playing a script ----
 
-// Every line must be done.
+// Runs `lines`, starting at `from`. Every line must succeed.
 void Play(Cluster& cluster, const std::vector<Script::Line>& lines, std::size_t from = 0) {
     for (std::size_t i = from; i < lines.size(); ++i) {
         const Status status = cluster.Do(lines[i].command);
@@ -45,7 +45,7 @@ void Play(Cluster& cluster, const std::vector<Script::Line>& lines, std::size_t 
     }
 }
 
-// Neighbours among seeds are of different levels.
+// Consecutive seeds have different levels.
 std::string ExerciseText(Exercise exercise, std::uint64_t seed) {
     return MakeExercise(exercise, seed, 1 + seed % kLevels);
 }
@@ -53,7 +53,7 @@ std::string ExerciseText(Exercise exercise, std::uint64_t seed) {
 struct Played {
     std::string text{};
     Script script{};
-    Cluster asked{};  // As the question or the task finds it.
+    Cluster asked{};  // The state at the question or task.
     std::size_t question = 0;
     std::vector<Choice> choices{};
 
@@ -64,7 +64,7 @@ struct Played {
     }
 };
 
-// What is done in a scene, without what is said.
+// Returns a scene's commands without its narration.
 std::string RunIn(const std::vector<Script::Line>& lines) {
     std::string run;
     for (const Script::Line& line : lines) {
@@ -75,7 +75,7 @@ std::string RunIn(const std::vector<Script::Line>& lines) {
     return run;
 }
 
-// A scene lets time pass, says something, and ties it to facts.
+// A scene must advance time, have narration, and check it with `expect`.
 void CheckScene(const Script::NamedScene& scene) {
     const auto count = [&](std::string_view word) {
         return std::count_if(scene.lines.begin(), scene.lines.end(),
@@ -136,7 +136,7 @@ void CheckChoices(const Played& played) {
     CHECK(right == 1);
 }
 
-// What was pointed at last before the question.
+// Returns the last `focus` before the question.
 ScreenTargets PointedAt(const Played& played) {
     ScreenTargets things;
     for (std::size_t i = 0; i < played.question; ++i) {
@@ -145,8 +145,8 @@ ScreenTargets PointedAt(const Played& played) {
     return things;
 }
 
-// Whatever is clicked leads to a scene, and no set is named twice. Who belongs to the answer is
-// told afterwards, where that is several.
+// Checks the correct set of servers, that no set occurs twice, and that there is a catch-all
+// choice.
 void CheckSets(const Played& played, const std::vector<NodeId>& right) {
     CheckChoices(played);
     CHECK(played.right().things.servers == right);
@@ -156,9 +156,9 @@ void CheckSets(const Played& played, const std::vector<NodeId>& right) {
     CHECK(sets.count({}) == 1);
 }
 
-// ---- A judge of its own ----
+// ---- An independent model of the rules ----
 
-// An entry is its term and what it holds.
+// Each entry is a term and its content as text.
 using PlainEntry = std::pair<std::uint64_t, std::string>;
 using PlainLog = std::vector<PlainEntry>;
 
@@ -199,18 +199,18 @@ bool CouldWin(const Cluster& cluster, NodeId candidate, std::optional<NodeId> un
     return 2 * votes > cluster.servers().size();
 }
 
-// How often each answer was right; each must be worth asking.
+// Counts how often each answer is the correct one, to check that the exercises vary.
 class Tally {
   public:
     void Count(const std::string& answer) { ++counts_[answer]; }
-    // At least so many answers, each so often in a thousand.
+    // Checks that at least `answers` answers occur, each at least `least` times in a thousand.
     void CheckEach(std::size_t answers, std::uint64_t least) const {
         std::string all;
         for (const auto& [answer, count] : counts_) {
             all += answer + ": " + std::to_string(count) + "; ";
         }
         INFO(all);
-        // Of a few seeds chance has too large a share.
+        // With few seeds, some answers may be missing by chance.
         CHECK(counts_.size() >= (kSeeds < 200 ? 1 : answers));
         const std::uint64_t share = least * kSeeds / 1'000;
         const std::uint64_t enough = share < 20 ? 1 : share;
@@ -221,12 +221,12 @@ class Tally {
     std::map<std::string, std::uint64_t> counts_{};
 };
 
-// ---- The kinds ----
+// ---- Each kind of exercise ----
 
-TEST_CASE("who can win: exactly the right set of servers is right") {
+TEST_CASE("who can win: the answer is exactly the servers that a majority would vote for") {
     Tally winners;
     Tally members;
-    std::uint64_t astray = 0;  // So often a server wins against a longer log.
+    std::uint64_t astray = 0;  // Exercises in which a server with a longer log cannot win.
     for (std::uint64_t seed = 0; seed < kSeeds; ++seed) {
         CAPTURE(seed);
         const Played played = PlayAll(Exercise::kWhoCanWin, seed);
@@ -237,7 +237,7 @@ TEST_CASE("who can win: exactly the right set of servers is right") {
         }
         CheckSets(played, right);
 
-        // Who else could have won is told.
+        // The narration names every possible winner.
         std::string said;
         for (const Script::Line& line : played.script.lines) {
             if (const auto* say = line.command.As<Say>()) said += say->text.english();
@@ -258,7 +258,8 @@ TEST_CASE("who can win: exactly the right set of servers is right") {
     CHECK(2 * astray > kSeeds);
 }
 
-// The last entry that a leader may commit: of its own term, and on a majority that it hears.
+// Returns the last index that the leader may commit: of its term, and on a majority that it can
+// hear.
 std::uint64_t MayCommit(const Cluster& cluster, NodeId leader) {
     const PlainLog own = PlainOf(cluster, leader);
     std::uint64_t may = cluster.server(leader).node().commit_index();
@@ -277,7 +278,7 @@ std::uint64_t MayCommit(const Cluster& cluster, NodeId leader) {
     return may;
 }
 
-// When messages were lost up to the end of the first run behind the question.
+// Returns the times of all message losses, up to the end of the first `run` after the question.
 std::vector<Micros> LossesAround(const Played& played) {
     std::vector<Micros> losses;
     Cluster cluster;
@@ -295,7 +296,7 @@ std::vector<Micros> LossesAround(const Played& played) {
     return losses;
 }
 
-TEST_CASE("what may be applied: the right entry is the last on a majority, of the own term") {
+TEST_CASE("what may be applied: the answer is the last current-term entry on a majority") {
     Tally outcomes;
     Tally entries;
     Tally ends;
@@ -309,7 +310,7 @@ TEST_CASE("what may be applied: the right entry is the last on a majority, of th
         // Every entry of the leader is a choice.
         CHECK(played.choices.size() == PlainOf(played.asked, leader).size() + 1);
 
-        // Where receipts are to be seen, nothing is lost, and no cross of a loss is left.
+        // No loss marker may be visible while the acknowledgements are shown.
         for (const Micros at : LossesAround(played)) {
             CHECK(at + 45 * kMillisecond < played.asked.now());
         }
@@ -329,7 +330,7 @@ TEST_CASE("what may be applied: the right entry is the last on a majority, of th
     ends.CheckEach(2, 50);
 }
 
-// Whether both hold an entry of one term at one place, and before it entries of different terms.
+// Returns true if the two logs violate Log Matching.
 bool Clash(const PlainLog& a, const PlainLog& b) {
     bool differ = false;
     for (std::size_t i = 0; i < std::min(a.size(), b.size()); ++i) {
@@ -351,7 +352,7 @@ PlainLog FromTerms(const std::string& terms) {
     return log;
 }
 
-TEST_CASE("can this log exist: only the right one clashes with no other") {
+TEST_CASE("can this log exist: only the correct choice satisfies Log Matching") {
     Tally places;
     for (std::uint64_t seed = 0; seed < kSeeds; ++seed) {
         CAPTURE(seed);
@@ -393,7 +394,7 @@ std::string Expected(const Cluster& cluster, NodeId leader, NodeId follower) {
     return "nothing arrives";
 }
 
-TEST_CASE("what does it answer: as the figure says") {
+TEST_CASE("what does it answer: the answer follows the AppendEntries receiver rules") {
     Tally places;
     Tally outcomes;
     for (std::uint64_t seed = 0; seed < kSeeds; ++seed) {
@@ -420,7 +421,7 @@ TEST_CASE("what does it answer: as the figure says") {
     places.CheckEach(4, 50);
 }
 
-// The commands of the comment behind the task.
+// Returns the commands of the "# other way:" comment after the task.
 std::vector<std::string> OtherWay(const std::string& text) {
     constexpr std::string_view kMark = "# other way: ";
     std::vector<std::string> lines;
@@ -436,7 +437,7 @@ std::vector<std::string> OtherWay(const std::string& text) {
     return lines;
 }
 
-TEST_CASE("the old leader's commit: whoever can win makes it happen, and nobody else") {
+TEST_CASE("the old leader's commit: exactly the servers that can win solve the task") {
     Tally leaders;
     Tally ways;
     for (std::uint64_t seed = 0; seed < kSeeds; ++seed) {
@@ -467,7 +468,7 @@ TEST_CASE("the old leader's commit: whoever can win makes it happen, and nobody 
     ways.CheckEach(3, 100);
 }
 
-// Whether this voter gives its vote to whoever asks for it (§3.4, §3.6.1).
+// Returns whether the recipient grants `request` (§3.4, §3.6.1).
 bool Votes(const Cluster& cluster, const Message& request) {
     const Node& voter = cluster.server(request.to).node();
     const bool spent = voter.current_term() == request.term && voter.voted_for().has_value();
@@ -475,7 +476,7 @@ bool Votes(const Cluster& cluster, const Message& request) {
            AsGood(PlainOf(cluster, request.from), PlainOf(cluster, request.to));
 }
 
-TEST_CASE("whose timer: who gives its vote waits afresh, and nobody else") {
+TEST_CASE("whose timer: exactly the servers that grant their vote reset their timers") {
     Tally waiting;
     for (std::uint64_t seed = 0; seed < kSeeds; ++seed) {
         CAPTURE(seed);
@@ -493,7 +494,7 @@ TEST_CASE("whose timer: who gives its vote waits afresh, and nobody else") {
     waiting.CheckEach(4, 50);
 }
 
-// "Voted S1, commit 0, [1 1 3]" as its three things.
+// Splits "Voted S1, commit 0, [1 1 3]" into its three parts.
 std::vector<std::string> ThingsIn(const std::string& memory) {
     const std::size_t commit = memory.find("commit");
     const std::size_t log = memory.find('[');
@@ -501,7 +502,7 @@ std::vector<std::string> ThingsIn(const std::string& memory) {
     return {memory.substr(0, commit), memory.substr(commit, log - commit), memory.substr(log)};
 }
 
-TEST_CASE("what a crash loses: the vote and what is on the disk stay, and nobody can guess") {
+TEST_CASE("what a crash loses: the vote and the durable log survive, and choices are balanced") {
     Tally places;
     Tally logs;
     for (std::uint64_t seed = 0; seed < kSeeds; ++seed) {
@@ -512,7 +513,7 @@ TEST_CASE("what a crash loses: the vote and what is on the disk stay, and nobody
         const NodeId leader = played.asked.leader().value();
         PlainLog log = PlainOf(played.asked, server);
         const bool writes = played.asked.server(server).disk().outstanding();
-        if (writes) log.pop_back();  // It is no further yet.
+        if (writes) log.pop_back();  // The entry is not durable yet.
         logs.Count(writes ? "loses an entry" : "keeps all");
         const std::string right = played.right().text.english();
         CHECK(right == "Voted " + PrintServer(leader) + ", commit 0, " + PlainTerms(log));
@@ -529,7 +530,7 @@ TEST_CASE("what a crash loses: the vote and what is on the disk stay, and nobody
     logs.CheckEach(2, 400);
 }
 
-TEST_CASE("is it done: it depends on who can win, and on what they hold") {
+TEST_CASE("is it done: the answer depends on the logs of the possible winners") {
     Tally fates;
     for (std::uint64_t seed = 0; seed < kSeeds; ++seed) {
         CAPTURE(seed);
@@ -551,7 +552,8 @@ TEST_CASE("is it done: it depends on who can win, and on what they hold") {
     fates.CheckEach(3, 250);
 }
 
-TEST_CASE("what survives: what all have that could win next, however many copies there are") {
+TEST_CASE(
+    "what survives: the entries that every possible winner has, regardless of replica count") {
     Tally entries;
     Tally traps;
     for (std::uint64_t seed = 0; seed < kSeeds; ++seed) {
@@ -577,7 +579,7 @@ TEST_CASE("what survives: what all have that could win next, however many copies
     entries.CheckEach(4, 5);
 }
 
-TEST_CASE("who answers old: whoever has not committed the newest value that anybody has") {
+TEST_CASE("who answers old: the servers that have not committed the newest value") {
     Tally counts;
     for (std::uint64_t seed = 0; seed < kSeeds; ++seed) {
         CAPTURE(seed);
@@ -601,14 +603,14 @@ TEST_CASE("who answers old: whoever has not committed the newest value that anyb
     counts.CheckEach(5, 20);
 }
 
-// Whether more than half of the list are among these.
+// Returns whether `some` includes a majority of `list`.
 bool IsMajority(const std::vector<NodeId>& list, const std::set<NodeId>& some) {
     const auto count =
         std::count_if(list.begin(), list.end(), [&](NodeId id) { return some.count(id) > 0; });
     return 2 * static_cast<std::size_t>(count) > list.size();
 }
 
-TEST_CASE("who must agree: a majority of the old list, and one of the new") {
+TEST_CASE("who must agree: a majority of C_old and a majority of C_new") {
     Tally counts;
     for (std::uint64_t seed = 0; seed < kSeeds; ++seed) {
         CAPTURE(seed);
@@ -647,7 +649,7 @@ TEST_CASE("exercises: the same seed gives the same text, ten seeds give ten") {
     }
 }
 
-TEST_CASE("exercises: every sentence stands in both languages") {
+TEST_CASE("exercises: every text exists in both languages") {
     for (std::size_t kind = 0; kind < kExercises; ++kind) {
         for (std::uint64_t seed = 0; seed < 40; ++seed) {
             const auto parsed = ParseScript(ExerciseText(static_cast<Exercise>(kind), seed));

@@ -16,7 +16,7 @@ namespace raft::sim::printed_test {
 
 namespace {
 
-// What a refusal says last: "the log of S1 is [1 2]".
+// Returns the actual value from the error of a failed `expect`, such as "the log of S1 is [1 2]".
 std::string FoundBy(Cluster& cluster, const std::string& line) {
     const std::string refusal = ErrorFrom(cluster, line);
     const std::size_t is = std::min(refusal.find(" is "), refusal.find(" are "));
@@ -51,7 +51,7 @@ void CheckServer(Cluster& cluster, NodeId id) {
 
 }  // namespace
 
-TEST_CASE("printed: every log, and who is a member, whatever became of the membership") {
+TEST_CASE("printed: logs and configurations round-trip under random membership changes") {
     ValueGenerator draw(7);
     std::size_t demotions = 0;
     for (int run = 0; run < 40; ++run) {
@@ -77,7 +77,7 @@ TEST_CASE("printed: every log, and who is a member, whatever became of the membe
     CHECK(demotions > 0);
 }
 
-TEST_CASE("printed: what is under a key, whatever its letters, in a state and in a read") {
+TEST_CASE("printed: arbitrary keys and values round-trip, in states and in reads") {
     ValueGenerator draw(11);
     Cluster cluster = ManualCluster(1);
     Do(cluster, {"timeout S1"});
@@ -99,7 +99,7 @@ TEST_CASE("printed: what is under a key, whatever its letters, in a state and in
     }
 }
 
-TEST_CASE("printed: moments as the window writes them, and properties in any language") {
+TEST_CASE("printed: times in the window's format and translated property names parse") {
     Cluster cluster;
     Do(cluster, {"run 412.6 ms", "at 12.413 s crash S1", "timer S2 51 ms", "run until leader"});
     CHECK(Print(std::get<Command>(*ParseLine("goto 412.6 ms"))) == "goto 412.6ms");

@@ -34,7 +34,7 @@ std::string RightOf(const Quiz& quiz) {
     return ChoiceText(quiz.choices.at(quiz.right));
 }
 
-// The right answer to that question; nothing when it is not asked.
+// Returns the correct answer to `question`, or nullopt if it is not asked.
 std::optional<std::string> Answer(const std::vector<Quiz>& asked, std::string_view question) {
     for (const Quiz& quiz : asked) {
         if (quiz.question.english() == question) return RightOf(quiz);
@@ -46,7 +46,7 @@ std::string Text(std::uint64_t number) {
     return std::to_string(number);
 }
 
-// What the next event hands to a server, if it does.
+// Returns the message that was delivered in `next`, if any.
 std::optional<MessageEvent> Arriving(const Cluster& next) {
     for (const MessageEvent& event : All<MessageEvent>(next)) {
         if (event.fate == MessageFate::kDelivered) return event;
@@ -54,9 +54,9 @@ std::optional<MessageEvent> Arriving(const Cluster& next) {
     return std::nullopt;
 }
 
-// ---- Fig. 2 once more ----
+// ---- An independent implementation of Fig. 2 ----
 
-// Why a vote is refused for a leader's sake, with CheckQuorum on (§6); empty: it is not.
+// Returns the reason text for a rejection due to leader stickiness (§6), or "" for other verdicts.
 std::string WhyForLeader(VoteVerdict verdict) {
     if (verdict == VoteVerdict::kLeaderHeard) return "there is a leader, and it was heard just now";
     if (verdict == VoteVerdict::kLeads) return "I lead, and the others hear me";
@@ -109,7 +109,7 @@ void JudgeVote(const Node& voter, const Message& message, const std::string& for
     }
     CHECK(Answer(asked, kWhy).value_or("") == right);
 
-    // Nobody is called wrong for a reason that holds.
+    // No wrong choice may give a reason that is true.
     for (const QuizChoice& choice : asked.front().choices) {
         if (choice.text.english() != text) continue;
         const std::string why = choice.detail.english();
@@ -122,7 +122,7 @@ void JudgeVote(const Node& voter, const Message& message, const std::string& for
     if (timer.has_value()) CHECK(*timer == (vote ? "It starts afresh" : "It runs on"));
 }
 
-// The whole log; or "…" and its end, with the last `least` entries at least.
+// `shown` must be the whole log, or "…" followed by at least its last `least` entries.
 void CheckLog(const std::vector<std::string>& entries, std::size_t least, std::string shown) {
     const std::string_view more = "[…";
     const bool whole = !shown.starts_with(more);
@@ -135,7 +135,7 @@ void CheckLog(const std::vector<std::string>& entries, std::size_t least, std::s
     CHECK(count >= (whole ? entries.size() : least));
 }
 
-// "AppendEntries RPC", 1. and 2.: why it is refused, or nothing.
+// "AppendEntries RPC", steps 1 and 2. Returns the reason for a rejection, or "".
 std::string WhyRefused(const Node& follower, const Message& message) {
     const EntryId prev = std::get<AppendEntries>(message.body).prev_log;
     const Log& log = follower.log();
@@ -157,7 +157,7 @@ void JudgeRefused(const Node& follower, const Message& message, const std::vecto
     CHECK(Answer(asked, kWhy).value_or("") == "I refuse / " + WhyRefused(follower, message));
     CHECK_FALSE(Answer(asked, kLog).has_value());
     CHECK(Answer(asked, kCommit).value_or("") == (tempts ? "No further than now" : ""));
-    // Nobody is called wrong for a reason that holds.
+    // No wrong choice may give a reason that is true.
     const EntryId prev = std::get<AppendEntries>(message.body).prev_log;
     for (const QuizChoice& choice : asked.front().choices) {
         const std::string why = choice.detail.english();
@@ -212,7 +212,7 @@ void JudgeAccepted(const Node& follower, const Message& message, const std::vect
     if (!settled && tempts) CHECK(commit.has_value());
 }
 
-// ---- What holds for every question ----
+// ---- Checks for every question ----
 
 void CheckForm(const std::vector<Quiz>& asked) {
     CHECK(asked.size() <= 2);
@@ -237,12 +237,12 @@ void CheckForm(const std::vector<Quiz>& asked) {
 // ---- Random runs ----
 
 struct Seen {
-    std::array<std::size_t, 4> places{};  // Of the right one among four.
+    std::array<std::size_t, 4> places{};  // How often the correct choice is at each position.
     std::size_t votes = 0;
     std::size_t refused = 0;
     std::size_t logs = 0;
     std::size_t commits = 0;
-    std::size_t heard = 0;  // Refused for a leader (§6).
+    std::size_t heard = 0;  // Rejections due to leader stickiness (§6).
 };
 
 class Run {
@@ -265,7 +265,7 @@ class Run {
             next.StepEvent();
             const auto arriving = Arriving(next);
             if (arriving.has_value()) Judge(next, *arriving, seen);
-            // Asking has changed nothing: it goes on as it would have.
+            // Generating the quiz must not have changed the run.
             cluster_.StepEvent();
             REQUIRE(Trace(cluster_) == Trace(next));
         }
@@ -323,7 +323,7 @@ class Run {
 
 // ---- The lessons ----
 
-// The right answers of all that is asked of one server, message by message.
+// Collects the correct answers of one server's quizzes, message by message.
 class Played {
   public:
     Played(NodeId self, const std::vector<std::string_view>& lines) : self_(self) {
@@ -351,7 +351,7 @@ class Played {
         cluster_.RunUntil(end);
         return answers;
     }
-    // About the last message: what stands beside the right answer, in order of the alphabet.
+    // Returns the wrong choices of a question about the last message, sorted.
     [[nodiscard]] std::vector<std::string> Wrong(std::size_t question) const {
         std::vector<std::string> wrong;
         const Quiz& quiz = last_.at(question);
@@ -377,14 +377,14 @@ using Texts = std::vector<std::string>;
 
 }  // namespace
 
-TEST_CASE("what is called right is right by the paper, whatever happens") {
+TEST_CASE("quiz: the correct answers agree with the paper in random runs") {
     Seen seen;
     const std::uint64_t runs = std::max<std::uint64_t>(40, Scaled(300));
     for (std::uint64_t seed = 1; seed <= runs; ++seed) {
         CAPTURE(seed);
         Run(seed).Go(500, seen);
     }
-    // Nothing of this is rare, so a question that is never asked is noticed.
+    // All of these are common, so a kind of question that is never asked is detected.
     CHECK(seen.votes > runs);
     CHECK(seen.refused > runs);
     CHECK(seen.logs > runs);
@@ -433,7 +433,7 @@ TEST_CASE("lesson 7: six requests for a vote, and what each does to the timer") 
                                  "It starts afresh"}});
 }
 
-TEST_CASE("lesson 8: a heartbeat that is refused, entries that give way, a copy that comes late") {
+TEST_CASE("lesson 8: a rejected heartbeat, conflicting entries and a delayed duplicate") {
     Played lesson(kS2, {"seed 8", "cluster 3", "set noop off", "set election-timeout 20s..30s",
                         "set heartbeat 10s", "set latency 10ms", "set reorder on",
                         "given S1 term 5 vote S1 role leader log [1:a=1 1:b=1 3:c=3 3:d=3]",
@@ -466,7 +466,7 @@ TEST_CASE("lesson 8: a heartbeat that is refused, entries that give way, a copy 
     CHECK(lesson.Run(30 * kMillisecond) == Answers{{}});
 }
 
-TEST_CASE("lesson 12: five messages, and how far each lets one commit") {
+TEST_CASE("lesson 12: five messages and the commitIndex after each") {
     Played lesson(
         kS3, {"cluster 3", "set election-timeout 20s..30s", "set noop off", "set latency 10ms",
               "set heartbeat 200ms", "set max-entries 1",
@@ -490,7 +490,7 @@ TEST_CASE("lesson 12: five messages, and how far each lets one commit") {
     CHECK(lesson.Wrong(0) == Texts{"Up to entry 5"});
 }
 
-TEST_CASE("of a long log the end is shown; what the server leaves for later is not asked about") {
+TEST_CASE("quiz: a long log is abbreviated, and a deferred append is not asked about") {
     Cluster cluster = ManualCluster(3);
     const std::string given = "given S2 term 2 log [1:a=1 1:b=1 1:c=1 1:d=1 1:e=1 1:f=1 1:g=1]";
     Do(cluster, {given + " commit 4", "given S3 term 2 log [1:a=1 1:b=1] commit 2",
@@ -511,7 +511,7 @@ TEST_CASE("of a long log the end is shown; what the server leaves for later is n
     CHECK(QuizAbout(cluster, flights[3]->id).empty());
 }
 
-TEST_CASE("nothing is asked where nothing arrives, or where a rule is broken") {
+TEST_CASE("quiz: there is none if the message does not arrive or a bug is injected") {
     Cluster cluster = ManualCluster(3);
     Do(cluster, {"timeout S1"});
     const MessageId id = cluster.network().InFlight().front()->id;
@@ -526,7 +526,7 @@ TEST_CASE("nothing is asked where nothing arrives, or where a rule is broken") {
     Do(cluster, {"break G2"});
     CHECK(QuizAbout(cluster, id).empty());
 
-    // On its way, and lost before it gets there.
+    // The message is in flight, but will be lost.
     Cluster lossy;
     Do(lossy, {"set loss 100%", "timeout S1", "run 2ms"});
     REQUIRE_FALSE(lossy.network().empty());

@@ -41,7 +41,7 @@ Configuration ValueGenerator::Members(bool may_be_empty) {
     configuration.voters = Set(1, 6);
     if (Maybe()) configuration.outgoing = Set(1, 6);
     if (!Maybe()) return configuration;
-    // Also who still votes among the old ones.
+    // A learner may also be a voter of C_old.
     for (const NodeId id : Set(1, kServers)) {
         if (!Contains(configuration.voters, id)) configuration.learners.push_back(id);
     }

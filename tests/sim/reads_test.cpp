@@ -9,7 +9,7 @@ namespace raft::sim::reads_test {
 namespace {
 
 // S1 leads, and everybody has applied x=1.
-Cluster Led() {
+Cluster WithLeader() {
     Cluster cluster = ManualCluster(3);
     Do(cluster, {"timeout S1", "deliver all", "put x 1 to S1 no-session", "deliver all",
                  "heartbeat S1", "deliver all"});
@@ -18,7 +18,7 @@ Cluster Led() {
 
 // S3 was cut off while x became 2.
 Cluster Stale() {
-    Cluster cluster = Led();
+    Cluster cluster = WithLeader();
     Do(cluster,
        {"isolate S3", "put x 2 to S1 no-session", "deliver all", "heartbeat S1", "deliver all"});
     return cluster;
@@ -31,7 +31,7 @@ const Request& Last(const Cluster& cluster) {
 }  // namespace
 
 TEST_CASE("read: the leader answers once a majority has confirmed it") {
-    Cluster cluster = Led();
+    Cluster cluster = WithLeader();
 
     Do(cluster, {"get x from S1"});
     CHECK(Last(cluster).status == RequestStatus::kWaiting);
@@ -41,13 +41,13 @@ TEST_CASE("read: the leader answers once a majority has confirmed it") {
     Do(cluster, {"deliver all", "expect read C1 x=1"});
     CHECK(Last(cluster).status == RequestStatus::kDone);
     CHECK(cluster.server(kS1).reads().empty());
-    // Nothing is written for it.
+    // A read appends no entry.
     CHECK(cluster.server(kS1).node().log().last_index() == 2);
     CHECK(cluster.clients()[0].seen == EntryId{1, 2});
 }
 
-TEST_CASE("read: of an absent key says so, and expectations say what was found instead") {
-    Cluster cluster = Led();
+TEST_CASE("read: an absent key reads as none, and a failed expect reports the actual value") {
+    Cluster cluster = WithLeader();
     CHECK(ErrorFrom(cluster, "expect read C1 y=none") == "C1 has had no answer to a read of y");
 
     Do(cluster, {"get y", "deliver all", "expect read C1 y=none", "get x", "deliver all"});
@@ -56,8 +56,8 @@ TEST_CASE("read: of an absent key says so, and expectations say what was found i
     CHECK(ErrorFrom(cluster, "expect read C1 x=2") == "C1 read last that x is 1");
 }
 
-TEST_CASE("read: a leader without its majority answers none, and a local read gets the old state") {
-    Cluster cluster = Led();
+TEST_CASE("read: an isolated leader serves no read, but a local read is stale") {
+    Cluster cluster = WithLeader();
     Do(cluster, {"isolate S1", "timeout S2", "deliver all", "put x 2 to S2 no-session",
                  "deliver all", "get x from S1", "deliver all"});
     CHECK(Last(cluster).status == RequestStatus::kWaiting);
@@ -70,7 +70,7 @@ TEST_CASE("read: a leader without its majority answers none, and a local read ge
 }
 
 TEST_CASE("read: a follower asks its leader, and answers from its own machine") {
-    Cluster cluster = Led();
+    Cluster cluster = WithLeader();
 
     Do(cluster, {"get x from S2", "deliver all", "expect read C1 x=1"});
 
@@ -80,8 +80,8 @@ TEST_CASE("read: a follower asks its leader, and answers from its own machine") 
     CHECK(Last(cluster).status == RequestStatus::kFailed);
 }
 
-TEST_CASE("read: waits until what was committed when it came is applied") {
-    Cluster cluster = Led();
+TEST_CASE("read: waits until the read index is applied") {
+    Cluster cluster = WithLeader();
     Do(cluster, {"set apply manual", "put x 2 to S1 no-session", "deliver all", "get x from S1",
                  "deliver all"});
     CHECK(Last(cluster).status == RequestStatus::kWaiting);
@@ -90,8 +90,8 @@ TEST_CASE("read: waits until what was committed when it came is applied") {
     Do(cluster, {"apply S1", "expect read C1 x=2"});
 }
 
-TEST_CASE("read: a crash leaves it unanswered, and a patient client asks elsewhere") {
-    Cluster cluster = Led();
+TEST_CASE("read: fails if the server crashes; a retrying client tries another server") {
+    Cluster cluster = WithLeader();
     Do(cluster, {"get x from S1", "crash S1"});
     CHECK(Last(cluster).status == RequestStatus::kFailed);
 
@@ -102,7 +102,7 @@ TEST_CASE("read: a crash leaves it unanswered, and a patient client asks elsewhe
     CHECK(patient.violations().empty());
 }
 
-TEST_CASE("read: a server that knows no leader sends the reader away") {
+TEST_CASE("read: is rejected by a server that knows no leader") {
     Cluster cluster = ManualCluster(3);
 
     Do(cluster, {"get x from S1", "get x from S2 mode lease"});
@@ -111,7 +111,7 @@ TEST_CASE("read: a server that knows no leader sends the reader away") {
     CHECK(Last(cluster).status == RequestStatus::kRefused);
 }
 
-TEST_CASE("lease: a leader that holds one answers at once, and refuses none when it is over") {
+TEST_CASE("lease: a leader with a valid lease serves a read locally") {
     Cluster cluster({.voters = 3, .learners = 0, .spare = 0});
     Do(cluster, {"set checkquorum on", "timeout S1", "run until leader S1", "run 200ms", "put x 1",
                  "run 200ms"});
@@ -124,7 +124,7 @@ TEST_CASE("lease: a leader that holds one answers at once, and refuses none when
     CHECK(held);
 }
 
-TEST_CASE("local: shows what its server has, however old") {
+TEST_CASE("local: returns the server's state, however stale") {
     Cluster cluster = Stale();
 
     Do(cluster, {"get x from S3 mode local", "expect read C1 x=1", "get x from S1 mode local",
@@ -132,8 +132,8 @@ TEST_CASE("local: shows what its server has, however old") {
     CHECK(cluster.violations().empty());
 }
 
-TEST_CASE("snapshot: shows the state of the latest one, or else the machine's") {
-    Cluster cluster = Led();
+TEST_CASE("snapshot: reads the latest snapshot, or the state machine if there is none") {
+    Cluster cluster = WithLeader();
 
     Do(cluster,
        {"get x from S1 mode snapshot", "expect read C1 x=1", "snapshot S1",
@@ -141,7 +141,7 @@ TEST_CASE("snapshot: shows the state of the latest one, or else the machine's") 
         "expect read C1 x=1", "snapshot S1", "get x from S1 mode snapshot", "expect read C1 x=2"});
 }
 
-TEST_CASE("validated: a client refuses what is older than what it has seen") {
+TEST_CASE("validated: a client rejects a state older than one that it has seen") {
     Cluster cluster = Stale();
     CHECK(cluster.clients()[0].seen == EntryId{1, 3});
 
@@ -153,20 +153,20 @@ TEST_CASE("validated: a client refuses what is older than what it has seen") {
     CHECK(events[events.size() - 2].state == EntryId{1, 2});
     CHECK(ErrorFrom(cluster, "expect read C1 x=1") == "C1 has had no answer to a read of x");
 
-    // Somebody who has seen nothing takes it.
+    // A client that has seen nothing accepts it.
     Do(cluster, {"get x from S3 as C2 mode validated", "expect read C2 x=1",
                  "get x from S2 mode validated", "expect read C1 x=2"});
 }
 
-TEST_CASE("validated: refused, the client asks the next server, and is never stuck") {
+TEST_CASE("validated: after a stale reply, the client tries the next server") {
     Cluster cluster = Stale();
     Do(cluster, {"crash S1", "timeout S2", "deliver all"});
-    // S1 is gone, and C1 takes it for the leader: nobody answers, until it asks by itself again.
+    // S1 is down, but C1 still believes that it leads. The client retries after a timeout.
     Do(cluster, {"heal", "set clock auto", "set delivery auto", "isolate S3",
                  "get x mode validated", "run 2s", "expect read C1 x=2"});
     CHECK(Last(cluster).server == kS2);
 
-    // With only the stale server left it goes on asking, and takes no old answer.
+    // With only the stale server left, the client keeps retrying and accepts no stale value.
     Do(cluster, {"crash S2", "get x mode validated", "run 3s"});
     CHECK(Last(cluster).status == RequestStatus::kWaiting);
     CHECK(Last(cluster).attempt > 3);
@@ -174,7 +174,7 @@ TEST_CASE("validated: refused, the client asks the next server, and is never stu
 }
 
 TEST_CASE("rule G10 broken: a deposed leader answers from its own state") {
-    Cluster cluster = Led();
+    Cluster cluster = WithLeader();
 
     Do(cluster, {"break G10", "isolate S1", "timeout S2", "deliver all", "put x 2 to S2 no-session",
                  "deliver all", "get x from S1", "expect read C1 x=1"});

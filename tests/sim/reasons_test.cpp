@@ -10,7 +10,7 @@ namespace raft::sim::reasons_test {
 
 namespace {
 
-// Whether a sentence of the story has this in it.
+// Returns whether the description of some event contains `part`.
 bool Tells(const Cluster& cluster, std::string_view part) {
     return std::any_of(cluster.events().begin(), cluster.events().end(), [&](const Event& event) {
         return Describe(event).text.find(part) != std::string::npos;
@@ -29,8 +29,7 @@ const std::vector<std::string_view> kLeased = {
 
 }  // namespace
 
-TEST_CASE(
-    "reasons: a vote refused after a restart is not one refused for a leader that was heard") {
+TEST_CASE("reasons: a vote rejected after a restart is not attributed to a live leader") {
     Cluster cluster = After(kLeased);
     Do(cluster, {"crash S3", "restart S3", "cut S1 S3", "cut S1 S2", "timeout S2",
                  "run until delivered RequestVote S2 S3 within 100ms"});
@@ -42,7 +41,7 @@ TEST_CASE(
     CHECK_FALSE(Tells(cluster, "S3 refused its vote to S2: it heard its leader"));
 }
 
-TEST_CASE("reasons: a leader that refuses its vote leads, and others have heard it") {
+TEST_CASE("reasons: a leader and a follower give different reasons for stickiness") {
     Cluster cluster = After(kLeased);
     Do(cluster,
        {"timeout S2", "run until delivered RequestVote S2 S1 within 100ms",
@@ -53,7 +52,7 @@ TEST_CASE("reasons: a leader that refuses its vote leads, and others have heard 
     CHECK(Tells(cluster, "S1 refused its vote to S2: it led term 1 itself."));
 }
 
-TEST_CASE("reasons: an own old entry that stays uncommitted has a line") {
+TEST_CASE("reasons: an unmatched old entry that stays uncommitted is described") {
     const Cluster cluster =
         After({"seed 4", "cluster 3", "set election-timeout 20s..30s", "set delivery manual",
                "given S1 term 1 vote S1 log [1:a=1 1:b=1 1:x=old] commit 2",
@@ -83,7 +82,7 @@ TEST_CASE("reasons: a leader without a lease says why it has none") {
     CHECK(Tells(off, "without CheckQuorum, or with trust never, no leader holds one"));
 }
 
-TEST_CASE("reasons: who hands over is not said not to lead") {
+TEST_CASE("reasons: a leader in a transfer is not described as a non-leader") {
     Cluster cluster = After(kLeased);
     Do(cluster, {"cut S1 S2", "transfer S2 via S1", "put x 1 to S1", "run 100ms"});
     CHECK(Tells(cluster, "S1 refused a client's command: it was handing over its leadership."));
@@ -91,7 +90,7 @@ TEST_CASE("reasons: who hands over is not said not to lead") {
     CHECK_FALSE(Tells(cluster, "S1 did not lead"));
 }
 
-TEST_CASE("reasons: a read is given up for what has changed") {
+TEST_CASE("reasons: a failed read names the change that caused it") {
     Cluster follower = After(kLeased);
     Do(follower, {"isolate S1", "get x from S2", "run 500ms"});
     CHECK(Tells(follower, "S2 gave up read 1: it no longer followed the leader that it had asked"));

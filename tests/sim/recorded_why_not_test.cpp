@@ -25,7 +25,7 @@ bool AnswerHas(const Cluster& cluster, const Goal& goal, const char* part) {
                .find(part) != std::string::npos;
 }
 
-TEST_CASE("why not, of a recording: terms, votes and logs answer, and nothing is made up") {
+TEST_CASE("why not: for an imported trace, uses only its terms, votes and logs") {
     using enum Goal::Kind;
     const Cluster cluster =
         RecordingOf({"recorded logs", "seen S1 leader term 2 vote S1 log 1 [1:x=1] \"a\"",

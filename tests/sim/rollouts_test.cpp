@@ -20,7 +20,7 @@ History Played(const std::vector<const char*>& lines) {
 
 }  // namespace
 
-TEST_CASE("rollouts: the jump is traced to the lost disk, and a future before it goes well") {
+TEST_CASE("rollouts: a jump in risk is traced to the lost disk") {
     History history = Played({"isolate S3", "timeout S1", "run 100ms", "crash S1", "heal",
                               "run 21ms", "wipe S2", "run 9ms"});
     RiskCurve curve;
@@ -37,7 +37,7 @@ TEST_CASE("rollouts: the jump is traced to the lost disk, and a future before it
     REQUIRE(turn.event());
     CHECK(std::get<LifecycleEvent>(turn.event()->body).change == LifecycleChange::kWiped);
 
-    // In one piece, and from its commands, each future is the same.
+    // Each rollout gives the same result without slicing, and when replayed from its commands.
     std::uint32_t failures = 0;
     for (std::uint32_t number = 0; number < kRolloutsPerSample; ++number) {
         Rollout future(last.cluster, FailureKind::kViolation, number);
@@ -51,7 +51,7 @@ TEST_CASE("rollouts: the jump is traced to the lost disk, and a future before it
     CHECK(failures == last.failures);
 }
 
-TEST_CASE("rollouts: leaders and clients have curves of their own, which follow the branch") {
+TEST_CASE("rollouts: liveness failures have their own curves, which follow the branch") {
     History history = Played({"timeout S1", "run 100ms"});
     RiskCurve curve;
     const auto failures = [&](FailureKind failure_kind) {
@@ -67,7 +67,7 @@ TEST_CASE("rollouts: leaders and clients have curves of their own, which follow 
     CHECK(failures(FailureKind::kNoLeader) == kRolloutsPerSample);
 }
 
-TEST_CASE("rollouts: while no rule is broken, no future violates a property") {
+TEST_CASE("rollouts: without injected bugs, no rollout violates a safety property") {
     for (std::uint32_t seed = 1; seed <= Scaled(1000); ++seed) {
         Cluster cluster;
         for (const TimedCommand& one : RunFuzzer(seed).script.commands) {

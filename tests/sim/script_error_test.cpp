@@ -266,7 +266,7 @@ SyntaxError ToSyntaxError(std::string_view script) {
 
 }  // namespace
 
-TEST_CASE("script errors: a wrong word is named, with what could stand there") {
+TEST_CASE("script errors: an unexpected word is named, with the alternatives") {
     CheckRows(kWords);
 }
 TEST_CASE("script errors: servers and clients must exist") {
@@ -275,7 +275,7 @@ TEST_CASE("script errors: servers and clients must exist") {
 TEST_CASE("script errors: numbers are exact and in range") {
     CheckRows(kNumbers);
 }
-TEST_CASE("script errors: a sentence must be whole") {
+TEST_CASE("script errors: malformed and incomplete arguments are reported") {
     CheckRows(kSentences);
 }
 
@@ -295,7 +295,7 @@ TEST_CASE("script errors: in a script the line is named, too") {
           "line 2, column 7: no server S2; this cluster has S1");
 }
 
-TEST_CASE("script errors: rubbish is refused, never more than that") {
+TEST_CASE("script errors: random input gives a valid error and never crashes") {
     constexpr const char* kPieces[] = {"crash",
                                        "S1",
                                        "S9",

@@ -81,7 +81,7 @@ TEST_CASE("help: an unknown word has none, and case does not matter") {
     CHECK(Help("CRASH") == Help("crash"));
 }
 
-TEST_CASE("completion: a beginning becomes the lines that it can be") {
+TEST_CASE("completion: a prefix expands to its possible continuations") {
     CHECK(Complete("cra") == std::vector<std::string>{"crash"});
     CHECK(Complete("cras S1").empty());
     CHECK(Complete("crsh") == std::vector<std::string>{"crash"});
@@ -100,7 +100,7 @@ TEST_CASE("completion: a beginning becomes the lines that it can be") {
     CHECK(Complete("at 5ms set heart") == std::vector<std::string>{"at 5ms set heartbeat"});
     CHECK(Offers("", "put"));
     CHECK(Offers("", "transfer"));
-    // Typed, they would do nothing.
+    // These commands would do nothing if typed.
     CHECK_FALSE(Offers("", "choice"));
     CHECK_FALSE(Offers("", "events"));
     CHECK(Complete("choice ").empty());
@@ -143,7 +143,7 @@ TEST_CASE("completion: members, transfers and rules are offered with what can fo
     CHECK(Complete("break G1 ").empty());
 }
 
-TEST_CASE("suggestions: the lines of the completion, ready to be typed on, each explained") {
+TEST_CASE("suggestions: each completion comes with its usage and a description") {
     const auto crash = Suggest("cra");
     REQUIRE(crash.size() >= 1);
     CHECK(crash[0].line == "crash ");
@@ -175,7 +175,7 @@ TEST_CASE("suggestions: the lines of the completion, ready to be typed on, each 
     CHECK(later[0].shown == "at 5ms crash SERVER [at STAGE]");
 }
 
-TEST_CASE("suggestions: what is typed is looked for in the sentences as well, after the words") {
+TEST_CASE("suggestions: descriptions are searched too, and rank after command names") {
     const auto offers = [](std::string_view prefix, const std::string& line) {
         const std::vector<Completion> all = Suggest(prefix);
         return std::any_of(all.begin(), all.end(),
@@ -192,7 +192,7 @@ TEST_CASE("suggestions: what is typed is looked for in the sentences as well, af
     CHECK(Suggest("\"disk").empty());
 }
 
-TEST_CASE("suggestions: they begin with the completion's lines, whatever was typed") {
+TEST_CASE("suggestions: always start with the completions") {
     for (const CommandSpec& row : CommandSpecs()) {
         for (const std::string& prefix :
              {std::string(row.word).substr(0, 2), std::string(row.word),
@@ -213,7 +213,7 @@ TEST_CASE("suggestions: they begin with the completion's lines, whatever was typ
     }
 }
 
-TEST_CASE("help: history is a chapter, after time") {
+TEST_CASE("help: the History section follows the Time section") {
     const std::string all = Help();
     const std::size_t history = all.find("\nHistory\n");
     REQUIRE(history != std::string::npos);
@@ -235,7 +235,7 @@ TEST_CASE("help: every rule that can be broken is named") {
     }
 }
 
-TEST_CASE("completion: no offered line is refused at its last word's beginning") {
+TEST_CASE("completion: no completion is itself a syntax error") {
     for (const CommandSpec& row : CommandSpecs()) {
         if (row.parse == nullptr) continue;
         const std::string head = std::string(row.word) + " ";
@@ -244,7 +244,7 @@ TEST_CASE("completion: no offered line is refused at its last word's beginning")
             const auto parsed = ParseLine(line, {.servers = 5});
             REQUIRE(parsed);
             const auto* error = std::get_if<SyntaxError>(&*parsed);
-            // What is missing still comes after it.
+            // Any error must be about what is missing after the line.
             if (error != nullptr) CHECK(error->column > static_cast<int>(line.size()));
         }
     }

@@ -67,7 +67,7 @@ constexpr const char* kUnits =
     "expected a number, or what to step to (event, stage, message, role, commit, term, violation "
     "or bookmark), found ";
 
-// What is said of the place, and what was found there.
+// `error` is the start of the message, and `found` is its end.
 struct ErrorCase {
     const char* typed;
     int column;
@@ -126,7 +126,7 @@ constexpr ErrorCase kWrong[] = {
 
 }  // namespace
 
-TEST_CASE("script of history: every command is read, printed in one form, and read as the same") {
+TEST_CASE("script of history: every command parses, prints canonically and round-trips") {
     for (const Row& row : kRows) {
         CAPTURE(row.typed);
         const auto parsed = ParseLine(row.typed);
@@ -142,7 +142,7 @@ TEST_CASE("script of history: every command is read, printed in one form, and re
     }
 }
 
-TEST_CASE("script of history: a bookmark with the name of a place is not that place") {
+TEST_CASE("script of history: a bookmark named \"end\" is not the end") {
     const auto parsed = ParseLine("goto \"end\"");
     REQUIRE(parsed);
     const auto& position = *std::get<Command>(*parsed).As<GoTo>();
@@ -150,8 +150,7 @@ TEST_CASE("script of history: a bookmark with the name of a place is not that pl
     CHECK(position.bookmark == "end");
 }
 
-TEST_CASE(
-    "script of history: places and names are what can be found again, or one sentence says why") {
+TEST_CASE("script of history: invalid positions and names are rejected with a reason") {
     for (const ErrorCase& row : kWrong) {
         CAPTURE(row.typed);
         const auto parsed = ParseLine(row.typed, {.servers = 5});
@@ -169,7 +168,7 @@ TEST_CASE(
     CHECK(std::holds_alternative<Command>(*parsed));
 }
 
-TEST_CASE("completion: what is counted, where one can go, and one's own names") {
+TEST_CASE("completion: step units, positions, branch names and bookmarks") {
     CHECK(Complete("step v") == std::vector<std::string>{"step violation"});
     CHECK(Complete("back ").size() == kStepUnits);
     CHECK(Complete("back role ").empty());

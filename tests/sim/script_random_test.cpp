@@ -291,7 +291,7 @@ TEST_CASE("script: whatever is printed parses to the same, and prints the same a
         CHECK(command == again);
         CHECK(Print(again) == printed);
     }
-    // What has no generator above is tried by the example of its row alone.
+    // Commands without a generator above are tested only with their example.
     CHECK(kinds.size() >= 73);
     for (const CommandSpec& row : CommandSpecs()) {
         if (row.parse == nullptr) continue;

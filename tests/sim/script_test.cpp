@@ -316,7 +316,7 @@ std::string ToSyntaxError(const ParseResult& parsed) {
 
 }  // namespace
 
-TEST_CASE("script: every command is read, printed in one form, and read again as the same") {
+TEST_CASE("script: every command parses, prints canonically and round-trips") {
     for (const Row& row : kRows) {
         CAPTURE(row.typed);
         const std::optional<ParseResult> parsed = ParseLine(row.typed, {.servers = 7});
@@ -337,7 +337,7 @@ TEST_CASE("script: every command is read, printed in one form, and read again as
     }
 }
 
-TEST_CASE("script: a blank line and a comment are nothing") {
+TEST_CASE("script: blank lines and comments are skipped") {
     for (const char* line : {"", "   ", "\t\r", "# crash S1", "  #", "#!", "\v"}) {
         CAPTURE(line);
         CHECK_FALSE(ParseLine(line));
@@ -352,7 +352,7 @@ TEST_CASE("script: a joint configuration is written from old to new") {
     CHECK(expect.configuration.voters == std::vector{NodeId{2}, NodeId{3}});
 }
 
-TEST_CASE("script: scenes stand apart, and every choice leads to one that is there") {
+TEST_CASE("script: scenes are parsed separately, and lesson structure is validated") {
     const auto parsed = ParseScript(
         "cluster 3\nask \"Who?\"\nchoice S3 right\nchoice other wrong shows \"b\"\n"
         "scene \"a\"\ncluster 9\ncrash S9\nscene \"b\"\ncrash S3\n");
@@ -384,16 +384,16 @@ TEST_CASE("script: scenes stand apart, and every choice leads to one that is the
     CHECK(error_of("crash S1\ndone") == "line 2, column 1: nothing is there for done to end");
     CHECK(error_of("task \"x\" until leader\nbe S1\ndone") ==
           "line 2, column 1: the task before this one lacks its done");
-    // A scene that goes on from the question has the script's servers, whatever others have.
+    // A scene has the servers of the main script, regardless of other scenes.
     CHECK(error_of("cluster 3\nscene \"a\"\ncluster 9\nscene \"b\"\ncrash S9")
               .starts_with("line 5, column 7: no server S9"));
-    // And that is those of its question, however many come after it.
+    // More precisely, it has the servers that exist at its question.
     CHECK(error_of("cluster 9\nask \"?\"\nchoice \"Yes\" right shows \"a\"\ncluster 3\n"
                    "scene \"a\"\ncrash S9")
               .empty());
 }
 
-TEST_CASE("script: a whole script knows its servers and keeps its line numbers") {
+TEST_CASE("script: a script tracks its cluster size and keeps line numbers") {
     const auto parsed = ParseScript(
         "\xEF\xBB\xBF# title: an election\r\n"
         "crash S5\r\n"

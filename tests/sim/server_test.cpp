@@ -11,7 +11,7 @@ namespace raft::sim::server_test {
 
 namespace {
 
-// Three servers by hand, S1 about to take a vote request of S2.
+// Delivers S2's vote request to S1 in a manual cluster of three, after the command `crash`.
 Cluster BeforeVote(const char* crash) {
     Cluster cluster = ManualCluster(3);
     Do(cluster, {"timeout S2", crash});
@@ -22,7 +22,7 @@ Cluster BeforeVote(const char* crash) {
 
 }  // namespace
 
-TEST_CASE("clock: runs at its own rate, and says when it will show what") {
+TEST_CASE("clock: runs at its own rate, and When inverts At") {
     LocalClock clock;
     CHECK(clock.At(1000) == 1000);
     clock.SetRate(1000, 1'500'000);
@@ -43,14 +43,14 @@ TEST_CASE("clock: runs at its own rate, and says when it will show what") {
     CHECK_FALSE(clock.When(clock.At(3000) + 1).has_value());
 }
 
-TEST_CASE("clock: however often it is looked at and set, it loses no fraction of a microsecond") {
+TEST_CASE("clock: repeated settling loses no fraction of a microsecond") {
     LocalClock clock;
     clock.SetRate(0, 1'000'001);
     for (Micros now = 1; now <= 1'000'000; now += 7) clock.Settle(now);
     CHECK(clock.At(1'000'000) == 1'000'001);
 }
 
-TEST_CASE("clock: standing, it moves only when told") {
+TEST_CASE("clock: in manual mode, moves only with Advance") {
     LocalClock clock;
     clock.SetManual(500, true);
     CHECK(clock.At(9000) == 500);
@@ -71,8 +71,7 @@ TEST_CASE("clock rate: a server whose clock runs twice as fast times out first")
     }
 }
 
-TEST_CASE(
-    "pause: a follower that got heartbeats meanwhile does not stand for election afterwards") {
+TEST_CASE("pause: a follower with queued heartbeats starts no election when it resumes") {
     Cluster cluster({.voters = 3, .learners = 0, .spare = 0});
     Do(cluster, {"timeout S1", "run until leader S1", "run 200ms", "pause S2", "run 10s"});
     CHECK(cluster.server(kS2).queued() > 100);
@@ -83,7 +82,7 @@ TEST_CASE(
     CHECK(cluster.server(kS2).node().current_term() == 1);
 }
 
-TEST_CASE("pause: a leader that stands still is replaced, and learns of it when it wakes") {
+TEST_CASE("pause: a paused leader is replaced, and steps down when it resumes") {
     Cluster cluster({.voters = 3, .learners = 0, .spare = 0});
     Do(cluster, {"timeout S1", "run until leader S1", "run 200ms", "pause S1",
                  "run until term 2 within 5s"});
@@ -93,7 +92,7 @@ TEST_CASE("pause: a leader that stands still is replaced, and learns of it when 
     CHECK(cluster.violations().empty());
 }
 
-TEST_CASE("crash at take or step: the message is lost, and the server as if it had never come") {
+TEST_CASE("crash at take or step: the message is lost and has no effect") {
     for (const char* crash : {"crash S1 at take", "crash S1 at step"}) {
         Cluster cluster = BeforeVote(crash);
         CHECK_FALSE(cluster.server(kS1).up());
@@ -102,8 +101,7 @@ TEST_CASE("crash at take or step: the message is lost, and the server as if it h
     }
 }
 
-TEST_CASE(
-    "crash at persist: the vote was decided, and is forgotten with all that was not on disk") {
+TEST_CASE("crash at persist: the vote is decided but not persisted or sent") {
     Cluster cluster = BeforeVote("crash S1 at persist");
     CHECK_FALSE(cluster.server(kS1).up());
     CHECK(AllNodeEvents<VoteJudged>(cluster).size() == 1);
@@ -111,12 +109,12 @@ TEST_CASE(
     CHECK(Count(cluster, MessageFate::kSent) == 0);
 }
 
-TEST_CASE("crash at send: the vote is on disk, and nobody was told") {
+TEST_CASE("crash at send: the vote is persisted but not sent") {
     Cluster cluster = BeforeVote("crash S1 at send");
     CHECK_FALSE(cluster.server(kS1).up());
     CHECK(cluster.server(kS1).disk().durable().hard == HardState{1, kS2});
     CHECK(Count(cluster, MessageFate::kSent) == 0);
-    // A server that restarts keeps its word: no second vote in this term (§3.8).
+    // After the restart, the server grants no second vote in this term (§3.8).
     Do(cluster, {"restart S1", "timeout S3", "deliver RequestVote S3 -> S1",
                  "expect refused S1 S3 because vote"});
 }
@@ -127,8 +125,7 @@ TEST_CASE("crash at advance: everything was done") {
     CHECK(Count(cluster, MessageFate::kSent) == 1);
 }
 
-TEST_CASE(
-    "crash at apply: the entry is committed, applied nowhere here, and again after the restart") {
+TEST_CASE("crash at apply: the entry is committed, and is applied after the restart") {
     Cluster cluster = ManualCluster(3);
     Do(cluster,
        {"timeout S1", "deliver all", "put x 1 no-session", "crash S1 at apply", "deliver all"});
@@ -138,7 +135,7 @@ TEST_CASE(
        {"restart S1", "timeout S1", "deliver all", "expect S1 commit 3", "expect state S1 x=1"});
 }
 
-TEST_CASE("crash: loses what is on its way to the server, not what the server has sent") {
+TEST_CASE("crash: loses messages to the server, but not those that it has sent") {
     Cluster cluster = ManualCluster(3);
     Do(cluster, {"timeout S1", "timeout S2"});
     CHECK(cluster.network().size() == 4);
@@ -151,15 +148,14 @@ TEST_CASE("crash: loses what is on its way to the server, not what the server ha
     CHECK(events[0].message.from == kS2);
 }
 
-TEST_CASE("wipe: an empty disk is what the server starts from") {
+TEST_CASE("wipe: the server restarts from an empty disk") {
     Cluster cluster = ManualCluster(3);
     Do(cluster, {"timeout S1", "deliver all", "wipe S2"});
     CHECK_FALSE(cluster.server(kS2).up());
     Do(cluster, {"restart S2", "expect log S2 []", "expect S2 term 0"});
 }
 
-TEST_CASE(
-    "refusals: what makes no sense for a server is refused with a sentence, and changes nothing") {
+TEST_CASE("errors: a command that does not fit the server's state is rejected") {
     Cluster cluster({.voters = 3, .learners = 0, .spare = 0});
     CHECK(ErrorFrom(cluster, "restart S1") == "S1 is running; crash it first");
     CHECK(ErrorFrom(cluster, "resume S1") == "S1 is not paused");

@@ -9,7 +9,7 @@ namespace raft::sim::snapshots_test {
 namespace {
 
 // S1 leads, and its log is a no-op and these values of x.
-Cluster Led(int puts) {
+Cluster WithLeader(int puts) {
     Cluster cluster = ManualCluster(3);
     Do(cluster, {"timeout S1", "deliver all"});
     for (int i = 1; i <= puts; ++i) {
@@ -19,9 +19,9 @@ Cluster Led(int puts) {
     return cluster;
 }
 
-// S3 was away while S1 wrote x and compacted its log up to index 3.
+// S3 was down while S1 wrote x and compacted its log up to index 3.
 Cluster Behind() {
-    Cluster cluster = Led(0);
+    Cluster cluster = WithLeader(0);
     Do(cluster, {"crash S3", "put x 1 to S1 no-session", "deliver all", "put x 2 to S1 no-session",
                  "deliver all", "snapshot S1", "restart S3"});
     return cluster;
@@ -35,8 +35,8 @@ std::vector<AppliedEvent> Restorations(const Cluster& cluster) {
 
 }  // namespace
 
-TEST_CASE("snapshot: takes the log's place, and a restart begins with it") {
-    Cluster cluster = Led(2);
+TEST_CASE("snapshot: replaces the log, and a restart starts from it") {
+    Cluster cluster = WithLeader(2);
 
     Do(cluster, {"snapshot S1", "expect log S1 []", "expect state S1 x=2"});
     const Disk& disk = cluster.server(kS1).disk();
@@ -50,8 +50,8 @@ TEST_CASE("snapshot: takes the log's place, and a restart begins with it") {
     CHECK(cluster.violations().empty());
 }
 
-TEST_CASE("snapshot: as of an earlier index, it holds the state of then") {
-    Cluster cluster = Led(4);
+TEST_CASE("snapshot: at an earlier index, contains the state at that index") {
+    Cluster cluster = WithLeader(4);
 
     Do(cluster, {"snapshot S1 2", "expect log S1 [1:x=2 1:x=3 1:x=4]", "expect state S1 x=4"});
     CHECK(*cluster.server(kS1).node().snapshot()->data == "x=1\n");
@@ -59,8 +59,8 @@ TEST_CASE("snapshot: as of an earlier index, it holds the state of then") {
     CHECK(*cluster.server(kS1).node().snapshot()->data == "x=3\n");
 }
 
-TEST_CASE("snapshot: what cannot be taken is refused with a sentence") {
-    Cluster cluster = Led(2);
+TEST_CASE("snapshot: an impossible snapshot is rejected with a reason") {
+    Cluster cluster = WithLeader(2);
 
     CHECK(ErrorFrom(cluster, "snapshot S1 4") == "S1 has applied only up to index 3");
     CHECK(ErrorFrom(cluster, "snapshot S1 0") == "a snapshot holds at least one entry");
@@ -74,15 +74,15 @@ TEST_CASE("snapshot: what cannot be taken is refused with a sentence") {
 }
 
 TEST_CASE("snapshot: until it is on the disk, a crash brings the log back") {
-    Cluster cluster = Led(2);
+    Cluster cluster = WithLeader(2);
 
     Do(cluster, {"set persist manual", "snapshot S1", "expect log S1 []", "crash S1",
                  "expect log S1 [1 1 1]"});
     CHECK(cluster.server(kS1).disk().durable().snapshot == nullptr);
 }
 
-TEST_CASE("snapshot: the write that holds it says so, under way and done") {
-    Cluster cluster = Led(2);
+TEST_CASE("snapshot: the pending and the completed write both report it") {
+    Cluster cluster = WithLeader(2);
     Do(cluster, {"set persist manual", "snapshot S1"});
     CHECK(All<PersistEvent>(cluster).back().snapshot_index == 3);
     CHECK_FALSE(All<PersistEvent>(cluster).back().durable);
@@ -120,7 +120,7 @@ TEST_CASE("install: in chunks, one after the other") {
     CHECK(chunks == 2);  // "x=2\n" has four bytes.
 }
 
-TEST_CASE("install: the machine is restored though entries are applied by hand") {
+TEST_CASE("install: the state machine is restored even with manual apply") {
     Cluster cluster = Behind();
 
     Do(cluster, {"set apply manual", "heartbeat S1", "deliver all", "expect state S3 x=2",
@@ -137,8 +137,8 @@ TEST_CASE("install: a crash at the apply stage comes before the machine is resto
     Do(cluster, {"restart S3", "expect state S3 x=2"});
 }
 
-TEST_CASE("install: what clients wait for, and the snapshot may hold or not, fails") {
-    Cluster cluster = Led(0);
+TEST_CASE("install: a pending request whose outcome the snapshot hides fails") {
+    Cluster cluster = WithLeader(0);
     Do(cluster,
        {"isolate S1", "put x lost to S1 no-session", "deliver all", "timeout S2", "deliver all",
         "put x kept to S2 no-session", "deliver all", "snapshot S2", "expect log S2 []"});
@@ -151,7 +151,7 @@ TEST_CASE("install: what clients wait for, and the snapshot may hold or not, fai
 }
 
 TEST_CASE("wipe: the snapshot is gone with the disk") {
-    Cluster cluster = Led(2);
+    Cluster cluster = WithLeader(2);
 
     Do(cluster, {"snapshot S1", "wipe S1", "expect state S1 x=none"});
     CHECK(cluster.server(kS1).machine().last_applied() == 0);

@@ -42,7 +42,7 @@ TEST_CASE("stall: a cluster that works has none") {
           std::string::npos);
 }
 
-TEST_CASE("stall: two seconds without a leader are said at that moment, once") {
+TEST_CASE("stall: two seconds without a leader are reported once, at that time") {
     Cluster cluster = Three();
     Do(cluster, {"timeout S1", "run until leader S1", "crash S2"});
     const Micros began = cluster.now() + 50 * kMillisecond;
@@ -65,7 +65,7 @@ TEST_CASE("stall: two seconds without a leader are said at that moment, once") {
     }
     Do(cluster, {"expect violation \"Liveness\"", "expect not violation"});
 
-    // The next stall is another one.
+    // A later stall is reported separately.
     Do(cluster, {"restart S1", "run until leader", "crash S1", "crash S3", "run 3s"});
     CHECK(cluster.stalls().size() == 2);
 }
@@ -113,7 +113,7 @@ TEST_CASE("stall: a leader that is removed is elected, and goes at once (rule G2
     CHECK(cluster.violations().empty());
 }
 
-TEST_CASE("stall: leaders that follow each other because a person wants it are none") {
+TEST_CASE("stall: leader changes that the user causes are not a stall") {
     Cluster cluster = Three();
     Do(cluster, {"run until leader", "run 100ms"});
     for (int i = 0; i < 4; ++i) {
@@ -139,7 +139,7 @@ TEST_CASE("stall: entries of an earlier term are not committed without one of th
     CHECK(cluster.stalls().size() == 1);
 }
 
-TEST_CASE("stall: a leader without a majority commits nothing, which is said once") {
+TEST_CASE("stall: a leader without a majority is reported once, if a request waits") {
     Cluster cluster = Three();
     Do(cluster, {"run until leader", "run 100ms"});
     const std::string leader = PrintServer(*cluster.leader());
@@ -161,7 +161,7 @@ TEST_CASE("stall: a leader without a majority commits nothing, which is said onc
     CHECK(cluster.stalls().size() == 1);
 }
 
-TEST_CASE("stall: once a leader has heard a majority again, the next silence is another one") {
+TEST_CASE("stall: a new stall is reported after the leader has regained a majority") {
     Cluster cluster = Three();
     Do(cluster, {"timeout S1", "run until leader S1", "crash S2", "crash S3", "put x 1", "run 5s"});
     CHECK(cluster.stalls().size() == 1);
@@ -193,21 +193,21 @@ TEST_CASE("stall: a leader needs both majorities while the members change") {
     CHECK(cluster.stalls()[0].needed == 2);
 }
 
-TEST_CASE("stall: what has its reason is none") {
+TEST_CASE("stall: expected delays are not a stall") {
     const char* const kNone[] = {
-        // Nobody waits for the leader that hears nobody.
+        // No client is waiting for the isolated leader.
         "cut S2 -> S1; cut S3 -> S1; run 30s",
         // The other side works; only the client of the old leader waits.
         "isolate S1; put x 1 to S1; run 30s",
-        // Whatever waits for a person's hand.
+        // Manual mode.
         "set delivery manual; put x 1; run 30s; set delivery auto; run 1s",
         "set persist manual; put x 1; run 30s; set persist auto; run 1s",
         "set clock manual; put x 1; run 30s",
-        // Timers that a lesson has put off.
+        // Long timeouts, as in lessons.
         "timer S2 60s; timer S3 60s; crash S1; put x 1; run 30s",
         "set election-timeout 20s..30s; crash S1; run 60s",
         "clock S2 0.01; clock S3 0.01; crash S1; run 20s",
-        // A slow network, slow disks, much to do.
+        // A slow network, slow disks or a heavy load.
         "set election-timeout 20s..30s; set latency 2s..3s; put x 1; run 30s",
         "latency S1 S2 2s; latency S1 S3 2s; set election-timeout 9s..10s; get x; run 20s",
         "fsync S2 1s; fsync S3 1s; put x 1; run 20s",

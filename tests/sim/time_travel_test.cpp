@@ -22,8 +22,8 @@ namespace raft::sim::time_travel_test {
 
 namespace {
 
-// Unlike Do, it leaves the events with the cluster.
-void Live(History& history, const std::vector<std::string>& lines) {
+// Like `Do`, but does not clear the cluster's events.
+void DoKeepingEvents(History& history, const std::vector<std::string>& lines) {
     for (const std::string& line : lines) {
         CHECK_MESSAGE(history.Do(std::get<Command>(*ParseLine(line))).ok(), line);
     }
@@ -34,31 +34,30 @@ std::string ErrorFrom(History& history, std::string_view line) {
     return status.error().english();
 }
 
-// What can be seen of a cluster, and what follows from the rest: a second of its future.
-std::string PictureOf(const Cluster& original) {
+// Serializes the cluster's visible state and, to expose hidden state, its next second of events.
+std::string StateAndFutureOf(const Cluster& original) {
     Cluster cluster = original;
     cluster.ClearEvents();
-    std::string picture = std::to_string(cluster.now()) + "/" +
-                          std::to_string(cluster.last_event()) + "/" +
-                          std::to_string(cluster.position().steps) + "/" +
-                          std::to_string(cluster.position().stages) + "\n";
+    std::string state = std::to_string(cluster.now()) + "/" + std::to_string(cluster.last_event()) +
+                        "/" + std::to_string(cluster.position().steps) + "/" +
+                        std::to_string(cluster.position().stages) + "\n";
     for (const Server& server : cluster.servers()) {
-        picture += PrintServer(server.id()) + (server.up() ? " up " : " down ") +
-                   std::to_string(server.node().current_term()) + " " +
-                   std::to_string(server.node().commit_index()) + " " +
-                   std::to_string(server.node().log().last_index()) + " " +
-                   std::to_string(server.machine().last_applied()) + " " +
-                   std::to_string(server.queued()) + "\n";
+        state += PrintServer(server.id()) + (server.up() ? " up " : " down ") +
+                 std::to_string(server.node().current_term()) + " " +
+                 std::to_string(server.node().commit_index()) + " " +
+                 std::to_string(server.node().log().last_index()) + " " +
+                 std::to_string(server.machine().last_applied()) + " " +
+                 std::to_string(server.queued()) + "\n";
     }
     for (const InFlightMessage* flight : cluster.network().InFlight()) {
-        picture += "#" + std::to_string(flight->id) + "@" + std::to_string(flight->due_at) + " ";
+        state += "#" + std::to_string(flight->id) + "@" + std::to_string(flight->due_at) + " ";
     }
     cluster.RunUntil(cluster.now() + kSecond);
     for (const Event& event : cluster.events()) {
-        picture += std::to_string(event.id) + "<" + std::to_string(event.cause) + "@" +
-                   std::to_string(event.at) + Describe(event).text + "\n";
+        state += std::to_string(event.id) + "<" + std::to_string(event.cause) + "@" +
+                 std::to_string(event.at) + Describe(event).text + "\n";
     }
-    return picture;
+    return state;
 }
 
 // A run with faults and a load, and a few thousand events.
@@ -77,18 +76,20 @@ const std::vector<std::string_view>& Busy() {
 
 struct Seen {
     HistoryCursor cursor{};
-    std::string picture{};
+    std::string state{};
 };
 
 }  // namespace
 
-TEST_CASE("time travel: every place that was lived is found again, bit for bit, in any order") {
+TEST_CASE("time travel: every visited position is restored exactly, in any order") {
     History history;
     std::vector<Seen> seen;
-    const auto look = [&] { seen.push_back({history.cursor(), PictureOf(history.cluster())}); };
+    const auto look = [&] {
+        seen.push_back({history.cursor(), StateAndFutureOf(history.cluster())});
+    };
     look();
     for (const std::string_view line : Busy()) {
-        Live(history, {std::string(line)});
+        DoKeepingEvents(history, {std::string(line)});
         look();
         for (int i = 0; i < 3; ++i) {
             history.StepEvent();
@@ -104,68 +105,69 @@ TEST_CASE("time travel: every place that was lived is found again, bit for bit, 
         const Seen& one = seen[NextRandom(random) % seen.size()];
         history.Go(one.cursor);
         CHECK(history.position() == one.cursor.position);
-        CHECK(PictureOf(history.cluster()) == one.picture);
+        CHECK(StateAndFutureOf(history.cluster()) == one.state);
     }
     CHECK(history.branches().size() == 1);
     CHECK(history.branches()[0].end == end);
 }
 
-TEST_CASE("time travel: time that passes in the past lives the same future, then new time") {
+TEST_CASE("time travel: running from the past replays the same future, then continues") {
     History straight;
     History wandering;
     for (const std::string_view line : Busy()) {
-        Live(straight, {std::string(line)});
-        Live(wandering, {std::string(line)});
+        DoKeepingEvents(straight, {std::string(line)});
+        DoKeepingEvents(wandering, {std::string(line)});
         if (straight.now() == 0) continue;
-        Live(wandering, {"goto start"});
+        DoKeepingEvents(wandering, {"goto start"});
         wandering.RunUntil(straight.now() / 2);
         CHECK(!wandering.at_end());
         wandering.RunUntil(straight.now() - 1);
         const std::uint64_t moves = straight.position().moves();
         while (wandering.position().moves() < moves) REQUIRE(wandering.StepEvent());
-        Live(wandering, {"goto end"});
+        DoKeepingEvents(wandering, {"goto end"});
         REQUIRE(wandering.position() == straight.position());
     }
-    CHECK(PictureOf(wandering.cluster()) == PictureOf(straight.cluster()));
+    CHECK(StateAndFutureOf(wandering.cluster()) == StateAndFutureOf(straight.cluster()));
     CHECK(wandering.branches().size() == 1);
 }
 
-TEST_CASE("time travel: acting in the past begins a branch, and the old future stays") {
+TEST_CASE("time travel: an action in the past starts a branch and keeps the old future") {
     History history;
-    Live(history, {"run until leader", "run 300ms", "put x 1", "run 300ms"});
-    const std::string future = PictureOf(history.cluster());
+    DoKeepingEvents(history, {"run until leader", "run 300ms", "put x 1", "run 300ms"});
+    const std::string future = StateAndFutureOf(history.cluster());
     const HistoryCursor end = history.cursor();
-    Live(history, {"goto 400ms"});
+    DoKeepingEvents(history, {"goto 400ms"});
     CHECK(!history.at_end());
     CHECK(history.now() == 400 * kMillisecond);
-    Live(history, {"crash S2"});
+    DoKeepingEvents(history, {"crash S2"});
     CHECK(history.at_end());
     CHECK(history.branches().size() == 2);
     CHECK(history.branches()[1].name == "branch-2");
     CHECK(history.branches()[1].parent == BranchId{0});
     CHECK(!history.cluster().server(NodeId{2}).up());
-    Live(history, {"run 500ms"});
-    const std::string other = PictureOf(history.cluster());
-    Live(history, {"switch main", "goto end"});
+    DoKeepingEvents(history, {"run 500ms"});
+    const std::string other = StateAndFutureOf(history.cluster());
+    DoKeepingEvents(history, {"switch main", "goto end"});
     CHECK(history.cursor().position == end.position);
-    CHECK(PictureOf(history.cluster()) == future);
-    Live(history, {"switch branch-2"});
-    CHECK(PictureOf(history.cluster()) == other);
-    // Asking changes nothing, wherever one is.
-    Live(history, {"goto 450ms", "expect S2 crashed"});
+    CHECK(StateAndFutureOf(history.cluster()) == future);
+    DoKeepingEvents(history, {"switch branch-2"});
+    CHECK(StateAndFutureOf(history.cluster()) == other);
+    // A query starts no branch.
+    DoKeepingEvents(history, {"goto 450ms", "expect S2 crashed"});
     CHECK(history.branches().size() == 2);
-    // What is refused begins no branch.
+    // Neither does a rejected command.
     CHECK(ErrorFrom(history, "crash S2") == "S2 is not running; restart it first");
     CHECK(history.branches().size() == 2);
     CHECK(!history.at_end());
 }
 
-TEST_CASE("time travel: a branch of a branch, and one that leaves its grandparent") {
+TEST_CASE("time travel: nested branches, and a fork before the parent's own fork") {
     History history;
-    Live(history, {"run 500ms", "branch first", "run 500ms", "branch second", "run 500ms"});
+    DoKeepingEvents(history,
+                    {"run 500ms", "branch first", "run 500ms", "branch second", "run 500ms"});
     REQUIRE(history.branches().size() == 3);
     CHECK(history.branches()[2].parent == BranchId{1});
-    Live(history, {"goto 200ms", "crash S1"});
+    DoKeepingEvents(history, {"goto 200ms", "crash S1"});
     REQUIRE(history.branches().size() == 4);
     CHECK(history.branches()[3].parent == BranchId{0});
     CHECK(history.PathTo(2) == std::vector<BranchId>{0, 1, 2});
@@ -173,110 +175,112 @@ TEST_CASE("time travel: a branch of a branch, and one that leaves its grandparen
     CHECK(ErrorFrom(history, "prune main") ==
           "main is where everything began; it cannot be pruned");
     CHECK(ErrorFrom(history, "prune branch-4") == "you are on branch-4; switch to another first");
-    Live(history, {"prune second", "prune first", "rename other", "switch main", "prune other"});
+    DoKeepingEvents(history,
+                    {"prune second", "prune first", "rename other", "switch main", "prune other"});
     CHECK(ErrorFrom(history, "switch other") == "no branch other");
     CHECK(history.Unprune(3));
-    Live(history, {"switch other"});
+    DoKeepingEvents(history, {"switch other"});
     CHECK(!history.cluster().server(NodeId{1}).up());
 }
 
 TEST_CASE("time travel: back by events, stages, roles, commits, terms, messages") {
     History history;
-    Live(history, {"run until leader", "put x 1", "run until commit 2", "run 100ms"});
+    DoKeepingEvents(history, {"run until leader", "put x 1", "run until commit 2", "run 100ms"});
     const std::uint64_t moves = history.position().moves();
-    Live(history, {"back"});
+    DoKeepingEvents(history, {"back"});
     CHECK(history.position().moves() == moves - 1);
-    Live(history, {"back 10"});
+    DoKeepingEvents(history, {"back 10"});
     CHECK(history.position().moves() == moves - 11);
-    Live(history, {"step 11"});
+    DoKeepingEvents(history, {"step 11"});
     CHECK(history.position().moves() == moves);
 
-    // Right before a change of role: the next event brings it.
-    Live(history, {"goto end", "back role", "step"});
+    // `back role` stops just before a role change, so the next event causes it.
+    DoKeepingEvents(history, {"goto end", "back role", "step"});
     CHECK(std::any_of(history.cluster().events().begin(), history.cluster().events().end(),
                       [](const Event& event) {
                           const auto* inner = std::get_if<raft::NodeEvent>(&event.body);
                           return inner != nullptr && std::holds_alternative<RoleChanged>(*inner);
                       }));
-    Live(history, {"back role 20"});
+    DoKeepingEvents(history, {"back role 20"});
     CHECK(!history.cluster().leader().has_value());
     for (int i = 0; i < 20 && !history.cluster().leader().has_value(); ++i) {
-        Live(history, {"step role"});
+        DoKeepingEvents(history, {"step role"});
     }
     CHECK(history.cluster().leader().has_value());
-    Live(history, {"goto end"});
+    DoKeepingEvents(history, {"goto end"});
     const Index committed =
         history.cluster().server(*history.cluster().leader()).node().commit_index();
     const std::uint64_t delivered = history.cluster().delivered();
-    Live(history, {"back message"});
+    DoKeepingEvents(history, {"back message"});
     CHECK(history.cluster().delivered() == delivered - 1);
-    Live(history, {"back commit 20"});
+    DoKeepingEvents(history, {"back commit 20"});
     CHECK(history.cluster().servers()[0].node().commit_index() < committed);
-    Live(history, {"goto end", "back term 50"});
+    DoKeepingEvents(history, {"goto end", "back term 50"});
     CHECK(history.cluster().highest_term() == 0);
     CHECK(ErrorFrom(history, "back violation") == "no violation lies before here");
-    Live(history, {"goto start"});
+    DoKeepingEvents(history, {"goto start"});
     CHECK(ErrorFrom(history, "back") == "this is the beginning");
 
     // Into the middle of a step, and out of it again.
-    Live(history, {"goto end", "back 5"});
+    DoKeepingEvents(history, {"goto end", "back 5"});
     const Position whole = history.position();
-    const std::string picture = PictureOf(history.cluster());
-    Live(history, {"back stage"});
+    const std::string state = StateAndFutureOf(history.cluster());
+    DoKeepingEvents(history, {"back stage"});
     CHECK(history.position().stages == whole.stages - 1);
-    Live(history, {"step stage"});
+    DoKeepingEvents(history, {"step stage"});
     CHECK(history.position() == whole);
-    CHECK(PictureOf(history.cluster()) == picture);
+    CHECK(StateAndFutureOf(history.cluster()) == state);
 }
 
-TEST_CASE("time travel: acts count as moves, and two at one moment are two") {
+TEST_CASE("time travel: each action is a move, even at the same time as another") {
     History history;
-    Live(history, {"run 100ms", "crash S1", "crash S2", "run 100ms", "goto 100ms"});
+    DoKeepingEvents(history, {"run 100ms", "crash S1", "crash S2", "run 100ms", "goto 100ms"});
     CHECK(!history.cluster().server(NodeId{2}).up());
-    Live(history, {"back"});
+    DoKeepingEvents(history, {"back"});
     CHECK(history.cluster().server(NodeId{2}).up());
     CHECK(!history.cluster().server(NodeId{1}).up());
-    Live(history, {"back"});
+    DoKeepingEvents(history, {"back"});
     CHECK(history.cluster().server(NodeId{1}).up());
-    Live(history, {"step", "step"});
+    DoKeepingEvents(history, {"step", "step"});
     CHECK(!history.cluster().server(NodeId{2}).up());
     CHECK(history.branches().size() == 1);
 }
 
-TEST_CASE("time travel: bookmarks are gone to, stepped to, taken away") {
+TEST_CASE("time travel: bookmarks can be visited, stepped to and removed") {
     History history;
-    Live(history, {"run 100ms", "bookmark \"one\"", "run 100ms", "bookmark \"two\"", "run 100ms"});
+    DoKeepingEvents(
+        history, {"run 100ms", "bookmark \"one\"", "run 100ms", "bookmark \"two\"", "run 100ms"});
     CHECK(ErrorFrom(history, "bookmark \"one\"") ==
           "there is a bookmark \"one\" already, at 100ms");
-    Live(history, {"back bookmark"});
+    DoKeepingEvents(history, {"back bookmark"});
     CHECK(history.now() == 200 * kMillisecond);
-    Live(history, {"back bookmark"});
+    DoKeepingEvents(history, {"back bookmark"});
     CHECK(history.now() == 100 * kMillisecond);
     CHECK(ErrorFrom(history, "back bookmark") == "no bookmark lies before here");
-    Live(history, {"step bookmark"});
+    DoKeepingEvents(history, {"step bookmark"});
     CHECK(history.now() == 200 * kMillisecond);
-    // From a branch that lacks it, one goes to the branch that has it.
-    Live(history, {"goto 150ms", "branch aside", "goto \"two\""});
+    // Going to a bookmark of another branch switches to that branch.
+    DoKeepingEvents(history, {"goto 150ms", "branch aside", "goto \"two\""});
     CHECK(history.branch() == 0);
-    Live(history, {"unmark \"two\""});
+    DoKeepingEvents(history, {"unmark \"two\""});
     CHECK(ErrorFrom(history, "goto \"two\"") == "no bookmark \"two\"");
 }
 
-TEST_CASE("time travel: a command for later that fails leaves nothing but its own taking back") {
+TEST_CASE("time travel: a failed scheduled command rolls the run back and is canceled") {
     History history;
-    Live(history, {"run 100ms", "at 250ms restart S1", "run 100ms"});
+    DoKeepingEvents(history, {"run 100ms", "at 250ms restart S1", "run 100ms"});
     const std::string error = ErrorFrom(history, "run 500ms");
     CHECK(error.find("S1 is running") != std::string::npos);
     CHECK(history.now() == 200 * kMillisecond);
-    Live(history, {"run 500ms"});
-    const std::string picture = PictureOf(history.cluster());
-    Live(history, {"goto 230ms", "goto end"});
-    CHECK(PictureOf(history.cluster()) == picture);
+    DoKeepingEvents(history, {"run 500ms"});
+    const std::string state = StateAndFutureOf(history.cluster());
+    DoKeepingEvents(history, {"goto 230ms", "goto end"});
+    CHECK(StateAndFutureOf(history.cluster()) == state);
 }
 
-TEST_CASE("time travel: a command for later that fails while time flows is taken back by an act") {
+TEST_CASE("time travel: a scheduled command that fails during playback is recorded as canceled") {
     History history;
-    Live(history, {"run 100ms", "at 250ms restart S1", "at 250ms crash S2"});
+    DoKeepingEvents(history, {"run 100ms", "at 250ms restart S1", "at 250ms crash S2"});
     history.RunUntil(300 * kMillisecond);
     const Status status = history.TakeFailure();
     REQUIRE(!status.ok());
@@ -285,41 +289,42 @@ TEST_CASE("time travel: a command for later that fails while time flows is taken
     CHECK(history.branches().size() == 1);
     CHECK(history.branches()[0].actions.back().command.Is<Cancel>());
     CHECK(!history.cluster().server(NodeId{2}).up());
-    const std::string picture = PictureOf(history.cluster());
-    Live(history, {"goto 200ms", "run 100ms"});
-    CHECK(PictureOf(history.cluster()) == picture);
+    const std::string state = StateAndFutureOf(history.cluster());
+    DoKeepingEvents(history, {"goto 200ms", "run 100ms"});
+    CHECK(StateAndFutureOf(history.cluster()) == state);
     CHECK(history.TakeFailure().ok());
 }
 
-TEST_CASE("time travel: a branch that leaves in the middle of the set-up has its own start") {
+TEST_CASE("time travel: a branch can fork in the middle of the setup") {
     History history;
-    Live(history, {"set loss 1%", "branch other", "switch main", "set latency 5ms", "run 300ms",
-                   "switch other", "run 200ms", "goto start", "step 3", "goto 100ms", "back"});
+    DoKeepingEvents(history,
+                    {"set loss 1%", "branch other", "switch main", "set latency 5ms", "run 300ms",
+                     "switch other", "run 200ms", "goto start", "step 3", "goto 100ms", "back"});
     CHECK(history.branch() == 1);
     CHECK(history.branches().size() == 2);
 }
 
-TEST_CASE("time travel: what waits in vain was never lived") {
+TEST_CASE("time travel: a failed \"run until\" leaves no history") {
     History history;
-    Live(history, {"run until leader", "run 50ms"});
-    const std::string picture = PictureOf(history.cluster());
+    DoKeepingEvents(history, {"run until leader", "run 50ms"});
+    const std::string state = StateAndFutureOf(history.cluster());
     const Position end = history.position();
     CHECK(ErrorFrom(history, "run until term 99 within 2s").find("did not come true") !=
           std::string::npos);
     CHECK(history.position() == end);
     CHECK(history.branches()[0].end == end);
     CHECK(history.branches()[0].event_index.last() == history.cluster().last_event());
-    CHECK(PictureOf(history.cluster()) == picture);
-    Live(history, {"run 300ms", "goto start", "goto end"});
+    CHECK(StateAndFutureOf(history.cluster()) == state);
+    DoKeepingEvents(history, {"run 300ms", "goto start", "goto end"});
     CHECK(history.branches()[0].event_index.last() == history.cluster().last_event());
 }
 
-TEST_CASE("time travel: events come again as they were, and the notes agree with them") {
+TEST_CASE("time travel: replayed events equal the originals, and the index agrees") {
     History history;
     std::vector<Event> lived(history.cluster().events());
     for (const std::string_view line : Busy()) {
         history.ClearEvents();
-        Live(history, {std::string(line)});
+        DoKeepingEvents(history, {std::string(line)});
         lived.insert(lived.end(), history.cluster().events().begin(),
                      history.cluster().events().end());
     }
@@ -342,7 +347,7 @@ TEST_CASE("time travel: events come again as they were, and the notes agree with
         CHECK(sent->at == message->sent_at);
     }
     CHECK(!history.FindIndexed(0, last + 1).has_value());
-    // Notes that were let go are made again, the same.
+    // Evicted summaries are rebuilt identically.
     const EventIndex& event_index = history.branches()[0].event_index;
     const auto before = event_index.Find(event_index.pages()[0].first + 77);
     EventIndex copy = event_index;
@@ -356,14 +361,14 @@ TEST_CASE("time travel: events come again as they were, and the notes agree with
     CHECK(after->cause == before->cause);
 }
 
-TEST_CASE("time travel: an event is gone to, right behind the step in which it happened") {
+TEST_CASE("time travel: \"goto event\" stops right after the step that emitted it") {
     History history;
-    Live(history, {"run until leader", "put x 1", "run 2s"});
+    DoKeepingEvents(history, {"run until leader", "put x 1", "run 2s"});
     const EventId last = history.cluster().last_event();
     for (EventId id = 40; id < last; id += 97) {
-        Live(history, {"goto event " + std::to_string(id)});
+        DoKeepingEvents(history, {"goto event " + std::to_string(id)});
         CHECK(history.cluster().last_event() >= id);
-        Live(history, {"back"});
+        DoKeepingEvents(history, {"back"});
         CHECK(history.cluster().last_event() < id);
     }
     CHECK(ErrorFrom(history, "goto event 99999999").find("no event 99999999") == 0);

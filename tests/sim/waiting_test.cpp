@@ -20,14 +20,14 @@ Condition ConditionOf(const char* text) {
 
 }  // namespace
 
-TEST_CASE("cancel: a command for later is not done, and the others are") {
+TEST_CASE("cancel: removes one scheduled command and keeps the others") {
     Cluster cluster({.voters = 3, .learners = 0, .spare = 0});
     Do(cluster, {"at 1s crash S1", "at 1s crash S2", "at 500ms cancel 1", "run 400ms"});
     CHECK(ErrorFrom(cluster, "cancel 7") == "no command number 7 waits for its time");
     Do(cluster, {"cancel 3", "run 200ms", "cancel 1", "run 1s"});
     CHECK(cluster.server(kS1).up());
     CHECK_FALSE(cluster.server(kS2).up());
-    // Neither one that was done nor one that was taken back waits.
+    // Neither an executed nor a canceled command can be canceled.
     CHECK(ErrorFrom(cluster, "cancel 1") == "no command number 1 waits for its time");
     CHECK(ErrorFrom(cluster, "cancel 2") == "no command number 2 waits for its time");
     Do(cluster, {"at 2s crash S1", "at 1900ms cancel 4", "run 1s"});
@@ -41,12 +41,12 @@ TEST_CASE("cancel: leaves nothing due, and no event") {
     CHECK(cluster.NextDue() == kSecond);
     Do(cluster, {"cancel 1"});
     CHECK_FALSE(cluster.NextDue().has_value());
-    // The asking is one event, its taking back none.
+    // Scheduling emits one event, and canceling emits none.
     CHECK(cluster.last_event() <= last + 1);
     CHECK(ErrorFrom(cluster, "step") == "nothing is due");
 }
 
-TEST_CASE("step violation: goes to the next broken property, and to the next stall") {
+TEST_CASE("step violation: stops at the next violation or stall") {
     Cluster broken = ManualCluster(3);
     Do(broken, {"timeout S1", "deliver all", "put x 1 no-session", "deliver S1 -> S2 all",
                 "deliver S2 -> S1 all", "timeout S3",
@@ -64,7 +64,7 @@ TEST_CASE("step violation: goes to the next broken property, and to the next sta
     CHECK(stuck.stalls().size() == 1);
 }
 
-TEST_CASE("watch: what happened counts, whoever has cleared it since") {
+TEST_CASE("watch: remembers past events after they are cleared") {
     Cluster cluster({.voters = 3, .learners = 0, .spare = 0});
     ConditionWatch watch(ConditionOf("sent RequestVote and leader"), cluster.last_event());
     bool asked = false;
@@ -82,7 +82,7 @@ TEST_CASE("watch: what happened counts, whoever has cleared it since") {
     CHECK(cluster.leader().has_value());
 }
 
-TEST_CASE("answered: the opening of a session that comes by itself is no answer") {
+TEST_CASE("answered: an implicit session registration does not count") {
     for (const char* put : {"put x 1", "put x 1 as C2", "put x 1 to S1"}) {
         CAPTURE(put);
         Cluster cluster({.voters = 3, .learners = 0, .spare = 0});
@@ -90,12 +90,12 @@ TEST_CASE("answered: the opening of a session that comes by itself is no answer"
            {"timeout S1", "run until leader S1", "expect not answered", put, "run until answered",
             "expect leader holds 1:x=1", "expect state S1 x=1", "expect answered"});
     }
-    // Whoever asks for a session is told that it is open.
+    // An explicit registration does count.
     Cluster cluster({.voters = 3, .learners = 0, .spare = 0});
     Do(cluster, {"timeout S1", "run until leader S1", "register C2", "run until answered"});
 }
 
-TEST_CASE("watch: what happened before it began does not count, and what must not happen does") {
+TEST_CASE("watch: ignores earlier events, and a negated fact stays false once broken") {
     Cluster cluster({.voters = 3, .learners = 0, .spare = 0});
     Do(cluster, {"run until leader", "run 200ms"});
     ConditionWatch later(ConditionOf("sent RequestVote"), cluster.last_event());

@@ -29,23 +29,23 @@ Goal GoalOf(const std::string& text) {
     return std::get<Command>(*ParseLine("why not " + text)).As<AskWhyNot>()->goal;
 }
 
-std::string Told(const Cluster& cluster, const Goal& goal) {
+std::string AnswerText(const Cluster& cluster, const Goal& goal) {
     const WhyNotResult absence = ExplainWhyNot(cluster, goal);
     FixSearch search(cluster, goal, absence);
     search.Finish();
     return FormatWhyNotResult(absence, search, Language::kEnglish);
 }
 
-Cluster Led(const std::vector<std::string_view>& lines) {
+Cluster WithLeader(const std::vector<std::string_view>& lines) {
     Cluster cluster;
     Do(cluster, {"timeout S1", "run until leader S1", "run until commit 1"});
     Do(cluster, lines);
     return cluster;
 }
 
-// A real request over the real link. Nothing: it was not judged.
-std::optional<VoteVerdict> Canvass(Cluster copy, NodeId voter, NodeId candidate, Term term,
-                                   bool pre) {
+// Sends a real RequestVote over the real link. Returns nullopt if it was not handled.
+std::optional<VoteVerdict> ProbeVote(Cluster copy, NodeId voter, NodeId candidate, Term term,
+                                     bool pre) {
     copy.SetRecording(true);
     copy.Do(Inject{
         {candidate, voter, term, RequestVote{copy.server(candidate).node().log().last(), pre}}});
@@ -55,16 +55,16 @@ std::optional<VoteVerdict> Canvass(Cluster copy, NodeId voter, NodeId candidate,
     return judged.empty() ? std::nullopt : std::optional(judged.front().verdict);
 }
 
-std::optional<VoteVerdict> Canvass(const Cluster& cluster, NodeId voter, NodeId candidate,
-                                   bool now) {
+std::optional<VoteVerdict> ProbeVote(const Cluster& cluster, NodeId voter, NodeId candidate,
+                                     bool now) {
     const Node& node = cluster.server(candidate).node();
     const bool asks = now && node.role() == Role::kCandidate;
     const Term term = now ? node.current_term() + (asks ? 0 : 1) : cluster.highest_term() + 1;
-    return Canvass(cluster, voter, candidate, term,
-                   !asks && cluster.options().node.prevote != PreVote::kOff);
+    return ProbeVote(cluster, voter, candidate, term,
+                     !asks && cluster.options().node.prevote != PreVote::kOff);
 }
 
-bool IsSo(const Cluster& cluster, const Goal& goal, const Obstacle& said) {
+bool IsRealObstacle(const Cluster& cluster, const Goal& goal, const Obstacle& said) {
     const auto node = [&](NodeId id) -> const Node& { return cluster.server(id).node(); };
     switch (said.kind) {
         case kDown:
@@ -74,9 +74,9 @@ bool IsSo(const Cluster& cluster, const Goal& goal, const Obstacle& said) {
                 .Do(said.repairs.at(0))
                 .ok();  // Else there is nothing to repair.
         case kCut:
-            return !Canvass(cluster, said.other, said.server, true);
+            return !ProbeVote(cluster, said.other, said.server, true);
         case kRefuses:
-            return Canvass(cluster, said.server, said.other, goal.kind == Goal::Kind::kVote) !=
+            return ProbeVote(cluster, said.server, said.other, goal.kind == Goal::Kind::kVote) !=
                    VoteVerdict::kGranted;
         case kOutside:
             return !node(said.other).configuration().IsVoter(said.server);
@@ -97,7 +97,7 @@ bool IsSo(const Cluster& cluster, const Goal& goal, const Obstacle& said) {
             return progress == nullptr || progress->match_index < said.index;
         }
         default:
-            return true;  // These quote an option or a clock; the examples below have them.
+            return true;  // These quote an option or a clock; the examples below cover them.
     }
 }
 
@@ -114,7 +114,7 @@ Goal DrawGoal(const Cluster& cluster, std::uint64_t& random) {
     return goal;
 }
 
-// How many answers it takes: a leader that comes can meet what the first one could not name yet.
+// Returns how many rounds of repairs reach the goal. A new leader can reveal new obstacles.
 int AnswersUntil(Cluster copy, const Goal& goal, int most) {
     for (int answers = 1; answers <= most; ++answers) {
         for (const Precondition& need : ExplainWhyNot(copy, goal).needs) {
@@ -128,7 +128,7 @@ int AnswersUntil(Cluster copy, const Goal& goal, int most) {
             if (watch.Reached(copy)) return answers;
         } while (copy.now() < end && copy.StepEvent());
     }
-    FAIL_CHECK(Told(copy, goal));
+    FAIL_CHECK(AnswerText(copy, goal));
     return 0;
 }
 
@@ -146,7 +146,7 @@ struct Proofs {
         std::map<Obstacle::Kind, int> here;
         for (const Precondition& need : absence.needs) {
             for (const Obstacle& obstacle : need.obstacles) {
-                CHECK_MESSAGE(IsSo(cluster, goal, obstacle), obstacle.text.english());
+                CHECK_MESSAGE(IsRealObstacle(cluster, goal, obstacle), obstacle.text.english());
                 named[obstacle.kind] += 1;
                 here[obstacle.kind] += 1;
             }
@@ -156,9 +156,10 @@ struct Proofs {
             answers[AnswersUntil(cluster, goal, 6)] += 1;
             return;
         }
-        // No act makes a log newer. So the converse is tried: no refusal named, none given.
+        // No repair can make a log more up-to-date. Instead, check that the vote is rejected if and
+        // only if a rejection is reported.
         votes += 1;
-        const auto verdict = Canvass(cluster, goal.server, goal.candidate, true);
+        const auto verdict = ProbeVote(cluster, goal.server, goal.candidate, true);
         if (verdict && here[kNotAsked] == 0)
             CHECK((verdict == VoteVerdict::kGranted) == (here[kRefuses] == 0));
     }
@@ -189,7 +190,7 @@ struct EventOracle {
                server.node().current_term() >= won_term;
     }
 
-    // Nothing for the goals that events about elections do not decide.
+    // Returns nullopt for goals that election events do not decide.
     [[nodiscard]] std::optional<bool> Holds(const Cluster& cluster, const Goal& goal) const {
         const bool led =
             std::ranges::any_of(cluster.servers(), [&](const Server& one) { return Leads(one); });
@@ -233,7 +234,7 @@ std::string AnswerAfter(std::string_view script, const std::string& goal) {
     DoAll(cluster, "timeout S1; run until leader S1; run until commit 1");
     DoAll(cluster, script);
     FollowFixes(cluster, GoalOf(goal), ExplainWhyNot(cluster, GoalOf(goal)));
-    return Told(cluster, GoalOf(goal));
+    return AnswerText(cluster, GoalOf(goal));
 }
 
 struct Example {
@@ -256,7 +257,7 @@ void CheckExamples(const std::vector<Example>& examples) {
 
 }  // namespace
 
-TEST_CASE("why not: on random states it names what is missing, and that is all it takes") {
+TEST_CASE("why not: in random states, the obstacles are real and repairing them suffices") {
     Proofs proofs;
     for (std::uint64_t seed = 1; proofs.states < std::max<std::uint64_t>(Scaled(10'000), 500);
          ++seed) {
@@ -379,7 +380,7 @@ TEST_CASE("why not: a follower that never catches up") {
          {"A message from S1 to S3 arrives only in 7."}},
         {"hold InstallSnapshot; hold TimeoutNow; put x 1", "S3 commit 2", {}, {"are held"}},
     });
-    Cluster cluster = Led({"set prevote on", "cut S1 -> S3", "put x 1", "run 5s"});
+    Cluster cluster = WithLeader({"set prevote on", "cut S1 -> S3", "put x 1", "run 5s"});
     CHECK(OverdueGoal(cluster) == GoalOf("S3 commit 3"));
     Do(cluster, {"heal", "run 100ms"});
     CHECK_FALSE(OverdueGoal(cluster));
@@ -410,7 +411,7 @@ TEST_CASE("why not: state from an earlier term, or lost in a crash, does not dec
     });
 }
 
-TEST_CASE("why not: every goal that holds is answered with that") {
+TEST_CASE("why not: a goal that already holds is reported as reached") {
     std::vector<Example> examples{{"run 1s", "stable", {"S1 has led for 1.0", "run 19"}}};
     for (const char* goal : {"leader", "S1 leader", "stable", "S2 commit 3", "S3 applied 3",
                              "S2 vote S1", "answered C1", "S2 member"})
@@ -418,10 +419,10 @@ TEST_CASE("why not: every goal that holds is answered with that") {
     CheckExamples(examples);
 }
 
-TEST_CASE("why not: examples of what is said, and of the fewest acts that help") {
+TEST_CASE("why not: examples of explanations and minimal fixes") {
     const auto says = [](const std::vector<std::string_view>& lines, const char* goal,
                          const char* part) {
-        const std::string told = Told(Led(lines), GoalOf(goal));
+        const std::string told = AnswerText(WithLeader(lines), GoalOf(goal));
         CHECK_MESSAGE(told.find(part) != std::string::npos, told);
     };
     says({}, "leader", "Nothing is missing");
@@ -438,10 +439,11 @@ TEST_CASE("why not: examples of what is said, and of the fewest acts that help")
     says({"crash S1", "set clock manual"}, "leader", "The option clock is manual");
     says({"crash S3", "put x 1 to S3", "run 50ms"}, "answered", "enough:\n  retry C1");
     says({"set hidden-rule 3", "crash S1"}, "leader", "would give it away");
-    CHECK(Told(Led({"crash S1"}), {}).find("is down") == std::string::npos);  // Four are enough.
+    CHECK(AnswerText(WithLeader({"crash S1"}), {}).find("is down") ==
+          std::string::npos);  // Four are enough.
 }
 
-TEST_CASE("why not: it is read as it is written, completed, and refused with one sentence") {
+TEST_CASE("why not: goals round-trip and complete, and invalid ones are rejected") {
     for (const std::string text : {"leader", "S2 leader", "stable", "S1 commit 3", "S3 applied 2",
                                    "S2 vote S4", "answered C2", "S6 member"}) {
         CHECK(Print(AskWhyNot{GoalOf(text)}) == "why not " + text);
@@ -453,15 +455,15 @@ TEST_CASE("why not: it is read as it is written, completed, and refused with one
     CHECK(Complete("why not S1 co") == std::vector<std::string>{"why not S1 commit"});
 }
 
-TEST_CASE("why not: a goal is overdue by the cluster's own timeouts, and no longer than it waits") {
-    Cluster cluster = Led({"crash S1", "crash S2", "crash S3", "run 1s"});
+TEST_CASE("why not: a goal is overdue relative to the election timeout, until it is reached") {
+    Cluster cluster = WithLeader({"crash S1", "crash S2", "crash S3", "run 1s"});
     CHECK_FALSE(OverdueGoal(cluster));
     Do(cluster, {"run 2s"});
     CHECK(OverdueGoal(cluster) == Goal{});
     Do(cluster, {"restart S1", "run until leader"});
     CHECK_FALSE(OverdueGoal(cluster));
-    cluster = Led({"set election-timeout 2s..4s", "run 100ms", "hold AppendEntriesReply", "put x 1",
-                   "run 19s"});
+    cluster = WithLeader({"set election-timeout 2s..4s", "run 100ms", "hold AppendEntriesReply",
+                          "put x 1", "run 19s"});
     CHECK_FALSE(OverdueGoal(cluster));
     Do(cluster, {"run 2s"});
     CHECK(OverdueGoal(cluster) == GoalOf("answered C1"));

@@ -52,7 +52,7 @@ struct ClusterWithLeader {
         Do(history, {"run 100ms"});
     }
 
-    // Does this to the leader, and waits for another one.
+    // Runs `line`, waits for a new leader, and returns the cause chain of its election.
     CondensedChain After(const std::string& line) {
         const Term before = history.cluster().highest_term();
         Do(history, {line});
@@ -68,7 +68,7 @@ struct ClusterWithLeader {
     }
 };
 
-// The told chain of an election that this command led to, from the election back to the command.
+// Checks that the condensed chain leads from an election back to `command`.
 void CheckRoot(ClusterWithLeader& led, const CondensedChain& told, const std::string& command) {
     REQUIRE(told.steps.size() >= 2);
     CHECK(told.left_out == 0);
@@ -82,14 +82,14 @@ void CheckRoot(ClusterWithLeader& led, const CondensedChain& told, const std::st
 
 }  // namespace
 
-TEST_CASE("why: S2 became leader, a vote, its request, its timer, S1 crashed, you") {
+TEST_CASE("why: an election traces back through vote, request and timer to the crash") {
     ClusterWithLeader led;
     const CondensedChain told = led.After("crash " + led.leader);
     CheckRoot(led, told, "crash " + led.leader);
     using Kind = SummaryKind;
     CHECK(KindsOf(told.steps) == std::vector{Kind::kRole, Kind::kDelivered, Kind::kDelivered,
                                              Kind::kTimer, Kind::kCrash, Kind::kCommand});
-    // The sendings are told with the arrivals.
+    // Each send is merged into the step of its delivery.
     CHECK(told.steps[1].sent != 0);
     CHECK(told.steps[1].sent_at < told.steps[1].event.at);
     CHECK(EventOf(led.history, told.steps[1].sent).id == told.steps[1].event.cause);
@@ -122,7 +122,7 @@ TEST_CASE("why: a leader that was cut off") {
     CHECK(std::count(kinds.begin(), kinds.end(), SummaryKind::kLost) == 1);
 }
 
-TEST_CASE("why: heartbeats that chance lost") {
+TEST_CASE("why: heartbeats that were lost at random") {
     ClusterWithLeader led;
     for (const Server& server : led.history.cluster().servers()) {
         const std::string name = PrintServer(server.id());
@@ -142,7 +142,7 @@ TEST_CASE("why: heartbeats that were dropped") {
     CheckRoot(led, told, "drop " + led.leader + " -> all");
 }
 
-TEST_CASE("why: an election that nobody brought about begins with the first timer") {
+TEST_CASE("why: the first election traces back to the initial timer") {
     History history;
     Do(history, {"run until leader"});
     const CondensedChain told =
@@ -156,7 +156,7 @@ TEST_CASE("why: an election that nobody brought about begins with the first time
     CHECK(told.steps[told.steps.size() - 2].event.note.kind == SummaryKind::kTimer);
 }
 
-TEST_CASE("why: the direct cause of an arrival is its sending, a step of its own") {
+TEST_CASE("why: the send is a separate step if the question is about the delivery") {
     ClusterWithLeader led;
     (void)led.After("crash " + led.leader);
     const auto chain = CauseChainOf(led.history, led.history.branch(), LastElection(led.history));
@@ -169,7 +169,7 @@ TEST_CASE("why: the direct cause of an arrival is its sending, a step of its own
     CHECK(told.steps[1].event.note.kind == SummaryKind::kSent);
 }
 
-TEST_CASE("why: of a long chain the first and the last steps are told, the rest is counted") {
+TEST_CASE("why: a long chain keeps its first and last steps, and counts the rest") {
     std::vector<IndexedEvent> chain;
     for (EventId id = 30; id > 0; --id) {
         chain.push_back({.id = id, .at = static_cast<Micros>(id), .cause = id - 1});
@@ -187,7 +187,7 @@ TEST_CASE("why: of a long chain the first and the last steps are told, the rest 
     CHECK(told.steps[4].event.id == 1);
 }
 
-TEST_CASE("why: a long chain is told without its bookkeeping, but for the cause and the root") {
+TEST_CASE("why: a long chain omits minor events, except the direct cause and the root") {
     std::vector<IndexedEvent> chain;
     for (EventId id = 12; id > 0; --id) chain.push_back({.id = id, .cause = id - 1});
     chain[0].note.kind = SummaryKind::kCommit;
