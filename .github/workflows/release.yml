@@ -1,4 +1,4 @@
-# Tests Raftarium and packs it; a tag v* gets a release page with the packages. Not run there yet.
+# Tests and packages Raftarium. A v* tag creates a release with the packages. Not yet run on GitHub.
 name: Release
 on:
   push:
@@ -7,7 +7,7 @@ on:
 jobs:
   release:
     runs-on: ubuntu-latest
-    # What is built here runs with this Debian's libc and any newer one.
+    # The binary runs with this Debian release's glibc or any newer one.
     container: debian:12
     permissions:
       contents: write
@@ -15,7 +15,7 @@ jobs:
       - run: apt-get update && apt-get install -y bzip2 ca-certificates gh git
       - uses: actions/checkout@v4
       - run: git config --global --add safe.directory "$PWD"
-      - uses: mamba-org/setup-micromamba@v2  # By which the page's compiler is installed.
+      - uses: mamba-org/setup-micromamba@v2  # Used to install Emscripten.
       - run: app/web/build
       - run: tests/run
       - run: app/packaging/pack

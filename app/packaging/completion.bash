@@ -1,4 +1,4 @@
-# Completion of raftarium in bash. It reads the program's own help: what is new completes by itself.
+# Bash completion for raftarium. It parses the program's help, so new options need no change here.
 _raftarium() {
     local program=$1 word=$2 before=$3 command="" commands help value="" words="" files="" IFS=$'\n'
     commands=$(LC_ALL=C "$program" --help | sed -n 's/^  raftarium \([a-z][a-z]*\) .*/\1/p')
@@ -11,8 +11,8 @@ _raftarium() {
         --*) value=$(sed -n "s/^  $before \([^ ][^ ]*\).*/\1/p" <<<"$help" | head -n 1) ;;
     esac
     case $value:$word in
-        [A-Z][A-Z]*:*) ;;  # Whatever the shell itself knows: files.
-        ?*:*)  # "light|dark", or an example, which shows how it is written; or one of a list.
+        [A-Z][A-Z]*:*) ;;  # A placeholder such as FILE: use the shell's default completion.
+        ?*:*)  # Alternatives such as "light|dark", an example value, or a "one of:" list.
             words=$(tr -d '\n' <<<"$help" |
                 sed -n "s/.*  $before [^:-]* one of: \([a-z, ]*\).*/\1/p")
             words=$(tr -s '|, ' '\n' <<<"${words:-$value}")

@@ -1,4 +1,4 @@
-# Completion of raftarium in fish: that of bash, which is asked.
+# Fish completion for raftarium. It delegates to the Bash completion.
 set -g __raftarium_bash (status dirname)/../../bash-completion/completions/raftarium
 function __raftarium_offers
     bash -c 'source "$0" && COMP_WORDS=("$@") && COMP_CWORD=$(($# - 1))

@@ -1,5 +1,5 @@
 #compdef raftarium
-# Completion of raftarium in zsh: that of bash, which zsh understands.
+# Zsh completion for raftarium. It loads the Bash completion through bashcompinit.
 autoload -U +X bashcompinit && bashcompinit
 source "${functions_source[_raftarium]:A:h}/../../bash-completion/completions/raftarium"
 _bash_complete -o default -o filenames -F _raftarium

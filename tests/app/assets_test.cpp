@@ -27,11 +27,11 @@ TEST_CASE("assets: every file under assets/ but pictures and words is embedded u
     std::size_t files = 0;
     for (const auto& entry : std::filesystem::recursive_directory_iterator("assets")) {
         const auto kind = entry.path().extension();
-        // Words are compiled in as tables of their own (raft/base/embedded_catalogs.h).
+        // Translations are embedded separately (raft/base/embedded_catalogs.h).
         if (!entry.is_regular_file() || kind == ".png" || kind == ".po") continue;
         const std::string path = entry.path().lexically_relative("assets").generic_string();
-        // What the program has drawn, and what packages hold beside it.
-        if (path.starts_with("gallery/") || path.starts_with("take-home/")) continue;
+        // The gallery is for the documentation and is not embedded.
+        if (path.starts_with("gallery/")) continue;
         files += 1;
         INFO(path);
         const auto bytes = FindAsset(path);

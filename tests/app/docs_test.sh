@@ -14,7 +14,7 @@ sed -n '/^# title:/,/^```$/p' docs/figures.md | sed '$d' >"$folder/figures.raft"
 
 "$program" list >"$folder/list"
 for guide in docs/*.md; do
-    # Names of lessons, also behind a # and in the middle of a command.
+    # Lesson names, including those in links and commands.
     for name in $(grep -oE '\blesson-[0-9]+[a-z]?(-[a-z]+)+' "$guide" | sort -u); do
         grep -qE "^ *$name " "$folder/list" || fail "$guide: there is no lesson $name"
     done

@@ -5,7 +5,7 @@
 set -uo pipefail
 . "$(dirname "$0")/program.sh"
 
-# expect CODE WORDS... : the call ends with the code; a failing one says one line, and no more.
+# expect CODE ARGUMENT... : checks the exit status, and that an error is exactly one line.
 expect() {
     local code=$1
     shift
@@ -70,7 +70,7 @@ expect 2 render lesson-01-who-is-in-charge -o "$folder/x.png" --page 999
 grep -q 'has [0-9]* texts' "$folder/err" || { echo "no word of how many pages there are"; failures=1; }
 expect 2 render first-election -o "$folder/x.png" --page 0
 
-# What is there gives way only to its like, and never what is read.
+# An export overwrites only a file of the same kind, and never its input.
 cp "$folder/good.raft" "$folder/read.raft"
 cp "$folder/kept.raft" "$folder/other.raft"
 echo "what to say tomorrow" >"$folder/notes"

@@ -5,7 +5,7 @@ logs=$PWD/tests/app/logs
 guide=$PWD/docs/explain.md
 cd "$folder" || exit 1
 
-# Term, winner and reason of each change. The winner is named by the file of its own line.
+# Prints the term, winner and cause of each leader change. The winner is named by its log file.
 changes() {
     "$program" explain --json "$@" | python3 -c '
 import json, sys
@@ -21,9 +21,9 @@ says() {
 
 for run in "$logs"/*; do
     changes "$run"/*.gz >found
-    # Behind "or" stands what is true, too, and all that these lines prove.
+    # In "A or B", B is a weaker true cause, and the most that these logs prove.
     sed '/^#/d; s/[^ ]* or //' "$run/truth.txt" >truth
-    # RabbitMQ's lines leave reasons open; none may be wrong.
+    # RabbitMQ's logs leave some causes unknown, but none may be wrong.
     if [[ $run == */rabbitmq ]]; then
         for term in $(awk '$3 == "None" && $1 != 1 {print $1}' found); do sed -i "/^$term /s/[^ ]*\$/None/" truth; done
     fi
@@ -34,7 +34,7 @@ for run in "$logs"/*; do
         fail "$run: its faults do not play"
 done
 
-# However the same lines come.
+# The result does not depend on how the lines are wrapped or passed.
 mkdir plain syslog docker
 for s in s1 s2 s3; do
     zcat "$logs/nomad/$s.log.gz" >plain/$s.log
@@ -43,7 +43,7 @@ for s in s1 s2 s3; do
 done
 reasons() { changes "$@" | cut -d' ' -f1,3; }
 all=$(reasons "$logs"/nomad/*.gz)
-# Whole seconds leave the clocks in doubt, one reason open, and others less exact.
+# With one-second timestamps, one cause is unknown and others are less specific.
 coarse() { sed 's/^7 None/7 process-ended/; s/cut-off/lost-majority/; s/restarted-all/process-ended/'; }
 [ "$(reasons syslog | coarse)" = "$(coarse <<<"$all")" ] || fail "through syslog: $(reasons syslog)"
 for form in plain docker; do [ "$(reasons $form)" = "$all" ] || fail "as $form: $(reasons $form)"; done
@@ -72,7 +72,7 @@ says "do not say what this view shows" render night.raft --figure logs -o logs.s
 "$program" render night.raft --figure diagram -o night.svg >/dev/null
 for word in ">cut off<" ">ended<" ">?<"; do grep -qF "$word" night.svg || fail "no $word in the diagram"; done
 
-# The guide's own lines of Python.
+# The Python example from the guide.
 {
     sed -n '/^```python/,/^```$/{/```/!p}' "$guide"
     echo 'from types import SimpleNamespace as S'

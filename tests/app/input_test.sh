@@ -8,7 +8,7 @@ set -uo pipefail
 cd "$folder" || exit 1
 printf 'run 1ms\nsay "piped"\n' >good.raft
 
-# refuses SENTENCE ARGUMENT... : ends soon, with 2 and one sentence that a person can read.
+# refuses MESSAGE ARGUMENT... : exits promptly with status 2 and one short error message.
 refuses() {
     local sentence=$1 code call
     shift
@@ -19,7 +19,7 @@ refuses() {
         grep -qE "$sentence" err || fail "${call:0:60}: ended with $code and said: $(head -c 300 err)"
 }
 
-# ---- Without an end ----
+# ---- Endless input ----
 
 ln -s /dev/zero zero.raft
 refuses 'too large' run zero.raft
@@ -47,7 +47,7 @@ for call in "" run list check "render x" "run x --seed" "fuzz --seeds" "fuzz --b
     refuses 'aaa' $call "$long"
 done
 
-# ---- Orders to the terminal ----
+# ---- Terminal control sequences ----
 
 # controls FILE : whether it holds control characters, of one byte or of two.
 controls() { LC_ALL=C grep -qaP '[\x00-\x08\x0b-\x1f\x7f]|\xc2[\x80-\x9f]' "$1"; }

@@ -32,7 +32,7 @@ ask() {
     read -r -t 60 answer <&4
 }
 
-# An answer without end must not be taken for one, nor take all that there is.
+# Limit memory, so that a regression fails the test instead of exhausting the machine.
 ulimit -v 4000000
 mkfifo "$folder/in" "$folder/answers"
 "$program" drive <"$folder/in" >"$folder/answers" &

@@ -9,7 +9,7 @@ cd "$folder" || exit 1
 printf 'run 1ms\n' >script.raft
 is_script() { grep -q '^run 1ms$' "$1"; }
 
-# ---- What the target is, it stays ----
+# ---- The type and mode of the target are preserved ----
 
 echo old >named.raft
 chmod 600 named.raft
@@ -24,7 +24,7 @@ ln -s new.raft before.raft
     fail "no export through a link to a file that is still to be"
 [ "$(stat -c %a new.raft)" = "$(printf %o $((0666 & ~$(umask))))" ] || fail "a strange new mode"
 
-# Like /dev/stdout, which an old program, run by root, would replace.
+# A link like /dev/stdout must be written through, not replaced.
 ln -s /proc/self/fd/1 output
 { echo "# first" && "$program" export script.raft -o output && echo "# last"; } >all
 [ -L output ] || fail "the link to standard output became a plain file"
@@ -51,7 +51,7 @@ for call in "--help" "--version" "run --help" "list" "list --json" "run script.r
         fail "$call >/dev/full: ended with $code and said: $(cat err)"
 done
 
-# Whoever reads may have had enough; nobody has to hear of that.
+# A closed pipe is not reported as an error.
 (trap '' PIPE && "$program" run leader-crash --all 2>err) | head -n 1 >out
 [ -s out ] && [ ! -s err ] || fail "head has had enough, and it said: $(cat err)"
 exit $((failures > 0))

@@ -20,7 +20,7 @@ tar -xzf first/*.tar.gz
 cmp raftarium-*/bin/raftarium "$program" || fail "the archive lacks the program"
 grep -q 'with glibc 2\.[0-9]* or newer' raftarium-*/README.txt || fail "the archive does not say how to begin"
 
-# ---- The Debian package: the same below /usr, and what Debian asks for ----
+# ---- The Debian package: the same files under /usr, and Debian's metadata ----
 
 dpkg-deb -R first/*.deb deb || fail "that is no Debian package"
 others=$(diff -r deb/usr raftarium-* | grep -v ': \(LICENSE\|README.txt\|changelog.gz\)$')

@@ -15,8 +15,8 @@ export PATH=$folder/bin:$PATH
 
 for command in $("$program" --help | sed -n 's/^  raftarium \([a-z]\+\) .*/\1/p'); do
     "$folder/app/run" "$command" no-such-file >"$folder/said" 2>/dev/null </dev/null
-    ! grep -q "draws pictures of" "$folder/said" || fail "$command: $(cat "$folder/said")"
+    ! grep -q "Rendering images of" "$folder/said" || fail "$command: $(cat "$folder/said")"
 done
 "$folder/app/run" leader-crash >"$folder/said" 2>&1
-grep -q "draws pictures of leader-crash" "$folder/said" || fail "a scenario: $(cat "$folder/said")"
+grep -q "Rendering images of leader-crash" "$folder/said" || fail "a scenario: $(cat "$folder/said")"
 exit $((failures > 0))

@@ -20,7 +20,7 @@ video() {
 video a.gif || fail "no GIF: $(cat err)"
 [ ! -s err ] || fail "it says something where nobody has a terminal: $(cat err)"
 
-# ---- Whole, and as long as they should be: both the first moment and the last are seen ----
+# ---- Videos are valid, have the right length, and include the first and the last frame ----
 
 video a.webp || fail "no WebP: $(cat err)"
 for kind in gif webp; do
@@ -41,14 +41,14 @@ video texts.webp --captions || fail "no video with texts: $(cat err)"
     --size 320x240 >said
 [ "$(lasts long.gif)" = 300 ] || fail "--length 3s lasts $(lasts long.gif) hundredths"
 grep -q "S2 leads term 2" said || fail "the video of an election ends so: $(cat said)"
-# The first of an author's captions is gone in the end.
+# A later caption replaces an earlier one.
 video one.gif --fps 2 --caption Later
 video two.gif --fps 2 --caption Sooner --caption '@250ms Later'
 cmp -s one.png two.png && ! cmp -s one.gif two.gif || fail "captions do not follow each other"
 
-# ---- Whole or not there ----
+# ---- Output is atomic ----
 
-# refuses SENTENCE COMMAND... : one sentence, and nothing is changed.
+# refuses MESSAGE COMMAND... : fails with one error message and changes no file.
 refuses() {
     local says=$1 before
     shift
@@ -61,16 +61,16 @@ refuses() {
 mkdir programs
 refuse_without() { PATH=$folder/programs video old.mp4; }
 refuses "need the program ffmpeg, which is not installed" refuse_without
-# Its own end is told in its own words.
+# ffmpeg's error message is passed on.
 printf '#!/bin/sh\n/usr/bin/head -c 999999 >/dev/null\necho "it: is broken" >&2\nexit 1\n' >programs/ffmpeg
 chmod +x programs/ffmpeg
 refuses "could not make the film: it: is broken" refuse_without
-# Nor does one that is killed leave half a video.
+# A killed ffmpeg leaves no partial video.
 printf '#!/bin/sh\n/usr/bin/head -c 999999 >/dev/null\nkill -9 $$\n' >programs/ffmpeg
 refuses "ended before the film did" refuse_without
 refuses "before the caption" video old.mp4 --caption '@9s Never'
 refuses "No such file" video none/a.gif
-# The last picture takes nobody's place but that of another one.
+# The PNG of the last frame overwrites only an earlier such PNG.
 video a.gif && [ ! -s err ] || fail "a video in place of itself: $(cat err)"
 echo mine >a.png
 video a.gif && grep -q "a.png is no film's last picture, so it stays" err || fail "it says: $(cat err)"
@@ -79,7 +79,7 @@ refuses "the script ends before" "$program" render first-election -o old.mp4 --f
 printf 'run 1s\n' >mute.raft
 refuses "no text comes" "$program" render mute.raft -o old.mp4 --captions 2>err
 
-# Whoever ends the program hears nothing more.
+# An interrupted export prints no error and leaves no partial video.
 echo old >old.gif
 before=$(ls -A)
 "$program" render first-election -o old.gif --to 5s --size 321x241 2>err &

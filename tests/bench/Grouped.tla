@@ -1,21 +1,21 @@
 ---- MODULE Grouped ----
-\* A count by other means: what three servers can look like within two terms, by TLC on Ongaro's
-\* specification (raft.tla of github.com/ongardie/raft.tla, which has to lie beside this file).
+\* An independent count of the abstract states of three servers in two terms, by TLC on Ongaro's
+\* specification (raft.tla of github.com/ongardie/raft.tla, which must be in this folder).
 \*
-\* Every step is one of his actions. They are finer than our moves, so whatever our Node does in one
-\* go is finished here before anything else happens, and only the states in between are looked at.
+\* Every step is an action of that specification. Its actions are finer than our moves, so those of
+\* one Node step run without interleaving, and only the states between such groups are counted.
 \*     java tlc2.TLC -deadlock Grouped | grep -c look
-\* tests/sim/explore_test.cpp holds our search to that number.
+\* tests/sim/explore_test.cpp checks that the model checker finds the same number.
 EXTENDS raft
 CONSTANT Terms
-VARIABLES taken,  \* The message that is being worked off, as a set.
-          sent    \* He may send at any time, and again; here each request goes out once, at once.
+VARIABLES taken,  \* The message being processed, as a set.
+          sent    \* raft.tla may resend at any time; here each request is sent once, immediately.
 
 Request(i, j) == <<i, j, currentTerm[i], IF state[i] = Leader THEN <<nextIndex[i][j], matchIndex[i][j]>> ELSE <<>>>>
 Unsent == {link \in Server \X Server : LET i == link[1]  j == link[2] IN
               /\ state[i] = Candidate \/ (state[i] = Leader /\ i # j /\ nextIndex[i][j] <= Len(log[i]))
               /\ Request(i, j) \notin sent}
-\* Answers that can decide nothing any more are taken at once, which saves states.
+\* Replies that can no longer have an effect are consumed immediately, which saves states.
 Stale(m) == \/ /\ m.mtype = RequestVoteResponse /\ m.mterm = currentTerm[m.mdest]
                /\ ~m.mvoteGranted \/ state[m.mdest] # Candidate
             \/ m.mtype \in {RequestVoteResponse, AppendEntriesResponse} /\ m.mterm < currentTerm[m.mdest]
@@ -38,13 +38,13 @@ Begin == \/ \E m \in DOMAIN messages : Take(m)
 First == Init /\ taken = {} /\ sent = {} /\ TLCSet(1, {})
 Step == (IF Rests THEN Begin ELSE Finish) /\ UNCHANGED allLogs
 
-\* Without what only his proof needs, and what a role does not use.
+\* Omits the history variables of the proof, and variables that a role does not use.
 Essence == <<messages, serverVars, logVars, taken, Unsent,
              [i \in Server |-> IF state[i] = Candidate THEN <<votesGranted[i]>> ELSE <<>>],
              [i \in Server |-> IF state[i] = Leader THEN <<nextIndex[i], matchIndex[i]>> ELSE <<>>]>>
 Renamings == Permutations(Server)
 
-\* Of each server: term (his begin at 1), role, vote, the terms of its log, and a leader's commitIndex.
+\* For each server: term (raft.tla starts at 1), role, vote, the terms of its log, and a leader's commitIndex.
 Look(p) == {<<p[i], currentTerm[i] - 1, state[i], IF votedFor[i] = Nil THEN Nil ELSE p[votedFor[i]],
               [k \in DOMAIN log[i] |-> log[i][k].term - 1],
               IF state[i] = Leader THEN commitIndex[i] ELSE 0>> : i \in Server}

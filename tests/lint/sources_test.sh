@@ -41,7 +41,7 @@ fetch ours "$first" && has_version 1 || fail "what was there did not stay"
 ! grep -q "not used" "$folder/said" || fail "what was there was fetched again"
 fetch ours "$second" && has_version 2 || fail "another pin did not bring another version"
 
-# The lists of packages that this tree has fetched spare the mirror.
+# Reuse this tree's package lists instead of downloading them again.
 [ ! -d build/third_party/apt ] || cp -a build/third_party/apt "$folder/sources"
 ! fetch no-such-library "$first" || fail "an archive with another hash was taken"
 grep -q -- "-DOWN_DIR=FOLDER" "$folder/said" || fail "it does not say what to do"

@@ -18,23 +18,23 @@ cd "$(dirname "$0")/../.."
 
 work=${MUTATIONS_BUILD:-build/mutations}
 compiler=("${CXX:-g++}" -std=c++20 -O0 -fPIC -I.)
-# A mutation compiles one file of raft/; what those include is made ready once.
+# Each mutant recompiles one source file, with a precompiled header.
 header=(-fpch-preprocess -include "$work/all.h")
 export CCACHE_SLOPPINESS=pch_defines,time_macros
 ! command -v ccache >/dev/null || compiler=(ccache "${compiler[@]}")
-# What runs long is asked only when nothing else has noticed.
+# Slow tests run only if no other test detects the mutation.
 slow='any message*,log: copies changed at random*'
-# Of the sources that are as they were, one mutation in this many is tried.
+# For unchanged sources, one mutation in this many is tried.
 sample=8
-# What the sources were at the last pass, one file for each.
+# The checksums of the sources at the last successful run, one file each.
 passed=${work}-passed
 
-# Builds a library, the first argument, from objects.
+# link_library OUTPUT OBJECT...
 link_library() {
     "${compiler[@]}" -shared "${@:2}" -o "$1"
 }
 
-# The first test that goes red with the library of a folder; a crash is red, too.
+# Prints the first test that fails or crashes with the library in the given folder.
 red_test() {
     local folder=$1 output
     shift
@@ -68,7 +68,7 @@ fits() {
     [ $(((${#text} - ${#rest}) / ${#2})) -eq 1 ]
 }
 
-# What decides how a source's mutations end, but for the other files of raft/.
+# A checksum of a source file and its mutations.
 digest_of() {
     local name
     name=$(basename "$1" .cpp)
@@ -79,7 +79,7 @@ digest_of() {
 try_mutation() {
     local number=$1 source=$2 name=$3 old=$4 new=$5
     local folder row text red object other others=()
-    # Named by what is in it, so that the compiler's cache knows it again.
+    # Name the folder by the mutation's content, so that ccache hits on the next run.
     folder=$work/$(cksum <<<"${*:2}" | cut -d ' ' -f 1)
     row=$work/row-$(printf '%03d' "$number")
     text=$(<"$source")
@@ -114,7 +114,7 @@ mkdir -p "$work/objects"
 echo "Building the protocol and its tests ..."
 {
     printf '#include "%s"\n' tests/main.cpp tests/protocol/*.cpp raft/base/embedded_catalogs.h
-    # The whole build puts the words of other languages into the program; here they are read.
+    # The full build embeds the translation catalogs; here they are read from a file.
     cat <<'END'
 #include <fstream>
 #include <iterator>

@@ -10,13 +10,13 @@ state=$folder/state/raftarium
 mkdir -p "$state"
 echo '{"no-hints": true, "start-page": false}' >"$settings"
 
-# press X : clicks wherever a sheet in the middle of the window can have its buttons at that X.
+# press X : clicks at every height where a centered dialog can have a button at X.
 press() {
     for y in $(seq 470 20 610); do
         xdotool mousemove "$1" "$y" sleep 0.08 click 1 sleep 0.08
     done
 }
-# kept_as FILE ORIGINAL : the file is there, with just what the original held.
+# kept_as FILE ORIGINAL : the saved file exists and equals the original.
 kept_as() { cmp -s "$state/$1" "$folder/$2"; }
 is_kept() {
     for file in "$state"/*.raft; do cmp -s "$file" "$folder/$1" && return; done
@@ -28,7 +28,7 @@ play_lesson() {
     say 3 c
     wait_for "a crash in the lesson" kept '^crash S3$'
 }
-# long SECONDS : a session that takes a while to replay, without its end.
+# long SECONDS : prints a session that is slow to replay, without the end marker.
 long() {
     echo "# raftarium session"
     echo "# title: Long"
@@ -47,7 +47,7 @@ is_kept long || fail "the session whose replay was cancelled is lost"
 end_by TERM
 rm "$state"/*.raft
 
-# A replay that breaks off near its end: its file is left alone, or its good part goes on.
+# A replay that fails near its end: the file is preserved, and the user can keep the valid part.
 { long 20; echo "crash S2"; echo "crash S2"; echo "# end"; } >"$folder/damaged"
 cp "$folder/damaged" "$saved"
 open_window

@@ -12,7 +12,7 @@ write() {
     printf '%s\n' '# title: Mine' '# lesson: X' 'cluster 3' 'run until leader' 'say "One."' \
         'run 100ms' "ask \"$1\"" 'choice "a" right' 'choice "b" wrong' 'say "Three."'
 }
-# The second text waits, of a lesson that asks this.
+# shows QUESTION : the lesson is at its second text, and contains this question.
 shows() { kept '^# homework: [0-9a-f]+ 2$' && kept "^# text: ask \"$1\"$"; }
 
 write first >"$lesson"

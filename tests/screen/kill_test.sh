@@ -13,7 +13,7 @@ kills=${RAFTARIUM_KILLS:-6}
 
 now() { echo "${EPOCHREALTIME/[.,]/}"; }
 acts() { [ ! -e "$saved" ] && echo 0 || grep -c '^put x ' "$saved"; }
-# Somewhere between 0 and MOST milliseconds, in seconds.
+# moment MAX : prints a random time below MAX milliseconds, in seconds.
 moment() { local ms=$((RANDOM % $1)); printf '%d.%03d' $((ms / 1000)) $((ms % 1000)); }
 start() {
     "$program" --size $size "$@" 2>>"$folder/err" &
@@ -29,7 +29,7 @@ check() {
 
 : >"$folder/before"
 for kill in $(seq "$kills"); do
-    # Now and then a session from the beginning, so that none grows long.
+    # Start a new session occasionally, so that sessions stay short.
     fresh=
     if ((kill % 25 == 1)); then
         fresh=--new
@@ -38,7 +38,7 @@ for kill in $(seq "$kills"); do
     fi
     start $fresh
     if ((kill % 3 == 0)); then
-        # At the start.
+        # Kill it during startup.
         sleep "$(moment 900)"
         kill_window
         check
@@ -46,7 +46,7 @@ for kill in $(seq "$kills"); do
     fi
     wait_for "the window: $(tail -n 3 "$folder/err")" xdotool search --onlyvisible --name '^Raftarium$'
     until xdotool search --name '^Raftarium$' windowfocus 2>/dev/null; do sleep 0.05; done
-    # Until the program listens.
+    # Wait until the program accepts input.
     known=$(wc -l <"$folder/before")
     until (($(acts) > known)) && { [ -z "$fresh" ] || ! cmp -s "$saved" "$folder/last"; }; do
         xdotool key p
@@ -54,7 +54,7 @@ for kill in $(seq "$kills"); do
     done
     [ -z "$fresh" ] || [ ! -e "$folder/last" ] || cmp -s "$folder/last" "${saved%/*}/previous-1.raft" ||
         fail "kill $kill: the session before is lost"
-    # What has been seen in the file is there; what comes now is counted.
+    # Wait for the autosave, then count the commands that follow.
     sleep 1
     first=$(acts)
     times=()
@@ -62,11 +62,11 @@ for kill in $(seq "$kills"); do
     until ((${#times[@]} > 0 && $(now) > end)); do
         xdotool key p
         times+=("$(now)")
-        # Any sooner the same key counts as held.
+        # A faster repetition would count as a held key.
         sleep 0.05
         sleep "$(moment 100)"
     done
-    # While nothing happens, too.
+    # The kill may also come while the program is idle.
     sleep "$(moment 1400)"
     kill_window
     killed=$(now)

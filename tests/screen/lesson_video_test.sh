@@ -20,6 +20,6 @@ say F12
     fail "no video of two texts"
 is_there() { cmp ./*.gif ../wanted.gif; }
 wait_for "the video of the second and the third text" is_there
-# A second and a half each, and one picture between them.
+# 1.5 seconds for each text, and one frame between them.
 hundredths=$(identify -format '%T\n' ../wanted.gif | awk '{ sum += $1 } END { print sum }')
 [ "$hundredths" = 305 ] || fail "two short texts take $hundredths hundredths of a second"

@@ -14,14 +14,14 @@ printf '# lesson: 90\n# title: Late\ncluster 9\nload 100000/s\ngoto 3600s\nsay "
 printf '# raftarium session\ncluster 9\nload 100000/s\nrun 3600s\n# end\n' >"$folder/kept.raft"
 
 gone() { ! kill -0 "$1" 2>/dev/null; }
-# ends_by SIGNAL WHAT : the first one ends the program.
+# ends_by SIGNAL WHAT : the first signal ends the program.
 ends_by() {
     kill -"$1" "$window"
     wait_for "$2 to end after SIG$1" gone "$window"
     wait "$window"
 }
 
-# ---- The window is there, and ends ----
+# ---- The window opens and quits ----
 
 for way in '#&do=cluster+9;load+100000/s;3600s' "$folder/late.raft" "$folder/lesson.raft" \
     "$folder/kept.raft"; do
@@ -30,7 +30,7 @@ for way in '#&do=cluster+9;load+100000/s;3600s' "$folder/late.raft" "$folder/les
     ends_by TERM "$way"
 done
 
-# ---- It answers: what is typed is cancelled, and life goes on ----
+# ---- The window responds: a typed command can be canceled ----
 
 printf 'cluster 9\nload 100000/s\n' >"$folder/busy.raft"
 for line in 'run 3600s' 'goto 3000s' 'run until S1 term 99 within 3600s'; do
@@ -54,7 +54,7 @@ for call in "run $folder/late.raft" "render $folder/late.raft -o $folder/a.png" 
     "render $folder/late.raft -o $folder/a.gif" "export $folder/late.raft -o $folder/b.raft" \
     "export $folder/kept.raft -o $folder/b.raft" "fuzz --seeds 1..99999999"; do
     before=$(ls -A -I out "$folder")
-    # Its own session, as a shell that waits for it gives it: with signals as they are by default.
+    # `timeout` starts the program with default signal handling, as an interactive shell does.
     # shellcheck disable=SC2086  # Several words.
     timeout --foreground -k 30 -s INT 2 "$program" $call >"$folder/out" 2>&1
     code=$?

@@ -14,10 +14,10 @@ mkdir "$here"
 cd "$here" || exit 1
 echo "$inputs inputs from seed $seed"
 "$monkey" "$inputs" "$seed" || exit 1
-# Readers of lessons, who answer, go back, act where nothing is asked of them, and leave at any time.
+# Lesson users, who answer, go back, act unprompted and leave at any time.
 "$monkey" read "$((inputs * 10))" "$seed" || exit 1
 
-# An eighth of them in the real window. Ctrl+Q would end it, as it should.
+# An eighth as many inputs in the real window, without Ctrl+Q, which would quit.
 at_random() {
     awk -v seed="$seed" -v count="$((inputs / 8))" '
         function of(n) { return int(rand() * n) }

@@ -8,7 +8,7 @@ program=$1
 . "$(dirname "$0")/window.sh"
 echo '{"no-hints": true, "start-page": false}' >"$settings"
 
-# at_once COMMAND... : xdotool's commands, all of them between two pictures.
+# at_once COMMAND... : runs xdotool commands so that all input arrives between two frames.
 at_once() {
     kill -STOP "$window"
     xdotool "$@"

@@ -2,8 +2,8 @@
 # End-to-end test of ten beginner tasks in the real window, using Xvfb and xdotool.
 #
 # The tasks: watch an election, crash the leader, partition two servers, propose on both sides,
-# heal, find why a vote was rejected, go back to it, try something else, save and reopen. locate_text
-# supplies the click positions, and results are checked by replaying the saved session.
+# heal, find why a vote was rejected, go back to it, try something else, save and reopen.
+# locate_text supplies the click positions, and results are checked by replaying the saved session.
 set -uo pipefail
 program=$1
 . "$(dirname "$0")/window.sh"
@@ -13,7 +13,7 @@ mkdir "$here"
 echo '{"no-hints": true}' >"$settings"
 cd "$here" || exit 1
 
-# asked EXPRESSION: about the cluster as it is kept; `s` is the state in JSON.
+# asked EXPRESSION : evaluates EXPRESSION on the saved session; `s` is the cluster state as JSON.
 asked() {
     { grep -v '^#' "$saved"; echo state; } | "$program" drive 2>/dev/null | tail -1 |
         python3 -c "import json,sys; s=json.load(sys.stdin); print($1)"
@@ -34,7 +34,7 @@ first=$(leader)
 [ "$first" != none ] || fail "nobody was elected while somebody watched"
 picture task-1-election
 
-# 2. Crash the leader, by its menu; another one follows.
+# 2. Crash the leader from its context menu; another leader is elected.
 place=$("$locate_text" "$saved" $size stage "$first")
 click 3 "$saved" stage "$first"
 click 1 "$saved" menu Crash "$first@${place/ /,}"
@@ -46,12 +46,12 @@ settle
 second=$(leader)
 [ "$second" != none ] && [ "$second" != "$first" ] || fail "nobody followed $first"
 picture task-2-crash
-# It comes back.
+# Restart it.
 say "${first#S}"
 say c
 wait_for "the return of $first" kept "^restart $first\$"
 
-# 3. Cut off the leader and one more, in words.
+# 3. Partition the leader and one follower with a typed command.
 other=$(for s in S1 S2 S3 S4 S5; do [ $s != "$first" ] && [ $s != "$second" ] && echo $s; done | head -1)
 rest=$(for s in S1 S2 S3 S4 S5; do [ $s != "$other" ] && [ $s != "$second" ] && echo -n "$s "; done)
 say ctrl+k
@@ -80,13 +80,13 @@ say space
 settle
 picture task-4-proposals
 
-# 5. Heal; 6. the one that fell behind asks for votes and is refused: find out why.
+# 5. Heal. 6. A lagging server requests votes and is rejected; find out why.
 say shift+x
 wait_for "healed links" kept '^heal'
 say "${other#S}"
 say t
 wait_for "the election timer of $other" kept "^timeout $other\$"
-# Message by message, until the story tells of a refusal.
+# Step message by message until the event list shows a rejection.
 for _ in $(seq 20); do
     say shift+Right
     settle
@@ -107,7 +107,7 @@ click 1 "$saved" inspector there refused
 wait_for "the way back" kept '^goto '
 picture task-7-back
 
-# 8. Try otherwise: the candidate crashes here, on a branch of its own.
+# 8. Try an alternative: crash the candidate here, on a new branch.
 say "${other#S}"
 say c
 wait_for "a branch" kept '^branch branch-2$'
@@ -120,7 +120,7 @@ picture task-8-otherwise
 # 9. Save, as a script for others.
 say ctrl+s
 settle
-say Return  # Under the name that is offered.
+say Return  # Accept the suggested name.
 settle
 exported=$(find "$here" -name '*.raft' | head -1)
 [ -n "$exported" ] || fail "nothing was exported"
@@ -141,7 +141,7 @@ say space
 say F12
 wait_for "a video" has gif
 
-# 10. Reopen, after the worst that can happen.
+# 10. Kill the program and reopen the session.
 before=$(grep -vc '^#' "$saved")
 kill_window
 open_window
@@ -149,7 +149,7 @@ picture task-10-start
 say Escape
 say b
 say Return
-# A branch brings a bookmark of its own, so it is the lines that tell.
+# A branch has a bookmark already, so count the lines instead.
 has_grown() { [ "$(grep -vc '^#' "$saved")" -gt "$before" ]; }
 wait_for "a bookmark in the session that goes on" has_grown
 kept '^bookmark ' || fail "the session that goes on has no bookmark"

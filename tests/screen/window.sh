@@ -17,7 +17,7 @@ size=1600x900
 window=
 mkdir -p "$folder/config/raftarium"
 
-# Without -noreset it refuses a window that opens right after the last one has gone.
+# Without -noreset, Xvfb rejects a client that connects right after the last one has left.
 Xvfb -noreset -displayfd 3 -screen 0 1920x1080x24 3>"$folder/display" 2>/dev/null &
 server=$!
 trap 'kill $window $server 2>/dev/null; rm -rf "$folder"' EXIT
@@ -39,7 +39,7 @@ fail() {
     picture failed
     exit 1
 }
-# wait_for WHAT COMMAND... : tries for half a minute.
+# wait_for WHAT COMMAND... : retries for 30 seconds.
 wait_for() {
     local what=$1
     shift
@@ -58,35 +58,35 @@ open_window() {
     xdotool windowfocus "$(xdotool search --name '^Raftarium$' | head -1)" 2>/dev/null
     sleep 2
 }
-# Ends the program as a crash of the machine would.
+# Kills the program without letting it save.
 kill_window() {
     kill -KILL "$window"
     wait "$window" 2>/dev/null
 }
 say() { xdotool key --delay 150 "$@"; sleep 0.5; }
-# click_at BUTTON X Y : the program draws a picture between the pointer and the click.
+# click_at BUTTON X Y : lets the program draw a frame between the move and the click.
 click_at() {
     xdotool mousemove "$2" "$3"
     sleep 0.5
     xdotool click "$1"
     sleep 0.6
 }
-# click BUTTON FILE PANEL WORD [NEAR] : where locate_text sees the word in that session.
+# click BUTTON FILE PANEL WORD [NEAR] : clicks where locate_text finds WORD in the session FILE.
 click() {
     local button=$1 place
     shift
     place=$("$locate_text" "$1" $size "${@:2}") || fail "nothing on the screen says: ${*:2}"
     click_at "$button" "${place% *}" "${place#* }"
 }
-# Reads a demonstration to its end; then time is the reader's.
+# Pages through a scenario to its end, after which the user controls time.
 read_to_end() {
     for _ in $(seq 14); do say Next; done
 }
-# The session has a line that matches.
+# kept PATTERN : the saved session has a matching line.
 kept() { grep -qE "$1" "$saved"; }
-# The session is on the disk a second after it changed.
+# Waits for the autosave, which follows a change by one second.
 settle() { sleep 1.8; }
-# end_by SIGNAL : the program ends by itself, and saves what was done right after it saved last.
+# end_by SIGNAL : the program exits cleanly and saves a change made just after the last autosave.
 end_by() {
     say 4 c
     wait_for "a crash of S4" kept '^crash S4$'

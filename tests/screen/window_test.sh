@@ -11,7 +11,7 @@ echo '{"no-hints": true, "start-page": false}' >"$settings"
 done_is() { grep -qx "$1" "$saved"; }
 
 open_window first-election --speed 1
-# Its texts wait for their reader; at the end S3 leads.
+# The scenario pauses at each text; at its end S3 leads.
 read_to_end
 wait_for "the election" done_is 'say .*Your turn.*'
 
@@ -43,7 +43,7 @@ say space
 sleep 1
 say space
 
-# Back on the timeline, and something else there: the old future stays beside it.
+# Go back on the timeline and act there: the old future remains as a branch.
 click_at 1 900 712
 wait_for "a jump on the timeline" grep -q '^goto ' "$saved"
 say 5
@@ -54,7 +54,7 @@ say b
 say Return
 wait_for "a bookmark" grep -q '^bookmark ' "$saved"
 
-# Killed in the middle of it, it opens again where it was.
+# After a kill, the program resumes where it was.
 sleep 1.5
 before=$(grep -vc '^#' "$saved")
 kill_window

@@ -171,7 +171,7 @@ static int io_append(struct raft_io*, struct raft_io_append* request,
     return later((struct completion){.append = request});
 }
 
-// A leader's: no storm is long enough for the library to take one itself.
+// A leader's: no test run is long enough for the library to take one itself.
 static int io_snapshot_put(struct raft_io*, unsigned, struct raft_io_snapshot_put* request,
                            const struct raft_snapshot* snapshot, raft_io_snapshot_put_cb done) {
     const char* data = snapshot->bufs[0].base;
